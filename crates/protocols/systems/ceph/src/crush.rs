@@ -1,6 +1,8 @@
 //! CRUSH, which maps a number to a list of disks by descending a tree of racks and hosts. Every node has the
 //! tree, so placement needs no lookup (Weil, Brandt, Miller and Maltzahn, SC 2006). The model uses the
 //! defaults of new clusters: `straw2` buckets and `jewel` tunables.
+//!
+//! As in the paper, `x` is the number to place and `r` is the attempt, which varies the pseudorandom choice.
 
 use super::hash;
 
@@ -13,11 +15,9 @@ const CHOOSE_TOTAL_TRIES: u32 = 51;
 /// A level of the CRUSH hierarchy, used as a bucket type and as a failure domain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Level {
-    /// A disk.
     Disk,
     /// A machine.
     Host,
-    /// A rack.
     Rack,
     /// The whole cluster.
     Root,
@@ -26,7 +26,6 @@ pub enum Level {
 /// An inner node of the tree. Disks have IDs from 0 up, and buckets have negative IDs.
 #[derive(Clone, Debug)]
 pub struct Bucket {
-    /// The bucket type.
     pub level: Level,
     /// Its items, each with its weight.
     pub items: Vec<(i32, u32)>,

@@ -15,12 +15,10 @@ const JITTER: Purpose = Purpose::named("ceph.beat");
 /// osd_heartbeat_min_peers.
 const MIN_PEERS: usize = 10;
 
-/// An OSD's heartbeat state for one peer.
 #[derive(Clone, Debug, Default)]
 pub struct HeartbeatInfo {
     /// The send times of the unanswered pings.
     pub(crate) unanswered_pings: Vec<Nanos>,
-    /// The time of the peer's latest reply.
     last_reply: Option<Nanos>,
     /// When it was last reported to the monitors as silent.
     reported_at: Option<Nanos>,
@@ -62,7 +60,7 @@ impl Osd {
         }
         let tenths = u64::from(draw::below(ctx.draw(JITTER, now), 10));
         let pause = 500 * MILLISECOND + tenths * 6 * SECOND / 10;
-        ctx.set_timer(self.plan.config.scaled(pause), Timer::Beat);
+        ctx.set_timer(self.plan.config.scaled(pause), Timer::Heartbeat);
     }
 
     /// Handles the reply to the ping sent at `ping_sent_at`, and withdraws any failure report about that peer.
@@ -88,7 +86,8 @@ impl Osd {
                 continue;
             };
             if heartbeat.reported_at.is_none_or(|reported_at| now - reported_at >= resend_after) {
-                let is_repeated = heartbeat.reported_at.replace(now).is_some();
+                let is_repeated = heartbeat.reported_at.is_some();
+                heartbeat.reported_at = Some(now);
                 silent.push(SilentPeer {
                     osd: *osd,
                     silence: now - heartbeat.last_reply.unwrap_or(*first),
@@ -98,6 +97,7 @@ impl Osd {
         }
         for SilentPeer { osd, silence, is_repeated } in silent {
             let up_from = self.maps.last().osds[osd as usize].up_from;
+            // A silence of 0 would mean a refused connection.
             let report = Ceph::Failure(osd, up_from, Some(silence.max(1)));
             if is_repeated {
                 ctx.send(self.plan.monitor, Envelope::Server(report));
@@ -119,7 +119,7 @@ impl Osd {
     /// Whether it has waited for its disk for 15 s. Its internal heartbeat has failed then, so it ignores pings
     /// (`OSD::handle_osd_ping`) and doesn't boot.
     pub(super) fn is_hung(&self, now: Nanos) -> bool {
-        self.syncing_since.is_some_and(|up_from| now - up_from >= self.plan.config.op_thread_timeout())
+        self.syncing_since.is_some_and(|since| now - since >= self.plan.config.op_thread_timeout())
     }
 
     /// Whether the OSD may boot. After being wrongly marked down, it needs replies from a third of its peers

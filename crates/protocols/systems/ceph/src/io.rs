@@ -28,8 +28,8 @@ impl Osd {
         let pg_id = self.plan.group(op.key);
         let is_blocked_by_full_pool = self.maps.last().full && op.value.is_some();
         match self.groups.get_mut(&pg_id).and_then(Pg::primary_mut) {
-            Some((_, primary_state)) if !is_blocked_by_full_pool => {
-                primary_state.waits.push((from, op));
+            Some((_, primary)) if !is_blocked_by_full_pool => {
+                primary.waiting_ops.push((from, op));
                 self.serve_waiting_ops(pg_id, ctx);
             }
             Some(_) => {}
@@ -41,20 +41,19 @@ impl Osd {
     pub(super) fn serve_waiting_ops(&mut self, pg_id: u32, ctx: &mut Ctx<'_, Member>) {
         let (now, mut index, mut blocked_keys) = (ctx.elapsed(), 0, Set::new());
         loop {
-            let Some((copy, primary_state)) = self.groups.get_mut(&pg_id).and_then(Pg::primary_mut) else {
+            let Some((copy, primary)) = self.groups.get_mut(&pg_id).and_then(Pg::primary_mut) else {
                 return;
             };
-            let has_lease = now >= primary_state.former
-                && (now <= primary_state.lease || self.plan.config.broken == PlantedBug::OldMap);
-            let Some((client, op)) =
-                primary_state.waits.get(index).copied().filter(|_| primary_state.is_active() && has_lease)
-            else {
+            let has_lease = now >= primary.prior_lease_end
+                && (now <= primary.lease || self.plan.config.broken == PlantedBug::OldMap);
+            if !primary.is_active() || !has_lease {
                 return;
-            };
+            }
+            let Some((client, op)) = primary.waiting_ops.get(index).copied() else { return };
             let is_degraded =
-                copy.missing.contains_key(&op.key) || op.value.is_some() && primary_state.lacks(op.key);
+                copy.missing.contains_key(&op.key) || op.value.is_some() && primary.is_degraded(op.key);
             let has_pending_write =
-                op.value.is_none() && primary_state.writes.iter().any(|write| write.entry.key == op.key);
+                op.value.is_none() && primary.writes.iter().any(|write| write.entry.key == op.key);
             if blocked_keys.contains(&op.key) || is_degraded || has_pending_write {
                 blocked_keys.add(op.key);
                 index += 1;
@@ -63,7 +62,7 @@ impl Osd {
                 }
                 continue;
             }
-            primary_state.waits.remove(index);
+            primary.waiting_ops.remove(index);
             match op.value {
                 None => {
                     let value = copy.objects.get(&op.key).map(|(_, value)| *value);
@@ -77,37 +76,38 @@ impl Osd {
     fn start_write(&mut self, pg_id: u32, client: NodeId, op: Op, value: u64, ctx: &mut Ctx<'_, Member>) {
         let (me, epoch) = (self.me, self.maps.epoch());
         let Some(pg) = self.groups.get_mut(&pg_id) else { return };
-        let interval_start = pg.since;
-        let Some((copy, primary_state)) = pg.primary_mut() else { return };
+        let interval_start = pg.interval_start;
+        let Some((copy, primary)) = pg.primary_mut() else { return };
         let request_id = (client.0, op.number);
-        if op.again {
+        if op.is_retry {
             // Detect duplicates among the pending writes and in the log.
-            if let Some(write) = primary_state.writes.iter_mut().find(|write| write.entry.by == request_id) {
+            if let Some(write) = primary.writes.iter_mut().find(|write| write.entry.request_id == request_id)
+            {
                 write.op = op;
                 return;
             }
-            if copy.log.iter().rev().any(|entry| entry.by == request_id) {
+            if copy.log.iter().rev().any(|entry| entry.request_id == request_id) {
                 return self.reply(client, &op, None, ctx);
             }
         }
         let new_version = Version { epoch, number: copy.last().number + 1 };
         let prior_version = copy.objects.get(&op.key).map_or(Version::default(), |(version, _)| *version);
-        let entry = Entry { at: new_version, before: prior_version, key: op.key, value, by: request_id };
+        let entry = Entry { at: new_version, prior_version, key: op.key, value, request_id };
         copy.record(entry, true);
         let mut replica_writes: Vec<(u32, bool)> = Vec::new();
-        for osd in &primary_state.follows {
-            if let Some(info) = primary_state.infos.get_mut(osd) {
+        for osd in &primary.replicas {
+            if let Some(info) = primary.infos.get_mut(osd) {
                 info.last = new_version;
             }
             // A backfill target gets only the log entry if the backfill has not reached this object yet.
-            let stores_object = !primary_state.fills.contains(osd) || op.key < primary_state.cursor;
-            if let Some(target_objects) = primary_state.theirs.get_mut(osd).filter(|_| stores_object) {
+            let stores_object = !primary.backfill_targets.contains(osd) || op.key < primary.cursor;
+            if stores_object && let Some(target_objects) = primary.backfilled.get_mut(osd) {
                 target_objects.insert(op.key, new_version);
             }
             replica_writes.push((*osd, stores_object));
         }
         let waiting_for = replica_writes.iter().map(|(osd, _)| (*osd, ())).chain([(me, ())]).collect();
-        primary_state.writes.push(PendingWrite { entry, open: waiting_for, client, op });
+        primary.writes.push(PendingWrite { entry, awaited: waiting_for, client, op });
         replica_writes.into_iter().for_each(|(osd, stores_object)| {
             self.send_pg_message(osd, pg_id, PgMessage::Write(entry, stores_object), ctx)
         });
@@ -124,8 +124,8 @@ impl Osd {
         ctx: &mut Ctx<'_, Member>,
     ) {
         let Some(pg) = self.groups.get_mut(&pg_id).filter(|pg| pg.is_replica()) else { return };
-        pg.held.record(entry, stores_object);
-        let interval_start = pg.since;
+        pg.copy.record(entry, stores_object);
+        let interval_start = pg.interval_start;
         self.disk.write(Write::Entry(pg_id, entry, stores_object), ctx);
         self.after_sync(AfterSync::ReplicaWrite { pg_id, interval_start, version: entry.at }, ctx);
     }
@@ -139,13 +139,13 @@ impl Osd {
         ctx: &mut Ctx<'_, Member>,
     ) {
         let acks_early = self.plan.config.broken == PlantedBug::Early && from == self.me;
-        let Some((_, primary_state)) = self.groups.get_mut(&pg_id).and_then(Pg::primary_mut) else { return };
-        let Some(index) = primary_state.writes.iter().position(|write| write.entry.at == version) else {
+        let Some((_, primary)) = self.groups.get_mut(&pg_id).and_then(Pg::primary_mut) else { return };
+        let Some(index) = primary.writes.iter().position(|write| write.entry.at == version) else {
             return;
         };
-        primary_state.writes[index].open.remove(&from);
-        if primary_state.writes[index].open.is_empty() || acks_early {
-            let write = primary_state.writes.remove(index);
+        primary.writes[index].awaited.remove(&from);
+        if primary.writes[index].awaited.is_empty() || acks_early {
+            let write = primary.writes.remove(index);
             self.acknowledged.push((pg_id, version));
             self.reply(write.client, &write.op, None, ctx);
             self.serve_waiting_ops(pg_id, ctx);
@@ -157,16 +157,14 @@ impl Osd {
     pub(super) fn renew_lease(&mut self, pg_id: u32, ctx: &mut Ctx<'_, Member>) {
         let (now, duration) = (ctx.elapsed(), self.plan.config.read_lease());
         let Some(pg) = self.groups.get_mut(&pg_id) else { return };
-        let (interval_start, others) = (pg.since, pg.acting.get(1..).unwrap_or_default().to_vec());
+        let (interval_start, others) = (pg.interval_start, pg.acting.get(1..).unwrap_or_default().to_vec());
         pg.readable = now + duration;
-        let Some((_, primary_state)) =
-            pg.primary_mut().filter(|(_, primary_state)| primary_state.has_peered())
-        else {
+        let Some((_, primary)) = pg.primary_mut().filter(|(_, primary)| primary.has_peered()) else {
             return;
         };
-        primary_state.sent = now + duration;
+        primary.requested_lease = now + duration;
         if others.is_empty() {
-            primary_state.lease = primary_state.sent;
+            primary.lease = primary.requested_lease;
         }
         others
             .into_iter()
@@ -174,7 +172,6 @@ impl Osd {
         ctx.set_timer(duration / 2, Timer::Lease(pg_id, interval_start));
     }
 
-    /// Handles a replica's acknowledgment of the lease.
     pub(super) fn handle_lease_ack(
         &mut self,
         from: u32,
@@ -185,11 +182,11 @@ impl Osd {
         let now = ctx.elapsed();
         let Some(pg) = self.groups.get_mut(&pg_id) else { return };
         let others = pg.acting.get(1..).unwrap_or_default().to_vec();
-        let Some((_, primary_state)) = pg.primary_mut() else { return };
-        let had_expired = now > primary_state.lease;
-        primary_state.agreed.insert(from, until);
-        let min_acked = others.iter().map(|osd| primary_state.agreed.get(osd).copied().unwrap_or(0)).min();
-        primary_state.lease = min_acked.unwrap_or(primary_state.sent).min(primary_state.sent);
+        let Some((_, primary)) = pg.primary_mut() else { return };
+        let had_expired = now > primary.lease;
+        primary.acked_leases.insert(from, until);
+        let min_acked = others.iter().map(|osd| primary.acked_leases.get(osd).copied().unwrap_or(0)).min();
+        primary.lease = min_acked.unwrap_or(primary.requested_lease).min(primary.requested_lease);
         if had_expired {
             self.serve_waiting_ops(pg_id, ctx);
         }

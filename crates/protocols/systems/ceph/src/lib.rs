@@ -16,6 +16,10 @@
 //! - **Repair** (`repair`): recovery copies the objects that the log names. An OSD whose log is too short gets the whole group
 //!   (backfill), while others serve in its place (`pg_temp`). An OSD leads one repair at a time and takes part in one other. After
 //!   10 min down it is marked out, and CRUSH gives its groups to other OSDs.
+//!
+//! An OSD (object storage daemon) manages one disk. It is "up" while it runs, and "in" while CRUSH may assign data to
+//! it. A placement group (PG) is a set of objects that share their OSDs. An "interval" is a range of map epochs in which
+//! a PG's OSDs do not change.
 
 mod aliases;
 mod capabilities;
@@ -89,7 +93,6 @@ pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
     ])
     .with_actions(&[HarmfulAction::new("mark_out", Harm::Removes)]);
 
-/// Ceph.
 pub static CEPH: Algorithm = Algorithm {
     id: "ceph",
     semantics: 4,
@@ -123,7 +126,6 @@ pub static CEPH: Algorithm = Algorithm {
     ..Algorithm::DEFAULTS
 };
 
-/// The pool's number.
 const POOL: u32 = 1;
 
 /// A placement group's name, as Ceph writes it: pool and number.
@@ -134,52 +136,53 @@ fn pg_name(group: u32) -> String {
 /// The settings and cluster layout, shared by all nodes.
 #[derive(Debug)]
 pub struct Plan {
-    /// Settings.
     pub config: Config,
-    /// The number of OSDs.
     pub osds: u32,
-    /// The host of each OSD.
     pub hosts: Vec<u32>,
-    /// The rack of each OSD.
     pub racks: Vec<u32>,
     /// The capacity of each OSD, in objects.
-    pub room: Vec<u64>,
-    /// The CRUSH hierarchy.
+    pub capacities: Vec<u64>,
     pub crush: Crush,
-    /// The monitors.
     pub monitor: NodeId,
-    /// The initial objects of each placement group.
     initial_keys: Vec<Vec<u64>>,
+}
+
+/// Returns the host and the rack of each OSD. There are at least three hosts. Topology zones become racks, and without
+/// zones the hosts are spread evenly across the racks.
+fn hosts_and_racks(setup: &Setup, config: &Config) -> (Vec<u32>, Vec<u32>) {
+    let osds = setup.nodes;
+    let per_host = config.per_host.min(osds / 3).max(1);
+    if setup.zones.is_empty() {
+        let host_count = osds.div_ceil(per_host);
+        let rack_of = |host: u32| host * config.racks.min(host_count) / host_count;
+        return (0..osds).map(|osd| (osd / per_host, rack_of(osd / per_host))).unzip();
+    }
+    let (mut hosts, mut racks, mut zones) = (Vec::new(), Vec::new(), Vec::new());
+    // The host that each zone is filling, and the number of disks on it.
+    let mut open_hosts = Map::<u16, (u32, u32)>::new();
+    let mut next_host = 0;
+    for osd in 0..osds {
+        let zone = setup.meta(format!("n{}", osd + 1), 0).zone;
+        if !zones.contains(&zone) {
+            zones.push(zone);
+        }
+        let (host, disks_on_host) = open_hosts.get_or_insert_with(zone, || (0, per_host));
+        if *disks_on_host == per_host {
+            (*host, *disks_on_host) = (next_host, 0);
+            next_host += 1;
+        }
+        *disks_on_host += 1;
+        hosts.push(*host);
+        racks.push(zones.iter().position(|other| *other == zone).unwrap_or(0) as u32);
+    }
+    (hosts, racks)
 }
 
 impl Plan {
     fn new(setup: &Setup) -> Self {
         let (config, osds) = (Config::of(&setup.settings), setup.nodes);
-        // There are at least three hosts. Topology zones become racks. Without zones, hosts are spread evenly
-        // across racks.
-        let per_host = config.per_host.min(osds / 3).max(1);
-        let zone = |osd: u32| setup.meta(format!("n{}", osd + 1), 0).zone;
-        let (mut hosts, mut racks, mut zones) = (Vec::new(), Vec::new(), Vec::new());
-        let (host_count, mut host, mut open_hosts) =
-            (osds.div_ceil(per_host), 0, Map::<u16, (u32, u32)>::new());
-        for osd in 0..osds {
-            if setup.zones.is_empty() {
-                hosts.push(osd / per_host);
-                racks.push(osd / per_host * config.racks.min(host_count) / host_count);
-                continue;
-            }
-            let zone = zone(osd);
-            if !zones.contains(&zone) {
-                zones.push(zone);
-            }
-            let (current_host, disks_on_host) = open_hosts.get_or_insert_with(zone, || (0, per_host));
-            if *disks_on_host == per_host {
-                (*current_host, *disks_on_host, host) = (host, 0, host + 1);
-            }
-            *disks_on_host += 1;
-            hosts.push(*current_host);
-            racks.push(zones.iter().position(|other| *other == zone).unwrap_or(0) as u32);
-        }
+
+        let (hosts, racks) = hosts_and_racks(setup, &config);
         let weight = |osd: u32| Config::of(setup.settings_of(&format!("n{}", osd + 1))).weight;
         let weights: Vec<f64> = (0..osds).map(weight).collect();
         let fixed = |weight: f64| (weight * f64::from(crush::ONE)) as u32;
@@ -191,7 +194,7 @@ impl Plan {
             osds,
             hosts,
             racks,
-            room,
+            capacities: room,
             crush: Crush::new(&disks),
             monitor: NodeId(osds),
             initial_keys,
@@ -205,7 +208,6 @@ impl Plan {
         plan
     }
 
-    /// The placement group of an object.
     pub fn group(&self, key: u64) -> u32 {
         hash::stable_mod(hash::object_hash(names::raw_key(key).as_bytes()), self.config.pgs)
     }
@@ -222,15 +224,13 @@ impl Plan {
     }
 }
 
-/// Timers. Those for a placement group carry its ID and the first epoch of its interval.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
     /// An OSD pings the others.
-    Beat,
-    /// An OSD's periodic checks.
+    Heartbeat,
     Tick,
     /// The periodic checks of the monitors or a client.
-    Slow,
+    SlowTick,
     /// The monitors propose the next map.
     Propose,
     /// A primary renews its lease: `(PG, first epoch of its interval)`.
@@ -238,9 +238,9 @@ pub enum Timer {
     /// The previous primary's lease has expired: `(PG, first epoch of its interval)`.
     Readable(u32, u32),
     /// A primary retries a backfill whose target was too full: `(PG, first epoch of its interval)`.
-    Retry(u32, u32),
+    RetryBackfill(u32, u32),
     /// A client reconnects to this OSD.
-    Again(u32),
+    Reconnect(u32),
 }
 
 roles! {
@@ -260,8 +260,10 @@ fn warnings(setup: &Setup) -> Vec<Text> {
     let plan = Plan::new(setup);
     let (maps, required) = (Maps::new(&plan), plan.config.required_copies());
     let placed = (0..plan.config.pgs).map(|group| maps.last().up(group).len() as u32).min().unwrap_or(0);
-    let warning = || Text::new("ceph-warning-min-size").with("required", required).with("placed", placed);
-    (placed < required).then(warning).into_iter().collect()
+    if placed >= required {
+        return Vec::new();
+    }
+    vec![Text::new("ceph-warning-min-size").with("required", required).with("placed", placed)]
 }
 
 /// Builds the cluster with its concrete type, so that tests can inspect the nodes.

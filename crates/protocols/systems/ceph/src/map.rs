@@ -35,39 +35,39 @@ impl Fullness {
     }
 }
 
-/// An OSD's entry in the map.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct OsdState {
-    /// Whether it is marked up.
     pub up: bool,
     /// Its reweight value: `ONE` if it is in, or 0 if it is out.
-    pub taken: u32,
+    pub reweight: u32,
     /// Whether the monitors marked it out automatically, in which case they mark it in when it boots.
     pub auto_out: bool,
     /// The epoch in which it was last marked up.
     pub up_from: u32,
     /// The last epoch in which it is known to have been alive as a primary.
     pub up_thru: u32,
-    /// The incarnation of its process.
-    pub life: u32,
+    pub incarnation: u32,
     /// Whether its process is known to be gone, so that it cannot serve stale reads.
     pub dead: bool,
-    /// How full its disk is.
     pub full: Fullness,
+}
+
+impl OsdState {
+    /// Whether CRUSH may assign data to it.
+    pub fn is_in(&self) -> bool {
+        self.reweight > 0
+    }
 }
 
 /// One epoch of the map.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OsdMap {
-    /// Its number.
     pub epoch: u32,
-    /// All OSDs.
     pub osds: Vec<OsdState>,
     /// `pg_temp`: temporary acting sets for PGs whose up set is still catching up.
     pub temp: Map<u32, Vec<u32>>,
     /// The pool's full flag, which blocks writes.
     pub full: bool,
-    /// The CRUSH result for each PG.
     crush_result: Arc<[Vec<u32>]>,
 }
 
@@ -75,11 +75,11 @@ impl OsdMap {
     fn first(plan: &Plan) -> Self {
         let fresh = OsdState {
             up: true,
-            taken: ONE,
+            reweight: ONE,
             auto_out: false,
             up_from: 1,
             up_thru: 1,
-            life: 0,
+            incarnation: 0,
             dead: false,
             full: Fullness::Room,
         };
@@ -89,7 +89,7 @@ impl OsdMap {
     }
 
     fn place(plan: &Plan, osds: &[OsdState]) -> Arc<[Vec<u32>]> {
-        let reweights: Vec<u32> = osds.iter().map(|osd| osd.taken).collect();
+        let reweights: Vec<u32> = osds.iter().map(|osd| osd.reweight).collect();
         (0..plan.config.pgs).map(|pg| plan.place(pg, &reweights)).collect()
     }
 
@@ -100,9 +100,9 @@ impl OsdMap {
 
     /// Recomputes the full flag, and the placement if an OSD was marked in or out since `before`.
     pub(super) fn recompute(&mut self, plan: &Plan, before: &Self) {
-        let full = |osd: &OsdState| osd.up && osd.taken > 0 && osd.full == Fullness::Full;
+        let full = |osd: &OsdState| osd.up && osd.is_in() && osd.full == Fullness::Full;
         self.full = self.osds.iter().any(full);
-        if self.osds.iter().zip(&before.osds).any(|(new, old)| new.taken != old.taken) {
+        if self.osds.iter().zip(&before.osds).any(|(new, old)| new.reweight != old.reweight) {
             self.crush_result = Self::place(plan, &self.osds);
         }
     }
@@ -120,7 +120,6 @@ impl OsdMap {
         moved as f64 / total.max(1) as f64
     }
 
-    /// Whether an OSD is up.
     pub fn is_up(&self, osd: u32) -> bool {
         self.osds.get(osd as usize).is_some_and(|osd| osd.up)
     }
@@ -144,14 +143,11 @@ impl OsdMap {
 /// A range of epochs in which a PG's up and acting sets did not change.
 #[derive(Clone, Debug)]
 pub struct Interval {
-    /// The first epoch.
     pub first: u32,
-    /// The last epoch.
     pub last: u32,
-    /// The acting set.
     pub acting: Vec<u32>,
     /// Whether the PG may have accepted writes (`maybe_went_rw`).
-    pub wrote: bool,
+    pub maybe_went_rw: bool,
 }
 
 /// All epochs so far, as the monitors keep them.
@@ -175,12 +171,10 @@ impl Maps {
         Self(self.0.iter().cloned().chain([Arc::new(next)]).collect())
     }
 
-    /// The latest map.
     pub fn last(&self) -> &OsdMap {
         &self.0[self.0.len() - 1]
     }
 
-    /// The latest epoch.
     pub fn epoch(&self) -> u32 {
         self.last().epoch
     }
@@ -200,7 +194,7 @@ impl Maps {
                 .last()
                 .is_none_or(|(interval, previous_up)| interval.acting != acting || *previous_up != up)
             {
-                intervals.push((Interval { first: map.epoch, last: 0, acting, wrote: false }, up));
+                intervals.push((Interval { first: map.epoch, last: 0, acting, maybe_went_rw: false }, up));
             }
             let Some((interval, _)) = intervals.last_mut() else { continue };
             interval.last = map.epoch;
@@ -208,7 +202,7 @@ impl Maps {
             let has_up_thru =
                 primary.is_some_and(|osd| osd.up_thru >= interval.first && osd.up_from <= interval.first);
             let has_min_size = interval.acting.len() >= min_size as usize;
-            interval.wrote =
+            interval.maybe_went_rw =
                 has_min_size && (has_up_thru || (interval.first..=interval.last).contains(&clean));
         }
         intervals.into_iter().map(|(interval, _)| interval).collect()

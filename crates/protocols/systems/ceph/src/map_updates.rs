@@ -46,7 +46,7 @@ impl Osd {
                 }
                 let pg = self.groups.get_or_insert_with(pg_id, || Pg::new(PgCopy::default()));
                 if pg.up != up || pg.acting != acting {
-                    (pg.up, pg.acting, pg.since) = (up, acting, map.epoch);
+                    (pg.up, pg.acting, pg.interval_start) = (up, acting, map.epoch);
                     if !changed.contains(&pg_id) {
                         changed.push(pg_id);
                     }
@@ -57,13 +57,14 @@ impl Osd {
         self.disk.write(Write::Maps(maps.clone()), ctx);
         self.after_sync(AfterSync::Nothing, ctx);
         let state = maps.last().osds[self.me as usize];
-        let up = state.up && state.life == ctx.incarnation();
+        let up = state.up && state.incarnation == ctx.incarnation();
         if !up && !self.booting {
             ctx.notable(|| Text::new("ceph-wrongly-down").with("epoch", maps.epoch()));
             self.heartbeats.clear();
             self.was_wrongly_marked_down = true;
         }
-        let was_booting = std::mem::replace(&mut self.booting, !up);
+        let was_booting = self.booting;
+        self.booting = !up;
         if up {
             (self.was_wrongly_marked_down, self.boot_sent) = (false, None);
             if was_booting {
@@ -74,7 +75,7 @@ impl Osd {
             self.recheck_peering(ctx);
             self.grant_reservations(ctx);
         } else {
-            self.groups.iter_mut().for_each(|(_, pg)| pg.part = PgRole::Stray);
+            self.groups.iter_mut().for_each(|(_, pg)| pg.role = PgRole::Stray);
             self.local_reservations.clear();
             self.remote_reservations.clear();
         }
@@ -95,8 +96,15 @@ impl Osd {
             let objects: Map<u64, (Version, u64)> = plan.initial_objects(pg_id);
             let base = Version { epoch: 1, number: objects.len() as u64 };
             let history = History { started: 1, clean: 1 };
-            let copy =
-                PgCopy { exists: true, base, objects, whole: true, started: 1, history, ..PgCopy::default() };
+            let copy = PgCopy {
+                exists: true,
+                base,
+                objects,
+                complete: true,
+                started: 1,
+                history,
+                ..PgCopy::default()
+            };
             self.disk.write(Write::Group(pg_id, Arc::new(copy.clone())), ctx);
             let lease = plan.config.read_lease();
             let role = if up.first() == Some(&self.me) {
@@ -116,7 +124,7 @@ impl Osd {
             let since = 1;
             self.groups.insert(
                 pg_id,
-                Pg { since, acting: up.clone(), up, part: role, readable: lease, ..Pg::new(copy) },
+                Pg { interval_start: since, acting: up.clone(), up, role, readable: lease, ..Pg::new(copy) },
             );
         }
         self.disk.write(Write::Maps(maps), ctx);

@@ -15,12 +15,11 @@ pub struct Op {
     pub number: u64,
     /// The epoch of the client's map.
     pub epoch: u32,
-    /// The object.
     pub key: u64,
     /// The value to write, or `None` for a read.
     pub value: Option<u64>,
     /// Whether this may be a retry.
-    pub again: bool,
+    pub is_retry: bool,
 }
 
 /// A part of a log.
@@ -39,17 +38,13 @@ pub struct Log {
 /// A step in reserving one of an OSD's slots for recovery or backfill.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Reserve {
-    /// Requests a slot.
     Request,
-    /// Grants the slot.
     Grant,
     /// Refuses because the disk is too full.
     Reject,
-    /// Frees the slot.
     Release,
 }
 
-/// The progress of a backfill.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Progress {
     /// The share copied so far, in thousandths.

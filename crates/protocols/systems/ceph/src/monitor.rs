@@ -31,7 +31,6 @@ const RECIPIENT: Purpose = Purpose::named("ceph.told");
 /// The id of the action that rebuilds the monitors' store.
 pub(super) const REBUILD: &str = "rebuild_store";
 
-/// The condition of the monitors' store.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum StoreState {
     Intact,
@@ -51,7 +50,7 @@ pub struct Monitor {
     pending_map: Option<Box<OsdMap>>,
     /// The maps including the new epoch, while that epoch is being committed.
     committing: Option<Maps>,
-    /// The effect says whether the write was that of a new epoch.
+    /// A pending sync carries `true` if it commits a new epoch, which is published when the sync completes.
     disk: Durable<bool, Write>,
     /// Failure reports: for each suspect OSD, its reporters and the time at which the silence began.
     failure_reports: Map<u32, Map<u32, Nanos>>,
@@ -96,7 +95,7 @@ impl Monitor {
         self.store = StoreState::Intact;
         self.down_since = (0..self.plan.osds).filter(|osd| !map.is_up(*osd)).map(|osd| (osd, now)).collect();
         self.beacons = (0..self.plan.osds).map(|osd| (osd, now)).collect();
-        ctx.set_timer(self.plan.config.monitor_tick_interval(), Timer::Slow);
+        ctx.set_timer(self.plan.config.monitor_tick_interval(), Timer::SlowTick);
     }
 
     /// Writes the maps to a store that is empty.
@@ -195,7 +194,7 @@ impl Monitor {
     fn boot(&mut self, osd: u32, incarnation: u32, ctx: &mut Ctx<'_, Member>) {
         self.beacons.insert(osd, ctx.elapsed());
         let state = self.newest().osds[osd as usize];
-        if state.up && state.life == incarnation {
+        if state.up && state.incarnation == incarnation {
             return self.send_map(osd, ctx);
         }
         self.waiting_for_map.add(osd);
@@ -204,13 +203,13 @@ impl Monitor {
         let epoch = pending_map.epoch;
         let state = &mut pending_map.osds[osd as usize];
         if state.up || was_up {
-            (state.up, state.dead) = (false, state.life != incarnation);
+            (state.up, state.dead) = (false, state.incarnation != incarnation);
             self.pending_boots.insert(osd, incarnation);
             return;
         }
-        (state.up, state.dead, state.life, state.up_from) = (true, false, incarnation, epoch);
-        if std::mem::take(&mut state.auto_out) {
-            state.taken = ONE;
+        (state.up, state.dead, state.incarnation, state.up_from) = (true, false, incarnation, epoch);
+        if state.auto_out {
+            (state.auto_out, state.reweight) = (false, ONE);
         }
         ctx.notable(|| Text::new("ceph-boots").with("osd", NodeId(osd)));
     }
@@ -248,8 +247,8 @@ impl Monitor {
     pub(crate) fn out_timer_start(&self, osd: u32) -> Option<Nanos> {
         let may_mark_out = self.plan.config.marks_out
             && !self.is_rack_down(osd)
-            && self.meets_ratio(MIN_IN_PERCENT, |osd| osd.taken > 0);
-        self.down_since.get(&osd).copied().filter(|_| may_mark_out)
+            && self.meets_ratio(MIN_IN_PERCENT, |osd| osd.is_in());
+        if may_mark_out { self.down_since.get(&osd).copied() } else { None }
     }
 
     /// Whether the monitors have a store, without which they cannot run.
@@ -271,18 +270,24 @@ impl Monitor {
         &mut self,
         from: u32,
         osd: u32,
-        since: u32,
+        up_from: u32,
         silence: Option<Nanos>,
         ctx: &mut Ctx<'_, Member>,
     ) {
         let is_current =
-            self.newest().osds.get(osd as usize).is_some_and(|state| state.up && state.up_from == since);
+            self.newest().osds.get(osd as usize).is_some_and(|state| state.up && state.up_from == up_from);
         if !is_current || !self.newest().is_up(from) {
             return;
         }
         self.waiting_for_map.add(from);
         match silence {
-            None => drop(self.failure_reports.get_mut(&osd).map(|reporter| reporter.remove(&from))),
+            // The report is withdrawn.
+            None => {
+                if let Some(reporters) = self.failure_reports.get_mut(&osd) {
+                    reporters.remove(&from);
+                }
+            }
+            // The connection was refused, so the process is gone.
             Some(0) => {
                 self.mark_down(osd, true, Text::new("ceph-down-refuses").with("by", NodeId(from)), ctx)
             }
@@ -303,9 +308,10 @@ impl Monitor {
             live_reports.clone().map(|(reporter, _)| (self.plan.hosts[*reporter as usize], ())).collect();
         let since = live_reports.clone().map(|(_, since)| *since).max().unwrap_or(now);
         let reporter = live_reports.map(|(reporter, _)| *reporter).next_back();
-        if let Some(reporter) = reporter.filter(|_| {
-            hosts.len() >= MIN_DOWN_REPORTERS && now - since >= self.plan.config.heartbeat_grace()
-        }) {
+        if let Some(reporter) = reporter
+            && hosts.len() >= MIN_DOWN_REPORTERS
+            && now - since >= self.plan.config.heartbeat_grace()
+        {
             let grace = Arg::Time(self.plan.config.heartbeat_grace());
             let note = Text::new("ceph-down-silent").with("by", NodeId(reporter)).with("time", grace);
             self.mark_down(osd, false, note, ctx);
@@ -341,16 +347,16 @@ impl Monitor {
                 self.down_since.insert(osd, now);
                 continue;
             }
-            let is_in = self.newest().osds[osd as usize].taken > 0;
+            let is_in = self.newest().osds[osd as usize].is_in();
             let is_due = self.plan.config.marks_out && now - since >= self.plan.config.down_out_interval();
-            if is_due && is_in && self.meets_ratio(MIN_IN_PERCENT, |osd| osd.taken > 0) {
+            if is_due && is_in && self.meets_ratio(MIN_IN_PERCENT, |osd| osd.is_in()) {
                 let state = &mut self.pending_map_mut(ctx).osds[osd as usize];
-                (state.taken, state.auto_out) = (0, true);
+                (state.reweight, state.auto_out) = (0, true);
                 let interval = Arg::Time(self.plan.config.down_out_interval());
                 ctx.notable(|| Text::new("ceph-out").with("osd", NodeId(osd)).with("time", interval));
             }
         }
-        ctx.set_timer(self.plan.config.monitor_tick_interval(), Timer::Slow);
+        ctx.set_timer(self.plan.config.monitor_tick_interval(), Timer::SlowTick);
     }
 }
 
@@ -412,8 +418,8 @@ impl Role<Member> for Monitor {
                 let temp = &mut self.pending_map_mut(ctx).temp;
                 if osds.is_empty() { drop(temp.remove(&pg)) } else { drop(temp.insert(pg, osds)) }
             }
-            Ceph::Failure(osd, since, silence) => {
-                self.handle_failure_report(from.0, osd, since, silence, ctx)
+            Ceph::Failure(osd, up_from, silence) => {
+                self.handle_failure_report(from.0, osd, up_from, silence, ctx)
             }
             Ceph::Full(full) if self.newest().osds[from.index()].full != full => {
                 self.pending_map_mut(ctx).osds[from.index()].full = full;
@@ -421,7 +427,7 @@ impl Role<Member> for Monitor {
             }
             Ceph::Command(osd, is_in) => {
                 let state = &mut self.pending_map_mut(ctx).osds[osd as usize];
-                (state.taken, state.auto_out) = (if is_in { ONE } else { 0 }, false);
+                (state.reweight, state.auto_out) = (if is_in { ONE } else { 0 }, false);
                 ctx.notable(|| {
                     Text::new(if is_in { "ceph-in" } else { "ceph-out-by-hand" }).with("osd", NodeId(osd))
                 });
@@ -434,11 +440,11 @@ impl Role<Member> for Monitor {
         self.disk.retry(ctx);
         match timer {
             Timer::Propose => self.propose(ctx),
-            Timer::Slow if self.store == StoreState::Rebuilding => {
+            Timer::SlowTick if self.store == StoreState::Rebuilding => {
                 ctx.notable(|| Text::new("ceph-store-rebuilt").with("epoch", self.maps.epoch()));
                 self.create_store(ctx);
             }
-            Timer::Slow => self.tick(ctx),
+            Timer::SlowTick => self.tick(ctx),
             _ => {}
         }
     }
@@ -455,7 +461,7 @@ impl Role<Member> for Monitor {
         }
         self.store = StoreState::Rebuilding;
         ctx.send_all((0..self.plan.osds).map(NodeId), &Envelope::Server(Ceph::Subscribe(0, false)));
-        ctx.set_timer(self.plan.config.monitor_tick_interval(), Timer::Slow);
+        ctx.set_timer(self.plan.config.monitor_tick_interval(), Timer::SlowTick);
         true
     }
 
@@ -464,7 +470,7 @@ impl Role<Member> for Monitor {
         let osds = map
             .osds
             .iter()
-            .map(|osd| u64::from(osd.up) | u64::from(osd.taken) << 1 | u64::from(osd.up_thru) << 32);
+            .map(|osd| u64::from(osd.up) | u64::from(osd.reweight) << 1 | u64::from(osd.up_thru) << 32);
         let counts = [self.failure_reports.len(), self.down_since.len(), self.subscriptions.len()]
             .map(|count| count as u64);
         Digest::new().all(osds).all(counts).add(u64::from(map.epoch)).add(map.temp.len() as u64).end()

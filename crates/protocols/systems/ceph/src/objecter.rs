@@ -34,15 +34,14 @@ pub struct PendingOp {
 #[derive(Clone, Debug)]
 pub struct Objecter {
     pub(super) plan: Arc<Plan>,
-    /// The maps that it knows.
     pub maps: Option<Maps>,
     /// The pending operations, by number.
-    pub open: Map<u64, PendingOp>,
+    pub pending: Map<u64, PendingOp>,
 }
 
 impl Objecter {
     pub(super) fn new(plan: Arc<Plan>) -> Self {
-        Self { plan, maps: None, open: Map::new() }
+        Self { plan, maps: None, pending: Map::new() }
     }
 
     /// Subscribes to the next map, or to all future maps while the pool is full.
@@ -59,24 +58,25 @@ impl Objecter {
             return request.reply(Answer::Refused(Cause::Error), ctx);
         }
         let now = ctx.elapsed();
-        self.open.retain(|_, pending| pending.deadline > now);
+        self.pending.retain(|_, pending| pending.deadline > now);
         let deadline = if request.patience == 0 { Nanos::MAX } else { now.saturating_add(request.patience) };
         let pending =
             PendingOp { request, deadline, target: None, sent_at: 0, is_retry: request.attempt > 0 };
-        self.open.insert(operation.number, pending);
+        self.pending.insert(operation.number, pending);
         self.send_op(operation.number, ctx);
     }
 
     /// Sends an operation to the primary of its object's group.
     fn send_op(&mut self, number: u64, ctx: &mut Ctx<'_, Member>) {
-        let (Some(pending), Some(maps)) = (self.open.get_mut(&number), &self.maps) else { return };
+        let (Some(pending), Some(maps)) = (self.pending.get_mut(&number), &self.maps) else { return };
         let (operation, map) = (pending.request.operation, maps.last());
         let value = (operation.function == Function::Write).then_some(operation.value);
         let is_paused = map.full && value.is_some();
-        pending.target = map.acting(self.plan.group(operation.key)).first().copied().filter(|_| !is_paused);
+        let primary = map.acting(self.plan.group(operation.key)).first().copied();
+        pending.target = if is_paused { None } else { primary };
         let Some(target) = pending.target else { return self.subscribe(ctx) };
         pending.sent_at = ctx.elapsed();
-        let op = Op { number, epoch: map.epoch, key: operation.key, value, again: pending.is_retry };
+        let op = Op { number, epoch: map.epoch, key: operation.key, value, is_retry: pending.is_retry };
         pending.is_retry = true;
         ctx.send(NodeId(target), Envelope::Server(Ceph::Op(op)));
     }
@@ -89,7 +89,7 @@ impl Objecter {
         let full_flag_changed =
             self.maps.as_ref().is_some_and(|current| current.last().full != maps.last().full);
         let now = ctx.elapsed();
-        self.open.retain(|_, pending| pending.deadline > now);
+        self.pending.retain(|_, pending| pending.deadline > now);
         let map = maps.last();
         let needs_resend = |pending: &PendingOp| {
             let operation = pending.request.operation;
@@ -99,7 +99,7 @@ impl Objecter {
                 || full_flag_changed && operation.function == Function::Write
         };
         let to_resend: Vec<u64> = self
-            .open
+            .pending
             .iter()
             .filter(|(_, pending)| needs_resend(pending))
             .map(|(number, _)| *number)
@@ -117,7 +117,7 @@ pub(super) fn redirect_to_library(request: &Request, ctx: &mut Ctx<'_, Member>) 
 impl Role<Member> for Objecter {
     fn start(&mut self, _: &super::Disk, ctx: &mut Ctx<'_, Member>) {
         self.subscribe(ctx);
-        ctx.set_timer(self.plan.config.monitor_tick_interval(), Timer::Slow);
+        ctx.set_timer(self.plan.config.monitor_tick_interval(), Timer::SlowTick);
     }
 
     fn receive(&mut self, _: NodeId, message: Envelope<Ceph>, ctx: &mut Ctx<'_, Member>) {
@@ -125,7 +125,7 @@ impl Role<Member> for Objecter {
             Envelope::Client(ClientMessage::Request(request)) => self.submit(request, ctx),
             Envelope::Server(Ceph::Map(maps)) => self.handle_osd_map(maps, ctx),
             Envelope::Server(Ceph::Answer(number, value)) => {
-                if let Some(pending) = self.open.remove(&number) {
+                if let Some(pending) = self.pending.remove(&number) {
                     pending.request.reply(Answer::Ok(value), ctx);
                 }
             }
@@ -135,20 +135,20 @@ impl Role<Member> for Objecter {
 
     fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_, Member>) {
         let now = ctx.elapsed();
-        self.open.retain(|_, pending| pending.deadline > now);
+        self.pending.retain(|_, pending| pending.deadline > now);
         match timer {
-            Timer::Slow => {
+            Timer::SlowTick => {
                 // An OSD that has not replied for 10 s may no longer be the primary.
                 let is_laggy = |pending: &PendingOp| {
                     pending.target.is_none() || now - pending.sent_at >= self.plan.config.resend_interval()
                 };
-                if self.maps.is_none() || self.open.values().any(is_laggy) {
+                if self.maps.is_none() || self.pending.values().any(is_laggy) {
                     self.subscribe(ctx);
                 }
-                ctx.set_timer(self.plan.config.monitor_tick_interval(), Timer::Slow);
+                ctx.set_timer(self.plan.config.monitor_tick_interval(), Timer::SlowTick);
             }
-            Timer::Again(osd) => {
-                let lost = self.open.iter().filter(|(_, pending)| pending.target == Some(osd));
+            Timer::Reconnect(osd) => {
+                let lost = self.pending.iter().filter(|(_, pending)| pending.target == Some(osd));
                 let lost: Vec<u64> = lost.map(|(number, _)| *number).collect();
                 lost.into_iter().for_each(|number| self.send_op(number, ctx));
             }
@@ -158,15 +158,15 @@ impl Role<Member> for Objecter {
 
     /// Asks for a newer map after losing the connection to an OSD, and reconnects after `ms_initial_backoff`.
     fn connection_lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Member>) {
-        if peer != self.plan.monitor && self.open.values().any(|pending| pending.target == Some(peer.0)) {
+        if peer != self.plan.monitor && self.pending.values().any(|pending| pending.target == Some(peer.0)) {
             self.subscribe(ctx);
-            ctx.set_timer(200 * MILLISECOND, Timer::Again(peer.0));
+            ctx.set_timer(200 * MILLISECOND, Timer::Reconnect(peer.0));
         }
     }
 
     fn digest(&self) -> u64 {
         let pending = self
-            .open
+            .pending
             .iter()
             .flat_map(|(number, pending)| [*number, u64::from(pending.target.unwrap_or(u32::MAX))]);
         Digest::new().all(pending).add(self.maps.as_ref().map_or(0, |maps| u64::from(maps.epoch()))).end()

@@ -24,22 +24,44 @@ use netsplit_parts::host::Envelope;
 /// The step to take when a disk write is durable. `interval_start` is the first epoch of the PG's interval.
 #[derive(Clone, Copy, Debug)]
 pub enum AfterSync {
-    /// Nothing.
     Nothing,
     /// The primary has stored a client's write.
-    PrimaryWrite { pg_id: u32, interval_start: u32, version: Version },
+    PrimaryWrite {
+        pg_id: u32,
+        interval_start: u32,
+        version: Version,
+    },
     /// A replica has stored a client's write.
-    ReplicaWrite { pg_id: u32, interval_start: u32, version: Version },
-    /// The primary has stored its activation.
-    PrimaryActivation { pg_id: u32, interval_start: u32 },
-    /// A replica has stored its activation.
-    ReplicaActivation { pg_id: u32, interval_start: u32 },
+    ReplicaWrite {
+        pg_id: u32,
+        interval_start: u32,
+        version: Version,
+    },
+    PrimaryActivation {
+        pg_id: u32,
+        interval_start: u32,
+    },
+    ReplicaActivation {
+        pg_id: u32,
+        interval_start: u32,
+    },
     /// A replica has stored a pushed object.
-    Pushed { pg_id: u32, interval_start: u32, key: u64 },
+    Pushed {
+        pg_id: u32,
+        interval_start: u32,
+        key: u64,
+    },
     /// The primary has stored an object that it pulled.
-    Pulled { pg_id: u32, interval_start: u32, key: u64 },
+    Pulled {
+        pg_id: u32,
+        interval_start: u32,
+        key: u64,
+    },
     /// A backfill target has stored the whole PG.
-    Backfilled { pg_id: u32, interval_start: u32 },
+    Backfilled {
+        pg_id: u32,
+        interval_start: u32,
+    },
 }
 
 /// A primary's request for one of this OSD's recovery or backfill slots.
@@ -50,19 +72,16 @@ pub(super) struct RemoteReservation {
     pub is_granted: bool,
 }
 
-/// An OSD.
 #[derive(Clone, Debug)]
 pub struct Osd {
     pub(super) plan: Arc<Plan>,
     pub(super) me: u32,
-    /// The maps that it knows.
     pub maps: Maps,
     /// The placement groups that it stores or is assigned to.
     pub groups: Map<u32, Pg>,
     pub(super) disk: Durable<AfterSync, Write>,
     /// Whether this incarnation is waiting to be marked up. It serves no requests until then.
     pub booting: bool,
-    /// Whether it was wrongly marked down.
     pub(super) was_wrongly_marked_down: bool,
     pub(super) heartbeats: Map<u32, HeartbeatInfo>,
     /// Messages that are waiting for a newer map.
@@ -78,7 +97,6 @@ pub struct Osd {
     session_lost: bool,
     /// When it sent the boot message that is still unanswered.
     pub(super) boot_sent: Option<Nanos>,
-    /// When it last sent a beacon.
     pub(super) beacon_sent: Nanos,
     /// The time since which it has been waiting for a sync, with none completing.
     pub(super) syncing_since: Option<Nanos>,
@@ -86,7 +104,6 @@ pub struct Osd {
     pub(super) local_reservations: Vec<u32>,
     /// The reservations of other primaries, with the granted ones first.
     pub(super) remote_reservations: Vec<RemoteReservation>,
-    /// Requests answered.
     pub served: u64,
     /// The number of requests received for PGs that it is not the primary of.
     pub misrouted: u64,
@@ -134,7 +151,7 @@ impl Osd {
     /// Writes a whole PG to disk, and continues with `action` once it is durable.
     pub(super) fn persist_pg(&mut self, pg_id: u32, action: AfterSync, ctx: &mut Ctx<'_, Member>) {
         if let Some(pg) = self.groups.get(&pg_id) {
-            self.disk.write(Write::Group(pg_id, Arc::new(pg.held.clone())), ctx);
+            self.disk.write(Write::Group(pg_id, Arc::new(pg.copy.clone())), ctx);
         }
         self.after_sync(action, ctx);
     }
@@ -158,7 +175,9 @@ impl Osd {
         else {
             return;
         };
-        let Some(pg) = self.groups.get(&pg_id).filter(|pg| pg.since == interval_start) else { return };
+        let Some(pg) = self.groups.get(&pg_id).filter(|pg| pg.interval_start == interval_start) else {
+            return;
+        };
         let primary = pg.acting.first().copied().unwrap_or(self.me);
         match action {
             AfterSync::PrimaryWrite { version, .. } => self.on_write_durable(self.me, pg_id, version, ctx),
@@ -210,7 +229,9 @@ impl Osd {
             _ if self.booting => {}
             Ceph::Op(op) => self.handle_op(from, op, ctx),
             Ceph::Pg(pg_id, peer_epoch, pg_message) => match self.groups.get(&pg_id) {
-                Some(pg) if peer_epoch >= pg.since => self.handle_pg_message(from.0, pg_id, pg_message, ctx),
+                Some(pg) if peer_epoch >= pg.interval_start => {
+                    self.handle_pg_message(from.0, pg_id, pg_message, ctx)
+                }
                 None if matches!(pg_message, PgMessage::Query(..)) => {
                     self.send_pg_message(from.0, pg_id, PgMessage::Notify(Info::default()), ctx);
                 }
@@ -243,10 +264,13 @@ impl Osd {
         }
     }
 
-    /// How full its disk is.
+    pub(super) fn object_count(&self) -> usize {
+        self.groups.values().map(|pg| pg.copy.objects.len()).sum()
+    }
+
     pub fn fullness(&self) -> Fullness {
-        let objects: usize = self.groups.values().map(|pg| pg.held.objects.len()).sum();
-        let full = Fullness::of(objects as u64, self.plan.room[self.me as usize]);
+        let objects = self.object_count();
+        let full = Fullness::of(objects as u64, self.plan.capacities[self.me as usize]);
         if self.disk.refused_writes() > 0 { Fullness::Full } else { full }
     }
 
@@ -296,7 +320,7 @@ impl Role<Member> for Osd {
         for (pg_id, copy) in disk.groups.iter() {
             let (up, acting) = (self.maps.last().up(*pg_id), self.maps.last().acting(*pg_id));
             let interval_start = self.maps.epoch();
-            self.groups.insert(*pg_id, Pg { up, acting, since: interval_start, ..Pg::new(copy.clone()) });
+            self.groups.insert(*pg_id, Pg { up, acting, interval_start, ..Pg::new(copy.clone()) });
         }
         true
     }
@@ -317,12 +341,14 @@ impl Role<Member> for Osd {
         self.acknowledged.clear();
         self.disk.retry(ctx);
         match timer {
-            Timer::Beat => self.send_heartbeats(ctx),
+            Timer::Heartbeat => self.send_heartbeats(ctx),
             Timer::Tick => self.tick(ctx),
             Timer::Lease(pg_id, interval_start)
             | Timer::Readable(pg_id, interval_start)
-            | Timer::Retry(pg_id, interval_start) => {
-                if self.booting || self.groups.get(&pg_id).is_none_or(|pg| pg.since != interval_start) {
+            | Timer::RetryBackfill(pg_id, interval_start) => {
+                if self.booting
+                    || self.groups.get(&pg_id).is_none_or(|pg| pg.interval_start != interval_start)
+                {
                     return;
                 }
                 match timer {
@@ -371,16 +397,20 @@ impl Role<Member> for Osd {
 
     fn digest(&self) -> u64 {
         let groups = self.groups.iter().flat_map(|(pg_id, pg)| {
-            let last = pg.held.last();
-            let step = pg.primary().map_or(0, |primary_state| 1 + primary_state.step as u64);
-            [u64::from(*pg_id) << 32 | u64::from(pg.since), last.number << 32 | u64::from(last.epoch), step]
+            let last = pg.copy.last();
+            let step = pg.primary().map_or(0, |primary| 1 + primary.step as u64);
+            [
+                u64::from(*pg_id) << 32 | u64::from(pg.interval_start),
+                last.number << 32 | u64::from(last.epoch),
+                step,
+            ]
         });
         let counts = [self.groups.len() as u64, self.served, self.misrouted, u64::from(self.maps.epoch())];
         Digest::new().all(groups).all(counts).add(u64::from(self.booting)).end()
     }
 
     fn heap(&self) -> usize {
-        let group = |pg: &Pg| 600 + 2 * (pg.held.log.heap() + 32 * pg.held.objects.len());
+        let group = |pg: &Pg| 600 + 2 * (pg.copy.log.heap() + 32 * pg.copy.objects.len());
         self.groups.values().map(group).sum::<usize>() + 40 * self.heartbeats.len() + 1_024
     }
 

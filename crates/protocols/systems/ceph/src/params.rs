@@ -109,7 +109,6 @@ impl Config {
     pub(super) fn op_thread_timeout(&self) -> Nanos {
         self.scaled(15 * SECOND)
     }
-    /// osd_tick_interval.
     pub(super) fn osd_tick_interval(&self) -> Nanos {
         self.scaled(SECOND)
     }

@@ -21,13 +21,11 @@ pub struct Entry {
     /// The version of this write.
     pub at: Version,
     /// The object's previous version, or zero if the write created it.
-    pub before: Version,
-    /// The object.
+    pub prior_version: Version,
     pub key: u64,
-    /// The value written.
     pub value: u64,
     /// The request ID: the client and its operation number.
-    pub by: (u32, u64),
+    pub request_id: (u32, u64),
 }
 
 /// The PG's history, which its OSDs share with each other.
@@ -59,9 +57,8 @@ pub struct Info {
     /// The version just before its oldest log entry.
     pub tail: Version,
     /// Whether the copy needs no backfill.
-    pub whole: bool,
-    /// The number of missing objects.
-    pub lacks: u32,
+    pub complete: bool,
+    pub missing_count: u32,
     /// The epoch in which this copy was last activated.
     pub started: u32,
     /// The PG's history, as far as this OSD knows it.
@@ -70,7 +67,6 @@ pub struct Info {
     pub readable: Nanos,
 }
 
-/// The stored copy of a placement group.
 #[derive(Clone, Debug, Default)]
 pub struct PgCopy {
     /// Whether the copy has been created.
@@ -84,7 +80,7 @@ pub struct PgCopy {
     /// The objects that need recovery, with the versions that the log requires.
     pub missing: Map<u64, Version>,
     /// Whether the copy needs no backfill.
-    pub whole: bool,
+    pub complete: bool,
     /// The epoch in which this copy was last activated.
     pub started: u32,
     /// The PG's history, as far as this OSD knows it.
@@ -147,7 +143,6 @@ impl PgCopy {
         }
     }
 
-    /// Stores an object.
     pub fn store(&mut self, key: u64, version: Version, value: u64) {
         self.objects.insert(key, (version, value));
         if self.missing.get(&key).is_some_and(|needed| *needed <= version) {
@@ -175,7 +170,7 @@ impl PgCopy {
         let divergent = self.log.slice(index, self.log.len());
         self.log.truncate(index);
         self.log.extend(entries);
-        divergent.iter().rev().for_each(|entry| self.require_version(entry.key, entry.before));
+        divergent.iter().rev().for_each(|entry| self.require_version(entry.key, entry.prior_version));
         entries.iter().for_each(|entry| self.require_version(entry.key, entry.at));
     }
 
@@ -190,10 +185,10 @@ impl PgCopy {
         let mut result: Map<u64, Version> = missing.iter().copied().collect();
         let common = peer_entries.iter().rev().find(|entry| self.has(entry.at)).map(|entry| entry.at);
         for entry in peer_entries.iter().rev().filter(|entry| !self.has(entry.at)) {
-            if entry.before == Version::default() {
+            if entry.prior_version == Version::default() {
                 result.remove(&entry.key);
             } else {
-                result.insert(entry.key, entry.before);
+                result.insert(entry.key, entry.prior_version);
             }
         }
         let from = common.unwrap_or_else(|| peer_entries.first().map_or(last, |entry| entry.at));
@@ -209,8 +204,8 @@ impl PgCopy {
             exists: self.exists,
             last: self.last(),
             tail: self.tail(limit),
-            whole: self.whole,
-            lacks: self.missing.len() as u32,
+            complete: self.complete,
+            missing_count: self.missing.len() as u32,
             started: self.started,
             history: self.history,
             readable,

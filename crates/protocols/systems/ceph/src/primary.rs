@@ -35,13 +35,10 @@ pub enum PeeringState {
 /// A write that is not yet on every replica's disk.
 #[derive(Clone, Debug)]
 pub struct PendingWrite {
-    /// The write.
     pub entry: Entry,
     /// The OSDs that have not yet confirmed it.
-    pub open: Set<u32>,
-    /// The client that is waiting for it.
+    pub awaited: Set<u32>,
     pub client: NodeId,
-    /// The client's request.
     pub op: Op,
 }
 
@@ -49,55 +46,53 @@ pub struct PendingWrite {
 #[derive(Clone, Debug, Default)]
 pub struct Repair {
     /// Whether this is a backfill rather than a log-based recovery.
-    pub fills: bool,
+    pub is_backfill: bool,
     /// The OSDs that have yet to grant a reservation, asked from last to first.
-    pub asks: Vec<u32>,
+    pub ungranted: Vec<u32>,
     /// Whether the primary has its own local reservation.
-    pub admitted: bool,
+    pub has_local_slot: bool,
     /// Whether all reservations are granted and copying has begun.
-    pub runs: bool,
+    pub is_running: bool,
 }
 
 /// The primary's state for one interval.
 #[derive(Clone, Debug)]
 pub struct PrimaryState {
-    /// The peering state.
     pub step: PeeringState,
     /// The other OSDs' summaries of their copies.
     pub infos: Map<u32, Info>,
     /// The OSDs that have yet to reply in the current step.
-    pub owes: Set<u32>,
+    pub awaited: Set<u32>,
     /// The acting OSDs that it asked the monitors for.
-    pub wants: Option<Vec<u32>>,
+    pub requested_temp: Option<Vec<u32>>,
     /// The other OSDs that receive each write.
-    pub follows: Vec<u32>,
+    pub replicas: Vec<u32>,
     /// The backfill targets among them.
-    pub fills: Vec<u32>,
+    pub backfill_targets: Vec<u32>,
     /// Each replica's missing objects, with the versions that it needs.
-    pub lacks: Map<u32, Map<u64, Version>>,
+    pub peer_missing: Map<u32, Map<u64, Version>>,
     /// The object versions that each backfill target has.
-    pub theirs: Map<u32, Map<u64, Version>>,
+    pub backfilled: Map<u32, Map<u64, Version>>,
     /// The backfill position. Objects with lower keys are copied or in flight.
     pub cursor: u64,
     /// The objects in flight, each with the OSDs that have yet to confirm it.
-    pub flying: Map<u64, Set<u32>>,
+    pub in_flight: Map<u64, Set<u32>>,
     /// The recovery or backfill in progress.
     pub repair: Option<Repair>,
-    /// The writes in progress.
     pub writes: Vec<PendingWrite>,
     /// Blocked client requests, in arrival order.
-    pub waits: Vec<(NodeId, Op)>,
+    pub waiting_ops: Vec<(NodeId, Op)>,
     /// The local time at which the read lease expires (`readable_until`).
     pub lease: Nanos,
     /// The lease expiry that the primary last requested.
-    pub sent: Nanos,
+    pub requested_lease: Nanos,
     /// The lease expiry that each replica has acknowledged.
-    pub agreed: Map<u32, Nanos>,
+    pub acked_leases: Map<u32, Nanos>,
     /// The time until which a previous primary's lease may be valid.
-    pub former: Nanos,
+    pub prior_lease_end: Nanos,
     /// Whether an OSD from a past interval is down but not known to be dead, so that it may still serve
     /// reads.
-    pub unsure: bool,
+    pub has_unconfirmed_down: bool,
 }
 
 impl PrimaryState {
@@ -106,22 +101,22 @@ impl PrimaryState {
         Self {
             step: PeeringState::Info,
             infos: Map::new(),
-            owes: Set::new(),
-            wants: None,
-            follows: Vec::new(),
-            fills: Vec::new(),
-            lacks: Map::new(),
-            theirs: Map::new(),
+            awaited: Set::new(),
+            requested_temp: None,
+            replicas: Vec::new(),
+            backfill_targets: Vec::new(),
+            peer_missing: Map::new(),
+            backfilled: Map::new(),
             cursor: 0,
-            flying: Map::new(),
+            in_flight: Map::new(),
             repair: None,
             writes: Vec::new(),
-            waits: Vec::new(),
+            waiting_ops: Vec::new(),
             lease: 0,
-            sent: 0,
-            agreed: Map::new(),
-            former: prior_lease_end,
-            unsure: false,
+            requested_lease: 0,
+            acked_leases: Map::new(),
+            prior_lease_end,
+            has_unconfirmed_down: false,
         }
     }
 
@@ -131,17 +126,18 @@ impl PrimaryState {
         Self {
             step: PeeringState::Active,
             infos,
-            follows: others.to_vec(),
+            replicas: others.to_vec(),
             lease,
-            sent: lease,
+            requested_lease: lease,
             ..Self::new(0)
         }
     }
 
     /// Returns the unanswered requests in order, so that the next interval can retry them.
     pub fn unanswered(self) -> Vec<(NodeId, Op)> {
-        let in_flight = self.writes.into_iter().map(|write| (write.client, Op { again: true, ..write.op }));
-        in_flight.chain(self.waits).collect()
+        let in_flight =
+            self.writes.into_iter().map(|write| (write.client, Op { is_retry: true, ..write.op }));
+        in_flight.chain(self.waiting_ops).collect()
     }
 
     /// Whether clients are served.
@@ -149,13 +145,13 @@ impl PrimaryState {
         self.step == PeeringState::Active
     }
 
-    /// Whether peering is complete.
     pub fn has_peered(&self) -> bool {
         matches!(self.step, PeeringState::Active | PeeringState::Peered)
     }
 
     /// Whether this object is missing on a replica or is being copied.
-    pub fn lacks(&self, key: u64) -> bool {
-        self.flying.contains_key(&key) || self.lacks.values().any(|missing| missing.contains_key(&key))
+    pub fn is_degraded(&self, key: u64) -> bool {
+        self.in_flight.contains_key(&key)
+            || self.peer_missing.values().any(|missing| missing.contains_key(&key))
     }
 }

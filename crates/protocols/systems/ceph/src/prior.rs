@@ -19,11 +19,17 @@ pub struct PriorSet {
 /// Chooses the authoritative copy: the one with the newest write among those activated last
 /// (`find_best_info`).
 pub(super) fn find_best_info(infos: &[(u32, Info)], me: u32) -> Option<(u32, Info)> {
-    let started = |info: &Info| info.history.started.max(if info.whole { info.started } else { 0 });
+    let started = |info: &Info| info.history.started.max(if info.complete { info.started } else { 0 });
     let newest = infos.iter().map(|(_, info)| started(info)).max()?;
-    let candidates = infos.iter().filter(|(_, info)| info.exists && info.whole && info.started >= newest);
+    let candidates = infos.iter().filter(|(_, info)| info.exists && info.complete && info.started >= newest);
     let rank = |(osd, info): &&(u32, Info)| {
-        (info.last, std::cmp::Reverse(info.tail), info.lacks == 0, *osd == me, std::cmp::Reverse(*osd))
+        (
+            info.last,
+            std::cmp::Reverse(info.tail),
+            info.missing_count == 0,
+            *osd == me,
+            std::cmp::Reverse(*osd),
+        )
     };
     candidates.max_by_key(rank).copied()
 }
@@ -33,9 +39,10 @@ impl Osd {
     pub(super) fn prior_set(&self, pg_id: u32) -> PriorSet {
         let (map, mut prior) = (self.maps.last(), PriorSet::default());
         let Some(pg) = self.groups.get(&pg_id) else { return prior };
-        let History { started, clean } = pg.held.history;
-        let intervals = self.maps.intervals(pg_id, clean, pg.since, self.plan.config.required_copies());
-        let writable = intervals.iter().filter(|interval| interval.wrote && interval.last >= started);
+        let History { started, clean } = pg.copy.history;
+        let intervals =
+            self.maps.intervals(pg_id, clean, pg.interval_start, self.plan.config.required_copies());
+        let writable = intervals.iter().filter(|interval| interval.maybe_went_rw && interval.last >= started);
         for interval in writable {
             let running = interval.acting.iter().filter(|osd| map.is_up(**osd));
             prior.blocked |= running.clone().count() == 0;

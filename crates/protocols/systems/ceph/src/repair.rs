@@ -1,5 +1,8 @@
 //! Recovery and backfill, which copy missing objects a few at a time. Recovery copies the objects that the
 //! log lists, and backfill compares and copies a whole PG.
+//!
+//! Each OSD has `osd_max_backfills` slots for repairs that it leads, and as many for those of other primaries. A primary
+//! reserves one of its own ("local") and one on each OSD involved ("remote") before it copies anything.
 
 use netsplit_sim::node::Ctx;
 use netsplit_sim::small::{self, Map, Set};
@@ -14,48 +17,53 @@ use super::primary::{PeeringState, PrimaryState, Repair};
 use super::store::Write;
 use super::{Member, Osd, Timer};
 
-/// The object to be copied next.
-fn next_object(copy: &PgCopy, primary_state: &PrimaryState) -> Option<u64> {
-    let is_idle = |key: &&u64| !primary_state.flying.contains_key(key);
-    if primary_state.repair.as_ref().is_some_and(|repair| repair.fills) {
+fn next_object(copy: &PgCopy, primary: &PrimaryState) -> Option<u64> {
+    let is_idle = |key: &&u64| !primary.in_flight.contains_key(key);
+    if primary.repair.as_ref().is_some_and(|repair| repair.is_backfill) {
         let differs = |key: &u64, version: &Version| {
-            primary_state.theirs.values().any(|objects| objects.get(key) != Some(version))
+            primary.backfilled.values().any(|objects| objects.get(key) != Some(version))
         };
         return copy
             .objects
-            .range_from(&primary_state.cursor)
+            .range_from(&primary.cursor)
             .find(|(key, (version, _))| differs(key, version))
             .map(|(key, _)| *key);
     }
     let missing_locally = copy.missing.keys().find(is_idle);
-    missing_locally.or_else(|| primary_state.lacks.values().flat_map(Map::keys).find(is_idle)).copied()
+    missing_locally.or_else(|| primary.peer_missing.values().flat_map(Map::keys).find(is_idle)).copied()
 }
 
 impl Osd {
     /// Queues a recovery or backfill if a peered PG needs one, and otherwise tries to mark it clean.
     pub(super) fn queue_recovery(&mut self, pg_id: u32, ctx: &mut Ctx<'_, Member>) {
-        let Some((copy, primary_state)) = self.groups.get_mut(&pg_id).and_then(Pg::primary_mut) else {
+        let Some((copy, primary)) = self.groups.get_mut(&pg_id).and_then(Pg::primary_mut) else {
             return;
         };
-        if !primary_state.has_peered() || primary_state.repair.is_some() {
+        if !primary.has_peered() || primary.repair.is_some() {
             return;
         }
         let needs_recovery =
-            !copy.missing.is_empty() || primary_state.lacks.values().any(|missing| !missing.is_empty());
-        let is_backfill = primary_state
-            .fills
+            !copy.missing.is_empty() || primary.peer_missing.values().any(|missing| !missing.is_empty());
+        let needs_backfill = primary
+            .backfill_targets
             .iter()
-            .any(|osd| !primary_state.infos.get(osd).is_some_and(|info| info.whole));
-        if !needs_recovery && !is_backfill {
+            .any(|osd| !primary.infos.get(osd).is_some_and(|info| info.complete));
+        if !needs_recovery && !needs_backfill {
             return self.try_mark_clean(pg_id, ctx);
         }
         let mut to_reserve =
-            if needs_recovery { primary_state.follows.clone() } else { primary_state.fills.clone() };
+            if needs_recovery { primary.replicas.clone() } else { primary.backfill_targets.clone() };
         small::sort(&mut to_reserve);
         to_reserve.reverse();
-        primary_state.repair = Some(Repair { fills: !needs_recovery, asks: to_reserve, ..Repair::default() });
+        primary.repair =
+            Some(Repair { is_backfill: !needs_recovery, ungranted: to_reserve, ..Repair::default() });
         self.local_reservations.push(pg_id);
         self.grant_reservations(ctx);
+    }
+
+    fn repair_mut(&mut self, pg_id: u32) -> Option<&mut Repair> {
+        let (_, primary) = self.groups.get_mut(&pg_id)?.primary_mut()?;
+        primary.repair.as_mut()
     }
 
     /// Grants local and remote reservations, up to `osd_max_backfills` of each.
@@ -63,23 +71,22 @@ impl Osd {
         let max_active = self.plan.config.backfills as usize;
         let local: Vec<u32> = self.local_reservations.iter().take(max_active).copied().collect();
         for pg_id in local {
-            let primary_state =
-                self.groups.get_mut(&pg_id).and_then(Pg::primary_mut).map(|(_, primary_state)| primary_state);
-            let Some(repair) = primary_state.and_then(|primary_state| primary_state.repair.as_mut()) else {
-                continue;
-            };
-            if !std::mem::replace(&mut repair.admitted, true) {
+            if let Some(repair) = self.repair_mut(pg_id)
+                && !repair.has_local_slot
+            {
+                repair.has_local_slot = true;
                 self.request_next_reservation(pg_id, ctx);
             }
         }
         let mut granted: Vec<(u32, u32)> = Vec::new();
         for reservation in self.remote_reservations.iter_mut().take(max_active) {
-            if !std::mem::replace(&mut reservation.is_granted, true) {
+            if !reservation.is_granted {
+                reservation.is_granted = true;
                 granted.push((reservation.pg_id, reservation.primary));
             }
         }
         for (pg_id, primary) in granted {
-            let is_complete = self.groups.get(&pg_id).is_some_and(|pg| pg.held.whole);
+            let is_complete = self.groups.get(&pg_id).is_some_and(|pg| pg.copy.complete);
             let grant = if is_complete { PgMessage::RecoveryReserve } else { PgMessage::BackfillReserve };
             self.send_pg_message(primary, pg_id, grant(Reserve::Grant), ctx);
         }
@@ -87,20 +94,20 @@ impl Osd {
 
     /// Requests the next remote reservation, or starts copying once all are granted.
     fn request_next_reservation(&mut self, pg_id: u32, ctx: &mut Ctx<'_, Member>) {
-        let Some((_, primary_state)) = self.groups.get_mut(&pg_id).and_then(Pg::primary_mut) else { return };
-        let Some(repair) = &mut primary_state.repair else { return };
-        let is_backfill = repair.fills;
-        if let Some(osd) = repair.asks.last().copied() {
+        let Some((_, primary)) = self.groups.get_mut(&pg_id).and_then(Pg::primary_mut) else { return };
+        let Some(repair) = &mut primary.repair else { return };
+        let is_backfill = repair.is_backfill;
+        if let Some(osd) = repair.ungranted.last().copied() {
             let request = if is_backfill { PgMessage::BackfillReserve } else { PgMessage::RecoveryReserve };
             return self.send_pg_message(osd, pg_id, request(Reserve::Request), ctx);
         }
-        repair.runs = true;
+        repair.is_running = true;
         if !is_backfill {
             return self.start_recovery_ops(pg_id, ctx);
         }
-        (primary_state.cursor, primary_state.theirs) = (0, Map::new());
-        primary_state.owes = primary_state.fills.iter().map(|osd| (*osd, ())).collect();
-        let targets = primary_state.fills.clone();
+        (primary.cursor, primary.backfilled) = (0, Map::new());
+        primary.awaited = primary.backfill_targets.iter().map(|osd| (*osd, ())).collect();
+        let targets = primary.backfill_targets.clone();
         ctx.note(|| Text::new("ceph-backfills").with("group", super::pg_name(pg_id)));
         targets.into_iter().for_each(|osd| self.send_pg_message(osd, pg_id, PgMessage::Scan, ctx));
     }
@@ -132,18 +139,13 @@ impl Osd {
                 self.grant_reservations(ctx);
             }
             Reserve::Grant => {
-                let primary_state = self
-                    .groups
-                    .get_mut(&pg_id)
-                    .and_then(Pg::primary_mut)
-                    .map(|(_, primary_state)| primary_state);
-                if let Some(repair) = primary_state.and_then(|primary_state| primary_state.repair.as_mut()) {
-                    repair.asks.retain(|osd| *osd != from);
+                if let Some(repair) = self.repair_mut(pg_id) {
+                    repair.ungranted.retain(|osd| *osd != from);
                     self.request_next_reservation(pg_id, ctx);
                 }
             }
             Reserve::Reject => {
-                let interval_start = self.groups.get(&pg_id).map_or(0, |pg| pg.since);
+                let interval_start = self.groups.get(&pg_id).map_or(0, |pg| pg.interval_start);
                 ctx.note(|| {
                     Text::new("ceph-too-full")
                         .with("osd", netsplit_sim::NodeId(from))
@@ -152,7 +154,7 @@ impl Osd {
                 self.release_reservations(pg_id, ctx);
                 ctx.set_timer(
                     self.plan.config.backfill_retry_interval(),
-                    Timer::Retry(pg_id, interval_start),
+                    Timer::RetryBackfill(pg_id, interval_start),
                 );
             }
         }
@@ -160,12 +162,13 @@ impl Osd {
 
     /// Releases a repair's local and remote reservations.
     fn release_reservations(&mut self, pg_id: u32, ctx: &mut Ctx<'_, Member>) {
-        let Some((_, primary_state)) = self.groups.get_mut(&pg_id).and_then(Pg::primary_mut) else { return };
-        let Some(repair) = primary_state.repair.take() else { return };
+        let Some((_, primary)) = self.groups.get_mut(&pg_id).and_then(Pg::primary_mut) else { return };
+        let Some(repair) = primary.repair.take() else { return };
         let reserved_osds =
-            if repair.fills { primary_state.fills.clone() } else { primary_state.follows.clone() };
-        let release = if repair.fills { PgMessage::BackfillReserve } else { PgMessage::RecoveryReserve };
-        for osd in reserved_osds.into_iter().filter(|osd| !repair.asks.contains(osd)) {
+            if repair.is_backfill { primary.backfill_targets.clone() } else { primary.replicas.clone() };
+        let release =
+            if repair.is_backfill { PgMessage::BackfillReserve } else { PgMessage::RecoveryReserve };
+        for osd in reserved_osds.into_iter().filter(|osd| !repair.ungranted.contains(osd)) {
             self.send_pg_message(osd, pg_id, release(Reserve::Release), ctx);
         }
         self.local_reservations.retain(|group| *group != pg_id);
@@ -180,32 +183,33 @@ impl Osd {
                 .groups
                 .values()
                 .filter_map(Pg::primary)
-                .map(|primary_state| primary_state.flying.len())
+                .map(|primary| primary.in_flight.len())
                 .sum::<usize>();
-            let Some((copy, primary_state)) = self.groups.get_mut(&pg_id).and_then(Pg::primary_mut) else {
+            let Some((copy, primary)) = self.groups.get_mut(&pg_id).and_then(Pg::primary_mut) else {
                 return;
             };
             let Some(repair) =
-                primary_state.repair.as_ref().filter(|repair| repair.runs && primary_state.owes.is_empty())
+                primary.repair.as_ref().filter(|repair| repair.is_running && primary.awaited.is_empty())
             else {
                 return;
             };
-            let (is_backfill, key) = (repair.fills, next_object(copy, primary_state));
+            let (is_backfill, key) = (repair.is_backfill, next_object(copy, primary));
             match key {
                 Some(_) if in_flight >= max_active => return,
                 Some(key) => {
                     if is_backfill {
-                        primary_state.cursor = key + 1;
+                        primary.cursor = key + 1;
                     }
                     if !self.recover_object(pg_id, key, ctx) {
                         return;
                     }
                 }
-                None if !primary_state.flying.is_empty() => return,
+                None if !primary.in_flight.is_empty() => return,
                 None if is_backfill => {
-                    primary_state.cursor = u64::MAX;
-                    primary_state.owes = primary_state.fills.iter().map(|osd| (*osd, ())).collect();
-                    let targets = primary_state.fills.clone();
+                    // Every key is now behind the cursor, so the targets store all further writes.
+                    primary.cursor = u64::MAX;
+                    primary.awaited = primary.backfill_targets.iter().map(|osd| (*osd, ())).collect();
+                    let targets = primary.backfill_targets.clone();
                     return targets.into_iter().for_each(|osd| {
                         self.send_pg_message(osd, pg_id, PgMessage::Backfill(Progress::Finish), ctx)
                     });
@@ -222,43 +226,43 @@ impl Osd {
     /// it.
     pub(super) fn recover_object(&mut self, pg_id: u32, key: u64, ctx: &mut Ctx<'_, Member>) -> bool {
         let me = self.me;
-        let Some((copy, primary_state)) = self.groups.get_mut(&pg_id).and_then(Pg::primary_mut) else {
+        let Some((copy, primary)) = self.groups.get_mut(&pg_id).and_then(Pg::primary_mut) else {
             return false;
         };
-        if primary_state.flying.contains_key(&key) {
+        if primary.in_flight.contains_key(&key) {
             return true;
         }
         if let Some(needed) = copy.missing.get(&key) {
             let is_missing_on =
-                |osd: &u32| primary_state.lacks.get(osd).is_some_and(|missing| missing.contains_key(&key));
-            let holder = primary_state.infos.iter().find(|(osd, info)| {
-                let has_known_missing_set = info.lacks == 0 || primary_state.lacks.contains_key(osd);
+                |osd: &u32| primary.peer_missing.get(osd).is_some_and(|missing| missing.contains_key(&key));
+            let holder = primary.infos.iter().find(|(osd, info)| {
+                let has_known_missing_set = info.missing_count == 0 || primary.peer_missing.contains_key(osd);
                 info.exists
-                    && info.whole
+                    && info.complete
                     && info.last >= *needed
                     && has_known_missing_set
                     && !is_missing_on(osd)
             });
             let Some(source) = holder.map(|(osd, _)| *osd) else { return false };
-            primary_state.flying.insert(key, [(me, ())].into_iter().collect());
+            primary.in_flight.insert(key, [(me, ())].into_iter().collect());
             self.send_pg_message(source, pg_id, PgMessage::Pull(key), ctx);
             return true;
         }
         let Some((version, value)) = copy.objects.get(&key).copied() else {
-            for (_, missing) in primary_state.lacks.iter_mut() {
+            for (_, missing) in primary.peer_missing.iter_mut() {
                 missing.remove(&key);
             }
             return true;
         };
         let needs_push = |osd: &&u32| {
             let needs_recovery =
-                primary_state.lacks.get(osd).is_some_and(|missing| missing.contains_key(&key));
+                primary.peer_missing.get(osd).is_some_and(|missing| missing.contains_key(&key));
             needs_recovery
-                || primary_state.theirs.get(osd).is_some_and(|objects| objects.get(&key) != Some(&version))
+                || primary.backfilled.get(osd).is_some_and(|objects| objects.get(&key) != Some(&version))
         };
-        let to: Set<u32> = primary_state.follows.iter().filter(needs_push).map(|osd| (*osd, ())).collect();
+        let to: Set<u32> = primary.replicas.iter().filter(needs_push).map(|osd| (*osd, ())).collect();
         if !to.is_empty() {
-            primary_state.flying.insert(key, to.clone());
+            primary.in_flight.insert(key, to.clone());
         }
         to.keys()
             .for_each(|osd| self.send_pg_message(*osd, pg_id, PgMessage::Push(key, version, value), ctx));
@@ -267,24 +271,24 @@ impl Osd {
 
     /// Records that an OSD has a copied object on disk, and continues the repair.
     pub(super) fn on_object_recovered(&mut self, from: u32, pg_id: u32, key: u64, ctx: &mut Ctx<'_, Member>) {
-        let Some((copy, primary_state)) = self.groups.get_mut(&pg_id).and_then(Pg::primary_mut) else {
+        let Some((copy, primary)) = self.groups.get_mut(&pg_id).and_then(Pg::primary_mut) else {
             return;
         };
         let version = copy.objects.get(&key).map_or(Version::default(), |(version, _)| *version);
-        if let Some(missing) = primary_state.lacks.get_mut(&from) {
+        if let Some(missing) = primary.peer_missing.get_mut(&from) {
             missing.remove(&key);
         }
-        if let Some(target_objects) = primary_state.theirs.get_mut(&from) {
+        if let Some(target_objects) = primary.backfilled.get_mut(&from) {
             target_objects.insert(key, version);
         }
-        if let Some(waiting_for) = primary_state.flying.get_mut(&key) {
+        if let Some(waiting_for) = primary.in_flight.get_mut(&key) {
             waiting_for.remove(&from);
             if waiting_for.is_empty() {
-                primary_state.flying.remove(&key);
+                primary.in_flight.remove(&key);
             }
         }
-        if primary_state.fills.contains(&from) {
-            let copied = copy.objects.iter().filter(|(key, _)| **key < primary_state.cursor).count();
+        if primary.backfill_targets.contains(&from) {
+            let copied = copy.objects.iter().filter(|(key, _)| **key < primary.cursor).count();
             let progress = copied * 1000 / copy.objects.len().max(1);
             self.send_pg_message(from, pg_id, PgMessage::Backfill(Progress::Part(progress as u16)), ctx);
         }
@@ -293,7 +297,6 @@ impl Osd {
         running.into_iter().for_each(|pg_id| self.start_recovery_ops(pg_id, ctx));
     }
 
-    /// Handles the messages for recovery and backfill.
     pub(super) fn handle_recovery_message(
         &mut self,
         from: u32,
@@ -312,21 +315,21 @@ impl Osd {
             _ => {}
         }
         let Some(pg) = self.groups.get_mut(&pg_id) else { return };
-        let interval_start = pg.since;
+        let interval_start = pg.interval_start;
         match message {
             PgMessage::Scan => {
-                let digest = pg.held.objects.iter().map(|(key, (version, _))| (*key, *version)).collect();
+                let digest = pg.copy.objects.iter().map(|(key, (version, _))| (*key, *version)).collect();
                 self.send_pg_message(from, pg_id, PgMessage::Digest(digest), ctx);
             }
             PgMessage::Digest(digest) => {
-                let Some((copy, primary_state)) = pg.primary_mut() else { return };
+                let Some((copy, primary)) = pg.primary_mut() else { return };
                 let is_stored = |key: &u64| copy.objects.contains_key(key);
                 let extra: Vec<u64> =
                     digest.iter().map(|(key, _)| *key).filter(|key| !is_stored(key)).collect();
-                primary_state
-                    .theirs
+                primary
+                    .backfilled
                     .insert(from, digest.iter().copied().filter(|(key, _)| is_stored(key)).collect());
-                primary_state.owes.remove(&from);
+                primary.awaited.remove(&from);
                 if !extra.is_empty() {
                     self.send_pg_message(from, pg_id, PgMessage::Drop(extra), ctx);
                 }
@@ -334,18 +337,18 @@ impl Osd {
             }
             PgMessage::Drop(keys) => {
                 for key in &keys {
-                    pg.held.objects.remove(key);
+                    pg.copy.objects.remove(key);
                 }
                 self.persist_pg(pg_id, AfterSync::Nothing, ctx);
             }
             PgMessage::Pull(key) => {
-                if let Some((version, value)) = pg.held.objects.get(&key).copied() {
+                if let Some((version, value)) = pg.copy.objects.get(&key).copied() {
                     self.send_pg_message(from, pg_id, PgMessage::Push(key, version, value), ctx);
                 }
             }
             PgMessage::Push(key, version, value) => {
                 let is_primary = pg.primary().is_some();
-                pg.held.store(key, version, value);
+                pg.copy.store(key, version, value);
                 self.disk.write(Write::Object(pg_id, key, version, value), ctx);
                 self.after_sync(
                     if is_primary {
@@ -356,19 +359,19 @@ impl Osd {
                     ctx,
                 );
             }
-            PgMessage::Backfill(Progress::Part(progress)) => pg.filled = progress,
+            PgMessage::Backfill(Progress::Part(progress)) => pg.backfill_progress = progress,
             PgMessage::Backfill(Progress::Finish) => {
-                pg.held.whole = true;
+                pg.copy.complete = true;
                 self.persist_pg(pg_id, AfterSync::Backfilled { pg_id, interval_start }, ctx);
             }
             PgMessage::Backfill(Progress::Finished) => {
-                let Some((_, primary_state)) = pg.primary_mut() else { return };
-                if let Some(info) = primary_state.infos.get_mut(&from) {
-                    info.whole = true;
+                let Some((_, primary)) = pg.primary_mut() else { return };
+                if let Some(info) = primary.infos.get_mut(&from) {
+                    info.complete = true;
                 }
-                primary_state.owes.remove(&from);
-                if primary_state.owes.is_empty() {
-                    primary_state.theirs.clear();
+                primary.awaited.remove(&from);
+                if primary.awaited.is_empty() {
+                    primary.backfilled.clear();
                     self.release_reservations(pg_id, ctx);
                     self.queue_recovery(pg_id, ctx);
                 }
@@ -387,23 +390,21 @@ impl Osd {
         let (size, log_limit, epoch) =
             (self.plan.config.size as usize, self.plan.config.log, self.maps.epoch());
         let Some(pg) = self.groups.get_mut(&pg_id) else { return };
-        let (up, acting, interval_start) = (pg.up.clone(), pg.acting.clone(), pg.since);
-        let Some((copy, primary_state)) = pg.primary_mut() else { return };
+        let (up, acting, interval_start) = (pg.up.clone(), pg.acting.clone(), pg.interval_start);
+        let Some((copy, primary)) = pg.primary_mut() else { return };
         if up != acting {
-            primary_state.wants = Some(Vec::new());
+            primary.requested_temp = Some(Vec::new());
             return self.send_to_monitors(Ceph::Temp(pg_id, Vec::new()), ctx);
         }
-        if acting.len() < size
-            || primary_state.step != PeeringState::Active
-            || copy.history.clean >= interval_start
+        if acting.len() < size || primary.step != PeeringState::Active || copy.history.clean >= interval_start
         {
             return;
         }
         copy.history.clean = epoch;
-        let (info, replicas) = (copy.info(log_limit, 0), primary_state.follows.clone());
-        let strays = primary_state.infos.iter().filter(|(osd, info)| info.exists && !acting.contains(osd));
+        let (info, replicas) = (copy.info(log_limit, 0), primary.replicas.clone());
+        let strays = primary.infos.iter().filter(|(osd, info)| info.exists && !acting.contains(osd));
         let strays: Vec<u32> = strays.map(|(osd, _)| *osd).collect();
-        primary_state.infos.retain(|osd, _| acting.contains(osd));
+        primary.infos.retain(|osd, _| acting.contains(osd));
         ctx.note(|| Text::new("ceph-clean").with("group", super::pg_name(pg_id)));
         replicas.into_iter().for_each(|osd| self.send_pg_message(osd, pg_id, PgMessage::Info(info), ctx));
         strays.into_iter().for_each(|osd| self.send_pg_message(osd, pg_id, PgMessage::Remove, ctx));

@@ -8,19 +8,14 @@ use netsplit_sim::small::Map;
 use super::map::Maps;
 use super::pg::{Entry, PgCopy, Version};
 
-/// A disk.
 #[derive(Clone, Debug, Default)]
 pub struct Disk {
-    /// The maps that it knows.
     pub maps: Option<Maps>,
-    /// Placement groups.
     pub groups: Map<u32, PgCopy>,
 }
 
-/// A write to the disk.
 #[derive(Clone, Debug)]
 pub enum Write {
-    /// Newer maps.
     Maps(Maps),
     /// A whole placement group.
     Group(u32, Arc<PgCopy>),
@@ -28,7 +23,6 @@ pub enum Write {
     Entry(u32, Entry, bool),
     /// An object that was copied: `(PG, key, version, value)`.
     Object(u32, u64, Version, u64),
-    /// Deletes a placement group.
     Remove(u32),
 }
 

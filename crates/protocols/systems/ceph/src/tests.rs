@@ -200,7 +200,7 @@ fn an_osd_that_is_down_for_ten_minutes_is_marked_out_and_backfilled() {
         let metrics = ["degraded", "misplaced", "inactive"].map(|id| metric(&sim, id));
         assert_eq!((metrics, violated_invariants(&observations).len()), ([0; 3], 0));
         let osds = sim.nodes().iter().filter_map(|node| node.server()?.osd()).filter(|osd| osd.me != 3);
-        let copies: usize = osds.flat_map(|osd| osd.groups.values()).map(|pg| pg.held.objects.len()).sum();
+        let copies: usize = osds.flat_map(|osd| osd.groups.values()).map(|pg| pg.copy.objects.len()).sum();
         let written = sim.data().versions.expect("all are served").len();
         assert_eq!(copies, 3 * (120 + written), "an OSD deletes the copies that have moved elsewhere");
     }

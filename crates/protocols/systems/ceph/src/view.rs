@@ -47,8 +47,8 @@ pub(super) fn fullness_message(full: Fullness) -> &'static str {
 }
 
 /// A PG's state, in the format of `ceph pg stat`.
-fn pg_state(pg: &Pg, primary_state: &PrimaryState, size: usize) -> String {
-    let base = match primary_state.step {
+fn pg_state(pg: &Pg, primary: &PrimaryState, size: usize) -> String {
+    let base = match primary.step {
         PeeringState::Active => "active",
         PeeringState::Peered => "peered",
         PeeringState::Down => "down",
@@ -57,17 +57,23 @@ fn pg_state(pg: &Pg, primary_state: &PrimaryState, size: usize) -> String {
         _ => "peering",
     };
     let mut parts = vec![base];
-    if primary_state.has_peered() {
-        let repair = primary_state.repair.as_ref();
-        parts.extend((pg.acting.len() < size).then_some("undersized"));
-        parts.extend((pg.up != pg.acting).then_some("remapped"));
-        parts.extend(repair.map(|repair| match (repair.runs, repair.fills) {
+    if primary.has_peered() {
+        let repair = primary.repair.as_ref();
+        if pg.acting.len() < size {
+            parts.push("undersized");
+        }
+        if pg.up != pg.acting {
+            parts.push("remapped");
+        }
+        parts.extend(repair.map(|repair| match (repair.is_running, repair.is_backfill) {
             (true, true) => "backfilling",
             (true, false) => "recovering",
             (false, true) => "backfill_wait",
             (false, false) => "recovery_wait",
         }));
-        parts.extend((pg.held.history.clean >= pg.since).then_some("clean"));
+        if pg.copy.history.clean >= pg.interval_start {
+            parts.push("clean");
+        }
     }
     parts.join("+")
 }
@@ -80,15 +86,18 @@ fn osd_names(osds: &[u32]) -> String {
 pub(super) fn osd_view(daemon: &Osd, status: &NodeStatus, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Backend, if daemon.booting { "role-osd-boots" } else { "role-osd" });
     view.hue = daemon.me + 1;
-    let backfilling =
-        daemon.groups.values().filter(|pg| pg.held.exists && !pg.held.whole).map(|pg| pg.filled);
+    let backfilling = daemon
+        .groups
+        .values()
+        .filter(|pg| pg.copy.exists && !pg.copy.complete)
+        .map(|pg| pg.backfill_progress);
     if let Some(progress) = backfilling.min() {
         view.mark = Mark::Joining(progress);
     }
     if detail == Detail::Dot {
         return view;
     }
-    let objects: usize = daemon.groups.values().map(|pg| pg.held.objects.len()).sum();
+    let objects = daemon.object_count();
     view.caption = localized("phrase-objects", &[("number", &objects)]);
     let led = daemon.groups.values().filter(|pg| pg.primary().is_some()).count();
     view.items.push(Item::Fact(
@@ -99,30 +108,30 @@ pub(super) fn osd_view(daemon: &Osd, status: &NodeStatus, detail: Detail) -> Nod
     let cell = |(id, pg): (&u32, &Pg)| Cell {
         label: format!("{id:x}"),
         hue: pg.acting.first().map_or(0, |osd| osd + 1),
-        solid: pg.held.whole && pg.held.missing.is_empty(),
+        solid: pg.copy.complete && pg.copy.missing.is_empty(),
     };
     view.items.push(Item::Cells("ceph-copies", daemon.groups.iter().map(cell).collect()));
     if detail < Detail::Full {
         return view;
     }
-    let capacity = daemon.plan.room[daemon.me as usize];
+    let capacity = daemon.plan.capacities[daemon.me as usize];
     view.items.push(Item::Fact("ceph-disk", format!("{} %", objects as u64 * 100 / capacity.max(1))));
     let size = daemon.plan.config.size as usize;
     let row = |(id, pg): (&u32, &Pg)| {
-        let state = pg.primary().map(|primary_state| pg_state(pg, primary_state, size));
+        let state = pg.primary().map(|primary| pg_state(pg, primary, size));
         let message_id = match state.as_deref() {
             Some("peering") => "phrase-pg-peering",
             Some(_) => "phrase-pg-primary",
             None if pg.is_replica() => "phrase-pg-replica",
             None => "phrase-pg-stray",
         };
-        let last = pg.held.last();
+        let last = pg.copy.last();
         let description = localized(
             message_id,
             &[
                 ("state", &state.unwrap_or_default()),
                 ("osds", &osd_names(&pg.acting)),
-                ("objects", &pg.held.objects.len()),
+                ("objects", &pg.copy.objects.len()),
                 ("version", &format_args!("{}'{}", last.epoch, last.number)),
             ],
         );
@@ -130,8 +139,7 @@ pub(super) fn osd_view(daemon: &Osd, status: &NodeStatus, detail: Detail) -> Nod
     };
     view.items.push(Item::Table("ceph-states", daemon.groups.iter().map(row).collect()));
     if status.up {
-        let leases =
-            daemon.groups.values().filter_map(Pg::primary).map(|primary_state| primary_state.lease).min();
+        let leases = daemon.groups.values().filter_map(Pg::primary).map(|primary| primary.lease).min();
         view.items.extend(leases.map(|lease| Item::Interval("ceph-lease", status.elapsed.min(lease), lease)));
     }
     view
@@ -152,7 +160,7 @@ pub(super) fn monitor_view(monitor: &Monitor, _: &NodeStatus, detail: Detail) ->
         )
     };
     view.items.push(Item::Fact("ceph-osds-up", count(|osd| osd.up)));
-    view.items.push(Item::Fact("ceph-osds-in", count(|osd| osd.taken > 0)));
+    view.items.push(Item::Fact("ceph-osds-in", count(|osd| osd.is_in())));
     let mut tree = Vec::new();
     add_tree_rows(monitor, map, -(monitor.plan.crush.buckets.len() as i32), 0, &mut tree);
     view.items.push(Item::Tree("ceph-tree", tree));
@@ -163,7 +171,7 @@ pub(super) fn monitor_view(monitor: &Monitor, _: &NodeStatus, detail: Detail) ->
 fn add_tree_rows(monitor: &Monitor, map: &OsdMap, id: i32, depth: u8, tree: &mut Vec<TreeRow>) {
     let Some(bucket) = usize::try_from(-1 - id).ok().and_then(|at| monitor.plan.crush.buckets.get(at)) else {
         let state = map.osds[id as usize];
-        let status = match (state.up, state.taken > 0, state.full == Fullness::Full) {
+        let status = match (state.up, state.is_in(), state.full == Fullness::Full) {
             (true, true, false) => "phrase-up-in",
             (true, true, true) => "phrase-up-in-full",
             (true, false, false) => "phrase-up-out",
@@ -173,7 +181,7 @@ fn add_tree_rows(monitor: &Monitor, map: &OsdMap, id: i32, depth: u8, tree: &mut
             (false, false, false) => "phrase-down-out",
             (false, false, true) => "phrase-down-out-full",
         };
-        let hue = if state.up && state.taken > 0 { 0 } else { 1 };
+        let hue = if state.up && state.is_in() { 0 } else { 1 };
         return tree.push(TreeRow {
             depth,
             label: format!("n{}", id + 1),
@@ -218,12 +226,12 @@ impl ClusterState<'_> {
     /// A PG's primary and its state. If several OSDs claim the role, the latest interval wins.
     fn primary(&self, id: u32) -> Option<(&Osd, &Pg)> {
         let groups = self.osds.iter().filter_map(|osd| Some((*osd, osd.groups.get(&id)?)));
-        groups.filter(|(_, pg)| pg.primary().is_some()).max_by_key(|(_, pg)| pg.since)
+        groups.filter(|(_, pg)| pg.primary().is_some()).max_by_key(|(_, pg)| pg.interval_start)
     }
 
     /// Counts a PG's degraded and misplaced object replicas.
     fn degraded_and_misplaced(&self, id: u32, size: usize) -> (usize, usize) {
-        let copies = self.osds.iter().filter_map(|osd| Some((osd.me, &osd.groups.get(&id)?.held)));
+        let copies = self.osds.iter().filter_map(|osd| Some((osd.me, &osd.groups.get(&id)?.copy)));
         let copies: Vec<_> =
             copies.filter(|(osd, copy)| copy.exists && self.maps.last().is_up(*osd)).collect();
         let Some((_, newest)) = copies.iter().max_by_key(|(_, copy)| (copy.started, copy.last())) else {
@@ -251,7 +259,7 @@ fn data_movement(maps: &Maps, plan: &Plan) -> KeyMovement {
         let share = pair[1].moved_fraction(&pair[0]);
         if share > 0.0 {
             let in_osds = |map: &OsdMap| {
-                let marked_in = map.osds.iter().zip(&plan.room).filter(|(osd, _)| osd.taken > 0);
+                let marked_in = map.osds.iter().zip(&plan.capacities).filter(|(osd, _)| osd.is_in());
                 (marked_in.clone().count(), marked_in.map(|(_, capacity)| *capacity as f64).sum::<f64>())
             };
             let ((from, before), (to, after)) = (in_osds(&pair[0]), in_osds(&pair[1]));
@@ -282,19 +290,21 @@ impl Overview for Member {
             measured.misplaced += misplaced as f64;
             let primary = cluster.primary(id);
             let active = primary.and_then(|(_, pg)| pg.primary()).is_some_and(PrimaryState::is_active);
-            measured.inactive += f64::from(!active);
+            if !active {
+                measured.inactive += 1.0;
+            }
             let hue = primary.filter(|_| active).map_or(0, |(osd, _)| osd.me + 1);
             let solid = active && degraded + misplaced == 0;
             view.split.map.push(KeyRange { label: format!("{id:x}"), width: 1, hue, solid });
         }
         for osd in &cluster.osds {
-            let objects: usize = osd.groups.values().map(|pg| pg.held.objects.len()).sum();
-            let percent_full = objects as f64 * 100.0 / osd.plan.room[osd.me as usize].max(1) as f64;
+            let objects = osd.object_count();
+            let percent_full = objects as f64 * 100.0 / osd.plan.capacities[osd.me as usize].max(1) as f64;
             measured.fullest = measured.fullest.max(percent_full);
             view.split.shares.push(ServerShare { node: osd.me, keys: objects as u64, requests: osd.served });
         }
         for (osd, state) in (0..).zip(&map.osds) {
-            let lanes = [("down", !state.up), ("out", state.taken == 0)];
+            let lanes = [("down", !state.up), ("out", !state.is_in())];
             let name = || format!("n{}", osd + 1);
             view.bands.extend(
                 lanes.into_iter().filter(|(_, is_shown)| *is_shown).map(|(lane, _)| (lane, name(), osd + 1)),
@@ -338,7 +348,7 @@ impl Overview for Member {
             let primary =
                 cluster.primary(id).filter(|(_, pg)| pg.primary().is_some_and(PrimaryState::is_active));
             let Some((_, pg)) = primary else { return StoredData::default() };
-            for entry in pg.held.log.iter() {
+            for entry in pg.copy.log.iter() {
                 versions.get_or_insert_with(entry.key, Vec::new).push(entry.value);
             }
         }

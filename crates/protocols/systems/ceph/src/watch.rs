@@ -30,20 +30,20 @@ impl<N: AsServer<Member>> watch::Watch<N> for Watch {
         let daemon = osd(node_id.0)?;
         for (pg_id, version) in &daemon.acknowledged {
             let pg = daemon.groups.get(pg_id)?;
-            let newest = self.last_acked.get_or_insert_with(*pg_id, || (*version, pg.since));
-            *newest = (*newest).max((*version, pg.since));
+            let newest = self.last_acked.get_or_insert_with(*pg_id, || (*version, pg.interval_start));
+            *newest = (*newest).max((*version, pg.interval_start));
             // Skip OSDs that have restarted or entered a later interval since they confirmed the write.
             let lacks_write = |other: &&u32| {
                 let their_pg =
                     osd(**other).filter(|other| !other.booting).and_then(|other| other.groups.get(pg_id));
-                their_pg.is_some_and(|their_pg| their_pg.since == pg.since && !their_pg.held.has(*version))
+                their_pg.is_some_and(|their_pg| {
+                    their_pg.interval_start == pg.interval_start && !their_pg.copy.has(*version)
+                })
             };
-            if let Some(other) = pg
-                .acting
-                .iter()
-                .find(lacks_write)
-                .filter(|_| !std::mem::replace(&mut self.has_reported_all_copies, true))
+            if !self.has_reported_all_copies
+                && let Some(other) = pg.acting.iter().find(lacks_write)
             {
+                self.has_reported_all_copies = true;
                 let text = Text::new("breach-ceph-copies")
                     .with("osd", NodeId(*other))
                     .with("group", pg_name(*pg_id));
@@ -56,10 +56,12 @@ impl<N: AsServer<Member>> watch::Watch<N> for Watch {
                 && self
                     .last_acked
                     .get(pg_id)
-                    .is_some_and(|(version, since)| pg.since > *since && !pg.held.has(*version))
+                    .is_some_and(|(version, since)| pg.interval_start > *since && !pg.copy.has(*version))
         };
-        let (pg_id, _) =
-            daemon.groups.iter().find(has_lost_write).filter(|_| !self.has_reported_whole_log)?;
+        if self.has_reported_whole_log {
+            return None;
+        }
+        let (pg_id, _) = daemon.groups.iter().find(has_lost_write)?;
         self.has_reported_whole_log = true;
         let text = Text::new("breach-ceph-log").with("osd", node_id).with("group", pg_name(*pg_id));
         Some(Violation::new("whole_log", &[node_id.index()], text))

@@ -51,9 +51,10 @@ impl<'a> Snapshot<'a, '_> {
 
     /// Describes the active PGs whose previous primary may still hold a read lease.
     fn lease(&self, primaries: &[(u32, &PrimaryState)]) -> Option<Reason> {
-        let active = primaries.iter().filter(|(_, state)| state.is_active() && state.unsure);
-        let remaining =
-            active.map(|(osd, state)| (state.former.saturating_sub(self.context.status(*osd).elapsed), *osd));
+        let active = primaries.iter().filter(|(_, state)| state.is_active() && state.has_unconfirmed_down);
+        let remaining = active.map(|(osd, state)| {
+            (state.prior_lease_end.saturating_sub(self.context.status(*osd).elapsed), *osd)
+        });
         let waiting = Vec::from_iter(remaining.filter(|(left, _)| *left > 0));
         let ((left, osd), limit) = (*waiting.iter().max()?, self.plan.config.read_lease());
         let wait =
@@ -64,7 +65,7 @@ impl<'a> Snapshot<'a, '_> {
     /// Describes the OSDs that are down but still in, so that their data is not copied elsewhere yet.
     fn marked_down(&self) -> Option<Reason> {
         let states = (0..).zip(&self.map.osds);
-        let down = Vec::from_iter(states.filter(|(_, it)| !it.up && it.taken > 0).map(|(osd, _)| osd));
+        let down = Vec::from_iter(states.filter(|(_, it)| !it.up && it.is_in()).map(|(osd, _)| osd));
         let (monitor, config) = (self.plan.monitor.0, &self.plan.config);
         let start = down.iter().filter_map(|osd| self.monitor.out_timer_start(*osd)).min();
         let wait = match start {

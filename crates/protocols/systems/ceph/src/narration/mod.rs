@@ -21,7 +21,6 @@ struct Snapshot<'a, 'b> {
     osds: Vec<&'a Osd>,
     /// The newest map that any daemon has.
     map: &'a OsdMap,
-    /// The acting set of each PG.
     acting_sets: Vec<Vec<u32>>,
 }
 

@@ -40,7 +40,7 @@ fn racks(cluster: &Cluster<'_>) -> Vec<Group> {
 fn monitor_state(cluster: &Cluster<'_>) -> Note {
     let osds = &cluster.map.osds;
     let down = osds.iter().filter(|osd| !osd.up).count();
-    let out = osds.iter().filter(|osd| osd.taken == 0).count();
+    let out = osds.iter().filter(|osd| !osd.is_in()).count();
     let is_unnoticed = |osd: &&Osd| cluster.map.is_up(osd.me) && !cluster.context.is_up(osd.me);
     if cluster.map.full {
         Note::new(text!("scene-ceph-pool-full"), Tone::Bad)
@@ -63,12 +63,13 @@ fn osd_state(cluster: &Cluster<'_>, osd: &Osd) -> Note {
         (text!("scene-ceph-booting"), Tone::Waiting)
     } else if !state.up {
         (text!("scene-ceph-down"), Tone::Warning)
-    } else if state.taken == 0 {
+    } else if !state.is_in() {
         (text!("scene-ceph-out"), Tone::Warning)
     } else if state.full > Fullness::Room {
         let tone = if state.full == Fullness::Full { Tone::Bad } else { Tone::Warning };
         (text!("scene-ceph-percent-full", percent = percent), tone)
-    } else if groups().any(|pg| pg.up.contains(&osd.me) && !(pg.held.whole && pg.held.missing.is_empty())) {
+    } else if groups().any(|pg| pg.up.contains(&osd.me) && !(pg.copy.complete && pg.copy.missing.is_empty()))
+    {
         (text!("scene-ceph-recovering"), Tone::Waiting)
     } else {
         (text!("scene-ceph-pgs", count = groups().count()), Tone::Normal)

@@ -16,7 +16,6 @@ use netsplit_sim::scene::{BoardKind, Scene, SceneContext};
 
 use crate::{Member, Osd, OsdMap, Plan};
 
-/// The color of stored data.
 const DATA_HUE: u32 = 1;
 
 /// The state of the cluster at one instant.

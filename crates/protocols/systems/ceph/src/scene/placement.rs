@@ -12,7 +12,6 @@ use crate::{Osd, Pg, pg_name};
 const VISIBLE_GROUPS: usize = 6;
 const PRIMARY_MARK: &str = "P";
 
-/// The condition of one placement group.
 struct GroupStatus {
     id: u32,
     /// The first object that a client wrote to it.
@@ -26,21 +25,18 @@ struct GroupStatus {
 }
 
 fn is_complete(pg: &Pg) -> bool {
-    pg.held.exists && pg.held.whole && pg.held.missing.is_empty()
+    pg.copy.exists && pg.copy.complete && pg.copy.missing.is_empty()
 }
 
 fn status(cluster: &Cluster<'_>, id: u32) -> GroupStatus {
     let acting = cluster.map.acting(id);
     let replica =
         |osd: &u32| cluster.osds[*osd as usize].groups.get(&id).filter(|_| cluster.context.is_up(*osd));
-    let is_active = acting
-        .first()
-        .and_then(replica)
-        .and_then(Pg::primary)
-        .is_some_and(|primary_state| primary_state.is_active());
+    let is_active =
+        acting.first().and_then(replica).and_then(Pg::primary).is_some_and(|primary| primary.is_active());
     GroupStatus {
         id,
-        object: cluster.osds.iter().find_map(|osd| Some(osd.groups.get(&id)?.held.log.get(0)?.key)),
+        object: cluster.osds.iter().find_map(|osd| Some(osd.groups.get(&id)?.copy.log.get(0)?.key)),
         live_replicas: acting.iter().filter_map(replica).filter(|pg| is_complete(pg)).count() as u32,
         is_blocked: !is_active || acting.iter().any(|osd| !cluster.context.is_running(*osd)),
         acting,
@@ -109,11 +105,11 @@ fn row_header(group: &GroupStatus) -> Header {
 
 fn replica_chip(cluster: &Cluster<'_>, group: &GroupStatus, osd: &Osd) -> Option<Chip> {
     let is_acting = group.acting.contains(&osd.me);
-    let pg = osd.groups.get(&group.id).filter(|pg| is_acting || pg.held.exists)?;
+    let pg = osd.groups.get(&group.id).filter(|pg| is_acting || pg.copy.exists)?;
     let fill = if !cluster.context.is_up(osd.me) || !cluster.map.is_up(osd.me) {
         Fill::Lost
     } else if !is_complete(pg) {
-        Fill::Partial((pg.filled / 10).clamp(20, 80) as u8)
+        Fill::Partial((pg.backfill_progress / 10).clamp(20, 80) as u8)
     } else if is_acting {
         Fill::Solid
     } else {

@@ -10,8 +10,8 @@ use crate::{Fullness, Osd};
 const FULL_RATIO: u64 = 95;
 
 pub(super) fn percent_full(osd: &Osd) -> u64 {
-    let objects: usize = osd.groups.values().map(|pg| pg.held.objects.len()).sum();
-    objects as u64 * 100 / osd.plan.room[osd.me as usize].max(1)
+    let objects = osd.object_count();
+    objects as u64 * 100 / osd.plan.capacities[osd.me as usize].max(1)
 }
 
 fn tone(percent: u64) -> Tone {
