@@ -15,7 +15,6 @@ use netsplit_parts::chunked::Chunked;
 pub struct Cell {
     /// The write timestamp, from the client's or the coordinator's clock (µs).
     pub time: u64,
-    /// Whether the cell is a tombstone.
     pub deleted: bool,
     /// The value, or 0 in a tombstone.
     pub value: u64,
@@ -31,12 +30,10 @@ impl Cell {
 /// A write that is stored for later delivery to a replica that missed it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Hint {
-    /// The row's key.
     pub key: u64,
-    /// The cell to write.
     pub cell: Cell,
     /// When the hint was created, by the clock of the node that created it (ns).
-    pub made: Nanos,
+    pub created_at: Nanos,
 }
 
 /// One write to the disk.
@@ -47,10 +44,9 @@ pub enum Change {
     /// Stores a hint: target node, hint number and hint.
     Hint(u32, u64, Hint),
     /// Deletes a hint, by target node and hint number.
-    Handed(u32, u64),
+    DeleteHint(u32, u64),
     /// Purges a tombstone, if the row still has that cell.
     Purge(u64, Cell),
-    /// Saves a row's Paxos state.
     Paxos(u64, Paxos),
     /// Records whose tokens this node owns, or `None` if it has left the ring.
     Owns(Option<u32>),
@@ -69,11 +65,11 @@ pub struct Store {
     pub paxos: Map<u64, Paxos>,
     /// The node whose tokens this one owns. `Some(None)` means that it has left, and `None` that it was never
     /// a member.
-    pub owns: Option<Option<u32>>,
+    pub token_owner: Option<Option<u32>>,
     /// Token ownership of the peers that have joined or left since the run began (`system.peers`).
     pub peers: Map<u32, Option<u32>>,
     /// Every cell ever stored in a row or a hint, for the checkers.
-    pub told: Chunked<(u64, Cell)>,
+    pub cell_history: Chunked<(u64, Cell)>,
 }
 
 impl Storage for Store {
@@ -85,13 +81,13 @@ impl Storage for Store {
             Change::Cell(key, cell) => {
                 let newest = self.cells.get_or_insert_with(key, || cell);
                 *newest = cell.max(*newest);
-                self.told.push((key, cell));
+                self.cell_history.push((key, cell));
             }
             Change::Hint(node, number, hint) => {
                 self.hints.get_or_insert_with(node, Map::new).insert(number, hint);
-                self.told.push((hint.key, hint.cell));
+                self.cell_history.push((hint.key, hint.cell));
             }
-            Change::Handed(node, number) => {
+            Change::DeleteHint(node, number) => {
                 if let Some(hints) = self.hints.get_mut(&node) {
                     hints.remove(&number);
                 }
@@ -104,7 +100,7 @@ impl Storage for Store {
             Change::Paxos(key, paxos) => {
                 self.paxos.insert(key, paxos);
             }
-            Change::Owns(tokens) => self.owns = Some(tokens),
+            Change::Owns(tokens) => self.token_owner = Some(tokens),
             Change::Peer(node, tokens) => {
                 self.peers.insert(node, tokens);
             }
@@ -119,17 +115,15 @@ impl Store {
         hints.map(|(number, hint)| (*number, hint))
     }
 
-    /// The total number of stored hints.
     pub fn hint_count(&self) -> usize {
         self.hints.values().map(Map::len).sum()
     }
 
-    /// Digest of the whole state.
     pub fn digest(&self) -> u64 {
         let cells = self.cells.iter().map(|row| digest::hashed(&row));
         let hints = self.hints.values().flat_map(Map::iter).map(|hint| digest::hashed(&hint));
         let paxos = self.paxos.iter().map(|row| digest::hashed(&row));
-        Digest::new().all(cells).all(hints).all(paxos).add(self.told.len() as u64).end()
+        Digest::new().all(cells).all(hints).all(paxos).add(self.cell_history.len() as u64).end()
     }
 
     /// The approximate size of a clone, in bytes.
@@ -137,6 +131,6 @@ impl Store {
         self.cells.len() * size_of::<(u64, Cell)>()
             + self.hint_count() * size_of::<(u64, Hint)>()
             + self.paxos.len() * size_of::<(u64, Paxos)>()
-            + self.told.heap()
+            + self.cell_history.heap()
     }
 }

@@ -40,7 +40,7 @@ impl Server {
     /// Applies a change in memory, and queues it for the disk.
     pub(super) fn apply_change(&mut self, change: Change, ctx: &mut Ctx<'_, Self>) {
         self.store.apply(change);
-        if matches!(change, Change::Hint(..) | Change::Handed(..)) {
+        if matches!(change, Change::Hint(..) | Change::DeleteHint(..)) {
             return self.buffers.hints.push(change);
         }
         self.buffers.unmarked.push(change);
@@ -59,7 +59,6 @@ impl Server {
         self.write_out(entries, ctx);
     }
 
-    /// Writes the buffered hints to their files.
     pub(super) fn flush_hints(&mut self, ctx: &mut Ctx<'_, Self>) {
         let hints = std::mem::take(&mut self.buffers.hints);
         self.write_out(hints, ctx);

@@ -22,9 +22,8 @@ const SEEDS: u32 = 2;
 /// The number of heartbeat intervals in the failure detector's window.
 const SAMPLES: u64 = 1_000;
 /// ln 10, in millionths.
-const LN: u128 = 2_302_585;
+const LN_10: u128 = 2_302_585;
 
-/// A node's membership status.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Status {
     /// Just started, and owns no tokens.
@@ -34,10 +33,9 @@ pub enum Status {
     /// Owns its tokens.
     Normal,
     /// Owns its tokens but has lost its disk, so it receives writes but no reads.
-    Rebuilds,
+    Rebuilding,
     /// Decommissioning: owns its tokens until its rows have been streamed to other nodes.
     Leaving,
-    /// Has left the ring.
     Left,
 }
 
@@ -47,8 +45,7 @@ pub struct State {
     /// Increases at every start.
     pub generation: u32,
     /// The heartbeat, which increases in every gossip round.
-    pub beat: u32,
-    /// The membership status.
+    pub heartbeat: u32,
     pub status: Status,
     /// The node whose tokens it holds: itself, or the node that it replaces.
     pub tokens: u32,
@@ -59,10 +56,9 @@ pub struct State {
 pub struct Peer {
     /// The peer's latest gossiped state.
     pub state: State,
-    /// Whether the peer is marked as up.
     pub alive: bool,
     /// When the peer was marked as down (ns of elapsed time).
-    pub since: Nanos,
+    pub down_since: Nanos,
     /// When its heartbeat last increased (ns).
     pub(super) last_heartbeat: Nanos,
     /// The number and the sum of the intervals between heartbeats in the window.
@@ -76,7 +72,7 @@ impl Peer {
         Self {
             state,
             alive,
-            since: now,
+            down_since: now,
             last_heartbeat: now,
             interval_count: 1,
             interval_sum: 2 * config.gossip_interval(),
@@ -103,12 +99,12 @@ impl Peer {
     fn is_convicted(&self, now: Nanos, config: &Config) -> bool {
         let silence =
             u128::from(now.saturating_sub(self.last_heartbeat)) * u128::from(self.interval_count) * 1_000_000;
-        silence > u128::from(config.phi_convict_threshold) * LN * u128::from(self.interval_sum.max(1))
+        silence > u128::from(config.phi_convict_threshold) * LN_10 * u128::from(self.interval_sum.max(1))
     }
 
     /// The silence after which phi exceeds the threshold.
     pub(super) fn tolerated_silence(&self, config: &Config) -> Nanos {
-        let scaled_sum = u128::from(config.phi_convict_threshold) * LN * u128::from(self.interval_sum);
+        let scaled_sum = u128::from(config.phi_convict_threshold) * LN_10 * u128::from(self.interval_sum);
         (scaled_sum / (u128::from(self.interval_count) * 1_000_000)) as Nanos
     }
 
@@ -123,7 +119,6 @@ impl Peer {
 }
 
 impl Server {
-    /// Whether a node is marked as up.
     pub fn is_up(&self, node: NodeId) -> bool {
         node == self.me || self.peers.get(&node.0).is_some_and(|peer| peer.alive)
     }
@@ -156,7 +151,7 @@ impl Server {
             let status = if tokens.is_some() { Status::Normal } else { Status::Left };
             let state = State {
                 generation: u32::from(is_initial_start),
-                beat: 0,
+                heartbeat: 0,
                 status,
                 tokens: tokens.unwrap_or(node),
             };
@@ -186,42 +181,50 @@ impl Server {
 
     fn digests(&self) -> std::sync::Arc<[(u32, u32, u32)]> {
         let states = self.states().into_iter();
-        states.map(|(node, state)| (node, state.generation, state.beat)).collect()
+        states.map(|(node, state)| (node, state.generation, state.heartbeat)).collect()
     }
 
     fn send_gossip(&mut self, to: u32, message: Gossip, ctx: &mut Ctx<'_, Self>) {
         self.send(NodeId(to), Cassandra::Gossip(message), ctx);
     }
 
-    /// Runs a gossip round with a live peer, and with some probability also with an unreachable peer and a
-    /// seed.
+    /// Runs one round of gossip and of failure detection.
     pub(super) fn gossip_round(&mut self, ctx: &mut Ctx<'_, Self>) {
-        self.own.beat += 1;
+        self.own.heartbeat += 1;
         let now = ctx.elapsed();
-        let (mut live, mut unreachable) = (Vec::new(), Vec::new());
-        for (node, peer) in self.peers.iter().filter(|(_, peer)| peer.state.status != Status::Left) {
-            if peer.alive { live.push(*node) } else { unreachable.push(*node) }
-        }
-        let seeds = self.seeds();
         let syn = Gossip::Syn(self.digests());
-        let draw_at = |index: u64| ctx.draw(PARTNER, u64::from(self.own.beat) << 3 | index);
-        let draws = [0, 1, 2, 3, 4].map(draw_at);
-        let pick = |candidates: &[u32], random: u64| {
-            candidates.get(draw::below(random, candidates.len() as u32) as usize).copied()
-        };
-        let partner = pick(&live, draws[0]);
-        let unreachable_probability = (unreachable.len() as f64) / (live.len() + 1) as f64;
-        let unreachable_partner =
-            pick(&unreachable, draws[1]).filter(|_| draw::unit(draws[2]) < unreachable_probability);
-        let peer_count = (live.len() + unreachable.len()) as f64;
-        let has_reached_seed = partner.is_some_and(|node| seeds.contains(&node)) && live.len() >= seeds.len();
-        let contacts_seed = live.is_empty() || draw::unit(draws[3]) * peer_count <= seeds.len() as f64;
-        let seed = pick(&seeds, draws[4]).filter(|_| !has_reached_seed && contacts_seed);
-        for node in [partner, unreachable_partner, seed].into_iter().flatten() {
+        for node in self.gossip_partners(ctx) {
             self.send_gossip(node, syn.clone(), ctx);
         }
         self.run_failure_detector(now, ctx);
         self.refuse_concurrent_join(ctx);
+    }
+
+    /// Picks a live peer, and with some probability also an unreachable peer and a seed.
+    fn gossip_partners(&self, ctx: &Ctx<'_, Self>) -> Vec<u32> {
+        let (mut live, mut unreachable) = (Vec::new(), Vec::new());
+        for (node, peer) in self.peers.iter().filter(|(_, peer)| peer.state.status != Status::Left) {
+            if peer.alive { live.push(*node) } else { unreachable.push(*node) }
+        }
+        let draw_at = |index: u64| ctx.draw(PARTNER, u64::from(self.own.heartbeat) << 3 | index);
+        let [live_pick, unreachable_pick, unreachable_chance, seed_chance, seed_pick] =
+            [0, 1, 2, 3, 4].map(draw_at);
+        let pick = |candidates: &[u32], random: u64| {
+            candidates.get(draw::below(random, candidates.len() as u32) as usize).copied()
+        };
+        let live_partner = pick(&live, live_pick);
+        let mut partners = Vec::from_iter(live_partner);
+        if draw::unit(unreachable_chance) < unreachable.len() as f64 / (live.len() + 1) as f64 {
+            partners.extend(pick(&unreachable, unreachable_pick));
+        }
+        let (seeds, peer_count) = (self.seeds(), (live.len() + unreachable.len()) as f64);
+        let has_reached_seed =
+            live_partner.is_some_and(|node| seeds.contains(&node)) && live.len() >= seeds.len();
+        let contacts_seed = live.is_empty() || draw::unit(seed_chance) * peer_count <= seeds.len() as f64;
+        if !has_reached_seed && contacts_seed {
+            partners.extend(pick(&seeds, seed_pick));
+        }
+        partners
     }
 
     /// Marks peers as down if they have been silent for too long. A node that was recently paused itself
@@ -237,7 +240,7 @@ impl Server {
         let config = std::sync::Arc::clone(&self.config);
         for (node, peer) in self.peers.iter_mut().filter(|(_, peer)| peer.alive) {
             if peer.is_convicted(now, &config) {
-                (peer.alive, peer.since) = (false, now);
+                (peer.alive, peer.down_since) = (false, now);
                 let silence = now.saturating_sub(peer.last_heartbeat);
                 ctx.notable(|| {
                     Text::new("cassandra-down")
@@ -248,7 +251,6 @@ impl Server {
         }
     }
 
-    /// Handles a gossip message.
     pub(super) fn handle_gossip(&mut self, from: NodeId, message: Gossip, ctx: &mut Ctx<'_, Self>) {
         match message {
             Gossip::Syn(digests) => {
@@ -258,11 +260,11 @@ impl Server {
                     |node: u32| states.iter().find(|(other, _)| *other == node).map(|(_, state)| *state);
                 for (node, generation, beat) in digests.iter().copied() {
                     match state_of(node) {
-                        Some(state) if (state.generation, state.beat) > (generation, beat) => {
+                        Some(state) if (state.generation, state.heartbeat) > (generation, beat) => {
                             newer_states.push((node, state))
                         }
-                        Some(state) if (state.generation, state.beat) == (generation, beat) => {}
-                        Some(state) => requested.push((node, state.generation, state.beat)),
+                        Some(state) if (state.generation, state.heartbeat) == (generation, beat) => {}
+                        Some(state) => requested.push((node, state.generation, state.heartbeat)),
                         None => requested.push((node, 0, 0)),
                     }
                 }
@@ -282,7 +284,7 @@ impl Server {
             Gossip::Echo => self.send_gossip(from.0, Gossip::Heard, ctx),
             Gossip::Shutdown => {
                 if let Some(peer) = self.peers.get_mut(&from.0).filter(|peer| peer.alive) {
-                    (peer.alive, peer.since) = (false, ctx.elapsed());
+                    (peer.alive, peer.down_since) = (false, ctx.elapsed());
                     ctx.note(|| Text::new("cassandra-hears-shutdown").with("node", from));
                 }
             }
@@ -302,13 +304,13 @@ impl Server {
         for (node, state) in states.iter().filter(|(node, _)| *node != self.me.0) {
             let previous = self.peers.get(node).map(|peer| peer.state);
             if previous.is_some_and(|previous| {
-                (previous.generation, previous.beat) >= (state.generation, state.beat)
+                (previous.generation, previous.heartbeat) >= (state.generation, state.heartbeat)
             }) {
                 continue;
             }
             let peer = self.peers.get_or_insert_with(*node, || Peer::new(*state, false, now, &config));
             if previous.is_some_and(|previous| previous.generation < state.generation) && peer.alive {
-                (peer.alive, peer.since) = (false, now);
+                (peer.alive, peer.down_since) = (false, now);
             }
             peer.record_heartbeat(now, &config);
             peer.state = *state;
@@ -324,11 +326,9 @@ impl Server {
                     Status::Joining => "cassandra-hears-joins",
                     Status::Leaving => "cassandra-hears-leaves",
                     Status::Left => "cassandra-hears-left",
-                    Status::New | Status::Normal | Status::Rebuilds => "",
+                    Status::New | Status::Normal | Status::Rebuilding => continue,
                 };
-                if !id.is_empty() {
-                    ctx.note(|| Text::new(id).with("node", NodeId(*node)));
-                }
+                ctx.note(|| Text::new(id).with("node", NodeId(*node)));
             }
         }
         for node in echo_targets {

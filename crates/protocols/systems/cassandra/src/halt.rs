@@ -12,7 +12,6 @@ use netsplit_parts::client::Answer;
 /// The id of the action that restarts a node.
 pub(super) const RESTART: &str = "restart_node";
 
-/// Why a node is out of service.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum HaltReason {
     /// A write failed, and the disk is still full.
@@ -39,8 +38,8 @@ impl Server {
             self.send(NodeId(node), Cassandra::Gossip(Gossip::Shutdown), ctx);
         }
         self.halted = Some(reason);
-        for (_, in_flight) in std::mem::take(&mut self.open) {
-            if !matches!(&in_flight.work, RequestState::Write(write) if write.answered) {
+        for (_, in_flight) in std::mem::take(&mut self.in_flight) {
+            if !matches!(&in_flight.state, RequestState::Write(write) if write.answered) {
                 let failure = if in_flight.request.operation.function.may_write() {
                     Answer::Unsure
                 } else {

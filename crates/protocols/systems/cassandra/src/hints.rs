@@ -13,7 +13,6 @@ use super::ring::ring_position;
 use super::server::{Server, Timer};
 use super::write::TIMEOUT;
 
-/// The number of hints per page.
 const HINTS_PER_PAGE: usize = 64;
 /// The assumed size of a hint, for throttling (KiB).
 const HINT_SIZE: u64 = 1;
@@ -23,7 +22,6 @@ const HINT_SIZE: u64 = 1;
 pub struct Page {
     /// The numbers of the hints that are still unacknowledged.
     pub unacked: Vec<u64>,
-    /// The number of hints that were sent.
     count: u64,
     /// When it was sent (ns of elapsed time).
     sent_at: Nanos,
@@ -54,7 +52,7 @@ impl Server {
             self.store.hints_for(node).take(HINTS_PER_PAGE).map(|(number, hint)| (number, *hint)).collect();
         if has_left {
             for (number, _) in hints {
-                self.apply_change(Change::Handed(node, number), ctx);
+                self.apply_change(Change::DeleteHint(node, number), ctx);
             }
             return;
         }
@@ -81,14 +79,14 @@ impl Server {
             self.store_hint(NodeId(node), hint.key, hint.cell, ctx);
             return;
         }
-        if hint.made.saturating_add(self.config.effective_gc_grace()) <= ctx.clock() {
+        if hint.created_at.saturating_add(self.config.effective_gc_grace()) <= ctx.clock() {
             // The row may have been deleted since and its tombstone purged, so this hint could resurrect it.
             return ctx.note(|| {
                 Text::new("cassandra-old-hint").with("key", netsplit_parts::names::format_key(hint.key))
             });
         }
         let position = ring_position(hint.key);
-        let mut replicas: Vec<NodeId> = self.ring.now.replicas(position).collect();
+        let mut replicas: Vec<NodeId> = self.ring.current.replicas(position).collect();
         replicas.extend(self.ring.pending(position));
         if replicas.contains(&self.me) {
             return self.store_cell(hint.key, hint.cell, ctx);
@@ -104,7 +102,7 @@ impl Server {
     pub(super) fn handle_hint_ack(&mut self, number: u64, ctx: &mut Ctx<'_, Self>) {
         let contains_hint = |(_, page): &(&u32, &Page)| page.unacked.contains(&number);
         let Some(node) = self.hint_pages.iter().find(contains_hint).map(|(node, _)| *node) else { return };
-        self.apply_change(Change::Handed(node, number), ctx);
+        self.apply_change(Change::DeleteHint(node, number), ctx);
         let Some(page) = self.hint_pages.get_mut(&node) else { return };
         page.unacked.retain(|other| *other != number);
         if !page.unacked.is_empty() {
@@ -114,6 +112,6 @@ impl Server {
         let peer_count = (self.peers.len() as u64).max(1);
         let throttled_time = page.count * HINT_SIZE * peer_count * SECOND / self.config.hint_throttle.max(1);
         let pause = throttled_time.saturating_sub(ctx.elapsed().saturating_sub(page.sent_at));
-        ctx.set_timer(pause, Timer::Page(node));
+        ctx.set_timer(pause, Timer::HintPage(node));
     }
 }

@@ -181,7 +181,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
     let node_ids = 0..setup.nodes + setup.spares;
     let zones = node_ids.clone().map(|node| setup.meta(name(node), 0).zone).collect();
     let plan = Arc::new(Plan::new(Config::of(&setup.settings), setup.nodes, zones, setup.seed));
-    let normal = |node| (node, State { generation: 1, beat: 0, status: Status::Normal, tokens: node });
+    let normal = |node| (node, State { generation: 1, heartbeat: 0, status: Status::Normal, tokens: node });
     let ring = Arc::new(Ring::of(&plan, &(0..setup.nodes).map(normal).collect::<Vec<_>>()));
     let nodes = node_ids.map(|node| {
         let node_config = Config::of(setup.settings_of(&name(node)));

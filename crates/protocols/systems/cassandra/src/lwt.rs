@@ -12,6 +12,7 @@ use netsplit_sim::view::Text;
 use super::cells::{Cell, Change};
 use super::message::{Cassandra, Lwt};
 use super::params::Level;
+use super::read::Unavailable;
 use super::ring::ring_position;
 use super::server::{CompletedOperation, PendingRequest, RequestState, Server, Timer};
 use super::write::{AfterWrite, PendingWrite};
@@ -32,8 +33,16 @@ pub struct Ballot {
     pub node: u32,
 }
 
-/// A proposed write: whether it deletes, and the value. `None` for a read or a failed condition.
-pub type Update = Option<(bool, u64)>;
+/// The write that a transaction proposes. Its timestamp comes from the ballot.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct ProposedWrite {
+    deleted: bool,
+    /// The value, or 0 for a delete.
+    value: u64,
+}
+
+/// A proposal's effect, which is `None` for a read or a failed condition.
+pub type Update = Option<ProposedWrite>;
 
 /// A replica's Paxos state for one row (`system.paxos`).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
@@ -57,10 +66,8 @@ impl Paxos {
 /// The coordinator's state for one transaction.
 #[derive(Clone, Debug)]
 pub struct Round {
-    /// The participating replicas.
     participants: Vec<NodeId>,
     quorum: usize,
-    /// The current ballot.
     pub ballot: Ballot,
     /// The time that the next ballot must exceed (µs).
     min_ballot_time: u64,
@@ -76,7 +83,6 @@ pub struct Round {
 }
 
 impl Server {
-    /// This node's Paxos state for a row.
     fn paxos_state(&self, key: u64) -> Paxos {
         self.store.paxos.get(&key).copied().unwrap_or_default()
     }
@@ -121,11 +127,11 @@ impl Server {
         }
     }
 
-    /// Starts a transaction for a client.
     pub(super) fn start_transaction(&mut self, request: Request, ctx: &mut Ctx<'_, Self>) {
         let position = ring_position(request.operation.key);
         let pending = self.ring.pending(position);
-        let replicas: Vec<NodeId> = self.ring.now.replicas(position).chain(pending.iter().copied()).collect();
+        let replicas: Vec<NodeId> =
+            self.ring.current.replicas(position).chain(pending.iter().copied()).collect();
         let quorum = replicas.len() / 2 + 1;
         let nodes: Vec<NodeId> = replicas.into_iter().filter(|node| self.is_up(*node)).collect();
         // With more than one pending replica, quorums might not overlap.
@@ -145,7 +151,7 @@ impl Server {
             refusals: 0,
             answer: None,
         };
-        if let Some(in_flight) = self.open.get_mut(&id) {
+        if let Some(in_flight) = self.in_flight.get_mut(&id) {
             in_flight.round = Some(Box::new(round));
         }
         self.write_deadlines.push(ctx.elapsed().saturating_add(super::write::TIMEOUT), id, 0);
@@ -155,7 +161,7 @@ impl Server {
 
     /// Sends a message to all participants, and to this node last.
     fn send_to_participants(&mut self, id: u64, message: Lwt, ctx: &mut Ctx<'_, Self>) {
-        let Some(in_flight) = self.open.get(&id) else { return };
+        let Some(in_flight) = self.in_flight.get(&id) else { return };
         let (tag, me) = (in_flight.tag(id), self.me);
         let nodes = in_flight.round.as_ref().map_or(Vec::new(), |round| round.participants.clone());
         let local = nodes.contains(&me).then_some(me);
@@ -169,12 +175,12 @@ impl Server {
         let now = ctx.elapsed();
         let time = self.next_timestamp(ctx);
         let me = self.me;
-        let Some(in_flight) = self.open.get_mut(&id) else { return };
+        let Some(in_flight) = self.in_flight.get_mut(&id) else { return };
         if now.saturating_sub(in_flight.began) >= CONTENTION_TIMEOUT {
             return self.write_timeout(id, ctx);
         }
-        in_flight.turn = in_flight.turn.wrapping_add(1);
-        in_flight.work = RequestState::Paxos;
+        in_flight.next_phase();
+        in_flight.state = RequestState::Paxos;
         let key = in_flight.request.operation.key;
         let Some(round) = &mut in_flight.round else { return };
         round.ballot = Ballot { time: time.max(round.min_ballot_time + 1), node: me.0 };
@@ -187,9 +193,7 @@ impl Server {
 
     fn handle_promise(&mut self, from: NodeId, tag: u64, state: Paxos, ctx: &mut Ctx<'_, Self>) {
         let id = PendingRequest::id_of_tag(tag);
-        let Some(in_flight) = self.open.get_mut(&id).filter(|in_flight| in_flight.tag(id) == tag) else {
-            return;
-        };
+        let Some(in_flight) = PendingRequest::find(&mut self.in_flight, tag) else { return };
         let (key, is_read) =
             (in_flight.request.operation.key, in_flight.request.operation.function == Function::Read);
         let Some(round) = &mut in_flight.round else { return };
@@ -233,39 +237,40 @@ impl Server {
 
     /// The read phase: fetches the row's current value with an ordinary QUORUM read.
     fn read_current_value(&mut self, id: u64, ctx: &mut Ctx<'_, Self>) {
-        let Some(in_flight) = self.open.get(&id) else { return };
+        let Some(in_flight) = self.in_flight.get(&id) else { return };
         let request = in_flight.request;
         match self.plan_read(request.operation.key, Level::Quorum) {
             Ok(read) => {
-                if let Some(in_flight) = self.open.get_mut(&id) {
-                    (in_flight.turn, in_flight.work) =
-                        (in_flight.turn.wrapping_add(1), RequestState::Read(read));
+                if let Some(in_flight) = self.in_flight.get_mut(&id) {
+                    in_flight.next_phase();
+                    in_flight.state = RequestState::Read(read);
                 }
                 self.send_read_requests(id, ctx);
             }
-            Err((up, block_for)) => {
+            Err(Unavailable { live_count, block_for }) => {
                 self.close(id);
-                self.reply_unavailable(&request, up, block_for, ctx);
+                self.reply_unavailable(&request, live_count, block_for, ctx);
             }
         }
     }
 
     /// Continues after the read phase: answers a read, or evaluates the condition and proposes the update.
     pub(super) fn evaluate_condition(&mut self, id: u64, cell: Option<Cell>, ctx: &mut Ctx<'_, Self>) {
-        let Some(PendingRequest { request, round: Some(round), .. }) = self.open.get_mut(&id) else { return };
+        let Some(PendingRequest { request, round: Some(round), .. }) = self.in_flight.get_mut(&id) else {
+            return;
+        };
         let (request, operation) = (*request, request.operation);
         let current_value = cell.and_then(|cell| cell.live_value());
+        let write = ProposedWrite { deleted: false, value: operation.value };
         let update = match operation.function {
             Function::Read => {
                 self.close(id);
                 self.completed = Some(CompletedOperation { id, key: operation.key, cell, is_write: false });
                 return request.reply(Answer::Ok(current_value), ctx);
             }
-            Function::Cas => {
-                (current_value.unwrap_or(0) == operation.expected).then_some((false, operation.value))
-            }
-            Function::Delete => Some((true, 0)),
-            _ => Some((false, operation.value)),
+            Function::Cas => (current_value.unwrap_or(0) == operation.expected).then_some(write),
+            Function::Delete => Some(ProposedWrite { deleted: true, value: 0 }),
+            _ => Some(write),
         };
         round.answer = (operation.function == Function::Cas).then_some(u64::from(update.is_some()));
         self.propose(id, update, false, ctx);
@@ -273,9 +278,10 @@ impl Server {
 
     /// The propose phase: replicas accept unless they have since promised a higher ballot.
     fn propose(&mut self, id: u64, update: Update, is_replay: bool, ctx: &mut Ctx<'_, Self>) {
-        let Some(in_flight) = self.open.get_mut(&id) else { return };
+        let Some(in_flight) = self.in_flight.get_mut(&id) else { return };
         let key = in_flight.request.operation.key;
-        (in_flight.turn, in_flight.work) = (in_flight.turn.wrapping_add(1), RequestState::Paxos);
+        in_flight.next_phase();
+        in_flight.state = RequestState::Paxos;
         let Some(round) = &mut in_flight.round else { return };
         (round.proposal, round.is_replay, round.accepts, round.refusals) = (Some(update), is_replay, 0, 0);
         let ballot = round.ballot;
@@ -284,9 +290,7 @@ impl Server {
 
     fn handle_accept(&mut self, tag: u64, ctx: &mut Ctx<'_, Self>) {
         let id = PendingRequest::id_of_tag(tag);
-        let Some(in_flight) = self.open.get_mut(&id).filter(|in_flight| in_flight.tag(id) == tag) else {
-            return;
-        };
+        let Some(in_flight) = PendingRequest::find(&mut self.in_flight, tag) else { return };
         let (request, key) = (in_flight.request, in_flight.request.operation.key);
         let Some(round) = &mut in_flight.round else { return };
         round.accepts += 1;
@@ -295,7 +299,7 @@ impl Server {
         }
         let (ballot, answer, is_replay) = (round.ballot, round.answer, round.is_replay);
         match round.proposal.flatten() {
-            Some((deleted, value)) => {
+            Some(ProposedWrite { deleted, value }) => {
                 let cell = Cell { time: ballot.time, deleted, value };
                 let after_write = if is_replay { AfterWrite::Prepare } else { AfterWrite::Answer(answer) };
                 self.commit(id, key, ballot, cell, after_write, ctx);
@@ -312,9 +316,7 @@ impl Server {
     /// Handles a rejection from a replica that has seen a higher ballot.
     fn handle_refusal(&mut self, tag: u64, latest: Ballot, ctx: &mut Ctx<'_, Self>) {
         let id = PendingRequest::id_of_tag(tag);
-        let Some(in_flight) = self.open.get_mut(&id).filter(|in_flight| in_flight.tag(id) == tag) else {
-            return;
-        };
+        let Some(in_flight) = PendingRequest::find(&mut self.in_flight, tag) else { return };
         let Some(round) = &mut in_flight.round else { return };
         round.min_ballot_time = round.min_ballot_time.max(latest.time);
         if round.proposal.is_none() || round.is_replay {
@@ -327,7 +329,7 @@ impl Server {
     /// Handles a proposal that has no quorum once all replicas have responded. If none accepted, it is
     /// retried. Otherwise its outcome is unknown.
     fn check_proposal_failed(&mut self, id: u64, ctx: &mut Ctx<'_, Self>) {
-        let Some(PendingRequest { round: Some(round), .. }) = self.open.get(&id) else { return };
+        let Some(PendingRequest { round: Some(round), .. }) = self.in_flight.get(&id) else { return };
         if round.accepts + round.refusals < round.participants.len() {
             return;
         }
@@ -336,12 +338,12 @@ impl Server {
 
     /// Backs off for a random time, so that the competing coordinator can finish.
     fn back_off(&mut self, id: u64, ctx: &mut Ctx<'_, Self>) {
-        let Some(in_flight) = self.open.get_mut(&id) else { return };
-        in_flight.turn = in_flight.turn.wrapping_add(1);
+        let Some(in_flight) = self.in_flight.get_mut(&id) else { return };
+        in_flight.next_phase();
         let (tag, key) = (in_flight.tag(id), in_flight.request.operation.key);
         ctx.note(|| Text::new("cassandra-gives-way").with("key", names::format_key(key)));
         let backoff = ctx.draw(BACKOFF, tag) % (100 * MILLISECOND);
-        ctx.set_timer(backoff, Timer::Again(tag));
+        ctx.set_timer(backoff, Timer::Backoff(tag));
     }
 
     /// The commit phase: sends the chosen cell to all replicas, and waits for as many as the write level
@@ -360,13 +362,14 @@ impl Server {
         }
         let position = ring_position(key);
         let pending = self.ring.pending(position);
-        let replicas: Vec<NodeId> = self.ring.now.replicas(position).chain(pending.iter().copied()).collect();
+        let replicas: Vec<NodeId> =
+            self.ring.current.replicas(position).chain(pending.iter().copied()).collect();
         let block_for = self.plan.block_for(self.config.write) + pending.len();
         let (live, down_nodes): (Vec<NodeId>, Vec<NodeId>) =
             replicas.into_iter().partition(|node| self.is_up(*node));
-        let Some(in_flight) = self.open.get_mut(&id) else { return };
-        in_flight.turn = in_flight.turn.wrapping_add(1);
-        in_flight.work =
+        let Some(in_flight) = self.in_flight.get_mut(&id) else { return };
+        in_flight.next_phase();
+        in_flight.state =
             RequestState::Write(PendingWrite::new(cell, block_for, live.clone(), false, after_write));
         let tag = in_flight.tag(id);
         if after_write != AfterWrite::Prepare {

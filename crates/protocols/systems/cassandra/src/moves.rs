@@ -18,7 +18,6 @@ use super::message::{Cassandra, Stream};
 use super::ring::{RingRange, Tokens, changed_ranges, contains, ring_position};
 use super::server::{Server, Timer};
 
-/// The number of rows per stream chunk.
 const ROWS_PER_CHUNK: usize = 64;
 
 /// The stage of a bootstrap or decommission.
@@ -27,19 +26,17 @@ pub enum Stage {
     /// No move is in progress.
     #[default]
     Settled,
-    /// Learning the ring through gossip.
-    Listens,
+    LearningRing,
     /// Has announced its tokens, and waits for the ring delay.
-    Announced,
+    JoinAnnounced,
     /// Streaming rows from other nodes.
-    Copies,
+    StreamingIn,
     /// Has announced that it is leaving, and waits for the ring delay.
-    Leaves,
+    LeaveAnnounced,
     /// Streaming its rows to other nodes.
-    Unloads,
+    StreamingOut,
 }
 
-/// An incoming stream.
 #[derive(Clone, Debug)]
 struct IncomingStream {
     session: u64,
@@ -47,28 +44,30 @@ struct IncomingStream {
     last_chunk_at: Nanos,
 }
 
-/// The reason for an outgoing stream.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StreamReason {
-    /// The receiver requested it.
-    Asked,
+    Requested,
     /// This node is leaving the ring.
-    Leaves,
+    Decommission,
     /// It belongs to the repair exchange with this number.
     Repair(u64),
 }
 
-/// An outgoing stream.
 #[derive(Clone, Debug)]
 struct OutgoingStream {
     ranges: Arc<[RingRange]>,
     /// The first key of the chunk in flight.
     first_key: u64,
-    /// The first key of the next chunk.
     next_key: u64,
     chunk: u32,
     is_last_chunk: bool,
     reason: StreamReason,
+}
+
+impl OutgoingStream {
+    fn new(ranges: Arc<[RingRange]>, reason: StreamReason) -> Self {
+        Self { ranges, first_key: 0, next_key: 0, chunk: 0, is_last_chunk: false, reason }
+    }
 }
 
 /// A node's streaming state.
@@ -108,7 +107,7 @@ impl Server {
     /// Starts up as a member, as a member that has lost its disk, or as a new node.
     pub(super) fn init_membership(&mut self, ctx: &mut Ctx<'_, Self>) {
         let is_initial_member = self.me.0 < self.plan.members;
-        match (self.store.owns, ctx.incarnation()) {
+        match (self.store.token_owner, ctx.incarnation()) {
             (None, 0) if is_initial_member => {
                 self.own.status = Status::Normal;
                 self.load_peers(true, ctx);
@@ -118,11 +117,11 @@ impl Server {
             (Some(Some(tokens)), _) => (self.own.status, self.own.tokens) = (Status::Normal, tokens),
             (Some(None), _) => self.own.status = Status::Left,
             (None, _) => {
-                self.own.status = if is_initial_member { Status::Rebuilds } else { Status::New };
-                self.enter_stage(Stage::Listens, ctx);
+                self.own.status = if is_initial_member { Status::Rebuilding } else { Status::New };
+                self.enter_stage(Stage::LearningRing, ctx);
             }
         }
-        if is_initial_member || self.store.owns.is_some() {
+        if is_initial_member || self.store.token_owner.is_some() {
             self.load_peers(false, ctx);
         }
         self.rebuild_ring();
@@ -137,6 +136,7 @@ impl Server {
     fn finish_move(&mut self, owns: Option<u32>, ctx: &mut Ctx<'_, Self>) {
         self.moves.stage = Stage::Settled;
         self.apply_change(Change::Owns(owns), ctx);
+        // This message belongs to no stream. It only asks for the sync.
         self.send_after_sync(self.me, Cassandra::Stream(0, Stream::Received(0)), ctx);
     }
 
@@ -144,31 +144,31 @@ impl Server {
     pub(super) fn advance_move(&mut self, ctx: &mut Ctx<'_, Self>) {
         match self.moves.stage {
             Stage::Settled => {}
-            Stage::Listens if self.own.status == Status::Rebuilds => self.request_ranges(ctx),
-            Stage::Listens => self.join(ctx),
-            Stage::Announced => self.request_ranges(ctx),
-            Stage::Copies => {
+            Stage::LearningRing if self.own.status == Status::Rebuilding => self.request_ranges(ctx),
+            Stage::LearningRing => self.join(ctx),
+            Stage::JoinAnnounced => self.request_ranges(ctx),
+            Stage::StreamingIn => {
                 let (now, timeout) = (ctx.elapsed(), self.config.ring_delay());
                 let is_stuck =
                     |incoming: &IncomingStream| now.saturating_sub(incoming.last_chunk_at) >= timeout;
                 if self.moves.incoming.is_empty() || self.moves.incoming.values().any(is_stuck) {
                     return self.request_ranges(ctx);
                 }
-                self.enter_stage(Stage::Copies, ctx);
+                self.enter_stage(Stage::StreamingIn, ctx);
             }
-            Stage::Leaves => self.stream_to_new_replicas(ctx),
-            Stage::Unloads => {
+            Stage::LeaveAnnounced => self.stream_to_new_replicas(ctx),
+            Stage::StreamingOut => {
                 let leaving_streams = self
                     .moves
                     .outgoing
                     .iter()
-                    .filter(|(_, outgoing)| outgoing.reason == StreamReason::Leaves);
+                    .filter(|(_, outgoing)| outgoing.reason == StreamReason::Decommission);
                 let leaving_streams: Vec<(u32, u64)> =
                     leaving_streams.map(|(stream_id, _)| *stream_id).collect();
                 for stream_id in leaving_streams {
                     self.send_chunk(stream_id, true, ctx);
                 }
-                self.enter_stage(Stage::Unloads, ctx);
+                self.enter_stage(Stage::StreamingOut, ctx);
             }
         }
     }
@@ -178,7 +178,7 @@ impl Server {
     /// `StorageService` checks when the node starts and again after the ring delay. Any move outlasts that delay, so checking
     /// throughout it refuses the same nodes.
     pub(super) fn refuse_concurrent_join(&mut self, ctx: &mut Ctx<'_, Self>) {
-        if self.own.status != Status::New || self.moves.stage != Stage::Listens {
+        if self.own.status != Status::New || self.moves.stage != Stage::LearningRing {
             return;
         }
         let is_moving =
@@ -196,9 +196,9 @@ impl Server {
         if self.halted.is_some() {
             return;
         }
-        if self.ring.now.is_empty() {
+        if self.ring.current.is_empty() {
             // No seed has answered.
-            return self.enter_stage(Stage::Listens, ctx);
+            return self.enter_stage(Stage::LearningRing, ctx);
         }
         if self.config.replace {
             let is_dead = |peer: &Peer| !peer.alive && peer.state.status == Status::Normal;
@@ -214,7 +214,7 @@ impl Server {
         }
         self.own.status = Status::Joining;
         self.rebuild_ring();
-        self.enter_stage(Stage::Announced, ctx);
+        self.enter_stage(Stage::JoinAnnounced, ctx);
     }
 
     /// Requests each of its future ranges from the replica that will lose it, so that a write that was on a
@@ -230,21 +230,23 @@ impl Server {
                 None => missing = missing.or(down_node),
             };
         if let Some((_, after)) = ring.joins.iter().find(|(node, _)| *node == me.0) {
-            let is_strict = self.own.tokens == me.0;
-            for (range, old, new) in changed_ranges(&ring.now, after) {
+            let is_replacement = self.own.tokens != me.0;
+            for (range, old, new) in changed_ranges(&ring.current, after) {
                 if old.contains(&me) || !new.contains(&me) {
                     continue;
                 }
                 let losing_replica =
-                    old.iter().copied().find(|node| !new.contains(node)).filter(|_| is_strict);
-                let any_replica = || old.iter().copied().find(|node| self.serves_reads(*node));
-                let source = losing_replica
-                    .map_or_else(any_replica, |node| Some(node).filter(|node| self.serves_reads(*node)));
+                    if is_replacement { None } else { old.iter().copied().find(|node| !new.contains(node)) };
+                let source = match losing_replica {
+                    Some(node) => self.serves_reads(node).then_some(node),
+                    None => old.iter().copied().find(|node| self.serves_reads(*node)),
+                };
                 assign_source(range, source, losing_replica.or(old.first().copied()));
             }
         } else {
-            for (range, _) in ring.now.spans() {
-                let replicas = ring.now.replicas(range.1);
+            // A member that has lost its disk fetches the ranges that it already replicates.
+            for (range, _) in ring.current.spans() {
+                let replicas = ring.current.replicas(range.1);
                 if replicas.clone().any(|node| node == me) {
                     assign_source(
                         range,
@@ -256,7 +258,7 @@ impl Server {
         }
         if let Some(down_node) = missing {
             ctx.notable(|| Text::new("cassandra-source-away").with("node", down_node));
-            return self.enter_stage(Stage::Announced, ctx);
+            return self.enter_stage(Stage::JoinAnnounced, ctx);
         }
         self.moves.incoming = Map::new();
         self.moves.source_count = ranges_by_source.len();
@@ -265,13 +267,13 @@ impl Server {
             self.moves.incoming.insert(source, IncomingStream { session, last_chunk_at: ctx.elapsed() });
             self.send(NodeId(source), Cassandra::Stream(session, Stream::Request(ranges.into())), ctx);
         }
-        self.enter_stage(Stage::Copies, ctx);
+        self.enter_stage(Stage::StreamingIn, ctx);
         self.finish_join_if_streamed(ctx);
     }
 
     /// Becomes a normal member once all streams are complete.
     fn finish_join_if_streamed(&mut self, ctx: &mut Ctx<'_, Self>) {
-        if self.moves.stage != Stage::Copies || !self.moves.incoming.is_empty() {
+        if self.moves.stage != Stage::StreamingIn || !self.moves.incoming.is_empty() {
             return;
         }
         self.own.status = Status::Normal;
@@ -282,9 +284,9 @@ impl Server {
 
     /// Starts to decommission, if enough nodes remain for the replication factor.
     pub(super) fn start_decommission(&mut self, ctx: &mut Ctx<'_, Self>) -> bool {
-        let local_datacenter = self.plan.location(self.me).0;
+        let local_datacenter = self.plan.datacenter(self.me);
         let remains = |(node, peer): &(&u32, &Peer)| {
-            peer.state.status == Status::Normal && self.plan.location(NodeId(**node)).0 == local_datacenter
+            peer.state.status == Status::Normal && self.plan.datacenter(NodeId(**node)) == local_datacenter
         };
         let others = self.peers.iter().filter(remains).count();
         let busy = self.moves.stage != Stage::Settled || self.own.status != Status::Normal;
@@ -293,7 +295,7 @@ impl Server {
         }
         self.own.status = Status::Leaving;
         self.rebuild_ring();
-        self.enter_stage(Stage::Leaves, ctx);
+        self.enter_stage(Stage::LeaveAnnounced, ctx);
         ctx.notable(|| Text::new("cassandra-leaves"));
         true
     }
@@ -303,16 +305,16 @@ impl Server {
         let ring = Arc::clone(&self.ring);
         let empty = Tokens::default();
         let mut ranges_by_target: Map<u32, Vec<RingRange>> = Map::new();
-        for (range, old, new) in changed_ranges(&ring.now, ring.after.as_ref().unwrap_or(&empty)) {
+        for (range, old, new) in changed_ranges(&ring.current, ring.after_leaves.as_ref().unwrap_or(&empty)) {
             if old.contains(&self.me) {
                 for new_replica in new.iter().filter(|node| !old.contains(node)) {
                     ranges_by_target.get_or_insert_with(new_replica.0, Vec::new).push(range);
                 }
             }
         }
-        self.enter_stage(Stage::Unloads, ctx);
+        self.enter_stage(Stage::StreamingOut, ctx);
         for (new_replica, ranges) in ranges_by_target {
-            self.start_stream(NodeId(new_replica), ranges.into(), StreamReason::Leaves, ctx);
+            self.start_stream(NodeId(new_replica), ranges.into(), StreamReason::Decommission, ctx);
         }
         self.finish_leave_if_streamed(ctx);
     }
@@ -322,7 +324,6 @@ impl Server {
         u64::from(ctx.incarnation()) << 48 | u64::from(self.me.0) << 32 | self.moves.last_session
     }
 
-    /// Starts an outgoing stream of these ranges.
     pub(super) fn start_stream(
         &mut self,
         to: NodeId,
@@ -331,10 +332,7 @@ impl Server {
         ctx: &mut Ctx<'_, Self>,
     ) {
         let stream_id = (to.0, self.next_session(ctx));
-        self.moves.outgoing.insert(
-            stream_id,
-            OutgoingStream { ranges, first_key: 0, next_key: 0, chunk: 0, is_last_chunk: false, reason },
-        );
+        self.moves.outgoing.insert(stream_id, OutgoingStream::new(ranges, reason));
         self.send_chunk(stream_id, false, ctx);
     }
 
@@ -353,8 +351,8 @@ impl Server {
 
     /// Leaves the ring once all of its rows have been streamed.
     fn finish_leave_if_streamed(&mut self, ctx: &mut Ctx<'_, Self>) {
-        if self.moves.stage != Stage::Unloads
-            || self.moves.outgoing.values().any(|outgoing| outgoing.reason == StreamReason::Leaves)
+        if self.moves.stage != Stage::StreamingOut
+            || self.moves.outgoing.values().any(|outgoing| outgoing.reason == StreamReason::Decommission)
         {
             return;
         }
@@ -385,7 +383,6 @@ impl Server {
         self.send(NodeId(stream_id.0), Cassandra::Stream(stream_id.1, message), ctx);
     }
 
-    /// Handles a streaming message.
     pub(super) fn handle_stream(
         &mut self,
         from: NodeId,
@@ -395,14 +392,7 @@ impl Server {
     ) {
         match message {
             Stream::Request(ranges) => {
-                let outgoing = OutgoingStream {
-                    ranges,
-                    first_key: 0,
-                    next_key: 0,
-                    chunk: 0,
-                    is_last_chunk: false,
-                    reason: StreamReason::Asked,
-                };
+                let outgoing = OutgoingStream::new(ranges, StreamReason::Requested);
                 self.moves.outgoing.insert((from.0, session), outgoing);
                 self.send_chunk((from.0, session), false, ctx);
             }
@@ -415,7 +405,9 @@ impl Server {
                 let incoming =
                     self.moves.incoming.get_mut(&from.0).filter(|incoming| incoming.session == session);
                 let is_wanted = incoming.is_some() || self.moves.repair_sessions.contains_key(&session);
-                incoming.into_iter().for_each(|incoming| incoming.last_chunk_at = now);
+                if let Some(incoming) = incoming {
+                    incoming.last_chunk_at = now;
+                }
                 if is_wanted && is_last {
                     // The stream is complete only once its rows are on disk.
                     self.send_after_sync(self.me, Cassandra::Stream(session, Stream::Received(chunk)), ctx);

@@ -31,28 +31,17 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     reasons.extend(tolerated);
     let id = if config.lwt { "why-cassandra-rule-lwt" } else { "why-cassandra-rule" };
     let rule = Reason::standing_rule(Text::new(id)).with("copies", plan.copies());
-    let rule = rule.with("read", level_name(config.read)).with("write", level_name(config.write));
+    let rule = rule.with("read", config.read.name()).with("write", config.write.name());
     reasons.push(rule.setting("replication"));
     add_risks(config, reasons);
-}
-
-/// Returns a consistency level as CQL spells it.
-fn level_name(level: Level) -> &'static str {
-    match level {
-        Level::One => "ONE",
-        Level::Quorum => "QUORUM",
-        Level::LocalQuorum => "LOCAL_QUORUM",
-        Level::All => "ALL",
-        Level::Any => "ANY",
-    }
 }
 
 fn add_risks(config: &Config, reasons: &mut Vec<Reason>) {
     let risk = |aspect, id, setting| Reason::risk(aspect, Text::new(id)).setting(setting);
     let quorums = || WhatIf::new("why-cassandra-if-quorum").choose("write", "quorum");
-    if !config.lwt && !config.quorums().0 {
+    if !config.lwt && !config.reads_overlap_writes() {
         let risk = risk(Aspect::Consistency, "why-cassandra-no-overlap", "read");
-        let risk = risk.with("read", level_name(config.read)).with("write", level_name(config.write));
+        let risk = risk.with("read", config.read.name()).with("write", config.write.name());
         let fix = if config.read == Level::All { quorums() } else { quorums().choose("read", "quorum") };
         reasons.push(risk.what_if(fix));
     } else if !config.lwt && config.read_repair == ReadRepair::Nothing {
@@ -64,7 +53,7 @@ fn add_risks(config: &Config, reasons: &mut Vec<Reason>) {
     }
     if matches!(config.write, Level::One | Level::Any) {
         let risk = risk(Aspect::Durability, "why-cassandra-one-copy", "write");
-        reasons.push(risk.with("write", level_name(config.write)).what_if(quorums()));
+        reasons.push(risk.with("write", config.write.name()).what_if(quorums()));
     }
     for aspect in [Aspect::Durability, Aspect::Consistency] {
         reasons.push(match config.commitlog_sync {

@@ -75,6 +75,19 @@ choices! {
     }
 }
 
+impl Level {
+    /// The level as CQL spells it.
+    pub(super) fn name(self) -> &'static str {
+        match self {
+            Self::One => "ONE",
+            Self::Quorum => "QUORUM",
+            Self::LocalQuorum => "LOCAL_QUORUM",
+            Self::All => "ALL",
+            Self::Any => "ANY",
+        }
+    }
+}
+
 /// The consistency levels for reads, which exclude ANY.
 const READ_LEVELS: Parameter<Level> =
     choice(&[("one", ""), ("quorum", ""), ("local_quorum", ""), ("all", "")]);
@@ -155,10 +168,14 @@ impl Config {
         }
     }
 
-    /// Whether read quorums overlap with write quorums, and whether they overlap with each other.
-    pub fn quorums(&self) -> (bool, bool) {
-        let (r, w) = (self.promised_responses(self.read), self.promised_responses(self.write));
-        (r + w > self.promised_replicas(), 2 * r > self.promised_replicas())
+    /// Whether every read quorum overlaps every write quorum.
+    pub fn reads_overlap_writes(&self) -> bool {
+        self.promised_responses(self.read) + self.promised_responses(self.write) > self.promised_replicas()
+    }
+
+    /// Whether any two read quorums overlap.
+    fn reads_overlap_reads(&self) -> bool {
+        2 * self.promised_responses(self.read) > self.promised_replicas()
     }
 }
 
@@ -242,7 +259,7 @@ pub(super) fn spare_replicas(settings: &Settings, nodes: u32) -> u32 {
 /// The guarantees under these settings. A planted bug does not change them.
 pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
     let config = Config::of(settings);
-    let (overlap, monotonic) = config.quorums();
+    let (overlap, monotonic) = (config.reads_overlap_writes(), config.reads_overlap_reads());
     // With a periodic commit log even a killed process loses writes: those behind the last sync marker.
     let consistency_conditions: &[Condition] = match config.commitlog_sync {
         CommitLog::Periodic => &[Condition::SyncedInTime],

@@ -22,7 +22,6 @@ use netsplit_parts::names;
 /// `read_request_timeout`.
 pub(super) const TIMEOUT: Nanos = 5 * SECOND;
 
-/// The phase of a read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Phase {
     /// One replica sends data, the others digests.
@@ -33,33 +32,36 @@ pub enum Phase {
     Repair,
 }
 
-/// A read in progress.
+pub(super) enum ReadResponse {
+    Data(Option<Cell>),
+    Digest(u64),
+}
+
+/// The reason why a read cannot start: too few replicas are up for its consistency level.
+pub(super) struct Unavailable {
+    pub live_count: usize,
+    pub block_for: usize,
+}
+
 #[derive(Clone, Debug)]
 pub struct PendingRead {
     /// The candidate replicas, nearest first.
-    pub from: Vec<NodeId>,
+    pub candidates: Vec<NodeId>,
     /// How many of them have been contacted.
-    pub asked: usize,
-    /// The number of responses required.
-    pub needs: usize,
-    /// The current phase.
+    pub contacted: usize,
+    pub required: usize,
     pub phase: Phase,
-    /// The data responses so far.
     pub rows: Vec<(NodeId, Option<Cell>)>,
-    /// The digest responses so far.
     digests: Vec<u64>,
     /// The newest cell, set when read repair starts.
-    pub best: Option<Cell>,
-    /// The number of repair acknowledgments still required.
+    pub newest: Option<Cell>,
     missing_repair_acks: usize,
     /// The replicas that have not responded in the current phase.
     pub(super) awaiting: Vec<NodeId>,
-    /// The speculative retry timer.
     speculation_timer: Option<TimerId>,
 }
 
 impl Server {
-    /// Starts a read for a client.
     pub(super) fn start_read(&mut self, request: Request, ctx: &mut Ctx<'_, Self>) {
         let level = self.config.read;
         match self.plan_read(request.operation.key, level) {
@@ -69,7 +71,9 @@ impl Server {
                 self.send_read_requests(id, ctx);
                 self.arm_deadline_timers(ctx);
             }
-            Err((up, block_for)) => self.reply_unavailable(&request, up, block_for, ctx),
+            Err(Unavailable { live_count, block_for }) => {
+                self.reply_unavailable(&request, live_count, block_for, ctx)
+            }
         }
     }
 
@@ -79,7 +83,7 @@ impl Server {
         let own_location = self.plan.location(self.me);
         let is_local = level == Level::LocalQuorum;
         let mut candidates: Vec<NodeId> =
-            replicas.filter(|node| !is_local || self.plan.location(*node).0 == own_location.0).collect();
+            replicas.filter(|node| !is_local || self.plan.datacenter(*node) == own_location.0).collect();
         let distance = |node: &NodeId| {
             let other = self.plan.location(*node);
             u64::from(*node != self.me)
@@ -90,23 +94,22 @@ impl Server {
         candidates
     }
 
-    /// Plans a read at a consistency level. The error holds the numbers of available and required replicas.
-    pub(super) fn plan_read(&self, key: u64, level: Level) -> Result<PendingRead, (usize, usize)> {
-        let live = self.ring.now.replicas(ring_position(key)).filter(|node| self.serves_reads(*node));
+    pub(super) fn plan_read(&self, key: u64, level: Level) -> Result<PendingRead, Unavailable> {
+        let live = self.ring.current.replicas(ring_position(key)).filter(|node| self.serves_reads(*node));
         let candidates = self.nearest_first(live, level);
         let block_for = self.plan.block_for(level);
         if candidates.len() < block_for {
-            return Err((candidates.len(), block_for));
+            return Err(Unavailable { live_count: candidates.len(), block_for });
         }
         let (rows, digests) = (Vec::new(), Vec::new());
         Ok(PendingRead {
-            from: candidates,
-            asked: 0,
-            needs: block_for,
+            candidates,
+            contacted: 0,
+            required: block_for,
             phase: Phase::Digests,
             rows,
             digests,
-            best: None,
+            newest: None,
             missing_repair_acks: 0,
             awaiting: Vec::new(),
             speculation_timer: None,
@@ -115,11 +118,11 @@ impl Server {
 
     /// Asks as many replicas as are needed: the nearest for data, the others for digests.
     pub(super) fn send_read_requests(&mut self, id: u64, ctx: &mut Ctx<'_, Self>) {
-        let Some(in_flight) = self.open.get_mut(&id) else { return };
+        let Some(in_flight) = self.in_flight.get_mut(&id) else { return };
         let (key, tag) = (in_flight.request.operation.key, in_flight.tag(id));
-        let RequestState::Read(read) = &mut in_flight.work else { return };
-        read.asked = read.needs;
-        let contacted: Vec<NodeId> = read.from[..read.asked].to_vec();
+        let RequestState::Read(read) = &mut in_flight.state else { return };
+        read.contacted = read.required;
+        let contacted: Vec<NodeId> = read.candidates[..read.contacted].to_vec();
         read.awaiting.clone_from(&contacted);
         self.arm_speculative_retry(id, ctx);
         for (index, node) in contacted.iter().enumerate().rev() {
@@ -128,17 +131,16 @@ impl Server {
         }
     }
 
-    /// Sets the speculative retry timer.
     fn arm_speculative_retry(&mut self, id: u64, ctx: &mut Ctx<'_, Self>) {
         let (threshold, is_enabled) =
             (self.read_latencies.threshold(ctx.elapsed()), self.config.speculative_retry);
-        let Some(in_flight) = self.open.get_mut(&id) else { return };
+        let Some(in_flight) = self.in_flight.get_mut(&id) else { return };
         let tag = in_flight.tag(id);
-        let RequestState::Read(read) = &mut in_flight.work else { return };
+        let RequestState::Read(read) = &mut in_flight.state else { return };
         if let Some(timer) = read.speculation_timer.take() {
             ctx.cancel(timer);
         }
-        if is_enabled && read.asked < read.from.len() {
+        if is_enabled && read.contacted < read.candidates.len() {
             // Add 1 ns, so that a read that takes exactly the 99th percentile is not retried.
             read.speculation_timer = Some(ctx.set_timer(threshold + 1, Timer::Speculate(tag)));
         }
@@ -148,20 +150,18 @@ impl Server {
     /// contacted.
     pub(super) fn speculative_retry(&mut self, tag: u64, ctx: &mut Ctx<'_, Self>) {
         let id = PendingRequest::id_of_tag(tag);
-        let Some(in_flight) = self.open.get_mut(&id).filter(|in_flight| in_flight.tag(id) == tag) else {
-            return;
-        };
+        let Some(in_flight) = PendingRequest::find(&mut self.in_flight, tag) else { return };
         let (request, waited) = (in_flight.request, ctx.elapsed() - in_flight.began);
         let key = request.operation.key;
-        let RequestState::Read(read) = &mut in_flight.work else { return };
-        let others = read.from[read.asked..].to_vec();
-        let (row, to) = match (read.phase, read.best) {
+        let RequestState::Read(read) = &mut in_flight.state else { return };
+        let others = read.candidates[read.contacted..].to_vec();
+        let (row, to) = match (read.phase, read.newest) {
             (Phase::Digests, _) if !read.rows.is_empty() => (Row::ReadDigest(key), &others[..1]),
             (Phase::Digests | Phase::Data, _) => (Row::Read(key), &others[..1]),
             (Phase::Repair, Some(newest)) => (Row::Repair(key, newest), &others[..]),
             (Phase::Repair, None) => return,
         };
-        read.asked += to.len();
+        read.contacted += to.len();
         let silent_replica = read.awaiting.first().copied();
         read.awaiting.extend_from_slice(to);
         self.explain_wait(&request, silent_replica, ctx, || {
@@ -173,30 +173,28 @@ impl Server {
         }
     }
 
-    /// Handles a replica's data (`Ok`) or digest (`Err`).
+    /// Collects responses until the level is met, then finishes the read or resolves a mismatch.
     pub(super) fn handle_read_response(
         &mut self,
         from: NodeId,
         tag: u64,
-        row: Result<Option<Cell>, u64>,
+        response: ReadResponse,
         ctx: &mut Ctx<'_, Self>,
     ) {
         let id = PendingRequest::id_of_tag(tag);
-        let Some(in_flight) = self.open.get_mut(&id).filter(|in_flight| in_flight.tag(id) == tag) else {
-            return;
-        };
+        let Some(in_flight) = PendingRequest::find(&mut self.in_flight, tag) else { return };
         let key = in_flight.request.operation.key;
-        let RequestState::Read(read) = &mut in_flight.work else { return };
+        let RequestState::Read(read) = &mut in_flight.state else { return };
         read.awaiting.retain(|node| *node != from);
         self.requests.0.respond((key, id), from, true);
-        match row {
-            Ok(cell) => read.rows.push((from, cell)),
-            Err(digest) => read.digests.push(digest),
+        match response {
+            ReadResponse::Data(cell) => read.rows.push((from, cell)),
+            ReadResponse::Digest(digest) => read.digests.push(digest),
         }
-        let count = read.rows.len() + read.digests.len();
-        let Some((_, first)) = read.rows.first().copied().filter(|_| count >= read.needs) else {
+        if read.rows.len() + read.digests.len() < read.required {
             return;
-        };
+        }
+        let Some((_, first)) = read.rows.first().copied() else { return };
         let matches_first = |cell: &Option<Cell>| digest::hashed(cell) == digest::hashed(&first);
         let rows_match = read.rows.iter().all(|(_, cell)| matches_first(cell));
         if rows_match && read.digests.iter().all(|digest| *digest == digest::hashed(&first)) {
@@ -207,9 +205,9 @@ impl Server {
         }
         // Digest mismatch: request full data from every contacted replica, including the first.
         (read.phase, read.rows, read.digests) = (Phase::Data, Vec::new(), Vec::new());
-        let contacted = read.from[..read.asked].to_vec();
+        let contacted = read.candidates[..read.contacted].to_vec();
         read.awaiting.clone_from(&contacted);
-        in_flight.turn = in_flight.turn.wrapping_add(1);
+        in_flight.next_phase();
         let tag = in_flight.tag(id);
         self.mismatches += 1;
         ctx.note(|| Text::new("cassandra-mismatch").with("key", names::format_key(key)));
@@ -224,21 +222,21 @@ impl Server {
     fn resolve_mismatch(&mut self, id: u64, ctx: &mut Ctx<'_, Self>) {
         let (repair_mode, responds_early) =
             (self.config.read_repair, self.config.broken == PlantedBug::EarlyRead);
-        let Some(in_flight) = self.open.get_mut(&id) else { return };
+        let Some(in_flight) = self.in_flight.get_mut(&id) else { return };
         let key = in_flight.request.operation.key;
-        let RequestState::Read(read) = &mut in_flight.work else { return };
+        let RequestState::Read(read) = &mut in_flight.state else { return };
         let newest = read.rows.iter().map(|(_, cell)| *cell).max().flatten();
         let stale = read.rows.iter().filter(|(_, cell)| *cell != newest).map(|(node, _)| *node);
         let stale: Vec<NodeId> = stale.collect();
-        let Some(cell) = newest.filter(|_| repair_mode == ReadRepair::Blocking) else {
+        let (Some(cell), ReadRepair::Blocking) = (newest, repair_mode) else {
             return self.finish_read(id, newest, ctx);
         };
         // Replicas that are already up to date count toward the level.
-        read.missing_repair_acks = read.needs.saturating_sub(read.rows.len() - stale.len());
-        (read.phase, read.best) = (Phase::Repair, newest);
+        read.missing_repair_acks = read.required.saturating_sub(read.rows.len() - stale.len());
+        (read.phase, read.newest) = (Phase::Repair, newest);
         read.awaiting.clone_from(&stale);
         let awaits_repair = read.missing_repair_acks > 0 && !responds_early;
-        in_flight.turn = in_flight.turn.wrapping_add(1);
+        in_flight.next_phase();
         let tag = in_flight.tag(id);
         self.read_repairs += stale.len() as u64;
         self.arm_speculative_retry(id, ctx);
@@ -254,25 +252,22 @@ impl Server {
         }
     }
 
-    /// Handles the acknowledgment of a read repair.
     pub(super) fn handle_read_repair_ack(&mut self, from: NodeId, tag: u64, ctx: &mut Ctx<'_, Self>) {
         let id = PendingRequest::id_of_tag(tag);
-        let Some(in_flight) = self.open.get_mut(&id).filter(|in_flight| in_flight.tag(id) == tag) else {
-            return;
-        };
-        let RequestState::Read(read) = &mut in_flight.work else { return };
+        let Some(in_flight) = PendingRequest::find(&mut self.in_flight, tag) else { return };
+        let RequestState::Read(read) = &mut in_flight.state else { return };
         read.awaiting.retain(|node| *node != from);
         read.missing_repair_acks = read.missing_repair_acks.saturating_sub(1);
         if read.missing_repair_acks == 0 {
-            let newest = read.best;
+            let newest = read.newest;
             self.finish_read(id, newest, ctx);
         }
     }
 
     /// Completes a read, and passes the result to the client or to its transaction.
     fn finish_read(&mut self, id: u64, cell: Option<Cell>, ctx: &mut Ctx<'_, Self>) {
-        let Some(PendingRequest { request, began, round, work: RequestState::Read(read), .. }) =
-            self.open.get(&id)
+        let Some(PendingRequest { request, began, round, state: RequestState::Read(read), .. }) =
+            self.in_flight.get(&id)
         else {
             return;
         };
@@ -291,12 +286,12 @@ impl Server {
         request.reply(Answer::Ok(cell.and_then(|cell| cell.live_value())), ctx);
     }
 
-    /// Fails a read that has timed out.
     pub(super) fn read_timeout(&mut self, id: u64, ctx: &mut Ctx<'_, Self>) {
-        let Some(PendingRequest { request, work: RequestState::Read(read), .. }) = self.open.get(&id) else {
+        let Some(PendingRequest { request, state: RequestState::Read(read), .. }) = self.in_flight.get(&id)
+        else {
             return;
         };
-        let (request, block_for, silent_replica) = (*request, read.needs, read.awaiting.first().copied());
+        let (request, block_for, silent_replica) = (*request, read.required, read.awaiting.first().copied());
         // Speculative retries may have asked further replicas.
         let (silent_count, last_asked) = (read.awaiting.len() as u64, read.awaiting.last().copied());
         let responses = match read.phase {

@@ -33,7 +33,6 @@ pub struct RepairJob {
     /// The number of outstanding responses to `Prepare`.
     pending_prepares: usize,
     trees: Vec<(NodeId, Arc<[u64]>)>,
-    /// The number of exchanges in progress.
     pending_syncs: usize,
     /// A progress counter, which a timer checks to detect a stuck repair.
     progress: u64,
@@ -44,7 +43,6 @@ pub struct RepairJob {
 }
 
 impl RepairJob {
-    /// Whether a repair is in progress.
     pub(super) fn is_running(&self) -> bool {
         self.number > 0
     }
@@ -66,8 +64,8 @@ impl Server {
         }
         let ring = Arc::clone(&self.ring);
         let mut common: Map<u64, (Vec<NodeId>, Vec<RingRange>)> = Map::new();
-        for (index, (range, _)) in ring.now.spans().enumerate() {
-            let mut nodes: Vec<NodeId> = ring.now.replicas_at(index).collect();
+        for (index, (range, _)) in ring.current.spans().enumerate() {
+            let mut nodes: Vec<NodeId> = ring.current.replicas_at(index).collect();
             if nodes.contains(&self.me) && nodes.len() > 1 {
                 netsplit_sim::small::sort(&mut nodes);
                 common.get_or_insert_with(digest::hashed(&nodes), || (nodes, Vec::new())).1.push(range);
@@ -111,7 +109,7 @@ impl Server {
 
     /// Fails the repair if it has made no progress since the timer was set.
     pub(super) fn check_repair_progress(&mut self, progress: u64, ctx: &mut Ctx<'_, Self>) {
-        if self.job.number == 0 {
+        if !self.job.is_running() {
             return;
         }
         if self.job.progress == progress {
@@ -133,7 +131,6 @@ impl Server {
         leaves.into()
     }
 
-    /// Handles a repair message.
     pub(super) fn handle_repair(
         &mut self,
         from: NodeId,
@@ -143,7 +140,9 @@ impl Server {
     ) {
         let response = |repair: Repair| Cassandra::Repair(number, repair);
         let is_current_job = self.job.number == number;
-        self.job.progress += u64::from(is_current_job);
+        if is_current_job {
+            self.job.progress += 1;
+        }
         match message {
             Repair::Prepare => self.send(from, response(Repair::Prepared), ctx),
             Repair::Prepared if is_current_job && self.job.pending_prepares > 0 => {
@@ -256,7 +255,7 @@ impl Server {
     fn on_sync_done(&mut self, ctx: &mut Ctx<'_, Self>) {
         self.job.progress += 1;
         self.job.pending_syncs = self.job.pending_syncs.saturating_sub(1);
-        if self.job.pending_syncs == 0 && self.job.number > 0 {
+        if self.job.pending_syncs == 0 && self.job.is_running() {
             self.job.ranges.pop();
             self.request_next_trees(ctx);
         }

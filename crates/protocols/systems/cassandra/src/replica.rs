@@ -7,6 +7,7 @@ use netsplit_sim::view::{Arg, Text};
 use super::cells::{Cell, Change};
 use super::message::{Cassandra, Row};
 use super::params::PlantedBug;
+use super::read::ReadResponse;
 use super::ring::ring_position;
 use super::scene::ShadowedWrite;
 use super::server::{Server, Timer};
@@ -33,13 +34,13 @@ impl Server {
                 let cell = self.live_cell(key);
                 self.send(from, response(Row::Data(cell)), ctx);
             }
-            Row::Data(cell) => self.handle_read_response(from, tag, Ok(cell), ctx),
+            Row::Data(cell) => self.handle_read_response(from, tag, ReadResponse::Data(cell), ctx),
             Row::ReadDigest(key) => {
                 self.replica_requests += 1;
                 let cell = self.live_cell(key);
                 self.send(from, response(Row::Digest(digest::hashed(&cell))), ctx);
             }
-            Row::Digest(digest) => self.handle_read_response(from, tag, Err(digest), ctx),
+            Row::Digest(digest) => self.handle_read_response(from, tag, ReadResponse::Digest(digest), ctx),
             Row::Repair(key, cell) => {
                 self.store_cell(key, cell, ctx);
                 self.acknowledge(from, response(Row::Repaired), ctx);
@@ -57,7 +58,7 @@ impl Server {
     fn mutate(&mut self, key: u64, cell: Cell, ctx: &mut Ctx<'_, Self>) {
         let stored = self.store.cells.get(&key).copied();
         if let Some(stored) = stored.filter(|stored| *stored > cell) {
-            if self.ring.now.replicas(ring_position(key)).next() == Some(self.me) {
+            if self.ring.current.replicas(ring_position(key)).next() == Some(self.me) {
                 self.shadowed_writes += 1;
                 ctx.count_for_scene(crate::scene::DISCARDED_WRITES);
             }

@@ -1,4 +1,7 @@
 //! The token ring: token allocation, replica placement and pending ranges.
+//!
+//! A token is a position on the ring. Its node owns the range that ends there. A "pending" replica will hold a range
+//! once a join or a decommission completes, and already receives its writes.
 
 use netsplit_sim::draw::{self, Purpose};
 use netsplit_sim::node::NodeId;
@@ -20,15 +23,12 @@ pub fn ring_position(key: u64) -> u64 {
 /// The static cluster layout, which all nodes share.
 #[derive(Clone, Debug)]
 pub struct Plan {
-    /// The cluster-wide settings.
     pub config: Config,
     /// The number of initial members.
     pub members: u32,
-    /// The zone of each node.
     pub zones: Vec<u16>,
     /// Each node's tokens as ring positions, including those of nodes that may join later.
     pub tokens: Vec<Vec<u64>>,
-    /// The number of datacenters.
     pub datacenters: u32,
 }
 
@@ -51,13 +51,14 @@ impl Plan {
                 points.extend((0..count).map(random));
             }
         }
-        let tokens_of =
-            |node: u32| points.iter().filter(|(_, owner)| *owner == node).map(|(index, _)| *index).collect();
+        let tokens_of = |node: u32| {
+            points.iter().filter(|(_, owner)| *owner == node).map(|(position, _)| *position).collect()
+        };
         let tokens = (0..zones.len() as u32).map(tokens_of).collect();
-        let mut quotas: Vec<u16> = zones[..members as usize].to_vec();
-        sort(&mut quotas);
-        quotas.dedup();
-        let datacenters = if config.zones == Zones::Racks { 1 } else { quotas.len() as u32 };
+        let mut member_zones: Vec<u16> = zones[..members as usize].to_vec();
+        sort(&mut member_zones);
+        member_zones.dedup();
+        let datacenters = if config.zones == Zones::Racks { 1 } else { member_zones.len() as u32 };
         Self { config, members, zones, tokens, datacenters }
     }
 
@@ -65,6 +66,10 @@ impl Plan {
     pub fn location(&self, node: NodeId) -> (u16, u16) {
         let zone = self.zones.get(node.index()).copied().unwrap_or_default();
         if self.config.zones == Zones::Racks { (0, zone) } else { (zone, 0) }
+    }
+
+    pub fn datacenter(&self, node: NodeId) -> u16 {
+        self.location(node).0
     }
 
     /// The total number of replicas of a row.
@@ -178,7 +183,6 @@ impl Tokens {
         self.points.len()
     }
 
-    /// Whether the ring has no tokens.
     pub fn is_empty(&self) -> bool {
         self.points.is_empty()
     }
@@ -258,9 +262,9 @@ impl NeededReplicas {
 #[derive(Clone, Debug, Default)]
 pub struct Ring {
     /// The ring of the current members.
-    pub now: Tokens,
+    pub current: Tokens,
     /// The ring without the leaving nodes, if there are any.
-    pub after: Option<Tokens>,
+    pub after_leaves: Option<Tokens>,
     /// For each joining node, the ring after its join.
     pub joins: Vec<(u32, Tokens)>,
 }
@@ -268,18 +272,18 @@ pub struct Ring {
 impl Ring {
     /// Builds the rings from the gossiped states.
     pub fn of(plan: &Plan, states: &[(u32, State)]) -> Self {
-        let owners = |leaving: bool| -> Vec<(u32, u32)> {
+        let owners = |includes_leaving: bool| -> Vec<(u32, u32)> {
             let is_owner = |state: &State| match state.status {
-                Status::Normal | Status::Rebuilds => true,
-                Status::Leaving => leaving,
+                Status::Normal | Status::Rebuilding => true,
+                Status::Leaving => includes_leaving,
                 Status::New | Status::Joining | Status::Left => false,
             };
             let all = states.iter().filter(|(_, state)| is_owner(state));
             // A replacement takes over the tokens, whatever the replaced node's state says.
             let newest = |(node, state): &&(u32, State)| {
-                let in_datacenter =
+                let claimants =
                     states.iter().filter(|(_, other)| is_owner(other) && other.tokens == state.tokens);
-                in_datacenter.map(|(other, _)| *other).max() == Some(*node)
+                claimants.map(|(other, _)| *other).max() == Some(*node)
             };
             all.filter(newest).map(|(node, state)| (*node, state.tokens)).collect()
         };
@@ -294,8 +298,8 @@ impl Ring {
             (*node, Tokens::of(plan, &owners))
         };
         Self {
-            now,
-            after: has_leaving.then(|| Tokens::of(plan, &staying)),
+            current: now,
+            after_leaves: has_leaving.then(|| Tokens::of(plan, &staying)),
             joins: joins.map(ring_with).collect(),
         }
     }
@@ -303,8 +307,8 @@ impl Ring {
     /// The pending replicas of a position: nodes that will become replicas, and already receive writes.
     pub fn pending(&self, position: u64) -> Vec<NodeId> {
         let mut pending: Vec<NodeId> = Vec::new();
-        let is_replica = |node: &NodeId| self.now.replicas(position).any(|other| other == *node);
-        if let Some(after) = &self.after {
+        let is_replica = |node: &NodeId| self.current.replicas(position).any(|other| other == *node);
+        if let Some(after) = &self.after_leaves {
             pending.extend(after.replicas(position).filter(|node| !is_replica(node)));
         }
         for (node, tokens) in &self.joins {

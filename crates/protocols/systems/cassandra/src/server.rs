@@ -33,27 +33,22 @@ use netsplit_parts::durable::Durable;
 use netsplit_parts::followed_key::RequestLog;
 use netsplit_parts::host::Envelope;
 
-/// A node's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
-    /// The next round of gossip.
     Gossip,
-    /// The periodic commit log sync.
     CommitLog,
-    /// The next write deadline.
     Writes,
-    /// The next read deadline.
     Reads,
     /// The speculative retry of the read with this tag.
     Speculate(u64),
     /// The periodic flush and replay of hints.
     Hints,
     /// The throttle allows the next page of hints for this node.
-    Page(u32),
+    HintPage(u32),
     /// The next step of a join or a leave.
     Stage,
     /// The backoff of the transaction with this tag has ended.
-    Again(u64),
+    Backoff(u64),
     /// The periodic purge of expired tombstones.
     Compaction,
     /// Checks that the repair has progressed beyond this step.
@@ -65,14 +60,12 @@ pub enum Timer {
 /// A client request that this node is coordinating.
 #[derive(Clone, Debug)]
 pub struct PendingRequest {
-    /// The client's request.
     pub request: Request,
     /// When it began (ns of elapsed time).
     pub began: Nanos,
     /// The phase counter, which identifies late responses to earlier phases.
-    pub turn: u8,
-    /// The state of the current phase.
-    pub work: RequestState,
+    pub phase_counter: u8,
+    pub state: RequestState,
     /// The Paxos state, if the request is a lightweight transaction.
     pub round: Option<Box<Round>>,
 }
@@ -91,12 +84,23 @@ pub enum RequestState {
 impl PendingRequest {
     /// The tag for this phase's messages: the operation's `id`, with the phase counter in the low byte.
     pub(super) fn tag(&self, id: u64) -> u64 {
-        id | u64::from(self.turn)
+        id | u64::from(self.phase_counter)
+    }
+
+    /// Finds the request that a tag belongs to, unless the request has moved on to another phase.
+    pub(super) fn find(requests: &mut Map<u64, Self>, tag: u64) -> Option<&mut Self> {
+        let id = Self::id_of_tag(tag);
+        requests.get_mut(&id).filter(|request| request.tag(id) == tag)
+    }
+
+    /// Starts the next phase, after which responses with the old tag are ignored.
+    pub(super) fn next_phase(&mut self) {
+        self.phase_counter = self.phase_counter.wrapping_add(1);
     }
 
     /// A replica whose response the client is still waiting for.
     pub(super) fn awaited_replica(&self) -> Option<NodeId> {
-        match &self.work {
+        match &self.state {
             RequestState::Write(write) if !write.answered => write.silent.first().copied(),
             RequestState::Read(read) => read.awaiting.first().copied(),
             RequestState::Write(_) | RequestState::Paxos => None,
@@ -112,22 +116,17 @@ impl PendingRequest {
 /// A successful operation, for the invariant checker.
 #[derive(Clone, Copy, Debug)]
 pub struct CompletedOperation {
-    /// The operation's id.
     pub id: u64,
-    /// The row's key.
     pub key: u64,
     /// The cell that it wrote or read.
     pub cell: Option<Cell>,
-    /// Whether it was a write.
     pub is_write: bool,
 }
 
-/// A Cassandra node.
 #[derive(Clone, Debug)]
 pub struct Server {
     pub(super) plan: Arc<Plan>,
     pub(super) config: Arc<Config>,
-    /// This node's id.
     pub me: NodeId,
     /// The in-memory state, including writes that have not reached the disk.
     pub store: Store,
@@ -147,7 +146,7 @@ pub struct Server {
     /// When the failure detector last noticed that this process had been paused (ns of elapsed time).
     pub(super) last_local_pause: Nanos,
     /// The requests that it is coordinating, by id.
-    pub open: Map<u64, PendingRequest>,
+    pub in_flight: Map<u64, PendingRequest>,
     last_operation_number: u64,
     pub(super) write_deadlines: Deadlines,
     pub(super) read_deadlines: Deadlines,
@@ -168,7 +167,6 @@ pub struct Server {
     pub(super) replica_requests: u64,
     /// Whether the latest event was the periodic hint replay.
     pub(super) has_replayed_hints: bool,
-    /// The number of digest mismatches.
     pub mismatches: u64,
     pub(super) read_repairs: u64,
     /// The number of writes that lost to a newer cell.
@@ -184,7 +182,6 @@ pub struct Server {
 }
 
 impl Server {
-    /// Creates a node with an empty store.
     pub fn new(plan: Arc<Plan>, config: Arc<Config>, ring: Arc<Ring>, me: NodeId) -> Self {
         Self {
             plan,
@@ -196,11 +193,11 @@ impl Server {
             disk: Durable::default(),
             buffers: Buffers::default(),
             halted: None,
-            own: State { generation: 0, beat: 0, status: Status::New, tokens: me.0 },
+            own: State { generation: 0, heartbeat: 0, status: Status::New, tokens: me.0 },
             peers: Map::new(),
             last_detector_run: 0,
             last_local_pause: 0,
-            open: Map::new(),
+            in_flight: Map::new(),
             last_operation_number: 0,
             write_deadlines: Deadlines::default(),
             read_deadlines: Deadlines::default(),
@@ -232,15 +229,17 @@ impl Server {
         let id = (u64::from(ctx.incarnation()) << 32 | self.last_operation_number) << 8;
         self.started = Some((id, request.operation.key));
         self.track_request(id, &request, &state, ctx);
-        self.open
-            .insert(id, PendingRequest { request, began: ctx.elapsed(), turn: 0, work: state, round: None });
+        self.in_flight.insert(
+            id,
+            PendingRequest { request, began: ctx.elapsed(), phase_counter: 0, state, round: None },
+        );
         id
     }
 
     /// Forgets an operation.
     pub(super) fn close(&mut self, id: u64) {
-        self.open.remove(&id);
-        let in_flight = &self.open;
+        self.in_flight.remove(&id);
+        let in_flight = &self.in_flight;
         self.write_deadlines.trim(|id, _| in_flight.contains_key(&id));
         self.read_deadlines.trim(|id, _| in_flight.contains_key(&id));
     }
@@ -380,11 +379,11 @@ impl Node for Server {
                 }
                 ctx.set_timer(self.config.hint_dispatch_interval(), Timer::Hints);
             }
-            Timer::Page(node) => self.send_hint_page(node, ctx),
+            Timer::HintPage(node) => self.send_hint_page(node, ctx),
             Timer::Stage => self.advance_move(ctx),
-            Timer::Again(tag) => {
+            Timer::Backoff(tag) => {
                 let id = PendingRequest::id_of_tag(tag);
-                if self.open.get(&id).is_some_and(|in_flight| in_flight.tag(id) == tag) {
+                if self.in_flight.get(&id).is_some_and(|in_flight| in_flight.tag(id) == tag) {
                     self.prepare(id, ctx);
                 }
             }
@@ -427,7 +426,7 @@ impl Node for Server {
 
     fn digest(&self) -> u64 {
         let peers = self.peers.values().map(Peer::digest);
-        let in_flight = self.open.iter().map(|(id, in_flight)| in_flight.tag(*id));
+        let in_flight = self.in_flight.iter().map(|(id, in_flight)| in_flight.tag(*id));
         let counts = [
             self.last_operation_number,
             self.last_timestamp,
@@ -448,7 +447,7 @@ impl Node for Server {
     fn heap(&self) -> usize {
         let request_size = size_of::<(u64, PendingRequest)>() + 96;
         let peers = self.peers.len() * size_of::<(u32, Peer)>();
-        self.store.heap() + self.buffers.heap() + self.open.len() * request_size + peers + 4_096
+        self.store.heap() + self.buffers.heap() + self.in_flight.len() * request_size + peers + 4_096
     }
 
     fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
@@ -467,7 +466,7 @@ impl Server {
             self.read_deadlines.timer_fired()
         }
         loop {
-            let in_flight = &self.open;
+            let in_flight = &self.in_flight;
             let deadlines = if is_write_timer { &mut self.write_deadlines } else { &mut self.read_deadlines };
             let Some((id, _)) = deadlines.pop_due(now, |id, _| in_flight.contains_key(&id)) else { break };
             if is_write_timer { self.write_timeout(id, ctx) } else { self.read_timeout(id, ctx) }

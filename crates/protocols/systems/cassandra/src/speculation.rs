@@ -48,7 +48,7 @@ impl ReadLatencies {
         };
         let latency = |number: u64| {
             let read = draw::keyed(node_key, number);
-            let replicas = server.nearest_first(server.ring.now.replicas(read), level);
+            let replicas = server.nearest_first(server.ring.current.replicas(read), level);
             let remote = replicas.into_iter().take(server.plan.block_for(level)).filter(|node| *node != me);
             remote.map(|node| one_way(me, node, read) + one_way(node, me, read)).max().unwrap_or(0)
         };

@@ -50,7 +50,6 @@ fn hue(cell: &Cell) -> u32 {
     cell.live_value().map_or(0, |value| (value % 89) as u32 + 1)
 }
 
-/// Formats a cell with its timestamp.
 fn format_with_timestamp(cell: &Cell) -> String {
     let time = format!("{}.{:06}", cell.time / 1_000_000, cell.time % 1_000_000);
     if cell.live_value().is_some() {
@@ -62,30 +61,32 @@ fn format_with_timestamp(cell: &Cell) -> String {
 
 fn request_row(in_flight: &PendingRequest) -> (String, String, u32) {
     let key = names::format_key(in_flight.request.operation.key);
-    match &in_flight.work {
+    match &in_flight.state {
         RequestState::Write(write) => {
-            let acks = localized("phrase-answers", &[("received", &write.acks), ("needed", &write.needs)]);
+            let acks = localized("phrase-answers", &[("received", &write.acks), ("needed", &write.required)]);
             (format!("{key} = {}", format_cell(&write.cell)), acks, hue(&write.cell))
         }
         RequestState::Paxos => {
             let ballot = in_flight.round.as_ref().map_or(0, |round| round.ballot.time);
             (key, localized("phrase-transaction-ballot", &[("ballot", &ballot)]), 0)
         }
-        RequestState::Read(read) => {
-            (key, localized("phrase-answers", &[("received", &read.rows.len()), ("needed", &read.needs)]), 0)
-        }
+        RequestState::Read(read) => (
+            key,
+            localized("phrase-answers", &[("received", &read.rows.len()), ("needed", &read.required)]),
+            0,
+        ),
     }
 }
 
-/// Builds a node's view.
 pub(super) fn node_view(server: &Server, status: &NodeStatus, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Ring, "role-cassandra");
     view.hue = server.me.0 + 1;
     if status.up
         && server.halted.is_none()
-        && matches!(server.own.status, Status::New | Status::Joining | Status::Rebuilds)
+        && matches!(server.own.status, Status::New | Status::Joining | Status::Rebuilding)
     {
-        view.mark = Mark::Joining(if server.stage() == Stage::Copies { server.moves.progress() } else { 0 });
+        view.mark =
+            Mark::Joining(if server.stage() == Stage::StreamingIn { server.moves.progress() } else { 0 });
     }
     if detail == Detail::Dot {
         return view;
@@ -104,7 +105,7 @@ pub(super) fn node_view(server: &Server, status: &NodeStatus, detail: Detail) ->
         Status::Normal => "",
         Status::New => "cassandra-is-new",
         Status::Joining => "cassandra-is-joining",
-        Status::Rebuilds => "cassandra-is-rebuilding",
+        Status::Rebuilding => "cassandra-is-rebuilding",
         Status::Leaving => "cassandra-is-leaving",
         Status::Left => "cassandra-is-out",
     };
@@ -125,9 +126,11 @@ pub(super) fn node_view(server: &Server, status: &NodeStatus, detail: Detail) ->
     if server.store.hint_count() > 0 {
         view.items.push(Item::Fact("cassandra-hints", server.store.hint_count().to_string()));
     }
-    if status.up && !server.open.is_empty() {
-        view.items
-            .push(Item::Table("cassandra-open", server.open.values().take(8).map(request_row).collect()));
+    if status.up && !server.in_flight.is_empty() {
+        view.items.push(Item::Table(
+            "cassandra-open",
+            server.in_flight.values().take(8).map(request_row).collect(),
+        ));
     }
     if detail == Detail::Full && status.up {
         let peer = |(node, peer): (&u32, &super::gossip::Peer)| {
@@ -156,13 +159,13 @@ pub(super) fn current_ring<'a>(nodes: &'a [(usize, &'a Server)], up: &[bool]) ->
 }
 
 fn arcs(ring: &Ring) -> Vec<RingArc> {
-    let after = ring.joins.first().map(|(_, tokens)| tokens).or(ring.after.as_ref());
+    let after = ring.joins.first().map(|(_, tokens)| tokens).or(ring.after_leaves.as_ref());
     let finer_ring = match after {
-        Some(after) if after.len() > ring.now.len() => after,
-        _ => &ring.now,
+        Some(after) if after.len() > ring.current.len() => after,
+        _ => &ring.current,
     };
     let arc = |((from, to), _): (RingRange, u32)| {
-        let old = ring.now.replicas(to).next().map_or(0, |node| node.0);
+        let old = ring.current.replicas(to).next().map_or(0, |node| node.0);
         let new = after.and_then(|after| after.replicas(to).next()).map_or(old, |node| node.0);
         let moving_from = (new != old).then_some(old);
         RingArc { from: (from >> 32) as u32, to: (to >> 32) as u32, owner: new, moving_from }
@@ -173,9 +176,9 @@ fn arcs(ring: &Ring) -> Vec<RingArc> {
 /// The share of the ring with fewer than `block_for` live replicas.
 pub(super) fn share_without_quorum(ring: &Ring, block_for: usize, up: &[bool]) -> f64 {
     let is_up = |node: &NodeId| up.get(node.index()).copied().unwrap_or(false);
-    let ranges = ring.now.spans().enumerate();
+    let ranges = ring.current.spans().enumerate();
     let without_quorum =
-        ranges.filter(|(index, _)| ring.now.replicas_at(*index).filter(is_up).count() < block_for);
+        ranges.filter(|(index, _)| ring.current.replicas_at(*index).filter(is_up).count() < block_for);
     without_quorum.fold(0.0, |sum, (_, (range, _))| sum + share_of(&range))
 }
 
@@ -191,28 +194,24 @@ fn partitioning(nodes: &[(usize, &Server)], ring: &Ring) -> Partitioning {
     let mut count = first.plan.members;
     let mut moved = KeyMovement { share: 0.0, theory: 0.0, modulo: 0.0 };
     for (_, node) in nodes {
-        let new = node.own.status == Status::Normal && node.me.0 >= first.plan.members;
+        let has_joined = node.own.status == Status::Normal && node.me.0 >= first.plan.members;
         let fair_share = |count: u32| 1.0 / f64::from(count.max(1));
-        match (new, node.own.tokens == node.me.0) {
-            (true, true) => {
-                count += 1;
-                (moved.theory, moved.modulo) =
-                    (moved.theory + fair_share(count), moved.modulo + 1.0 - fair_share(count));
-            }
-            (true, false) => {
-                (moved.theory, moved.modulo) =
-                    (moved.theory + fair_share(count), moved.modulo + fair_share(count))
-            }
-            (false, _) if node.own.status == Status::Left => {
-                (moved.theory, moved.modulo) =
-                    (moved.theory + fair_share(count), moved.modulo + 1.0 - fair_share(count));
-                count -= 1;
-            }
-            (false, _) => {}
+        if has_joined && node.own.tokens != node.me.0 {
+            // A replacement takes over one node's share, and the number of nodes stays the same.
+            moved.theory += fair_share(count);
+            moved.modulo += fair_share(count);
+        } else if has_joined {
+            count += 1;
+            moved.theory += fair_share(count);
+            moved.modulo = moved.modulo + 1.0 - fair_share(count);
+        } else if node.own.status == Status::Left {
+            moved.theory += fair_share(count);
+            moved.modulo = moved.modulo + 1.0 - fair_share(count);
+            count -= 1;
         }
     }
     if moved.theory > 0.0 {
-        let (before, after) = (&first.initial_ring.now, &ring.now);
+        let (before, after) = (&first.initial_ring.current, &ring.current);
         let finer = if before.len() > after.len() { before } else { after };
         let has_moved =
             |(range, _): &(RingRange, u32)| before.replicas(range.1).next() != after.replicas(range.1).next();
@@ -252,17 +251,20 @@ impl Overview for Server {
                 if *newest < Some(*cell) {
                     (*newest, *up_to_date) = (Some(*cell), 0);
                 }
-                let home = ring.now.replicas(ring_position(*key)).any(|home| home == node.me);
-                *up_to_date += u32::from(home && *newest == Some(*cell));
+                let home = ring.current.replicas(ring_position(*key)).any(|home| home == node.me);
+                if home && *newest == Some(*cell) {
+                    *up_to_date += 1;
+                }
             }
         }
         let mut behind = 0;
         for (key, (_, up_to_date)) in newest_cells.iter() {
-            let replicas = ring.now.replicas(ring_position(*key)).filter(|node| up[node.index()]).count();
+            let replicas = ring.current.replicas(ring_position(*key)).filter(|node| up[node.index()]).count();
             behind += replicas - (*up_to_date as usize).min(replicas);
         }
         let members = nodes.iter().filter(|(_, node)| node.own.status == Status::Normal).count();
-        let down = nodes.iter().filter(|(index, node)| !up[*index] && node.store.owns.is_some()).count();
+        let down =
+            nodes.iter().filter(|(index, node)| !up[*index] && node.store.token_owner.is_some()).count();
         let sum = |metric: fn(&Self) -> u64| nodes.iter().map(|(_, node)| metric(node)).sum::<u64>() as f64;
         let block_for = (first.plan.copies() / 2 + 1) as usize;
         let measured = Measured {
@@ -288,14 +290,14 @@ impl Overview for Server {
     fn data(nodes: &[(usize, &Self)], up: &[bool]) -> StoredData {
         let Some(ring) = current_ring(nodes, up) else { return StoredData::default() };
         let mut writes: Vec<(u64, Cell)> =
-            nodes.iter().flat_map(|(_, node)| node.store.told.iter()).copied().collect();
+            nodes.iter().flat_map(|(_, node)| node.store.cell_history.iter()).copied().collect();
         writes.sort_unstable();
         writes.dedup();
         let copies = nodes.first().map_or(0, |(_, node)| node.plan.copies());
         let mut replicas: Vec<Vec<(u64, u64)>> = vec![Vec::new(); copies as usize];
         for versions in writes.chunk_by(|a, b| a.0 == b.0) {
             let key = versions[0].0;
-            let live_replicas = ring.now.replicas(ring_position(key)).filter(|node| up[node.index()]);
+            let live_replicas = ring.current.replicas(ring_position(key)).filter(|node| up[node.index()]);
             let server_of =
                 |home: NodeId| nodes.iter().find(|(index, _)| *index == home.index()).map(|(_, node)| *node);
             let values: Vec<Option<u64>> = live_replicas
@@ -314,7 +316,7 @@ impl Overview for Server {
     fn find(nodes: &[(usize, &Self)], up: &[bool], key: &str) -> Option<KeyLocation> {
         let position = ring_position(names::parse_key(key));
         let ring = current_ring(nodes, up)?;
-        let mut replicas = ring.now.replicas(position).map(|node| node.0);
+        let mut replicas = ring.current.replicas(position).map(|node| node.0);
         let owner = replicas.next();
         let token = (position ^ 1 << 63) as i64;
         Some(KeyLocation {

@@ -16,6 +16,8 @@ use netsplit_parts::names;
 
 /// A row's newest acknowledged write, and the newest cell that a read has returned.
 type NewestCells = [Option<Cell>; 2];
+const WRITTEN: usize = 0;
+const READ: usize = 1;
 
 /// Tracks the operations that coordinators begin and complete.
 #[derive(Clone, Debug, Default)]
@@ -43,6 +45,55 @@ const HINTS_GO: usize = 2;
 const TRANSACTIONS_RISE: usize = 3;
 
 impl Watch {
+    /// Remembers the newest cells of a row at the start of an operation on it.
+    fn record_start(&mut self, node_id: NodeId, server: &Server) {
+        if let Some((id, key)) = server.started
+            && self.last_started.get(&node_id.0) != Some(&id)
+        {
+            self.last_started.insert(node_id.0, id);
+            let newest = self.newest.get(&key).copied().unwrap_or_default();
+            self.newest_at_start.insert((node_id.0, id), newest);
+            if let Some(RequestState::Write(write)) =
+                server.in_flight.get(&id).map(|in_flight| &in_flight.state)
+                && write.cell.deleted
+            {
+                self.record_tombstone(key, write.cell);
+            }
+            if self.newest_at_start.len() > 1_024 {
+                // Drop the snapshots of operations that never completed.
+                self.newest_at_start
+                    .retain(|(node, id), _| *node != node_id.0 || server.in_flight.contains_key(id));
+            }
+        }
+    }
+
+    /// Queues a violation if the completed read returned something older than one of the cells in `before`.
+    fn check_read(&mut self, node_id: NodeId, server: &Server, before: NewestCells) {
+        let Some(completed) = server.completed else { return };
+        // A missing row is equivalent to a tombstone, and an expired tombstone no longer constrains reads.
+        let is_irrelevant =
+            |newest: Cell| newest.deleted && (completed.cell.is_none() || newest.time < server.gc_before);
+        let tombstone =
+            self.tombstones.get(&completed.key).copied().filter(|tombstone| is_irrelevant(*tombstone));
+        let is_stale = |newest: Cell| {
+            completed.cell < Some(newest) && !is_irrelevant(newest) && tombstone < Some(newest)
+        };
+        for (index, (invariant, id)) in READ_INVARIANTS.into_iter().enumerate() {
+            let Some(newest) = before[index].filter(|newest| is_stale(*newest) && !self.reported[index])
+            else {
+                continue;
+            };
+            self.reported[index] = true;
+            let read_value = completed.cell.map_or_else(|| "nothing".to_owned(), |cell| format_cell(&cell));
+            let text = Text::new(id).with("node", node_id).with("key", names::format_key(completed.key));
+            self.pending.push_back(Violation::new(
+                invariant,
+                &[node_id.index()],
+                text.with("seen", read_value).with("known", format_cell(&newest)),
+            ));
+        }
+    }
+
     fn record_tombstone(&mut self, key: u64, tombstone: Cell) {
         let newest = self.tombstones.get_or_insert_with(key, Cell::default);
         *newest = tombstone.max(*newest);
@@ -72,22 +123,7 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
                 return Some(Violation::new("hints_go", &[node_id.index(), node.index()], text));
             }
         }
-        if let Some((id, key)) = server.started
-            && self.last_started.insert(node_id.0, id) != Some(id)
-        {
-            let newest = self.newest.get(&key).copied().unwrap_or_default();
-            self.newest_at_start.insert((node_id.0, id), newest);
-            if let Some(RequestState::Write(write)) = server.open.get(&id).map(|in_flight| &in_flight.work)
-                && write.cell.deleted
-            {
-                self.record_tombstone(key, write.cell);
-            }
-            if self.newest_at_start.len() > 1_024 {
-                // Drop the snapshots of operations that never completed.
-                self.newest_at_start
-                    .retain(|(node, id), _| *node != node_id.0 || server.open.contains_key(id));
-            }
-        }
+        self.record_start(node_id, server);
         // A transaction's tombstone gets its timestamp from the ballot that succeeds, so it is not known at the start.
         if let Some((key, tombstone)) = server.committed_delete {
             self.record_tombstone(key, tombstone);
@@ -95,40 +131,20 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
         let completed = server.completed?;
         let before = self.newest_at_start.remove(&(node_id.0, completed.id))?;
         let newest = self.newest.get_or_insert_with(completed.key, NewestCells::default);
-        let index = usize::from(!completed.is_write);
+        let index = if completed.is_write { WRITTEN } else { READ };
         newest[index] = newest[index].max(completed.cell);
         if completed.is_write {
-            let is_out_of_order = server.config.lwt && completed.cell <= before[0].max(before[1]);
-            return (is_out_of_order && !std::mem::replace(&mut self.reported[TRANSACTIONS_RISE], true))
-                .then(|| {
-                    let text = Text::new("cassandra-breach-transaction")
-                        .with("node", node_id)
-                        .with("key", names::format_key(completed.key));
-                    Violation::new("transactions_rise", &[node_id.index()], text)
-                });
+            let is_out_of_order = server.config.lwt && completed.cell <= before[WRITTEN].max(before[READ]);
+            if !is_out_of_order || self.reported[TRANSACTIONS_RISE] {
+                return None;
+            }
+            self.reported[TRANSACTIONS_RISE] = true;
+            let text = Text::new("cassandra-breach-transaction")
+                .with("node", node_id)
+                .with("key", names::format_key(completed.key));
+            return Some(Violation::new("transactions_rise", &[node_id.index()], text));
         }
-        // A missing row is equivalent to a tombstone, and an expired tombstone no longer constrains reads.
-        let is_irrelevant =
-            |newest: Cell| newest.deleted && (completed.cell.is_none() || newest.time < server.gc_before);
-        let tombstone =
-            self.tombstones.get(&completed.key).copied().filter(|tombstone| is_irrelevant(*tombstone));
-        let is_stale = |newest: Cell| {
-            completed.cell < Some(newest) && !is_irrelevant(newest) && tombstone < Some(newest)
-        };
-        for (index, (invariant, id)) in READ_INVARIANTS.into_iter().enumerate() {
-            let Some(newest) = before[index].filter(|newest| is_stale(*newest) && !self.reported[index])
-            else {
-                continue;
-            };
-            self.reported[index] = true;
-            let read_value = completed.cell.map_or_else(|| "nothing".to_owned(), |cell| format_cell(&cell));
-            let text = Text::new(id).with("node", node_id).with("key", names::format_key(completed.key));
-            self.pending.push_back(Violation::new(
-                invariant,
-                &[node_id.index()],
-                text.with("seen", read_value).with("known", format_cell(&newest)),
-            ));
-        }
+        self.check_read(node_id, server, before);
         self.pending.pop_front()
     }
 

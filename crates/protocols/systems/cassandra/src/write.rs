@@ -33,18 +33,14 @@ pub enum AfterWrite {
 /// A write in progress, which is tracked until all replicas respond or it times out.
 #[derive(Clone, Debug)]
 pub struct PendingWrite {
-    /// The cell being written.
     pub cell: Cell,
-    /// The number of acknowledgments required.
-    pub needs: usize,
-    /// The number of acknowledgments so far.
+    pub required: usize,
     pub acks: usize,
     /// Replicas that have not answered.
     pub silent: Vec<NodeId>,
     /// Whether only acknowledgments from the coordinator's datacenter count.
     is_local: bool,
     after_write: AfterWrite,
-    /// Whether the client has been answered.
     pub answered: bool,
 }
 
@@ -56,7 +52,7 @@ impl PendingWrite {
         is_local: bool,
         after_write: AfterWrite,
     ) -> Self {
-        Self { cell, needs: block_for, acks: 0, silent, is_local, after_write, answered: false }
+        Self { cell, required: block_for, acks: 0, silent, is_local, after_write, answered: false }
     }
 }
 
@@ -73,9 +69,10 @@ impl Server {
         let (key, level) = (request.operation.key, self.config.write);
         let position = ring_position(key);
         let pending = self.ring.pending(position);
-        let replicas: Vec<NodeId> = self.ring.now.replicas(position).chain(pending.iter().copied()).collect();
-        let (local_datacenter, is_local) = (self.plan.location(self.me).0, level == Level::LocalQuorum);
-        let counts_for_level = |node: &&NodeId| !is_local || self.plan.location(**node).0 == local_datacenter;
+        let replicas: Vec<NodeId> =
+            self.ring.current.replicas(position).chain(pending.iter().copied()).collect();
+        let (local_datacenter, is_local) = (self.plan.datacenter(self.me), level == Level::LocalQuorum);
+        let counts_for_level = |node: &&NodeId| !is_local || self.plan.datacenter(**node) == local_datacenter;
         // Each pending replica adds a required acknowledgment, so that quorums overlap whether or not the
         // move completes.
         let pending_acks =
@@ -103,19 +100,19 @@ impl Server {
     /// Sends a write to each local replica, and to one replica per remote datacenter, which forwards it. This
     /// node's own copy is written last.
     fn send_mutations(&mut self, id: u64, key: u64, cell: Cell, live: &[NodeId], ctx: &mut Ctx<'_, Self>) {
-        let (me, local_datacenter) = (self.me, self.plan.location(self.me).0);
+        let (me, local_datacenter) = (self.me, self.plan.datacenter(self.me));
         let mutation = |forward: Vec<NodeId>| {
             Cassandra::Row(id, Row::Mutation { key, cell, home: me, forward: forward.into() })
         };
         let mut contacted_datacenters: Vec<u16> = Vec::new();
         for node in live.iter().filter(|node| **node != me) {
-            let datacenter = self.plan.location(*node).0;
+            let datacenter = self.plan.datacenter(*node);
             if datacenter == local_datacenter {
                 self.send(*node, mutation(Vec::new()), ctx);
             } else if !contacted_datacenters.contains(&datacenter) {
                 contacted_datacenters.push(datacenter);
                 let others =
-                    live.iter().filter(|other| *other != node && self.plan.location(**other).0 == datacenter);
+                    live.iter().filter(|other| *other != node && self.plan.datacenter(**other) == datacenter);
                 let others = others.copied().collect();
                 self.send(*node, mutation(others), ctx);
             }
@@ -128,22 +125,22 @@ impl Server {
     /// Counts a replica's acknowledgment, or a stored hint if `from` is `None`.
     pub(super) fn count_ack(&mut self, tag: u64, from: Option<NodeId>, ctx: &mut Ctx<'_, Self>) {
         let id = PendingRequest::id_of_tag(tag);
-        let local_datacenter = self.plan.location(self.me).0;
-        let is_from_local_datacenter = from.is_none_or(|node| self.plan.location(node).0 == local_datacenter);
-        let Some(in_flight) = self.open.get_mut(&id).filter(|in_flight| in_flight.tag(id) == tag) else {
-            return;
-        };
+        let local_datacenter = self.plan.datacenter(self.me);
+        let is_from_local_datacenter = from.is_none_or(|node| self.plan.datacenter(node) == local_datacenter);
+        let Some(in_flight) = PendingRequest::find(&mut self.in_flight, tag) else { return };
         let request = in_flight.request;
-        let RequestState::Write(write) = &mut in_flight.work else { return };
+        let RequestState::Write(write) = &mut in_flight.state else { return };
         let (tracked, counts) = ((request.operation.key, id), is_from_local_datacenter || !write.is_local);
         if let Some(from) = from {
             let Some(index) = write.silent.iter().position(|node| *node == from) else { return };
             write.silent.remove(index);
             self.requests.0.respond(tracked, from, counts);
         }
-        write.acks += usize::from(counts);
+        if counts {
+            write.acks += 1;
+        }
         let (cell, is_complete) = (write.cell, write.silent.is_empty());
-        if write.acks == write.needs {
+        if write.acks == write.required {
             write.answered = true;
             self.requests.0.finish(tracked, RequestStatus::Succeeded);
             let AfterWrite::Answer(answer) = write.after_write else { return self.prepare(id, ctx) };
@@ -159,9 +156,9 @@ impl Server {
     /// Handles a write timeout: stores hints for the silent replicas, and reports an unknown outcome if the
     /// level was not met.
     pub(super) fn write_timeout(&mut self, id: u64, ctx: &mut Ctx<'_, Self>) {
-        let Some(in_flight) = self.open.get(&id) else { return };
+        let Some(in_flight) = self.in_flight.get(&id) else { return };
         let request = in_flight.request;
-        let RequestState::Write(write) = in_flight.work.clone() else {
+        let RequestState::Write(write) = in_flight.state.clone() else {
             let key = request.operation.key;
             ctx.notable(|| Text::new("cassandra-lwt-timeout").with("key", names::format_key(key)));
             self.close(id);
@@ -169,14 +166,16 @@ impl Server {
         };
         self.close(id);
         let key = request.operation.key;
-        let mut hints_stored = 0;
+        let mut is_hinted = false;
         for node in &write.silent {
-            hints_stored += u32::from(self.store_hint(*node, key, write.cell, ctx));
+            if self.store_hint(*node, key, write.cell, ctx) {
+                is_hinted = true;
+            }
         }
         if write.answered {
             return;
         }
-        if self.config.write == Level::Any && hints_stored > 0 {
+        if self.config.write == Level::Any && is_hinted {
             self.requests.0.finish((key, id), RequestStatus::Succeeded);
             return request.reply(Answer::Ok(None), ctx);
         }
@@ -187,7 +186,7 @@ impl Server {
         ctx.notable(|| {
             let text = Text::new("cassandra-write-timeout").with("key", names::format_key(key));
             let text = text.with("silent", silent);
-            text.with("acks", write.acks as u64).with("needs", write.needs as u64)
+            text.with("acks", write.acks as u64).with("needs", write.required as u64)
         });
         request.reply(Answer::Unsure(Cause::Timeout), ctx);
     }
@@ -214,8 +213,8 @@ impl Server {
     pub(super) fn store_hint(&mut self, node: NodeId, key: u64, cell: Cell, ctx: &mut Ctx<'_, Self>) -> bool {
         let now = ctx.clock();
         let Some(peer) = self.peers.get(&node.0) else { return false };
-        let downtime = if peer.alive { 0 } else { ctx.elapsed().saturating_sub(peer.since) };
-        let oldest = self.store.hints_for(node.0).next().map_or(now, |(_, hint)| hint.made);
+        let downtime = if peer.alive { 0 } else { ctx.elapsed().saturating_sub(peer.down_since) };
+        let oldest = self.store.hints_for(node.0).next().map_or(now, |(_, hint)| hint.created_at);
         let window = self.config.effective_hint_window();
         let is_outside_window = downtime > window || now.saturating_sub(oldest) > window;
         if !self.config.hinted_handoff || peer.state.status == Status::Left || is_outside_window {
@@ -226,7 +225,7 @@ impl Server {
         }
         self.last_hint_number += 1;
         let number = u64::from(ctx.incarnation()) << 32 | self.last_hint_number;
-        self.apply_change(Change::Hint(node.0, number, Hint { key, cell, made: now }), ctx);
+        self.apply_change(Change::Hint(node.0, number, Hint { key, cell, created_at: now }), ctx);
         ctx.note(|| Text::new("cassandra-hint").with("node", node).with("key", names::format_key(key)));
         true
     }

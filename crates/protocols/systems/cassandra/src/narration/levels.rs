@@ -4,7 +4,7 @@ use netsplit_parts::narration::{NarrationContext, Reason, ReasonKind, WhatIf};
 use netsplit_sim::NodeId;
 use netsplit_sim::view::Text;
 
-use super::{Servers, level_name, nodes};
+use super::{Servers, nodes};
 use crate::params::Level;
 use crate::server::Server;
 use crate::view::share_of;
@@ -127,12 +127,12 @@ impl Coordinator<'_> {
 
     /// Returns the fewest replicas that any range has among `nodes`, and the share of the ring that has too few.
     fn availability(&self, level: Level, nodes: &[u32]) -> (usize, f64) {
-        let (plan, ring) = (&self.server.plan, &self.server.ring.now);
-        let datacenter = plan.location(self.server.me).0;
+        let (plan, ring) = (&self.server.plan, &self.server.ring.current);
+        let datacenter = plan.datacenter(self.server.me);
         let mut counts = vec![false; plan.zones.len()];
         for node in nodes {
             counts[*node as usize] =
-                level != Level::LocalQuorum || plan.location(NodeId(*node)).0 == datacenter;
+                level != Level::LocalQuorum || plan.datacenter(NodeId(*node)) == datacenter;
         }
         let (need, mut fewest, mut share) = (plan.block_for(level), usize::MAX, 0.0);
         for (index, (range, _)) in ring.spans().enumerate() {
@@ -154,7 +154,7 @@ impl Coordinator<'_> {
             _ if plan.config.lwt => "lwt",
             _ => "read",
         };
-        let reason = reason.with("level", level_name(level)).with("copies", copies);
+        let reason = reason.with("level", level.name()).with("copies", copies);
         reason.with("required", plan.block_for(level) as u64).setting(setting)
     }
 
@@ -168,7 +168,7 @@ impl Coordinator<'_> {
 
     /// Returns the nodes that own tokens, apart from `excluded`.
     fn owners_except(&self, excluded: &[u32]) -> Vec<u32> {
-        let ring = &self.server.ring.now;
+        let ring = &self.server.ring.current;
         let is_owner =
             |node: u32| (0..ring.len()).any(|at| ring.replicas_at(at).next() == Some(NodeId(node)));
         self.nodes_where(|other| !excluded.contains(&other.me.0) && is_owner(other.me.0))

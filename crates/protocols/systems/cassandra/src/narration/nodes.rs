@@ -54,10 +54,10 @@ fn own_wait(context: &NarrationContext<'_>, server: &Server) -> Option<Reason> {
         _ if state.stalled => wait("why-cassandra-disk-lags")
             .timer(node, context.since(node, server.buffers.synced_at), config.max_sync_lag())
             .setting("commitlog_sync"),
-        (_, Status::Rebuilds) if server.stage() == Stage::Listens => {
+        (_, Status::Rebuilding) if server.stage() == Stage::LearningRing => {
             wait("why-cassandra-ring-delay").timer(node, elapsed, config.ring_delay())
         }
-        (_, Status::Rebuilds) => wait("why-cassandra-rebuilds").by([node]),
+        (_, Status::Rebuilding) => wait("why-cassandra-rebuilds").by([node]),
         (_, Status::Normal) if !accepts_clients(context, server) => {
             wait("why-cassandra-settles").timer(node, elapsed, config.settle_time())
         }

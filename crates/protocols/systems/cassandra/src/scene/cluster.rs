@@ -51,7 +51,7 @@ impl<'a> Cluster<'a> {
     }
 
     pub fn replicas(&self, key: u64) -> Vec<u32> {
-        self.ring.now.replicas(ring_position(key)).map(|node| node.0).collect()
+        self.ring.current.replicas(ring_position(key)).map(|node| node.0).collect()
     }
 
     pub fn cell(&self, node: u32, key: u64) -> Option<Cell> {
@@ -63,7 +63,6 @@ impl<'a> Cluster<'a> {
 pub(super) struct FocusRow<'a> {
     /// Its key and its replicas.
     pub followed: FollowedKey<'a>,
-    /// Its latest request.
     pub request: Option<TrackedRequest>,
     /// The cell with the highest timestamp on any replica.
     pub newest: Option<Cell>,

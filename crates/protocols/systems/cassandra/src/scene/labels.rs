@@ -33,7 +33,7 @@ fn membership(server: &Server) -> Option<Note> {
         _ if server.halted.is_some() => Note::new(text!("scene-cassandra-stopped"), Tone::Bad),
         Status::Normal => return None,
         Status::New | Status::Joining => Note::new(text!("scene-cassandra-joining"), Tone::Waiting),
-        Status::Rebuilds => Note::new(text!("scene-cassandra-rebuilding"), Tone::Waiting),
+        Status::Rebuilding => Note::new(text!("scene-cassandra-rebuilding"), Tone::Waiting),
         Status::Leaving => Note::new(text!("scene-cassandra-leaving"), Tone::Waiting),
         Status::Left => text!("scene-cassandra-left").into(),
     })
@@ -77,7 +77,7 @@ fn silent_replica(cluster: &Cluster<'_>, client: NodeId, number: u64) -> Option<
         };
         remembered
             .map(|held_up| held_up.replica)
-            .or_else(|| server.open.values().find(is_match)?.awaited_replica())
+            .or_else(|| server.in_flight.values().find(is_match)?.awaited_replica())
             .map(|replica| [coordinator, replica.0])
     })
 }

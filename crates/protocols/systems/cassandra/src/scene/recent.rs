@@ -50,8 +50,8 @@ impl Server {
         ctx: &Ctx<'_, Self>,
     ) {
         let kind = match state {
-            RequestState::Write(write) => RequestKind::Write(write.needs),
-            RequestState::Read(read) => RequestKind::Read(read.needs),
+            RequestState::Write(write) => RequestKind::Write(write.required),
+            RequestState::Read(read) => RequestKind::Read(read.required),
             RequestState::Paxos => RequestKind::Other,
         };
         if !self.begin_tracking(id, request, kind, ctx) {
@@ -60,9 +60,9 @@ impl Server {
         let key = request.operation.key;
         let contacted: Vec<NodeId> = match state {
             RequestState::Write(write) => write.silent.clone(),
-            RequestState::Read(read) => read.from[..read.needs].to_vec(),
+            RequestState::Read(read) => read.candidates[..read.required].to_vec(),
             RequestState::Paxos => {
-                self.ring.now.replicas(ring_position(key)).filter(|node| self.is_up(*node)).collect()
+                self.ring.current.replicas(ring_position(key)).filter(|node| self.is_up(*node)).collect()
             }
         };
         contacted.into_iter().for_each(|node| self.requests.0.contact((key, id), node));

@@ -28,7 +28,7 @@ struct Slice {
 }
 
 pub(super) fn add_board(scene: &mut Scene, cluster: &Cluster<'_>, row: &FocusRow<'_>) {
-    let slices = slices(&cluster.ring.now);
+    let slices = slices(&cluster.ring.current);
     let mut tracks = Tracks::new(text!("scene-cassandra-ring"), 0, AXIS_END).subtitle(layout(cluster));
     tracks.rows.push(owner_row(cluster, &slices));
     let shows_all = cluster.members().count() <= MAX_NODE_ROWS;

@@ -42,7 +42,9 @@ pub(super) fn add_board(scene: &mut Scene, cluster: &Cluster<'_>, row: &FocusRow
         table.rows.iter_mut().for_each(|row| row.cells.truncate(1));
     }
     // A story shows the ring on a board of its own.
-    table.sections.extend((!cluster.context.is_story).then(|| ring_section(cluster, row)));
+    if !cluster.context.is_story {
+        table.sections.push(ring_section(cluster, row));
+    }
     table.sections.extend([quorum_section(cluster, row), hint_section(cluster, row)]);
 
     let mut legend = vec![
@@ -63,7 +65,7 @@ pub(super) fn add_board(scene: &mut Scene, cluster: &Cluster<'_>, row: &FocusRow
 }
 
 fn ring_section(cluster: &Cluster<'_>, row: &FocusRow<'_>) -> Section {
-    let (tokens, position) = (&cluster.ring.now, ring_position(row.followed.key));
+    let (tokens, position) = (&cluster.ring.current, ring_position(row.followed.key));
     let owners: Vec<u32> = tokens.spans().map(|(_, owner)| owner).collect();
     let first = tokens.spans().take_while(|((_, token), _)| *token < position).count();
     row.followed.ring_walk(&owners, first, |_| VALUE_HUE)
@@ -77,14 +79,7 @@ fn quorum_section(cluster: &Cluster<'_>, row: &FocusRow<'_>) -> Section {
         .and_then(|request| cluster.server(request.coordinator))
         .map_or(config, |server| &server.config);
     let level = if matches!(kind, Some(RequestKind::Read(_))) { config.read } else { config.write };
-    let name = match level {
-        _ if kind == Some(RequestKind::Other) => "SERIAL",
-        Level::One => "ONE",
-        Level::Quorum => "QUORUM",
-        Level::LocalQuorum => "LOCAL_QUORUM",
-        Level::All => "ALL",
-        Level::Any => "ANY",
-    };
+    let name = if kind == Some(RequestKind::Other) { "SERIAL" } else { level.name() };
     let total =
         if level == Level::LocalQuorum { config.replication as usize } else { row.followed.holders.len() };
     let section = TrackedRequest::quorum_section(request, name.to_owned(), total, cluster.context);

@@ -54,7 +54,7 @@ fn server(sim: &Cluster<Hosted<Server>>, node: u32) -> &Server {
 
 /// The replicas of k0, its owner first.
 fn replicas_of_k0(sim: &Cluster<Hosted<Server>>) -> Vec<u32> {
-    server(sim, 0).ring.now.replicas(ring_position(0)).map(|node| node.0).collect()
+    server(sim, 0).ring.current.replicas(ring_position(0)).map(|node| node.0).collect()
 }
 
 fn value_on(sim: &Cluster<Hosted<Server>>, node: u32) -> Option<u64> {
@@ -131,7 +131,7 @@ fn replicas_are_in_different_racks_and_ownership_is_balanced() {
         let mut setup = baseline().nodes(9).params(&params).workload(scripted_only()).build();
         setup.zones = (0..9).map(|at| (format!("n{}", at + 1), 1 + (at / 3) as u16)).collect();
         let sim = engine::monitored(cluster(&setup));
-        let ring = &server(&sim, 0).ring.now;
+        let ring = &server(&sim, 0).ring.current;
         let mut racks = 0;
         let mut owned = [0.0; 9];
         for (range, owner) in ring.spans() {
@@ -246,7 +246,7 @@ fn a_write_times_out_until_dead_replicas_are_detected_and_is_then_refused() {
 /// Asserts that every replica has the newest cell of each row, and returns the number of rows.
 fn assert_replicas_converged(sim: &Cluster<Hosted<Server>>, nodes: u32) -> usize {
     let all = || (0..nodes).map(|node| server(sim, node));
-    let ring = &all().find(|node| node.own.status == Status::Normal).expect("a member").ring.now;
+    let ring = &all().find(|node| node.own.status == Status::Normal).expect("a member").ring.current;
     let mut keys: Vec<u64> = all().flat_map(|node| node.store.cells.keys().copied()).collect();
     keys.sort_unstable();
     keys.dedup();
@@ -305,7 +305,7 @@ fn nodes_join_are_replaced_and_leave_under_load() {
         if change != "replace" {
             assert_eq!(assert_replicas_converged(&sim, 7), 300);
         }
-        let share = new.ring.now.spans().filter(|(_, owner)| *owner == 6).count();
+        let share = new.ring.current.spans().filter(|(_, owner)| *owner == 6).count();
         assert_eq!(share, if change == "leave" { 0 } else { 16 });
     }
 }
