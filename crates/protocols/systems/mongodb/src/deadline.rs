@@ -24,12 +24,10 @@ impl Deadline {
         self.timer = Some((id, due));
     }
 
-    /// Clears the deadline.
     pub fn clear(&mut self) {
         self.due = None;
     }
 
-    /// Whether the deadline is set.
     pub fn is_set(&self) -> bool {
         self.due.is_some()
     }

@@ -11,7 +11,6 @@ use netsplit_parts::store::Store;
 /// A member's data as of one entry: what an initial sync copies.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Snapshot {
-    /// The documents.
     pub data: Store,
     /// The last oplog entry that the data reflects.
     pub last: OpTime,
@@ -23,32 +22,27 @@ impl Hash for Snapshot {
     }
 }
 
-/// A member's disk.
 #[derive(Clone, Debug, Default)]
 pub struct Disk {
     /// The term and candidate of the last vote.
     pub vote: Option<(u64, NodeId)>,
     /// The rollback ID, which increases with every rollback and initial sync.
-    pub rollbacks: u64,
-    /// The oplog.
+    pub rollback_id: u64,
     pub oplog: Oplog,
     /// The data that results from the entries that were truncated from the oplog's start.
     pub data: Store,
 }
 
-/// A disk write.
 #[derive(Clone, Debug)]
 pub enum Write {
-    /// A vote.
     Vote(u64, NodeId),
-    /// Appends oplog entries.
     Entries(Vec<Entry>),
     /// A rollback: removes the entries after this position.
-    Cut(u64),
+    RollBack(u64),
     /// Caps the oplog: removes the entries up to this position.
-    Forget(u64),
+    DropOldest(u64),
     /// An initial sync: replaces the data and the oplog.
-    Copy(Arc<Snapshot>),
+    InitialSync(Arc<Snapshot>),
 }
 
 impl Storage for Disk {
@@ -58,18 +52,18 @@ impl Storage for Disk {
         match write {
             Write::Vote(term, candidate) => self.vote = Some((term, candidate)),
             Write::Entries(entries) => self.oplog.extend(&entries),
-            Write::Cut(keep) => {
+            Write::RollBack(keep) => {
                 self.oplog.truncate_after(keep);
-                self.rollbacks += 1;
+                self.rollback_id += 1;
             }
-            Write::Forget(until) => {
+            Write::DropOldest(until) => {
                 for (_, entry) in self.oplog.iter().take_while(|(at, _)| *at <= until) {
                     entry.apply(&mut self.data);
                 }
                 self.oplog.drop_until(until);
             }
-            Write::Copy(snapshot) => {
-                self.rollbacks += 1;
+            Write::InitialSync(snapshot) => {
+                self.rollback_id += 1;
                 self.data = snapshot.data.clone();
                 self.oplog = Oplog::after(snapshot.last);
             }

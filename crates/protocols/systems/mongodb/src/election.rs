@@ -1,5 +1,8 @@
 //! Elections (protocol version 1), triggered by a timeout, a priority takeover, a catch-up takeover or
 //! `replSetStepUp`.
+//!
+//! A candidate first holds a "dry run": it asks for votes without starting a new term, so that a member that cannot win
+//! disturbs nobody. The winner is "primary-elect" while it catches up, which means fetching any newer entries.
 
 use netsplit_sim::draw::{self, Purpose};
 use netsplit_sim::node::NodeId;
@@ -9,7 +12,7 @@ use netsplit_sim::view::Text;
 use super::disk::Write;
 use super::message::{Mongo, State, VoteRequest, VoteResponse};
 use super::oplog::{Noop, Op, OpTime};
-use super::params::Broken;
+use super::params::PlantedBug;
 use super::server::{Effect, Server, ServerCtx, Timer};
 
 /// How long a member waits before it replaces a primary that is still catching up (`catchUpTakeoverDelayMillis`).
@@ -24,26 +27,24 @@ const ELECTION: Purpose = Purpose::named("mongodb.election");
 /// The maximum number of entries that a member may lag behind and still attempt a priority takeover.
 const MAX_TAKEOVER_LAG: u64 = 1000;
 
-/// Why a member stands for election.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ElectionReason {
     /// The election timeout expired without contact with a primary.
-    Silence,
+    Timeout,
     /// Priority takeover: the member's priority is higher than the primary's.
-    Priority,
+    PriorityTakeover,
     /// Catch-up takeover: the member is ahead of a primary that is still catching up.
-    Fresher,
+    CatchUpTakeover,
     /// An operator ran `replSetStepUp`.
-    Asked,
+    StepUp,
 }
 
 /// The state of an election that this member has called.
 #[derive(Clone, Debug)]
 pub struct Candidacy {
-    /// The election's term.
     pub term: u64,
     /// Whether this is a dry run, which does not start a new term.
-    pub dry: bool,
+    pub is_dry_run: bool,
     /// The members that voted yes.
     pub votes: Vec<NodeId>,
     pub(crate) refused_by: Vec<NodeId>,
@@ -75,7 +76,7 @@ impl Server {
         if self.election_timeout.fired(Timer::Election, ctx) {
             // Abandon the previous election, whose missing votes have timed out.
             self.candidacy = None;
-            self.start_dry_run(ElectionReason::Silence, ctx);
+            self.start_dry_run(ElectionReason::Timeout, ctx);
         }
     }
 
@@ -86,7 +87,7 @@ impl Server {
         reason: Option<ElectionReason>,
         now: Nanos,
     ) -> Option<&'static str> {
-        let peer_optimes = self.peers.iter().filter(|peer| peer.up).map(|peer| peer.beat);
+        let peer_optimes = self.peers.iter().filter(|peer| peer.up).map(|peer| peer.heartbeat_optime);
         let (local_last, latest) =
             (self.applied(), peer_optimes.max().unwrap_or_default().max(self.applied()));
         let primary_optime = self.primary.and_then(|primary| self.peer(primary)).map(|peer| peer.applied);
@@ -98,11 +99,11 @@ impl Server {
             Some("mongodb-hindered-majority")
         } else if self.frozen_until > now {
             Some("mongodb-hindered-frozen")
-        } else if reason == Some(ElectionReason::Priority)
+        } else if reason == Some(ElectionReason::PriorityTakeover)
             && (local_last.term != latest.term || local_last.at + MAX_TAKEOVER_LAG < latest.at)
         {
             Some("mongodb-hindered-behind")
-        } else if reason == Some(ElectionReason::Fresher)
+        } else if reason == Some(ElectionReason::CatchUpTakeover)
             && (local_last < latest
                 || primary_optime.is_none_or(|optime| local_last <= optime)
                 || local_last.term >= self.term)
@@ -127,16 +128,16 @@ impl Server {
         let term = self.term;
         ctx.note(|| {
             let id = match reason {
-                ElectionReason::Silence => "mongodb-asks-silence",
-                ElectionReason::Priority => "mongodb-asks-priority",
-                ElectionReason::Fresher => "mongodb-asks-fresher",
-                ElectionReason::Asked => "mongodb-asks-asked",
+                ElectionReason::Timeout => "mongodb-asks-silence",
+                ElectionReason::PriorityTakeover => "mongodb-asks-priority",
+                ElectionReason::CatchUpTakeover => "mongodb-asks-fresher",
+                ElectionReason::StepUp => "mongodb-asks-asked",
             };
             Text::new(id).with("term", term)
         });
-        let primary = self.primary.filter(|_| reason == ElectionReason::Fresher);
+        let primary = if reason == ElectionReason::CatchUpTakeover { self.primary } else { None };
         self.candidacy =
-            Some(Candidacy { term, dry: true, votes: vec![self.id], refused_by: Vec::new(), primary });
+            Some(Candidacy { term, is_dry_run: true, votes: vec![self.id], refused_by: Vec::new(), primary });
         self.request_votes(true, ctx);
         true
     }
@@ -146,7 +147,7 @@ impl Server {
         let request = VoteRequest {
             number: self.vote_request_number,
             term: self.term,
-            dry: is_dry_run,
+            is_dry_run,
             last: self.applied(),
         };
         let voters = self
@@ -167,10 +168,15 @@ impl Server {
         let term = self.term;
         self.vote = Some((term, self.id));
         ctx.note(|| Text::new("mongodb-stands").with("term", term));
-        self.candidacy =
-            Some(Candidacy { term, dry: false, votes: Vec::new(), refused_by: Vec::new(), primary: None });
+        self.candidacy = Some(Candidacy {
+            term,
+            is_dry_run: false,
+            votes: Vec::new(),
+            refused_by: Vec::new(),
+            primary: None,
+        });
         self.journal_buffer.push(Write::Vote(term, self.id));
-        if let Some(Effect::Own(term)) = self.after_sync(Effect::Own(term), ctx) {
+        if let Some(Effect::RequestVotes(term)) = self.after_sync(Effect::RequestVotes(term), ctx) {
             self.ask_for_votes(term, ctx);
         }
     }
@@ -179,14 +185,13 @@ impl Server {
     pub(super) fn ask_for_votes(&mut self, term: u64, ctx: &mut ServerCtx<'_>) {
         let own_id = self.id;
         if let Some(candidacy) =
-            self.candidacy.as_mut().filter(|candidacy| !candidacy.dry && candidacy.term == term)
+            self.candidacy.as_mut().filter(|candidacy| !candidacy.is_dry_run && candidacy.term == term)
         {
             candidacy.votes.push(own_id);
             self.request_votes(false, ctx);
         }
     }
 
-    /// Handles a vote request.
     pub(super) fn handle_vote_request(
         &mut self,
         from: NodeId,
@@ -201,10 +206,10 @@ impl Server {
                 && peer.node != from
                 && priority(peer.node) >= priority(from)
         });
-        let earlier_vote = self.vote.filter(|(term, _)| !request.dry && *term == request.term);
+        let earlier_vote = self.vote.filter(|(term, _)| !request.is_dry_run && *term == request.term);
         let refusal = if request.term < self.term {
             Some(Text::new("mongodb-refuses-term").with("term", self.term))
-        } else if request.last < self.applied() && self.config.broken != Broken::StaleVotes {
+        } else if request.last < self.applied() && self.config.broken != PlantedBug::StaleVotes {
             Some(
                 Text::new("mongodb-refuses-stale")
                     .with("last", request.last.at)
@@ -212,26 +217,30 @@ impl Server {
             )
         } else if let Some((term, other)) = earlier_vote {
             Some(Text::new("mongodb-refuses-voted").with("other", other).with("term", term))
+        } else if self.arbiter()
+            && let Some(primary) = healthy_primary
+        {
+            Some(Text::new("mongodb-refuses-sees").with("primary", primary.node))
         } else {
-            let visible_primary = healthy_primary.filter(|_| self.arbiter()).map(|peer| peer.node);
-            visible_primary.map(|primary| Text::new("mongodb-refuses-sees").with("primary", primary))
+            None
         };
         let vote = VoteResponse { number: request.number, term: self.term };
         if let Some(refusal) = refusal {
             ctx.note(|| refusal.with("candidate", from));
             return Self::send(from, Mongo::No(vote), ctx);
         }
-        if request.dry {
+        if request.is_dry_run {
             return Self::send(from, Mongo::Yes(vote), ctx);
         }
         self.vote = Some((request.term, from));
         self.journal_buffer.push(Write::Vote(request.term, from));
-        if let Some(Effect::Tell(to, message)) = self.after_sync(Effect::Tell(from, Mongo::Yes(vote)), ctx) {
+        if let Some(Effect::SendVote(to, message)) =
+            self.after_sync(Effect::SendVote(from, Mongo::Yes(vote)), ctx)
+        {
             Self::send(to, message, ctx);
         }
     }
 
-    /// Handles a voter's response.
     pub(super) fn handle_vote_response(
         &mut self,
         from: NodeId,
@@ -241,10 +250,11 @@ impl Server {
     ) {
         self.record_contact(from, ctx);
         self.update_term(vote.term, ctx);
-        let current_request = self.vote_request_number;
-        let Some(candidacy) = self.candidacy.as_mut().filter(|_| vote.number == current_request) else {
+
+        if vote.number != self.vote_request_number {
             return;
-        };
+        }
+        let Some(candidacy) = &mut self.candidacy else { return };
         // Count each vote once and only for its own term, because messages can be duplicated or delayed.
         let voters = if is_granted { &mut candidacy.votes } else { &mut candidacy.refused_by };
         if !voters.contains(&from) && (!is_granted || vote.term == candidacy.term) {
@@ -253,12 +263,11 @@ impl Server {
         self.count_votes(ctx);
     }
 
-    /// Counts the votes.
     fn count_votes(&mut self, ctx: &mut ServerCtx<'_>) {
         let (majority, voter_count) =
             (self.set.majority(), self.set.0.iter().filter(|member| member.votes).count());
         let Some(candidacy) = &self.candidacy else { return };
-        let (is_dry_run, votes) = (candidacy.dry, candidacy.votes.len());
+        let (is_dry_run, votes) = (candidacy.is_dry_run, candidacy.votes.len());
         let has_primary_vote = candidacy.primary.is_none_or(|primary| candidacy.votes.contains(&primary));
         let vetoed = candidacy.primary.is_some_and(|primary| candidacy.refused_by.contains(&primary));
         if votes >= majority && has_primary_vote {
@@ -275,8 +284,9 @@ impl Server {
         let term = self.term;
         ctx.notable(|| Text::new("mongodb-elected").with("term", term).with("votes", votes as u64));
         (self.state, self.writable, self.primary) = (State::Primary, false, Some(self.id));
-        (self.first_optime_of_term, self.catch_up_target, self.is_catching_up) =
-            (OpTime::NEVER, OpTime::default(), true);
+        // Nothing may commit until this term has its first entry.
+        self.first_optime_of_term = OpTime::NEVER;
+        (self.catch_up_target, self.is_catching_up) = (OpTime::default(), true);
         self.election_timeout.clear();
         self.takeover.clear();
         self.drop_source();
@@ -297,7 +307,13 @@ impl Server {
         {
             return;
         }
-        let latest = self.peers.iter().filter(|peer| peer.up).map(|peer| peer.beat).max().unwrap_or_default();
+        let latest = self
+            .peers
+            .iter()
+            .filter(|peer| peer.up)
+            .map(|peer| peer.heartbeat_optime)
+            .max()
+            .unwrap_or_default();
         if latest <= self.oplog.last() {
             return self.become_writable(ctx);
         }
@@ -367,9 +383,9 @@ impl Server {
             return;
         };
         self.takeover_reason = if can_take_over_catch_up && !has_higher_priority {
-            ElectionReason::Fresher
+            ElectionReason::CatchUpTakeover
         } else {
-            ElectionReason::Priority
+            ElectionReason::PriorityTakeover
         };
         self.takeover.set(ctx.elapsed() + delay, Timer::Takeover, ctx);
     }
@@ -387,7 +403,7 @@ impl Server {
     /// this member is caught up.
     pub(super) fn handle_step_up(&mut self, handed_over: bool, ctx: &mut ServerCtx<'_>) -> bool {
         if !handed_over {
-            return self.start_dry_run(ElectionReason::Asked, ctx);
+            return self.start_dry_run(ElectionReason::StepUp, ctx);
         }
         let can_stand = self.candidacy.is_none() && self.reason_not_to_stand(None, ctx.elapsed()).is_none();
         if can_stand {
@@ -402,7 +418,7 @@ impl Server {
         let was_writable = self.writable;
         if was_writable {
             self.writable = false;
-            self.step_down_deadline.set(ctx.elapsed() + STEP_DOWN_WAIT, Timer::Leave, ctx);
+            self.step_down_deadline.set(ctx.elapsed() + STEP_DOWN_WAIT, Timer::StepDown, ctx);
             ctx.note(|| Text::new("mongodb-leaving"));
         }
         was_writable
@@ -410,7 +426,7 @@ impl Server {
 
     /// Cancels the step-down because the secondaries did not catch up in time.
     pub(super) fn step_down_timer(&mut self, ctx: &mut ServerCtx<'_>) {
-        if self.step_down_deadline.fired(Timer::Leave, ctx) && self.state == State::Primary {
+        if self.step_down_deadline.fired(Timer::StepDown, ctx) && self.state == State::Primary {
             self.writable = true;
             ctx.notable(|| Text::new("mongodb-stays"));
         }
@@ -435,7 +451,9 @@ impl Server {
                 successor = Some((member.priority, member.node));
             }
         }
-        if let Some((_, successor)) = successor.filter(|_| caught_up >= self.set.write_majority()) {
+        if caught_up >= self.set.write_majority()
+            && let Some((_, successor)) = successor
+        {
             ctx.notable(|| Text::new("mongodb-hands-over").with("next", successor));
             self.frozen_until = ctx.elapsed() + STEP_DOWN_FREEZE;
             self.step_down(ctx);

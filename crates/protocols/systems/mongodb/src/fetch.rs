@@ -1,4 +1,6 @@
 //! Sync source selection and oplog fetching (`BackgroundSync`, `SyncSourceResolver`, `OplogFetcher`).
+//!
+//! A member's "sync source" is the member whose oplog it copies. With "chaining", that may be another secondary.
 
 use netsplit_sim::node::NodeId;
 use netsplit_sim::small::Map;
@@ -18,7 +20,6 @@ const MAX_CHANGES_PER_HOUR: usize = 3;
 /// The delay before a member without a sync source looks for one again.
 const RETRY_DELAY: Nanos = SECOND;
 
-/// The state of the oplog fetcher.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Step {
     /// There is no sync source.
@@ -36,13 +37,11 @@ pub enum Step {
     Copying,
 }
 
-/// A member's oplog fetcher.
 #[derive(Clone, Debug, Default)]
 pub struct Fetcher {
-    /// The sync source.
     pub source: Option<NodeId>,
-    /// The fetcher's state.
     pub step: Step,
+    /// Identifies the current cursor or request, so that replies to earlier ones are ignored.
     pub(super) number: u32,
     pub(crate) timeout: Deadline,
     choose_deadline: Deadline,
@@ -65,16 +64,15 @@ impl Server {
 
     pub(super) fn schedule_source_choice(&mut self, ctx: &mut ServerCtx<'_>) {
         let pause = RETRY_DELAY.min(self.config.election / 10).max(1);
-        self.fetcher.choose_deadline.set(ctx.elapsed() + pause, Timer::Choose, ctx);
+        self.fetcher.choose_deadline.set(ctx.elapsed() + pause, Timer::ChooseSource, ctx);
     }
 
     pub(super) fn choose_source_timer(&mut self, ctx: &mut ServerCtx<'_>) {
-        if self.fetcher.choose_deadline.fired(Timer::Choose, ctx) && self.fetcher.step == Step::Idle {
+        if self.fetcher.choose_deadline.fired(Timer::ChooseSource, ctx) && self.fetcher.step == Step::Idle {
             self.choose_source(ctx);
         }
     }
 
-    /// Clears the sync source.
     pub(super) fn drop_source(&mut self) {
         self.fetcher.number += 1;
         (self.fetcher.source, self.fetcher.step) = (None, Step::Idle);
@@ -101,7 +99,7 @@ impl Server {
     fn is_eligible_source(&self, peer: &Peer, strict: bool, now: Nanos) -> bool {
         let is_voter = |node| self.set.member(node).is_some_and(|member| member.votes);
         let is_denied = self.fetcher.denylist.get(&peer.node.0).is_some_and(|until| *until > now);
-        let is_ahead = self.state == State::Startup2 || peer.beat > self.oplog.last();
+        let is_ahead = self.state == State::Startup2 || peer.heartbeat_optime > self.oplog.last();
         peer.up
             && peer.state.readable()
             && is_ahead
@@ -119,13 +117,12 @@ impl Server {
         if self.total_pings() < 2 * self.peers.len() {
             return None;
         }
-        let required_primary =
-            if self.config.chaining || self.state == State::Primary { None } else { Some(self.primary) };
+        let allows_any_member = self.config.chaining || self.state == State::Primary;
         let is_initial_sync = self.state == State::Startup2;
         for strict in [true, false] {
             let is_allowed = |peer: &&Peer| {
                 self.is_eligible_source(peer, strict, now)
-                    && required_primary.is_none_or(|primary| primary == Some(peer.node))
+                    && (allows_any_member || self.primary == Some(peer.node))
             };
             // An initial sync prefers the primary.
             let primary_source = self
@@ -141,7 +138,6 @@ impl Server {
         None
     }
 
-    /// Looks for a sync source.
     pub(super) fn choose_source(&mut self, ctx: &mut ServerCtx<'_>) {
         if !self.should_fetch() {
             return;
@@ -225,12 +221,11 @@ impl Server {
         self.denylist_source(from, 6, ctx);
     }
 
-    /// Handles a batch of oplog entries.
     pub(super) fn handle_batch(&mut self, from: NodeId, batch: &Batch, ctx: &mut ServerCtx<'_>) {
         if self.is_current_fetch(from, batch.number, Step::Finding) {
             let local_last = self.oplog.last();
             match batch.after {
-                _ if batch.source.rollbacks != self.fetcher.source_rollback_id
+                _ if batch.source.rollback_id != self.fetcher.source_rollback_id
                     || batch.source.applied < local_last =>
                 {
                     return self.denylist_source(from, 1, ctx);
@@ -292,11 +287,10 @@ impl Server {
         }
         let has_enough_pings = self.total_pings() >= 5 * self.peers.len();
         let changes_too_often = self.fetcher.source_change_times.len() >= MAX_CHANGES_PER_HOUR;
-        let Some(current_source) =
-            self.peer(from).filter(|_| has_enough_pings && !changes_too_often && self.config.chaining)
-        else {
+        if !has_enough_pings || changes_too_often || !self.config.chaining {
             return false;
-        };
+        }
+        let Some(current_source) = self.peer(from) else { return false };
         self.peers.iter().any(|peer| {
             current_source.ping > peer.ping + PING_THRESHOLD && self.is_eligible_source(peer, true, now)
         })
@@ -315,7 +309,6 @@ impl Server {
         }
     }
 
-    /// Handles a lost connection.
     pub(super) fn source_lost(&mut self, peer: NodeId, ctx: &mut ServerCtx<'_>) {
         if self.fetcher.source == Some(peer) {
             self.source_failed(ctx);
@@ -330,7 +323,8 @@ impl Server {
         if self.state == State::Rollback {
             self.state = State::Secondary;
         }
-        if has_cursor && !std::mem::replace(&mut self.fetcher.has_restarted, true) {
+        if has_cursor && !self.fetcher.has_restarted {
+            self.fetcher.has_restarted = true;
             self.reporter.stop();
             self.fetch_from(source, ctx);
         } else {

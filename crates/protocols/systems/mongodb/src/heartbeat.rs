@@ -15,23 +15,18 @@ const MAX_RETRIES: u32 = 2;
 /// A member's view of another member.
 #[derive(Clone, Copy, Debug)]
 pub struct Peer {
-    /// The other member.
     pub node: NodeId,
     /// Whether it answered the last heartbeat.
     pub up: bool,
     /// The state that it reported.
     pub state: State,
-    /// Its term.
     pub term: u64,
-    /// Its sync source.
     pub source: Option<NodeId>,
-    /// Whether it can stand for election.
     pub electable: bool,
     /// Its last applied entry, according to its last heartbeat response.
-    pub beat: OpTime,
+    pub heartbeat_optime: OpTime,
     /// Its last applied entry, according to heartbeats or position updates.
     pub applied: OpTime,
-    /// Its last durable entry.
     pub durable: OpTime,
     /// The moving average of the round-trip time (ns).
     pub ping: Nanos,
@@ -39,6 +34,7 @@ pub struct Peer {
     pub pings: u32,
     /// When it was last known to be alive, directly or through a forwarded position.
     pub(crate) last_contact: Nanos,
+    /// Whether the primary has had no contact with it for the election timeout.
     pub(crate) stale: bool,
     /// Whether a heartbeat to it has completed or failed since heartbeats were restarted.
     pub(super) updated_since_restart: bool,
@@ -59,7 +55,7 @@ impl Peer {
             term: 0,
             source: None,
             electable: false,
-            beat: OpTime::default(),
+            heartbeat_optime: OpTime::default(),
             applied: OpTime::default(),
             durable: OpTime::default(),
             ping: 0,
@@ -104,7 +100,7 @@ impl Server {
             .unwrap_or(now);
         peer.pending_heartbeat = Some((first_sent_at, now));
         peer.number += 1;
-        peer.timer.set(first_sent_at + timeout, Timer::Beat(to.0), ctx);
+        peer.timer.set(first_sent_at + timeout, Timer::Heartbeat(to.0), ctx);
         Self::send(to, Mongo::Heartbeat(HeartbeatRequest { number: peer.number, term, primary }), ctx);
     }
 
@@ -134,7 +130,7 @@ impl Server {
 
     pub(super) fn heartbeat_timer(&mut self, to: NodeId, ctx: &mut ServerCtx<'_>) {
         let Some(peer) = self.peer_mut(to) else { return };
-        if !peer.timer.fired(Timer::Beat(to.0), ctx) {
+        if !peer.timer.fired(Timer::Heartbeat(to.0), ctx) {
             return;
         }
         if peer.pending_heartbeat.is_some() { self.mark_down(to, ctx) } else { self.send_heartbeat(to, ctx) }
@@ -157,14 +153,14 @@ impl Server {
         if peer.up {
             ctx.note(|| Text::new("mongodb-down").with("member", node));
         }
-        (peer.up, peer.state, peer.beat, peer.electable) = (false, State::Unknown, OpTime::default(), false);
+        (peer.up, peer.state, peer.heartbeat_optime, peer.electable) =
+            (false, State::Unknown, OpTime::default(), false);
         (peer.pending_heartbeat, peer.retries, peer.updated_since_restart) = (None, 0, true);
-        peer.timer.set(next.max(ctx.elapsed() + 1), Timer::Beat(node.0), ctx);
+        peer.timer.set(next.max(ctx.elapsed() + 1), Timer::Heartbeat(node.0), ctx);
         self.find_primary();
         self.catch_up(ctx);
     }
 
-    /// Answers another member's heartbeat.
     pub(super) fn handle_heartbeat(
         &mut self,
         from: NodeId,
@@ -190,7 +186,6 @@ impl Server {
         }
     }
 
-    /// Handles a heartbeat response.
     pub(super) fn handle_heartbeat_response(
         &mut self,
         from: NodeId,
@@ -199,15 +194,17 @@ impl Server {
     ) {
         let now = ctx.elapsed();
         let Some(peer) = self.peer_mut(from) else { return };
-        let Some((_, sent)) = peer.pending_heartbeat.filter(|_| peer.number == response.number) else {
+        if peer.number != response.number {
             return;
-        };
+        }
+        let Some((_, sent)) = peer.pending_heartbeat else { return };
         let round_trip = now - sent;
         peer.ping = if peer.pings == 0 { round_trip } else { (4 * peer.ping + round_trip) / 5 };
-        (peer.pings, peer.pending_heartbeat, peer.retries, peer.updated_since_restart) =
-            (peer.pings + 1, None, 0, true);
+        peer.pings += 1;
+        (peer.pending_heartbeat, peer.retries, peer.updated_since_restart) = (None, 0, true);
         (peer.up, peer.state, peer.term) = (true, response.state, response.term);
-        (peer.source, peer.electable, peer.beat) = (response.source, response.electable, response.applied);
+        (peer.source, peer.electable, peer.heartbeat_optime) =
+            (response.source, response.electable, response.applied);
         let has_advanced = peer.advance(response.applied, response.durable);
         self.record_contact(from, ctx);
         if !matches!(self.state, State::Startup2 | State::Rollback) {
@@ -224,7 +221,7 @@ impl Server {
         self.catch_up(ctx);
         let next = now + self.heartbeat_interval();
         if let Some(peer) = self.peer_mut(from) {
-            peer.timer.set(next, Timer::Beat(from.0), ctx);
+            peer.timer.set(next, Timer::Heartbeat(from.0), ctx);
         }
     }
 
@@ -241,7 +238,8 @@ impl Server {
         let now = ctx.elapsed();
         let Some(peer) = self.peer_mut(from) else { return };
         peer.last_contact = now;
-        if std::mem::take(&mut peer.stale) {
+        if peer.stale {
+            peer.stale = false;
             self.watch_liveness(ctx);
         }
     }
@@ -272,7 +270,8 @@ impl Server {
         let (now, timeout) = (ctx.elapsed(), self.config.election);
         let mut has_lost_member = false;
         for peer in self.peers.iter_mut().filter(|peer| !peer.stale && now - peer.last_contact >= timeout) {
-            (peer.stale, peer.up, peer.state, has_lost_member) = (true, false, State::Unknown, true);
+            (peer.stale, peer.up, peer.state) = (true, false, State::Unknown);
+            has_lost_member = true;
         }
         if has_lost_member && !self.sees_majority() {
             ctx.notable(|| Text::new("mongodb-no-majority"));

@@ -62,7 +62,7 @@ pub use fetch::{Fetcher, Step};
 pub use heartbeat::Peer;
 pub use message::{Mongo, State};
 pub use oplog::{Entry, Noop, Op, OpTime, Oplog};
-pub use params::{Broken, Config, Member, Preference, ReadConcern, WriteConcern};
+pub use params::{Config, Member, PlantedBug, Preference, ReadConcern, WriteConcern};
 pub use server::{Effect, RolledBackWrite, Server, Timer};
 pub use set::{MemberConfig, ReplicaSet};
 pub use sharded::SHARDED;

@@ -36,75 +36,56 @@ impl State {
     }
 }
 
-/// A heartbeat.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct HeartbeatRequest {
     /// The sequence number of the heartbeat to this member.
     pub number: u32,
-    /// The sender's term.
     pub term: u64,
     /// The member that the sender believes is the primary.
     pub primary: Option<NodeId>,
 }
 
-/// A heartbeat response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct HeartbeatResponse {
-    /// The sequence number of the heartbeat.
     pub number: u32,
-    /// The sender's term.
     pub term: u64,
-    /// The sender's state.
     pub state: State,
-    /// The sender's last applied entry.
     pub applied: OpTime,
-    /// The sender's last durable entry.
     pub durable: OpTime,
     /// The majority commit point, as far as the sender knows.
     pub committed: OpTime,
-    /// The sender's sync source.
     pub source: Option<NodeId>,
-    /// Whether the sender can stand for election.
     pub electable: bool,
 }
 
-/// A vote request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct VoteRequest {
-    /// The request's sequence number.
     pub number: u32,
     /// The election's term. A dry run uses the current term.
     pub term: u64,
-    /// Whether this is a dry run.
-    pub dry: bool,
+    pub is_dry_run: bool,
     /// The candidate's last applied entry.
     pub last: OpTime,
 }
 
-/// A response to a vote request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct VoteResponse {
-    /// The sequence number of the request.
     pub number: u32,
-    /// The voter's term.
     pub term: u64,
 }
 
 /// The metadata of an oplog batch (`ReplSetMetadata`, `OplogQueryMetadata`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct SourceMetadata {
-    /// The source's term.
     pub term: u64,
     /// The majority commit point, as far as the source knows.
     pub committed: OpTime,
-    /// The source's last applied entry.
     pub applied: OpTime,
     /// The member that the source believes is the primary.
     pub primary: Option<NodeId>,
     /// The source's own sync source.
     pub from: Option<NodeId>,
-    /// The source's rollback ID.
-    pub rollbacks: u64,
+    pub rollback_id: u64,
 }
 
 /// Entries from a cursor on the oplog.
@@ -115,9 +96,7 @@ pub struct Batch {
     /// The entry that precedes the batch. In a first batch this is the entry that the query found, or `None`
     /// if the source's oplog ends earlier.
     pub after: Option<OpTime>,
-    /// The entries.
     pub entries: Arc<[Entry]>,
-    /// The source's metadata.
     pub source: SourceMetadata,
 }
 

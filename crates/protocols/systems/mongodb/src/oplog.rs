@@ -10,7 +10,6 @@ use netsplit_parts::store::Store;
 /// Optimes compare by term first.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct OpTime {
-    /// The term.
     pub term: u64,
     /// The oplog position, starting at 1.
     pub at: u64,
@@ -24,9 +23,7 @@ impl OpTime {
 /// The reason for a no-op entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Noop {
-    /// The set was initiated.
     Initiated,
-    /// A new primary's first entry.
     NewPrimary,
     /// A linearizable read uses this entry to confirm that its member is still the primary.
     Read,
@@ -34,21 +31,16 @@ pub enum Noop {
     Periodic,
 }
 
-/// An entry's operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Op {
-    /// A no-op.
     Noop(Noop),
-    /// A client's write.
     Write(NodeId, Operation),
 }
 
-/// An oplog entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Entry {
     /// Term of the primary that wrote it.
     pub term: u64,
-    /// The operation.
     pub op: Op,
 }
 
@@ -61,7 +53,6 @@ impl Entry {
     }
 }
 
-/// A member's oplog.
 #[derive(Clone, Debug, Default)]
 pub struct Oplog {
     base: OpTime,
@@ -85,12 +76,10 @@ impl Oplog {
         self.optime_at(at).unwrap_or(self.base)
     }
 
-    /// The number of entries.
     pub fn len(&self) -> u64 {
         self.entries.len() as u64
     }
 
-    /// Whether the oplog has no entries.
     pub fn is_empty(&self) -> bool {
         self.entries.is_empty()
     }
@@ -105,7 +94,6 @@ impl Oplog {
         if at == self.base.at { Some(self.base) } else { Some(OpTime { term: self.get(at)?.term, at }) }
     }
 
-    /// Whether the oplog contains this optime.
     pub fn contains(&self, time: OpTime) -> bool {
         self.optime_at(time.at) == Some(time)
     }
@@ -122,7 +110,6 @@ impl Oplog {
         self.entries.iter().enumerate().map(move |(at, entry)| (base + 1 + at as u64, entry))
     }
 
-    /// Appends entries.
     pub fn extend(&mut self, entries: &[Entry]) {
         self.entries.extend(entries);
     }

@@ -43,7 +43,7 @@ parameters! {
         journal: Nanos = duration(100 * MILLISECOND, MILLISECOND, 500 * MILLISECOND).in_group("machine"),
         sync: Distribution = SYNC_TIME.in_group("machine"),
         service: Nanos = SERVICE_TIME.in_group("machine"),
-        broken: Broken = Broken::OPTION.in_group("broken"),
+        broken: PlantedBug = PlantedBug::OPTION.in_group("broken"),
     }
 }
 
@@ -137,7 +137,7 @@ choices! {
 
 choices! {
     /// A planted bug.
-    pub enum Broken {
+    pub enum PlantedBug {
         /// No bug.
         Nothing = "none",
         /// A member votes for a candidate even if the candidate's oplog is behind its own.

@@ -9,7 +9,7 @@ use netsplit_sim::small;
 use super::deadline::Deadline;
 use super::message::{Mongo, Position, State};
 use super::oplog::OpTime;
-use super::params::Broken;
+use super::params::PlantedBug;
 use super::server::{Server, ServerCtx, Timer};
 
 /// Reports this member's position to its sync source, with one message in flight at a time.
@@ -54,7 +54,8 @@ impl Server {
             return;
         }
         self.reporter.is_in_flight = false;
-        if std::mem::take(&mut self.reporter.has_queued_report) {
+        if self.reporter.has_queued_report {
+            self.reporter.has_queued_report = false;
             self.report_position(ctx);
         } else {
             let due = ctx.elapsed() + self.config.election / 2;
@@ -106,7 +107,9 @@ impl Server {
         small::sort(&mut optimes);
         let majority_index = optimes.len().checked_sub(self.set.write_majority());
         match majority_index.map(|majority_index| optimes[majority_index]) {
-            Some(time) if self.config.broken == Broken::OldTerm => self.committed = self.committed.max(time),
+            Some(time) if self.config.broken == PlantedBug::OldTerm => {
+                self.committed = self.committed.max(time)
+            }
             Some(time) => self.advance_commit_point(time, false),
             None => {}
         }
@@ -121,7 +124,7 @@ impl Server {
         if !self.arbiter() && self.oplog.last().term != to.term {
             // An entry from another term may be on a different branch of history, unless it came from the
             // sync source.
-            if !from_source && self.config.broken != Broken::AnyBranch {
+            if !from_source && self.config.broken != PlantedBug::AnyBranch {
                 return;
             }
             to = to.min(self.oplog.last());

@@ -92,9 +92,11 @@ impl Server {
                 key: operation.key,
                 value: operation.value,
                 acknowledged,
-                shown: was_read,
+                was_read,
             });
-            self.lost += u64::from(acknowledged);
+            if acknowledged {
+                self.lost_writes += 1;
+            }
             ctx.notable(|| {
                 let id = match (acknowledged, was_read) {
                     (true, true) => "mongodb-undoes-both",
@@ -113,14 +115,9 @@ impl Server {
         self.rolled_back += last - common.at;
         self.last_rollback.0 = Some(Rollback { at: ctx.elapsed(), positions: common.at..last });
         self.oplog.truncate_after(common.at);
-        self.rollbacks += 1;
-        self.journal_buffer.push(Write::Cut(common.at));
-        self.newest = self.stable.clone();
-        for at in self.stable_at + 1..=common.at {
-            if let Some(entry) = self.oplog.get(at) {
-                entry.apply(&mut self.newest);
-            }
-        }
+        self.rollback_id += 1;
+        self.journal_buffer.push(Write::RollBack(common.at));
+        self.newest = self.replayed();
         self.durable = self.durable.min(common);
         self.acked_uncommitted.retain(|at, ()| *at <= common.at);
         self.read_uncommitted.retain(|at, ()| *at <= common.at);
@@ -131,14 +128,14 @@ impl Server {
     }
 
     fn persist_recovery(&mut self, ctx: &mut ServerCtx<'_>) {
-        if let Some(Effect::Restored(rollbacks)) = self.after_sync(Effect::Restored(self.rollbacks), ctx) {
+        if let Some(Effect::Restored(rollbacks)) = self.after_sync(Effect::Restored(self.rollback_id), ctx) {
             self.finish_recovery(rollbacks, ctx);
         }
     }
 
     /// Returns to `SECONDARY` once the result of a rollback or initial sync is on disk.
     pub(super) fn finish_recovery(&mut self, rollbacks: u64, ctx: &mut ServerCtx<'_>) {
-        if rollbacks != self.rollbacks || !matches!(self.state, State::Rollback | State::Startup2) {
+        if rollbacks != self.rollback_id || !matches!(self.state, State::Rollback | State::Startup2) {
             return;
         }
         self.durable = self.oplog.last();
@@ -174,7 +171,7 @@ impl Server {
 
     /// Replaces the member's data and oplog with a snapshot.
     fn install_snapshot(&mut self, snapshot: Snapshot) {
-        self.rollbacks += 1;
+        self.rollback_id += 1;
         self.oplog = Oplog::after(snapshot.last);
         (self.newest, self.stable, self.stable_at) =
             (snapshot.data.clone(), snapshot.data.clone(), snapshot.last.at);
@@ -182,7 +179,7 @@ impl Server {
             (false, OpTime::default(), OpTime::default());
         self.acked_uncommitted.clear();
         self.read_uncommitted.clear();
-        self.journal_buffer.push(Write::Copy(Arc::new(snapshot)));
+        self.journal_buffer.push(Write::InitialSync(Arc::new(snapshot)));
     }
 
     pub(super) fn handle_cloned_data(
@@ -201,7 +198,7 @@ impl Server {
         self.persist_recovery(ctx);
     }
 
-    /// The data that results from replaying the oplog onto the committed snapshot. Used by tests.
+    /// The data that results from replaying the oplog onto the committed snapshot.
     pub fn replayed(&self) -> Store {
         let mut data = self.stable.clone();
         for at in self.stable_at + 1..=self.oplog.last().at {

@@ -5,7 +5,7 @@ use netsplit_sim::time::{Nanos, SECOND};
 
 use super::message::State;
 use super::oplog::{Noop, Op, OpTime};
-use super::params::{Broken, Preference, Preferred, ReadConcern};
+use super::params::{PlantedBug, Preference, Preferred, ReadConcern};
 use super::server::{Server, ServerCtx, Timer};
 use netsplit_parts::client::{ASKING, Answer, Request};
 
@@ -113,7 +113,7 @@ impl Server {
         }
         self.waiters.push(waiter);
         if waiter.deadline < Nanos::MAX && !self.wtimeout.is_set() {
-            self.wtimeout.set(waiter.deadline, Timer::Patience, ctx);
+            self.wtimeout.set(waiter.deadline, Timer::Wtimeout, ctx);
         }
     }
 
@@ -155,21 +155,17 @@ impl Server {
 
     /// Handles `wtimeout`. The write is not undone, and may or may not commit later.
     pub(super) fn wtimeout_timer(&mut self, ctx: &mut ServerCtx<'_>) {
-        if !self.wtimeout.fired(Timer::Patience, ctx) {
+        if !self.wtimeout.fired(Timer::Wtimeout, ctx) {
             return;
         }
         let now = ctx.elapsed();
-        let (expired, remaining) =
-            std::mem::take(&mut self.waiters).into_iter().partition(|waiter| waiter.deadline <= now);
-        self.waiters = remaining;
-        let expired: Vec<Waiter> = expired;
-        for waiter in expired {
+        for waiter in self.waiters.extract_if(.., |waiter| waiter.deadline <= now) {
             waiter.request.reply(Answer::Unsure(Cause::Timeout), ctx);
         }
         if let Some(next) =
             self.waiters.iter().map(|waiter| waiter.deadline).min().filter(|until| *until < Nanos::MAX)
         {
-            self.wtimeout.set(next, Timer::Patience, ctx);
+            self.wtimeout.set(next, Timer::Wtimeout, ctx);
         }
     }
 
@@ -190,7 +186,7 @@ impl Server {
                 return self.redirect_to_primary(&request, ctx);
             }
             let answer = self.newest.get(key);
-            if self.config.broken == Broken::NoProof {
+            if self.config.broken == PlantedBug::NoProof {
                 return request.reply(Answer::Ok(answer), ctx);
             }
             // Only the real primary can commit this no-op, which proves that the value was current when it

@@ -31,33 +31,27 @@ use netsplit_parts::store::Store;
 /// How long the supervisor waits before it restarts a mongod that has aborted.
 const RESTART_DELAY: Nanos = 2 * SECOND;
 
-/// Timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
     /// A heartbeat to this member is due, or has timed out.
-    Beat(u32),
-    /// The election timeout has expired.
+    Heartbeat(u32),
     Election,
     /// The primary checks for members that have been silent for the election timeout.
     Liveness,
     /// A priority or catch-up takeover is due.
     Takeover,
-    /// Look for a sync source.
-    Choose,
+    ChooseSource,
     /// The sync source has timed out.
     Fetch,
     /// This member's cursor has been idle, so an empty batch is due.
-    Await(u32),
-    /// A keepalive position update is due.
+    CursorKeepalive(u32),
     Report,
-    /// A journal flush is due.
     Journal,
     /// A write has waited for `wtimeout`.
-    Patience,
-    /// A periodic no-op is due.
+    Wtimeout,
     Noop,
     /// A step-down has timed out waiting for the secondaries.
-    Leave,
+    StepDown,
 }
 
 /// The follow-up action for a finished sync.
@@ -66,27 +60,23 @@ pub enum Effect {
     /// Marks the oplog as durable up to this entry, unless the rollback ID has changed.
     Flushed(OpTime, u64),
     /// Sends a vote, now that it is on disk.
-    Tell(NodeId, Mongo),
+    SendVote(NodeId, Mongo),
     /// Requests votes in this term, now that the member's own vote is on disk.
-    Own(u64),
+    RequestVotes(u64),
     /// Finishes the rollback or initial sync with this rollback ID.
     Restored(u64),
 }
 
-/// The context of a member's handlers.
 pub type ServerCtx<'a> = Ctx<'a, Server>;
 
-/// A write that was rolled back.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RolledBackWrite {
-    /// The key that was written.
     pub key: u64,
-    /// The value.
     pub value: u64,
     /// Whether the write was acknowledged to its client.
     pub acknowledged: bool,
     /// Whether a read returned the write.
-    pub shown: bool,
+    pub was_read: bool,
 }
 
 /// A member of a replica set (mongod).
@@ -97,14 +87,11 @@ pub struct Server {
     pub(super) preferred: Option<Preferred>,
     pub(super) set: Arc<ReplicaSet>,
     pub(super) id: NodeId,
-    /// The member's state.
     pub state: State,
     /// Whether the member is a primary that accepts writes.
     pub writable: bool,
-    /// Its term.
     pub term: u64,
     pub(super) vote: Option<(u64, NodeId)>,
-    /// Its oplog.
     pub oplog: Oplog,
     /// The data with all oplog entries applied.
     pub newest: Store,
@@ -119,13 +106,13 @@ pub struct Server {
     /// The last entry that is durable on this member's disk.
     pub durable: OpTime,
     /// The rollback ID, which increases with every rollback and initial sync.
-    pub rollbacks: u64,
+    pub rollback_id: u64,
     /// The writes that the last rollback undid.
     pub undone: Vec<RolledBackWrite>,
     /// The number of entries rolled back since this process started.
     pub rolled_back: u64,
     /// The number of acknowledged writes among the rolled-back entries.
-    pub lost: u64,
+    pub lost_writes: u64,
     pub(super) disk: Durable<Effect, Write>,
     /// WiredTiger's journal buffer. It is inside the process, so killing mongod loses it (manual, "Journaling").
     pub(super) journal_buffer: Vec<Write>,
@@ -143,13 +130,13 @@ pub struct Server {
     pub(super) election_draws: u64,
     pub(super) liveness_check: Deadline,
     pub(super) takeover: Deadline,
-    /// The reason for the scheduled takeover.
     pub(super) takeover_reason: ElectionReason,
     /// Whether the member is a primary-elect that is still catching up.
     pub(super) is_catching_up: bool,
     /// The election that this member is running, if any.
     pub candidacy: Option<Candidacy>,
     pub(super) vote_request_number: u32,
+    /// After a requested step-down, the member stays out of elections until this time (elapsed ns).
     pub(super) frozen_until: Nanos,
     pub(super) step_down_deadline: Deadline,
     /// The primary's first entry in its term. Earlier entries commit only together with it.
@@ -158,6 +145,7 @@ pub struct Server {
     pub(super) waiters: Vec<Waiter>,
     pub(super) wtimeout: Deadline,
     pub(super) noop: Deadline,
+    /// The last oplog position when the no-op was scheduled. If it is still the last, the primary has been idle.
     pub(super) noop_at: u64,
     /// Majority reads that wait for a majority-committed snapshot.
     pub(super) majority_reads: Vec<netsplit_parts::client::Request>,
@@ -194,10 +182,10 @@ impl Server {
             has_stable_snapshot: false,
             committed: OpTime::default(),
             durable: OpTime::default(),
-            rollbacks: 0,
+            rollback_id: 0,
             undone: Vec::new(),
             rolled_back: 0,
-            lost: 0,
+            lost_writes: 0,
             disk: Durable::default(),
             journal_buffer: Vec::new(),
             incarnation: 0,
@@ -210,7 +198,7 @@ impl Server {
             election_draws: 0,
             liveness_check: Deadline::default(),
             takeover: Deadline::default(),
-            takeover_reason: ElectionReason::Priority,
+            takeover_reason: ElectionReason::PriorityTakeover,
             is_catching_up: false,
             candidacy: None,
             vote_request_number: 0,
@@ -239,7 +227,6 @@ impl Server {
         self.set.member(self.id).copied().unwrap_or(non_member)
     }
 
-    /// Whether this member is an arbiter.
     pub fn arbiter(&self) -> bool {
         self.member_config().arbiter
     }
@@ -283,7 +270,7 @@ impl Server {
             return;
         }
         self.flushing = true;
-        if let Some(effect) = self.after_sync(Effect::Flushed(self.oplog.last(), self.rollbacks), ctx) {
+        if let Some(effect) = self.after_sync(Effect::Flushed(self.oplog.last(), self.rollback_id), ctx) {
             self.run_effect(effect, ctx);
         }
     }
@@ -313,17 +300,20 @@ impl Server {
         match effect {
             Effect::Flushed(until, rollbacks) => {
                 self.flushing = false;
-                if rollbacks == self.rollbacks && until > self.durable {
+                if rollbacks == self.rollback_id && until > self.durable {
                     self.durable = until;
                     self.update_commit_point();
                     self.report_position(ctx);
                 }
-                if std::mem::take(&mut self.flush_again) && self.durable < self.oplog.last() {
-                    self.flush(ctx);
+                if self.flush_again {
+                    self.flush_again = false;
+                    if self.durable < self.oplog.last() {
+                        self.flush(ctx);
+                    }
                 }
             }
-            Effect::Tell(to, message) => Self::send(to, message, ctx),
-            Effect::Own(term) => self.ask_for_votes(term, ctx),
+            Effect::SendVote(to, message) => Self::send(to, message, ctx),
+            Effect::RequestVotes(term) => self.ask_for_votes(term, ctx),
             Effect::Restored(rollbacks) => self.finish_recovery(rollbacks, ctx),
         }
     }
@@ -347,7 +337,7 @@ impl Server {
         let until = (self.oplog.last().at - limit).min(self.stable_at);
         if until > self.oplog.base().at {
             self.oplog.drop_until(until);
-            self.journal_buffer.push(Write::Forget(until));
+            self.journal_buffer.push(Write::DropOldest(until));
         }
     }
 
@@ -416,7 +406,7 @@ impl Node for Server {
     fn recall(&mut self, disk: &Disk) -> bool {
         self.vote = disk.vote;
         self.oplog = disk.oplog.clone();
-        self.rollbacks = disk.rollbacks;
+        self.rollback_id = disk.rollback_id;
         (self.stable, self.stable_at) = (disk.data.clone(), disk.oplog.base().at);
         self.newest = disk.data.clone();
         for (_, entry) in self.oplog.iter() {
@@ -444,22 +434,22 @@ impl Node for Server {
 
     fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_, Self>) {
         match timer {
-            Timer::Beat(peer) => self.heartbeat_timer(NodeId(peer), ctx),
+            Timer::Heartbeat(peer) => self.heartbeat_timer(NodeId(peer), ctx),
             Timer::Election => self.election_timer(ctx),
             Timer::Liveness => self.liveness_timer(ctx),
             Timer::Takeover => self.takeover_timer(ctx),
-            Timer::Choose => self.choose_source_timer(ctx),
+            Timer::ChooseSource => self.choose_source_timer(ctx),
             Timer::Fetch => self.fetch_timer(ctx),
-            Timer::Await(peer) => self.cursor_keepalive_timer(NodeId(peer), ctx),
+            Timer::CursorKeepalive(peer) => self.cursor_keepalive_timer(NodeId(peer), ctx),
             Timer::Report => self.report_timer(ctx),
             Timer::Journal => {
                 if self.journal_flush.fired(timer, ctx) && self.durable < self.oplog.last() {
                     self.flush(ctx);
                 }
             }
-            Timer::Patience => self.wtimeout_timer(ctx),
+            Timer::Wtimeout => self.wtimeout_timer(ctx),
             Timer::Noop => self.noop_timer(ctx),
-            Timer::Leave => self.step_down_timer(ctx),
+            Timer::StepDown => self.step_down_timer(ctx),
         }
         self.finish_event(ctx);
     }
@@ -519,7 +509,7 @@ impl Node for Server {
                 self.committed.term,
                 self.committed.at,
                 self.durable.at,
-                self.rollbacks,
+                self.rollback_id,
             ])
             .add(self.newest.digest())
             .add(self.waiters.len() as u64)

@@ -2,15 +2,12 @@
 
 use netsplit_sim::node::NodeId;
 
-/// A member's entry in the configuration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct MemberConfig {
-    /// The member.
     pub node: NodeId,
     /// The member with the highest priority is preferred as primary. A member with priority 0 is never
     /// elected.
     pub priority: u64,
-    /// Whether the member votes.
     pub votes: bool,
     /// Whether the member is an arbiter, which votes but holds no data.
     pub arbiter: bool,
@@ -23,7 +20,6 @@ impl MemberConfig {
     }
 }
 
-/// The members of a set.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ReplicaSet(pub Vec<MemberConfig>);
 
@@ -37,7 +33,6 @@ impl ReplicaSet {
         self.0.iter().filter(|member| predicate(member)).count()
     }
 
-    /// The number of members that hold data.
     pub fn data_members(&self) -> usize {
         self.count(|member| !member.arbiter)
     }

@@ -37,13 +37,13 @@ impl Server {
             applied: self.oplog.last(),
             primary: self.primary,
             from: self.fetcher.source,
-            rollbacks: self.rollbacks,
+            rollback_id: self.rollback_id,
         }
     }
 
     pub(super) fn handle_probe(&mut self, from: NodeId, number: u32, ctx: &mut ServerCtx<'_>) {
         let message = if self.state.readable() {
-            Mongo::Probed(number, self.oplog.base(), self.rollbacks)
+            Mongo::Probed(number, self.oplog.base(), self.rollback_id)
         } else {
             Mongo::Closed(number)
         };
@@ -85,7 +85,7 @@ impl Server {
         match self.cursors.iter_mut().find(|cursor| cursor.to == from && cursor.number == number) {
             Some(cursor) => {
                 cursor.exhaust = true;
-                cursor.keepalive.set(due, Timer::Await(from.0), ctx);
+                cursor.keepalive.set(due, Timer::CursorKeepalive(from.0), ctx);
             }
             None => Self::send(from, Mongo::Closed(number), ctx),
         }
@@ -111,14 +111,14 @@ impl Server {
         let (to, number, after) = (cursor.to, cursor.number, cursor.last_sent);
         cursor.last_sent = self.oplog.optime_at(after.at + entries.len() as u64).unwrap_or(after);
         cursor.sent_commit_point = source.committed;
-        cursor.keepalive.set(due, Timer::Await(to.0), ctx);
+        cursor.keepalive.set(due, Timer::CursorKeepalive(to.0), ctx);
         Self::send_batch(to, Batch { number, after: Some(after), entries: entries.into(), source }, ctx);
     }
 
     /// Sends an empty batch as a keepalive on an idle cursor.
     pub(super) fn cursor_keepalive_timer(&mut self, to: NodeId, ctx: &mut ServerCtx<'_>) {
         let Some(index) = self.cursors.iter().position(|cursor| cursor.to == to) else { return };
-        if self.cursors[index].keepalive.fired(Timer::Await(to.0), ctx) {
+        if self.cursors[index].keepalive.fired(Timer::CursorKeepalive(to.0), ctx) {
             self.send_next(index, ctx);
         }
     }

@@ -1,21 +1,20 @@
 //! How a member is displayed, and the replica set's metrics and data.
 
 use netsplit_sim::history::Function;
-use netsplit_sim::node::{NodeId, NodeStatus};
+use netsplit_sim::node::NodeStatus;
 use netsplit_sim::view::{Body, Cell, ClusterView, Detail, Item, Mark, NodeView, StoredData, localized};
 
 use super::message::State;
 use super::operator;
 use super::oplog::{Entry, Noop, Op};
 use super::server::Server;
+use super::sharded::routing_table::FIRST_METADATA_KEY;
 use netsplit_parts::declare::{gauge, total};
 use netsplit_parts::measures;
 use netsplit_parts::names;
 
 /// The number of oplog entries that are displayed.
 const MAX_CELLS: u64 = 8;
-/// Keys from this value up hold a sharded cluster's metadata.
-const FIRST_METADATA_KEY: u64 = 1 << 60;
 
 measures! {
     /// The replica set's metrics.
@@ -33,10 +32,6 @@ measures! {
         /// Acknowledged writes rolled back.
         lost_writes: total(),
     }
-}
-
-fn name(node: NodeId) -> String {
-    format!("n{}", node.0 + 1)
 }
 
 fn describe_entry(entry: &Entry) -> String {
@@ -77,7 +72,6 @@ fn role(server: &Server) -> (&'static str, Mark) {
     }
 }
 
-/// Builds a member's view.
 pub(super) fn member(server: &Server, status: &NodeStatus, detail: Detail) -> NodeView {
     let (role, mark) = role(server);
     let mut view = NodeView::new(Body::Ring, role);
@@ -86,7 +80,9 @@ pub(super) fn member(server: &Server, status: &NodeStatus, detail: Detail) -> No
         return view;
     }
     view.caption = localized("phrase-term", &[("term", &server.term)]);
-    if let (true, Some(due)) = (status.up && server.state == State::Secondary, server.election_timeout.due())
+    if status.up
+        && server.state == State::Secondary
+        && let Some(due) = server.election_timeout.due()
     {
         view.items.push(Item::Timer("election", due.saturating_sub(status.elapsed), server.config.election));
     }
@@ -126,10 +122,11 @@ pub(super) fn member(server: &Server, status: &NodeStatus, detail: Detail) -> No
 
 fn add_details(server: &Server, status: &NodeStatus, view: &mut NodeView) {
     if status.up {
-        let source = server.fetcher.source.map_or_else(|| localized("phrase-nobody", &[]), name);
+        let source =
+            server.fetcher.source.map_or_else(|| localized("phrase-nobody", &[]), super::member_name);
         view.items.push(Item::Fact("mongodb-source", source));
         view.items.push(Item::Fact("mongodb-waiting", server.waiters.len().to_string()));
-        view.items.push(Item::Fact("mongodb-lost", server.lost.to_string()));
+        view.items.push(Item::Fact("mongodb-lost", server.lost_writes.to_string()));
         let rows = server.peers.iter().map(|peer| {
             let description = match peer.state {
                 _ if !peer.up => localized("phrase-not-reachable", &[]),
@@ -143,7 +140,7 @@ fn add_details(server: &Server, status: &NodeStatus, view: &mut NodeView) {
         });
         view.items.push(Item::Matrix("mongodb-members", rows.collect()));
     }
-    view.items.push(Item::Fact("mongodb-rollbacks", server.rollbacks.to_string()));
+    view.items.push(Item::Fact("mongodb-rollbacks", server.rollback_id.to_string()));
     let documents = || server.newest.iter().take_while(|(key, _)| *key < FIRST_METADATA_KEY);
     let rows = documents().map(|(key, value)| (names::format_key(key), names::format_value(value), 0));
     view.items.push(Item::Table("values", rows.collect()));
@@ -163,7 +160,7 @@ pub(super) fn cluster(servers: &[(usize, &Server)], up: &[bool]) -> ClusterView 
     let (mut shortest, mut longest) = (u64::MAX, 0);
     for (index, server) in servers {
         measured.rolled_back += server.rolled_back as f64;
-        measured.lost_writes += server.lost as f64;
+        measured.lost_writes += server.lost_writes as f64;
         if !up[*index] {
             continue;
         }

@@ -12,14 +12,11 @@ use super::server::Server;
 use netsplit_parts::host::AsServer;
 use netsplit_parts::names;
 
-/// The observer's state.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
-    /// The primary of each term.
     primaries: Map<u64, NodeId>,
     /// The committed history: each term's first position, and the term.
     committed_terms: Vec<(u64, u64)>,
-    /// The last committed position.
     last_committed: u64,
     /// Each member's state at its previous event.
     last_states: Map<u32, MemberState>,
@@ -45,12 +42,10 @@ struct ObservedWrite {
 
 impl Watch {
     fn term_at(&self, at: u64) -> Option<u64> {
-        self.committed_terms
-            .iter()
-            .rev()
-            .find(|(first, _)| *first <= at)
-            .map(|(_, term)| *term)
-            .filter(|_| at <= self.last_committed)
+        if at > self.last_committed {
+            return None;
+        }
+        self.committed_terms.iter().rev().find(|(first, _)| *first <= at).map(|(_, term)| *term)
     }
 
     /// `one_primary`: a term has at most one primary.
@@ -126,11 +121,7 @@ impl Watch {
             let time = server.oplog.optime_at(*first);
             time.is_some_and(|time| time.term != *term) && *first > server.oplog.base().at
         };
-        let conflict = self
-            .committed_terms
-            .iter()
-            .find(|term_start| conflicts(term_start))
-            .map(|(first, term)| (*first, *term));
+        let conflict = self.committed_terms.iter().copied().find(conflicts);
         let is_short = server.oplog.last().at < self.last_committed;
         let missing = is_short.then(|| (self.last_committed, self.term_at(self.last_committed).unwrap_or(0)));
         conflict.or(missing).map(|(at, term)| Self::lost_commit(node_id, at, term, server.term))
@@ -139,7 +130,7 @@ impl Watch {
 
 /// `reads_stay`: a write that a read has returned is never rolled back.
 fn reads_stay(node_id: NodeId, server: &Server) -> Option<Violation> {
-    let undone = server.undone.iter().find(|undone| undone.shown)?;
+    let undone = server.undone.iter().find(|undone| undone.was_read)?;
     Some(rolled_back_read(node_id, undone.key, undone.value))
 }
 
@@ -156,7 +147,7 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
         let primary_term = if server.writable { server.term } else { 0 };
         self.last_states.insert(
             node_id.0,
-            MemberState { primary_term, stable_at: server.stable_at, rollback_id: server.rollbacks },
+            MemberState { primary_term, stable_at: server.stable_at, rollback_id: server.rollback_id },
         );
         let two_primaries =
             if server.state == State::Primary { self.one_primary(node_id, server) } else { None };
@@ -167,7 +158,7 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
         let replaced_commit =
             if server.has_stable_snapshot { self.committed_stays(node_id, server, from) } else { None };
         let lost_read =
-            if server.rollbacks > previous.rollback_id { reads_stay(node_id, server) } else { None };
+            if server.rollback_id > previous.rollback_id { reads_stay(node_id, server) } else { None };
         // With `writeConcernMajorityJournalDefault: false`, committed entries can roll back if a majority restarts (manual,
         // "Rollbacks During Replica Set Failover").
         let lost_commit = incomplete_primary.or(replaced_commit).filter(|_| server.config.majority_journals);

@@ -13,7 +13,6 @@ use crate::{Config, Preference, ReadConcern, ReplicaSet, Server, State, WriteCon
 pub(crate) static NARRATOR: Narrator =
     Narrator::new(narrate, decide).with_costs(&[Cost::Peak("behind"), Cost::Increase("rolled_back")]);
 
-/// The purpose of a replica set.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Purpose {
     /// It is the whole cluster, and has all the parameters.
@@ -109,7 +108,7 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
             .setting("majority_journals");
         reasons.push(risk.what_if(WhatIf::new("why-mongodb-if-journal").turn_on("majority_journals")));
     }
-    let has_lost_write = set.members.iter().any(|member| member.lost > 0);
+    let has_lost_write = set.members.iter().any(|member| member.lost_writes > 0);
     reasons.extend(concern_risks(config.write_concern, config.read_concern, has_lost_write));
 }
 

@@ -7,7 +7,6 @@ use netsplit_sim::view::Mark;
 use crate::message::State;
 use crate::server::Server;
 
-/// The members of one replica set.
 pub(crate) struct Members<'a> {
     pub(crate) servers: Vec<&'a Server>,
     /// The member whose oplog will prevail: the one with the latest entry, and preferably the primary.

@@ -36,7 +36,6 @@ pub(super) struct Rollback {
     pub(super) positions: Range<u64>,
 }
 
-/// Builds the scene.
 pub(super) fn build(
     servers: &[(usize, &Server)],
     clients: &[(usize, &Client)],

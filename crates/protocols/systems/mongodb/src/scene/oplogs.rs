@@ -17,7 +17,6 @@ use netsplit_parts::names::{format_key, format_value};
 /// How long rolled-back entries stay on the board.
 const ROLLED_BACK_FOR: Nanos = 12 * SECOND;
 
-/// Builds the board.
 pub(super) fn board(members: &Members<'_>) -> Tracks {
     let last = members.with_data().map(|server| server.oplog.last().at).max().unwrap_or(0);
     let folding = Folding::new("scene-log-entries").quorum(members.newest.set.majority() as u32);
@@ -32,7 +31,6 @@ pub(super) fn board(members: &Members<'_>) -> Tracks {
     board
 }
 
-/// Explains the colors and fills.
 pub(super) fn legend(members: &Members<'_>) -> Vec<Chip> {
     let hue = members.newest.oplog.last().term.max(1) as u32;
     vec![
@@ -82,14 +80,14 @@ fn oplog_row(members: &Members<'_>, server: &Server) -> Track {
 fn rollback_row(members: &Members<'_>, server: &Server, rollback: &Rollback) -> Track {
     let Range { start, end } = rollback.positions;
     let has_acknowledged = server.undone.iter().any(|write| write.acknowledged);
-    let note = match server.undone.iter().find(|write| write.shown) {
+    let note = match server.undone.iter().find(|write| write.was_read) {
         _ if has_acknowledged => text!("scene-mongodb-lost-writes"),
         Some(write) => {
             text!("scene-mongodb-lost-read", key = format_key(write.key), value = format_value(write.value))
         }
         None => text!("scene-mongodb-lost-nothing"),
     };
-    let is_harmful = server.undone.iter().any(|write| write.acknowledged || write.shown);
+    let is_harmful = server.undone.iter().any(|write| write.acknowledged || write.was_read);
     let name = text!("scene-mongodb-rolled-back", node = members.context.name(server.id.0));
     Track::new(Header::new(name).id("rolled-back"))
         .with(Span::cells(start, end).id("rolled-back").fill(Fill::Lost))

@@ -25,7 +25,6 @@ struct Call {
     is_unanswered: bool,
 }
 
-/// A node's pending calls.
 #[derive(Clone, Debug)]
 pub struct Calls {
     last_number: u64,
@@ -59,7 +58,7 @@ impl Calls {
         let now = ctx.elapsed();
         let call = &mut self.pending[index];
         (call.retry_at, call.is_unanswered) = (now + CALL_TIMEOUT, true);
-        ctx.set_timer(CALL_TIMEOUT, Timer::Again(call.number));
+        ctx.set_timer(CALL_TIMEOUT, Timer::RetryCall(call.number));
         let (number, to) = (call.number, self.primaries[usize::from(call.set)].1);
         ctx.send(to, Envelope::Server(Sharded::Ask(number, self.pending[index].command.clone())));
     }
@@ -79,7 +78,7 @@ impl Calls {
             self.switch_primary(set, from, *hint, plan);
             (self.pending[index].retry_at, self.pending[index].is_unanswered) =
                 (ctx.elapsed() + RETRY_DELAY, false);
-            ctx.set_timer(RETRY_DELAY, Timer::Again(number));
+            ctx.set_timer(RETRY_DELAY, Timer::RetryCall(number));
             return None;
         }
         Some(self.pending.remove(index).command)
@@ -122,14 +121,13 @@ impl Calls {
         }
     }
 
-    /// Handles a lost connection.
     pub(super) fn handle_disconnect(&mut self, peer: NodeId, plan: &Plan, ctx: &mut Ctx<'_, Member>) {
         for set in 0..plan.sets.len() as u8 {
             if self.primary(set) == peer {
                 self.switch_primary(set, peer, None, plan);
                 for call in self.pending.iter_mut().filter(|call| call.set == set) {
                     (call.retry_at, call.is_unanswered) = (ctx.elapsed() + RETRY_DELAY, false);
-                    ctx.set_timer(RETRY_DELAY, Timer::Again(call.number));
+                    ctx.set_timer(RETRY_DELAY, Timer::RetryCall(call.number));
                 }
             }
         }

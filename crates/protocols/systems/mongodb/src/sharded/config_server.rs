@@ -15,7 +15,7 @@ use super::calls::Calls;
 use super::member::{with_member, write_documents};
 use super::message::{Command, Response, Sharded};
 use super::routing_table::{Chunk, FIRST_METADATA_KEY, KEY_SPACE_END, Move, RoutingTable, Version};
-use super::{Member, Mistake, Plan, ShardKey, Timer, view};
+use super::{Member, Plan, PlantedBug, ShardKey, Timer, view};
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
 
@@ -84,7 +84,6 @@ impl ConfigServer {
         }
     }
 
-    /// This member's copy of the routing table.
     pub fn routing_table(&self) -> RoutingTable {
         RoutingTable::read(&self.server.newest)
     }
@@ -127,7 +126,7 @@ impl ConfigServer {
     fn commit_migration(&mut self, migration: &Move, version: Version, ctx: &mut Ctx<'_, Member>) {
         let table = self.routing_table();
         let Some((chunk, end)) = table.chunk_at(migration.from) else { return };
-        let skips_version_check = self.plan.config.broken == Mistake::TwoMoves;
+        let skips_version_check = self.plan.config.broken == PlantedBug::TwoMoves;
         let is_unchanged =
             chunk.from == migration.from && chunk.shard == migration.donor && chunk.version == version;
         if chunk.shard == migration.recipient || !is_unchanged && !skips_version_check {
@@ -136,7 +135,7 @@ impl ConfigServer {
         let major = table.version().major + 1;
         let mut chunks = Vec::new();
         let remainder_start =
-            if self.plan.config.broken == Mistake::Boundary { migration.to + 1 } else { migration.to };
+            if self.plan.config.broken == PlantedBug::Boundary { migration.to + 1 } else { migration.to };
         let donor_version = Version { major, minor: 1 };
         if migration.to < end {
             chunks.push(Chunk { from: remainder_start, version: donor_version, ..*chunk });
@@ -205,29 +204,32 @@ impl ConfigServer {
                 return;
             }
             let mut recipients: Vec<u8> = vec![recipient];
-            if self.plan.config.broken == Mistake::TwoMoves {
+            if self.plan.config.broken == PlantedBug::TwoMoves {
                 recipients.extend(idle_shards[1..idle_shards.len() - 1].first().map(|(_, other)| *other));
             }
-            let chunk = table.0.iter().find(|chunk| chunk.shard == donor && !chunk.jumbo);
-            for recipient in chunk.map_or_else(Vec::new, |_| recipients) {
-                let position = chunk.map_or(0, |chunk| chunk.from);
-                let id = self.server.newest.get(LAST_MOVE_KEY).unwrap_or(0) as u8 % 250 + 1;
-                let optime = write_documents(&mut self.server, &[(LAST_MOVE_KEY, Some(u64::from(id)))], ctx);
-                self.running_moves.push(RunningMove { id, donor, recipient });
-                ctx.note(|| {
-                    Text::new("sharded-balances")
-                        .with("from", u64::from(donor) + 1)
-                        .with("to", u64::from(recipient) + 1)
-                });
-                self.pending_moves.push(PendingMove {
-                    optime,
-                    donor,
-                    command: Command::MoveRange(id, position, recipient),
-                });
+            if let Some(chunk) = table.0.iter().find(|chunk| chunk.shard == donor && !chunk.jumbo) {
+                for recipient in recipients {
+                    self.order_move(chunk.from, donor, recipient, ctx);
+                }
             }
             idle_shards.pop();
             idle_shards.remove(0);
         }
+    }
+
+    /// Records a new migration's id, and queues the `moveRange` command until a majority has that id.
+    fn order_move(&mut self, position: u32, donor: u8, recipient: u8, ctx: &mut Ctx<'_, Member>) {
+        // Ids cycle from 1 to 250.
+        let id = self.server.newest.get(LAST_MOVE_KEY).unwrap_or(0) as u8 % 250 + 1;
+        let optime = write_documents(&mut self.server, &[(LAST_MOVE_KEY, Some(u64::from(id)))], ctx);
+        self.running_moves.push(RunningMove { id, donor, recipient });
+        ctx.note(|| {
+            Text::new("sharded-balances")
+                .with("from", u64::from(donor) + 1)
+                .with("to", u64::from(recipient) + 1)
+        });
+        let command = Command::MoveRange(id, position, recipient);
+        self.pending_moves.push(PendingMove { optime, donor, command });
     }
 
     fn handle_response(&mut self, command: &Command, response: &Response, ctx: &mut Ctx<'_, Member>) {
@@ -244,7 +246,7 @@ impl ConfigServer {
                     self.write(&[Chunk { jumbo: true, ..*chunk }], ctx);
                 }
                 if *response == Response::Done {
-                    ctx.set_timer(MIGRATION_THROTTLE.min(self.plan.config.round), Timer::Soon);
+                    ctx.set_timer(MIGRATION_THROTTLE.min(self.plan.config.round), Timer::ExtraRound);
                 }
             }
             _ => {}
@@ -324,12 +326,12 @@ impl Role<Member> for ConfigServer {
             Timer::Member(timer) => with_member(&mut self.server, ctx, |server, ctx| {
                 netsplit_sim::Node::timer(server, timer, ctx)
             }),
-            Timer::Again(number) => self.calls.retry(number, &self.plan, ctx),
+            Timer::RetryCall(number) => self.calls.retry(number, &self.plan, ctx),
             Timer::Round => {
                 self.start_balancer_round(ctx);
                 ctx.set_timer(self.plan.config.round, Timer::Round);
             }
-            Timer::Soon => self.start_balancer_round(ctx),
+            Timer::ExtraRound => self.start_balancer_round(ctx),
             _ => {}
         }
         self.finish_event(ctx);
@@ -376,6 +378,6 @@ impl Role<Member> for ConfigServer {
     }
 
     fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
-        view::catalogue(self, status, detail)
+        view::config_server(self, status, detail)
     }
 }

@@ -13,7 +13,6 @@ use super::{Member, Plan, Shard, view};
 /// An oplog entry for one key on one shard.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Entry {
-    /// A client's write.
     Written(u64),
     /// A value that a migration copied from another shard.
     Copied(u64),
@@ -137,7 +136,8 @@ fn replicas(plan: &Plan, table: &RoutingTable, nodes: &[(usize, &Member)]) -> Ve
 
 /// The stored data, according to the config servers' routing table.
 pub(super) fn data(nodes: &[(usize, &Member)], up: &[bool]) -> StoredData {
-    let config_servers = || nodes.iter().filter(|(at, _)| up[*at]).filter_map(|(_, node)| node.catalogue());
+    let config_servers =
+        || nodes.iter().filter(|(at, _)| up[*at]).filter_map(|(_, node)| node.config_server());
     let Some(config_server) = config_servers().find(|config_server| config_server.server.writable) else {
         return StoredData::default();
     };

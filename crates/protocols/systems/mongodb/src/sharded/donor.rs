@@ -1,6 +1,9 @@
 //! The donor side of a migration (`MigrationSourceManager`). The donor lets the recipient clone the range,
 //! blocks writes and then reads in the critical section, and asks the config servers to commit. After a
 //! failover, the new primary asks them for the outcome.
+//!
+//! "Recovery documents" are the records of a migration that a shard replicates, so that a new primary can finish it.
+//! "Orphans" are documents that remain on a shard that does not own their range.
 
 use netsplit_sim::node::{Ctx, NodeId};
 use netsplit_sim::time::{MILLISECOND, Nanos};
@@ -10,31 +13,27 @@ use super::member::write_documents;
 use super::message::{Command, Response};
 use super::routing_table::{KEY_SPACE_END, Move, RecoveryKind, Version};
 use super::shard::{AfterCommit, Shard, with_range};
-use super::{Member, Mistake, Timer};
+use super::{Member, PlantedBug, Timer};
 
-/// The donor's phase in a migration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Phase {
     /// Persisting the recovery documents.
-    Noting,
+    Recording,
     /// The recipient is cloning the range.
     Copying,
     /// Writes are blocked while the recipient fetches the last changes.
     Finishing,
     /// Reads are blocked too, while the config servers decide.
-    Deciding,
+    Committing,
     /// The migration has committed, and the recipient is being told.
-    Moved,
+    Committed,
     /// The migration was aborted, and the recipient's copies are deleted.
-    Off,
+    Aborted,
 }
 
-/// The donor's state for one migration.
 #[derive(Clone, Debug)]
 pub struct Donation {
-    /// The migration.
-    pub it: Move,
-    /// The current phase.
+    pub migration: Move,
     pub phase: Phase,
     /// The range's version before the migration.
     version: Version,
@@ -43,26 +42,30 @@ pub struct Donation {
     /// The caller to notify when the migration ends, and its call number.
     caller: Option<(NodeId, u64)>,
     poll_count: u32,
-    /// The new major version, once it is known.
+    /// The new major version once the migration has committed, and otherwise 0.
     major: u32,
     /// Whether the recipient has acknowledged the outcome.
     is_released: bool,
 }
 
 impl Donation {
-    /// Whether the migration blocks a request.
+    fn new(migration: Move, phase: Phase, version: Version, caller: Option<(NodeId, u64)>) -> Self {
+        let changes = Vec::new();
+        Self { migration, phase, version, changes, caller, poll_count: 0, major: 0, is_released: false }
+    }
+
     pub(super) fn blocks(&self, is_write: bool) -> bool {
         match self.phase {
-            Phase::Noting | Phase::Copying | Phase::Off => false,
+            Phase::Recording | Phase::Copying | Phase::Aborted => false,
             Phase::Finishing => is_write,
-            Phase::Deciding | Phase::Moved => true,
+            Phase::Committing | Phase::Committed => true,
         }
     }
 }
 
 impl Shard {
     fn donation(&mut self, id: u8) -> Option<&mut Donation> {
-        self.donations.iter_mut().find(|donation| donation.it.id == id)
+        self.donations.iter_mut().find(|donation| donation.migration.id == id)
     }
 
     /// Handles `moveRange`: donates up to one range size of data, starting at `position`.
@@ -79,14 +82,14 @@ impl Shard {
             donation.caller = Some((from, number));
             return;
         }
-        let Some(table) = self.chart.clone() else {
+        let Some(table) = self.cached_table.clone() else {
             self.refresh(ctx);
             return Self::respond(from, number, Response::Failed, ctx);
         };
         let owned_chunk =
             table.chunk_at(position).filter(|(chunk, _)| chunk.shard == self.set && chunk.from == position);
-        let is_busy = self.receipt.is_some()
-            || !self.donations.is_empty() && self.plan.config.broken != Mistake::TwoMoves;
+        let is_busy = self.incoming.is_some()
+            || !self.donations.is_empty() && self.plan.config.broken != PlantedBug::TwoMoves;
         let Some((chunk, mut end)) = owned_chunk.filter(|_| !is_busy) else {
             self.refresh(ctx);
             return Self::respond(from, number, Response::Failed, ctx);
@@ -103,20 +106,9 @@ impl Shard {
             with_range(Text::new("sharded-gives"), migration.from, migration.to)
                 .with("shard", u64::from(recipient) + 1)
         });
-        let (version, changes, caller) = (chunk.version, Vec::new(), Some((from, number)));
-        let phase = Phase::Noting;
-        self.donations.push(Donation {
-            it: migration,
-            phase,
-            version,
-            changes,
-            caller,
-            poll_count: 0,
-            major: 0,
-            is_released: false,
-        });
+        self.donations.push(Donation::new(migration, Phase::Recording, chunk.version, Some((from, number))));
         let recovery_documents = [
-            (Move::key(id, RecoveryKind::Gives), Some(migration.value())),
+            (Move::key(id, RecoveryKind::Donating), Some(migration.value())),
             (Move::key(id, RecoveryKind::Pending), Some(migration.value())),
         ];
         let optime = write_documents(&mut self.server, &recovery_documents, ctx);
@@ -127,7 +119,7 @@ impl Shard {
     pub(super) fn start_recipient(&mut self, id: u8, ctx: &mut Ctx<'_, Member>) {
         if let Some(donation) = self.donation(id) {
             donation.phase = Phase::Copying;
-            let migration = donation.it;
+            let migration = donation.migration;
             self.calls.call(migration.recipient, Command::Start(migration), ctx);
         }
     }
@@ -141,7 +133,7 @@ impl Shard {
         key: u64,
         ctx: &mut Ctx<'_, Member>,
     ) {
-        let Some(migration) = self.donation(id).map(|donation| donation.it) else {
+        let Some(migration) = self.donation(id).map(|donation| donation.migration) else {
             return Self::respond(from, number, Response::Failed, ctx);
         };
         let documents = self.server.newest.iter().filter(|(other_key, _)| {
@@ -165,7 +157,7 @@ impl Shard {
         after: u64,
         ctx: &mut Ctx<'_, Member>,
     ) {
-        let Some(donation) = self.donations.iter().find(|donation| donation.it.id == id) else {
+        let Some(donation) = self.donations.iter().find(|donation| donation.migration.id == id) else {
             return Self::respond(from, number, Response::Failed, ctx);
         };
         let keys = donation.changes.get(after as usize..).unwrap_or_default();
@@ -186,8 +178,10 @@ impl Shard {
     }
 
     pub(super) fn poll_recipient(&mut self, id: u8, ctx: &mut Ctx<'_, Member>) {
-        if let Some(migration) =
-            self.donation(id).filter(|donation| donation.phase == Phase::Copying).map(|donation| donation.it)
+        if let Some(migration) = self
+            .donation(id)
+            .filter(|donation| donation.phase == Phase::Copying)
+            .map(|donation| donation.migration)
         {
             self.calls.call(migration.recipient, Command::Status(id), ctx);
         }
@@ -196,8 +190,8 @@ impl Shard {
     fn commit_migration(&mut self, id: u8, ctx: &mut Ctx<'_, Member>) {
         let configs = self.plan.config_set();
         if let Some(donation) = self.donation(id) {
-            donation.phase = Phase::Deciding;
-            let (migration, version) = (donation.it, donation.version);
+            donation.phase = Phase::Committing;
+            let (migration, version) = (donation.migration, donation.version);
             self.ownership_changes += 1;
             self.calls.call(configs, Command::Commit(migration, version), ctx);
         }
@@ -213,7 +207,7 @@ impl Shard {
         match (command, response) {
             (Command::Start(migration), Response::Done) => self.schedule_poll(migration.id, ctx),
             (Command::Status(id), Response::Progress(has_caught_up)) => {
-                let commits_early = self.plan.config.broken == Mistake::Early;
+                let commits_early = self.plan.config.broken == PlantedBug::Early;
                 let Some(donation) = self.donation(id).filter(|donation| donation.phase == Phase::Copying)
                 else {
                     return;
@@ -222,7 +216,7 @@ impl Shard {
                     self.commit_migration(id, ctx);
                 } else if has_caught_up {
                     donation.phase = Phase::Finishing;
-                    let migration = donation.it;
+                    let migration = donation.migration;
                     self.ownership_changes += 1;
                     ctx.note(|| Text::new("sharded-holds-writes"));
                     self.calls.call(migration.recipient, Command::Finish(id), ctx);
@@ -246,20 +240,19 @@ impl Shard {
     /// Records the outcome: the new major version if the migration committed, or `None` if it was aborted.
     fn record_outcome(&mut self, id: u8, major: Option<u32>, ctx: &mut Ctx<'_, Member>) {
         let Some(donation) =
-            self.donation(id).filter(|donation| !matches!(donation.phase, Phase::Moved | Phase::Off))
+            self.donation(id).filter(|donation| !matches!(donation.phase, Phase::Committed | Phase::Aborted))
         else {
             return;
         };
-        let migration = donation.it;
-        (donation.phase, donation.major) = (major.map_or(Phase::Off, |_| Phase::Moved), major.unwrap_or(0));
-        let pending = (Move::key(id, RecoveryKind::Pending), None);
-        let orphans = (Move::key(id, RecoveryKind::Orphans), Some(migration.value()));
-        let recovery_documents = [pending, orphans];
-        let optime = write_documents(
-            &mut self.server,
-            if major.is_some() { &recovery_documents } else { &recovery_documents[..1] },
-            ctx,
-        );
+        let migration = donation.migration;
+        let mut recovery_documents = vec![(Move::key(id, RecoveryKind::Pending), None)];
+        if let Some(major) = major {
+            (donation.phase, donation.major) = (Phase::Committed, major);
+            recovery_documents.push((Move::key(id, RecoveryKind::Orphans), Some(migration.value())));
+        } else {
+            (donation.phase, donation.major) = (Phase::Aborted, 0);
+        }
+        let optime = write_documents(&mut self.server, &recovery_documents, ctx);
         self.after_commit.push((optime, AfterCommit::ReleaseRecipient(id)));
         let text = if major.is_some() { "sharded-moved" } else { "sharded-stays" };
         ctx.notable(|| {
@@ -273,17 +266,18 @@ impl Shard {
 
     /// Tells the recipient the outcome, once it is majority-committed.
     pub(super) fn release_recipient(&mut self, id: u8, ctx: &mut Ctx<'_, Member>) {
-        if let Some((migration, major)) = self.donation(id).map(|donation| (donation.it, donation.major)) {
+        if let Some((migration, major)) =
+            self.donation(id).map(|donation| (donation.migration, donation.major))
+        {
             self.calls.call(migration.recipient, Command::Release(id, major > 0, major), ctx);
         }
     }
 
-    /// Handles the recipient's acknowledgment of the outcome.
     fn handle_release_ack(&mut self, id: u8, moved: bool, ctx: &mut Ctx<'_, Member>) {
         let Some(donation) = self.donation(id) else { return };
         donation.is_released = true;
         let major = donation.major;
-        write_documents(&mut self.server, &[(Move::key(id, RecoveryKind::Gives), None)], ctx);
+        write_documents(&mut self.server, &[(Move::key(id, RecoveryKind::Donating), None)], ctx);
         self.schedule_range_deletions(ctx);
         self.min_major_version = self.min_major_version.max(major);
         if moved {
@@ -296,12 +290,13 @@ impl Shard {
 
     /// Ends the migrations whose outcome is in the cached routing table, which unblocks requests.
     pub(super) fn finish_donations(&mut self, ctx: &mut Ctx<'_, Member>) {
-        let cached_major = self.chart.as_ref().map_or(0, |table| table.version().major);
+        let cached_major = self.cached_table.as_ref().map_or(0, |table| table.version().major);
         for donation in std::mem::take(&mut self.donations) {
             if !donation.is_released || donation.major > cached_major {
                 self.donations.push(donation);
             } else if let Some((to, number)) = donation.caller {
-                let response = if donation.phase == Phase::Moved { Response::Done } else { Response::Failed };
+                let response =
+                    if donation.phase == Phase::Committed { Response::Done } else { Response::Failed };
                 Self::respond(to, number, response, ctx);
             }
         }
@@ -310,20 +305,10 @@ impl Shard {
     /// On a new primary, finds out the outcome of the migrations that the old primary began.
     pub(super) fn recover_donations(&mut self, ctx: &mut Ctx<'_, Member>) {
         let begun: Vec<Move> =
-            Move::from_recovery_documents(&self.server.newest, RecoveryKind::Gives).collect();
+            Move::from_recovery_documents(&self.server.newest, RecoveryKind::Donating).collect();
         for migration in begun {
             ctx.notable(|| with_range(Text::new("sharded-asks-what-became"), migration.from, migration.to));
-            let (version, changes, phase) = (Version::default(), Vec::new(), Phase::Deciding);
-            self.donations.push(Donation {
-                it: migration,
-                phase,
-                version,
-                changes,
-                caller: None,
-                poll_count: 0,
-                major: 0,
-                is_released: false,
-            });
+            self.donations.push(Donation::new(migration, Phase::Committing, Version::default(), None));
             self.calls.call(self.plan.config_set(), Command::Ensure(migration), ctx);
         }
     }
@@ -344,14 +329,13 @@ impl Shard {
 
     pub(super) fn delete_due_ranges(&mut self, ctx: &mut Ctx<'_, Member>) {
         let now = ctx.elapsed();
-        let (due, rest) =
-            std::mem::take(&mut self.range_deletions).into_iter().partition(|(_, due)| *due <= now);
-        self.range_deletions = rest;
-        let due: Vec<(u8, Nanos)> = due;
+        let due: Vec<_> = self.range_deletions.extract_if(.., |(_, due)| *due <= now).collect();
         for (id, _) in due {
             let migration = Move::from_recovery_documents(&self.server.newest, RecoveryKind::Orphans)
                 .find(|candidate| candidate.id == id);
-            if let Some(migration) = migration.filter(|_| self.server.writable) {
+            if self.server.writable
+                && let Some(migration) = migration
+            {
                 self.delete_range(&migration, RecoveryKind::Orphans, ctx);
             }
         }
@@ -359,12 +343,8 @@ impl Shard {
 
     /// Deletes a range's documents and its recovery document.
     pub(super) fn delete_range(&mut self, migration: &Move, kind: RecoveryKind, ctx: &mut Ctx<'_, Member>) {
-        let mut deletions: Vec<(u64, Option<u64>)> = Vec::new();
-        deletions.extend(
-            self.documents(migration.from, migration.to.min(KEY_SPACE_END))
-                .into_iter()
-                .map(|(_, key)| (key, None)),
-        );
+        let documents = self.documents(migration.from, migration.to.min(KEY_SPACE_END));
+        let mut deletions: Vec<_> = documents.into_iter().map(|(_, key)| (key, None)).collect();
         let count = deletions.len() as u64;
         ctx.note(|| {
             with_range(Text::new("sharded-sweeps").with("count", count), migration.from, migration.to)

@@ -68,7 +68,6 @@ use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Hues, Invariant, Leader, SHARDING, Setup, Start};
 use netsplit_parts::{build_on_demand, choices, parameters, roles};
 
-/// The sharded cluster.
 pub static SHARDED: Algorithm = Algorithm {
     id: "mongodb_sharded",
     semantics: 4,
@@ -122,7 +121,7 @@ parameters! {
         silence: Nanos = duration(10 * SECOND, SECOND / 100, 3600 * SECOND).in_group("elections"),
         sync: Distribution = SYNC_TIME.in_group("machine"),
         service: Nanos = SERVICE_TIME.in_group("machine"),
-        broken: Mistake = Mistake::OPTION.in_group("broken"),
+        broken: PlantedBug = PlantedBug::OPTION.in_group("broken"),
     }
 }
 
@@ -138,7 +137,7 @@ choices! {
 
 choices! {
     /// A planted bug.
-    pub enum Mistake {
+    pub enum PlantedBug {
         /// No bug.
         Nothing = "none",
         /// The donor commits the migration before cloning is complete.
@@ -154,23 +153,20 @@ choices! {
     }
 }
 
-/// Timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
     /// A timer of the embedded replica set member.
     Member(server::Timer),
-    /// Retries a call.
-    Again(u64),
+    RetryCall(u64),
     /// The donor polls the recipient's progress.
     Poll(u8),
     /// The recipient asks for more changes.
     Pull,
     /// Orphaned documents are due for deletion.
     Orphans,
-    /// A balancer round is due.
     Round,
     /// An extra balancer round is due after a migration.
-    Soon,
+    ExtraRound,
     /// A router retries a request.
     Resend(u64),
 }
@@ -181,7 +177,7 @@ roles! {
         /// A shard member, which stores documents.
         shard: Shard(Shard) boxed,
         /// A config server, which stores the routing table.
-        catalogue: Catalogue(ConfigServer) boxed,
+        config_server: ConfigServer(ConfigServer) boxed,
         /// A router, which forwards requests.
         router: Router(Router),
     }
@@ -190,16 +186,13 @@ roles! {
 /// The cluster's topology, which all nodes share.
 #[derive(Debug)]
 pub struct Plan {
-    /// Settings.
     pub config: Config,
     /// The members of each shard, followed by the config servers.
     pub sets: Vec<Vec<NodeId>>,
-    /// All routers.
     pub routers: Vec<NodeId>,
 }
 
 impl Plan {
-    /// The number of shards.
     pub fn shards(&self) -> usize {
         self.sets.len() - 1
     }
@@ -213,7 +206,6 @@ impl Plan {
         self.sets.iter().position(|set| set.contains(&node)).map(|set| set as u8)
     }
 
-    /// All nodes outside this set.
     fn nodes_outside(&self, set: u8) -> Vec<NodeId> {
         let sets = (0u8..).zip(&self.sets).filter(|(other, _)| *other != set);
         sets.flat_map(|(_, nodes)| nodes).chain(&self.routers).copied().collect()
@@ -261,11 +253,12 @@ fn promises(settings: &Settings) -> Vec<Promise> {
 fn warnings(setup: &Setup) -> Vec<Text> {
     let config = Config::of(&setup.settings);
     let smallest_shard = ((setup.nodes - 1) % config.members + 1) as usize;
-    let too_many = config.write_concern.number().filter(|needed| *needed > smallest_shard);
-    too_many
-        .map(|needed| Text::new("mongodb-warning-write-concern").with("w", needed as u64))
-        .into_iter()
-        .collect()
+    match config.write_concern.number() {
+        Some(needed) if needed > smallest_shard => {
+            vec![Text::new("mongodb-warning-write-concern").with("w", needed as u64)]
+        }
+        _ => Vec::new(),
+    }
 }
 
 /// Builds the cluster with its concrete type, so that tests can inspect the nodes.
@@ -301,7 +294,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
             } else {
                 let name = format!("cfg{}", node.0 + 1 - setup.nodes);
                 let config_server = ConfigServer::new(Arc::clone(&plan), server);
-                nodes.push((meta(setup, &plan, name, 1), Member::Catalogue(Box::new(config_server))));
+                nodes.push((meta(setup, &plan, name, 1), Member::ConfigServer(Box::new(config_server))));
             }
         }
     }

@@ -44,7 +44,7 @@ pub(crate) fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>)
     let rule = Reason::standing_rule(Text::new("why-mongodb-sharded-rule")).setting("shard_key");
     reasons.push(rule.with("timeout", Arg::Time(plan.config.election)));
     let has_lost_write =
-        cluster.nodes.iter().filter_map(|(_, node)| node.shard()).any(|it| it.server.lost > 0);
+        cluster.nodes.iter().filter_map(|(_, node)| node.shard()).any(|it| it.server.lost_writes > 0);
     reasons.extend(concern_risks(plan.config.write_concern, plan.config.read_concern, has_lost_write));
 }
 
@@ -56,7 +56,7 @@ impl<'a> Snapshot<'a, '_> {
     fn set_waits(&self, set: u8) -> Vec<Reason> {
         let members = self.nodes.iter().filter_map(|(_, node)| match node {
             Member::Shard(shard) => (shard.set == set).then_some(&shard.server),
-            Member::Catalogue(config) => (set == self.plan.config_set()).then_some(&config.server),
+            Member::ConfigServer(config) => (set == self.plan.config_set()).then_some(&config.server),
             Member::Router(_) => None,
         });
         let purpose = if set == self.plan.config_set() { Purpose::ConfigServers } else { Purpose::Shard };
@@ -67,7 +67,7 @@ impl<'a> Snapshot<'a, '_> {
 
     /// Returns the newest routing table that a config server has.
     fn routing_table(&self) -> RoutingTable {
-        let config_servers = self.nodes.iter().filter_map(|(_, node)| node.catalogue());
+        let config_servers = self.nodes.iter().filter_map(|(_, node)| node.config_server());
         config_servers
             .max_by_key(|it| it.server.oplog.last())
             .map(|it| it.routing_table())
@@ -106,12 +106,12 @@ impl<'a> Snapshot<'a, '_> {
         self.shard_primaries().find_map(|(node, shard)| {
             let donation = shard.donations.iter().find(|donation| donation.blocks(true))?;
             let (set, step) = match donation.phase {
-                Phase::Deciding => (self.plan.config_set(), "config"),
-                _ => (donation.it.recipient, "recipient"),
+                Phase::Committing => (self.plan.config_set(), "config"),
+                _ => (donation.migration.recipient, "recipient"),
             };
             let wait =
                 Reason::degrading(Text::new("why-mongodb-critical-section")).by([node]).with("step", step);
-            is_stuck(set).then(|| wait.with("shard", u32::from(donation.it.recipient) + 1))
+            is_stuck(set).then(|| wait.with("shard", u32::from(donation.migration.recipient) + 1))
         })
     }
 
@@ -121,7 +121,7 @@ impl<'a> Snapshot<'a, '_> {
         let is_refreshing = |node: &Member| match node {
             Member::Shard(shard) => shard.is_refreshing,
             Member::Router(router) => router.is_refreshing,
-            Member::Catalogue(_) => false,
+            Member::ConfigServer(_) => false,
         };
         let waiting: Vec<u32> = running.filter(|(_, node)| is_refreshing(node)).map(|(id, _)| *id).collect();
         if waiting.is_empty() {

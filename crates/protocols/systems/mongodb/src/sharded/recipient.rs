@@ -15,34 +15,29 @@ use netsplit_parts::store::Store;
 /// The delay before asking again when there were no changes.
 const POLL_DELAY: Nanos = 10 * MILLISECOND;
 
-/// The recipient's stage in a migration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Stage {
     /// Persisting the recovery documents.
-    Noting,
+    Recording,
     /// Cloning, starting at this key.
     Cloning(u64),
     /// Fetching changes. The flag is set once the recipient has caught up at least once.
-    Catching(bool),
+    CatchingUp(bool),
     /// Fetching the last changes while the donor blocks writes.
     Finishing,
     /// All copied data is majority-committed.
     Ready,
     /// The migration has committed, and the recipient is waiting for the new routing table.
-    Owns,
+    Committed,
     /// An earlier primary began the migration, or the donor gave up. The recipient only waits for the
     /// outcome.
-    Lost,
+    Abandoned,
 }
 
-/// The recipient's state for one migration.
 #[derive(Clone, Debug)]
 pub struct IncomingMigration {
-    /// The migration.
-    pub it: Move,
-    /// The current stage.
+    pub migration: Move,
     pub stage: Stage,
-    /// The number of changes fetched so far.
     fetched_changes: u64,
     /// The caller that is waiting for a response, and its call number.
     caller: Option<(NodeId, u64)>,
@@ -52,21 +47,20 @@ pub struct IncomingMigration {
 impl IncomingMigration {
     /// Recovers a migration that an earlier primary began.
     pub(super) fn recovered(documents: &Store) -> Option<Self> {
-        let migration = Move::from_recovery_documents(documents, RecoveryKind::Gets).next()?;
+        let migration = Move::from_recovery_documents(documents, RecoveryKind::Receiving).next()?;
         Some(Self {
-            it: migration,
-            stage: Stage::Lost,
+            migration,
+            stage: Stage::Abandoned,
             fetched_changes: 0,
             caller: None,
             last_write: OpTime::default(),
         })
     }
 
-    /// Whether the migration blocks a request.
     pub(super) fn blocks(&self, position: KeyPosition, is_write: bool) -> bool {
         match self.stage {
-            Stage::Finishing | Stage::Ready | Stage::Owns => is_write,
-            _ => self.it.contains(position),
+            Stage::Finishing | Stage::Ready | Stage::Committed => is_write,
+            _ => self.migration.contains(position),
         }
     }
 }
@@ -80,8 +74,8 @@ impl Shard {
         migration: Move,
         ctx: &mut Ctx<'_, Member>,
     ) {
-        if let Some(incoming) = &self.receipt {
-            let is_repeated = incoming.it == migration && incoming.stage != Stage::Lost;
+        if let Some(incoming) = &self.incoming {
+            let is_repeated = incoming.migration == migration && incoming.stage != Stage::Abandoned;
             return Self::respond(
                 from,
                 number,
@@ -98,13 +92,13 @@ impl Shard {
             return Self::respond(from, number, Response::Failed, ctx);
         }
         let recovery_documents = [
-            (Move::key(migration.id, RecoveryKind::Gets), Some(migration.value())),
+            (Move::key(migration.id, RecoveryKind::Receiving), Some(migration.value())),
             (Move::key(migration.id, RecoveryKind::Pending), Some(migration.value())),
         ];
         let last_write = write_documents(&mut self.server, &recovery_documents, ctx);
-        self.receipt = Some(IncomingMigration {
-            it: migration,
-            stage: Stage::Noting,
+        self.incoming = Some(IncomingMigration {
+            migration,
+            stage: Stage::Recording,
             fetched_changes: 0,
             caller: None,
             last_write,
@@ -117,11 +111,11 @@ impl Shard {
 
     /// Asks the donor for more documents or changes.
     pub(super) fn fetch_from_donor(&mut self, ctx: &mut Ctx<'_, Member>) {
-        let Some(incoming) = &self.receipt else { return };
-        let (migration, taken) = (incoming.it, incoming.fetched_changes);
+        let Some(incoming) = &self.incoming else { return };
+        let (migration, taken) = (incoming.migration, incoming.fetched_changes);
         let command = match incoming.stage {
             Stage::Cloning(key) => Command::Clone(migration.id, key),
-            Stage::Catching(_) => Command::Mods(migration.id, taken, false),
+            Stage::CatchingUp(_) => Command::Mods(migration.id, taken, false),
             Stage::Finishing => Command::Mods(migration.id, taken, true),
             _ => return,
         };
@@ -130,10 +124,12 @@ impl Shard {
 
     /// Stops fetching, because the donor no longer knows the migration.
     pub(super) fn abandon_incoming(&mut self) {
-        if let Some(incoming) =
-            self.receipt.as_mut().filter(|incoming| !matches!(incoming.stage, Stage::Ready | Stage::Owns))
+        if let Some(incoming) = self
+            .incoming
+            .as_mut()
+            .filter(|incoming| !matches!(incoming.stage, Stage::Ready | Stage::Committed))
         {
-            incoming.stage = Stage::Lost;
+            incoming.stage = Stage::Abandoned;
         }
     }
 
@@ -145,13 +141,13 @@ impl Shard {
         next: Option<u64>,
         ctx: &mut Ctx<'_, Member>,
     ) {
-        let Some(incoming) = &mut self.receipt else { return };
+        let Some(incoming) = &mut self.incoming else { return };
         match (incoming.stage, command) {
-            (Stage::Cloning(at), Command::Clone(id, key)) if *id == incoming.it.id && at == *key => {
-                incoming.stage = next.map_or(Stage::Catching(false), Stage::Cloning);
+            (Stage::Cloning(at), Command::Clone(id, key)) if *id == incoming.migration.id && at == *key => {
+                incoming.stage = next.map_or(Stage::CatchingUp(false), Stage::Cloning);
             }
-            (Stage::Catching(_) | Stage::Finishing, Command::Mods(id, after, _))
-                if *id == incoming.it.id && *after == incoming.fetched_changes =>
+            (Stage::CatchingUp(_) | Stage::Finishing, Command::Mods(id, after, _))
+                if *id == incoming.migration.id && *after == incoming.fetched_changes =>
             {
                 incoming.fetched_changes = next.unwrap_or(*after);
             }
@@ -166,8 +162,8 @@ impl Shard {
             (Stage::Finishing, Command::Mods(.., true)) => {
                 self.after_commit.push((incoming.last_write, AfterCommit::ContinueIncoming))
             }
-            (Stage::Catching(_), Command::Mods(..)) => {
-                incoming.stage = Stage::Catching(true);
+            (Stage::CatchingUp(_), Command::Mods(..)) => {
+                incoming.stage = Stage::CatchingUp(true);
                 ctx.set_timer(POLL_DELAY, Timer::Pull);
             }
             _ => self.fetch_from_donor(ctx),
@@ -176,9 +172,9 @@ impl Shard {
 
     /// Continues once the recovery documents, or all copied data, are majority-committed.
     pub(super) fn handle_data_committed(&mut self, ctx: &mut Ctx<'_, Member>) {
-        let Some(incoming) = &mut self.receipt else { return };
+        let Some(incoming) = &mut self.incoming else { return };
         match incoming.stage {
-            Stage::Noting => {
+            Stage::Recording => {
                 incoming.stage = Stage::Cloning(0);
                 self.fetch_from_donor(ctx);
             }
@@ -199,11 +195,14 @@ impl Shard {
         id: u8,
         ctx: &mut Ctx<'_, Member>,
     ) {
-        let stage =
-            self.receipt.as_ref().filter(|incoming| incoming.it.id == id).map(|incoming| incoming.stage);
+        let stage = self
+            .incoming
+            .as_ref()
+            .filter(|incoming| incoming.migration.id == id)
+            .map(|incoming| incoming.stage);
         let response = match stage {
-            None | Some(Stage::Lost) => Response::Failed,
-            Some(stage) => Response::Progress(stage == Stage::Catching(true)),
+            None | Some(Stage::Abandoned) => Response::Failed,
+            Some(stage) => Response::Progress(stage == Stage::CatchingUp(true)),
         };
         Self::respond(from, number, response, ctx);
     }
@@ -216,11 +215,11 @@ impl Shard {
         id: u8,
         ctx: &mut Ctx<'_, Member>,
     ) {
-        let Some(incoming) = self.receipt.as_mut().filter(|incoming| incoming.it.id == id) else {
+        let Some(incoming) = self.incoming.as_mut().filter(|incoming| incoming.migration.id == id) else {
             return Self::respond(from, number, Response::Failed, ctx);
         };
         match incoming.stage {
-            Stage::Catching(_) => {
+            Stage::CatchingUp(_) => {
                 (incoming.stage, incoming.caller) = (Stage::Finishing, Some((from, number)));
                 self.ownership_changes += 1;
                 self.fetch_from_donor(ctx);
@@ -241,31 +240,34 @@ impl Shard {
         major: u32,
         ctx: &mut Ctx<'_, Member>,
     ) {
-        let Some(incoming) = self.receipt.as_mut().filter(|incoming| incoming.it.id == id) else {
+        let Some(incoming) = self.incoming.as_mut().filter(|incoming| incoming.migration.id == id) else {
             return Self::respond(from, number, Response::Done, ctx);
         };
-        let migration = incoming.it;
+        let migration = incoming.migration;
         if moved {
-            (incoming.stage, incoming.caller) = (Stage::Owns, Some((from, number)));
+            (incoming.stage, incoming.caller) = (Stage::Committed, Some((from, number)));
             self.min_major_version = self.min_major_version.max(major);
             self.refresh(ctx);
             return;
         }
-        self.receipt = None;
+        self.incoming = None;
         self.last_abort.0 = Some((migration, ctx.elapsed()));
         self.delete_range(&migration, RecoveryKind::Pending, ctx);
-        let optime = write_documents(&mut self.server, &[(Move::key(id, RecoveryKind::Gets), None)], ctx);
+        let optime =
+            write_documents(&mut self.server, &[(Move::key(id, RecoveryKind::Receiving), None)], ctx);
         self.respond_after_commit(optime, from, number, Response::Done);
         self.retry_blocked_requests(ctx);
     }
 
     /// Ends the migration once the cached routing table assigns the range to this shard.
     pub(super) fn finish_incoming(&mut self, ctx: &mut Ctx<'_, Member>) {
-        let Some(incoming) = self.receipt.take_if(|incoming| incoming.stage == Stage::Owns) else { return };
-        let id = incoming.it.id;
+        let Some(incoming) = self.incoming.take_if(|incoming| incoming.stage == Stage::Committed) else {
+            return;
+        };
+        let id = incoming.migration.id;
         let optime = write_documents(
             &mut self.server,
-            &[(Move::key(id, RecoveryKind::Pending), None), (Move::key(id, RecoveryKind::Gets), None)],
+            &[(Move::key(id, RecoveryKind::Pending), None), (Move::key(id, RecoveryKind::Receiving), None)],
             ctx,
         );
         if let Some((to, number)) = incoming.caller {

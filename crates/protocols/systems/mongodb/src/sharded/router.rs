@@ -33,13 +33,11 @@ struct PendingRequest {
     in_doubt: Option<u8>,
 }
 
-/// A router.
 #[derive(Clone, Debug)]
 pub struct Router {
     pub(super) plan: Arc<Plan>,
     calls: Calls,
-    /// The cached routing table.
-    pub chart: Option<Arc<RoutingTable>>,
+    pub cached_table: Option<Arc<RoutingTable>>,
     pub(crate) is_refreshing: bool,
     last_number: u64,
     pending: Map<u64, PendingRequest>,
@@ -50,11 +48,20 @@ pub struct Router {
 impl Router {
     pub(super) fn new(plan: Arc<Plan>) -> Self {
         let calls = Calls::new(&plan);
-        Self { plan, calls, chart: None, is_refreshing: false, last_number: 0, pending: Map::new(), stale: 0 }
+        Self {
+            plan,
+            calls,
+            cached_table: None,
+            is_refreshing: false,
+            last_number: 0,
+            pending: Map::new(),
+            stale: 0,
+        }
     }
 
     fn refresh(&mut self, ctx: &mut Ctx<'_, Member>) {
-        if !std::mem::replace(&mut self.is_refreshing, true) {
+        if !self.is_refreshing {
+            self.is_refreshing = true;
             self.calls.call(self.plan.config_set(), Command::Refresh, ctx);
         }
     }
@@ -65,7 +72,7 @@ impl Router {
         pending.paused = false;
         let position = self.plan.position_of(pending.request.operation.key);
         let Some((table, shard)) =
-            self.chart.as_ref().and_then(|table| Some((table, table.owner(position)?)))
+            self.cached_table.as_ref().and_then(|table| Some((table, table.owner(position)?)))
         else {
             pending.sent_to = None;
             return self.refresh(ctx);
@@ -101,8 +108,10 @@ impl Router {
     }
 
     fn resend_later(&mut self, number: u64, ctx: &mut Ctx<'_, Member>) {
-        if self.pending.get_mut(&number).is_some_and(|pending| !std::mem::replace(&mut pending.paused, true))
+        if let Some(pending) = self.pending.get_mut(&number)
+            && !pending.paused
         {
+            pending.paused = true;
             ctx.set_timer(RETRY_DELAY, Timer::Resend(number));
         }
     }
@@ -149,7 +158,7 @@ impl Role<Member> for Router {
             Envelope::Server(Sharded::Told(number, response)) => {
                 let command = self.calls.handle_response(from, number, &response, &self.plan, ctx);
                 if let (Some(Command::Refresh), Response::Chart(table)) = (command, response) {
-                    (self.is_refreshing, self.chart) = (false, Some(table));
+                    (self.is_refreshing, self.cached_table) = (false, Some(table));
                     let waiting = self
                         .pending
                         .iter()
@@ -165,7 +174,7 @@ impl Role<Member> for Router {
 
     fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_, Member>) {
         match timer {
-            Timer::Again(number) => self.calls.retry(number, &self.plan, ctx),
+            Timer::RetryCall(number) => self.calls.retry(number, &self.plan, ctx),
             Timer::Resend(number)
                 if self.pending.get(&number).is_some_and(|pending| pending.deadline <= ctx.elapsed()) =>
             {
@@ -195,7 +204,7 @@ impl Role<Member> for Router {
             .pending
             .iter()
             .flat_map(|(number, pending)| [*number, pending.sent_to.map_or(0, |node| u64::from(node.0) + 1)]);
-        let version = self.chart.as_ref().map_or(0, |table| u64::from(table.version().major));
+        let version = self.cached_table.as_ref().map_or(0, |table| u64::from(table.version().major));
         Digest::new()
             .all(open)
             .add(self.calls.digest())

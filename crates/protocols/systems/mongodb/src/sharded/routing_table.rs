@@ -32,7 +32,8 @@ pub struct Chunk {
 }
 
 impl Chunk {
-    /// Encodes the range as a document's key and value.
+    /// Encodes the range as a document's key and value. From the highest bit down, the value holds the major version
+    /// (32 bits), the minor version (24), the jumbo flag (1) and the shard (7).
     pub fn document(&self) -> (u64, u64) {
         let version = u64::from(self.version.major) << 32 | u64::from(self.version.minor & 0xff_ffff) << 8;
         (
@@ -90,10 +91,8 @@ impl RoutingTable {
 /// The kinds of recovery document that a shard stores about a migration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RecoveryKind {
-    /// The shard is donating a range.
-    Gives = 1,
-    /// The shard is receiving a range.
-    Gets = 2,
+    Donating = 1,
+    Receiving = 2,
     /// A range deletion that depends on the migration's outcome.
     Pending = 3,
     /// The range's documents are orphans and must be deleted.
@@ -103,15 +102,12 @@ pub enum RecoveryKind {
 /// The migration of a range from one shard to another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Move {
-    /// The migration's id.
     pub id: u8,
     /// The inclusive lower bound.
     pub from: KeyPosition,
     /// The exclusive upper bound.
     pub to: KeyPosition,
-    /// The shard that gives up the range.
     pub donor: u8,
-    /// The shard that receives the range.
     pub recipient: u8,
 }
 
@@ -126,7 +122,8 @@ impl Move {
         FIRST_METADATA_KEY | (kind as u64) << 40 | u64::from(id)
     }
 
-    /// Encodes the migration as a recovery document's value.
+    /// Encodes the migration as a recovery document's value. From the highest bit down, it holds the first and the last
+    /// position (24 bits each), the donor and the recipient (4 each), and the id (8).
     pub fn value(&self) -> u64 {
         let range = u64::from(self.from) << 40 | u64::from(self.to - 1) << 16;
         range | u64::from(self.donor & 15) << 12 | u64::from(self.recipient & 15) << 8 | u64::from(self.id)

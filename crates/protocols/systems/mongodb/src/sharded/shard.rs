@@ -19,7 +19,7 @@ use super::member::with_member;
 use super::message::{Command, Response, Sharded};
 use super::recipient::IncomingMigration;
 use super::routing_table::{FIRST_METADATA_KEY, KeyPosition, Move, RoutingTable, Version};
-use super::{Member, Mistake, Plan, Timer, view};
+use super::{Member, Plan, PlantedBug, Timer, view};
 use netsplit_parts::client::{ClientMessage, Request};
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
@@ -33,7 +33,6 @@ pub(super) enum AfterCommit {
     ReleaseRecipient(u8),
     /// The recipient has stored its recovery documents, or all copied data.
     ContinueIncoming,
-    /// Sends a response.
     Respond(NodeId, u64, Response),
 }
 
@@ -49,13 +48,12 @@ struct BlockedRequest {
 #[derive(Clone, Debug)]
 pub struct Shard {
     pub(super) plan: Arc<Plan>,
-    /// The shard's index.
     pub set: u8,
     /// The member of the replica set.
     pub server: Server,
     pub(super) calls: Calls,
     /// The primary's cached routing table, or `None` before its first refresh.
-    pub chart: Option<Arc<RoutingTable>>,
+    pub cached_table: Option<Arc<RoutingTable>>,
     pub(super) is_refreshing: bool,
     /// The lowest major version that a refresh may return.
     pub(super) min_major_version: u32,
@@ -63,8 +61,7 @@ pub struct Shard {
     pub(super) after_commit: Vec<(OpTime, AfterCommit)>,
     /// Outgoing migrations.
     pub donations: Vec<Donation>,
-    /// The incoming migration.
-    pub receipt: Option<IncomingMigration>,
+    pub incoming: Option<IncomingMigration>,
     /// Pending range deletions: the migration's id and the due time.
     pub(super) range_deletions: Vec<(u8, Nanos)>,
     /// The last oplog position that was checked for changes to migrating ranges.
@@ -92,13 +89,13 @@ impl Shard {
             set,
             server,
             calls,
-            chart: None,
+            cached_table: None,
             is_refreshing: false,
             min_major_version: 0,
             blocked_requests: Vec::new(),
             after_commit: Vec::new(),
             donations: Vec::new(),
-            receipt: None,
+            incoming: None,
             range_deletions: Vec::new(),
             last_observed_position: 0,
             was_writable: false,
@@ -111,20 +108,22 @@ impl Shard {
         }
     }
 
-    /// Whether a migration blocks this request.
     fn blocks(&self, position: KeyPosition, is_write: bool) -> bool {
-        let blocks_incoming = self.receipt.as_ref().is_some_and(|receipt| receipt.blocks(position, is_write));
+        let blocks_incoming =
+            self.incoming.as_ref().is_some_and(|receipt| receipt.blocks(position, is_write));
         blocks_incoming || self.donations.iter().any(|donation| donation.blocks(is_write))
     }
 
     /// Whether this member would serve a read of `position`. That is true whenever it would accept a write.
     pub fn serves(&self, position: KeyPosition) -> bool {
-        let is_owner = self.chart.as_ref().is_some_and(|table| table.owner(position) == Some(self.set));
+        let is_owner =
+            self.cached_table.as_ref().is_some_and(|table| table.owner(position) == Some(self.set));
         self.server.writable && is_owner && !self.blocks(position, false)
     }
 
     pub(super) fn refresh(&mut self, ctx: &mut Ctx<'_, Member>) {
-        if !std::mem::replace(&mut self.is_refreshing, true) {
+        if !self.is_refreshing {
+            self.is_refreshing = true;
             self.calls.call(self.plan.config_set(), Command::Refresh, ctx);
         }
     }
@@ -137,7 +136,7 @@ impl Shard {
         ctx: &mut Ctx<'_, Member>,
     ) {
         let (key, is_write) = (request.operation.key, request.operation.function.may_write());
-        let cached_major = self.chart.as_ref().map(|table| table.shard_version(self.set).major);
+        let cached_major = self.cached_table.as_ref().map(|table| table.shard_version(self.set).major);
         if self.server.writable {
             let needs_refresh = cached_major.is_none_or(|cached_major| cached_major < version.major);
             if needs_refresh || self.blocks(self.plan.position_of(key), is_write) {
@@ -147,7 +146,7 @@ impl Shard {
                 }
                 return;
             }
-            if cached_major != Some(version.major) && self.plan.config.broken != Mistake::NoVersion {
+            if cached_major != Some(version.major) && self.plan.config.broken != PlantedBug::NoVersion {
                 self.stale += 1;
                 return ctx.send(from, Envelope::Server(Sharded::Stale(request.operation.number)));
             }
@@ -157,7 +156,6 @@ impl Shard {
         with_member(&mut self.server, ctx, |server, ctx| server.handle_request(request, ctx));
     }
 
-    /// Retries the waiting requests.
     pub(super) fn retry_blocked_requests(&mut self, ctx: &mut Ctx<'_, Member>) {
         self.ownership_changes += 1;
         for blocked in std::mem::take(&mut self.blocked_requests) {
@@ -165,13 +163,12 @@ impl Shard {
         }
     }
 
-    /// Handles a refreshed routing table.
     fn handle_refreshed_table(&mut self, table: Arc<RoutingTable>, ctx: &mut Ctx<'_, Member>) {
         self.is_refreshing = false;
         if table.version().major < self.min_major_version {
             return self.refresh(ctx);
         }
-        self.chart = Some(table);
+        self.cached_table = Some(table);
         self.finish_donations(ctx);
         self.finish_incoming(ctx);
         self.retry_blocked_requests(ctx);
@@ -200,11 +197,11 @@ impl Shard {
         match command {
             Command::Sizes(_) => {
                 let is_owned = |position| {
-                    self.chart.as_ref().is_some_and(|table| table.owner(position) == Some(self.set))
+                    self.cached_table.as_ref().is_some_and(|table| table.owner(position) == Some(self.set))
                 };
                 let documents = self.documents(0, super::routing_table::KEY_SPACE_END);
                 let size = documents.iter().filter(|(position, ..)| is_owned(*position)).count() as u64;
-                if self.chart.is_none() {
+                if self.cached_table.is_none() {
                     self.refresh(ctx);
                 }
                 Self::respond(from, number, Response::Size(size), ctx);
@@ -225,14 +222,11 @@ impl Shard {
     fn handle_response(&mut self, command: Command, response: Response, ctx: &mut Ctx<'_, Member>) {
         match (command, response) {
             (Command::Refresh, Response::Chart(table)) => self.handle_refreshed_table(table, ctx),
-            (Command::Clone(..) | Command::Mods(..), response)
-                if !matches!(response, Response::Batch(..)) =>
-            {
-                self.abandon_incoming()
-            }
+
             (command @ (Command::Clone(..) | Command::Mods(..)), Response::Batch(documents, next)) => {
                 self.handle_donor_batch(&command, &documents, next, ctx)
             }
+            (Command::Clone(..) | Command::Mods(..), _) => self.abandon_incoming(),
             (command, response) => self.handle_donor_response(command, response, ctx),
         }
     }
@@ -251,7 +245,8 @@ impl Shard {
         if self.server.writable != self.was_writable {
             self.was_writable = self.server.writable;
             self.ownership_changes += 1;
-            (self.chart, self.is_refreshing, self.min_major_version, self.receipt) = (None, false, 0, None);
+            (self.cached_table, self.is_refreshing, self.min_major_version, self.incoming) =
+                (None, false, 0, None);
             self.after_commit.clear();
             self.donations.clear();
             self.range_deletions.clear();
@@ -280,18 +275,20 @@ impl Shard {
     /// Records the writes to ranges that are being donated (`OpObserver`).
     fn observe_writes(&mut self) {
         let last = self.server.oplog.last().at;
-        let sends_deletes = self.plan.config.broken != Mistake::Deletes;
+        let sends_deletes = self.plan.config.broken != PlantedBug::Deletes;
+        if self.donations.is_empty() {
+            self.last_observed_position = last;
+            return;
+        }
         for at in self.last_observed_position + 1..=last {
-            if self.donations.is_empty() {
-                break;
-            }
             let Some(Op::Write(_, operation)) = self.server.oplog.get(at).map(|entry| entry.op) else {
                 continue;
             };
             let position = self.plan.position_of(operation.key);
             if operation.key < FIRST_METADATA_KEY && (sends_deletes || operation.function != Function::Delete)
             {
-                let donations = self.donations.iter_mut().filter(|donation| donation.it.contains(position));
+                let donations =
+                    self.donations.iter_mut().filter(|donation| donation.migration.contains(position));
                 donations.for_each(|donation| donation.changes.push(operation.key));
             }
         }
@@ -301,7 +298,7 @@ impl Shard {
     /// Recovers the migrations and range deletions that an earlier primary began.
     fn recover(&mut self, ctx: &mut Ctx<'_, Member>) {
         self.recover_donations(ctx);
-        self.receipt = IncomingMigration::recovered(&self.server.newest);
+        self.incoming = IncomingMigration::recovered(&self.server.newest);
         self.schedule_range_deletions(ctx);
     }
 }
@@ -361,11 +358,11 @@ impl Role<Member> for Shard {
             Timer::Member(timer) => with_member(&mut self.server, ctx, |server, ctx| {
                 netsplit_sim::Node::timer(server, timer, ctx)
             }),
-            Timer::Again(number) => self.calls.retry(number, &self.plan, ctx),
+            Timer::RetryCall(number) => self.calls.retry(number, &self.plan, ctx),
             Timer::Poll(id) => self.poll_recipient(id, ctx),
             Timer::Pull => self.fetch_from_donor(ctx),
             Timer::Orphans => self.delete_due_ranges(ctx),
-            Timer::Round | Timer::Soon | Timer::Resend(_) => {}
+            Timer::Round | Timer::ExtraRound | Timer::Resend(_) => {}
         }
         self.finish_event(ctx);
     }
@@ -406,7 +403,7 @@ impl Role<Member> for Shard {
 
     fn digest(&self) -> u64 {
         let donations =
-            self.donations.iter().map(|donation| donation.it.value() ^ donation.changes.len() as u64);
+            self.donations.iter().map(|donation| donation.migration.value() ^ donation.changes.len() as u64);
         let counts = [
             self.answered,
             self.stale,

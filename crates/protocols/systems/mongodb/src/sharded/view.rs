@@ -71,7 +71,7 @@ pub(super) fn shard(shard: &Shard, status: &NodeStatus, detail: Detail) -> NodeV
         return view;
     }
     view.caption = localized("phrase-shard", &[("shard", &(shard.set + 1))]);
-    if let Some(table) = &shard.chart {
+    if let Some(table) = &shard.cached_table {
         let shard_version = table.shard_version(shard.set);
         view.items
             .push(Item::Fact("sharded-version", format!("{}|{}", shard_version.major, shard_version.minor)));
@@ -79,23 +79,24 @@ pub(super) fn shard(shard: &Shard, status: &NodeStatus, detail: Detail) -> NodeV
     }
     for donation in &shard.donations {
         let state = match donation.phase {
-            Phase::Noting | Phase::Copying => "sharded-copying",
+            Phase::Recording | Phase::Copying => "sharded-copying",
             Phase::Finishing => "sharded-writes-wait",
-            Phase::Deciding | Phase::Moved => "sharded-all-waits",
-            Phase::Off => "sharded-gives-up",
+            Phase::Committing | Phase::Committed => "sharded-all-waits",
+            Phase::Aborted => "sharded-gives-up",
         };
         view.items.push(Item::Line(Text::new(state)));
     }
     view
 }
 
-pub(super) fn catalogue(catalogue: &ConfigServer, status: &NodeStatus, detail: Detail) -> NodeView {
-    let mut view = super::super::view::member(&catalogue.server, status, detail);
+pub(super) fn config_server(config_server: &ConfigServer, status: &NodeStatus, detail: Detail) -> NodeView {
+    let mut view = super::super::view::member(&config_server.server, status, detail);
     view.hue = 0;
     if detail > Detail::Dot {
-        let table = catalogue.routing_table();
+        let table = config_server.routing_table();
         view.items.push(Item::Fact("sharded-version", version(&table)));
-        view.items.push(Item::Strip("sharded-map", ranges(&table, &catalogue.plan, |_| false, equal_width)));
+        view.items
+            .push(Item::Strip("sharded-map", ranges(&table, &config_server.plan, |_| false, equal_width)));
     }
     view
 }
@@ -103,7 +104,9 @@ pub(super) fn catalogue(catalogue: &ConfigServer, status: &NodeStatus, detail: D
 pub(super) fn router(router: &Router, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Balancer, "role-router");
     view.mark = Mark::None;
-    if let (true, Some(table)) = (detail > Detail::Dot, &router.chart) {
+    if detail > Detail::Dot
+        && let Some(table) = &router.cached_table
+    {
         view.caption = localized("phrase-map-version", &[("version", &version(table))]);
         view.items.push(Item::Fact("sharded-version", version(table)));
         view.items.push(Item::Strip("sharded-map", ranges(table, &router.plan, |_| false, equal_width)));
@@ -145,12 +148,12 @@ fn remedy(nodes: &[(usize, &Member)], up: &[bool]) -> Option<Remedy> {
     let plan = &nodes.iter().find_map(|(_, node)| node.router())?.plan;
     let server = |node: &NodeId| match nodes.get(node.index())?.1 {
         Member::Shard(shard) => Some(&shard.server),
-        Member::Catalogue(config_server) => Some(&config_server.server),
+        Member::ConfigServer(config_server) => Some(&config_server.server),
         Member::Router(_) => None,
     };
     // Newly initiated config servers would start with the initial routing table, which is wrong once a range
     // has moved.
-    let mut tables = nodes.iter().filter_map(|(_, node)| node.shard()?.chart.as_ref());
+    let mut tables = nodes.iter().filter_map(|(_, node)| node.shard()?.cached_table.as_ref());
     let moved = tables.any(|table| table.version().major > 1);
     (0u8..).zip(&plan.sets).find_map(|(set, members)| {
         let members: Vec<_> = members.iter().filter_map(server).collect();
@@ -162,7 +165,7 @@ fn remedy(nodes: &[(usize, &Member)], up: &[bool]) -> Option<Remedy> {
 impl Overview for Member {
     fn overview(nodes: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
         let mut view = ClusterView { remedy: remedy(nodes, up), ..ClusterView::default() };
-        let config_servers = || nodes.iter().filter_map(|(_, node)| node.catalogue());
+        let config_servers = || nodes.iter().filter_map(|(_, node)| node.config_server());
         let Some(table) = committed_table(config_servers()) else { return view };
         let primaries = primaries(nodes, up);
         let Some(plan) = config_servers().next().map(|config_server| &config_server.plan) else {
@@ -181,7 +184,9 @@ impl Overview for Member {
         };
         let moving = |from: KeyPosition| {
             let donations = primaries.iter().flat_map(|(_, shard)| &shard.donations);
-            donations.into_iter().any(|donation| donation.it.from == from && donation.phase != Phase::Off)
+            donations
+                .into_iter()
+                .any(|donation| donation.migration.from == from && donation.phase != Phase::Aborted)
         };
         let width = |from: KeyPosition, to: KeyPosition| {
             let owner = primaries.iter().find(|(_, shard)| Some(shard.set) == table.owner(from));
@@ -204,7 +209,7 @@ impl Overview for Member {
     }
 
     fn find(nodes: &[(usize, &Self)], up: &[bool], key: &str) -> Option<KeyLocation> {
-        let table = committed_table(nodes.iter().filter_map(|(_, node)| node.catalogue()))?;
+        let table = committed_table(nodes.iter().filter_map(|(_, node)| node.config_server()))?;
         let plan = &nodes.iter().find_map(|(_, node)| node.router())?.plan;
         let number = names::parse_key(key);
         let position = plan.position_of(number);
@@ -217,7 +222,7 @@ impl Overview for Member {
         let donations = primaries
             .iter()
             .flat_map(|(_, shard)| &shard.donations)
-            .find(|donation| donation.it.contains(position));
+            .find(|donation| donation.migration.contains(position));
         let mut hash = Vec::new();
         if plan.config.shard_key == ShardKey::Hashed {
             let hashed =
@@ -235,7 +240,7 @@ impl Overview for Member {
             at: None,
             owner,
             replicas: members.filter(|node| Some(*node) != owner).collect(),
-            heir: donations.and_then(|donation| primary(donation.it.recipient)),
+            heir: donations.and_then(|donation| primary(donation.migration.recipient)),
             way: route,
         })
     }

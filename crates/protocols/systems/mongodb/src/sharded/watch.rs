@@ -85,7 +85,7 @@ impl Watch {
 impl<N: AsServer<Member>> watch::Watch<N> for Watch {
     fn after(&mut self, nodes: &[N], node_id: NodeId, up: &[bool]) -> Option<Violation> {
         match nodes.get(node_id.index())?.server()? {
-            Member::Catalogue(config_server) => {
+            Member::ConfigServer(config_server) => {
                 if !config_server.server.writable {
                     return None;
                 }
@@ -95,31 +95,36 @@ impl<N: AsServer<Member>> watch::Watch<N> for Watch {
                 }
                 let missing_document = self.moved_whole(&table, &primaries(nodes, up));
                 self.table = table;
-                let (node, key) =
-                    missing_document.filter(|_| !std::mem::replace(&mut self.reported_moved_whole, true))?;
+                let (node, key) = missing_document?;
+                if self.reported_moved_whole {
+                    return None;
+                }
+                self.reported_moved_whole = true;
                 let text =
                     Text::new("sharded-breach-moved").with("node", node).with("key", names::format_key(key));
                 Some(Violation::new("moved_whole", &[node.index()], text))
             }
             Member::Shard(shard) => {
                 self.ownership_changes.resize(nodes.len(), 0);
-                if let Some((from, _)) =
-                    shard.deleted_range.filter(|(from, _)| self.table.owner(*from) == Some(shard.set))
-                    && !std::mem::replace(&mut self.reported_own_stays, true)
+                // `own_stays`: a shard never deletes a range that it owns.
+                if let Some((from, _)) = shard.deleted_range
+                    && self.table.owner(from) == Some(shard.set)
+                    && !self.reported_own_stays
                 {
+                    self.reported_own_stays = true;
                     let text =
                         Text::new("sharded-breach-swept").with("node", node_id).with("from", u64::from(from));
                     return Some(Violation::new("own_stays", &[node_id.index()], text));
                 }
-                if std::mem::replace(&mut self.ownership_changes[node_id.index()], shard.ownership_changes)
-                    == shard.ownership_changes
-                {
+                if self.ownership_changes[node_id.index()] == shard.ownership_changes {
                     return None;
                 }
+                self.ownership_changes[node_id.index()] = shard.ownership_changes;
                 let (first_owner, second_owner, position) = self.one_owner(&primaries(nodes, up))?;
-                if std::mem::replace(&mut self.reported_one_owner, true) {
+                if self.reported_one_owner {
                     return None;
                 }
+                self.reported_one_owner = true;
                 let text =
                     Text::new("sharded-breach-owners").with("node", first_owner).with("other", second_owner);
                 let text = text.with("from", u64::from(position));

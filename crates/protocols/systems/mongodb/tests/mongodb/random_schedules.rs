@@ -33,9 +33,9 @@ struct Run {
     violations: Vec<&'static str>,
     /// Caches each member's replayed data by its last optime, which identifies the whole oplog.
     replayed: BTreeMap<NodeId, (Option<OpTime>, Store)>,
-    rollbacks: u64,
+    rollback_id: u64,
     rolled_back: u64,
-    lost: u64,
+    lost_writes: u64,
     term: u64,
 }
 
@@ -64,8 +64,9 @@ impl Observer<Hosted<Server>> for Run {
     fn observe(&mut self, observations: &[Observation]) -> Result<(), String> {
         for observation in observations {
             let ObservationKind::Note(text, true) = &observation.what else { continue };
-            self.rollbacks += u64::from(text.id == "mongodb-rolled-back");
-            self.lost += u64::from(["mongodb-undoes-acknowledged", "mongodb-undoes-both"].contains(&text.id));
+            self.rollback_id += u64::from(text.id == "mongodb-rolled-back");
+            self.lost_writes +=
+                u64::from(["mongodb-undoes-acknowledged", "mongodb-undoes-both"].contains(&text.id));
         }
         self.clients.record(observations);
         Ok(())
@@ -106,7 +107,7 @@ fn run_schedule(seed: u64, setup: &Setup) -> Result<Run, String> {
     if let Some(other) = members.iter().find(|server| server.newest != primary.newest) {
         return Err(format!("{:?} and {:?} differ: {states:?}", other.oplog.last(), primary.oplog.last()));
     }
-    run.rolled_back = primary.rollbacks;
+    run.rolled_back = primary.rollback_id;
     run.term = primary.term;
     let stored: BTreeSet<(u64, u64)> = primary
         .oplog
@@ -144,7 +145,7 @@ fn majority_writes_and_linearizable_reads_are_linearizable() {
                 reads += run.clients.reads;
                 writes += run.clients.acked_writes.len();
                 terms += run.term;
-                rollbacks += run.rollbacks;
+                rollbacks += run.rollback_id;
             }
             Err(error) => failures.push(format!("seed {seed}: {error}")),
         }

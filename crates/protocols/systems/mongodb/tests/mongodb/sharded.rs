@@ -118,7 +118,8 @@ fn a_jumbo_range_does_not_move() {
             engine::run_with_faults(cluster(&filled(&[("same", Value::Int(same))], 6, 1)), &[], 30 * SECOND);
         let summary = summarize(&mut sim);
         let jumbo = |table: &RoutingTable| table.0.iter().filter(|chunk| chunk.jumbo).count();
-        let tables = sim.nodes().iter().filter_map(|node| Some(node.server()?.catalogue()?.routing_table()));
+        let tables =
+            sim.nodes().iter().filter_map(|node| Some(node.server()?.config_server()?.routing_table()));
         assert!(tables.map(|table| jumbo(&table)).all(|count| count == jumbo_count));
         assert_eq!(summary.notes.iter().filter(|note| **note == "sharded-jumbo").count(), jumbo_count);
         let moves = summary.notes.iter().filter(|note| **note == "sharded-moved").count();

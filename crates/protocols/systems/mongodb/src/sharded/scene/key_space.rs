@@ -17,7 +17,6 @@ const STEP: u64 = 8;
 /// The number of routers whose cached tables are shown, if the cluster has several and the board has room.
 const ROUTER_ROWS: usize = 2;
 
-/// Builds the board.
 pub(super) fn board(snapshot: &Snapshot<'_>) -> Tracks {
     let count = snapshot.documents.len() as u64;
     let end = count.next_multiple_of(STEP).max(2 * STEP);
@@ -37,7 +36,7 @@ pub(super) fn board(snapshot: &Snapshot<'_>) -> Tracks {
             board.rows.push(table_row(
                 snapshot,
                 header,
-                router.chart.as_deref().unwrap_or(&RoutingTable::default()),
+                router.cached_table.as_deref().unwrap_or(&RoutingTable::default()),
                 end,
             ));
         }
@@ -54,7 +53,6 @@ pub(super) fn board(snapshot: &Snapshot<'_>) -> Tracks {
     board
 }
 
-/// Explains the colors and fills.
 pub(super) fn legend() -> Vec<Chip> {
     vec![
         Chip::new(text!("scene-mongodb-legend-document")).hue(1),

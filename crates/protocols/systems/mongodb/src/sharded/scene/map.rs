@@ -64,7 +64,7 @@ fn table_state(table: &RoutingTable) -> String {
 }
 
 fn router_state(snapshot: &Snapshot<'_>, router: &Router) -> Note {
-    let Some(table) = &router.chart else { return text!("scene-mongodb-no-table").into() };
+    let Some(table) = &router.cached_table else { return text!("scene-mongodb-no-table").into() };
     let version = table.version().major;
     if snapshot.is_stale(router) {
         Note::new(text!("scene-mongodb-stale-table", version = version), Tone::Warning)
@@ -94,7 +94,7 @@ fn draw_shard(
     let is_cold = snapshot.insert_shares.get(usize::from(index)) == Some(&0);
     if let Some(primary) = members.primary().filter(|_| !is_cold) {
         let uses_shard = |router: &Router| {
-            router.chart.as_ref().is_some_and(|table| table.0.iter().any(|chunk| chunk.shard == index))
+            router.cached_table.as_ref().is_some_and(|table| table.0.iter().any(|chunk| chunk.shard == index))
         };
         let routers = snapshot.routers.iter().filter(|(_, router)| uses_shard(router));
         scene.flows.extend(routers.map(|(router, _)| Flow::new(*router, primary.id.0)));

@@ -25,7 +25,6 @@ use netsplit_parts::client::Client;
 use netsplit_parts::followed_key::FollowedKey;
 use snapshot::Snapshot;
 
-/// Builds the scene.
 pub(super) fn build(
     nodes: &[(usize, &Member)],
     clients: &[(usize, &Client)],

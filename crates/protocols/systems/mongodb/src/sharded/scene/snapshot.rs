@@ -17,7 +17,6 @@ const ABORTED_FOR: Nanos = 2 * SECOND;
 /// The number of documents that count as the newest.
 pub(super) const NEWEST: usize = 50;
 
-/// One shard.
 pub(super) struct ShardSet<'a> {
     pub(super) members: Members<'a>,
     /// The member with the newest data.
@@ -35,7 +34,6 @@ impl ShardSet<'_> {
     }
 }
 
-/// How far a migration has come.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Status {
     Copying,
@@ -77,7 +75,7 @@ pub(super) struct Snapshot<'a> {
 
 impl<'a> Snapshot<'a> {
     pub(super) fn new(nodes: &[(usize, &'a Member)], context: &'a SceneContext<'a>) -> Option<Self> {
-        let all_config_servers = || nodes.iter().filter_map(|(_, node)| node.catalogue());
+        let all_config_servers = || nodes.iter().filter_map(|(_, node)| node.config_server());
         let plan = &*all_config_servers().next()?.plan;
         let shards: Option<Vec<_>> =
             (0..plan.shards() as u8).map(|set| shard_set(nodes, set, context)).collect();
@@ -147,7 +145,7 @@ impl<'a> Snapshot<'a> {
 
     /// Whether a router's cached table assigns some range to the wrong shard.
     pub(super) fn is_stale(&self, router: &Router) -> bool {
-        let Some(cached) = &router.chart else { return false };
+        let Some(cached) = &router.cached_table else { return false };
         self.table.0.iter().any(|chunk| cached.owner(chunk.from) != Some(chunk.shard))
     }
 
@@ -203,19 +201,19 @@ fn migrations(shards: &[ShardSet<'_>], context: &SceneContext<'_>) -> Vec<Migrat
     let mut found = Vec::new();
     for donor in shards.iter().map(|shard| shard.newest) {
         for donation in &donor.donations {
-            let Some(recipient) = shards.get(usize::from(donation.it.recipient)) else { continue };
+            let Some(recipient) = shards.get(usize::from(donation.migration.recipient)) else { continue };
             let is_lost =
-                recipient.newest.receipt.as_ref().is_some_and(|receipt| receipt.stage == Stage::Lost);
+                recipient.newest.incoming.as_ref().is_some_and(|receipt| receipt.stage == Stage::Abandoned);
             let status = match donation.phase {
-                Phase::Moved => continue,
-                Phase::Off => Status::Aborted,
+                Phase::Committed => continue,
+                Phase::Aborted => Status::Aborted,
                 _ if is_lost || !recipient.is_available() => Status::Interrupted,
-                Phase::Noting | Phase::Copying => Status::Copying,
-                Phase::Finishing | Phase::Deciding => Status::CriticalSection,
+                Phase::Recording | Phase::Copying => Status::Copying,
+                Phase::Finishing | Phase::Committing => Status::CriticalSection,
             };
             let receiver = recipient.members.primary().unwrap_or(recipient.members.newest);
             found.push(Migration {
-                range: donation.it,
+                range: donation.migration,
                 status,
                 endpoints: (donor.server.id.0, receiver.id.0),
             });
@@ -224,7 +222,7 @@ fn migrations(shards: &[ShardSet<'_>], context: &SceneContext<'_>) -> Vec<Migrat
     for recipient in shards.iter().map(|shard| shard.newest) {
         let is_known = |range: &Move| {
             let mut donations = shards.iter().flat_map(|shard| &shard.newest.donations);
-            donations.any(|donation| donation.it == *range)
+            donations.any(|donation| donation.migration == *range)
         };
         let unattended = unattended_migration(recipient, context);
         found.extend(unattended.filter(|migration| !is_known(&migration.range)));
@@ -236,9 +234,9 @@ fn migrations(shards: &[ShardSet<'_>], context: &SceneContext<'_>) -> Vec<Migrat
 fn unattended_migration(recipient: &Shard, context: &SceneContext<'_>) -> Option<Migration> {
     let recipient_node = recipient.server.id.0;
     let endpoints = (recipient.last_donor.0.map_or(recipient_node, |donor| donor.0), recipient_node);
-    if let Some(receipt) = &recipient.receipt {
-        let migration = Migration { range: receipt.it, status: Status::Interrupted, endpoints };
-        return (receipt.stage != Stage::Owns).then_some(migration);
+    if let Some(receipt) = &recipient.incoming {
+        let migration = Migration { range: receipt.migration, status: Status::Interrupted, endpoints };
+        return (receipt.stage != Stage::Committed).then_some(migration);
     }
     let (range, at) = recipient.last_abort.0?;
     (context.status(recipient_node).elapsed < at + ABORTED_FOR).then_some(Migration {
