@@ -31,16 +31,25 @@ impl Average {
         math::exp(-(now.saturating_sub(self.updated_at) as f64) / decay.max(1) as f64)
     }
 
-    /// Adds a sample. With `peak`, a sample above the average replaces it immediately.
-    pub(super) fn add(&mut self, latency: Nanos, now: Nanos, decay: Nanos, peak: bool) {
+    /// Blends a sample into the average. The first sample replaces it.
+    pub(super) fn add(&mut self, latency: Nanos, now: Nanos, decay: Nanos) {
         let latency = latency as f64;
-        if self.value <= 0.0 || (peak && latency > self.value) {
+        if self.value <= 0.0 {
             self.value = latency;
         } else {
             let decay_factor = self.decay_factor(now, decay);
             self.value = self.value * decay_factor + latency * (1.0 - decay_factor);
         }
         self.updated_at = now;
+    }
+
+    /// Like [`Self::add`], but a sample above the average replaces it.
+    pub(super) fn add_keeping_peak(&mut self, latency: Nanos, now: Nanos, decay: Nanos) {
+        if latency as f64 > self.value {
+            *self = Self { value: latency as f64, updated_at: now };
+        } else {
+            self.add(latency, now, decay);
+        }
     }
 
     /// The current value, which decays toward 0 while no samples arrive.

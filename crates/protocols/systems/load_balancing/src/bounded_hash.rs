@@ -11,7 +11,6 @@
 
 use netsplit_sim::declare::Settings;
 use netsplit_sim::small;
-use netsplit_sim::time::Nanos;
 use netsplit_sim::view::Text;
 
 use super::rule::{HashOn, RequestInfo, Rule, View};
@@ -45,7 +44,7 @@ parameters! {
 /// Creates the consistent hashing rule.
 pub fn make(settings: &Settings, _backends: u32) -> Box<dyn Rule> {
     let config = Config::of(settings);
-    Box::new(BoundedHash { config, ring: Vec::new(), generation: Nanos::MAX, last_pick: None })
+    Box::new(BoundedHash { config, ring: Vec::new(), generation: u64::MAX, last_pick: None })
 }
 
 /// The load bound of a backend with this `weight`, given `open` active requests overall. `total` is the sum
@@ -67,6 +66,7 @@ struct BoundedHash {
     config: Config,
     /// The virtual nodes as (position, backend), sorted by position.
     ring: Vec<(u64, u32)>,
+    /// The [`View::generation`] that the ring was built for. It starts at a value that no view has.
     generation: u64,
     last_pick: Option<LastPick>,
 }
@@ -96,17 +96,18 @@ impl Rule for BoundedHash {
         let hash = self.config.hash_on.of(request);
         let weight = |backend: u32| u64::from(view.peers[backend as usize].weight);
         let bound = |backend| {
-            bound(self.config.load_bound, view.open_in_use + 1, weight(backend), view.weight_in_use)
+            bound(self.config.load_bound, view.open_in_rotation + 1, weight(backend), view.weight_in_rotation)
         };
         let start = self.ring.partition_point(|(position, _)| *position < hash);
         let (before, after) = self.ring.split_at(start);
         let clockwise = after.iter().chain(before).map(|(_, backend)| *backend);
-        let (mut skipped, mut previous) = (0, u32::MAX);
+        let (mut skipped, mut previous) = (0, None);
         for backend in clockwise {
-            if backend == previous {
+            // Adjacent virtual nodes of one backend count as one.
+            if previous == Some(backend) {
                 continue;
             }
-            previous = backend;
+            previous = Some(backend);
             let is_within_bound =
                 self.config.load_bound == 0 || u64::from(view.open(backend)) < bound(backend);
             if is_within_bound && view.is_ready(backend) {
@@ -117,7 +118,7 @@ impl Rule for BoundedHash {
             skipped += 1;
         }
         // Every eligible backend is at its bound, so fall back to the least loaded one.
-        let pick = view.best(0, |a, b| view.lighter(a, b))?;
+        let pick = view.best(0, |a, b| view.is_less_loaded(a, b))?;
         self.last_pick = Some(LastPick { pick, skipped, bound: bound(pick) });
         Some(pick)
     }

@@ -16,14 +16,12 @@ use super::system::declare;
 use netsplit_parts::build_on_demand;
 use netsplit_parts::record::Algorithm;
 
-/// The Join-Idle-Queue algorithm.
 pub static ALGORITHM: Algorithm = Algorithm {
     id: "join_idle_queue",
     build: build_on_demand!(|setup| declare::build_with_idle_reports(setup, make)),
     ..declare::BASE
 };
 
-/// Creates the Join-Idle-Queue rule.
 pub fn make(_settings: &Settings, _backends: u32) -> Box<dyn Rule> {
     Box::new(JoinIdleQueue { idle: VecDeque::new(), last_pick: None })
 }

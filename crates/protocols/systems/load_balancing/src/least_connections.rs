@@ -22,7 +22,6 @@ use super::system::declare;
 use netsplit_parts::record::Algorithm;
 use netsplit_parts::{build_on_demand, choices, parameters};
 
-/// The least connections algorithm.
 pub static ALGORITHM: Algorithm = Algorithm {
     id: "least_connections",
     params: &declare::with::<{ Config::TABLE.len() + declare::SHARED }>(Config::TABLE),
@@ -31,7 +30,6 @@ pub static ALGORITHM: Algorithm = Algorithm {
 };
 
 parameters! {
-    /// Settings of least connections.
     pub struct Config {
         ranking: Product = Product::OPTION,
     }
@@ -49,7 +47,6 @@ choices! {
     }
 }
 
-/// Creates the least connections rule.
 pub fn make(settings: &Settings, backends: u32) -> Box<dyn Rule> {
     let ranking = match Config::of(settings).ranking {
         Product::Nginx => {
@@ -86,7 +83,7 @@ struct LastPick {
 /// Whether HAProxy ranks `a` ahead of `b`.
 fn ranks_ahead(view: &View<'_>, a: u32, b: u32) -> bool {
     let (load_a, load_b) = (u64::from(view.open(a)), u64::from(view.open(b)));
-    if view.even || load_a == 0 || load_b == 0 {
+    if view.has_equal_weights || load_a == 0 || load_b == 0 {
         return load_a < load_b;
     }
     (load_a + 1) * view.weight(b) < (load_b + 1) * view.weight(a)
@@ -105,9 +102,9 @@ impl Rule for LeastConnections {
                 pick
             }
             Ranking::Nginx { turns, tied } => {
-                let least = view.best(0, |a, b| view.lighter(a, b))?;
+                let least = view.best(0, |a, b| view.is_less_loaded(a, b))?;
                 tied.clear();
-                tied.extend(view.ready.iter().copied().filter(|index| !view.lighter(least, *index)));
+                tied.extend(view.ready.iter().copied().filter(|index| !view.is_less_loaded(least, *index)));
                 if tied.len() == 1 { least } else { turns.pick(request, &View { ready: tied, ..*view })? }
             }
             Ranking::Envoy(schedule) => schedule.pick(request, view)?,
@@ -159,7 +156,7 @@ impl Schedule {
     }
 
     fn pick(&mut self, request: &RequestInfo, view: &View<'_>) -> Option<u32> {
-        if view.even {
+        if view.has_equal_weights {
             let drawn = |number| view.any(draw::keyed(request.word, number));
             let (first, second) = (drawn(0)?, drawn(1)?);
             return Some(if view.open(second) < view.open(first) { second } else { first });

@@ -15,7 +15,6 @@ use super::system::declare;
 use netsplit_parts::build_on_demand;
 use netsplit_parts::record::Algorithm;
 
-/// The least response time algorithm.
 pub static ALGORITHM: Algorithm = Algorithm {
     id: "least_response_time",
     params: &declare::with::<{ Config::TABLE.len() + declare::SHARED }>(Config::TABLE),
@@ -23,7 +22,6 @@ pub static ALGORITHM: Algorithm = Algorithm {
     ..declare::BASE
 };
 
-/// Creates the least response time rule.
 pub fn make(settings: &Settings, backends: u32) -> Box<dyn Rule> {
     let times = vec![Average::default(); backends as usize];
     Box::new(LeastResponseTime { times, decay: Config::of(settings).ewma_decay, turn: 0, last_pick: None })
@@ -66,7 +64,7 @@ impl Rule for LeastResponseTime {
         Some(pick)
     }
     fn answered(&mut self, backend: u32, latency: Nanos, now: Nanos) {
-        self.times[backend as usize].add(latency, now, self.decay, false);
+        self.times[backend as usize].add(latency, now, self.decay);
     }
     fn why(&self, view: &View<'_>) -> Option<Text> {
         let LastPick { pick, score, candidates } = self.last_pick?;

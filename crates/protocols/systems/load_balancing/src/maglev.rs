@@ -5,7 +5,6 @@
 use std::sync::Arc;
 
 use netsplit_sim::declare::Settings;
-use netsplit_sim::time::Nanos;
 use netsplit_sim::view::Text;
 
 use super::rule::{HashOn, RequestInfo, Rule, View};
@@ -14,7 +13,6 @@ use netsplit_parts::maglev;
 use netsplit_parts::record::Algorithm;
 use netsplit_parts::{build_on_demand, choices, parameters};
 
-/// The Maglev hashing algorithm.
 pub static ALGORITHM: Algorithm = Algorithm {
     id: "maglev",
     params: &declare::with::<{ Config::TABLE.len() + declare::SHARED }>(Config::TABLE),
@@ -44,7 +42,6 @@ choices! {
     }
 }
 
-/// Creates the Maglev rule.
 pub fn make(settings: &Settings, _backends: u32) -> Box<dyn Rule> {
     let Config { hash_on, table_size } = Config::of(settings);
     let size = match table_size {
@@ -52,7 +49,7 @@ pub fn make(settings: &Settings, _backends: u32) -> Box<dyn Rule> {
         Size::Middle => 2039,
         Size::Small => 251,
     };
-    Box::new(Maglev { size, hash_on, table: Arc::default(), generation: Nanos::MAX, last_pick: None })
+    Box::new(Maglev { size, hash_on, table: Arc::default(), generation: u64::MAX, last_pick: None })
 }
 
 #[derive(Clone, Debug)]
@@ -60,6 +57,7 @@ struct Maglev {
     size: u32,
     hash_on: HashOn,
     table: Arc<Vec<u32>>,
+    /// The [`View::generation`] that the table was built for. It starts at a value that no view has.
     generation: u64,
     /// The last backend picked, and the table index that the request hashed to.
     last_pick: Option<(u32, u32)>,

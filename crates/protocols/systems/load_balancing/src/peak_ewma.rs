@@ -16,7 +16,6 @@ use super::two_choices;
 use netsplit_parts::build_on_demand;
 use netsplit_parts::record::Algorithm;
 
-/// The Peak EWMA algorithm.
 pub static ALGORITHM: Algorithm = Algorithm {
     id: "peak_ewma",
     params: &declare::with::<{ Config::TABLE.len() + declare::SHARED }>(Config::TABLE),
@@ -27,7 +26,6 @@ pub static ALGORITHM: Algorithm = Algorithm {
 /// Finagle's penalty in nanoseconds: the cost of a busy backend that has never responded.
 const PENALTY: f64 = (i64::MAX >> 16) as f64;
 
-/// Creates the Peak EWMA rule.
 pub fn make(settings: &Settings, backends: u32) -> Box<dyn Rule> {
     let times = vec![Average::default(); backends as usize];
     Box::new(PeakEwma { times, decay: Config::of(settings).ewma_decay, drawn: Vec::new(), last_pick: None })
@@ -59,7 +57,7 @@ impl Rule for PeakEwma {
     }
 
     fn pick(&mut self, request: &RequestInfo, view: &View<'_>) -> Option<u32> {
-        two_choices::distinct(request.word, view.ready.len() as u32, 2, &mut self.drawn);
+        two_choices::sample_distinct(request.word, view.ready.len() as u32, 2, &mut self.drawn);
         let first = view.ready[*self.drawn.first()? as usize];
         let second = self.drawn.get(1).map_or(first, |place| view.ready[*place as usize]);
         let (a, b) = (self.cost(first, view), self.cost(second, view));
@@ -67,7 +65,7 @@ impl Rule for PeakEwma {
         Some(if b < a { second } else { first })
     }
     fn answered(&mut self, backend: u32, latency: Nanos, now: Nanos) {
-        self.times[backend as usize].add(latency, now, self.decay, true);
+        self.times[backend as usize].add_keeping_peak(latency, now, self.decay);
     }
     fn why(&self, view: &View<'_>) -> Option<Text> {
         let [(first, a), (second, b)] = self.last_pick?;

@@ -9,14 +9,12 @@ use super::system::declare;
 use netsplit_parts::build_on_demand;
 use netsplit_parts::record::Algorithm;
 
-/// The round robin algorithm.
 pub static ALGORITHM: Algorithm = Algorithm {
     id: "round_robin",
     build: build_on_demand!(|setup| declare::build(setup, make)),
     ..declare::BASE
 };
 
-/// Creates the round robin rule.
 pub fn make(_settings: &Settings, _backends: u32) -> Box<dyn Rule> {
     Box::new(RoundRobin { turn: 0, last_pick: None })
 }

@@ -1,5 +1,8 @@
 //! The interface of a balancing rule, which picks a backend for a request using only its own balancer's
 //! state.
+//!
+//! A backend is *in rotation* if it is registered and no health check excludes it. It is *eligible* (`ready`) for a request if it
+//! is also below its connection limit. Active requests are called *open*.
 
 use std::fmt::Debug;
 
@@ -35,7 +38,6 @@ choices! {
 }
 
 impl HashOn {
-    /// Returns the hash of the selected property.
     pub fn of(self, request: &RequestInfo) -> u64 {
         match self {
             Self::Key => request.key,
@@ -53,6 +55,7 @@ impl HashOn {
 #[derive(Clone, Copy, Debug)]
 pub struct View<'a> {
     pub(super) peers: &'a [Peer],
+    /// The active requests at each backend, across all balancers.
     pub(super) load: &'a [u32],
     /// The indexes of the backends in rotation, in ascending order: members that no health check excludes.
     pub usable: &'a [u32],
@@ -61,13 +64,15 @@ pub struct View<'a> {
     /// The backends eligible for this request: in rotation, below their connection limit, and not yet tried.
     pub ready: &'a [u32],
     /// The total number of active requests at the backends in rotation.
-    pub open_in_use: u64,
+    pub open_in_rotation: u64,
     /// The total weight of the backends in rotation.
-    pub weight_in_use: u64,
+    pub weight_in_rotation: u64,
     /// Whether all backends in rotation have the same weight and slow start is off.
-    pub(super) even: bool,
-    /// The slow start window (0 for none), and the initial percentage of a backend's weight.
-    pub(super) slow_start: (Nanos, u32),
+    pub(super) has_equal_weights: bool,
+    /// The slow start window (0 for none).
+    pub(super) slow_start: Nanos,
+    /// The percentage of its weight that a backend has when its slow start begins.
+    pub(super) slow_start_percent: u32,
     /// The elapsed time on the balancer's clock.
     pub now: Nanos,
     /// The node id of the first backend.
@@ -84,20 +89,24 @@ impl View<'_> {
     pub fn weight(&self, backend: u32) -> u64 {
         let peer = &self.peers[backend as usize];
         let full = u64::from(peer.weight) * 1000;
-        let (length, min_percent) = self.slow_start;
-        let since = self.now.saturating_sub(peer.since);
-        if length == 0 || peer.since == Nanos::MAX || since >= length {
+        let elapsed = self.now.saturating_sub(peer.entered_rotation_at);
+        let is_initial_member = peer.entered_rotation_at == Nanos::MAX;
+        if self.slow_start == 0 || is_initial_member || elapsed >= self.slow_start {
             return full.max(1);
         }
         // Envoy's slow start with an aggression of 1: a linear ramp with a minimum weight.
-        let share = (u128::from(since) * 1000 / u128::from(length)) as u64;
-        (full * share.max(u64::from(min_percent) * 10) / 1000).max(1)
+        let permille = (u128::from(elapsed) * 1000 / u128::from(self.slow_start)) as u64;
+        (full * permille.max(u64::from(self.slow_start_percent) * 10) / 1000).max(1)
     }
 
     /// Whether `a` has fewer active requests per unit of weight than `b`.
-    pub fn lighter(&self, a: u32, b: u32) -> bool {
+    pub fn is_less_loaded(&self, a: u32, b: u32) -> bool {
         let load = |backend| u64::from(self.open(backend));
-        if self.even { load(a) < load(b) } else { load(a) * self.weight(b) < load(b) * self.weight(a) }
+        if self.has_equal_weights {
+            load(a) < load(b)
+        } else {
+            load(a) * self.weight(b) < load(b) * self.weight(a)
+        }
     }
 
     /// Whether this backend is eligible for the request.
@@ -156,7 +165,6 @@ pub trait Rule: Debug {
     fn why(&self, view: &View<'_>) -> Option<Text>;
     /// Hashes the rule's state.
     fn digest(&self) -> u64;
-    /// Clones the rule into a box.
     fn boxed(&self) -> Box<dyn Rule>;
 }
 
@@ -168,6 +176,18 @@ impl Clone for Box<dyn Rule> {
 
 /// A constructor that takes the settings and the number of backends.
 pub type Make = fn(&Settings, u32) -> Box<dyn Rule>;
+
+/// Lays the weights end to end, and returns the position of the one that covers `offset`.
+pub(crate) fn weighted_position(weights: &mut dyn Iterator<Item = u64>, offset: u64) -> Option<usize> {
+    let mut end = 0;
+    for (position, weight) in weights.enumerate() {
+        end += weight;
+        if offset < end {
+            return Some(position);
+        }
+    }
+    None
+}
 
 /// Returns `<`, `>` or `=`, depending on how `a` compares with `b`.
 pub fn sign<T: PartialOrd>(a: T, b: T) -> &'static str {

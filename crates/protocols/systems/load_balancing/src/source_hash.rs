@@ -13,7 +13,6 @@ use super::system::declare;
 use netsplit_parts::build_on_demand;
 use netsplit_parts::record::Algorithm;
 
-/// The source hashing algorithm.
 pub static ALGORITHM: Algorithm = Algorithm {
     id: "source_hash",
     start: declare::CLIENT_HASHED_START,
@@ -21,7 +20,6 @@ pub static ALGORITHM: Algorithm = Algorithm {
     ..declare::BASE
 };
 
-/// Creates the source hashing rule.
 pub fn make(_settings: &Settings, _backends: u32) -> Box<dyn Rule> {
     Box::new(SourceHash { last_pick: None })
 }
@@ -36,12 +34,7 @@ struct SourceHash {
 fn position_of(hash: u64, view: &View<'_>) -> Option<usize> {
     // Use the full weights, because the changing weights of a slow start would keep moving clients.
     let weight = |index: &u32| u64::from(view.peers[*index as usize].weight);
-    let mut remaining = hash % view.weight_in_use.max(1);
-    view.usable.iter().position(|index| {
-        let is_hit = remaining < weight(index);
-        remaining = remaining.saturating_sub(weight(index));
-        is_hit
-    })
+    crate::rule::weighted_position(&mut view.usable.iter().map(weight), hash % view.weight_in_rotation.max(1))
 }
 
 impl Rule for SourceHash {

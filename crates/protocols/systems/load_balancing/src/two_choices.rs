@@ -18,7 +18,6 @@ use netsplit_parts::declare::count;
 use netsplit_parts::parameters;
 use netsplit_parts::record::Algorithm;
 
-/// The power of two choices algorithm.
 pub static ALGORITHM: Algorithm = Algorithm {
     id: "two_choices",
     params: &declare::with::<{ Config::TABLE.len() + declare::SHARED }>(Config::TABLE),
@@ -33,17 +32,15 @@ parameters! {
     }
 }
 
-/// The maximum number of choices.
 pub(super) const MAX_CHOICES: usize = 16;
 
-/// Creates the power of two choices rule.
 pub fn make(settings: &Settings, _backends: u32) -> Box<dyn Rule> {
     Box::new(Choices { choices: Config::of(settings).choices, drawn: Vec::new(), last_pick: None })
 }
 
 /// Samples `count` (at most [`MAX_CHOICES`]) distinct indexes below `len` uniformly, using the random draw
 /// `random`.
-pub(super) fn distinct(random: u64, len: u32, count: u32, into: &mut Vec<u32>) {
+pub(super) fn sample_distinct(random: u64, len: u32, count: u32, into: &mut Vec<u32>) {
     into.clear();
     for i in 0..count.min(len) {
         // Draw among the remaining indexes, then skip over those already taken.
@@ -66,15 +63,10 @@ fn by_weight(random: u64, view: &View<'_>, count: u32, into: &mut Vec<u32>) {
     into.clear();
     for number in 0..count.min(view.ready.len() as u32) {
         let remaining = || (0u32..).zip(view.ready).filter(|(index, _)| !into.contains(index));
-        let total = remaining().map(|(_, backend)| view.weight(*backend)).sum();
-        let mut offset = scale_draw(draw::keyed(random, u64::from(number)), total);
-        let drawn = remaining().find(|(_, backend)| {
-            let weight = view.weight(**backend);
-            let is_hit = offset < weight;
-            offset = offset.saturating_sub(weight);
-            is_hit
-        });
-        let Some((index, _)) = drawn else { return };
+        let weights = || remaining().map(|(_, backend)| view.weight(*backend));
+        let offset = scale_draw(draw::keyed(random, u64::from(number)), weights().sum());
+        let Some(position) = crate::rule::weighted_position(&mut weights(), offset) else { return };
+        let Some((index, _)) = remaining().nth(position) else { return };
         into.push(index);
     }
 }
@@ -107,14 +99,14 @@ impl Rule for Choices {
     }
 
     fn pick(&mut self, request: &RequestInfo, view: &View<'_>) -> Option<u32> {
-        if view.even {
-            distinct(request.word, view.ready.len() as u32, self.choices, &mut self.drawn);
+        if view.has_equal_weights {
+            sample_distinct(request.word, view.ready.len() as u32, self.choices, &mut self.drawn);
         } else {
             by_weight(request.word, view, self.choices, &mut self.drawn);
         }
         self.drawn.iter_mut().for_each(|index| *index = view.ready[*index as usize]);
         let sampled = self.drawn.iter().copied();
-        let pick = sampled.reduce(|best, next| if view.lighter(next, best) { next } else { best })?;
+        let pick = sampled.reduce(|best, next| if view.is_less_loaded(next, best) { next } else { best })?;
         let picked_first = self.drawn[0] == pick;
         let other = match self.drawn.as_slice() {
             [first, second] => Some(if picked_first { *second } else { *first }),
@@ -163,7 +155,7 @@ mod tests {
         let mut counts = [[0u32; 5]; 5];
         let mut drawn = Vec::new();
         for n in 0..200_000 {
-            distinct(draw::keyed(3, n), 5, 2, &mut drawn);
+            sample_distinct(draw::keyed(3, n), 5, 2, &mut drawn);
             counts[drawn[0] as usize][drawn[1] as usize] += 1;
         }
         for (a, row) in counts.iter().enumerate() {

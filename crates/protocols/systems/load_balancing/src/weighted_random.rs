@@ -10,14 +10,12 @@ use super::system::declare;
 use netsplit_parts::build_on_demand;
 use netsplit_parts::record::Algorithm;
 
-/// The weighted random algorithm.
 pub static ALGORITHM: Algorithm = Algorithm {
     id: "weighted_random",
     build: build_on_demand!(|setup| declare::build(setup, make)),
     ..declare::BASE
 };
 
-/// Creates the weighted random rule.
 pub fn make(_settings: &Settings, _backends: u32) -> Box<dyn Rule> {
     Box::new(WeightedRandom { last_pick: None })
 }
@@ -39,14 +37,10 @@ impl Rule for WeightedRandom {
     }
 
     fn pick(&mut self, request: &RequestInfo, view: &View<'_>) -> Option<u32> {
-        let total: u64 = view.ready.iter().map(|index| view.weight(*index)).sum();
-        let mut remaining = scale_draw(request.word, total);
-        let pick = *view.ready.iter().find(|index| {
-            let weight = view.weight(**index);
-            let is_hit = remaining < weight;
-            remaining = remaining.saturating_sub(weight);
-            is_hit
-        })?;
+        let weights = || view.ready.iter().map(|backend| view.weight(*backend));
+        let total: u64 = weights().sum();
+        let pick =
+            view.ready[crate::rule::weighted_position(&mut weights(), scale_draw(request.word, total))?];
         self.last_pick = Some((pick, (view.weight(pick) * 1000 / total.max(1)) as u32));
         Some(pick)
     }

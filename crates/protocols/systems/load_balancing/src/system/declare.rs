@@ -18,21 +18,16 @@ use netsplit_parts::build_on_demand;
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Invariant, LOAD_BALANCING, Setup, Start, Uses};
 
-/// Role of balancers.
+// Indexes into `BASE.roles`.
 pub(super) const BALANCER: u8 = 0;
-/// Role of backends.
 pub(super) const BACKEND: u8 = 1;
-/// Role of clients.
 pub(super) const CLIENT: u8 = 2;
-/// Role of routers.
 pub(super) const ROUTER: u8 = 3;
-/// Role of the database.
 pub(super) const DATABASE: u8 = 4;
 
 /// The id of the promise that a failing backend is taken out of rotation, and of its invariant.
 pub(super) const SURVIVES_BACKEND_FAILURE: &str = "survives_backend_failure";
 
-/// Builds a run with this rule.
 pub fn build(setup: &Setup, rule: Make) -> Box<dyn Simulation> {
     Box::new(cluster(setup, rule))
 }
@@ -102,8 +97,10 @@ pub(crate) const CLIENT_HASHED_START: Start =
 fn warnings(setup: &Setup) -> Vec<Text> {
     let (limit, parts) =
         (BalancerSettings::of(&setup.settings).max_open, TierSettings::of(&setup.settings).fan_out);
-    let warning = || Text::new("lb-warning-fan-out").with("limit", limit).with("parts", parts);
-    (1..parts).contains(&limit).then(warning).into_iter().collect()
+    if limit == 0 || limit >= parts {
+        return Vec::new();
+    }
+    vec![Text::new("lb-warning-fan-out").with("limit", limit).with("parts", parts)]
 }
 
 /// How long health checks can keep a backend out of rotation after it has recovered.
@@ -112,7 +109,7 @@ pub(crate) fn readmission_time(settings: &Settings) -> Nanos {
     let active = balancing.check_interval.saturating_mul(u64::from(balancing.check_rise) + 1);
     let passive = if balancing.max_fails > 0 { balancing.fail_timeout } else { 0 };
     // Each ejection of a backend lasts longer than the one before.
-    let ejection = if detects_outliers(&balancing) {
+    let ejection = if balancing.detects_outliers() {
         balancing.outlier_ejection.max(MAX_EJECTION_TIME) + balancing.outlier_interval
     } else {
         0
@@ -120,13 +117,9 @@ pub(crate) fn readmission_time(settings: &Settings) -> Nanos {
     active.max(passive).max(ejection)
 }
 
-fn detects_outliers(settings: &BalancerSettings) -> bool {
-    settings.outlier_errors > 0 || settings.outlier_success > 0
-}
-
 /// Whether a few errors can take every backend out of rotation for longer than a brief outage.
 fn can_eject_all(settings: &BalancerSettings) -> bool {
-    let by_outliers = detects_outliers(settings) && settings.outlier_max_percent == 100;
+    let by_outliers = settings.detects_outliers() && settings.outlier_max_percent == 100;
     let by_failures = settings.max_fails > 0 && settings.fail_timeout > 10 * SECOND;
     settings.panic_threshold == 0 && (by_outliers || by_failures)
 }

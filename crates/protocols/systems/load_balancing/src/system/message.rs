@@ -25,10 +25,9 @@ pub(super) const THROTTLED: Answer = Answer::Ok(Some(429));
 pub struct Work {
     /// The sender's id for this request.
     pub ticket: u64,
-    /// The client's request.
     pub request: Request,
     /// The remaining timeout in nanoseconds, or 0 if no deadline is propagated.
-    pub patience: Nanos,
+    pub timeout: Nanos,
     /// The backend and ticket of the other copy of a tied request.
     pub twin: Option<(NodeId, u64)>,
 }
@@ -39,7 +38,7 @@ impl Work {
         let operation = Operation { number, function: Function::Call, key: 0, value: 0, expected: 0 };
         let client = NodeId(u32::MAX);
         let request = Request { client, operation, attempt: 0, work: random, session: 0, patience: 0 };
-        Self { ticket: number, request, patience: 0, twin: None }
+        Self { ticket: number, request, timeout: 0, twin: None }
     }
 }
 
@@ -76,7 +75,6 @@ const REQUESTS: &[MessageKind] = &[
     message_kind("Reply", Role::Client, Shape::HollowCircle),
 ];
 
-/// All messages of this pattern.
 pub const MESSAGES: &[MessageKind] =
     &concat_kinds::<{ REQUESTS.len() + Hop::KINDS.len() }>(&[REQUESTS, Hop::KINDS]);
 
@@ -101,7 +99,7 @@ impl Message for Hop {
             Self::Forward(work) => {
                 let twin = work.twin.map_or(0, |(node, ticket)| ticket ^ u64::from(node.0 + 1) << 40);
                 let request = ClientMessage::Request(work.request).digest();
-                digest::of(&[tag, work.ticket, work.patience, twin, request])
+                digest::of(&[tag, work.ticket, work.timeout, twin, request])
             }
             Self::Response(ticket, answer) => {
                 let answer = match answer {

@@ -25,7 +25,6 @@ const fn percent(default: u64) -> Parameter<u32> {
 }
 
 parameters! {
-    /// The settings of a backend.
     pub struct BackendSettings {
         service: Distribution = distribution(DefaultDistribution::Exponential(100 * MILLISECOND), HOUR),
         workers: u32 = count(1, 1, 10_000),
@@ -198,9 +197,7 @@ choices! {
 }
 
 choices! {
-    /// A planted bug.
     pub enum PlantedBug {
-        /// No bug.
         Nothing = "none",
         /// The balancer still picks backends that a health check excludes.
         LeftOutChosen = "left_out_chosen",
@@ -210,6 +207,17 @@ choices! {
         CountedTwice = "counted_twice",
         /// The losing copy of a hedged request is never canceled.
         LoserRuns = "loser_runs",
+    }
+}
+
+impl BalancerSettings {
+    pub(super) fn detects_outliers(&self) -> bool {
+        self.outlier_errors > 0 || self.outlier_success > 0
+    }
+
+    /// Whether the outcomes of ordinary requests can take a backend out of rotation.
+    pub(super) fn watches_requests(&self) -> bool {
+        self.max_fails > 0 || self.detects_outliers()
     }
 }
 

@@ -24,7 +24,6 @@ use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
 use netsplit_parts::maglev;
 
-/// The size of a router's Maglev table.
 const MAGLEV_TABLE_SIZE: u32 = 65_537;
 /// The number of unanswered probes at which a balancer is removed. It includes the probe just sent, so 3
 /// means two consecutive misses.
@@ -41,14 +40,12 @@ pub struct RouterConfig {
     pub(super) first_client: u32,
 }
 
-/// A router's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RouterTimer {
     /// It is time to probe the balancers.
     Check,
 }
 
-/// A router.
 #[derive(Clone, Debug)]
 pub struct Router {
     pub(super) config: Arc<RouterConfig>,
@@ -81,6 +78,7 @@ impl Router {
         router
     }
 
+    /// Recomputes the live balancers, and returns whether they changed.
     fn refresh(&mut self) -> bool {
         let up = |index: &u32| self.missed[*index as usize] < MAX_MISSED_PROBES;
         let live: Vec<u32> = (0..self.missed.len() as u32).filter(up).collect();
@@ -99,7 +97,6 @@ impl Router {
         true
     }
 
-    /// The balancer of a flow.
     pub(super) fn balancer(&self, flow: u64) -> Option<u32> {
         if self.config.maglev {
             return self.table.get((flow % u64::from(MAGLEV_TABLE_SIZE)) as usize).copied();
@@ -108,7 +105,7 @@ impl Router {
         (count > 0).then(|| self.live[(flow % count) as usize])
     }
 
-    fn changed(&mut self, ctx: &mut Ctx<'_, Tier>) {
+    fn refresh_and_report(&mut self, ctx: &mut Ctx<'_, Tier>) {
         let before = self.moved;
         if self.refresh() {
             let (live, moved) = (self.live.len() as u64, self.moved - before);
@@ -148,7 +145,7 @@ impl Role<Tier> for Router {
                     && number == self.probes
                 {
                     self.missed[index] = 0;
-                    self.changed(ctx);
+                    self.refresh_and_report(ctx);
                 }
             }
             _ => {}
@@ -159,13 +156,13 @@ impl Role<Tier> for Router {
         self.probes += 1;
         let probe = Envelope::Server(Hop::Probe(self.probes, Check::Shallow, 0));
         ctx.send_all(self.config.balancers.iter().copied(), &probe);
-        self.changed(ctx);
+        self.refresh_and_report(ctx);
         ctx.set_timer(self.config.check, TierTimer::Router(RouterTimer::Check));
     }
     fn connection_lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Tier>) {
         if let Some(index) = self.config.balancers.iter().position(|balancer| *balancer == peer) {
             self.missed[index] = MAX_MISSED_PROBES;
-            self.changed(ctx);
+            self.refresh_and_report(ctx);
         }
     }
     fn digest(&self) -> u64 {

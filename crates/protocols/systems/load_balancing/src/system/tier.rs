@@ -31,11 +31,8 @@ roles! {
 /// A timer of any server.
 #[derive(Clone, Copy, Debug)]
 pub enum TierTimer {
-    /// A balancer's timer.
     Balancer(BalancerTimer),
-    /// A backend's timer.
     Backend(BackendTimer),
-    /// A router's timer.
     Router(RouterTimer),
 }
 

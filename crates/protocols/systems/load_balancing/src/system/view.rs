@@ -6,7 +6,6 @@ use netsplit_sim::view::{Body, Detail, Item, NodeView, Text};
 use super::backend::{Backend, Stage};
 use super::router::{MAX_MISSED_PROBES, Router};
 
-/// Builds a backend's node view.
 pub(super) fn backend(backend: &Backend, status: &NodeStatus, detail: Detail) -> NodeView {
     let role = if backend.config.is_database { "role-database" } else { "role-backend" };
     let mut view = NodeView::new(Body::Backend, role);
@@ -34,7 +33,6 @@ pub(super) fn backend(backend: &Backend, status: &NodeStatus, detail: Detail) ->
     view
 }
 
-/// Builds a router's node view.
 pub(super) fn router(router: &Router, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Balancer, "role-front-router");
     if detail >= Detail::Card {

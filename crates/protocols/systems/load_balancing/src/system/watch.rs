@@ -30,11 +30,10 @@ impl Watch {
             self.rotation_versions.resize(node_id.index() + 1, 0);
         }
         let version = balancer.rotation_version()?;
-        if self.reported_left_out
-            || std::mem::replace(&mut self.rotation_versions[node_id.index()], version) == version
-        {
+        if self.reported_left_out || self.rotation_versions[node_id.index()] == version {
             return None;
         }
+        self.rotation_versions[node_id.index()] = version;
         let backend = balancer.node(balancer.excluded_in_rotation()?);
         self.reported_left_out = true;
         let text = Text::new("breach-lb-left-out").with("node", node_id).with("backend", backend);
@@ -46,7 +45,9 @@ impl Watch {
         if self.reported_missed_ejection {
             return None;
         }
-        balancer.missed_ejection(node_id).inspect(|_| self.reported_missed_ejection = true)
+        let violation = balancer.missed_ejection(node_id)?;
+        self.reported_missed_ejection = true;
+        Some(violation)
     }
 
     /// `open_counted`: a balancer's active request count for a backend equals its attempts in flight there.

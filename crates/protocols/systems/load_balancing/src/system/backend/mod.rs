@@ -1,6 +1,9 @@
 //! A backend serves requests, either one per worker or by processor sharing, and rejects them when its queue
 //! is full. It queries the database if there is one, and can be set to start returning errors. The database
 //! is itself modeled as a backend with no dependency.
+//!
+//! A *job* is a request at this backend, and its *ticket* is the sender's id for it. A *tied* request is sent to two backends, and
+//! the first to start its copy cancels the other (its *twin*).
 
 mod jobs;
 
@@ -38,7 +41,6 @@ const MAX_EARLY_CANCELS: usize = 64;
 /// How often a backend that was added or drained repeats its registration, so that a restarted balancer learns of it.
 const REGISTRATION_INTERVAL: Nanos = 5 * SECOND;
 
-/// A backend's configuration.
 #[derive(Debug)]
 pub struct BackendConfig {
     pub(super) settings: BackendSettings,
@@ -59,7 +61,6 @@ impl BackendConfig {
     }
 }
 
-/// A backend's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BackendTimer {
     /// The backend starts returning errors.
@@ -119,6 +120,7 @@ pub struct Backend {
     queue: VecDeque<Job>,
     pub(super) running: Slab<Running>,
     serial: u64,
+    /// The balancer and ticket of each tied copy that was canceled before it arrived.
     early_cancels: VecDeque<(NodeId, u64)>,
     pub(super) failing: bool,
     pub(super) draining: bool,
@@ -147,7 +149,6 @@ impl Backend {
         }
     }
 
-    /// Whether it is the shared database.
     pub fn is_database(&self) -> bool {
         self.config.is_database
     }
@@ -222,8 +223,8 @@ impl Backend {
             ctx.send(from, Envelope::Server(Hop::Response(work.ticket, None)));
             return;
         }
-        let has_deadline = self.config.settings.abandoned == Abandoned::Deadline && work.patience > 0;
-        let expires = if has_deadline { now.saturating_add(work.patience) } else { Nanos::MAX };
+        let has_deadline = self.config.settings.abandoned == Abandoned::Deadline && work.timeout > 0;
+        let expires = if has_deadline { now.saturating_add(work.timeout) } else { Nanos::MAX };
         let job = Job { from, work, arrived: now, expires, is_probe };
         let (workers, limit) = (self.config.settings.workers, self.config.settings.queue_limit);
         let is_full = if self.config.sharing() {
@@ -321,7 +322,7 @@ impl Backend {
                 let job = &running.job;
                 let remaining = job.expires.saturating_sub(ctx.elapsed());
                 let timeout = if job.expires == Nanos::MAX { 0 } else { remaining.max(1) };
-                let work = Work { ticket: number, request: job.work.request, patience: timeout, twin: None };
+                let work = Work { ticket: number, request: job.work.request, timeout, twin: None };
                 ctx.send(database, Envelope::Server(Hop::Forward(work)));
             }
             _ => {
@@ -336,7 +337,6 @@ impl Backend {
         }
     }
 
-    /// Handles the database's response.
     fn handle_database_response(&mut self, number: u64, answer: Answer, ctx: &mut Ctx<'_, Tier>) {
         if matches!(self.running.get(number), Some(Running { stage: Stage::AwaitingDependency, .. })) {
             // The balancer sees any database failure as an error from the backend.
@@ -491,19 +491,20 @@ impl Role<Tier> for Backend {
             }
             return true;
         }
-        let is_target = action.id == "decommission" && action.node == Some(ctx.me()) && !self.draining;
-        let is_target = is_target && !self.config.is_database;
-        if is_target {
-            self.draining = true;
-            if self.config.registers {
-                self.register(ctx);
-            } else {
-                self.keep_registered(ctx);
-            }
-            let me = ctx.me();
-            ctx.notable(|| Text::new("lb-drains").with("node", me));
+        let is_target = action.id == "decommission" && action.node == Some(ctx.me());
+        if !is_target || self.draining || self.config.is_database {
+            return false;
         }
-        is_target
+        self.draining = true;
+        // A backend that was added later already has a renewal timer.
+        if self.config.registers {
+            self.register(ctx);
+        } else {
+            self.keep_registered(ctx);
+        }
+        let me = ctx.me();
+        ctx.notable(|| Text::new("lb-drains").with("node", me));
+        true
     }
     fn digest(&self) -> u64 {
         let flags = u64::from(self.failing) << 1 | u64::from(self.draining);

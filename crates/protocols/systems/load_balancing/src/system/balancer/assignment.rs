@@ -7,7 +7,6 @@ use crate::rule::{Rule, View};
 /// A balancer with more clients than this does not record their backends.
 pub(in crate::system) const MAX_ASSIGNED_CLIENTS: usize = 48;
 
-/// One client's backend.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::system) struct ClientBackend {
     pub current: u32,
@@ -33,10 +32,11 @@ impl Assignment {
     /// Records where the rule maps each client's hash, if the rotation has changed. Call it after a pick, which is when a rule
     /// rebuilds its table.
     pub(super) fn update(&mut self, rule: &dyn Rule, view: &View<'_>, hashes: &[u64]) {
-        if std::mem::replace(&mut self.generation, view.generation) == view.generation
-            || !rule.hashes_clients()
-            || hashes.len() > MAX_ASSIGNED_CLIENTS
-        {
+        if self.generation == view.generation {
+            return;
+        }
+        self.generation = view.generation;
+        if !rule.hashes_clients() || hashes.len() > MAX_ASSIGNED_CLIENTS {
             return;
         }
         let before = std::mem::take(&mut self.clients);

@@ -22,17 +22,13 @@ const BACKOFF: Purpose = Purpose::named("balancer.backoff");
 const REPEATABLE: Purpose = Purpose::named("balancer.repeatable");
 
 impl Balancer {
-    /// Starts an attempt at `backend`. `is_copy` marks a hedged or tied copy.
-    pub(super) fn start_attempt(
-        &mut self,
-        number: u64,
-        backend: u32,
-        is_copy: bool,
-        ctx: &mut Ctx<'_, Tier>,
-    ) {
+    /// Starts an attempt at `backend`. It is a hedged or tied copy if the call has another attempt in flight.
+    pub(super) fn start_attempt(&mut self, number: u64, backend: u32, ctx: &mut Ctx<'_, Tier>) {
         let now = ctx.elapsed();
         let Some(call) = self.calls.get_mut(number) else { return };
         let ticket = number << ATTEMPT_BITS | u64::from(call.tries & 0xff);
+        let is_copy = call.in_flight().next().is_some();
+        // The handshake is simulated only if there is a connect timeout.
         let connects = self.config.settings.connect_timeout > 0;
         let attempt = Attempt { ticket, backend, began: now, sent: !connects, syn_timer: None };
         let Some(free) = call.in_flight.iter_mut().find(|attempt| attempt.is_none()) else { return };
@@ -76,21 +72,21 @@ impl Balancer {
     ) {
         let now = ctx.elapsed();
         // Tied copies are attempts 0 and 1 of their call, so their tickets differ only in the lowest bit.
-        let twin_ticket = attempt.ticket ^ 1;
-        let twin = twin.filter(|_| attempt.ticket & 0xff < 2).map(|second| {
-            let twin_backend =
-                if attempt.ticket & 1 == 0 { second } else { self.first_backend(attempt.ticket) };
-            (self.node(twin_backend), twin_ticket)
-        });
+        let attempt_number = attempt.ticket & 0xff;
+        let twin_backend = match twin {
+            Some(second) if attempt_number == 0 => Some(second),
+            Some(_) if attempt_number == 1 => Some(self.first_backend(attempt.ticket)),
+            _ => None,
+        };
+        let twin = twin_backend.map(|backend| (self.node(backend), attempt.ticket ^ 1));
         let limit = now.saturating_add(self.config.settings.response_timeout);
         let deadline = self.config.abandoned == Abandoned::Deadline;
         let timeout = if deadline { expires.min(limit).saturating_sub(now).max(1) } else { 0 };
         // The service demand depends on the operation and the attempt number, not on the backend.
-        let attempt_number = attempt.ticket & 0xff;
         let demand =
             if attempt_number == 0 { request.work } else { draw::join(request.work, attempt_number) };
         let request = Request { work: demand, ..*request };
-        let work = Work { ticket: attempt.ticket, request, patience: timeout, twin };
+        let work = Work { ticket: attempt.ticket, request, timeout, twin };
         let hop = Envelope::Server(Hop::Forward(work));
         ctx.send_within(self.node(attempt.backend), hop, self.config.settings.response_timeout);
         self.response_deadlines.push(limit, attempt.ticket, 0);
@@ -110,40 +106,30 @@ impl Balancer {
     /// Handles a tied copy that its backend dropped because the other copy had started.
     pub(super) fn handle_dropped_copy(&mut self, ticket: u64, ctx: &mut Ctx<'_, Tier>) {
         let Some(call) = self.calls.get_mut(ticket >> ATTEMPT_BITS) else { return };
-        let Some(attempt) =
-            call.in_flight.iter_mut().find(|attempt| attempt.is_some_and(|attempt| attempt.ticket == ticket))
-        else {
-            return;
-        };
-        if let Some(attempt) = attempt.take() {
-            self.ledger.tries_given_up += 1;
-            self.peers.attempt_ended(attempt.backend, &self.config);
-            self.peers.streaks[attempt.backend as usize].withdraw();
-            let number = ticket >> ATTEMPT_BITS;
-            let is_last_attempt =
-                self.calls.get(number).is_some_and(|call| call.in_flight().next().is_none());
-            // If no attempt is left, the other copy started and has since failed.
-            let outcome = AttemptOutcome::ConnectionReset;
-            if is_last_attempt && !(self.may_retry(number, outcome, ctx) && self.retry(number, outcome, ctx))
-            {
+        let Some(attempt) = call.take_attempt(ticket) else { return };
+        let is_last_attempt = call.in_flight().next().is_none();
+        self.ledger.tries_given_up += 1;
+        self.peers.attempt_ended(attempt.backend, &self.config);
+        self.peers.streaks[attempt.backend as usize].withdraw();
+        // If no attempt is left, the other copy started and has since failed.
+        if is_last_attempt {
+            let (number, outcome) = (ticket >> ATTEMPT_BITS, AttemptOutcome::ConnectionReset);
+            let was_retried = self.may_retry(number, outcome, ctx) && self.retry(number, outcome, ctx);
+            if !was_retried {
                 self.finish_call(number, Some(Answer::Refused(Cause::Error)), ctx);
             }
-            self.serve_waiting(ctx);
         }
+        self.serve_waiting(ctx);
     }
 
     /// Finishes an attempt. The call then ends, waits for its other copy, or is retried.
     pub(super) fn finish_attempt(&mut self, ticket: u64, outcome: AttemptOutcome, ctx: &mut Ctx<'_, Tier>) {
         let number = ticket >> ATTEMPT_BITS;
-        let call = self.calls.get_mut(number);
-        let attempt = call.and_then(|call| {
-            call.in_flight
-                .iter_mut()
-                .find(|attempt| attempt.is_some_and(|attempt| attempt.ticket == ticket))?
-                .take()
-        });
-        let Some(attempt) = attempt else {
-            self.ledger.late += u64::from(matches!(outcome, AttemptOutcome::Answered(Answer::Ok(_))));
+        let is_success = matches!(outcome, AttemptOutcome::Answered(Answer::Ok(_)));
+        let Some(attempt) = self.calls.get_mut(number).and_then(|call| call.take_attempt(ticket)) else {
+            if is_success {
+                self.ledger.late += 1;
+            }
             return;
         };
         let now = ctx.elapsed();
@@ -152,7 +138,6 @@ impl Balancer {
         if !leaks {
             self.peers.attempt_ended(attempt.backend, &self.config);
         }
-        let is_success = matches!(outcome, AttemptOutcome::Answered(Answer::Ok(_)));
         let has_other_attempt = self.calls.get(number).is_some_and(|call| call.in_flight().next().is_some());
         let will_retry = !is_success && !has_other_attempt && self.may_retry(number, outcome, ctx);
         self.record_outcome(&attempt, outcome, will_retry, now, ctx);
@@ -279,7 +264,8 @@ impl Balancer {
     fn retry(&mut self, number: u64, outcome: AttemptOutcome, ctx: &mut Ctx<'_, Tier>) -> bool {
         let open = self.calls.len();
         let Some(call) = self.calls.get_mut(number) else { return false };
-        if std::mem::take(&mut call.retrying) {
+        if call.retrying {
+            call.retrying = false;
             self.retries_open -= 1;
         }
         let config = &self.config;

@@ -25,11 +25,11 @@ const CHOICE: Purpose = Purpose::named("balancer.choice");
 pub(super) const ATTEMPT_BITS: u32 = 8;
 /// The number of tried backends that a call remembers, enough for the maximum retries plus a hedged copy.
 pub(super) const MAX_TRIED_BACKENDS: usize = 12;
-const NO_BACKEND: u32 = u32::MAX;
+/// Marks an unused entry in a list of backend indexes.
+pub(super) const NO_BACKEND: u32 = u32::MAX;
 /// The number of latencies that the scene shows.
 const RECENT_REQUESTS: usize = 500;
 
-/// The outcome of an attempt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum AttemptOutcome {
     /// The connection was refused.
@@ -38,7 +38,6 @@ pub(super) enum AttemptOutcome {
     NoConnection,
     /// The connection was reset after the request was sent.
     ConnectionReset,
-    /// The response timed out.
     TimedOut,
     /// The backend responded, with a success or an error.
     Answered(Answer),
@@ -70,7 +69,6 @@ pub(super) enum Phase {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct FanOut {
     request: Request,
-    /// The number of outstanding subrequests.
     pub(super) outstanding: u32,
     failed: Option<Cause>,
     /// Whether the client canceled the request.
@@ -93,12 +91,17 @@ pub(super) struct Call {
     /// Whether the call counts toward the active retries.
     pub(super) retrying: bool,
     pub(super) in_flight: [Option<Attempt>; 2],
+    /// The backend of each attempt, indexed by the attempt number modulo the length.
     pub(super) tried: [u32; MAX_TRIED_BACKENDS],
     /// The backend chosen for the second tied copy.
     pub(super) twin: Option<u32>,
 }
 
 impl Call {
+    /// Removes the attempt with this ticket from those in flight.
+    pub(super) fn take_attempt(&mut self, ticket: u64) -> Option<Attempt> {
+        self.in_flight.iter_mut().find(|slot| slot.is_some_and(|attempt| attempt.ticket == ticket))?.take()
+    }
     /// The attempt with this ticket, if it is still connecting.
     pub(super) fn connecting(&mut self, ticket: u64) -> Option<&mut Attempt> {
         self.in_flight.iter_mut().flatten().find(|attempt| attempt.ticket == ticket && !attempt.sent)
@@ -139,7 +142,6 @@ pub struct Ledger {
     pub hedges: u64,
     /// Attempts that succeeded.
     pub tries_answered: u64,
-    /// Attempts that failed.
     pub tries_failed: u64,
     /// Attempts abandoned because their request had ended or their tied copy had started.
     pub tries_given_up: u64,
@@ -244,7 +246,7 @@ impl Balancer {
                 {
                     self.choose_twin(number, backend, ctx);
                 }
-                self.start_attempt(number, backend, false, ctx);
+                self.start_attempt(number, backend, ctx);
             }
             Selection::Full => self.enqueue(number, ctx),
             Selection::NoBackend => {
@@ -300,11 +302,10 @@ impl Balancer {
                 Some(backend) => {
                     self.last_pick = Some(LastPick { clock: ctx.clock(), sticky: None });
                     self.assignment.0.update(&*self.rule, &view, &self.config.flows);
-                    let in_use = self
-                        .sticky_backends
-                        .get(client)
-                        .is_some_and(|index| self.peers.usable.contains(index));
-                    if let (Some(sticky), false) = (self.sticky_backends.get_mut(client), in_use) {
+                    // A client stays bound to a backend that is merely full, and moves only if it has left the rotation.
+                    if let Some(sticky) = self.sticky_backends.get_mut(client)
+                        && !self.peers.usable.contains(sticky)
+                    {
                         *sticky = backend;
                     }
                     Selection::Backend(backend)
@@ -318,15 +319,17 @@ impl Balancer {
 
     /// Picks the backend for the second tied copy up front, so that each copy can identify the other.
     pub(super) fn choose_twin(&mut self, number: u64, first: u32, ctx: &mut Ctx<'_, Tier>) {
-        let Some(call) = self.calls.get_mut(number) else { return };
-        (call.tries, call.tried[0]) = (1, first);
-        let call = *call;
+        let Some(call) = self.calls.get(number) else { return };
+        // Select as if the first attempt had already started, so that its backend counts as tried.
+        let mut call = *call;
+        call.tries = 1;
+        call.tried[0] = first;
         let twin = match self.select_backend(&call, ctx) {
             Selection::Backend(twin) if twin != first => Some(twin),
             _ => None,
         };
         if let Some(call) = self.calls.get_mut(number) {
-            (call.tries, call.tried[0], call.twin) = (0, NO_BACKEND, twin);
+            call.twin = twin;
         }
     }
 

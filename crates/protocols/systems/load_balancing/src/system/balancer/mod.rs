@@ -2,7 +2,8 @@
 //! backend health. It sees only its own traffic and the messages that it receives.
 //!
 //! Each request becomes a *call*. A call is either waiting or has one attempt in flight, or two if it is
-//! hedged.
+//! hedged. A *ticket* identifies an attempt: the call number, followed by the attempt number in the low bits. A *tied* copy is a
+//! second attempt that is canceled as soon as the other one starts to run; each is the other's *twin*.
 
 pub(super) mod assignment;
 mod attempt;
@@ -58,7 +59,6 @@ pub struct BalancerConfig {
     pub tiers: TierSettings,
     pub abandoned: Abandoned,
     pub retries_non_idempotent: bool,
-    /// All balancers.
     pub balancers: Arc<[NodeId]>,
     /// The node id of the first backend.
     pub first: u32,
@@ -75,7 +75,6 @@ pub struct BalancerConfig {
     pub reports_limits: bool,
 }
 
-/// A balancer's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BalancerTimer {
     /// The earliest connect timeout is due.
@@ -109,7 +108,6 @@ struct LastPick {
     sticky: Option<(NodeId, u32)>,
 }
 
-/// A load balancer.
 #[derive(Clone, Debug)]
 pub struct Balancer {
     config: Arc<BalancerConfig>,
@@ -128,6 +126,7 @@ pub struct Balancer {
     hedge_deadlines: Deadlines,
     queue_deadlines: Deadlines,
     request_deadlines: Deadlines,
+    /// The number of the latest active health check.
     probes: u64,
     /// The active requests that each balancer last reported, per backend.
     reported_loads: Vec<Arc<[u32]>>,
@@ -150,7 +149,7 @@ impl Balancer {
         let mut peers = Peers::new(&config);
         peers.refresh(0, &config);
         let sticky_backends = if config.settings.sticky == Sticky::Client {
-            vec![u32::MAX; config.flows.len()]
+            vec![call::NO_BACKEND; config.flows.len()]
         } else {
             Vec::new()
         };
@@ -184,7 +183,6 @@ impl Balancer {
         }
     }
 
-    /// Returns the balancer's counters.
     pub fn ledger(&self) -> Ledger {
         Ledger { open: u64::from(self.calls.len()), waiting: u64::from(self.waiting_count), ..self.ledger }
     }
@@ -287,8 +285,8 @@ impl Balancer {
                 let node = self.node(*backend);
                 ctx.notable(|| Text::new("lb-back-in").with("node", node));
             }
-            let rate = self.peers.all[*backend as usize].outlier.rate();
-            if let (Some(rate), false) = (rate, was_out) {
+            let rate = self.peers.all[*backend as usize].outlier.take_success_rate();
+            if !was_out && let Some(rate) = rate {
                 rates.push((*backend, rate));
             }
         }
@@ -311,11 +309,8 @@ impl Balancer {
 
     /// Whether the maximum ejection percentage allows another ejection.
     pub(super) fn may_eject(&self) -> bool {
-        let members = self.peers.members();
-        let (ejected, total) = members.fold((0, 0), |(ejected, total), (_, peer)| {
-            (ejected + usize::from(peer.outlier.is_out()), total + 1)
-        });
-        outlier::may_eject(ejected, total, self.config.settings.outlier_max_percent)
+        let ejected = self.peers.members().filter(|(_, peer)| peer.outlier.is_out()).count();
+        outlier::may_eject(ejected, self.peers.members().count(), self.config.settings.outlier_max_percent)
     }
 
     /// Ejects a backend if that is allowed.
@@ -342,8 +337,7 @@ impl Balancer {
         let Some(reported_loads) = self.reported_loads.get_mut(index) else { return };
         *reported_loads = open;
         let reports = &self.reported_loads;
-        self.peers
-            .others(|backend| reports.iter().filter_map(|reported_loads| reported_loads.get(backend)).sum());
+        self.peers.set_reported_loads(|backend| reports.iter().filter_map(|loads| loads.get(backend)).sum());
     }
 }
 
@@ -353,14 +347,11 @@ impl Role<Tier> for Balancer {
         self.probes = u64::from(ctx.incarnation()) << 32;
         (0..self.config.present).for_each(|backend| self.start_checks(backend, ctx));
         let config = &self.config;
-        let detects_outliers = config.settings.outlier_errors > 0 || config.settings.outlier_success > 0;
-        for (interval, timer) in [
-            (if detects_outliers { config.settings.outlier_interval } else { 0 }, BalancerTimer::Sweep),
-            (config.tiers.view_sync, BalancerTimer::Share),
-        ] {
-            if interval > 0 {
-                ctx.set_timer(interval, TierTimer::Balancer(timer));
-            }
+        if config.settings.detects_outliers() && config.settings.outlier_interval > 0 {
+            ctx.set_timer(config.settings.outlier_interval, TierTimer::Balancer(BalancerTimer::Sweep));
+        }
+        if config.tiers.view_sync > 0 {
+            ctx.set_timer(config.tiers.view_sync, TierTimer::Balancer(BalancerTimer::Share));
         }
     }
     fn receive(&mut self, from: NodeId, message: Wire, ctx: &mut Ctx<'_, Tier>) {

@@ -24,7 +24,6 @@ const MIN_HOSTS: usize = 5;
 /// The outlier detection state of one backend.
 #[derive(Clone, Copy, Debug, Default)]
 pub(in super::super) struct Outlier {
-    /// The number of consecutive failures.
     pub(super) consecutive_failures: u32,
     /// The successful requests in this interval, out of `requests`.
     successes: u32,
@@ -91,7 +90,7 @@ impl Outlier {
     }
 
     /// Ends the interval and returns its success rate, if it had enough requests.
-    pub(super) fn rate(&mut self) -> Option<f64> {
+    pub(super) fn take_success_rate(&mut self) -> Option<f64> {
         let (successes, total) = (std::mem::take(&mut self.successes), std::mem::take(&mut self.requests));
         (total >= MIN_REQUEST_VOLUME).then(|| f64::from(successes) / f64::from(total))
     }

@@ -16,22 +16,22 @@ use netsplit_sim::time::Nanos;
 pub(in super::super) struct Passive {
     pub fails: u32,
     /// The time of the last failure.
-    accessed: Nanos,
+    failed_at: Nanos,
     /// The time of the last failure, or of the first pick after `fail_timeout` expired.
-    checked: Nanos,
+    checked_at: Nanos,
 }
 
 impl Passive {
     /// If the backend is unavailable, returns the last instant of that period.
     pub(super) fn left_out(&self, now: Nanos, max_fails: u32, fail_timeout: Nanos) -> Option<Nanos> {
-        let until = self.checked.saturating_add(fail_timeout);
+        let until = self.checked_at.saturating_add(fail_timeout);
         (max_fails > 0 && self.fails >= max_fails && now <= until).then_some(until)
     }
 
     /// Records that the backend was picked.
     pub(super) fn picked(&mut self, now: Nanos, fail_timeout: Nanos) {
-        if now.saturating_sub(self.checked) > fail_timeout {
-            self.checked = now;
+        if now.saturating_sub(self.checked_at) > fail_timeout {
+            self.checked_at = now;
         }
     }
 
@@ -39,21 +39,23 @@ impl Passive {
     pub(super) fn failed(&mut self, now: Nanos, max_fails: u32, fail_timeout: Nanos) -> bool {
         let was_unavailable = self.left_out(now, max_fails, fail_timeout).is_some();
         self.fails = self.fails.saturating_add(1);
-        (self.accessed, self.checked) = (now, now);
+        (self.failed_at, self.checked_at) = (now, now);
         !was_unavailable && self.left_out(now, max_fails, fail_timeout).is_some()
     }
 
     /// Records a success, and returns whether it made the backend available again.
     pub(super) fn succeeded(&mut self, max_fails: u32) -> bool {
         // A success clears only the failures of an earlier period.
-        if self.accessed >= self.checked {
+        if self.failed_at >= self.checked_at {
             return false;
         }
-        std::mem::take(&mut self.fails) >= max_fails
+        let was_unavailable = self.fails >= max_fails;
+        self.fails = 0;
+        was_unavailable
     }
 
     pub(super) fn digest(&self) -> u64 {
-        u64::from(self.fails) ^ self.accessed.rotate_left(20) ^ self.checked.rotate_left(41)
+        u64::from(self.fails) ^ self.failed_at.rotate_left(20) ^ self.checked_at.rotate_left(41)
     }
 }
 

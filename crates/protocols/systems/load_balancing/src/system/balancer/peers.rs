@@ -19,7 +19,6 @@ pub struct Peer {
     pub open: u32,
     /// The active requests that other balancers reported for the backend.
     pub others: u32,
-    /// The configured weight.
     pub weight: u32,
     /// Whether the backend is registered and not draining.
     pub member: bool,
@@ -27,7 +26,7 @@ pub struct Peer {
     pub tries: u64,
     /// The elapsed time at which it last entered rotation, or `Nanos::MAX` if it has been there from the
     /// start.
-    pub(in super::super::super) since: Nanos,
+    pub(in super::super::super) entered_rotation_at: Nanos,
     /// The incarnation that registered last.
     pub(super) incarnation: u32,
     pub(super) passive: Passive,
@@ -45,7 +44,10 @@ impl Peer {
 
     pub(super) fn digest(&self) -> u64 {
         let flags = u64::from(self.member) << 1 | u64::from(self.active_check.down);
-        u64::from(self.open) << 32 ^ u64::from(self.others) << 2 ^ flags ^ self.since.rotate_left(17)
+        u64::from(self.open) << 32
+            ^ u64::from(self.others) << 2
+            ^ flags
+            ^ self.entered_rotation_at.rotate_left(17)
     }
 }
 
@@ -57,15 +59,16 @@ pub(super) struct Peers {
     pub load: Vec<u32>,
     /// The backends in rotation, in ascending order.
     pub usable: Vec<u32>,
-    in_use: Vec<bool>,
+    is_in_rotation: Vec<bool>,
     /// The total load of the backends in rotation.
     pub open: u64,
     /// The total weight of the backends in rotation.
     pub weight: u64,
     /// Whether all backends in rotation have the same weight.
-    pub even: bool,
+    pub has_equal_weights: bool,
     /// The backends in rotation that are below their connection limit.
     pub ready: Vec<u32>,
+    /// Increases whenever `usable` changes, so that rules know when to rebuild their tables.
     pub generation: u64,
     /// Whether the balancer is in panic mode, in which it ignores health.
     pub panic: bool,
@@ -95,7 +98,7 @@ impl Peers {
             weight: config.weights[index as usize],
             member: index < config.present,
             tries: 0,
-            since: Nanos::MAX,
+            entered_rotation_at: Nanos::MAX,
             incarnation: 0,
             passive: Passive::default(),
             outlier: Outlier::default(),
@@ -105,10 +108,10 @@ impl Peers {
             all: (0..config.weights.len() as u32).map(peer).collect(),
             load: vec![0; config.weights.len()],
             usable: Vec::new(),
-            in_use: vec![false; config.weights.len()],
+            is_in_rotation: vec![false; config.weights.len()],
             open: 0,
             weight: 0,
-            even: true,
+            has_equal_weights: true,
             ready: Vec::new(),
             generation: 0,
             panic: false,
@@ -170,14 +173,14 @@ impl Peers {
         self.recomputed_at = now;
         self.usable_valid_until = until.unwrap_or(Nanos::MAX);
         if usable != self.usable {
-            self.in_use.fill(false);
-            usable.iter().for_each(|index| self.in_use[*index as usize] = true);
-            for index in self.usable.iter().filter(|index| !self.in_use[**index as usize]) {
+            self.is_in_rotation.fill(false);
+            usable.iter().for_each(|index| self.is_in_rotation[*index as usize] = true);
+            for index in self.usable.iter().filter(|index| !self.is_in_rotation[**index as usize]) {
                 self.streaks[*index as usize] = Streak::default();
             }
             let weights = || usable.iter().map(|index| self.all[*index as usize].weight);
             self.weight = weights().map(u64::from).sum();
-            self.even = weights().min() == weights().max();
+            self.has_equal_weights = weights().min() == weights().max();
             self.usable = usable;
             self.update_total_load();
             self.generation += 1;
@@ -190,7 +193,7 @@ impl Peers {
     }
 
     /// Updates the loads with the counts that other balancers reported.
-    pub(super) fn others(&mut self, open: impl Fn(usize) -> u32) {
+    pub(super) fn set_reported_loads(&mut self, open: impl Fn(usize) -> u32) {
         for (index, peer) in self.all.iter_mut().enumerate() {
             peer.others = open(index);
             self.load[index] = peer.open + peer.others;
@@ -205,11 +208,13 @@ impl Peers {
         peer.open += 1;
         peer.tries += 1;
         self.recent_attempts.0[index].record(now);
-        if self.in_use[index] && self.streaks[index].extend(peer.open, now, config) {
+        if self.is_in_rotation[index] && self.streaks[index].extend(peer.open, now, config) {
             self.failing_in_rotation = Some(backend);
         }
         self.load[index] += 1;
-        self.open += u64::from(self.in_use[index]);
+        if self.is_in_rotation[index] {
+            self.open += 1;
+        }
         self.is_ready_stale |= config.settings.maxconn > 0 && peer.open >= config.settings.maxconn;
         if config.settings.max_fails > 0 && peer.passive.fails > 0 {
             peer.passive.picked(now, config.settings.fail_timeout);
@@ -224,7 +229,9 @@ impl Peers {
         if peer.open > 0 {
             peer.open -= 1;
             self.load[index] -= 1;
-            self.open -= u64::from(self.in_use[index]);
+            if self.is_in_rotation[index] {
+                self.open -= 1;
+            }
         }
         self.is_ready_stale |= config.settings.maxconn > 0 && peer.open + 1 >= config.settings.maxconn;
     }
@@ -243,7 +250,7 @@ impl Peers {
 
     /// Starts a backend's slow start as it enters rotation.
     pub(super) fn enter_rotation(&mut self, backend: u32, now: Nanos) {
-        self.all[backend as usize].since = now;
+        self.all[backend as usize].entered_rotation_at = now;
         self.is_usable_stale = true;
     }
 
@@ -260,10 +267,11 @@ impl Peers {
             usable: &self.usable,
             generation: self.generation,
             ready,
-            open_in_use: self.open,
-            weight_in_use: self.weight,
-            even: self.even && config.settings.slow_start == 0,
-            slow_start: (config.settings.slow_start, config.settings.slow_start_least),
+            open_in_rotation: self.open,
+            weight_in_rotation: self.weight,
+            has_equal_weights: self.has_equal_weights && config.settings.slow_start == 0,
+            slow_start: config.settings.slow_start,
+            slow_start_percent: config.settings.slow_start_least,
             now,
             first: config.first,
         }

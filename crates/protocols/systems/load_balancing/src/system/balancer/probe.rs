@@ -53,8 +53,10 @@ impl ActiveCheck {
     /// Records a result, and returns whether the backend changed between up and down.
     fn record_result(&mut self, is_success: bool, fall: u32, rise: u32) -> bool {
         self.outstanding = None;
-        let first = !std::mem::replace(&mut self.has_result, true);
-        if is_success != self.down {
+        let first = !self.has_result;
+        self.has_result = true;
+        let confirms_state = if self.down { !is_success } else { is_success };
+        if confirms_state {
             self.contrary_results = 0;
             return false;
         }
@@ -126,7 +128,6 @@ impl Balancer {
         }
     }
 
-    /// Handles the result of a health check.
     pub(super) fn handle_check_result(
         &mut self,
         backend: u32,

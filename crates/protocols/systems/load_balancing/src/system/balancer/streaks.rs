@@ -35,8 +35,9 @@ impl Streak {
             return false;
         }
         let duration = now - self.long_since;
-        let have_failed =
-            self.length.saturating_sub(open) >= long || (1..duration).contains(&config.client_timeout);
+        // The attempts count as failed once enough of them have ended, or their clients have timed out.
+        let clients_timed_out = config.client_timeout > 0 && config.client_timeout < duration;
+        let have_failed = self.length.saturating_sub(open) >= long || clients_timed_out;
         // A check that began before the failure may still pass.
         let checks = if settings.check_interval > 0 { settings.check_fall + 1 } else { 0 };
         let detection_time = u64::from(checks) * (settings.check_interval + settings.check_timeout);

@@ -68,23 +68,18 @@ impl Balancer {
     pub(super) fn expire_attempts(&mut self, outcome: AttemptOutcome, ctx: &mut Ctx<'_, Tier>) {
         let connects = outcome == AttemptOutcome::NoConnection;
         let now = ctx.elapsed();
-        if connects { &mut self.connect_deadlines } else { &mut self.response_deadlines }.timer_fired();
-        while let Some((ticket, _)) = {
+        let deadlines = if connects { &mut self.connect_deadlines } else { &mut self.response_deadlines };
+        deadlines.timer_fired();
+        loop {
             let calls = &self.calls;
-            let alive = |ticket: u64, _| {
-                let attempt = calls
-                    .get(ticket >> ATTEMPT_BITS)
-                    .map(|call| call.in_flight().find(|attempt| attempt.ticket == ticket));
-                attempt.flatten().is_some_and(|attempt| attempt.sent != connects)
+            let attempt_of = |ticket: u64| {
+                calls.get(ticket >> ATTEMPT_BITS)?.in_flight().find(|attempt| attempt.ticket == ticket)
             };
-            if connects { &mut self.connect_deadlines } else { &mut self.response_deadlines }
-                .pop_due(now, alive)
-        } {
-            let calls = &self.calls;
-            let attempt = calls
-                .get(ticket >> ATTEMPT_BITS)
-                .and_then(|call| call.in_flight().find(|attempt| attempt.ticket == ticket));
-            if let Some(node) = attempt.map(|attempt| self.node(attempt.backend)) {
+            // A connect timeout applies until the request is sent, and a response timeout from then on.
+            let applies = |ticket: u64, _| attempt_of(ticket).is_some_and(|attempt| attempt.sent != connects);
+            let deadlines = if connects { &mut self.connect_deadlines } else { &mut self.response_deadlines };
+            let Some((ticket, _)) = deadlines.pop_due(now, applies) else { break };
+            if let Some(node) = attempt_of(ticket).map(|attempt| self.node(attempt.backend)) {
                 let text = if connects { Text::new("lb-no-connection") } else { Text::new("lb-timeout") };
                 ctx.note(|| text.with("node", node));
             }
@@ -102,12 +97,9 @@ impl Balancer {
     pub(super) fn send_hedged_copies(&mut self, ctx: &mut Ctx<'_, Tier>) {
         self.hedge_deadlines.timer_fired();
         let now = ctx.elapsed();
-        while let Some((number, _)) = {
-            let calls = &self.calls;
-            self.hedge_deadlines.pop_due(now, |number, _| {
-                calls.get(number).is_some_and(|call| call.tries == 1 && call.in_flight().next().is_some())
-            })
-        } {
+        while let Some((number, _)) = self.hedge_deadlines.pop_due(now, |number, _| {
+            self.calls.get(number).is_some_and(|call| call.tries == 1 && call.in_flight().next().is_some())
+        }) {
             let Some(call) = self.calls.get(number).copied() else { continue };
             let backend = match call.twin {
                 Some(twin) => Selection::Backend(twin),
@@ -117,7 +109,7 @@ impl Balancer {
             if let Selection::Backend(backend) = backend
                 && call.in_flight().all(|attempt| attempt.backend != backend)
             {
-                self.start_attempt(number, backend, true, ctx);
+                self.start_attempt(number, backend, ctx);
             }
         }
         arm(&mut self.hedge_deadlines, BalancerTimer::Hedge, ctx);
@@ -127,13 +119,9 @@ impl Balancer {
     pub(super) fn expire_queued_calls(&mut self, ctx: &mut Ctx<'_, Tier>) {
         self.queue_deadlines.timer_fired();
         let now = ctx.elapsed();
-        while let Some((number, _)) = {
-            let calls = &self.calls;
-            let is_queued = |number, tries| {
-                calls.get(number).is_some_and(|call| call.phase == Phase::Waiting && call.tries == tries)
-            };
-            self.queue_deadlines.pop_due(now, is_queued)
-        } {
+        while let Some((number, _)) = self.queue_deadlines.pop_due(now, |number, tries| {
+            self.calls.get(number).is_some_and(|call| call.phase == Phase::Waiting && call.tries == tries)
+        }) {
             ctx.note(|| Text::new("lb-queue-timeout"));
             self.limits.add(Limit::QueueTimeout);
             self.finish_call(number, Some(Answer::Refused(Cause::Timeout)), ctx);
@@ -145,10 +133,9 @@ impl Balancer {
     pub(super) fn expire_calls(&mut self, ctx: &mut Ctx<'_, Tier>) {
         self.request_deadlines.timer_fired();
         let now = ctx.elapsed();
-        while let Some((number, _)) = {
-            let calls = &self.calls;
-            self.request_deadlines.pop_due(now, |number, _| calls.get(number).is_some())
-        } {
+        while let Some((number, _)) =
+            self.request_deadlines.pop_due(now, |number, _| self.calls.get(number).is_some())
+        {
             if let Some(call) = self.calls.get(number).copied() {
                 let elapsed = now.saturating_sub(call.began);
                 ctx.note(|| Text::new("lb-request-timeout").with("span", Arg::Time(elapsed)));

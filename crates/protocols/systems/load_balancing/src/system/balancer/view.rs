@@ -31,7 +31,6 @@ measures! {
 }
 
 impl Balancer {
-    /// Builds the balancer's node view.
     pub(super) fn node_view(&self, status: &NodeStatus, detail: Detail) -> NodeView {
         let mut view = NodeView::new(Body::Balancer, "role-balancer");
         if detail >= Detail::Card {

@@ -34,7 +34,9 @@ impl Demand {
     /// Describes the last slowdown that has ended, while requests are still being retried. The map shows only
     /// current faults, but retries can keep an overload going long after its trigger.
     pub(super) fn past_slowdown(&self, pool: &Pool<'_>) -> Option<String> {
-        self.retries.filter(|retries| *retries > 0)?;
+        if self.retries? == 0 {
+            return None;
+        }
         pool.context.core.entries.iter().rev().find_map(|entry| match entry {
             Entry::Fault(fault) => describe_slowdown(pool, fault),
             _ => None,

@@ -102,7 +102,9 @@ impl<'a> Pool<'a> {
             let attempts = balancer.recent_attempts(index, now);
             backend.recent_attempts += attempts;
             self.total_recent_attempts += attempts;
-            backend.ejected_by.extend(is_ejected.then_some(node));
+            if is_ejected {
+                backend.ejected_by.push(node);
+            }
             // If the backend is unreachable, every open attempt that is not among its jobs is undelivered.
             if !context.can_reach(node, backend.node) {
                 backend.undelivered_attempts += u64::from(peer.open).saturating_sub(backend.jobs.total());
@@ -112,7 +114,9 @@ impl<'a> Pool<'a> {
         // here, because the loop above has already counted their attempts.
         for index in balancer.stalled_connections(now) {
             let backend = &mut self.backends[index as usize];
-            backend.undelivered_attempts += u64::from(context.can_reach(node, backend.node));
+            if context.can_reach(node, backend.node) {
+                backend.undelivered_attempts += 1;
+            }
         }
     }
 
@@ -140,10 +144,7 @@ impl<'a> Pool<'a> {
 
     pub(super) fn has_health_checks(&self) -> bool {
         let settings = &self.config.settings;
-        settings.check_interval > 0
-            || settings.max_fails > 0
-            || settings.outlier_errors > 0
-            || settings.outlier_success > 0
+        settings.check_interval > 0 || settings.watches_requests()
     }
 
     pub(super) fn live_balancers(&self) -> usize {

@@ -20,9 +20,10 @@ pub(super) fn add_board(scene: &mut Scene, pool: &Pool<'_>) {
     let mut table = Table::new(text!("scene-lb-views"), columns).subtitle(subtitle);
     for (node, balancer) in &pool.balancers {
         let cell = |(index, backend): &(usize, &Member<'_>)| {
-            Vec::from_iter(
-                pool.context.is_up(*node).then(|| belief(pool, (*node, balancer), *index, backend)),
-            )
+            if !pool.context.is_up(*node) {
+                return Vec::new();
+            }
+            vec![belief(pool, (*node, balancer), *index, backend)]
         };
         let header = Header::node(*node).id(format!("view-{}", pool.context.name(*node)));
         table.rows.push(Row::new(header, backends.iter().map(cell).collect()));

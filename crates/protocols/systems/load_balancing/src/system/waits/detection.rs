@@ -8,7 +8,6 @@ use netsplit_sim::view::Arg;
 use super::rotation::{Rotation, Symptom};
 use crate::system::params::{Abandoned, Check, RetryOn};
 
-/// The interval of the health checks that are suggested.
 const SUGGESTED_CHECK_INTERVAL: Value = Value::Duration(500 * MILLISECOND);
 /// The maximum ejection percentage that is suggested.
 const SUGGESTED_EJECTION_PERCENT: i64 = 50;
@@ -23,8 +22,6 @@ impl Rotation<'_> {
             Symptom::Errors | Symptom::Slow => settings.check_kind == Check::Deep,
         };
         let has_checks = settings.check_interval > 0;
-        let watches_requests =
-            settings.max_fails > 0 || settings.outlier_errors > 0 || settings.outlier_success > 0;
         if self.balancer.is_in_panic() {
             let wait = wait.with("detection", "panic").with("percent", settings.panic_threshold);
             wait.setting("panic_threshold")
@@ -33,7 +30,7 @@ impl Rotation<'_> {
             let wait = wait.with("detection", "active").tally(failed.into(), needed.into());
             let check_often = WhatIf::new("why-lb-if-check-often").scale("check_interval", 0.5);
             wait.setting("check_interval").what_if(check_often)
-        } else if watches_requests {
+        } else if settings.watches_requests() {
             self.with_passive_detection(wait, backend, symptom).what_if(suggest_checks(symptom))
         } else if has_checks {
             let detection = if symptom == Symptom::Frozen { "tcp" } else { "shallow" };

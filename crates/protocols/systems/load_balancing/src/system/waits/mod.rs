@@ -1,4 +1,5 @@
-//! The standing rule and the waits of all balancing algorithms, tier by tier.
+//! Narrates all balancing algorithms, tier by tier. The *standing rule* says how the system works when nothing is wrong, and a
+//! *wait* says what currently blocks or degrades requests.
 
 mod detection;
 mod front;
@@ -128,10 +129,8 @@ impl<'a> Tiers<'a> {
             algorithm => algorithm,
         };
         let settings = &self.config.settings;
-        let has_passive =
-            settings.max_fails > 0 || settings.outlier_errors > 0 || settings.outlier_success > 0;
         let checks = match settings.check_interval {
-            0 if has_passive => "passive",
+            0 if settings.watches_requests() => "passive",
             0 => "off",
             _ => "active",
         };

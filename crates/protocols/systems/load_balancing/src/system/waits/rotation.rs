@@ -29,7 +29,6 @@ pub(super) enum Symptom {
     Silent,
     /// Its kernel accepts connections, but its process is paused.
     Frozen,
-    /// It answers with errors.
     Errors,
     Slow,
 }
@@ -129,7 +128,7 @@ impl<'a> Rotation<'a> {
             _ => Reason::degrading(text(&symptom.case(self.tiers.policy()))),
         };
         let wait = wait.by([self.node]).awaiting([self.node_of(backend)]);
-        let share = self.share(backend).filter(|_| wait.kind == ReasonKind::Degrading);
+        let share = if wait.kind == ReasonKind::Degrading { self.share(backend) } else { None };
         let wait = wait.with("share", share.map_or(Arg::from("none"), Arg::from));
         let wait = self.with_detection(wait, backend, symptom);
         wait.what_if(match symptom {
