@@ -24,7 +24,6 @@ pub struct Directory {
     pub topology: Topology,
     /// The number of nodes that run the program.
     pub server_count: u32,
-    /// The number of clients.
     pub client_count: u32,
     names: Vec<String>,
     kinds: Kinds,
@@ -55,7 +54,6 @@ impl Directory {
         index.map(|index| NodeId(index as u32)).or((name == SETUP_CLIENT_NAME).then_some(SETUP_CLIENT))
     }
 
-    /// Returns the names of the servers.
     pub fn server_names(&self) -> &[String] {
         &self.names[..self.server_count as usize]
     }
@@ -74,7 +72,6 @@ impl Directory {
         !self.is_server(node) && !self.is_client(node)
     }
 
-    /// Returns whether a node is a client.
     pub fn is_client(&self, node: NodeId) -> bool {
         node.0 >= self.server_count + Service::ALL_NAMES.len() as u32
     }
@@ -88,7 +85,6 @@ impl Directory {
         self.message_kinds()[usize::from(packet.kind)].label == "error"
     }
 
-    /// Returns the run's kinds of message.
     pub fn message_kinds(&self) -> &'static [MessageKind] {
         self.kinds.record.messages
     }

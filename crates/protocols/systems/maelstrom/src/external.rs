@@ -42,7 +42,6 @@ impl OutputKind {
         }
     }
 
-    /// Returns the kind with this [name](Self::name).
     pub fn named(name: &str) -> Option<Self> {
         let failures =
             [FailureKind::Crashed, FailureKind::MalformedOutput, FailureKind::NoInit].map(Self::Failure);

@@ -55,7 +55,6 @@ impl FailureKind {
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Failure {
-    /// The category.
     pub kind: FailureKind,
     /// The description and the position in the source. Its text is safe to display.
     pub crash: Crash,
@@ -85,11 +84,8 @@ impl Failure {
 pub struct NodeCrash {
     /// The true time.
     pub time: Nanos,
-    /// The number of the event.
     pub event: u64,
-    /// The server.
     pub node: NodeId,
-    /// The reason.
     pub failure: Failure,
 }
 
@@ -99,11 +95,8 @@ pub struct NodeCrash {
 pub struct LogLine {
     /// The true time.
     pub time: Nanos,
-    /// The number of the event.
     pub event: u64,
-    /// The server.
     pub node: NodeId,
-    /// The severity.
     pub level: Level,
     /// The text, which is safe to display.
     pub text: Arc<str>,
@@ -127,7 +120,6 @@ pub struct Transfer {
     pub node: NodeId,
     /// Whether the program wrote the message.
     pub is_outgoing: bool,
-    /// The message.
     pub packet: Packet,
 }
 
@@ -214,7 +206,9 @@ impl Journal {
             self.print(LogLine { time, event, node, level, text: text.into(), location, is_crash: false });
         }
         if let Some(mut failure) = report.failure {
-            failure.cause = failure.cause.filter(|_| self.crashes.len() < MAX_CAUSES);
+            if self.crashes.len() >= MAX_CAUSES {
+                failure.cause = None;
+            }
             let (text, location) = (failure.crash.message.as_str().into(), failure.crash.location.clone());
             self.print(LogLine { time, event, node, level: Level::Error, text, location, is_crash: true });
             if self.crashes.len() < MAX_CRASHES {

@@ -115,7 +115,8 @@ pub(crate) fn quoted_words(program: &Program) -> Vec<String> {
         let pieces: Vec<&str> = source.split(['"', '\'', '`']).collect();
         for (before, word) in pieces.iter().zip(&pieces[1..]).filter(|(_, word)| is_type_name(word)) {
             let is_request = before.trim_end().ends_with("type:") && !word.ends_with(REPLY_SUFFIX);
-            if is_request { &mut likely } else { &mut others }.push((*word).to_owned());
+            let list = if is_request { &mut likely } else { &mut others };
+            list.push((*word).to_owned());
         }
     }
     likely.append(&mut others);

@@ -30,22 +30,18 @@ pub enum Timer {
     Program(u32),
     /// The program should have answered `init` or `topology` by now.
     Handshake,
-    /// A client's timer.
     Client(client::Timer),
 }
 
 impl Member {
-    /// Returns the node if it is a server.
     pub fn server(&self) -> Option<&Server> {
         if let Self::Server(server) = self { Some(server) } else { None }
     }
 
-    /// Returns the node if it is a service.
     pub fn service(&self) -> Option<&Service> {
         if let Self::Service(service) = self { Some(service) } else { None }
     }
 
-    /// Returns the node if it is a client.
     pub fn client(&self) -> Option<&Client> {
         if let Self::Client(client) = self { Some(client) } else { None }
     }

@@ -36,7 +36,6 @@ impl Packet {
         &self.line
     }
 
-    /// Parses the message's body.
     pub fn body(&self) -> Value {
         serde_json::from_str::<Value>(&self.line).map_or(Value::Null, |mut message| message["body"].take())
     }

@@ -23,18 +23,9 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     }
 
     let servers = 0..directory.server_count;
-    let state = |node: &u32| match () {
-        () if context.is_running(*node) => None,
-        () if context.is_up(*node) => Some("why-maelstrom-paused"),
-        // At the instant of a failure, this wait would be listed among its causes.
-        () if context.core.has_halted(NodeId(*node)) => {
-            let crash = testbed.journal().last_crash(NodeId(*node));
-            crash.is_none_or(|crash| crash.time < context.now()).then_some("why-maelstrom-halted")
-        }
-        () => Some("why-maelstrom-down"),
-    };
     for id in ["why-maelstrom-halted", "why-maelstrom-down", "why-maelstrom-paused"] {
-        let nodes: Vec<u32> = servers.clone().filter(|node| state(node) == Some(id)).collect();
+        let nodes: Vec<u32> =
+            servers.clone().filter(|node| why_stopped(context, testbed, *node) == Some(id)).collect();
         if !nodes.is_empty() {
             reasons.push(Reason::degrading(Text::new(id)).awaiting(nodes));
         }
@@ -50,10 +41,27 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     }
 }
 
+/// Returns the id of the message that says why a server is not running.
+fn why_stopped(context: &NarrationContext<'_>, testbed: &Testbed, node: u32) -> Option<&'static str> {
+    if context.is_running(node) {
+        None
+    } else if context.is_up(node) {
+        Some("why-maelstrom-paused")
+    } else if context.core.has_halted(NodeId(node)) {
+        // At the instant of a failure, this wait would be listed among its causes.
+        let crash = testbed.journal().last_crash(NodeId(node));
+        crash.is_none_or(|crash| crash.time < context.now()).then_some("why-maelstrom-halted")
+    } else {
+        Some("why-maelstrom-down")
+    }
+}
+
 /// Returns some of these servers, and those that none of them can reach, if there are any.
 fn cut(context: &NarrationContext<'_>, servers: &[u32]) -> Option<(Vec<u32>, Vec<u32>)> {
     // Links fail only through faults.
-    context.core.active.first()?;
+    if context.core.active.is_empty() {
+        return None;
+    }
     let receivers = servers.iter().find_map(|from| {
         let unreachable: Vec<u32> =
             servers.iter().copied().filter(|to| !context.can_reach(*from, *to)).collect();

@@ -96,7 +96,6 @@ pub static RECORDS: &[&Algorithm] = &[
     &record::<9>(),
 ];
 
-/// Returns a workload's record.
 pub fn record_of(workload: Workload) -> &'static Algorithm {
     RECORDS[workload as usize]
 }

@@ -27,7 +27,6 @@ netsplit_parts::choices! {
 }
 
 impl Topology {
-    /// Returns the neighbors of a node in a cluster of `node_count` nodes.
     pub fn neighbors(self, node: u32, node_count: u32) -> Vec<u32> {
         let candidates = match self.shape(node_count) {
             TopologyShape::Grid(columns) => vec![

@@ -5,7 +5,6 @@ use std::ops::Range;
 use crate::workload::generator::Task;
 use crate::workload::{Exchange, Reply, Request};
 
-/// The number of keys in one final poll.
 const KEYS_PER_FINAL_POLL: usize = 16;
 
 #[derive(Clone, Debug, Default)]

@@ -41,7 +41,6 @@ pub enum Timer {
     FinalRead,
 }
 
-/// One of the workload's clients.
 #[derive(Clone)]
 pub struct Client {
     directory: Arc<Directory>,
@@ -64,7 +63,6 @@ pub struct Client {
     reply_bytes: usize,
 }
 
-/// Creates the clients of a run.
 pub(crate) fn clients(setup: &Setup, directory: &Arc<Directory>) -> Vec<Client> {
     let mean_latency = setup.network.profiles.first().map_or(0, |profile| profile.latency.mean() as Nanos);
     let client = |index| Client {

@@ -71,7 +71,9 @@ pub(super) fn draw(run: &Run<'_>, scene: &mut Scene, topology: &mut Topology) {
             let state = text!("scene-code-read-outdated", value = read.value, expected = read.expected);
             label.state = Note::new(state, Tone::Warning);
         }
-        outdated.extend((!is_current).then_some((server, read)));
+        if !is_current {
+            outdated.push((server, read));
+        }
     }
 
     let wrong: Vec<_> = outdated.iter().filter(|(_, read)| read.at >= run.final_reads_at()).collect();

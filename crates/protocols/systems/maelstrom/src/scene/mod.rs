@@ -148,7 +148,9 @@ fn topology(run: &Run<'_>) -> Topology {
             topology.shape = crate::topology::Topology::Grid.shape(count);
         }
     }
-    if let Some(profile) = run.context.core.network.profiles.first().filter(|_| count > 1) {
+    if count > 1
+        && let Some(profile) = run.context.core.network.profiles.first()
+    {
         topology.subtitle = text!(subtitle, latency = duration(profile.latency.mean() as Nanos));
     }
     topology

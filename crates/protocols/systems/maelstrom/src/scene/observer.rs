@@ -76,9 +76,10 @@ impl Observer {
     /// Records the requests that have ended since the last call.
     pub(crate) fn record_completions(&mut self, members: &[Member], core: &Core) {
         let count = core.tally.ok + core.tally.failed;
-        if std::mem::replace(&mut self.completion_count, count) == count {
+        if self.completion_count == count {
             return;
         }
+        self.completion_count = count;
         for (index, (id, client)) in clients(members).enumerate() {
             while let Some(exchange) = client.exchange(self.exchange_counts[index]) {
                 self.exchange_counts[index] += 1;

@@ -14,7 +14,7 @@ const MAX_TYPE_CHARS: usize = 24;
 
 /// Returns the failure that keeps a server down.
 fn current_crash<'a>(run: &Run<'a>, server: u32) -> Option<&'a NodeCrash> {
-    run.context.core.has_halted(NodeId(server)).then(|| run.journal.last_crash(NodeId(server)))?
+    if run.context.core.has_halted(NodeId(server)) { run.journal.last_crash(NodeId(server)) } else { None }
 }
 
 pub(super) fn label(run: &Run<'_>, server: u32) -> NodeLabel {
@@ -23,9 +23,10 @@ pub(super) fn label(run: &Run<'_>, server: u32) -> NodeLabel {
     {
         return label.state(Note::new(text!("scene-code-line", line = location.line), Tone::Bad));
     }
-    let Some(node) = run.members[server as usize].server().filter(|_| run.context.is_up(server)) else {
+    if !run.context.is_up(server) {
         return label;
-    };
+    }
+    let Some(node) = run.members[server as usize].server() else { return label };
     if !node.is_ready() {
         return label.state(Note::new(text!("scene-code-starting"), Tone::Waiting));
     }
@@ -46,7 +47,7 @@ pub(super) fn label(run: &Run<'_>, server: u32) -> NodeLabel {
     label.state(excerpt(&clauses.join(", "), MAX_STATE_CHARS))
 }
 
-/// Gives a hollow crown to each leader that a leader of a later term has replaced.
+/// Gives a hollow crown to each leader that a leader of a later term has replaced. [`label`] has set each hue to the term.
 pub(super) fn mark_stale_leaders(labels: &mut [NodeLabel]) {
     let is_leader = |label: &NodeLabel| label.mark == Some(Mark::Leader);
     let latest_term = labels.iter().filter(|label| is_leader(label)).filter_map(|label| label.hue).max();

@@ -54,7 +54,7 @@ pub(super) enum Obstacle {
     Crash(u32),
 }
 
-/// The way of one value through the cluster.
+/// The path of one value through the cluster.
 #[derive(Clone)]
 pub(super) struct Journey {
     pub value: u32,
@@ -96,7 +96,7 @@ pub(super) struct Spread {
     /// Indexed by value. The clients number their values from 0.
     journeys: Vec<Arc<[Option<Journey>; CHUNK_LEN]>>,
     acknowledged: Bits,
-    /// One value per sample interval.
+    /// The values that the picture may follow: one per [`SAMPLE_INTERVAL`].
     samples: Bits,
     latest_sample: Option<u32>,
     /// The number of messages that brought the latest sample to a server that already had it.
@@ -219,8 +219,10 @@ impl Spread {
     fn replica_mut(&mut self, server: u32, core: &Core) -> &mut Replica {
         let (slot, incarnation) =
             (&mut self.replicas[server as usize], core.nodes[server as usize].incarnation());
-        let restarted_by = slot.take_if(|replica| replica.incarnation != incarnation).map(|_| core.now);
-        slot.get_or_insert_with(|| Replica { incarnation, restarted_by, ..Replica::default() })
+        if slot.as_ref().is_some_and(|replica| replica.incarnation != incarnation) {
+            *slot = Some(Replica { incarnation, restarted_by: Some(core.now), ..Replica::default() });
+        }
+        slot.get_or_insert_with(|| Replica { incarnation, ..Replica::default() })
     }
 
     pub fn has(&self, server: u32, value: u32, core: &Core) -> bool {

@@ -32,7 +32,9 @@ impl ErrorExchanges {
         let Some(received) = self.0.get_mut(&peer) else { return false };
         let answers_error = received.others == 0 && received.errors > 0;
         received.others = received.others.saturating_sub(1);
-        received.errors -= u64::from(answers_error);
+        if answers_error {
+            received.errors -= 1;
+        }
         answers_error
     }
 

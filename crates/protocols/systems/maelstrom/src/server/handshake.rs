@@ -100,16 +100,17 @@ impl Server {
     /// Whether a message from `sender` must wait for the end of the handshake. A program that has already written to
     /// a server or a service may need an answer before it can finish.
     pub(super) fn must_hold(&self, sender: NodeId) -> bool {
-        self.handshake.is_some()
-            && if self.directory.is_client(sender) {
-                true
-            } else if !self.source.holds_messages_from_nodes() {
-                false
-            } else if self.directory.is_server(sender) {
-                !self.has_addressed_server
-            } else {
-                self.messages_sent == 0
-            }
+        if self.handshake.is_none() {
+            false
+        } else if self.directory.is_client(sender) {
+            true
+        } else if !self.source.holds_messages_from_nodes() {
+            false
+        } else if self.directory.is_server(sender) {
+            !self.has_addressed_server
+        } else {
+            self.messages_sent == 0
+        }
     }
 
     pub(super) fn release_held_messages(&mut self) {

@@ -21,7 +21,7 @@ pub(super) struct Unanswered(VecDeque<(NodeId, u64)>);
 
 /// Returns a number in a message's body. Many messages lack the field, and need no parsing.
 fn number_in(packet: &Packet, field: &str) -> Option<u64> {
-    packet.line().contains(field).then(|| packet.body()[field].as_u64())?
+    if packet.line().contains(field) { packet.body()[field].as_u64() } else { None }
 }
 
 impl Unanswered {

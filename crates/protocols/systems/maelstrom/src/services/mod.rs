@@ -68,11 +68,11 @@ impl Service {
             return;
         }
         self.request_count += 1;
-        let bits = ctx.draw(STALENESS, self.request_count);
+        let random = ctx.draw(STALENESS, self.request_count);
         let mut reply = match &mut self.state {
             State::Linearizable(store) => store.handle(&request),
-            State::Sequential(store) => store.handle(&request, from, bits),
-            State::Eventual(store) => store.handle(&request, ctx.elapsed(), bits),
+            State::Sequential(store) => store.handle(&request, from, random),
+            State::Eventual(store) => store.handle(&request, ctx.elapsed(), random),
             State::Timestamps(next) if request["type"] == "ts" => {
                 *next += 1;
                 json!({ "type": "ts_ok", "ts": *next - 1 })

@@ -129,10 +129,10 @@ pub(super) struct Sequential {
 }
 
 impl Sequential {
-    pub(super) fn handle(&mut self, request: &Value, caller: NodeId, bits: u64) -> Value {
+    pub(super) fn handle(&mut self, request: &Value, caller: NodeId, random: u64) -> Value {
         let seen_version = self.seen_versions.entry(caller).or_default();
         let max_lag = (self.version - *seen_version).min(self.recent.len() as u64);
-        let lag = draw::below(bits, max_lag as u32 + 1);
+        let lag = draw::below(random, max_lag as u32 + 1);
         let stale =
             self.store.before(&key_of(request), self.recent.range(self.recent.len() - lag as usize..));
         let (reply, write) = evaluate(request, stale);
@@ -141,9 +141,11 @@ impl Sequential {
             return reply;
         }
         let (reply, change) = self.store.apply_to_newest(request);
-        self.version += u64::from(change.is_some());
+        if let Some(change) = change {
+            self.version += 1;
+            self.recent.push_back(change);
+        }
         *seen_version = self.version;
-        self.recent.extend(change);
         if self.recent.len() > MAX_STALE_WRITES {
             self.recent.pop_front();
         }
@@ -162,13 +164,13 @@ pub(super) struct Eventual {
 }
 
 impl Eventual {
-    pub(super) fn handle(&mut self, request: &Value, now: Nanos, bits: u64) -> Value {
-        let merges_early = draw::chance(draw::mix(bits), 0.25);
+    pub(super) fn handle(&mut self, request: &Value, now: Nanos, random: u64) -> Value {
+        let merges_early = draw::chance(draw::mix(random), 0.25);
         if merges_early || now - self.merged_at >= MAX_MERGE_DELAY {
             self.unmerged.clear();
             self.merged_at = now;
         }
-        let (key, replica) = (key_of(request), draw::below(bits, 2));
+        let (key, replica) = (key_of(request), draw::below(random, 2));
         let current =
             match self.unmerged.iter().rfind(|(owner, change)| *owner == replica && change.key == key) {
                 Some((_, change)) => Some(&change.after),

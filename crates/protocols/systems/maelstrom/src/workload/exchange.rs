@@ -20,39 +20,38 @@ const EXCERPT_LEN: usize = 120;
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Exchange {
-    /// The client's request.
     pub request: Request,
-    /// How the request ended.
     pub response: Response,
-    /// When the request ended.
     pub ended_at: Nanos,
 }
 
 /// A client's request. The fields have the names that they have in the message.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[allow(missing_docs, reason = "the fields are those of the protocol")]
 #[non_exhaustive]
 pub enum Request {
-    /// `echo`, with its payload.
     Echo(String),
-    /// `generate`.
     Generate,
     /// `broadcast`, or `add` to a set.
     AddValue(u32),
-    /// `read` of a set.
     ReadSet,
-    /// `add` to a counter.
     AddDelta(i64),
-    /// `read` of a counter.
     ReadCounter,
-    /// `read` of a key.
-    Read { key: u64 },
-    /// `write`.
-    Write { key: u64, value: u64 },
-    /// `cas`.
-    Cas { key: u64, from: u64, to: u64 },
-    /// `send`.
-    Send { key: u64, msg: i64 },
+    Read {
+        key: u64,
+    },
+    Write {
+        key: u64,
+        value: u64,
+    },
+    Cas {
+        key: u64,
+        from: u64,
+        to: u64,
+    },
+    Send {
+        key: u64,
+        msg: i64,
+    },
     /// `poll`, with `(key, first offset)` pairs.
     Poll(Vec<(u64, i64)>),
     /// `commit_offsets`, with `(key, offset)` pairs.
@@ -72,7 +71,6 @@ pub enum Response {
     Error {
         /// Whether the error's code means that the request had no effect.
         is_definite: bool,
-        /// The reply's body.
         body: Json,
     },
     /// No reply arrived in time.
@@ -81,7 +79,6 @@ pub enum Response {
     Malformed {
         /// A sentence that says what is wrong.
         problem: Text,
-        /// The reply's body.
         body: Json,
     },
 }
@@ -94,7 +91,6 @@ pub enum Reply {
     Done,
     /// An echoed payload or a generated ID.
     Json(Json),
-    /// The contents of a set.
     Set {
         /// The values, as sorted runs of consecutive numbers.
         values: Vec<Range<u32>>,
@@ -149,7 +145,6 @@ pub(super) fn micro_operation(step: Step, workload: Workload) -> Value {
 }
 
 impl Request {
-    /// The `type` of the request's message.
     pub fn message_type(&self, workload: Workload) -> &'static str {
         match self {
             Self::Echo(_) => "echo",

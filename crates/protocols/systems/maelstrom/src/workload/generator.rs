@@ -19,12 +19,14 @@ const REGISTER_VALUES: u32 = 5;
 /// A client's next task.
 #[derive(Clone, Debug)]
 pub(crate) enum Task {
-    /// Send this request.
     Send(Request),
     /// Poll the assigned logs. A consumer that has none assigns these keys instead.
     Poll(Vec<u64>),
     /// Switch to other logs. A consumer that `restarts` forgets its positions.
-    Assign { keys: Vec<u64>, restarts: bool },
+    Assign {
+        keys: Vec<u64>,
+        restarts: bool,
+    },
 }
 
 /// A key that is in use, with the number of values written to it.
@@ -81,7 +83,7 @@ impl Generator {
             if self.has_stopped_by(self.time) {
                 return None;
             }
-            let owner = self.below(self.clients);
+            let owner = self.draw_below(self.clients);
             let task = self.task(owner);
             self.tasks += 1;
             if owner == client {
@@ -108,18 +110,18 @@ impl Generator {
         draw::keyed(self.seed, self.draws)
     }
 
-    fn below(&mut self, bound: u32) -> u32 {
+    fn draw_below(&mut self, bound: u32) -> u32 {
         draw::below(self.draw(), bound)
     }
 
     fn one_in(&mut self, count: u32) -> bool {
-        self.below(count) == 0
+        self.draw_below(count) == 0
     }
 
     fn task(&mut self, client: u32) -> Task {
         let workload = self.workload;
         Task::Send(match workload {
-            Workload::Echo => Request::Echo(format!("Please echo {}", self.below(128))),
+            Workload::Echo => Request::Echo(format!("Please echo {}", self.draw_below(128))),
             Workload::UniqueIds => Request::Generate,
             Workload::Broadcast | Workload::GSet if self.one_in(2) => Request::ReadSet,
             Workload::Broadcast | Workload::GSet => {
@@ -127,13 +129,13 @@ impl Generator {
                 Request::AddValue(self.next_value - 1)
             }
             // Maelstrom drops the negative half of the additions of `pn-counter`.
-            Workload::GCounter if self.one_in(3) => Request::AddDelta(i64::from(self.below(5))),
-            Workload::PnCounter if self.one_in(2) => Request::AddDelta(i64::from(self.below(10)) - 5),
+            Workload::GCounter if self.one_in(3) => Request::AddDelta(i64::from(self.draw_below(5))),
+            Workload::PnCounter if self.one_in(2) => Request::AddDelta(i64::from(self.draw_below(10)) - 5),
             Workload::GCounter | Workload::PnCounter => Request::ReadCounter,
             Workload::LinKv => self.register_request(client),
             Workload::Kafka => return self.log_task(),
             Workload::TxnRwRegister | Workload::TxnListAppend => {
-                let length = 1 + self.below(self.config.max_txn_length);
+                let length = 1 + self.draw_below(self.config.max_txn_length);
                 Request::Txn((0..length).map(|_| self.step()).collect())
             }
         })
@@ -152,16 +154,16 @@ impl Generator {
             let key = if self.one_in(8) { self.draw() % (key + 1) } else { key };
             return Request::Read { key };
         }
-        let value = u64::from(self.below(REGISTER_VALUES));
+        let value = u64::from(self.draw_below(REGISTER_VALUES));
         if self.one_in(3) {
             Request::Write { key, value }
         } else {
-            Request::Cas { key, from: u64::from(self.below(REGISTER_VALUES)), to: value }
+            Request::Cas { key, from: u64::from(self.draw_below(REGISTER_VALUES)), to: value }
         }
     }
 
     fn log_task(&mut self) -> Task {
-        let mut keys: Vec<u64> = (0..=self.below(4)).map(|_| self.read_step().key).collect();
+        let mut keys: Vec<u64> = (0..=self.draw_below(4)).map(|_| self.read_step().key).collect();
         keys.sort_unstable();
         keys.dedup();
         if self.one_in(8) {

@@ -99,12 +99,10 @@ impl Workload {
         self.name_and_algorithm_id().1
     }
 
-    /// The workload with this [name](Self::name).
     pub fn named(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|workload| workload.name() == name)
     }
 
-    /// The workload with this [algorithm id](Self::algorithm_id).
     pub fn of_algorithm(id: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|workload| workload.algorithm_id() == id)
     }
