@@ -22,9 +22,7 @@ const MB: u64 = 1_000 * KB;
 /// A broker's resource alarms.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Alarms {
-    /// Whether the memory alarm is raised.
     pub memory: bool,
-    /// Whether the disk alarm is raised.
     pub disk: bool,
 }
 
@@ -62,7 +60,6 @@ impl Broker {
         (self.capacity.disk_size > 0).then(|| self.free_disk_bytes() / MB)
     }
 
-    /// The free disk space in bytes.
     fn free_disk_bytes(&self) -> u64 {
         if self.capacity.disk_size == 0 {
             return u64::MAX;
@@ -80,7 +77,7 @@ impl Broker {
 
     /// Whether this broker has raised an alarm and still holds too many messages for it to clear.
     pub(super) fn is_over_capacity(&self) -> bool {
-        self.gate.full.contains_key(&self.me)
+        self.gate.alarms.contains_key(&self.me)
             && (self.memory_is_full() || self.free_disk_bytes() < self.capacity.disk_free_limit)
     }
 
@@ -103,8 +100,8 @@ impl Broker {
     /// Records that a broker has raised or cleared its alarms.
     pub(super) fn set_alarms(&mut self, broker: u32, alarms: Alarms) {
         if alarms != Alarms::default() {
-            self.gate.full.insert(broker, alarms);
-        } else if self.gate.full.remove(&broker).is_some() && self.gate.full.is_empty() {
+            self.gate.alarms.insert(broker, alarms);
+        } else if self.gate.alarms.remove(&broker).is_some() && self.gate.alarms.is_empty() {
             self.gate.reset_publishers();
         }
     }
@@ -124,7 +121,7 @@ impl Broker {
 
     /// Checks memory and disk usage, and notifies the other brokers if an alarm has changed.
     pub(super) fn check_alarms(&mut self, ctx: &mut Ctx<'_, Member>) {
-        let before = self.gate.full.get(&self.me).copied().unwrap_or_default();
+        let before = self.gate.alarms.get(&self.me).copied().unwrap_or_default();
         let alarms = Alarms { memory: self.memory_is_full(), disk: self.disk_is_full(before.disk, ctx) };
         if alarms == before {
             return;

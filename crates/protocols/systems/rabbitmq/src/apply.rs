@@ -7,7 +7,7 @@ use super::command::CommandKind;
 use super::fifo::Effect;
 use super::fifo_client::Origin;
 use super::message::{Rabbit, Talk};
-use super::params::Letters;
+use super::params::DeadLetterStrategy;
 use super::{Broker, DEAD, MAIN, Member, envelope};
 use netsplit_parts::raft::Payload;
 
@@ -18,12 +18,11 @@ impl Broker {
         let mut senders: Vec<(u32, u32)> = Vec::new();
         loop {
             let local_queue = &mut self.queues[queue as usize];
-            let next_entry = local_queue
-                .replica
-                .log
-                .get(local_queue.applied + 1)
-                .filter(|_| local_queue.applied < local_queue.replica.commit);
-            let Some(payload) = next_entry.map(|entry| entry.payload) else { break };
+            if local_queue.applied >= local_queue.replica.commit {
+                break;
+            }
+            let Some(entry) = local_queue.replica.log.get(local_queue.applied + 1) else { break };
+            let payload = entry.payload;
             local_queue.applied += 1;
             let (index, is_new) = (local_queue.applied, local_queue.applied > local_queue.entries_at_start);
             if let Payload::Command(command) = payload {
@@ -33,7 +32,11 @@ impl Broker {
                     senders.push((sender.broker, sender.incarnation));
                 }
             }
-            self.fresh.push((queue, index, local_queue.fifo.print));
+            self.applied_in_event.push(crate::broker::Applied {
+                queue,
+                index,
+                digest: local_queue.fifo.effects_digest,
+            });
             self.run_effects(queue, is_new, ctx);
         }
         if self.leads(queue) {
@@ -47,7 +50,7 @@ impl Broker {
     /// Carries out the effects of the latest command. Each broker delivers to its own consumers, but only the
     /// leader forwards dead letters. `is_new` is false while the log is replayed after a restart.
     pub(super) fn run_effects(&mut self, queue: u32, is_new: bool, ctx: &mut Ctx<'_, Member>) {
-        let is_at_most_once = self.plan.config.dead_lettering() == Letters::AtMostOnce;
+        let is_at_most_once = self.plan.config.dead_lettering() == DeadLetterStrategy::AtMostOnce;
         for effect in std::mem::take(&mut self.queues[queue as usize].fifo.effects) {
             self.effects.push((queue, effect));
             match effect {
@@ -58,7 +61,7 @@ impl Broker {
                     // The consumer's broker has no replica, so it has to relay the delivery.
                     let consumer = self.queues[MAIN as usize].fifo.consumers.get(&session);
                     if let Some(broker) =
-                        consumer.map(|consumer| consumer.broker.0).filter(|broker| *broker != self.me)
+                        consumer.map(|consumer| consumer.broker).filter(|broker| *broker != self.me)
                     {
                         ctx.send(NodeId(broker), envelope(Rabbit::Talk(Talk::Deliver(session, message))));
                     }

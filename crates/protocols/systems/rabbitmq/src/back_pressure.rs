@@ -28,7 +28,7 @@ pub struct Gate {
     /// Messages that arrived on blocked connections, in order.
     unread: VecDeque<(NodeId, Envelope<Rabbit>)>,
     /// The active alarms, by broker.
-    pub full: Map<u32, Alarms>,
+    pub alarms: Map<u32, Alarms>,
 }
 
 impl Gate {
@@ -72,7 +72,7 @@ impl Broker {
             }
         };
         self.gate.publishing_nodes.contains(&from.0)
-            && (!self.gate.full.is_empty() || has_too_many_in_flight())
+            && (!self.gate.alarms.is_empty() || has_too_many_in_flight())
     }
 
     /// Reads a message from a client connection, or buffers it if the connection is blocked.
@@ -94,7 +94,7 @@ impl Broker {
 
     /// Reads the buffered messages of connections that are no longer blocked.
     pub(super) fn read_unblocked(&mut self, ctx: &mut Ctx<'_, Member>) {
-        if self.gate.unread.is_empty() || !self.gate.full.is_empty() {
+        if self.gate.unread.is_empty() || !self.gate.alarms.is_empty() {
             return;
         }
         let (mut index, mut blocked) = (0, Set::new());

@@ -23,7 +23,7 @@ use super::detector::{self, Detector};
 use super::fifo::{Effect, Fifo};
 use super::fifo_client::{FifoClient, Origin};
 use super::message::{Rabbit, Talk};
-use super::params::Mistake;
+use super::params::PlantedBug;
 use super::partition::PartitionState;
 use super::{DEAD, Disk, MAIN, Member, Plan, QUEUES, Timer, Write, envelope, remedy, view};
 use netsplit_parts::client::{Answer, ClientMessage, Request};
@@ -31,7 +31,6 @@ use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
 use netsplit_parts::raft::{self, Command, Payload, Raft, RaftCtx, Replica};
 
-/// A broker's replica of a queue.
 #[derive(Clone, Debug)]
 pub struct Queue {
     /// The replicated log.
@@ -50,7 +49,8 @@ pub struct Queue {
 impl Queue {
     /// Collects the writes that arrive during a sync, so that they share the next one.
     fn batch_while_syncing(&mut self) {
-        if self.replica.is_syncing() && !std::mem::replace(&mut self.is_batching, true) {
+        if self.replica.is_syncing() && !self.is_batching {
+            self.is_batching = true;
             self.replica.begin_batch();
         }
     }
@@ -58,16 +58,21 @@ impl Queue {
     /// Handles a completed sync, and writes the batch that has formed in the meantime.
     fn synced(&mut self, ticket: u64, ctx: &mut RaftCtx<'_>) {
         self.replica.synced(ticket, ctx);
-        if !self.replica.is_syncing() && std::mem::take(&mut self.is_batching) {
+        if !self.replica.is_syncing() && self.is_batching {
+            self.is_batching = false;
             self.replica.finish_batch(ctx);
         }
     }
 }
 
-/// An applied log entry: queue, index, and the digest of all effects up to that entry.
-pub type Applied = (u32, u64, u64);
+#[derive(Clone, Copy, Debug)]
+pub struct Applied {
+    pub queue: u32,
+    pub index: u64,
+    /// The digest of all effects up to this entry.
+    pub digest: u64,
+}
 
-/// A broker.
 #[derive(Clone, Debug)]
 pub struct Broker {
     pub(super) plan: Arc<Plan>,
@@ -93,11 +98,11 @@ pub struct Broker {
     /// The publishers' credit for a classic queue.
     pub credit: Credit,
     /// Its view of partitions in the cluster.
-    pub union: PartitionState,
+    pub partition_state: PartitionState,
     /// The number of events that it has handled.
     pub events: u64,
     /// The entries applied in the latest event.
-    pub fresh: Vec<Applied>,
+    pub applied_in_event: Vec<Applied>,
     /// The effects of those entries, each with its queue.
     pub effects: Vec<(u32, Effect)>,
 }
@@ -156,9 +161,9 @@ impl Broker {
             capacity,
             gate: Gate::default(),
             credit: Credit::default(),
-            union: PartitionState::default(),
+            partition_state: PartitionState::default(),
             events: 0,
-            fresh: Vec::new(),
+            applied_in_event: Vec::new(),
             effects: Vec::new(),
             plan,
         }
@@ -173,14 +178,13 @@ impl Broker {
         }
     }
 
-    /// Whether a queue is a quorum queue.
     pub(super) fn is_quorum_queue(&self, queue: u32) -> bool {
         queue != MAIN || !self.is_classic()
     }
 
     fn begin_event(&mut self) {
         self.events += 1;
-        self.fresh.clear();
+        self.applied_in_event.clear();
         self.effects.clear();
         self.queues.iter_mut().for_each(|local_queue| local_queue.replica.begin_event());
     }
@@ -209,7 +213,7 @@ impl Broker {
             Talk::Beat(incarnation, clients) => {
                 self.handle_heartbeat(from, incarnation, clients, ctx);
                 if self.peers.record_heartbeat(from, ctx.elapsed()) {
-                    if let Some(alarms) = self.gate.full.get(&self.me) {
+                    if let Some(alarms) = self.gate.alarms.get(&self.me) {
                         ctx.send(from, envelope(Rabbit::Talk(Talk::Alarm(*alarms))));
                     }
                     for queue in 0..QUEUES {
@@ -266,7 +270,7 @@ impl Broker {
             return ctx.note(|| text().with("place", message_id));
         }
         let settle = CommandKind::Settle { session, message_id, verdict };
-        if self.plan.config.broken == Mistake::OwnAck && !self.leads(MAIN) {
+        if self.plan.config.broken == PlantedBug::OwnAck && !self.leads(MAIN) {
             self.queues[MAIN as usize].fifo.apply(&settle.encode(Default::default()));
             self.run_effects(MAIN, true, ctx);
         } else {
@@ -282,9 +286,9 @@ impl Broker {
 
     fn publish(&mut self, request: Request, ctx: &mut Ctx<'_, Member>) {
         let operation = request.operation;
-        if self.union.paused {
+        if self.partition_state.paused {
             request.reply(Answer::Refused(Cause::Unavailable), ctx);
-        } else if self.is_classic() && self.union.lost.contains(&self.plan.declaring_broker(MAIN)) {
+        } else if self.is_classic() && self.partition_state.lost.contains(&self.plan.declaring_broker(MAIN)) {
             // A `basic.nack` leaves the connection open.
             request.reply(Answer::Refused(Cause::Error), ctx);
         } else if operation.function == Function::Publish {
@@ -349,7 +353,7 @@ impl Broker {
     }
 }
 
-/// The node that owns a consumer session.
+/// The node that owns a consumer session, which is in the upper 32 bits of the session's id.
 pub fn node_of(session: u64) -> NodeId {
     NodeId((session >> 32) as u32)
 }
@@ -483,8 +487,9 @@ impl Role<Member> for Broker {
     }
 
     fn digest(&self) -> u64 {
-        let queue_fields =
-            |local_queue: &Queue| [local_queue.replica.digest(), local_queue.fifo.print, local_queue.applied];
+        let queue_fields = |local_queue: &Queue| {
+            [local_queue.replica.digest(), local_queue.fifo.effects_digest, local_queue.applied]
+        };
         let pending = self.fifo_clients.iter().map(FifoClient::digest);
         Digest::new()
             .all(self.queues.iter().flat_map(queue_fields))
@@ -512,10 +517,8 @@ impl Role<Member> for Broker {
 
 impl Broker {
     fn start_queue(&mut self, queue: u32, disk: &raft::Disk, ctx: &mut Ctx<'_, Member>) {
-        let (is_quorum_queue, is_declaring_broker) = (
-            self.is_quorum_queue(queue),
-            self.plan.declaring_broker(queue) == self.me && self.incarnation == 0,
-        );
+        let is_quorum_queue = self.is_quorum_queue(queue);
+        let is_declaring_broker = self.plan.declaring_broker(queue) == self.me && self.incarnation == 0;
         let local_queue = &mut self.queues[queue as usize];
         local_queue.entries_at_start = disk.log.last_index();
         if !is_quorum_queue {
@@ -552,7 +555,7 @@ impl Broker {
         {
             self.count_accepted(sender.broker, payload, ctx);
         }
-        if self.plan.config.broken == Mistake::EarlyConfirm && sender.broker == self.me {
+        if self.plan.config.broken == PlantedBug::EarlyConfirm && sender.broker == self.me {
             self.confirm_early(queue, sender.number, ctx);
         }
     }

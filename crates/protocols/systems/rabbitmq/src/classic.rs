@@ -25,13 +25,12 @@ impl Broker {
         if self.incarnation > 0 {
             ctx.note(|| Text::new("rabbitmq-reloads"));
         }
-        let steps = [
-            (is_new && self.incarnation > 0, CommandKind::DiskLost),
-            (true, CommandKind::Recover),
-            (!is_new && self.plan.config.delivery_mode == Delivery::Transient, CommandKind::DropTransient),
-        ];
-        for (_, command_kind) in steps.into_iter().filter(|(applies, _)| *applies) {
-            self.propose(MAIN, command_kind.encode(Sender::default()), ctx);
+        if is_new && self.incarnation > 0 {
+            self.propose(MAIN, CommandKind::DiskLost.encode(Sender::default()), ctx);
+        }
+        self.propose(MAIN, CommandKind::Recover.encode(Sender::default()), ctx);
+        if !is_new && self.plan.config.delivery_mode == Delivery::Transient {
+            self.propose(MAIN, CommandKind::DropTransient.encode(Sender::default()), ctx);
         }
         if is_new {
             ctx.sync(DECLARATION_TICKET);

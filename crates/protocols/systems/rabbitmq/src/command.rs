@@ -21,12 +21,20 @@ pub enum Settlement {
 /// A queue command. Consumers are identified by session, and messages by id.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CommandKind {
-    /// Enqueues a message.
-    Enqueue { key: u64, value: u64 },
+    Enqueue {
+        key: u64,
+        value: u64,
+    },
     /// Subscribes a session with this prefetch limit.
-    Checkout { session: u64, prefetch: u32 },
-    /// Settles a message.
-    Settle { session: u64, message_id: u64, verdict: Settlement },
+    Checkout {
+        session: u64,
+        prefetch: u32,
+    },
+    Settle {
+        session: u64,
+        message_id: u64,
+        verdict: Settlement,
+    },
     /// This session's connection has closed.
     Down(u64),
     /// The sending broker has restarted, so its earlier consumers are gone.
@@ -54,9 +62,7 @@ pub enum CommandKind {
 /// A command's sender and sequence number, which let the queue detect duplicates and gaps.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Sender {
-    /// The broker.
     pub broker: u32,
-    /// The broker's incarnation.
     pub incarnation: u32,
     /// The sequence number per queue, starting at 1. Commands that the leader generates itself have 0.
     pub number: u64,

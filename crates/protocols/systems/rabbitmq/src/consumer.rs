@@ -20,7 +20,7 @@ use netsplit_sim::view::{Detail, NodeView, Text};
 use super::command::Settlement;
 use super::fifo::Message;
 use super::message::{Rabbit, Talk};
-use super::params::{Answers, Config, Kind, Trouble};
+use super::params::{Answers, Config, Kind, PoisonReaction};
 use super::{Disk, Member, Plan, Timer, envelope, view};
 use netsplit_parts::chunked::Chunked;
 use netsplit_parts::declare::Role;
@@ -35,16 +35,13 @@ struct ConsumerSettings {
     join_delay: Nanos,
 }
 
-/// A consumer.
 #[derive(Clone, Debug)]
 pub struct Consumer {
     plan: Arc<Plan>,
     settings: ConsumerSettings,
-    /// The broker that the consumer connects to.
     pub broker: u32,
     /// The number of sessions (subscriptions) opened since this process started.
     session_count: u64,
-    /// The current session.
     pub session: Option<u64>,
     /// Prefetched messages that are waiting to be processed.
     pub held: VecDeque<Message>,
@@ -58,7 +55,7 @@ pub struct Consumer {
     /// The message being processed, with the session that delivered it.
     pub work: Option<(u64, Message)>,
     /// Whether a message arrived in the latest event.
-    pub got: bool,
+    pub has_new_delivery: bool,
     /// The number of messages processed since this process started.
     pub processed: u64,
     /// The message that crashed the consumer, until it subscribes again.
@@ -83,7 +80,7 @@ impl Consumer {
             first_session: None,
             processed_messages: Chunked::default(),
             work: None,
-            got: false,
+            has_new_delivery: false,
             processed: 0,
             crashed_on: DisplayOnly(None),
             disconnected_at: DisplayOnly(None),
@@ -178,12 +175,12 @@ impl Consumer {
         let verdict = match config.trouble {
             _ if service_failed && config.failure_limit().is_some() => Settlement::Failed,
             _ if service_failed => Settlement::Requeue,
-            Trouble::Crashes if is_poison => {
+            PoisonReaction::Crashes if is_poison => {
                 ctx.complete(number, Outcome::Fail(Cause::ClientCrash), 1);
                 return self.crash(message_id, ctx);
             }
-            Trouble::Requeues if is_poison => Settlement::Requeue,
-            Trouble::Rejects if is_poison => Settlement::Reject,
+            PoisonReaction::Requeues if is_poison => Settlement::Requeue,
+            PoisonReaction::Rejects if is_poison => Settlement::Reject,
             _ => Settlement::Done,
         };
         ctx.complete(number, if failed { Outcome::Fail(Cause::Error) } else { Outcome::Ok(None) }, 1);
@@ -229,12 +226,12 @@ impl Role<Member> for Consumer {
     }
 
     fn receive(&mut self, _: NodeId, message: Envelope<Rabbit>, ctx: &mut Ctx<'_, Member>) {
-        self.got = false;
+        self.has_new_delivery = false;
         match message {
             Envelope::Server(Rabbit::Talk(Talk::Deliver(session, message)))
                 if self.session == Some(session) =>
             {
-                self.got = true;
+                self.has_new_delivery = true;
                 self.held.push_back(message);
                 self.process_next(ctx);
             }
@@ -252,7 +249,7 @@ impl Role<Member> for Consumer {
     }
 
     fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_, Member>) {
-        self.got = false;
+        self.has_new_delivery = false;
         match timer {
             Timer::Subscribe => self.subscribe(ctx),
             Timer::Processed => self.finish_processing(ctx),
@@ -261,7 +258,7 @@ impl Role<Member> for Consumer {
     }
 
     fn connection_lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Member>) {
-        self.got = false;
+        self.has_new_delivery = false;
         if peer.0 == self.broker && self.session.is_some() {
             self.broker = (self.broker + 1) % self.plan.brokers;
             self.handle_disconnect(ctx);

@@ -73,7 +73,6 @@ impl Broker {
         }
     }
 
-    /// Adds a grant to a publisher's credit.
     pub(super) fn grant_credit(&mut self, publisher: u64) {
         if let Some((_, credit)) = self.credit.remaining.get_mut(&publisher) {
             *credit = INITIAL_CREDIT.min(*credit + CREDIT_GRANT);

@@ -8,7 +8,6 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::small::Map;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
-/// The heartbeat interval (ns).
 pub const HEARTBEAT_INTERVAL: Nanos = 100 * MILLISECOND;
 /// How often a broker checks the others' heartbeats (ns). RabbitMQ raises aten's `poll_interval` from 1 s
 /// (`rabbit_prelaunch_conf.erl`).
@@ -86,7 +85,8 @@ impl Detector {
                 0 => silence_ms < HEARTBEAT_INTERVAL / MILLISECOND * 3 / 2,
                 count => shorter * 100 < count * 99,
             };
-            if alive != std::mem::replace(&mut history.alive, alive) {
+            if alive != history.alive {
+                history.alive = alive;
                 changes.push((NodeId(*peer), alive));
             }
         }

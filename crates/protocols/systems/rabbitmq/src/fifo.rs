@@ -11,20 +11,17 @@ use netsplit_sim::small::{Map, Set};
 use netsplit_sim::time::Nanos;
 
 use super::command::{CommandKind, Settlement};
-use super::params::{Config, Letters};
+use super::params::{Config, DeadLetterStrategy};
 use netsplit_parts::raft::Command;
 
 /// The prefetch that a quorum queue uses for a consumer without a limit (`UNLIMITED_PREFETCH_COUNT`).
 pub const UNLIMITED_PREFETCH: u32 = 2_000;
 
-/// A message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Message {
     /// The message's id: its position in arrival order, starting at 1.
     pub place: u64,
-    /// The key.
     pub key: u64,
-    /// The payload.
     pub value: u64,
     /// The number of failed deliveries (`x-delivery-count`).
     pub failed: u32,
@@ -35,8 +32,8 @@ pub struct Message {
 /// The queue's state for one consumer.
 #[derive(Clone, Debug)]
 pub struct Consumer {
-    /// The broker that the consumer is connected to, and that broker's incarnation.
-    pub broker: (u32, u32),
+    pub broker: u32,
+    broker_incarnation: u32,
     /// The maximum number of unacknowledged messages.
     pub prefetch: u32,
     /// The unacknowledged messages by id, with their delivery times (ns of the leader's wall clock).
@@ -68,7 +65,7 @@ pub enum Effect {
     /// An unprocessed transient message was lost in a broker restart.
     Lost(Message),
     /// A dead letter was removed because the dead-letter queue has confirmed it.
-    Buried(Message),
+    DeadLetterRemoved(Message),
     /// This session was canceled, and gets no more deliveries.
     Cancel(u64),
 }
@@ -105,7 +102,6 @@ pub struct Counts {
     pub entered: u64,
     /// Enqueued messages that were duplicates from a publisher's retry.
     pub repeated: u64,
-    /// Deliveries.
     pub delivered: u64,
     /// Deliveries of messages that had been delivered before.
     pub redelivered: u64,
@@ -127,7 +123,7 @@ pub struct Fifo {
     delivery_limit: Option<u32>,
     unlimited_prefetch: u32,
     ack_timeout: Nanos,
-    dead_letter_strategy: Letters,
+    dead_letter_strategy: DeadLetterStrategy,
     /// Messages awaiting their first delivery, in order.
     pub ready: VecDeque<Message>,
     /// Requeued messages, which are delivered before `ready`.
@@ -137,7 +133,7 @@ pub struct Fifo {
     /// The sessions that can take another message, in round-robin order.
     service_queue: VecDeque<u64>,
     /// Dead letters that stay here until the dead-letter queue confirms them, by id.
-    pub dying: Map<u64, Message>,
+    pub unconfirmed_dead_letters: Map<u64, Message>,
     /// The next expected command number, by broker and incarnation.
     next_command_numbers: Map<(u32, u32), u64>,
     /// Whether a broker's first command is accepted with any number, because a recovered classic queue does
@@ -148,12 +144,11 @@ pub struct Fifo {
     last_delivered_by_key: Map<u64, u64>,
     /// The key and value of each lost transient message.
     pub lost: Set<(u64, u64)>,
-    /// The counters.
     pub counts: Counts,
     /// The effects of the latest command.
     pub effects: Vec<Effect>,
     /// A running digest of all effects, for comparing replicas.
-    pub print: u64,
+    pub effects_digest: u64,
 }
 
 impl Fifo {
@@ -175,7 +170,7 @@ impl Fifo {
             returned: VecDeque::new(),
             consumers: Map::new(),
             service_queue: VecDeque::new(),
-            dying: Map::new(),
+            unconfirmed_dead_letters: Map::new(),
             next_command_numbers: Map::new(),
             accepts_any_first_number: false,
             seen_by_publisher: Map::new(),
@@ -183,7 +178,7 @@ impl Fifo {
             lost: Set::new(),
             counts: Counts { entered: u64::from(waiting), ..Counts::default() },
             effects: Vec::new(),
-            print: 0,
+            effects_digest: 0,
         }
     }
 
@@ -199,7 +194,7 @@ impl Fifo {
 
     /// The number of stored messages: ready, unacknowledged, or waiting to be dead-lettered.
     pub fn stored_count(&self) -> usize {
-        self.waiting() + self.unacknowledged() + self.dying.len()
+        self.waiting() + self.unacknowledged() + self.unconfirmed_dead_letters.len()
     }
 
     /// The id of the newest message that is ready or unacknowledged.
@@ -227,13 +222,20 @@ impl Fifo {
             }
             *next_number += 1;
         }
+        // `Broker::propose` puts the leader's clock into this otherwise unused field.
         let now = command.operation.expected;
         match command_kind {
             CommandKind::Enqueue { key, value } => self.enqueue(key, value),
             CommandKind::Checkout { session, prefetch } => {
                 let prefetch = if prefetch == 0 { self.unlimited_prefetch } else { prefetch };
-                let broker = (sender.broker, sender.incarnation);
-                let consumer = Consumer { broker, prefetch, held: Map::new(), away: None, canceled: false };
+                let consumer = Consumer {
+                    broker: sender.broker,
+                    broker_incarnation: sender.incarnation,
+                    prefetch,
+                    held: Map::new(),
+                    away: None,
+                    canceled: false,
+                };
                 self.consumers.insert(session, consumer);
                 self.enqueue_if_ready(session);
             }
@@ -241,7 +243,7 @@ impl Fifo {
             CommandKind::Down(session) => self.remove_consumer(session, true),
             CommandKind::BrokerRestarted => {
                 let is_gone = |consumer: &Consumer| {
-                    consumer.broker.0 == sender.broker && consumer.broker.1 < sender.incarnation
+                    consumer.broker == sender.broker && consumer.broker_incarnation < sender.incarnation
                 };
                 self.remove_consumers(is_gone, true);
                 self.next_command_numbers.retain(|(broker, incarnation), _| {
@@ -256,8 +258,8 @@ impl Fifo {
             }
             CommandKind::Timeout(session) => self.time_out(session, now),
             CommandKind::DeadLetterConfirmed(message_id) => {
-                if let Some(message) = self.dying.remove(&message_id) {
-                    self.emit(Effect::Buried(message));
+                if let Some(message) = self.unconfirmed_dead_letters.remove(&message_id) {
+                    self.emit(Effect::DeadLetterRemoved(message));
                 }
             }
             CommandKind::DropTransient => self.lose_all(),
@@ -278,16 +280,17 @@ impl Fifo {
             Effect::Deliver(session, message) => [2, session, message.place],
             Effect::Dead(message) => [3, 0, message.place],
             Effect::Dropped(message) => [4, 0, message.place],
-            Effect::Buried(message) => [5, 0, message.place],
+            Effect::DeadLetterRemoved(message) => [5, 0, message.place],
             Effect::Cancel(session) => [6, session, 0],
             Effect::Lost(message) => [8, 0, message.place],
         };
-        self.print = digest::of(&[self.print, fields[0], fields[1], fields[2]]);
+        self.effects_digest = digest::of(&[self.effects_digest, fields[0], fields[1], fields[2]]);
         self.effects.push(effect);
     }
 
     fn enqueue(&mut self, key: u64, value: u64) {
         self.counts.entered += 1;
+        // A value holds its publisher's id, followed by a 24-bit sequence number.
         let is_new = self
             .seen_by_publisher
             .get_or_insert_with(value >> 24, SeenNumbers::default)
@@ -305,7 +308,7 @@ impl Fifo {
         match verdict {
             Settlement::Done => {
                 self.counts.done += 1;
-                self.print = digest::of(&[self.print, 7, session, message_id]);
+                self.effects_digest = digest::of(&[self.effects_digest, 7, session, message_id]);
             }
             Settlement::Requeue => self.requeue(message, false),
             Settlement::Failed => self.requeue(message, true),
@@ -372,7 +375,9 @@ impl Fifo {
     /// Discards all messages. This follows `CommandKind::Recover`, so no consumer holds any.
     fn lose_all(&mut self) {
         let mut messages: Vec<Message> = self.returned.drain(..).chain(self.ready.drain(..)).collect();
-        messages.extend(std::mem::take(&mut self.dying).into_iter().map(|(_, message)| message));
+        messages.extend(
+            std::mem::take(&mut self.unconfirmed_dead_letters).into_iter().map(|(_, message)| message),
+        );
         self.counts.lost += messages.len() as u64;
         for message in messages {
             self.lost.add((message.key, message.value));
@@ -382,19 +387,21 @@ impl Fifo {
 
     fn discard(&mut self, message: Message) {
         match self.dead_letter_strategy {
-            Letters::Dropped => {
+            DeadLetterStrategy::Dropped => {
                 self.counts.dropped += 1;
                 return self.emit(Effect::Dropped(message));
             }
-            Letters::AtMostOnce => {}
-            Letters::AtLeastOnce => _ = self.dying.insert(message.place, message),
+            DeadLetterStrategy::AtMostOnce => {}
+            DeadLetterStrategy::AtLeastOnce => {
+                _ = self.unconfirmed_dead_letters.insert(message.place, message)
+            }
         }
         self.counts.dead += 1;
         self.emit(Effect::Dead(message));
     }
 
     fn set_unreachable_since(&mut self, broker: u32, since: Option<Nanos>) {
-        let consumers = self.consumers.iter_mut().filter(|(_, consumer)| consumer.broker.0 == broker);
+        let consumers = self.consumers.iter_mut().filter(|(_, consumer)| consumer.broker == broker);
         let sessions: Vec<u64> = consumers
             .map(|(session, consumer)| {
                 consumer.away = since;

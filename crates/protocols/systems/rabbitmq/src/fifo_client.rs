@@ -11,7 +11,7 @@ use netsplit_sim::time::{Nanos, SECOND};
 
 use super::command::{CommandKind, Sender};
 use super::message::{Rabbit, Talk};
-use super::params::{Letters, Mistake};
+use super::params::{DeadLetterStrategy, PlantedBug};
 use super::{Broker, DEAD, MAIN, Member, envelope};
 use netsplit_parts::client::{Answer, Request};
 use netsplit_parts::raft::Command;
@@ -131,14 +131,11 @@ impl Broker {
         // A remote classic queue reports each command separately, so a command that it skips was lost in a
         // restart.
         let reports_each = queue == MAIN && self.is_classic() && !self.leads(MAIN);
-        while let Some(PendingCommand { number, origin, .. }) = {
-            let pending = &mut self.fifo_clients[queue as usize].pending;
-            if pending.front().is_some_and(|oldest| oldest.number <= last_applied) {
-                pending.pop_front()
-            } else {
-                None
-            }
-        } {
+        while let Some(&PendingCommand { number, origin, .. }) =
+            self.fifo_clients[queue as usize].pending.front()
+            && number <= last_applied
+        {
+            self.fifo_clients[queue as usize].pending.pop_front();
             // Only progress postpones a resend. Otherwise, replies to later commands would hide a gap forever.
             self.fifo_clients[queue as usize].last_progress = ctx.elapsed();
             match origin {
@@ -200,13 +197,13 @@ impl Broker {
     /// At-least-once dead-lettering: the leader forwards dead letters, and removes each from the main queue
     /// once the dead-letter queue has confirmed it.
     pub(super) fn forward_dead_letters(&mut self, ctx: &mut Ctx<'_, Member>) {
-        if self.plan.config.dead_lettering() != Letters::AtLeastOnce {
+        if self.plan.config.dead_lettering() != DeadLetterStrategy::AtLeastOnce {
             return;
         }
         if !self.leads(MAIN) {
             return self.dead_letters_in_flight.clear();
         }
-        let dead_letters = &self.queues[MAIN as usize].fifo.dying;
+        let dead_letters = &self.queues[MAIN as usize].fifo.unconfirmed_dead_letters;
         self.dead_letters_in_flight.retain(|message_id, ()| dead_letters.contains_key(message_id));
         let unsent = dead_letters
             .values()
@@ -220,7 +217,7 @@ impl Broker {
                 Origin::DeadLetter(letter.place),
                 ctx,
             );
-            if self.plan.config.broken == Mistake::EarlyDelete {
+            if self.plan.config.broken == PlantedBug::EarlyDelete {
                 self.send_command(
                     MAIN,
                     CommandKind::DeadLetterConfirmed(letter.place),
@@ -245,7 +242,7 @@ impl Broker {
         for broker in 0..self.plan.brokers {
             let is_reachable = broker == self.me || self.peers.connected(broker);
             let has_stale_status = |consumer: &super::fifo::Consumer| {
-                consumer.broker.0 == broker && consumer.away.is_none() != is_reachable
+                consumer.broker == broker && consumer.away.is_none() != is_reachable
             };
             if consumers.values().any(has_stale_status) {
                 commands.push(if is_reachable {
@@ -259,9 +256,9 @@ impl Broker {
             let is_overdue = |(_, since): &(_, Nanos)| now >= since.saturating_add(config.ack_timeout);
             if consumer.away.is_some_and(|since| now >= since.saturating_add(away_timeout)) {
                 commands.push(CommandKind::Expire(*session));
-                if is_classic && self.peers.connected(consumer.broker.0) {
+                if is_classic && self.peers.connected(consumer.broker) {
                     // The consumer's broker has no replica from which it could learn of this.
-                    ctx.send(NodeId(consumer.broker.0), envelope(Rabbit::Talk(Talk::Cancel(*session))));
+                    ctx.send(NodeId(consumer.broker), envelope(Rabbit::Talk(Talk::Cancel(*session))));
                 }
             } else if !is_classic && consumer.away.is_none() && consumer.held.values().any(is_overdue) {
                 commands.push(CommandKind::Timeout(*session));

@@ -60,7 +60,9 @@ pub use detector::Detector;
 pub use fifo::Fifo;
 pub use fifo_client::FifoClient;
 pub use message::Rabbit;
-pub use params::{Answers, Config, Delivery, Kind, Letters, Mistake, Partitions, Trouble};
+pub use params::{
+    Answers, Config, DeadLetterStrategy, Delivery, Kind, Partitions, PlantedBug, PoisonReaction,
+};
 pub use partition::PartitionState;
 pub use watch::Watch;
 
@@ -75,7 +77,6 @@ use netsplit_parts::raft::{self, Members};
 use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Setup, Uses};
 use netsplit_parts::roles;
 
-/// The algorithms that this crate exports.
 pub static RECORDS: &[&Algorithm] = &[&RABBITMQ];
 
 /// Consumers store nothing, but a queue that nobody drains can block its publishers. A broker resends a lost
@@ -132,7 +133,6 @@ pub static RABBITMQ: Algorithm = Algorithm {
 pub const MAIN: u32 = 0;
 /// The dead-letter queue.
 pub const DEAD: u32 = 1;
-/// The number of queues.
 pub const QUEUES: u32 = 2;
 
 /// How long a connection can be silent before it is closed (ns).
@@ -160,11 +160,10 @@ impl Plan {
     pub fn has_replica(&self, broker: u32, queue: u32) -> bool {
         match queue {
             MAIN => self.config.kind == Kind::Quorum || broker == self.declaring_broker(MAIN),
-            _ => self.config.letters != Letters::Dropped,
+            _ => self.config.letters != DeadLetterStrategy::Dropped,
         }
     }
 
-    /// The replicas of a queue.
     pub fn members(&self, queue: u32) -> Members {
         Members::of((0..self.brokers).filter(|broker| self.has_replica(*broker, queue)).map(NodeId))
     }
@@ -175,16 +174,13 @@ impl Plan {
 pub struct Disk([raft::Disk; QUEUES as usize]);
 
 impl Disk {
-    /// The log of a queue.
     pub fn log(&self, queue: u32) -> &raft::Disk {
         &self.0[queue as usize]
     }
 }
 
-/// A write to a broker's disk.
 #[derive(Clone, Debug)]
 pub enum Write {
-    /// A write to this queue's log.
     Log(u32, raft::Write),
 }
 
@@ -203,7 +199,6 @@ impl Storage for Disk {
 /// The timers of brokers and consumers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
-    /// A Raft timer of this queue.
     Raft(u32, raft::Timer),
     /// A broker's heartbeat is due.
     Beat,
@@ -211,7 +206,6 @@ pub enum Timer {
     Look,
     /// A broker polls its failure detector.
     Poll,
-    /// A consumer subscribes.
     Subscribe,
     /// A consumer has finished processing a message.
     Processed,

@@ -22,7 +22,6 @@ messages! {
         Ordered(u32, u32, u64): Append HollowTriangle "Queue commands done",
         /// Opens a consumer session with this prefetch limit.
         Consume(u64, u32): Client Diamond "basic.consume",
-        /// Delivers a message to a session.
         Deliver(u64, Message): Data Square "basic.deliver",
         /// Acknowledges, requeues or rejects a message: session, message id, outcome.
         Settle(u64, u64, Settlement): Client Triangle "basic.ack",
@@ -40,7 +39,6 @@ messages! {
 messages! {
     /// A message between brokers, or between a broker and a consumer.
     pub enum Rabbit {
-        /// A Raft message for this queue.
         Raft(u32, Raft): [Raft],
         /// Any other message.
         Talk(Talk): [Talk],

@@ -12,7 +12,8 @@ use crate::alarm::MAX_DISK_CHECK_INTERVAL;
 use crate::broker::node_of;
 use crate::detector::POLL_INTERVAL;
 use crate::{
-    Answers, Broker, Config, Consumer, Delivery, Kind, Letters, MAIN, Member, NET_TICK_TIME, Partitions,
+    Answers, Broker, Config, Consumer, DeadLetterStrategy, Delivery, Kind, MAIN, Member, NET_TICK_TIME,
+    Partitions,
 };
 
 /// RabbitMQ does not let a queue configure its elections.
@@ -69,7 +70,7 @@ fn risks(config: &Config) -> Vec<Reason> {
     let loss = |id| Reason::risk(Aspect::Durability, Text::new(id));
     let mut risks = vec![Reason::risk(Aspect::Consistency, Text::new("why-rabbitmq-risk-redelivery"))];
     let can_drop = config.poison > 0 || config.failure_limit() == Some(0);
-    if can_drop && config.dead_lettering() != Letters::AtLeastOnce {
+    if can_drop && config.dead_lettering() != DeadLetterStrategy::AtLeastOnce {
         let keep = WhatIf::new("why-rabbitmq-if-dead-letters").choose("letters", "at_least_once");
         risks.push(loss("why-rabbitmq-risk-dropped").setting("letters").what_if(keep));
     }
@@ -118,7 +119,7 @@ impl<'a> Cluster<'a> {
             let left = broker.capacity.next_disk_check.saturating_sub(self.context.status(broker.me).elapsed);
             wait.timer(broker.me, MAX_DISK_CHECK_INTERVAL.saturating_sub(left), MAX_DISK_CHECK_INTERVAL)
         };
-        let Some((node, alarms)) = self.running().find_map(|broker| broker.gate.full.iter().next()) else {
+        let Some((node, alarms)) = self.running().find_map(|broker| broker.gate.alarms.iter().next()) else {
             let broker = self.running().find(|broker| self.is_full(broker))?;
             return Some(until_check(Reason::tolerated(Text::new("why-rabbitmq-disk-check")), broker));
         };
@@ -180,7 +181,8 @@ impl<'a> Cluster<'a> {
             Reason::blocking(Text::new("why-rabbitmq-host-full"))
                 .setting("delivery_mode")
                 .what_if(in_memory())
-        } else if host.union.paused || !others.any(|node| self.context.are_connected(host.me, node)) {
+        } else if host.partition_state.paused || !others.any(|node| self.context.are_connected(host.me, node))
+        {
             Reason::blocking(Text::new("why-rabbitmq-host-down")).setting("kind").what_if(replicated())
         } else if self.context.is_slow(host.me) {
             Reason::degrading(Text::new("why-rabbitmq-host-slow"))
@@ -206,7 +208,7 @@ impl<'a> Cluster<'a> {
                 .with("timeout", Arg::Time(NET_TICK_TIME))
         } else if self.config.partitions != Partitions::Khepri
             && broker.peers.connected(host.me)
-            && broker.union.lost.contains(&host.me)
+            && broker.partition_state.lost.contains(&host.me)
         {
             let khepri = WhatIf::new("why-rabbitmq-if-khepri").choose("partitions", "khepri");
             Reason::degrading(Text::new("why-rabbitmq-mnesia")).setting("partitions").what_if(khepri)
@@ -244,7 +246,7 @@ impl<'a> Cluster<'a> {
         let mut sessions = leader.queues[MAIN as usize].fifo.consumers.iter();
         let (session, state) =
             sessions.find(|(session, it)| node_of(**session).0 == node && !it.held.is_empty())?;
-        let (broker, context) = (state.broker.0, self.context);
+        let (broker, context) = (state.broker, self.context);
         let is_connected = consumer.session == Some(*session) && context.are_connected(node, broker);
         let wait = match state.away {
             Some(since) if self.config.kind == Kind::Quorum => {

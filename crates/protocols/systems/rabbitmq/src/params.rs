@@ -61,7 +61,7 @@ choices! {
 
 choices! {
     /// The dead-letter strategy for messages that are rejected or exceed the delivery limit.
-    pub enum Letters {
+    pub enum DeadLetterStrategy {
         /// They are dropped, because the queue has no dead letter exchange.
         Dropped = "dropped",
         /// They are sent to the dead-letter queue, and removed without waiting for a confirm.
@@ -73,10 +73,9 @@ choices! {
 
 choices! {
     /// A consumer's reaction to a message that it cannot process.
-    pub enum Trouble {
+    pub enum PoisonReaction {
         /// It crashes and restarts.
         Crashes = "crashes",
-        /// It requeues the message.
         Requeues = "requeues",
         /// It rejects the message without requeueing it.
         Rejects = "rejects",
@@ -84,9 +83,7 @@ choices! {
 }
 
 choices! {
-    /// A planted bug.
-    pub enum Mistake {
-        /// No bug.
+    pub enum PlantedBug {
         Nothing = "none",
         /// A leader confirms its local publishers' messages before a majority has them.
         EarlyConfirm = "early_confirm",
@@ -104,7 +101,7 @@ parameters! {
         delivery_mode: Delivery = Delivery::OPTION,
         waiting: u32 = count(0, 0, 100_000),
         delivery_limit: i64 = integer(20, -1, 100_000),
-        letters: Letters = Letters::OPTION,
+        letters: DeadLetterStrategy = DeadLetterStrategy::OPTION,
         ack_timeout: Nanos = duration(1_800 * SECOND, SECOND, 86_400 * SECOND),
         away_timeout: Nanos = duration(60 * SECOND, 0, 86_400 * SECOND),
         consumers: u32 = count(2, 0, 100).in_group("consumers"),
@@ -114,7 +111,7 @@ parameters! {
         recovery: Nanos = duration(5 * SECOND, 0, 3_600 * SECOND).in_group("consumers"),
         answers: Answers = Answers::OPTION.in_group("consumers"),
         poison: u32 = count(0, 0, 1_000_000).in_group("consumers"),
-        trouble: Trouble = Trouble::OPTION.in_group("consumers"),
+        trouble: PoisonReaction = PoisonReaction::OPTION.in_group("consumers"),
         partitions: Partitions = Partitions::OPTION.in_group("history"),
         memory: u32 = count(0, 0, 1_000_000).in_group("machine"),
         disk: u32 = count(0, 0, 1_000_000).in_group("machine"),
@@ -122,20 +119,20 @@ parameters! {
         message_size: u32 = count(1, 1, 100_000).in_group("machine"),
         service: Nanos = SERVICE_TIME.in_group("machine"),
         sync: Distribution = SYNC_TIME.in_group("machine"),
-        broken: Mistake = Mistake::OPTION.in_group("broken"),
+        broken: PlantedBug = PlantedBug::OPTION.in_group("broken"),
     }
 }
 
 impl Config {
     /// The number of failed deliveries that a message survives. A classic queue has no limit, and -1 disables it.
     pub(super) fn failure_limit(&self) -> Option<u32> {
-        u32::try_from(self.delivery_limit).ok().filter(|_| self.kind == Kind::Quorum)
+        if self.kind == Kind::Quorum { u32::try_from(self.delivery_limit).ok() } else { None }
     }
 
     /// The dead-letter strategy in effect. Only quorum queues support at-least-once ("Quorum Queues", section "Dead Lettering").
-    pub(super) fn dead_lettering(&self) -> Letters {
+    pub(super) fn dead_lettering(&self) -> DeadLetterStrategy {
         match (self.kind, self.letters) {
-            (Kind::Classic, Letters::AtLeastOnce) => Letters::AtMostOnce,
+            (Kind::Classic, DeadLetterStrategy::AtLeastOnce) => DeadLetterStrategy::AtMostOnce,
             (_, letters) => letters,
         }
     }
@@ -153,7 +150,7 @@ pub(super) fn warnings(setup: &Setup) -> Vec<Text> {
         let broker_config = Config::of(setup.settings_of(&format!("n{}", broker + 1)));
         broker_config.disk > 0 && broker_config.disk < broker_config.disk_free_limit
     };
-    let requeues_poison = config.poison > 0 && config.trouble == Trouble::Requeues;
+    let requeues_poison = config.poison > 0 && config.trouble == PoisonReaction::Requeues;
     let checks = [
         (requeues_poison && config.failure_limit().is_some(), "rabbitmq-warning-uncounted-requeue"),
         (config.dead_lettering() != config.letters, "rabbitmq-warning-classic-letters"),
@@ -199,7 +196,7 @@ pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
     let config = Config::of(settings);
     let promise = |id, aspect, promised, assuming| Promise { id, aspect, promised, assuming, sentence: "" };
     let (rejects, is_classic) =
-        (config.poison > 0 && config.trouble == Trouble::Rejects, config.kind == Kind::Classic);
+        (config.poison > 0 && config.trouble == PoisonReaction::Rejects, config.kind == Kind::Classic);
     let retries_forever = config.failure_limit().is_none() && !rejects;
     // A classic queue confirms without fsync, so a power failure can lose confirmed messages (RabbitMQ blog, "How Are The
     // Messages Stored? Not in Memory!", and `sync` in `rabbit_classic_queue_index_v2.erl`).
@@ -215,7 +212,8 @@ pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
     // steps in.
     let heals = !is_classic || config.partitions != Partitions::Ignore;
     let has_unlimited_capacity = config.memory == 0 && config.disk == 0;
-    let handled = keeps_messages && (retries_forever || config.dead_lettering() == Letters::AtLeastOnce);
+    let handled =
+        keeps_messages && (retries_forever || config.dead_lettering() == DeadLetterStrategy::AtLeastOnce);
     let (live_sentence, assuming): (_, &[Condition]) = if is_classic {
         ("live-classic", &[Condition::AllReachable])
     } else {

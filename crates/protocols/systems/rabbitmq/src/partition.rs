@@ -24,7 +24,7 @@ use netsplit_parts::client::Answer;
 /// Another broker, as its heartbeats describe it.
 #[derive(Clone, Copy, Debug)]
 struct PeerStatus {
-    /// Changes whenever that broker restarts.
+    /// The process's incarnation, followed by 16 bits that count the restarts within that process.
     incarnation: u32,
     /// When this incarnation was first heard (ns of elapsed time).
     first_heard_at: Nanos,
@@ -56,21 +56,23 @@ impl Broker {
     /// The broker that hosts the classic queue, if this broker can reach it.
     pub(super) fn reachable_home(&self) -> Option<NodeId> {
         let home = self.plan.declaring_broker(MAIN);
-        let is_reachable = home == self.me || self.peers.connected(home) && !self.union.lost.contains(&home);
-        (is_reachable && !self.union.paused).then_some(NodeId(home))
+        let is_reachable =
+            home == self.me || self.peers.connected(home) && !self.partition_state.lost.contains(&home);
+        (is_reachable && !self.partition_state.paused).then_some(NodeId(home))
     }
 
-    /// Whether the given broker hosts a classic queue.
     fn hosts_classic_queue(&self, broker: u32) -> bool {
         self.is_classic() && self.plan.declaring_broker(MAIN) == broker
     }
 
     /// This broker's heartbeat, with its incarnation, restart count and number of clients.
     pub(super) fn heartbeat(&self) -> Talk {
-        Talk::Beat(self.incarnation << 16 | self.union.starts, self.union.clients.len() as u32)
+        Talk::Beat(
+            self.incarnation << 16 | self.partition_state.starts,
+            self.partition_state.clients.len() as u32,
+        )
     }
 
-    /// Handles another broker's heartbeat.
     pub(super) fn handle_heartbeat(
         &mut self,
         peer: NodeId,
@@ -79,7 +81,7 @@ impl Broker {
         ctx: &mut Ctx<'_, Member>,
     ) {
         let latest = PeerStatus { incarnation, first_heard_at: ctx.elapsed(), clients };
-        let status = self.union.peers.get_or_insert_with(peer.0, || latest);
+        let status = self.partition_state.peers.get_or_insert_with(peer.0, || latest);
         status.clients = clients;
         if status.incarnation != incarnation {
             let is_new_process = status.incarnation >> 16 != incarnation >> 16;
@@ -88,22 +90,22 @@ impl Broker {
                 // A last message from the old process may have arrived after the reset, and called off the election.
                 self.suspect_dead_leader(peer, ctx);
             }
-            self.union.partitioned.remove(&peer.0);
+            self.partition_state.partitioned.remove(&peer.0);
             if self.hosts_classic_queue(peer.0) {
                 self.fail_clients(Cause::Error, ctx);
             }
         }
-        if !self.union.partitioned.contains(&peer.0) {
-            self.union.lost.remove(&peer.0);
+        if !self.partition_state.partitioned.contains(&peer.0) {
+            self.partition_state.lost.remove(&peer.0);
         }
     }
 
     /// Records that a publisher or consumer has connected or disconnected.
     pub(super) fn set_client_connected(&mut self, client: NodeId, connected: bool) {
         if connected {
-            self.union.clients.add(client.0);
+            self.partition_state.clients.add(client.0);
         } else {
-            self.union.clients.remove(&client.0);
+            self.partition_state.clients.remove(&client.0);
         }
     }
 
@@ -112,12 +114,12 @@ impl Broker {
         if !self.is_classic() {
             return;
         }
-        self.union.lost.add(peer.0);
+        self.partition_state.lost.add(peer.0);
         // A connection to an incarnation this young cannot have timed out: the reset belongs to the previous one.
         let is_established = |status: &PeerStatus| ctx.elapsed() - status.first_heard_at >= NET_TICK_TIME / 2;
         let uses_mnesia = self.plan.config.partitions != Partitions::Khepri;
-        if uses_mnesia && self.union.peers.get(&peer.0).is_some_and(is_established) {
-            self.union.partitioned.add(peer.0);
+        if uses_mnesia && self.partition_state.peers.get(&peer.0).is_some_and(is_established) {
+            self.partition_state.partitioned.add(peer.0);
         }
         self.credit.forget(peer);
         if self.hosts_classic_queue(peer.0) {
@@ -141,9 +143,9 @@ impl Broker {
 
     /// Restarts the broker inside its running process, which ends any partition that it is part of.
     pub(super) fn rejoin(&mut self, ctx: &mut Ctx<'_, Member>) {
-        self.union.starts += 1;
-        self.union.lost.retain(|peer, ()| !self.peers.connected(*peer));
-        self.union.partitioned.clear();
+        self.partition_state.starts += 1;
+        self.partition_state.lost.retain(|peer, ()| !self.peers.connected(*peer));
+        self.partition_state.partitioned.clear();
         self.fail_clients(Cause::Refused, ctx);
         ctx.notable(|| Text::new("rabbitmq-rejoins"));
         if self.hosts_classic_queue(self.me) {
@@ -159,22 +161,26 @@ impl Broker {
         match self.plan.config.partitions {
             _ if !self.is_classic() => {}
             Partitions::Khepri | Partitions::Ignore => {}
-            Partitions::PauseMinority if has_majority == self.union.paused => {
-                self.union.paused = !has_majority;
-                if has_majority {
-                    return self.rejoin(ctx);
-                }
+            Partitions::PauseMinority if has_majority && self.partition_state.paused => {
+                self.partition_state.paused = false;
+                self.rejoin(ctx);
+            }
+            Partitions::PauseMinority if !has_majority && !self.partition_state.paused => {
+                self.partition_state.paused = true;
                 ctx.notable(|| Text::new("rabbitmq-pauses"));
                 self.fail_clients(Cause::Unavailable, ctx);
             }
-            Partitions::Autoheal if !self.union.lost.is_empty() && reachable_count == self.plan.brokers => {
+            Partitions::Autoheal
+                if !self.partition_state.lost.is_empty() && reachable_count == self.plan.brokers =>
+            {
                 // The side with more clients wins, then the side with more brokers. This model breaks a
                 // remaining tie by the lowest broker index.
                 let side_rank = |is_lost_side: bool| {
-                    let is_on_side = |peer: &u32| self.union.lost.contains(peer) == is_lost_side;
+                    let is_on_side = |peer: &u32| self.partition_state.lost.contains(peer) == is_lost_side;
                     let clients_of =
-                        |peer: u32| self.union.peers.get(&peer).map_or(0, |status| status.clients);
-                    let local_clients = if is_lost_side { 0 } else { self.union.clients.len() as u32 };
+                        |peer: u32| self.partition_state.peers.get(&peer).map_or(0, |status| status.clients);
+                    let local_clients =
+                        if is_lost_side { 0 } else { self.partition_state.clients.len() as u32 };
                     let members = || others().chain([self.me]).filter(is_on_side);
                     let lowest_index = members().min().unwrap_or(u32::MAX);
                     let clients = others().filter(is_on_side).map(clients_of).sum::<u32>() + local_clients;

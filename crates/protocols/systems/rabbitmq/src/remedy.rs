@@ -28,13 +28,16 @@ pub(super) fn find(brokers: &[&Broker]) -> Option<Remedy> {
 
 /// A broker that can reach the classic queue's broker again, but that Mnesia keeps partitioned from it.
 fn partitioned_broker<'a>(brokers: &[&'a Broker]) -> Option<&'a Broker> {
-    let home =
-        brokers.iter().find(|broker| broker.is_classic() && broker.leads(MAIN) && !broker.union.paused)?;
+    let home = brokers
+        .iter()
+        .find(|broker| broker.is_classic() && broker.leads(MAIN) && !broker.partition_state.paused)?;
     if home.plan.config.partitions == Partitions::Autoheal {
         return None;
     }
     let is_apart = |broker: &&Broker| {
-        !broker.union.paused && broker.union.lost.contains(&home.me) && broker.peers.connected(home.me)
+        !broker.partition_state.paused
+            && broker.partition_state.lost.contains(&home.me)
+            && broker.peers.connected(home.me)
     };
     brokers.iter().copied().find(is_apart)
 }

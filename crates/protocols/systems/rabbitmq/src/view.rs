@@ -105,10 +105,12 @@ pub(super) fn broker(broker: &Broker, status: &NodeStatus, detail: Detail) -> No
     if broker.is_classic() {
         let is_home = broker.plan.has_replica(broker.me, MAIN);
         view.mark = if is_home && status.up { Mark::Leader } else { Mark::None };
-        view.role = match () {
-            () if broker.union.paused => "role-rabbitmq-paused",
-            () if is_home => "role-rabbitmq-home",
-            () => "role-rabbitmq-broker",
+        view.role = if broker.partition_state.paused {
+            "role-rabbitmq-paused"
+        } else if is_home {
+            "role-rabbitmq-home"
+        } else {
+            "role-rabbitmq-broker"
         };
     } else if replica.role == Role::Leader && (live_peers + 1) * 2 <= broker.plan.brokers as usize {
         view.mark = Mark::LeaderInDoubt;
@@ -129,7 +131,7 @@ pub(super) fn broker(broker: &Broker, status: &NodeStatus, detail: Detail) -> No
         view.caption = localized("phrase-ready", &[("number", &fifo.waiting())]);
     }
     let brokers_with_alarm = |has_alarm: fn(&Alarms) -> bool| {
-        broker.gate.full.iter().filter(move |(_, alarms)| has_alarm(alarms)).map(|(broker, _)| *broker)
+        broker.gate.alarms.iter().filter(move |(_, alarms)| has_alarm(alarms)).map(|(broker, _)| *broker)
     };
     add_node_list(&mut view, broker, "rabbitmq-memory", brokers_with_alarm(|alarms| alarms.memory));
     add_node_list(&mut view, broker, "rabbitmq-disk", brokers_with_alarm(|alarms| alarms.disk));
@@ -163,7 +165,7 @@ pub(super) fn broker(broker: &Broker, status: &NodeStatus, detail: Detail) -> No
             &[
                 ("unacked", &consumer.held.len()),
                 ("limit", &limit),
-                ("broker", &format_args!("n{}", consumer.broker.0 + 1)),
+                ("broker", &format_args!("n{}", consumer.broker + 1)),
             ],
         );
         (node_name(broker, node_of(*session).0), description, 0)
@@ -269,7 +271,10 @@ impl Overview for Member {
         });
         let is_classic = brokers().any(|(_, broker)| broker.is_classic());
         let is_available = if is_classic { !is_home_down } else { live.len() * 2 > brokers().count() };
-        let Some(queue) = newest_queue.filter(|_| is_available) else { return StoredData::default() };
+        if !is_available {
+            return StoredData::default();
+        }
+        let Some(queue) = newest_queue else { return StoredData::default() };
         let consumers = members.iter().filter_map(|(_, member)| member.consumer());
         let finished = consumers.flat_map(|consumer| consumer.processed_messages.iter().copied());
         let writes =

@@ -29,26 +29,22 @@ pub struct Watch {
     pending: VecDeque<Violation>,
 }
 
-fn violation_for(
-    invariant: &'static str,
-    id: &'static str,
-    nodes: &[usize],
-    message_id: u64,
-) -> Option<Violation> {
-    Some(Violation::new(invariant, nodes, Text::new(id).with("place", message_id)))
+fn violation_for(invariant: &'static str, id: &'static str, node: usize, message_id: u64) -> Violation {
+    Violation::new(invariant, &[node], Text::new(id).with("place", message_id))
 }
 
 impl Watch {
     /// `same_queue`: all replicas of a queue have produced the same effects after the same log entry.
     fn same_queue(&mut self, broker: &Broker) -> Option<Violation> {
         let mut first_mismatch = None;
-        for (queue, index, digest) in broker.fresh.iter().filter(|(queue, ..)| broker.is_quorum_queue(*queue))
-        {
-            let digests = &mut self.effect_digests[*queue as usize];
-            match digests.get(*index as usize - 1) {
-                Some(other) if other == digest => {}
-                None => digests.push(*digest),
-                Some(_) => _ = first_mismatch.get_or_insert(*index),
+        for entry in broker.applied_in_event.iter().filter(|entry| broker.is_quorum_queue(entry.queue)) {
+            let digests = &mut self.effect_digests[entry.queue as usize];
+            match digests.get(entry.index as usize - 1) {
+                None => digests.push(entry.digest),
+                Some(digest) if *digest != entry.digest && first_mismatch.is_none() => {
+                    first_mismatch = Some(entry.index)
+                }
+                Some(_) => {}
             }
         }
         let text = Text::new("breach-rabbitmq-differs")
@@ -60,11 +56,13 @@ impl Watch {
     /// `handled`: a broker that leads the queue after a restart has the unprocessed messages from before. It may lack
     /// later ones, because it may have been deposed without knowing.
     fn survives_restart(&mut self, broker: &Broker) -> Option<Violation> {
-        let at_start = self.unsettled_at_start.get_or_insert_with(broker.me, || (0, 0));
-        if at_start.0 != broker.incarnation {
-            *at_start = (broker.incarnation, self.newest_unsettled);
+        let (incarnation, unsettled_at_start) =
+            self.unsettled_at_start.get_or_insert_with(broker.me, || (0, 0));
+        if *incarnation != broker.incarnation {
+            *incarnation = broker.incarnation;
+            *unsettled_at_start = self.newest_unsettled;
         }
-        if broker.fresh.is_empty() || !broker.leads(MAIN) {
+        if broker.applied_in_event.is_empty() || !broker.leads(MAIN) {
             return None;
         }
         let queue = &broker.queues[MAIN as usize];
@@ -72,63 +70,44 @@ impl Watch {
         if !broker.is_classic() && queue.replica.log.term_at(queue.applied) != queue.replica.term {
             return None;
         }
-        let newest = at_start.1.min(self.newest_unsettled);
+        let newest = (*unsettled_at_start).min(self.newest_unsettled);
         self.newest_unsettled = queue.fifo.newest_unsettled().unwrap_or(0);
         if newest <= queue.fifo.counts.entered {
             return None;
         }
-        violation_for("handled", "breach-rabbitmq-unsynced", &[broker.me as usize], newest)
+        Some(violation_for("handled", "breach-rabbitmq-unsynced", broker.me as usize, newest))
     }
 
     /// Checks the queues' effects for `handled`, `delivered_once`, `in_order` and `letters_kept`. The last
     /// requires that a dead letter is removed only once it is in the dead-letter queue.
-    fn check_effects(&mut self, broker: &Broker) -> Vec<Option<Violation>> {
-        let involved = [broker.me as usize];
+    fn check_effects(&mut self, broker: &Broker) -> Vec<Violation> {
+        let violation =
+            |invariant, id, message_id| violation_for(invariant, id, broker.me as usize, message_id);
         let (mut violations, mut minor_violations) = (Vec::new(), Vec::new());
         for (queue, effect) in &broker.effects {
             match effect {
                 Effect::Entered(letter) if *queue == DEAD => {
-                    _ = self.dead_letters.add((letter.key, letter.value))
+                    self.dead_letters.add((letter.key, letter.value));
                 }
                 Effect::Dropped(message) => {
-                    violations.push(violation_for(
-                        "handled",
-                        "breach-rabbitmq-dropped",
-                        &involved,
-                        message.place,
-                    ));
+                    violations.push(violation("handled", "breach-rabbitmq-dropped", message.place))
                 }
                 Effect::Lost(message) => {
-                    violations.push(violation_for(
-                        "handled",
-                        "breach-rabbitmq-lost",
-                        &involved,
-                        message.place,
-                    ));
+                    violations.push(violation("handled", "breach-rabbitmq-lost", message.place))
                 }
-                Effect::Buried(Message { key, value, place: message_id, .. })
+                Effect::DeadLetterRemoved(Message { key, value, place, .. })
                     if !self.dead_letters.contains(&(*key, *value)) =>
                 {
-                    violations.push(violation_for(
-                        "letters_kept",
-                        "breach-rabbitmq-letter",
-                        &involved,
-                        *message_id,
-                    ));
+                    violations.push(violation("letters_kept", "breach-rabbitmq-letter", *place))
                 }
                 Effect::Deliver(_, message) if message.again => {
-                    minor_violations.push(violation_for(
-                        "delivered_once",
-                        "breach-rabbitmq-again",
-                        &involved,
-                        message.place,
-                    ));
+                    minor_violations.push(violation("delivered_once", "breach-rabbitmq-again", message.place))
                 }
                 _ => {}
             }
         }
         if broker.queues[MAIN as usize].fifo.counts.disordered > 0 {
-            minor_violations.push(violation_for("in_order", "breach-rabbitmq-order", &involved, 0));
+            minor_violations.push(violation("in_order", "breach-rabbitmq-order", 0));
         }
         violations.append(&mut minor_violations);
         violations
@@ -144,12 +123,12 @@ impl Watch {
     ) -> Option<Violation> {
         let delivered = receiver.held.back().copied().or(receiver.work.map(|(_, message)| message))?;
         if receiver.unacknowledged() > receiver.prefetch_limit() {
-            return violation_for(
+            return Some(violation_for(
                 "prefetch",
                 "breach-rabbitmq-prefetch",
-                &[node_id.index()],
+                node_id.index(),
                 delivered.place,
-            );
+            ));
         }
         let brokers = nodes.iter().filter_map(|node| node.server()?.broker());
         let newest = brokers.map(|broker| &broker.queues[MAIN as usize]).max_by_key(|queue| queue.applied)?;
@@ -159,11 +138,12 @@ impl Watch {
             queue_entry.is_some_and(|queue_entry| queue_entry.away.is_none() && !queue_entry.canceled)
         };
         let other = nodes.iter().enumerate().position(|(index, node)| {
-            let other =
-                node.server().and_then(Member::consumer).filter(|_| index != node_id.index() && up[index]);
-            other.is_some_and(|other| {
-                other.holds_message(delivered.place) && is_active(other) && is_active(receiver)
-            })
+            let Some(other) = node.server().and_then(Member::consumer) else { return false };
+            index != node_id.index()
+                && up[index]
+                && other.holds_message(delivered.place)
+                && is_active(other)
+                && is_active(receiver)
         })?;
         let text = Text::new("breach-rabbitmq-two").with("node", node_id).with("other", NodeId(other as u32));
         Some(Violation::new("one_consumer", &[node_id.index(), other], text.with("place", delivered.place)))
@@ -172,21 +152,27 @@ impl Watch {
 
 impl<N: AsServer<Member>> watch::Watch<N> for Watch {
     fn after(&mut self, nodes: &[N], node_id: NodeId, up: &[bool]) -> Option<Violation> {
-        let violations = match nodes.get(node_id.index())?.server()? {
-            Member::Broker(broker) if broker.fresh.is_empty() => return self.survives_restart(broker),
+        let violations: Vec<Violation> = match nodes.get(node_id.index())?.server()? {
+            Member::Broker(broker) if broker.applied_in_event.is_empty() => {
+                return self.survives_restart(broker);
+            }
             Member::Broker(broker) => {
                 let mismatch = self.same_queue(broker);
-                let mut violations = self.check_effects(broker);
-                violations.splice(0..0, [mismatch, self.survives_restart(broker)]);
-                violations
+                let bad_effects = self.check_effects(broker);
+                let lost_in_restart = self.survives_restart(broker);
+                mismatch.into_iter().chain(lost_in_restart).chain(bad_effects).collect()
             }
-            Member::Consumer(consumer) if consumer.got => {
-                vec![Self::check_consumer(node_id, consumer, nodes, up)]
+            Member::Consumer(consumer) if consumer.has_new_delivery => {
+                Self::check_consumer(node_id, consumer, nodes, up).into_iter().collect()
             }
             Member::Consumer(_) => return None,
         };
         // Report only the first violation of each invariant.
-        self.pending.extend(violations.into_iter().flatten().filter(|it| self.reported.add(it.invariant)));
+        for violation in violations {
+            if self.reported.add(violation.invariant) {
+                self.pending.push_back(violation);
+            }
+        }
         self.pending.pop_front()
     }
 

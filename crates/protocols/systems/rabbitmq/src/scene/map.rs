@@ -22,7 +22,7 @@ pub(super) fn draw(snapshot: &Snapshot<'_>, scene: &mut Scene) {
         let label = label.state(broker_state(snapshot, broker));
         scene.labels.push(label.hue(hue_of_term(broker.queues[MAIN as usize].replica.term)));
         let host = snapshot.plan.declaring_broker(MAIN);
-        if broker.is_classic() && broker.union.lost.contains(&host) {
+        if broker.is_classic() && broker.partition_state.lost.contains(&host) {
             scene.flows.push(Flow::new(broker.me, host).kind(FlowKind::Stopped).tone(Tone::Bad));
         }
     }
@@ -80,7 +80,7 @@ fn consumer_box(snapshot: &Snapshot<'_>) -> Group {
 }
 
 fn broker_state(snapshot: &Snapshot<'_>, broker: &Broker) -> Note {
-    match (broker.gate.full.get(&broker.me), broker.free_disk_mb()) {
+    match (broker.gate.alarms.get(&broker.me), broker.free_disk_mb()) {
         (Some(alarm), _) if alarm.memory => Note::new(text!("scene-rabbitmq-memory-alarm"), Tone::Bad),
         (Some(_), Some(free)) => {
             Note::new(text!("scene-rabbitmq-disk-alarm-free", free = count(free)), Tone::Bad)
@@ -96,8 +96,10 @@ pub(super) fn role(snapshot: &Snapshot<'_>, broker: &Broker) -> Note {
     let context = snapshot.context;
     if broker.is_classic() {
         let host = snapshot.plan.declaring_broker(MAIN);
-        return match (broker.me == host, broker.union.lost.contains(&host)) {
-            _ if broker.union.paused => Note::new(text!("scene-rabbitmq-self-paused"), Tone::Warning),
+        return match (broker.me == host, broker.partition_state.lost.contains(&host)) {
+            _ if broker.partition_state.paused => {
+                Note::new(text!("scene-rabbitmq-self-paused"), Tone::Warning)
+            }
             (true, _) => text!("scene-rabbitmq-host").into(),
             (false, true) => {
                 Note::new(text!("scene-rabbitmq-gave-up", broker = context.name(host)), Tone::Bad)
@@ -121,9 +123,11 @@ fn blocked_flow(node: u32, broker: u32) -> Flow {
 fn draw_publisher(snapshot: &Snapshot<'_>, node: u32, client: &Client, scene: &mut Scene) {
     let activity = client.activity(snapshot.context.status(node).elapsed);
     let blocked_at = snapshot.blocked_at(node);
-    let confirmed = match client.latest_result().filter(|_| is_readable()) {
-        Some((message, _)) => text!("scene-rabbitmq-confirmed-value", value = format_value(message.value)),
-        None => text!("scene-rabbitmq-confirmed"),
+    let confirmed = match client.latest_result() {
+        Some((message, _)) if is_readable() => {
+            text!("scene-rabbitmq-confirmed-value", value = format_value(message.value))
+        }
+        _ => text!("scene-rabbitmq-confirmed"),
     };
     let state = match activity.tone {
         _ if blocked_at.is_some() => Note::new(text!("scene-rabbitmq-blocked"), Tone::Bad),

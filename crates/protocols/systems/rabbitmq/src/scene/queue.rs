@@ -7,7 +7,7 @@ use netsplit_sim::text;
 
 use super::{HUE, Snapshot};
 use crate::fifo::Counts;
-use crate::{Consumer, Fifo, Kind, Letters, MAIN};
+use crate::{Consumer, DeadLetterStrategy, Fifo, Kind, MAIN};
 
 const REDELIVERED_HUE: u32 = 3;
 /// Older acknowledged messages are counted but not drawn, so that they do not shrink all other squares.
@@ -17,7 +17,10 @@ pub(super) fn draw(snapshot: &Snapshot<'_>, scene: &mut Scene) {
     let config = &snapshot.plan.config;
     // Publishers wait noticeably only for an alarm, or for a classic queue's broker.
     let can_block = config.memory > 0 || config.disk > 0 || config.kind == Kind::Classic;
-    let mut phases = Vec::from_iter(can_block.then(|| unconfirmed(snapshot)));
+    let mut phases = Vec::new();
+    if can_block {
+        phases.push(unconfirmed(snapshot));
+    }
     phases.push(ready(snapshot.fifo));
     if !snapshot.consumers.is_empty() {
         phases.push(delivered(snapshot));
@@ -49,7 +52,7 @@ fn unconfirmed(snapshot: &Snapshot<'_>) -> Phase<Tray> {
     } else if snapshot.brokers.iter().any(|broker| {
         broker.is_classic()
             && snapshot.context.is_up(broker.me)
-            && broker.union.lost.contains(&snapshot.plan.declaring_broker(MAIN))
+            && broker.partition_state.lost.contains(&snapshot.plan.declaring_broker(MAIN))
     }) {
         tray.note = Note::new(text!("scene-rabbitmq-rejected"), Tone::Bad);
     }
@@ -114,12 +117,11 @@ fn finished(snapshot: &Snapshot<'_>) -> Phase<Tray> {
         (lost, text!("scene-rabbitmq-lost", count = count(lost))),
         (counts.dropped, text!("scene-rabbitmq-dropped", count = count(counts.dropped))),
     ] {
-        trays.extend(
-            (messages > 0)
-                .then(|| discarded().with(messages, 0, Fill::Lost).note(Note::new(note, Tone::Bad))),
-        );
+        if messages > 0 {
+            trays.push(discarded().with(messages, 0, Fill::Lost).note(Note::new(note, Tone::Bad)));
+        }
     }
-    if snapshot.plan.config.letters != Letters::Dropped {
+    if snapshot.plan.config.letters != DeadLetterStrategy::Dropped {
         let note = text!("scene-rabbitmq-dead-lettered", count = count(counts.dead));
         trays.push(discarded().with(counts.dead, REDELIVERED_HUE, Fill::Tinted).note(note));
     }
