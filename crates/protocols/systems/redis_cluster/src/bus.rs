@@ -1,5 +1,6 @@
 //! The cluster bus. Nodes ping each other and gossip to detect failures (PFAIL, then FAIL) and to spread slot
-//! ownership. If two masters claim a slot, the higher config epoch wins.
+//! ownership. PFAIL is one node's suspicion, and FAIL is the verdict of a majority of the masters. If two masters claim a slot,
+//! the higher config epoch wins.
 
 use std::sync::Arc;
 
@@ -100,7 +101,7 @@ impl Server {
                 peer.state = State::Suspected;
                 has_flagged = true;
                 ctx.note(|| Text::new("redis-suspects").with("peer", NodeId(node)));
-                if self.leads() && self.count_masters().0 == 1 {
+                if self.leads() && self.master_count() == 1 {
                     self.fail_if_agreed(node, ctx);
                 }
             }
@@ -129,7 +130,6 @@ impl Server {
         }
     }
 
-    /// Handles a message from the cluster bus.
     pub(super) fn handle_bus_message(&mut self, from: u32, message: Redis, ctx: &mut ServerCtx<'_>) {
         let header = match &message {
             Redis::Ping(header, _)
@@ -273,7 +273,6 @@ impl Server {
         }
     }
 
-    /// Records that `from` is a replica of `master`.
     fn record_replica_of(&mut self, from: u32, master: u32, header: &Header) {
         let shard_of = |server: &Self, node: u32| server.node(node).map(|peer| peer.shard);
         if self.is_master(from) {
@@ -285,7 +284,7 @@ impl Server {
                 for span in self.slots.of(from) {
                     self.slots.set(span, owner);
                 }
-                if let Some(peer) = self.peers.get_mut(&master).filter(|_| is_same_shard) {
+                if is_same_shard && let Some(peer) = self.peers.get_mut(&master) {
                     (peer.master, peer.config_epoch) = (None, header.config_epoch);
                 }
             }
@@ -309,7 +308,8 @@ impl Server {
             // Gossip does not reassign a slot that is being imported. Only SETSLOT does.
             for (part, _) in self.importing.runs_in(part).into_iter().filter(|(_, source)| source.is_none()) {
                 self.slots.set(part, Some(from));
-                (changed, has_taken_from_shard) = (true, has_taken_from_shard || owner == Some(shard_master));
+                changed = true;
+                has_taken_from_shard |= owner == Some(shard_master);
                 if owner == Some(self.id) {
                     lost_slots.push(part);
                 }
@@ -343,7 +343,7 @@ impl Server {
         self.myself.shard = self.node(master).map_or(master, |peer| peer.shard);
         self.myself.master = Some(master);
         (self.migrating, self.importing) = (super::Slots::none(), super::Slots::none());
-        (self.candidacy, self.forced_until) = (None, 0);
+        (self.candidacy, self.forced_failover_deadline) = (None, 0);
         self.data.disconnect(ctx.elapsed());
         self.data.replicas.clear();
         if was_master {

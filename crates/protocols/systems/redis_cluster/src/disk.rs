@@ -11,7 +11,6 @@ use super::slots::Slots;
 /// A node's entry in `nodes.conf`.
 #[derive(Clone, Copy, Debug)]
 pub struct SavedNode {
-    /// The node's index.
     pub node: u32,
     /// Its master, if it is a replica.
     pub master: Option<u32>,
@@ -24,13 +23,12 @@ pub struct SavedNode {
 /// `nodes.conf`.
 #[derive(Clone, Debug)]
 pub struct NodesConf {
-    /// currentEpoch.
+    /// The highest epoch that the server knows (`currentEpoch`).
     pub epoch: u64,
-    /// lastVoteEpoch.
+    /// The epoch in which it last voted (`lastVoteEpoch`).
     pub last_vote: u64,
     /// All servers, itself included.
     pub nodes: Vec<SavedNode>,
-    /// Owners of all slots.
     pub slots: Slots,
     /// The target of each MIGRATING slot.
     pub migrating: Slots,
@@ -41,7 +39,6 @@ pub struct NodesConf {
 /// Each key's history of values. The last one is current.
 pub type Items = Map<u64, Vec<u64>>;
 
-/// Applies a change.
 pub fn apply_change(items: &mut Items, change: &Change) {
     match change {
         Change::Set { key, value } => items.get_or_insert_with(*key, Vec::new).push(*value),
@@ -50,7 +47,6 @@ pub fn apply_change(items: &mut Items, change: &Change) {
     }
 }
 
-/// The disk.
 #[derive(Clone, Debug, Default)]
 pub struct Disk {
     /// The last `nodes.conf`.
@@ -59,7 +55,6 @@ pub struct Disk {
     pub items: Items,
 }
 
-/// One write.
 #[derive(Clone, Debug)]
 pub enum Write {
     /// A new `nodes.conf`.

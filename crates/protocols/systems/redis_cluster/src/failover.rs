@@ -38,13 +38,13 @@ impl Server {
     /// is required, every slot has an owner that has not failed.
     pub(super) fn update_cluster_state(&mut self, ctx: &mut ServerCtx<'_>) {
         let now = ctx.elapsed();
+        // A restarted master refuses commands for `WRITABLE_DELAY`.
         if self.leads() && !self.is_cluster_ok && ctx.incarnation() > 0 && now < WRITABLE_DELAY {
             return;
         }
         let is_healthy = |owner: u32| self.node(owner).is_some_and(|peer| peer.state != State::Failed);
         let is_covered = self.slots.runs_in(Span::ALL).iter().all(|(_, owner)| owner.is_some_and(is_healthy));
-        let (masters, reachable) = self.count_masters();
-        let has_majority = reachable > masters / 2;
+        let has_majority = self.reaches_majority();
         if !has_majority {
             self.last_in_minority = Some(now);
         }
@@ -105,21 +105,23 @@ impl Server {
         self.candidacy = Some(Candidacy {
             request_at: now,
             scheduled_at: DisplayOnly(now),
+            // No actual rank exceeds this one, so the request is never postponed.
             rank: u64::MAX,
             epoch: None,
             votes: 0,
         });
-        (self.forced_until, self.too_stale) = (now + MANUAL_TIMEOUT, false);
+        (self.forced_failover_deadline, self.too_stale) = (now + MANUAL_TIMEOUT, false);
         true
     }
 
     /// `clusterHandleSlaveFailover`: if the master has failed, schedules an election, requests votes or
     /// counts them.
     pub(super) fn handle_replica_failover(&mut self, ctx: &mut ServerCtx<'_>) {
-        let was_too_stale = std::mem::take(&mut self.too_stale);
+        let was_too_stale = self.too_stale;
+        self.too_stale = false;
         let Some(master) = self.failed_master() else { return };
         let (now, timeout) = (ctx.elapsed(), self.plan.config.timeout);
-        self.too_stale = now >= self.forced_until && self.is_data_too_old(now);
+        self.too_stale = now >= self.forced_failover_deadline && self.is_data_too_old(now);
         if self.too_stale {
             if !was_too_stale {
                 ctx.notable(|| Text::new("redis-too-stale").with("master", NodeId(master)));
@@ -162,7 +164,6 @@ impl Server {
         }
     }
 
-    /// Broadcasts a request for votes.
     pub(super) fn request_votes(&mut self, ctx: &mut ServerCtx<'_>) {
         let epoch = self.current_epoch;
         ctx.note(|| Text::new("redis-stands").with("epoch", epoch));
@@ -179,26 +180,8 @@ impl Server {
         }
         let now = ctx.elapsed();
         let master = self.node(from).and_then(|peer| peer.master);
-        let master_record = master.and_then(|master| self.node(master));
-        let claimed = || request.slots.iter().flat_map(|span| self.slots.runs_in(*span));
-        let is_newer = |owner: u32| self.config_epoch(owner) > request.config_epoch;
-        let is_recent = |at: Nanos| now.saturating_sub(at) < 2 * self.plan.config.timeout;
-        let refusal = match master_record {
-            _ if request.epoch < self.current_epoch => "redis-no-vote-old",
-            _ if self.last_vote_epoch == self.current_epoch => "redis-no-vote-twice",
-            Some(master) if master.state == State::Failed => {
-                if master.voted_at.is_some_and(is_recent) {
-                    "redis-no-vote-recent"
-                } else if claimed().any(|(_, owner)| owner.is_some_and(is_newer)) {
-                    "redis-no-vote-slots"
-                } else {
-                    ""
-                }
-            }
-            _ => "redis-no-vote-up",
-        };
         let epoch = self.current_epoch;
-        if !refusal.is_empty() {
+        if let Some(refusal) = self.reason_to_refuse_vote(master, request, now) {
             return ctx.note(|| Text::new(refusal).with("peer", NodeId(from)).with("epoch", epoch));
         }
         self.last_vote_epoch = epoch;
@@ -209,19 +192,44 @@ impl Server {
         self.save_config(AfterSync::Vote(from), ctx);
     }
 
+    /// The id of the note that says why a replica of `master` gets no vote, or `None` if it gets one.
+    fn reason_to_refuse_vote(
+        &self,
+        master: Option<u32>,
+        request: &Header,
+        now: Nanos,
+    ) -> Option<&'static str> {
+        if request.epoch < self.current_epoch {
+            return Some("redis-no-vote-old");
+        }
+        if self.last_vote_epoch == self.current_epoch {
+            return Some("redis-no-vote-twice");
+        }
+        let Some(master) =
+            master.and_then(|master| self.node(master)).filter(|master| master.state == State::Failed)
+        else {
+            return Some("redis-no-vote-up");
+        };
+        if master.voted_at.is_some_and(|at| now.saturating_sub(at) < 2 * self.plan.config.timeout) {
+            return Some("redis-no-vote-recent");
+        }
+        let mut claimed = request.slots.iter().flat_map(|span| self.slots.runs_in(*span));
+        let is_newer = |owner: u32| self.config_epoch(owner) > request.config_epoch;
+        claimed.any(|(_, owner)| owner.is_some_and(is_newer)).then_some("redis-no-vote-slots")
+    }
+
     pub(super) fn handle_vote(&mut self, from: u32, header: &Header, ctx: &mut ServerCtx<'_>) {
         let may_vote = self.is_master(from) && self.slots.count(from) > 0;
-        let candidacy = self
-            .candidacy
-            .as_mut()
-            .filter(|candidacy| candidacy.epoch.is_some_and(|epoch| header.epoch >= epoch));
-        if let Some(candidacy) = candidacy.filter(|_| may_vote) {
+        if may_vote
+            && let Some(candidacy) = &mut self.candidacy
+            && candidacy.epoch.is_some_and(|epoch| header.epoch >= epoch)
+        {
             candidacy.votes += 1;
             self.handle_replica_failover(ctx);
         }
     }
 
-    /// `clusterFailoverReplaceYourMaster`.
+    /// Takes over the master's slots after winning the election (`clusterFailoverReplaceYourMaster`).
     fn replace_master(&mut self, master: u32, epoch: u64, ctx: &mut ServerCtx<'_>) {
         self.myself.config_epoch = self.myself.config_epoch.max(epoch);
         (self.myself.master, self.candidacy) = (None, None);

@@ -51,7 +51,7 @@ use netsplit_sim::node::NodeId;
 pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use disk::{Disk, Write};
 pub use message::Redis;
-pub use params::{Append, Broken, Config};
+pub use params::{Append, Config, PlantedBug};
 pub use server::{Server, State};
 pub use slots::{Slots, Span};
 pub use watch::Watch;
@@ -67,7 +67,6 @@ use netsplit_parts::record::{
     Algorithm, Hues, Invariant, LEADER_ELECTION, Leader, REPLICATION, SHARDING, Setup,
 };
 
-/// The algorithms that this crate exports.
 pub static RECORDS: &[&Algorithm] = &[&REDIS_CLUSTER];
 
 /// A master stays marked as failed for two node timeouts, even if it is reachable again
@@ -75,7 +74,6 @@ pub static RECORDS: &[&Algorithm] = &[&REDIS_CLUSTER];
 pub static FAULT_MODEL: FaultModel =
     FaultModel::DEFAULT.with_failure_timeout(&["timeout"]).with_reply_timeout("timeout");
 
-/// Redis Cluster.
 pub static REDIS_CLUSTER: Algorithm = Algorithm {
     id: "redis_cluster",
     semantics: 3,
@@ -112,7 +110,6 @@ pub static REDIS_CLUSTER: Algorithm = Algorithm {
 /// The settings and initial layout, shared by all nodes.
 #[derive(Debug)]
 pub struct Plan {
-    /// Settings.
     pub config: Config,
     /// The number of initial servers. The first `masters` of them are masters.
     pub first: u32,
@@ -123,7 +120,6 @@ pub struct Plan {
 }
 
 impl Plan {
-    /// The slot of a key.
     fn slot_of(&self, key: u64) -> u16 {
         redis_slot(key_name(key, self.config.tags).as_bytes())
     }
@@ -167,7 +163,6 @@ fn tagged_slot(key: u64) -> u64 {
     redis_slot(key_name(key, true).as_bytes()).into()
 }
 
-/// Timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
     /// `clusterCron`, ten times a second.

@@ -19,7 +19,6 @@ pub struct Header {
     pub slots: Arc<[Span]>,
     /// Its master, if it is a replica.
     pub master: Option<u32>,
-    /// The sender's shard.
     pub shard: u32,
     /// The sender's replication offset, counted in changes.
     pub offset: u64,
@@ -28,9 +27,7 @@ pub struct Header {
 /// A gossip entry: the sender's view of another node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct GossipEntry {
-    /// The node that the entry describes.
     pub node: u32,
-    /// Its failure state.
     pub state: State,
     /// The time since its last PONG (ns).
     pub ago: Nanos,
@@ -39,8 +36,10 @@ pub struct GossipEntry {
 /// A change to the data. Keys keep their earlier values so that the checkers can tell the order of writes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Change {
-    /// The SET command.
-    Set { key: u64, value: u64 },
+    Set {
+        key: u64,
+        value: u64,
+    },
     /// DEL.
     Delete(u64),
     /// RESTORE: a key that comes from another master, and its values.
@@ -50,9 +49,7 @@ pub enum Change {
 /// A snapshot of a master's data.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Dump {
-    /// Its replication id.
     pub id: u64,
-    /// Its replication offset.
     pub offset: u64,
     /// Each key's history of values. The last one is current.
     pub items: Vec<(u64, Vec<u64>)>,
@@ -61,9 +58,7 @@ pub struct Dump {
 /// A subcommand of CLUSTER SETSLOT.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum SetSlotAction {
-    /// IMPORTING from this master.
     Importing(u32),
-    /// MIGRATING to this master.
     Migrating(u32),
     /// NODE: assigns the slot to this master.
     Node(u32),
@@ -118,7 +113,6 @@ messages! {
         SetSlot(u64, Span, SetSlotAction): Client Hexagon "CLUSTER SETSLOT",
         /// Asks for a batch of keys in these slots.
         GetKeys(u64, Span): Client Diamond "CLUSTER GETKEYSINSLOT",
-        /// The batch of keys.
         Keys(u64, Arc<[u64]>): Client HollowSquare "CLUSTER GETKEYSINSLOT answer",
         /// Tells the source to send keys: `(command number, target master, keys)`.
         Migrate(u64, u32, Arc<[u64]>): Client Pill "MIGRATE",

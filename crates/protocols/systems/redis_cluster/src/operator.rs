@@ -13,7 +13,6 @@ use super::server::ServerCtx;
 use super::slots::{SLOTS, Slots, Span};
 use netsplit_parts::host::Envelope;
 
-/// The timeout for a reply to a command.
 const REPLY_TIMEOUT: Nanos = 65 * SECOND;
 
 /// The command whose reply redis-cli is waiting for.
@@ -57,7 +56,6 @@ struct Job {
 /// The state of redis-cli on one server's machine.
 #[derive(Clone, Debug, Default)]
 pub struct Operator {
-    /// The number of the latest command.
     last_command_number: u64,
     /// The server that received the latest command.
     last_server: u32,
@@ -201,7 +199,6 @@ impl Operator {
         }
     }
 
-    /// Handles the reply to a command.
     pub(super) fn handle_reply(&mut self, message: Redis, slots_per_batch: u32, ctx: &mut ServerCtx<'_>) {
         match message {
             Redis::Known(number, table) if number == self.last_command_number => {

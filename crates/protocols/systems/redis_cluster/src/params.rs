@@ -31,7 +31,7 @@ parameters! {
         appendonly: Append = Append::OPTION.in_group("machine"),
         service: Nanos = SERVICE_TIME.in_group("machine"),
         sync: Distribution = SYNC_TIME.in_group("machine"),
-        broken: Broken = Broken::OPTION.in_group("broken"),
+        broken: PlantedBug = PlantedBug::OPTION.in_group("broken"),
     }
 }
 
@@ -48,9 +48,7 @@ choices! {
 }
 
 choices! {
-    /// A planted bug.
-    pub enum Broken {
-        /// No bug.
+    pub enum PlantedBug {
         Nothing = "none",
         /// A master that is importing a slot serves its keys without ASKING.
         NoAsking = "no_asking",
@@ -68,7 +66,7 @@ impl Config {
 pub(super) fn warnings(setup: &Setup) -> Vec<Text> {
     let config = Config::of(&setup.settings);
     let fewest_replicas = setup.nodes / config.masters(setup.nodes) - 1;
-    (config.wait > fewest_replicas).then(|| Text::new("redis-warning-wait")).into_iter().collect()
+    if config.wait > fewest_replicas { vec![Text::new("redis-warning-wait")] } else { Vec::new() }
 }
 
 /// The conditions for a slot migration without faults.

@@ -79,7 +79,8 @@ impl Server {
                 return;
             }
         }
-        if std::mem::take(&mut self.disk.needs_sync) {
+        if self.disk.needs_sync {
+            self.disk.needs_sync = false;
             self.disk.blocked = true;
             ctx.sync(BLOCKING_TICKET);
         }
@@ -115,7 +116,8 @@ impl Server {
     }
 
     fn exit(&mut self, ctx: &mut ServerCtx<'_>) {
-        if !std::mem::replace(&mut self.disk.exiting, true) {
+        if !self.disk.exiting {
+            self.disk.exiting = true;
             ctx.notable(|| Text::new("redis-exits"));
             ctx.exit(RESTART_DELAY);
         }
@@ -149,7 +151,8 @@ impl Server {
     /// Runs once a second: retries failed writes and starts the background sync.
     pub(super) fn sync_in_background(&mut self, ctx: &mut ServerCtx<'_>) {
         self.flush_aof(ctx);
-        if std::mem::take(&mut self.disk.aof_dirty) {
+        if self.disk.aof_dirty {
+            self.disk.aof_dirty = false;
             ctx.sync(BACKGROUND_TICKET);
         }
     }

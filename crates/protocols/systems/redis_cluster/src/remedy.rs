@@ -22,8 +22,7 @@ fn stale_replica(running: &[&Server]) -> Option<Remedy> {
         let master = replica.failed_master()?;
         let mut replicas = running.iter().filter(|server| server.myself.master == Some(master));
         let is_down = running.iter().all(|server| server.id != master);
-        let (masters, reachable) = replica.count_masters();
-        let is_stuck = is_down && reachable > masters / 2 && replicas.all(|server| server.too_stale);
+        let is_stuck = is_down && replica.reaches_majority() && replicas.all(|server| server.too_stale);
         is_stuck.then(|| Remedy {
             text: Text::new("redis-remedy-failover")
                 .with("master", NodeId(master))

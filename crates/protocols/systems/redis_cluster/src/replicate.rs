@@ -272,10 +272,7 @@ impl Server {
         let is_satisfied = |write: &WaitingWrite| {
             acks.iter().filter(|offset| **offset >= write.offset).count() >= self.plan.config.wait as usize
         };
-        let (satisfied, waiting): (Vec<WaitingWrite>, Vec<WaitingWrite>) =
-            std::mem::take(&mut self.waiting_writes).into_iter().partition(is_satisfied);
-        self.waiting_writes = waiting;
-        for write in satisfied {
+        for write in self.waiting_writes.extract_if(.., |write| is_satisfied(write)) {
             write.request.reply(Answer::Ok(None), ctx);
         }
     }
@@ -283,11 +280,7 @@ impl Server {
     /// Ends the WAITs that have timed out, or all of them. The outcome of those writes is unknown.
     pub(super) fn expire_waits(&mut self, expire_all: bool, ctx: &mut ServerCtx<'_>) {
         let now = ctx.elapsed();
-        let has_expired = |write: &WaitingWrite| expire_all || write.deadline <= now;
-        let (expired, waiting): (Vec<WaitingWrite>, Vec<WaitingWrite>) =
-            std::mem::take(&mut self.waiting_writes).into_iter().partition(has_expired);
-        self.waiting_writes = waiting;
-        for write in expired {
+        for write in self.waiting_writes.extract_if(.., |write| expire_all || write.deadline <= now) {
             write.request.reply(Answer::Unsure(Cause::Timeout), ctx);
         }
     }

@@ -4,16 +4,14 @@ use netsplit_sim::history::{Cause, Function};
 use netsplit_sim::node::NodeId;
 
 use super::message::Change;
-use super::params::Broken;
+use super::params::PlantedBug;
 use super::server::{AfterSync, Server, ServerCtx};
 use netsplit_parts::client::{ASKING, Answer, Request};
 
 /// The routing decision for a command.
 enum Route {
     Local,
-    /// MOVED.
     Moved(u32),
-    /// ASK.
     Ask(u32),
     /// CLUSTERDOWN.
     ClusterDown,
@@ -23,13 +21,17 @@ impl Server {
     fn route(&self, request: &Request) -> Route {
         let key = request.operation.key;
         let slot = self.plan.slot_of(key);
-        let Some(owner) = self.slots.owner(slot).filter(|_| self.is_cluster_ok) else {
+        if !self.is_cluster_ok {
             return Route::ClusterDown;
-        };
-        let is_asking = request.session == ASKING || self.plan.config.broken == Broken::NoAsking;
+        }
+        let Some(owner) = self.slots.owner(slot) else { return Route::ClusterDown };
+        let is_asking = request.session == ASKING || self.plan.config.broken == PlantedBug::NoAsking;
         if owner == self.id {
-            let missing = !self.data.items.contains_key(&key);
-            return self.migrating.owner(slot).filter(|_| missing).map_or(Route::Local, Route::Ask);
+            // A key that is missing from a migrating slot may already be on the target.
+            return match self.migrating.owner(slot) {
+                Some(target) if !self.data.items.contains_key(&key) => Route::Ask(target),
+                _ => Route::Local,
+            };
         }
         if self.importing.owner(slot).is_some() && is_asking { Route::Local } else { Route::Moved(owner) }
     }

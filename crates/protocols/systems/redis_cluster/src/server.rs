@@ -22,7 +22,6 @@ use super::{Plan, Timer, Watch, remedy, view};
 use netsplit_parts::client::{Answer, ClientMessage, Request};
 use netsplit_parts::host::Envelope;
 
-/// The context of a server.
 pub(super) type ServerCtx<'a> = Ctx<'a, Server>;
 
 /// `clusterCron` runs ten times a second.
@@ -45,6 +44,7 @@ pub enum State {
 pub struct Peer {
     pub(super) master: Option<u32>,
     pub(super) shard: u32,
+    /// The version of its claim to its slots. Of two claims to a slot, the higher one wins.
     pub(super) config_epoch: u64,
     pub(super) offset: u64,
     pub(super) state: State,
@@ -86,26 +86,21 @@ impl Peer {
 /// The step to take once a write is on disk.
 #[derive(Clone, Debug)]
 pub enum AfterSync {
-    /// Nothing.
     Nothing,
-    /// Broadcast the new configuration.
     BroadcastConfig,
-    /// Request votes from all masters.
     RequestVotes,
     /// Send a vote to this replica.
     Vote(u32),
-    /// Reply to a client.
     Reply(Request, Answer),
 }
 
-/// A server.
 #[derive(Clone, Debug)]
 pub struct Server {
     pub(super) plan: Arc<Plan>,
     pub(super) id: u32,
-    /// currentEpoch.
+    /// The highest epoch that it knows (`currentEpoch`). Each election uses a new one.
     pub(super) current_epoch: u64,
-    /// lastVoteEpoch.
+    /// The epoch in which it last voted (`lastVoteEpoch`).
     pub(super) last_vote_epoch: u64,
     pub(super) myself: Peer,
     pub(super) peers: Map<u32, Peer>,
@@ -120,7 +115,7 @@ pub struct Server {
     /// Its master has failed, but its data is too old for an automatic failover.
     pub(super) too_stale: bool,
     /// The deadline for an operator's forced failover (ns of elapsed time).
-    pub(super) forced_until: Nanos,
+    pub(super) forced_failover_deadline: Nanos,
     /// The number of times that `clusterCron` has run.
     pub(super) cron_count: u64,
     pub(super) gossip_count: u64,
@@ -169,7 +164,7 @@ impl Server {
             last_in_minority: None,
             candidacy: None,
             too_stale: false,
-            forced_until: 0,
+            forced_failover_deadline: 0,
             cron_count: 0,
             gossip_count: 0,
             data: Dataset::new(master.unwrap_or(id), replicas),
@@ -215,17 +210,28 @@ impl Server {
         self.myself.master.unwrap_or(self.id)
     }
 
-    /// The number of masters with slots, and the number of those that are neither PFAIL nor FAIL.
-    pub(super) fn count_masters(&self) -> (usize, usize) {
+    /// The failure state of each master with slots.
+    fn master_states(&self) -> impl Iterator<Item = State> {
         let nodes = self.peers.iter().map(|(node, peer)| (*node, peer)).chain([(self.id, &self.myself)]);
-        let masters = nodes.filter(|(node, peer)| peer.master.is_none() && self.slots.count(*node) > 0);
-        let masters: Vec<State> = masters.map(|(_, peer)| peer.state).collect();
-        (masters.len(), masters.iter().filter(|state| **state == State::Fine).count())
+        nodes
+            .filter(|(node, peer)| peer.master.is_none() && self.slots.count(*node) > 0)
+            .map(|(_, peer)| peer.state)
+    }
+
+    /// The number of masters with slots.
+    pub(super) fn master_count(&self) -> usize {
+        self.master_states().count()
+    }
+
+    /// Whether most masters with slots are neither PFAIL nor FAIL.
+    pub(super) fn reaches_majority(&self) -> bool {
+        let states: Vec<State> = self.master_states().collect();
+        states.iter().filter(|state| **state == State::Fine).count() > states.len() / 2
     }
 
     /// The size of a majority of the masters with slots.
     pub(super) fn quorum(&self) -> usize {
-        self.count_masters().0 / 2 + 1
+        self.master_count() / 2 + 1
     }
 
     /// Writes `nodes.conf`, and continues with `follow_up` once it is on disk.
@@ -368,9 +374,9 @@ impl Node for Server {
             for entry in &saved.nodes {
                 let peer = Peer::new(entry.master, entry.shard, entry.config_epoch, 0);
                 if entry.node == self.id {
-                    self.myself = peer
+                    self.myself = peer;
                 } else {
-                    drop(self.peers.insert(entry.node, peer))
+                    self.peers.insert(entry.node, peer);
                 }
             }
         }

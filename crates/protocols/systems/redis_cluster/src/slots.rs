@@ -2,28 +2,22 @@
 
 use netsplit_parts::keyhash::REDIS_SLOTS;
 
-/// The number of hash slots.
 pub const SLOTS: u16 = REDIS_SLOTS;
 
 /// An inclusive range of slots.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Span {
-    /// The first slot.
     pub from: u16,
-    /// The last slot.
     pub to: u16,
 }
 
 impl Span {
-    /// All slots.
     pub const ALL: Self = Self { from: 0, to: SLOTS - 1 };
 
-    /// The number of slots in the range.
     pub fn width(&self) -> u32 {
         u32::from(self.to - self.from) + 1
     }
 
-    /// Whether the range contains a slot.
     pub fn contains(&self, slot: u16) -> bool {
         (self.from..=self.to).contains(&slot)
     }
@@ -42,7 +36,6 @@ impl Slots {
         Self { runs: vec![(0, None)] }
     }
 
-    /// The owner of a slot.
     pub fn owner(&self, slot: u16) -> Option<u32> {
         let after = self.runs.partition_point(|(from, _)| *from <= slot);
         self.runs[after - 1].1

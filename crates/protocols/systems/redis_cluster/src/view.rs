@@ -17,6 +17,8 @@ use netsplit_parts::keyhash::{crc16, redis_tag};
 use netsplit_parts::measures;
 use netsplit_parts::{names, shard_map};
 
+use super::operator::SlotMove;
+
 measures! {
     /// Cluster-wide metrics.
     pub struct Measured {
@@ -122,15 +124,46 @@ pub(super) fn owners(servers: &[(u32, &Server)]) -> Slots {
     slots
 }
 
-/// The migrating parts of a range, each with its source and target.
-fn migrations_in(servers: &[(u32, &Server)], span: Span) -> Vec<(Span, Option<(u32, u32)>)> {
-    let importers = servers.iter().filter(|(_, server)| !server.importing.is_empty());
+/// The parts of a range that some server is importing.
+fn migrations_in(servers: &[(u32, &Server)], span: Span) -> Vec<SlotMove> {
     let mut migrations = Vec::new();
-    for (target, server) in importers {
+    for (target, server) in servers.iter().filter(|(_, server)| !server.importing.is_empty()) {
         let parts = server.importing.runs_in(span).into_iter();
-        migrations.extend(parts.filter_map(|(part, source)| Some((part, Some((source?, *target))))));
+        migrations.extend(
+            parts.filter_map(|(span, source)| Some(SlotMove { span, source: source?, target: *target })),
+        );
     }
-    if migrations.is_empty() { vec![(span, None)] } else { migrations }
+    migrations
+}
+
+/// Draws each owner's slots as arcs of the ring. A migrating part gets an arc of its own.
+fn ring_arcs(servers: &[(u32, &Server)], owners: &Slots) -> Vec<RingArc> {
+    let position = |slot: u16| shard_map::slot_start(usize::from(slot), usize::from(SLOTS));
+    let arc = |from, end, owner, moving_from| RingArc {
+        from: position(from),
+        to: position(end),
+        owner,
+        moving_from,
+    };
+    let mut arcs = Vec::new();
+    for (span, owner) in owners.runs_in(Span::ALL) {
+        let Some(owner) = owner else { continue };
+        let mut from = span.from;
+        for SlotMove { span: part, source, target } in migrations_in(servers, span) {
+            if part.from < from {
+                continue;
+            }
+            if part.from > from {
+                arcs.push(arc(from, part.from, owner, None));
+            }
+            arcs.push(arc(part.from, part.to + 1, target, Some(source)));
+            from = part.to + 1;
+        }
+        if from <= span.to {
+            arcs.push(arc(from, span.to + 1, owner, None));
+        }
+    }
+    arcs
 }
 
 impl Overview for Server {
@@ -168,29 +201,7 @@ impl Overview for Server {
         let mut view = ClusterView { values: measured.values(), ..ClusterView::default() };
         let running = servers.iter().filter(|(node, _)| is_up(*node)).map(|(_, server)| *server);
         view.remedy = remedy::find(&running.collect::<Vec<_>>());
-        let ring_position = |slot: u16| shard_map::slot_start(usize::from(slot), usize::from(SLOTS));
-        for (span, owner) in slots.runs_in(Span::ALL) {
-            let Some(owner) = owner else { continue };
-            let mut from = span.from;
-            for (part, migration) in migrations_in(&servers, span) {
-                let (Some((source, target)), true) = (migration, part.from >= from) else { continue };
-                if part.from > from {
-                    let to = ring_position(part.from);
-                    view.ring.push(RingArc { from: ring_position(from), to, owner, moving_from: None });
-                }
-                let (from_part, to) = (ring_position(part.from), ring_position(part.to + 1));
-                view.ring.push(RingArc { from: from_part, to, owner: target, moving_from: Some(source) });
-                from = part.to + 1;
-            }
-            if from <= span.to {
-                view.ring.push(RingArc {
-                    from: ring_position(from),
-                    to: ring_position(span.to + 1),
-                    owner,
-                    moving_from: None,
-                });
-            }
-        }
+        view.ring = ring_arcs(&servers, &slots);
         let masters = servers.iter().filter(|(node, server)| is_up(*node) && server.leads());
         for (node, server) in masters {
             let count = slots.count(*node);
@@ -198,7 +209,9 @@ impl Overview for Server {
                 view.bands.push(("masters", format!("n{}", node + 1), server.myself.shard + 1));
             }
             let (keys, requests) = (server.data.items.len() as u64, server.served);
-            view.split.shares.extend((count > 0).then_some(ServerShare { node: *node, keys, requests }));
+            if count > 0 {
+                view.split.shares.push(ServerShare { node: *node, keys, requests });
+            }
         }
         view.split = Partitioning { misrouted: Some(sum(|server| server.redirected)), ..view.split };
         view

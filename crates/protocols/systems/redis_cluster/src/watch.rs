@@ -22,17 +22,18 @@ pub struct Watch {
 impl Watch {
     /// Checks `one_owner`: no two masters claim a slot with the same config epoch.
     fn one_owner(&mut self, master: &Server, others: &[(u32, &Server)]) -> Option<Violation> {
-        let has_same_epoch = |other: &&(u32, &Server)| {
-            other.1.leads()
-                && other.0 != master.id
-                && other.1.myself.config_epoch == master.myself.config_epoch
+        let has_same_epoch = |(node, other): &&(u32, &Server)| {
+            other.leads() && *node != master.id && other.myself.config_epoch == master.myself.config_epoch
         };
         for (other, server) in others.iter().filter(has_same_epoch) {
             let mut claimed =
                 master.slots.of(master.id).into_iter().flat_map(|span| server.slots.runs_in(span));
             let contested = claimed.find(|(_, owner)| owner == &Some(*other));
             let pair = (master.id.min(*other), master.id.max(*other));
-            if let Some((span, _)) = contested.filter(|_| self.reported_pairs.add(pair)) {
+            if let Some((span, _)) = contested
+                && !self.reported_pairs.contains(&pair)
+            {
+                self.reported_pairs.add(pair);
                 let text = Text::new("redis-breach-owners")
                     .with("one", NodeId(pair.0))
                     .with("other", NodeId(pair.1));

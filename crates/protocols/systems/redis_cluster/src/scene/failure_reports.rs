@@ -10,9 +10,9 @@ pub(super) fn add_board(scene: &mut Scene, cluster: &Cluster<'_>) {
     let columns = cluster.servers.iter().map(|server| Column::new(Header::node(server.id))).collect();
     let mut table = Table::new(text!("scene-redis-views"), columns).corner(text!("scene-redis-seen-by"));
     for observer in &cluster.servers {
-        let cell = |subject: &&Server| {
-            let peer = observer.peers.get(&subject.id).filter(|_| cluster.context.is_up(observer.id));
-            Vec::from_iter(peer.map(|peer| flag(peer.state)))
+        let cell = |subject: &&Server| match observer.peers.get(&subject.id) {
+            Some(peer) if cluster.context.is_up(observer.id) => vec![flag(peer.state)],
+            _ => Vec::new(),
         };
         table.rows.push(Row::new(Header::node(observer.id), cluster.servers.iter().map(cell).collect()));
     }

@@ -68,8 +68,11 @@ fn row(cluster: &Cluster<'_>, server: &Server) -> Track {
 
 /// Says why a master answers every command with CLUSTERDOWN.
 fn refusal(server: &Server) -> String {
-    let (masters, reachable) = server.count_masters();
-    if reachable > masters / 2 { text!("scene-redis-cluster-down") } else { text!("scene-redis-in-minority") }
+    if server.reaches_majority() {
+        text!("scene-redis-cluster-down")
+    } else {
+        text!("scene-redis-in-minority")
+    }
 }
 
 fn row_note(cluster: &Cluster<'_>, server: &Server) -> Note {
