@@ -92,11 +92,10 @@ impl Broadcast {
 
     /// Removes and returns a buffered update whose dependencies are all in `seen`.
     pub fn pop_deliverable(&mut self, seen: &Vector) -> Option<Arc<Update>> {
-        let index = self.buffered.iter().position(|update| update.may_follow(seen))?;
+        let index = self.buffered.iter().position(|update| update.is_deliverable_after(seen))?;
         Some(self.buffered.remove(index))
     }
 
-    /// The buffered updates.
     pub fn buffered(&self) -> &[Arc<Update>] {
         &self.buffered
     }

@@ -14,7 +14,6 @@ pub type Vector = [u64; SITES];
 pub struct Dot {
     /// The number of updates that its site had seen, including this one.
     pub sum: u64,
-    /// The originating site.
     pub site: u32,
     /// The sequence number at that site, starting from 1.
     pub number: u64,
@@ -68,7 +67,6 @@ impl Context {
         }) && other.dot_cloud.keys().all(|(site, number)| has(*site, *number))
     }
 
-    /// Adds an update.
     pub fn add(&mut self, dot: &Dot) {
         if !self.has(dot) {
             self.dot_cloud.add((dot.site, dot.number));
@@ -107,7 +105,7 @@ impl Context {
     }
 
     /// The number of dots beyond the vector.
-    pub fn loose(&self) -> usize {
+    pub fn dot_cloud_len(&self) -> usize {
         self.dot_cloud.len()
     }
 }

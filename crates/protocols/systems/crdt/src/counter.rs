@@ -23,7 +23,6 @@ impl Counter {
         self.0[site as usize]
     }
 
-    /// The value of the counter.
     pub fn value(&self) -> i64 {
         (0..SITES as u32).fold(0, |sum, site| sum.saturating_add(self.of(site)))
     }

@@ -6,7 +6,7 @@
 use std::sync::Arc;
 
 use super::clock::SITES;
-use super::kept::Kept;
+use super::durable::DurableState;
 use super::settings::Rules;
 use super::state::State;
 
@@ -26,12 +26,10 @@ impl Deltas {
         Self { first: count, ..Self::default() }
     }
 
-    /// Appends a delta.
     pub fn push(&mut self, delta: Arc<State>) {
         self.buffer.push(delta);
     }
 
-    /// The number of buffered deltas.
     pub fn len(&self) -> usize {
         self.buffer.len()
     }
@@ -48,15 +46,15 @@ impl Deltas {
     }
 
     /// The joined deltas or full state that a site needs, or `None` if it is up to date.
-    pub fn missing_deltas(&self, site: u32, kept: &Kept, rules: Rules) -> Option<Arc<State>> {
+    pub fn missing_deltas(&self, site: u32, durable: &DurableState, rules: Rules) -> Option<Arc<State>> {
         let from = self.acks[site as usize];
-        if from >= kept.count {
+        if from >= durable.count {
             return None;
         }
-        let Some(skip) = from.checked_sub(self.first).filter(|_| !self.buffer.is_empty()) else {
-            return Some(Arc::clone(&kept.state));
-        };
-        let mut group = self.buffer[skip as usize..].iter();
+        if from < self.first || self.buffer.is_empty() {
+            return Some(Arc::clone(&durable.state));
+        }
+        let mut group = self.buffer[(from - self.first) as usize..].iter();
         let mut joined = Arc::clone(group.next()?);
         for delta in group {
             Arc::make_mut(&mut joined).join(delta, rules, &mut Vec::new());

@@ -10,16 +10,15 @@ use super::update::Update;
 
 /// The state that survives a crash.
 #[derive(Clone, Debug, Default)]
-pub struct Kept {
+pub struct DurableState {
     /// The replicated data.
     pub state: Arc<State>,
     /// The number of updates and deltas applied, which is also the number of the next delta.
     pub count: u64,
     /// Local updates that some peer may lack, in operation-based mode.
-    pub own: Vec<Arc<Update>>,
+    pub unacked_updates: Vec<Arc<Update>>,
 }
 
-/// A change to the durable state.
 #[derive(Clone, Debug)]
 pub enum Write {
     /// Applies an update. If the flag is set, the update is also kept until all peers acknowledge it.
@@ -30,15 +29,17 @@ pub enum Write {
     Forget(u64),
 }
 
-impl Kept {
+impl DurableState {
     /// Applies a write and appends the affected keys to `changed`. Returns whether it contained new updates.
-    pub fn take(&mut self, write: &Write, changed: &mut Vec<u64>) -> bool {
+    pub fn execute(&mut self, write: &Write, changed: &mut Vec<u64>) -> bool {
         match write {
             Write::Apply(rules, update, keep_until_acked) => {
                 let has_new_updates = !self.state.seen.has(&update.dot);
                 Arc::make_mut(&mut self.state).apply(update, *rules);
                 changed.push(update.key);
-                self.own.extend(keep_until_acked.then(|| Arc::clone(update)));
+                if *keep_until_acked {
+                    self.unacked_updates.push(Arc::clone(update));
+                }
                 self.count += 1;
                 has_new_updates
             }
@@ -47,16 +48,16 @@ impl Kept {
                 Arc::make_mut(&mut self.state).join(state, *rules, changed)
             }
             Write::Forget(number) => {
-                self.own.retain(|update| update.dot.number > *number);
+                self.unacked_updates.retain(|update| update.dot.number > *number);
                 false
             }
         }
     }
 }
 
-impl Storage for Kept {
+impl Storage for DurableState {
     type Write = Write;
     fn apply(&mut self, write: Write) {
-        self.take(&write, &mut Vec::new());
+        self.execute(&write, &mut Vec::new());
     }
 }

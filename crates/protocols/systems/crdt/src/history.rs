@@ -14,7 +14,6 @@ const CAPACITY: usize = 6;
 /// The cause of a revision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Source {
-    /// A client's edit.
     Edit,
     /// A message from this peer that contained new updates.
     Merge(u32),
@@ -44,7 +43,8 @@ pub(crate) struct History {
 impl History {
     /// Records the state after a change, unless it has several objects.
     pub fn record(&mut self, state: &State, source: Source, at: Nanos) {
-        let Some(object) = state.objects.values().next().filter(|_| state.objects.len() == 1) else {
+        let mut objects = state.objects.values();
+        let (Some(object), None) = (objects.next(), objects.next()) else {
             return self.revisions.clear();
         };
         if self.revisions.len() == CAPACITY {

@@ -15,7 +15,7 @@ const KEYS: u32 = 2;
 const STEPS: usize = 40;
 const RUNS: u64 = 2_000;
 const KINDS: [Kind; 6] =
-    [Kind::UpDown, Kind::Grows, Kind::LastWriter, Kind::MultiValue, Kind::AddWins, Kind::Rga];
+    [Kind::PnCounter, Kind::GCounter, Kind::LastWriter, Kind::MultiValue, Kind::AddWins, Kind::Rga];
 
 struct Draws(u64);
 
@@ -27,7 +27,7 @@ impl Draws {
 
     fn edit(&mut self, kind: Kind) -> Edit {
         match kind.data() {
-            Data::Counter if kind != Kind::Grows && self.below(3) == 0 => {
+            Data::Counter if kind != Kind::GCounter && self.below(3) == 0 => {
                 Edit::Add(-i64::from(self.below(4)))
             }
             Data::Counter => Edit::Add(i64::from(self.below(4))),
@@ -104,7 +104,9 @@ impl World {
             let (seen, sender_context) =
                 (*self.by_operations[to].seen.vector(), &self.by_operations[from].seen);
             let is_deliverable = |update: &&Update| {
-                sender_context.has(&update.dot) && !update.dot.is_in(&seen) && update.may_follow(&seen)
+                sender_context.has(&update.dot)
+                    && !update.dot.is_in(&seen)
+                    && update.is_deliverable_after(&seen)
             };
             let next: Vec<&Update> = self.updates.iter().filter(is_deliverable).collect();
             if next.is_empty() {
@@ -184,7 +186,7 @@ fn merges_are_commutative_associative_and_idempotent_in_all_modes() {
 #[test]
 fn planted_bugs_violate_the_laws() {
     let planted_bugs = [
-        (Kind::UpDown, PlantedBug::Adds),
+        (Kind::PnCounter, PlantedBug::Adds),
         (Kind::MultiValue, PlantedBug::OneValue),
         (Kind::AddWins, PlantedBug::NoContext),
         (Kind::Rga, PlantedBug::NoOrder),

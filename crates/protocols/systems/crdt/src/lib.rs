@@ -19,8 +19,8 @@ mod cast;
 mod clock;
 mod counter;
 mod deltas;
+mod durable;
 mod history;
-mod kept;
 mod message;
 mod narration;
 mod plain;
@@ -64,7 +64,6 @@ use netsplit_parts::record::{
     Algorithm, EVENTUAL_CONSISTENCY, Hues, Invariant, REPLICATION, Setup, Start, Uses,
 };
 
-/// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&TEXT, &COUNTER, &SET, &REGISTER];
 
 /// Every promise depends on every server.
@@ -78,7 +77,6 @@ static COUNTER_OPERATIONS: &[Object] = &[replicated_object(
     ReplicatedType::Counter,
     &[(Function::Add, 2), (Function::Remove, 1), (Function::Read, 1)],
 )];
-/// The operations of a grow-only counter.
 static GROW_ONLY_OPERATIONS: &[Object] =
     &[replicated_object(ReplicatedType::Counter, &[(Function::Add, 1), (Function::Read, 1)])];
 
@@ -118,7 +116,6 @@ const START: Start = Start {
     params: &[Start::SLOW_CLIENTS, Start::HALF_SPEED, CLOSED_LOOP, ONE_KEY, ONLY_UPDATES, SHORT_INTERVAL],
 };
 
-/// A replicated text.
 pub static TEXT: Algorithm = Algorithm {
     id: "crdt_text",
     params: settings::TEXT,
@@ -141,7 +138,6 @@ pub static TEXT: Algorithm = Algorithm {
     ..REPLICAS
 };
 
-/// A replicated counter.
 pub static COUNTER: Algorithm = Algorithm {
     id: "crdt_counter",
     params: settings::COUNTER,
@@ -156,7 +152,6 @@ pub static COUNTER: Algorithm = Algorithm {
     ..REPLICAS
 };
 
-/// A replicated set.
 pub static SET: Algorithm = Algorithm {
     id: "crdt_set",
     params: settings::SET,
@@ -168,7 +163,6 @@ pub static SET: Algorithm = Algorithm {
     ..REPLICAS
 };
 
-/// A replicated register.
 pub static REGISTER: Algorithm = Algorithm {
     id: "crdt_register",
     params: settings::REGISTER,
@@ -239,7 +233,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Replica>> {
     });
     let replicas = replicas.collect();
     let operations = match Rules::of(&setup.settings).kind {
-        Kind::Grows => GROW_ONLY_OPERATIONS,
+        Kind::GCounter => GROW_ONLY_OPERATIONS,
         kind => match kind.data() {
             settings::Data::Counter => COUNTER_OPERATIONS,
             settings::Data::Register => REGISTER.operations,

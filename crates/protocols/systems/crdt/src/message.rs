@@ -10,7 +10,6 @@ use super::update::Update;
 use netsplit_parts::messages;
 
 messages! {
-    /// A replication message.
     #[derive(PartialEq, Eq, Hash)]
     pub enum Gossip {
         /// The sender's full state.

@@ -43,8 +43,8 @@ fn about_mode(reason: Reason, config: &Config) -> Reason {
 /// Returns the option that selects a type.
 fn type_name(kind: Kind) -> &'static str {
     match kind {
-        Kind::UpDown => "pn",
-        Kind::Grows => "g",
+        Kind::PnCounter => "pn",
+        Kind::GCounter => "g",
         Kind::Largest => "largest",
         Kind::Added => "added",
         Kind::LastWriter => "last_writer",
@@ -122,7 +122,7 @@ fn since_lost_disk(context: &NarrationContext<'_>, node: u32) -> Option<Nanos> {
     let ages = context.core.entries.iter().filter_map(|entry| match entry {
         Entry::Fault(fault) if fault.kind == FaultKind::LoseDisk => {
             let is_affected = context.core.selected(&fault.from).iter().any(|it| it.0 == node);
-            context.now().checked_sub(fault.at).filter(|_| is_affected)
+            if is_affected { context.now().checked_sub(fault.at) } else { None }
         }
         _ => None,
     });
@@ -134,7 +134,7 @@ fn add_risks(context: &NarrationContext<'_>, config: &Config, kind: Kind, reason
     let crdt = match kind {
         // Additions commute, so exactly-once delivery is enough.
         Kind::Largest | Kind::Added if config.by == ReplicationMode::Operations => None,
-        Kind::Largest | Kind::Added => Some(Kind::UpDown),
+        Kind::Largest | Kind::Added => Some(Kind::PnCounter),
         Kind::Arrival => Some(Kind::LastWriter),
         Kind::PlainSet => Some(Kind::AddWins),
         Kind::Index => Some(Kind::Rga),

@@ -12,8 +12,7 @@ pub enum Plain {
     Number(i64),
     /// A register.
     One(Option<u64>),
-    /// A set.
-    Things(Set<u64>),
+    Elements(Set<u64>),
     /// A text, with the site that inserted each character.
     Letters(Vec<(char, u32)>),
 }
@@ -23,7 +22,7 @@ impl Plain {
     pub fn new(kind: Kind) -> Self {
         match kind {
             Kind::Arrival => Self::One(None),
-            Kind::PlainSet => Self::Things(Set::new()),
+            Kind::PlainSet => Self::Elements(Set::new()),
             Kind::Index => Self::Letters(Vec::new()),
             _ => Self::Number(0),
         }
@@ -34,8 +33,8 @@ impl Plain {
         match (self, &update.effect) {
             (Self::Number(sum), Effect::Add(amount)) => *sum = sum.saturating_add(*amount),
             (Self::One(value), Effect::Put(new, _)) => *value = Some(*new),
-            (Self::Things(elements), Effect::Put(new, _)) => drop(elements.add(*new)),
-            (Self::Things(elements), Effect::Take(removed, _)) => drop(elements.remove(removed)),
+            (Self::Elements(elements), Effect::Put(new, _)) => drop(elements.add(*new)),
+            (Self::Elements(elements), Effect::Take(removed, _)) => drop(elements.remove(removed)),
             (Self::Letters(elements), Effect::InsertAt(position, letter)) => {
                 elements.insert((*position as usize).min(elements.len()), (*letter, update.dot.site));
             }
@@ -56,7 +55,7 @@ impl Plain {
             (Self::Number(ours), Self::Number(theirs)) => *ours = (*ours).max(*theirs),
             // The last value to arrive wins.
             (Self::One(ours), Self::One(theirs)) => *ours = theirs.or(*ours),
-            (Self::Things(ours), Self::Things(theirs)) => {
+            (Self::Elements(ours), Self::Elements(theirs)) => {
                 ours.extend(theirs.keys().map(|element| (*element, ())))
             }
             // The longer text wins.

@@ -13,8 +13,8 @@ use netsplit_sim::view::{Detail, NodeView, Text};
 
 use super::cast::Broadcast;
 use super::deltas::Deltas;
+use super::durable::{DurableState, Write};
 use super::history::{History, Source};
-use super::kept::{Kept, Write};
 use super::message::Gossip;
 use super::settings::{Config, Data, Kind, PlantedBug, ReplicationMode, Rules};
 use super::state::State;
@@ -49,29 +49,26 @@ enum AfterSync {
 
 /// The effects of the latest event, for the invariant checks.
 #[derive(Clone, Debug, Default)]
-pub struct Happened {
+pub struct EventEffects {
     /// The updates created for clients.
-    pub made: Vec<Arc<Update>>,
-    /// The keys that changed.
+    pub created: Vec<Arc<Update>>,
     pub changed: Vec<u64>,
-    /// Whether the replica saw new updates.
-    pub news: bool,
+    pub has_new_updates: bool,
     /// The key that a client read, if any.
     pub read: Option<u64>,
 }
 
-/// A CRDT replica.
 #[derive(Clone, Debug)]
 pub struct Replica {
     pub(super) config: Arc<Config>,
     /// The data type and planted bug.
     pub rules: Rules,
     /// Whether the replica rejects decrements that exceed its local value.
-    pub(super) checks: bool,
+    pub(super) checks_decrements: bool,
     pub(super) me: u32,
     pub(super) sites: u32,
     /// The in-memory copy of the durable state.
-    pub kept: Kept,
+    pub kept: DurableState,
     disk: Durable<AfterSync, Write>,
     rounds: u64,
     pub(super) deltas: Deltas,
@@ -80,29 +77,28 @@ pub struct Replica {
     pub(super) sent: u64,
     /// The last local update acknowledged to a client.
     pub acknowledged: u64,
-    /// The effects of the latest event.
-    pub happened: Happened,
+    pub latest_event: EventEffects,
     pub(super) history: DisplayOnly<History>,
     /// The size of the latest message that carried a state, a delta or operations.
     pub(super) last_message_bytes: DisplayOnly<u32>,
 }
 
 impl Replica {
-    pub(super) fn new(config: Config, rules: Rules, checks: bool, me: NodeId, sites: u32) -> Self {
+    pub(super) fn new(config: Config, rules: Rules, checks_decrements: bool, me: NodeId, sites: u32) -> Self {
         Self {
             config: Arc::new(config),
             rules,
-            checks,
+            checks_decrements,
             me: me.0,
             sites,
-            kept: Kept::default(),
+            kept: DurableState::default(),
             disk: Durable::default(),
             rounds: 0,
             deltas: Deltas::default(),
             cast: Broadcast::default(),
             sent: 0,
             acknowledged: 0,
-            happened: Happened::default(),
+            latest_event: EventEffects::default(),
             history: DisplayOnly::default(),
             last_message_bytes: DisplayOnly::default(),
         }
@@ -130,9 +126,9 @@ impl Replica {
     }
 
     fn write(&mut self, write: Write, ctx: &mut Ctx<'_, Self>) -> bool {
-        let has_new_updates = self.kept.take(&write, &mut self.happened.changed);
+        let has_new_updates = self.kept.execute(&write, &mut self.latest_event.changed);
         self.disk.write(write, ctx);
-        self.happened.news |= has_new_updates;
+        self.latest_event.has_new_updates |= has_new_updates;
         has_new_updates
     }
 
@@ -162,7 +158,7 @@ impl Replica {
 
     /// Whether the operation passes the check that a decrement does not exceed the local value.
     fn passes_decrement_check(&self, op: &Operation) -> bool {
-        let is_removal = self.checks && op.function == Function::Remove;
+        let is_removal = self.checks_decrements && op.function == Function::Remove;
         !(is_removal && matches!(self.value(op.key), Value::Number(remaining) if remaining < op.value as i64))
     }
 
@@ -170,7 +166,8 @@ impl Replica {
     fn update(&mut self, op: &Operation, edits: Vec<Edit>, ctx: &mut Ctx<'_, Self>) -> bool {
         let is_operation_based = self.config.by == ReplicationMode::Operations;
         // Discard fully acknowledged updates now, because a disk write is needed anyway.
-        if self.kept.own.first().is_some_and(|first| first.dot.number <= self.cast.acked_by_all()) {
+        if self.kept.unacked_updates.first().is_some_and(|first| first.dot.number <= self.cast.acked_by_all())
+        {
             self.write(Write::Forget(self.cast.acked_by_all()), ctx);
         }
         let mut has_effect = false;
@@ -181,7 +178,7 @@ impl Replica {
                 self.deltas.push(Arc::new(self.kept.state.delta(&update, kind)));
             }
             let update = Arc::new(update);
-            self.happened.made.push(Arc::clone(&update));
+            self.latest_event.created.push(Arc::clone(&update));
             self.write(Write::Apply(self.rules, update, is_operation_based), ctx);
             has_effect = true;
         }
@@ -192,7 +189,7 @@ impl Replica {
         let op = request.operation;
         let answer = match (op.function, self.edits(&op)) {
             (Function::Read, _) => {
-                self.happened.read = Some(op.key);
+                self.latest_event.read = Some(op.key);
                 Answer::Ok(match self.value(op.key) {
                     Value::Number(sum) => Some(sum as u64),
                     Value::Versions(values) => values.last().copied(),
@@ -200,10 +197,10 @@ impl Replica {
                 })
             }
             (Function::Poll, _) => {
-                self.happened.read = Some(op.key);
+                self.latest_event.read = Some(op.key);
                 let values = match self.value(op.key) {
                     Value::Number(sum) => vec![sum as u64],
-                    Value::Versions(values) | Value::Things(values) => values,
+                    Value::Versions(values) | Value::Elements(values) => values,
                     Value::Text(text) => text
                         .chars()
                         .filter_map(|letter| names::pack(letter.encode_utf8(&mut [0; 4])))
@@ -213,7 +210,7 @@ impl Replica {
             }
             (_, None) => Answer::Refused(Cause::Unavailable),
             (_, Some(_)) if !self.passes_decrement_check(&op) => {
-                let remaining = self.value(op.key).words();
+                let remaining = self.value(op.key).to_english();
                 ctx.note(|| {
                     Text::new("crdt-none-left").with("client", request.client).with("left", remaining)
                 });
@@ -226,7 +223,7 @@ impl Replica {
             }
         };
         self.after_sync(AfterSync::Answer { request, answer, last_update: self.local_update_count() }, ctx);
-        if self.config.by == ReplicationMode::Operations && !self.happened.made.is_empty() {
+        if self.config.by == ReplicationMode::Operations && !self.latest_event.created.is_empty() {
             self.after_sync(AfterSync::Broadcast(self.local_update_count()), ctx);
         }
     }
@@ -241,6 +238,7 @@ impl Replica {
     fn join(&mut self, from: NodeId, state: &Arc<State>, ctx: &mut Ctx<'_, Self>) -> bool {
         let before = *self.kept.state.seen.vector();
         let is_covered = self.kept.state.seen.covers(&state.seen);
+        // With a naive type or a planted bug, merging a state can change the value even if it has no new updates.
         if is_covered
             && (self.rules.is_sound()
                 || self.config.by == ReplicationMode::Delta
@@ -294,10 +292,18 @@ impl Replica {
             Gossip::Operations(updates) => self.handle_operations(from, &updates, ctx),
             Gossip::Got(number) => self.cast.record_ack(from.0, number, self.others()),
         }
-        let should_log = self.checks || self.rules.kind == Kind::MultiValue;
-        for key in self.happened.changed.iter().filter(|_| should_log) {
+        if self.checks_decrements || self.rules.kind == Kind::MultiValue {
+            self.note_conflicts(ctx);
+        }
+    }
+
+    /// Notes each changed key that a merge has left with a negative count or with concurrent values.
+    fn note_conflicts(&self, ctx: &mut Ctx<'_, Self>) {
+        for key in &self.latest_event.changed {
             let text = |id| {
-                Text::new(id).with("key", names::format_key(*key)).with("value", self.value(*key).words())
+                Text::new(id)
+                    .with("key", names::format_key(*key))
+                    .with("value", self.value(*key).to_english())
             };
             match self.value(*key) {
                 Value::Number(remaining) if remaining < 0 => ctx.notable(|| text("crdt-below-zero")),
@@ -343,7 +349,7 @@ impl Replica {
     /// Sends each peer the local updates that are due.
     fn send_pending_updates(&mut self, ctx: &mut Ctx<'_, Self>) {
         for site in self.others() {
-            let batch = self.cast.next_batch(site, &self.kept.own);
+            let batch = self.cast.next_batch(site, &self.kept.unacked_updates);
             if !batch.is_empty() {
                 self.send(NodeId(site), Gossip::Operations(batch), ctx);
             }
@@ -354,10 +360,10 @@ impl Replica {
 impl Node for Replica {
     type Message = Envelope<Gossip>;
     type Timer = Tick;
-    type Disk = Kept;
+    type Disk = DurableState;
     type Watch = super::watch::Watch;
 
-    fn start(&mut self, disk: &Kept, ctx: &mut Ctx<'_, Self>) {
+    fn start(&mut self, disk: &DurableState, ctx: &mut Ctx<'_, Self>) {
         self.recall(disk);
         self.record(Source::Disk, ctx);
         self.deltas = Deltas::after_restart(self.kept.count);
@@ -367,33 +373,34 @@ impl Node for Replica {
         ctx.set_timer(ctx.draw(PHASE, 0) % self.config.interval.max(1), Tick);
     }
 
-    fn recall(&mut self, disk: &Kept) -> bool {
+    fn recall(&mut self, disk: &DurableState) -> bool {
         self.kept = disk.clone();
         self.acknowledged = self.local_update_count();
         true
     }
 
     fn receive(&mut self, from: NodeId, message: Envelope<Gossip>, ctx: &mut Ctx<'_, Self>) {
-        self.happened = Happened::default();
+        self.latest_event = EventEffects::default();
         self.disk.retry(ctx);
         match message {
             Envelope::Client(ClientMessage::Request(request)) => self.handle_request(request, ctx),
             Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel(..)) => {}
             Envelope::Server(message) => self.handle_gossip(from, message, ctx),
         }
-        if !self.happened.made.is_empty() {
+        if !self.latest_event.created.is_empty() {
             self.record(Source::Edit, ctx);
-        } else if self.happened.news {
+        } else if self.latest_event.has_new_updates {
             self.record(Source::Merge(from.0), ctx);
-        } else if !self.happened.changed.is_empty() {
+        } else if !self.latest_event.changed.is_empty() {
             self.record(Source::Remerge(from.0), ctx);
         }
     }
 
     fn timer(&mut self, _: Tick, ctx: &mut Ctx<'_, Self>) {
-        self.happened = Happened::default();
+        self.latest_event = EventEffects::default();
         self.disk.retry(ctx);
         self.rounds += 1;
+        // Draw among the other sites, and skip over this one.
         let partner = draw::below(ctx.draw(PARTNER, self.rounds), self.sites - 1);
         let to = NodeId(partner + u32::from(partner >= self.me));
         match self.config.by {
@@ -415,7 +422,7 @@ impl Node for Replica {
     }
 
     fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_, Self>) {
-        self.happened = Happened::default();
+        self.latest_event = EventEffects::default();
         for action in self.disk.synced(ticket) {
             self.run(action, ctx);
         }
@@ -427,12 +434,13 @@ impl Node for Replica {
 
     fn heap(&self) -> usize {
         // Memory, disk and snapshots share the state by copy-on-write.
-        let updates = self.kept.own.len() + self.cast.buffered().len();
+        let updates = self.kept.unacked_updates.len() + self.cast.buffered().len();
         self.kept.state.bytes() + 200 * updates + 1_024
     }
 
     fn digest(&self) -> u64 {
-        let counts = [self.kept.count, self.rounds, self.kept.own.len() as u64, self.deltas.len() as u64];
+        let counts =
+            [self.kept.count, self.rounds, self.kept.unacked_updates.len() as u64, self.deltas.len() as u64];
         Digest::new().add(digest::hashed(&*self.kept.state)).all(counts).end()
     }
 

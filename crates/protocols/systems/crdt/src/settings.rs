@@ -34,9 +34,9 @@ choices! {
     /// The replicated data type: a CRDT or a naive alternative.
     pub enum Kind {
         /// A PN-counter, with increments and decrements per site.
-        UpDown = "pn",
+        PnCounter = "pn",
         /// A grow-only G-counter, with increments per site.
-        Grows = "g",
+        GCounter = "g",
         /// A single integer, merged by taking the maximum.
         Largest = "largest",
         /// A single integer, merged by adding.
@@ -59,9 +59,7 @@ choices! {
 }
 
 choices! {
-    /// A planted bug.
     pub enum PlantedBug {
-        /// No bug.
         Nothing = "none",
         /// A merge adds the per-site counts instead of taking the maximum.
         Adds = "adds",
@@ -79,13 +77,9 @@ choices! {
 /// The abstract data type that clients see.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Data {
-    /// A counter.
     Counter,
-    /// A register.
     Register,
-    /// A set.
     Set,
-    /// A text.
     Text,
 }
 
@@ -93,7 +87,7 @@ impl Kind {
     /// The abstract data type that this type implements.
     pub const fn data(self) -> Data {
         match self {
-            Self::UpDown | Self::Grows | Self::Largest | Self::Added => Data::Counter,
+            Self::PnCounter | Self::GCounter | Self::Largest | Self::Added => Data::Counter,
             Self::LastWriter | Self::MultiValue | Self::Arrival => Data::Register,
             Self::AddWins | Self::PlainSet => Data::Set,
             Self::Rga | Self::Index => Data::Text,
@@ -109,16 +103,14 @@ impl Kind {
 /// The settings that determine how states are merged and updates applied.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Rules {
-    /// The data type.
     pub kind: Kind,
     /// The planted bug, if any.
     pub broken: PlantedBug,
 }
 
 impl Rules {
-    /// Reads the rules from the settings.
     pub fn of(settings: &Settings) -> Self {
-        let kind = settings.get("type").and_then(Kind::read).unwrap_or(Kind::UpDown);
+        let kind = settings.get("type").and_then(Kind::read).unwrap_or(Kind::PnCounter);
         let bug = settings.get("broken").and_then(PlantedBug::read).unwrap_or(PlantedBug::Nothing);
         Self { kind, broken: bug }
     }
@@ -146,9 +138,6 @@ pub const COUNTER: &[Param] = &concat::<Param, { SHARED_PARAM_COUNT + 1 }>(&[
     &table(COUNTERS, choice(&[("none", ""), ("adds", ""), ("twice", "")])),
     &[switch(false).param("check")],
 ]);
-/// Parameters of registers.
 pub const REGISTER: &[Param] = &table(REGISTERS, choice(&[("none", ""), ("one_value", "")]));
-/// Parameters of sets.
 pub const SET: &[Param] = &table(SETS, choice(&[("none", ""), ("no_context", "")]));
-/// Parameters of texts.
 pub const TEXT: &[Param] = &table(TEXTS, choice(&[("none", ""), ("no_order", "")]));

@@ -16,7 +16,7 @@ pub fn value(kind: Kind, updates: &[&Update]) -> Option<Value> {
             _ => sum,
         })),
         Data::Register => Value::Versions(register(kind, updates)),
-        Data::Set => Value::Things(set(updates)),
+        Data::Set => Value::Elements(set(updates)),
         Data::Text if kind == Kind::Index => return None,
         Data::Text => Value::Text(text(updates)),
     })
@@ -85,7 +85,9 @@ fn text(updates: &[&Update]) -> String {
     // The characters still to visit.
     let mut stack: Vec<&(Option<Dot>, Dot, char)> = children(None).collect();
     while let Some((_, dot, letter)) = stack.pop() {
-        text.extend(erased.binary_search(dot).is_err().then_some(*letter));
+        if erased.binary_search(dot).is_err() {
+            text.push(*letter);
+        }
         stack.extend(children(Some(*dot)));
     }
     text

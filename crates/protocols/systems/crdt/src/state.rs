@@ -14,18 +14,15 @@ use super::value::Value;
 /// The internal representation of one object.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Object {
-    /// A counter.
     Counter(Counter),
     /// A register, or a set.
     Tagged(Tagged),
-    /// A text.
     Text(Text),
     /// A naive type that is not a CRDT.
     Plain(Plain),
 }
 
 impl Object {
-    /// Creates an empty object.
     pub fn new(kind: Kind) -> Self {
         match kind.data() {
             _ if kind.is_plain() => Self::Plain(Plain::new(kind)),
@@ -39,12 +36,12 @@ impl Object {
     pub fn value(&self, kind: Kind) -> Value {
         match self {
             Self::Counter(counter) => Value::Number(counter.value()),
-            Self::Tagged(tagged) if kind.data() == Data::Set => Value::Things(tagged.values()),
+            Self::Tagged(tagged) if kind.data() == Data::Set => Value::Elements(tagged.values()),
             Self::Tagged(tagged) => Value::Versions(tagged.values()),
             Self::Text(text) => Value::Text(text.read()),
             Self::Plain(Plain::Number(sum)) => Value::Number(*sum),
             Self::Plain(Plain::One(value)) => Value::Versions(value.iter().copied().collect()),
-            Self::Plain(Plain::Things(elements)) => Value::Things(elements.keys().copied().collect()),
+            Self::Plain(Plain::Elements(elements)) => Value::Elements(elements.keys().copied().collect()),
             Self::Plain(Plain::Letters(elements)) => {
                 Value::Text(elements.iter().map(|letter| letter.0).collect())
             }
@@ -58,25 +55,30 @@ impl Object {
             (_, Edit::Add(amount)) => Effect::Add(amount),
             // A write replaces all values of a register, but only the same element of a set.
             (Self::Tagged(elements), Edit::Put(value)) => {
-                Effect::Put(value, elements.names((kind.data() == Data::Set).then_some(value)))
+                Effect::Put(value, elements.dots_of((kind.data() == Data::Set).then_some(value)))
             }
             (_, Edit::Put(value)) => Effect::Put(value, Vec::new()),
             (Self::Tagged(elements), Edit::Take(value)) => {
-                let dots = elements.names(Some(value));
-                (!dots.is_empty()).then_some(Effect::Take(value, dots))?
+                let dots = elements.dots_of(Some(value));
+                if dots.is_empty() {
+                    return None;
+                }
+                Effect::Take(value, dots)
             }
             (Self::Text(text), Edit::Insert(position, letter)) => {
                 Effect::Insert(text.before(position as usize), letter)
             }
             (Self::Text(text), Edit::Erase(position)) => Effect::Erase(text.at(position as usize)?.dot),
-            (Self::Plain(Plain::Things(elements)), Edit::Take(value)) => {
-                elements.contains(&value).then_some(Effect::Take(value, Vec::new()))?
+            (Self::Plain(Plain::Elements(elements)), Edit::Take(value)) if elements.contains(&value) => {
+                Effect::Take(value, Vec::new())
             }
             (Self::Plain(Plain::Letters(elements)), Edit::Insert(position, letter)) => {
                 Effect::InsertAt(position.min(elements.len() as u32), letter)
             }
-            (Self::Plain(Plain::Letters(elements)), Edit::Erase(position)) => {
-                ((position as usize) < elements.len()).then_some(Effect::EraseAt(position))?
+            (Self::Plain(Plain::Letters(elements)), Edit::Erase(position))
+                if (position as usize) < elements.len() =>
+            {
+                Effect::EraseAt(position)
             }
             _ => return None,
         })
@@ -92,7 +94,12 @@ impl Object {
                 elements.replace(removed_dots, None, rules.kind)
             }
             (Self::Text(text), Effect::Insert(predecessor, letter)) => {
-                let letter = Letter { dot: update.dot, behind: *predecessor, letter: *letter, gone: false };
+                let letter = Letter {
+                    dot: update.dot,
+                    predecessor: *predecessor,
+                    letter: *letter,
+                    is_tombstone: false,
+                };
                 text.put(letter, rules.broken);
             }
             (Self::Text(text), Effect::Erase(dot)) => text.erase(*dot),
@@ -111,13 +118,13 @@ impl Object {
             (Self::Tagged(_), _) => Self::Tagged(Tagged::default()),
             (Self::Text(_), Effect::Insert(predecessor, letter)) => {
                 let (dot, predecessor, letter) = (update.dot, *predecessor, *letter);
-                Self::Text(Text::part(Letter { dot, behind: predecessor, letter, gone: false }))
+                Self::Text(Text::part(Letter { dot, predecessor, letter, is_tombstone: false }))
             }
             (Self::Text(text), Effect::Erase(dot)) => {
                 let erased = text.letters().iter().find(|letter| letter.dot == *dot);
-                Self::Text(
-                    erased.map_or_else(Text::default, |letter| Text::part(Letter { gone: true, ..*letter })),
-                )
+                Self::Text(erased.map_or_else(Text::default, |letter| {
+                    Text::part(Letter { is_tombstone: true, ..*letter })
+                }))
             }
             // A naive type has no deltas, so send the whole object.
             (object, _) => {
@@ -146,13 +153,12 @@ impl Object {
         *self != before
     }
 
-    /// The size in bytes.
     pub fn bytes(&self) -> usize {
         match self {
             Self::Counter(_) => 16 * SITES,
             Self::Tagged(elements) => 24 * elements.iter().count(),
             Self::Text(text) => 40 * text.letters().len(),
-            Self::Plain(Plain::Things(elements)) => 8 * elements.len(),
+            Self::Plain(Plain::Elements(elements)) => 8 * elements.len(),
             Self::Plain(Plain::Letters(elements)) => elements.len(),
             Self::Plain(_) => 8,
         }
@@ -213,14 +219,16 @@ impl State {
     pub fn join(&mut self, other: &Self, rules: Rules, changed: &mut Vec<u64>) -> bool {
         for (key, theirs) in other.objects.iter() {
             let ours = self.objects.get_or_insert_with(*key, || Object::new(rules.kind));
-            changed.extend(ours.join(&self.seen, theirs, &other.seen, rules).then_some(*key));
+            let has_changed = ours.join(&self.seen, theirs, &other.seen, rules);
+            if has_changed {
+                changed.push(*key);
+            }
         }
         self.seen.join(&other.seen)
     }
 
-    /// The size in bytes.
     pub fn bytes(&self) -> usize {
         let objects: usize = self.objects.values().map(|object| 8 + object.bytes()).sum();
-        8 * SITES + 12 * self.seen.loose() + objects
+        8 * SITES + 12 * self.seen.dot_cloud_len() + objects
     }
 }

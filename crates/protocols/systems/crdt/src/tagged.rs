@@ -32,7 +32,7 @@ impl Tagged {
     }
 
     /// The dots of the value `wanted`, or of all values if it is `None`.
-    pub fn names(&self, wanted: Option<u64>) -> Vec<Dot> {
+    pub fn dots_of(&self, wanted: Option<u64>) -> Vec<Dot> {
         let matching = self.0.iter().filter(|(_, value)| wanted.is_none_or(|wanted| wanted == **value));
         matching.map(|(dot, _)| *dot).collect()
     }
@@ -41,7 +41,9 @@ impl Tagged {
     pub fn replace(&mut self, removed_dots: &[Dot], new: Option<(Dot, u64)>, kind: Kind) {
         self.0.retain(|dot, _| !removed_dots.contains(dot));
         self.0.extend(new);
-        self.keep_only_latest(kind == Kind::LastWriter);
+        if kind == Kind::LastWriter {
+            self.keep_only_latest();
+        }
     }
 
     /// Keeps the entries that both sides have, and those that one side has and the other has not seen.
@@ -53,11 +55,13 @@ impl Tagged {
                 self.0.insert(*dot, *value);
             }
         }
-        self.keep_only_latest(rules.kind == Kind::LastWriter || rules.broken == PlantedBug::OneValue);
+        if rules.kind == Kind::LastWriter || rules.broken == PlantedBug::OneValue {
+            self.keep_only_latest();
+        }
     }
 
-    fn keep_only_latest(&mut self, enabled: bool) {
-        while enabled && self.0.len() > 1 {
+    fn keep_only_latest(&mut self) {
+        while self.0.len() > 1 {
             self.0.pop_first();
         }
     }

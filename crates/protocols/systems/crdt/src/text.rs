@@ -1,8 +1,8 @@
 //! Text as a replicated growable array (RGA; Roh et al., "Replicated abstract data types", 2011).
 //!
-//! Each character refers to the one it was inserted after. A deleted character stays as a tombstone, so that
-//! reference remains valid. Among inserts at the same position, the higher dot comes first, followed by
-//! everything that was inserted after it.
+//! Each character is identified by a *dot*, the id of the update that inserted it, and refers to the one it was inserted after.
+//! A deleted character stays as a tombstone, so that reference remains valid. Among inserts at the same position, the higher dot
+//! comes first, followed by everything that was inserted after it.
 
 use std::hash::{Hash, Hasher};
 
@@ -17,11 +17,9 @@ pub struct Letter {
     /// The update that inserted it.
     pub dot: Dot,
     /// The character it was inserted after, or `None` at the start of the text.
-    pub behind: Option<Dot>,
-    /// The character itself.
+    pub predecessor: Option<Dot>,
     pub letter: char,
-    /// Whether it is a tombstone.
-    pub gone: bool,
+    pub is_tombstone: bool,
 }
 
 /// The characters in document order, including tombstones. In a delta, the order has no meaning.
@@ -65,7 +63,7 @@ impl Text {
 
     fn erase_at(&mut self, index: usize) {
         self.fingerprint ^= self.link(index);
-        self.letters[index].gone = true;
+        self.letters[index].is_tombstone = true;
         self.fingerprint ^= self.link(index);
     }
 
@@ -81,17 +79,17 @@ impl Text {
 
     /// The visible characters.
     pub fn characters(&self) -> impl Iterator<Item = char> {
-        self.letters.iter().filter(|letter| !letter.gone).map(|letter| letter.letter)
+        self.letters.iter().filter(|letter| !letter.is_tombstone).map(|letter| letter.letter)
     }
 
     /// The visible character at index `position`.
     pub fn at(&self, position: usize) -> Option<&Letter> {
-        self.letters.iter().filter(|letter| !letter.gone).nth(position)
+        self.letters.iter().filter(|letter| !letter.is_tombstone).nth(position)
     }
 
     /// The visible character just before the cursor position `position`.
     pub fn before(&self, position: usize) -> Option<Dot> {
-        let visible = self.letters.iter().filter(|letter| !letter.gone);
+        let visible = self.letters.iter().filter(|letter| !letter.is_tombstone);
         visible.take(position).last().map(|letter| letter.dot)
     }
 
@@ -101,9 +99,11 @@ impl Text {
 
     /// Inserts a character after its predecessor, skipping any characters with higher dots.
     pub fn put(&mut self, letter: Letter, bug: PlantedBug) {
-        let predecessor = letter.behind.map(|dot| self.find(dot));
-        // A delta may not contain the predecessor.
-        let mut index = predecessor.map_or(0, |found| found.map_or(self.letters.len(), |index| index + 1));
+        let mut index = match letter.predecessor {
+            None => 0,
+            // A delta may not contain the predecessor. The character then goes to the end.
+            Some(dot) => self.find(dot).map_or(self.letters.len(), |index| index + 1),
+        };
         while bug != PlantedBug::NoOrder
             && self.letters.get(index).is_some_and(|other| other.dot > letter.dot)
         {
@@ -130,7 +130,7 @@ impl Text {
             let ahead = self.letters[next..].iter().position(is_same).map(|index| index + next);
             match ahead.or_else(|| self.letters[..next].iter().position(is_same)) {
                 Some(index) => {
-                    if letter.gone && !self.letters[index].gone {
+                    if letter.is_tombstone && !self.letters[index].is_tombstone {
                         self.erase_at(index);
                         erased = true;
                     }

@@ -21,7 +21,6 @@ pub enum Edit {
 /// The change that an update makes at every replica.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Effect {
-    /// Adds this amount.
     Add(i64),
     /// Adds this value, replacing the entries with these dots.
     Put(u64, Vec<Dot>),
@@ -37,7 +36,6 @@ pub enum Effect {
     EraseAt(u32),
 }
 
-/// An update.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Update {
     /// The unique identifier.
@@ -46,7 +44,6 @@ pub struct Update {
     pub after: Vector,
     /// The key of the updated object.
     pub key: u64,
-    /// The change to apply.
     pub effect: Effect,
 }
 
@@ -55,11 +52,10 @@ impl Update {
     pub(crate) const BASE_BYTES: u32 = 88;
 
     /// Whether `seen` includes all of the update's causal dependencies.
-    pub fn may_follow(&self, seen: &Vector) -> bool {
+    pub fn is_deliverable_after(&self, seen: &Vector) -> bool {
         self.after.iter().zip(seen).all(|(needed, seen)| needed <= seen)
     }
 
-    /// The size in bytes.
     pub fn bytes(&self) -> u32 {
         let dots =
             if let Effect::Put(_, dots) | Effect::Take(_, dots) = &self.effect { dots.len() } else { 0 };

@@ -6,25 +6,20 @@ use netsplit_parts::names;
 
 /// The magnitude from which numbers use scientific notation.
 const SCIENTIFIC_THRESHOLD: u64 = 10_000_000;
-/// The number of available hues.
 const HUES: u64 = 6;
 
 /// The value of an object as clients see it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Value {
-    /// A counter's value.
     Number(i64),
     /// A register's value, or several concurrent values.
     Versions(Vec<u64>),
-    /// A set's elements.
-    Things(Vec<u64>),
-    /// A text.
+    Elements(Vec<u64>),
     Text(String),
 }
 
 impl Value {
-    /// Formats the value in English.
-    pub fn words(&self) -> String {
+    pub fn to_english(&self) -> String {
         let format_all =
             |values: &[u64]| values.iter().map(|value| names::format_value(*value)).collect::<Vec<String>>();
         match self {
@@ -32,19 +27,21 @@ impl Value {
             Self::Number(sum) => format!("{sum:.1e}"),
             Self::Versions(values) if values.is_empty() => "nothing".to_owned(),
             Self::Versions(values) => format_all(values).join(" or "),
-            Self::Things(elements) if elements.is_empty() => "empty".to_owned(),
-            Self::Things(elements) => format_all(elements).join(" "),
+            Self::Elements(elements) if elements.is_empty() => "empty".to_owned(),
+            Self::Elements(elements) => format_all(elements).join(" "),
             Self::Text(text) if text.is_empty() => "empty".to_owned(),
             Self::Text(text) => text.clone(),
         }
     }
 
     /// Reduces the value to a `u64`. Equal values give the same result.
-    pub fn word(&self) -> u64 {
+    pub fn fingerprint(&self) -> u64 {
         match self {
             Self::Number(sum) => *sum as u64,
             Self::Versions(values) if values.len() == 1 => values[0],
-            Self::Versions(values) | Self::Things(values) => Digest::new().all(values.iter().copied()).end(),
+            Self::Versions(values) | Self::Elements(values) => {
+                Digest::new().all(values.iter().copied()).end()
+            }
             Self::Text(text) => Digest::new().all(text.chars().map(u64::from)).end(),
         }
     }
@@ -54,7 +51,7 @@ impl Value {
         let index = if let Self::Number(sum) = self {
             sum.rem_euclid(HUES as i64) as u64
         } else {
-            self.word() % HUES
+            self.fingerprint() % HUES
         };
         1 + index as u32
     }

@@ -53,14 +53,15 @@ fn parts(object: &Object, sites: u32) -> Vec<Cell> {
             .map(|(dot, value)| cell(names::format_value(*value), Some(dot.site), true))
             .collect(),
         Object::Text(text) => {
-            let letter_cell =
-                |letter: &Letter| cell(letter.letter.to_string(), Some(letter.dot.site), !letter.gone);
+            let letter_cell = |letter: &Letter| {
+                cell(letter.letter.to_string(), Some(letter.dot.site), !letter.is_tombstone)
+            };
             text.letters().iter().map(letter_cell).collect()
         }
         Object::Plain(Plain::Letters(elements)) => {
             elements.iter().map(|(letter, site)| cell(letter.to_string(), Some(*site), true)).collect()
         }
-        Object::Plain(Plain::Things(elements)) => {
+        Object::Plain(Plain::Elements(elements)) => {
             elements.keys().map(|element| cell(names::format_value(*element), None, true)).collect()
         }
         Object::Plain(_) => Vec::new(),
@@ -71,10 +72,10 @@ fn parts(object: &Object, sites: u32) -> Vec<Cell> {
 fn tree(letters: &[Letter]) -> Vec<TreeRow> {
     let mut depths: Map<Dot, u8> = Map::new();
     let row = |letter: &Letter| {
-        let parent_depth = letter.behind.and_then(|dot| depths.get(&dot).copied());
+        let parent_depth = letter.predecessor.and_then(|dot| depths.get(&dot).copied());
         let depth = parent_depth.map_or(0, |parent_depth| parent_depth.saturating_add(1));
         depths.insert(letter.dot, depth);
-        let id = if letter.gone { "phrase-erased-letter" } else { "phrase-letter" };
+        let id = if letter.is_tombstone { "phrase-erased-letter" } else { "phrase-letter" };
         let value = localized(
             id,
             &[("site", &format_args!("n{}", letter.dot.site + 1)), ("update", &letter.dot.number)],
@@ -93,19 +94,19 @@ fn value_label(value: &Value) -> String {
                 "phrase-either-value",
                 &[("first", &names::format_value(first)), ("second", &names::format_value(second))],
             ),
-            _ => value.words(),
+            _ => value.to_english(),
         },
-        Value::Things(elements) if elements.is_empty() => localized("phrase-empty", &[]),
+        Value::Elements(elements) if elements.is_empty() => localized("phrase-empty", &[]),
         Value::Text(text) if text.is_empty() => localized("phrase-empty", &[]),
-        _ => value.words(),
+        _ => value.to_english(),
     }
 }
 
 /// Formats a value that is a replica's only object, for the caption.
 fn caption(value: &Value) -> String {
-    let fits = value.words().chars().count() <= MAX_CAPTION_CHARS;
+    let fits = value.to_english().chars().count() <= MAX_CAPTION_CHARS;
     match value {
-        Value::Things(elements) if !fits => localized("phrase-elements", &[("number", &elements.len())]),
+        Value::Elements(elements) if !fits => localized("phrase-elements", &[("number", &elements.len())]),
         Value::Text(_) if !fits => truncated_label(value),
         _ => value_label(value),
     }
@@ -115,7 +116,7 @@ fn caption(value: &Value) -> String {
 fn keyed_caption(key: u64, value: &Value) -> String {
     let with_key = |text: String| format!("{} {text}", names::format_key(key));
     match value {
-        Value::Things(elements) if value.words().chars().count() > MAX_CAPTION_CHARS => {
+        Value::Elements(elements) if value.to_english().chars().count() > MAX_CAPTION_CHARS => {
             localized("phrase-elements", &[("number", &with_key(elements.len().to_string()))])
         }
         Value::Versions(values) if values.len() == 2 => localized(
@@ -131,7 +132,7 @@ fn keyed_caption(key: u64, value: &Value) -> String {
 
 /// Formats a value, keeping only the end of a text that is too long for a node.
 fn truncated_label(value: &Value) -> String {
-    let formatted = value.words();
+    let formatted = value.to_english();
     let count = formatted.chars().count();
     match value {
         Value::Text(_) if count > MAX_CAPTION_CHARS => {
@@ -141,7 +142,6 @@ fn truncated_label(value: &Value) -> String {
     }
 }
 
-/// Builds a replica's node view.
 pub(super) fn replica(replica: &Replica, status: &NodeStatus, detail: Detail) -> NodeView {
     let objects = &replica.kept.state.objects;
     let is_text = replica.rules.kind.data() == Data::Text;
@@ -252,7 +252,7 @@ impl Overview for Replica {
 
     fn data(replicas: &[(usize, &Self)], up: &[bool]) -> Held {
         let stored_values = |(_, replica): &(usize, &Self)| {
-            replica.kept.state.objects.keys().map(|key| (*key, replica.value(*key).word())).collect()
+            replica.kept.state.objects.keys().map(|key| (*key, replica.value(*key).fingerprint())).collect()
         };
         Held {
             versions: None,

@@ -58,7 +58,7 @@ impl Watch {
     /// Finds a changed key whose value violates the specification, and returns it with the expected value.
     fn find_spec_violation(&self, replica: &Replica) -> Option<(u64, Value)> {
         let seen = replica.kept.state.seen.vector();
-        replica.happened.changed.iter().find_map(|key| {
+        replica.latest_event.changed.iter().find_map(|key| {
             let updates = self.updates.get(key).filter(|updates| updates.len() <= MAX_CHECKED_UPDATES)?;
             let seen_updates: Vec<&Update> =
                 updates.iter().map(|update| &**update).filter(|update| update.dot.is_in(seen)).collect();
@@ -74,7 +74,7 @@ impl Watch {
 
     /// Counts the acknowledged updates to the key just read that this replica has not seen.
     fn missed(&self, replica: &Replica) -> usize {
-        let (seen, key) = (replica.kept.state.seen.vector(), replica.happened.read);
+        let (seen, key) = (replica.kept.state.seen.vector(), replica.latest_event.read);
         let updates = key.and_then(|key| self.updates.get(&key));
         let missed = |update: &&Arc<Update>| update.dot.is_in(&self.acknowledged) && !update.dot.is_in(seen);
         updates.map_or(0, |updates| updates.iter().filter(missed).count())
@@ -95,7 +95,13 @@ fn find_divergent_peer<N: AsServer<Replica>>(
             return None;
         }
         let differs = |key: &&u64| !replica.agrees_with(other, **key);
-        replica.kept.state.objects.keys().find(differs).map(|key| (peer, *key, other.value(*key).words()))
+        replica
+            .kept
+            .state
+            .objects
+            .keys()
+            .find(differs)
+            .map(|key| (peer, *key, other.value(*key).to_english()))
     })
 }
 
@@ -114,24 +120,24 @@ impl<N: AsServer<Replica>> watch::Watch<N> for Watch {
     /// - `latest_seen`: a replica that serves a read has seen all updates acknowledged before it.
     fn after(&mut self, nodes: &[N], node_id: NodeId, up: &[bool]) -> Option<Violation> {
         let replica = nodes.get(node_id.index())?.server()?;
-        let happened = &replica.happened;
-        happened.made.iter().for_each(|update| self.remember(update));
+        let latest_event = &replica.latest_event;
+        latest_event.created.iter().for_each(|update| self.remember(update));
         let acknowledged = &mut self.acknowledged[node_id.index().min(SITES - 1)];
         *acknowledged = replica.acknowledged.max(*acknowledged);
         let text = |id, key: u64| {
             Text::new(id)
                 .with("node", node_id)
                 .with("key", names::format_key(key))
-                .with("value", replica.value(key).words())
+                .with("value", replica.value(key).to_english())
         };
         let own_index = node_id.index();
         if !self.reported[MATCHES_SPECIFICATION]
             && let Some((key, expected)) = self.find_spec_violation(replica)
         {
-            let text = text("breach-crdt-odd", key).with("expected", expected.words());
+            let text = text("breach-crdt-odd", key).with("expected", expected.to_english());
             self.report(MATCHES_SPECIFICATION, &[own_index], text);
         }
-        let has_changed = happened.news || !happened.changed.is_empty();
+        let has_changed = latest_event.has_new_updates || !latest_event.changed.is_empty();
         if !self.reported[CONVERGES]
             && has_changed
             && let Some((peer, key, other_value)) = find_divergent_peer(nodes, replica, up)
@@ -141,15 +147,14 @@ impl<N: AsServer<Replica>> watch::Watch<N> for Watch {
             self.report(CONVERGES, &[own_index, peer], text);
         }
         let is_negative = |key: &&u64| matches!(replica.value(**key), Value::Number(sum) if sum < 0);
-        let negative_key = happened
-            .changed
-            .iter()
-            .filter(|_| replica.checks && !self.reported[NOT_BELOW_ZERO])
-            .find(is_negative);
-        if let Some(key) = negative_key.copied() {
+        if replica.checks_decrements
+            && !self.reported[NOT_BELOW_ZERO]
+            && let Some(&key) = latest_event.changed.iter().find(is_negative)
+        {
             self.report(NOT_BELOW_ZERO, &[own_index], text("breach-crdt-below-zero", key));
         }
-        if let Some(key) = happened.read.filter(|_| !self.reported[READS_SEE_ACKNOWLEDGED])
+        if !self.reported[READS_SEE_ACKNOWLEDGED]
+            && let Some(key) = latest_event.read
             && let missed @ 1.. = self.missed(replica)
         {
             let text = text("breach-crdt-missed", key).with("count", missed as u64);

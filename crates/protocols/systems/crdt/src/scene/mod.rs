@@ -154,8 +154,10 @@ impl<'a> Sites<'a> {
             return label;
         }
         let state = describe_result(client, self.data()).unwrap_or(activity);
-        let object = home.kept.state.objects.values().next().filter(|_| is_editor && self.keys.len() == 1);
-        let letters = pieces::of(object, home);
+        if !is_editor || self.keys.len() != 1 {
+            return label.state(state);
+        }
+        let letters = pieces::of(home.kept.state.objects.values().next(), home);
         if letters.is_empty() || letters.len() > MAX_CARD_LETTERS {
             return label.state(state);
         }
@@ -196,7 +198,7 @@ impl<'a> Sites<'a> {
         let (replica, &[key]) = (self.replicas[0], &self.keys[..]) else { return None };
         let Value::Number(sum) = replica.value(key) else { return None };
         let label = text!("scene-crdt-value-at", key = format_key(key), node = self.context.name(replica.me));
-        let tone = if replica.checks && sum < 0 { Tone::Bad } else { Tone::Normal };
+        let tone = if replica.checks_decrements && sum < 0 { Tone::Bad } else { Tone::Normal };
         Some(Counter::new(label, pieces::signed(sum, "")).tone(tone))
     }
 

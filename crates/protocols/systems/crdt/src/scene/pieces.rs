@@ -62,11 +62,11 @@ pub(super) fn of(object: Option<&Object>, replica: &Replica) -> Vec<Piece> {
                 // Letters are ordered by the sum, which is a logical timestamp, and then by the site.
                 Piece::new(letter.letter.to_string(), Some(letter.dot.site), letter.dot.sum).with_origin(true)
             };
-            text.letters().iter().filter(|letter| !letter.gone).map(piece).collect()
+            text.letters().iter().filter(|letter| !letter.is_tombstone).map(piece).collect()
         }
         Some(Object::Plain(Plain::Number(sum))) => vec![total(*sum, replica)],
         Some(Object::Plain(Plain::One(value))) => value.iter().map(untagged).collect(),
-        Some(Object::Plain(Plain::Things(elements))) => elements.keys().map(untagged).collect(),
+        Some(Object::Plain(Plain::Elements(elements))) => elements.keys().map(untagged).collect(),
         Some(Object::Plain(Plain::Letters(letters))) => {
             letters.iter().map(|(letter, site)| Piece::new(letter.to_string(), Some(*site), 0)).collect()
         }
@@ -79,7 +79,7 @@ pub(super) fn signed(value: i64, plus: &str) -> String {
 }
 
 fn total(sum: i64, replica: &Replica) -> Piece {
-    let tone = if replica.checks && sum < 0 { Tone::Bad } else { Tone::Normal };
+    let tone = if replica.checks_decrements && sum < 0 { Tone::Bad } else { Tone::Normal };
     Piece { tone, ..Piece::new(format!("= {}", signed(sum, "")), None, 0) }
 }
 

@@ -174,6 +174,6 @@ fn describe_merge(before: Option<&Object>, after: &Object, replica: &Replica) ->
 /// Returns the letter after which a visible letter was typed. A concurrent insert may since have come between them.
 fn predecessor(object: &Object, index: usize) -> Option<String> {
     let Object::Text(text) = object else { return None };
-    let behind = text.letters().iter().filter(|letter| !letter.gone).nth(index)?.behind?;
-    text.letters().iter().find(|letter| letter.dot == behind).map(|letter| letter.letter.to_string())
+    let predecessor = text.letters().iter().filter(|letter| !letter.is_tombstone).nth(index)?.predecessor?;
+    text.letters().iter().find(|letter| letter.dot == predecessor).map(|letter| letter.letter.to_string())
 }
