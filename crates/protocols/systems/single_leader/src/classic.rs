@@ -65,11 +65,9 @@ parameters! {
 choices! {
     /// How many backups must have a write on disk before it is acknowledged.
     pub enum Acks {
-        /// All backups.
         All = "all",
         /// Enough backups to form a majority with the primary.
         Majority = "majority",
-        /// One backup.
         One = "one",
     }
 }

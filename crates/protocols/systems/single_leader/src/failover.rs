@@ -1,9 +1,10 @@
-//! Failover: automatic after the leader times out, or manual by an operator.
+//! Failover: automatic after the leader times out, or manual by an operator. Each new leader starts a higher *epoch*, by which the
+//! servers tell it from its predecessors.
 
 use std::cmp::Reverse;
 
 use netsplit_sim::node::{Ctx, NodeId};
-use netsplit_sim::small::{self, Map};
+use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Arg, Text};
 
@@ -12,14 +13,20 @@ use super::message::{LogStatus, ReplicationMessage};
 use super::server::{AfterSync, Follower, Server};
 use netsplit_parts::host::Envelope;
 
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Round {
+    Survey,
+    /// The second round of `claims_epoch`, in which the server has claimed its new epoch.
+    Claim,
+}
+
 /// A poll in which a server collects the other servers' log positions.
 #[derive(Clone, Debug)]
 pub struct Poll {
     /// When the poll began (elapsed ns).
     pub(crate) started_at: Nanos,
     pub(super) is_manual: bool,
-    /// The second round, in which the server has claimed its new epoch.
-    has_claimed_epoch: bool,
+    round: Round,
     /// The number of answers that ends the poll early.
     expected_answers: usize,
     answers: Map<u32, LogStatus>,
@@ -116,20 +123,14 @@ impl Server {
 
     /// Polls all other servers for their log positions.
     pub(super) fn poll_peers(&mut self, is_manual: bool, ctx: &mut Ctx<'_, Self>) {
-        self.start_poll(is_manual, false, self.peers.len(), ctx);
+        self.start_poll(is_manual, Round::Survey, self.peers.len(), ctx);
     }
 
-    fn start_poll(
-        &mut self,
-        is_manual: bool,
-        has_claimed_epoch: bool,
-        expected: usize,
-        ctx: &mut Ctx<'_, Self>,
-    ) {
+    fn start_poll(&mut self, is_manual: bool, round: Round, expected: usize, ctx: &mut Ctx<'_, Self>) {
         self.poll = Some(Poll {
             started_at: ctx.elapsed(),
             is_manual,
-            has_claimed_epoch,
+            round,
             expected_answers: expected,
             answers: Map::new(),
         });
@@ -172,7 +173,7 @@ impl Server {
         ctx: &mut Ctx<'_, Self>,
     ) {
         let Some(poll) = &mut self.poll else { return };
-        if poll.has_claimed_epoch && peer_status.epoch != self.epoch {
+        if poll.round == Round::Claim && peer_status.epoch != self.epoch {
             return;
         }
         poll.answers.insert(from.0, peer_status);
@@ -183,24 +184,24 @@ impl Server {
 
     /// Whether this many servers may choose a leader: they are most of the followers, and one of them has every confirmed write.
     pub(super) fn is_quorum(&self, servers: usize) -> bool {
-        let needed = self.needed();
+        let needed = self.required_confirmations();
         2 * servers > self.peers.len() && (needed == 0 || servers + needed > self.peers.len())
     }
 
     /// Ends a poll. An operator's promotion goes ahead whatever the answers are, as `pg_promote` does.
     fn finish_poll(&mut self, ctx: &mut Ctx<'_, Self>) {
-        let Some(Poll { is_manual, has_claimed_epoch, answers, .. }) = self.poll.take() else { return };
+        let Some(Poll { is_manual, round, answers, .. }) = self.poll.take() else { return };
         self.last_leader_contact = ctx.elapsed();
         if !is_manual && !self.has_won_poll(&answers, ctx) {
             return;
         }
-        if has_claimed_epoch {
+        if round == Round::Claim {
             return self.take_over(ctx);
         }
         self.epoch = answers.values().map(|other| other.epoch).fold(self.epoch, u64::max);
         if self.rules.claims_epoch {
             (self.epoch, self.leader) = (self.next_epoch(), None);
-            self.start_poll(false, true, answers.len(), ctx);
+            self.start_poll(false, Round::Claim, answers.len(), ctx);
         } else {
             self.promote(ctx);
         }
@@ -230,13 +231,9 @@ impl Server {
     /// How long this server waits before it takes over without a poll: one failover timeout for each place in
     /// line.
     pub(crate) fn takeover_delay(&self) -> Nanos {
-        let succession: Vec<NodeId> = {
-            let mut servers = self.peers.clone();
-            servers.push(self.me);
-            small::sort(&mut servers);
-            servers.into_iter().filter(|node| Some(*node) != self.leader).collect()
-        };
-        let rank = succession.iter().position(|node| *node == self.me).unwrap_or(0) as u64;
+        // The line consists of all servers but the leader, in the order of their ids.
+        let is_ahead = |peer: &&NodeId| **peer < self.me && Some(**peer) != self.leader;
+        let rank = if self.leads() { 0 } else { self.peers.iter().filter(is_ahead).count() as u64 };
         self.rules.failover_timeout.saturating_mul(rank + 1)
     }
 

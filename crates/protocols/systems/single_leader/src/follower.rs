@@ -75,6 +75,7 @@ impl Server {
             || (after <= log_length
                 && self.log.get(after as usize - 1).map_or(0, |entry| entry.epoch) == after_epoch);
         if !prefix_matches {
+            // Ask the leader to step back by half a batch, or to the end of this log if that is earlier.
             let stored = log_length.min(after.saturating_sub(MAX_BATCH as u64 / 2));
             let ack = ReplicationMessage::Ack { epoch: self.epoch, stored, gap: true, has: stored };
             return ctx.send(from, Envelope::Server(ack));
@@ -96,14 +97,15 @@ impl Server {
             AfterSync::FollowerDurable { epoch: self.epoch, index: end }
         };
         if new_entries.is_empty() && !has_stale_tail {
-            return match is_classic {
-                true if self.is_fully_synced() => self.run_after_sync(action, ctx),
-                true => self.after_sync(action, ctx),
-                false => {
-                    self.matched = self.matched.max(end);
-                    self.send_ack(ctx);
-                }
-            };
+            if !is_classic {
+                self.matched = self.matched.max(end);
+                self.send_ack(ctx);
+            } else if self.is_fully_synced() {
+                self.run_after_sync(action, ctx);
+            } else {
+                self.after_sync(action, ctx);
+            }
+            return;
         }
         if !self.save(keep, new_entries, action, ctx) {
             // The disk is full. The leader will resend the entries.
@@ -122,10 +124,10 @@ impl Server {
 
     /// Reports this follower's position to the leader.
     pub(super) fn send_ack(&self, ctx: &mut Ctx<'_, Self>) {
-        let Some(leader) = self.leader.filter(|leader| *leader != self.me && !self.rules.acks_only_gaps())
-        else {
+        let Some(leader) = self.leader else { return };
+        if leader == self.me || self.rules.acks_only_gaps() {
             return;
-        };
+        }
         let stored = match self.rules.confirm {
             Confirm::Received => self.matched,
             Confirm::Durable => self.durable.min(self.matched),
@@ -144,8 +146,9 @@ impl Server {
             let deadline = if request.patience == 0 { Nanos::MAX } else { ctx.elapsed() + request.patience };
             return self.waiting_reads.push((request, deadline));
         }
-        let unapplied = (self.applied < index).then_some((request.client, request.operation.number));
-        self.stale_read.0 = unapplied.or(self.stale_read.0);
+        if self.applied < index {
+            self.stale_read.0 = Some((request.client, request.operation.number));
+        }
         self.answer_read(&request, ctx);
     }
 

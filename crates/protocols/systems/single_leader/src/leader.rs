@@ -56,6 +56,7 @@ impl Server {
         let key = request.operation.key;
         let mut value = self.values.get(&key).copied();
         if self.leads() {
+            // A write whose wait was canceled is visible as soon as it is on the leader's disk.
             let committed =
                 self.canceled.keys().filter(|index| (self.applied + 1..=self.durable).contains(index));
             let entries = committed.filter_map(|index| Some((*index, *self.log.get(*index as usize - 1)?)));
@@ -156,7 +157,7 @@ impl Server {
     pub(super) fn send_heartbeats(&mut self, ctx: &mut Ctx<'_, Self>) {
         let expects_acks = !self.rules.acks_only_gaps();
         for peer in self.peers.clone() {
-            if let Some(follower) = self.followers.get_mut(&peer.0).filter(|_| expects_acks) {
+            if expects_acks && let Some(follower) = self.followers.get_mut(&peer.0) {
                 // Resend entries that were sent before the last heartbeat and are still unacknowledged.
                 if follower.received + 1 < follower.next_at_last_heartbeat {
                     follower.next = follower.received + 1;
@@ -177,14 +178,15 @@ impl Server {
     /// Applies `wal_sender_timeout`, so that the next follower in order replaces a silent one.
     fn drop_silent_followers(&mut self, ctx: &mut Ctx<'_, Self>) {
         let timeout = self.rules.wal_sender_timeout;
-        if !self.rules.uses_priority || timeout == 0 || self.needed() == 0 {
+        if !self.rules.uses_priority || timeout == 0 || self.required_confirmations() == 0 {
             return;
         }
         let limit = self.standby_timeout();
         let mut dropped = false;
         for (peer, follower) in self.followers.iter_mut() {
             if follower.is_streaming && ctx.elapsed() - follower.last_progress >= limit {
-                (follower.is_streaming, dropped) = (false, true);
+                follower.is_streaming = false;
+                dropped = true;
                 let node = NodeId(*peer);
                 ctx.notable(|| {
                     Text::new("sl-sender-timeout").with("node", node).with("time", Arg::Time(limit))
@@ -227,7 +229,9 @@ impl Server {
     pub(super) fn handle_ack(
         &mut self,
         from: NodeId,
-        (epoch, stored, received): (u64, u64, u64),
+        epoch: u64,
+        stored: u64,
+        received: u64,
         gap: bool,
         ctx: &mut Ctx<'_, Self>,
     ) {
@@ -279,9 +283,9 @@ impl Server {
         self.acknowledge(ctx);
     }
 
-    /// The highest log position that the required number of followers have confirmed.
+    /// The highest log position that the required number of followers have confirmed. It is unbounded if none is required.
     fn replicated_index(&self) -> u64 {
-        let needed = self.needed();
+        let needed = self.required_confirmations();
         if needed == 0 {
             return u64::MAX;
         }
@@ -304,15 +308,19 @@ impl Server {
         let commit_index =
             if self.waits_for_followers { local_index.min(self.replicated_index()) } else { local_index };
         if !self.rules.is_classic {
-            self.visible =
-                self.visible.max(if self.is_visible_before_ack() { local_index } else { commit_index });
+            self.visible = self.visible.max(if self.rules.commit == super::Commit::BeforeCopies {
+                local_index
+            } else {
+                commit_index
+            });
             self.apply(ctx);
         }
         if !self.canceled.is_empty() {
             self.canceled = self.canceled.split_off(&(self.applied + 1));
         }
         let still_waiting = self.pending_writes.split_off(&(commit_index + 1));
-        for (index, request) in std::mem::replace(&mut self.pending_writes, still_waiting) {
+        let committed = std::mem::replace(&mut self.pending_writes, still_waiting);
+        for (index, request) in committed {
             if let Some(entry) = self.log.get(index as usize - 1) {
                 self.acknowledged.insert(index, *entry);
                 self.last_acknowledged.0 = index;

@@ -52,7 +52,6 @@ use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::record::{Algorithm, Invariant, Setup};
 use netsplit_parts::{build_on_demand, choices, parameters};
 
-/// The algorithms that this crate exports to the registry.
 pub static RECORDS: &[&Algorithm] = &[&SINGLE_LEADER, &classic::ASYNCHRONOUS, &classic::SYNCHRONOUS];
 
 /// A failover starts only after the failure detection timeout (`ttl` in Patroni's "Dynamic Configuration
@@ -64,7 +63,6 @@ pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
     .with_failure_timeout(&["patience", "failover"])
     .with_heartbeat("heartbeat");
 
-/// Single-leader replication.
 pub static SINGLE_LEADER: Algorithm = Algorithm {
     id: "single_leader",
     semantics: 5,
@@ -240,9 +238,7 @@ choices! {
 }
 
 choices! {
-    /// A planted bug.
     pub enum PlantedBug {
-        /// No bug.
         Nothing = "none",
         /// The leader counts a write as replicated as soon as it is sent.
         Early = "early",

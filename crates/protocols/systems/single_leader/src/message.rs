@@ -16,7 +16,6 @@ pub struct Entry {
     pub epoch: u64,
     /// The client that sent the write.
     pub client: NodeId,
-    /// The write.
     pub operation: Operation,
 }
 
@@ -29,7 +28,6 @@ impl Entry {
 /// The position in the leader's log at which a message's entries start.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct AppendPosition {
-    /// The leader's epoch.
     pub epoch: u64,
     /// The number of preceding entries.
     pub after: u64,
@@ -46,7 +44,6 @@ pub struct LogStatus {
     pub epoch: u64,
     /// The epoch of its last entry.
     pub last: u64,
-    /// The length of its log.
     pub length: u64,
     /// Whether it believes that it is the leader.
     pub leads: bool,
@@ -62,7 +59,6 @@ messages! {
         Heartbeat(AppendPosition): Append HollowSquare,
         /// From a follower: its position, and whether the last message matched its log.
         Ack {
-            /// The follower's epoch.
             epoch: u64,
             /// The number of confirmed entries: received, synced or applied, depending on `confirm`.
             stored: u64,

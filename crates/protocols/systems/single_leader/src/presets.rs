@@ -70,7 +70,6 @@ const WAL_WRITER: PresetValue =
 const WAL_SENDER: PresetValue =
     value("wal_sender_timeout", Value::Duration(60 * SECOND), "wal_sender_timeout: 60s");
 
-/// The product presets.
 pub(super) static PRESETS: &[Preset] = &[
     Preset { id: "alone", values: &[BY_HAND, UNFENCED, ALONE, ASKED, WAIT] },
     Preset { id: "postgres_local", values: &[BY_HAND, UNFENCED, ALONE, EACH_STEP, PANIC] },

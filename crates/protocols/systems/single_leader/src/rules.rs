@@ -39,7 +39,6 @@ pub struct Rules {
     pub(super) claims_epoch: bool,
     pub(super) heartbeat: Nanos,
     pub(super) failover_timeout: Nanos,
-    /// Whether failover is automatic.
     pub(super) auto_failover: bool,
     pub(super) successor: Successor,
     pub(super) fencing: Fencing,
@@ -129,7 +128,7 @@ impl Rules {
     }
 
     /// The number of confirmations that a write needs, given the number of followers.
-    pub(super) fn needed(&self, followers: usize) -> usize {
+    pub(super) fn required_confirmations(&self, followers: usize) -> usize {
         match self.required_acks {
             RequiredAcks::Some(count) => count.min(followers),
             RequiredAcks::Majority => followers.div_ceil(2),

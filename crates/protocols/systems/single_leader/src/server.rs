@@ -13,13 +13,12 @@ use super::failover::Poll;
 use super::message::{Disk, Entry, ReplicationMessage};
 use super::rules::Rules;
 use super::scene::Discarded;
-use super::{Commit, Confirm, Fencing, view};
+use super::{Confirm, Fencing, view};
 use netsplit_parts::chunked::Chunked;
 use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
 use netsplit_parts::deadlines::Deadlines;
 use netsplit_parts::host::Envelope;
 
-/// Timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
     /// The leader's heartbeat, in this epoch.
@@ -74,7 +73,6 @@ pub(super) struct Loss {
     pub(super) epoch: u64,
 }
 
-/// A server.
 #[derive(Clone, Debug)]
 pub struct Server {
     pub(super) rules: Arc<Rules>,
@@ -98,6 +96,7 @@ pub struct Server {
     /// The number of entries handed to the operating system. Later ones are only in this process's memory.
     pub(super) written: u64,
     pub(super) flush_scheduled: bool,
+    /// The number of entries that are synced to disk.
     pub(super) durable: u64,
     /// On a follower: the number of entries that match the leader's log.
     pub(super) matched: u64,
@@ -108,6 +107,7 @@ pub struct Server {
     ticket: u64,
     syncing: Vec<(u64, AfterSync)>,
     pub(super) followers: Map<u32, Follower>,
+    /// The writes that are not acknowledged yet, by log position (counted from 1).
     pub(super) pending_writes: Map<u64, Request>,
     /// Waiting writes that their clients canceled. Reads see them although no follower has confirmed them.
     pub(super) canceled: Set<u64>,
@@ -123,7 +123,7 @@ pub struct Server {
     pub lost: u64,
     pub(super) last_loss: Option<Loss>,
     /// The number of writes that this server discarded after a client had read them.
-    pub vanished: u64,
+    pub discarded_after_read: u64,
     /// The log position of the last write that this server acknowledged, even before a crash.
     pub(super) last_acknowledged: DisplayOnly<u64>,
     /// When the oldest unacknowledged write began to wait for followers, to within a round trip (elapsed ns).
@@ -135,7 +135,6 @@ pub struct Server {
 }
 
 impl Server {
-    /// Creates server `me` in a cluster of `nodes` servers.
     pub(super) fn new(rules: Rules, me: NodeId, nodes: u32) -> Self {
         Self {
             rules: Arc::new(rules),
@@ -170,15 +169,15 @@ impl Server {
             last_leader_contact: 0,
             lost: 0,
             last_loss: None,
-            vanished: 0,
+            discarded_after_read: 0,
             discarded: DisplayOnly(None),
             stale_read: DisplayOnly(None),
         }
     }
 
     /// How many followers have to confirm a write before it is acknowledged.
-    pub fn needed(&self) -> usize {
-        self.rules.needed(self.peers.len())
+    pub fn required_confirmations(&self) -> usize {
+        self.rules.required_confirmations(self.peers.len())
     }
 
     /// Whether the server believes that it is the leader.
@@ -244,7 +243,8 @@ impl Server {
             if self.rules.confirm == Confirm::Applied && !self.leads() {
                 self.send_ack(ctx);
             }
-        } else if !std::mem::replace(&mut self.applying, true) {
+        } else if !self.applying {
+            self.applying = true;
             ctx.start_work(self.rules.apply_time, Timer::Applied);
         }
     }
@@ -285,7 +285,7 @@ impl Server {
             });
         }
         for (index, entry) in self.unconfirmed_reads.split_off(&(keep + 1)) {
-            self.vanished += 1;
+            self.discarded_after_read += 1;
             if !lost_writes.contains_key(&index) {
                 ctx.notable(|| {
                     Text::new("sl-lost-read").with("client", entry.client).with("key", entry.operation.key)
@@ -380,7 +380,7 @@ impl Node for Server {
                 self.handle_leader_message(from, position, &[], ctx)
             }
             Envelope::Server(ReplicationMessage::Ack { epoch, stored, gap, has }) => {
-                self.handle_ack(from, (epoch, stored, has), gap, ctx);
+                self.handle_ack(from, epoch, stored, has, gap, ctx);
             }
             Envelope::Server(ReplicationMessage::Ask(log_status, is_manual)) => {
                 self.handle_poll(from, log_status, is_manual, ctx)
@@ -422,7 +422,9 @@ impl Node for Server {
     }
 
     fn connection_lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Self>) {
-        if let Some(follower) = self.followers.get_mut(&peer.0).filter(|_| self.rules.uses_priority) {
+        if self.rules.uses_priority
+            && let Some(follower) = self.followers.get_mut(&peer.0)
+        {
             // The next follower in priority order becomes synchronous.
             follower.is_streaming = false;
             self.acknowledge(ctx);
@@ -465,12 +467,5 @@ impl Node for Server {
 
     fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
         view::server(self, status, detail)
-    }
-}
-
-impl Server {
-    /// Whether a write is visible on the leader before followers have confirmed it.
-    pub(super) fn is_visible_before_ack(&self) -> bool {
-        self.rules.commit == Commit::BeforeCopies
     }
 }

@@ -36,7 +36,6 @@ measures! {
     }
 }
 
-/// Builds a server's view.
 pub(super) fn server(server: &Server, status: &NodeStatus, detail: Detail) -> NodeView {
     let (is_leader, is_classic) = (server.leads(), server.rules.is_classic);
     let role = match (is_leader, is_classic) {
@@ -72,8 +71,8 @@ pub(super) fn server(server: &Server, status: &NodeStatus, detail: Detail) -> No
     view.items.push(Item::Fact("sl-writes", length.to_string()));
     if status.up && !is_classic {
         view.items.push(Item::Fact("sl-applied", server.applied.to_string()));
-        if is_leader && server.needed() > 0 {
-            let needed = server.needed();
+        if is_leader && server.required_confirmations() > 0 {
+            let needed = server.required_confirmations();
             let awaited = if server.waits_for_followers {
                 localized("phrase-part-of-total", &[("part", &needed), ("total", &server.peers.len())])
             } else {
@@ -150,8 +149,33 @@ impl Overview for Server {
         super::scene::build(servers, clients, context)
     }
 
+    /// The newest leader's log defines the order of writes. A leader that is down counts until it is replaced.
     fn data(servers: &[(usize, &Self)], up: &[bool]) -> StoredData {
-        data(servers, up)
+        let live = || servers.iter().filter(|(index, _)| up[*index]);
+        let newest = servers.iter().max_by_key(|(_, server)| {
+            let log_status = server.log_status();
+            // Of two primaries in one epoch, the first in line wins.
+            let leader = server.was_leader.then_some(Reverse(server.me));
+            (server.epoch, leader, log_status.last, log_status.length)
+        });
+        let Some((_, newest)) = newest else { return StoredData::default() };
+        // A retried write appears in the log more than once, and its first entry counts.
+        let mut versions: Map<u64, Vec<u64>> = Map::new();
+        let mut seen: Map<(u64, u64), Set<u64>> = Map::new();
+        for entry in newest.log.iter() {
+            let (key, value) = (entry.operation.key, entry.operation.value);
+            // The upper half of a value names its client. A client's values ascend, so its set grows at the end.
+            if seen.get_or_insert_with((key, value >> 32), Set::new).add(value) {
+                versions.get_or_insert_with(key, Vec::new).push(value);
+            }
+        }
+        let contents = |(_, server): &(usize, &Server)| {
+            server.values.iter().map(|(key, value)| (*key, *value)).collect()
+        };
+        StoredData {
+            versions: Some(versions.into_iter().collect()),
+            replicas: live().map(contents).collect(),
+        }
     }
 }
 
@@ -194,29 +218,4 @@ fn promotion(servers: &[(usize, &Server)], up: &[bool]) -> Option<Remedy> {
         action: "promote",
         node: Some(best.me.0),
     })
-}
-
-/// The newest leader's log defines the order of writes. A leader that is down counts until it is replaced.
-fn data(servers: &[(usize, &Server)], up: &[bool]) -> StoredData {
-    let live = || servers.iter().filter(|(index, _)| up[*index]);
-    let newest = servers.iter().max_by_key(|(_, server)| {
-        let log_status = server.log_status();
-        // Of two primaries in one epoch, the first in line wins.
-        let leader = server.was_leader.then_some(Reverse(server.me));
-        (server.epoch, leader, log_status.last, log_status.length)
-    });
-    let Some((_, newest)) = newest else { return StoredData::default() };
-    // A retried write appears in the log more than once, and its first entry counts.
-    let mut versions: Map<u64, Vec<u64>> = Map::new();
-    let mut seen: Map<(u64, u64), Set<u64>> = Map::new();
-    for entry in newest.log.iter() {
-        let (key, value) = (entry.operation.key, entry.operation.value);
-        // The upper half of a value names its client. A client's values ascend, so its set grows at the end.
-        if seen.get_or_insert_with((key, value >> 32), Set::new).add(value) {
-            versions.get_or_insert_with(key, Vec::new).push(value);
-        }
-    }
-    let contents =
-        |(_, server): &(usize, &Server)| server.values.iter().map(|(key, value)| (*key, *value)).collect();
-    StoredData { versions: Some(versions.into_iter().collect()), replicas: live().map(contents).collect() }
 }

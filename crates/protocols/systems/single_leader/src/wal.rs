@@ -54,9 +54,10 @@ impl Server {
 
     /// Schedules the next flush, if some entries are only in memory.
     pub(super) fn schedule_flush(&mut self, ctx: &mut Ctx<'_, Self>) {
-        if self.written >= self.log.len() as u64 || std::mem::replace(&mut self.flush_scheduled, true) {
+        if self.written >= self.log.len() as u64 || self.flush_scheduled {
             return;
         }
+        self.flush_scheduled = true;
         let period = self.rules.wal_writer_delay;
         let delay =
             if self.rules.waits_for_local_sync { FULL_DISK_RETRY } else { period - ctx.elapsed() % period };

@@ -14,7 +14,7 @@ use netsplit_parts::host::AsServer;
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
     acknowledged: Map<u32, u64>,
-    vanished: Map<u32, u64>,
+    discarded_after_read: Map<u32, u64>,
 }
 
 impl<N: AsServer<Server>> watch::Watch<N> for Watch {
@@ -26,13 +26,18 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
     ///   it.
     fn after(&mut self, nodes: &[N], node_id: NodeId, up: &[bool]) -> Option<Violation> {
         let leader = nodes.get(node_id.index())?.server()?;
-        if leader.vanished > self.vanished.insert(node_id.0, leader.vanished).unwrap_or(0) {
+        let discarded_before =
+            self.discarded_after_read.insert(node_id.0, leader.discarded_after_read).unwrap_or(0);
+        if leader.discarded_after_read > discarded_before {
             let text = Text::new("breach-read-is-kept").with("node", node_id);
             return Some(Violation::new("read_is_kept", &[node_id.index()], text));
         }
-        let waits_for_followers = leader.waits_for_followers && leader.needed() > 0;
-        let (index, entry) = leader.acknowledged.iter().next_back().filter(|_| waits_for_followers)?;
-        if self.acknowledged.insert(node_id.0, *index) == Some(*index) {
+        if !leader.waits_for_followers || leader.required_confirmations() == 0 {
+            return None;
+        }
+        let (index, entry) = leader.acknowledged.iter().next_back()?;
+        let last_checked = self.acknowledged.insert(node_id.0, *index);
+        if last_checked == Some(*index) {
             return None;
         }
         // Skip followers that are down, since only their disk can tell, and those that follow a newer leader,
@@ -43,15 +48,15 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
             comparable.is_some_and(|server| server.log.get(*index as usize - 1) != Some(entry))
         };
         let lacking_count = leader.peers.iter().filter(lacks_write).count();
-        (leader.peers.len() - lacking_count < leader.needed()).then(|| {
-            let text = Text::new("breach-acknowledged-is-copied")
-                .with("node", node_id)
-                .with("key", entry.operation.key);
-            Violation::new(
-                "acknowledged_is_copied",
-                &[node_id.index()],
-                text.with("without", lacking_count as u64),
-            )
-        })
+        if leader.peers.len() - lacking_count >= leader.required_confirmations() {
+            return None;
+        }
+        let text =
+            Text::new("breach-acknowledged-is-copied").with("node", node_id).with("key", entry.operation.key);
+        Some(Violation::new(
+            "acknowledged_is_copied",
+            &[node_id.index()],
+            text.with("without", lacking_count as u64),
+        ))
     }
 }

@@ -53,19 +53,19 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     }
     reasons.push(standing_rule(first));
     reasons.extend(durability_risks(first));
-    let has_discarded = snapshot.servers.iter().any(|server| server.lost + server.vanished > 0);
+    let has_discarded = snapshot.servers.iter().any(|server| server.lost + server.discarded_after_read > 0);
     reasons.extend(consistency_risks(first, has_discarded));
 }
 
 fn standing_rule(server: &Server) -> Reason {
     let rules = &server.rules;
-    let id = match server.needed() {
+    let id = match server.required_confirmations() {
         0 => "why-single-leader-rule-async",
         _ if rules.fallback > 0 => "why-single-leader-rule-semi-sync",
         _ => "why-single-leader-rule-sync",
     };
     let rule = Reason::standing_rule(Text::new(id))
-        .with("count", server.needed() as u64)
+        .with("count", server.required_confirmations() as u64)
         .with("fallback", Arg::Time(rules.fallback))
         .with("timeout", Arg::Time(rules.failover_timeout))
         .with("mode", if rules.auto_failover { "automatic" } else { "manual" });
@@ -81,7 +81,7 @@ fn durability_risks(server: &Server) -> Vec<Reason> {
         let fix = WhatIf::new("why-single-leader-if-own-disk").turn_on("own_disk");
         risks.push(risk("why-single-leader-risk-memory", "own_disk", fix));
     }
-    if server.needed() == 0 && !server.peers.is_empty() {
+    if server.required_confirmations() == 0 && !server.peers.is_empty() {
         risks.push(risk("why-single-leader-risk-async", "replication", wait_for_followers()));
     } else if rules.fallback > 0 {
         risks.push(risk("why-single-leader-risk-fallback", "fallback", wait_for_followers()));
@@ -104,7 +104,7 @@ fn consistency_risks(server: &Server, has_discarded: bool) -> Vec<Reason> {
     let risk =
         |id, setting, fix| about(Reason::risk(Aspect::Consistency, Text::new(id)), rules, setting, fix);
     let mut risks = Vec::new();
-    if server.needed() == 0 && !server.peers.is_empty() {
+    if server.required_confirmations() == 0 && !server.peers.is_empty() {
         risks.push(risk("why-single-leader-risk-async", "replication", Some(wait_for_followers())));
     } else if rules.commit == Commit::BeforeCopies {
         let fix = WhatIf::new("why-single-leader-if-after-sync").choose("commit", "after_copies");

@@ -11,14 +11,14 @@ impl Snapshot<'_, '_> {
     pub(super) fn replication(&self, leader: &Server) -> Vec<Reason> {
         let followers = self.servers.iter().filter(|server| server.me != leader.me);
         let missing: Vec<u32> = followers.filter(|it| !self.confirms(it, leader)).map(|it| it.me.0).collect();
-        let blocker = self.own_work(leader).or_else(|| self.confirmations(leader, &missing));
+        let blocker = self.leader_wait(leader).or_else(|| self.confirmations(leader, &missing));
         if let Some(wait) = blocker {
             // Clients that cannot reach this leader are waiting for a failover instead.
             return vec![if self.has_clients(leader) { wait } else { wait.at_most_degrading() }];
         }
         let waits = [
             self.stale_reads(leader, &missing),
-            self.without(leader, &missing),
+            self.missing_followers(leader, &missing),
             self.slowness(leader, &missing),
         ];
         waits.into_iter().flatten().collect()
@@ -32,7 +32,7 @@ impl Snapshot<'_, '_> {
     }
 
     /// Describes a leader that is held up by its backlog or its disk.
-    fn own_work(&self, leader: &Server) -> Option<Reason> {
+    fn leader_wait(&self, leader: &Server) -> Option<Reason> {
         let rules = &leader.rules;
         let wait = |id| Reason::blocking(Text::new(id)).by([leader.me.0]);
         if leader.applied < leader.inherited {
@@ -55,7 +55,9 @@ impl Snapshot<'_, '_> {
                 "full_disk",
                 Some(shut_down),
             )
-        } else if rules.waits_for_local_sync || leader.waits_for_followers && leader.needed() > 0 {
+        } else if rules.waits_for_local_sync
+            || leader.waits_for_followers && leader.required_confirmations() > 0
+        {
             wait("why-single-leader-stalled")
         } else {
             about(wait("why-single-leader-unflushed").at_most_degrading(), rules, "own_disk", None)
@@ -64,7 +66,7 @@ impl Snapshot<'_, '_> {
 
     /// Describes writes that wait for the followers in `missing`.
     fn confirmations(&self, leader: &Server, missing: &[u32]) -> Option<Reason> {
-        let (rules, needed, me) = (&leader.rules, leader.needed(), leader.me.0);
+        let (rules, needed, me) = (&leader.rules, leader.required_confirmations(), leader.me.0);
         let available = leader.peers.len().saturating_sub(missing.len());
         let silent: Vec<u32> = synchronous_standbys(leader).filter(|node| missing.contains(node)).collect();
         if !leader.waits_for_followers || available >= needed && silent.is_empty() {
@@ -85,7 +87,10 @@ impl Snapshot<'_, '_> {
             return Some(wait.setting("fallback").what_if(sooner));
         }
         let standby = silent.first().and_then(|node| leader.followers.get(node));
-        if let Some(standby) = standby.filter(|_| available >= needed && rules.wal_sender_timeout > 0) {
+        if let Some(standby) = standby
+            && available >= needed
+            && rules.wal_sender_timeout > 0
+        {
             let elapsed = self.context.since(me, standby.last_progress);
             let any = WhatIf::new("why-single-leader-if-any").choose("standbys", "any");
             let wait = wait("why-single-leader-standby").timer(me, elapsed, leader.standby_timeout());
@@ -112,9 +117,9 @@ impl Snapshot<'_, '_> {
     }
 
     /// Explains why the leader can acknowledge writes without the followers in `missing`.
-    fn without(&self, leader: &Server, missing: &[u32]) -> Option<Reason> {
+    fn missing_followers(&self, leader: &Server, missing: &[u32]) -> Option<Reason> {
         let available = leader.peers.len().saturating_sub(missing.len()) as u64;
-        let (wait, setting, what_if) = match leader.needed() {
+        let (wait, setting, what_if) = match leader.required_confirmations() {
             _ if !leader.waits_for_followers => (
                 Reason::degrading(Text::new("why-single-leader-fell-back")),
                 "fallback",
@@ -141,8 +146,8 @@ impl Snapshot<'_, '_> {
         }
         let working = leader.peers.iter().map(|peer| peer.0).filter(|peer| !missing.contains(peer));
         let (slow, fast): (Vec<u32>, Vec<u32>) = working.partition(|peer| self.context.is_slow(*peer));
-        let is_needed =
-            fast.len() < leader.needed() || synchronous_standbys(leader).any(|it| slow.contains(&it));
+        let is_needed = fast.len() < leader.required_confirmations()
+            || synchronous_standbys(leader).any(|it| slow.contains(&it));
         let wait = if is_needed && leader.waits_for_followers {
             Reason::degrading(Text::new("why-single-leader-slow-needed"))
         } else {
@@ -155,5 +160,9 @@ impl Snapshot<'_, '_> {
 /// Returns the followers whose confirmations count, if they are chosen by priority.
 fn synchronous_standbys(leader: &Server) -> impl Iterator<Item = u32> {
     let streaming = leader.followers.iter().filter(|(_, follower)| follower.is_streaming);
-    streaming.map(|(node, _)| *node).take(if leader.rules.uses_priority { leader.needed() } else { 0 })
+    streaming.map(|(node, _)| *node).take(if leader.rules.uses_priority {
+        leader.required_confirmations()
+    } else {
+        0
+    })
 }

@@ -14,7 +14,6 @@ use netsplit_parts::log_board::{runs, write_label};
 /// How long discarded entries stay on the board.
 const DISCARDED_FOR: Nanos = 12 * SECOND;
 
-/// Builds the board.
 pub(super) fn board(snapshot: &Snapshot<'_>) -> Tracks {
     let last = snapshot.servers.iter().map(|server| server.log.len() as u64).max().unwrap_or(0);
     let mut board = Tracks::new(text!("scene-sl-logs"), 0, last).folding(Folding::new("scene-sl-writes"));
@@ -115,7 +114,7 @@ fn bracket(snapshot: &Snapshot<'_>, leader: &Server) -> Option<Bracket> {
     if at_risk > 0 {
         let text = text!("scene-sl-only-on", count = at_risk, node = snapshot.name(leader));
         Some(Bracket::new("uncopied", start, end, Note::new(text, Tone::Warning)))
-    } else if count > 0 && leader.needed() > 0 {
+    } else if count > 0 && leader.required_confirmations() > 0 {
         let note = Note::new(text!("scene-sl-unconfirmed", count = count), Tone::Waiting);
         let first = acknowledged(leader);
         Some(Bracket::new("waiting", first, first + count, note))

@@ -34,7 +34,7 @@ pub(super) fn draw(snapshot: &Snapshot<'_>, clients: &[(usize, &Client)], scene:
 }
 
 fn replication_mode(server: &Server) -> String {
-    match (server.needed(), server.rules.fallback) {
+    match (server.required_confirmations(), server.rules.fallback) {
         (0, _) => text!("scene-sl-asynchronous"),
         (_, 0) => text!("scene-sl-synchronous"),
         _ => text!("scene-sl-semi-synchronous"),
@@ -101,7 +101,7 @@ fn was_cut_off(snapshot: &Snapshot<'_>, server: &Server) -> bool {
 
 fn synchronous_followers(snapshot: &Snapshot<'_>) -> Option<Outline> {
     let leader = snapshot.newest;
-    if !snapshot.is_leader(leader) || !leader.waits_for_followers || leader.needed() == 0 {
+    if !snapshot.is_leader(leader) || !leader.waits_for_followers || leader.required_confirmations() == 0 {
         return None;
     }
     let followers = leader.followers.iter();
@@ -109,14 +109,18 @@ fn synchronous_followers(snapshot: &Snapshot<'_>) -> Option<Outline> {
         followers
             .filter(|(_, follower)| follower.is_streaming)
             .map(|(node, _)| *node)
-            .take(leader.needed())
+            .take(leader.required_confirmations())
             .collect()
     } else {
         let follows =
             |node: &u32| snapshot.servers.get(*node as usize).is_some_and(|server| !server.was_leader);
         followers.map(|(node, _)| *node).filter(follows).collect()
     };
-    Some(Outline::new("synchronous", text!("scene-sl-must-confirm", count = leader.needed()), nodes))
+    Some(Outline::new(
+        "synchronous",
+        text!("scene-sl-must-confirm", count = leader.required_confirmations()),
+        nodes,
+    ))
 }
 
 /// Describes a client's latest read, if it missed the client's own write or returned an unacknowledged one.

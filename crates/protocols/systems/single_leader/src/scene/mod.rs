@@ -73,7 +73,6 @@ impl Snapshot<'_> {
     }
 }
 
-/// Builds the scene.
 pub(super) fn build(
     servers: &[(usize, &Server)],
     clients: &[(usize, &Client)],
@@ -98,7 +97,7 @@ fn counters(snapshot: &Snapshot<'_>) -> Vec<Counter> {
     let first = if snapshot.newest.rules.reads != Reads::Leader {
         let lag = snapshot.servers.iter().map(|server| snapshot.lag(server)).max().unwrap_or(0);
         Counter::problem(text!("scene-sl-lag"), lag, Tone::Warning)
-    } else if snapshot.newest.needed() > 0 {
+    } else if snapshot.newest.required_confirmations() > 0 {
         let waiting = snapshot.leaders().map(|leader| leader.pending_writes.len() as u64).sum();
         Counter::problem(text!("scene-sl-writes-waiting"), waiting, Tone::Waiting)
     } else {

@@ -144,7 +144,7 @@ fn a_write_waits_for_the_fastest_followers_or_for_the_first() {
 #[derive(Default, Debug)]
 struct RunSummary {
     lost: usize,
-    vanished: u64,
+    discarded_after_read: u64,
     failovers: usize,
     answered: usize,
     breaches: Vec<&'static str>,
@@ -191,7 +191,7 @@ fn run_with_random_faults(seed: u64, kinds: &[&str], params: Params<'_>) -> RunS
         }
     }
     let servers = || sim.nodes().iter().filter_map(Hosted::server);
-    summary.vanished = servers().map(|server| server.vanished).sum();
+    summary.discarded_after_read = servers().map(|server| server.discarded_after_read).sum();
     let leader =
         servers().filter(|server| server.leads()).max_by_key(|server| server.epoch).expect("one leads");
     let logged_values: Set<u64> = leader.log.iter().map(|entry| (entry.operation.value, ())).collect();
@@ -213,7 +213,7 @@ fn crashes_lose_no_confirmed_write_but_each_weaker_setting_loses_some() {
     for seed in seeds {
         let summary =
             run_with_random_faults(seed, &["crash"], if seed & 1 == 0 { &SAFE } else { &slow_disks });
-        assert_eq!((summary.lost, summary.vanished), (0, 0), "seed {seed}: {summary:?}");
+        assert_eq!((summary.lost, summary.discarded_after_read), (0, 0), "seed {seed}: {summary:?}");
         assert!(summary.answered > 50 && summary.breaches.is_empty(), "seed {seed}: {summary:?}");
         sum.failovers += summary.failovers - 1;
         sum.answered += summary.answered;
@@ -242,7 +242,7 @@ fn crashes_lose_no_confirmed_write_but_each_weaker_setting_loses_some() {
 fn a_write_that_is_read_before_it_is_replicated_may_be_lost() {
     let early = [SAFE[0].clone(), ("commit", choice("before_copies"))];
     let vanishes = |params: Params<'_>, seeds| {
-        (0..seeds).find(|seed| run_with_random_faults(*seed, &["partition"], params).vanished > 0)
+        (0..seeds).find(|seed| run_with_random_faults(*seed, &["partition"], params).discarded_after_read > 0)
     };
     let first = vanishes(&early, 200);
     println!("seed {first:?} takes back what was read");
