@@ -27,7 +27,6 @@ use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
 
-/// The algorithms that this crate exports.
 pub static RECORDS: &[&Algorithm] = &[&PROMETHEUS];
 
 /// Only Prometheus stores anything.
@@ -76,9 +75,7 @@ parameters! {
 }
 
 choices! {
-    /// A planted bug.
     enum PlantedBug {
-        /// No bug.
         None = "none",
         /// `rate` does not compensate for counter resets.
         IgnoresResets = "ignores_resets",

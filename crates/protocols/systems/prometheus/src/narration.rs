@@ -131,7 +131,7 @@ impl Deployment<'_> {
             let name = self.context.name(*instance);
             self.server.health.iter().any(|(labels, is_up)| *is_up && labels.get("instance") == name)
         };
-        let unnoticed = silent.iter().copied().find(looks_up).filter(|_| self.is_scraping());
+        let unnoticed = if self.is_scraping() { silent.iter().copied().find(looks_up) } else { None };
         let outage = Reason::blocking(Text::new("why-prometheus-silent"));
         let outage =
             if silent.len() < self.prometheus as usize { outage.at_most_degrading() } else { outage };

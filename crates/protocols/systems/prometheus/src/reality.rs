@@ -97,6 +97,12 @@ impl Reality {
     }
 
     pub(crate) fn update(&mut self, apps: &[Process], core: &Core) {
+        self.close_past_slots(core);
+        self.record_requests(core);
+        self.record_outages(apps, core);
+    }
+
+    fn close_past_slots(&mut self, core: &Core) {
         while (self.slots.len() as u64) < core.now.saturating_sub(1) / self.slot_width {
             let p99 = self.p99_with_waiting(core);
             self.slots.push(Slot {
@@ -109,7 +115,10 @@ impl Reality {
             });
             self.latencies.clear();
         }
-        for observation in core.observations_after(std::mem::replace(&mut self.last_event, core.events)) {
+    }
+
+    fn record_requests(&mut self, core: &Core) {
+        for observation in core.observations_after(self.last_event) {
             let client = observation.node.0;
             match observation.what {
                 ObservationKind::Invoke(operation, _) => {
@@ -126,11 +135,15 @@ impl Reality {
                 _ => {}
             }
         }
+        self.last_event = core.events;
+    }
+
+    fn record_outages(&mut self, apps: &[Process], core: &Core) {
         for ((node, ongoing), state) in (0..).zip(&mut self.ongoing).zip(&core.nodes) {
             let Process::App(app) = &apps[node as usize] else { continue };
             let counter = app.metrics.requests();
-            let lost_counter =
-                std::mem::replace(&mut self.counters[node as usize], counter).saturating_sub(counter);
+            let lost_counter = self.counters[node as usize].saturating_sub(counter);
+            self.counters[node as usize] = counter;
             // At time 0, the instances start one after another.
             let is_down = core.now > 0 && (!state.up || state.paused());
             if is_down && ongoing.is_none() {
@@ -141,7 +154,7 @@ impl Reality {
                     to: Nanos::MAX,
                     lost_counter,
                 });
-            } else if let Some(index) = ongoing.take_if(|_| !is_down) {
+            } else if !is_down && let Some(index) = ongoing.take() {
                 Rc::make_mut(&mut self.outages)[index].to = core.now;
             }
         }

@@ -53,13 +53,13 @@ impl Alertmanager {
 
     pub(super) fn receive(&mut self, alerts: &[Alert], ctx: &mut Ctx<'_, Process>) {
         for alert in alerts {
-            let name = self.config.alert_name(alert.rule);
-            if alert.ends_at <= ctx.clock() && !self.groups.contains_key(&name) {
+            let first_rule = self.config.first_rule_with_same_name(alert.rule);
+            if alert.ends_at <= ctx.clock() && !self.groups.contains_key(&first_rule) {
                 continue;
             }
-            let group = self.groups.entry(name).or_insert_with(|| {
+            let group = self.groups.entry(first_rule).or_insert_with(|| {
                 let is_overdue = alert.starts_at + self.config.group_wait < ctx.clock();
-                ctx.set_timer(if is_overdue { 0 } else { self.config.group_wait }, Timer::Flush(name));
+                ctx.set_timer(if is_overdue { 0 } else { self.config.group_wait }, Timer::Flush(first_rule));
                 Group::default()
             });
             group.end_times.insert(alert.labels.clone(), alert.ends_at);
@@ -75,9 +75,8 @@ impl Alertmanager {
         let now = ctx.clock();
         group.end_times.retain(|_, ends_at| *ends_at > now);
         let firing = group.end_times.len() as u32;
-        if !group.end_times.keys().eq(&group.notified)
-            || (firing > 0 && now >= group.notified_at + REPEAT_INTERVAL)
-        {
+        let has_changed = !group.end_times.keys().eq(&group.notified);
+        if has_changed || (firing > 0 && now >= group.notified_at + REPEAT_INTERVAL) {
             let resolved =
                 group.notified.iter().filter(|labels| !group.end_times.contains_key(labels)).count() as u32;
             self.reports.push(Report::Notified { rule, firing, resolved });

@@ -43,13 +43,11 @@ pub struct Config {
 pub struct Rule {
     /// The name of the alert, or of the recorded metric.
     pub name: String,
-    /// The expression.
     pub query: Query,
     /// Whether the result raises alerts or is recorded.
     pub kind: RuleKind,
 }
 
-/// The two kinds of [`Rule`].
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum RuleKind {
     /// Each series is an alert, which fires after it has been pending for this long.

@@ -38,16 +38,13 @@ pub struct RuleOptions {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct RuleFailure {
-    /// The name of the rule.
     pub rule: String,
     /// The label or annotation whose template failed, or `None` if the whole rule did.
     pub template: Option<String>,
-    /// The cause.
     pub error: Error,
 }
 
 impl RuleFailure {
-    /// Creates a failure from its fields.
     pub fn new(rule: &str, template: Option<&str>, error: Error) -> Self {
         Self { rule: rule.to_owned(), template: template.map(str::to_owned), error }
     }
@@ -63,7 +60,6 @@ pub(crate) struct Group {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Schedule {
-    /// The first evaluation.
     pub first: Nanos,
     /// The time between two evaluations.
     pub interval: Nanos,
@@ -100,9 +96,10 @@ impl Config {
     pub(super) fn group_remaining_rules(&mut self) {
         let mut is_grouped = vec![false; self.rules.len()];
         for group in &mut self.groups {
-            group
-                .members
-                .retain(|(rule, _)| is_grouped.get_mut(*rule as usize).map(|flag| *flag = true).is_some());
+            group.members.retain(|(rule, _)| (*rule as usize) < is_grouped.len());
+            for (rule, _) in &group.members {
+                is_grouped[*rule as usize] = true;
+            }
         }
         let remaining = (0..).zip(is_grouped).filter(|(_, is_grouped)| !is_grouped);
         let members: Vec<_> = remaining.map(|(rule, _)| (rule, RuleOptions::default())).collect();
@@ -131,7 +128,7 @@ impl Config {
     }
 
     /// Identifies an alert's name by the first rule that has it.
-    pub(super) fn alert_name(&self, rule: u32) -> u32 {
+    pub(super) fn first_rule_with_same_name(&self, rule: u32) -> u32 {
         let name = &self.rules[rule as usize].name;
         self.rules.iter().position(|other| other.name == *name).map_or(rule, |index| index as u32)
     }

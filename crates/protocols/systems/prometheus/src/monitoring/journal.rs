@@ -1,4 +1,6 @@
 //! The state that outlives crashes: service discovery, and the history of alerts and notifications.
+//!
+//! The servers only queue [`Report`]s. After each event, [`Journal::record`] turns them into history, in true time.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -65,7 +67,6 @@ pub(super) struct AlertStatus {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct AlertPeriod {
-    /// The name of the rule.
     pub name: String,
     /// The labels, such as `{instance="n1"}`. Empty if there are none.
     pub labels: String,
@@ -101,9 +102,7 @@ impl AlertPeriod {
 pub struct Notification {
     /// The true time.
     pub at: Nanos,
-    /// The name of the rule.
     pub name: String,
-    /// The number of alerts that are firing.
     pub firing: u32,
     /// The number of alerts that have resolved since the previous notification.
     pub resolved: u32,
@@ -238,7 +237,9 @@ impl Journal {
         if alert.firing_at.is_some() && !alert.is_at_alertmanager() {
             let alert = &mut Rc::make_mut(&mut self.alerts)[*index];
             alert.delivered.push(now..Nanos::MAX);
-            alert.notified_at = alert.notified_at.or(is_notified.then_some(now));
+            if is_notified {
+                alert.notified_at.get_or_insert(now);
+            }
         }
     }
 

@@ -44,7 +44,6 @@ use metrics::Metrics;
 use process::{Process, Wire};
 use server::Server;
 
-/// The kinds of message that monitoring adds.
 pub const MESSAGES: &[MessageKind] = Wire::KINDS;
 
 /// Converts a time to Prometheus's milliseconds.

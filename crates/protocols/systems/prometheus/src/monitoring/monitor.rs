@@ -23,7 +23,6 @@ pub struct Line {
     pub points: Vec<(Nanos, f64)>,
 }
 
-/// One scrape of one target.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Scrape {
@@ -51,7 +50,6 @@ impl<'a> Monitor<'a> {
         Self { run, recalled_server: OnceCell::new() }
     }
 
-    /// Returns the settings.
     pub fn settings(&self) -> &'a Config {
         &self.run.journal().config
     }

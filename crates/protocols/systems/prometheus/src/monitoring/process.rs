@@ -24,7 +24,6 @@ use super::{Monitor, view};
 use crate::app::App;
 
 messages! {
-    /// The messages of monitoring.
     pub(crate) enum Wire {
         /// `GET /metrics`, for the node itself or for one of its containers.
         Scrape { number: u64, endpoint: Option<u64> }: Gossip Diamond,

@@ -40,7 +40,6 @@ pub(super) struct ActiveAlert {
     sent_at: Option<Nanos>,
 }
 
-/// One evaluation of one rule.
 struct Evaluation<'a> {
     index: u32,
     rule: &'a Rule,
@@ -135,9 +134,9 @@ impl Server {
                 (alert.fired_at, has_changed) = (Some(ctx.clock()), true);
                 ctx.notable(|| evaluation.note("prometheus-alert-firing", &labels));
             }
-            let changed = options.annotations.iter().filter(|_| has_changed);
+            let changed = if has_changed { &options.annotations[..] } else { &[] };
             let annotations =
-                changed.map(|text| (text.0.clone(), self.expand(evaluation, text, &sample))).collect();
+                changed.iter().map(|text| (text.0.clone(), self.expand(evaluation, text, &sample))).collect();
             active.insert(labels.clone(), AlertStatus { is_firing: alert.fired_at.is_some(), annotations });
             alerts.insert(labels, alert);
         }
@@ -182,9 +181,8 @@ impl Server {
             (None, _) => self.config.bug == PlantedBug::KeepsPending,
             (_, Some(resolved_at)) => now <= resolved_at + RESOLVED_RETENTION,
             (_, None) => {
-                if now.saturating_sub(*alert.missing_since.get_or_insert(now))
-                    < evaluation.options.keep_firing_for
-                {
+                let missing_since = *alert.missing_since.get_or_insert(now);
+                if now.saturating_sub(missing_since) < evaluation.options.keep_firing_for {
                     kept.insert(
                         labels.clone(),
                         AlertStatus { is_firing: true, annotations: BTreeMap::new() },

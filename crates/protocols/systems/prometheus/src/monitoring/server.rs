@@ -150,9 +150,10 @@ impl Server {
     pub(super) fn scrape(&mut self, ctx: &mut Ctx<'_, Process>) {
         self.fail_scrapes(&|_, _| true, ctx);
         // A stalled disk blocks appends to the log, and with them the scrape loop.
-        if std::mem::replace(&mut self.awaits_disk, true) {
+        if self.awaits_disk {
             return schedule_tick(&mut self.scrape_due, self.config.scrape_interval, Timer::Scrape, ctx);
         }
+        self.awaits_disk = true;
         ctx.sync_other_file(0);
         let time = timestamp(ctx.clock());
         self.scrape_start = (time, ctx.elapsed());

@@ -77,7 +77,6 @@ pub(crate) fn totals(run: &Composite<Process>) -> Totals {
     }
 }
 
-/// Returns the labels of Prometheus and Alertmanager.
 pub(crate) fn server_labels(run: &Composite<Process>) -> [NodeLabel; 2] {
     let (journal, (up, total)) = (run.journal(), target_counts(run));
     let tone = if up == total { Tone::Normal } else { Tone::Warning };

@@ -30,6 +30,7 @@ const MINUTE: Nanos = 60 * SECOND;
 pub(crate) fn scene(monitor: &Monitor<'_>, context: &SceneContext<'_>) -> Scene {
     let (journal, mut scene) = (monitor.run.journal(), Scene::default());
     let Some(reality) = &journal.reality else { return scene };
+    // The instances are the nodes before `server`, so it is also their number.
     let (server, alertmanager) = (journal.server.0, journal.alertmanager().0);
     let panel = &journal.config.panel;
 
@@ -98,10 +99,12 @@ fn app_state(app: &App, clock: Nanos, shows_latency: bool) -> Note {
     let basis_points = (app.error_share(clock) * 10_000.0).round() as u64;
     let digits = u32::from(!basis_points.is_multiple_of(100)) + u32::from(!basis_points.is_multiple_of(10));
     let percent = decimal(basis_points as f64 / 100.0, digits);
-    match app.metrics.p99.filter(|_| shows_latency) {
+    match app.metrics.p99 {
         _ if basis_points > 0 => Note::new(text!("scene-prometheus-errors", percent = percent), Tone::Bad),
-        Some(p99) => text!("scene-prometheus-p99", requests = requests, p99 = duration(p99)).into(),
-        None => text!("scene-prometheus-requests", requests = requests).into(),
+        Some(p99) if shows_latency => {
+            text!("scene-prometheus-p99", requests = requests, p99 = duration(p99)).into()
+        }
+        _ => text!("scene-prometheus-requests", requests = requests).into(),
     }
 }
 

@@ -21,6 +21,7 @@ const LABELED_SAMPLES: usize = 4;
 pub(super) fn add(board: &mut Tracks, monitor: &Monitor<'_>, reality: &Reality, context: &SceneContext<'_>) {
     let journal = monitor.run.journal();
     let mut instances: Vec<u32> = (0..journal.server.0).collect();
+    // Instances that have had an outage come first.
     small::sort_by_key(&mut instances, |node| {
         u64::from(reality.outages.iter().all(|outage| outage.node != *node))
     });
@@ -40,14 +41,16 @@ pub(super) fn add(board: &mut Tracks, monitor: &Monitor<'_>, reality: &Reality, 
             let until = period.firing_at.or(period.ended_at).unwrap_or(context.now());
             let was_reset = period.firing_at.is_none() && period.ended_at.is_some();
             let (held, required) =
-                (length(until.saturating_sub(period.pending_at)), length(period.pending_for));
+                (format_length(until.saturating_sub(period.pending_at)), format_length(period.pending_for));
             let label = if was_reset {
                 text!("scene-prometheus-timer-reset", held = held, required = required)
             } else {
                 text!("scene-prometheus-pending", required = required)
             };
             row.push(Span::bar(period.pending_at, until).fill(Fill::Tinted).tone(Tone::Waiting).label(label));
-            row.spans.extend(was_reset.then(|| Span::point(until).id("timer-reset").tone(Tone::Warning)));
+            if was_reset {
+                row.spans.push(Span::point(until).id("timer-reset").tone(Tone::Warning));
+            }
         }
         for (firing_at, ended_at) in periods().filter_map(|period| Some((period.firing_at?, period.ended_at)))
         {
@@ -68,9 +71,9 @@ pub(super) fn add(board: &mut Tracks, monitor: &Monitor<'_>, reality: &Reality, 
 /// Returns one rule for each name. If there are too many, those whose alerts were active most recently come first.
 fn rules_with_rows<'a>(monitor: &Monitor<'a>) -> Vec<&'a Rule> {
     let all = &monitor.settings().rules;
-    let periods = monitor.run.journal().alerts.iter().rev().filter(|_| all.len() > MAX_RULES);
+    let periods = if all.len() > MAX_RULES { &monitor.run.journal().alerts[..] } else { &[] };
     let mut rules: Vec<&Rule> = Vec::new();
-    for name in periods.map(|period| &period.name).chain(all.iter().map(|rule| &rule.name)) {
+    for name in periods.iter().rev().map(|period| &period.name).chain(all.iter().map(|rule| &rule.name)) {
         if rules.len() < MAX_RULES && rules.iter().all(|rule| rule.name != *name) {
             rules.extend(all.iter().find(|rule| rule.name == *name));
         }
@@ -94,7 +97,8 @@ fn samples(
     }
     let mut previous = 0.0;
     let dots = totals.iter().enumerate().map(|(index, (time, total))| {
-        let has_dropped = *total < std::mem::replace(&mut previous, *total);
+        let has_dropped = *total < previous;
+        previous = *total;
         let dot = Span::point(nanos(*time)).hue(SAMPLE_HUE);
         if !shows_values || index + LABELED_SAMPLES < totals.len() {
             return dot;
@@ -137,7 +141,7 @@ fn add_instance(
         }
         let to = outage.to.min(context.now());
         row.push(Span::bar(outage.from, to).id("outage").fill(Fill::Tinted).tone(Tone::Bad));
-        let label = text!("scene-prometheus-outage", node = name, time = length(to - outage.from));
+        let label = text!("scene-prometheus-outage", node = name, time = format_length(to - outage.from));
         board.brackets.push(Bracket::new("outage", outage.from, to, Note::new(label, Tone::Bad)));
     }
 
@@ -173,7 +177,7 @@ fn add_pager(board: &mut Tracks, monitor: &Monitor<'_>, reality: &Reality, now: 
         let until = page.map_or(now, |page| page.at);
         // The delay matters only if a page has followed, or if an alert is on its way.
         if page.is_some() || monitor.run.journal().alerts.iter().any(|period| period.ended_at.is_none()) {
-            let label = text!("scene-prometheus-delay", time = length(until.saturating_sub(since)));
+            let label = text!("scene-prometheus-delay", time = format_length(until.saturating_sub(since)));
             row.push(Span::bar(since, until).fill(Fill::Pending).label(label));
         }
     }
@@ -190,7 +194,7 @@ fn add_pager(board: &mut Tracks, monitor: &Monitor<'_>, reality: &Reality, now: 
     board.rows.push(row);
 }
 
-fn length(time: Nanos) -> String {
+fn format_length(time: Nanos) -> String {
     if time < 2 * MINUTE {
         duration(time)
     } else {
