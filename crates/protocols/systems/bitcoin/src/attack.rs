@@ -46,7 +46,7 @@ impl FullNode {
         ctx.send(shop, Message::Transaction(PAYMENT));
         if self.is_eclipsing(shop) {
             self.spend_again(ctx);
-            if let Some(head_start) = &self.saved.last_find {
+            if let Some(head_start) = &self.saved.last_mined {
                 ctx.send(shop, self.announcement(head_start));
             }
         }
@@ -97,7 +97,7 @@ impl FullNode {
             },
             Attack::DoubleSpend if has_goods && standing.is_gt() => self.reveal_all(ctx),
             Attack::Eclipse if has_goods => self.abandon_private_chain(ctx),
-            _ if (1..=deficit).contains(&self.config.give_up) => self.abandon_private_chain(ctx),
+            _ if self.config.give_up > 0 && deficit >= self.config.give_up => self.abandon_private_chain(ctx),
             _ => {}
         }
     }

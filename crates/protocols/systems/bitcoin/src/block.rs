@@ -25,7 +25,7 @@ pub(crate) struct Template {
     pub time: Nanos,
     pub difficulty: u64,
     pub transactions: Vec<Transaction>,
-    pub previous_find: Option<Block>,
+    pub previous_mined: Option<Block>,
     pub is_by_alice: bool,
 }
 
@@ -49,10 +49,9 @@ pub(crate) struct Contents {
     pub transactions: Vec<Transaction>,
     /// The recipient of Alice's coin in this chain, and the height of that transaction.
     pub purchase: Option<(Payee, u64)>,
-    /// The number of Alice's blocks in this chain.
     pub blocks_by_alice: u64,
     /// The miner's previous block on any branch. The metrics follow these links to count stale blocks.
-    pub previous_find: Option<Block>,
+    pub previous_mined: Option<Block>,
 }
 
 impl Block {
@@ -80,7 +79,7 @@ impl Block {
             purchase: self.purchase.or(spend.map(|transaction| (transaction.payee, height))),
             blocks_by_alice: self.blocks_by_alice + u64::from(template.is_by_alice),
             transactions: template.transactions,
-            previous_find: template.previous_find,
+            previous_mined: template.previous_mined,
         }))
     }
 
@@ -177,7 +176,7 @@ impl fmt::Debug for Block {
 
 impl Contents {
     fn take_links(&mut self) -> impl Iterator<Item = Block> + use<> {
-        [self.parent.take(), self.skip.take(), self.previous_find.take()].into_iter().flatten()
+        [self.parent.take(), self.skip.take(), self.previous_mined.take()].into_iter().flatten()
     }
 }
 

@@ -8,7 +8,6 @@ use netsplit_sim::time::{Nanos, SECOND};
 
 use crate::narration::NARRATOR;
 
-/// The capabilities of all algorithms of this system.
 pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
     .narrated_by(narrator_on_demand!(NARRATOR))
     .with_key_settings("confirmations attack attacker_share propagation_delay")

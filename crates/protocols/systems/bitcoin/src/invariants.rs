@@ -43,7 +43,7 @@ pub(crate) fn promises(_: &Settings) -> Vec<Promise> {
 struct Previous {
     incarnation: u32,
     tip: Block,
-    last_find: Option<Block>,
+    last_mined: Option<Block>,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -57,7 +57,7 @@ pub(crate) struct Invariants {
 fn check_work(node: &FullNode, old_tip: &Block) -> Option<Text> {
     let tip = node.tip();
     // A branch is judged once it has been downloaded in full, because its next block might still win.
-    let rival = Some(&node.last_verified).filter(|_| node.download.is_none());
+    let rival = node.download.is_none().then_some(&node.last_verified);
     let heavier = [old_tip].into_iter().chain(rival).find(|block| block.work > tip.work)?;
     Some(
         Text::new("breach-bitcoin-work")
@@ -111,28 +111,31 @@ fn check_payment(node: &FullNode) -> Option<Text> {
 
 impl Watch<FullNode> for Invariants {
     fn after(&mut self, nodes: &[FullNode], id: NodeId, up: &[bool]) -> Option<Violation> {
-        let node = nodes.get(id.index()).filter(|_| up[id.index()])?;
+        let node = nodes.get(id.index())?;
+        if !up[id.index()] {
+            return None;
+        }
         self.previous.resize(nodes.len(), None);
-        let last_find = node.saved.last_find.clone();
-        let current = Previous { incarnation: node.incarnation, tip: node.tip().clone(), last_find };
+        let last_mined = node.saved.last_mined.clone();
+        let current = Previous { incarnation: node.incarnation, tip: node.tip().clone(), last_mined };
         // A restart may lose the latest blocks.
         let previous =
             self.previous[id.index()].replace(current).filter(|old| old.incarnation == node.incarnation)?;
         let new_find =
-            node.saved.last_find.as_ref().filter(|block| previous.last_find.as_ref() != Some(block));
+            node.saved.last_mined.as_ref().filter(|block| previous.last_mined.as_ref() != Some(block));
         let results = [
             (MOST_WORK, check_work(node, &previous.tip)),
             (FIRST_SEEN, check_tie(node, &previous.tip)),
             (SPENT_ONCE, new_find.and_then(|block| check_spends(node, block))),
-            (PAYMENT_FINAL, node.is_shop().then(|| check_payment(node)).flatten()),
+            (PAYMENT_FINAL, if node.is_shop() { check_payment(node) } else { None }),
         ];
-        let violations = results.into_iter().filter_map(|(invariant, text)| Some((invariant, text?)));
-        let unreported = violations.filter(|(invariant, _)| self.reported.add(invariant));
-        self.pending.extend(unreported.map(|(invariant, text)| Violation {
-            invariant,
-            nodes: vec![id],
-            text,
-        }));
+        for (invariant, text) in results {
+            if let Some(text) = text
+                && self.reported.add(invariant)
+            {
+                self.pending.push_back(Violation { invariant, nodes: vec![id], text });
+            }
+        }
         self.pending.pop_front()
     }
 

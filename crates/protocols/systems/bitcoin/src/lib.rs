@@ -45,7 +45,6 @@ pub use node::{PAY, START_MINING, STOP_MINING};
 use params::Config;
 use topology::Topology;
 
-/// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&BITCOIN];
 
 /// Every promise depends on every node.

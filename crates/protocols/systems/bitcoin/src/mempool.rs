@@ -24,7 +24,9 @@ impl FullNode {
     /// Adds a transaction to the mempool, and returns whether it was new and valid.
     pub fn add_to_mempool(&mut self, transaction: Transaction) -> bool {
         let is_admitted = self.can_admit(transaction.coin);
-        self.mempool.extend(is_admitted.then_some(transaction));
+        if is_admitted {
+            self.mempool.push(transaction);
+        }
         is_admitted
     }
 
@@ -95,7 +97,7 @@ impl FullNode {
     /// Broadcasts a transaction that spends this miner's latest mature reward, or else a user's coin.
     pub fn create_transaction(&mut self, ctx: &mut Context<'_>) {
         let height = self.tip().height;
-        let reward = self.finds().find(|block| block.height + self.config.coinbase_maturity <= height);
+        let reward = self.mined_blocks().find(|block| block.height + self.config.coinbase_maturity <= height);
         let reward =
             reward.map(|block| (block.height, Coin::Reward { block: block.id, height: block.height }));
         let coin = match reward.filter(|(_, coin)| self.can_admit(*coin)) {

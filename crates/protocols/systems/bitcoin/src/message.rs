@@ -34,15 +34,12 @@ messages! {
         Headers(Vec<Block>): Gossip Hexagon "HEADERS",
         /// Asks for something that the receiver has announced.
         GetData(Request): Data HollowCircle "GETDATA",
-        /// A requested block.
         Block(Block): Data Pill "BLOCK",
         /// Announces a transaction.
         Inventory(Transaction): Client HollowSquare "INV",
-        /// A transaction.
         Transaction(Transaction): Client Circle "TX",
         /// Opens a connection. Each side sends one.
         Version { is_reply: bool }: VoteRequest Diamond "VERSION",
-        /// Acknowledges a `version`.
         VersionAck: Vote Triangle "VERACK",
         /// Stands for the goods that the shop hands to Alice. It is not part of the protocol.
         Goods: Client TickSquare,

@@ -44,7 +44,6 @@ struct Height {
     is_first_honest: bool,
 }
 
-/// Returns the shop and Alice.
 pub(crate) fn shop_and_alice(nodes: &[FullNode]) -> (&FullNode, &FullNode) {
     let topology = &nodes[0].topology;
     (&nodes[topology.shop.index()], &nodes[topology.alice.index()])
@@ -70,7 +69,7 @@ pub(crate) fn minutes_per_block(tip: &Block) -> Option<f64> {
 pub(crate) fn stale_blocks(miners: &[FullNode], best: &Block, blocks_in_chain: u64) -> u64 {
     let private_tips = miners.iter().filter_map(|node| node.saved.private_tip.as_ref());
     let private: u64 = private_tips.map(|tip| tip.height - tip.fork_point(best).height).sum();
-    let mined: usize = miners.iter().map(|node| node.finds().count()).sum();
+    let mined: usize = miners.iter().map(|node| node.mined_blocks().count()).sum();
     (mined as u64).saturating_sub(blocks_in_chain + private)
 }
 
@@ -78,7 +77,7 @@ pub(crate) fn stale_blocks(miners: &[FullNode], best: &Block, blocks_in_chain: u
 fn tally_heights(nodes: &[FullNode]) -> Vec<Height> {
     let mut heights: Vec<Height> = Vec::new();
     for node in nodes {
-        for block in node.finds() {
+        for block in node.mined_blocks() {
             let index = (block.height - START_HEIGHT - 1) as usize;
             heights.resize(heights.len().max(index + 1), Height::default());
             let height = &mut heights[index];
@@ -109,6 +108,9 @@ fn revenue_chain<'a>(alice: &'a FullNode, best: &'a Block, heights: &[Height]) -
 
 /// Returns the probability that a double spend which is still under way would succeed in an endless run.
 fn catch_up_chance(alice: &FullNode) -> Option<f64> {
+    if alice.config.attack != Attack::DoubleSpend {
+        return None;
+    }
     let Some(private_tip) = &alice.saved.private_tip else { return Some(0.0) };
     let odds = (alice.share() / (1.0 - alice.share())).min(1.0);
     let needed = (alice.tip().height + 1).saturating_sub(private_tip.height);
@@ -142,7 +144,7 @@ pub(crate) fn values(nodes: &[FullNode], up: &[bool]) -> Vec<(&'static str, f64)
         fork_rate: forks as f64 / blocks as f64,
         revenue_share: if rewards > 0 { rewarded.blocks_by_alice as f64 / rewards as f64 } else { f64::NAN },
         success_rate: f64::from(u8::from(shop.is_defrauded())) / attempts as f64,
-        catch_up_chance: catch_up_chance(alice).filter(|_| attack == Attack::DoubleSpend).unwrap_or(f64::NAN),
+        catch_up_chance: catch_up_chance(alice).unwrap_or(f64::NAN),
     };
     let samples = [
         ("fork_rate_samples", blocks),

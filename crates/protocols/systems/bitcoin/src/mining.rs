@@ -28,8 +28,8 @@ impl FullNode {
     }
 
     /// Iterates over the blocks that the node has mined, newest first.
-    pub fn finds(&self) -> impl Iterator<Item = &Block> {
-        std::iter::successors(self.saved.last_find.as_ref(), |block| block.previous_find.as_ref())
+    pub fn mined_blocks(&self) -> impl Iterator<Item = &Block> {
+        std::iter::successors(self.saved.last_mined.as_ref(), |block| block.previous_mined.as_ref())
     }
 
     pub fn draw(&mut self, purpose: Purpose, ctx: &Context<'_>) -> u64 {
@@ -88,10 +88,10 @@ impl FullNode {
             transactions: candidates
                 .filter(|candidate| candidate.coin.is_spendable(parent, &self.config))
                 .collect(),
-            previous_find: self.saved.last_find.clone(),
+            previous_mined: self.saved.last_mined.clone(),
             is_by_alice: self.is_alice(),
         });
-        self.saved.last_find = Some(block.clone());
+        self.saved.last_mined = Some(block.clone());
         block
     }
 

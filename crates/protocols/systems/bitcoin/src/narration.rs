@@ -36,7 +36,7 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
         _ => (Progress::Running, "why-bitcoin-progress-running"),
     };
     reasons.push(Reason::progress(progress, Text::new(id)));
-    let detour = (has_cuts && fork.is_none()).then(|| detour(context, nodes)).flatten();
+    let detour = if has_cuts && fork.is_none() { detour(context, nodes) } else { None };
     reasons.extend(fork);
     let best = best_tip(nodes);
     reasons.extend(nodes.iter().filter_map(|node| own_wait(context, node, best)));

@@ -56,8 +56,7 @@ pub(crate) enum Timer {
 pub(crate) struct Saved {
     /// The last block of the chain that the node follows.
     pub tip: Block,
-    /// The last block that the node has mined.
-    pub last_find: Option<Block>,
+    pub last_mined: Option<Block>,
     /// The time at which its operator stopped mining.
     pub stopped_at: Option<Nanos>,
     /// The end of the chain that Alice mines on during an attack.
@@ -112,7 +111,7 @@ impl FullNode {
         let start = Block::start();
         let saved = Saved {
             tip: start.clone(),
-            last_find: None,
+            last_mined: None,
             stopped_at: None,
             private_tip: None,
             wallet: Wallet::default(),

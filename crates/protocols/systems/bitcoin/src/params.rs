@@ -27,8 +27,10 @@ parameters! {
         attack: Attack = Attack::OPTION.in_group("attack"),
         attacker_share: f64 = real(DEFAULT_ATTACKER_SHARE, 0.0, 0.99).in_group("attack"),
         head_start: u64 = count(1, 0, 100).in_group("attack"),
-        give_up: u64 = count(0, 0, 10_000).in_group("attack"),
-        gamma: f64 = real(0.0, 0.0, 1.0).in_group("attack"),
+        /// The number of blocks by which Alice must fall behind to abandon her chain, or 0 for never.
+give_up: u64 = count(0, 0, 10_000).in_group("attack"),
+        /// The chance that a node prefers a selfish miner's block in a tie.
+gamma: f64 = real(0.0, 0.0, 1.0).in_group("attack"),
         honest_peers: u32 = count(0, 0, 8).in_group("attack"),
         block_interval: Nanos = duration(10 * MINUTE, 100 * MILLISECOND, 24 * HOUR).in_group("consensus"),
         retargeting: bool = switch(true).in_group("consensus"),
@@ -41,7 +43,6 @@ parameters! {
 choices! {
     /// How the honest hash rate is divided before each miner's `hash_rate` scales its part.
     pub(crate) enum HashSplit {
-        /// Equally.
         Even = "even",
         /// Miner number n gets 1/n of the first miner's part.
         Pools = "pools",
@@ -86,9 +87,7 @@ impl Attack {
 }
 
 choices! {
-    /// A planted bug.
     pub(crate) enum PlantedBug {
-        /// No bug.
         None = "none",
         /// Nodes compare chains by their number of blocks instead of their work.
         LongestChain = "longest_chain",

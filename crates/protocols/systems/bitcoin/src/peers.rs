@@ -74,7 +74,8 @@ impl FullNode {
     }
 
     pub fn on_connected(&mut self, from: NodeId, ctx: &mut Context<'_>) {
-        if !std::mem::replace(&mut self.peer(from).is_connected, true) {
+        if !self.peer(from).is_connected {
+            self.peer(from).is_connected = true;
             ctx.note(|| Text::new("bitcoin-connected").with("peer", from));
         }
         self.request_headers(from, &self.announced.clone(), ctx);
@@ -82,7 +83,8 @@ impl FullNode {
     }
 
     pub fn disconnect(&mut self, id: NodeId, ctx: &mut Context<'_>) {
-        if std::mem::take(&mut self.peer(id).is_connected) {
+        if self.peer(id).is_connected {
+            self.peer(id).is_connected = false;
             ctx.note(|| Text::new("bitcoin-disconnected").with("peer", id));
         }
         self.forget(id, ctx);

@@ -48,8 +48,7 @@ impl FullNode {
     }
 
     pub fn on_get_headers(&self, from: NodeId, locator: &[Block], ctx: &mut Context<'_>) {
-        let chain =
-            self.saved.private_tip.as_ref().filter(|_| self.is_eclipsing(from)).unwrap_or(&self.announced);
+        let chain = if self.is_eclipsing(from) { self.mining_parent() } else { &self.announced };
         let common_height =
             locator.iter().find(|block| chain.contains(block)).map_or(START_HEIGHT, |block| block.height);
         ctx.send(from, Message::Headers(chain.following(common_height, MAX_HEADERS)));
@@ -78,11 +77,11 @@ impl FullNode {
             let offers = offers.filter_map(|peer| Some((peer.id, peer.best.as_ref()?)));
             let Some((peer, best)) = offers.max_by(|(_, a), (_, b)| self.compare(a, b)) else { return };
             let blocks = best.following(self.received_height(best), MAX_BLOCKS_IN_TRANSIT);
-            let Some(last) = blocks.last().filter(|_| self.compare(best, &self.announced).is_ge()).cloned()
-            else {
+            if blocks.is_empty() || self.compare(best, &self.announced).is_lt() {
                 self.peer(peer).needs_download = false;
                 continue;
-            };
+            }
+            let last = blocks[blocks.len() - 1].clone();
             ctx.note(|| Text::new("bitcoin-downloads").with("count", blocks.len() as u64).with("peer", peer));
             ctx.send(peer, Message::GetData(Request::Blocks(blocks)));
             self.download = Some(Download {

@@ -76,6 +76,9 @@ impl Topology {
             _ => (0..config.peers.min(miners), last_miners(config.peers)),
         };
         self.connect(self.alice, of_alice);
-        self.connect(self.shop, of_shop.chain(config.attack.targets_shop().then_some(self.alice.0)));
+        self.connect(self.shop, of_shop);
+        if config.attack.targets_shop() {
+            self.connect(self.shop, [self.alice.0]);
+        }
     }
 }

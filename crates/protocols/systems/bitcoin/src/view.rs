@@ -51,7 +51,7 @@ pub(crate) fn node(node: &FullNode, status: &NodeStatus, detail: Detail) -> Node
 
 fn chain_details(node: &FullNode) -> [Item; 4] {
     let tip = node.tip();
-    let rewards = || node.finds().filter(|block| tip.contains(block));
+    let rewards = || node.mined_blocks().filter(|block| tip.contains(block));
     let mature = rewards().filter(|block| block.height + node.config.coinbase_maturity <= tip.height).count();
     let blocks = tip.following(tip.height.saturating_sub(LISTED_BLOCKS).max(START_HEIGHT), LISTED_BLOCKS);
     let cells = blocks.iter().map(|block| Cell {

@@ -53,7 +53,8 @@ impl FullNode {
 
     /// Stores and broadcasts the wallet's transaction. Returns false if there already is one.
     fn submit(&mut self, transaction: Transaction, note: &'static str, ctx: &mut Context<'_>) -> bool {
-        if self.saved.wallet.transaction.replace(transaction).is_some() {
+        let previous = self.saved.wallet.transaction.replace(transaction);
+        if previous.is_some() {
             return false;
         }
         ctx.notable(|| Text::new(note));
@@ -93,7 +94,8 @@ impl FullNode {
             Payment::Confirmed(count) => count >= self.config.confirmations,
             _ => self.config.confirmations == 0 && self.mempool.contains(&PAYMENT),
         };
-        if is_paid && !std::mem::replace(&mut self.saved.wallet.is_delivered, true) {
+        if is_paid && !self.saved.wallet.is_delivered {
+            self.saved.wallet.is_delivered = true;
             self.save(ctx);
             // The goods ship once the sale is on disk: `synced` calls `ship_goods`.
             ctx.sync(0);
@@ -109,8 +111,10 @@ impl FullNode {
 
     /// Repeats what a peer may have missed about the purchase while it was disconnected.
     pub fn resend_purchase(&self, peer: NodeId, ctx: &mut Context<'_>) {
-        let unconfirmed = self.saved.wallet.transaction.filter(|own| self.mempool.contains(own));
-        if let Some(transaction) = unconfirmed.filter(|_| !self.is_eclipsing(peer)) {
+        if let Some(transaction) = self.saved.wallet.transaction
+            && self.mempool.contains(&transaction)
+            && !self.is_eclipsing(peer)
+        {
             ctx.send(peer, Message::Inventory(transaction));
         }
         if self.saved.wallet.is_delivered && peer == self.topology.alice {

@@ -50,7 +50,9 @@ impl<'a> World<'a> {
     fn tips(&self) -> Vec<&'a Block> {
         let mut tips = vec![self.best];
         for tip in self.running().map(FullNode::tip) {
-            tips.extend(Some(tip).filter(|tip| !tips.contains(tip)));
+            if !tips.contains(&tip) {
+                tips.push(tip);
+            }
         }
         tips
     }
@@ -167,7 +169,7 @@ fn payment_counters(world: &World<'_>) -> Vec<Counter> {
     let (loss, tone) =
         if shop.is_defrauded() { (decimal(0.5, 1), Tone::Bad) } else { (count(0), Tone::Good) };
     let loss = Counter::new(text!("scene-bitcoin-loss"), loss).unit("BTC").tone(tone);
-    let lead = world.lead().filter(|_| world.config.attack == Attack::DoubleSpend);
+    let lead = if world.config.attack == Attack::DoubleSpend { world.lead() } else { None };
     let lead = lead.map(|lead| Counter::new(text!("scene-bitcoin-lead"), lead.to_string().replace('-', "−")));
     [confirmations, loss].into_iter().chain(lead).collect()
 }

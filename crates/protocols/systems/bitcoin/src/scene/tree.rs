@@ -109,15 +109,16 @@ impl<'a> Tree<'a> {
                     if is_selfish { (Some(0), hue(block, 0)) } else { (None, shared_hue) };
                 continue;
             }
-            let heir = |parent: &usize| self.entries.iter().position(|entry| entry.parent == Some(*parent));
+            let first_child =
+                |parent: &usize| self.entries.iter().position(|entry| entry.parent == Some(*parent));
             let continued = parent
-                .filter(|parent| heir(parent) == Some(index))
+                .filter(|parent| first_child(parent) == Some(index))
                 .map(|parent| &self.entries[parent])
                 .filter(|parent| !is_fixed(parent.block));
             let (row, hue) = if let Some(&Entry { row: Some(row), hue, .. }) = continued {
                 (row as usize, hue)
             } else {
-                let last = std::iter::successors(Some(index), heir).last().unwrap_or(index);
+                let last = std::iter::successors(Some(index), first_child).last().unwrap_or(index);
                 let mut rows = usize::from(is_selfish || is_hostile(block))..ROW_HUES.len();
                 let row = rows.find(|row| reserved[*row] < block.height).unwrap_or(ROW_HUES.len());
                 if let Some(until) = reserved.get_mut(row) {
@@ -142,7 +143,7 @@ fn leaves<'a>(world: &World<'a>, switch: Option<&Switch<'a>>) -> Vec<&'a Block> 
         switch.map(|switch| switch.from),
     ];
     let followed = world.running().map(FullNode::tip);
-    let recent_finds = world.nodes.iter().flat_map(|node| node.finds().take_while(is_recent));
+    let recent_finds = world.nodes.iter().flat_map(|node| node.mined_blocks().take_while(is_recent));
     let mut leaves: Vec<&Block> = Vec::new();
     for block in candidates.into_iter().flatten().chain(followed).chain(recent_finds) {
         if let Some(extended) = leaves.iter_mut().find(|leaf| block.contains(leaf)) {
@@ -183,7 +184,9 @@ fn heights(world: &World<'_>, leaves: &[&Block], switch: Option<&Switch<'_>>) ->
     ranges
         .extend(switch.iter().flat_map(|switch| [switch.from, switch.to]).map(|end| end.height..=end.height));
     let bottom = ranges.iter().map(|range| *range.start()).min().unwrap_or(top);
-    ranges.extend((top - bottom < MAX_HEIGHTS).then_some(bottom..=top));
+    if top - bottom < MAX_HEIGHTS {
+        ranges.push(bottom..=top);
+    }
     let mut heights = Set::new();
     for height in ranges.into_iter().flatten().filter(|height| (START_HEIGHT..=top).contains(height)) {
         heights.add(height);
