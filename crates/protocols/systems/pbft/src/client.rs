@@ -111,10 +111,10 @@ impl Client {
     }
 
     pub fn on_resend_timer(&mut self, number: u64, ctx: &mut Ctx<'_>) {
-        let Some(call) = self.calls.get(&number).filter(|_| self.driver.is_in_flight(number)) else {
+        if !self.driver.is_in_flight(number) {
             self.calls.remove(&number);
-            return;
-        };
+        }
+        let Some(call) = self.calls.get(&number) else { return };
         ctx.note(|| Text::new("pbft-resends"));
         ctx.send_all(self.quorums.all(), &Envelope::Server(Pbft::Resend(call.command)));
         ctx.set_timer(self.resend_interval, Timer::Resend(number));

@@ -44,7 +44,6 @@ use replica::Replica;
 const SERVER_ROLE: u8 = 0;
 const CLIENT_ROLE: u8 = 1;
 
-/// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&PBFT];
 
 /// Safety needs at most f Byzantine replicas, and progress needs a quorum of correct ones.

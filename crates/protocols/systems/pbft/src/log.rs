@@ -32,7 +32,6 @@ pub struct Log {
     pub slots: Map<u64, Slot>,
 }
 
-/// One change to a [`Log`].
 #[derive(Clone)]
 pub enum Record {
     Accepted(Proposal),

@@ -127,7 +127,6 @@ messages! {
     /// All messages except a client's first request and the replies.
     #[derive(Hash)]
     pub enum Pbft {
-        /// The primary's proposal.
         PrePrepare(Proposal): Append Square "Pre-prepare",
         /// A backup has accepted a proposal.
         Prepare(Vote): Vote Triangle,

@@ -15,7 +15,6 @@ use crate::quorums::Quorums;
 choices! {
     /// A deliberate implementation bug.
     pub enum PlantedBug {
-        /// No bug.
         None = "none",
         /// Every quorum is one replica too small: 2f instead of 2f + 1.
         SmallQuorum = "small_quorum",
@@ -43,7 +42,6 @@ parameters! {
         service: Nanos = SERVICE_TIME.in_group("machine"),
         /// The latency of a disk sync.
         sync: Distribution = SYNC_TIME.in_group("machine"),
-        /// The planted bug.
         broken: PlantedBug = PlantedBug::OPTION.in_group("broken"),
     }
 }

@@ -41,7 +41,7 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     let Some(&(_, first)) = replicas.first() else { return };
     let cluster = Cluster { context, quorums: first.quorums, replicas };
     reasons.extend(cluster.waits());
-    reasons.push(cluster.sized(Reason::standing_rule(Text::new("why-pbft-rule"))));
+    reasons.push(cluster.with_quorum_sizes(Reason::standing_rule(Text::new("why-pbft-rule"))));
     if first.config.broken == PlantedBug::None {
         for aspect in [Aspect::Consistency, Aspect::Durability] {
             reasons.push(cluster.about_larger_quorum(Reason::risk(aspect, Text::new("why-pbft-overlap"))));
@@ -86,16 +86,18 @@ impl<'a> Cluster<'a> {
         waits.extend(self.byzantine(primary));
         if is_serving {
             waits.extend(self.client_wait(primary));
-            let loners = working.iter().copied().filter(|it| !voting.contains(it));
-            let lone = self.counted(Reason::tolerated(Text::new("why-pbft-lone-backup")), &voting);
-            waits.extend((voting.len() < working.len()).then(|| lone.by(loners).with("view", view)));
+            if voting.len() < working.len() {
+                let loners = working.iter().copied().filter(|it| !voting.contains(it));
+                let lone = self.with_tally(Reason::tolerated(Text::new("why-pbft-lone-backup")), &voting);
+                waits.push(lone.by(loners).with("view", view));
+            }
             waits.extend(self.missing_replicas(primary, &voting));
         }
         waits
     }
 
     fn shortfall(&self, id: &'static str, present: &[u32]) -> Reason {
-        let wait = self.counted(Reason::blocking(Text::new(id)), present).by(present.iter().copied());
+        let wait = self.with_tally(Reason::blocking(Text::new(id)), present).by(present.iter().copied());
         let majority = self.quorums.replicas / 2 + 1;
         if present.len() < majority as usize {
             return wait;
@@ -111,9 +113,11 @@ impl<'a> Cluster<'a> {
         } else if liars.len() > self.quorums.faulty as usize {
             self.about_larger_quorum(Reason::degrading(Text::new("why-pbft-too-many-liars")))
         } else if liars.contains(&primary) {
-            return Some(self.sized(Reason::tolerated(Text::new("why-pbft-lying-primary"))).by([primary]));
+            return Some(
+                self.with_quorum_sizes(Reason::tolerated(Text::new("why-pbft-lying-primary"))).by([primary]),
+            );
         } else {
-            self.sized(Reason::tolerated(Text::new("why-pbft-lying-backup")))
+            self.with_quorum_sizes(Reason::tolerated(Text::new("why-pbft-lying-backup")))
         };
         Some(wait.by(liars))
     }
@@ -151,9 +155,9 @@ impl<'a> Cluster<'a> {
                     .setting("view_change_timeout"),
             )
         } else if !self.is_quorum(&fast) {
-            has_quorum.then(|| self.counted(Reason::degrading(Text::new("why-pbft-slow-quorum")), &fast))
+            has_quorum.then(|| self.with_tally(Reason::degrading(Text::new("why-pbft-slow-quorum")), &fast))
         } else {
-            let wait = self.counted(Reason::tolerated(Text::new("why-pbft-missing")), &fast);
+            let wait = self.with_tally(Reason::tolerated(Text::new("why-pbft-missing")), &fast);
             (!wait.awaited.is_empty()).then_some(wait)
         }
     }
@@ -161,19 +165,19 @@ impl<'a> Cluster<'a> {
     fn about_larger_quorum(&self, reason: Reason) -> Reason {
         let everyone =
             WhatIf::new("why-pbft-if-larger").set("quorum", Value::Int(self.quorums.replicas.into()));
-        self.sized(reason).setting("quorum").what_if(everyone)
+        self.with_quorum_sizes(reason).setting("quorum").what_if(everyone)
     }
 
     /// Adds the paper's n, 2f + 1 and f as `$replicas`, `$quorum` and `$faulty`.
-    fn sized(&self, reason: Reason) -> Reason {
+    fn with_quorum_sizes(&self, reason: Reason) -> Reason {
         let Quorums { replicas, size, faulty } = self.quorums;
         reason.with("replicas", replicas).with("quorum", size).with("faulty", faulty)
     }
 
     /// Adds the tally of `present`, and names the other replicas.
-    fn counted(&self, reason: Reason, present: &[u32]) -> Reason {
+    fn with_tally(&self, reason: Reason, present: &[u32]) -> Reason {
         let absent = (0..self.quorums.replicas).filter(|it| !present.contains(it));
-        self.sized(reason).tally(present.len() as u64, self.quorums.size.into()).awaiting(absent)
+        self.with_quorum_sizes(reason).tally(present.len() as u64, self.quorums.size.into()).awaiting(absent)
     }
 
     fn is_quorum(&self, identities: &[u32]) -> bool {

@@ -101,10 +101,8 @@ impl Replica {
     }
 
     pub fn on_status_timer(&mut self, ctx: &mut Ctx<'_>) {
-        if self.recovery.last_progress.take() == Some(self.progress())
-            && self.has_unfinished_work()
-            && !self.has_backlog(ctx)
-        {
+        let last_progress = self.recovery.last_progress.take();
+        if last_progress == Some(self.progress()) && self.has_unfinished_work() && !self.has_backlog(ctx) {
             self.send_status(ctx);
         }
         // A client may have given up, and the primary must not be blamed for a request that it never got.
@@ -173,11 +171,9 @@ impl Replica {
             }
             let Tally { prepares, commits } = self.tally(&proposal);
             if prepares.contains(self.me) {
-                send(
-                    to,
-                    if is_proposer { Pbft::PrePrepare(proposal) } else { Pbft::Prepare(proposal.vote()) },
-                    ctx,
-                );
+                let message =
+                    if is_proposer { Pbft::PrePrepare(proposal) } else { Pbft::Prepare(proposal.vote()) };
+                send(to, message, ctx);
             }
             if commits.contains(self.me) {
                 send(to, Pbft::Commit(proposal.vote()), ctx);

@@ -24,7 +24,6 @@ enum Awaited {
     NewView,
 }
 
-/// The running view-change timer.
 #[derive(Clone, Copy)]
 pub struct ViewTimer {
     id: TimerId,
@@ -47,8 +46,10 @@ impl Replica {
             return (self.view_change_support() >= self.quorum()).then_some(Awaited::NewView);
         }
         // The primary is not to blame while this replica is fetching state.
-        let oldest = self.waiting.first().filter(|_| !self.is_primary() && !self.lacks_state())?;
-        Some(Awaited::Execution(oldest.command))
+        if self.is_primary() || self.lacks_state() {
+            return None;
+        }
+        Some(Awaited::Execution(self.waiting.first()?.command))
     }
 
     /// Starts, restarts or stops the timer, if the replica now waits for something else.

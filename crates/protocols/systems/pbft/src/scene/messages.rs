@@ -83,10 +83,13 @@ fn mark_early_resends(deliveries: &mut [Delivery]) {
 fn columns(deliveries: &[Delivery]) -> Set<(u64, Step)> {
     let mut columns = steps(deliveries);
     let (view, last) = columns.keys().next_back().copied().unwrap_or((0, Step::Request));
-    let expected: &[Step] = if columns.keys().any(|(other, _)| *other < view) {
-        &[Step::NewView, Step::Prepare, Step::Commit, Step::Reply][usize::from(last > Step::NewView)..]
-    } else {
+    let follows_view_change = columns.keys().any(|(other, _)| *other < view);
+    let expected: &[Step] = if !follows_view_change {
         &NORMAL_CASE
+    } else if last > Step::NewView {
+        &[Step::Prepare, Step::Commit, Step::Reply]
+    } else {
+        &[Step::NewView, Step::Prepare, Step::Commit, Step::Reply]
     };
     columns.extend(expected.iter().map(|step| ((view, *step), ())));
     columns
@@ -129,10 +132,14 @@ fn add_column<'a>(
     };
     let (mut labeled, mut senders) = (Set::new(), Set::new());
     for (receipt, receiver) in deliveries {
-        let candidate = agreement.candidate(receipt.digest).filter(|_| step >= Step::Request);
+        let candidate = if step >= Step::Request { agreement.candidate(receipt.digest) } else { None };
         let (lane, hue) = (lane_of(receipt.from.0), candidate.map_or(VIEW_CHANGE_HUE, |it| it.hue));
         let mut arrow = Arrow::new((lane, start), (lane_of(*receiver), end)).id(id).line(line).hue(hue);
-        if let Some(candidate) = candidate.filter(|it| step <= Step::PrePrepare && labeled.add(it.digest)) {
+        // Only a request's first arrow in a column carries its name.
+        if let Some(candidate) = candidate
+            && step <= Step::PrePrepare
+            && labeled.add(candidate.digest)
+        {
             arrow.label = candidate.name.clone();
         }
         board.arrows.push(arrow);

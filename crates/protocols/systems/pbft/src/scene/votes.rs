@@ -39,7 +39,11 @@ impl<'a> Support<'a> {
             text!("scene-pbft-for", request = name)
         };
         let vote = |replica: &&Replica| {
-            Vec::from_iter(self.voters.contains(replica.me).then(|| Chip::new(name).id("votes").hue(*hue)))
+            if self.voters.contains(replica.me) {
+                vec![Chip::new(name).id("votes").hue(*hue)]
+            } else {
+                Vec::new()
+            }
         };
         let count = self.voters.count();
         let (id, remark, tone) = if count >= replicas[0].quorum() {
@@ -110,8 +114,10 @@ pub fn board(observer: &Observer<'_>) -> Table {
 /// Returns the row with the request that each correct replica has executed.
 fn executions(observer: &Observer<'_>, agreement: &Agreement, replicas: &[&Replica]) -> Row {
     let chip = |replica: &Replica| {
-        let executed =
-            executed_at(replica, agreement.sequence).filter(|_| !observer.is_byzantine(replica.me.0))?;
+        if observer.is_byzantine(replica.me.0) {
+            return None;
+        }
+        let executed = executed_at(replica, agreement.sequence)?;
         let candidate = agreement.candidate(executed.vote().digest)?;
         Some(Chip::new(&candidate.name).id("executed").hue(candidate.hue).fill(Fill::Tinted))
     };
