@@ -48,8 +48,7 @@ impl Quantile {
         Self { share, step, estimate: 0.0, samples: 0 }
     }
 
-    /// Adds a sample.
-    pub fn learn(&mut self, sample: Nanos) {
+    pub fn record(&mut self, sample: Nanos) {
         let sample = sample as f64;
         self.samples = self.samples.saturating_add(1);
         let step = if self.samples < Self::WARMUP_SAMPLES { 5.0 * self.step } else { self.step };
@@ -70,7 +69,6 @@ impl Quantile {
 /// The root's statistics for one leaf.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct LeafStats {
-    /// The number of outstanding queries.
     pub outstanding: u32,
     /// Whether the leaf is on probation, during which it gets only shadow queries.
     pub on_probation: bool,
@@ -127,7 +125,6 @@ impl ReplicaSelector {
         Self { rule, stats: vec![initial; leaves as usize], turns: (0..shards).collect() }
     }
 
-    /// The approximate heap size in bytes.
     pub(super) fn heap(&self) -> usize {
         self.stats.len() * size_of::<LeafStats>() + self.turns.len() * size_of::<u32>()
     }
@@ -189,7 +186,7 @@ impl ReplicaSelector {
 
     /// Records a response time. Returns `Some(true)` if the leaf enters probation, and `Some(false)` if it
     /// leaves it.
-    pub(super) fn learn(
+    pub(super) fn record(
         &mut self,
         leaf: u32,
         latency: Nanos,
@@ -197,8 +194,8 @@ impl ReplicaSelector {
         peers: Range<u32>,
     ) -> Option<bool> {
         let stats = &mut self.stats[leaf as usize];
-        stats.median_latency.learn(latency);
-        stats.update_averages(found.worked as f64, f64::from(found.waiting));
+        stats.median_latency.record(latency);
+        stats.update_averages(found.service_time as f64, f64::from(found.waiting));
         if self.rule != Rule::Probation {
             return None;
         }
@@ -208,7 +205,9 @@ impl ReplicaSelector {
         let stats = &mut self.stats[leaf as usize];
         let on_probation =
             median > fastest * if stats.on_probation { LEAVE_PROBATION_RATIO } else { ENTER_PROBATION_RATIO };
-        (on_probation != std::mem::replace(&mut stats.on_probation, on_probation)).then_some(on_probation)
+        let has_changed = on_probation != stats.on_probation;
+        stats.on_probation = on_probation;
+        has_changed.then_some(on_probation)
     }
 }
 
@@ -230,7 +229,7 @@ mod tests {
                     above += f64::from(u8::from(sample > estimate));
                     total += 1.0;
                 }
-                quantile.learn(sample);
+                quantile.record(sample);
             }
             let ratio = above / total / (1.0 - share);
             assert!((ratio - 1.0).abs() < 0.05, "{share}: {ratio}");

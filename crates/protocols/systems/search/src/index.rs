@@ -14,8 +14,7 @@ const B: f64 = 0.75;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Hit {
     /// The BM25 score, in thousandths.
-    pub worth: u32,
-    /// The document id.
+    pub score: u32,
     pub document: u32,
 }
 
@@ -23,7 +22,6 @@ pub struct Hit {
 #[derive(Clone, Debug)]
 pub struct Shard {
     postings: Vec<Vec<Hit>>,
-    /// The number of documents in the shard.
     pub documents: u32,
 }
 
@@ -56,7 +54,7 @@ pub fn index(documents: u32, shards: u32) -> Vec<Shard> {
             );
             let tf = count / (count + K1 * (1.0 - B + B * text.len() as f64 / mean));
             let score = (idf * tf * 1000.0) as u32;
-            shard.postings[usize::from(*word)].push(Hit { worth: score, document });
+            shard.postings[usize::from(*word)].push(Hit { score, document });
         }
     }
     index_shards
@@ -76,7 +74,7 @@ fn merge(left: &[Hit], mut right: &[Hit]) -> Vec<Hit> {
     for mut hit in left.iter().copied() {
         while let Some((next, rest)) = right.split_first().filter(|(next, _)| next.document <= hit.document) {
             if next.document == hit.document {
-                hit.worth += next.worth;
+                hit.score += next.score;
             } else {
                 merged.push(*next);
             }
@@ -90,7 +88,7 @@ fn merge(left: &[Hit], mut right: &[Hit]) -> Vec<Hit> {
 
 /// Returns the `top` best hits in rank order. Ties go to the lower document id.
 pub fn best(hits: &[Hit], top: u32) -> Vec<Hit> {
-    let rank = |hit: &Hit| netsplit_sim::small::sort_key([u32::MAX - hit.worth, hit.document]);
+    let rank = |hit: &Hit| netsplit_sim::small::sort_key([u32::MAX - hit.score, hit.document]);
     let top = top as usize;
     let mut best: Vec<Hit> = Vec::with_capacity(top.min(hits.len()) + 1);
     for hit in hits {

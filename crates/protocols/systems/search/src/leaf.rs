@@ -20,7 +20,6 @@ const WORK: Purpose = Purpose::named("search.work");
 /// The number of cancellations to remember for tied queries that have not arrived yet.
 const MAX_EARLY_CANCELS: usize = 64;
 
-/// A running query.
 #[derive(Clone, Copy, Debug)]
 struct RunningQuery {
     query: Ask,
@@ -37,9 +36,7 @@ pub struct Leaf {
     queue: VecDeque<(NodeId, Ask)>,
     running: Vec<RunningQuery>,
     early_cancels: VecDeque<u64>,
-    /// The number of queries served.
     pub(super) served: u64,
-    /// The number of queries canceled.
     pub(super) canceled: u64,
 }
 
@@ -49,7 +46,6 @@ impl Leaf {
         Self { plan, shard, queue, running: Vec::new(), early_cancels, served: 0, canceled: 0 }
     }
 
-    /// The leaf's shard of the index.
     pub(super) fn index(&self) -> &Shard {
         &self.plan.shards[self.shard as usize]
     }
@@ -85,7 +81,7 @@ impl Leaf {
             search,
             sent: query.sent,
             hits: self.index().search(&corpus::query_words(query.query), self.plan.config.top),
-            worked: ctx.elapsed().saturating_sub(began),
+            service_time: ctx.elapsed().saturating_sub(began),
             waiting: self.queue.len() as u32,
         };
         ctx.send(from, Envelope::Server(Scatter::Hits(found)));

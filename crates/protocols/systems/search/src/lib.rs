@@ -55,7 +55,6 @@ use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Hues, Invariant, LOAD_BALANCING, SHARDING, Setup, Start, Uses};
 use netsplit_parts::{build_on_demand, choices, parameters, roles};
 
-/// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&SEARCH];
 
 /// A query needs the root and a leaf of every shard.
@@ -124,9 +123,7 @@ choices! {
 }
 
 choices! {
-    /// A planted bug.
     pub enum PlantedBug {
-        /// No bug.
         Nothing = "none",
         /// The root counts responses instead of shards, so two from one shard hide a missing shard.
         CountsAnswers = "counts_answers",
@@ -136,11 +133,8 @@ choices! {
 /// The static configuration that all nodes share. A leaf reads only its own shard.
 #[derive(Debug)]
 pub struct Plan {
-    /// The parameter values.
     pub config: Config,
-    /// How many leaves there are.
     pub leaves: u32,
-    /// The index.
     pub shards: Vec<Shard>,
     /// The delay before the second copy of a tied request, in nanoseconds.
     pub tied: Nanos,
@@ -149,7 +143,6 @@ pub struct Plan {
 impl Plan {
     const ROOT: NodeId = NodeId(0);
 
-    /// The node of a leaf.
     fn node(leaf: u32) -> NodeId {
         NodeId(leaf + 1)
     }
@@ -159,7 +152,6 @@ impl Plan {
         node.0.checked_sub(1).filter(|leaf| *leaf < self.leaves)
     }
 
-    /// The leaves of a shard.
     fn replicas(&self, shard: u32) -> Range<u32> {
         let first = shard * self.config.replicas;
         first..(first + self.config.replicas).min(self.leaves)
@@ -170,7 +162,7 @@ impl Plan {
         (leaf / self.config.replicas, 1 << (leaf % self.config.replicas))
     }
 
-    /// The top hits across the shards that `of` selects.
+    /// The top hits across the shards that `includes` selects.
     fn best(&self, query: u64, includes: impl Fn(u32) -> bool) -> Vec<Hit> {
         let (terms, top) = (corpus::query_words(query), self.config.top);
         let shards = (0..).zip(&self.shards).filter(|(shard, _)| includes(*shard));
@@ -191,7 +183,6 @@ pub enum Timer {
 }
 
 roles! {
-    /// A server.
     pub enum Member(message: Envelope<Scatter>, timer: Timer, disk: (), watch: Watch) {
         /// The root, which queries all shards.
         root: Root(Root) boxed,
@@ -221,6 +212,7 @@ fn promises(settings: &Settings) -> Vec<Promise> {
 /// Builds the cluster with its concrete type, so that tests can inspect nodes.
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let config = Config::of(&setup.settings);
+    // The middle of the range of draws gives the median latency.
     let message_delay = setup.network.profile(0, 1, 0, 0).latency.sample(1 << 63);
     let shards = index::index(config.documents, setup.nodes.div_ceil(config.replicas));
     let plan = Arc::new(Plan { leaves: setup.nodes, shards, tied: 2 * message_delay, config });

@@ -31,7 +31,7 @@ pub struct Found {
     /// The shard's top hits.
     pub hits: Vec<Hit>,
     /// The leaf's service time for this query.
-    pub worked: Nanos,
+    pub service_time: Nanos,
     /// The leaf's queue length.
     pub waiting: u32,
 }
@@ -39,7 +39,6 @@ pub struct Found {
 messages! {
     /// Between the root and the leaves.
     pub enum Scatter {
-        /// Cancels this search.
         Cancel(u64): Vote HollowTriangle,
         /// A query to the first leaf of a shard.
         Query(Ask): Append Circle,

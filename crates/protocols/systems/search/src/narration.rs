@@ -134,7 +134,9 @@ impl<'a> Faults<'a> {
     }
 
     fn silent_wait(&self) -> Reason {
-        if let Some(wait) = self.hedging().filter(|_| !self.can_hedge_fail) {
+        if !self.can_hedge_fail
+            && let Some(wait) = self.hedging()
+        {
             return wait;
         }
         let wait = Reason::degrading(Text::new("why-search-silent")).setting("timeout");

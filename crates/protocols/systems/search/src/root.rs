@@ -25,7 +25,6 @@ const HEDGE_DELAY_STEP: f64 = 0.01;
 /// The number of recent searches whose latency the scene summarizes.
 const RECENT_SEARCHES: usize = 200;
 
-/// The progress of a search at one shard.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct ShardProgress {
     /// The leaf that was queried first.
@@ -43,7 +42,6 @@ pub(super) struct ShardProgress {
     pub(super) response: DisplayOnly<Option<(u32, Nanos)>>,
 }
 
-/// A search in progress.
 #[derive(Clone, Debug)]
 pub(super) struct Search {
     request: Request,
@@ -106,9 +104,7 @@ pub(super) struct Counts {
     pub queries: u64,
     /// The hedged and tied ones among them.
     pub copies: u64,
-    /// Complete results.
     pub complete: u64,
-    /// Partial results.
     pub partial: u64,
     /// Errors.
     pub refused: u64,
@@ -162,10 +158,11 @@ impl Root {
             let tied = self.plan.config.hedge == Hedge::Tied;
             let twin = if tied { self.selector.pick_among(shard, leaves, is_other) } else { None };
             if let Some(shadow) = pick.shadow {
+                // A shadow query only measures the leaf's latency, so the root does not wait for it.
                 self.send(id, shadow, false, ctx);
-                self.close(id, shadow, CloseReason::Lost, began);
+                self.stop_waiting(id, shadow, CloseReason::Lost, began);
             }
-            if let Some(part) = self.part(id, shard) {
+            if let Some(part) = self.shard_progress(id, shard) {
                 (part.first, part.twin) = (pick.leaf, twin);
             }
             self.send(id, pick.leaf, false, ctx);
@@ -183,7 +180,7 @@ impl Root {
         }
     }
 
-    fn part(&mut self, id: u64, shard: u32) -> Option<&mut ShardProgress> {
+    fn shard_progress(&mut self, id: u64, shard: u32) -> Option<&mut ShardProgress> {
         self.searches.get_mut(&id)?.shards.get_mut(shard as usize)
     }
 
@@ -196,7 +193,9 @@ impl Root {
         part.outstanding |= bit;
         self.selector.stats[leaf as usize].outstanding += 1;
         self.counts.queries += 1;
-        self.counts.copies += u64::from(is_copy);
+        if is_copy {
+            self.counts.copies += 1;
+        }
         let twin = if is_copy { part.twin.map(|_| part.first) } else { part.twin };
         let query = Ask {
             search: id,
@@ -209,8 +208,7 @@ impl Root {
         ctx.send(Plan::node(leaf), Envelope::Server(message));
     }
 
-    /// Stops waiting for a leaf's response.
-    fn close(&mut self, id: u64, leaf: u32, reason: CloseReason, now: Nanos) {
+    fn stop_waiting(&mut self, id: u64, leaf: u32, reason: CloseReason, now: Nanos) {
         let (shard, bit) = self.plan.place(leaf);
         let Some(search) = self.searches.get_mut(&id) else { return };
         let part = &mut search.shards[shard as usize];
@@ -222,12 +220,12 @@ impl Root {
         if part.first == leaf {
             let latency = now.saturating_sub(search.began);
             match reason {
-                CloseReason::Answered => self.hedge_delay.learn(latency),
+                CloseReason::Answered => self.hedge_delay.record(latency),
                 // The true latency is even higher, so the sample still counts as above the estimate.
                 CloseReason::Canceled
                     if self.hedge_delay.get().is_some_and(|hedge_delay| latency > hedge_delay) =>
                 {
-                    self.hedge_delay.learn(latency)
+                    self.hedge_delay.record(latency)
                 }
                 CloseReason::Canceled | CloseReason::Lost => {}
             }
@@ -236,11 +234,11 @@ impl Root {
 
     /// Cancels the outstanding queries for a shard.
     fn cancel_shard(&mut self, id: u64, shard: u32, ctx: &mut Ctx<'_, Member>) {
-        let open = self.part(id, shard).map_or(0, |part| part.outstanding);
+        let open = self.shard_progress(id, shard).map_or(0, |part| part.outstanding);
         for leaf in self.plan.replicas(shard) {
             if open & self.plan.place(leaf).1 > 0 {
                 ctx.send(Plan::node(leaf), Envelope::Server(Scatter::Cancel(id)));
-                self.close(id, leaf, CloseReason::Canceled, ctx.elapsed());
+                self.stop_waiting(id, leaf, CloseReason::Canceled, ctx.elapsed());
             }
         }
     }
@@ -249,7 +247,8 @@ impl Root {
     fn send_hedged_queries(&mut self, id: u64, ctx: &mut Ctx<'_, Member>) {
         let Some(search) = self.searches.get(&id) else { return };
         for shard in search.missing().collect::<Vec<u32>>() {
-            let Some(part) = self.part(id, shard).copied().filter(|part| part.outstanding > 0) else {
+            let Some(part) = self.shard_progress(id, shard).copied().filter(|part| part.outstanding > 0)
+            else {
                 continue;
             };
             let (plan, leaves) = (&self.plan, self.plan.replicas(shard));
@@ -265,11 +264,11 @@ impl Root {
         let (now, id) = (ctx.elapsed(), found.search);
         let (shard, _) = self.plan.place(leaf);
         let latency = now.saturating_sub(found.sent);
-        if let Some(on_probation) = self.selector.learn(leaf, latency, &found, self.plan.replicas(shard)) {
+        if let Some(on_probation) = self.selector.record(leaf, latency, &found, self.plan.replicas(shard)) {
             let text_id = if on_probation { "search-on-probation" } else { "search-off-probation" };
             ctx.notable(|| Text::new(text_id).with("leaf", Plan::node(leaf)));
         }
-        self.close(id, leaf, CloseReason::Answered, now);
+        self.stop_waiting(id, leaf, CloseReason::Answered, now);
         let (top, counts_answers) =
             (self.plan.config.top, self.plan.config.broken == PlantedBug::CountsAnswers);
         let Some(search) = self.searches.get_mut(&id) else { return };
@@ -278,7 +277,10 @@ impl Root {
         if part.answered && !counts_answers {
             return;
         }
-        search.lost -= u32::from(std::mem::take(&mut part.lost));
+        if part.lost {
+            part.lost = false;
+            search.lost -= 1;
+        }
         part.answered = true;
         part.response.0.get_or_insert((leaf, now.saturating_sub(search.began)));
         search.answered += 1;
@@ -290,10 +292,10 @@ impl Root {
 
     /// Fails over to another replica, if there is one, because this leaf will not respond.
     fn fail_over(&mut self, id: u64, leaf: u32, ctx: &mut Ctx<'_, Member>) {
-        self.close(id, leaf, CloseReason::Lost, ctx.elapsed());
+        self.stop_waiting(id, leaf, CloseReason::Lost, ctx.elapsed());
         let (shard, _) = self.plan.place(leaf);
         let needs_failover = |part: &ShardProgress| !part.answered && !part.lost && part.outstanding == 0;
-        let Some(part) = self.part(id, shard).copied().filter(needs_failover) else { return };
+        let Some(part) = self.shard_progress(id, shard).copied().filter(needs_failover) else { return };
         let plan = &self.plan;
         let is_untried = |leaf: u32| part.queried & plan.place(leaf).1 == 0;
         if let Some(next) = self.selector.pick_among(shard, self.plan.replicas(shard), is_untried) {

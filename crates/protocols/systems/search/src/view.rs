@@ -30,7 +30,6 @@ measures! {
         questions: total().in_chart("leaf-questions"),
         /// Hedged and tied copies among those queries.
         copies: total().in_chart("leaf-questions"),
-        /// Partial results.
         partial: total(),
         /// The hedge delay in milliseconds.
         slow_after: gauge(),

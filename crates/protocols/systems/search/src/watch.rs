@@ -25,9 +25,10 @@ impl Watch {
     fn check(&mut self, root: &Root, result: &SearchResult) {
         let expected = self.best.get_or_insert_with(result.query, || root.plan.best(result.query, |_| true));
         let text = |id| Text::new(id).with("query", names::format_key(result.query));
-        let is_correct = match result.missing.is_empty() {
-            true => result.hits == *expected,
-            false => result.hits == root.plan.best(result.query, |shard| !result.missing.contains(&shard)),
+        let is_correct = if result.missing.is_empty() {
+            result.hits == *expected
+        } else {
+            result.hits == root.plan.best(result.query, |shard| !result.missing.contains(&shard))
         };
         if !is_correct {
             self.unreported.insert(0, Violation::new("best_hits", &[0], text("search-breach-odd")));
