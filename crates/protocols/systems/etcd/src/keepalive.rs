@@ -11,7 +11,6 @@ use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 pub(crate) const MIN_TIME: Nanos = 10 * SECOND;
 
 parameters! {
-    /// The keepalive settings.
     pub(crate) struct Keepalive {
         /// The silence after which a client sends a ping (ns), or 0 for never.
         keepalive: Nanos = duration(0, 0, 3600 * SECOND).in_group("clients"),

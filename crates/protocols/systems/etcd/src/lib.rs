@@ -48,7 +48,6 @@ use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, REPLICATION,
 
 use keepalive::Keepalive;
 
-/// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&ETCD, &failover::FAILOVER];
 
 /// Watchers and lock contenders are applications, so no promise depends on them.

@@ -100,7 +100,10 @@ impl Cluster<'_> {
     /// Describes a client that waits for a member that cannot serve it.
     fn stuck_client(&self) -> Option<Reason> {
         self.context.clients::<Member>().into_iter().find_map(|(node, client)| {
-            let (_, member) = client.oldest_open().filter(|_| self.reaches_a_member(node))?;
+            let (_, member) = client.oldest_open()?;
+            if !self.reaches_a_member(node) {
+                return None;
+            }
             let id = if self.context.are_connected(node, member) {
                 self.is_left_behind(member).then_some("why-etcd-member-behind")
             } else {
@@ -129,11 +132,8 @@ impl Cluster<'_> {
                 && (member == node || self.context.can_reach(member, node));
             // A client whose connection is refused moves to the next member at once.
             let is_moving = self.context.refuses_connections(member) && self.reaches_a_member(owner);
-            (!has_path && !is_moving || session.lease != *lease).then_some((
-                *until,
-                owner,
-                *leader.store.leases.get(lease)?,
-            ))
+            let is_renewed = session.lease == *lease && (has_path || is_moving);
+            if is_renewed { None } else { Some((*until, owner, *leader.store.leases.get(lease)?)) }
         });
         let (until, owner, ttl) = unrenewed.min()?;
         // A new leader grants more than the TTL.
@@ -168,7 +168,10 @@ impl Cluster<'_> {
 
     /// Describes a watcher or a contender whose absence delays nobody.
     fn unneeded(&self, node: u32, session: &Session) -> Option<Reason> {
-        let (_, leader) = self.working_leader().filter(|_| !self.reaches_a_member(node))?;
+        let (_, leader) = self.working_leader()?;
+        if self.reaches_a_member(node) {
+            return None;
+        }
         if session.step == Step::Watching {
             return Some(Reason::tolerated(Text::new("why-etcd-watcher-away")).by([node]));
         }

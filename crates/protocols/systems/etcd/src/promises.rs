@@ -26,6 +26,9 @@ pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
 /// Settings with which etcd refuses to start (`Config.Validate` in `server/embed/config.go`).
 pub(super) fn warnings(setup: &Setup) -> Vec<Text> {
     let Config { heartbeat, election, .. } = Config::of(&setup.settings);
+    if election >= 5 * heartbeat {
+        return Vec::new();
+    }
     let text = Text::new("etcd-warning-heartbeat").with("election", Arg::Time(election));
-    Vec::from_iter((election < 5 * heartbeat).then(|| text.with("heartbeat", Arg::Time(heartbeat))))
+    vec![text.with("heartbeat", Arg::Time(heartbeat))]
 }

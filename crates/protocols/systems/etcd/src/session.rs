@@ -24,7 +24,7 @@ use netsplit_sim::view::Text;
 
 use netsplit_parts::client::lock::{Lock, LockState};
 use netsplit_parts::etcd::{
-    Done, Etcd, EtcdCtx, Event, Kind, LOCK, SessionTimer as Timer, Talk, Timer as Any, say,
+    Done, Etcd, EtcdCtx, Event, Kind, LOCK, SessionTimer as Timer, Talk, Timer as NodeTimer, say,
 };
 
 /// The interval between progress requests.
@@ -39,7 +39,6 @@ const KEEP_ALIVE_CHECK: Nanos = 500 * MILLISECOND;
 /// Settings shared by all watch and lock clients.
 #[derive(Clone, Debug)]
 pub struct Config {
-    /// The members.
     pub servers: Vec<NodeId>,
     /// The lease TTL to request (ns).
     pub ttl: Nanos,
@@ -60,7 +59,6 @@ pub enum Step {
     Acquiring,
     /// Waiting for the preceding key to be deleted.
     Waiting,
-    /// Holding the lock.
     Holding,
     /// Deleting its key.
     Releasing,
@@ -73,13 +71,11 @@ pub enum Step {
 pub struct WatchBatch {
     /// The batch's number, which is unique across incarnations.
     pub number: u64,
-    /// Whether this is the first batch of a new watch.
     pub first: bool,
     /// The exclusive start revision.
     pub after: u64,
     /// The inclusive end revision.
     pub until: u64,
-    /// The events in that range.
     pub events: Arc<[Event]>,
 }
 
@@ -125,7 +121,6 @@ pub struct Session {
     is_new_watch: bool,
     last_request_number: u64,
     pending_request: Option<PendingRequest>,
-    /// The client's state in the lock protocol.
     pub step: Step,
     /// The client's lease, or 0 for none.
     pub lease: u64,
@@ -147,10 +142,9 @@ pub struct Session {
     pub compacted: u64,
     /// How many times the client acquired the lock.
     pub held: u64,
-    /// The number of leases lost.
     pub lost: u64,
     /// The batch received during the current event, if any.
-    pub told: Option<WatchBatch>,
+    pub latest_batch: Option<WatchBatch>,
     pub(super) last_gap: DisplayOnly<Option<WatchGap>>,
     pub(super) last_tenure: DisplayOnly<Option<Tenure>>,
 }
@@ -181,7 +175,7 @@ impl Session {
             compacted: 0,
             held: 0,
             lost: 0,
-            told: None,
+            latest_batch: None,
             last_gap: DisplayOnly::default(),
             last_tenure: DisplayOnly::default(),
         }
@@ -201,7 +195,9 @@ impl Session {
             Step::Releasing => LockState::Returns,
         };
         self.lock.transition(state, ctx);
-        if let Some(tenure) = self.last_tenure.0.as_mut().filter(|_| !self.holds) {
+        if !self.holds
+            && let Some(tenure) = &mut self.last_tenure.0
+        {
             tenure.end.get_or_insert((ctx.elapsed(), self.deadline));
         }
     }
@@ -216,7 +212,7 @@ impl Session {
         self.watch_id = (ctx.incarnation() & 63) << 24;
         self.last_batch_number = u64::from(ctx.incarnation()) << 32;
         self.connect(ctx);
-        ctx.set_timer(PROGRESS_INTERVAL, Any::Session(Timer::Ping));
+        ctx.set_timer(PROGRESS_INTERVAL, NodeTimer::Session(Timer::Ping));
     }
 
     /// Resumes the watch and repeats any unanswered request.
@@ -246,7 +242,7 @@ impl Session {
         self.watch_id += 1;
         self.pending_request = None;
         self.last_heard = ctx.elapsed();
-        ctx.set_timer(RECONNECT_DELAY, Any::Session(Timer::Connect(self.watch_id)));
+        ctx.set_timer(RECONNECT_DELAY, NodeTimer::Session(Timer::Connect(self.watch_id)));
     }
 
     fn send_request(&mut self, kind: Kind, ctx: &mut EtcdCtx<'_>) {
@@ -268,14 +264,14 @@ impl Session {
         self.holds = step == Step::Holding;
         self.hold_timer_id += 1;
         if self.config.hold > 0 {
-            ctx.set_timer(self.config.hold, Any::Session(Timer::Hold(self.hold_timer_id)));
+            ctx.set_timer(self.config.hold, NodeTimer::Session(Timer::Hold(self.hold_timer_id)));
         }
     }
 
     fn renew_lease(&mut self, ttl: Nanos, ctx: &mut EtcdCtx<'_>) {
         self.ttl = ttl;
         (self.deadline, self.next_keep_alive) = (ctx.elapsed() + ttl, ctx.elapsed() + ttl / 3);
-        ctx.set_timer(ttl, Any::Session(Timer::Deadline(self.lease)));
+        ctx.set_timer(ttl, NodeTimer::Session(Timer::Deadline(self.lease)));
     }
 
     /// Sends a keep-alive if one is due.
@@ -298,7 +294,7 @@ impl Session {
     }
 
     pub(super) fn timer(&mut self, timer: Timer, ctx: &mut EtcdCtx<'_>) {
-        self.told = None;
+        self.latest_batch = None;
         let now = ctx.elapsed();
         match timer {
             Timer::Ping => {
@@ -310,12 +306,12 @@ impl Session {
                 } else {
                     self.send(Talk::Progress(self.watch_id), ctx);
                 }
-                ctx.set_timer(PROGRESS_INTERVAL, Any::Session(Timer::Ping));
+                ctx.set_timer(PROGRESS_INTERVAL, NodeTimer::Session(Timer::Ping));
             }
             Timer::Connect(watch_id) if watch_id == self.watch_id => self.connect(ctx),
             Timer::KeepAlive(lease) if lease == self.lease => {
                 self.keep_alive(ctx);
-                ctx.set_timer(KEEP_ALIVE_CHECK, Any::Session(Timer::KeepAlive(lease)));
+                ctx.set_timer(KEEP_ALIVE_CHECK, NodeTimer::Session(Timer::KeepAlive(lease)));
             }
             Timer::Deadline(lease) if lease == self.lease && now >= self.deadline => self.give_up_lease(ctx),
             Timer::Hold(timer_id) if timer_id == self.hold_timer_id => match self.step {
@@ -332,7 +328,7 @@ impl Session {
     }
 
     pub(super) fn receive(&mut self, from: NodeId, message: Talk, ctx: &mut EtcdCtx<'_>) {
-        self.told = None;
+        self.latest_batch = None;
         if from != self.server() {
             return;
         }
@@ -375,7 +371,8 @@ impl Session {
     }
 
     fn handle_events(&mut self, after: u64, until: u64, events: Arc<[Event]>, ctx: &mut EtcdCtx<'_>) {
-        let first = std::mem::take(&mut self.is_new_watch);
+        let first = self.is_new_watch;
+        self.is_new_watch = false;
         if !first && after != self.revision {
             // A batch was lost, so resume from the last revision seen.
             self.connect(ctx);
@@ -384,10 +381,10 @@ impl Session {
         self.revision = until;
         self.events += events.len() as u64;
         self.last_batch_number += 1;
-        self.told = Some(WatchBatch { number: self.last_batch_number, first, after, until, events });
-        if self.step == Step::Waiting
-            && self.told.as_ref().is_some_and(|batch| batch.events.iter().any(|event| !event.put))
-        {
+        // A waiting contender watches only the preceding key, so any deletion is that key's.
+        let is_predecessor_gone = self.step == Step::Waiting && events.iter().any(|event| !event.put);
+        self.latest_batch = Some(WatchBatch { number: self.last_batch_number, first, after, until, events });
+        if is_predecessor_gone {
             self.acquire(ctx);
         }
     }
@@ -424,7 +421,7 @@ impl Session {
     }
 
     pub(super) fn connection_lost(&mut self, peer: NodeId, ctx: &mut EtcdCtx<'_>) {
-        self.told = None;
+        self.latest_batch = None;
         if peer == self.server() {
             self.switch_server(ctx);
         }

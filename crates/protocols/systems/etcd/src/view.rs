@@ -25,7 +25,6 @@ measures! {
         term: gauge(),
         /// The number of entries that at least one member knows to be committed.
         committed: gauge(),
-        /// The number of snapshots installed.
         snapshots: gauge(),
         /// The revision of the member that has applied the most entries.
         revision: gauge(),
@@ -216,10 +215,10 @@ pub(super) fn data(members: &[(usize, &Member)], up: &[bool]) -> StoredData {
     let servers = || members.iter().filter_map(|(at, member)| Some((*at, member.server()?)));
     let live: Vec<&Server> = servers().filter(|(at, _)| up[*at]).map(|(_, server)| server).collect();
     let last_entry = |server: &&&Server| (server.replica.log.last_term(), server.replica.log.last_index());
-    let newest = live.iter().max_by_key(last_entry).filter(|_| live.len() * 2 > servers().count());
-    let Some(server) = newest.filter(|server| server.store.compacted == 0) else {
+    let Some(server) = live.iter().max_by_key(last_entry) else { return StoredData::default() };
+    if live.len() * 2 <= servers().count() || server.store.compacted > 0 {
         return StoredData::default();
-    };
+    }
     let mut store = server.store.clone();
     for (index, entry) in server.replica.log.iter().filter(|(index, _)| *index > server.applied) {
         if let Payload::Command(command) = entry.payload {

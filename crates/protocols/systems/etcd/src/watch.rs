@@ -82,7 +82,10 @@ impl Watch {
         wrong_change.or(wrong_read_or_lease).or_else(|| {
             let store = &server.store;
             let is_orphan = |entry: &&KeyValue| entry.lease > 0 && !store.leases.contains_key(&entry.lease);
-            let entry = store.keys.values().find(is_orphan).filter(|_| !server.fresh.is_empty())?;
+            if server.fresh.is_empty() {
+                return None;
+            }
+            let entry = store.keys.values().find(is_orphan)?;
             violation_at(node_id, "lease_keys", "etcd-breach-orphan", entry.lease)
         })
     }
@@ -135,7 +138,7 @@ impl Watch {
     }
 
     fn check_watch(&mut self, node_id: NodeId, session: &Session) -> Option<Violation> {
-        let batch = session.told.as_ref()?;
+        let batch = session.latest_batch.as_ref()?;
         let (number, before) =
             self.last_batches.insert(node_id.0, (batch.number, batch.until)).unwrap_or_default();
         if number == batch.number {

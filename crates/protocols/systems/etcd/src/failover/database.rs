@@ -149,7 +149,8 @@ impl Database {
         if report > self.seen_report {
             (self.seen_report, self.report_seen_at, self.has_claimed) = (report, ctx.elapsed(), false);
         } else if self.is_standby() && silence >= self.config.failover_timeout {
-            if !std::mem::replace(&mut self.has_claimed, true) {
+            if !self.has_claimed {
+                self.has_claimed = true;
                 ctx.notable(|| Text::new("etcd-failover-claims").with("primary", self.primary()));
             }
             let claim = (self.failovers() + 1) * u64::from(self.config.databases) + u64::from(self.index);

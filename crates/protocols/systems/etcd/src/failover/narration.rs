@@ -34,7 +34,9 @@ pub(crate) fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>)
     let mut add = |reason: Reason, applies: &dyn Fn(u32, &Database) -> bool| {
         let affected =
             Vec::from_iter(databases.iter().filter(|(node, it)| applies(*node, it)).map(|it| it.0));
-        reasons.extend((!affected.is_empty()).then(|| reason.by(affected)));
+        if !affected.is_empty() {
+            reasons.push(reason.by(affected));
+        }
     };
     let no_rebuild = WhatIf::new("why-etcd-failover-if-rebuild").set("rebuild", Value::Duration(0));
     let rebuilding = Reason::degrading(Text::new("why-etcd-failover-rebuilding")).setting("rebuild");
@@ -48,7 +50,9 @@ pub(crate) fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>)
 
     let standbys = databases.iter().filter(|(node, it)| it.is_standby() && context.is_running(*node));
     let silences = standbys.map(|(node, it)| (*node, it, context.since(*node, it.report_seen_at)));
-    if let Some((node, it, silence)) = silences.filter(|it| it.2 >= NOTABLE_SILENCE).max_by_key(|it| it.2) {
+    if let Some((node, it, silence)) = silences.max_by_key(|(.., silence)| *silence)
+        && silence >= NOTABLE_SILENCE
+    {
         let wait = Reason::degrading(Text::new("why-etcd-failover-silence")).awaiting([it.primary().0]);
         reasons.push(about_timeout(wait.timer(node, silence, it.config.failover_timeout)));
     }

@@ -42,7 +42,6 @@ pub(super) fn legend() -> Vec<Chip> {
     ]
 }
 
-/// Returns a contender's hue.
 pub(super) fn hue(node: u32, nodes: &Nodes<'_>) -> u32 {
     FIRST_HUE + nodes.contenders.first().map_or(0, |(first, _)| node.saturating_sub(*first))
 }
