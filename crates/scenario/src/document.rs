@@ -218,9 +218,13 @@ impl Scenario {
         self.view.readable_names = other.view.readable_names;
     }
 
-    /// Replaces the system, and removes the objectives, monitoring and names that went with the old one.
+    /// Replaces the system. If the algorithm changes, the objectives, monitoring and names of the old one are removed.
     pub fn replace_system(&mut self, system: System) {
-        self.copy_system_from(&Self { system, ..Self::default() });
+        if system.algorithm == self.system.algorithm {
+            self.system = system;
+        } else {
+            self.copy_system_from(&Self { system, ..Self::default() });
+        }
     }
 
     /// Serializes the scenario as single-line JSON, omitting defaults.

@@ -78,3 +78,11 @@ fn a_violated_invariant_is_counted() {
         assert!(!result.against.is_empty(), "{id}");
     }
 }
+
+#[test]
+fn a_setting_with_a_value_for_each_node_keeps_the_monitoring() {
+    let scenario = read(r#"{"system": "bitcoin", "monitoring": {}}"#, catalog()).expect("valid");
+    let settings = serde_json::Map::from_iter([("hash_rate".to_owned(), serde_json::json!([70, 30]))]);
+    let changed = sweep::with_settings(&scenario, settings).expect("valid");
+    assert_eq!((changed.system.nodes, changed.monitoring.is_some()), (Some(2), true));
+}

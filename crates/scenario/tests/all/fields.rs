@@ -71,3 +71,13 @@ fn sections_keep_their_spelling() {
     let story = read(r#""ending":{"headline":"A","cause":"B","fix":""}"#);
     assert!(story.to_json().ends_with(r#""ending":{"cause":"B","fix":"","headline":"A"}}"#));
 }
+
+#[test]
+fn replacing_the_system_keeps_the_monitoring_unless_the_algorithm_changes() {
+    let mut scenario = Scenario::new("leader_election", "raft");
+    scenario.monitoring = from_value(&json!({})).unwrap();
+    scenario.replace_system(System { nodes: Some(3), ..scenario.system.clone() });
+    assert!(scenario.monitoring.is_some());
+    scenario.replace_system(Scenario::new("leader_election", "bully").system);
+    assert!(scenario.monitoring.is_none());
+}

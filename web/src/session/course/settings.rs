@@ -78,3 +78,30 @@ fn without_defaults(scenario: &Scenario) -> Scenario {
     catalog().leave_out_defaults(&mut scenario);
     scenario
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn both_stored_forms_restore_the_objectives_and_the_monitoring() {
+        let base = Scenario::new("leader_election", "raft");
+        let (objectives, monitoring) = (json!([{"p99": "200ms"}]), json!({"scrape_interval": "5s"}));
+        let released = json!({
+            "pattern": "leader_election",
+            "algorithm": "raft",
+            "overrides": {
+                "$monitoring": monitoring,
+                "$objectives": {"objectives": objectives},
+                "$readable_names": {"readable_names": true},
+                "n1": {"pre_vote": true},
+            },
+        });
+        let restored = read_system(&released, &base).unwrap();
+        assert_eq!(to_value(&restored.objectives), objectives);
+        assert_eq!(to_value(&restored.monitoring), monitoring);
+        assert_eq!(to_value(&restored.system)["overrides"], json!({"n1": {"pre_vote": true}}));
+        assert_eq!(read_system(&write_system(&restored), &base), Some(restored));
+        assert_eq!(read_system(&write_system(&base), &base), Some(base));
+    }
+}

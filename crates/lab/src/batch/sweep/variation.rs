@@ -26,7 +26,6 @@ pub fn with_settings(scenario: &Scenario, settings: Map<String, Value>) -> Resul
     if let Some(nodes) = validated.system.nodes {
         scenario.system.nodes = Some(nodes);
         scenario.system.overrides = validated.system.overrides;
-        (scenario.monitoring, scenario.view.readable_names) = (None, false);
     }
     Ok(scenario)
 }
