@@ -36,7 +36,6 @@ pub struct Bank {
 }
 
 impl Bank {
-    /// Creates a checker that has seen no reads.
     pub fn new(rules: Rules) -> Self {
         Self { rules, accounts: None, total: rules.total }
     }
@@ -69,9 +68,10 @@ impl Bank {
         if *self.total.get_or_insert(sum) != sum {
             return Some(Violation::Total(sum));
         }
-        let allows_negative = self.rules.negative;
-        let negative =
-            accounts_where(&|(_, balance)| !allows_negative && balance.is_some_and(|balance| balance < 0));
+        if self.rules.negative {
+            return None;
+        }
+        let negative = accounts_where(&|(_, balance)| balance.is_some_and(|balance| balance < 0));
         (!negative.is_empty()).then_some(Violation::Negative(negative))
     }
 }

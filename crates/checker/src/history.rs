@@ -11,9 +11,7 @@ use std::sync::Arc;
 pub struct ObjectCall {
     /// The function that is called, in the caller's own numbering.
     pub function: u8,
-    /// The key of the object.
     pub key: u64,
-    /// The argument.
     pub value: u64,
     /// The key of a second object that the call touches.
     pub other: u64,
@@ -24,21 +22,16 @@ pub struct ObjectCall {
 /// The request that a process makes when it invokes an operation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Call {
-    /// Reads a register.
     Read {
-        /// The key to read.
         key: u64,
     },
-    /// Writes a register.
     Write {
-        /// The key to write.
         key: u64,
         /// The new value. [`Call::NOTHING`] deletes the key.
         value: u64,
     },
     /// Compare-and-set (CAS): writes `new` if the register holds `old`.
     Cas {
-        /// The key to update.
         key: u64,
         /// The expected value. `None` expects the key to be absent.
         old: Option<u64>,
@@ -71,18 +64,15 @@ pub enum Cause {
     Timeout,
     /// The connection was refused or reset.
     Refused,
-    /// The server responded with an error.
     Error,
     /// The server had no quorum, no leader or no authority to serve the request.
     Unavailable,
     /// A queue was full.
     Overload,
-    /// The client itself crashed.
     ClientCrash,
 }
 
 impl Cause {
-    /// Every cause, in declaration order.
     pub const ALL: [Self; 6] =
         [Self::Timeout, Self::Refused, Self::Error, Self::Unavailable, Self::Overload, Self::ClientCrash];
 
@@ -114,9 +104,7 @@ pub enum Outcome {
 /// The start or the end of an operation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Event {
-    /// A process invokes an operation.
     Invoke(Call),
-    /// An operation completes.
     Complete {
         /// Index of the invocation in [`History::records`].
         invoke: usize,
@@ -134,7 +122,6 @@ pub struct Record {
     pub time: u64,
     /// The number of the simulation event that produced the record. See [`History::prefix`].
     pub event: u64,
-    /// The invocation or completion.
     pub what: Event,
 }
 
@@ -157,7 +144,6 @@ pub struct History {
 }
 
 impl History {
-    /// Creates an empty history.
     pub fn new() -> Self {
         Self::default()
     }

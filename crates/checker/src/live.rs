@@ -22,7 +22,6 @@ const RECORDS_PER_SETUP_STEP: u64 = 4;
 /// An operation whose completion makes the history non-linearizable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Violation {
-    /// The key that the operation accessed.
     pub key: u64,
     /// The index of its completion record.
     pub record: usize,
@@ -41,7 +40,6 @@ pub struct PrefixSummary {
     pub unknown: usize,
     /// The earliest violation.
     pub first: Option<Violation>,
-    /// The number of violations.
     pub violations: usize,
     /// The number of keys whose search exhausted its budget.
     pub undecided: usize,
@@ -89,7 +87,6 @@ pub struct LiveChecker {
 }
 
 impl LiveChecker {
-    /// Creates a checker that has seen no records.
     pub fn new() -> Self {
         Self::default()
     }
@@ -201,7 +198,8 @@ impl LiveChecker {
                     Outcome::Fail(_) => {}
                 }
                 if self.keys[key_index].needs_search {
-                    if !core::mem::replace(&mut self.keys[key_index].dirty, true) {
+                    if !self.keys[key_index].dirty {
+                        self.keys[key_index].dirty = true;
                         self.dirty_keys.push(key_index as u32);
                     }
                     return;

@@ -7,12 +7,13 @@ use crate::versions::Order;
 /// The effect of an operation, according to its response. `None` is the initial value of every key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Effect {
-    /// Read this value.
     Read(Option<u64>),
-    /// Wrote this value.
     Write(u64),
     /// A successful or pending compare-and-set.
-    Cas { old: Option<u64>, new: u64 },
+    Cas {
+        old: Option<u64>,
+        new: u64,
+    },
     /// A compare-and-set whose comparison failed: the key held anything but this value.
     Differs(Option<u64>),
 }
@@ -81,8 +82,9 @@ impl Operations {
         for (index, record) in records.iter().enumerate() {
             match &record.what {
                 Event::Invoke(_) => {
-                    has_overlapping_process |=
-                        core::mem::replace(busy.get_or_insert(record.process, false), true);
+                    let is_busy = busy.get_or_insert(record.process, false);
+                    has_overlapping_process |= *is_busy;
+                    *is_busy = true;
                 }
                 Event::Complete { invoke, outcome } => {
                     if let Some(completion) = completions.get_mut(*invoke)

@@ -59,7 +59,6 @@ impl VersionSet {
         values.get_or_insert(value, count) == count
     }
 
-    /// Whether the set has this version.
     pub fn contains(&self, key: u64, value: u64) -> bool {
         self.keys.get(key).is_some_and(|values| values.get(value).is_some())
     }

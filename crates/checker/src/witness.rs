@@ -79,8 +79,7 @@ pub fn witness(ops: &Ops, model: Model, violated: usize, budget: u64) -> Option<
             let mut index = 0;
             while index < sources.len() {
                 let op = kept.list()[index];
-                let is_read_only = op.action.observes();
-                if is_read_only == read_only && is_removable(&kept, index, model) {
+                if op.action.observes() == read_only && is_removable(&kept, index, model) {
                     let mut candidate = sources.clone();
                     candidate.remove(index);
                     let smaller = select(&prefix, &candidate);

@@ -37,9 +37,7 @@ const STEPS_BEFORE_PRECHECK: u64 = 100_000;
 /// The result of a linearizability check.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Verdict {
-    /// A linearization exists.
     Linearizable,
-    /// No linearization exists.
     Violated {
         /// An operation whose completion ends a non-linearizable prefix. This is the shortest such prefix,
         /// unless finding the shortest would take a long search.

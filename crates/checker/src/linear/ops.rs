@@ -43,8 +43,7 @@ pub struct Op {
 impl Op {
     /// Returns whether the operation can affect the verdict: it succeeded, or it is not read-only.
     pub fn is_relevant(&self) -> bool {
-        let is_read_only = self.action.observes();
-        matches!(self.end, End::Done(_)) || !is_read_only
+        matches!(self.end, End::Done(_)) || !self.action.observes()
     }
 }
 
@@ -81,7 +80,6 @@ pub struct Ops {
 }
 
 impl Ops {
-    /// Creates an empty list.
     pub fn new() -> Self {
         Self::default()
     }
@@ -111,7 +109,6 @@ impl Ops {
         self.endpoints.push(Endpoint::completion(op));
     }
 
-    /// Records that `op` failed without effect.
     pub fn failed(&mut self, op: usize, position: u32) {
         self.list[op].end = End::Failed(position);
         self.endpoints.push(Endpoint::completion(op));

@@ -46,7 +46,6 @@ const SKIPPED: u32 = 1 << 31;
 /// How the search treats an operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Kind {
-    /// Does not change the state.
     ReadOnly,
     /// A successful write of an unobserved value.
     UnobservedWrite,
@@ -134,11 +133,10 @@ impl Search {
             transitions,
         };
         for (op, action) in ops.list().iter().zip(&search.transitions.actions) {
-            let is_read_only = action.observes();
             let writes_unobserved =
                 !has_failed_cas && matches!(action, Action::Write(UNOBSERVED) | Action::Cas(_, UNOBSERVED));
             search.kinds.push(match op.end {
-                _ if is_read_only => Kind::ReadOnly,
+                _ if action.observes() => Kind::ReadOnly,
                 End::Done(_) if writes_unobserved && matches!(action, Action::Write(_)) => {
                     Kind::UnobservedWrite
                 }
@@ -179,7 +177,6 @@ impl Search {
         self.prev = (0..count).map(|node| node.checked_sub(1).unwrap_or(count - 1)).collect();
     }
 
-    /// Fills in `previous_twin`.
     fn find_twins(&mut self) {
         // A linear scan is fast enough, because few distinct pending actions survive the reductions.
         let mut latest_by_action: Vec<u32> = Vec::new();

@@ -133,7 +133,6 @@ impl Zones {
         *self = pruned;
     }
 
-    /// The number of clusters.
     pub fn len(&self) -> usize {
         self.clusters.len()
     }

@@ -110,7 +110,9 @@ impl VectorClocks {
                         return Ok(Some(clocks));
                     }
                     comparisons += 1;
-                    *budget -= u64::from(comparisons % COMPARISONS_PER_BUDGET_STEP == 0);
+                    if comparisons % COMPARISONS_PER_BUDGET_STEP == 0 {
+                        *budget -= 1;
+                    }
                     let writer = writers[value as usize];
                     // This process's last write before the read must precede the write that was read.
                     let preceding = clocks.before[step_id as usize * processes + process];

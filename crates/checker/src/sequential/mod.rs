@@ -66,7 +66,10 @@ pub fn check_operations(operations: &Operations, mut budget: u64) -> Verdict {
 
 /// Returns the start of a long history if that already proves a violation, as it does for most weakly consistent systems.
 fn violating_start(ops: &[Operation], budget: u64) -> Option<Vec<Operation>> {
-    let start = (ops.len() >= LONG_HISTORY).then(|| start_of(ops, ops.len() / START_DIVISOR))?;
+    if ops.len() < LONG_HISTORY {
+        return None;
+    }
+    let start = start_of(ops, ops.len() / START_DIVISOR);
     let verdict = Problem::new(&start).solve(&mut (budget / START_DIVISOR as u64));
     (verdict == Verdict::Violated).then_some(start)
 }
@@ -98,11 +101,6 @@ fn values_read(ops: &[Operation]) -> VersionSet {
 ///
 /// Only reads, and writes whose value no remaining operation may have seen, are removed. If the budget
 /// suffices, removing any further such operation would make the rest consistent.
-pub fn witness(records: &[Record], budget: u64) -> Option<Vec<usize>> {
-    witness_of(&Operations::from_records(records), budget)
-}
-
-/// Like [`witness`], for a history that is already prepared.
 pub fn witness_of(operations: &Operations, mut budget: u64) -> Option<Vec<usize>> {
     let is_violated =
         |ops: &[Operation], budget: &mut u64| Problem::new(ops).solve(budget) == Verdict::Violated;
@@ -209,8 +207,9 @@ impl ValueIds {
                 .get_or_insert(u64::from(key), IntTable::default())
                 .get_or_insert(value, self.count),
         };
-        // Advance the counter only if the value was new.
-        self.count += u32::from(id == self.count);
+        if id == self.count {
+            self.count += 1;
+        }
     }
 
     /// Returns the ID of a value that was added earlier.
@@ -289,7 +288,9 @@ impl Problem {
             let step = problem.steps.len() as u32;
             let program_index = problem.processes[process as usize].len() as u32;
             problem.processes[process as usize].push(step);
-            problem.required[process as usize] += u32::from(op.completion.is_some());
+            if !is_pending {
+                problem.required[process as usize] += 1;
+            }
             // The search tries pending steps last.
             let completion = op.completion.unwrap_or(usize::MAX);
             problem.steps.push(Step { process, program_index, key, precondition, writes, completion });

@@ -171,7 +171,9 @@ impl<'a> Search<'a> {
         self.toggle_progress_hash(&step);
         let process = step.process as usize;
         self.progress[process] += 1;
-        self.unfinished -= usize::from(self.progress[process] == self.problem.required[process]);
+        if self.progress[process] == self.problem.required[process] {
+            self.unfinished -= 1;
+        }
         if let Some(value) = self.required_read(&step) {
             self.reader_counts[value as usize] -= 1;
         }
@@ -185,7 +187,9 @@ impl<'a> Search<'a> {
         let step = self.problem.steps[step_id as usize];
         self.toggle_progress_hash(&step);
         let process = step.process as usize;
-        self.unfinished += usize::from(self.progress[process] == self.problem.required[process]);
+        if self.progress[process] == self.problem.required[process] {
+            self.unfinished += 1;
+        }
         self.progress[process] -= 1;
         if let Some(value) = self.required_read(&step) {
             self.reader_counts[value as usize] += 1;

@@ -12,9 +12,10 @@ pub(super) fn keys_with_cycles(graph: &OrderGraph) -> BTreeSet<u64> {
     let mut has_version = vec![false; components.len()];
     let mut keys = BTreeSet::new();
     for (node, component) in graph.nodes.iter().zip(&components) {
-        if node.is_version && core::mem::replace(&mut has_version[*component as usize], true) {
+        if node.is_version && has_version[*component as usize] {
             keys.insert(node.key);
         }
+        has_version[*component as usize] |= node.is_version;
     }
     keys
 }

@@ -26,9 +26,6 @@
 //! no newer than version B" to an `order_graph`. The set is violated if `cycle` finds two versions on a
 //! common cycle. The first pass assumes all four guarantees. Only the keys that fail it are then checked
 //! against every subset, smallest first, to find the minimal violated sets.
-//!
-//! Some public names are fixed for compatibility: [`Verdict::Kept`] means satisfied, [`Verdict::Broken`]
-//! means violated, and [`Report::breaches`] lists the violations.
 
 mod cycle;
 mod frontier;
@@ -63,7 +60,6 @@ pub enum Guarantee {
 }
 
 impl Guarantee {
-    /// Every guarantee, in declaration order.
     pub const ALL: [Self; 4] =
         [Self::ReadYourWrites, Self::MonotonicReads, Self::MonotonicWrites, Self::WritesFollowReads];
 
@@ -117,7 +113,6 @@ pub enum Undecidable {
     NoSession,
     /// The version order contradicts the successful CAS operations.
     NoOrder,
-    /// The budget ran out.
     Budget,
 }
 
@@ -143,7 +138,6 @@ pub struct Report {
 }
 
 impl Report {
-    /// Returns the result for one guarantee.
     pub fn verdict(&self, guarantee: Guarantee) -> Verdict {
         self.verdicts[guarantee as usize]
     }

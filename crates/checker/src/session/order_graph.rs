@@ -119,7 +119,6 @@ impl OrderGraph {
         Adjacency { starts, entries }
     }
 
-    /// Returns the subgraph for one key.
     pub fn for_key(&self, key: u64) -> Self {
         let mut subgraph = Self::default();
         let mut new_ids = vec![0_u32; self.nodes.len()];

@@ -101,7 +101,6 @@ impl<'a> Propagation<'a> {
         Ok(Self { operations, base_graph, accessed, is_read })
     }
 
-    /// The version that an operation read.
     fn version_read(&self, op_index: usize) -> Result<u32, Undecidable> {
         self.accessed[op_index].read.ok_or(Undecidable::ValueFromNowhere)
     }

@@ -346,10 +346,18 @@ fn the_shortcuts_agree_with_the_full_checks() {
         let records = history.records();
         let operations = Operations::from_records(records);
         if operations.follow(&order) {
-            for report in [staleness::staleness(records, &order), staleness::lower_bound(records)] {
+            for report in [
+                staleness::staleness_of(&Operations::from_records(records), &order),
+                staleness::lower_bound_of(&Operations::from_records(records)),
+            ] {
                 assert_eq!(report.map(|report| report.stale), Some(Vec::new()), "{records:#?} {order:?}");
             }
-            let lost = staleness::lost_updates(records, &order, UpdateScope::Comparisons, &[]);
+            let lost = staleness::lost_updates_of(
+                &Operations::from_records(records),
+                &order,
+                UpdateScope::Comparisons,
+                &[],
+            );
             assert_eq!(lost, Some(Vec::new()), "{records:#?} {order:?}");
         }
         let mut checker = LiveChecker::new();

@@ -7,10 +7,8 @@ use std::sync::Arc;
 
 use super::{DirectVerdict, PrefixCall, Specification};
 
-/// The specification of a set of accounts.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Accounts {
-    /// The initial balance of every account.
     pub each: i64,
 }
 
@@ -19,11 +17,8 @@ pub struct Accounts {
 pub enum Action {
     /// Moves money if the source account has enough.
     Transfer {
-        /// The source account.
         from: u64,
-        /// The destination account.
         to: u64,
-        /// The amount to move.
         amount: i64,
         /// Whether the funds were sufficient, or `None` if the transfer is pending.
         done: Option<bool>,
@@ -34,9 +29,8 @@ pub enum Action {
 
 impl Accounts {
     fn balance(self, state: &[(u64, i64)], account: u64) -> i64 {
-        let initial_balance = self.each;
         let found = state.binary_search_by_key(&account, |(account, _)| *account);
-        found.map_or(initial_balance, |index| state[index].1)
+        found.map_or(self.each, |index| state[index].1)
     }
 
     /// Adds `amount`, which may be negative, to an account.
@@ -77,14 +71,13 @@ impl Specification for Accounts {
                 next.push(after);
             }
             Action::Read(balances) => {
-                let matches =
-                    balances.iter().all(|(account, balance)| self.balance(state, *account) == *balance);
-                next.extend(matches.then(|| state.clone()));
+                if balances.iter().all(|(account, balance)| self.balance(state, *account) == *balance) {
+                    next.push(state.clone());
+                }
             }
         }
     }
 
-    /// Returns the form that `action` has while its outcome is unknown, if it can still matter.
     fn unanswered(&self, action: &Action) -> Option<Action> {
         match action {
             Action::Transfer { from, to, amount, .. } => {
@@ -94,7 +87,6 @@ impl Specification for Accounts {
         }
     }
 
-    /// Returns whether the action is read-only.
     fn observes(&self, action: &Action) -> bool {
         matches!(action, Action::Read(_) | Action::Transfer { done: Some(false), .. })
     }

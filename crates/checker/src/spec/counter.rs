@@ -18,7 +18,6 @@ const MAX_START_CANDIDATES: usize = 64;
 /// The maximum number of adds in a conflict.
 const MAX_CONFLICT_CALLS: usize = 100;
 
-/// The specification of a counter.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Counter;
 
@@ -42,16 +41,15 @@ impl Specification for Counter {
     fn apply(&self, state: &i128, action: &Action, next: &mut Vec<i128>) {
         match action {
             Action::Add(amount) => next.push(state + i128::from(*amount)),
-            Action::Read(value) => next.extend((*state == i128::from(*value)).then_some(*state)),
+            Action::Read(value) if *state == i128::from(*value) => next.push(*state),
+            Action::Read(_) => {}
         }
     }
 
-    /// Returns the form that `action` has while its outcome is unknown, if it can still matter.
     fn unanswered(&self, action: &Action) -> Option<Action> {
         matches!(action, Action::Add(_)).then_some(*action)
     }
 
-    /// Returns whether the action is read-only.
     fn observes(&self, action: &Action) -> bool {
         matches!(action, Action::Read(_) | Action::Add(0))
     }
@@ -64,13 +62,13 @@ impl Specification for Counter {
         let step = amounts.next().unwrap_or(1);
         let bad_read = if amounts.all(|amount| amount == step) {
             match check_uniform(calls, step) {
-                None => return DirectVerdict::Fine,
+                None => return DirectVerdict::Linearizable,
                 bad_read => bad_read,
             }
         } else {
             first_out_of_bounds(calls)
         };
-        bad_read.map_or(DirectVerdict::Unclear, |read| DirectVerdict::Wrong(explain(calls, read)))
+        bad_read.map_or(DirectVerdict::Unclear, |read| DirectVerdict::Violated(explain(calls, read)))
     }
 
     /// Replaces the conflict's starting read with an initial add of the value that it returned.

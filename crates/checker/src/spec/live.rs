@@ -19,7 +19,6 @@ const SEARCH_BUDGET: u64 = 2_000_000;
 /// An operation whose completion makes its object's history non-linearizable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Violation {
-    /// The key of the object.
     pub key: u64,
     /// The index of the operation among the object's operations.
     pub call: usize,
@@ -59,7 +58,6 @@ pub struct LiveChecker<S: Specification> {
 }
 
 impl<S: Specification> LiveChecker<S> {
-    /// Creates a checker that has seen no operations.
     pub fn new(spec: S) -> Self {
         Self {
             spec,
@@ -94,7 +92,8 @@ impl<S: Specification> LiveChecker<S> {
         let object = &mut self.objects[id.object as usize];
         let call = &mut object.calls[id.call as usize];
         (call.end, call.action) = (end, action);
-        if end != End::Unknown && !core::mem::replace(&mut object.dirty, true) {
+        if end != End::Unknown && !object.dirty {
+            object.dirty = true;
             self.dirty_objects.push(id.object);
         }
     }
@@ -155,7 +154,6 @@ impl<S: Specification> LiveChecker<S> {
         calls
     }
 
-    /// The specification that the objects follow.
     pub fn spec(&self) -> &S {
         &self.spec
     }

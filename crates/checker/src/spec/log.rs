@@ -9,14 +9,12 @@ use std::sync::Arc;
 use super::grow_only::{Adds, GrowthOrder, Stage, isolate};
 use super::{Conflict, DirectVerdict, OPEN, PrefixCall, Specification};
 
-/// The specification of a log.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Log;
 
 /// An operation on a log. Entries are IDs that the caller assigns.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Action {
-    /// Appends this entry.
     Append(u32),
     /// A poll that returned these entries.
     Poll(Arc<[u32]>),
@@ -37,16 +35,15 @@ impl Specification for Log {
                 appended.push(*entry);
                 next.push(appended);
             }
-            Action::Poll(contents) => next.extend((state[..] == **contents).then(|| state.clone())),
+            Action::Poll(contents) if state[..] == **contents => next.push(state.clone()),
+            Action::Poll(_) => {}
         }
     }
 
-    /// Returns the form that `action` has while its outcome is unknown, if it can still matter.
     fn unanswered(&self, action: &Action) -> Option<Action> {
         matches!(action, Action::Append(_)).then(|| action.clone())
     }
 
-    /// Returns whether the action is read-only.
     fn observes(&self, action: &Action) -> bool {
         matches!(action, Action::Poll(_))
     }
@@ -68,7 +65,7 @@ impl Specification for Log {
     fn direct(&self, calls: &[PrefixCall<Action>]) -> DirectVerdict {
         let mut repeated = false;
         match check_grow_only(calls, &mut repeated) {
-            Ok(()) => DirectVerdict::Fine,
+            Ok(()) => DirectVerdict::Linearizable,
             Err(_) if repeated => DirectVerdict::Unclear,
             Err(verdict) => verdict,
         }

@@ -7,9 +7,6 @@
 //!
 //! A check first asks the specification for a [`DirectVerdict`], which many objects can give in polynomial
 //! time. If there is none, it runs the generic `search`. [`brute`] is the slow reference implementation.
-//!
-//! Compatibility fixes the method names of [`Specification`]: `unanswered` gives an action's pending form,
-//! `observes` means "is read-only", `parts` gives the removal groups, and `alone` isolates a conflict.
 
 pub mod accounts;
 pub mod brute;
@@ -64,10 +61,8 @@ pub struct PrefixCall<A> {
 pub trait Specification {
     /// An operation, including its result if that is known.
     type Action: Clone + Ord;
-    /// The state of the object.
     type State: Clone + Ord;
 
-    /// Returns the initial state.
     fn initial(&self) -> Self::State;
 
     /// Pushes every state that `action` can lead to from `state` onto `next`. Pushes nothing if the action or
@@ -78,7 +73,6 @@ pub trait Specification {
     /// cannot affect the verdict, as for a read.
     fn unanswered(&self, action: &Self::Action) -> Option<Self::Action>;
 
-    /// Returns whether `action` is read-only.
     fn observes(&self, action: &Self::Action) -> bool;
 
     /// Returns whether a pending `action` can take effect any number of times, as a drain can.
@@ -117,10 +111,8 @@ pub trait Specification {
 /// The result of [`Specification::direct`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum DirectVerdict {
-    /// The history is linearizable.
-    Fine,
-    /// The history is not linearizable.
-    Wrong(Conflict),
+    Linearizable,
+    Violated(Conflict),
     /// Only a search can decide.
     Unclear,
 }
@@ -141,12 +133,12 @@ pub struct Conflict {
 impl DirectVerdict {
     /// A violation that `calls` prove on their own, considering only `elements`.
     fn proven_by(calls: Vec<usize>, elements: Vec<u32>) -> Self {
-        Self::Wrong(Conflict { calls, enough: true, elements, start: None })
+        Self::Violated(Conflict { calls, enough: true, elements, start: None })
     }
 
     /// A violation that probably involves `calls`, but whose witness has yet to be found.
     fn involving(calls: Vec<usize>) -> Self {
-        Self::Wrong(Conflict { calls, ..Conflict::default() })
+        Self::Violated(Conflict { calls, ..Conflict::default() })
     }
 }
 
@@ -182,20 +174,24 @@ pub fn prefix<S: Specification>(
     calls.iter().enumerate().filter_map(as_of).collect()
 }
 
-/// Checks one prefix. `Err(position)` means that it is not linearizable and that no completion before
-/// `position` is the first violation. `None` means that the budget ran out.
-fn linearizable<S: Specification>(
-    spec: &S,
-    calls: &[PrefixCall<S::Action>],
-    budget: u64,
-) -> Option<Result<(), u32>> {
+/// The result of checking one [`prefix`].
+enum PrefixVerdict {
+    Linearizable,
+    /// No completion before the position `from` is the first violation.
+    Violated {
+        from: u32,
+    },
+    OutOfBudget,
+}
+
+fn check_prefix<S: Specification>(spec: &S, calls: &[PrefixCall<S::Action>], budget: u64) -> PrefixVerdict {
     match spec.direct(calls) {
-        DirectVerdict::Fine => Some(Ok(())),
-        DirectVerdict::Wrong(_) => Some(Err(0)),
+        DirectVerdict::Linearizable => PrefixVerdict::Linearizable,
+        DirectVerdict::Violated(_) => PrefixVerdict::Violated { from: 0 },
         DirectVerdict::Unclear => {
             let mut calls = calls.to_vec();
             spec.prune(&mut calls);
-            search::linearizable(spec, &calls, budget)
+            search::check(spec, &calls, budget)
         }
     }
 }
@@ -203,18 +199,19 @@ fn linearizable<S: Specification>(
 /// Checks whether the calls on one object are linearizable. `budget` limits the steps of each search, and
 /// locating a violation takes a logarithmic number of searches.
 pub fn check<S: Specification>(spec: &S, calls: &[Call<S::Action>], budget: u64) -> Verdict {
-    let check_prefix = |position| linearizable(spec, &prefix(spec, calls, position), budget);
+    let check_up_to = |position| check_prefix(spec, &prefix(spec, calls, position), budget);
     // `OPEN - 1` is the last possible position, so this prefix is the whole history.
-    let from = match check_prefix(OPEN - 1) {
-        Some(Ok(())) => return Verdict::Linearizable,
-        None => return Verdict::Undecided,
-        Some(Err(from)) => from,
+    let from = match check_up_to(OPEN - 1) {
+        PrefixVerdict::Linearizable => return Verdict::Linearizable,
+        PrefixVerdict::OutOfBudget => return Verdict::Undecided,
+        PrefixVerdict::Violated { from } => from,
     };
     let ends = calls.iter().enumerate().filter_map(|(op, call)| Some((call.end.position()?, op)));
     let mut ends: Vec<(u32, usize)> = ends.filter(|(position, _)| *position >= from).collect();
     ends.sort_unstable();
     // Find the shortest violating prefix by exponential and then binary search.
-    let prefix_is_fine = |(position, _): &(u32, usize)| !matches!(check_prefix(*position), Some(Err(_)));
+    let prefix_is_fine =
+        |(position, _): &(u32, usize)| !matches!(check_up_to(*position), PrefixVerdict::Violated { .. });
     let (mut low, mut high) = (0, 1);
     while high < ends.len() && prefix_is_fine(&ends[high - 1]) {
         (low, high) = (high, high * 2);

@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 
 use super::{OPEN, PrefixCall, RemovalGroup, Specification};
 
-/// The specification of a lock.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Mutex;
 
@@ -34,12 +33,10 @@ impl Specification for Mutex {
         }
     }
 
-    /// Returns the form that `action` has while its outcome is unknown, if it can still matter.
     fn unanswered(&self, action: &Action) -> Option<Action> {
         Some(*action)
     }
 
-    /// Returns whether the action is read-only.
     fn observes(&self, _: &Action) -> bool {
         false
     }

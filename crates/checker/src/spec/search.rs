@@ -19,7 +19,7 @@
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-use super::{OPEN, PrefixCall, Specification};
+use super::{OPEN, PrefixCall, PrefixVerdict, Specification};
 
 /// The factor by which the width grows from one pass to the next, starting from 1.
 const WIDTH_GROWTH: usize = 16;
@@ -80,13 +80,12 @@ struct Search<'a, S: Specification> {
     budget: u64,
 }
 
-/// Returns whether `calls` is linearizable. `Err` holds the position at which it stops being so, and `None`
-/// means that the budget ran out.
-pub(super) fn linearizable<S: Specification>(
+/// Runs passes of growing width until one decides whether `calls` is linearizable.
+pub(super) fn check<S: Specification>(
     spec: &S,
     calls: &[PrefixCall<S::Action>],
     budget: u64,
-) -> Option<Result<(), u32>> {
+) -> PrefixVerdict {
     let mut classes = vec![0; calls.len()];
     let mut representatives = Vec::new();
     let mut class_by_action = BTreeMap::new();
@@ -110,13 +109,13 @@ pub(super) fn linearizable<S: Specification>(
     let mut width = 1;
     while width <= MAX_WIDTH {
         match search.run_pass(width) {
-            PassResult::Linearizable => return Some(Ok(())),
-            PassResult::Violated(from) => return Some(Err(from)),
+            PassResult::Linearizable => return PrefixVerdict::Linearizable,
+            PassResult::Violated(from) => return PrefixVerdict::Violated { from },
             PassResult::Truncated => width *= WIDTH_GROWTH,
-            PassResult::OutOfBudget => return None,
+            PassResult::OutOfBudget => break,
         }
     }
-    None
+    PrefixVerdict::OutOfBudget
 }
 
 /// Drops each configuration that differs from an earlier one only by having used more pending operations.
@@ -190,8 +189,7 @@ impl<S: Specification> Search<'_, S> {
             return;
         }
         self.open.push(call);
-        let is_read_only = self.spec.observes(action);
-        if is_read_only {
+        if self.spec.observes(action) {
             self.open_reads.push(call);
             for config in configs {
                 self.linearize_reads(config);

@@ -8,7 +8,6 @@ use std::sync::Arc;
 use super::grow_only::{Adds, GrowthOrder, Stage, isolate};
 use super::{Conflict, DirectVerdict, PrefixCall, Specification};
 
-/// The specification of a set.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Set;
 
@@ -43,16 +42,15 @@ impl Specification for Set {
             Action::Remove(element) => {
                 next.push(state.iter().copied().filter(|other| other != element).collect())
             }
-            Action::Read(contents) => next.extend((state[..] == **contents).then(|| state.clone())),
+            Action::Read(contents) if state[..] == **contents => next.push(state.clone()),
+            Action::Read(_) => {}
         }
     }
 
-    /// Returns the form that `action` has while its outcome is unknown, if it can still matter.
     fn unanswered(&self, action: &Action) -> Option<Action> {
         (!matches!(action, Action::Read(_))).then(|| action.clone())
     }
 
-    /// Returns whether the action is read-only.
     fn observes(&self, action: &Action) -> bool {
         matches!(action, Action::Read(_))
     }
@@ -61,7 +59,7 @@ impl Specification for Set {
         if calls.iter().any(|call| matches!(call.action, Action::Remove(_))) {
             return check_with_removes(calls).err().unwrap_or(DirectVerdict::Unclear);
         }
-        check_grow_only(calls).err().unwrap_or(DirectVerdict::Fine)
+        check_grow_only(calls).err().unwrap_or(DirectVerdict::Linearizable)
     }
 
     fn alone(&self, calls: &[PrefixCall<Action>], conflict: &Conflict) -> Vec<PrefixCall<Action>> {

@@ -3,12 +3,10 @@
 //! If the specification's direct check names a sufficient [`Conflict`], that is the starting point. Otherwise
 //! the calls are split into [`RemovalGroup`]s, and repeated binary searches find a minimal set of groups that
 //! is still not linearizable.
-//!
-//! Two methods of the specification have terse names: `alone` turns a conflict into a self-contained history,
-//! and `parts` returns the removal group of each call.
 
 use super::{
-    Call, Conflict, DirectVerdict, OPEN, PrefixCall, RemovalGroup, Specification, brute, linearizable, prefix,
+    Call, Conflict, DirectVerdict, OPEN, PrefixCall, PrefixVerdict, RemovalGroup, Specification, brute,
+    check_prefix, prefix,
 };
 
 /// The largest witness that is confirmed by brute force.
@@ -47,11 +45,10 @@ pub fn witness<S: Specification>(
     let position = calls.get(violated)?.end.position()?;
     let prefix = prefix(spec, calls, position);
     let mut conflict = match spec.direct(&prefix) {
-        DirectVerdict::Wrong(conflict) => conflict,
-        DirectVerdict::Fine | DirectVerdict::Unclear => Conflict::default(),
+        DirectVerdict::Violated(conflict) => conflict,
+        DirectVerdict::Linearizable | DirectVerdict::Unclear => Conflict::default(),
     };
-    let proves_violation = conflict.enough;
-    if !proves_violation {
+    if !conflict.enough {
         conflict.calls = shrink(spec, &prefix, &conflict.calls, budget)?;
     }
     conflict.calls.sort_unstable();
@@ -134,10 +131,10 @@ fn shrink<S: Specification>(
     }
     // Selects the groups ranked below `rank_limit`, the `required` groups, and the calls that cannot be
     // removed.
-    let keep = |rank_limit: usize, required: &[usize], with_helpers: bool| -> Vec<usize> {
+    let keep = |rank_limit: usize, required: &[usize], with_support: bool| -> Vec<usize> {
         let kept = |call: &usize| match groups[*call] {
             RemovalGroup::Stays => true,
-            RemovalGroup::Helps => with_helpers,
+            RemovalGroup::Helps => with_support,
             _ => rank[*call] < rank_limit || required.contains(&rank[*call]),
         };
         (0..calls.len()).filter(kept).collect()
@@ -147,38 +144,38 @@ fn shrink<S: Specification>(
     let violates = |kept: &[usize]| {
         work.set(work.get() + kept.len());
         let kept: Vec<PrefixCall<S::Action>> = kept.iter().map(|call| calls[*call].clone()).collect();
-        matches!(linearizable(spec, &kept, budget), Some(Err(_)))
+        matches!(check_prefix(spec, &kept, budget), PrefixVerdict::Violated { .. })
     };
-    // The search keeps all helpers. Whether to show them is decided at the end.
-    let violates_with_helpers =
+    // The search keeps all supporting calls. Whether to show them is decided at the end.
+    let violates_with_support =
         |rank_limit: usize, required: &[usize]| violates(&keep(rank_limit, required, true));
     let mut required: Vec<usize> = Vec::new();
     let mut rank_limit = group_count;
-    while !violates_with_helpers(0, &required) {
+    while !violates_with_support(0, &required) {
         if work.get() > MAX_SHRINK_WORK {
             return None;
         }
         // Find the lowest rank limit that shows the violation. The last group below that limit is required.
         let (mut low, mut high) = (0, 1);
-        while high < rank_limit && !violates_with_helpers(high, &required) {
+        while high < rank_limit && !violates_with_support(high, &required) {
             (low, high) = (high, high * 2);
         }
         high = high.min(rank_limit);
-        if high == rank_limit && !violates_with_helpers(rank_limit, &required) {
+        if high == rank_limit && !violates_with_support(rank_limit, &required) {
             return None;
         }
         while low + 1 < high {
             let middle = usize::midpoint(low, high);
-            if violates_with_helpers(middle, &required) { high = middle } else { low = middle }
+            if violates_with_support(middle, &required) { high = middle } else { low = middle }
         }
         required.push(high - 1);
         rank_limit = high - 1;
     }
-    // Helpers (`RemovalGroup::Helps`) are shown only if a required group would look unnecessary without them.
-    let is_redundant_without_helpers = |index: usize| {
+    // Supporting calls are shown only if a required group would look unnecessary without them.
+    let is_redundant_without_support = |index: usize| {
         let rest: Vec<usize> = required.iter().copied().filter(|group| *group != required[index]).collect();
         violates(&keep(0, &rest, false))
     };
-    let show_helpers = (0..required.len()).any(is_redundant_without_helpers);
-    Some(keep(0, &required, show_helpers))
+    let shows_support = (0..required.len()).any(is_redundant_without_support);
+    Some(keep(0, &required, shows_support))
 }

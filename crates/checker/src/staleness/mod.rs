@@ -1,14 +1,13 @@
 //! Measures stale reads, lost updates and replica convergence.
 //!
 //! Staleness and lost updates are defined by the version order of each key ([`Order`]), which responses alone
-//! do not reveal. For a history without a known order, [`lower_bound`] measures the staleness that real time
+//! do not reveal. For a history without a known order, [`lower_bound_of`] measures the staleness that real time
 //! proves.
 //!
 //! A version's *rank* is its position in that order. The initial value has rank 0.
 
 use std::collections::BTreeMap;
 
-use crate::history::Record;
 use crate::operations::{Effect, Endpoint, Operation, Operations};
 use crate::sort;
 use crate::table::IntMap;
@@ -19,7 +18,6 @@ use crate::versions::Order;
 pub struct StaleRead {
     /// The index of the read's invocation record.
     pub read: usize,
-    /// The key that was read.
     pub key: u64,
     /// The number of newer versions that had been acknowledged when the read was invoked.
     pub versions: u32,
@@ -66,11 +64,6 @@ struct AckedVersion {
 /// Concurrent writes therefore never make a read stale.
 ///
 /// Returns `None` if two operations wrote the same value to a key, because reads are then ambiguous.
-pub fn staleness(records: &[Record], order: &Order) -> Option<Staleness> {
-    staleness_of(&Operations::from_records(records), order)
-}
-
-/// Like [`staleness`], for a history that is already prepared.
 pub fn staleness_of(operations: &Operations, order: &Order) -> Option<Staleness> {
     if !operations.has_unique_values() {
         return None;
@@ -122,11 +115,6 @@ pub fn staleness_of(operations: &Operations, order: &Order) -> Option<Staleness>
 /// the order that clients perceive, although a store that orders writes by timestamp may disagree.
 ///
 /// Returns `None` if two operations wrote the same value to a key.
-pub fn lower_bound(records: &[Record]) -> Option<Staleness> {
-    lower_bound_of(&Operations::from_records(records))
-}
-
-/// Like [`lower_bound`], for a history that is already prepared.
 pub fn lower_bound_of(operations: &Operations) -> Option<Staleness> {
     let ops = &operations.list;
     let writers = operations.writers.as_ref()?;
@@ -193,9 +181,7 @@ pub enum Loss {
 pub struct LostUpdate {
     /// The index of the write's invocation record.
     pub write: usize,
-    /// The key that was written.
     pub key: u64,
-    /// The way in which the write was lost.
     pub how: Loss,
 }
 
@@ -226,16 +212,6 @@ pub enum UpdateScope {
 /// is [`Loss::Gone`] only if it is missing from `order`.
 ///
 /// Returns `None` if two operations wrote the same value to a key.
-pub fn lost_updates(
-    records: &[Record],
-    order: &Order,
-    scope: UpdateScope,
-    replicas: &[Replica],
-) -> Option<Vec<LostUpdate>> {
-    lost_updates_of(&Operations::from_records(records), order, scope, replicas)
-}
-
-/// Like [`lost_updates`], for a history that is already prepared.
 pub fn lost_updates_of(
     operations: &Operations,
     order: &Order,
@@ -262,7 +238,7 @@ pub fn lost_updates_of(
             }
         }
     }
-    for (write, under) in buried(operations, order) {
+    for (write, under) in never_visible_writes(operations, order) {
         record_loss(write, Loss::Buried { under });
     }
     for op in ops.iter().filter(|op| op.completion.is_some() && op.effect.value_written().is_some()) {
@@ -293,7 +269,9 @@ fn updates_with_base(ops: &[Operation], scope: UpdateScope) -> Vec<(&Operation, 
             Effect::Write(_) if scope == UpdateScope::AllWrites => last,
             _ => None,
         };
-        result.extend(base.filter(|_| op.effect.value_written().is_some()).map(|base| (op, base)));
+        if let Some(base) = base {
+            result.push((op, base));
+        }
         if let Some(value) = op.effect.value_written().map(Some).or(op.effect.value_read()) {
             *seen.get_or_insert(op.process, IntMap::default()).get_or_insert(op.key, None) = value;
         }
@@ -303,13 +281,13 @@ fn updates_with_base(ops: &[Operation], scope: UpdateScope) -> Vec<(&Operation, 
 
 /// Returns the writes that match [`Loss::Buried`], each with the invocation index of the newest version that
 /// hides it.
-fn buried<'a>(operations: &'a Operations, order: &Order) -> Vec<(&'a Operation, usize)> {
+fn never_visible_writes<'a>(operations: &'a Operations, order: &Order) -> Vec<(&'a Operation, usize)> {
     // For each key, the rank and invocation index of the newest acknowledged version.
     let mut newest: IntMap<(u32, usize)> = IntMap::default();
     let mut result = Vec::new();
     for &Endpoint { op_index, is_completion } in &operations.endpoints {
         let op = &operations.list[op_index as usize];
-        let Some(value) = op.effect.value_written().filter(|_| op.completion.is_some()) else { continue };
+        let (Some(value), Some(_)) = (op.effect.value_written(), op.completion) else { continue };
         let Some(rank) = order.rank(op.key, Some(value)) else { continue };
         let newest = newest.get_or_insert(op.key, (0, 0));
         let (newest_rank, newest_invoke) = *newest;
@@ -325,7 +303,6 @@ fn buried<'a>(operations: &'a Operations, order: &Order) -> Vec<(&'a Operation, 
 /// A key on which the replicas disagree.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Divergence {
-    /// The key in question.
     pub key: u64,
     /// Each distinct value (`None` if absent), with the number of replicas that hold it.
     pub values: Vec<(Option<u64>, u32)>,
@@ -342,7 +319,9 @@ pub fn divergences(replicas: &[Replica]) -> Vec<Divergence> {
     for key_entries in entries.chunk_by(|a, b| a.0 == b.0) {
         let absent_count = (replicas.len() - key_entries.len()) as u32;
         let mut values: Vec<(Option<u64>, u32)> = Vec::new();
-        values.extend((absent_count > 0).then_some((None, absent_count)));
+        if absent_count > 0 {
+            values.push((None, absent_count));
+        }
         for same in key_entries.chunk_by(|a, b| a == b) {
             values.push((Some(same[0].1), same.len() as u32));
         }

@@ -14,8 +14,9 @@ fn replica(value: Option<u64>) -> Replica {
 
 /// Returns the index of each lost operation, which is half that of its invocation record, and its loss.
 fn lost(ops: &[TestOp], order: &Order, scope: UpdateScope, replicas: &[Replica]) -> Vec<(usize, Loss)> {
-    let result = lost_updates(sequential_history(ops).records(), order, scope, replicas)
-        .expect("values are different");
+    let result =
+        lost_updates_of(&Operations::from_records(sequential_history(ops).records()), order, scope, replicas)
+            .expect("values are different");
     result.iter().map(|lost| (lost.write / 2, lost.how)).collect()
 }
 
@@ -34,17 +35,22 @@ fn staleness_is_counted_in_versions_and_time() {
         read(2, 1, None),
     ];
     let result =
-        staleness(sequential_history(&ops).records(), &order(&[1, 2, 3, 4])).expect("values are different");
+        staleness_of(&Operations::from_records(sequential_history(&ops).records()), &order(&[1, 2, 3, 4]))
+            .expect("values are different");
     assert_eq!((result.reads, result.unknown), (5, 1));
     let stale = |index: usize, versions, time| StaleRead { read: index * 2, key: 0, versions, time };
     assert_eq!(result.stale, [stale(4, 2, 8 - 3), stale(5, 3, 10 - 1)]);
     assert_eq!((result.max_versions(), result.max_time()), (3, 9));
     // The version order decides which value is newer, not real time.
     let result =
-        staleness(sequential_history(&ops).records(), &order(&[3, 2, 1, 4])).expect("values are different");
+        staleness_of(&Operations::from_records(sequential_history(&ops).records()), &order(&[3, 2, 1, 4]))
+            .expect("values are different");
     assert_eq!(result.stale.iter().map(|read| read.versions).collect::<Vec<_>>(), [2, 3, 2]);
     assert_eq!(
-        staleness(sequential_history(&[write(1, 0, 1), write(2, 0, 1)]).records(), &order(&[1])),
+        staleness_of(
+            &Operations::from_records(sequential_history(&[write(1, 0, 1), write(2, 0, 1)]).records()),
+            &order(&[1])
+        ),
         None
     );
 }
@@ -61,7 +67,8 @@ fn concurrent_writes_do_not_make_a_read_stale() {
     history.complete(open, Outcome::Unknown(Cause::Timeout), 15, 5);
     let late = history.invoke(4, Call::Read { key: 0 }, 16, 6);
     history.complete(late, Outcome::Ok(Some(1)), 17, 7);
-    let result = staleness(history.records(), &order(&[1, 2])).expect("values are different");
+    let result = staleness_of(&Operations::from_records(history.records()), &order(&[1, 2]))
+        .expect("values are different");
     assert_eq!((result.reads, result.stale), (2, Vec::new()));
 }
 
@@ -95,7 +102,9 @@ fn an_update_is_lost_if_clocks_put_it_below_an_earlier_one() {
         history.complete(invoke, Outcome::Ok(None), 1, 1);
     }
     let order = order(&[2, 1]);
-    let result = lost_updates(history.records(), &order, UpdateScope::AllWrites, &[]).expect("different");
+    let result =
+        lost_updates_of(&Operations::from_records(history.records()), &order, UpdateScope::AllWrites, &[])
+            .expect("different");
     assert_eq!(result, []);
 }
 
@@ -170,7 +179,9 @@ fn staleness_matches_its_definition() {
             let time = invoke_time - newer.clone().map(|(_, end)| *end).min()?;
             Some(StaleRead { read: *read, key: 0, versions: newer.count() as u32, time })
         });
-        let result = staleness(history.records(), &order(&values)).expect("values are different").stale;
+        let result = staleness_of(&Operations::from_records(history.records()), &order(&values))
+            .expect("values are different")
+            .stale;
         assert_eq!(result, expected.collect::<Vec<_>>());
         stale += result.len();
     }
@@ -199,7 +210,8 @@ fn lag_is_measured_exactly_and_correct_histories_pass() {
             }
         }
         let versions = order(&log);
-        let result = staleness(sequential_history(&ops).records(), &versions).expect("values are different");
+        let result = staleness_of(&Operations::from_records(sequential_history(&ops).records()), &versions)
+            .expect("values are different");
         assert_eq!(result.stale.iter().map(|read| read.versions).collect::<Vec<_>>(), lags);
         let end = [replica(log.last().copied())];
         assert_eq!(lost(&ops, &versions, UpdateScope::AllWrites, &end), []);
@@ -228,7 +240,7 @@ fn real_time_gives_a_lower_bound_without_a_version_order() {
         read(1, 2, None),
         read(1, 1, 55),
     ]);
-    let result = lower_bound(history.records()).expect("all values differ");
+    let result = lower_bound_of(&Operations::from_records(history.records())).expect("all values differ");
     assert_eq!((result.reads, result.unknown), (5, 1));
     let stale: Vec<(usize, u32, u64)> =
         result.stale.iter().map(|read| (read.read, read.versions, read.time)).collect();
@@ -236,5 +248,8 @@ fn real_time_gives_a_lower_bound_without_a_version_order() {
     assert_eq!(stale, [(8, 2, 3), (12, 3, 9)]);
     // The true version order gives the same result here.
     let order = Order::new([(1, vec![7, 8, 9])]).expect("all different");
-    assert_eq!(staleness(history.records(), &order).map(|known| known.stale), Some(result.stale));
+    assert_eq!(
+        staleness_of(&Operations::from_records(history.records()), &order).map(|known| known.stale),
+        Some(result.stale)
+    );
 }

@@ -73,7 +73,7 @@ impl Stream {
             .list()
             .iter()
             .rposition(|op| writes_value(op) && matches!(op.end, End::Done(position) if position < end));
-        let since = last_source.filter(|_| self.kind == Kind::Register).unwrap_or(0);
+        let since = if self.kind == Kind::Register { last_source.unwrap_or(0) } else { 0 };
         let suspects = (since..prefix.list().len()).rev().filter(is_failed_write).take(MAX_SUSPECTS);
         let failed = suspects.filter(|op| !failure_is_plausible(*op)).find(fixed_if_pending);
         // After a compaction, the retained operations no longer start from the initial value.

@@ -11,9 +11,6 @@
 //!
 //! A register that has no quiescent point for a long time switches to the zone-based `online` checker,
 //! provided that all written values are distinct. Any other key eventually becomes undecided.
-//!
-//! Some public names are fixed for compatibility. In [`Violation`], `told` is a location, `names` is the
-//! interner and `clues` holds the hints. In [`Limits`], `patience` and `kept` are numbers of operations.
 
 mod hints;
 mod online;
@@ -42,9 +39,7 @@ pub enum Kind {
 /// The request of an operation. Values are strings, and `None` is null.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Request<'a> {
-    /// Reads the current value.
     Read,
-    /// Replaces the value.
     Write(Option<&'a str>),
     /// Compare-and-set: `Cas(expected, new)`.
     Cas(Option<&'a str>, Option<&'a str>),
@@ -63,7 +58,6 @@ pub enum Response<'a> {
     Differed,
     /// The operation definitely had no effect.
     Failed,
-    /// The outcome is unknown.
     Unknown,
 }
 
@@ -93,9 +87,7 @@ pub enum UndecidedReason {
 /// The verdict for one key.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Finding {
-    /// The history is linearizable.
     Linearizable,
-    /// The history is not linearizable.
     Violated(Box<Violation>),
     /// The checker gave up.
     Undecided(UndecidedReason),
@@ -170,7 +162,6 @@ pub struct Stream {
 }
 
 impl Stream {
-    /// Creates a checker that has seen no operations.
     pub fn new(kind: Kind, limits: Limits) -> Self {
         Self {
             kind,
@@ -238,8 +229,7 @@ impl Stream {
             self.last_idle_invocation = self.position;
         }
         self.open_count += 1;
-        let is_read_only = action.observes();
-        if !is_read_only {
+        if !action.observes() {
             self.open_writers += 1;
             self.last_write_position = self.position;
         }
@@ -276,8 +266,7 @@ impl Stream {
         let mut op = op as usize;
         let Op { begin, action, .. } = self.ops.list()[op];
         self.open_count -= 1;
-        let is_read_only = action.observes();
-        if !is_read_only {
+        if !action.observes() {
             self.open_writers -= 1;
             self.last_write_position = self.position;
         }
@@ -309,8 +298,7 @@ impl Stream {
             self.next_online_attempt *= 2;
             self.try_online_mode();
         }
-        let max_retained = self.limits.kept;
-        if self.ops.list().len() >= max_retained && !self.has_verdict() {
+        if self.ops.list().len() >= self.limits.kept && !self.has_verdict() {
             self.give_up(UndecidedReason::NeverQuiet);
         }
     }

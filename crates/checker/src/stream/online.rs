@@ -53,7 +53,7 @@ impl OnlineChecker {
     /// and writes of distinct values.
     pub fn from_ops(
         ops: &Ops,
-        names: &Interner,
+        interner: &Interner,
         invocation_line: impl Fn(usize) -> u64,
         is_open: impl Fn(usize) -> bool,
         window: usize,
@@ -77,7 +77,7 @@ impl OnlineChecker {
             checker.position = checker.position.max(position);
             let write = match operation.action {
                 Action::Write(0) | Action::Cas(..) | Action::Differs(_) | Action::Append(_) => return None,
-                Action::Write(value) => Some(value_hash(names.text(value))),
+                Action::Write(value) => Some(value_hash(interner.text(value))),
                 Action::Read(_) => None,
             };
             let consistent = match (write, is_completion, operation.end) {
@@ -88,7 +88,7 @@ impl OnlineChecker {
                     true
                 }
                 (None, true, End::Done(end)) => {
-                    let seen = hash_of_read(operation.action, names);
+                    let seen = hash_of_read(operation.action, interner);
                     checker.zones.read(seen, begin, end + 1)
                 }
                 // A read constrains nothing until it succeeds, and a pending write has no completion.
@@ -154,16 +154,15 @@ impl OnlineChecker {
         self.open.remove(&op);
     }
 
-    /// The number of values being tracked.
     pub fn value_count(&self) -> usize {
         self.zones.len()
     }
 }
 
 /// The hash of the value that a read returned, or `None` for null.
-fn hash_of_read(action: Action, names: &Interner) -> Option<u64> {
+fn hash_of_read(action: Action, interner: &Interner) -> Option<u64> {
     match action {
-        Action::Read(value) if value != 0 => Some(value_hash(names.text(value))),
+        Action::Read(value) if value != 0 => Some(value_hash(interner.text(value))),
         _ => None,
     }
 }

@@ -56,7 +56,6 @@ pub enum Order {
 pub struct Anomaly {
     /// The ordering that the cycle relies on.
     pub order: Order,
-    /// The type of the anomaly.
     pub kind: Kind,
 }
 

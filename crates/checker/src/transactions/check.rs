@@ -47,7 +47,6 @@ pub struct Cases {
 /// The result of checking a history of transactions.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Report {
-    /// The anomalies that were found.
     pub anomalies: BTreeMap<Anomaly, Cases>,
     /// The isolation levels that those anomalies rule out.
     pub ruled: RuledOut,
@@ -64,7 +63,6 @@ pub struct Report {
 /// Reads that cannot be attributed to one writer, and so imply no write-read dependency.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct UnattributedReads {
-    /// The number of such reads.
     pub count: u64,
     /// The first such read, as `(transaction, key, value)`.
     pub first: Option<(u32, u32, u32)>,
@@ -114,12 +112,12 @@ impl VersionOrder<'_> {
     fn cycle_witness(&self, Path { hops, end }: Path) -> Witness {
         let targets = hops.iter().skip(1).map(|hop| hop.transaction).chain([end]);
         let link = |(&Hop { transaction: from, kind }, to): (&Hop, u32)| {
-            let why = match self {
+            let dependency = match self {
                 _ if kind == SESSION => Dependency::Session,
                 Self::Lists(lists) => lists.explain_edge(from, to, kind)?,
                 Self::Registers(registers) => registers.explain_edge(from, to, kind)?,
             };
-            Some(Link { from, to, why })
+            Some(Link { from, to, why: dependency })
         };
         let mut links: Vec<Link> = hops.iter().zip(targets).filter_map(link).collect();
         let start = hops[0].transaction;
@@ -189,7 +187,6 @@ pub fn check(history: &Transactions, assumption: KeyAssumption, mut budget: u64)
             }
         }
     }
-    // `spent` means that the budget ran out.
     report.spent = budget == 0;
     report
 }

@@ -228,7 +228,6 @@ pub(super) enum AntiDependencies {
 }
 
 impl CycleShape {
-    /// The number of layers.
     pub fn layers(self) -> u32 {
         if self.anti_dependencies == AntiDependencies::Any { 1 } else { 2 }
     }

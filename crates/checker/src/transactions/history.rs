@@ -27,7 +27,6 @@ pub enum Object {
 /// The outcome of a transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Outcome {
-    /// The transaction committed.
     Done,
     /// The transaction aborted.
     Failed,
@@ -59,7 +58,6 @@ enum Step {
 }
 
 impl Steps {
-    /// Empties the buffer.
     pub fn clear(&mut self) {
         self.list.clear();
         self.values_read.clear();
@@ -89,7 +87,6 @@ impl Steps {
 /// The error for appending the same element to a list twice, which makes its writer ambiguous.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct DuplicateAppend {
-    /// The key of the list.
     pub key: u32,
     /// The repeated element.
     pub value: u32,
@@ -175,7 +172,6 @@ pub struct TransactionInfo {
     pub begin: Option<u64>,
     /// The input line of its completion.
     pub end: Option<u64>,
-    /// Its outcome.
     pub outcome: Outcome,
 }
 
@@ -239,12 +235,10 @@ impl Transactions {
         self.txns.len()
     }
 
-    /// Returns whether the history has no transactions.
     pub fn is_empty(&self) -> bool {
         self.txns.is_empty()
     }
 
-    /// The number of distinct keys.
     pub fn key_count(&self) -> usize {
         self.keys.len()
     }

@@ -1,9 +1,8 @@
 //! Infers dependencies for lists. A read of a list reveals the order of all appends before it, so the longest
 //! read of each key gives that key's version order.
 //!
-//! The dependencies are write-write ([`WW`], reported as [`Dependency::Over`]), write-read ([`WR`],
-//! [`Dependency::Read`]) and read-write ([`RW`], [`Dependency::Missed`]). A [`Branch`] is a list that was
-//! read, shared by the reads of its prefixes.
+//! The dependencies are write-write ([`WW`]), write-read ([`WR`]) and read-write ([`RW`]). A [`Branch`] is a list
+//! that was read, shared by the reads of its prefixes.
 
 use super::graph::{GraphBuilder, RW, WR, WW};
 use super::history::{Branch, Key, MicroOp, NONE, Outcome, StoredOp, Transactions};

@@ -74,7 +74,6 @@ impl LiveChecker {
         }
     }
 
-    /// The history recorded so far.
     pub fn history(&self) -> &Transactions {
         &self.history
     }
@@ -169,9 +168,10 @@ impl LiveChecker {
             if self.registered_writes.len() <= write as usize {
                 self.registered_writes.resize(write as usize + 1, false);
             }
-            if core::mem::replace(&mut self.registered_writes[write as usize], true) {
+            if self.registered_writes[write as usize] {
                 continue;
             }
+            self.registered_writes[write as usize] = true;
             let list = self.list_mut(self.history.writes[write as usize].key);
             list.unread.push(UnreadAppend { write, writer: transaction });
             let predecessors: Vec<u32> =

@@ -123,13 +123,12 @@ fn find_flaws(history: &Transactions) -> BTreeMap<u32, Vec<(u32, Flaw)>> {
         for (index, value) in list.iter().enumerate() {
             let flaw = match history.write_of(*key, *value) {
                 None => Flaw::Garbage,
-                Some(write) if core::mem::replace(&mut last_seen_in[write as usize], branch) == branch => {
-                    Flaw::Duplicate
+                Some(write) if last_seen_in[write as usize] == branch => Flaw::Duplicate,
+                Some(write) => {
+                    last_seen_in[write as usize] = branch;
+                    let Some(writer) = history.failed_writer(write) else { continue };
+                    Flaw::Failed(writer)
                 }
-                Some(write) => match history.failed_writer(write) {
-                    Some(writer) => Flaw::Failed(writer),
-                    None => continue,
-                },
             };
             let branch_flaws = flaws.entry(branch).or_default();
             if branch_flaws.iter().all(|(_, other)| discriminant(other) != discriminant(&flaw)) {

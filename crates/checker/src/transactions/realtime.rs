@@ -70,8 +70,10 @@ pub(super) fn find(
     let is_marked = |transaction: u32| through.is_none_or(|through| through[transaction as usize]);
     let end = |state: u32, wanted: &dyn Fn(u32) -> bool| {
         let transaction = state / layers;
-        let txn = history.txns.get(transaction as usize);
-        txn.filter(|_| shape.may_end_in(state % layers) && wanted(transaction)).map_or(NONE, |txn| txn.end)
+        match history.txns.get(transaction as usize) {
+            Some(txn) if shape.may_end_in(state % layers) && wanted(transaction) => txn.end,
+            _ => NONE,
+        }
     };
     let earliest_any = earliest_reachable_end(&states, &components, |state| end(state, &|_| true));
     let earliest_marked = earliest_reachable_end(&states, &components, |state| end(state, &is_marked));

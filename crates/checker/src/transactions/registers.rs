@@ -4,9 +4,8 @@
 //! initial state comes first, a transaction that reads one version and writes another orders the two, and a
 //! [`KeyAssumption`] can add more.
 //!
-//! The dependencies are write-write ([`WW`], reported as [`Dependency::Over`]), write-read ([`WR`],
-//! [`Dependency::Read`]) and read-write ([`RW`], [`Dependency::Missed`]). Until its cycles are removed, the
-//! graph of versions reuses two of the edge kinds: [`WW`] for an order that a transaction shows, and
+//! The dependencies are write-write ([`WW`]), write-read ([`WR`]) and read-write ([`RW`]). Until its cycles are
+//! removed, the graph of versions reuses two of the edge kinds: [`WW`] for an order that a transaction shows, and
 //! [`SESSION`] for one that is assumed.
 
 use super::graph::{Graph, GraphBuilder, RW, SESSION, WR, WW};

@@ -41,7 +41,8 @@ impl AdjacencyLists {
         visited[node as usize] = true;
         while index < queue.len() {
             for other in self.neighbors(queue[index]) {
-                if within(other as usize) && !core::mem::replace(&mut visited[other as usize], true) {
+                if within(other as usize) && !visited[other as usize] {
+                    visited[other as usize] = true;
                     queue.push(other);
                 }
             }

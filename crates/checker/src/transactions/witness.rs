@@ -1,14 +1,10 @@
 //! The evidence for an anomaly. Transactions, keys and values have the numbers that they have in the history.
-//!
-//! The variant names are fixed for compatibility. In the usual terms, [`Dependency::Read`] is a write-read
-//! dependency, [`Dependency::Over`] a write-write dependency, and [`Dependency::Missed`] an anti-dependency.
 
 /// The reason why one transaction must precede another.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Dependency {
     /// Write-read dependency: the second transaction read a value that the first wrote.
     Read {
-        /// The key that both accessed.
         key: u32,
         /// The value that was written and read.
         value: u32,
@@ -16,7 +12,6 @@ pub enum Dependency {
     /// Write-write dependency: the second transaction overwrote, or appended after, a value that the first
     /// wrote.
     Over {
-        /// The key that both wrote.
         key: u32,
         /// The value that the first transaction wrote.
         before: u32,
@@ -25,7 +20,6 @@ pub enum Dependency {
     },
     /// Anti-dependency: the second transaction overwrote, or appended to, a version that the first read.
     Missed {
-        /// The key that both accessed.
         key: u32,
         /// The result of the first transaction's read.
         saw: Vec<u32>,
@@ -45,7 +39,6 @@ pub struct Link {
     pub from: u32,
     /// The transaction that must come second.
     pub to: u32,
-    /// The reason for that order.
     pub why: Dependency,
 }
 
@@ -56,40 +49,25 @@ pub enum Witness {
     Cycle(Vec<Link>),
     /// An aborted read (G1a).
     Failed {
-        /// The transaction that read the value.
         reader: u32,
-        /// The key that was read.
         key: u32,
-        /// The value that was read.
         value: u32,
         /// The failed transaction that wrote the value.
         writer: u32,
     },
     /// An intermediate read (G1b).
     Intermediate {
-        /// The transaction that read the value.
         reader: u32,
-        /// The key that was read.
         key: u32,
-        /// The intermediate value.
         value: u32,
         /// The transaction that wrote the value and then wrote the key again.
         writer: u32,
     },
     /// A read of a value that no transaction wrote.
-    Garbage {
-        /// The transaction that read the value.
-        reader: u32,
-        /// The key that was read.
-        key: u32,
-        /// The value that was never written.
-        value: u32,
-    },
+    Garbage { reader: u32, key: u32, value: u32 },
     /// A read of a list that contains an element twice.
     Duplicate {
-        /// The transaction that read the list.
         reader: u32,
-        /// The key of the list.
         key: u32,
         /// The repeated element.
         value: u32,
@@ -98,7 +76,6 @@ pub enum Witness {
     Future {
         /// The transaction that read and later wrote the value.
         reader: u32,
-        /// The key that was read.
         key: u32,
         /// The value that was read too early.
         value: u32,
@@ -107,7 +84,6 @@ pub enum Witness {
     Internal {
         /// The transaction that contradicts itself.
         reader: u32,
-        /// The key that was read.
         key: u32,
         /// The result of the read.
         saw: Vec<u32>,
@@ -118,14 +94,12 @@ pub enum Witness {
     },
     /// Two reads of a list, neither of which is a prefix of the other.
     Orders {
-        /// The key of the list.
         key: u32,
         /// The two reads, as `(transaction, result)`.
         reads: [(u32, Vec<u32>); 2],
     },
     /// A dirty update: a committed append follows a failed one.
     Dirty {
-        /// The key of the list.
         key: u32,
         /// The failed append, as `(transaction, element)`.
         failed: (u32, u32),
@@ -134,16 +108,13 @@ pub enum Witness {
     },
     /// A lost update: several transactions read the same version and then wrote the key.
     Lost {
-        /// The key that they updated.
         key: u32,
         /// The result that they all read.
         saw: Vec<u32>,
-        /// The transactions involved.
         writers: Vec<u32>,
     },
     /// A cycle in the version order of a register.
     Versions {
-        /// The key of the register.
         key: u32,
         /// The values on the cycle.
         values: Vec<u32>,

@@ -65,7 +65,7 @@ pub(super) fn check(ordered: bool, calls: &[PrefixCall<Action>]) -> DirectVerdic
         Ok(_) => None,
     };
     match violation {
-        None => DirectVerdict::Fine,
+        None => DirectVerdict::Linearizable,
         // Another matching of equal elements may be linearizable.
         Some(_) if repeated => DirectVerdict::Unclear,
         Some(suspects) => DirectVerdict::involving(suspects),
@@ -104,24 +104,27 @@ fn match_elements(
         enqueues.first().into_iter().chain(dequeues.first()).map(|access| access.value).min()
     {
         // Split off the accesses to the smallest remaining value.
-        let (ins, outs);
-        (ins, enqueues) = enqueues.split_at(enqueues.partition_point(|access| access.value == value));
-        (outs, dequeues) = dequeues.split_at(dequeues.partition_point(|access| access.value == value));
+        let (value_enqueues, value_dequeues);
+        (value_enqueues, enqueues) =
+            enqueues.split_at(enqueues.partition_point(|access| access.value == value));
+        (value_dequeues, dequeues) =
+            dequeues.split_at(dequeues.partition_point(|access| access.value == value));
         // The nth dequeue cannot complete before the nth enqueue is invoked.
-        let is_unmatched =
-            |nth: &usize| ins.get(*nth).is_none_or(|enqueue| enqueue.position > outs[*nth].position);
-        if let Some(last) = (0..outs.len()).find(is_unmatched) {
-            let suspects = ins.iter().take(last + 1).chain(outs.iter().take(last + 1));
+        let is_unmatched = |nth: &usize| {
+            value_enqueues.get(*nth).is_none_or(|enqueue| enqueue.position > value_dequeues[*nth].position)
+        };
+        if let Some(last) = (0..value_dequeues.len()).find(is_unmatched) {
+            let suspects = value_enqueues.iter().take(last + 1).chain(value_dequeues.iter().take(last + 1));
             return Err(DirectVerdict::involving(suspects.map(|access| access.call).collect()));
         }
-        let pairs = if ins.len() > 1 {
+        let pairs = if value_enqueues.len() > 1 {
             *repeated = true;
             let calls_of =
                 |accesses: &[Access]| accesses.iter().map(|access| access.call).collect::<Vec<_>>();
-            duplicates::match_operations(calls, &calls_of(ins), &calls_of(outs))
+            duplicates::match_operations(calls, &calls_of(value_enqueues), &calls_of(value_dequeues))
                 .ok_or(DirectVerdict::Unclear)?
         } else {
-            vec![(ins[0].call, outs.first().map(|access| access.call))]
+            vec![(value_enqueues[0].call, value_dequeues.first().map(|access| access.call))]
         };
         for (enqueue, dequeue) in pairs {
             let PrefixCall { begin: enqueue_begin, end: enqueue_end, .. } = calls[enqueue];
@@ -285,12 +288,18 @@ fn find_overtaken(calls: &[PrefixCall<Action>], elements: &[Element], moments: &
         while moments.get(next_moment).is_some_and(|moment| *moment < deadline) {
             let moment = moments[next_moment];
             while next_leftover < leftovers.len() && leftovers[next_leftover].enqueue_end <= moment {
-                removed_count += usize::from(!core::mem::replace(&mut removed[next_leftover], true));
+                if !removed[next_leftover] {
+                    removed[next_leftover] = true;
+                    removed_count += 1;
+                }
                 next_leftover += 1;
             }
             next_moment += 1;
         }
-        removed_count += usize::from(!core::mem::replace(&mut removed[index], true));
+        if !removed[index] {
+            removed[index] = true;
+            removed_count += 1;
+        }
         if deadline < first_pending_drain
             && removed_count > dequeue_begins.partition_point(|begin| *begin < deadline)
         {

@@ -2,16 +2,12 @@
 //!
 //! If all elements are distinct, `direct` decides linearizability without a search. If an element repeats,
 //! `duplicates` guesses which enqueue belongs to which dequeue. If that guess fails, the search decides.
-//!
-//! The variant names of [`Action`] are fixed for compatibility. `Took` and `Drained` are completed dequeues,
-//! whereas `Take` and `Drain` are *pending*: their outcome is unknown.
 
 mod direct;
 mod duplicates;
 
 use super::{DirectVerdict, OPEN, PrefixCall, RemovalGroup, Specification};
 
-/// The specification of a queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Queue {
     /// Whether elements are dequeued in FIFO order.
@@ -21,7 +17,6 @@ pub struct Queue {
 /// An operation on a queue. Elements are IDs that the caller assigns.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Action {
-    /// Enqueues this element.
     Enqueue(u32),
     /// A dequeue that returned this element.
     Took(u32),
@@ -78,7 +73,8 @@ impl Specification for Queue {
                 };
                 next.extend(index.map(without));
             }
-            Action::Empty | Action::Exhausted => next.extend(state.is_empty().then(Vec::new)),
+            Action::Empty | Action::Exhausted if state.is_empty() => next.push(Vec::new()),
+            Action::Empty | Action::Exhausted => {}
             Action::Take | Action::Drain => {
                 let last = if self.ordered { state.len().min(1) } else { state.len() };
                 let is_distinct = |index: &usize| *index == 0 || state[index - 1] != state[*index];
@@ -87,7 +83,6 @@ impl Specification for Queue {
         }
     }
 
-    /// Returns the form that `action` has while its outcome is unknown, if it can still matter.
     fn unanswered(&self, action: &Action) -> Option<Action> {
         match action {
             Action::Enqueue(_) => Some(*action),
@@ -97,7 +92,6 @@ impl Specification for Queue {
         }
     }
 
-    /// Returns whether the action is read-only.
     fn observes(&self, action: &Action) -> bool {
         matches!(action, Action::Empty | Action::Exhausted)
     }
