@@ -35,6 +35,15 @@ impl Hint {
         Some(Self { id: "time_goes_back", line: Some(inversion.line), message })
     }
 
+    /// The hints that apply to a history whatever its verdict. `observations` counts the operations that saw the state.
+    pub(crate) fn general(time_order: &TimeOrder, observations: u64) -> Vec<Self> {
+        let mut hints = Vec::from_iter(Self::time_goes_back(time_order));
+        if observations == 0 {
+            hints.push(Self::nothing_observed());
+        }
+        hints
+    }
+
     /// No completed operation observed the state, so the history passes trivially.
     pub(crate) fn nothing_observed() -> Self {
         let message = "no completed operation returned a value, so there was nothing to check".to_owned();

@@ -89,7 +89,6 @@ pub enum Model {
 }
 
 impl Model {
-    /// Every model.
     pub const ALL: &[Self] = &[
         Self::Register,
         Self::Kv,

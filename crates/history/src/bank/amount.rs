@@ -30,7 +30,6 @@ impl FromStr for Amount {
 /// The reason that a string is not an [`Amount`]. Each variant holds a message for the user.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ParseAmountError {
-    /// The string is not valid JSON.
     InvalidJson(String),
     /// The string is valid JSON, but it is not a number or has too many digits.
     NotAnAmount(String),

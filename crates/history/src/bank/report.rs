@@ -17,7 +17,6 @@ use crate::report::{ModelReport, Verdict};
 /// The content of a table cell that has no value.
 const EMPTY_CELL: &str = "–";
 
-/// The report of the `bank` model.
 pub(super) struct BankReport {
     clients: Clients,
     symbols: Symbols,
@@ -31,10 +30,7 @@ pub(super) struct BankReport {
 impl BankReport {
     pub(super) fn new(collector: BankCollector, line_count: u64) -> Self {
         let BankCollector { clients, symbols, checker, counts, invalid_reads, .. } = collector;
-        let mut hints = Vec::from_iter(Hint::time_goes_back(&clients.time_order));
-        if counts.successful_reads == 0 {
-            hints.push(Hint::nothing_observed());
-        }
+        let hints = Hint::general(&clients.time_order, counts.successful_reads);
         Self { clients, symbols, counts, expected_total: checker.total(), invalid_reads, line_count, hints }
     }
 

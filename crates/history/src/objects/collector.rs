@@ -126,7 +126,9 @@ impl<M: ObjectModel> ObjectCollector<M> {
         self.counts.invoked += 1;
         // A process may continue after an unknown outcome. It is then treated like a new process, and its earlier
         // operation can still take effect at any time.
-        self.counts.process_reuses += u64::from(self.processes_in_doubt.remove(&process));
+        if self.processes_in_doubt.remove(&process) {
+            self.counts.process_reuses += 1;
+        }
 
         let object_index = self.object_index(key);
         let object = &mut self.objects[object_index];

@@ -188,8 +188,7 @@ fn successful_reads<M: ObjectModel>(violation: &Violation<M>) -> Vec<usize> {
     let specification = violation.model.spec();
     let is_successful_read = |&index: &usize| {
         let call = &violation.calls[index];
-        let is_read_only = specification.observes(&call.action);
-        matches!(call.end, End::Done(_)) && is_read_only
+        matches!(call.end, End::Done(_)) && specification.observes(&call.action)
     };
     (0..violation.calls.len()).filter(is_successful_read).collect()
 }

@@ -41,7 +41,6 @@ impl ObjectModel for Queue {
     ) -> Result<queue::Action, String> {
         Ok(match function {
             "enqueue" => queue::Action::Enqueue(symbols.intern(value)),
-            // `Take` is a dequeue whose result is not known yet. It becomes `Took` or `Empty` on completion.
             "dequeue" => queue::Action::Take,
             _ => queue::Action::Drain,
         })

@@ -69,10 +69,7 @@ pub(super) fn check_objects<M: ObjectModel>(
     }
     violations.sort_by_key(|violation| violation.line);
 
-    let mut hints = Vec::from_iter(Hint::time_goes_back(&clients.time_order));
-    if counts.observations == 0 {
-        hints.push(Hint::nothing_observed());
-    }
+    let mut hints = Hint::general(&clients.time_order, counts.observations);
     violation_hints.sort_by_key(|hint| hint.line);
     extend_unique(&mut hints, violation_hints);
 
@@ -171,8 +168,6 @@ impl<M: ObjectModel> Violation<'_, M> {
             });
         }
 
-        // `explained` is a linearization with the last call pending. `certain` means that brute force
-        // confirmed the violation.
         let mut valid_order = Vec::new();
         for index in witness.explained.iter().copied().map(operation_index) {
             if !valid_order.contains(&index) {

@@ -58,8 +58,8 @@ impl<R: Read> Read for WithoutComments<R> {
         let is_plain = !is_in_block
             && !matches!(self.state, State::AfterSlash | State::LineComment)
             && !b"/#`~".iter().any(|marker| chunk.contains(marker));
-        let last_line = chunk.iter().rposition(|byte| *byte == b'\n').filter(|_| is_plain);
-        for byte in &mut chunk[last_line.unwrap_or(0)..] {
+        let start = if is_plain { chunk.iter().rposition(|byte| *byte == b'\n').unwrap_or(0) } else { 0 };
+        for byte in &mut chunk[start..] {
             (self.state, *byte) = advance(self.state, *byte);
         }
         Ok(length)

@@ -89,13 +89,14 @@ impl<'a> Splitter<'a> {
         let mut forms_to_skip = 0_u64;
         let mut in_comment = false;
         loop {
-            let Some(line) = self.skip_gap(syntax, std::mem::take(&mut in_comment))? else {
+            let Some(line) = self.skip_gap(syntax, in_comment)? else {
                 return if forms_to_skip == 0 {
                     Ok(None)
                 } else {
                     Err(Error::at_line(self.line, TRUNCATED_MESSAGE))
                 };
             };
+            in_comment = false;
             let is_skipping = forms_to_skip > 0;
             match self.read_item(syntax, is_skipping)? {
                 Item::LineMarker => in_comment = true,

@@ -27,7 +27,6 @@ pub(crate) trait Collector {
     /// Adds the record that starts on `line`. Fails with a message for the user if the record is invalid.
     fn add_record(&mut self, record: &Value, line: u64) -> Result<(), String>;
 
-    /// The processes seen so far.
     fn clients(&mut self) -> &mut Clients;
 
     /// Whether no client operation has been added.

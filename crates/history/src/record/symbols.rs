@@ -26,7 +26,6 @@ impl Symbols {
         }
     }
 
-    /// Whether null has been interned.
     pub(crate) fn contains_null(&self) -> bool {
         self.interner.find(&Value::Null.to_text()).is_some()
     }

@@ -99,7 +99,9 @@ impl RegisterCollector {
         self.counts.invoked += 1;
         // A process may continue after an unknown outcome. It is then treated like a new process, and its earlier
         // operation can still take effect at any time.
-        self.counts.process_reuses += u64::from(self.processes_in_doubt.remove(&process));
+        if self.processes_in_doubt.remove(&process) {
+            self.counts.process_reuses += 1;
+        }
         let key_index = self.key_index(key);
         let id = self.keys[key_index].stream.invoke(process, request, line);
         self.pending.insert(process, PendingOperation { key_index, id, function, value, line });
@@ -206,13 +208,17 @@ impl Collector for RegisterCollector {
         let Self { kind, initial, limits, keys, clients, pending, mut counts, .. } = self;
         counts.unknown += pending.len() as u64;
         let mut violation_count = 0;
-        let finish_key = |KeyChecker { key, stream }| {
+        let mut findings = Vec::new();
+        for KeyChecker { key, stream } in keys {
             let wants_witness = violation_count < MAX_WITNESSES;
             let finding = stream.finish(wants_witness);
-            violation_count += usize::from(matches!(finding, Finding::Violated(_)));
-            KeyFinding { key, finding }
-        };
-        let keys = keys.into_iter().map(finish_key).collect();
-        Report::new(Findings { kind, initial, limits, counts, clients, keys }.into_report(line_count))
+            if matches!(finding, Finding::Violated(_)) {
+                violation_count += 1;
+            }
+            findings.push(KeyFinding { key, finding });
+        }
+        Report::new(
+            Findings { kind, initial, limits, counts, clients, keys: findings }.into_report(line_count),
+        )
     }
 }

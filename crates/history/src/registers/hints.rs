@@ -1,7 +1,4 @@
 //! Hints about recording mistakes that commonly make a register look non-linearizable.
-//!
-//! In the checker's [`Violation`], `last` is the operation whose completion made the history
-//! non-linearizable, `names` maps value ids to text, and `clues` holds the suspected mistakes.
 
 use netsplit_checker::model::Action;
 use netsplit_checker::stream::{Finding, Kind, Violation};
@@ -12,10 +9,7 @@ use crate::parse::{Value, parse_json};
 
 /// Returns the hints for a history. If several violations prompt the same kind of hint, the earliest one is used.
 pub(super) fn find_hints(findings: &Findings) -> Vec<Hint> {
-    let mut hints = Vec::from_iter(Hint::time_goes_back(&findings.clients.time_order));
-    if findings.counts.observations == 0 {
-        hints.push(Hint::nothing_observed());
-    }
+    let mut hints = Hint::general(&findings.clients.time_order, findings.counts.observations);
     let mut violations: Vec<&Violation> = Vec::new();
     for key in &findings.keys {
         if let Finding::Violated(violation) = &key.finding {
@@ -67,8 +61,7 @@ fn wrong_initial_value(findings: &Findings, violation: &Violation) -> Option<Hin
 
 /// Detects a violation that would disappear if a failed write had an unknown outcome instead.
 fn failed_write_observed(violation: &Violation) -> Option<Hint> {
-    let failed_write = violation.clues.failed?;
-    let failure_line = failed_write.end;
+    let failure_line = violation.clues.failed?.end;
     Some(Hint::failed_write_observed(violation_line(violation), failure_line))
 }
 

@@ -1,7 +1,4 @@
 //! Converts the checker's findings about registers into a [`LinearizabilityReport`].
-//!
-//! In the checker's [`Violation`], `last` is the operation whose completion made the history
-//! non-linearizable, `names` maps value ids to text, and `sources` has the lines of the witness's operations.
 
 use netsplit_checker::linear::End;
 use netsplit_checker::model::{Action, Interner};
@@ -22,8 +19,7 @@ pub(super) const INITIAL_VALUE_ID: u32 = 0;
 
 /// Returns the line of the completion that made a key's history non-linearizable.
 pub(super) fn violation_line(violation: &Violation) -> u64 {
-    let location = &violation.told;
-    location.end
+    violation.told.end
 }
 
 /// The checker's results for all keys, with the context that is needed to explain them.
@@ -119,8 +115,6 @@ impl Findings {
                 is_last: index == witness.last,
             });
         }
-        // `explained` is a linearization of the other operations, and `certain` means that brute force
-        // confirmed the violation.
         Some(Witness {
             operations,
             valid_order: witness.explained.iter().map(|step| step.op).collect(),

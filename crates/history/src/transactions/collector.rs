@@ -117,7 +117,9 @@ impl TransactionCollector {
         let id = result.map_err(|duplicate| self.duplicate_append_message(duplicate))?;
         // A process may continue after an unknown outcome. It is then treated like a new process, and its earlier
         // transaction can still commit at any time.
-        self.history.counts.process_reuses += u64::from(self.processes_in_doubt.remove(&process));
+        if self.processes_in_doubt.remove(&process) {
+            self.history.counts.process_reuses += 1;
+        }
         self.pending.insert(process, PendingTransaction { id, line });
         Ok(())
     }
@@ -161,7 +163,9 @@ impl TransactionCollector {
         match outcome {
             Outcome::Done => {
                 counts.ok += 1;
-                counts.ok_with_start += u64::from(process.is_some() && pending.is_some());
+                if process.is_some() && pending.is_some() {
+                    counts.ok_with_start += 1;
+                }
             }
             Outcome::Failed => counts.failed += 1,
             Outcome::Unknown => {

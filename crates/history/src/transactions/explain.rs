@@ -221,7 +221,6 @@ impl<'a> Explainer<'a> {
         let from = self.label(dependency.from);
         let to = self.label(dependency.to);
         match &dependency.why {
-            // Write-read: `to` read a value that `from` wrote.
             Dependency::Read { key, value } => {
                 let key = self.key(*key);
                 let value = self.value(*value);
@@ -230,7 +229,6 @@ impl<'a> Explainer<'a> {
                     Object::Register => format!("{to} read {key} = {value}, which {from} wrote"),
                 }
             }
-            // Write-write: `to` overwrote a value that `from` wrote, or appended after it.
             Dependency::Over { key, before, after } => {
                 let key = self.key(*key);
                 let before = self.value(*before);

@@ -35,7 +35,9 @@ pub(super) struct TransactionReport {
 
 impl TransactionReport {
     pub(super) fn check(history: History, options: &Options, line_count: u64) -> Self {
-        let key_order = match options.key_order.filter(|_| history.object == Object::Register) {
+        let key_order = match options.key_order {
+            // A read of a list already reveals the order of its versions.
+            _ if history.object == Object::List => KeyAssumption::Unknown,
             None => KeyAssumption::Unknown,
             Some(KeyOrder::Sequential) => KeyAssumption::Sequential,
             Some(KeyOrder::Linearizable) => KeyAssumption::Linearizable,
@@ -66,17 +68,11 @@ impl TransactionReport {
         }
     }
 
-    /// Whether the search for cycles used up its step budget.
-    fn ran_out_of_steps(&self) -> bool {
-        self.findings.spent
-    }
-
     fn write_anomaly(&self, anomaly: Anomaly, cases: &Cases, out: &mut String) {
         let frequency = match cases.count {
             1 => "once".to_owned(),
             count => format!("{count} times"),
         };
-        // `beside` means that these transactions are also in cycles of data dependencies, which say more.
         let note = if cases.beside {
             "; these transactions also appear in a more specific anomaly above"
         } else {
@@ -185,7 +181,7 @@ impl ModelReport for TransactionReport {
         }
         // Consistent view forbids cycles with exactly one read-write dependency (G-single). If the search found a
         // cycle with several but ran out of steps, it may have overlooked a cycle with just one.
-        let may_have_missed_g_single = self.ran_out_of_steps() && !ruled_out.allows(Level::SnapshotIsolation);
+        let may_have_missed_g_single = self.findings.spent && !ruled_out.allows(Level::SnapshotIsolation);
         if self.required_level == Level::ConsistentView && may_have_missed_g_single {
             Verdict::Undecided
         } else {
@@ -196,7 +192,6 @@ impl ModelReport for TransactionReport {
     fn to_text(&self) -> String {
         let mut out = self.title() + "\n";
         if !self.findings.anomalies.is_empty() {
-            // `ruled` is the set of levels that the anomalies rule out.
             let weakest_violated = level_ids(self.findings.ruled.weakest()).join(", ");
             let strongest_allowed = level_ids(self.findings.ruled.strongest()).join(", ");
             let strongest_allowed = if strongest_allowed.is_empty() { "none" } else { &strongest_allowed };
@@ -211,7 +206,7 @@ impl ModelReport for TransactionReport {
             );
         }
         self.history.clients.write_skipped_note(&mut out);
-        if self.ran_out_of_steps() {
+        if self.findings.spent {
             out.push_str(
                 "  the search for the shortest cycles reached its step limit, so shorter ones may exist\n",
             );
@@ -252,7 +247,7 @@ impl ModelReport for TransactionReport {
             "ruled_out_with_them": level_ids(also_violated),
             "anomalies": anomalies,
             "steps": self.max_steps,
-            "steps_spent": self.ran_out_of_steps(),
+            "steps_spent": self.findings.spent,
             "hints": self.hints.iter().map(Hint::to_json).collect::<Value>(),
         })
     }
