@@ -111,6 +111,7 @@ fn following_loop(source: &str, line: u32) -> Option<(u32, u32)> {
     let starts_loop = |text: &str| ["while", "for", "do"].iter().any(|keyword| scan::mentions(text, keyword));
     let lines = (1..).zip(source.lines()).filter(|(_, text)| !text.trim().is_empty());
     let (earlier, later): (Vec<_>, Vec<_>) = lines.partition(|(number, _)| *number <= line);
+    // Walking backward, each line that is indented less than all lines so far opens an enclosing block.
     let mut depth = u32::MAX;
     for (_, text) in earlier.iter().rev() {
         if indentation(text) < depth && starts_loop(text) {

@@ -16,7 +16,6 @@ pub enum Effect {
         /// Nanoseconds on the monotonic clock.
         delay: u64,
     },
-    /// Cancels a pending timer.
     CancelTimer(u32),
     /// A console entry, or a line on standard error.
     Log {
@@ -31,7 +30,6 @@ pub enum Effect {
     Show(Vec<(String, String)>),
     /// A write that is durable after the next [`Effect::Sync`] completes.
     DiskWrite {
-        /// The key to write.
         key: String,
         /// JSON text, or `None` to delete the key.
         value: Option<String>,
@@ -74,7 +72,6 @@ impl fmt::Display for Location {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[non_exhaustive]
 pub struct Crash {
-    /// The cause.
     pub kind: CrashKind,
     /// A complete description in English, such as `TypeError: not a function`.
     pub message: String,
@@ -107,7 +104,6 @@ pub enum CrashKind {
     EndlessLoop,
     /// Calls were nested too deeply.
     Stack,
-    /// The program ran out of memory.
     Memory,
     /// The program computed too much per simulated second.
     Overload,

@@ -1,4 +1,6 @@
 //! Compiles the guest scripts and a program once, into a sandbox that every process starts as a copy of.
+//!
+//! The *guest scripts* are the files in `guest/`, which provide the `node` API inside the sandbox.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -37,8 +39,10 @@ const HEADER_WIDTH: usize = Format::EsModule.header().len();
 pub(crate) const FIRST_LINE_OFFSET: u32 = (DEFINITION_PREFIX.len() + HEADER_WIDTH) as u32;
 
 thread_local! {
-    static GUEST: RefCell<Option<(Vm, EntryPoints)>> = const { RefCell::new(None) };
-    static LATEST: RefCell<Option<(Program, Result<Rc<Image>, Crash>)>> = const { RefCell::new(None) };
+    /// A VM that has loaded the guest scripts, and no program yet.
+static GUEST: RefCell<Option<(Vm, EntryPoints)>> = const { RefCell::new(None) };
+    /// The program that was compiled last, with the result.
+static LATEST: RefCell<Option<(Program, Result<Rc<Image>, Crash>)>> = const { RefCell::new(None) };
 }
 
 /// The functions that `guest/main.js` exports.
@@ -66,7 +70,7 @@ pub(crate) struct Image {
 
 impl Image {
     /// Compiles the program, unless it is the one that this thread compiled last.
-    pub(crate) fn of(program: &Program) -> Result<Rc<Self>, Crash> {
+    pub(crate) fn compile_cached(program: &Program) -> Result<Rc<Self>, Crash> {
         let to_crash = |error| diagnose::vm_error(program, error, "");
         LATEST.with_borrow_mut(|latest| match latest {
             Some((compiled, image)) if compiled == program => image.clone(),
@@ -138,18 +142,20 @@ fn compile_file(
 }
 
 fn compile_as(vm: &mut Vm, format: Format, path: &str, source: &str) -> Result<(), VmError> {
-    let bare = || format!("{:1$}{2}", "throw 0;", FIRST_LINE_OFFSET as usize, module::code(path, source));
+    // The file without its wrapper, padded to the same columns. It throws at once, so only its syntax is checked.
+    let unwrapped =
+        || format!("{:1$}{2}", "throw 0;", FIRST_LINE_OFFSET as usize, module::code(path, source));
     if format == Format::EsModule {
         // Any other error is about the imports, which QuickJS cannot load.
-        match vm.check_module(path, &bare()) {
+        match vm.check_module(path, &unwrapped()) {
             Err(VmError::Exception { message, .. }) if !message.starts_with("SyntaxError") => {}
             result => result?,
         }
     }
     match define(vm, path, format, &format.body(path, source)) {
-        // An unbalanced bracket pairs up with the wrapper's, so the bare file gives a better error.
+        // An unbalanced bracket pairs up with the wrapper's, so the unwrapped file gives a better error.
         Err(error @ VmError::Exception { .. }) if format == Format::CommonJs => {
-            match vm.eval(path, &bare()) {
+            match vm.eval(path, &unwrapped()) {
                 Err(VmError::Exception { message, stack })
                     if message.starts_with("SyntaxError") && !message.contains("return") =>
                 {

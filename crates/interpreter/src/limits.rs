@@ -242,7 +242,11 @@ impl Limits {
     }
 
     pub(crate) fn take_changed_values(&mut self) -> Option<Effect> {
-        std::mem::take(&mut self.have_values_changed).then(|| Effect::Show(self.shown_values.clone()))
+        if !self.have_values_changed {
+            return None;
+        }
+        self.have_values_changed = false;
+        Some(Effect::Show(self.shown_values.clone()))
     }
 }
 

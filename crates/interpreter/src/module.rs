@@ -85,6 +85,7 @@ struct Rewriter<'a> {
     edits: Vec<(Range<usize>, String)>,
     /// The entries of the loader's `Declarations`, each followed by a comma.
     exports: Vec<String>,
+    /// A *request* is an `import` or `export` declaration that names another module.
     requests: Vec<String>,
 }
 
@@ -101,6 +102,7 @@ impl<'a> Rewriter<'a> {
     /// Whether the token is this keyword, as opposed to a property with its name.
     fn is_keyword(&self, index: usize, keyword: &str) -> bool {
         let is_property = match self.tokens[..index] {
+            // Several dots are the spread operator.
             [.., Symbol('.'), Symbol('.')] => false,
             [.., Symbol('.' | '#')] => true,
             _ => false,
@@ -198,6 +200,7 @@ impl<'a> Rewriter<'a> {
     ///
     /// A function takes its place, through which the loader runs that module. An error then points at this line.
     fn replace_request(&mut self, start: usize) -> Option<usize> {
+        // Pairs of a name in the other module and its alias here, as JavaScript. `null` stands for `*`.
         let mut names = Vec::new();
         let mut index = start + 1;
         let specifier = loop {

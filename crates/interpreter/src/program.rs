@@ -77,7 +77,7 @@ impl Program {
     ///
     /// Fails if the main file is missing, or if the interpreter, which contains the API's source, is not available.
     pub fn export_for_maelstrom(&self) -> Result<String, String> {
-        let image = Image::of(self).map_err(|crash| crash.message)?;
+        let image = Image::compile_cached(self).map_err(|crash| crash.message)?;
         let entry = |path: &str, format: Format, source: &str| {
             format!("{}: {}\n{},\n", quote(path), format.header(), format.body(path, source))
         };

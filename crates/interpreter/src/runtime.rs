@@ -25,7 +25,6 @@ pub struct Start {
     pub incarnation: u32,
     /// The time of the start.
     pub clocks: Clocks,
-    /// This node's name.
     pub node_id: String,
     /// The names of all servers, including this one.
     pub node_ids: Vec<String>,
@@ -65,7 +64,7 @@ impl Runtime {
     /// Runs the top level of the program's main file. If that fails, the last effect is a crash.
     pub fn start(program: &Program, start: Start) -> (Self, Vec<Effect>) {
         let mut runtime = Self { process: None, is_disk_full: false, fuel_used: 0 };
-        let effects = match Image::of(program) {
+        let effects = match Image::compile_cached(program) {
             Ok(image) => {
                 let mut vm = image.vm.clone();
                 vm.set_memory_limit(vm::memory_limit(start.node_ids.len()));

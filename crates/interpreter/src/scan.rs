@@ -71,8 +71,9 @@ pub(crate) fn tokenize(source: &str) -> (Vec<Token<'_>>, Vec<Range<usize>>) {
         } else if is_word(first) {
             let len = rest.find(|c| !is_word(c)).unwrap_or(rest.len());
             (Token::Word(&rest[..len]), len)
-        } else if let Some(len) =
-            (first == '/' && expects_operand(&tokens)).then(|| regex_len(rest)).flatten()
+        } else if first == '/'
+            && expects_operand(&tokens)
+            && let Some(len) = regex_len(rest)
         {
             (Token::Regex, len)
         } else {

@@ -12,14 +12,15 @@ type Block = [u8; BLOCK_BYTES];
 
 /// The state of a VM between two calls.
 #[derive(Clone, Default)]
-pub struct Image {
+pub struct MemoryImage {
     blocks: Rc<[Rc<Block>]>,
     /// The blocks of the first image that this one descends from. All nodes start from that image.
     base_blocks: Rc<[Rc<Block>]>,
+    /// The address of the newest record in the list of promise rejections, or 0.
     rejections: i32,
 }
 
-impl Image {
+impl MemoryImage {
     /// Copies an instance's state, and keeps the blocks that have not changed.
     pub fn update(&mut self, instance: &mut Instance) {
         let end = instance.get(Global::Pages) as usize * PAGE_BYTES;

@@ -78,7 +78,6 @@ pub fn max_instances() -> usize {
     128
 }
 
-/// An instance of the module.
 pub struct Instance {
     store: Box<Store<()>>,
     memory: Memory,

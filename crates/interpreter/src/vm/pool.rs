@@ -9,7 +9,7 @@ use std::rc::{Rc, Weak};
 
 use super::exports::{Global, PAGE_BYTES, STACK_BYTES};
 use super::host::{self, Instance};
-use super::image::Image;
+use super::image::MemoryImage;
 use super::{MAX_DEPTH, Unavailable};
 
 /// A memory cannot shrink, so an instance that has grown beyond this size is not reused.
@@ -25,7 +25,7 @@ thread_local! {
 pub struct PooledMemory(Rc<RefCell<State>>);
 
 struct State {
-    image: Image,
+    image: MemoryImage,
     instance: Option<Instance>,
     /// Whether the instance has changes that the image lacks.
     is_dirty: bool,
@@ -33,8 +33,10 @@ struct State {
 }
 
 impl State {
-    fn save(&mut self) -> &Image {
-        if let Some(instance) = self.instance.as_mut().filter(|_| self.is_dirty) {
+    fn save(&mut self) -> &MemoryImage {
+        if self.is_dirty
+            && let Some(instance) = &mut self.instance
+        {
             self.image.update(instance);
         }
         self.is_dirty = false;
@@ -42,7 +44,9 @@ impl State {
     }
 
     fn release_instance(&mut self) {
-        if let Some(instance) = self.instance.take().filter(|used| used.memory_bytes() <= MAX_REUSED_BYTES) {
+        if let Some(instance) = self.instance.take()
+            && instance.memory_bytes() <= MAX_REUSED_BYTES
+        {
             // The pool may already be gone if the thread is ending.
             _ = IDLE.try_with(|idle| idle.borrow_mut().push(instance));
         }
@@ -60,12 +64,12 @@ impl PooledMemory {
     pub fn new() -> Result<Self, Unavailable> {
         let mut instance = Instance::new()?;
         instance.set(Global::Pages, (instance.memory_bytes() / PAGE_BYTES) as i32);
-        let memory = Self::from_image(Image::default());
+        let memory = Self::from_image(MemoryImage::default());
         memory.attach(instance);
         Ok(memory)
     }
 
-    fn from_image(image: Image) -> Self {
+    fn from_image(image: MemoryImage) -> Self {
         Self(Rc::new(RefCell::new(State { image, instance: None, is_dirty: false, last_use: 0 })))
     }
 
@@ -93,7 +97,7 @@ impl PooledMemory {
     /// Stops saving this memory, because its VM has trapped.
     pub fn discard_image(&self) {
         let mut state = self.0.borrow_mut();
-        state.image = Image::default();
+        state.image = MemoryImage::default();
         state.is_dirty = false;
     }
 
@@ -116,6 +120,7 @@ impl Clone for PooledMemory {
     }
 }
 
+/// Returns an idle instance, or else a new one, or else the one that has gone unused for longest.
 fn acquire() -> Result<Instance, Unavailable> {
     BORROWERS.with_borrow_mut(|borrowers| {
         loop {
