@@ -19,12 +19,10 @@ pub struct Attempt {
 }
 
 impl Attempt {
-    /// Returns the answer so far.
     pub fn answer(&self) -> &Answer {
         &self.answer
     }
 
-    /// Returns the index of the current step.
     pub fn step(&self) -> usize {
         self.step
     }
@@ -34,7 +32,6 @@ impl Attempt {
         if self.is_checked { Phase::Explaining(self.step) } else { Phase::Asking(self.step) }
     }
 
-    /// Returns whether the current step has been checked.
     pub fn is_checked(&self) -> bool {
         self.is_checked
     }
@@ -46,8 +43,10 @@ impl Attempt {
 
     /// Returns the fields that the student can change now.
     pub fn open_fields<'a>(&self, question: &'a Question) -> Vec<&'a Field> {
-        let fields = question.fields_of_step(self.step).iter();
-        fields.filter(|field| !self.is_checked && field.applies_to(&self.answer)).collect()
+        if self.is_checked {
+            return Vec::new();
+        }
+        question.fields_of_step(self.step).iter().filter(|field| field.applies_to(&self.answer)).collect()
     }
 
     /// Returns whether the current step is complete, and not checked yet.
@@ -57,9 +56,10 @@ impl Attempt {
 
     /// Picks a choice. In a set or an order, this removes one that has been picked already.
     pub fn choose(&mut self, question: &Question, field: &str, choice: &str) {
-        let Some(field) =
-            question.fields_of_step(self.step).iter().find(|it| it.id == field && !self.is_checked)
-        else {
+        if self.is_checked {
+            return;
+        }
+        let Some(field) = question.fields_of_step(self.step).iter().find(|it| it.id == field) else {
             return;
         };
         // A choice in the picture can belong to a field that is not asked yet.
@@ -147,7 +147,6 @@ impl Submission {
         self.0["name"].as_str().unwrap_or_default()
     }
 
-    /// Returns the code of the set.
     pub fn code(&self) -> &str {
         self.0["set"].as_str().unwrap_or_default()
     }

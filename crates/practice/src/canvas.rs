@@ -32,18 +32,14 @@ pub enum Phase {
 pub struct View<'a> {
     /// The width in CSS pixels, from [`Self::MIN_WIDTH`] to [`Self::MAX_WIDTH`].
     pub width: f64,
-    /// The student's answer so far.
     pub answer: &'a Answer,
-    /// How far the student has come.
     pub phase: Phase,
     /// Whether the picture is for paper, where it has no colors and at most [`Self::PRINT_SIZE`].
     pub is_print: bool,
 }
 
 impl<'a> View<'a> {
-    /// The width of the narrowest picture.
     pub const MIN_WIDTH: f64 = 340.0;
-    /// The width of the widest picture.
     pub const MAX_WIDTH: f64 = 900.0;
     /// The width and the largest height of a printed picture.
     pub const PRINT_SIZE: (f64, f64) = (440.0, 250.0);
@@ -75,7 +71,6 @@ pub struct Target {
     pub field: String,
     /// The choice's id.
     pub choice: String,
-    /// The bounds.
     pub area: Rect,
 }
 

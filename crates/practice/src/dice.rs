@@ -16,6 +16,7 @@ impl Dice {
         Self { key: draw::join(draw::hash_bytes(purpose.as_bytes()), seed), count: 0 }
     }
 
+    /// Returns a uniformly distributed number from the range.
     pub fn roll(&mut self, range: RangeInclusive<u32>) -> u32 {
         self.count += 1;
         range.start() + draw::below(draw::keyed(self.key, self.count), range.end() - range.start() + 1)

@@ -42,13 +42,11 @@ pub struct Explanation {
 pub struct Check {
     /// The letter that marks its evidence in the picture, if it has one.
     pub letter: Option<char>,
-    /// The name of the check.
     pub title: String,
     /// The outcome in a word or a number, or nothing.
     pub outcome: String,
     /// The working.
     pub text: String,
-    /// Whether this step decides the answer.
     pub is_decisive: bool,
 }
 

@@ -52,12 +52,10 @@ impl Problem {
         text.parse().map_err(|_| Error(say!("practice-error-seed", seed = text)))
     }
 
-    /// Returns the kind.
     pub fn kind(&self) -> &'static Kind {
         self.kind
     }
 
-    /// Returns the seed.
     pub fn seed(&self) -> u64 {
         self.seed
     }
@@ -78,7 +76,6 @@ impl Problem {
         format!("#practice/{}/{}/{}", self.kind.id(), self.seed, self.check_code())
     }
 
-    /// Returns the task.
     pub fn question(&self) -> Question {
         self.case.question()
     }
@@ -88,7 +85,6 @@ impl Problem {
         self.case.tables()
     }
 
-    /// Lays out the picture.
     pub fn draw(&self, view: &View<'_>) -> Illustration {
         self.case.draw(view)
     }

@@ -95,6 +95,7 @@ impl Progress {
                 Some(MASTERY_STREAK) => 2,
                 _ => 1,
             };
+            // The urgency takes the highest bits, so the time of the last answer only breaks ties.
             urgency << 60 | self.get(kind).map_or(0, |record| record.time.min(1 << 59))
         });
         kinds.into_iter().cycle().take(REVIEW_LENGTH).collect()

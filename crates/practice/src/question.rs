@@ -42,7 +42,6 @@ pub struct Field {
     pub label: String,
     /// A sentence about what to enter, or nothing. It appears both on screen and on paper.
     pub hint: String,
-    /// The kind of value.
     #[serde(flatten)]
     pub input: Input,
     /// The ids of an earlier field and of its choice, if this field is asked only after that choice.
@@ -56,25 +55,15 @@ pub struct Field {
 #[non_exhaustive]
 pub enum Input {
     /// Exactly one of the choices.
-    Choice {
-        /// The choices.
-        choices: Vec<Choice>,
-    },
+    Choice { choices: Vec<Choice> },
     /// Any number of the choices, including none.
-    Set {
-        /// The choices.
-        choices: Vec<Choice>,
-    },
+    Set { choices: Vec<Choice> },
     /// All of the choices, in an order.
-    Order {
-        /// The choices.
-        choices: Vec<Choice>,
-    },
+    Order { choices: Vec<Choice> },
     /// One integer for each label.
     Numbers {
         /// The heading of each number. That of a single number is its unit, and may be empty.
         labels: Vec<String>,
-        /// Whether a number can be negative.
         is_signed: bool,
         /// The number of digits that is enough for any problem of the kind. After that many, typing moves on.
         digits: usize,
@@ -87,7 +76,6 @@ pub enum Input {
 pub struct Choice {
     /// The value in an [`Answer`], which is the same in every language.
     pub id: String,
-    /// The text.
     pub label: String,
 }
 
@@ -101,7 +89,6 @@ impl Choice {
         names.into_iter().map(|name| Self::new(name.to_string(), name.to_string())).collect()
     }
 
-    /// Creates the choices `yes` and `no`.
     pub(crate) fn yes_or_no() -> Vec<Self> {
         vec![Self::new("yes", say!("practice-yes")), Self::new("no", say!("practice-no"))]
     }
@@ -198,7 +185,6 @@ pub(crate) fn format_numbers(numbers: &[i64]) -> String {
 pub struct Answer(Vec<(String, Vec<String>)>);
 
 impl Answer {
-    /// Returns a field's values.
     pub fn get(&self, field: &str) -> &[String] {
         self.0.iter().find(|(id, _)| id == field).map_or(&[], |(_, values)| values)
     }
@@ -253,9 +239,7 @@ impl Answer {
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[non_exhaustive]
 pub struct Table {
-    /// The title.
     pub caption: String,
-    /// The columns' headings.
     pub columns: Vec<String>,
     /// The rows. The first cell names its row.
     pub rows: Vec<Vec<String>>,

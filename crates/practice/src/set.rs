@@ -98,7 +98,9 @@ impl ProblemSet {
         let bits = with_checksum(contents << 10 | hash_of(problems));
         let mut code = String::new();
         for index in 0..CODE_LENGTH {
-            code.extend((index > 0 && index % 4 == 0).then_some('-'));
+            if index > 0 && index % 4 == 0 {
+                code.push('-');
+            }
             code.push(ALPHABET[(bits >> (5 * (CODE_LENGTH - 1 - index))) as usize % 32].into());
         }
         code

@@ -104,12 +104,12 @@ impl Sheets {
     pub fn add(&mut self, student: &str, set: &ProblemSet) -> Result<String, Error> {
         let problems = set.problems()?;
         let code = set.code(&problems);
-        let sheet_code = Some(code.as_str()).filter(|_| !self.is_for_credit);
+        let sheet_code = if self.is_for_credit { None } else { Some(code.as_str()) };
         let footer = sheet_code.map(|code| say!("practice-sheet-footer", code = code)).unwrap_or_default();
         for (index, page) in problems.chunks(PROBLEMS_PER_PAGE).enumerate() {
             let numbered = || (index * PROBLEMS_PER_PAGE + 1..).zip(page);
-            let tasks: String = numbered().map(|(number, problem)| task(number, problem)).collect();
-            let keys: String = numbered().map(|(number, problem)| key(number, problem)).collect();
+            let tasks: String = numbered().map(|(number, problem)| task_section(number, problem)).collect();
+            let keys: String = numbered().map(|(number, problem)| key_section(number, problem)).collect();
             self.sheets += &page_of(&say!("practice-sheet"), student, sheet_code, &tasks, &footer);
             self.keys +=
                 &page_of(&say!("practice-key"), student, Some(&code), &keys, &say!("practice-key-footer"));
@@ -117,12 +117,10 @@ impl Sheets {
         Ok(code)
     }
 
-    /// Returns the document with the sheets.
     pub fn sheets_html(&self) -> String {
         document(&say!("practice-sheet"), &self.sheets)
     }
 
-    /// Returns the document with the answer keys.
     pub fn keys_html(&self) -> String {
         document(&say!("practice-key"), &self.keys)
     }
@@ -146,14 +144,14 @@ fn page_of(title: &str, student: &str, code: Option<&str>, problems: &str, foote
     )
 }
 
-fn task(number: usize, problem: &Problem) -> String {
+fn task_section(number: usize, problem: &Problem) -> String {
     let question = problem.question();
     let hints = question.fields.iter().map(|field| field.hint.as_str()).chain([question.assumption.as_str()]);
     let remark = hints.filter(|hint| !hint.is_empty()).collect::<Vec<_>>().join(" ");
     section(number, problem, [&question.text, &remark], &Answer::default(), Phase::Asking(0))
 }
 
-fn key(number: usize, problem: &Problem) -> String {
+fn key_section(number: usize, problem: &Problem) -> String {
     let solution = problem.solution();
     let reasons: Vec<String> =
         (0..problem.question().step_count()).map(|step| problem.explain(&solution, step).reason).collect();
@@ -164,7 +162,7 @@ fn key(number: usize, problem: &Problem) -> String {
 fn section(number: usize, problem: &Problem, texts: [&str; 2], answer: &Answer, phase: Phase) -> String {
     let (question, [text, remark]) = (problem.question(), texts.map(escape));
     let fields: String =
-        question.fields.iter().map(|field| blank(field, answer, phase == Phase::Key)).collect();
+        question.fields.iter().map(|field| answer_blank(field, answer, phase == Phase::Key)).collect();
     let picture = problem.draw(&View::printed(answer, phase));
     let (title, width, height) = (escape(&question.title), picture.bounds.width, picture.bounds.height);
     let shapes = svg::group(&picture.shapes, &gray);
@@ -176,7 +174,7 @@ fn section(number: usize, problem: &Problem, texts: [&str; 2], answer: &Answer, 
 }
 
 /// Returns a field's check boxes, or a line to write on.
-fn blank(field: &Field, answer: &Answer, is_key: bool) -> String {
+fn answer_blank(field: &Field, answer: &Answer, is_key: bool) -> String {
     let mut html = format!("<p><span>{}</span>", escape(&field.label));
     let has_sentences = field.choices().iter().any(|choice| choice.label.contains(' '));
     match &field.input {

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use super::Case;
 use super::events::History;
-use super::events::diagram::Diagram;
+use super::events::diagram::{Diagram, Side};
 use crate::canvas::{Emphasis, Illustration, View};
 use crate::dice::Dice;
 use crate::explanation::{Check, Explanation};
@@ -50,7 +50,7 @@ impl Concurrency {
 
     /// Returns the events that pass a test, process by process.
     fn events(&self, test: &dyn Fn(usize) -> bool) -> Vec<usize> {
-        (0..3).flat_map(|process| self.history.on(process)).filter(|event| test(*event)).collect()
+        (0..3).flat_map(|process| self.history.events_of(process)).filter(|event| test(*event)).collect()
     }
 
     fn concurrent(&self) -> Vec<usize> {
@@ -139,19 +139,21 @@ impl Case for Concurrency {
         let mut shades = Vec::new();
         if view.is_solved() {
             let counts = |test: &dyn Fn(usize) -> bool| {
-                [0, 1, 2].map(|it| history.on(it).filter(|event| test(*event)).count())
+                [0, 1, 2].map(|it| history.events_of(it).filter(|event| test(*event)).count())
             };
             // On paper, the two areas have the same gray, and their sides tell them apart.
-            let past = diagram.frontier(counts(&|event| history.precedes(event, marked)), true);
-            let future = diagram.frontier(counts(&|event| !history.precedes(marked, event)), false);
-            diagram.shade(&past, true, Color::ACCENT);
-            diagram.shade(&future, false, Color::GOOD);
+            let past = diagram.frontier(counts(&|event| history.precedes(event, marked)), Side::Left);
+            let future = diagram.frontier(counts(&|event| !history.precedes(marked, event)), Side::Right);
+            diagram.shade(&past, Side::Left, Color::ACCENT);
+            diagram.shade(&future, Side::Right, Color::GOOD);
             shades.push((Color::ACCENT, say!("practice-events-before", name = self.name(marked))));
             shades.push((Color::GOOD, say!("practice-events-after", name = self.name(marked))));
         }
         diagram.draw_lanes();
         diagram.draw_messages(&|_| Color::MUTED.stroke(1.5));
-        if let Some(path) = self.refutation(view.answer).filter(|_| view.is_solved()) {
+        if view.is_solved()
+            && let Some(path) = self.refutation(view.answer)
+        {
             let points = path.iter().map(|event| diagram.position(*event)).collect();
             diagram.canvas.drawing.lines(vec![points], Color::BAD.stroke(3.0));
         }

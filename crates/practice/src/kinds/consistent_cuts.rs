@@ -8,7 +8,7 @@ use netsplit_lab::stage::Color;
 use serde_json::{Value, json};
 
 use super::Case;
-use super::events::diagram::Diagram;
+use super::events::diagram::{Diagram, Side};
 use super::events::{History, PROCESSES, message_name};
 use crate::canvas::{Emphasis, Illustration, View};
 use crate::dice::Dice;
@@ -37,7 +37,7 @@ pub(super) fn generate(dice: &mut Dice) -> Option<Cut> {
     let wants_consistent = dice.chance(1, 2);
     let choose = |history: &History, dice: &mut Dice| {
         (0..8).find_map(|_| {
-            let counts = [0, 1, 2].map(|process| 1 + dice.index(history.on(process).count()));
+            let counts = [0, 1, 2].map(|process| 1 + dice.index(history.events_of(process).count()));
             // A message in transit tempts the student to reject a good cut, or to name the wrong message.
             let has_transit =
                 history.messages().any(|it| crossing(history, counts, it) == Crossing::InTransit);
@@ -50,7 +50,8 @@ pub(super) fn generate(dice: &mut Dice) -> Option<Cut> {
 
 /// Returns whether the cut's line runs down the diagram instead of along it, where it would be hard to follow.
 fn is_steep(history: &History, counts: Counts) -> bool {
-    let last_events = [0, 1, 2].map(|process| history.on(process).nth(counts[process] - 1).unwrap_or(0));
+    let last_events =
+        [0, 1, 2].map(|process| history.events_of(process).nth(counts[process] - 1).unwrap_or(0));
     last_events.windows(2).all(|pair| pair[0].abs_diff(pair[1]) <= 3)
 }
 
@@ -123,7 +124,7 @@ impl Case for Cut {
 
     fn tables(&self) -> Vec<Table> {
         let row = |process: usize| {
-            let inside = self.history.names(self.history.on(process).take(self.counts[process]));
+            let inside = self.history.names(self.history.events_of(process).take(self.counts[process]));
             vec![PROCESSES[process].to_owned(), inside.join(", ")]
         };
         let cut = Table {
@@ -177,8 +178,9 @@ impl Case for Cut {
     fn draw(&self, view: &View<'_>) -> Illustration {
         let (history, mut diagram) = (&self.history, Diagram::new(&self.history, view));
         let evidence = view.is_solved().then(|| self.evidence(view.answer).2);
-        let cut = diagram.frontier(self.counts, true);
-        diagram.shade(&cut, true, Color::STRONG_LINE);
+        let cut = diagram.frontier(self.counts, Side::Left);
+        diagram.shade(&cut, Side::Left, Color::STRONG_LINE);
+        // These invisible lines keep the labels off the cut.
         cut.windows(2).for_each(|ends| diagram.canvas.line(ends[0], ends[1], Color::INK.stroke(0.0)));
         diagram.canvas.drawing.lines(vec![cut], Color::INK.stroke(1.8).dashed());
         diagram.draw_lanes();
@@ -211,6 +213,7 @@ impl Case for Cut {
     }
 
     fn run(&self) -> Scenario {
-        self.history.run_before(self.evidence(&Answer::default()).2.0)
+        let (_, _, (send, _)) = self.evidence(&Answer::default());
+        self.history.run_before(send)
     }
 }

@@ -48,9 +48,7 @@ macro_rules! kind {
             bit: $bit,
             lesson: $lesson,
             system: $system,
-            generate: |dice| {
-                on_demand!(part::PRACTICE, Some(Box::new($module::generate(dice)?) as Box<dyn Case>))
-            },
+            generate: |dice| on_demand!(part::PRACTICE, $module::generate(dice).map(Box::<dyn Case>::from)),
         }
     };
 }
@@ -102,7 +100,6 @@ impl Kind {
         self.id
     }
 
-    /// Returns the translated name.
     pub fn name(&self) -> String {
         say!(&format!("practice-kind-{}", self.id))
     }
@@ -123,7 +120,8 @@ impl Kind {
     }
 }
 
-/// One problem's facts, as its kind has found them in a run.
+/// One problem's facts, as its kind has found them in a run. [`Problem`](crate::Problem) documents the methods that
+/// it forwards.
 pub(crate) trait Case {
     /// Returns the facts that the student is shown, without any translated text. A link has a hash of them.
     fn givens(&self) -> Value;
@@ -149,6 +147,12 @@ pub(crate) trait Case {
 
     fn mistaken_run(&self, _answer: &Answer) -> Option<(String, Scenario)> {
         None
+    }
+}
+
+impl<T: Case + 'static> From<T> for Box<dyn Case> {
+    fn from(case: T) -> Self {
+        Box::new(case)
     }
 }
 

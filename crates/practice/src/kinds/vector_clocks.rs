@@ -5,7 +5,7 @@ use netsplit_lab::stage::Color;
 use serde_json::{Value, json};
 
 use super::Case;
-use super::events::diagram::Diagram;
+use super::events::diagram::{Diagram, Side};
 use super::events::{History, PROCESSES, Vector, format_vector};
 use crate::canvas::{Emphasis, Illustration, Phase, View};
 use crate::dice::Dice;
@@ -173,8 +173,8 @@ impl Case for Timestamps {
             Some(_) => Color::LINE,
         };
         if let Some(event) = explained {
-            let past = diagram.frontier(history.events[event].vector.map(|count| count as usize), true);
-            diagram.shade(&past, true, Color::ACCENT);
+            let past = diagram.frontier(history.events[event].vector.map(|count| count as usize), Side::Left);
+            diagram.shade(&past, Side::Left, Color::ACCENT);
         }
         diagram.draw_lanes();
         diagram.draw_messages(&|receive| color(receive).stroke(1.5));
@@ -189,17 +189,15 @@ impl Case for Timestamps {
             let (text, emphasis) = self.label(step, view);
             diagram.label(*event, &text, Some(emphasis));
         }
-        // A narrow diagram has no room for the vectors that the explanation starts from.
-        let sources =
-            explained.filter(|_| view.is_wide()).map(|it| [history.previous(it), history.events[it].send]);
+        // The events whose vectors the explanation starts from. A narrow diagram has no room for those vectors.
+        let sources = explained.map(|it| [history.previous(it), history.events[it].send]);
         for (index, event) in
             history.events.iter().enumerate().filter(|(index, _)| !self.asked.contains(index))
         {
-            match sources.is_some_and(|sources| sources.contains(&Some(index))) {
-                true => {
-                    diagram.label(index, &format!("{} {}", event.name, format_vector(event.vector)), None)
-                }
-                false => diagram.label(index, &event.name, None),
+            if view.is_wide() && sources.is_some_and(|sources| sources.contains(&Some(index))) {
+                diagram.label(index, &format!("{} {}", event.name, format_vector(event.vector)), None);
+            } else {
+                diagram.label(index, &event.name, None);
             }
         }
         let past = explained

@@ -19,7 +19,7 @@ use crate::question::{Answer, Choice, Field, Input, Question, Table};
 const BACKENDS: [&str; 3] = ["b1", "b2", "b3"];
 /// The names of the student's requests, which are also the ids of their fields.
 const LETTERS: [char; 5] = ['A', 'B', 'C', 'D', 'E'];
-/// The time that the broken backend takes to return an error (ms).
+/// The time that the failing backend takes to return an error (ms).
 const ERROR_TIME: u32 = 1;
 
 /// The number of active requests at each backend.
@@ -45,20 +45,20 @@ pub(super) struct Routing {
     /// The time that each backend takes for a new request (ms).
     response_times: [u32; BACKENDS.len()],
     /// The backend that fails every new request.
-    broken: Option<usize>,
+    failing: Option<usize>,
     /// The requests that are active when the student's first one arrives.
     earlier: Vec<Request>,
     decisions: [Decision; LETTERS.len()],
 }
 
 pub(super) fn generate(dice: &mut Dice) -> Option<Routing> {
-    // Three quarters have a broken backend, which gets several requests but not all of them.
-    let broken = dice.chance(3, 4).then(|| dice.index(BACKENDS.len()));
-    run::search(dice, broken, &|routing| {
+    // Three quarters have a failing backend, which gets several requests but not all of them.
+    let failing = dice.chance(3, 4).then(|| dice.index(BACKENDS.len()));
+    run::search(dice, failing, &|routing| {
         let backends = routing.backends();
         let is_varied = backends.iter().any(|backend| *backend != backends[0]);
         let errors = routing.errors_before(LETTERS.len());
-        is_varied && !is_round_robin(&backends) && (broken.is_none() || errors >= 2)
+        is_varied && !is_round_robin(&backends) && (failing.is_none() || errors >= 2)
     })
 }
 
@@ -76,9 +76,9 @@ impl Routing {
         self.decisions.map(|decision| decision.request.backend)
     }
 
-    /// Returns how many of the student's requests before this one have gone to the broken backend.
+    /// Returns how many of the student's requests before this one have gone to the failing backend.
     fn errors_before(&self, index: usize) -> u32 {
-        self.backends()[..index].iter().filter(|backend| Some(**backend) == self.broken).count() as u32
+        self.backends()[..index].iter().filter(|backend| Some(**backend) == self.failing).count() as u32
     }
 
     fn first_wrong(&self, answer: &Answer) -> Option<usize> {
@@ -86,7 +86,7 @@ impl Routing {
             .find(|index| chosen(answer, *index).is_some_and(|it| it != self.backends()[*index]))
     }
 
-    /// Returns the request that the explanation is about: the first wrong one, or else the one that finds the broken
+    /// Returns the request that the explanation is about: the first wrong one, or else the one that finds the failing
     /// backend free again after an error, or else the last one.
     fn focus(&self, answer: &Answer) -> usize {
         let second_error = (0..LETTERS.len()).find(|index| self.errors_before(index + 1) == 2);
@@ -104,7 +104,7 @@ impl Routing {
             first = counts[0],
             second = counts[1],
             third = counts[2],
-            broken = self.broken.map_or("", |backend| BACKENDS[backend]),
+            broken = self.failing.map_or("", |backend| BACKENDS[backend]),
             errors = self.errors_before(LETTERS.len()),
             errortime = ERROR_TIME,
         )
@@ -121,17 +121,19 @@ impl Routing {
         let Decision { request, counts } = self.decisions[index];
         let is_explained_by =
             |count: &dyn Fn(usize) -> u32| (0..BACKENDS.len()).all(|other| count(all[index]) <= count(other));
-        let is_broken = |backend: usize| Some(backend) == self.broken;
-        let without_broken = |backend| if is_broken(backend) { u32::MAX } else { counts[backend] };
+        let is_failing = |backend: usize| Some(backend) == self.failing;
+        // The counts that a student would use who avoids the failing backend, who counts its errors as active requests,
+        // or who counts requests that have ended.
+        let without_failing = |backend| if is_failing(backend) { u32::MAX } else { counts[backend] };
         let with_errors =
-            |backend| counts[backend] + u32::from(is_broken(backend)) * self.errors_before(index);
+            |backend| counts[backend] + if is_failing(backend) { self.errors_before(index) } else { 0 };
         let with_ended = |backend| {
             let requests = self.earlier.iter().chain(self.decisions.iter().map(|it| &it.request));
             requests.filter(|it| it.backend == backend && it.arrival < request.arrival).count() as u32
         };
         if is_round_robin(&all) {
             Some("practice-backend-choice-mistake-round-robin")
-        } else if !all.iter().any(|backend| is_broken(*backend)) && is_explained_by(&without_broken) {
+        } else if !all.iter().any(|backend| is_failing(*backend)) && is_explained_by(&without_failing) {
             Some("practice-backend-choice-mistake-avoided")
         } else if is_explained_by(&with_errors) {
             Some("practice-backend-choice-mistake-errors")
@@ -150,7 +152,7 @@ impl Case for Routing {
     fn givens(&self) -> Value {
         json!({
             "response_ms": self.response_times,
-            "broken": self.broken.map(|backend| BACKENDS[backend]),
+            "broken": self.failing.map(|backend| BACKENDS[backend]),
             "active_until_ms": ([0, 1, 2].map(|backend| self.earlier_ends(backend))),
             "arrivals_ms": self.decisions.map(|it| it.request.arrival),
         })
@@ -163,7 +165,7 @@ impl Case for Routing {
         };
         Question {
             title: self.say("title"),
-            text: self.say(if self.broken.is_some() { "task-broken" } else { "task" }),
+            text: self.say(if self.failing.is_some() { "task-broken" } else { "task" }),
             assumption: self.say("assumption"),
             fields: (0..LETTERS.len()).map(field).collect(),
             is_stepwise: false,
@@ -176,7 +178,7 @@ impl Case for Routing {
             vec![
                 BACKENDS[backend].to_owned(),
                 self.response_times[backend].to_string(),
-                self.say(if self.broken == Some(backend) { "error" } else { "success" }),
+                self.say(if self.failing == Some(backend) { "error" } else { "success" }),
                 if ends.is_empty() { say!("practice-none") } else { ends.join(", ") },
             ]
         };
@@ -212,7 +214,7 @@ impl Case for Routing {
             text: self.say_about("check-text", index),
             is_decisive: index == focus,
         };
-        let is_error = Some(self.backends()[focus]) == self.broken;
+        let is_error = Some(self.backends()[focus]) == self.failing;
         Explanation {
             headline: say!(
                 "practice-backend-choice-headline",

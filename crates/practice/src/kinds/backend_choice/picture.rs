@@ -86,7 +86,7 @@ pub(super) fn draw(routing: &Routing, view: &View<'_>) -> Illustration {
     if view.is_solved() {
         legend.push((&slot, routing.say("legend-count")));
     }
-    if view.is_solved() && routing.broken.is_some() {
+    if view.is_solved() && routing.failing.is_some() {
         legend.push((&draw_error, routing.say("error")));
     }
     let bottom = canvas.legend(layout.lanes.bottom() + if view.is_wide() { 6.0 } else { 0.0 }, &legend);
@@ -117,7 +117,7 @@ fn draw_lane(canvas: &mut Canvas, routing: &Routing, view: &View<'_>, layout: &L
     let time = say!("practice-backend-choice-milliseconds", time = routing.response_times[backend]);
     canvas.text(at.offset(0.0, -spacing), Align::Left, font, Color::INK, BACKENDS[backend]);
     canvas.text(at, Align::Left, SMALL, Color::MUTED, &time);
-    if routing.broken == Some(backend) {
+    if routing.failing == Some(backend) {
         canvas.text(at.offset(0.0, spacing), Align::Left, bold(12.0), Color::BAD, &routing.say("broken"));
     }
     canvas.line(point(0.0, lane.bottom()), point(view.width, lane.bottom()), Color::LINE.stroke(1.0));
@@ -126,13 +126,14 @@ fn draw_lane(canvas: &mut Canvas, routing: &Routing, view: &View<'_>, layout: &L
 /// Draws a backend's requests, each in the first free row. The student's requests appear only in the solution.
 fn draw_requests(canvas: &mut Canvas, routing: &Routing, view: &View<'_>, layout: &Layout, backend: usize) {
     let earlier = routing.earlier.iter().map(|request| (request, false));
-    let new = routing.decisions.iter().filter(|_| view.is_solved()).map(|it| (&it.request, true));
+    let visible_decisions = if view.is_solved() { &routing.decisions[..] } else { &[] };
+    let new = visible_decisions.iter().map(|it| (&it.request, true));
     let mut row_ends = [0; ROWS];
     for (request, is_new) in earlier.chain(new).filter(|(request, _)| request.backend == backend) {
         let row = row_ends.iter().position(|end| *end < request.arrival).unwrap_or(0);
         row_ends[row] = request.end;
         let bar = layout.bar(request, row);
-        if is_new && routing.broken == Some(backend) {
+        if is_new && routing.failing == Some(backend) {
             draw_error(canvas, point(bar.x + 8.0, bar.center().y));
             continue;
         }

@@ -16,32 +16,32 @@ use crate::kinds::{ms, open};
 const MAX_RUNS: usize = 400;
 /// The times at which the earlier requests can arrive (ms).
 const EARLY_TIMES: [u32; 3] = [80, 90, 100];
-/// The time from which the broken backend returns errors (ms).
+/// The time from which the failing backend returns errors (ms).
 const FAILURE_TIME: u32 = 105;
 /// The times at which the student's requests can arrive (ms).
 const TIMES: [u32; 8] = [110, 120, 130, 140, 150, 160, 170, 180];
 /// These end in 5, so a request never ends just as another one arrives (ms).
 const RESPONSE_TIMES: [u32; 5] = [35, 45, 55, 65, 75];
 
-/// Finds a run that `is_wanted`, in which the backend with the index `broken` fails fast.
+/// Finds a run that `is_wanted`, in which the backend with the index `failing` fails fast.
 pub(super) fn search(
     dice: &mut Dice,
-    broken: Option<usize>,
+    failing: Option<usize>,
     is_wanted: &dyn Fn(&Routing) -> bool,
 ) -> Option<Routing> {
-    (0..MAX_RUNS).find_map(|_| observe(dice, broken).filter(is_wanted))
+    (0..MAX_RUNS).find_map(|_| observe(dice, failing).filter(is_wanted))
 }
 
 pub(super) fn nanos(milliseconds: u32) -> Nanos {
     Nanos::from(milliseconds) * MILLISECOND
 }
 
-fn document(dice: &mut Dice, response_times: [u32; 3], broken: Option<usize>) -> Value {
+fn document(dice: &mut Dice, response_times: [u32; 3], failing: Option<usize>) -> Value {
     let mut overrides = json!({});
     for (name, time) in BACKENDS.into_iter().zip(response_times) {
         overrides[name] = json!({"service": ms(time)});
     }
-    if let Some(backend) = broken {
+    if let Some(backend) = failing {
         overrides[BACKENDS[backend]]["error_from"] = ms(FAILURE_TIME).into();
     }
     let count = dice.roll(7..=9);
@@ -82,18 +82,18 @@ fn has_tie(counts: Counts) -> bool {
 }
 
 /// Runs one scenario. Returns `None` if it has too few moments without a tie.
-fn observe(dice: &mut Dice, broken: Option<usize>) -> Option<Routing> {
+fn observe(dice: &mut Dice, failing: Option<usize>) -> Option<Routing> {
     let mut shuffled = RESPONSE_TIMES;
     dice.shuffle(&mut shuffled);
     let mut response_times = *shuffled.first_chunk()?;
-    let mut run = open(document(dice, response_times, broken))?;
+    let mut run = open(document(dice, response_times, failing))?;
     let mut earlier = Vec::new();
     for arrival in EARLY_TIMES {
         for backend in backends_chosen_at(&mut run, arrival)? {
             earlier.push(Request { backend, arrival, end: arrival + response_times[backend] });
         }
     }
-    if let Some(backend) = broken {
+    if let Some(backend) = failing {
         response_times[backend] = ERROR_TIME;
     }
     let mut decisions = Vec::new();
@@ -115,5 +115,5 @@ fn observe(dice: &mut Dice, broken: Option<usize>) -> Option<Routing> {
     }
     let decisions: [Decision; 5] = decisions.try_into().ok()?;
     earlier.retain(|request| request.end > decisions[0].request.arrival);
-    Some(Routing { scenario: run.document().clone(), response_times, broken, earlier, decisions })
+    Some(Routing { scenario: run.document().clone(), response_times, failing, earlier, decisions })
 }

@@ -189,11 +189,13 @@ impl Case for Counter {
     }
 
     fn mistaken_run(&self, answer: &Answer) -> Option<(String, Scenario)> {
-        self.has_added_counts(answer).then_some(())?;
-        let broken = self.exchange.with_bug("adds")?;
-        let (node, wrong) = (NODES[broken.receiver], value(counts(&broken.merged)?));
+        if !self.has_added_counts(answer) {
+            return None;
+        }
+        let buggy = self.exchange.with_bug("adds")?;
+        let (node, wrong) = (NODES[buggy.receiver], value(counts(&buggy.merged)?));
         let harm =
             say!("practice-crdt-merges-counter-harm", node = node, wrong = wrong, value = value(self.merged));
-        Some((harm, broken.run()))
+        Some((harm, buggy.run()))
     }
 }

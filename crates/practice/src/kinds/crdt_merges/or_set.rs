@@ -101,7 +101,9 @@ pub(super) fn generate(dice: &mut Dice) -> Option<OrSet> {
                 time += 100;
                 update_counts[node] += 1;
                 operations.push(run::operation(time, node, function, "list", item.into()));
-                adds.extend((function == "add").then_some((item, node, update_counts[node])));
+                if function == "add" {
+                    adds.push((item, node, update_counts[node]));
+                }
             }
         }
     }
@@ -324,10 +326,12 @@ impl Case for OrSet {
     }
 
     fn mistaken_run(&self, answer: &Answer) -> Option<(String, Scenario)> {
-        self.ignores_removes(answer).then_some(())?;
-        let broken = self.exchange.with_bug("no_context")?;
-        let is_in_set = |item: &str| broken.merged.cells.iter().any(|cell| cell.label == item);
+        if !self.ignores_removes(answer) {
+            return None;
+        }
+        let buggy = self.exchange.with_bug("no_context")?;
+        let is_in_set = |item: &str| buggy.merged.cells.iter().any(|cell| cell.label == item);
         let item = ITEMS.into_iter().find(|item| self.fate(item) == "removed" && is_in_set(item))?;
-        Some((self.say("set-harm", item), broken.run()))
+        Some((self.say("set-harm", item), buggy.run()))
     }
 }

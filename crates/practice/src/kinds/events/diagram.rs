@@ -11,6 +11,13 @@ pub(in crate::kinds) const RING_RADIUS: f64 = 11.0;
 const LEFT: f64 = 30.0;
 const MARGIN: f64 = 42.0;
 
+/// A side of a [frontier](Diagram::frontier).
+#[derive(Clone, Copy, PartialEq)]
+pub(in crate::kinds) enum Side {
+    Left,
+    Right,
+}
+
 /// A diagram under construction. Draw the shading first, then the lanes, the messages, the events and their labels.
 pub(in crate::kinds) struct Diagram<'a> {
     pub canvas: Canvas,
@@ -50,16 +57,16 @@ impl<'a> Diagram<'a> {
     }
 
     /// Returns a curve from top to bottom that has the first `counts` events of each process to its left. It keeps close
-    /// to the last of them if it `hugs_left`, and otherwise to the first one on its right.
-    pub fn frontier(&self, counts: [usize; 3], hugs_left: bool) -> Vec<Point> {
+    /// to the nearest events on the side `close_to`.
+    pub fn frontier(&self, counts: [usize; 3], close_to: Side) -> Vec<Point> {
         let x = |process: usize| {
-            let mut events = self.history.on(process);
-            match (hugs_left, counts[process]) {
-                (true, 0) => LEFT,
-                (true, count) => {
+            let mut events = self.history.events_of(process);
+            match (close_to, counts[process]) {
+                (Side::Left, 0) => LEFT,
+                (Side::Left, count) => {
                     events.nth(count - 1).map_or(LEFT, |it| self.position(it).x + self.column_width() / 2.0)
                 }
-                (false, count) => events
+                (Side::Right, count) => events
                     .nth(count)
                     .map_or(self.canvas.width, |it| self.position(it).x - self.column_width() / 2.0),
             }
@@ -77,8 +84,8 @@ impl<'a> Diagram<'a> {
     }
 
     /// Shades the area between a [frontier](Self::frontier) and the left or the right edge.
-    pub fn shade(&mut self, frontier: &[Point], is_left: bool, color: Color) {
-        let x = if is_left { LEFT } else { self.canvas.width };
+    pub fn shade(&mut self, frontier: &[Point], side: Side, color: Color) {
+        let x = if side == Side::Left { LEFT } else { self.canvas.width };
         let corners = [frontier, &[point(x, self.bottom() - 2.0), point(x, 2.0), frontier[0]]].concat();
         self.canvas.drawing.polygons(vec![corners], color.at(0.14));
     }

@@ -60,6 +60,7 @@ impl History {
                 false => json!({"at": at, "kind": "local_event", "node": node(from)}),
             });
         }
+        // The six one-way links: first from each process to the next, then to the one after that.
         let mut link = |index: u32| {
             let latency = ms(dice.pick(&[0, 0, 1, 2]) * STEP_MS + 70 + 10 * index);
             json!({"from": node(index), "to": node(index + 1 + index / 3), "one_way": true, "latency": latency})
@@ -89,20 +90,22 @@ impl History {
             let spans_lanes = self.events[send].process.abs_diff(self.events[receive].process) == 2;
             spans_lanes && (send + receive) % 2 == 0 && self.events[(send + receive) / 2].process == 1
         };
-        let corner = |event: usize| (event as i64, self.events[event].process as i64);
+        // An event's place in the diagram: its column and its lane.
+        let position = |event: usize| (event as i64, self.events[event].process as i64);
+        // The sign of the cross product says on which side of a message's arrow an event lies.
         let side = |(send, receive): (usize, usize), event: usize| {
-            let [from, to, at] = [send, receive, event].map(corner);
+            let [from, to, at] = [send, receive, event].map(position);
             ((to.0 - from.0) * (at.1 - from.1) - (to.1 - from.1) * (at.0 - from.0)).signum()
         };
         let separates =
             |line: (usize, usize), ends: (usize, usize)| side(line, ends.0) * side(line, ends.1) < 0;
         let is_crossed = |one| self.messages().any(|other| separates(one, other) && separates(other, one));
-        (0..PROCESSES.len()).all(|process| (2..=4).contains(&self.on(process).count()))
+        (0..PROCESSES.len()).all(|process| (2..=4).contains(&self.events_of(process).count()))
             && !self.messages().any(|message| hits_event(message) || is_crossed(message))
     }
 
     /// Iterates over the indices of a process's events.
-    pub fn on(&self, process: usize) -> impl Iterator<Item = usize> {
+    pub fn events_of(&self, process: usize) -> impl Iterator<Item = usize> {
         (0..self.events.len()).filter(move |index| self.events[*index].process == process)
     }
 
@@ -117,7 +120,7 @@ impl History {
 
     /// Returns the event before this one on its process.
     pub fn previous(&self, event: usize) -> Option<usize> {
-        self.on(self.events[event].process).take_while(|other| *other < event).last()
+        self.events_of(self.events[event].process).take_while(|other| *other < event).last()
     }
 
     /// Returns whether one event happened before another, according to their vectors.
@@ -149,8 +152,9 @@ impl History {
 
     /// Lists the events of each process, and the messages between them.
     pub fn tables(&self) -> Vec<Table> {
-        let process =
-            |process: usize| vec![PROCESSES[process].to_owned(), self.names(self.on(process)).join(", ")];
+        let process = |process: usize| {
+            vec![PROCESSES[process].to_owned(), self.names(self.events_of(process)).join(", ")]
+        };
         let message = |(index, (send, receive)): (usize, (usize, usize))| {
             vec![message_name(index), self.events[send].name.clone(), self.events[receive].name.clone()]
         };

@@ -40,7 +40,8 @@ pub(super) fn search(dice: &mut Dice, is_join: bool, wraps: bool) -> Option<Hand
         let key_passes_zero = own_keys.iter().any(|key| *key > ring.subject.position);
         (fewest_keys..=4).contains(&own_keys.len())
             && !next_keys.is_empty()
-            && (ring.wraps(), key_passes_zero) == (wraps, wraps)
+            && ring.wraps() == wraps
+            && key_passes_zero == wraps
     };
     let ring = (0..MAX_RINGS).find_map(|_| random_ring(dice, &nodes, is_join).filter(is_wanted))?;
     let names = ring.keys.iter().map(|key| key_name(&probe, *key)).collect::<Option<Vec<_>>>()?;
@@ -62,13 +63,18 @@ fn random_ring(dice: &mut Dice, all_nodes: &[Node], is_join: bool) -> Option<Rin
     dice.shuffle(&mut nodes);
     nodes.truncate(dice.roll(4..=5) as usize);
     let mut taken = Vec::from_iter(nodes.iter().map(|node| node.position));
-    (1..taken.len()).all(|index| is_clear(taken[index], &taken[..index], NODE_GAP)).then_some(())?;
+    if !(1..taken.len()).all(|index| is_clear(taken[index], &taken[..index], NODE_GAP)) {
+        return None;
+    }
     // The system gives a new node the highest number.
     let subject = if is_join { *nodes.iter().max_by_key(|node| node.number)? } else { nodes[0] };
     small::sort_by_key(&mut nodes, |node| node.position.into());
     for _ in 0..KEY_COUNT {
         let free = Vec::from_iter((1..RING_SIZE).filter(|position| is_clear(*position, &taken, KEY_GAP)));
-        taken.push((!free.is_empty()).then(|| dice.pick(&free))?);
+        if free.is_empty() {
+            return None;
+        }
+        taken.push(dice.pick(&free));
     }
     let mut keys = taken.split_off(nodes.len());
     small::sort(&mut keys);

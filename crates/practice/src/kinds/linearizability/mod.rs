@@ -117,12 +117,13 @@ impl Register {
 
     /// Returns two operations of which the first starts later but takes effect earlier. Writes are preferred.
     fn overtaking(&self, order: &[usize]) -> (usize, usize) {
-        let reads = |pair: &(usize, usize)| {
+        // A pair with fewer reads is better. Two reads of the same value are worst, because they could be swapped.
+        let penalty = |pair: &(usize, usize)| {
             let [first, second] = [pair.0, pair.1].map(|index| self.history.0[index]);
             let is_optional = !first.is_write && !second.is_write && first.value == second.value;
             u8::from(!first.is_write) + u8::from(!second.is_write) + u8::from(is_optional)
         };
-        pairs(order).filter(|(first, second)| first > second).min_by_key(reads).unwrap_or_default()
+        pairs(order).filter(|(first, second)| first > second).min_by_key(penalty).unwrap_or_default()
     }
 
     /// Translates a message about two operations and their values.

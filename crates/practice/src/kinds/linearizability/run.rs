@@ -38,18 +38,22 @@ pub(super) fn simulate(
         Client { script, query_ticks: dice.roll(5..=6), write_ticks }
     });
     dice.shuffle(&mut clients);
-    let schedule = Some(schedule(dice, &clients)).filter(|schedule| is_clear(schedule))?;
+    let schedule = schedule(dice, &clients);
+    if !is_clear(&schedule) {
+        return None;
+    }
     let quorums = Quorums { n: REPLICAS, r: 1, w: if has_slow_write { 2 } else { 1 } };
     let links =
         Vec::from_iter((0..CLIENTS).flat_map(|client| links(dice, quorums, client, &clients[client])));
     let mut requests = vec![registers::write(0, TICK_MS, INITIAL_VALUE)];
     let mut value = INITIAL_VALUE;
     for operation in &schedule {
-        value += u32::from(operation.is_write);
-        requests.push(match operation.is_write {
-            true => registers::write(operation.client, operation.start, value),
-            false => registers::read(operation.client, operation.start),
-        });
+        if operation.is_write {
+            value += 1;
+            requests.push(registers::write(operation.client, operation.start, value));
+        } else {
+            requests.push(registers::read(operation.client, operation.start));
+        }
     }
     let mut run = registers::start(quorums, CLIENTS, &links, &requests)?;
     run.seek(run.duration());

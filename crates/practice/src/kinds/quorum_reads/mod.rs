@@ -42,7 +42,6 @@ pub(super) struct Read {
     scenario: Scenario,
     quorums: Quorums,
     replicas: Vec<Replica>,
-    /// The value that the read returned.
     value: u32,
     duration_ms: u32,
     /// The version of the last write that was acknowledged before the read began.

@@ -64,7 +64,9 @@ fn draw_row(
     replica: &Replica,
     row: Rect,
 ) {
-    let rank = read.responders().iter().position(|it| it.name == replica.name).filter(|_| view.is_solved());
+    // The order in which the responses of the quorum arrive. Only the solution reveals it.
+    let responders = if view.is_solved() { read.responders() } else { Vec::new() };
+    let rank = responders.iter().position(|it| it.name == replica.name);
     let is_returned = rank.is_some() && replica.value == read.value;
     let is_chosen = view.answer.has(RESPONDERS, &replica.name);
     if rank.is_some() {

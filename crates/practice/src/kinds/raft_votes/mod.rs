@@ -84,6 +84,7 @@ pub(super) fn generate(dice: &mut Dice) -> Option<Vote> {
 }
 
 impl Vote {
+    /// Returns the term and the index of the last entry in the voter's log.
     fn own_last_entry(&self) -> (u64, u64) {
         (self.voter.log.last().copied().unwrap_or(0), self.voter.log.len() as u64)
     }
@@ -119,9 +120,10 @@ impl Vote {
         checks.into_iter().filter_map(|(fails, field)| fails.then_some(field)).collect()
     }
 
-    /// Returns the fields that are valid reasons.
+    /// Returns the fields that are valid reasons: those of the failed checks or, for a granted vote, that of the log.
     fn reasons(&self) -> Vec<&'static str> {
-        Some(self.failed_checks()).filter(|it| !it.is_empty()).unwrap_or_else(|| vec![self.log_field()])
+        let failed = self.failed_checks();
+        if failed.is_empty() { vec![self.log_field()] } else { failed }
     }
 
     fn vote(&self) -> &'static str {
@@ -146,7 +148,7 @@ impl Vote {
     }
 
     /// Returns the id of the message that explains each of the three checks.
-    fn workings(&self) -> [&'static str; 3] {
+    fn check_message_ids(&self) -> [&'static str; 3] {
         use std::cmp::Ordering::{Equal, Greater, Less};
         let (terms, has_voted) =
             (self.request.term.cmp(&self.voter.current_term), self.voter.voted_for.is_some());
@@ -247,21 +249,21 @@ impl Case for Vote {
     }
 
     fn explain(&self, answer: &Answer, _step: usize) -> Explanation {
-        let (failed, workings) = (self.failed_checks(), self.workings());
+        let (failed, check_message_ids) = (self.failed_checks(), self.check_message_ids());
         let check = |index: usize| {
             let field = [TERM, CANDIDATE_ID, self.log_field()][index];
             let outcome = if failed.contains(&field) { "practice-no" } else { "practice-yes" };
             Check {
                 letter: Some(['A', 'B', 'C'][index]),
                 title: self.say(["check-term", "check-vote", "check-log"][index]),
-                outcome: if workings[index] == "vote-past" { String::new() } else { say!(outcome) },
-                text: self.say(workings[index]),
+                outcome: if check_message_ids[index] == "vote-past" { String::new() } else { say!(outcome) },
+                text: self.say(check_message_ids[index]),
                 is_decisive: self.reasons().contains(&field),
             }
         };
         Explanation {
             headline: self.say(&format!("must-{}", self.vote())),
-            reason: self.say(&format!("{}-reason", workings[self.decisive_check()])),
+            reason: self.say(&format!("{}-reason", check_message_ids[self.decisive_check()])),
             mistake: self.mistake(answer),
             flaw: None,
             rule: self.say("rule"),

@@ -129,7 +129,10 @@ fn draw_card(canvas: &mut Canvas, vote: &Vote, view: &View<'_>, area: Rect) {
         canvas.centered(field.center().offset(0.0, 12.0), bold(20.0), Color::INK, &value);
         canvas.target("reason", name, field);
         let check = [TERM, CANDIDATE_ID, vote.log_field()].iter().position(|field| *field == name);
-        if let Some(check) = check.filter(|_| view.is_solved() && !view.is_print) {
+        if view.is_solved()
+            && !view.is_print
+            && let Some(check) = check
+        {
             canvas.badge(point(field.right() - 12.0, field.y), LETTERS[check], is_decisive(vote, check));
         }
     }
@@ -142,7 +145,7 @@ fn term_and_vote(vote: &Vote, server: &Server, view: &View<'_>) -> [String; 2] {
     if !view.is_solved() || server.name != vote.voter.name {
         return before;
     }
-    let kept_vote = server.voted_for.as_ref().filter(|_| vote.new_term == server.current_term);
+    let kept_vote = if vote.new_term == server.current_term { server.voted_for.as_ref() } else { None };
     let after = [
         vote.new_term.to_string(),
         name(if vote.is_granted { Some(&vote.candidate.name) } else { kept_vote }),
@@ -231,7 +234,8 @@ fn draw_wide_board(canvas: &mut Canvas, vote: &Vote, view: &View<'_>, area: Rect
             let evidence =
                 [term, own_vote, draw_log(canvas, vote, server, view, cell)][vote.decisive_check()];
             if view.is_solved() {
-                let callout = vote.say(&format!("{}-callout", vote.workings()[vote.decisive_check()]));
+                let callout =
+                    vote.say(&format!("{}-callout", vote.check_message_ids()[vote.decisive_check()]));
                 canvas.callout(point(evidence.center().x, y + 22.0), &callout);
             }
         } else if server.role == "crashed" {

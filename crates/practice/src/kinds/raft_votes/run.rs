@@ -104,7 +104,8 @@ fn in_flight(run: &Experiment) -> impl Iterator<Item = ([NodeId; 2], Nanos, &Raf
     })
 }
 
-/// Returns the next RequestVote to arrive, with the servers as they are now. Its reply is not known yet.
+/// Returns the next RequestVote to arrive, with the servers as they are now, and the sender and receiver of its
+/// reply. That reply is not known yet.
 fn upcoming_vote(run: &Experiment) -> Option<([NodeId; 2], Vote)> {
     let requests = in_flight(run).filter_map(|(ends, arrival, message)| match *message {
         Raft::RequestVote { term, last, last_term, .. } => Some((ends, arrival, (term, last, last_term))),
@@ -129,7 +130,9 @@ fn upcoming_vote(run: &Experiment) -> Option<([NodeId; 2], Vote)> {
 fn next_vote(run: &mut Experiment, is_wanted: &dyn Fn(&Vote) -> bool) -> Option<Vote> {
     loop {
         let upcoming = upcoming_vote(run);
-        run.step().then_some(())?;
+        if !run.step() {
+            return None;
+        }
         let Some((reply_ends, vote)) = upcoming.filter(|(_, it)| it.arrival == run.now() && is_wanted(it))
         else {
             continue;
@@ -151,7 +154,9 @@ fn next_vote(run: &mut Experiment, is_wanted: &dyn Fn(&Vote) -> bool) -> Option<
             if let [(is_granted, new_term)] = replies(run)[..] {
                 return Some(Vote { scenario: run.document().clone(), is_granted, new_term, ..vote });
             }
-            run.step().then_some(())?;
+            if !run.step() {
+                return None;
+            }
         }
     }
 }

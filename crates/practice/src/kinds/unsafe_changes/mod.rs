@@ -41,7 +41,7 @@ pub(super) fn generate(dice: &mut Dice) -> Option<ChangedRaft> {
     let safe_change = dice.chance(1, 3).then(|| &SAFE_CHANGES[dice.index(SAFE_CHANGES.len())]);
     let attack = &ATTACKS[dice.index(ATTACKS.len())];
     let problem = (0..MAX_SCHEDULES).find_map(|_| {
-        let (schedule, subset) = Schedule::around(attack, dice);
+        let (schedule, subset) = Schedule::with_attack(attack, dice);
         let problem = ChangedRaft::new(&attack.change, schedule, Some(subset.clone()));
         // Choosing every fault must not work.
         (!problem.violates(&all_faults()) && problem.violates(&subset)).then_some(problem)

@@ -122,7 +122,7 @@ impl Fault {
 
 impl Schedule {
     /// Hides an attack's faults among random ones. Also returns where they are.
-    pub fn around(attack: &Attack, dice: &mut Dice) -> (Self, Subset) {
+    pub fn with_attack(attack: &Attack, dice: &mut Dice) -> (Self, Subset) {
         let mut servers = ["n1", "n2", "n3"];
         dice.shuffle(&mut servers);
         let start = 1 + dice.index(3);
@@ -228,9 +228,16 @@ impl Schedule {
 
 fn leaders(run: &Experiment) -> Option<Vec<&'static str>> {
     let cluster: &Cluster<Hosted<raft::Server>> = run.simulation().as_cluster()?.downcast_ref()?;
-    let leads = |index: usize| {
+    let is_leader = |index: usize| {
         let has_role = cluster.nodes()[index].server().is_some_and(|it| it.replica.role == Role::Leader);
         has_role && run.simulation().core().nodes[index].up
     };
-    Some(["n1", "n2", "n3"].into_iter().enumerate().filter(|it| leads(it.0)).map(|it| it.1).collect())
+    Some(
+        ["n1", "n2", "n3"]
+            .into_iter()
+            .enumerate()
+            .filter(|(index, _)| is_leader(*index))
+            .map(|(_, name)| name)
+            .collect(),
+    )
 }
