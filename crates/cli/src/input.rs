@@ -131,8 +131,9 @@ pub(crate) fn read_text(path: &str) -> Result<String, Failure> {
 
 /// Converts YAML, a Kubernetes manifest or a Prometheus rule file to a JSON document.
 pub(crate) fn import_text(text: &str, path: &str) -> Result<String, Failure> {
-    let name = Path::new(path).file_name().filter(|_| path != "-").unwrap_or_default();
-    import::to_json(text, &name.to_string_lossy()).map_err(|error| Failure::with_context(path, error))
+    let name = if path == "-" { None } else { Path::new(path).file_name() };
+    import::to_json(text, &name.unwrap_or_default().to_string_lossy())
+        .map_err(|error| Failure::with_context(path, error))
 }
 
 fn parse_scenario(json: &str, source: &str) -> Result<Scenario, Failure> {

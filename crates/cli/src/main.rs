@@ -114,10 +114,10 @@ fn parse_arguments() -> Result<Command, Failure> {
     parsed.map(|cli| cli.command).map_err(|error| {
         let word = std::env::args_os().nth(1).unwrap_or_default().to_string_lossy().into_owned();
         let is_unknown = error.use_stderr() && !Command::has_subcommand(&word);
-        match is_unknown.then(|| hints::for_subcommand(&word)).flatten() {
-            Some(hint) => Failure::BadInput(format!("error: unrecognized subcommand '{word}'\n{hint}")),
-            None => error.exit(),
+        if is_unknown && let Some(hint) = hints::for_subcommand(&word) {
+            return Failure::BadInput(format!("error: unrecognized subcommand '{word}'\n{hint}"));
         }
+        error.exit()
     })
 }
 

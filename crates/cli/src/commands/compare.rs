@@ -186,12 +186,14 @@ fn describe_runs(scenario: &Scenario, pair: &Pair) -> [String; 2] {
     let compare = scenario.compare.clone().unwrap_or_default();
     let describe = |run: &Experiment, title: &String, letter: &str, branch: Option<String>| {
         let document = run.document();
-        let mut facts = Vec::from_iter((title != letter).then(|| title.clone()));
+        let mut facts = if title == letter { Vec::new() } else { vec![title.clone()] };
         facts.extend(branch);
         let declared = catalog().algorithm(&document.system.pattern, &document.system.algorithm);
-        let nodes =
-            declared.filter(|_| compare.nodes.is_some()).map(|declared| declared.node_count(document));
-        facts.extend(nodes.map(|nodes| format!("nodes = {nodes}")));
+        if compare.nodes.is_some()
+            && let Some(declared) = declared
+        {
+            facts.push(format!("nodes = {}", declared.node_count(document)));
+        }
         let mut params = run.document().design().unwrap_or_default().params(designs());
         if params.is_empty() {
             params = declared.map(|declared| declared.params.clone()).unwrap_or_default();

@@ -41,7 +41,9 @@ pub(crate) fn run(args: &ExplainArgs) -> Result<(), Failure> {
         return output::print_json(&explanation);
     }
     output::print_line(&output::printable(&explanation.to_string()))?;
-    if let Some(last) = explanation.faults.last().filter(|_| explanation.ending.is_none()) {
+    if explanation.ending.is_none()
+        && let Some(last) = explanation.faults.last()
+    {
         output::print_line(&format!(
             "For all that followed a fault, add its number, as in --fault {}",
             last.number

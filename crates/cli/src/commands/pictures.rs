@@ -77,9 +77,11 @@ fn draw_story(
         lines.extend(problems.iter().map(|problem| format!("problem: {problem}")));
         let crossings = still.map(Still::crossings).unwrap_or_default();
         lines.extend(crossings.iter().map(|crossing| format!("warning: {crossing}")));
-        lines.extend(
-            still.filter(|_| args.describe).into_iter().flat_map(|still| describe(still, width, height)),
-        );
+        if args.describe
+            && let Some(still) = still
+        {
+            lines.extend(describe(still, width, height));
+        }
         output::print_line(&lines.join("\n       "))?;
         if let (Some(folder), Some(still)) = (folder, still) {
             folder.file(&format!("{name}.svg"))?.write(still.svg((width, height), &scenario.title))?;

@@ -11,6 +11,7 @@ use netsplit_lab::teach::counterexample::report::{Example, Size};
 use netsplit_lab::{Experiment, Options, capabilities_of};
 
 use crate::args::{RunOptions, ScenarioArg};
+use crate::grading::mark::enumerate;
 use crate::output_file::OutputFile;
 use crate::{Failure, output, progress};
 
@@ -64,7 +65,7 @@ pub(super) fn describe_example(example: &Example) -> String {
     let mut lines = Vec::new();
     // A script keeps its statements, so it is not minimal.
     let has_script = example.scenario.as_ref().is_some_and(|it| capabilities_of(it).script.is_some());
-    if let (Some(before), Some(after), false) = (&example.before, &example.after, has_script) {
+    if !has_script && let (Some(before), Some(after)) = (&example.before, &example.after) {
         lines.push(if before == after {
             format!("The scenario is already minimal, with {}.\n", describe_size(after))
         } else {
@@ -90,12 +91,16 @@ pub(super) fn describe_example(example: &Example) -> String {
 /// A phrase such as "2 faults and 3 scripted requests in 1.8 s".
 fn describe_size(size: &Size) -> String {
     let mut parts = vec![count(size.faults, "fault")];
-    parts.extend((size.actions > 0).then(|| count(size.actions, "operator action")));
-    parts.extend((size.operations > 0).then(|| count(size.operations, "scripted request")));
-    parts.extend(size.has_workload.then(|| "a random workload".to_owned()));
-    let last = parts.pop().unwrap_or_default();
-    let list = if parts.is_empty() { last } else { format!("{} and {last}", parts.join(", ")) };
-    format!("{list} in {} s", size.duration.as_secs_f64())
+    if size.actions > 0 {
+        parts.push(count(size.actions, "operator action"));
+    }
+    if size.operations > 0 {
+        parts.push(count(size.operations, "scripted request"));
+    }
+    if size.has_workload {
+        parts.push("a random workload".to_owned());
+    }
+    format!("{} in {} s", enumerate(&parts), size.duration.as_secs_f64())
 }
 
 /// A number with its noun, such as "1 fault" or "2 faults".

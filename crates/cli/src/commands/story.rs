@@ -105,13 +105,12 @@ fn to_text(scenario: &Scenario, lookahead: &Lookahead) -> String {
     }
 
     if let Some(impact) = lookahead.client_impact().filter(|impact| impact.asked > 0) {
-        let request_count = impact.asked;
         let _ = writeln!(out, "{}", impact.sentence);
         let _ = writeln!(
             out,
             "{} of {} requests were answered; the longest wait was {}.",
             format_count(impact.answered),
-            format_count(request_count),
+            format_count(impact.asked),
             format_wait(impact.longest)
         );
     }

@@ -106,7 +106,7 @@ impl Candidate {
     }
 
     /// The best candidate has the lowest rank. With equal scores, the file that the student meant has the most useful
-    /// reason. It is larger than its libraries.
+    /// reason. Among otherwise equal files, that is taken to be the largest, because the rest are its libraries.
     pub(super) fn rank(&self, exercise: &Exercise) -> impl Ord + use<> {
         let Self { passed_count, status, path, code_bytes, is_starter, .. } = self;
         (
@@ -155,6 +155,7 @@ pub(super) fn grade<'a>(
     };
     let mut candidates: Vec<Candidate> = files.iter().take(MAX_CANDIDATES).map(test).collect();
 
+    // The files that cannot be tested are either code in another language, or documents.
     let (code, documents): (Vec<_>, Vec<_>) = unsupported
         .iter()
         .map(|file| (file, explain_unsupported(&root.join(file))))
@@ -166,8 +167,11 @@ pub(super) fn grade<'a>(
     let untested = code.iter().find(|(file, _)| candidates.is_empty() || !go::is_library(&root.join(file)));
     let document =
         documents.iter().map(|(file, _)| file.as_str()).min_by_key(|file| online_text::is_page(file));
-    let has_file = !problems.is_empty() || document.is_some_and(|file| !online_text::is_page(file));
+    // Whether the student uploaded a file that is not a program, as opposed to entering only online text.
+    let has_unreadable_file =
+        !problems.is_empty() || document.is_some_and(|file| !online_text::is_page(file));
     let mut problems = problems.iter().cloned();
+    // Add a stand-in candidate if some code went untested, or if there is nothing to grade.
     if let Some((file, rejection)) = untested {
         let reason =
             format!("{file} was not tested, because the grader was not set up for this kind of file.");
@@ -179,7 +183,7 @@ pub(super) fn grade<'a>(
     } else if let Some(warning) = limit_warning {
         let reason = format!("Only {MAX_CANDIDATES} of the {} programs were tested.", files.len());
         candidates.push(Candidate::untested(reason, format!("There are too many programs: {warning}.")));
-    } else if candidates.iter().all(|candidate| has_file && candidate.is_comment) {
+    } else if candidates.iter().all(|candidate| has_unreadable_file && candidate.is_comment) {
         let reason = match (problems.next(), document, main) {
             (Some(problem), ..) => reasons::shorten(&reasons::for_problem(&problem), &unpacked),
             (None, Some(file), _) => match encoding_error(&root.join(file)) {
@@ -190,7 +194,7 @@ pub(super) fn grade<'a>(
             (None, None, None) => "The submission has no files.".to_owned(),
         };
         candidates.push(Candidate {
-            is_comment: !has_file,
+            is_comment: !has_unreadable_file,
             ..Candidate::without_run("", Status::Unreadable, reason)
         });
     }

@@ -43,8 +43,9 @@ pub(super) fn build(file: &Path, scratch: &Path) -> Result<Executable, Rejection
     // The path of a copy's original is relative to `scratch`.
     let name = format!("{}:", file.file_name().unwrap_or_default().display());
     let errors: Vec<&str> = errors
-        .map(|line| {
-            line.find(&name).filter(|_| source_folder == scratch).map_or(line, |start| &line[start..])
+        .map(|line| match line.find(&name) {
+            Some(start) if source_folder == scratch => &line[start..],
+            _ => line,
         })
         .collect();
     Err(Rejection {

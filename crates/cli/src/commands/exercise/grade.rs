@@ -119,7 +119,8 @@ fn to_mark(exercise: &Exercise, Grade { submission, best, .. }: &Grade<'_>) -> M
     let summary = format!("Goals met: {} of {}.", best.passed_count, exercise.goals.len());
     let feedback = match &best.advice {
         Some(advice) => vec![advice.clone()],
-        None => best.is_tested().then_some(summary).into_iter().chain(best.reasons.iter().cloned()).collect(),
+        None if best.is_tested() => [vec![summary], best.reasons.clone()].concat(),
+        None => best.reasons.clone(),
     };
     Mark { student: submission.student.clone(), score: score(exercise, best), feedback }
 }
@@ -178,7 +179,9 @@ fn headings(exercise: &Exercise) -> Vec<String> {
     let mut cells = Vec::from(["submission", "file", "status", "goals_passed", "goals"].map(String::from));
     for goal in &exercise.goals {
         cells.push(format!("{}.passed", goal.id));
-        cells.extend(goal.mark.map(|_| format!("{}.value", goal.id)));
+        if goal.mark.is_some() {
+            cells.push(format!("{}.value", goal.id));
+        }
     }
     cells.extend(
         ["reason", "path", "other_files", "warnings", "student_id", "student_name", "score"]
@@ -203,7 +206,9 @@ fn row(exercise: &Exercise, Grade { submission, best, others, warnings }: &Grade
         cells.push(count_cell(result.is_some_and(|result| result.status == GoalStatus::Passed).into()));
         // Four decimals, because spreadsheets in many locales would read 23.800 as a whole number.
         let value = result.and_then(|result| result.value).map(|value| format!("{value:.4}"));
-        cells.extend(goal.mark.map(|_| value.unwrap_or_default()));
+        if goal.mark.is_some() {
+            cells.push(value.unwrap_or_default());
+        }
     }
     let describe = |other: &Candidate| match other.status {
         Status::Passed | Status::Failed => {

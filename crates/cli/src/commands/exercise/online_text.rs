@@ -55,8 +55,9 @@ pub(super) fn is_from_page(path: &str) -> bool {
 
 /// Rewords a message about the program at `path`, if the student pasted it and so never saw that file name.
 pub(super) fn hide_file_name(message: &str, path: &str) -> String {
-    let Some((_, name)) = path.rsplit_once('/').filter(|_| is_from_page(path)) else {
-        return message.to_owned();
+    let name = match path.rsplit_once('/') {
+        Some((_, name)) if is_from_page(path) => name,
+        _ => return message.to_owned(),
     };
     let message = message.replace(path, name).replace(&format!("./{name}"), name);
     let message = message.replace(&format!("The file {name}"), name);

@@ -128,7 +128,9 @@ impl Scheduler {
             let is_spare = overload::core_share(PROBE_TIME) >= SPARE_SHARE;
             let mut state = self.state();
             if is_spare {
-                state.congestions += u64::from(state.is_congested());
+                if state.is_congested() {
+                    state.congestions += 1;
+                }
                 state.last_spare_time = Some(Instant::now());
                 state.spare_probes += 1;
                 self.changed.notify_all();
@@ -154,7 +156,7 @@ pub(super) struct Turn<'a> {
 
 impl Turn<'_> {
     /// Whether another turn has overlapped with this one so far.
-    pub(super) fn had_company(&self) -> bool {
+    pub(super) fn has_overlapped(&self) -> bool {
         self.joined_others || self.scheduler.state().started_turns > self.number
     }
 

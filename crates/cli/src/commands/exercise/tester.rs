@@ -264,14 +264,14 @@ impl Tester {
             must_be_alone = attempt_count >= MAX_SHARED_ATTEMPTS;
             let folder = folder.join(format!("{index}-{attempt_count}"));
             let attempt = match processes.evaluate(executable, &self.exercise.runs[index], &folder) {
-                Err(_) if turn.had_company() => continue,
+                Err(_) if turn.has_overlapped() => continue,
                 attempt => attempt?,
             };
             let Some(failure) = self.new_failure(earlier, &attempt.result) else { return Ok(attempt) };
-            if !turn.had_company() {
+            if !turn.has_overlapped() {
                 // Another turn may start during the probe, and add to the load.
                 match overload::rule_out(&failure) {
-                    Err(_) if turn.had_company() => continue,
+                    Err(_) if turn.has_overlapped() => continue,
                     verdict => return verdict.map(|()| attempt),
                 }
             }
@@ -287,7 +287,7 @@ impl Tester {
     /// Returns the failure of the run after those in `earlier`, if a goal would report it.
     fn new_failure(&self, earlier: &[Option<RunResult>], result: &RunResult) -> Option<RunFailure> {
         let goals = self.exercise.grade(&[earlier, &[Some(result.clone())]].concat());
-        goals.into_iter().find_map(|goal| goal.failure.filter(|_| goal.run == Some(earlier.len())))
+        goals.into_iter().filter(|goal| goal.run == Some(earlier.len())).find_map(|goal| goal.failure)
     }
 
     fn outcome(&self, results: &[Option<RunResult>], replay: Replay) -> Outcome {

@@ -21,11 +21,11 @@ impl Traceback {
     pub(super) fn find(stderr: &[String], folder: &Path) -> Option<Self> {
         let lines: Vec<String> =
             stderr.iter().map(|line| with_relative_paths(line.trim_end(), folder)).collect();
-        Self::of_go(&lines).or_else(|| Self::of_python(&lines))
+        Self::from_go(&lines).or_else(|| Self::from_python(&lines))
     }
 
     /// Python lists the innermost call last, and then the error.
-    fn of_python(lines: &[String]) -> Option<Self> {
+    fn from_python(lines: &[String]) -> Option<Self> {
         let is_indented = |line: &String| line.is_empty() || line.starts_with(' ');
         let last_frame = lines.iter().rposition(|line| line.starts_with(PYTHON_FRAME))?;
         let error = last_frame + lines[last_frame..].iter().position(|line| !is_indented(line))?;
@@ -37,7 +37,7 @@ impl Traceback {
             lines[..last_frame].iter().rposition(|line| !is_indented(line)).map_or(0, |heading| heading + 1);
         let place = lines[start..error].iter().rev().find_map(|line| {
             let (file, rest) = line.strip_prefix(PYTHON_FRAME)?.split_once("\", line ")?;
-            Some((file, rest.split(',').next()?)).filter(|_| is_own(file))
+            is_student_file(file).then_some((file, rest.split(',').next()?))
         });
         Some(Self::new(
             &lines[error],
@@ -47,7 +47,7 @@ impl Traceback {
     }
 
     /// Go starts with the error, and lists the innermost call first.
-    fn of_go(lines: &[String]) -> Option<Self> {
+    fn from_go(lines: &[String]) -> Option<Self> {
         let error = lines
             .iter()
             .rposition(|line| line.starts_with("panic: ") || line.starts_with("fatal error: "))?;
@@ -55,7 +55,7 @@ impl Traceback {
         let place = lines.iter().find_map(|line| {
             let (file, rest) = line.strip_prefix('\t')?.rsplit_once(':')?;
             let number = rest.split(' ').next()?;
-            (is_own(file) && number.parse::<u32>().is_ok()).then_some((file, number))
+            (is_student_file(file) && number.parse::<u32>().is_ok()).then_some((file, number))
         });
         Some(Self::new(&lines[0], place, &lines[..lines.len().min(EXCERPT_LINES)]))
     }
@@ -86,6 +86,6 @@ pub(super) fn with_relative_paths(text: &str, folder: &Path) -> String {
 }
 
 /// Whether a file is the student's, rather than a library's or Python's `<frozen importlib>`.
-fn is_own(file: &str) -> bool {
+fn is_student_file(file: &str) -> bool {
     Path::new(file).is_relative() && !file.starts_with('<') && !file.contains("site-packages")
 }

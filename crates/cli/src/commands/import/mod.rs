@@ -96,7 +96,9 @@ fn read(args: &ImportArgs) -> Result<Model, Failure> {
             chunk.clear();
         }
         reader.end_file().map_err(|error| read_failure(path, error))?;
-        warnings.extend((reader.span_count() == spans_before).then(|| format!("{path} has no spans")));
+        if reader.span_count() == spans_before {
+            warnings.push(format!("{path} has no spans"));
+        }
     }
     let model = reader.finish().map_err(|error| read_failure(&args.traces.join(", "), error))?;
     output::print_warnings(&warnings);

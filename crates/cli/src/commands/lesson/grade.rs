@@ -52,9 +52,11 @@ pub(super) fn run(
         return Err(Failure::bad_input("--grade: there are no files to grade"));
     }
     let assigned = assigned.map(|lesson| Reference::new(lesson.0.title.clone(), lesson));
-    let built_in_ids = gallery::lessons().iter().map(|entry| entry.id).filter(|_| assigned.is_none());
-    let built_in: Vec<Reference> =
-        built_in_ids.filter_map(|id| Some(Reference::new(id.to_owned(), lesson::built_in(id)?))).collect();
+    let load_built_in = |id: &str| Some(Reference::new(id.to_owned(), lesson::built_in(id)?));
+    let built_in: Vec<Reference> = match assigned {
+        Some(_) => Vec::new(),
+        None => gallery::lessons().iter().filter_map(|entry| load_built_in(entry.id)).collect(),
+    };
     let grade = |entry| (grade_entry(&entry, assigned.as_ref(), &built_in), entry);
     let (mut rows, entries): (Vec<Row>, Vec<_>) = students
         .into_par_iter()

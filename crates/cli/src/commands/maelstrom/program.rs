@@ -44,7 +44,10 @@ fn find_ignoring_case(path: &Path, root: &Path) -> Option<PathBuf> {
 }
 
 pub(crate) fn read_source(path: &Path, root: Option<&Path>) -> io::Result<String> {
-    let similar = root.filter(|_| !path.exists()).and_then(|root| find_ignoring_case(path, root));
+    let similar = match root {
+        Some(root) if !path.exists() => find_ignoring_case(path, root),
+        _ => None,
+    };
     let path = similar.as_deref().unwrap_or(path);
     if !path.is_file() {
         return Err(io::Error::new(ErrorKind::NotFound, "this is not a file"));

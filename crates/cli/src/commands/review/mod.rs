@@ -98,7 +98,9 @@ pub(crate) fn run(args: &ReviewArgs) -> Result<(), Failure> {
     let invalid = |problems| args.scenario.invalid(&problems);
     let mut review = Review::new(&scenario, &options).map_err(invalid)?;
     let path = Path::new(&args.scenario.source);
-    if let Some(stem) = path.file_stem().filter(|_| path.is_file()) {
+    if path.is_file()
+        && let Some(stem) = path.file_stem()
+    {
         review.set_default_name(&stem.to_string_lossy());
     }
     let experiment = Experiment::open_with(&scenario, netsplit_lab::Options::LIGHTWEIGHT).map_err(invalid)?;

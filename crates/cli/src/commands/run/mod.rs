@@ -181,6 +181,13 @@ fn format_report(experiment: &Experiment, run_report: &RunReport, outcomes: &[Gr
     for label in &report.no_effect {
         let _ = writeln!(out, "  fault had no effect: {label}");
     }
+    write_verdicts(experiment, run_report, outcomes, &mut out);
+    out
+}
+
+/// Writes a line for each guarantee and invariant. `outcomes` says what happened to each in this run.
+fn write_verdicts(experiment: &Experiment, run_report: &RunReport, outcomes: &[Grade], out: &mut String) {
+    let RunReport { report, design, .. } = run_report;
     let checks_every_property = capabilities_of(experiment.document()).checks_every_property;
     for (index, verdict) in report.verdicts.iter().enumerate() {
         // An invariant that is the whole of a guarantee would repeat that guarantee's violation.
@@ -204,7 +211,10 @@ fn format_report(experiment: &Experiment, run_report: &RunReport, outcomes: &[Gr
         };
         // An invariant has only a name, and so has a consistency model that the system says nothing about.
         let is_only_name = !verdict.sentence.ends_with('.');
-        let text = verdict.found.as_ref().filter(|_| is_only_name).unwrap_or(&verdict.sentence);
+        let text = match &verdict.found {
+            Some(found) if is_only_name => found,
+            _ => &verdict.sentence,
+        };
         let _ = writeln!(out, "  {} ({grade}{outcome}): {text}", verdict.promise);
         let own_id = verdict.promise.rsplit('.').next().unwrap_or_default();
         if is_only_name && verdict.aspect == PropertyKind::Invariant && !spells_out(&verdict.sentence, own_id)
@@ -219,10 +229,9 @@ fn format_report(experiment: &Experiment, run_report: &RunReport, outcomes: &[Gr
             let _ = writeln!(out, "    {details}");
         }
         if let Some(design) = design {
-            design::write_affected_requests(design, &verdict.promise, &mut out);
+            design::write_affected_requests(design, &verdict.promise, out);
         }
     }
-    out
 }
 
 fn write_statements(experiment: &Experiment, statements: &[StatementReport], out: &mut String) {

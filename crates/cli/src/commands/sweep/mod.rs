@@ -204,8 +204,7 @@ fn format_table(summary: &Sweep) -> String {
         "{:<width$} {:>6} {:>12} {:>12} {:>26} {:>12} {:>12} {:>12} {:>12}",
         "", "seeds", "mean", "median", "95% CI of the median", "p90", "p99", "p99.9", "max"
     );
-    let distributions = &summary.spreads;
-    for (metric, stats) in distributions {
+    for (metric, stats) in &summary.spreads {
         let (low, high) = stats.median_ci95;
         let interval = format!("{low:.3} – {high:.3}");
         let _ = writeln!(

@@ -186,8 +186,10 @@ impl Layout {
     fn find_mark<'a>(&self, slot: &Slot, marks: &'a [Mark]) -> Result<(f64, &'a [String]), String> {
         let mut matching = marks.iter().filter(|mark| self.matches(slot, &mark.student));
         let mark = matching.next().ok_or("no submission")?;
-        if let Some(reason) = slot.lock.or(matching.next().map(|_| "several submissions match")) {
+        if let Some(reason) = slot.lock {
             return Err(reason.to_owned());
+        } else if matching.next().is_some() {
+            return Err("several submissions match".to_owned());
         }
         let explain = || format!("not graded. {}", mark.feedback.join(" ").replace(char::is_control, " "));
         Ok((mark.score.ok_or_else(explain)?, &mark.feedback))

@@ -23,13 +23,16 @@ const GROUP: [&str; 9] = ["group", "gruppe", "grupo", "groupe", "gruppo", "groep
 pub(super) fn layout(table: &mut Table) -> Result<Layout, String> {
     let students: Vec<&Vec<String>> =
         table.rows[1..].iter().filter(|row| participant(&row[0]).is_some()).collect();
+    if students.is_empty() {
+        return Err(NOT_A_GRADEBOOK.to_owned());
+    }
     let headings = table.headings();
     // The heading is like "Last modified (grade)", and every cell has a date or a hyphen.
     let time_column = (0..headings.len()).rfind(|&column| {
         headings[column].trim_end().ends_with([')', '）'])
             && students.iter().all(|row| !row[column].is_empty())
     });
-    let time_column = time_column.filter(|_| !students.is_empty()).ok_or(NOT_A_GRADEBOOK)?;
+    let time_column = time_column.ok_or(NOT_A_GRADEBOOK)?;
     let (grade_column, grades) = (2..time_column.saturating_sub(1))
         .rev()
         .find_map(|column| Some((column, accepted_grades(&students, column)?)))
@@ -74,8 +77,10 @@ fn accepted_grades(students: &[&Vec<String>], column: usize) -> Option<Grades> {
         let is_number = grade.chars().all(|c| c.is_ascii_digit() || ".,".contains(c));
         row[column + 1] == *stated && (is_number || items.iter().any(|item| item == grade))
     });
-    let grades = if items.len() > 1 { Some(Grades::Scale(items)) } else { Grades::points(stated) };
-    grades.filter(|_| is_consistent)
+    if !is_consistent {
+        return None;
+    }
+    if items.len() > 1 { Some(Grades::Scale(items)) } else { Grades::points(stated) }
 }
 
 fn is_one_of(cell: &str, words: &[&str]) -> bool {

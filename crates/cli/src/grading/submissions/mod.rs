@@ -1,4 +1,6 @@
 //! Splits a learning platform's download into submissions, and unpacks each one into a scratch folder.
+//!
+//! A *prefix* is the start of a file's name, which the platform adds to identify the student; see [`names`].
 
 mod canvas;
 mod entries;
@@ -81,9 +83,10 @@ impl Submission {
     fn read_receipt(&mut self) -> Option<()> {
         let receipt = self.entries.iter().find(|entry| entry.path.last() == Some(&self.name))?.preview();
         let (name, id) = receipt.lines().next()?.split_once(": ")?.1.strip_suffix(')')?.rsplit_once(" (")?;
-        self.name.contains(&format!("_{id}_attempt_")).then(|| {
+        if self.name.contains(&format!("_{id}_attempt_")) {
             (self.student.name, self.student.id) = (name.to_owned(), id.to_owned());
-        })
+        }
+        Some(())
     }
 }
 
@@ -177,7 +180,7 @@ fn group(mut entries: Vec<Entry>, options: &ReadOptions<'_>) -> Vec<Submission> 
     let mut indexes = BTreeMap::new();
     for mut entry in entries {
         let name = entry.path[0].clone();
-        let parts = names::split_prefix(&name).filter(|_| entry.is_top_level_file());
+        let parts = if entry.is_top_level_file() { names::split_prefix(&name) } else { None };
         let prefix = parts.map(|(prefix, _)| prefix).filter(|prefix| !ambiguous_prefixes.contains(*prefix));
         let index = *indexes.entry(prefix.unwrap_or(&name).to_owned()).or_insert_with(|| {
             // Canvas makes no folders.

@@ -51,22 +51,22 @@ pub(crate) fn student(name: &str) -> Option<Student> {
 
 /// Splits a name into the prefix that identifies a student, and the name of the file that they uploaded.
 pub(super) fn split_prefix(name: &str) -> Option<(&str, &str)> {
-    platform(name).or_else(|| canvas(name)).filter(|(_, file)| !file.is_empty())
+    split_any_prefix(name).or_else(|| canvas(name)).filter(|(_, file)| !file.is_empty())
 }
 
 /// Whether the name of a file or a folder has a student's prefix.
 pub(super) fn has_prefix(name: &str) -> bool {
-    platform(name).is_some()
+    split_any_prefix(name).is_some()
 }
 
 /// Whether these names of files and folders have the prefixes of more than one student.
 pub(crate) fn has_several_students<'a>(names: impl Iterator<Item = &'a str>) -> bool {
-    let mut prefixes = names.filter_map(|name| Some(platform(name)?.0));
+    let mut prefixes = names.filter_map(|name| Some(split_any_prefix(name)?.0));
     prefixes.next().is_some_and(|first| prefixes.any(|prefix| prefix != first))
 }
 
 /// Like [`split_prefix`], but also accepts a student's folder, whose name has only the prefix.
-fn platform(name: &str) -> Option<(&str, &str)> {
+fn split_any_prefix(name: &str) -> Option<(&str, &str)> {
     moodle(name).or_else(|| blackboard(name)).or_else(|| split_canvas(name, MIN_ID_DIGITS))
 }
 
@@ -100,7 +100,7 @@ fn split_canvas(name: &str, min_student_digits: usize) -> Option<(&str, &str)> {
             Some((file_id, file)) => is_id(file_id, MIN_ID_DIGITS).then_some(file),
             None => CANVAS_PAGES.contains(&rest).then_some(rest),
         };
-        Some((prefix, file.filter(|_| has_student)?))
+        has_student.then_some((prefix, file?))
     })
 }
 

@@ -106,9 +106,18 @@ impl Unpacked {
         let mut files: Vec<&Entry> = entries.iter().filter(|entry| !entry.is_folder()).collect();
         // Source code comes first, so that dependencies, logs and videos cannot crowd it out.
         files.sort_by_cached_key(|file| {
-            (!is_own(&file.path), !is_source(&file.path), is_archive(&file.path), file.size, &file.path)
+            (
+                !is_student_file(&file.path),
+                !is_source(&file.path),
+                is_archive(&file.path),
+                file.size,
+                &file.path,
+            )
         });
-        for file in files.into_iter().take_while(|_| !interrupt::is_pending()) {
+        for file in files {
+            if interrupt::is_pending() {
+                break;
+            }
             self.file_count += 1;
             if self.file_count > MAX_FILES {
                 self.problems.push(format!("the submission has more than {MAX_FILES} files"));
@@ -117,7 +126,9 @@ impl Unpacked {
             let path = [parent, &file.path].concat();
             match self.add(file, &path, archive_depth) {
                 Err(error) if is_out_of_resources(&error) => return Err(error),
-                Err(error) if is_own(&path) => self.problems.push(format!("{}: {error}", path.join("/"))),
+                Err(error) if is_student_file(&path) => {
+                    self.problems.push(format!("{}: {error}", path.join("/")))
+                }
                 _ => {}
             }
         }
@@ -156,7 +167,7 @@ impl Unpacked {
         let copied = entry.copy_to(&mut options.write(true).create_new(true).open(&target)?);
         if copied.is_err() {
             fs::remove_file(target)?;
-        } else if is_own(path) {
+        } else if is_student_file(path) {
             self.files.push(path.join("/"));
         }
         copied
@@ -179,7 +190,7 @@ fn is_plain_name(name: &str) -> bool {
     !(name.trim_end_matches(['.', ' ']).is_empty() || cfg!(windows) && name.contains(':'))
 }
 
-fn is_own(path: &[String]) -> bool {
+fn is_student_file(path: &[String]) -> bool {
     !path.iter().any(|name| is_auxiliary(name))
 }
 
@@ -188,5 +199,5 @@ fn is_source(path: &[String]) -> bool {
 }
 
 pub(super) fn is_archive(path: &[String]) -> bool {
-    is_own(path) && path.last().is_some_and(|name| names::is_archive(name))
+    is_student_file(path) && path.last().is_some_and(|name| names::is_archive(name))
 }

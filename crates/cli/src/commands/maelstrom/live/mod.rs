@@ -123,7 +123,8 @@ impl Session<'_> {
             let event = self.next_event(timeout.min(CHECK_INTERVAL), has_started);
 
             let now = Instant::now();
-            let step = (now - std::mem::replace(&mut last_step, now)).min(MAX_STEP);
+            let step = (now - last_step).min(MAX_STEP);
+            last_step = now;
             if has_started {
                 clock += step;
             }
@@ -233,8 +234,9 @@ impl Session<'_> {
     fn kill(&mut self, node: usize) {
         let Some(process) = self.processes[node].take() else { return };
         let mut warnings = std::mem::take(&mut process.pipes.status().warnings);
-        warnings
-            .extend(process.describe_silence().filter(|_| self.run.is_up(node) && !self.run.has_failed()));
+        if self.run.is_up(node) && !self.run.has_failed() {
+            warnings.extend(process.describe_silence());
+        }
         self.warnings
             .extend(warnings.iter().map(|warning| format!("{}: {warning}", self.run.node_name(node))));
     }

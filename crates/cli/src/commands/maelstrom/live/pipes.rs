@@ -151,7 +151,9 @@ impl Pipes {
         let (mut is_logging, mut is_recording) = (true, true);
         let (mut number, mut starts_line) = (0_u64, true);
         for line in lines(BufReader::new(stderr)) {
-            number += u64::from(starts_line);
+            if starts_line {
+                number += 1;
+            }
             let warn = |problem: &str| {
                 self.status().warnings.push(format!("{problem} Line {number} of stderr: {}", quote(&line)));
             };
@@ -173,7 +175,10 @@ impl Pipes {
                     ));
                 }
             }
-            if !std::mem::replace(&mut starts_line, line.ends_with(b"\n")) {
+            // Only the first piece of an overlong line is recorded.
+            let is_first_piece = starts_line;
+            starts_line = line.ends_with(b"\n");
+            if !is_first_piece {
                 continue;
             }
             if is_recording {

@@ -81,7 +81,8 @@ impl Process {
     }
 
     pub(super) fn set_paused(&mut self, paused: bool) {
-        if std::mem::replace(&mut self.is_paused, paused) != paused {
+        if self.is_paused != paused {
+            self.is_paused = paused;
             self.group.iter().for_each(|group| group.set_paused(paused));
         }
     }
