@@ -18,7 +18,7 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     let (running, stopped): (Vec<u32>, Vec<u32>) = replicas.partition(|node| context.is_running(*node));
     reasons.extend(failing_requests(context, &running));
     reasons.extend(cut_link(context, &running));
-    reasons.extend(running.iter().filter_map(|node| own_wait(context, *node)));
+    reasons.extend(running.iter().filter_map(|node| local_fault(context, *node)));
     reasons.extend(lost_disk(context, Config::of(context.settings()).interval));
     if !stopped.is_empty() && !running.is_empty() {
         reasons
@@ -49,15 +49,18 @@ fn failing_requests(context: &NarrationContext<'_>, running: &[u32]) -> Option<R
             _ => ("why-anti-entropy-any", &config.targets[..]),
         };
         let reaches = |replica: &u32| context.are_connected(*node, *replica);
-        let silent = Vec::from_iter(targets.iter().map(|target| target.0).filter(|it| !reaches(it)));
-        (!silent.is_empty() && running.iter().any(reaches))
-            .then(|| Reason::degrading(Text::new(id)).by([*node]).awaiting(silent))
+        let unreachable = Vec::from_iter(targets.iter().map(|target| target.0).filter(|it| !reaches(it)));
+        (!unreachable.is_empty() && running.iter().any(reaches))
+            .then(|| Reason::degrading(Text::new(id)).by([*node]).awaiting(unreachable))
     })
 }
 
 /// Reports running replicas that cannot reconcile directly.
 fn cut_link(context: &NarrationContext<'_>, running: &[u32]) -> Option<Reason> {
-    running.iter().filter(|_| !context.core.active.is_empty()).find_map(|node| {
+    if context.core.active.is_empty() {
+        return None;
+    }
+    running.iter().find_map(|node| {
         let (near, far): (Vec<u32>, Vec<u32>) =
             running.iter().partition(|other| context.are_connected(*node, **other));
         let first = *far.first()?;
@@ -70,7 +73,8 @@ fn cut_link(context: &NarrationContext<'_>, running: &[u32]) -> Option<Reason> {
     })
 }
 
-fn own_wait(context: &NarrationContext<'_>, node: u32) -> Option<Reason> {
+/// Reports a fault of the replica's own disk, clock or CPU.
+fn local_fault(context: &NarrationContext<'_>, node: u32) -> Option<Reason> {
     let state = &context.core.nodes[node as usize];
     let clock_error = context.status(node).clock.abs_diff(context.now());
     let wait = if state.full {

@@ -98,7 +98,9 @@ pub struct Replica {
     peers: Arc<[NodeId]>,
     pub(super) items: Map<u64, VersionedValue>,
     pub(super) rounds: u64,
+    /// The number of the latest disk sync.
     ticket: u64,
+    /// The writes that are not acknowledged yet, by the ticket of their sync.
     awaiting_sync: Map<u64, Request>,
     pub(super) discarded: u64,
     /// The keys that the latest message overwrote, with their previous versions.
@@ -139,7 +141,9 @@ impl Replica {
             return false;
         }
         self.items.insert(key, item);
-        self.replaced.extend(stored.map(|stored| (key, stored)));
+        if let Some(stored) = stored {
+            self.replaced.push((key, stored));
+        }
         true
     }
 
@@ -191,10 +195,9 @@ impl Replica {
                         .binary_search_by_key(key, |(key, _)| *key)
                         .map(|index| peer_versions[index].1)
                 };
-                let newer = self
-                    .items
-                    .iter()
-                    .filter(|(key, item)| !peer_version(key).is_ok_and(|version| version >= item.version));
+                let peer_lacks =
+                    |key, item: &VersionedValue| !peer_version(key).is_ok_and(|it| it >= item.version);
+                let newer = self.items.iter().filter(|(key, item)| peer_lacks(*key, item));
                 let newer: Vec<(u64, VersionedValue)> = newer.map(|(key, item)| (*key, *item)).collect();
                 let requested_keys = peer_versions
                     .iter()

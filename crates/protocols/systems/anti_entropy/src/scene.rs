@@ -78,9 +78,10 @@ pub(crate) fn scene(
     for (node, replica) in (0..).zip(&replicas.replicas) {
         // The stage reports a faulty clock in red, which "up to date" should not share.
         let is_clock_faulty = context.status(node).clock.abs_diff(context.now()) > CLOCK_TOLERANCE;
-        let state = Some(replicas.state(replica))
-            .filter(|state| state.tone != Tone::Normal || !is_clock_faulty)
-            .unwrap_or_default();
+        let mut state = replicas.state(replica);
+        if is_clock_faulty && state.tone == Tone::Normal {
+            state = Note::default();
+        }
         let hue = if state.tone == Tone::Normal { CURRENT_HUE } else { 0 };
         scene.labels.push(NodeLabel::new(node, text!("scene-kind-replica")).state(state).hue(hue));
     }
@@ -179,7 +180,7 @@ impl<'a> Replicas<'a> {
         let replica = self.replicas[node as usize];
         let repair = self.recent_repairs(node).find(|repair| repair.key == key)?;
         let is_overwritten = replica.trail.0.written_at.get(&key).is_some_and(|at| *at > repair.at);
-        replica.items.get(&key).filter(|_| !is_overwritten).map(|item| (item, repair))
+        if is_overwritten { None } else { Some((replica.items.get(&key)?, repair)) }
     }
 
     /// Returns a replica's latest write to a key, if it lost to an earlier write or to one that had not seen it.
@@ -232,7 +233,8 @@ impl<'a> Replicas<'a> {
             .subtitle(text!("scene-anti-entropy-subtitle"));
         for (node, replica) in (0..).zip(&self.replicas) {
             let cells = keys.iter().map(|key| self.cell(node, *key, is_detailed));
-            let conflict = keys.iter().filter(|_| is_detailed).find_map(|key| self.conflict(node, *key));
+            let conflict =
+                if is_detailed { keys.iter().find_map(|key| self.conflict(node, *key)) } else { None };
             let note = conflict.unwrap_or_else(|| self.state(replica));
             table.rows.push(Row::new(Header::node(node), cells.collect()).note(note));
         }
@@ -258,7 +260,7 @@ impl<'a> Replicas<'a> {
                 is_detailed.then(|| text!("scene-anti-entropy-timestamp", time = time(item.version.time)));
             Chip::new(format_value(item.value)).detail(detail.unwrap_or_default())
         };
-        let lost = is_detailed.then(|| self.lost_write(replica, key)).flatten();
+        let lost = if is_detailed { self.lost_write(replica, key) } else { None };
         let stale = |chip: Chip| chip.fill(Fill::Tinted).tone(Tone::Warning).id("stale");
         let no_value = || Chip::new(text!("scene-anti-entropy-no-value"));
         let stored = match (replica.items.get(&key), self.is_current(replica, key)) {

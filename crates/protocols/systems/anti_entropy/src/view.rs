@@ -99,7 +99,9 @@ impl Overview for Replica {
                 if item.version > copies.highest {
                     *copies = KeyCopies { highest: item.version, current: 0 };
                 }
-                copies.current += usize::from(item.version == copies.highest);
+                if item.version == copies.highest {
+                    copies.current += 1;
+                }
             }
         }
         let divergent_keys = keys.values().filter(|copies| copies.current < servers.len()).count();

@@ -17,7 +17,10 @@ pub struct Watch {
 impl<N: AsServer<Replica>> watch::Watch<N> for Watch {
     /// `newer_stays`: no version is overwritten by one with a lower timestamp.
     fn after(&mut self, nodes: &[N], node_id: NodeId, _: &[bool]) -> Option<Violation> {
-        let replica = nodes.get(node_id.index()).filter(|_| !self.reported)?.server()?;
+        if self.reported {
+            return None;
+        }
+        let replica = nodes.get(node_id.index())?.server()?;
         let went_backward =
             |(key, previous): &&(u64, _)| replica.items.get(key).is_some_and(|item| item.version < *previous);
         let (key, _) = replica.replaced.iter().find(went_backward)?;

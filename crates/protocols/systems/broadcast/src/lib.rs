@@ -141,7 +141,9 @@ fn warnings(setup: &Setup) -> Vec<Text> {
     let config = Config::of(&setup.settings);
     let is_bug_unused = config.broken == PlantedBug::SenderEntryOnly && config.mode != Mode::Causal;
     let mut warnings = process::warnings(setup);
-    warnings.extend(is_bug_unused.then(|| Text::new("broadcast-warning-bug")));
+    if is_bug_unused {
+        warnings.push(Text::new("broadcast-warning-bug"));
+    }
     warnings
 }
 

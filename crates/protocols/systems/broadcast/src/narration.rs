@@ -19,7 +19,7 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
         Mode::TotalLamport => timestamp_wait(group),
         _ => None,
     };
-    let relayed = relayed_cut(group).filter(|_| mode.relays() && order_wait.is_none());
+    let relayed = if mode.relays() && order_wait.is_none() { relayed_cut(group) } else { None };
     let running = Text::new("why-broadcast-running");
     reasons.push(match &order_wait {
         Some((_, true)) => Reason::progress(Progress::Stalled, Text::new("why-broadcast-stalled")),

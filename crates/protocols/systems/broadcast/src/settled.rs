@@ -29,13 +29,19 @@ impl Rounds {
         let is_busy = |(host, backlog): (&Host<Member>, &Option<Backlog>)| {
             backlog.as_ref().is_some_and(|backlog| !host.has_cleared(backlog, hosts))
         };
-        if !hosts.iter().map(Host::is_up).eq(self.backlogs.iter().map(Option::is_some)) {
+        let has_crash_or_restart =
+            !hosts.iter().map(Host::is_up).eq(self.backlogs.iter().map(Option::is_some));
+        if has_crash_or_restart {
             self.broadcast_counts.clear();
         } else if hosts.iter().zip(&self.backlogs).any(is_busy) {
             return None;
         }
         self.backlogs = hosts.iter().map(|host| host.is_up().then(|| host.backlog())).collect();
         self.broadcast_counts.push(broadcast_counts);
-        (self.broadcast_counts.len() > ROUNDS_TO_SETTLE).then(|| self.broadcast_counts.remove(0))
+        if self.broadcast_counts.len() > ROUNDS_TO_SETTLE {
+            Some(self.broadcast_counts.remove(0))
+        } else {
+            None
+        }
     }
 }

@@ -131,6 +131,7 @@ impl Watch {
             if record.delivered_at[node] > 0 {
                 continue;
             }
+            // Each message is reported at most once per property.
             let violates_validity = up.contains(&sender) && !record.has_violated_validity;
             record.has_violated_validity |= violates_validity;
             let witness =

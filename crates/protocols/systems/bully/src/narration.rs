@@ -33,7 +33,7 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
         return reasons.push(Reason::blocking(Text::new("why-bully-none-running")));
     }
     let coordinators =
-        Vec::from_iter(running.iter().filter(|(_, it)| it.coordinates()).map(|(node, _)| *node));
+        Vec::from_iter(running.iter().filter(|(_, it)| it.is_coordinator()).map(|(node, _)| *node));
     let clients = context.clients::<Server>();
     let has_clients = |node: &u32| clients.iter().any(|(client, _)| context.are_connected(*client, *node));
     let is_serving = coordinators.iter().any(has_clients);
@@ -100,6 +100,8 @@ fn faults_around(coordinator: u32, context: &NarrationContext<'_>) -> Vec<Reason
         *node != coordinator && (context.is_slow(*node) || !context.are_connected(coordinator, *node))
     });
     let wait = Reason::tolerated(Text::new("why-bully-unneeded")).by([coordinator]).awaiting(unneeded);
-    waits.extend((!wait.awaited.is_empty()).then_some(wait));
+    if !wait.awaited.is_empty() {
+        waits.push(wait);
+    }
     waits
 }

@@ -45,7 +45,7 @@ pub(super) fn build(servers: &[(usize, &Server)], context: &SceneContext<'_>) ->
 /// Returns the line below a node on the map.
 fn state(server: &Server, context: &SceneContext<'_>) -> Note {
     match (server.phase, server.coordinator) {
-        _ if server.coordinates() => text!("scene-bully-coordinator").into(),
+        _ if server.is_coordinator() => text!("scene-bully-coordinator").into(),
         (_, Some(coordinator)) => text!("scene-bully-follows", node = context.name(coordinator.0)).into(),
         (Phase::Awaiting, None) => Note::new(text!("scene-bully-outranked"), Tone::Waiting),
         (_, None) => Note::new(text!("scene-bully-electing"), Tone::Waiting),
@@ -70,10 +70,10 @@ fn remark(server: &Server, total: u32, context: &SceneContext<'_>) -> Note {
     let me = server.me.0;
     let is_cut_off = |higher| context.is_running(higher) && !context.can_reach(higher, me);
     match server.coordinator {
-        _ if server.coordinates() && context.is_running(me) && (me + 1..total).any(is_cut_off) => {
+        _ if server.is_coordinator() && context.is_running(me) && (me + 1..total).any(is_cut_off) => {
             Note::new(text!("scene-bully-cut-off"), Tone::Warning)
         }
-        Some(coordinator) if !context.can_reach(coordinator.0, server.me.0) && !server.coordinates() => {
+        Some(coordinator) if !context.can_reach(coordinator.0, server.me.0) && !server.is_coordinator() => {
             Note::new(text!("scene-bully-unreachable", node = context.name(coordinator.0)), Tone::Warning)
         }
         None if !context.is_up(server.me.0) => Note::default(),
@@ -83,7 +83,7 @@ fn remark(server: &Server, total: u32, context: &SceneContext<'_>) -> Note {
 
 fn counters(servers: &[(usize, &Server)], context: &SceneContext<'_>) -> Vec<Counter> {
     let live = || servers.iter().map(|(_, server)| server).filter(|server| context.is_up(server.me.0));
-    let coordinators = live().filter(|server| server.coordinates()).count() as u64;
+    let coordinators = live().filter(|server| server.is_coordinator()).count() as u64;
     let tone = match coordinators {
         0 => Tone::Warning,
         1 => Tone::Good,

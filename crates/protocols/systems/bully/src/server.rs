@@ -56,7 +56,7 @@ pub struct Server {
     pub sent: [u64; 3],
     /// When the node last heard from its coordinator or started an election (local elapsed time, ns). Its
     /// next decision rests on the silence since then.
-    pub evidence: Nanos,
+    pub silence_start: Nanos,
     /// The time of the node's last event (local elapsed time, ns).
     pub now: Nanos,
     jobs: u64,
@@ -76,7 +76,7 @@ impl Server {
             phase: Phase::Normal,
             elections: 0,
             sent: [0; 3],
-            evidence: 0,
+            silence_start: 0,
             now: 0,
             jobs: 0,
             timer: None,
@@ -86,7 +86,7 @@ impl Server {
     }
 
     /// Whether the node believes that it is the coordinator.
-    pub fn coordinates(&self) -> bool {
+    pub fn is_coordinator(&self) -> bool {
         self.coordinator == Some(self.me)
     }
 
@@ -122,7 +122,7 @@ impl Server {
 
     fn start_election(&mut self, ctx: &mut Ctx<'_, Self>) {
         self.elections += 1;
-        self.evidence = ctx.elapsed();
+        self.silence_start = ctx.elapsed();
         self.coordinator = None;
         self.phase = Phase::Asking;
         if self.me.0 + 1 == self.node_count || self.config.broken == PlantedBug::NoWait {
@@ -146,12 +146,12 @@ impl Server {
     }
 
     fn follow(&mut self, coordinator: NodeId, ctx: &mut Ctx<'_, Self>) {
-        if self.coordinates() {
+        if self.is_coordinator() {
             ctx.notable(|| Text::new("bully-gives-way").with("coordinator", coordinator));
         }
         self.coordinator = Some(coordinator);
         self.phase = Phase::Normal;
-        self.evidence = ctx.elapsed();
+        self.silence_start = ctx.elapsed();
         self.restart_timer(self.config.patience, ctx);
     }
 
@@ -174,13 +174,13 @@ impl Server {
             Bully::Coordinator => self.follow(from, ctx),
             Bully::Check => {
                 if self.coordinator == Some(from) {
-                    self.evidence = ctx.elapsed();
+                    self.silence_start = ctx.elapsed();
                     self.restart_timer(self.config.patience, ctx);
                 }
                 self.send_to(from, Bully::Follows(self.coordinator), ctx);
             }
             Bully::Follows(followed) => {
-                if self.coordinates() && followed.is_some_and(|followed| followed != self.me) {
+                if self.is_coordinator() && followed.is_some_and(|followed| followed != self.me) {
                     ctx.note(|| Text::new("bully-not-followed").with("node", from));
                     self.start_election(ctx);
                 }
@@ -227,7 +227,7 @@ impl Node for Server {
         match self.phase {
             Phase::Asking => self.announce(ctx),
             Phase::Awaiting => self.start_election(ctx),
-            Phase::Normal if self.coordinates() => {
+            Phase::Normal if self.is_coordinator() => {
                 let me = self.me.0;
                 for other in (0..self.node_count).filter(|other| *other != me) {
                     self.send_to(NodeId(other), Bully::Check, ctx);
@@ -264,7 +264,7 @@ impl Node for Server {
 
     fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
         let (role, mark) = match self.phase {
-            Phase::Normal if self.coordinates() => ("role-coordinator", Mark::Leader),
+            Phase::Normal if self.is_coordinator() => ("role-coordinator", Mark::Leader),
             Phase::Normal => ("role-member", Mark::None),
             Phase::Asking | Phase::Awaiting => ("role-electing", Mark::Candidate),
         };
@@ -277,13 +277,13 @@ impl Node for Server {
         let follows = self.coordinator.map_or_else(|| localized("phrase-nobody", &[]), node_name);
         view.caption = match self.phase {
             // The crown already marks the coordinator, so it needs no caption.
-            Phase::Normal if self.coordinates() => String::new(),
+            Phase::Normal if self.is_coordinator() => String::new(),
             Phase::Normal if self.coordinator.is_none() => localized("phrase-follows-nobody", &[]),
             Phase::Normal => localized("phrase-follows", &[("leader", &follows)]),
             Phase::Asking => localized("phrase-asks", &[]),
             Phase::Awaiting => localized("phrase-was-answered", &[]),
         };
-        if !self.coordinates() && self.timer_delay > 0 {
+        if !self.is_coordinator() && self.timer_delay > 0 {
             let remaining = self.timer_delay.saturating_sub(status.elapsed.saturating_sub(self.timer_set_at));
             view.items.push(Item::Timer("bully-timer", remaining, self.timer_delay));
         }
@@ -312,10 +312,12 @@ impl Overview for Server {
         let live = servers.iter().filter(|(index, _)| up[*index]);
         let mut electing = 0;
         for (index, server) in live {
-            if server.coordinates() {
+            if server.is_coordinator() {
                 view.bands.push(("coordinators", node_name(NodeId(*index as u32)), *index as u32 + 1));
             }
-            electing += u32::from(server.phase != Phase::Normal);
+            if server.phase != Phase::Normal {
+                electing += 1;
+            }
         }
         let jobs: u64 = servers.iter().map(|(_, server)| server.jobs).sum();
         let coordinators = view.bands.len() as f64;

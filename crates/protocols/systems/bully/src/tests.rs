@@ -21,7 +21,7 @@ fn a_node_becomes_coordinator_if_no_higher_node_answers() {
     let announced = bench.fire(200 * MILLISECOND, ());
     let coordinator = Envelope::Server(Bully::Coordinator);
     assert_eq!(announced.sent, [(NodeId(0), coordinator.clone()), (NodeId(1), coordinator)]);
-    assert!(bench.node().coordinates());
+    assert!(bench.node().is_coordinator());
 }
 
 #[test]

@@ -16,10 +16,10 @@ struct NodeState {
     up: bool,
     /// The number of the event that started this incarnation.
     started_at: u64,
-    /// The node's [`Server::evidence`].
-    evidence: Nanos,
-    /// The number of the event that last changed `evidence`.
-    evidence_event: u64,
+    /// The node's [`Server::silence_start`].
+    silence_start: Nanos,
+    /// The number of the event that last changed `silence_start`.
+    silence_event: u64,
     is_coordinator: bool,
     /// The time of the node's last event, on its own clock.
     now: Nanos,
@@ -48,12 +48,15 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
         for (state, up) in self.states.iter_mut().zip(up) {
             if *up && !state.up {
                 *state =
-                    NodeState { started_at: self.event, evidence_event: self.event, ..NodeState::default() };
+                    NodeState { started_at: self.event, silence_event: self.event, ..NodeState::default() };
             }
             state.up = *up;
         }
         let me = node_id.index();
-        let server = nodes.get(me).filter(|_| self.states[me].up).and_then(AsServer::server)?;
+        let server = nodes.get(me)?.server()?;
+        if !self.states[me].up {
+            return None;
+        }
         let count = nodes.iter().filter_map(AsServer::server).count();
         let is_stable = self.stability.check_stable(count, up, (me, server.now), server.convergence_time());
         let state = &mut self.states[me];
@@ -62,23 +65,23 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
             *state = NodeState {
                 up: true,
                 started_at: self.event,
-                evidence_event: self.event,
+                silence_event: self.event,
                 ..NodeState::default()
             };
         }
         state.now = server.now;
-        let became_coordinator = server.coordinates() && !state.is_coordinator;
-        state.is_coordinator = server.coordinates();
-        if server.evidence != state.evidence {
-            (state.evidence, state.evidence_event) = (server.evidence, self.event);
+        let became_coordinator = server.is_coordinator() && !state.is_coordinator;
+        state.is_coordinator = server.is_coordinator();
+        if server.silence_start != state.silence_start {
+            (state.silence_start, state.silence_event) = (server.silence_start, self.event);
         }
-        let evidence_event = state.evidence_event;
+        let silence_event = state.silence_event;
         if became_coordinator {
             self.announced += 1;
             let is_running = |other: &usize| nodes[*other].server().is_some() && self.states[*other].up;
             let higher = (me + 1..nodes.len())
                 .filter(is_running)
-                .find(|other| self.states[*other].started_at < evidence_event);
+                .find(|other| self.states[*other].started_at < silence_event);
             if let Some(higher) = higher {
                 let text = Text::new("breach-bully-highest").with("node", node_id).with("higher", id(higher));
                 return Some(Violation::new("bully_highest", &[me, higher], text));

@@ -12,14 +12,14 @@ use netsplit_sim::view::{Detail, NodeView, Text};
 
 use super::database::Disk;
 use super::message::{Cached, Row};
-use super::{Member, Plan, Timer, hash, view};
+use super::{Member, SharedConfig, Timer, hash, view};
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
 
 /// A cache server.
 #[derive(Clone, Debug)]
 pub struct Cache {
-    plan: Arc<Plan>,
+    shared: Arc<SharedConfig>,
     pub(super) me: NodeId,
     /// The cached value of each key, with the number of the write that produced it.
     pub(super) items: Map<u64, Row>,
@@ -39,9 +39,9 @@ pub struct Cache {
 }
 
 impl Cache {
-    pub(super) fn new(plan: Arc<Plan>, me: NodeId) -> Self {
+    pub(super) fn new(shared: Arc<SharedConfig>, me: NodeId) -> Self {
         Self {
-            plan,
+            shared,
             me,
             items: Map::new(),
             leases: Map::new(),
@@ -57,7 +57,7 @@ impl Cache {
     }
 
     fn announce_membership(&self, ctx: &mut Ctx<'_, Member>) {
-        let clients = self.plan.clients.iter().copied();
+        let clients = self.shared.clients.iter().copied();
         ctx.send_all(clients, &Envelope::Server(Cached::Serves(!self.is_removed)));
     }
 
@@ -78,10 +78,11 @@ impl Cache {
     }
 
     fn fill(&mut self, key: u64, row: Row, lease: u64, ctx: &mut Ctx<'_, Member>) {
-        if self.plan.config.leases && self.leases.get(&key) != Some(&lease) {
+        if self.shared.config.leases && self.leases.get(&key) != Some(&lease) {
             // Another client with the same lease may have filled the key first, so log only a set that is
             // stale.
-            if self.deleted.get(&key).is_some_and(|write| *write > row.1) {
+            let (_, row_write) = row;
+            if self.deleted.get(&key).is_some_and(|write| *write > row_write) {
                 ctx.note(|| Text::new("cache-refuses").with("key", netsplit_parts::names::format_key(key)));
             }
             return;
@@ -96,13 +97,13 @@ impl Role<Member> for Cache {
     fn start(&mut self, _: &Disk, ctx: &mut Ctx<'_, Member>) {
         // Leases from before a restart must not match new ones.
         self.last_lease = u64::from(ctx.incarnation()) << 32;
-        if self.plan.initial_caches().all(|cache| cache != self.me.0) {
+        if self.shared.initial_caches().all(|cache| cache != self.me.0) {
             ctx.notable(|| Text::new("cache-joins"));
             self.announce_membership(ctx);
         } else if ctx.incarnation() == 0 {
-            let copies = self.plan.config.copies as usize;
-            let is_local = |key: &u64| self.plan.placing.servers(hash(*key), copies).contains(&self.me.0);
-            self.items = (0..self.plan.keys).filter(is_local).map(|key| (key, (None, 0))).collect();
+            let copies = self.shared.config.copies as usize;
+            let is_local = |key: &u64| self.shared.placement.servers(hash(*key), copies).contains(&self.me.0);
+            self.items = (0..self.shared.keys).filter(is_local).map(|key| (key, (None, 0))).collect();
         } else {
             ctx.note(|| Text::new("cache-restarts-empty"));
         }
@@ -140,7 +141,7 @@ impl Role<Member> for Cache {
     }
 
     fn demand(&self, _: NodeId, _: &Envelope<Cached>) -> Nanos {
-        self.plan.config.service
+        self.shared.config.service
     }
 
     fn digest(&self) -> u64 {

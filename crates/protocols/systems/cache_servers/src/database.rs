@@ -11,7 +11,7 @@ use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
 
 use super::message::{Cached, Row};
-use super::{Member, Plan, Timer, view};
+use super::{Member, SharedConfig, Timer, view};
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
 
@@ -42,7 +42,7 @@ struct UnsyncedWrite {
 /// The database.
 #[derive(Clone, Debug)]
 pub struct Database {
-    pub(super) plan: Arc<Plan>,
+    pub(super) shared: Arc<SharedConfig>,
     /// Each key's `(value, number of the write)`.
     rows: Map<u64, (u64, u64)>,
     /// Writes that are on disk, in order, as `(key, value)`.
@@ -55,9 +55,9 @@ pub struct Database {
 }
 
 impl Database {
-    pub(super) fn new(plan: Arc<Plan>) -> Self {
+    pub(super) fn new(shared: Arc<SharedConfig>) -> Self {
         Self {
-            plan,
+            shared,
             rows: Map::new(),
             log: Vec::new(),
             unsynced: Vec::new(),
@@ -130,7 +130,7 @@ impl Role<Member> for Database {
 
     fn demand(&self, _: NodeId, message: &Envelope<Cached>) -> Nanos {
         match message {
-            Envelope::Server(Cached::Query(..) | Cached::Update(..)) => self.plan.config.query,
+            Envelope::Server(Cached::Query(..) | Cached::Update(..)) => self.shared.config.query,
             _ => 0,
         }
     }

@@ -104,7 +104,7 @@ parameters! {
 
 /// The static configuration that all nodes share.
 #[derive(Debug)]
-pub struct Plan {
+pub struct SharedConfig {
     /// The parameter values.
     pub config: Config,
     /// The database.
@@ -112,29 +112,29 @@ pub struct Plan {
     /// All cache servers: the initial ones, followed by the spares.
     pub caches: Vec<NodeId>,
     /// The number of initial cache servers.
-    pub first: usize,
+    pub initial_count: usize,
     /// All clients.
     pub clients: Vec<NodeId>,
     /// The number of keys in the workload.
     pub keys: u64,
     /// The initial placement of keys.
-    pub placing: Arc<Placement>,
+    pub placement: Arc<Placement>,
 }
 
-impl Plan {
+impl SharedConfig {
     /// Computes the placement of keys on these servers.
-    fn placing(&self, servers: &[u32]) -> Placement {
-        placing(&self.config, servers)
+    fn placement(&self, servers: &[u32]) -> Placement {
+        placement(&self.config, servers)
     }
 
     /// The node ids of the initial cache servers.
     fn initial_caches(&self) -> impl Iterator<Item = u32> {
-        self.caches.iter().take(self.first).map(|cache| cache.0)
+        self.caches.iter().take(self.initial_count).map(|cache| cache.0)
     }
 }
 
 /// Computes a placement. The database is node 0, so the cache server with node id 1 is n1.
-fn placing(config: &Config, servers: &[u32]) -> Placement {
+fn placement(config: &Config, servers: &[u32]) -> Placement {
     Placement::new(config.placement, servers, config.virtual_nodes, |server| format!("n{server}"))
 }
 
@@ -147,9 +147,9 @@ fn hash(key: u64) -> u64 {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
     /// A cache request has timed out. The fields are the operation and its step.
-    Silent(u64, u64),
+    CacheTimeout(u64, u64),
     /// This server's ejection has expired.
-    Back(u32),
+    EjectionExpired(u32),
 }
 
 roles! {
@@ -194,10 +194,10 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let caches: Vec<NodeId> = (1..=setup.nodes + setup.spares).map(NodeId).collect();
     let clients = (0..setup.workload.clients).map(|client| NodeId(1 + caches.len() as u32 + client));
     let initial_caches: Vec<u32> = (1..=setup.nodes).collect();
-    let plan = Arc::new(Plan {
-        placing: Arc::new(placing(&config, &initial_caches)),
+    let shared = Arc::new(SharedConfig {
+        placement: Arc::new(placement(&config, &initial_caches)),
         database: NodeId(0),
-        first: setup.nodes as usize,
+        initial_count: setup.nodes as usize,
         clients: clients.collect(),
         keys: setup.workload.keys,
         caches,
@@ -205,20 +205,20 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     });
     let meta = |name: String, role: u8| {
         let mut meta = setup.meta(name, role);
-        (meta.workers, meta.sync) = (1, plan.config.sync.clone());
+        (meta.workers, meta.sync) = (1, shared.config.sync.clone());
         meta
     };
     let mut database = meta("d1".to_owned(), 1);
-    database.workers = plan.config.connections;
-    let mut nodes = vec![(database, Member::Database(Database::new(Arc::clone(&plan))))];
-    for (index, cache) in plan.caches.iter().enumerate() {
+    database.workers = shared.config.connections;
+    let mut nodes = vec![(database, Member::Database(Database::new(Arc::clone(&shared))))];
+    for (index, cache) in shared.caches.iter().enumerate() {
         let mut meta = meta(format!("n{}", cache.0), 0);
-        meta.absent = index >= plan.first;
-        nodes.push((meta, Member::Cache(Cache::new(Arc::clone(&plan), *cache))));
+        meta.absent = index >= shared.initial_count;
+        nodes.push((meta, Member::Cache(Cache::new(Arc::clone(&shared), *cache))));
     }
-    let mut clients = ClientConfig::new(setup.workload.clone(), plan.caches.clone(), Route::Own);
+    let mut clients = ClientConfig::new(setup.workload.clone(), shared.caches.clone(), Route::Own);
     (clients.careful, clients.tells_patience) = (true, true);
-    library_cluster(setup, nodes, clients, 2, || Member::Library(Library::new(Arc::clone(&plan))))
+    library_cluster(setup, nodes, clients, 2, || Member::Library(Library::new(Arc::clone(&shared))))
 }
 
 #[cfg(test)]

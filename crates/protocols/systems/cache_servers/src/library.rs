@@ -14,7 +14,7 @@ use netsplit_sim::view::{Body, Detail, Item, KeyMovement, NodeView, Text};
 
 use super::database::Disk;
 use super::message::{Cached, Row};
-use super::{Member, Plan, Timer, hash};
+use super::{Member, SharedConfig, Timer, hash};
 use netsplit_parts::client::{Answer, ClientMessage, Request};
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
@@ -57,14 +57,14 @@ struct PendingOperation {
 /// The caching library inside a client.
 #[derive(Clone, Debug)]
 pub struct Library {
-    plan: Arc<Plan>,
+    shared: Arc<SharedConfig>,
     /// This client's view of the server list.
     pub(super) servers: Set<u32>,
     /// The servers that this client has ejected.
     pub(super) ejected: Set<u32>,
     /// The time of each server's latest ejection.
     pub(super) ejected_at: DisplayOnly<Map<u32, Nanos>>,
-    pub(super) placing: Arc<Placement>,
+    pub(super) placement: Arc<Placement>,
     /// The placement before the last change of the list.
     previous_placement: Arc<Placement>,
     failures: Map<u32, u32>,
@@ -74,33 +74,31 @@ pub struct Library {
 }
 
 impl Library {
-    pub(super) fn new(plan: Arc<Plan>) -> Self {
+    pub(super) fn new(shared: Arc<SharedConfig>) -> Self {
         Self {
-            servers: plan.initial_caches().map(|server| (server, ())).collect(),
+            servers: shared.initial_caches().map(|server| (server, ())).collect(),
             ejected: Set::new(),
             ejected_at: DisplayOnly(Map::new()),
-            placing: Arc::clone(&plan.placing),
-            previous_placement: Arc::clone(&plan.placing),
+            placement: Arc::clone(&shared.placement),
+            previous_placement: Arc::clone(&shared.placement),
             failures: Map::new(),
             moved: KeyMovement { share: 0.0, theory: 0.0, modulo: 0.0 },
             pending: Map::new(),
             last_id: 0,
-            plan,
+            shared,
         }
     }
 
-    /// Applies a change to the server list, and rehashes if the active servers differ.
-    fn update_servers(&mut self, change: impl FnOnce(&mut Self), ctx: &mut Ctx<'_, Member>) {
-        let old = self.active_servers();
-        change(self);
+    /// Recomputes the placement if the active servers differ from the `old` ones.
+    fn rehash(&mut self, old: Vec<u32>, ctx: &mut Ctx<'_, Member>) {
         let new = self.active_servers();
         if old == new {
             return;
         }
-        let placing = Arc::new(self.plan.placing(&new));
+        let placement = Arc::new(self.shared.placement(&new));
         if !old.is_empty() && !new.is_empty() {
             let share =
-                self.placing.moved_fraction(&placing, (0..self.plan.keys.min(SAMPLED_KEYS)).map(hash));
+                self.placement.moved_fraction(&placement, (0..self.shared.keys.min(SAMPLED_KEYS)).map(hash));
             let (fewer, more) = (old.len().min(new.len()) as f64, old.len().max(new.len()) as f64);
             self.moved.share += share;
             self.moved.theory += 1.0 - fewer / more;
@@ -108,7 +106,7 @@ impl Library {
             let percent = (share * 100.0).round() as u64;
             ctx.note(|| Text::new("cache-places").with("servers", new.len() as u64).with("share", percent));
         }
-        self.previous_placement = std::mem::replace(&mut self.placing, placing);
+        self.previous_placement = std::mem::replace(&mut self.placement, placement);
     }
 
     /// The servers to which this client hashes keys.
@@ -118,11 +116,11 @@ impl Library {
 
     /// The number of replicas of each key.
     pub(super) fn replica_count(&self) -> usize {
-        self.plan.config.copies as usize
+        self.shared.config.copies as usize
     }
 
     fn copies(&self, key: u64) -> Vec<u32> {
-        self.placing.servers(hash(key), self.replica_count())
+        self.placement.servers(hash(key), self.replica_count())
     }
 
     fn begin(&mut self, request: Request, ctx: &mut Ctx<'_, Member>) {
@@ -142,7 +140,7 @@ impl Library {
         self.pending.insert(id, op);
         let operation = request.operation;
         if operation.function != Function::Read {
-            let database = self.plan.database;
+            let database = self.shared.database;
             return ctx.send(database, Envelope::Server(Cached::Update(id, operation.key, operation.value)));
         }
         let copies = self.copies(operation.key);
@@ -163,7 +161,7 @@ impl Library {
     fn wait(&mut self, id: u64, stage: Stage, awaited: Vec<u32>, ctx: &mut Ctx<'_, Member>) {
         let Some(op) = self.pending.get_mut(&id) else { return };
         (op.stage, op.awaited, op.step) = (stage, awaited, op.step + 1);
-        ctx.set_timer(self.plan.config.silence, Timer::Silent(id, op.step));
+        ctx.set_timer(self.shared.config.silence, Timer::CacheTimeout(id, op.step));
     }
 
     fn query(&mut self, id: u64, ctx: &mut Ctx<'_, Member>) {
@@ -171,7 +169,7 @@ impl Library {
         (op.stage, op.step) = (Stage::Database, op.step + 1);
         op.awaited.clear();
         let key = op.request.operation.key;
-        ctx.send(self.plan.database, Envelope::Server(Cached::Query(id, key)));
+        ctx.send(self.shared.database, Envelope::Server(Cached::Query(id, key)));
     }
 
     fn finish(&mut self, id: u64, answer: Answer, ctx: &mut Ctx<'_, Member>) {
@@ -196,11 +194,11 @@ impl Library {
             op.lease = Some((from, lease));
         }
         let previous_server = self.previous_placement.servers(hash(key), 1).first().copied();
-        match previous_server
-            .filter(|previous_server| self.plan.config.warm_up && is_first_miss && *previous_server != from)
-        {
-            Some(previous_server) => self.get(id, previous_server, Stage::PreviousCache, ctx),
-            None => self.query(id, ctx),
+        match previous_server {
+            Some(server) if self.shared.config.warm_up && is_first_miss && server != from => {
+                self.get(id, server, Stage::PreviousCache, ctx)
+            }
+            _ => self.query(id, ctx),
         }
     }
 
@@ -208,7 +206,7 @@ impl Library {
     fn invalidate(&mut self, id: u64, write: u64, ctx: &mut Ctx<'_, Member>) {
         let Some(key) = self.pending.get(&id).map(|op| op.request.operation.key) else { return };
         let mut copies = self.copies(key);
-        if self.plan.config.warm_up {
+        if self.shared.config.warm_up {
             let previous_copies = self.previous_placement.servers(hash(key), self.replica_count());
             copies.extend(
                 previous_copies.into_iter().filter(|server| !copies.contains(server)).collect::<Vec<_>>(),
@@ -239,16 +237,13 @@ impl Library {
     fn record_failure(&mut self, server: u32, ctx: &mut Ctx<'_, Member>) {
         let failures = self.failures.get_or_insert_with(server, || 0);
         *failures += 1;
-        if self.plan.config.eject && *failures == FAILURE_LIMIT {
+        if self.shared.config.eject && *failures == FAILURE_LIMIT {
             ctx.notable(|| Text::new("cache-ejects").with("server", NodeId(server)));
-            ctx.set_timer(RETRY_TIMEOUT, Timer::Back(server));
+            ctx.set_timer(RETRY_TIMEOUT, Timer::EjectionExpired(server));
             self.ejected_at.0.insert(server, ctx.elapsed());
-            self.update_servers(
-                |library| {
-                    library.ejected.add(server);
-                },
-                ctx,
-            );
+            let old = self.active_servers();
+            self.ejected.add(server);
+            self.rehash(old, ctx);
         }
     }
 }
@@ -259,7 +254,7 @@ impl Role<Member> for Library {
         self.last_id = u64::from(ctx.incarnation()) << 32;
         if ctx.incarnation() > 0 {
             // It starts with the original list, so that a server that is down now stays in it, and asks what has changed.
-            ctx.send_all(self.plan.caches.iter().copied(), &Envelope::Server(Cached::Hello));
+            ctx.send_all(self.shared.caches.iter().copied(), &Envelope::Server(Cached::Hello));
         }
     }
 
@@ -269,13 +264,12 @@ impl Role<Member> for Library {
             Envelope::Client(_) => return,
             Envelope::Server(message) => message,
         };
-        if from != self.plan.database {
+        if from != self.shared.database {
             self.failures.remove(&from.0);
         }
         match message {
-            Cached::Hit(id, row) => self.handle_value(id, row, ctx),
+            Cached::Hit(id, row) | Cached::Answer(id, row) => self.handle_value(id, row, ctx),
             Cached::Miss(id, lease) => self.handle_miss(id, from.0, lease, ctx),
-            Cached::Answer(id, row) => self.handle_value(id, row, ctx),
             Cached::Updated(id, write) => self.invalidate(id, write, ctx),
             Cached::Refused(id) => self.finish(id, Answer::Refused(Cause::Error), ctx),
             Cached::Deleted(id) => {
@@ -285,43 +279,37 @@ impl Role<Member> for Library {
                     self.finish(id, Answer::Ok(None), ctx);
                 }
             }
-            Cached::Serves(true) => self.update_servers(
-                |library| {
-                    library.servers.add(from.0);
-                },
-                ctx,
-            ),
-            Cached::Serves(false) => self.update_servers(
-                |library| {
-                    library.servers.remove(&from.0);
-                },
-                ctx,
-            ),
+            Cached::Serves(is_listed) => {
+                let old = self.active_servers();
+                if is_listed {
+                    self.servers.add(from.0);
+                } else {
+                    self.servers.remove(&from.0);
+                }
+                self.rehash(old, ctx);
+            }
             _ => {}
         }
     }
 
     fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_, Member>) {
         match timer {
-            Timer::Silent(id, step) => {
+            Timer::CacheTimeout(id, step) => {
                 let Some(op) = self.pending.get(&id).filter(|op| op.step == step) else { return };
                 let silent = op.awaited.clone();
                 self.skip_servers(id, &silent, ctx);
             }
-            Timer::Back(server) => {
+            Timer::EjectionExpired(server) => {
                 self.failures.remove(&server);
-                self.update_servers(
-                    |library| {
-                        library.ejected.remove(&server);
-                    },
-                    ctx,
-                );
+                let old = self.active_servers();
+                self.ejected.remove(&server);
+                self.rehash(old, ctx);
             }
         }
     }
 
     fn connection_lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Member>) {
-        let is_database = peer == self.plan.database;
+        let is_database = peer == self.shared.database;
         let is_waiting = |op: &PendingOperation| match is_database {
             true => op.stage == Stage::Database,
             false => op.awaited.contains(&peer.0),
@@ -346,8 +334,8 @@ impl Role<Member> for Library {
     fn observe(&self, _: &NodeStatus, detail: Detail) -> NodeView {
         let mut view = NodeView::new(Body::Client, "role-client");
         if detail == Detail::Full {
-            let names = self.servers.keys().filter(|server| !self.ejected.contains(server));
-            let names: Vec<String> = names.map(|server| format!("n{server}")).collect();
+            let names: Vec<String> =
+                self.active_servers().iter().map(|server| format!("n{server}")).collect();
             view.items.push(Item::Fact("cache-list", names.join(" ")));
         }
         view

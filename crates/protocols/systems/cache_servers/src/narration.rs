@@ -6,7 +6,7 @@ use netsplit_sim::declare::{Aspect, Settings, Value};
 use netsplit_sim::view::{Arg, Text};
 
 use crate::library::{FAILURE_LIMIT, RETRY_TIMEOUT};
-use crate::{Config, Library, Member, Plan};
+use crate::{Config, Library, Member, SharedConfig};
 
 pub(crate) static NARRATOR: Narrator =
     Narrator::new(narrate, decide).with_costs(&[Cost::Increase("queries"), Cost::Peak("moved_share")]);
@@ -26,20 +26,21 @@ fn decide(note: &Text, _: &Settings) -> Option<Reason> {
 fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     let members = context.servers::<Member>();
     let Some(database) = members.iter().find_map(|(_, member)| member.database()) else { return };
-    let plan = &*database.plan;
+    let shared = &*database.shared;
     // A client that is cut off from every running server says nothing about the servers.
-    let servers = || plan.caches.iter().chain([&plan.database]).filter(|node| context.is_running(node.0));
+    let servers = || shared.caches.iter().chain([&shared.database]).filter(|node| context.is_running(node.0));
     let is_active = |client: u32| {
         context.is_running(client)
             && (servers().next().is_none() || servers().any(|node| context.are_connected(client, node.0)))
     };
     let libraries = members.iter().filter_map(|(node, member)| Some((*node, member.library()?)));
     let clients = Vec::from_iter(libraries.filter(|(node, _)| is_active(*node)));
-    reasons.extend(database_wait(context, plan.database.0, &clients));
-    reasons
-        .extend(plan.caches.iter().filter_map(|cache| cache_wait(context, &plan.config, *cache, &clients)));
+    reasons.extend(database_wait(context, shared.database.0, &clients));
+    reasons.extend(
+        shared.caches.iter().filter_map(|cache| cache_wait(context, &shared.config, *cache, &clients)),
+    );
     reasons.push(Reason::standing_rule(Text::new("why-cache-servers-rule")));
-    add_risks(plan, reasons);
+    add_risks(shared, reasons);
 }
 
 fn database_wait(
@@ -100,17 +101,17 @@ fn cache_wait(
     Some(wait.awaiting([cache.0]).with("timeout", Arg::Time(config.silence)))
 }
 
-fn add_risks(plan: &Plan, reasons: &mut Vec<Reason>) {
+fn add_risks(shared: &SharedConfig, reasons: &mut Vec<Reason>) {
     let stale = |id| Reason::risk(Aspect::Consistency, Text::new(id));
-    if !plan.config.leases {
+    if !shared.config.leases {
         let leases = WhatIf::new("why-cache-servers-if-leases").turn_on("leases");
         reasons.push(stale("why-cache-servers-no-leases").setting("leases").what_if(leases));
     }
-    if plan.config.warm_up {
+    if shared.config.warm_up {
         let start_cold = WhatIf::new("why-cache-servers-if-cold").set("warm_up", Value::Bool(false));
         reasons.push(stale("why-cache-servers-warm-up").setting("warm_up").what_if(start_cold));
     }
     reasons.push(stale("why-cache-servers-invalidation"));
     let lost_disk = Reason::risk(Aspect::Durability, Text::new("why-cache-servers-lost-disk"));
-    reasons.push(lost_disk.awaiting([plan.database.0]));
+    reasons.push(lost_disk.awaiting([shared.database.0]));
 }

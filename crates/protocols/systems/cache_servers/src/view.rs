@@ -67,7 +67,7 @@ fn library<'a>(nodes: &[(usize, &'a Member)]) -> Option<&'a Library> {
 }
 
 fn ring(library: &Library) -> Vec<RingArc> {
-    let points = library.placing.ring().points();
+    let points = library.placement.ring().points();
     if points.len() > MAX_RING_POINTS {
         return Vec::new();
     }
@@ -119,7 +119,7 @@ impl Overview for Member {
     fn find(nodes: &[(usize, &Self)], _: &[bool], key: &str) -> Option<KeyLocation> {
         let library = library(nodes)?;
         let position = hash(names::parse_key(key));
-        let mut copies = library.placing.servers(position, library.replica_count()).into_iter();
+        let mut copies = library.placement.servers(position, library.replica_count()).into_iter();
         let owner = copies.next();
         let mut way = vec![Text::new("cache-way-computes")];
         way.extend(owner.map(|owner| Text::new("cache-way-asks").with("server", NodeId(owner))));

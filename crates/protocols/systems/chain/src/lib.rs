@@ -10,6 +10,9 @@
 //! Servers send the master a heartbeat every 100 ms, and each answer renews their lease for reads. The master removes a server
 //! after 500 ms of silence, when its lease has expired.
 //!
+//! A *plan* is the list of members that the master has decided, and its *epoch* numbers it. A write is *clean* once it is
+//! known to have reached the tail, and *dirty* until then.
+//!
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
 mod capabilities;
@@ -36,7 +39,7 @@ pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use master::Master;
 pub use message::Chain;
 pub use server::Server;
-pub use state::{Disk, Plan, Seat, State};
+pub use state::{Disk, Membership, Plan, State};
 pub use watch::Watch;
 
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};

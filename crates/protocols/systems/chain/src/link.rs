@@ -42,7 +42,7 @@ impl Server {
         if let Some(predecessor) = self.predecessor() {
             let last = self.state.as_ref().map(|state| state.last);
             let resume =
-                Resume { epoch: self.plan.epoch, last, clean: if self.ready { self.clean } else { 0 } };
+                Resume { epoch: self.plan.epoch, last, clean: if self.can_read { self.clean } else { 0 } };
             ctx.send(predecessor, Envelope::Server(Chain::Resume(resume)));
         }
     }
@@ -81,7 +81,7 @@ impl Server {
     pub(super) fn install_snapshot(&mut self, state: &Arc<State>, ctx: &mut Ctx<'_, Member>) {
         self.sent.clear();
         (self.state_epoch, self.clean, self.durable) = (self.plan.epoch, state.last, 0);
-        (self.whole, self.ready, self.state) = (false, false, Some((**state).clone()));
+        (self.has_full_state, self.can_read, self.state) = (false, false, Some((**state).clone()));
         self.disk.write(Write::Copy(Arc::clone(state)), ctx);
         self.advance_when_durable(state.last, ctx);
     }
@@ -97,13 +97,13 @@ impl Server {
     pub(super) fn mark_durable(&mut self, (state_epoch, number): (u64, u64)) {
         // Ignore syncs that were started for a state that has since been dropped or replaced.
         if self.state.is_some() && state_epoch == self.state_epoch {
-            (self.whole, self.durable) = (true, self.durable.max(number));
+            (self.has_full_state, self.durable) = (true, self.durable.max(number));
         }
     }
 
     /// Commits the writes that the tail has, and forwards the writes that are durable here.
     pub(super) fn advance(&mut self, ctx: &mut Ctx<'_, Member>) {
-        if !self.whole || self.place().is_none() {
+        if !self.has_full_state || self.position().is_none() {
             return;
         }
         self.commit(if self.is_tail() { self.durable } else { self.acked }, ctx);
@@ -124,7 +124,7 @@ impl Server {
     /// Commits the writes up to `number`: removes them from `sent` and acknowledges them to the predecessor.
     fn commit(&mut self, number: u64, ctx: &mut Ctx<'_, Member>) {
         let is_tail = self.is_tail();
-        let becomes_ready = !self.ready && number >= self.clean;
+        let becomes_ready = !self.can_read && number >= self.clean;
         let mut should_ack = becomes_ready;
         while let Some(sent) = self.sent.pop_front_if(|sent| sent.update.number <= number) {
             should_ack = true;
@@ -134,11 +134,11 @@ impl Server {
                 sent.update.request.reply(Answer::Ok(None), ctx);
             }
         }
-        if let Some(predecessor) = self.predecessor().filter(|_| should_ack) {
+        if should_ack && let Some(predecessor) = self.predecessor() {
             ctx.send(predecessor, Envelope::Server(Chain::Ack(self.plan.epoch, number)));
         }
         if becomes_ready {
-            self.ready = true;
+            self.can_read = true;
             self.retry_waiting_reads(0, ctx);
         }
     }

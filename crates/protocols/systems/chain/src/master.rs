@@ -8,7 +8,7 @@ use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
 
 use super::message::{Alive, Chain};
-use super::state::{Disk, Plan, Seat, Write};
+use super::state::{Disk, Membership, Plan, Write};
 use super::{Config, Member, view};
 use netsplit_parts::declare::Role;
 use netsplit_parts::durable::Durable;
@@ -29,7 +29,7 @@ pub struct Master {
 
 impl Master {
     pub(super) fn new(config: Config, plan: Arc<Plan>) -> Self {
-        let last_heartbeat = vec![0; plan.seats.len()];
+        let last_heartbeat = vec![0; plan.members.len()];
         Self {
             config: Arc::new(config),
             plan: Arc::default(),
@@ -46,11 +46,14 @@ impl Master {
 
     /// Whether another live server has the full state.
     fn is_replaceable(&self, node: NodeId, now: Nanos) -> bool {
-        self.plan.seats.iter().any(|seat| seat.node != node && seat.whole && self.is_alive(seat.node, now))
+        self.plan
+            .members
+            .iter()
+            .any(|member| member.node != node && member.has_full_state && self.is_alive(member.node, now))
     }
 
-    fn reconfigure(&mut self, seats: Vec<Seat>, ctx: &mut Ctx<'_, Member>) {
-        self.plan = Arc::new(Plan { epoch: self.plan.epoch + 1, seats });
+    fn reconfigure(&mut self, members: Vec<Membership>, ctx: &mut Ctx<'_, Member>) {
+        self.plan = Arc::new(Plan { epoch: self.plan.epoch + 1, members });
         self.disk.write(Write::Plan(Arc::clone(&self.plan)), ctx);
         if let Some(plan) = self.disk.when_durable(Arc::clone(&self.plan), ctx) {
             self.announce(plan, ctx);
@@ -68,43 +71,58 @@ impl Master {
         self.last_heartbeat[from.index()] = now;
         if heartbeat.epoch > self.plan.epoch {
             // The master has lost its disk. Servers accept only a plan that is newer than theirs.
-            self.plan = Arc::new(Plan { epoch: heartbeat.epoch, seats: self.plan.seats.clone() });
-            self.reconfigure(self.plan.seats.clone(), ctx);
+            self.plan = Arc::new(Plan { epoch: heartbeat.epoch, members: self.plan.members.clone() });
+            self.reconfigure(self.plan.members.clone(), ctx);
         }
-        let mut seats = self.plan.seats.clone();
-        match seats.iter().position(|seat| seat.node == from) {
-            Some(index) if seats[index].life < heartbeat.life => {
+        let mut members = self.plan.members.clone();
+        match members.iter().position(|member| member.node == from) {
+            Some(index) if members[index].incarnation < heartbeat.incarnation => {
                 // A server that was still waiting for its snapshot has only stale data on its disk.
-                if !seats[index].whole || self.is_replaceable(from, now) {
+                if !members[index].has_full_state || self.is_replaceable(from, now) {
                     ctx.notable(|| Text::new("chain-restarted").with("node", from));
-                    seats.remove(index);
+                    members.remove(index);
                 } else {
                     // No other live server has the state, so this one continues from its disk.
                     ctx.notable(|| Text::new("chain-kept").with("node", from));
-                    seats[index] = Seat { life: heartbeat.life, since: self.plan.epoch + 1, ..seats[index] };
+                    members[index] = Membership {
+                        incarnation: heartbeat.incarnation,
+                        since: self.plan.epoch + 1,
+                        ..members[index]
+                    };
                 }
-                self.reconfigure(seats, ctx);
+                self.reconfigure(members, ctx);
             }
             Some(index) => {
-                let seat = &mut seats[index];
-                if seat.life == heartbeat.life
-                    && seat.since <= heartbeat.epoch
-                    && seat.whole != heartbeat.whole
+                let member = &mut members[index];
+                if member.incarnation == heartbeat.incarnation
+                    && member.since <= heartbeat.epoch
+                    && member.has_full_state != heartbeat.has_full_state
                 {
-                    seat.whole = heartbeat.whole;
-                    self.plan = Arc::new(Plan { epoch: self.plan.epoch, seats });
+                    member.has_full_state = heartbeat.has_full_state;
+                    self.plan = Arc::new(Plan { epoch: self.plan.epoch, members });
                 }
             }
             // The server knows that it was removed, so it has dropped its state. Servers join one at a time.
-            None if heartbeat.epoch == self.plan.epoch && seats.iter().all(|seat| seat.whole) => {
+            None if heartbeat.epoch == self.plan.epoch
+                && members.iter().all(|member| member.has_full_state) =>
+            {
                 ctx.notable(|| Text::new("chain-joins").with("node", from));
                 let since = self.plan.epoch + 1;
-                seats.push(Seat { node: from, life: heartbeat.life, since, whole: false });
-                self.reconfigure(seats, ctx);
+                members.push(Membership {
+                    node: from,
+                    incarnation: heartbeat.incarnation,
+                    since,
+                    has_full_state: false,
+                });
+                self.reconfigure(members, ctx);
             }
             None => {}
         }
-        let is_member = self.plan.seats.iter().any(|seat| seat.node == from && seat.life == heartbeat.life);
+        let is_member = self
+            .plan
+            .members
+            .iter()
+            .any(|member| member.node == from && member.incarnation == heartbeat.incarnation);
         let answer = Chain::Plan(Arc::clone(&self.durable_plan), is_member.then_some(heartbeat.sent));
         ctx.send(from, Envelope::Server(answer));
     }
@@ -135,15 +153,15 @@ impl Role<Member> for Master {
     fn timer(&mut self, (): (), ctx: &mut Ctx<'_, Member>) {
         self.disk.retry(ctx);
         let now = ctx.elapsed();
-        let mut seats = self.plan.seats.clone();
-        seats.retain(|seat| {
-            self.is_alive(seat.node, now) || seat.whole && !self.is_replaceable(seat.node, now)
+        let mut members = self.plan.members.clone();
+        members.retain(|member| {
+            self.is_alive(member.node, now) || member.has_full_state && !self.is_replaceable(member.node, now)
         });
-        if seats.len() < self.plan.seats.len() {
-            for removed in self.plan.seats.iter().filter(|seat| !seats.contains(seat)) {
+        if members.len() < self.plan.members.len() {
+            for removed in self.plan.members.iter().filter(|member| !members.contains(member)) {
                 ctx.notable(|| Text::new("chain-silent").with("node", removed.node));
             }
-            self.reconfigure(seats, ctx);
+            self.reconfigure(members, ctx);
         }
         ctx.set_timer(self.config.heartbeat, ());
     }

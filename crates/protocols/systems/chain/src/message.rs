@@ -17,9 +17,9 @@ pub struct Alive {
     /// The epoch of the newest configuration that the server knows.
     pub epoch: u64,
     /// The server's incarnation.
-    pub life: u32,
+    pub incarnation: u32,
     /// Whether the server has the full state on disk.
-    pub whole: bool,
+    pub has_full_state: bool,
     /// When the heartbeat was sent, by the server's clock (ns).
     pub sent: Nanos,
 }

@@ -5,7 +5,7 @@ use netsplit_sim::NodeId;
 use netsplit_sim::declare::{Aspect, Settings};
 use netsplit_sim::view::{Arg, Text};
 
-use crate::{Config, Master, Member, Reads, Seat, Server};
+use crate::{Config, Master, Member, Membership, Reads, Server};
 
 pub(crate) static NARRATOR: Narrator =
     Narrator::new(narrate, decide).with_costs(&[Cost::Lowest("length"), Cost::Peak("pending")]);
@@ -51,7 +51,7 @@ struct Chain<'a> {
     master: &'a Master,
     master_node: u32,
     /// The members from head to tail, in the newest configuration that has been announced.
-    seats: &'a [Seat],
+    members: &'a [Membership],
 }
 
 impl<'a> Chain<'a> {
@@ -61,12 +61,12 @@ impl<'a> Chain<'a> {
             members.iter().find_map(|(node, member)| Some((*node, member.master()?)))?;
         let servers: Vec<&Server> = members.iter().filter_map(|(_, member)| member.replica()).collect();
         let plans = servers.iter().map(|server| &server.plan).chain([&master.durable_plan]);
-        let seats = &plans.max_by_key(|plan| plan.epoch)?.seats;
-        Some(Self { context, servers, master, master_node, seats })
+        let members = &plans.max_by_key(|plan| plan.epoch)?.members;
+        Some(Self { context, servers, master, master_node, members })
     }
 
     fn members(&self) -> impl Iterator<Item = u32> {
-        self.seats.iter().map(|seat| seat.node.0)
+        self.members.iter().map(|member| member.node.0)
     }
 
     fn is_heard(&self, node: u32) -> bool {
@@ -77,26 +77,28 @@ impl<'a> Chain<'a> {
     fn write_wait(&self) -> Option<Reason> {
         let context = self.context;
         let blocking = |id| Reason::blocking(Text::new(id));
-        let is_stopped = |seat: &&Seat| {
-            !context.is_running(seat.node.0) || context.core.nodes[seat.node.index()].life > seat.life
+        let is_stopped = |member: &&Membership| {
+            !context.is_running(member.node.0)
+                || context.core.nodes[member.node.index()].life > member.incarnation
         };
-        let has_data = |node: &u32| self.servers.get(*node as usize).is_some_and(|server| server.whole);
+        let has_data =
+            |node: &u32| self.servers.get(*node as usize).is_some_and(|server| server.has_full_state);
         if !self.members().any(|node| context.is_running(node) && has_data(&node)) {
-            return Some(
-                blocking("why-chain-last-copy")
-                    .awaiting(self.members().filter(|node| !context.is_running(*node))),
-            )
-            .filter(|wait| !wait.awaited.is_empty());
+            let down = self.members().filter(|node| !context.is_running(*node));
+            let wait = blocking("why-chain-last-copy").awaiting(down);
+            return (!wait.awaited.is_empty()).then_some(wait);
         }
         let has_master = self.members().filter(has_data).any(|node| self.is_heard(node));
-        let stopped = self.seats.iter().find(is_stopped).map(|seat| seat.node.0);
-        let removed =
-            self.seats.iter().find(|seat| self.master.plan.seats.iter().all(|it| it.node != seat.node));
+        let stopped = self.members.iter().find(is_stopped).map(|member| member.node.0);
+        let removed = self
+            .members
+            .iter()
+            .find(|member| self.master.plan.members.iter().all(|it| it.node != member.node));
         if !has_master && stopped.is_some() {
             return Some(blocking("why-chain-no-master").awaiting(stopped));
         }
-        if let Some(seat) = removed.filter(|_| has_master) {
-            let wait = blocking("why-chain-master-disk").by([self.master_node]).awaiting([seat.node.0]);
+        if has_master && let Some(member) = removed {
+            let wait = blocking("why-chain-master-disk").by([self.master_node]).awaiting([member.node.0]);
             return (!context.can_sync(self.master_node)).then_some(wait);
         }
         if let Some(silent) = self.members().find(|node| has_master && !self.is_heard(*node)) {
@@ -115,7 +117,7 @@ impl<'a> Chain<'a> {
     /// Explains what happens to the reads of a server whose lease the master does not renew.
     fn lease_wait(&self) -> Option<Reason> {
         let answers_reads = |server: &&&Server| {
-            let is_member = server.place().is_some() && self.members().any(|node| node == server.me.0);
+            let is_member = server.position().is_some() && self.members().any(|node| node == server.me.0);
             is_member && (server.is_tail() || server.config.reads == Reads::Any)
         };
         let is_unrenewed =
@@ -141,7 +143,7 @@ impl<'a> Chain<'a> {
         let outside =
             self.servers.iter().map(|server| server.me.0).filter(|node| self.members().all(|it| it != *node));
         let wait = Reason::tolerated(Text::new("why-chain-shortened")).awaiting(outside);
-        let wait = wait.with("count", self.seats.len() as u64).with("total", self.servers.len() as u64);
+        let wait = wait.with("count", self.members.len() as u64).with("total", self.servers.len() as u64);
         (!wait.awaited.is_empty()).then_some(wait)
     }
 

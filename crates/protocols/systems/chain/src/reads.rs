@@ -30,11 +30,12 @@ impl Server {
     ) {
         if request.operation.function == Function::Read {
             self.read(WaitingRead { request: *request, is_forwarded, since: ctx.elapsed() }, ctx);
-        } else if self.place() == Some(0) {
+        } else if self.position() == Some(0) {
             self.accept(request, ctx);
         } else {
-            let head = self.plan.seats.first().map(|seat| seat.node);
-            self.forward(request, head.filter(|_| !is_forwarded && self.place().is_some()), ctx);
+            let head = self.plan.members.first().map(|member| member.node);
+            let may_forward = !is_forwarded && self.position().is_some();
+            self.forward(request, if may_forward { head } else { None }, ctx);
         }
     }
 
@@ -49,22 +50,24 @@ impl Server {
     fn read(&mut self, read: WaitingRead, ctx: &mut Ctx<'_, Member>) {
         let request = &read.request;
         let key = request.operation.key;
-        let (is_tail, is_member) = (self.is_tail(), self.place().is_some());
-        let tail_node = self.plan.seats.last().map(|seat| seat.node);
+        let (is_tail, is_member) = (self.is_tail(), self.position().is_some());
+        let tail_node = self.plan.members.last().map(|member| member.node);
         if !is_tail && self.config.reads == Reads::Tail {
-            return self.forward(request, tail_node.filter(|_| !read.is_forwarded && is_member), ctx);
+            let may_forward = !read.is_forwarded && is_member;
+            return self.forward(request, if may_forward { tail_node } else { None }, ctx);
         }
         if !is_member || ctx.elapsed() >= self.lease_expiry {
             return self.forward(request, None, ctx);
         }
-        if !self.ready {
+        if !self.can_read {
             return self.waiting_reads.push(read);
         }
         let dirty = self.sent.iter().any(|sent| sent.update.request.operation.key == key);
         if !dirty || is_tail {
             self.answer_read(request, self.clean, ctx);
         } else if self.config.broken == PlantedBug::Dirty {
-            self.answer_read(request, u64::MAX, ctx);
+            let newest_version = u64::MAX;
+            self.answer_read(request, newest_version, ctx);
         } else if let Some(tail_node) = tail_node {
             self.asked += 1;
             ctx.count_for_scene(crate::scene::VERSION_QUERIES);
@@ -99,7 +102,7 @@ impl Server {
         operation: u64,
         ctx: &mut Ctx<'_, Member>,
     ) {
-        if self.is_tail() && self.ready && ctx.elapsed() < self.lease_expiry {
+        if self.is_tail() && self.can_read && ctx.elapsed() < self.lease_expiry {
             let version = Chain::Version(self.plan.epoch, client, operation, self.clean);
             ctx.send(to, Envelope::Server(version));
         }
@@ -113,7 +116,7 @@ impl Server {
         version: u64,
         ctx: &mut Ctx<'_, Member>,
     ) {
-        if !self.ready {
+        if !self.can_read {
             return;
         }
         let is_answered =

@@ -36,9 +36,9 @@ pub struct Server {
     /// The epoch in which the server received `state`.
     pub(super) state_epoch: u64,
     /// Whether the full state is on disk, up to write `durable`.
-    pub whole: bool,
+    pub has_full_state: bool,
     /// Whether every write outside `sent` is known to be committed, so that the server can answer reads.
-    pub(super) ready: bool,
+    pub(super) can_read: bool,
     /// The writes after `clean`, in order.
     pub(super) sent: VecDeque<PendingWrite>,
     /// The last write that is known to have reached the tail.
@@ -78,8 +78,8 @@ impl Server {
             plan,
             state: None,
             state_epoch: 1,
-            whole: false,
-            ready: false,
+            has_full_state: false,
+            can_read: false,
             sent: VecDeque::new(),
             clean: 0,
             durable: 0,
@@ -97,34 +97,41 @@ impl Server {
     }
 
     /// The server's position in the chain, where 0 is the head.
-    pub fn place(&self) -> Option<usize> {
-        self.plan.seats.iter().position(|seat| seat.node == self.me && seat.life == self.incarnation)
+    pub fn position(&self) -> Option<usize> {
+        self.plan
+            .members
+            .iter()
+            .position(|member| member.node == self.me && member.incarnation == self.incarnation)
     }
 
     /// Whether the server believes that it is the tail.
     pub fn is_tail(&self) -> bool {
-        self.place().is_some_and(|index| index + 1 == self.plan.seats.len())
+        self.position().is_some_and(|index| index + 1 == self.plan.members.len())
     }
 
     pub(super) fn predecessor(&self) -> Option<NodeId> {
-        Some(self.plan.seats[self.place()?.checked_sub(1)?].node)
+        Some(self.plan.members[self.position()?.checked_sub(1)?].node)
     }
 
     pub(super) fn successor(&self) -> Option<NodeId> {
-        Some(self.plan.seats.get(self.place()? + 1)?.node)
+        Some(self.plan.members.get(self.position()? + 1)?.node)
     }
 
     /// Loads the state from disk.
     fn load(&mut self, disk: &Disk) {
         let last = disk.state.last;
-        (self.clean, self.durable, self.whole) = (last, last, true);
+        (self.clean, self.durable, self.has_full_state) = (last, last, true);
         self.state = Some(disk.state.clone());
     }
 
     /// Sends a heartbeat to the master, and retries position reports and waiting reads.
     fn send_heartbeat(&mut self, ctx: &mut Ctx<'_, Member>) {
-        let alive =
-            Alive { epoch: self.plan.epoch, life: self.incarnation, whole: self.whole, sent: ctx.elapsed() };
+        let alive = Alive {
+            epoch: self.plan.epoch,
+            incarnation: self.incarnation,
+            has_full_state: self.has_full_state,
+            sent: ctx.elapsed(),
+        };
         ctx.send(self.master, Envelope::Server(Chain::Alive(alive)));
         if !self.link.has_reported_position {
             self.report_position(ctx);
@@ -135,8 +142,7 @@ impl Server {
 
     /// Handles the master's configuration and lease renewal.
     fn handle_plan(&mut self, plan: Arc<Plan>, heartbeat_sent_at: Option<Nanos>, ctx: &mut Ctx<'_, Member>) {
-        let is_older = |incarnation: u32| incarnation < self.incarnation;
-        if plan.seats.iter().any(|seat| seat.node == self.me && is_older(seat.life)) {
+        if plan.members.iter().any(|member| member.node == self.me && member.incarnation < self.incarnation) {
             // The master does not know yet that this server has restarted.
             return;
         }
@@ -147,13 +153,13 @@ impl Server {
         if plan.epoch <= self.plan.epoch {
             return;
         }
-        let (old_position, was_tail) = (self.place(), self.is_tail());
+        let (old_position, was_tail) = (self.position(), self.is_tail());
         self.plan = plan;
         self.link = Link { early_report: self.link.early_report.take(), ..Link::default() };
-        if self.place().is_none() {
+        if self.position().is_none() {
             return self.leave(ctx);
         }
-        if self.place() == Some(0) && old_position != Some(0) {
+        if self.position() == Some(0) && old_position != Some(0) {
             ctx.notable(|| Text::new("chain-heads"));
         }
         if self.is_tail() && !was_tail {
@@ -169,7 +175,7 @@ impl Server {
 
     /// Drops the state after the server was removed from the chain.
     fn leave(&mut self, ctx: &mut Ctx<'_, Member>) {
-        (self.state, self.whole, self.ready) = (None, false, false);
+        (self.state, self.has_full_state, self.can_read) = (None, false, false);
         (self.clean, self.durable, self.acked, self.snapshot_last_write) = (0, 0, 0, 0);
         self.sent.clear();
         self.retry_waiting_reads(0, ctx);
@@ -187,7 +193,7 @@ impl Server {
                 return;
             }
             // The write predates this server's restart, so it is unknown whether the tail has it.
-            Applied::Known(_) if !self.ready => Answer::Redirect(None),
+            Applied::Known(_) if !self.can_read => Answer::Redirect(None),
             applied => applied.answer(),
         };
         request.reply(answer, ctx);
@@ -263,8 +269,8 @@ impl Role<Member> for Server {
         self.load(disk);
         self.incarnation = ctx.incarnation();
         // After a restart, the server knows neither the chain nor which of its writes were committed.
-        self.ready = self.incarnation == 0;
-        if !self.ready {
+        self.can_read = self.incarnation == 0;
+        if !self.can_read {
             (self.plan, self.link, self.lease_expiry) = (Arc::default(), Link::default(), 0);
         }
         self.send_heartbeat(ctx);
@@ -272,7 +278,7 @@ impl Role<Member> for Server {
 
     fn keep_display_state(&mut self, crashed: &Self) {
         self.commit_before_crash.0 =
-            if crashed.ready { crashed.clean } else { crashed.commit_before_crash.0 };
+            if crashed.can_read { crashed.clean } else { crashed.commit_before_crash.0 };
         self.reads_answered = crashed.reads_answered;
     }
 
@@ -304,7 +310,9 @@ impl Role<Member> for Server {
     }
 
     fn connection_lost(&mut self, peer: NodeId, _: &mut Ctx<'_, Member>) {
-        self.link.has_reported_position &= self.predecessor() != Some(peer);
+        if self.predecessor() == Some(peer) {
+            self.link.has_reported_position = false;
+        }
     }
 
     /// The master's messages cost no service time.
@@ -316,7 +324,7 @@ impl Role<Member> for Server {
         let (last, history) = self.state.as_ref().map_or((0, 0), |state| (state.last + 1, state.history));
         let counts =
             [self.clean, self.durable, self.acked, self.sent.len() as u64, self.waiting_reads.len() as u64];
-        let flags = u64::from(self.whole) << 1 | u64::from(self.ready);
+        let flags = u64::from(self.has_full_state) << 1 | u64::from(self.can_read);
         let digest = Digest::new().add(self.plan.epoch).add(last).add(history).all(counts);
         digest.add(flags).add(self.asked).add(self.lease_expiry).add(self.link.next.unwrap_or(0)).end()
     }

@@ -52,15 +52,15 @@ impl Hash for State {
 
 /// A server's membership in the chain. A restarted server counts as a different member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Seat {
+pub struct Membership {
     /// The server.
     pub node: NodeId,
     /// The server's incarnation.
-    pub life: u32,
+    pub incarnation: u32,
     /// The epoch in which this incarnation became a member.
     pub since: u64,
     /// Whether the server has the full state, as far as the master knows.
-    pub whole: bool,
+    pub has_full_state: bool,
 }
 
 /// A chain configuration.
@@ -69,14 +69,15 @@ pub struct Plan {
     /// Increases with every membership change.
     pub epoch: u64,
     /// The members, head first.
-    pub seats: Vec<Seat>,
+    pub members: Vec<Membership>,
 }
 
 impl Plan {
     /// The initial configuration, which contains all servers.
     pub fn first(servers: &[NodeId]) -> Self {
-        let seat = |node: &NodeId| Seat { node: *node, life: 0, since: 1, whole: true };
-        Self { epoch: 1, seats: servers.iter().map(seat).collect() }
+        let member =
+            |node: &NodeId| Membership { node: *node, incarnation: 0, since: 1, has_full_state: true };
+        Self { epoch: 1, members: servers.iter().map(member).collect() }
     }
 }
 

@@ -28,10 +28,10 @@ fn name(node: NodeId) -> String {
 }
 
 pub(super) fn server(server: &Server, detail: Detail) -> NodeView {
-    let (is_head, is_tail) = (server.place() == Some(0), server.is_tail());
-    let role = match server.place() {
+    let (is_head, is_tail) = (server.position() == Some(0), server.is_tail());
+    let role = match server.position() {
         None => "role-out",
-        Some(_) if !server.whole => "role-joining",
+        Some(_) if !server.has_full_state => "role-joining",
         Some(_) if is_head && is_tail => "role-only",
         Some(_) if is_head => "role-head",
         Some(_) if is_tail => "role-tail",
@@ -44,7 +44,10 @@ pub(super) fn server(server: &Server, detail: Detail) -> NodeView {
         "role-head" | "role-only" => Mark::Leader,
         _ => Mark::None,
     };
-    let Some(state) = server.state.as_ref().filter(|_| detail > Detail::Dot) else { return view };
+    if detail == Detail::Dot {
+        return view;
+    }
+    let Some(state) = &server.state else { return view };
     view.caption = localized("phrase-part-of-total", &[("part", &server.clean), ("total", &state.last)]);
     view.items.push(Item::Fact("chain-last", state.last.to_string()));
     view.items.push(Item::Fact("chain-clean", server.clean.to_string()));
@@ -65,7 +68,7 @@ pub(super) fn master(master: &Master, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Balancer, "role-master");
     view.hue = master.plan.epoch as u32;
     if detail > Detail::Dot {
-        let names: Vec<String> = master.plan.seats.iter().map(|seat| name(seat.node)).collect();
+        let names: Vec<String> = master.plan.members.iter().map(|member| name(member.node)).collect();
         view.items.push(Item::Fact("chain-order", names.join(" → ")));
         view.items.push(Item::Fact("chain-epoch", master.plan.epoch.to_string()));
     }
@@ -78,13 +81,13 @@ impl Overview for Member {
         let mut measured = Measured::default();
         for (index, node) in nodes {
             if let Some(master) = node.master() {
-                measured.length = master.plan.seats.len() as f64;
+                measured.length = master.plan.members.len() as f64;
             }
             let Some(server) = node.replica().filter(|_| up[*index]) else { continue };
             measured.pending = measured.pending.max(server.sent.len() as f64);
             measured.asked += server.asked as f64;
             let label = || name(NodeId(*index as u32));
-            if server.place() == Some(0) {
+            if server.position() == Some(0) {
                 view.bands.push(("heads", label(), *index as u32 + 1));
             }
             if server.is_tail() {
@@ -108,7 +111,7 @@ impl Overview for Member {
         };
         StoredData {
             versions: None,
-            replicas: servers.filter(|server| server.whole).map(committed_values).collect(),
+            replicas: servers.filter(|server| server.has_full_state).map(committed_values).collect(),
         }
     }
 }

@@ -27,7 +27,8 @@ pub struct Watch {
     last_committed: Vec<(u64, u64)>,
     /// The first commit of each recent write.
     recent_commits: Vec<Commit>,
-    reported: [bool; 2],
+    has_reported_history: bool,
+    has_reported_kept: bool,
 }
 
 impl<N: AsServer<Member>> watch::Watch<N> for Watch {
@@ -51,29 +52,31 @@ impl<N: AsServer<Member>> watch::Watch<N> for Watch {
             *slot = Commit { number, history, node: me };
         }
         let Commit { history: first_history, node: first, .. } = *slot;
-        if slot.number == number
-            && first_history != history
-            && !std::mem::replace(&mut self.reported[0], true)
-        {
+        if slot.number == number && first_history != history && !self.has_reported_history {
+            self.has_reported_history = true;
             let text =
                 Text::new("breach-chain-history").with("node", node_id).with("other", NodeId(first as u32));
             return Some(Violation::new("chain_history", &[me, first], text.with("number", number)));
         }
-        if !server.is_tail() {
+        if !server.is_tail() || self.has_reported_kept {
             return None;
         }
         let master = nodes.iter().find_map(|node| node.server()?.master())?;
-        let lagging =
-            master.plan.seats.iter().filter(|seat| seat.whole && up[seat.node.index()]).find(|seat| {
-                let other = nodes[seat.node.index()].server().and_then(Member::replica);
-                other.is_some_and(|other| other.whole && other.durable < number)
+        let lagging = master
+            .plan
+            .members
+            .iter()
+            .filter(|member| member.has_full_state && up[member.node.index()])
+            .find(|member| {
+                let other = nodes[member.node.index()].server().and_then(Member::replica);
+                other.is_some_and(|other| other.has_full_state && other.durable < number)
             })?;
         let text = Text::new("breach-chain-kept")
             .with("node", node_id)
             .with("other", lagging.node)
             .with("number", number);
-        let violation = Violation::new("chain_kept", &[me, lagging.node.index()], text);
-        (!std::mem::replace(&mut self.reported[1], true)).then_some(violation)
+        self.has_reported_kept = true;
+        Some(Violation::new("chain_kept", &[me, lagging.node.index()], text))
     }
 
     fn heap(&self) -> usize {

@@ -56,8 +56,16 @@ pub(crate) fn assign(config: &Config, nodes: u32) -> Vec<Id> {
     let mut is_taken = vec![false; 1 << bits];
     is_taken[FIRST_SPARE as usize] = true;
     let candidates = example.iter().map(|id| id << (bits - MIN_BITS)).chain(hashed);
-    let distinct = candidates.filter(|id| !std::mem::replace(&mut is_taken[*id as usize], true));
-    let mut ids: Vec<Id> = distinct.take(highest.min(nodes + SPARES) as usize - 1).collect();
+    let mut ids: Vec<Id> = Vec::new();
+    for id in candidates {
+        if ids.len() + 1 == highest.min(nodes + SPARES) as usize {
+            break;
+        }
+        if !is_taken[id as usize] {
+            is_taken[id as usize] = true;
+            ids.push(id);
+        }
+    }
     ids.push(FIRST_SPARE);
     // New nodes get the identifiers that a larger ring would need last.
     ids[nodes as usize..].reverse();

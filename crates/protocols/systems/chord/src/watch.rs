@@ -1,5 +1,7 @@
 //! The guarantees, and Zave's invariant: every member has a live successor, and at least r + 1 members are principal.
 //!
+//! A member is *principal* if no successor list skips it.
+//!
 //! Her proof shows that the protocol's own steps keep the invariant, and assumes that crashes do. So the watch blames
 //! the protocol if a step violates it, and excuses everything that follows a crash which does.
 
@@ -90,8 +92,9 @@ impl Watch {
         self.quiet_rounds = 0;
         let mut has_failure = false;
         for ((state, peer), is_up) in self.nodes.iter_mut().zip(peers).zip(up) {
-            let was_member = std::mem::replace(&mut state.is_member, *is_up && peer.is_member());
-            has_failure |= was_member && !state.is_member;
+            let is_member = *is_up && peer.is_member();
+            has_failure |= state.is_member && !is_member;
+            state.is_member = is_member;
         }
         for state in &mut self.nodes {
             state.query_overlaps_failure |= has_failure && state.query.is_some();
@@ -110,12 +113,16 @@ impl Watch {
         let survey = Survey::new(peers, up);
         let (principals, needed) = (survey.principals(), peers[0].config.min_principals());
         let is_violated = principals < needed || survey.ids.is_empty() || survey.stranded().next().is_some();
-        let is_new = !std::mem::replace(&mut self.is_invariant_violated, is_violated) && is_violated;
-        self.is_assumption_broken |= is_new && is_external;
+        let is_new = is_violated && !self.is_invariant_violated;
+        self.is_invariant_violated = is_violated;
+        if is_new && is_external {
+            self.is_assumption_broken = true;
+        }
 
         let defect = survey.defect();
         let had_defect = std::mem::replace(&mut self.has_defect, defect.is_some());
-        if let Some((text, ids)) = defect.filter(|_| !had_defect).map(|defect| defect.describe()) {
+        if !had_defect && let Some(defect) = defect {
+            let (text, ids) = defect.describe();
             return Some(violation(ONE_RING, peers, &ids, text));
         }
         (is_new && !is_external && principals < needed).then(|| {
@@ -126,7 +133,8 @@ impl Watch {
 
     fn check_progress(&mut self, peers: &[Peer], up: &[bool], node: usize) -> Option<Violation> {
         let state = &mut self.nodes[node];
-        if std::mem::replace(&mut state.rounds, peers[node].rounds) >= state.rounds {
+        let previous_rounds = std::mem::replace(&mut state.rounds, peers[node].rounds);
+        if state.rounds <= previous_rounds {
             return None;
         }
         state.has_stabilized = true;
@@ -141,14 +149,18 @@ impl Watch {
         let outdated = Survey::new(peers, up).outdated().next();
         self.quiet_rounds = if outdated.is_some() { self.quiet_rounds + 1 } else { 0 };
         let was_overdue = std::mem::replace(&mut self.is_overdue, self.quiet_rounds >= allowed);
-        let id = outdated.filter(|_| self.is_overdue && !was_overdue)?;
+        if was_overdue || !self.is_overdue {
+            return None;
+        }
+        let id = outdated?;
         let text = Text::new("breach-chord-outdated").with("node", name(id)).with("rounds", allowed as u64);
         Some(violation(STABILIZES, peers, &[id], text))
     }
 
     fn check_lookup(&mut self, peers: &[Peer], up: &[bool], node: usize) -> Option<Violation> {
         let totals = &peers[node].totals;
-        if std::mem::replace(&mut self.nodes[node].lookups, totals.found) >= totals.found {
+        let previously_found = std::mem::replace(&mut self.nodes[node].lookups, totals.found);
+        if totals.found <= previously_found {
             return None;
         }
         let (key, answer) = totals.latest;
@@ -173,7 +185,8 @@ impl watch::Watch<Peer> for Watch {
                 |peer: &Peer| NodeState { successors: peer.table.successors.clone(), ..NodeState::default() };
             self.nodes = peers.iter().map(initial).collect();
         }
-        is_external |= std::mem::replace(&mut self.nodes[node].rebuilds, peer.rebuilds) < peer.rebuilds;
+        is_external |= peer.rebuilds > self.nodes[node].rebuilds;
+        self.nodes[node].rebuilds = peer.rebuilds;
         if is_external || self.up != up || self.nodes[node].is_member != peer.is_member() {
             is_external |= self.update_members(peers, up);
         }
@@ -181,8 +194,10 @@ impl watch::Watch<Peer> for Watch {
         let state = &mut self.nodes[node];
         let has_changed = is_external || state.successors != peer.table.successors;
         state.successors.clone_from(&peer.table.successors);
-        if std::mem::replace(&mut state.query, peer.pending_query()) != state.query {
-            is_external |= std::mem::take(&mut state.query_overlaps_failure);
+        if state.query != peer.pending_query() {
+            state.query = peer.pending_query();
+            is_external |= state.query_overlaps_failure;
+            state.query_overlaps_failure = false;
         }
         let found = if has_changed { self.check_ring(peers, up, node, is_external) } else { None };
         let found = found.or_else(|| self.check_progress(peers, up, node));

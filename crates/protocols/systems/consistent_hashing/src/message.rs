@@ -91,11 +91,11 @@ pub enum Write {
     /// Stores keys and values.
     Items(Items),
     /// Records that this server has handed over to the joiner.
-    Given,
+    HandedToJoiner,
     /// Records that the joiner has taken over from this server.
-    Taken(u32),
+    TakenFrom(u32),
     /// Records new owners of arcs.
-    Titles(OwnershipRecords),
+    Records(OwnershipRecords),
     /// Records that this server is leaving.
     Leaves,
 }
@@ -111,11 +111,13 @@ impl Storage for Disk {
         self.has_writes = true;
         match write {
             Write::Items(items) => self.items.extend(items.iter().copied()),
-            Write::Given => self.handed_to_joiner = true,
-            Write::Taken(owner) => {
+            Write::HandedToJoiner => self.handed_to_joiner = true,
+            Write::TakenFrom(owner) => {
                 self.taken_from.add(owner);
             }
-            Write::Titles(records) => self.records.extend(records.iter().map(|record| (record.arc, *record))),
+            Write::Records(records) => {
+                self.records.extend(records.iter().map(|record| (record.arc, *record)))
+            }
             Write::Leaves => self.leaves = true,
         }
     }

@@ -18,9 +18,10 @@ impl Shard {
         let records: OwnershipRecords = self.ownership.grant(to.0).into();
         let is_first_join_handover = is_joiner && !self.ownership.handed_to_joiner;
         if is_first_join_handover || !records.is_empty() {
-            if !records.is_empty() && ctx.write(Write::Titles(records.clone())).is_err()
-                || is_first_join_handover && ctx.write(Write::Given).is_err()
-            {
+            if !records.is_empty() && ctx.write(Write::Records(records.clone())).is_err() {
+                return;
+            }
+            if is_first_join_handover && ctx.write(Write::HandedToJoiner).is_err() {
                 return;
             }
             self.ownership.add_records(&records);
@@ -62,10 +63,14 @@ impl Shard {
         ctx: &mut Ctx<'_, Self>,
     ) {
         let new_records = self.ownership.new_records(from.0, records, true);
-        if !self.store_copied(items, ctx)
-            || !new_records.is_empty() && ctx.write(Write::Titles(new_records.clone().into())).is_err()
-            || self.ownership.me == self.ownership.joiner() && ctx.write(Write::Taken(from.0)).is_err()
-        {
+        // If the disk is full, the next tick requests the handover again.
+        if !self.store_copied(items, ctx) {
+            return;
+        }
+        if !new_records.is_empty() && ctx.write(Write::Records(new_records.clone().into())).is_err() {
+            return;
+        }
+        if self.ownership.is_joiner() && ctx.write(Write::TakenFrom(from.0)).is_err() {
             return;
         }
         self.after_sync(AfterSync::TakeOver(from.0, new_records), ctx);
@@ -96,7 +101,10 @@ impl Shard {
         let leaving_before = self.ownership.leaving.len();
         self.ownership.leaving.extend(leaving.iter().map(|node| (*node, ())));
         self.ownership.joined |= from.0 == self.ownership.joiner();
-        if self.ownership.leaving.len() > leaving_before && self.ownership.is_leaving() && self.copying {
+        if self.ownership.leaving.len() > leaving_before
+            && self.ownership.is_leaving()
+            && self.is_tracking_writes
+        {
             // Its arcs may now go to other servers, whose copy may already have passed some of the keys.
             self.mark_all_dirty();
         }
@@ -104,7 +112,7 @@ impl Shard {
         let ownership = &self.ownership;
         let owns_arcs = |owner: u32| ownership.arcs().any(|arc| ownership.owner(arc) == owner);
         self.transfers.retain(|owner, _| !ownership.leaving.contains(owner) || owns_arcs(*owner));
-        let hands_over = ownership.leaving.contains(&from.0) || ownership.me == ownership.joiner();
+        let hands_over = ownership.leaving.contains(&from.0) || ownership.is_joiner();
         if hands_over && !self.transfers.contains_key(&from.0) && ownership.inherits(ownership.me, from.0) {
             self.transfers.insert(from.0, TransferPhase::Copying(0));
             self.schedule_tick(ctx);
@@ -118,16 +126,16 @@ impl Shard {
         let me = self.ownership.me;
         let taken_arcs: Set<u32> =
             records.iter().filter(|record| record.owner == me).map(|record| (record.arc, ())).collect();
-        if self.copying && !taken_arcs.is_empty() {
+        if self.is_tracking_writes && !taken_arcs.is_empty() {
             // A server that is copying from this one may already have passed these keys.
             let new = self.items.keys().filter(|key| taken_arcs.contains(&self.ownership.rings.arc(**key)));
             let new: Vec<u64> = new.copied().collect();
             self.dirty.extend(new.into_iter().map(|key| (key, ())));
         }
-        if me == self.ownership.joiner() && (self.config.broken != PlantedBug::Unclaimed || owner > 0) {
+        if self.ownership.is_joiner() && (self.config.broken != PlantedBug::Unclaimed || owner > 0) {
             self.ownership.moved.add(owner);
         }
-        if !taken_arcs.is_empty() || me == self.ownership.joiner() && self.ownership.gives_to_joiner(owner) {
+        if !taken_arcs.is_empty() || (self.ownership.is_joiner() && self.ownership.gives_to_joiner(owner)) {
             ctx.notable(|| Text::new("ring-takes-over").with("owner", NodeId(owner)));
         }
         for request in std::mem::take(&mut self.held_requests) {
@@ -148,7 +156,7 @@ impl Shard {
             self.ownership.leaving.remove(&me);
             return false;
         }
-        if self.copying {
+        if self.is_tracking_writes {
             self.mark_all_dirty();
         }
         ctx.notable(|| Text::new("ring-leaves"));
@@ -158,7 +166,7 @@ impl Shard {
 
     /// Marks every key as dirty, so that the handover resends it.
     pub(super) fn mark_all_dirty(&mut self) {
-        self.copying = true;
+        self.is_tracking_writes = true;
         self.dirty = self.items.keys().map(|key| (*key, ())).collect();
     }
 
@@ -183,10 +191,10 @@ impl Shard {
         if !self.store_copied(items, ctx) {
             return;
         }
-        self.received += items.len() as u64;
+        self.copied_keys += items.len() as u64;
         let next = items.last().map_or(after, |(key, _)| key + 1);
         if last {
-            if self.config.broken == PlantedBug::Early && self.ownership.me == self.ownership.joiner() {
+            if self.config.broken == PlantedBug::Early && self.ownership.is_joiner() {
                 self.ownership.moved.add(from.0);
             }
             self.transfers.insert(from.0, TransferPhase::AwaitingHandover);

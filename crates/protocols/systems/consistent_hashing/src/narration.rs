@@ -81,7 +81,9 @@ impl<'a> Ring<'a> {
         for (node, client) in &self.clients {
             if let Some(entry) = entry_nodes(client).find(|entry| !self.context.can_reach(*node, entry.0)) {
                 clients.push(*node);
-                entries.extend((!entries.contains(&entry.0)).then_some(entry.0));
+                if !entries.contains(&entry.0) {
+                    entries.push(entry.0);
+                }
                 failures += client.counts().1;
             }
         }
@@ -126,8 +128,10 @@ impl<'a> Ring<'a> {
                 "why-hash-ring-stalled"
             } else if wiped.contains(node) && lacks_keys(*node, server) {
                 "why-hash-ring-wiped"
+            } else if context.is_slow(*node) {
+                "why-hash-ring-slow"
             } else {
-                context.is_slow(*node).then_some("why-hash-ring-slow")?
+                return None;
             };
             let owns_keys = self.owners.iter().any(|(_, owner)| owner == node);
             Some((if owns_keys { id } else { "why-hash-ring-no-keys" }, *node))

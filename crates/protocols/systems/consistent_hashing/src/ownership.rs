@@ -117,6 +117,10 @@ impl Ownership {
         self.rings.members
     }
 
+    pub(super) fn is_joiner(&self) -> bool {
+        self.me == self.joiner()
+    }
+
     /// Whether this server is leaving, or has left.
     pub(super) fn is_leaving(&self) -> bool {
         self.leaving.contains(&self.me)
@@ -143,7 +147,7 @@ impl Ownership {
             return record.owner == self.me;
         }
         let initial_owner = self.rings.initial_owner(arc);
-        if self.me == self.joiner() {
+        if self.is_joiner() {
             self.rings.moves_to_joiner(arc) && self.moved.contains(&initial_owner)
         } else {
             initial_owner == self.me && !(self.handed_to_joiner && self.rings.moves_to_joiner(arc))

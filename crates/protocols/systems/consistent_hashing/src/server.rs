@@ -18,9 +18,13 @@ use super::{Config, view};
 use netsplit_parts::client::{Answer, ClientMessage, Request};
 use netsplit_parts::host::Envelope;
 
+/// A request that has been forwarded more often than this is refused.
+const MAX_HOPS: u8 = 4;
+
 /// The phase of a new owner's transfer from one old owner.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum TransferPhase {
+    /// Holds the key at which the next batch starts.
     Copying(u64),
     AwaitingHandover,
 }
@@ -48,7 +52,8 @@ pub struct Shard {
     pub(super) orphaned_keys: usize,
     /// The keys that a new owner may have copied before their last write, or not at all.
     pub(super) dirty: Set<u64>,
-    pub(super) copying: bool,
+    /// Whether another server may be copying from this one, so that each write has to be added to `dirty`.
+    pub(super) is_tracking_writes: bool,
     /// The phase of each incoming transfer, by old owner.
     pub(super) transfers: Map<u32, TransferPhase>,
     /// Whether the `Tick` timer is running.
@@ -59,7 +64,7 @@ pub struct Shard {
     pub(super) requests: u64,
     /// The number of client requests that it forwarded.
     pub(super) forwarded: u64,
-    pub(super) received: u64,
+    pub(super) copied_keys: u64,
     /// The rate of requests for its own keys.
     pub(super) request_rate: DisplayOnly<Rate>,
     /// The latest request for each key that a client has sent to this server.
@@ -75,7 +80,7 @@ impl Shard {
             items: Map::new(),
             orphaned_keys: 0,
             dirty: Set::new(),
-            copying: false,
+            is_tracking_writes: false,
             transfers: Map::new(),
             is_tick_set: false,
             held_requests: Vec::new(),
@@ -83,7 +88,7 @@ impl Shard {
             awaiting_sync: Vec::new(),
             requests: 0,
             forwarded: 0,
-            received: 0,
+            copied_keys: 0,
             request_rate: DisplayOnly::default(),
             entered_requests: DisplayOnly::default(),
         }
@@ -133,13 +138,15 @@ impl Shard {
             if is_incoming && hops > 0 {
                 // The old owner has stopped and its last writes are in flight, so hold the request.
                 self.held_requests.push(request);
-            } else if owner == me || hops > 4 {
+            } else if owner == me || hops > MAX_HOPS {
                 request.reply(Answer::Refused(Cause::Unavailable), ctx);
             } else if hops == 0 && self.has_left() {
                 // A server that has left redirects clients to the owner.
                 request.reply(Answer::Redirect(Some(NodeId(owner))), ctx);
             } else {
-                self.forwarded += u64::from(hops == 0);
+                if hops == 0 {
+                    self.forwarded += 1;
+                }
                 ctx.send(NodeId(owner), Envelope::Server(Move::Forward(request, hops + 1)));
             }
             return;
@@ -162,7 +169,7 @@ impl Shard {
                     return request.reply(Answer::Refused(Cause::Error), ctx);
                 }
                 self.items.insert(op.key, op.value);
-                if self.copying {
+                if self.is_tracking_writes {
                     self.dirty.add(op.key);
                 }
                 self.after_sync(AfterSync::Reply(request, Answer::Ok(None)), ctx);
@@ -176,7 +183,7 @@ impl Shard {
             Move::Forward(request, hops) => self.request(request, hops, ctx),
             Move::Pull(after) => {
                 let batch = self.config.batch as usize;
-                self.copying = true;
+                self.is_tracking_writes = true;
                 self.ownership.joined |= from.0 == self.ownership.joiner();
                 let mut items: Vec<(u64, u64)> = Vec::new();
                 for (key, value) in self.items.range_from(&after) {
@@ -233,7 +240,7 @@ impl Node for Shard {
             self.schedule_tick(ctx);
         } else if disk.has_writes {
             // The dirty set was lost in the restart, so any key may have changed since it was copied.
-            self.copying = true;
+            self.is_tracking_writes = true;
             self.dirty.extend(disk.items.keys().map(|key| (*key, ())));
             if !self.ownership.records.is_empty() {
                 self.schedule_tick(ctx);
@@ -291,7 +298,8 @@ impl Node for Shard {
         if !self.ownership.leaving.is_empty() || !self.ownership.records.is_empty() {
             let leaving = self.ownership.leaving.keys().copied().collect();
             let records = self.ownership.records.values().copied().collect();
-            let peers = (0..joiner + u32::from(self.ownership.joined)).filter(|peer| *peer != me).map(NodeId);
+            let server_count = if self.ownership.joined { joiner + 1 } else { joiner };
+            let peers = (0..server_count).filter(|peer| *peer != me).map(NodeId);
             ctx.send_all(peers, &Envelope::Server(Move::News(leaving, records)));
         }
         // Keep broadcasting slowly after the move, for nodes that were unreachable.
@@ -336,7 +344,7 @@ impl Node for Shard {
         let digest = Digest::new()
             .add(self.items.len() as u64)
             .add(self.requests)
-            .add(self.received)
+            .add(self.copied_keys)
             .add(u64::from(self.ownership.handed_to_joiner))
             .all(self.ownership.moved.keys().map(|n| u64::from(*n)))
             .all(

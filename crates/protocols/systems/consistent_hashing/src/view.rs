@@ -68,6 +68,48 @@ pub(super) fn shard(shard: &Shard, status: &NodeStatus, detail: Detail) -> NodeV
     view
 }
 
+/// Returns each arc's owner, and its previous owner while its keys are moving. `joined` says whether the joiner has started.
+fn ring_arcs(servers: &[(usize, &Shard)], rings: &Rings, joined: bool) -> Vec<RingArc> {
+    let joiner = servers.iter().map(|(_, server)| &server.ownership).find(|it| it.is_joiner());
+    let handed_over = joiner.map(|joiner| &joiner.moved);
+    let points = if joined { rings.after.points() } else { rings.before.points() };
+    // The latest ownership record of each arc, and whether its owner has it.
+    let mut records: Map<u32, (OwnershipRecord, bool)> = Map::new();
+    for (_, server) in servers {
+        for record in server.ownership.records.values() {
+            let (latest, has_arrived) = records.get_or_insert_with(record.arc, || (*record, false));
+            if record.version > latest.version {
+                (*latest, *has_arrived) = (*record, false);
+            }
+            *has_arrived |= record.version == latest.version && record.owner == server.ownership.me;
+        }
+    }
+    let leaving = |node: u32| {
+        servers
+            .iter()
+            .map(|(_, server)| &server.ownership)
+            .find(|ownership| ownership.me == node && ownership.is_leaving())
+    };
+    let mut arcs = Vec::new();
+    for (index, (point, node)) in points.iter().enumerate() {
+        let before = points[(index + points.len() - 1) % points.len()].0;
+        let old = rings.before.owner(*point);
+        let pending = *node == rings.members && !handed_over.is_some_and(|moved| moved.contains(&old));
+        let arc = rings.after.successor_index(*point) as u32;
+        let (mut owner, mut moving_from) = (*node, pending.then_some(old));
+        if let Some((record, has_arrived)) = records.get(&arc) {
+            (owner, moving_from) = (record.owner, (!has_arrived).then_some(record.previous_owner));
+        }
+        if moving_from.is_none()
+            && let Some(successor) = leaving(owner).and_then(|ownership| ownership.successor(arc))
+        {
+            (owner, moving_from) = (successor, Some(owner));
+        }
+        arcs.push(RingArc { from: (before >> 32) as u32, to: (point >> 32) as u32, owner, moving_from });
+    }
+    arcs
+}
+
 impl Overview for Shard {
     fn scene(nodes: &[(usize, &Self)], clients: &[(usize, &Client)], context: &SceneContext<'_>) -> Scene {
         crate::scene::build(nodes, clients, context).unwrap_or_default()
@@ -92,49 +134,8 @@ impl Overview for Shard {
             .iter()
             .find(|(_, server)| server.ownership.me == rings.members)
             .map(|(index, server)| (up[*index], *server));
-        let (joined, handed_over) = joiner
-            .map_or((false, None), |(up, server)| (up || server.received > 0, Some(&server.ownership.moved)));
-        let ring = if joined { &rings.after } else { &rings.before };
-        let points = ring.points();
-        // The latest ownership record of each arc, and whether its owner has it.
-        let mut records: Map<u32, (OwnershipRecord, bool)> = Map::new();
-        for (_, server) in servers {
-            for record in server.ownership.records.values() {
-                let (latest, has_arrived) = records.get_or_insert_with(record.arc, || (*record, false));
-                if record.version > latest.version {
-                    (*latest, *has_arrived) = (*record, false);
-                }
-                *has_arrived |= record.version == latest.version && record.owner == server.ownership.me;
-            }
-        }
-        let leaving = |node: u32| {
-            servers
-                .iter()
-                .map(|(_, server)| &server.ownership)
-                .find(|ownership| ownership.me == node && ownership.is_leaving())
-        };
-        let mut view = ClusterView::default();
-        for (index, (point, node)) in points.iter().enumerate() {
-            let before = points[(index + points.len() - 1) % points.len()].0;
-            let old = rings.before.owner(*point);
-            let pending = *node == rings.members && !handed_over.is_some_and(|moved| moved.contains(&old));
-            let arc = rings.after.successor_index(*point) as u32;
-            let (mut owner, mut moving_from) = (*node, pending.then_some(old));
-            if let Some((record, has_arrived)) = records.get(&arc) {
-                (owner, moving_from) = (record.owner, (!has_arrived).then_some(record.previous_owner));
-            }
-            if moving_from.is_none()
-                && let Some(successor) = leaving(owner).and_then(|ownership| ownership.successor(arc))
-            {
-                (owner, moving_from) = (successor, Some(owner));
-            }
-            view.ring.push(RingArc {
-                from: (before >> 32) as u32,
-                to: (point >> 32) as u32,
-                owner,
-                moving_from,
-            });
-        }
+        let joined = joiner.is_some_and(|(up, server)| up || server.copied_keys > 0);
+        let mut view = ClusterView { ring: ring_arcs(servers, rings, joined), ..ClusterView::default() };
         let departed: Vec<u32> = servers
             .iter()
             .filter(|(_, server)| server.has_left())
@@ -146,7 +147,7 @@ impl Overview for Shard {
             localized("phrase-shards", &[("number", &(members - departed.len() as u32))]),
             0,
         ));
-        let received: u64 = servers.iter().map(|(_, server)| server.received).sum();
+        let received: u64 = servers.iter().map(|(_, server)| server.copied_keys).sum();
         // Going from n to n - 1 servers, hash mod N leaves only one in n of the unmoved keys in place.
         let (mut moved, mut modulo) =
             if joined { (rings.moved_share, rings.modulo_share) } else { (0.0, 0.0) };

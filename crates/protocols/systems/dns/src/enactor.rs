@@ -98,7 +98,9 @@ impl Role<Member> for Enactor {
 
     fn observe(&self, _: &NodeStatus, _: Detail) -> NodeView {
         let mut view = NodeView::new(Body::Ring, "role-dns-enactor");
-        view.items.extend((self.plan > 0).then(|| Item::Fact("dns-plan", self.plan.to_string())));
+        if self.plan > 0 {
+            view.items.push(Item::Fact("dns-plan", self.plan.to_string()));
+        }
         view
     }
 }

@@ -122,7 +122,9 @@ impl Host {
 
     pub fn respond(&self, request: &Request, run: u32, arrived: Nanos, ctx: &mut Context<'_>) {
         let web = &self.containers[Service::Web];
-        match web.process.filter(|_| web.run == run) {
+        // The process that accepted the request is gone if the container has restarted since.
+        let process = if web.run == run { web.process } else { None };
+        match process {
             None => request.reply(Answer::Unsure(Cause::Refused), ctx),
             Some(Process::Hung) => {}
             Some(_) => {

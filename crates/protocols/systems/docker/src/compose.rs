@@ -12,6 +12,13 @@ use crate::params::DependsOn;
 
 const POLL_INTERVAL: Nanos = 500 * MILLISECOND;
 
+/// The state of the services that a service depends on.
+enum Dependencies {
+    Ready,
+    Pending,
+    Failed(Service),
+}
+
 impl Host {
     pub fn compose_up(&mut self, ctx: &mut Context<'_>) {
         self.compose_runs += 1;
@@ -21,18 +28,18 @@ impl Host {
 
     pub fn continue_compose(&mut self, ctx: &mut Context<'_>) {
         while let Some((&service, rest)) = self.compose_queue.split_first() {
-            match self.dependencies_are_ready(service) {
-                Ok(true) => {
+            match self.dependencies(service) {
+                Dependencies::Ready => {
                     self.compose_queue = rest;
                     if self.containers[service].is_at_rest() {
                         self.start_container(service, StartCause::Command, ctx);
                     }
                 }
-                Ok(false) => {
+                Dependencies::Pending => {
                     ctx.set_timer(POLL_INTERVAL, Timer::ComposePoll(self.compose_runs));
                     return;
                 }
-                Err(dependency) => {
+                Dependencies::Failed(dependency) => {
                     ctx.notable(|| {
                         service.text("docker-compose-fails").with("dependency", dependency.name())
                     });
@@ -42,24 +49,24 @@ impl Host {
         }
     }
 
-    /// Returns whether `service` may start. The error is a dependency that has failed.
-    fn dependencies_are_ready(&self, service: Service) -> Result<bool, Service> {
+    fn dependencies(&self, service: Service) -> Dependencies {
         if service != Service::Db && self.config.depends_on == DependsOn::Healthy {
             let db = &self.containers[Service::Db];
-            match db.health.filter(|_| db.record.state == State::Running) {
-                Some(Health::Healthy) => {}
-                Some(Health::Starting) => return Ok(false),
-                Some(Health::Unhealthy) | None => return Err(Service::Db),
+            match (db.record.state, db.health) {
+                (State::Running, Some(Health::Healthy)) => {}
+                (State::Running, Some(Health::Starting)) => return Dependencies::Pending,
+                _ => return Dependencies::Failed(Service::Db),
             }
         }
         if service == Service::Web && self.config.migration > 0 {
             let migration = self.containers[Service::Migrate].record;
-            return if migration.exit_code == 0 {
-                Ok(migration.state == State::Exited)
-            } else {
-                Err(Service::Migrate)
-            };
+            if migration.exit_code != 0 {
+                return Dependencies::Failed(Service::Migrate);
+            }
+            if migration.state != State::Exited {
+                return Dependencies::Pending;
+            }
         }
-        Ok(true)
+        Dependencies::Ready
     }
 }

@@ -88,7 +88,11 @@ impl Host {
             if after == AfterStop::Start {
                 self.start_container(service, StartCause::Command, ctx);
             }
-        } else if container.stopping.replace(after).is_none() {
+            return;
+        }
+        let was_stopping = container.stopping.is_some();
+        container.stopping = Some(after);
+        if !was_stopping {
             ctx.note(|| service.text("docker-stops"));
             self.send_sigterm(service, ctx);
             self.schedule(service, self.config.stop_timeout, Task::Kill, ctx);

@@ -47,7 +47,8 @@ impl Host {
         let container = &mut self.containers[service];
         if has_passed {
             container.failing_streak = 0;
-            if container.health.replace(Health::Healthy) != Some(Health::Healthy) {
+            if container.health != Some(Health::Healthy) {
+                container.health = Some(Health::Healthy);
                 ctx.note(|| service.text("docker-healthy"));
             }
         } else if !is_excused {

@@ -44,7 +44,8 @@ struct History {
     run: (u32, u32),
     /// The number of restarts since the last stable run, command or daemon start.
     quick_restarts: u32,
-    has_exited: bool,
+    /// Whether the backoff after the latest process has been checked.
+    is_backoff_checked: bool,
     /// Whether a `docker stop` has reached the disk, and no command has started the container since.
     was_stopped: bool,
 }
@@ -84,9 +85,10 @@ impl History {
             self.quick_restarts = 0;
             return None;
         }
-        if container.record.state != State::Restarting || std::mem::replace(&mut self.has_exited, true) {
+        if container.record.state != State::Restarting || self.is_backoff_checked {
             return None;
         }
+        self.is_backoff_checked = true;
         if host.now - container.started_at >= STABLE_RUN {
             self.quick_restarts = 0;
         }
@@ -110,7 +112,8 @@ fn check_exit(host: &Host, service: Service) -> Option<Text> {
         || match host.config.policy(service) {
             RestartPolicy::No => true,
             RestartPolicy::OnFailure => {
-                record.exit_code == 0 || (1..=record.restart_count).contains(&host.config.max_retries)
+                let limit = host.config.max_retries;
+                record.exit_code == 0 || (limit > 0 && record.restart_count >= limit)
             }
             RestartPolicy::Always | RestartPolicy::UnlessStopped => false,
         };

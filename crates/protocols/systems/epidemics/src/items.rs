@@ -13,9 +13,9 @@ use super::rumor::Hot;
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Item {
     /// The value and its version.
-    pub held: VersionedValue,
+    pub versioned: VersionedValue,
     /// The cycle in which the item arrived.
-    pub came: u64,
+    pub arrival_cycle: u64,
     /// The rumor state, while the site is spreading the item.
     pub hot: Option<Hot>,
     /// Whether it is a dormant death certificate, kept only in case an older version reappears.
@@ -40,7 +40,12 @@ impl Items {
     fn summary(&self) -> Summary {
         let compute = || {
             let words = self.by_key.iter().flat_map(|(key, item)| {
-                [*key, item.held.version.time, item.held.value.unwrap_or(0), u64::from(item.hot.is_some())]
+                [
+                    *key,
+                    item.versioned.version.time,
+                    item.versioned.value.unwrap_or(0),
+                    u64::from(item.hot.is_some()),
+                ]
             });
             let has_hot_rumors = self.by_key.values().any(|item| item.hot.is_some());
             Summary { digest: Digest::new().all(words).end(), has_hot_rumors }
@@ -68,7 +73,7 @@ impl Items {
 
     /// The rumor state for this version of a key, for counting contacts.
     pub fn rumor(&mut self, key: u64, version: Version) -> Option<&mut Hot> {
-        let item = self.by_key.get_mut(&key).filter(|item| item.held.version == version)?;
+        let item = self.by_key.get_mut(&key).filter(|item| item.versioned.version == version)?;
         item.hot.as_mut()
     }
 }

@@ -25,7 +25,7 @@ pub struct VersionedValue {
     pub value: Option<u64>,
     /// The paper's activation timestamp: the time of the write, or of a death certificate's last
     /// reactivation.
-    pub awake: Nanos,
+    pub activated_at: Nanos,
 }
 
 /// A rumor in a message.
@@ -34,20 +34,20 @@ pub struct Rumor {
     /// The key.
     pub key: u64,
     /// The value or death certificate.
-    pub held: VersionedValue,
+    pub versioned: VersionedValue,
     /// The sender's count of unnecessary contacts.
     pub count: u32,
 }
 
 /// The recipient's feedback on a rumor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Heard {
+pub enum Novelty {
     /// The rumor was new.
-    News,
+    New,
     /// The rumor was already known, so the contact was unnecessary.
     Known,
     /// The rumor was already known, but only the recipient counts the contact ([`super::Config::minimize`]).
-    Mine,
+    CountedByRecipient,
 }
 
 messages! {
@@ -65,7 +65,7 @@ messages! {
         /// The hot rumors that were requested.
         Rumors(Arc<[Rumor]>): Gossip Pill,
         /// Feedback on each rumor, identified by key and version.
-        Feedback(Arc<[(u64, Version, Heard)]>): Gossip TickSquare,
+        Feedback(Arc<[(u64, Version, Novelty)]>): Gossip TickSquare,
         /// Rejects a contact because the connection limit for this cycle has been reached.
         Busy: Gossip HollowTriangle,
         /// The versions of all the sender's keys (anti-entropy).

@@ -32,7 +32,7 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
             FaultKind::Partition(_) | FaultKind::Cut | FaultKind::OneWay | FaultKind::Flap(_) => {
                 site.or(running.first().copied()).and_then(|site| cut_link(context, site, &running, &config))
             }
-            _ => site.and_then(|site| own_wait(context, site, &fault.kind, &config)),
+            _ => site.and_then(|site| local_fault(context, site, &fault.kind, &config)),
         });
     }
     let spread = match config.rumors {
@@ -115,7 +115,12 @@ fn cut_link(context: &NarrationContext<'_>, site: u32, running: &[u32], config: 
     Some(wait.by([site]))
 }
 
-fn own_wait(context: &NarrationContext<'_>, site: u32, fault: &FaultKind, config: &Config) -> Option<Reason> {
+fn local_fault(
+    context: &NarrationContext<'_>,
+    site: u32,
+    fault: &FaultKind,
+    config: &Config,
+) -> Option<Reason> {
     let clock_error = context.status(site).clock.abs_diff(context.now());
     let wait = match fault {
         FaultKind::FillDisk => missed_updates("why-epidemics-disk-full", config),

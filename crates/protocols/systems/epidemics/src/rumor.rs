@@ -8,16 +8,17 @@ pub struct Hot {
     /// The number of consecutive unnecessary contacts.
     pub count: u32,
     /// Whether a contact in this cycle counts toward the stopping rule.
-    pub met: bool,
+    pub had_contact: bool,
     /// Whether the rumor was new to any peer in this cycle.
-    pub news: bool,
+    pub was_news: bool,
 }
 
 impl Hot {
     /// Ends a cycle and returns whether the rumor stays hot. `coin` returns true with probability 1/`k`.
-    pub fn goes_on(&mut self, config: &Config, coin: impl FnOnce() -> bool) -> bool {
-        let (had_contact, was_new) = (std::mem::take(&mut self.met), std::mem::take(&mut self.news));
-        match (had_contact, was_new, config.interest) {
+    pub fn end_cycle(&mut self, config: &Config, coin: impl FnOnce() -> bool) -> bool {
+        let Self { had_contact, was_news, .. } = *self;
+        (self.had_contact, self.was_news) = (false, false);
+        match (had_contact, was_news, config.interest) {
             (false, ..) => true,
             // Several peers may pull in one cycle. The counter resets if any of them needed the rumor.
             (true, true, _) => {

@@ -12,7 +12,7 @@ use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
 
 use super::items::{Item, Items};
-use super::message::{Epidemic, Heard, Rumor, Version, VersionedValue};
+use super::message::{Epidemic, Novelty, Rumor, Version, VersionedValue};
 use super::near::PeerSelector;
 use super::rumor::Hot;
 use super::scene::Trail;
@@ -48,7 +48,7 @@ pub enum Timer {
     /// A cycle begins.
     Cycle,
     /// An anti-entropy round is due.
-    Compare,
+    AntiEntropy,
     /// This key's death certificate may have expired.
     Expire(u64),
 }
@@ -59,6 +59,7 @@ pub struct Site {
     pub(super) config: Arc<Config>,
     peer_selector: PeerSelector,
     pub(super) sites: u32,
+    /// The offset of this site's cycles, so that sites do not act in lockstep.
     phase: Nanos,
     pub(super) items: Items,
     is_cycle_timer_set: bool,
@@ -135,12 +136,13 @@ impl Site {
     pub(super) fn just_received_rumor(&self, elapsed: Nanos) -> bool {
         let cycle = self.cycle_at(elapsed);
         self.items.has_hot_rumors()
-            && self.items.values().any(|item| item.came >= cycle && item.hot.is_some())
+            && self.items.values().any(|item| item.arrival_cycle >= cycle && item.hot.is_some())
     }
 
     /// Sets the timer for the next cycle, unless it is already set.
     fn schedule_cycle(&mut self, ctx: &mut Ctx<'_, Self>) {
-        if !std::mem::replace(&mut self.is_cycle_timer_set, true) {
+        if !self.is_cycle_timer_set {
+            self.is_cycle_timer_set = true;
             let remaining = self.config.cycle - (ctx.elapsed() + self.phase) % self.config.cycle;
             ctx.set_timer(remaining, Timer::Cycle);
         }
@@ -148,8 +150,9 @@ impl Site {
 
     /// Stores an item if its version is higher and the disk has room, and returns whether it did.
     fn store_if_newer(&mut self, key: u64, versioned: VersionedValue, ctx: &mut Ctx<'_, Self>) -> bool {
-        if let Some(local_copy) = self.items.get(&key).map(|item| item.held) {
-            let is_reactivated = versioned.value.is_none() && versioned.awake > local_copy.awake;
+        if let Some(local_copy) = self.items.get(&key).map(|item| item.versioned) {
+            let is_reactivated =
+                versioned.value.is_none() && versioned.activated_at > local_copy.activated_at;
             if local_copy.version > versioned.version
                 || local_copy.version == versioned.version && !is_reactivated
             {
@@ -168,13 +171,13 @@ impl Site {
             return true;
         }
         let hot = (self.config.rumors != RumorMode::Off).then(Hot::default);
-        let item = Item { held: versioned, came: self.cycle(ctx), hot, dormant: false };
+        let item = Item { versioned, arrival_cycle: self.cycle(ctx), hot, dormant: false };
         self.items.items_mut().insert(key, item);
         if hot.is_some() {
             self.schedule_cycle(ctx);
         }
         if versioned.value.is_none() {
-            let age = ctx.clock().saturating_sub(versioned.awake);
+            let age = ctx.clock().saturating_sub(versioned.activated_at);
             ctx.set_timer(self.config.certificate_for.saturating_sub(age), Timer::Expire(key));
         }
         true
@@ -182,8 +185,9 @@ impl Site {
 
     /// Reactivates a dormant death certificate if this version of its key is older.
     fn reactivate_certificate(&mut self, key: u64, version: Version, ctx: &mut Ctx<'_, Self>) {
-        let is_dormant_and_newer = |item: &&Item| item.dormant && version < item.held.version;
-        let Some(local_copy) = self.items.get(&key).filter(is_dormant_and_newer).map(|item| item.held) else {
+        let is_dormant_and_newer = |item: &&Item| item.dormant && version < item.versioned.version;
+        let Some(local_copy) = self.items.get(&key).filter(is_dormant_and_newer).map(|item| item.versioned)
+        else {
             return;
         };
         if ctx.disk_is_full() {
@@ -193,7 +197,7 @@ impl Site {
         if self.config.broken != PlantedBug::SleepsOn {
             self.store_if_newer(
                 key,
-                VersionedValue { awake: ctx.clock().max(local_copy.awake + 1), ..local_copy },
+                VersionedValue { activated_at: ctx.clock().max(local_copy.activated_at + 1), ..local_copy },
                 ctx,
             );
             ctx.notable(|| Text::new("epidemics-awakens").with("key", names::format_key(key)));
@@ -202,13 +206,15 @@ impl Site {
 
     /// Expires a death certificate. A few retention sites keep it as dormant, and the others delete it.
     fn expire(&mut self, key: u64, ctx: &mut Ctx<'_, Self>) {
-        let Some(item) = self.items.items_mut().get_mut(&key).filter(|item| item.held.value.is_none()) else {
+        let Some(item) = self.items.items_mut().get_mut(&key).filter(|item| item.versioned.value.is_none())
+        else {
             return;
         };
-        let (age, active_for) = (ctx.clock().saturating_sub(item.held.awake), self.config.certificate_for);
+        let (age, active_for) =
+            (ctx.clock().saturating_sub(item.versioned.activated_at), self.config.certificate_for);
         let kept_for = active_for.saturating_add(self.config.dormant_for);
         let me = ctx.me().0;
-        let version = draw::join(item.held.version.time, u64::from(item.held.version.node));
+        let version = draw::join(item.versioned.version.time, u64::from(item.versioned.version.node));
         let is_retention_site = (0..u64::from(self.config.keepers))
             .any(|which| draw::below(draw::keyed(version ^ KEEPER.0, which), self.sites) == me);
         if age < active_for {
@@ -225,17 +231,17 @@ impl Site {
 
     fn handle_request(&mut self, request: Request, ctx: &mut Ctx<'_, Self>) {
         let op = request.operation;
-        let (version, awake) = (Version { time: ctx.clock(), node: ctx.me().0 }, ctx.clock());
+        let (version, activated_at) = (Version { time: ctx.clock(), node: ctx.me().0 }, ctx.clock());
         let versioned = match op.function {
             Function::Read => {
-                let value = self.items.get(&op.key).and_then(|item| item.held.value);
+                let value = self.items.get(&op.key).and_then(|item| item.versioned.value);
                 return request.reply(Answer::Ok(value), ctx);
             }
             Function::Write | Function::Delete if ctx.disk_is_full() => {
                 return request.reply(Answer::Refused(Cause::Error), ctx);
             }
-            Function::Write => VersionedValue { version, value: Some(op.value), awake },
-            Function::Delete => VersionedValue { version, value: None, awake },
+            Function::Write => VersionedValue { version, value: Some(op.value), activated_at },
+            Function::Delete => VersionedValue { version, value: None, activated_at },
             _ => return request.reply(Answer::Refused(Cause::Unavailable), ctx),
         };
         if self.store_if_newer(op.key, versioned, ctx) && self.config.mail {
@@ -255,14 +261,20 @@ impl Site {
             return Arc::default();
         }
         let to_rumor = |(key, item): (&u64, &Item)| {
-            let hot = item.hot.filter(|_| item.came < cycle)?;
-            let peer_has_it = peer_rumors.iter().any(|other| (other.key, other.held) == (*key, item.held));
-            (!peer_has_it).then_some(Rumor { key: *key, held: item.held, count: hot.count })
+            let hot = item.hot?;
+            let peer_has_it =
+                peer_rumors.iter().any(|other| (other.key, other.versioned) == (*key, item.versioned));
+            // A rumor spreads from the cycle after its arrival.
+            (item.arrival_cycle < cycle && !peer_has_it).then_some(Rumor {
+                key: *key,
+                versioned: item.versioned,
+                count: hot.count,
+            })
         };
         let rumors: Arc<[Rumor]> = self.items.iter().filter_map(to_rumor).collect();
         self.sent += rumors.len() as u64;
         if !self.config.feedback {
-            self.record_contact(rumors.iter().map(|rumor| (rumor.key, rumor.held.version)), false);
+            self.record_contact(rumors.iter().map(|rumor| (rumor.key, rumor.versioned.version)), false);
         }
         rumors
     }
@@ -271,7 +283,7 @@ impl Site {
     fn record_contact(&mut self, rumors: impl Iterator<Item = (u64, Version)>, was_new: bool) {
         for (key, version) in rumors {
             if let Some(hot) = self.items.rumor(key, version) {
-                (hot.met, hot.news) = (true, hot.news | was_new);
+                (hot.had_contact, hot.was_news) = (true, hot.was_news | was_new);
             }
         }
     }
@@ -300,10 +312,17 @@ impl Site {
     /// Handles a rejected contact, which does not count, and hunts for another peer if the limit allows.
     fn handle_busy(&mut self, from: NodeId, cycle: u64, ctx: &mut Ctx<'_, Self>) {
         // A rejection can arrive twice, after a restart, or when other rumors are hot.
-        self.sent -= self.offered_copies.as_mut().and_then(|offered| offered.remove(&from)).unwrap_or(0);
-        for item in self.items.items_mut().iter_mut().map(|(_, item)| item).filter(|item| item.came < cycle) {
-            if let Some(hot) = &mut item.hot {
-                hot.met &= self.config.feedback;
+        if let Some(offered) = &mut self.offered_copies {
+            self.sent -= offered.remove(&from).unwrap_or(0);
+        }
+        for item in
+            self.items.items_mut().iter_mut().map(|(_, item)| item).filter(|item| item.arrival_cycle < cycle)
+        {
+            // Without feedback, the contact was recorded when the rumor was sent.
+            if !self.config.feedback
+                && let Some(hot) = &mut item.hot
+            {
+                hot.had_contact = false;
             }
         }
         if self.hunt_attempts < self.config.hunt {
@@ -319,7 +338,9 @@ impl Site {
         if self.items.has_hot_rumors() {
             for (key, item) in self.items.items_mut().iter_mut() {
                 let coin = || draw::below(ctx.draw(COIN, draw::join(cycle, *key)), self.config.k) == 0;
-                if item.hot.as_mut().is_some_and(|hot| !hot.goes_on(&self.config, coin)) {
+                let Some(hot) = &mut item.hot else { continue };
+                let stays_hot = hot.end_cycle(&self.config, coin);
+                if !stays_hot {
                     item.hot = None;
                 }
             }
@@ -343,35 +364,28 @@ impl Site {
     /// Stores incoming rumors and sends feedback on each.
     fn handle_rumors(&mut self, from: NodeId, rumors: &[Rumor], cycle: u64, ctx: &mut Ctx<'_, Self>) {
         let mut feedback = Vec::with_capacity(rumors.len());
-        for Rumor { key, held: versioned, count } in rumors {
-            let local_copy =
-                self.items.get(key).copied().filter(|item| item.held.version >= versioned.version);
-            let local_rumor =
-                local_copy.filter(|item| item.held.version == versioned.version).and_then(|item| item.hot);
+        for Rumor { key, versioned, count } in rumors {
+            // A rumor that arrived during this cycle still counts as new.
+            let known_copy = self
+                .items
+                .get(key)
+                .copied()
+                .filter(|item| item.versioned.version >= versioned.version && item.arrival_cycle < cycle);
+            let local_rumor = known_copy
+                .filter(|item| item.versioned.version == versioned.version)
+                .and_then(|item| item.hot);
             self.store_if_newer(*key, *versioned, ctx);
-            feedback.push((
-                *key,
-                versioned.version,
-                match (local_copy, local_rumor) {
-                    // A rumor that arrived during this cycle still counts as new.
-                    (Some(local_copy), _) if local_copy.came < cycle => match local_rumor {
-                        // Both sites knew it. With `minimize`, only the lower counter is incremented.
-                        Some(local_rumor) if self.config.minimize && local_rumor.count < *count => {
-                            Heard::Mine
-                        }
-                        _ => Heard::Known,
-                    },
-                    _ => Heard::News,
-                },
-            ));
-            if let Some(local_rumor) =
-                local_rumor.filter(|_| local_copy.is_some_and(|local_copy| local_copy.came < cycle))
-            {
-                let counts = !self.config.minimize || local_rumor.count <= *count;
-                // With push-pull, this site's own copy of the rumor would have been unnecessary too.
-                if counts && self.config.rumors == RumorMode::PushPull && self.config.feedback {
-                    self.record_contact(std::iter::once((*key, versioned.version)), false);
-                }
+            // If both sites are spreading it, `minimize` increments only the lower counter.
+            let novelty = match local_rumor {
+                Some(local) if self.config.minimize && local.count < *count => Novelty::CountedByRecipient,
+                _ if known_copy.is_some() => Novelty::Known,
+                _ => Novelty::New,
+            };
+            feedback.push((*key, versioned.version, novelty));
+            // With push-pull, this site's own copy of the rumor would have been unnecessary too.
+            let counts_here = local_rumor.is_some_and(|local| !self.config.minimize || local.count <= *count);
+            if counts_here && self.config.rumors == RumorMode::PushPull && self.config.feedback {
+                self.record_contact(std::iter::once((*key, versioned.version)), false);
             }
         }
         if self.config.feedback && !feedback.is_empty() {
@@ -382,7 +396,9 @@ impl Site {
     fn handle_gossip(&mut self, from: NodeId, message: &Epidemic, ctx: &mut Ctx<'_, Self>) {
         let cycle = self.cycle(ctx);
         match message {
-            Epidemic::Mail(key, versioned) => drop(self.store_if_newer(*key, *versioned, ctx)),
+            Epidemic::Mail(key, versioned) => {
+                self.store_if_newer(*key, *versioned, ctx);
+            }
             Epidemic::Push(_) | Epidemic::Pull | Epidemic::Exchange(_) if !self.admit_contact(cycle) => {
                 ctx.send(from, Envelope::Server(Epidemic::Busy));
             }
@@ -393,26 +409,28 @@ impl Site {
                 self.handle_rumors(from, rumors, cycle, ctx);
             }
             Epidemic::Feedback(feedback) => {
-                let with_feedback = |wanted: Heard| {
+                let with_feedback = |wanted: Novelty| {
                     feedback
                         .iter()
                         .filter(move |(.., kind)| *kind == wanted)
                         .map(|(key, version, _)| (*key, *version))
                 };
-                self.record_contact(with_feedback(Heard::News), true);
-                self.record_contact(with_feedback(Heard::Known), false);
+                self.record_contact(with_feedback(Novelty::New), true);
+                self.record_contact(with_feedback(Novelty::Known), false);
             }
             Epidemic::Busy => self.handle_busy(from, cycle, ctx),
             Epidemic::Versions(peer_versions) => self.handle_versions(from, peer_versions, ctx),
             Epidemic::Repair(items, requested_keys) => {
-                let repaired = items
-                    .iter()
-                    .filter(|(key, versioned)| self.store_if_newer(*key, *versioned, ctx))
-                    .count() as u64;
+                let mut repaired = 0_u64;
+                for (key, versioned) in items.iter() {
+                    if self.store_if_newer(*key, *versioned, ctx) {
+                        repaired += 1;
+                    }
+                }
                 if repaired > 0 {
                     ctx.note(|| Text::new("epidemics-repaired").with("count", repaired).with("peer", from));
                 }
-                let wanted = |key: &u64| self.items.get(key).map(|item| (*key, item.held));
+                let wanted = |key: &u64| self.items.get(key).map(|item| (*key, item.versioned));
                 let wanted: Arc<[(u64, VersionedValue)]> = requested_keys.iter().filter_map(wanted).collect();
                 if !wanted.is_empty() {
                     ctx.send(from, Envelope::Server(Epidemic::Repair(wanted, Arc::new([]))));
@@ -444,11 +462,11 @@ impl Site {
         let newer = self.items.iter().filter(|(key, item)| {
             sends_items
                 && !item.dormant
-                && peer_version(key).is_none_or(|version| version < item.held.version)
+                && peer_version(key).is_none_or(|version| version < item.versioned.version)
         });
-        let newer: Arc<[(u64, VersionedValue)]> = newer.map(|(key, item)| (*key, item.held)).collect();
+        let newer: Arc<[(u64, VersionedValue)]> = newer.map(|(key, item)| (*key, item.versioned)).collect();
         let is_missing = |key: &u64, version: &Version| {
-            self.items.get(key).is_none_or(|item| item.held.version < *version)
+            self.items.get(key).is_none_or(|item| item.versioned.version < *version)
         };
         let requested_keys =
             peer_versions.iter().filter(|(key, version)| requests_items && is_missing(key, version));
@@ -471,10 +489,14 @@ impl Node for Site {
         self.phase = if self.config.together { 0 } else { random_phase };
         let every = self.config.anti_entropy_every;
         if self.config.anti_entropy != Repair::Off {
-            ctx.set_timer(ctx.draw(PHASE, 1) % every + 1, Timer::Compare);
+            ctx.set_timer(ctx.draw(PHASE, 1) % every + 1, Timer::AntiEntropy);
         }
-        let deleted_keys: Vec<u64> =
-            self.items.iter().filter(|(_, item)| item.held.value.is_none()).map(|(key, _)| *key).collect();
+        let deleted_keys: Vec<u64> = self
+            .items
+            .iter()
+            .filter(|(_, item)| item.versioned.value.is_none())
+            .map(|(key, _)| *key)
+            .collect();
         deleted_keys.into_iter().for_each(|key| self.expire(key, ctx));
         if matches!(self.config.rumors, RumorMode::Pull | RumorMode::PushPull) {
             self.schedule_cycle(ctx);
@@ -486,7 +508,7 @@ impl Node for Site {
         self.items = disk
             .0
             .iter()
-            .map(|(key, versioned)| (*key, Item { held: *versioned, ..Item::default() }))
+            .map(|(key, versioned)| (*key, Item { versioned: *versioned, ..Item::default() }))
             .collect();
         true
     }
@@ -511,16 +533,16 @@ impl Node for Site {
         match timer {
             Timer::Cycle => self.begin_cycle(ctx),
             Timer::Expire(key) => self.expire(key, ctx),
-            Timer::Compare => {
+            Timer::AntiEntropy => {
                 self.anti_entropy_rounds += 1;
                 let active_items = self.items.iter().filter(|(_, item)| !item.dormant);
                 let versions: Arc<[(u64, Version)]> =
-                    active_items.map(|(key, item)| (*key, item.held.version)).collect();
+                    active_items.map(|(key, item)| (*key, item.versioned.version)).collect();
                 let random =
                     |which| ctx.draw(ANTI_ENTROPY_PARTNER, draw::join(self.anti_entropy_rounds, which));
                 let partner = self.peer_selector.partner(ctx.me().0, random);
                 ctx.send(NodeId(partner), Envelope::Server(Epidemic::Versions(versions)));
-                ctx.set_timer(self.config.anti_entropy_every, Timer::Compare);
+                ctx.set_timer(self.config.anti_entropy_every, Timer::AntiEntropy);
             }
         }
     }

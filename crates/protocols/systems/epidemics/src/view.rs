@@ -52,7 +52,7 @@ pub(super) fn site(site: &Site, status: &NodeStatus, detail: Detail) -> NodeView
     }
     view.caption = match site.items.iter().next() {
         None => String::new(),
-        Some((_, item)) if site.items.len() == 1 => value(&item.held),
+        Some((_, item)) if site.items.len() == 1 => value(&item.versioned),
         Some(_) => localized("phrase-keys", &[("number", &site.items.len())]),
     };
     if status.up {
@@ -61,16 +61,16 @@ pub(super) fn site(site: &Site, status: &NodeStatus, detail: Detail) -> NodeView
     }
     if detail == Detail::Full {
         let row = |(key, item): (&u64, &Item)| {
-            let version = item.held.version;
+            let version = item.versioned.version;
             let [present_id, deleted_id] = match (item.dormant, item.hot) {
                 (true, _) => ["phrase-version-dormant", "phrase-deleted-version-dormant"],
                 (_, Some(_)) => ["phrase-version-hot", "phrase-deleted-version-hot"],
                 _ => ["phrase-version", "phrase-deleted-version"],
             };
             let description = localized(
-                if item.held.value.is_some() { present_id } else { deleted_id },
+                if item.versioned.value.is_some() { present_id } else { deleted_id },
                 &[
-                    ("value", &item.held.value.map(names::format_value).unwrap_or_default()),
+                    ("value", &item.versioned.value.map(names::format_value).unwrap_or_default()),
                     ("time", &(version.time / MILLISECOND)),
                     ("node", &format_args!("n{}", version.node + 1)),
                     ("misses", &item.hot.map_or(0, |hot| hot.count)),
@@ -94,7 +94,7 @@ impl Overview for Site {
         for (_, site) in servers {
             sent += site.sent;
             for (key, item) in site.items.iter() {
-                let this = Some((item.held.version, *key));
+                let this = Some((item.versioned.version, *key));
                 if this > newest {
                     (newest, reached, spreading) = (this, 0, 0);
                 }
@@ -117,7 +117,7 @@ impl Overview for Site {
 
     fn data(servers: &[(usize, &Self)], up: &[bool]) -> StoredData {
         let stored_values = |(_, site): &(usize, &Self)| {
-            site.items.iter().filter_map(|(key, item)| Some((*key, item.held.value?))).collect()
+            site.items.iter().filter_map(|(key, item)| Some((*key, item.versioned.value?))).collect()
         };
         StoredData {
             versions: None,

@@ -195,7 +195,7 @@ fn promises(settings: &Settings) -> Vec<Promise> {
 fn warnings(setup: &Setup) -> Vec<Text> {
     let Config { poll, ttl, .. } = Config::of(&setup.settings);
     let text = Text::new("lease-warning-poll").with("poll", Arg::Time(poll)).with("ttl", Arg::Time(ttl));
-    Vec::from_iter((poll >= ttl).then_some(text))
+    if poll >= ttl { vec![text] } else { Vec::new() }
 }
 
 /// The Paxos settings of the lock service.

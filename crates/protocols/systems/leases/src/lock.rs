@@ -25,11 +25,13 @@ pub struct Lock {
     /// Its Paxos replica.
     pub core: Replica,
     config: Arc<Config>,
+    /// The leader's in-memory token counter. Only the planted bug `TokensReused` hands out its values.
     volatile_token: Token,
     /// The lease holder, and the id of its request.
     pub holder: Option<(NodeId, RequestId)>,
     /// The last token handed out.
     pub token: Token,
+    /// How often the current lease has been renewed.
     renewals: u64,
     was_leader: bool,
     /// Requests that this server has proposed, and answers once they are decided.
@@ -39,7 +41,12 @@ pub struct Lock {
     pub(super) expiry_started: DisplayOnly<Nanos>,
 }
 
-/// Builds a log command. `Cas` acquires the lease, `Write` renews it, and `Call` expires it.
+// The log's commands are key-value operations, so the lock service gives their functions its own meanings.
+const ACQUIRE: Function = Function::Cas;
+const RENEW: Function = Function::Write;
+const EXPIRE: Function = Function::Call;
+
+/// Builds a log command. For `EXPIRE`, `number` is the lease's renewal count, and not a request id.
 fn command(worker: NodeId, number: RequestId, function: Function, token: Token) -> Command {
     Command::Client(worker, Operation { number, function, key: 0, value: token, expected: 0 })
 }
@@ -94,7 +101,7 @@ impl Lock {
     fn apply(&mut self, worker: NodeId, operation: &Operation, ctx: &mut Ctx<'_, Node>) {
         let request_id = operation.number;
         let granted = match operation.function {
-            Function::Cas => {
+            ACQUIRE => {
                 if self.holder.is_none() {
                     let reuses_tokens = self.config.broken == PlantedBug::TokensReused;
                     self.token = if reuses_tokens { operation.value } else { self.token + 1 };
@@ -107,10 +114,12 @@ impl Lock {
                 }
                 self.holder == Some((worker, request_id))
             }
-            Function::Write => {
+            RENEW => {
                 let is_holder =
                     self.token == operation.value && self.holder.is_some_and(|(node, _)| node == worker);
-                self.renewals += u64::from(is_holder);
+                if is_holder {
+                    self.renewals += 1;
+                }
                 is_holder
             }
             _ => {
@@ -145,7 +154,7 @@ impl Lock {
     /// Proposes to expire the lease, unless it was renewed since the timer was set.
     fn expire(&mut self, token: Token, renewals: u64, ctx: &mut Ctx<'_, Node>) {
         if self.token == token && self.renewals == renewals && self.holder.is_some() {
-            let command = command(ctx.me(), renewals, Function::Call, token);
+            let command = command(ctx.me(), renewals, EXPIRE, token);
             self.with_replica(ctx, |replica, ctx| {
                 replica.propose(command, ctx);
             });
@@ -157,22 +166,27 @@ impl Lock {
             Lease::Log(message) => {
                 return self.with_replica(ctx, |replica, ctx| replica.receive(from, message, ctx));
             }
-            Lease::Acquire(request_id) => (request_id, Function::Cas, 0),
-            Lease::Renew(request_id, token) => (request_id, Function::Write, token),
+            Lease::Acquire(request_id) => (request_id, ACQUIRE, 0),
+            Lease::Renew(request_id, token) => (request_id, RENEW, token),
             _ => return,
         };
         if self.core.role != PaxosRole::Leading {
             return ctx.send(from, Envelope::Server(Lease::Elsewhere(request_id, self.core.leader)));
         }
-        let other_holder =
-            self.holder.filter(|holder| function == Function::Cas && *holder != (from, request_id));
-        if let Some((holder, _)) = other_holder {
+        if function == ACQUIRE
+            && let Some((holder, holder_request)) = self.holder
+            && (holder, holder_request) != (from, request_id)
+        {
             // The lease is taken, so refuse without going through the log.
             return ctx.send(from, Envelope::Server(Lease::Refused(request_id, Some(holder))));
         }
         if self.proposed.insert((from.0, request_id), ()).is_none() {
-            self.volatile_token += u64::from(function == Function::Cas);
-            let token = if function == Function::Cas { self.volatile_token } else { token };
+            let token = if function == ACQUIRE {
+                self.volatile_token += 1;
+                self.volatile_token
+            } else {
+                token
+            };
             let command = command(from, request_id, function, token);
             self.with_replica(ctx, |replica, ctx| {
                 replica.propose(command, ctx);

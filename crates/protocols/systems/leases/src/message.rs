@@ -20,40 +20,43 @@ pub struct Document {
     /// Values by key.
     pub values: Map<u64, u64>,
     /// The ids of recent writes (client and number), for deduplication.
-    pub done: Vec<u64>,
-    /// The highest id evicted from `done`, for each client incarnation and lane. A write at or below it may
+    pub recent_writes: Vec<u64>,
+    /// The highest id evicted from `recent_writes`, for each client incarnation and lane. A write at or below it may
     /// be a duplicate, and is rejected.
     pub floors: Map<u64, u64>,
 }
 
-/// Writes remembered in a document.
+/// The low bits of a write's id, which count the operations of one client incarnation and lane.
+const SEQUENCE_BITS: u32 = 24;
+
+/// The number of writes that a document remembers.
 const MAX_REMEMBERED_WRITES: usize = 256;
 
 impl Document {
     /// Applies a client's write unless it is a duplicate. Returns false if it is too old to tell.
     pub fn write(&mut self, client: NodeId, number: u64, key: u64, value: u64) -> bool {
         let id = u64::from(client.0) << 40 | number;
-        if self.done.contains(&id) {
+        if self.recent_writes.contains(&id) {
             return true;
         }
-        if self.floors.get(&(id >> 24)).is_some_and(|floor| id <= *floor) {
+        if self.floors.get(&(id >> SEQUENCE_BITS)).is_some_and(|floor| id <= *floor) {
             return false;
         }
-        if self.done.len() == MAX_REMEMBERED_WRITES {
-            let oldest = self.done.remove(0);
-            let floor = self.floors.get_or_insert_with(oldest >> 24, || oldest);
+        if self.recent_writes.len() == MAX_REMEMBERED_WRITES {
+            let oldest = self.recent_writes.remove(0);
+            let floor = self.floors.get_or_insert_with(oldest >> SEQUENCE_BITS, || oldest);
             *floor = oldest.max(*floor);
         }
-        self.done.push(id);
+        self.recent_writes.push(id);
         self.values.insert(key, value);
         true
     }
 
     /// A digest of the document.
-    pub fn word(&self) -> u64 {
+    pub fn content_digest(&self) -> u64 {
         let pairs = self.values.iter().flat_map(|(key, value)| [*key, *value]);
         let floors = self.floors.values().copied();
-        Digest::new().all(pairs).all(self.done.iter().copied()).all(floors).end()
+        Digest::new().all(pairs).all(self.recent_writes.iter().copied()).all(floors).end()
     }
 }
 
@@ -106,13 +109,13 @@ impl Message for Lease {
             Self::Refused(request_id, other) | Self::Elsewhere(request_id, other) => {
                 digest.add(*request_id).add(node(other))
             }
-            Self::Loaded(request_id, document) => digest.add(*request_id).add(document.word()),
+            Self::Loaded(request_id, document) => digest.add(*request_id).add(document.content_digest()),
             Self::Get(request_id, token, key) => digest.add(*request_id).add(*token).add(*key),
             Self::Value(request_id, value) => {
                 digest.add(*request_id).add(u64::from(value.is_some())).add(value.unwrap_or(0))
             }
             Self::Put(request_id, token, count, document) => {
-                digest.add(*request_id).add(*token).add(*count).add(document.word())
+                digest.add(*request_id).add(*token).add(*count).add(document.content_digest())
             }
         }
         .end()
@@ -121,7 +124,7 @@ impl Message for Lease {
         match self {
             Self::Log(message) => message.bytes(),
             Self::Loaded(_, document) | Self::Put(.., document) => {
-                let words = 2 * document.values.len() + document.done.len() + document.floors.len();
+                let words = 2 * document.values.len() + document.recent_writes.len() + document.floors.len();
                 64 + 8 * words as u32
             }
             _ => 64,
@@ -146,7 +149,7 @@ pub struct Disk {
     /// A lock server's log.
     pub log: paxos::Disk,
     /// The store's state.
-    pub kept: StoreState,
+    pub state: StoreState,
 }
 
 /// One write to disk.
@@ -155,7 +158,7 @@ pub enum Write {
     /// A write to a lock server's log.
     Log(paxos::Write),
     /// The store's whole state.
-    Keep(StoreState),
+    State(StoreState),
 }
 
 impl Storage for Disk {
@@ -163,7 +166,7 @@ impl Storage for Disk {
     fn apply(&mut self, write: Write) {
         match write {
             Write::Log(write) => self.log.apply(write),
-            Write::Keep(kept) => self.kept = kept,
+            Write::State(state) => self.state = state,
         }
     }
 }

@@ -23,7 +23,7 @@ pub enum Timer {
     /// Worker: time to acquire or renew the lease.
     Poll,
     /// Worker: its lease may have expired.
-    Lease,
+    LeaseExpiry,
     /// Worker: the write with this request id is ready to send.
     Write(RequestId),
 }

@@ -20,7 +20,7 @@ use netsplit_parts::host::Envelope;
 pub struct Store {
     config: Arc<Config>,
     /// Its durable state.
-    pub kept: StoreState,
+    pub state: StoreState,
     /// The number of writes accepted since it started, and the last one's token.
     pub accepted: (u64, Token),
     /// The number of requests rejected for an old token since it started.
@@ -36,7 +36,7 @@ impl Store {
     pub(super) fn new(config: Arc<Config>) -> Self {
         Self {
             config,
-            kept: StoreState::default(),
+            state: StoreState::default(),
             accepted: (0, 0),
             fenced: 0,
             stale: 0,
@@ -51,8 +51,8 @@ impl Store {
         if self.dirty {
             self.dirty = false;
             let forgets = self.config.broken == PlantedBug::StoreForgets;
-            let token = if forgets { 0 } else { self.kept.token };
-            self.durable.write(Write::Keep(StoreState { token, ..self.kept.clone() }), ctx);
+            let token = if forgets { 0 } else { self.state.token };
+            self.durable.write(Write::State(StoreState { token, ..self.state.clone() }), ctx);
         }
         if let Some((to, answer)) = self.durable.when_durable((to, answer), ctx) {
             ctx.send(to, Envelope::Server(answer));
@@ -67,7 +67,7 @@ impl Store {
             | Lease::Put(request_id, token, ..) => (*request_id, *token),
             _ => return,
         };
-        let newest = self.kept.token;
+        let newest = self.state.token;
         let late = LateRequest { worker: from, at: ctx.elapsed(), token, newest, overwritten: None };
         if self.config.guard == Guard::Fencing && token < newest {
             self.fenced += 1;
@@ -80,13 +80,13 @@ impl Store {
         }
         // Any request, even a read, fences off older tokens.
         if token > newest {
-            self.kept.token = token;
+            self.state.token = token;
             self.dirty = true;
         }
         let answer = match message {
-            Lease::Get(_, _, key) => Lease::Value(request_id, self.kept.document.values.get(&key).copied()),
+            Lease::Get(_, _, key) => Lease::Value(request_id, self.state.document.values.get(&key).copied()),
             Lease::Put(_, _, count, document) => {
-                let last = self.kept.last.get_or_insert_with(from.0, || (0, 0));
+                let last = self.state.last.get_or_insert_with(from.0, || (0, 0));
                 // Skip a write that a later one from the same worker has overtaken, because that one includes
                 // it.
                 if (token, count) > *last {
@@ -94,20 +94,20 @@ impl Store {
                     if token < newest {
                         self.stale += 1;
                         ctx.count_for_scene(crate::scene::STALE_WRITES);
-                        self.recent.0.overwrite(late, &self.kept.document);
+                        self.recent.0.overwrite(late, &self.state.document);
                         ctx.notable(|| {
                             let text = Text::new("lease-overwrites").with("holder", from);
                             text.with("token", token).with("newest", newest)
                         });
                     }
                     self.recent.0.written(token, token < newest, &document, ctx.elapsed());
-                    self.kept.document = document;
+                    self.state.document = document;
                     self.accepted = (self.accepted.0 + 1, token);
                     self.dirty = true;
                 }
                 Lease::Stored(request_id)
             }
-            _ => Lease::Loaded(request_id, Arc::clone(&self.kept.document)),
+            _ => Lease::Loaded(request_id, Arc::clone(&self.state.document)),
         };
         self.answer(from, answer, ctx);
     }
@@ -120,14 +120,14 @@ impl Store {
 
 impl Role<Node> for Store {
     fn start(&mut self, disk: &Disk, ctx: &mut Ctx<'_, Node>) {
-        if ctx.incarnation() > 0 && disk.kept.token == 0 && disk.kept.last.is_empty() {
+        if ctx.incarnation() > 0 && disk.state.token == 0 && disk.state.last.is_empty() {
             ctx.note(|| Text::new("lease-store-starts-empty"));
         }
         self.recall(disk);
     }
 
     fn recall(&mut self, disk: &Disk) -> bool {
-        self.kept = disk.kept.clone();
+        self.state = disk.state.clone();
         true
     }
 
@@ -147,8 +147,13 @@ impl Role<Node> for Store {
 
     fn digest(&self) -> u64 {
         let last =
-            self.kept.last.iter().flat_map(|(node, (token, count))| [u64::from(*node), *token, *count]);
-        Digest::new().add(self.kept.token).add(self.kept.document.word()).all(last).add(self.fenced).end()
+            self.state.last.iter().flat_map(|(node, (token, count))| [u64::from(*node), *token, *count]);
+        Digest::new()
+            .add(self.state.token)
+            .add(self.state.document.content_digest())
+            .all(last)
+            .add(self.fenced)
+            .end()
     }
 
     fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {

@@ -83,11 +83,11 @@ pub(super) fn lock(lock: &Lock, status: &NodeStatus, detail: Detail) -> NodeView
 
 pub(super) fn store(store: &Store, status: &NodeStatus, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Backend, "role-store");
-    view.hue = store.kept.token as u32;
+    view.hue = store.state.token as u32;
     if detail == Detail::Dot {
         return view;
     }
-    view.caption = localized("phrase-token", &[("token", &store.kept.token)]);
+    view.caption = localized("phrase-token", &[("token", &store.state.token)]);
     if status.up {
         view.items.push(Item::Fact("lease-fenced-count", store.fenced.to_string()));
         view.items.push(Item::Fact("lease-stale-count", store.stale.to_string()));
@@ -97,7 +97,7 @@ pub(super) fn store(store: &Store, status: &NodeStatus, detail: Detail) -> NodeV
             view.items.push(Item::Fact("lease-writes", store.accepted.0.to_string()));
             view.items.extend(refused_writes_fact(store.refused()));
         }
-        let values = store.kept.document.values.iter();
+        let values = store.state.document.values.iter();
         let rows = values.map(|(key, value)| (names::format_key(*key), names::format_value(*value), 0));
         view.items.push(Item::Table("values", rows.collect()));
     }
@@ -110,7 +110,9 @@ pub(super) fn cluster(nodes: &[(usize, &Node)], up: &[bool]) -> ClusterView {
     for (index, node) in nodes {
         match node {
             Node::Worker(worker) => {
-                if let Some(token) = worker.token.filter(|_| up[*index]) {
+                if up[*index]
+                    && let Some(token) = worker.token
+                {
                     view.bands.push((
                         "holders",
                         localized(

@@ -22,7 +22,7 @@ pub struct Watch {
     newest_token: Token,
     store_write_count: u64,
     /// The largest number of workers that believed at the same time that they held the lease.
-    pub believers: usize,
+    pub max_holders: usize,
     /// Whether more than one worker believes so now.
     has_several_holders: bool,
 }
@@ -50,7 +50,7 @@ impl<N: AsServer<Node>> watch::Watch<N> for Watch {
                     server(*index).and_then(Node::worker).is_some_and(|worker| worker.token.is_some())
                 };
                 let holders: Vec<usize> = (0..nodes.len()).filter(holds).collect();
-                self.believers = self.believers.max(holders.len());
+                self.max_holders = self.max_holders.max(holders.len());
                 let had_several = std::mem::replace(&mut self.has_several_holders, holders.len() > 1);
                 if had_several || !self.has_several_holders {
                     return None;
@@ -84,13 +84,16 @@ impl<N: AsServer<Node>> watch::Watch<N> for Watch {
                 // The count restarts when the store does.
                 let is_new = count != self.store_write_count && count > 0;
                 self.store_write_count = count;
-                self.accepted += u64::from(is_new);
-                if is_new && token < self.newest_token {
+                if !is_new {
+                    return None;
+                }
+                self.accepted += 1;
+                if token < self.newest_token {
                     let text = Text::new("breach-lease-fenced").with("token", token);
                     let text = text.with("newest", self.newest_token);
                     return Some(Violation::new("lease_fenced", &[index], text));
                 }
-                self.newest_token = self.newest_token.max(if is_new { token } else { 0 });
+                self.newest_token = self.newest_token.max(token);
                 None
             }
         }

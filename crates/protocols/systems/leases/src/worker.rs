@@ -128,20 +128,21 @@ impl Worker {
             self.request_lease(ctx);
         }
         if let (Some(token), None) = (self.token, &self.document) {
-            let request_id = self.next_request_id();
-            self.load_request = Some(request_id);
-            ctx.send(self.store, Envelope::Server(Lease::Load(request_id, token)));
+            self.load_document(token, ctx);
         }
         ctx.set_timer(self.config.poll, Timer::Poll);
     }
 
+    fn load_document(&mut self, token: Token, ctx: &mut Ctx<'_, Node>) {
+        let request_id = self.next_request_id();
+        self.load_request = Some(request_id);
+        ctx.send(self.store, Envelope::Server(Lease::Load(request_id, token)));
+    }
+
     fn handle_grant(&mut self, request_id: RequestId, token: Token, ctx: &mut Ctx<'_, Node>) {
-        let Some(lease_request) =
-            self.lease_request.filter(|lease_request| lease_request.request_id == request_id)
-        else {
+        let Some(lease_request) = self.lease_request.take_if(|it| it.request_id == request_id) else {
             return;
         };
-        self.lease_request = None;
         self.lease_start = lease_request.sent_at;
         self.lease_expiry = lease_request.sent_at.saturating_add(self.config.ttl);
         if self.now(ctx) >= self.lease_expiry {
@@ -152,9 +153,7 @@ impl Worker {
             self.token = Some(token);
             self.holder = Some(ctx.me());
             (self.write_count, self.document) = (0, None);
-            let request_id = self.next_request_id();
-            self.load_request = Some(request_id);
-            ctx.send(self.store, Envelope::Server(Lease::Load(request_id, token)));
+            self.load_document(token, ctx);
         }
         self.set_expiry_timer(ctx);
     }
@@ -168,7 +167,7 @@ impl Worker {
         }
         // Always wait a little, because a timer on a fast clock may fire a nanosecond early.
         let remaining = self.lease_expiry.saturating_sub(self.now(ctx)).max(MICROSECOND);
-        self.timer = Some(ctx.set_timer(remaining, Timer::Lease));
+        self.timer = Some(ctx.set_timer(remaining, Timer::LeaseExpiry));
     }
 
     /// Handles the lease timer. It checks the clock again, because the clock may have jumped.
@@ -197,7 +196,7 @@ impl Worker {
         if self.config.guard == Guard::Check && self.token.is_some() && self.now(ctx) >= self.lease_expiry {
             self.give_up_lease(ctx);
         }
-        let Some(token) = self.token.filter(|_| self.document.is_some()) else {
+        let (Some(token), Some(_)) = (self.token, &self.document) else {
             let holder = self.holder.filter(|holder| *holder != ctx.me());
             let answer =
                 holder.map_or(Answer::Refused(Cause::Unavailable), |holder| Answer::Redirect(Some(holder)));
@@ -246,21 +245,15 @@ impl Worker {
     fn handle_message(&mut self, from: NodeId, message: Lease, ctx: &mut Ctx<'_, Node>) {
         match message {
             Lease::Granted(request_id, token) => self.handle_grant(request_id, token, ctx),
-            Lease::Refused(request_id, holder)
-                if self.lease_request.is_some_and(|lease_request| lease_request.request_id == request_id) =>
-            {
+            Lease::Refused(request_id, holder) if self.awaits(request_id) => {
                 self.give_up_lease(ctx);
                 self.holder = holder;
             }
-            Lease::Elsewhere(request_id, leader) => {
-                let leader_index =
-                    leader.and_then(|leader| self.locks.iter().position(|lock| *lock == leader));
-                let new = leader_index
-                    .filter(|index| *index != self.lock_index && self.locks[self.lock_index] == from);
-                if let (Some(index), true) = (
-                    new,
-                    self.lease_request.is_some_and(|lease_request| lease_request.request_id == request_id),
-                ) {
+            Lease::Elsewhere(request_id, Some(leader)) if self.awaits(request_id) => {
+                if self.locks[self.lock_index] == from
+                    && let Some(index) = self.locks.iter().position(|lock| *lock == leader)
+                    && index != self.lock_index
+                {
                     self.lock_index = index;
                     self.request_lease(ctx);
                 }
@@ -311,7 +304,7 @@ impl Role<Node> for Worker {
     fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_, Node>) {
         match timer {
             Timer::Poll => self.poll(ctx),
-            Timer::Lease => self.check_expiry(ctx),
+            Timer::LeaseExpiry => self.check_expiry(ctx),
             Timer::Write(request_id) => self.finish_job(request_id, ctx),
             Timer::Log(_) | Timer::Expire(..) => {}
         }
@@ -322,7 +315,7 @@ impl Role<Node> for Worker {
     }
 
     fn digest(&self) -> u64 {
-        let document = self.document.as_ref().map_or(0, Document::word);
+        let document = self.document.as_ref().map_or(0, Document::content_digest);
         Digest::new()
             .add(self.token.map_or(0, |token| token + 1))
             .add(self.lease_expiry)

@@ -21,7 +21,7 @@ use super::{Config, Detector, Order, PlantedBug, view};
 const PHASE: Purpose = Purpose::named("membership.phase");
 const TARGET: Purpose = Purpose::named("membership.target");
 const HELPER: Purpose = Purpose::named("membership.helper");
-const COMPARE: Purpose = Purpose::named("membership.compare");
+const PUSH_PULL: Purpose = Purpose::named("membership.compare");
 
 /// The percentage of the probe timeout after which an indirect prober sends a nack, as in memberlist.
 const NACK_AFTER_PERCENT: u64 = 80;
@@ -37,6 +37,13 @@ pub struct Opinion {
     pub since: Nanos,
     /// The members that have reported the current suspicion.
     pub accusers: Vec<u32>,
+}
+
+impl Opinion {
+    /// The number of members that have confirmed the suspicion, after the one that raised it.
+    pub(super) fn confirmations(&self) -> u32 {
+        (self.accusers.len() as u32).saturating_sub(1)
+    }
 }
 
 /// The probe of the current period.
@@ -56,13 +63,13 @@ pub enum Timer {
     /// A protocol period begins.
     Period,
     /// The direct ping with this sequence number has timed out.
-    Late(u64),
+    PingTimeout(u64),
     /// A nack is due for the indirect ping with this sequence number.
-    Helped(u64),
+    Nack(u64),
     /// A suspicion may have timed out: (member, incarnation).
-    Judge(u32, u32),
+    SuspicionTimeout(u32, u32),
     /// A push/pull exchange of the full state is due.
-    Compare,
+    PushPull,
 }
 
 /// A member of the group.
@@ -209,9 +216,9 @@ impl Member {
             opinion.accusers.push(update.from);
             if self.config.lifeguard {
                 self.broadcasts.add(update);
-                let (since, confirmations) = (opinion.since, opinion.accusers.len() as u32 - 1);
+                let (since, confirmations) = (opinion.since, opinion.confirmations());
                 let remaining = (since + self.suspicion_timeout(confirmations)).saturating_sub(ctx.elapsed());
-                ctx.set_timer(remaining, Timer::Judge(update.member, update.incarnation));
+                ctx.set_timer(remaining, Timer::SuspicionTimeout(update.member, update.incarnation));
             }
         }
         let opinion = &mut self.opinions[update.member as usize];
@@ -226,7 +233,10 @@ impl Member {
             };
             self.broadcasts.add(update);
             if update.state == State::Suspect {
-                ctx.set_timer(self.suspicion_timeout(0), Timer::Judge(update.member, update.incarnation));
+                ctx.set_timer(
+                    self.suspicion_timeout(0),
+                    Timer::SuspicionTimeout(update.member, update.incarnation),
+                );
             }
             if old_state != update.state {
                 self.log_state_change(update, ctx);
@@ -259,6 +269,7 @@ impl Member {
             let random_index = |count| draw::below(ctx.draw(TARGET, self.sequence), count) as usize;
             return (!candidates.is_empty()).then(|| candidates[random_index(candidates.len() as u32)]);
         }
+        // Finish the current round. If it has no candidate left, shuffle a new round and try that.
         for _ in 0..2 {
             while let Some(member) = self.remaining_targets.pop() {
                 if is_candidate(&member) {
@@ -302,10 +313,11 @@ impl Member {
             ctx.invoke(ping, ctx.elapsed());
             let updates = self.piggyback(target);
             self.send_to(target, Gossip::Ping(sequence, updates), ctx);
-            ctx.set_timer(self.config.timeout * self.factor(), Timer::Late(sequence));
+            ctx.set_timer(self.config.timeout * self.factor(), Timer::PingTimeout(sequence));
         }
     }
 
+    /// The multiplier for the probe period and timeout, which only Lifeguard raises above 1.
     pub(super) fn factor(&self) -> u64 {
         if self.config.lifeguard { self.health.factor() } else { 1 }
     }
@@ -342,9 +354,11 @@ impl Member {
             let updates = self.piggyback(requester.0);
             self.send_to(requester.0, Gossip::Ack(requester_sequence, updates), ctx);
         } else if let Some(probe) = self.probe.as_mut().filter(|probe| probe.sequence == sequence)
-            && !std::mem::replace(&mut probe.is_acked, true)
+            && !probe.is_acked
         {
-            ctx.complete(sequence, Outcome::Ok(None), if probe.indirect_probes > 0 { 2 } else { 1 });
+            probe.is_acked = true;
+            let attempts = if probe.indirect_probes > 0 { 2 } else { 1 };
+            ctx.complete(sequence, Outcome::Ok(None), attempts);
         }
     }
 
@@ -394,14 +408,11 @@ impl Member {
                 *other != self.me && (self.opinions[*other as usize].state == State::Dead) == dead
             });
             let others: Vec<u32> = others.collect();
-            if let Some(count) = u32::try_from(others.len()).ok().filter(|count| *count > 0) {
-                let random = ctx.draw(COMPARE, 2 * self.sequence + u64::from(dead));
+            if !others.is_empty() {
+                let random = ctx.draw(PUSH_PULL, 2 * self.sequence + u64::from(dead));
                 let full_state = self.full_state();
-                self.send_to(
-                    others[draw::below(random, count) as usize],
-                    Gossip::Members(full_state, true),
-                    ctx,
-                );
+                let peer = others[draw::below(random, others.len() as u32) as usize];
+                self.send_to(peer, Gossip::Members(full_state, true), ctx);
             }
         }
     }
@@ -421,7 +432,7 @@ impl Node for Member {
         } else if self.config.compare_every > 0 {
             // A restarted member rejoins with an immediate push/pull.
             let first = ctx.draw(PHASE, 1) % self.config.compare_every + 1;
-            ctx.set_timer(if ctx.incarnation() > 0 { 1 } else { first }, Timer::Compare);
+            ctx.set_timer(if ctx.incarnation() > 0 { 1 } else { first }, Timer::PushPull);
         }
         let phase = if self.config.together { period } else { ctx.draw(PHASE, 0) % period + 1 };
         self.schedule_period(phase, ctx);
@@ -447,7 +458,7 @@ impl Node for Member {
                 self.relayed_pings.insert(sequence, (from, requester_sequence));
                 let updates = self.piggyback(target);
                 self.send_to(target, Gossip::Ping(sequence, updates), ctx);
-                ctx.set_timer(self.config.timeout * NACK_AFTER_PERCENT / 100, Timer::Helped(sequence));
+                ctx.set_timer(self.config.timeout * NACK_AFTER_PERCENT / 100, Timer::Nack(sequence));
             }
             Gossip::Nack(sequence) => {
                 if let Some(probe) = self.probe.as_mut().filter(|probe| probe.sequence == sequence) {
@@ -494,25 +505,25 @@ impl Node for Member {
                 }
                 self.schedule_period(self.config.period * self.factor(), ctx);
             }
-            Timer::Late(sequence) => self.request_indirect_probes(sequence, ctx),
-            Timer::Helped(sequence) => {
+            Timer::PingTimeout(sequence) => self.request_indirect_probes(sequence, ctx),
+            Timer::Nack(sequence) => {
                 if let Some((requester, requester_sequence)) = self.relayed_pings.get(&sequence).copied()
                     && self.config.lifeguard
                 {
                     self.send_to(requester.0, Gossip::Nack(requester_sequence), ctx);
                 }
             }
-            Timer::Judge(member, incarnation) => {
+            Timer::SuspicionTimeout(member, incarnation) => {
                 let opinion = &self.opinions[member as usize];
-                let confirmations = (opinion.accusers.len() as u32).saturating_sub(1);
-                let has_expired = opinion.since + self.suspicion_timeout(confirmations) <= ctx.elapsed();
+                let has_expired =
+                    opinion.since + self.suspicion_timeout(opinion.confirmations()) <= ctx.elapsed();
                 if opinion.state == State::Suspect && opinion.incarnation == incarnation && has_expired {
                     self.mark(member, State::Dead, ctx);
                 }
             }
-            Timer::Compare => {
+            Timer::PushPull => {
                 self.start_push_pull(ctx);
-                ctx.set_timer(self.config.compare_every, Timer::Compare);
+                ctx.set_timer(self.config.compare_every, Timer::PushPull);
             }
         }
     }

@@ -51,7 +51,7 @@ fn a_missed_ack_leads_to_indirect_probes_and_then_suspicion() {
     let mut bench = bench(&[]);
     let pings = bench.fire(SECOND, Timer::Period);
     let [(target, Gossip::Ping(number, _))] = pings.sent[..] else { panic!("{pings:?}") };
-    let requests = bench.fire(500 * MILLISECOND, Timer::Late(number));
+    let requests = bench.fire(500 * MILLISECOND, Timer::PingTimeout(number));
     let is_ping_request = |(to, message): &(NodeId, Gossip)| {
         *to != target
             && matches!(message, Gossip::PingReq(sequence, member, _) if (*sequence, *member) == (number, target.0))
@@ -60,6 +60,6 @@ fn a_missed_ack_leads_to_indirect_probes_and_then_suspicion() {
     bench.fire(500 * MILLISECOND, Timer::Period);
     assert_eq!(bench.node().opinions()[target.index()].state, State::Suspect);
     // The suspicion times out without a refutation.
-    bench.fire(5 * SECOND, Timer::Judge(target.0, 0));
+    bench.fire(5 * SECOND, Timer::SuspicionTimeout(target.0, 0));
     assert_eq!(bench.node().opinions()[target.index()].state, State::Dead);
 }

@@ -26,7 +26,10 @@ impl<N: AsServer<Member>> watch::Watch<N> for Watch {
     /// - `living_are_known`: no member considers a running member dead.
     fn after(&mut self, nodes: &[N], node_id: NodeId, up: &[bool]) -> Option<Violation> {
         let me = node_id.index();
-        let member = nodes.get(me).filter(|_| up[me]).and_then(AsServer::server)?;
+        let member = nodes.get(me)?.server()?;
+        if !up[me] {
+            return None;
+        }
         if !self.stability.check_stable(nodes.len(), up, (me, member.now), member.max_detection_time()) {
             self.reported.clear();
             return None;

@@ -106,7 +106,7 @@ impl Site {
     pub(super) fn connect(&mut self, site: u32, ctx: &mut Ctx<'_, Self>) {
         let Some(source) = self.channels.sources.get_mut(&site) else { return };
         (source.last_contact, source.failed_attempts) = (ctx.elapsed(), source.failed_attempts + 1);
-        let position = self.state.places.get(&site).copied().unwrap_or(0);
+        let position = self.state.source_positions.get(&site).copied().unwrap_or(0);
         ctx.send(NodeId(site), Envelope::Server(ReplicationMessage::Dump(position)));
     }
 
@@ -129,7 +129,7 @@ impl Site {
             // The first event always reports the log position (`Rotate`).
             ctx.send(to, Envelope::Server(ReplicationMessage::Heartbeat(from)));
         }
-        ctx.set_timer(self.config.heartbeat_period(), Timer::Beat(to.0, connection_id));
+        ctx.set_timer(self.config.heartbeat_period(), Timer::Heartbeat(to.0, connection_id));
     }
 
     /// Handles a reset connection in both directions.
@@ -146,7 +146,8 @@ impl Site {
         let Some(source) = self.channels.sources.get_mut(&peer.0) else { return };
         if source.failed_attempts == 0 {
             self.connect(peer.0, ctx);
-        } else if !std::mem::replace(&mut source.is_reconnect_pending, true) {
+        } else if !source.is_reconnect_pending {
+            source.is_reconnect_pending = true;
             source.reconnect_scheduled_at.0 = ctx.elapsed();
             ctx.set_timer(self.config.again, Timer::Connect(peer.0));
         }
@@ -160,7 +161,7 @@ impl Site {
             self.connect(site, ctx);
         }
         let last_contact = self.channels.sources.get(&site).map_or(now, |source| source.last_contact);
-        ctx.set_timer((last_contact + timeout).saturating_sub(now).max(1), Timer::Listen(site));
+        ctx.set_timer((last_contact + timeout).saturating_sub(now).max(1), Timer::SourceTimeout(site));
     }
 
     /// Sends a heartbeat to a replica whose connection has been idle for half the timeout.
@@ -175,6 +176,6 @@ impl Site {
             replica.last_sent_at = now;
             ctx.send(NodeId(to), Envelope::Server(ReplicationMessage::Heartbeat(replica.sent)));
         }
-        ctx.set_timer(replica.last_sent_at + period - now, Timer::Beat(to, connection_id));
+        ctx.set_timer(replica.last_sent_at + period - now, Timer::Heartbeat(to, connection_id));
     }
 }

@@ -27,14 +27,14 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     let has_any_clients = sites.running().any(|(site, _)| has_clients(site));
     let is_silent = |site| !context.is_running(site) || has_any_clients && !has_clients(site);
     let waits = [
-        sites.broken_relay(),
+        sites.failed_relay(),
         sites.unavailable("why-multi-leader-down", is_silent),
         sites
             .unavailable("why-multi-leader-disk", |site| context.is_running(site) && !context.can_sync(site)),
         sites.cut_channel(),
         sites.lost_log(),
         sites.reconnect(),
-        sites.clock_skew().filter(|_| conflicts == Conflicts::LastWriter),
+        if conflicts == Conflicts::LastWriter { sites.clock_skew() } else { None },
         sites
             .unavailable("why-multi-leader-slow", |site| context.is_slow(site))
             .map(Reason::at_most_degrading),
@@ -89,10 +89,10 @@ impl<'a> Sites<'a, '_> {
     }
 
     /// Describes a site in a ring, or the center of a star, that has stopped forwarding between the others.
-    fn broken_relay(&self) -> Option<Reason> {
-        let is_broken = |node: u32| !self.context.is_running(node) || !self.context.can_sync(node);
+    fn failed_relay(&self) -> Option<Reason> {
+        let has_failed = |node: u32| !self.context.is_running(node) || !self.context.can_sync(node);
         let (relay, _) =
-            (0..).zip(&self.all).find(|(node, site)| site.forwards_changes() && is_broken(*node))?;
+            (0..).zip(&self.all).find(|(node, site)| site.forwards_changes() && has_failed(*node))?;
         let replicas =
             self.running().filter(|(_, site)| site.channels.sources().any(|source| source == relay));
         let wait = Reason::degrading(Text::new("why-multi-leader-relay")).by(replicas.map(|(node, _)| node));
@@ -117,8 +117,9 @@ impl<'a> Sites<'a, '_> {
     fn lost_log(&self) -> Option<Reason> {
         self.running().find_map(|(source, site)| {
             let length = site.state.log.len() as u64;
-            let positions =
-                self.running().filter_map(|(node, it)| Some((node, *it.state.places.get(&source)?)));
+            let positions = self
+                .running()
+                .filter_map(|(node, it)| Some((node, *it.state.source_positions.get(&source)?)));
             let (replica, position) = positions.max_by_key(|(_, position)| *position)?;
             let wait =
                 Reason::degrading(Text::new("why-multi-leader-lost-log")).by([replica]).awaiting([source]);

@@ -51,9 +51,9 @@ pub enum Timer {
     /// Reconnect to this source.
     Connect(u32),
     /// Check whether this source has timed out.
-    Listen(u32),
+    SourceTimeout(u32),
     /// Send a heartbeat to this replica, if this connection is still current.
-    Beat(u32, u64),
+    Heartbeat(u32, u64),
 }
 
 /// An action that waits until all earlier writes are durable.
@@ -87,6 +87,7 @@ pub struct Site {
     /// The in-memory copy of the durable state.
     pub state: SiteState,
     disk: Durable<AfterSync, Write>,
+    /// The length of the log that is on disk. Only that part is sent to replicas.
     pub(super) durable_end: u64,
     pub(super) channels: Channels,
     /// The number of local writes that lost to a write that had not seen them.
@@ -94,7 +95,7 @@ pub struct Site {
     /// The number of versions overwritten by a causally older one.
     pub undone: u64,
     /// The number of changes applied a second time.
-    pub twice: u64,
+    pub duplicates_applied: u64,
     /// The number of merges that removed a version which the incoming change had not seen.
     pub(super) lossy_merges: u64,
     /// The loser and the winner of the latest conflict that dropped a write.
@@ -115,7 +116,7 @@ impl Site {
             channels,
             dropped: 0,
             undone: 0,
-            twice: 0,
+            duplicates_applied: 0,
             lossy_merges: 0,
             last_conflict: DisplayOnly::default(),
             acknowledgments: DisplayOnly(Acknowledgments { client_timeout, ..Acknowledgments::default() }),
@@ -143,7 +144,10 @@ impl Site {
 
     /// Counts the stored versions that merging `write` must keep, because it has not seen them.
     fn unseen_versions(&self, write: &Write) -> Option<usize> {
-        let change = write.change.filter(|_| write.rule == Conflicts::Merge && !write.own)?;
+        if write.rule != Conflicts::Merge || write.is_local {
+            return None;
+        }
+        let change = write.change?;
         let versions = self.state.items.get(&change.key)?;
         Some(versions.iter().filter(|version| **version != change && !change.covers(version)).count())
     }
@@ -151,9 +155,13 @@ impl Site {
     fn store(&mut self, write: Write, ctx: &mut Ctx<'_, Self>) {
         let unseen_before = self.unseen_versions(&write);
         let effect = self.state.apply_write(&write);
-        self.lossy_merges += u64::from(self.unseen_versions(&write) < unseen_before);
+        if self.unseen_versions(&write) < unseen_before {
+            self.lossy_merges += 1;
+        }
         self.disk.write(write, ctx);
-        self.undone += u64::from(effect.undone);
+        if effect.undone {
+            self.undone += 1;
+        }
         let Some(change) = write.change else { return };
         let winner_site = self.state.visible_version(change.key).map_or(change.site, |winner| winner.site);
         if let Some(lost) = effect.dropped {
@@ -189,10 +197,13 @@ impl Site {
 
     fn accept_write(&mut self, request: &Request, ctx: &mut Ctx<'_, Self>) {
         let (op, site) = (request.operation, self.me.0);
-        let number = self.state.known[site as usize] + 1;
+        let number = self.state.applied_up_to[site as usize] + 1;
         let (mut version_vector, mut depth) = ([0; MAX_SITES], 0);
         for version in self.state.items.get(&op.key).into_iter().flatten() {
-            version_vector.iter_mut().zip(version.seen).for_each(|(mine, theirs)| *mine = theirs.max(*mine));
+            version_vector
+                .iter_mut()
+                .zip(version.version_vector)
+                .for_each(|(mine, theirs)| *mine = theirs.max(*mine));
             depth = version.depth.max(depth);
         }
         version_vector[site as usize] = number;
@@ -203,12 +214,12 @@ impl Site {
             client,
             key: op.key,
             value: op.value,
-            seen: version_vector,
+            version_vector,
             depth: depth + 1,
             time,
         };
         let (rule, broken) = (self.config.conflicts, self.config.broken);
-        let write = Write { change: Some(change), own: true, logged: true, from: None, rule, broken };
+        let write = Write { change: Some(change), is_local: true, logged: true, from: None, rule, broken };
         self.store(write, ctx);
         self.acknowledgments.0.pending.insert(number, false);
         self.after_sync(AfterSync::Acknowledge(number, ctx.elapsed()), ctx);
@@ -238,7 +249,7 @@ impl Site {
 
     /// Applies the changes that follow position `after` in a source's log.
     fn apply_changes(&mut self, from: NodeId, after: u64, changes: &[Change], ctx: &mut Ctx<'_, Self>) {
-        let position = self.state.places.get(&from.0).copied().unwrap_or(0);
+        let position = self.state.source_positions.get(&from.0).copied().unwrap_or(0);
         if !self.channels.record_contact(from, after <= position, ctx.elapsed()) {
             return self.connect(from.0, ctx);
         }
@@ -246,13 +257,15 @@ impl Site {
             for (change, change_position) in
                 changes.iter().zip(after + 1..).filter(|(_, change_position)| *change_position > position)
             {
-                let is_duplicate =
-                    change.site == self.me.0 || change.number <= self.state.known[change.site as usize];
+                let is_duplicate = change.site == self.me.0
+                    || change.number <= self.state.applied_up_to[change.site as usize];
                 let applies = !is_duplicate || self.config.broken == PlantedBug::Loop;
-                self.twice += u64::from(is_duplicate && applies);
+                if is_duplicate && applies {
+                    self.duplicates_applied += 1;
+                }
                 let write = Write {
                     change: applies.then_some(*change),
-                    own: false,
+                    is_local: false,
                     logged: self.forwards_changes(),
                     from: Some((from.0, change_position)),
                     rule: self.config.conflicts,
@@ -300,7 +313,7 @@ impl Node for Site {
         let sources: Vec<u32> = self.channels.sources().collect();
         for site in sources {
             self.connect(site, ctx);
-            ctx.set_timer(self.config.silence, Timer::Listen(site));
+            ctx.set_timer(self.config.silence, Timer::SourceTimeout(site));
         }
     }
 
@@ -333,8 +346,8 @@ impl Node for Site {
         self.disk.retry(ctx);
         match timer {
             Timer::Connect(site) => self.retry_connect(site, ctx),
-            Timer::Listen(site) => self.check_source_timeout(site, ctx),
-            Timer::Beat(to, number) => self.send_heartbeat(to, number, ctx),
+            Timer::SourceTimeout(site) => self.check_source_timeout(site, ctx),
+            Timer::Heartbeat(to, number) => self.send_heartbeat(to, number, ctx),
         }
     }
 
@@ -364,7 +377,7 @@ impl Node for Site {
         let versions = self.state.items.values().flatten();
         let fields =
             versions.flat_map(|version| [version.key, version.value, version.time, u64::from(version.site)]);
-        let digest = Digest::new().all(fields).all(self.state.known.map(u64::from));
+        let digest = Digest::new().all(fields).all(self.state.applied_up_to.map(u64::from));
         digest
             .add(self.state.log.len() as u64)
             .add(self.durable_end)

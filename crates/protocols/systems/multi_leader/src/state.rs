@@ -24,7 +24,7 @@ pub struct Change {
     /// Its new value.
     pub value: u64,
     /// The key's version vector, including this write.
-    pub seen: [u32; MAX_SITES],
+    pub version_vector: [u32; MAX_SITES],
     /// The length of the version's history, including this write.
     pub depth: u32,
     /// The timestamp from the accepting site's clock.
@@ -34,7 +34,7 @@ pub struct Change {
 impl Change {
     /// Whether this change is `other` or causally follows it.
     pub fn covers(&self, other: &Self) -> bool {
-        self.seen[other.site as usize] >= other.number
+        self.version_vector[other.site as usize] >= other.number
     }
 }
 
@@ -44,7 +44,7 @@ pub struct Write {
     /// The change to apply, or `None` if it is skipped.
     pub change: Option<Change>,
     /// Whether it is a local client's write, which replaces all stored versions.
-    pub own: bool,
+    pub is_local: bool,
     /// Whether to append the change to this site's log.
     pub logged: bool,
     /// The source and log position that it came from.
@@ -74,9 +74,9 @@ pub struct SiteState {
     /// The replication log.
     pub log: Chunked<Change>,
     /// The highest sequence number applied from each site.
-    pub known: [u32; MAX_SITES],
+    pub applied_up_to: [u32; MAX_SITES],
     /// The position reached in each source's log.
-    pub places: Map<u32, u64>,
+    pub source_positions: Map<u32, u64>,
 }
 
 impl SiteState {
@@ -88,10 +88,10 @@ impl SiteState {
     /// Applies a write and resolves any conflict.
     pub fn apply_write(&mut self, write: &Write) -> Effect {
         if let Some((site, position)) = write.from {
-            self.places.insert(site, position);
+            self.source_positions.insert(site, position);
         }
         let Some(change) = write.change else { return Effect::default() };
-        let highest_applied = &mut self.known[change.site as usize];
+        let highest_applied = &mut self.applied_up_to[change.site as usize];
         *highest_applied = (*highest_applied).max(change.number);
         if write.logged {
             self.log.push(change);
@@ -100,7 +100,7 @@ impl SiteState {
         if versions.contains(&change) {
             return Effect::default();
         }
-        if write.own || versions.is_empty() || write.broken == PlantedBug::LastArrival {
+        if write.is_local || versions.is_empty() || write.broken == PlantedBug::LastArrival {
             let undone = versions.iter().any(|other| other.covers(&change));
             *versions = vec![change];
             return Effect { undone, ..Effect::default() };

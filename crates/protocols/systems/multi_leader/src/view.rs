@@ -49,7 +49,7 @@ pub(super) fn site_view(site_node: &Site, status: &NodeStatus, detail: Detail) -
         view.items.push(Item::Fact("ml-dropped", site_node.dropped.to_string()));
     }
     if detail == Detail::Full {
-        let position = |site: u32| site_node.state.places.get(&site).copied().unwrap_or(0);
+        let position = |site: u32| site_node.state.source_positions.get(&site).copied().unwrap_or(0);
         let rows = site_node.channels.sources().map(|site| (site, position(site).to_string(), 0));
         view.items.push(Item::Matrix("ml-links", rows.collect()));
         let describe = |version: &Change| {

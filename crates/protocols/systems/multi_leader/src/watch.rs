@@ -25,13 +25,14 @@ impl<N: AsServer<Site>> watch::Watch<N> for Watch {
         let counts = [
             (site.acknowledgments.0.dropped, "no_write_dropped", "breach-no-write-dropped"),
             (site.undone, "replaced_stays_away", "breach-replaced-stays-away"),
-            (site.twice, "taken_once", "breach-taken-once"),
+            (site.duplicates_applied, "taken_once", "breach-taken-once"),
             (site.lossy_merges, "no_write_dropped", "breach-lossy-merge"),
         ];
         for ((count, invariant, text_id), last) in
             counts.into_iter().zip(&mut self.last_counts[node_id.index()])
         {
-            if count > std::mem::replace(last, count) {
+            let previous = std::mem::replace(last, count);
+            if count > previous {
                 let text = Text::new(text_id).with("node", node_id);
                 self.unreported.insert(0, Violation::new(invariant, &[node_id.index()], text));
             }

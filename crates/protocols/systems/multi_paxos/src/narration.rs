@@ -25,7 +25,9 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     let servers = context.servers::<Server>();
     let log = Log::new(context, servers.iter().map(|(node, server)| (*node, &server.core)));
     reasons.extend(log.waits(ELECTION_TIMEOUT));
-    if let Some(leader) = log.leader().filter(|_| log.quorum().can_commit()) {
+    if let Some(leader) = log.leader()
+        && log.quorum().can_commit()
+    {
         reasons.extend(unreachable_leader(context, leader));
         reasons.extend(log.quorum().slow_voters(context, leader));
     }

@@ -57,6 +57,7 @@ pub(crate) fn build(servers: &[(usize, &Server)], context: &SceneContext<'_>) ->
     scene
 }
 
+/// Returns a ballot's round, which is the part above the node's 8 bits.
 fn hue(ballot: u64) -> u32 {
     (ballot >> 8) as u32
 }
@@ -66,7 +67,7 @@ fn owner(ballot: u64) -> u32 {
     (ballot & 0xff) as u32
 }
 
-fn last_slot(replica: &Replica) -> u64 {
+pub(crate) fn last_slot(replica: &Replica) -> u64 {
     replica.accepted.keys().last().copied().unwrap_or(0).max(replica.decided())
 }
 

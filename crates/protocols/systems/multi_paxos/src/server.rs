@@ -183,9 +183,7 @@ impl Overview for Server {
         if live.len() * 2 <= servers.len() {
             return StoredData::default();
         }
-        let last_slot =
-            |replica: &&Replica| replica.accepted.keys().last().copied().unwrap_or(0).max(replica.decided());
-        let slots = 1..=live.iter().map(last_slot).max().unwrap_or(0);
+        let slots = 1..=live.iter().copied().map(crate::scene::last_slot).max().unwrap_or(0);
         let value = |slot: u64| {
             let accepted = live.iter().filter_map(|replica| slot_value(replica, slot));
             accepted.max_by_key(|(ballot, _)| *ballot).map(|(_, value)| value)

@@ -45,7 +45,7 @@ fn about_backoff(reason: Reason) -> Reason {
 fn duel(context: &NarrationContext<'_>, servers: &[(u32, &Server)]) -> Option<Reason> {
     let decree = servers.iter().map(|(_, server)| server.next_decree()).max()?;
     let duelists = servers.iter().filter(|(node, server)| {
-        let is_outbid = server.refusals >= DUEL_BALLOTS && !server.has_timed_out.0;
+        let is_outbid = server.failed_ballots >= DUEL_BALLOTS && !server.has_timed_out.0;
         let is_proposing =
             context.is_running(*node) && !server.queue.is_empty() && server.next_decree() == decree;
         is_outbid && is_proposing && server.config.backoff != Backoff::Random

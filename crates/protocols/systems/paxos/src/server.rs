@@ -28,7 +28,7 @@ const BACKOFF: Purpose = Purpose::named("paxos.backoff");
 
 /// The backoff or proposal timer. The number identifies the attempt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Again(u64);
+pub struct AttemptTimer(u64);
 
 /// An attempt to have a command decided.
 #[derive(Clone, Copy, Debug)]
@@ -37,7 +37,7 @@ pub(super) struct Attempt {
     pub ballot: Ballot,
     /// Its own command, or the value that it had to adopt.
     pub value: Value,
-    /// The ballot of the value that it adopted.
+    /// The ballot of the value that it adopted, or 0 if it has adopted none.
     pub adopted: Ballot,
     pub is_phase_two: bool,
     /// A bit mask of the acceptors that have responded in this phase.
@@ -67,12 +67,12 @@ pub struct Server {
     pub(super) attempt: Option<Attempt>,
     attempts: u64,
     /// The number of its failed ballots since it last learned a decision.
-    pub(super) refusals: u32,
+    pub(super) failed_ballots: u32,
     highest_rejecting_ballot: Ballot,
     /// Pending client requests, each with its deadline (ns of elapsed time).
     pub(super) queue: VecDeque<(Nanos, Request)>,
     /// The latest client request, recorded for the invariant checks.
-    pub asked: Option<(NodeId, Operation)>,
+    pub latest_request: Option<(NodeId, Operation)>,
     timer: Option<TimerId>,
     /// The last timer, as `(elapsed time when it was set, delay)`.
     pub(super) timer_span: DisplayOnly<(Nanos, Nanos)>,
@@ -100,10 +100,10 @@ impl Server {
             store: Store::default(),
             attempt: None,
             attempts: 0,
-            refusals: 0,
+            failed_ballots: 0,
             highest_rejecting_ballot: 0,
             queue: VecDeque::new(),
-            asked: None,
+            latest_request: None,
             timer: None,
             timer_span: DisplayOnly::default(),
             has_timed_out: DisplayOnly(false),
@@ -131,7 +131,7 @@ impl Server {
             ctx.cancel(timer);
         }
         self.timer_span.0 = (ctx.elapsed(), delay);
-        self.timer = Some(ctx.set_timer(delay, Again(self.attempts)));
+        self.timer = Some(ctx.set_timer(delay, AttemptTimer(self.attempts)));
     }
 
     /// Sends a message once all earlier writes are durable. A message to itself is handled directly.
@@ -204,13 +204,13 @@ impl Server {
         self.attempts += 1;
         let pause = match self.config.backoff {
             Backoff::Random => {
-                let max = self.config.pause.saturating_mul(1 << self.refusals.min(6));
+                let max = self.config.pause.saturating_mul(1 << self.failed_ballots.min(6));
                 Distribution::Uniform { min: 0, max }.sample(ctx.draw(BACKOFF, self.attempts))
             }
             Backoff::Fixed => self.config.pause,
             Backoff::Nothing => 0,
         };
-        self.refusals += 1;
+        self.failed_ballots += 1;
         if pause == 0 { self.propose(ctx) } else { self.restart_timer(pause, ctx) }
     }
 
@@ -254,7 +254,9 @@ impl Server {
         let (Decree::Prepare(decree, ballot) | Decree::Accept(decree, ballot, _)) = message else { return };
         let index = decree as usize - 1;
         let mut decided = self.decided.slice(index, index + CATCH_UP_BATCH);
-        decided.extend(self.decided_after_gap.get(&decree).filter(|_| decided.is_empty()));
+        if decided.is_empty() {
+            decided.extend(self.decided_after_gap.get(&decree));
+        }
         if !decided.is_empty() {
             return ctx.send(from, Envelope::Server(Decree::Decided(decree, decided.into())));
         }
@@ -288,7 +290,7 @@ impl Server {
             self.answered.remove(&decree);
             self.voted.remove(&decree);
             self.decided.push(value);
-            (self.highest_rejecting_ballot, self.refusals) = (0, 0);
+            (self.highest_rejecting_ballot, self.failed_ballots) = (0, 0);
             self.has_timed_out.0 = false;
             if self.config.broken != PlantedBug::AcceptorForgets {
                 self.durable.write(Write::Decided(value), ctx);
@@ -304,11 +306,10 @@ impl Server {
                 }
             }
         }
-        if self.attempt.is_none_or(|attempt| attempt.decree < self.next_decree()) {
+        if self.attempt.is_some_and(|attempt| attempt.decree < self.next_decree()) {
             // That decree is decided, whichever proposer won, so move on to the next.
-            if self.attempt.take().is_some() {
-                self.propose(ctx);
-            }
+            self.attempt = None;
+            self.propose(ctx);
         }
     }
 
@@ -352,7 +353,7 @@ impl Server {
 
 impl Node for Server {
     type Message = Envelope<Decree>;
-    type Timer = Again;
+    type Timer = AttemptTimer;
     type Disk = Disk;
     type Watch = super::watch::Watch;
 
@@ -378,7 +379,7 @@ impl Node for Server {
         self.durable.retry(ctx);
         match message {
             Envelope::Client(ClientMessage::Request(request)) => {
-                self.asked = Some((request.client, request.operation));
+                self.latest_request = Some((request.client, request.operation));
                 let timeout = if request.patience == 0 { Nanos::MAX } else { request.patience };
                 self.queue.push_back((ctx.elapsed().saturating_add(timeout), request));
                 if self.attempt.is_none() && self.timer.is_none() {
@@ -391,7 +392,7 @@ impl Node for Server {
         self.stop_if_idle(ctx);
     }
 
-    fn timer(&mut self, timer: Again, ctx: &mut Ctx<'_, Self>) {
+    fn timer(&mut self, timer: AttemptTimer, ctx: &mut Ctx<'_, Self>) {
         self.durable.retry(ctx);
         self.timer = None;
         if timer.0 == self.attempts {

@@ -64,7 +64,9 @@ pub(super) fn cluster(servers: &[(usize, &Server)], up: &[bool]) -> ClusterView 
         decided = decided.max(server.decided.len());
         preempted += server.preempted;
         round = server.open.values().map(|acceptor| acceptor.promised >> 8).max().unwrap_or(0).max(round);
-        if let Some(attempt) = server.attempt.filter(|_| up[*index]) {
+        if up[*index]
+            && let Some(attempt) = server.attempt
+        {
             let label = localized(
                 "phrase-node-decree-round",
                 &[

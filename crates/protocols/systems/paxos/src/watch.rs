@@ -46,11 +46,11 @@ impl Watch {
         let answered = &mut self.servers[node_id.index()].answered;
         answered.retain(|decree, _| *decree >= server.next_decree());
         let promised = |decree: &u64| server.open.get(decree).map_or(0, |acceptor| acceptor.promised);
-        let is_broken = |decree: &u64, ballot: Ballot| {
+        let is_forgotten = |decree: &u64, ballot: Ballot| {
             promised(decree) < ballot && !server.decided_after_gap.contains_key(decree)
         };
-        let broken = answered.iter().find(|(decree, ballot)| is_broken(decree, **ballot));
-        let violation = broken.map(|(decree, ballot)| {
+        let forgotten = answered.iter().find(|(decree, ballot)| is_forgotten(decree, **ballot));
+        let violation = forgotten.map(|(decree, ballot)| {
             let text = Text::new("breach-paxos-promise").with("node", node_id);
             let text = text.with("ballot", ballot_name(*ballot)).with("now", ballot_name(promised(decree)));
             Violation::new("paxos_promise", &[node_id.index()], text)
@@ -105,22 +105,24 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
     fn after(&mut self, nodes: &[N], node_id: NodeId, up: &[bool]) -> Option<Violation> {
         self.servers.resize(nodes.len(), ServerState::default());
         let server = nodes.get(node_id.index()).filter(|_| up[node_id.index()]).and_then(AsServer::server)?;
-        if let Some((client, operation)) = server.asked {
+        if let Some((client, operation)) = server.latest_request {
             self.requested.get_or_insert_with(client.0, Map::new).insert(operation.number, operation);
         }
         let votes = server.open.iter().filter_map(|(decree, acceptor)| {
             let (ballot, value) = acceptor.accepted?;
             Some((*decree, ballot, value, server.voted.get(decree) == Some(&ballot)))
         });
-        let unreported = [
+        let violations = [
             self.check_promises(node_id, server),
             self.chosen.observe(server.peers.len() + 1, node_id, votes),
             self.check_decisions(node_id, server),
-        ]
-        .into_iter()
-        .flatten()
-        .filter(|violation| self.reported.add((node_id.0, violation.invariant)));
-        self.pending.extend(unreported);
+        ];
+        for violation in violations.into_iter().flatten() {
+            let is_new = self.reported.add((node_id.0, violation.invariant));
+            if is_new {
+                self.pending.push_back(violation);
+            }
+        }
         self.pending.pop_front()
     }
 

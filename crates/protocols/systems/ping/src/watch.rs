@@ -27,10 +27,16 @@ fn true_offset(machine: &Machine, other: &Machine) -> Option<(i64, Nanos)> {
 impl watch::Watch<Machine> for Watch {
     /// `ping_bound`: when an answer arrives, the true offset is within the bound of NTP's estimate.
     fn after(&mut self, nodes: &[Machine], node_id: NodeId, _: &[bool]) -> Option<Violation> {
-        let machine = nodes.get(node_id.index()).filter(|_| !self.reported)?;
+        if self.reported {
+            return None;
+        }
+        let machine = nodes.get(node_id.index())?;
         let excess_error = |peer: &u32| {
             let is_new = machine.peer(NodeId(*peer))?.exchanges.last()?.t4 == machine.now.clock;
-            let (offset, drift_error) = true_offset(machine, nodes.get(*peer as usize).filter(|_| is_new)?)?;
+            if !is_new {
+                return None;
+            }
+            let (offset, drift_error) = true_offset(machine, nodes.get(*peer as usize)?)?;
             let estimate = machine.ntp(NodeId(*peer))?;
             let excess =
                 offset.abs_diff(estimate.offset).checked_sub(estimate.error.saturating_add(drift_error))?;

@@ -39,11 +39,11 @@ pub struct PendingOperation {
     /// The operation's id, which is the id of its first step.
     operation: u64,
     /// The version being written, or `None` during the query step.
-    pub tells: Option<TaggedValue>,
+    pub writing: Option<TaggedValue>,
     /// The servers contacted in this step.
     contacted: Vec<NodeId>,
     /// The servers that have responded in this step.
-    pub heard: Vec<NodeId>,
+    pub responders: Vec<NodeId>,
     /// The newest version among the responses.
     newest: Option<TaggedValue>,
     /// The client's deadline (ns of elapsed time).
@@ -53,17 +53,17 @@ pub struct PendingOperation {
 
 impl PendingOperation {
     pub(super) fn digest(&self) -> u64 {
-        let nodes = self.contacted.iter().chain(&self.heard).map(|node| u64::from(node.0));
-        let versions = digest::hashed(&(self.tells, self.newest));
+        let nodes = self.contacted.iter().chain(&self.responders).map(|node| u64::from(node.0));
+        let versions = digest::hashed(&(self.writing, self.newest));
         Digest::new().add(digest::hashed(&self.request)).add(versions).add(self.deadline).all(nodes).end()
     }
 
     /// Describes the operation for the scene, given the coordinator's elapsed time.
     pub(super) fn record(&self, elapsed: Nanos) -> Record {
         let operation = self.request.operation;
-        let responses = match self.tells {
+        let responses = match self.writing {
             _ if operation.function == Function::Read => self.progress.0.responses.clone(),
-            Some(tagged) => self.heard.iter().map(|node| (node.0, Some(tagged))).collect(),
+            Some(tagged) => self.responders.iter().map(|node| (node.0, Some(tagged))).collect(),
             None => Vec::new(),
         };
         Record {
@@ -72,14 +72,14 @@ impl PendingOperation {
             began: self.progress.0.began,
             ended: None,
             has_timed_out: elapsed >= self.deadline,
-            version: self.tells.or(self.newest),
+            version: self.writing.or(self.newest),
             responses,
             contacted: self.contacted.iter().map(|node| node.0).collect(),
         }
     }
 
     pub(super) fn heap(&self) -> usize {
-        size_of::<(u64, Self)>() + (self.contacted.len() + self.heard.len()) * size_of::<NodeId>()
+        size_of::<(u64, Self)>() + (self.contacted.len() + self.responders.len()) * size_of::<NodeId>()
     }
 }
 
@@ -126,9 +126,9 @@ impl Server {
         let open = PendingOperation {
             request,
             operation: step,
-            tells: None,
+            writing: None,
             contacted: Vec::new(),
-            heard: Vec::new(),
+            responders: Vec::new(),
             newest: None,
             deadline,
             progress: DisplayOnly(Progress { began: now, responses: Vec::new() }),
@@ -138,9 +138,11 @@ impl Server {
             (Tags::Query, PlantedBug::NoQuery) => Some(self.highest_tag + 1),
             (Tags::Query, PlantedBug::Nothing) => None,
         };
-        match time.filter(|_| operation.function == Function::Write) {
-            Some(time) => self.start_write(step, open, Self::version(&request, time), ctx),
-            None => self.start_query(step, open, ctx),
+        match time {
+            Some(time) if operation.function == Function::Write => {
+                self.start_write(step, open, Self::version(&request, time), ctx)
+            }
+            _ => self.start_query(step, open, ctx),
         }
     }
 
@@ -151,7 +153,7 @@ impl Server {
 
     /// Picks the servers to contact in a step that needs `needed` responses.
     fn pick_servers(&self, step: u64, needed: u32, ctx: &Ctx<'_, Self>) -> Vec<NodeId> {
-        let mut servers = self.homes().to_vec();
+        let mut servers = self.replicas().to_vec();
         if self.config.ask == ContactPolicy::Quorum {
             for index in 0..needed as usize {
                 let random = ctx.draw(QUORUM_CHOICE, step << 4 | index as u64);
@@ -165,7 +167,7 @@ impl Server {
 
     /// Starts the query step.
     fn start_query(&mut self, step: u64, mut open: PendingOperation, ctx: &mut Ctx<'_, Self>) {
-        open.contacted = self.pick_servers(step, self.quorums.0, ctx);
+        open.contacted = self.pick_servers(step, self.read_quorum, ctx);
         let message = Envelope::Server(Quorum::Read(step, open.request.operation.key));
         ctx.send_all(open.contacted.iter().copied(), &message);
         self.await_quorum(step, open, ctx);
@@ -180,9 +182,9 @@ impl Server {
         ctx: &mut Ctx<'_, Self>,
     ) {
         self.highest_tag = self.highest_tag.max(tagged.tag.time);
-        open.contacted = self.pick_servers(step, self.quorums.1, ctx);
-        (open.tells, open.heard) = (Some(tagged), Vec::new());
-        let update = Update { key: open.request.operation.key, held: tagged, home: None };
+        open.contacted = self.pick_servers(step, self.write_quorum, ctx);
+        (open.writing, open.responders) = (Some(tagged), Vec::new());
+        let update = Update { key: open.request.operation.key, tagged, home: None };
         ctx.send_all(open.contacted.iter().copied(), &Envelope::Server(Quorum::Write(step, update)));
         self.await_quorum(step, open, ctx);
     }
@@ -190,15 +192,15 @@ impl Server {
     fn await_quorum(&mut self, step: u64, open: PendingOperation, ctx: &mut Ctx<'_, Self>) {
         self.open.insert(step, open);
         if self.config.sloppy {
-            ctx.set_timer(self.config.patience, Timer::Silent(step));
+            ctx.set_timer(self.config.patience, Timer::StepTimeout(step));
         }
     }
 
     /// Counts a response, once per server. Returns the operation if this completes the step's quorum.
     fn count_response(&mut self, from: NodeId, step: u64, needed: u32) -> Option<PendingOperation> {
-        let open = self.open.get_mut(&step).filter(|open| !open.heard.contains(&from))?;
-        open.heard.push(from);
-        if open.heard.len() < needed as usize { None } else { self.open.remove(&step) }
+        let open = self.open.get_mut(&step).filter(|open| !open.responders.contains(&from))?;
+        open.responders.push(from);
+        if open.responders.len() < needed as usize { None } else { self.open.remove(&step) }
     }
 
     /// Handles a server's response to a query.
@@ -209,37 +211,42 @@ impl Server {
         tagged: Option<TaggedValue>,
         ctx: &mut Ctx<'_, Self>,
     ) {
-        let Some(open) = self.open.get_mut(&step).filter(|open| !open.heard.contains(&from)) else { return };
-        let (is_first, previous_newest) = (open.heard.is_empty(), open.newest);
+        let Some(open) = self.open.get_mut(&step).filter(|open| !open.responders.contains(&from)) else {
+            return;
+        };
+        let (is_first, previous_newest) = (open.responders.is_empty(), open.newest);
         open.newest = previous_newest.max(tagged);
         open.progress.0.responses.push((from.0, tagged));
         let (key, newest) = (open.request.operation.key, open.newest);
         self.highest_tag = self.highest_tag.max(newest.map_or(0, |newest| newest.tag.time));
-        if let Some(newest) = newest.filter(|_| !is_first && previous_newest != tagged) {
+        if !is_first
+            && previous_newest != tagged
+            && let Some(newest) = newest
+        {
             ctx.note(|| {
                 let text = Text::new("quorum-differs").with("key", names::format_key(key));
                 text.with("node", from).with("value", names::format_value(newest.value))
             });
         }
-        let Some(open) = self.count_response(from, step, self.quorums.0) else { return };
+        let Some(open) = self.count_response(from, step, self.read_quorum) else { return };
         if open.request.operation.function == Function::Write {
             let tagged = Self::version(&open.request, open.newest.map_or(0, |newest| newest.tag.time) + 1);
             let next = self.next_step_id(ctx);
             return self.start_write(next, open, tagged, ctx);
         }
-        match open.newest.filter(|_| self.config.write_back) {
-            Some(tagged) => {
+        match open.newest {
+            Some(tagged) if self.config.write_back => {
                 let next = self.next_step_id(ctx);
                 self.start_write(next, open, tagged, ctx);
             }
-            None => self.finish(&open, open.newest, ctx),
+            _ => self.finish(&open, open.newest, ctx),
         }
     }
 
     /// Handles a server's acknowledgment of a write.
     pub(super) fn handle_write_ack(&mut self, from: NodeId, step: u64, ctx: &mut Ctx<'_, Self>) {
-        if let Some(open) = self.count_response(from, step, self.quorums.1) {
-            self.finish(&open, open.tells, ctx);
+        if let Some(open) = self.count_response(from, step, self.write_quorum) {
+            self.finish(&open, open.writing, ctx);
         }
     }
 
@@ -254,10 +261,12 @@ impl Server {
         if is_write {
             return reply(&open.request, Answer::Ok(None), session(tag, operation.key), ctx);
         }
-        if old_session > 0 && old_session & KEY_MASK == operation.key % KEY_MASK {
+        let is_first_read_after_write = old_session > 0 && old_session & KEY_MASK == operation.key % KEY_MASK;
+        if is_first_read_after_write {
             let missed = tag.time < old_session >> 16;
-            self.checked = (self.checked.0 + 1, self.checked.1 + u64::from(missed));
+            self.checked_reads += 1;
             if missed {
+                self.missed_writes += 1;
                 ctx.note(|| {
                     Text::new("quorum-misses")
                         .with("key", names::format_key(operation.key))
@@ -270,18 +279,18 @@ impl Server {
 
     /// Contacts fallback servers in place of those that have not responded in this step (sloppy quorum).
     pub(super) fn contact_fallbacks(&mut self, step: u64, ctx: &mut Ctx<'_, Self>) {
-        let homes = self.homes().len();
+        let replicas = self.replicas().len();
         let (servers, timeout) = (std::sync::Arc::clone(&self.servers), self.config.patience);
         let Some(open) = self.open.get_mut(&step) else { return };
-        let is_silent = |node: &&NodeId| !open.heard.contains(node);
+        let is_silent = |node: &&NodeId| !open.responders.contains(node);
         let count = open.contacted.iter().filter(is_silent).count();
-        let silent_replicas: Vec<NodeId> = servers[..homes].iter().filter(is_silent).copied().collect();
+        let silent_replicas: Vec<NodeId> = servers[..replicas].iter().filter(is_silent).copied().collect();
         let fallbacks: Vec<NodeId> =
             servers.iter().filter(|node| !open.contacted.contains(node)).take(count).copied().collect();
         for (home, fallback) in silent_replicas.iter().cycle().zip(fallbacks) {
             let key = open.request.operation.key;
-            let message = match open.tells {
-                Some(tagged) => Quorum::Write(step, Update { key, held: tagged, home: Some(*home) }),
+            let message = match open.writing {
+                Some(tagged) => Quorum::Write(step, Update { key, tagged, home: Some(*home) }),
                 None => Quorum::Read(step, key),
             };
             ctx.note(|| Text::new("quorum-stands-in").with("home", *home).with("other", fallback));
@@ -289,7 +298,7 @@ impl Server {
             open.contacted.push(fallback);
         }
         if open.contacted.len() < servers.len() {
-            ctx.set_timer(timeout, Timer::Silent(step));
+            ctx.set_timer(timeout, Timer::StepTimeout(step));
         }
     }
 }

@@ -11,20 +11,20 @@ use netsplit_parts::chunked::Chunked;
 #[derive(Clone, Copy, Debug)]
 pub enum Change {
     /// Stores a version, unless the key has a newer one.
-    Kept(Update),
+    Store(Update),
     /// Deletes the hint for this key and server after a handoff.
-    Returned(u64, NodeId),
+    HandedOff(u64, NodeId),
 }
 
 /// A server's versions and hints.
 #[derive(Clone, Debug, Default)]
 pub struct Copies {
     /// The newest version of each key.
-    pub held: Map<u64, TaggedValue>,
+    pub versions: Map<u64, TaggedValue>,
     /// The keys that await handoff, with their intended servers.
     pub hints: Set<(u64, NodeId)>,
     /// Every version ever stored, for the checkers.
-    pub told: Chunked<(u64, TaggedValue)>,
+    pub history: Chunked<(u64, TaggedValue)>,
 }
 
 impl Storage for Copies {
@@ -33,18 +33,18 @@ impl Storage for Copies {
 
     fn apply(&mut self, write: Change) {
         match write {
-            Change::Kept(Update { key, held: tagged, home }) => {
-                let newest = self.held.get_or_insert_with(key, || tagged);
+            Change::Store(Update { key, tagged, home }) => {
+                let newest = self.versions.get_or_insert_with(key, || tagged);
                 *newest = tagged.max(*newest);
-                self.told.push((key, tagged));
+                self.history.push((key, tagged));
                 if let Some(home) = home {
                     self.hints.add((key, home));
                 }
             }
-            Change::Returned(key, home) => {
+            Change::HandedOff(key, home) => {
                 self.hints.remove(&(key, home));
                 if !self.hints.keys().any(|(other, _)| *other == key) {
-                    self.held.remove(&key);
+                    self.versions.remove(&key);
                 }
             }
         }
@@ -55,16 +55,16 @@ impl Copies {
     /// Digest of the whole state.
     pub fn digest(&self) -> u64 {
         let hints = self.hints.keys().flat_map(|(key, home)| [*key, u64::from(home.0)]);
-        let tagged = self.held.iter().flat_map(|(key, tagged)| {
+        let tagged = self.versions.iter().flat_map(|(key, tagged)| {
             [*key, tagged.tag.time, u64::from(tagged.tag.writer), tagged.tag.operation, tagged.value]
         });
-        Digest::new().all(tagged).all(hints).add(self.told.len() as u64).end()
+        Digest::new().all(tagged).all(hints).add(self.history.len() as u64).end()
     }
 
     /// The approximate size of a clone, in bytes.
     pub fn heap(&self) -> usize {
-        self.held.len() * size_of::<(u64, TaggedValue)>()
+        self.versions.len() * size_of::<(u64, TaggedValue)>()
             + self.hints.len() * size_of::<(u64, NodeId)>()
-            + self.told.heap()
+            + self.history.heap()
     }
 }

@@ -204,7 +204,7 @@ fn warnings(setup: &Setup) -> Vec<Text> {
         _ => workload.timeout > 0 && work * f64::from(workload.clients) >= workload.timeout as f64,
     };
     let warning = || Text::new("quorum-overloaded").with("time", Arg::Time(config.service));
-    overloaded.then(warning).into_iter().collect()
+    if overloaded { vec![warning()] } else { Vec::new() }
 }
 
 /// Builds the cluster with its concrete type, so that tests can inspect servers.

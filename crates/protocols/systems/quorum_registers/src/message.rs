@@ -30,7 +30,7 @@ pub struct Update {
     /// The key.
     pub key: u64,
     /// The version.
-    pub held: TaggedValue,
+    pub tagged: TaggedValue,
     /// The silent server for which the receiver stands in.
     pub home: Option<NodeId>,
 }

@@ -97,8 +97,8 @@ impl<'a, 'b> Snapshot<'a, 'b> {
     fn responses(&self, coordinator: u32) -> (u32, u32) {
         let eligible = if self.config.sloppy { self.servers } else { self.n };
         let answering = (0..eligible).filter(|server| self.context.are_connected(coordinator, *server));
-        answering
-            .fold((0, 0), |(reads, writes), it| (reads + 1, writes + u32::from(self.context.can_sync(it))))
+        let storing = answering.clone().filter(|server| self.context.can_sync(*server));
+        (answering.count() as u32, storing.count() as u32)
     }
 
     fn stores_for(&self, coordinator: u32, server: u32) -> bool {

@@ -25,9 +25,9 @@ use netsplit_parts::names;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
     /// This step has timed out, so fallback servers replace the silent ones.
-    Silent(u64),
+    StepTimeout(u64),
     /// The next attempt at hinted handoff.
-    Return,
+    Handoff,
 }
 
 /// A replica, a fallback server, or a client's embedded coordinator.
@@ -37,9 +37,11 @@ pub struct Server {
     /// All servers. The first N are the replicas.
     pub(super) servers: Arc<[NodeId]>,
     /// Whether this server is one of the replicas.
-    pub keeps: bool,
-    /// The read and write quorums, R and W.
-    pub(super) quorums: (u32, u32),
+    pub is_replica: bool,
+    /// The number of responses that a query needs (R).
+    pub(super) read_quorum: u32,
+    /// The number of acknowledgments that a write needs (W).
+    pub(super) write_quorum: u32,
     /// The in-memory state, including writes that have not reached the disk.
     pub copies: Copies,
     disk: Durable<(NodeId, u64), Change>,
@@ -60,17 +62,21 @@ pub struct Server {
     pub(super) just_begun: Option<(u64, u64)>,
     /// The operation that the latest event ended.
     pub(super) just_completed: Option<CompletedOperation>,
-    /// The number of first reads after a client's own write, and how many of them missed that write.
-    pub checked: (u64, u64),
+    /// The number of first reads after a client's own write.
+    pub checked_reads: u64,
+    /// The number of those reads that missed the write.
+    pub missed_writes: u64,
     pub(super) completed: DisplayOnly<RecordLog>,
 }
 
 impl Server {
     /// Creates a server, which is a replica if `is_replica` is set.
     pub(super) fn new(config: Arc<Config>, servers: Arc<[NodeId]>, is_replica: bool) -> Self {
+        let (read_quorum, write_quorum) = config.quorums(servers.len() as u32);
         Self {
-            keeps: is_replica,
-            quorums: config.quorums(servers.len() as u32),
+            is_replica,
+            read_quorum,
+            write_quorum,
             config,
             servers,
             copies: Copies::default(),
@@ -84,13 +90,14 @@ impl Server {
             recent_requests: VecDeque::new(),
             just_begun: None,
             just_completed: None,
-            checked: (0, 0),
+            checked_reads: 0,
+            missed_writes: 0,
             completed: DisplayOnly::default(),
         }
     }
 
     /// The servers that are replicas.
-    pub fn homes(&self) -> &[NodeId] {
+    pub fn replicas(&self) -> &[NodeId] {
         &self.servers[..self.servers.len().min(self.config.copies as usize)]
     }
 
@@ -106,17 +113,18 @@ impl Server {
     }
 
     fn handle_write(&mut self, from: NodeId, step: u64, update: Update, ctx: &mut Ctx<'_, Self>) {
-        let newest = self.copies.held.get(&update.key).copied();
-        if newest.is_some_and(|newest| newest.tag > update.held.tag) {
-            let newest = newest.unwrap_or_default();
+        let newest = self.copies.versions.get(&update.key).copied();
+        if let Some(newest) = newest
+            && newest.tag > update.tagged.tag
+        {
             ctx.note(|| {
                 let text = Text::new("quorum-older").with("key", names::format_key(update.key));
-                text.with("value", names::format_value(update.held.value))
+                text.with("value", names::format_value(update.tagged.value))
                     .with("kept", names::format_value(newest.value))
             });
         }
-        if newest != Some(update.held) || update.home.is_some() {
-            self.apply_change(Change::Kept(update), ctx);
+        if newest != Some(update.tagged) || update.home.is_some() {
+            self.apply_change(Change::Store(update), ctx);
         }
         if update.home.is_some() {
             self.schedule_handoff(ctx);
@@ -135,7 +143,7 @@ impl Server {
     fn schedule_handoff(&mut self, ctx: &mut Ctx<'_, Self>) {
         if !self.is_handoff_timer_set {
             self.is_handoff_timer_set = true;
-            ctx.set_timer(self.config.patience, Timer::Return);
+            ctx.set_timer(self.config.patience, Timer::Handoff);
         }
     }
 
@@ -144,8 +152,8 @@ impl Server {
         self.handoffs = Map::new();
         let hints: Vec<(u64, NodeId)> = self.copies.hints.keys().copied().collect();
         for (key, home) in hints {
-            let Some(tagged) = self.copies.held.get(&key).copied() else { continue };
-            let (step, update) = (self.next_step_id(ctx), Update { key, held: tagged, home: None });
+            let Some(tagged) = self.copies.versions.get(&key).copied() else { continue };
+            let (step, update) = (self.next_step_id(ctx), Update { key, tagged, home: None });
             self.handoffs.insert(step, (update, home));
             ctx.send(home, Envelope::Server(Quorum::Write(step, update)));
             self.schedule_handoff(ctx);
@@ -157,12 +165,12 @@ impl Server {
             return self.handle_write_ack(from, step, ctx);
         };
         // If a newer version has arrived since, keep the hint so that it is handed off next.
-        if self.copies.held.get(&update.key) == Some(&update.held) {
+        if self.copies.versions.get(&update.key) == Some(&update.tagged) {
             ctx.notable(|| {
                 let text = Text::new("quorum-returned").with("key", names::format_key(update.key));
                 text.with("home", home)
             });
-            self.apply_change(Change::Returned(update.key, home), ctx);
+            self.apply_change(Change::HandedOff(update.key, home), ctx);
         }
     }
 }
@@ -175,8 +183,8 @@ impl Node for Server {
 
     fn start(&mut self, disk: &Copies, ctx: &mut Ctx<'_, Self>) {
         self.recall(disk);
-        if self.keeps && ctx.incarnation() > 0 {
-            ctx.note(|| Text::new("quorum-restarts").with("count", self.copies.held.len() as u64));
+        if self.is_replica && ctx.incarnation() > 0 {
+            ctx.note(|| Text::new("quorum-restarts").with("count", self.copies.versions.len() as u64));
         }
         if !self.copies.hints.is_empty() {
             self.schedule_handoff(ctx);
@@ -195,7 +203,7 @@ impl Node for Server {
             Envelope::Client(ClientMessage::Request(request)) => self.begin(request, ctx),
             Envelope::Client(ClientMessage::Reply(_) | ClientMessage::Cancel(..)) => {}
             Envelope::Server(Quorum::Read(step, key)) => {
-                let tagged = self.copies.held.get(&key).copied();
+                let tagged = self.copies.versions.get(&key).copied();
                 self.respond(from, Quorum::Response(step, tagged), ctx);
             }
             Envelope::Server(Quorum::Response(step, tagged)) => self.handle_response(from, step, tagged, ctx),
@@ -208,8 +216,8 @@ impl Node for Server {
         (self.just_begun, self.just_completed) = (None, None);
         self.disk.retry(ctx);
         match timer {
-            Timer::Silent(step) => self.contact_fallbacks(step, ctx),
-            Timer::Return => self.hand_off_hints(ctx),
+            Timer::StepTimeout(step) => self.contact_fallbacks(step, ctx),
+            Timer::Handoff => self.hand_off_hints(ctx),
         }
     }
 
@@ -228,8 +236,8 @@ impl Node for Server {
         let counts = [
             self.step_count,
             self.highest_tag,
-            self.checked.0,
-            self.checked.1,
+            self.checked_reads,
+            self.missed_writes,
             self.handoffs.len() as u64,
             self.answers,
         ];

@@ -31,22 +31,25 @@ pub(crate) fn hue(tagged: &TaggedValue) -> u32 {
     (tagged.value % 89) as u32 + 1
 }
 
-fn operation_row(open: &PendingOperation, (r, w): (u32, u32)) -> (String, String, u32) {
+fn operation_row(open: &PendingOperation, server: &Server) -> (String, String, u32) {
+    let (r, w) = (server.read_quorum, server.write_quorum);
     let key = names::format_key(open.request.operation.key);
-    match open.tells {
+    match open.writing {
         Some(tagged) => (
             format!("{key} = {}", names::format_value(tagged.value)),
-            localized("phrase-write-acks", &[("received", &open.heard.len()), ("needed", &w)]),
+            localized("phrase-write-acks", &[("received", &open.responders.len()), ("needed", &w)]),
             hue(&tagged),
         ),
-        None => (key, localized("phrase-answers", &[("received", &open.heard.len()), ("needed", &r)]), 0),
+        None => {
+            (key, localized("phrase-answers", &[("received", &open.responders.len()), ("needed", &r)]), 0)
+        }
     }
 }
 
 /// Builds a server's view.
 pub(super) fn server(server: &Server, status: &NodeStatus, detail: Detail) -> NodeView {
-    let stored = &server.copies.held;
-    let mut view = NodeView::new(Body::Ring, if server.keeps { "role-copy" } else { "role-no-copy" });
+    let stored = &server.copies.versions;
+    let mut view = NodeView::new(Body::Ring, if server.is_replica { "role-copy" } else { "role-no-copy" });
     let newest = stored.values().max_by_key(|stored| stored.tag);
     view.hue = newest.map_or(0, hue);
     if detail == Detail::Dot {
@@ -69,10 +72,10 @@ pub(super) fn server(server: &Server, status: &NodeStatus, detail: Detail) -> No
         view.items.push(Item::Fact("quorum-hints", server.copies.hints.len().to_string()));
     }
     if status.up && !server.open.is_empty() {
-        let rows = server.open.values().take(8).map(|open| operation_row(open, server.quorums));
+        let rows = server.open.values().take(8).map(|open| operation_row(open, server));
         view.items.push(Item::Table("quorum-open", rows.collect()));
     }
-    if detail == Detail::Full && server.keeps && status.up {
+    if detail == Detail::Full && server.is_replica && status.up {
         view.items.push(Item::Fact("quorum-answers", server.answers.to_string()));
     }
     if detail == Detail::Full && !stored.is_empty() {
@@ -102,7 +105,7 @@ fn live_replicas<'a>(
     nodes: &'a [(usize, &'a Server)],
     up: &'a [bool],
 ) -> impl Iterator<Item = &'a (usize, &'a Server)> {
-    nodes.iter().filter(|(index, node)| up[*index] && node.keeps)
+    nodes.iter().filter(|(index, node)| up[*index] && node.is_replica)
 }
 
 impl Overview for Server {
@@ -114,9 +117,9 @@ impl Overview for Server {
         let (mut checked, mut missed, mut hints) = (0, 0, 0);
         let mut newest: Map<u64, Tag> = Map::new();
         for (_, node) in nodes {
-            (checked, missed) = (checked + node.checked.0, missed + node.checked.1);
+            (checked, missed) = (checked + node.checked_reads, missed + node.missed_writes);
             hints += node.copies.hints.len();
-            for (key, tagged) in node.copies.held.iter() {
+            for (key, tagged) in node.copies.versions.iter() {
                 let tag = newest.get_or_insert_with(*key, || tagged.tag);
                 *tag = tagged.tag.max(*tag);
             }
@@ -124,7 +127,7 @@ impl Overview for Server {
         let stale_key_count = |node: &Self| {
             newest
                 .iter()
-                .filter(|(key, tag)| node.copies.held.get(*key).is_none_or(|tagged| tagged.tag < **tag))
+                .filter(|(key, tag)| node.copies.versions.get(*key).is_none_or(|tagged| tagged.tag < **tag))
                 .count()
         };
         let measured = Measured {
@@ -141,7 +144,7 @@ impl Overview for Server {
 
     /// Orders versions by tag.
     fn data(nodes: &[(usize, &Self)], up: &[bool]) -> StoredData {
-        let all_versions = nodes.iter().flat_map(|(_, node)| node.copies.told.iter());
+        let all_versions = nodes.iter().flat_map(|(_, node)| node.copies.history.iter());
         let mut versions: Vec<(u64, TaggedValue)> = all_versions.copied().collect();
         // Each server's list is nearly sorted, which the standard library's stable sort exploits.
         versions.sort_by_key(|(_, TaggedValue { tag, .. })| {
@@ -149,7 +152,7 @@ impl Overview for Server {
         });
         versions.dedup();
         let stored_values = |(_, node): &(usize, &Self)| {
-            node.copies.held.iter().map(|(key, tagged)| (*key, tagged.value)).collect()
+            node.copies.versions.iter().map(|(key, tagged)| (*key, tagged.value)).collect()
         };
         StoredData {
             replicas: live_replicas(nodes, up).map(stored_values).collect(),

@@ -41,9 +41,10 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
         let highest = self.highest_completed.get_or_insert_with(completed.key, Tag::default);
         *highest = completed.tag.max(*highest);
         let is_ordered = completed.tag > tag_at_start || completed.tag == tag_at_start && !completed.is_write;
-        if is_ordered || std::mem::replace(&mut self.reported, true) {
+        if is_ordered || self.reported {
             return None;
         }
+        self.reported = true;
         let id = if completed.is_write { "breach-quorum-write" } else { "breach-quorum-read" };
         Some(Violation::new(
             "tags_rise",

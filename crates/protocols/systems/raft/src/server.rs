@@ -25,7 +25,7 @@ use netsplit_parts::store::{Applied, Store};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ClientStep {
     /// A client's operation arrived at a leader: (client, number, key).
-    Asked(NodeId, u64, u64),
+    Arrived(NodeId, u64, u64),
     /// A command took effect: (index, client, number).
     Applied(u64, NodeId, u64),
     /// A write was acknowledged: (index, term, key).
@@ -55,7 +55,7 @@ pub struct Server {
     /// The number of events handled.
     pub events: u64,
     /// The server's actions during the current event.
-    pub deeds: Vec<ClientStep>,
+    pub client_steps: Vec<ClientStep>,
 }
 
 type ServerCtx<'a> = Ctx<'a, Server>;
@@ -79,7 +79,7 @@ impl Server {
             accesses: RecentAccesses::default(),
             redirect_counter: 0,
             events: 0,
-            deeds: Vec::new(),
+            client_steps: Vec::new(),
         }
     }
 
@@ -89,7 +89,7 @@ impl Server {
 
     fn begin_event(&mut self) {
         self.events += 1;
-        self.deeds.clear();
+        self.client_steps.clear();
         self.replica.begin_event();
     }
 
@@ -137,24 +137,30 @@ impl Server {
         }
         let applied = self.store.apply(command.client.0, &operation);
         if let Applied::Fresh(_) = applied {
-            self.deeds.push(ClientStep::Applied(self.applied, command.client, operation.number));
-            if operation.function != Function::Read && applied != Applied::Fresh(Some(0)) {
+            self.client_steps.push(ClientStep::Applied(self.applied, command.client, operation.number));
+            let is_failed_cas = applied == Applied::Fresh(Some(0));
+            if operation.function != Function::Read && !is_failed_cas {
                 self.accesses.record_write(operation.key, self.applied, ctx.clock());
             }
         }
         let Some(request) = self.pending_commands.remove(&self.applied) else { return };
         if operation.function == Function::Read {
             let number = operation.number;
-            self.deeds.push(ClientStep::Answered(self.applied, command.client, number, operation.key));
+            self.client_steps.push(ClientStep::Answered(self.applied, command.client, number, operation.key));
         } else if applied != Applied::Expired {
-            self.deeds.push(ClientStep::Acknowledged(self.applied, term, operation.key));
+            self.client_steps.push(ClientStep::Acknowledged(self.applied, term, operation.key));
         }
         request.reply(applied.answer(), ctx);
     }
 
     fn answer_read(&mut self, request: &Request, ctx: &mut ServerCtx<'_>) {
         let operation = request.operation;
-        self.deeds.push(ClientStep::Answered(self.applied, request.client, operation.number, operation.key));
+        self.client_steps.push(ClientStep::Answered(
+            self.applied,
+            request.client,
+            operation.number,
+            operation.key,
+        ));
         self.accesses.record_read(request, self.applied, ctx.clock());
         request.reply(Answer::Ok(self.store.get(operation.key)), ctx);
     }
@@ -180,10 +186,12 @@ impl Server {
         let is_leader = self.replica.role == Role::Leader;
         // A leader appends no new entries during a leadership transfer.
         let needs_log_entry = !is_read || self.config.reads == Reads::Log;
-        let redirect_to = if is_leader {
-            self.replica.transfer_target().filter(|_| needs_log_entry)
-        } else {
+        let redirect_to = if !is_leader {
             self.replica.leader
+        } else if needs_log_entry {
+            self.replica.transfer_target()
+        } else {
+            None
         };
         if !is_leader || redirect_to.is_some() {
             let redirect_to =
@@ -195,12 +203,13 @@ impl Server {
         }
         // An applied command is already committed, so a retry gets the cached answer at once (dissertation,
         // 6.3).
-        let cached = self.store.cached_answer(request.client.0, operation.number);
-        if let Some(answer) = cached.filter(|_| self.planted_bug() != PlantedBug::NoSessions) {
+        if self.planted_bug() != PlantedBug::NoSessions
+            && let Some(answer) = self.store.cached_answer(request.client.0, operation.number)
+        {
             request.reply(Answer::Ok(answer), ctx);
             return;
         }
-        self.deeds.push(ClientStep::Asked(request.client, operation.number, operation.key));
+        self.client_steps.push(ClientStep::Arrived(request.client, operation.number, operation.key));
         match self.config.reads {
             Reads::LeaderLocal if is_read => self.answer_read(&request, ctx),
             Reads::ReadIndex | Reads::Lease if is_read => {

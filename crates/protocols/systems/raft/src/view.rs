@@ -95,8 +95,10 @@ pub(super) fn data(servers: &[(usize, &Server)], up: &[bool]) -> StoredData {
     let voters = || live().filter(|server| members.contains(server.replica.me()));
     let has_quorum = members.is_quorum(Members::of(voters().map(|server| server.replica.me())).new);
     let log_position = |server: &&Server| (server.replica.log.last_term(), server.replica.log.last_index());
-    let most_up_to_date = voters().max_by_key(log_position).filter(|_| has_quorum);
-    let Some(server) = most_up_to_date else { return StoredData::default() };
+    if !has_quorum {
+        return StoredData::default();
+    }
+    let Some(server) = voters().max_by_key(log_position) else { return StoredData::default() };
     if server.replica.log.base_index() > 0 {
         return StoredData { versions: None, replicas: vec![latest_values(server)] };
     }

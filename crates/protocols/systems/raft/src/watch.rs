@@ -132,7 +132,7 @@ impl Watch {
         if self.committed_members == Members::default() {
             (self.committed_members, self.committed_members_index) = (replica.members, 0);
         }
-        let before = self.servers[node].clone_small();
+        let before = self.servers[node].without_terms();
         self.record_state(node, server, &before);
         // Run every check, because each updates its own state, but report only the first violation.
         [
@@ -255,9 +255,9 @@ impl Watch {
 
     fn check_client_operations(&mut self, server: &Server) -> Option<Violation> {
         let me = server.replica.me();
-        for step in &server.deeds {
+        for step in &server.client_steps {
             match *step {
-                ClientStep::Asked(client, number, key) => {
+                ClientStep::Arrived(client, number, key) => {
                     let min_index = self.acknowledged.get(&key).copied().unwrap_or(0);
                     record_first(
                         self.min_read_indexes.get_or_insert_with(client.0, Window::default),
@@ -283,24 +283,21 @@ impl Watch {
                     *highest = index.max(*highest);
                     if index > self.last_acked.index {
                         self.last_acked = AckedEntry { index, term, members: server.replica.members };
-                        let text = |copies: u32| {
-                            Text::new("breach-durability").with("index", index).with("copies", copies)
-                        };
                         if let Some(copies) = self.too_few_copies() {
-                            return Some(violation("durability", &[me], text(copies)));
+                            let text =
+                                Text::new("breach-durability").with("index", index).with("copies", copies);
+                            return Some(violation("durability", &[me], text));
                         }
                     }
                 }
                 ClientStep::Answered(index, client, number, key) => {
                     self.reads += 1;
-                    let min_index = self
-                        .min_read_indexes
-                        .get(&client.0)
-                        .and_then(|min_indexes| min_indexes.get(number))
-                        .copied();
-                    if min_index.is_some_and(|min_index| index < min_index) {
+                    if let Some(min_indexes) = self.min_read_indexes.get(&client.0)
+                        && let Some(&min_index) = min_indexes.get(number)
+                        && index < min_index
+                    {
                         let text = Text::new("breach-stale-read").with("server", me).with("key", key);
-                        let text = text.with("index", index).with("missed", min_index.unwrap_or(0));
+                        let text = text.with("index", index).with("missed", min_index);
                         return Some(violation("fresh_reads", &[me], text));
                     }
                 }
@@ -398,7 +395,7 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
 
 impl ServerState {
     /// Clones everything except `terms`, for comparison with the state after the next event.
-    fn clone_small(&self) -> Self {
+    fn without_terms(&self) -> Self {
         Self { terms: Vec::new(), ..*self }
     }
 }

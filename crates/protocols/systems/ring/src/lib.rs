@@ -120,7 +120,7 @@ fn warnings(setup: &Setup) -> Vec<Text> {
     let median_latency = setup.network.profiles.first().map_or(0, |link| link.latency.sample(1 << 63));
     let lap = median_latency.saturating_mul(setup.nodes.into());
     let text = Text::new("ring-warning-retry").with("retry", Arg::Time(retry)).with("lap", Arg::Time(lap));
-    Vec::from_iter((retry <= lap).then_some(text))
+    if retry <= lap { vec![text] } else { Vec::new() }
 }
 
 /// Returns each node's ID in ring order. IDs start at 1.

@@ -13,7 +13,7 @@ pub struct Token {
     /// The candidate node.
     pub owner: NodeId,
     /// Identifies the owner's election attempt. It increases with each attempt, even across restarts.
-    pub start: u64,
+    pub attempt: u64,
 }
 
 messages! {
@@ -39,7 +39,7 @@ impl Message for Ring {
         let kind = u64::from(self.kind());
         match self {
             Self::Election(token) | Self::Elected(token) => {
-                digest::of(&[kind, u64::from(token.number), token.start])
+                digest::of(&[kind, u64::from(token.number), token.attempt])
             }
             Self::Check(number) | Self::Here(number) => digest::of(&[kind, *number]),
         }

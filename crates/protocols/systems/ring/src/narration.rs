@@ -37,7 +37,7 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     let mut running = context.servers::<Server>();
     running.retain(|(node, _)| context.is_running(*node));
     let coordinators =
-        Vec::from_iter(running.iter().filter(|(_, it)| it.coordinates()).map(|(node, _)| *node));
+        Vec::from_iter(running.iter().filter(|(_, it)| it.is_coordinator()).map(|(node, _)| *node));
     let clients = context.clients::<Server>();
     let has_clients = |node: &u32| clients.iter().any(|(client, _)| context.are_connected(*client, *node));
     let is_serving = coordinators.iter().any(has_clients);
@@ -63,7 +63,8 @@ fn silent_neighbor(
     running: &[(u32, &Server)],
     wait: fn(Text) -> Reason,
 ) -> Option<Reason> {
-    let checks = running.iter().map(|(node, server)| (*node, *server, server.along(server.ahead)));
+    let checks =
+        running.iter().map(|(node, server)| (*node, *server, server.node_after(server.successor_distance)));
     let (node, server, neighbor) = checks
         .filter(|(node, _, neighbor)| neighbor.0 != *node && !context.are_connected(*node, neighbor.0))
         .max_by_key(|(_, server, neighbor)| server.coordinator == Some(*neighbor))?;
@@ -82,7 +83,7 @@ fn election(
     wait: fn(Text) -> Reason,
 ) -> Option<Reason> {
     let mut wait = wait(Text::new("why-ring-election"));
-    for (node, server) in running.iter().filter(|(_, server)| server.participant) {
+    for (node, server) in running.iter().filter(|(_, server)| server.is_participant) {
         wait = wait.timer(*node, context.since(*node, server.waiting_since), server.config.retry);
     }
     (!wait.nodes.is_empty()).then(|| about_retry(wait))

@@ -40,7 +40,7 @@ pub(super) fn build(servers: &[(usize, &Server)], context: &SceneContext<'_>) ->
     for (node, (_, server)) in nodes.zip(servers) {
         let kind = text!("scene-ring-id", id = server.number());
         scene.labels.push(NodeLabel::new(node, kind).state(state(server, context)));
-        let successor = server.along(server.ahead).0;
+        let successor = server.node_after(server.successor_distance).0;
         if successor != node && context.is_up(node) {
             scene.flows.push(Flow::new(node, successor).id(format!("from-{}", context.name(node))));
         }
@@ -69,8 +69,8 @@ fn order(servers: &[(usize, &Server)]) -> Note {
 
 fn state(server: &Server, context: &SceneContext<'_>) -> Note {
     match server.coordinator {
-        _ if server.participant => Note::new(text!("scene-ring-electing"), Tone::Waiting),
-        _ if server.coordinates() => text!("scene-ring-coordinator").into(),
+        _ if server.is_participant => Note::new(text!("scene-ring-electing"), Tone::Waiting),
+        _ if server.is_coordinator() => text!("scene-ring-coordinator").into(),
         Some(coordinator) => {
             let tone = if context.is_up(coordinator.0) { Tone::Normal } else { Tone::Warning };
             Note::new(text!("scene-ring-follows", node = context.name(coordinator.0)), tone)
@@ -100,23 +100,23 @@ fn board(servers: &[(usize, &Server)], context: &SceneContext<'_>) -> Table {
 
 fn sent_chip(server: &Server, id: u32) -> Option<Chip> {
     let is_elected =
-        !server.participant && server.coordinator.is_some_and(|node| server.number_of(node) == id);
+        !server.is_participant && server.coordinator.is_some_and(|node| server.number_of(node) == id);
     let chip = Chip::new(id.to_string());
     let chip = if is_elected { chip.hue(id) } else { chip.fill(Fill::Tinted) };
-    let chip = if is_elected && server.coordinates() { chip.id("coordinators") } else { chip };
+    let chip = if is_elected && server.is_coordinator() { chip.id("coordinators") } else { chip };
     (is_elected || server.sent_ids.0.contains(id)).then_some(chip)
 }
 
 /// Marks a lower ID that a server received and did not forward. Until the election ends, it may be in flight.
 fn discarded_chip(server: &Server, predecessor: &Server, id: u32) -> Option<Chip> {
-    let has_finished = !server.participant && server.sent_ids.0.messages > 0;
-    let was_received = predecessor.ahead == 1 && predecessor.sent_ids.0.contains(id);
+    let has_finished = !server.is_participant && server.sent_ids.0.messages > 0;
+    let was_received = predecessor.successor_distance == 1 && predecessor.sent_ids.0.contains(id);
     (has_finished && was_received && id < server.number()).then(|| Chip::new("").fill(Fill::Lost))
 }
 
 fn counters(servers: &[(usize, &Server)], context: &SceneContext<'_>) -> Vec<Counter> {
     let live = || servers.iter().filter(|(node, _)| context.is_up(*node as u32)).map(|(_, server)| server);
-    let coordinators = live().filter(|server| server.coordinates()).count() as u64;
+    let coordinators = live().filter(|server| server.is_coordinator()).count() as u64;
     let tone = match coordinators {
         0 => Tone::Warning,
         1 => Tone::Good,

@@ -21,7 +21,7 @@ pub enum Timer {
     /// The next neighbor check is due.
     Check,
     /// The check with this sequence number has timed out.
-    Answers(u64),
+    CheckTimeout(u64),
     /// The election has timed out without a result.
     Retry,
 }
@@ -33,19 +33,19 @@ pub struct Server {
     numbers: Arc<[u32]>,
     me: NodeId,
     /// The distance to the next node that seems to be running: 1 for the direct neighbor, n if there is none.
-    pub ahead: u32,
+    pub successor_distance: u32,
     /// Whether that successor has responded since it was chosen.
     is_successor_confirmed: bool,
     /// Whether an election should start as soon as the successor is confirmed.
     is_election_due: bool,
     /// Whether the node has sent or forwarded an ID and is waiting for the result.
-    pub participant: bool,
+    pub is_participant: bool,
     /// The node that this one regards as coordinator, which may be itself.
     pub coordinator: Option<NodeId>,
     /// Identifies the node's latest election attempt.
-    pub start: u64,
+    pub attempt: u64,
     /// The last token of another node that this node forwarded.
-    pub passed: Option<Token>,
+    pub last_forwarded: Option<Token>,
     /// The number of `Election` and `Elected` messages sent in this incarnation.
     pub sent: [u64; 2],
     /// The time of the node's last event (local elapsed time, ns).
@@ -68,13 +68,13 @@ impl Server {
             config,
             numbers,
             me,
-            ahead: 1,
+            successor_distance: 1,
             is_successor_confirmed: false,
             is_election_due: false,
-            participant: false,
+            is_participant: false,
             coordinator: None,
-            start: 0,
-            passed: None,
+            attempt: 0,
+            last_forwarded: None,
             sent: [0; 2],
             now: 0,
             check_sequence: 0,
@@ -113,13 +113,18 @@ impl Server {
     }
 
     /// Whether the node believes that it is the coordinator.
-    pub fn coordinates(&self) -> bool {
+    pub fn is_coordinator(&self) -> bool {
         self.coordinator == Some(self.me)
     }
 
     /// Returns the node that is `steps` positions further along the ring.
-    pub fn along(&self, steps: u32) -> NodeId {
+    pub fn node_after(&self, steps: u32) -> NodeId {
         NodeId((self.me.0 + steps) % self.count())
+    }
+
+    /// Returns how many positions further along the ring a node is.
+    fn distance_to(&self, node: NodeId) -> u32 {
+        (node.0 + self.count() - self.me.0) % self.count()
     }
 
     /// Returns for how long the successor has gone without answering a new check, and after how long it is skipped.
@@ -130,7 +135,7 @@ impl Server {
             return (since_check, timeout);
         }
         let period = timeout + check;
-        let has_answered = self.nearest_responder <= self.ahead;
+        let has_answered = self.nearest_responder <= self.successor_distance;
         (if has_answered { since_check } else { period + since_check }, period + timeout)
     }
 
@@ -148,12 +153,12 @@ impl Server {
         if let Ring::Election(_) = message {
             self.sent_ids.0.add(token.number);
         }
-        ctx.send(self.along(self.ahead), Envelope::Server(message));
+        ctx.send(self.node_after(self.successor_distance), Envelope::Server(message));
     }
 
     /// Whether `node` is being skipped because it seemed to be down.
     pub(crate) fn is_skipped(&self, node: NodeId) -> bool {
-        (1..self.ahead).contains(&((node.0 + self.count() - self.me.0) % self.count()))
+        (1..self.successor_distance).contains(&self.distance_to(node))
     }
 
     fn restart_retry_timer(&mut self, ctx: &mut Ctx<'_, Self>) {
@@ -167,12 +172,12 @@ impl Server {
 
     fn start_election(&mut self, ctx: &mut Ctx<'_, Self>) {
         self.is_election_due = false;
-        self.participant = true;
+        self.is_participant = true;
         self.coordinator = None;
-        self.start += 1;
+        self.attempt += 1;
         let number = self.number();
         ctx.note(|| Text::new("ring-elects").with("number", number));
-        let token = Token { number, owner: self.me, start: self.start };
+        let token = Token { number, owner: self.me, attempt: self.attempt };
         self.restart_retry_timer(ctx);
         self.forward(Ring::Election(token), ctx);
     }
@@ -181,20 +186,20 @@ impl Server {
         let number = self.number();
         if token.owner == self.me {
             // Ignore tokens from this node's earlier attempts.
-            if token.start == self.start {
-                self.participant = false;
+            if token.attempt == self.attempt {
+                self.is_participant = false;
                 self.coordinator = Some(self.me);
                 ctx.notable(|| Text::new("ring-elected").with("number", number));
                 self.forward(Ring::Elected(token), ctx);
             }
         } else if token.number > number || self.forwards_lower_ids() {
-            self.passed = Some(token);
-            if !self.participant {
-                self.participant = true;
+            self.last_forwarded = Some(token);
+            if !self.is_participant {
+                self.is_participant = true;
                 self.restart_retry_timer(ctx);
             }
             self.forward(Ring::Election(token), ctx);
-        } else if self.participant {
+        } else if self.is_participant {
             ctx.note(|| Text::new("ring-swallows").with("other", token.number).with("number", number));
         } else {
             self.start_election(ctx);
@@ -207,7 +212,7 @@ impl Server {
         }
         // The winner has a lower ID, so its election must have skipped this node.
         if token.number < self.number() && !self.forwards_lower_ids() {
-            if !self.participant {
+            if !self.is_participant {
                 self.start_election(ctx);
             }
             return;
@@ -216,16 +221,16 @@ impl Server {
             // The winner crashed just after its election and is no longer checked, so later nodes would
             // follow it forever.
             ctx.note(|| Text::new("ring-drops").with("node", token.owner));
-            (self.participant, self.coordinator, self.is_election_due) = (false, None, true);
+            (self.is_participant, self.coordinator, self.is_election_due) = (false, None, true);
             return;
         }
-        if self.coordinates() {
+        if self.is_coordinator() {
             let (coordinator, number) = (token.owner, token.number);
             ctx.notable(|| {
                 Text::new("ring-gives-way").with("coordinator", coordinator).with("number", number)
             });
         }
-        self.participant = false;
+        self.is_participant = false;
         self.coordinator = Some(token.owner);
         self.forward(Ring::Elected(token), ctx);
     }
@@ -235,19 +240,19 @@ impl Server {
         self.check_sequence += 1;
         self.checked_at.0 = ctx.elapsed();
         self.nearest_responder = self.count();
-        for steps in 1..=self.ahead.min(self.count() - 1) {
-            ctx.send(self.along(steps), Envelope::Server(Ring::Check(self.check_sequence)));
+        for steps in 1..=self.successor_distance.min(self.count() - 1) {
+            ctx.send(self.node_after(steps), Envelope::Server(Ring::Check(self.check_sequence)));
         }
-        ctx.set_timer(self.config.timeout, Timer::Answers(self.check_sequence));
+        ctx.set_timer(self.config.timeout, Timer::CheckTimeout(self.check_sequence));
     }
 
     fn handle_check_reply(&mut self, from: NodeId, check: u64, ctx: &mut Ctx<'_, Self>) {
         if check != self.check_sequence {
             return;
         }
-        let steps = (from.0 + self.count() - self.me.0) % self.count();
+        let steps = self.distance_to(from);
         self.nearest_responder = self.nearest_responder.min(steps);
-        self.is_successor_confirmed |= steps == self.ahead;
+        self.is_successor_confirmed |= steps == self.successor_distance;
         if self.is_election_due && self.is_successor_confirmed {
             self.start_election(ctx);
         }
@@ -256,17 +261,17 @@ impl Server {
     /// Takes a skipped node back into the ring, because its message proves that it is running.
     fn readmit(&mut self, from: NodeId, ctx: &mut Ctx<'_, Self>) {
         if self.is_skipped(from) {
-            self.ahead = (from.0 + self.count() - self.me.0) % self.count();
+            self.successor_distance = self.distance_to(from);
             self.is_successor_confirmed = true;
             ctx.note(|| Text::new("ring-back").with("node", from));
             // That node has missed elections, or was part of a separate ring.
-            self.is_election_due |= !self.participant;
+            self.is_election_due |= !self.is_participant;
         }
     }
 
     fn handle_check_timeout(&mut self, ctx: &mut Ctx<'_, Self>) {
-        let successor = self.along(self.ahead);
-        if self.nearest_responder <= self.ahead || successor == self.me {
+        let successor = self.node_after(self.successor_distance);
+        if self.nearest_responder <= self.successor_distance || successor == self.me {
             if successor == self.me && self.is_election_due {
                 self.start_election(ctx);
             }
@@ -274,12 +279,13 @@ impl Server {
             return;
         }
         ctx.note(|| Text::new("ring-skips").with("node", successor));
-        self.ahead += 1;
+        self.successor_distance += 1;
         self.is_successor_confirmed = false;
-        self.is_election_due |=
-            self.coordinator == Some(successor) || self.coordinator.is_none() && !self.participant;
         if self.coordinator == Some(successor) {
             self.coordinator = None;
+            self.is_election_due = true;
+        } else if self.coordinator.is_none() && !self.is_participant {
+            self.is_election_due = true;
         }
         self.send_checks(ctx);
     }
@@ -305,7 +311,7 @@ impl Node for Server {
 
     fn start(&mut self, (): &(), ctx: &mut Ctx<'_, Self>) {
         self.now = ctx.elapsed();
-        self.start = u64::from(ctx.incarnation()) << 32;
+        self.attempt = u64::from(ctx.incarnation()) << 32;
         if ctx.incarnation() == 0 {
             // At the start of a run all nodes are up, and each starts an election.
             self.start_election(ctx);
@@ -334,11 +340,11 @@ impl Node for Server {
         self.now = ctx.elapsed();
         match timer {
             Timer::Check => self.send_checks(ctx),
-            Timer::Answers(check) if check == self.check_sequence => self.handle_check_timeout(ctx),
-            Timer::Answers(_) => {}
+            Timer::CheckTimeout(check) if check == self.check_sequence => self.handle_check_timeout(ctx),
+            Timer::CheckTimeout(_) => {}
             Timer::Retry => {
                 self.retry_timer = None;
-                if self.participant {
+                if self.is_participant {
                     ctx.note(|| Text::new("ring-stuck"));
                     self.start_election(ctx);
                 }
@@ -352,14 +358,14 @@ impl Node for Server {
 
     fn digest(&self) -> u64 {
         let coordinator_id = self.coordinator.map_or(0, |node| u64::from(node.0) + 1);
-        let flags = u64::from(self.participant)
+        let flags = u64::from(self.is_participant)
             | u64::from(self.is_election_due) << 1
             | u64::from(self.is_successor_confirmed) << 2;
         Digest::new()
             .add(coordinator_id)
             .add(flags)
-            .add(self.start)
-            .add(u64::from(self.ahead))
+            .add(self.attempt)
+            .add(u64::from(self.successor_distance))
             .all(self.sent)
             .add(self.jobs)
             .end()

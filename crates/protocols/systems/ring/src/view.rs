@@ -20,9 +20,9 @@ measures! {
 }
 
 pub(super) fn node(server: &Server, status: &NodeStatus, detail: Detail) -> NodeView {
-    let (role, mark) = if server.participant {
+    let (role, mark) = if server.is_participant {
         ("role-electing", Mark::Candidate)
-    } else if server.coordinates() {
+    } else if server.is_coordinator() {
         ("role-coordinator", Mark::Leader)
     } else {
         ("role-member", Mark::None)
@@ -35,7 +35,7 @@ pub(super) fn node(server: &Server, status: &NodeStatus, detail: Detail) -> Node
     }
     let name = |node: NodeId| format!("n{}", node.0 + 1);
     view.caption = localized("phrase-number", &[("number", &server.number())]);
-    if server.participant {
+    if server.is_participant {
         let retry = server.config.retry;
         let remaining = retry.saturating_sub(status.elapsed.saturating_sub(server.waiting_since));
         view.items.push(Item::Timer("ring-timer", remaining, retry));
@@ -44,7 +44,7 @@ pub(super) fn node(server: &Server, status: &NodeStatus, detail: Detail) -> Node
     let follows = server.coordinator.map_or_else(|| localized("phrase-nobody", &[]), name);
     view.items.push(Item::Fact("ring-follows", follows));
     if detail == Detail::Full {
-        view.items.push(Item::Fact("ring-next", name(server.along(server.ahead))));
+        view.items.push(Item::Fact("ring-next", name(server.node_after(server.successor_distance))));
         view.items.push(Item::Fact("ring-jobs", server.jobs.to_string()));
         view.items.push(Item::Fact("ring-sent-election", server.sent[0].to_string()));
         view.items.push(Item::Fact("ring-sent-elected", server.sent[1].to_string()));
@@ -55,7 +55,7 @@ pub(super) fn node(server: &Server, status: &NodeStatus, detail: Detail) -> Node
 pub(super) fn cluster(servers: &[(usize, &Server)], up: &[bool]) -> ClusterView {
     let mut view = ClusterView::default();
     for (index, server) in servers {
-        if up[*index] && server.coordinates() {
+        if up[*index] && server.is_coordinator() {
             let label = localized(
                 "phrase-node-number",
                 &[("node", &format_args!("n{}", index + 1)), ("number", &server.number())],

@@ -14,20 +14,19 @@ use netsplit_parts::stability::StabilityTracker;
 #[derive(Clone, Copy, Debug, Default)]
 struct NodeState {
     /// The node's latest election attempt.
-    start: u64,
+    attempt: u64,
     /// The number of the event that started that attempt.
-    start_event: u64,
+    attempt_event: u64,
     is_coordinator: bool,
-    passed: Option<Token>,
+    last_forwarded: Option<Token>,
 }
 
 /// The invariant checker for the ring election.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
     event: u64,
-    /// The event since which every running node has sent to the next running node, or 0 while the ring is
-    /// broken.
-    intact_since: u64,
+    /// The event since which every running node has sent to the next running node, if they all do.
+    intact_since: Option<u64>,
     states: Vec<NodeState>,
     stability: StabilityTracker,
     /// How many times a node has become the coordinator.
@@ -48,32 +47,26 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
         let count = servers.len();
         self.states.resize(count, NodeState::default());
         let next_running =
-            |index: usize| (1..=count as u32).find(|steps| up[servers[index].along(*steps).index()]);
+            |index: usize| (1..=count as u32).find(|steps| up[servers[index].node_after(*steps).index()]);
         let is_intact = (0..count)
             .filter(|index| up[*index])
-            .all(|index| next_running(index) == Some(servers[index].ahead));
-        self.intact_since = match (is_intact, self.intact_since) {
-            (false, _) => 0,
-            (true, 0) => self.event,
-            (true, since) => since,
-        };
+            .all(|index| next_running(index) == Some(servers[index].successor_distance));
+        self.intact_since = if is_intact { self.intact_since.or(Some(self.event)) } else { None };
         let me = node_id.index();
         let server = servers.get(me).copied().filter(|_| up[me])?;
         let is_stable = self.stability.check_stable(count, up, (me, server.now), server.convergence_time());
         let state = &mut self.states[me];
-        if server.start != state.start {
-            (state.start, state.start_event) = (server.start, self.event);
+        if server.attempt != state.attempt {
+            (state.attempt, state.attempt_event) = (server.attempt, self.event);
         }
-        let start_event = state.start_event;
-        let became_coordinator = server.coordinates() && !state.is_coordinator;
-        state.is_coordinator = server.coordinates();
+        let attempt_event = state.attempt_event;
+        let became_coordinator = server.is_coordinator() && !state.is_coordinator;
+        state.is_coordinator = server.is_coordinator();
         if became_coordinator {
             self.elected += 1;
-            let higher = (0..count).find(|other| {
-                let higher = up[*other] && servers[*other].number() > server.number();
-                higher && (1..start_event).contains(&self.intact_since)
-            });
-            if let Some(higher) = higher {
+            let was_intact = self.intact_since.is_some_and(|since| since < attempt_event);
+            let is_higher = |other: &usize| up[*other] && servers[*other].number() > server.number();
+            if was_intact && let Some(higher) = (0..count).find(is_higher) {
                 let text = Text::new("breach-ring-highest").with("node", node_id);
                 let text = text.with("higher", NodeId(higher as u32));
                 return Some(Violation::new("ring_highest", &[me, higher], text));
@@ -83,9 +76,11 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
         if is_stable && server.coordinator != Some(NodeId(highest as u32)) {
             return self.stability.all_follow_violation("breach-ring-apart", me, highest);
         }
-        let passed = (server.passed != self.states[me].passed).then_some(server.passed).flatten();
-        self.states[me].passed = server.passed;
-        let lower = passed.filter(|token| token.number < server.number())?;
+        if self.states[me].last_forwarded == server.last_forwarded {
+            return None;
+        }
+        self.states[me].last_forwarded = server.last_forwarded;
+        let lower = server.last_forwarded.filter(|token| token.number < server.number())?;
         let text = Text::new("breach-ring-passed").with("node", node_id).with("other", lower.number);
         let text = text.with("number", server.number());
         Some(Violation::new("ring_passed", &[me, lower.owner.index()], text))

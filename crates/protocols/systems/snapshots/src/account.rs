@@ -87,7 +87,7 @@ impl Recording {
     }
 
     pub fn open_channels(&self) -> u32 {
-        self.awaits_marker.iter().map(|awaits| u32::from(*awaits)).sum()
+        self.awaits_marker.iter().filter(|awaits| **awaits).count() as u32
     }
 
     pub fn total(&self) -> u32 {
@@ -236,7 +236,9 @@ impl Process for Account {
         };
         let has_turn = round % u64::from(self.node_count) == u64::from(self.me.0);
         let mut commands = vec![(pick(2, TRANSFER_SPREAD as u32).into(), transfer)];
-        commands.extend(has_turn.then_some((TRANSFER_SPREAD / 2, Command::Snapshot)));
+        if has_turn {
+            commands.push((TRANSFER_SPREAD / 2, Command::Snapshot));
+        }
         commands
     }
 

@@ -45,8 +45,11 @@ fn marker_wait(group: Group<'_>, hosts: &[Host<Account>], snapshot: u32) -> Reas
         for from in group.nodes().filter(|from| *from != to) {
             let has_marker = host.process().recording(snapshot).is_some_and(|it| it.has_marker_from(from));
             channels += 1;
-            markers += u64::from(has_marker);
-            is_stuck |= !has_marker && !group.can_send(from, to);
+            if has_marker {
+                markers += 1;
+            } else if !group.can_send(from, to) {
+                is_stuck = true;
+            }
         }
     }
     if snapshot > 0 && is_stuck {

@@ -89,8 +89,9 @@ impl General {
 
     /// Returns the step that he still needs in order to attack.
     pub fn awaited_step(&self) -> Option<u32> {
-        Some(self.received.map_or(self.peer().0, |step| step + 2))
-            .filter(|step| *step <= self.config.acknowledgments)
+        // n1 sends the even steps and n2 the odd ones, so a general's first step is his index.
+        let next = self.received.map_or(self.peer().0, |step| step + 2);
+        (next <= self.config.acknowledgments).then_some(next)
     }
 
     fn await_round(&self, ctx: &mut Ctx<'_, Self>) {

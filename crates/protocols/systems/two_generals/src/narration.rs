@@ -24,7 +24,7 @@ fn decide(note: &Text, _: &Settings) -> Option<Reason> {
 fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     let config = Config::of(context.settings());
     // At time 0, the nodes have yet to start.
-    let silence = silence(context, &config).filter(|_| context.now() > 0);
+    let silence = if context.now() > 0 { silence(context, &config) } else { None };
     let (skew, is_skew_harmful) = clock_skew(context, &config).unzip();
     let (progress, id) = match (&silence, is_skew_harmful) {
         (Some(_), _) => (Progress::Stalled, "why-two-generals-stalled"),

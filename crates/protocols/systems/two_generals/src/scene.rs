@@ -15,7 +15,8 @@ pub fn build(generals: &[General], context: &SceneContext<'_>) -> Scene {
     // The board follows n1, unless he is sitting out a round that n2 has begun since.
     let [first, second] = [0, 1].map(|node| &generals[node].journal.0);
     let is_absent = !context.is_running(0) || generals[0].round != first.round;
-    let reference = &generals[usize::from(is_absent && second.round_start > first.round_start)];
+    let reference =
+        if is_absent && second.round_start > first.round_start { &generals[1] } else { &generals[0] };
     let start = reference.journal.0.round_start;
     let rule = if reference.config.acknowledgments == 0 {
         "scene-two-generals-rule-always"

@@ -34,9 +34,12 @@ impl Watch {
         let index = self.open_attacks.iter().position(|attack| is_joined(attack).is_some())?;
         let (round, node) = self.open_attacks.remove(index);
         let peer = &generals[generals[node.index()].peer().index()];
-        let text = match peer.awaited_step().filter(|_| (peer.round, peer.phase) == (round, Phase::Staying)) {
-            Some(step) => Text::new("two-generals-breach-unheard").with("peer", peer.me).with("step", step),
-            None => Text::new("two-generals-breach-alone"),
+        let has_stayed = (peer.round, peer.phase) == (round, Phase::Staying);
+        let text = match peer.awaited_step() {
+            Some(step) if has_stayed => {
+                Text::new("two-generals-breach-unheard").with("peer", peer.me).with("step", step)
+            }
+            _ => Text::new("two-generals-breach-alone"),
         };
         let text = text.with("node", node).with("round", round);
         Some(Violation::new(COORDINATED_ATTACK, &[node.index()], text))

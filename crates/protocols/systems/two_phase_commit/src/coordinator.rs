@@ -2,6 +2,9 @@
 //!
 //! It uses presumed abort: only commits are logged, and a transaction that is neither active nor logged is
 //! reported as aborted.
+//!
+//! *Wait-die* prevents deadlocks: a transaction may wait for a younger one's lock, but aborts and is retried if an older
+//! one has the lock.
 
 use std::sync::Arc;
 
@@ -91,20 +94,20 @@ impl Coordinator {
             _ => return request.reply(Answer::Refused(Cause::Error), ctx),
         };
         self.started_count += 1;
-        let txn = Txn { life: ctx.incarnation(), number: self.started_count, attempt: 0 };
+        let txn = Txn { incarnation: ctx.incarnation(), number: self.started_count, attempt: 0 };
         let (phase, began) = (Phase::Voting(Vec::new()), DisplayOnly(ctx.elapsed()));
         self.active.insert(
             txn.age(),
             ActiveTxn { txn, request, task, phase, blocked_by: None, balances: Vec::new(), began },
         );
-        ctx.set_timer(self.config.timeout, Timer::Patience(txn));
+        ctx.set_timer(self.config.timeout, Timer::VoteTimeout(txn));
         self.prepare(txn, ctx);
     }
 
     /// Starts phase 1 by asking for votes.
     fn prepare(&mut self, txn: Txn, ctx: &mut Context<'_>) {
         let Some(active) = self.active.get_mut(&txn.age()) else { return };
-        let participants = active.task.parts(self.participants);
+        let participants = active.task.participants(self.participants);
         ctx.send_all(participants.iter().copied(), &Envelope::Server(TwoPhase::Prepare(txn, active.task)));
         active.phase = Phase::Voting(participants);
     }
@@ -151,9 +154,9 @@ impl Coordinator {
     /// Sends the commit to the participants, repeatedly until all have acknowledged it.
     fn send_commit(&mut self, txn: Txn, ctx: &mut Context<'_>) {
         let Some(task) = self.ledger.committed.get(&txn) else { return };
-        let participants = self.unacked.get_or_insert_with(txn, || task.parts(self.participants));
+        let participants = self.unacked.get_or_insert_with(txn, || task.participants(self.participants));
         ctx.send_all(participants.iter().copied(), &Envelope::Server(TwoPhase::Commit(txn)));
-        ctx.set_timer(self.config.patience, Timer::Doubt(txn));
+        ctx.set_timer(self.config.patience, Timer::InDoubt(txn));
     }
 
     fn handle_ack(&mut self, from: NodeId, txn: Txn, ctx: &mut Context<'_>) {
@@ -171,15 +174,16 @@ impl Coordinator {
             return;
         };
         let Refusal::Older(blocker) = reason else {
-            let lacks_funds = reason == Refusal::Short;
+            let lacks_funds = reason == Refusal::InsufficientFunds;
             let answer = if lacks_funds { Answer::Ok(Some(0)) } else { Answer::Refused(Cause::Unavailable) };
             return self.finish(txn, answer, ctx);
         };
-        let others = active.task.parts(self.participants).into_iter().filter(|node| *node != from);
+        let others = active.task.participants(self.participants).into_iter().filter(|node| *node != from);
         ctx.send_all(others, &Envelope::Server(TwoPhase::Abort(txn)));
         let is_blocker_active = self.active_attempt(blocker).is_some();
         let Some(active) = self.active.get_mut(&txn.age()) else { return };
-        let is_blocked_again = active.blocked_by.replace(blocker) == Some(blocker);
+        let is_blocked_again = active.blocked_by == Some(blocker);
+        active.blocked_by = Some(blocker);
         active.txn.attempt += 1;
         active.balances.clear();
         active.phase = Phase::WaitingFor(blocker);
@@ -202,7 +206,7 @@ impl Coordinator {
             let is_successful_read = matches!(answer, Answer::Ok(Some(_))) && active.task == Task::Balances;
             let message =
                 if is_successful_read { TwoPhase::Release(active.txn) } else { TwoPhase::Abort(active.txn) };
-            ctx.send_all(active.task.parts(self.participants), &Envelope::Server(message));
+            ctx.send_all(active.task.participants(self.participants), &Envelope::Server(message));
         }
         if let Answer::Refused(_) = answer {
             ctx.note(|| Text::new("two-phase-aborts").with("txn", txn.name()));
@@ -262,12 +266,12 @@ impl Role<Server> for Coordinator {
     fn timer(&mut self, timer: Timer, ctx: &mut Context<'_>) {
         self.durable.retry(ctx);
         match timer {
-            Timer::Patience(txn) => {
+            Timer::VoteTimeout(txn) => {
                 if self.active.get(&txn.age()).is_some_and(|active| active.phase != Phase::Deciding) {
                     self.finish(txn, Answer::Refused(Cause::Unavailable), ctx);
                 }
             }
-            Timer::Doubt(txn) => self.send_commit(txn, ctx),
+            Timer::InDoubt(txn) => self.send_commit(txn, ctx),
         }
     }
 

@@ -58,7 +58,8 @@ impl Storage for Ledger {
         match write {
             Record::Prepared(txn, prepared) => drop(self.prepared.insert(txn, prepared)),
             Record::Ended(txn, is_committed) => {
-                if let Some(prepared) = self.prepared.remove(&txn).filter(|_| is_committed) {
+                let prepared = self.prepared.remove(&txn);
+                if is_committed && let Some(prepared) = prepared {
                     self.balances.extend(prepared.after);
                 }
                 self.ended.insert(txn, is_committed);
@@ -79,7 +80,7 @@ impl Ledger {
     }
 
     /// Whether this transaction's outcome may have been forgotten.
-    pub fn too_old(&self, txn: Txn) -> bool {
+    pub fn may_have_forgotten(&self, txn: Txn) -> bool {
         self.ended.len() >= MAX_OUTCOMES && self.ended.keys().next().is_some_and(|first| txn < *first)
     }
 

@@ -11,7 +11,7 @@ pub const COORDINATOR: NodeId = NodeId(0);
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Txn {
     /// The coordinator's incarnation when the transaction started.
-    pub life: u32,
+    pub incarnation: u32,
     /// Its number within that incarnation, from 1.
     pub number: u32,
     /// 0 for the first attempt.
@@ -21,12 +21,12 @@ pub struct Txn {
 impl Txn {
     /// The part of the id that all attempts share.
     pub fn age(self) -> (u32, u32) {
-        (self.life, self.number)
+        (self.incarnation, self.number)
     }
 
     /// The display name: "T17", or "T2.17" after the coordinator's first restart.
     pub fn name(self) -> String {
-        match self.life {
+        match self.incarnation {
             0 => format!("T{}", self.number),
             incarnation => format!("T{}.{}", incarnation + 1, self.number),
         }
@@ -56,7 +56,7 @@ pub fn owner(account: u64, participants: u32) -> NodeId {
 
 impl Task {
     /// The participants that the task involves.
-    pub fn parts(self, participants: u32) -> Vec<NodeId> {
+    pub fn participants(self, participants: u32) -> Vec<NodeId> {
         match self {
             Self::Transfer { from, to, .. } => {
                 let (from, to) = (owner(from, participants), owner(to, participants));
@@ -85,7 +85,7 @@ pub enum Refusal {
     /// This older transaction holds or awaits a conflicting lock.
     Older(Txn),
     /// The account has insufficient funds.
-    Short,
+    InsufficientFunds,
     /// It has already aborted, because another participant asked for the outcome before it had voted.
     Ended,
 }

@@ -123,7 +123,7 @@ impl Participant {
         let (mut new_balances, mut read_balances) = (Vec::new(), Vec::new());
         match task {
             Task::Transfer { from, amount, .. } if self.owns(from) && self.books.balance(from) < amount => {
-                return Self::vote_no(txn, Refusal::Short, ctx);
+                return Self::vote_no(txn, Refusal::InsufficientFunds, ctx);
             }
             Task::Transfer { from, to, amount } if from != to => {
                 if self.owns(from) {
@@ -146,7 +146,7 @@ impl Participant {
         } else {
             self.send_when_durable(COORDINATOR, yes, ctx);
         }
-        ctx.set_timer(self.config.patience, Timer::Doubt(txn));
+        ctx.set_timer(self.config.patience, Timer::InDoubt(txn));
     }
 
     /// The balances of its accounts.
@@ -168,7 +168,7 @@ impl Participant {
     fn commit(&mut self, txn: Txn, ctx: &mut Context<'_>) {
         if self.books.prepared.contains_key(&txn) {
             self.record_outcome(txn, true, ctx);
-        } else if !self.books.too_old(txn) {
+        } else if !self.books.may_have_forgotten(txn) {
             let ended = self.books.ended.get(&txn);
             if ended != Some(&true) {
                 self.torn = Some((txn, ended.is_some()));
@@ -222,14 +222,14 @@ impl Participant {
         ctx.send(COORDINATOR, ask.clone());
         if self.config.cooperative {
             let me = self.me;
-            ctx.send_all(task.parts(self.participants).into_iter().filter(|node| *node != me), &ask);
+            ctx.send_all(task.participants(self.participants).into_iter().filter(|node| *node != me), &ask);
         }
-        ctx.set_timer(self.config.patience, Timer::Doubt(txn));
+        ctx.set_timer(self.config.patience, Timer::InDoubt(txn));
     }
 
     /// Answers a participant that is in doubt. If this one has not voted yet, it can safely abort.
     fn handle_outcome_query(&mut self, from: NodeId, txn: Txn, ctx: &mut Context<'_>) {
-        if self.books.prepared.contains_key(&txn) || self.books.too_old(txn) {
+        if self.books.prepared.contains_key(&txn) || self.books.may_have_forgotten(txn) {
             return;
         }
         let recorded = self.books.ended.get(&txn).copied();
@@ -278,7 +278,7 @@ impl Role<Server> for Participant {
 
     fn timer(&mut self, timer: Timer, ctx: &mut Context<'_>) {
         self.durable.retry(ctx);
-        if let Timer::Doubt(txn) = timer {
+        if let Timer::InDoubt(txn) = timer {
             self.ask_for_outcome(txn, ctx);
         }
     }

@@ -21,9 +21,9 @@ pub type Context<'a> = Ctx<'a, Server>;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
     /// The coordinator's vote timeout.
-    Patience(Txn),
+    VoteTimeout(Txn),
     /// The retry timer: a participant asks for the outcome, or the coordinator resends the commit.
-    Doubt(Txn),
+    InDoubt(Txn),
 }
 
 roles! {

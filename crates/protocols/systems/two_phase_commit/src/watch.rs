@@ -27,7 +27,7 @@ impl Watch {
         let txn = self.newest_commits.insert(node, newest).flatten()?;
         // The prepare record is enough, because the participant then asks for the outcome again.
         let is_recorded = ledger.ended.contains_key(&txn) || ledger.prepared.contains_key(&txn);
-        (!is_recorded && !ledger.too_old(txn)).then_some(txn)
+        (!is_recorded && !ledger.may_have_forgotten(txn)).then_some(txn)
     }
 }
 

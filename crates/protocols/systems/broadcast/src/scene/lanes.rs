@@ -49,7 +49,8 @@ fn chips(host: &Host<Member>) -> Vec<Chip> {
 
 fn waiting_note(member: &Member, context: &SceneContext<'_>) -> Option<Note> {
     let waits = |id: MessageId, other: &str| text!("scene-broadcast-waits", message = id, other = other);
-    let own = member.next_from(member.me);
+    // The first of this node's own broadcasts that has not come back from the leader.
+    let unsequenced = member.next_from(member.me);
     let text = match member.first_obstacle() {
         Some((id, Obstacle::Message(other))) => waits(id, &other.to_string()),
         Some((id, Obstacle::Timestamp(node))) => {
@@ -64,7 +65,7 @@ fn waiting_note(member: &Member, context: &SceneContext<'_>) -> Option<Note> {
         Some((id, Obstacle::Position(number))) => {
             text!("scene-broadcast-waits-position", message = id, number = number)
         }
-        None if own.sequence < member.broadcast_count => waits(own, context.name(LEADER.0)),
+        None if unsequenced.sequence < member.broadcast_count => waits(unsequenced, context.name(LEADER.0)),
         None => return None,
     };
     Some(Note::new(text, Tone::Waiting))

@@ -56,7 +56,7 @@ fn run_schedule(seed: u64, bug: &'static str) -> Result<Run, String> {
         bully::cluster(&crashes::baseline(&BULLY).seed(seed).nodes(nodes).rate(4.0).planted_bug(bug).build());
     let mut run = Run::default();
     let pick_target = |nodes: &[Hosted<Server>]| {
-        nodes.iter().position(|node| node.server().is_some_and(Server::coordinates))
+        nodes.iter().position(|node| node.server().is_some_and(Server::is_coordinator))
     };
     let schedule = Schedule { seed, servers: nodes, duration: 30 * SECOND, settle_time: SETTLE };
     schedule.run(&mut sim, pick_target, &mut run)?;

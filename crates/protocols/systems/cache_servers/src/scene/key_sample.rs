@@ -10,7 +10,7 @@ use netsplit_sim::scene::{
 };
 use netsplit_sim::{draw, small, text};
 
-use crate::{Library, Member, Plan, hash};
+use crate::{Library, Member, SharedConfig, hash};
 
 const VISIBLE_KEYS: u64 = 16;
 /// The number of imagined reads from which the share of hits is estimated. A hot key gets its permille of them.
@@ -35,12 +35,12 @@ fn first_server(placement: &Placement, key: u64) -> Option<u32> {
 /// Chooses the keys to show, so that about as many of them are cached as of the keys that clients read. It prefers a hot
 /// key and then the lowest keys, so the choice rarely changes.
 fn typical_keys(
-    plan: &Plan,
+    shared: &SharedConfig,
     clients: Option<&ClientConfig>,
     is_cached: &dyn Fn(u64) -> bool,
     context: &SceneContext<'_>,
 ) -> Vec<u64> {
-    let mut keys: Vec<u64> = (0..plan.keys.min(VISIBLE_KEYS)).collect();
+    let mut keys: Vec<u64> = (0..shared.keys.min(VISIBLE_KEYS)).collect();
     let Some(clients) = clients else { return keys };
     let traffic = &context.core.traffic;
     let hot_key = |read: u64| (read < u64::from(traffic.hot_permille)).then_some(traffic.hot_key);
@@ -48,6 +48,7 @@ fn typical_keys(
     let reads: Vec<u64> = (0..TRIAL_READS).map(key_of).collect();
     let hits = reads.iter().filter(|key| is_cached(**key)).count() as u64;
     keys.extend(reads);
+    // The hot key, if there is one, sorts before all others.
     small::sort_by_key(&mut keys, |key| if hot_key(0) == Some(*key) { 0 } else { key.saturating_add(1) });
     keys.dedup();
 
@@ -56,7 +57,7 @@ fn typical_keys(
     let (mut chosen, spare): (Vec<u64>, Vec<u64>) = keys.into_iter().partition(|key| {
         let left = if is_cached(*key) { &mut hits_left } else { &mut misses_left };
         let has_room = *left > 0;
-        *left -= u64::from(has_room);
+        *left = left.saturating_sub(1);
         has_room
     });
     chosen.extend(spare);
@@ -68,30 +69,30 @@ fn typical_keys(
 pub(super) fn add_board(
     scene: &mut Scene,
     nodes: &[(usize, &Member)],
-    plan: &Plan,
+    shared: &SharedConfig,
     clients: Option<&ClientConfig>,
     context: &SceneContext<'_>,
 ) {
     let lists = distinct_lists(nodes);
-    let placement = lists.first().map_or(&plan.placing, |(_, library)| &library.placing);
+    let placement = lists.first().map_or(&shared.placement, |(_, library)| &library.placement);
     let is_cached = |key: u64| {
         let server = first_server(placement, key).filter(|server| context.is_up(*server));
         let mut caches = nodes.iter().filter_map(|(_, node)| node.cache());
         caches.any(|cache| Some(cache.me.0) == server && cache.items.contains_key(&key))
     };
-    let keys = typical_keys(plan, clients, &is_cached, context);
+    let keys = typical_keys(shared, clients, &is_cached, context);
     let columns = keys.len() as u64;
     let mut tracks = Tracks::new(text!("scene-cache-board"), 0, columns * KEY_WIDTH).subtitle(text!(
         "scene-cache-scheme",
-        scheme = scheme(plan),
+        scheme = scheme(shared),
         visible = columns,
-        total = count(plan.keys)
+        total = count(shared.keys)
     ));
     tracks.ticks = (0..).zip(&keys).map(|(column, key)| (middle(column), format_key(*key))).collect();
-    let initial: Vec<u32> = plan.initial_caches().collect();
+    let initial: Vec<u32> = shared.initial_caches().collect();
     if lists.iter().all(|(_, library)| library.active_servers() != initial) {
         let header = Header::new(text!("scene-cache-before", count = initial.len()));
-        tracks.rows.push(placement_row(header, &keys, &plan.placing, plan, context));
+        tracks.rows.push(placement_row(header, &keys, &shared.placement, shared, context));
     }
     for (client, library) in &lists {
         let servers = library.active_servers().len();
@@ -99,9 +100,9 @@ pub(super) fn add_board(
             1 => text!("scene-cache-now", count = servers),
             _ => text!("scene-cache-list-of", client = context.name(*client), count = servers),
         };
-        tracks.rows.push(placement_row(Header::new(label), &keys, &library.placing, plan, context));
+        tracks.rows.push(placement_row(Header::new(label), &keys, &library.placement, shared, context));
     }
-    tracks.rows.push(lookup_row(&keys, &is_cached, placement, plan));
+    tracks.rows.push(lookup_row(&keys, &is_cached, placement, shared));
     let traffic = &context.core.traffic;
     if traffic.hot_permille > 0
         && let Ok(column) = keys.binary_search(&traffic.hot_key)
@@ -117,8 +118,8 @@ pub(super) fn add_board(
     ];
 }
 
-fn scheme(plan: &Plan) -> &'static str {
-    match plan.config.placement {
+fn scheme(shared: &SharedConfig) -> &'static str {
+    match shared.config.placement {
         Strategy::Ring => "ring",
         Strategy::Modulo => "modulo",
         Strategy::Rendezvous => "rendezvous",
@@ -142,14 +143,14 @@ fn placement_row(
     header: Header,
     keys: &[u64],
     placement: &Placement,
-    plan: &Plan,
+    shared: &SharedConfig,
     context: &SceneContext<'_>,
 ) -> Track {
     let mut row = Track::new(header);
     for (column, &key) in (0..).zip(keys) {
         let Some(server) = first_server(placement, key) else { continue };
         let span = cell(column).label(context.name(server)).hue(server);
-        let has_moved = first_server(&plan.placing, key) != Some(server);
+        let has_moved = first_server(&shared.placement, key) != Some(server);
         // `Track::push` would merge neighboring keys on the same server.
         row.spans.push(if has_moved { span.id("moved") } else { span.fill(Fill::Tinted) });
     }
@@ -157,11 +158,16 @@ fn placement_row(
 }
 
 /// Shows whether a read of each key would be a hit or a miss.
-fn lookup_row(keys: &[u64], is_cached: &dyn Fn(u64) -> bool, placement: &Placement, plan: &Plan) -> Track {
+fn lookup_row(
+    keys: &[u64],
+    is_cached: &dyn Fn(u64) -> bool,
+    placement: &Placement,
+    shared: &SharedConfig,
+) -> Track {
     let mut row = Track::new(Header::new(text!("scene-cache-lookup")).id("lookup"));
     for (column, &key) in (0..).zip(keys) {
         row.spans.push(match is_cached(key) {
-            true if first_server(placement, key) != first_server(&plan.placing, key) => {
+            true if first_server(placement, key) != first_server(&shared.placement, key) => {
                 cell(column).label(text!("scene-cache-refilled")).fill(Fill::Tinted)
             }
             true => cell(column).label(text!("scene-cache-hit")).fill(Fill::Tinted),

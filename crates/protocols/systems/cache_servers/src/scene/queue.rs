@@ -7,20 +7,20 @@ use netsplit_sim::scene::{
 use netsplit_sim::text;
 use netsplit_sim::time::SECOND;
 
-use crate::Plan;
+use crate::SharedConfig;
 
 const HIT_HUE: u32 = 3;
 const QUERY_HUE: u32 = 2;
 
 pub(super) fn add_board(
     scene: &mut Scene,
-    plan: &Plan,
+    shared: &SharedConfig,
     [hits, misses]: [u64; 2],
     clients: Option<&ClientConfig>,
     context: &SceneContext<'_>,
 ) {
-    let queued = u64::from(context.status(plan.database.0).waiting);
-    let time_per_query = (plan.config.query / u64::from(plan.config.connections)).max(1);
+    let queued = u64::from(context.status(shared.database.0).waiting);
+    let time_per_query = (shared.config.query / u64::from(shared.config.connections)).max(1);
     let (wait, timeout) = (queued * time_per_query, clients.map_or(0, |clients| clients.workload.timeout));
     let in_time = if timeout > 0 { queued.min(timeout / time_per_query) } else { queued };
 
@@ -36,7 +36,7 @@ pub(super) fn add_board(
         Phase::new(Header::new(text!("scene-cache-database-queue")), vec![queue]).weight(3),
     ];
     let mut board = Queue::new(text!("scene-cache-queue-board"), "scene-cache-queue-scale", phases);
-    if plan.config.query > 0 {
+    if shared.config.query > 0 {
         board.subtitle = text!("scene-cache-capacity", rate = count(SECOND / time_per_query));
     }
     scene.board = Some(Board::Queue(board));

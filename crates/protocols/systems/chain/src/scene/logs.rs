@@ -22,7 +22,7 @@ pub(super) fn draw(chain: &Chain<'_>, scene: &mut Scene) {
     let members = || chain.servers.iter().filter(|server| chain.position(server).is_some());
     let newest = members().map(|server| last_write(server)).max().unwrap_or(0);
     // A server that has just restarted counts everything on its disk as clean.
-    let known = members().filter(|server| server.ready).map(|server| server.clean);
+    let known = members().filter(|server| server.can_read).map(|server| server.clean);
     let forgotten = chain.servers.iter().map(|server| server.commit_before_crash.0.min(newest));
     let committed = known.chain(forgotten).max().unwrap_or(0);
     let to = (newest + 1).next_multiple_of(STEP).max(WINDOW);

@@ -54,8 +54,8 @@ pub(super) fn build(nodes: &[(usize, &Member)], context: &SceneContext<'_>) -> S
 /// Orders the servers from head to tail. A removed server stays in its original place until it rejoins.
 fn in_chain_order<'a>(servers: &[&'a Server], plan: &Plan) -> Vec<&'a Server> {
     let mut ordered: Vec<&Server> =
-        plan.seats.iter().filter_map(|seat| servers.get(seat.node.index()).copied()).collect();
-    for server in servers.iter().filter(|server| plan.seats.iter().all(|seat| seat.node != server.me)) {
+        plan.members.iter().filter_map(|member| servers.get(member.node.index()).copied()).collect();
+    for server in servers.iter().filter(|server| plan.members.iter().all(|member| member.node != server.me)) {
         ordered.insert(server.me.index().min(ordered.len()), server);
     }
     ordered
@@ -70,7 +70,7 @@ impl Chain<'_> {
             let label = NodeLabel::new(server.me.0, text!("scene-kind-server"));
             scene.labels.push(label.state(self.role(server)).hue(HUE).mark(Mark::None));
         }
-        for pair in self.plan.seats.windows(2) {
+        for pair in self.plan.members.windows(2) {
             let (from, to) = (pair[0].node.0, pair[1].node.0);
             scene.flows.push(Flow::new(from, to).id(format!("from-{}", self.context.name(from))).hue(HUE));
         }
@@ -78,9 +78,9 @@ impl Chain<'_> {
 
     /// Names a server that has stopped but is still in the chain.
     fn master_state(&self) -> Note {
-        match self.plan.seats.iter().find(|seat| !self.context.is_running(seat.node.0)) {
-            Some(seat) => Note::new(
-                text!("scene-chain-not-removed", node = self.context.name(seat.node.0)),
+        match self.plan.members.iter().find(|member| !self.context.is_running(member.node.0)) {
+            Some(member) => Note::new(
+                text!("scene-chain-not-removed", node = self.context.name(member.node.0)),
                 Tone::Waiting,
             ),
             None => text!("scene-chain-monitors").into(),
@@ -88,15 +88,15 @@ impl Chain<'_> {
     }
 
     fn position(&self, server: &Server) -> Option<usize> {
-        self.plan.seats.iter().position(|seat| seat.node == server.me)
+        self.plan.members.iter().position(|member| member.node == server.me)
     }
 
     fn role(&self, server: &Server) -> Note {
-        let is_last = |position: usize| position + 1 == self.plan.seats.len();
+        let is_last = |position: usize| position + 1 == self.plan.members.len();
         match self.position(server) {
             None => Note::new(text!("scene-chain-removed"), Tone::Warning),
             Some(_) if !self.context.is_up(server.me.0) => Note::default(),
-            Some(_) if !server.whole => Note::new(text!("scene-chain-joining"), Tone::Waiting),
+            Some(_) if !server.has_full_state => Note::new(text!("scene-chain-joining"), Tone::Waiting),
             Some(0) if is_last(0) => text!("scene-chain-only").into(),
             Some(0) => text!("scene-chain-head").into(),
             Some(position) if is_last(position) => text!("scene-chain-tail").into(),
@@ -106,7 +106,8 @@ impl Chain<'_> {
 
     /// Counts the servers that are in the chain and running.
     fn length(&self) -> Counter {
-        let working = self.plan.seats.iter().filter(|seat| self.context.is_running(seat.node.0)).count();
+        let working =
+            self.plan.members.iter().filter(|member| self.context.is_running(member.node.0)).count();
         Counter::part(text!("scene-chain-length"), working as u64, self.servers.len() as u64)
     }
 }

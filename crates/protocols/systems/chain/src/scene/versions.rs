@@ -26,7 +26,9 @@ pub(super) fn draw(chain: &Chain<'_>, scene: &mut Scene) {
         let cells = keys.iter().map(|key| versions(server, *key)).collect();
         let header = Header::node(server.me.0).note(chain.role(server));
         table.rows.push(Row::new(header, cells).note(reads(server)));
-        if let Some(tail) = chain.plan.seats.last().filter(|_| is_asking(server)) {
+        if is_asking(server)
+            && let Some(tail) = chain.plan.members.last()
+        {
             let query = Flow::new(server.me.0, tail.node.0).id("version-query").hue(DIRTY_HUE);
             scene.flows.push(query.label(text!("scene-chain-query")));
         }
@@ -58,7 +60,7 @@ fn versions(server: &Server, key: u64) -> Vec<Chip> {
 }
 
 fn is_asking(server: &Server) -> bool {
-    server.ready && !server.is_tail() && !server.waiting_reads.is_empty()
+    server.can_read && !server.is_tail() && !server.waiting_reads.is_empty()
 }
 
 fn reads(server: &Server) -> Note {

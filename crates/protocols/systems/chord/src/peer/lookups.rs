@@ -69,7 +69,7 @@ impl Peer {
         let key = key.map_or_else(|| self.random_below(size, ctx), |key| (key % u64::from(size)) as Id);
         ctx.note(|| Text::new("chord-looks-up").with("key", key.to_string()));
         let (lookup, started) = (Lookup::new(key, self.table.id, self.table.refer(key)), ctx.elapsed());
-        self.records[usize::from(!is_manual)] = Some(LookupRecord {
+        *self.record_mut(is_manual) = Some(LookupRecord {
             lookup: lookup.clone(),
             started,
             is_manual,
@@ -111,7 +111,7 @@ impl Peer {
             Some(Message::Referral(_, referral)) => lookup.record(Some(referral)),
             Some(_) => return self.finish_lookup(&lookup, goal, Some(target), ctx),
             None => {
-                ctx.note(|| self.about("chord-skips", target).with("key", lookup.key.to_string()));
+                ctx.note(|| self.node_text("chord-skips", target).with("key", lookup.key.to_string()));
                 lookup.record(None);
             }
         }
@@ -146,12 +146,16 @@ impl Peer {
         self.totals.found += 1;
         self.totals.hops += hops;
         self.totals.latest = (key, owner);
-        ctx.note(|| self.about("chord-finds", owner).with("key", key.to_string()).with("hops", hops));
+        ctx.note(|| self.node_text("chord-finds", owner).with("key", key.to_string()).with("hops", hops));
+    }
+
+    fn record_mut(&mut self, is_manual: bool) -> &mut Option<LookupRecord> {
+        if is_manual { &mut self.manual_lookup } else { &mut self.random_lookup }
     }
 
     fn update_record(&mut self, lookup: &Lookup, goal: Goal, outcome: Outcome) {
         if let Goal::Key { started, is_manual } = goal
-            && let Some(record) = &mut self.records[usize::from(!is_manual)]
+            && let Some(record) = self.record_mut(is_manual)
             && (record.started, record.lookup.key) == (started, lookup.key)
         {
             (record.lookup, record.outcome) = (lookup.clone(), outcome);

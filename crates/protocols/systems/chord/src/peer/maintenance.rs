@@ -59,7 +59,7 @@ impl Peer {
             (Query::Join, None) => self.postpone_join(ctx),
             (Query::Successor, None) => self.drop_successor(target, ctx),
             (Query::Candidate, None) => {
-                ctx.note(|| self.about("chord-ignores", target));
+                ctx.note(|| self.node_text("chord-ignores", target));
                 self.finish_round(ctx);
             }
         }
@@ -73,7 +73,7 @@ impl Peer {
         if self.config.broken == PlantedBug::SingleSuccessor {
             list.truncate(1);
         }
-        ctx.notable(|| self.about("chord-joins", predecessor).with("list", crate::view::names(&list)));
+        ctx.notable(|| self.node_text("chord-joins", predecessor).with("list", crate::view::names(&list)));
         (self.table.predecessor, self.table.successors) = (Some(predecessor), list);
         self.schedule_round(self.config.stabilize, ctx);
     }
@@ -91,7 +91,9 @@ impl Peer {
         ctx: &mut Ctx<'_, Self>,
     ) {
         let candidate = its_predecessor.filter(|id| is_between(self.table.id, *id, successor));
-        if let Some(candidate) = candidate.filter(|_| self.config.broken == PlantedBug::UncheckedSuccessor) {
+        if self.config.broken == PlantedBug::UncheckedSuccessor
+            && let Some(candidate) = candidate
+        {
             return self.adopt(candidate, self.table.successors[1..].to_vec(), ctx);
         }
         if candidate.is_none() || self.config.broken != PlantedBug::StaleList {
@@ -107,7 +109,7 @@ impl Peer {
         if self.config.broken == PlantedBug::StaleList {
             list = self.table.successors[1..].to_vec();
         }
-        ctx.notable(|| self.about("chord-adopts", successor));
+        ctx.notable(|| self.node_text("chord-adopts", successor));
         self.set_successors(successor, list);
         self.finish_round(ctx);
     }
@@ -120,11 +122,11 @@ impl Peer {
 
     fn drop_successor(&mut self, successor: Id, ctx: &mut Ctx<'_, Self>) {
         if self.table.successors.len() > 1 {
-            ctx.notable(|| self.about("chord-drops", successor));
+            ctx.notable(|| self.node_text("chord-drops", successor));
             self.table.successors.remove(0);
         } else {
             // The papers assume that this never happens. The node may only be cut off, so it is worth trying again.
-            ctx.note(|| self.about("chord-keeps-trying", successor));
+            ctx.note(|| self.node_text("chord-keeps-trying", successor));
         }
         self.finish_round(ctx);
     }
@@ -147,7 +149,7 @@ impl Peer {
                 self.request(current, Task::Rectify(candidate), ctx);
             }
             _ => {
-                ctx.note(|| self.about("chord-new-predecessor", candidate));
+                ctx.note(|| self.node_text("chord-new-predecessor", candidate));
                 self.table.predecessor = Some(candidate);
             }
         }

@@ -63,7 +63,8 @@ pub(crate) struct Peer {
     /// Whether the node has done nothing but start for the first time.
     pub is_booting: bool,
     /// The latest lookup that the user asked for, and the latest random one. Only the picture reads them.
-    pub records: [Option<LookupRecord>; 2],
+    pub manual_lookup: Option<LookupRecord>,
+    pub random_lookup: Option<LookupRecord>,
     /// Only the metrics and the watch read these, and they outlast a crash.
     pub totals: Totals,
     requests: Vec<Request>,
@@ -86,7 +87,8 @@ impl Peer {
             rounds: 0,
             rebuilds: 0,
             is_booting: true,
-            records: [None, None],
+            manual_lookup: None,
+            random_lookup: None,
             totals: Totals::default(),
             requests: Vec::new(),
             round_timer: None,
@@ -125,7 +127,7 @@ impl Peer {
         mean / 2 + ctx.draw(DRAWS, self.next_number()) % mean
     }
 
-    fn about(&self, message: &'static str, node: Id) -> Text {
+    fn node_text(&self, message: &'static str, node: Id) -> Text {
         Text::new(message).with("node", self.directory.address(node))
     }
 
@@ -178,7 +180,7 @@ impl Peer {
             (Task::Lookup(lookup, goal), reply) => self.resume_lookup(lookup, goal, target, reply, ctx),
             (Task::Query(query), reply) => self.resume_query(query, target, reply, ctx),
             (Task::Rectify(candidate), None) if self.table.predecessor == Some(target) => {
-                ctx.note(|| self.about("chord-replaces-predecessor", candidate));
+                ctx.note(|| self.node_text("chord-replaces-predecessor", candidate));
                 self.table.predecessor = Some(candidate);
             }
             (Task::Rectify(_), _) => {}
@@ -194,7 +196,9 @@ impl Node for Peer {
 
     fn start(&mut self, (): &(), ctx: &mut Ctx<'_, Self>) {
         self.sequence = u64::from(ctx.incarnation()) << 40;
-        self.is_booting &= ctx.incarnation() == 0;
+        if ctx.incarnation() > 0 {
+            self.is_booting = false;
+        }
         if self.is_booting && self.is_member() {
             self.schedule_round(self.config.stabilize, ctx);
         } else {
@@ -239,7 +243,9 @@ impl Node for Peer {
         self.is_booting = false;
         match action.id.as_str() {
             LOOKUP if self.is_member() => {
-                self.look_up(action.args.first().copied().filter(|key| *key != u64::MAX), true, ctx)
+                // An action without a key has `u64::MAX` in its place.
+                let key = action.args.first().copied().filter(|key| *key != u64::MAX);
+                self.look_up(key, true, ctx);
             }
             STABILIZE if self.round_timer.is_some() => self.start_round(ctx),
             REBUILD_RING => self.start_roll_call(ctx),

@@ -71,7 +71,9 @@ fn draw_fingers(draft: &mut Draft<'_>, origin: Id, fingers: &[Option<Id>], hops:
         let chip = Chip::new(names(finger.as_slice())).detail(finger_heading(origin, index));
         let mut chip = chip.id("finger-table").fill(Fill::Tinted);
         // Of several equal fingers, a lookup comes to the last one first.
-        if let Some(target) = finger.filter(|_| fingers.get(index + 1) != Some(finger)) {
+        if let Some(target) = *finger
+            && fingers.get(index + 1) != Some(finger)
+        {
             match hops.iter().find(|hop| (hop.referrer, hop.target) == (origin, target)) {
                 Some(hop) if hop.has_failed => chip.tone = Tone::Bad,
                 Some(_) => chip.hue = ROUTE_HUE,

@@ -88,7 +88,8 @@ fn lookup_to_show<'a>(
 ) -> Option<(Id, &'a LookupRecord)> {
     let records = (0..).zip(peers).flat_map(|(node, peer)| {
         let age = move |record: &LookupRecord| context.status(node).elapsed.saturating_sub(record.started);
-        peer.records.iter().flatten().map(move |record| (peer.table.id, record, age(record)))
+        let records = peer.manual_lookup.iter().chain(&peer.random_lookup);
+        records.map(move |record| (peer.table.id, record, age(record)))
     });
     let (origin, record, age) =
         records.min_by_key(|(_, record, age)| age + if record.is_manual { 0 } else { MANUAL_OVER_RANDOM })?;

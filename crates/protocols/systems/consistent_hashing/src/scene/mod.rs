@@ -136,8 +136,8 @@ fn counters(
     let has_preloaded_keys = servers.iter().any(|server| server.config.stock > 0);
     let moved = moved.filter(|_| has_preloaded_keys);
     let busiest = servers.iter().max_by_key(|server| requests(server, context));
-    let comparison = match (busiest.filter(|_| context.core.traffic.hot_permille > 0), moved) {
-        (Some(server), _) => {
+    let comparison = match (busiest, moved) {
+        (Some(server), _) if context.core.traffic.hot_permille > 0 => {
             let share = requests(server, context) as f64 / total_requests.max(1) as f64;
             Counter::new(
                 text!("scene-hash-ring-load-on", node = context.name(server.ownership.me)),
@@ -145,8 +145,8 @@ fn counters(
             )
             .tone(if share > 0.5 { Tone::Warning } else { Tone::Normal })
         }
-        (None, Some(moved)) => Counter::new(text!("scene-hash-ring-modulo"), percent(moved.modulo)),
-        (None, None) => {
+        (_, Some(moved)) => Counter::new(text!("scene-hash-ring-modulo"), percent(moved.modulo)),
+        (_, None) => {
             let up = servers.iter().filter(|server| context.is_up(server.ownership.me)).count();
             Counter::part(text!("scene-hash-ring-nodes-up"), up as u64, servers.len() as u64)
         }

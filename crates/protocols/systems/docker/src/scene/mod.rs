@@ -49,7 +49,8 @@ pub(crate) fn build(
     scene.legend = timeline::legend();
     let serving = host.containers.0.iter().filter(|container| container.is_serving()).count();
     // Docker's own count omits `docker restart`, so count the processes after the first.
-    let web_restarts = context.total(WEB_STARTS).saturating_sub(u64::from(!host.config.already_running));
+    let initial_starts = if host.config.already_running { 0 } else { 1 };
+    let web_restarts = context.total(WEB_STARTS).saturating_sub(initial_starts);
     scene.counters = vec![
         Counter::part(text!("scene-docker-serving"), serving as u64, 2),
         Counter::count(text!("scene-docker-restarts"), web_restarts),

@@ -123,7 +123,9 @@ fn periods(host: &Host, now: Nanos, context: &SceneContext<'_>) -> Vec<Period> {
         };
         let end = if has_crashed { first_crash_since(from, context).unwrap_or(from).min(to) } else { to };
         periods.push(Period { from, to: end, entry: Some(entry) });
-        periods.extend(has_crashed.then_some(Period { from: end, to, entry: None }));
+        if has_crashed {
+            periods.push(Period { from: end, to, entry: None });
+        }
     }
     periods
 }

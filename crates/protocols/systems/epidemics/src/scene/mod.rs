@@ -2,7 +2,7 @@
 //! a board with their stored versions instead. Its cost is linear in the number of sites.
 //!
 //! Ids for spotlights: `sites` (the box), `reached` and `missed` (the latest numbers on the `views` board), and
-//! `held-n1` (a site's items on the `versions` board).
+//! `versioned-n1` (a site's items on the `versions` board).
 
 mod spread;
 mod trail;
@@ -45,7 +45,7 @@ struct Update {
 impl Update {
     fn newest(sites: &Sites<'_>) -> Option<Self> {
         let items = sites.iter().flat_map(|(_, site)| site.items.iter());
-        let (version, key) = items.map(|(key, item)| (item.held.version, *key)).max()?;
+        let (version, key) = items.map(|(key, item)| (item.versioned.version, *key)).max()?;
         let mut update = Self { key, version, ..Self::default() };
         for (_, site) in sites {
             if let Some(item) = update.at(site) {
@@ -58,7 +58,7 @@ impl Update {
 
     /// Returns a site's copy of the update.
     fn at<'a>(&self, site: &'a Site) -> Option<&'a Item> {
-        site.items.get(&self.key).filter(|item| item.held.version == self.version)
+        site.items.get(&self.key).filter(|item| item.versioned.version == self.version)
     }
 }
 

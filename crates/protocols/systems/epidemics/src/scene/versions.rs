@@ -64,14 +64,16 @@ fn visible_keys(sites: &Sites<'_>, deletion: Deletion) -> Vec<u64> {
 /// Returns whether a site stores a value that the deletion should have removed.
 fn holds_deleted(site: &Site, deletion: Deletion) -> bool {
     deletion.is_some_and(|(key, version)| {
-        site.items.get(&key).is_some_and(|item| item.held.value.is_some() && item.held.version < version)
+        site.items
+            .get(&key)
+            .is_some_and(|item| item.versioned.value.is_some() && item.versioned.version < version)
     })
 }
 
 /// Describes how the deletion has affected a site, unless the key has been written again.
 fn deletion_state(site: &Site, deletion: Deletion) -> Option<Note> {
     let (key, _) = deletion?;
-    let has_value = site.items.get(&key).is_some_and(|item| item.held.value.is_some());
+    let has_value = site.items.get(&key).is_some_and(|item| item.versioned.value.is_some());
     match (holds_deleted(site, deletion), site.trail.0.deletion == deletion) {
         (true, true) => Some(Note::new(text!("scene-epidemics-resurrected"), Tone::Bad)),
         (true, false) => Some(Note::new(text!("scene-epidemics-missed-deletion"), Tone::Warning)),
@@ -89,11 +91,11 @@ fn chip(site: &Site, key: u64, deletion: Deletion) -> Chip {
         let text = Some(format_value(value)).filter(|text| text.len() <= MAX_VALUE_LENGTH);
         Chip::new(text.unwrap_or_else(|| format_key(key)))
     };
-    let chip = match item.held.value.map(stored) {
+    let chip = match item.versioned.value.map(stored) {
         None if item.dormant => Chip::new(text!("scene-epidemics-dormant")).fill(Fill::Faded),
         None => Chip::new(text!("scene-epidemics-certificate")).fill(Fill::Tinted),
         Some(chip) if is_deleted => chip.fill(Fill::Tinted).tone(Tone::Bad),
         Some(chip) => chip.hue(if item.hot.is_some() { SPREADING_HUE } else { REACHED_HUE }),
     };
-    chip.detail(text!("scene-epidemics-timestamp", time = time(item.held.version.time)))
+    chip.detail(text!("scene-epidemics-timestamp", time = time(item.versioned.version.time)))
 }

@@ -58,7 +58,7 @@ fn epidemic(params: &[(&str, Value)], runs: u64, cycles: u64) -> Spread {
         let copies = sites.iter().filter_map(|site| site.items().get(&0));
         assert!(copies.clone().all(|item| item.hot.is_none()), "cycles enough for every rumor to die");
         sum.residue += 1.0 - copies.clone().count() as f64 / f64::from(SITES);
-        sum.last += copies.map(|item| item.came).max().unwrap_or(0) as f64;
+        sum.last += copies.map(|item| item.arrival_cycle).max().unwrap_or(0) as f64;
         sum.traffic += sites.iter().map(|site| site.sent()).sum::<u64>() as f64 / f64::from(SITES);
     }
     let runs = runs as f64;

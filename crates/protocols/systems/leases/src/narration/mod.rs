@@ -85,7 +85,10 @@ impl<'a> Service<'a> {
 
     /// Returns the lock service's leader, if it can commit.
     fn leader(&self) -> Option<(u32, &'a Lock)> {
-        let leader = self.log.leader().filter(|_| self.log.quorum().can_commit())?;
+        let leader = self.log.leader()?;
+        if !self.log.quorum().can_commit() {
+            return None;
+        }
         self.locks.iter().copied().find(|(node, _)| *node == leader)
     }
 
@@ -145,7 +148,7 @@ impl<'a> Service<'a> {
         let tolerated = |id| Reason::tolerated(Text::new(id));
         let mut waits = vec![
             tolerated("why-leases-standby")
-                .by(workers().filter(|_| has_lock_service).filter(is_impaired))
+                .by(workers().filter(|node| has_lock_service && is_impaired(node)))
                 .with_nodes("holder", [holder]),
             tolerated("why-leases-slow-server").by(servers().filter(|node| context.is_slow(*node))),
             tolerated("why-leases-wrong-clock").by(workers().filter(has_wrong_clock)).setting("clock"),
@@ -156,8 +159,10 @@ impl<'a> Service<'a> {
 
     fn risks(&self) -> Vec<Reason> {
         let risk = |id| Reason::risk(Aspect::Consistency, Text::new(id));
-        let has_lost_disk = !log::lost_disk_risks(self.context).is_empty();
-        let mut risks = Vec::from_iter(has_lost_disk.then(|| risk("why-leases-lost-disk")));
+        let mut risks = Vec::new();
+        if !log::lost_disk_risks(self.context).is_empty() {
+            risks.push(risk("why-leases-lost-disk"));
+        }
         match self.config.guard {
             Guard::None => risks.push(about_fencing(risk("why-leases-unguarded"))),
             Guard::Check => risks.push(about_fencing(risk("why-leases-checked"))),

@@ -75,7 +75,7 @@ fn worker_state(cluster: &Cluster<'_>, node: u32, worker: &Worker) -> Note {
 
 fn store_state(cluster: &Cluster<'_>) -> Note {
     let store = cluster.store.1;
-    let value = summary(&store.kept.document, 1);
+    let value = summary(&store.state.document, 1);
     if store.recent.0.versions.last().is_some_and(|version| version.is_stale) {
         Note::new(text!("scene-leases-stale-value", value = value), Tone::Bad)
     } else if value.is_empty() {

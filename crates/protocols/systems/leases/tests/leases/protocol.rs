@@ -82,9 +82,9 @@ fn schedule(
     let pick_target = |nodes: &[Hosted<Node>]| {
         let holds =
             |node: &Hosted<Node>| node.server().and_then(Node::worker).is_some_and(|w| w.token.is_some());
-        let believers = nodes.iter().filter(|node| holds(node)).count();
+        let max_holders = nodes.iter().filter(|node| holds(node)).count();
         let store = |node: &Hosted<Node>| node.server().and_then(Node::store).is_some();
-        nodes.iter().position(|node| if believers > 1 { store(node) } else { holds(node) })
+        nodes.iter().position(|node| if max_holders > 1 { store(node) } else { holds(node) })
     };
     let schedule = Schedule { seed, servers: workers + 4, duration: 20 * SECOND, max_gap: 500 * MILLISECOND };
     schedule.run(&mut sim, is_allowed, pick_target, &mut run)?;
@@ -110,7 +110,7 @@ fn fencing_is_safe_under_random_schedules() {
         accepted += run.watch.accepted;
         fenced += run.fenced;
         reads += run.clients.reads;
-        assert_eq!(run.overlaps > 0, run.watch.believers > 1, "seed {seed}");
+        assert_eq!(run.overlaps > 0, run.watch.max_holders > 1, "seed {seed}");
         overlapping_runs += u32::from(run.overlaps > 0);
         leaders += run.watch.leaders();
     }
@@ -142,7 +142,7 @@ fn mutual_exclusion_holds_without_pauses_or_clock_faults() {
         };
         let run =
             schedule(seed, "fencing", "none", is_mild).unwrap_or_else(|error| panic!("{seed}: {error}"));
-        assert!(run.watch.believers <= 1, "seed {seed}: {} hold the lease", run.watch.believers);
+        assert!(run.watch.max_holders <= 1, "seed {seed}: {} hold the lease", run.watch.max_holders);
         tokens += run.watch.granted.len();
         schedules += 1;
     }
@@ -410,7 +410,7 @@ fn an_old_token_before_any_newer_one_is_accepted() {
     assert_eq!(run.store(), (0, 0));
     assert_eq!(run.clients.reads, 2);
     let store = run.sim.nodes()[STORE.index()].server().and_then(Node::store).expect("the store");
-    assert_eq!((store.kept.document.values.get(&Y), store.kept.token), (Some(&7), 34));
+    assert_eq!((store.state.document.values.get(&Y), store.state.token), (Some(&7), 34));
     run.clients.check_linearizable().expect("it is");
 }
 

@@ -50,9 +50,12 @@ const RELATIONS: [Relation; 3] = [
 /// Returns the user's selection. A moment whose subjects include a region selects the last event among them.
 pub fn selected<'a>(events: &'a [Placed], context: &SceneContext<'_>) -> Option<&'a Placed> {
     let named = |name: &str| events.iter().find(|it| it.event.id.name() == name);
+    let by_user = context.selected.and_then(named);
     let wants_regions = RELATIONS.iter().any(|relation| context.is_subject(relation.id));
-    let subjects = context.subjects.iter().rev().filter(|_| wants_regions).map(String::as_str);
-    context.selected.into_iter().chain(subjects).find_map(named)
+    if by_user.is_some() || !wants_regions {
+        return by_user;
+    }
+    context.subjects.iter().rev().find_map(|subject| named(subject))
 }
 
 /// Colors the diagram, whose events correspond to `events`. Returns a counter for each relation.

@@ -22,10 +22,11 @@ pub(super) fn wait(
 ) -> Option<Reason> {
     let is_swim = config.detector == Detector::Swim;
     let hears = |it: &&Member| context.can_reach(node, it.me) && (!is_swim || context.can_reach(it.me, node));
-    let (hearing, deaf): (Vec<&Member>, Vec<&Member>) = running.iter().copied().partition(hears);
-    let first = deaf.first()?.me;
-    let in_state =
-        |state| Vec::from_iter(deaf.iter().copied().filter(|it| it.opinions[node as usize].state == state));
+    let (hearing, cut_off): (Vec<&Member>, Vec<&Member>) = running.iter().copied().partition(hears);
+    let first = cut_off.first()?.me;
+    let in_state = |state| {
+        Vec::from_iter(cut_off.iter().copied().filter(|it| it.opinions[node as usize].state == state))
+    };
     let (unaware, suspecting, convinced) =
         (in_state(State::Alive), in_state(State::Suspect), in_state(State::Dead));
     let has_relay = is_swim && hearing.iter().any(|it| context.are_connected(it.me, first));
@@ -37,19 +38,19 @@ pub(super) fn wait(
             .by([first])
             .setting("helpers")
             .what_if(ask_others)
-    } else if convinced.len() == deaf.len() {
+    } else if convinced.len() == cut_off.len() {
         let wait = if context.is_up(node) {
             Reason::degrading(Text::new(EXCLUDED))
         } else {
             Reason::tolerated(Text::new("why-membership-detected"))
         };
-        let wait = wait.by(deaf.iter().map(|it| it.me));
+        let wait = wait.by(cut_off.iter().map(|it| it.me));
         wait.with("detector", detector_name(config)).setting(deadline_setting(config))
     } else if !is_swim {
         heartbeat_wait(context, &unaware, node, config)
     } else if !convinced.is_empty() {
         Reason::degrading(Text::new("why-membership-spreading"))
-            .tally(convinced.len() as u64, deaf.len() as u64)
+            .tally(convinced.len() as u64, cut_off.len() as u64)
     } else if !suspecting.is_empty() {
         suspicion_wait(context, &suspecting, node, config)
     } else {
@@ -81,16 +82,11 @@ fn suspicion_wait(
     node: u32,
     config: &Config,
 ) -> Reason {
-    let deadline = |it: &Member| {
-        let opinion = &it.opinions[node as usize];
-        let confirmations = (opinion.accusers.len() as u32).saturating_sub(1);
-        (context.since(it.me, opinion.since), it.suspicion_timeout(confirmations))
-    };
     let wait =
         about_speed(Reason::degrading(Text::new("why-membership-suspicion")), deadline_setting(config));
     observers.iter().fold(wait, |wait, it| {
-        let (elapsed, limit) = deadline(it);
-        wait.timer(it.me, elapsed, limit)
+        let opinion = &it.opinions[node as usize];
+        wait.timer(it.me, context.since(it.me, opinion.since), it.suspicion_timeout(opinion.confirmations()))
     })
 }
 

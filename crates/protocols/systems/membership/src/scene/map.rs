@@ -22,14 +22,15 @@ pub(super) fn draw(
         scene.labels.push(label.state(state(member, *reputation, context)).hue(0));
     }
     let running = || members.iter().filter(|member| context.is_up(member.me));
-    let in_spotlight = context
-        .subjects
-        .iter()
-        .find_map(|subject| running().find(|member| context.name(member.me) == subject));
     let prober = if context.subjects.is_empty() {
         running().find(|member| member.probe.is_some_and(|probe| probe.indirect_probes > 0))
+    } else if context.is_subject("ping") {
+        context
+            .subjects
+            .iter()
+            .find_map(|subject| running().find(|member| context.name(member.me) == subject))
     } else {
-        in_spotlight.filter(|_| context.is_subject("ping"))
+        None
     };
     if let Some(prober) = prober {
         draw_probe(prober, context, scene);

@@ -24,9 +24,11 @@ pub(super) fn table(members: &[Member], reputations: &[Reputation], context: &Sc
     }
     for observer in visible.iter().filter_map(|node| members.get(*node as usize)) {
         let is_up = context.is_up(observer.me);
-        let cell = |node: &u32| {
-            let opinion = observer.opinions.get(*node as usize).filter(|_| is_up && *node != observer.me);
-            Vec::from_iter(opinion.map(|opinion| chip(opinion.state).id(about(*node, context))))
+        let cell = |node: &u32| match observer.opinions.get(*node as usize) {
+            Some(opinion) if is_up && *node != observer.me => {
+                vec![chip(opinion.state).id(about(*node, context))]
+            }
+            _ => Vec::new(),
         };
         let note = if is_up { worst_view(observer, context) } else { Note::default() };
         table.rows.push(Row::new(header(observer.me), visible.iter().map(cell).collect()).note(note));
@@ -50,7 +52,13 @@ fn visible_members(reputations: &[Reputation], context: &SceneContext<'_>) -> Ve
     small::sort_by_key(&mut nodes, |node| {
         let reputation = reputations[*node as usize];
         let is_healthy = context.is_up(*node) && reputation.suspect + reputation.dead == 0;
-        let rank = if context.is_subject(context.name(*node)) { 0 } else { 1 + u32::from(is_healthy) };
+        let rank = if context.is_subject(context.name(*node)) {
+            0
+        } else if !is_healthy {
+            1
+        } else {
+            2
+        };
         small::sort_key([rank, *node])
     });
     nodes.truncate(MAX_MEMBERS);

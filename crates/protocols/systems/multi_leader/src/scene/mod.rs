@@ -93,12 +93,12 @@ fn lost_write_label(node: u32, client: &Client, sites: &[&Site]) -> Option<NodeL
 
 /// Returns the number of writes that the site with this index has accepted.
 fn accepted(origin: usize, sites: &[&Site]) -> u64 {
-    sites.iter().map(|site| u64::from(site.state.known[origin])).max().unwrap_or(0)
+    sites.iter().map(|site| u64::from(site.state.applied_up_to[origin])).max().unwrap_or(0)
 }
 
 /// Returns the number of writes that have not reached a site.
 pub(crate) fn lag(site: &Site, sites: &[&Site]) -> u64 {
-    (0..sites.len()).map(|origin| accepted(origin, sites) - u64::from(site.state.known[origin])).sum()
+    (0..sites.len()).map(|origin| accepted(origin, sites) - u64::from(site.state.applied_up_to[origin])).sum()
 }
 
 /// Returns whether two sites would answer all reads alike.
@@ -109,7 +109,8 @@ fn agree(a: &Site, b: &Site) -> bool {
 }
 
 fn state(site: &Site, sites: &[&Site]) -> Note {
-    let contradicts = |other: &&Site| other.state.known == site.state.known && !agree(site, other);
+    let contradicts =
+        |other: &&Site| other.state.applied_up_to == site.state.applied_up_to && !agree(site, other);
     match lag(site, sites) {
         _ if sites.iter().any(contradicts) => Note::new(text!("scene-multi-leader-diverged"), Tone::Bad),
         0 => text!("scene-multi-leader-up-to-date").into(),

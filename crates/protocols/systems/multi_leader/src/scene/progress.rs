@@ -24,7 +24,7 @@ pub(super) fn add(scene: &mut Scene, sites: &[&Site], context: &SceneContext<'_>
     }
     for (node, site) in (0..).zip(sites) {
         let mut track = Track::new(Header::node(node));
-        for ((origin, total), applied) in (0..).zip(&totals).zip(site.state.known) {
+        for ((origin, total), applied) in (0..).zip(&totals).zip(site.state.applied_up_to) {
             let start = u64::from(origin) * section;
             let end = start + u64::from(applied);
             track.push(Span::cells(start, end).hue(origin + 1));

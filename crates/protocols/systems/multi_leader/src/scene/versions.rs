@@ -60,7 +60,7 @@ fn cell(site: &Site, node: u32, key: u64, names_key: bool, context: &SceneContex
             Conflicts::LastWriter => text!("scene-multi-leader-timestamp", time = time(change.time)),
             Conflicts::Precedence | Conflicts::Merge => {
                 let vector: Vec<String> =
-                    change.seen.iter().take(site.site_count as usize).map(u32::to_string).collect();
+                    change.version_vector.iter().take(site.site_count as usize).map(u32::to_string).collect();
                 format!("[{}]", vector.join(", "))
             }
         };

@@ -63,7 +63,7 @@ fn latest_decree(server: &Server) -> u64 {
 fn state(server: &Server) -> Note {
     match server.attempt {
         Some(attempt) => {
-            let (phase, ballot) = (1 + u8::from(attempt.is_phase_two), ballot_name(attempt.ballot));
+            let (phase, ballot) = (if attempt.is_phase_two { 2_u8 } else { 1 }, ballot_name(attempt.ballot));
             text!("scene-paxos-proposer", phase = phase, ballot = ballot).into()
         }
         None if server.queue.is_empty() => text!("scene-paxos-acceptor").into(),

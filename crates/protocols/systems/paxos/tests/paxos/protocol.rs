@@ -283,8 +283,8 @@ fn progress_if_and_only_if_a_majority_is_up() {
             sim.schedule_fault(faults::between(0, None, kind, from, to));
             sim.run(4 * SECOND, u64::MAX);
             // Only servers with a client count, because a client stays with its server.
-            let asked = up & 0b11 > 0;
-            let decides = asked && up.count_ones() * 2 > nodes;
+            let latest_request = up & 0b11 > 0;
+            let decides = latest_request && up.count_ones() * 2 > nodes;
             assert_eq!(most_decided(&sim) > 1, decides, "up: {up:b} of {nodes}");
         }
     }

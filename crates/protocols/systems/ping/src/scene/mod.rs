@@ -106,6 +106,7 @@ fn signed_milliseconds(offset: i64) -> String {
     if size < MILLISECOND / 20 {
         return "0".to_owned();
     }
-    let number = decimal(size as f64 / MILLISECOND as f64, u32::from(size < 5 * MILLISECOND));
+    let decimals = if size < 5 * MILLISECOND { 1 } else { 0 };
+    let number = decimal(size as f64 / MILLISECOND as f64, decimals);
     format!("{}{number}", if offset < 0 { '−' } else { '+' })
 }

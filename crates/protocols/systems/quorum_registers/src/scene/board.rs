@@ -19,9 +19,12 @@ pub(super) fn table(register: &Register<'_>) -> Table {
     let mut columns: Vec<Column> = records.iter().map(|record| column(register, record)).collect();
     columns.push(Column::new(Header::new(text!("scene-quorum-stored"))));
     let title = text!("scene-quorum-title", key = format_key(register.recent.key));
-    let (n, (r, w)) = (register.servers[0].homes().len(), register.servers[0].quorums);
+    let first = register.servers[0];
+    let (n, r, w) = (first.replicas().len(), first.read_quorum, first.write_quorum);
     let mut table = Table::new(title, columns).subtitle(text!("scene-quorum-sizes", n = n, r = r, w = w));
-    for (node, _) in (0..).zip(&register.servers).filter(|(_, server)| server.keeps || server.config.sloppy) {
+    for (node, _) in
+        (0..).zip(&register.servers).filter(|(_, server)| server.is_replica || server.config.sloppy)
+    {
         let mut cells: Vec<Vec<Chip>> =
             records.iter().map(|record| response(register, record, node).into_iter().collect()).collect();
         let stored = version(register, register.stored_version(node), Fill::Solid);
@@ -41,14 +44,14 @@ pub(super) fn legend() -> Vec<Chip> {
 
 fn column(register: &Register<'_>, record: &Record) -> Column {
     let client = register.context.name(record.client);
-    let name = match record.version.filter(|_| record.ended.is_some()) {
+    let name = match record.version {
         _ if record.is_write() => {
             text!("scene-quorum-writes", client = client, value = format_value(record.operation.value))
         }
-        Some(tagged) => {
+        Some(tagged) if record.ended.is_some() => {
             text!("scene-quorum-reads-value", client = client, value = format_value(tagged.value))
         }
-        None => text!("scene-quorum-reads", client = client),
+        _ => text!("scene-quorum-reads", client = client),
     };
     let outcome = if record.has_timed_out {
         Note::new(text!("scene-quorum-no-quorum"), Tone::Bad)

@@ -45,7 +45,7 @@ pub(crate) fn scene(
     // The coordinators that are embedded in clients come after the servers.
     let servers = nodes.iter().take(first.servers.len()).map(|(_, server)| *server).collect();
     let followed =
-        FollowedKey::choose(context, clients, &|_| first.homes().iter().map(|node| node.0).collect());
+        FollowedKey::choose(context, clients, &|_| first.replicas().iter().map(|node| node.0).collect());
     followed.offer_choices(&mut scene);
     let register = Register { servers, recent: Recent::collect(nodes, followed.key, context), context };
     scene.columns.push(register.boxes());
@@ -63,7 +63,7 @@ pub(crate) fn scene(
 impl Register<'_> {
     /// Puts a few replicas in a column. Fallback servers form a row below a row of replicas.
     fn boxes(&self) -> Group {
-        let (copies, total) = (self.servers[0].homes().len() as u32, self.servers.len() as u32);
+        let (copies, total) = (self.servers[0].replicas().len() as u32, self.servers.len() as u32);
         let replicas = Group::boxed("replicas", text!("scene-quorum-replicas")).nodes(0..copies);
         if copies == total {
             return if copies <= 3 { replicas.column() } else { replicas };
@@ -74,7 +74,7 @@ impl Register<'_> {
     }
 
     fn stored_version(&self, node: u32) -> Option<TaggedValue> {
-        self.servers[node as usize].copies.held.get(&self.recent.key).copied()
+        self.servers[node as usize].copies.versions.get(&self.recent.key).copied()
     }
 
     fn is_stale(&self, node: u32) -> bool {
@@ -88,13 +88,13 @@ impl Register<'_> {
             Some((_, home)) => {
                 Some(Note::new(text!("scene-quorum-hint", node = self.context.name(home.0)), Tone::Waiting))
             }
-            None => (server.keeps && self.is_stale(node))
+            None => (server.is_replica && self.is_stale(node))
                 .then(|| Note::new(text!("scene-quorum-stale"), Tone::Warning)),
         }
     }
 
     fn label(&self, node: u32) -> NodeLabel {
-        let is_replica = self.servers[node as usize].keeps;
+        let is_replica = self.servers[node as usize].is_replica;
         let kind = if is_replica { text!("scene-kind-replica") } else { text!("scene-quorum-fallback") };
         let tagged = self.stored_version(node);
         let text = match tagged {
@@ -107,7 +107,10 @@ impl Register<'_> {
 
     /// Labels a client whose latest operation is a stale read.
     fn client_label(&self, node: u32, client: &Client) -> Option<NodeLabel> {
-        let (operation, _) = client.latest_result().filter(|_| client.in_flight() == 0)?;
+        if client.in_flight() > 0 {
+            return None;
+        }
+        let (operation, _) = client.latest_result()?;
         let is_latest_operation = |record: &&Record| (record.client, record.operation) == (node, operation);
         let read = self
             .recent
@@ -162,11 +165,11 @@ impl Register<'_> {
     }
 
     fn counters(&self, nodes: &[(usize, &Server)]) -> Vec<Counter> {
-        let copies = self.servers[0].homes().len() as u32;
+        let copies = self.servers[0].replicas().len() as u32;
         let replicas = (0..copies).map(|node| (node, !self.is_stale(node)));
         let (reads, missed) = nodes
             .iter()
-            .fold((0, 0), |sum, (_, server)| (sum.0 + server.checked.0, sum.1 + server.checked.1));
+            .fold((0, 0), |sum, (_, server)| (sum.0 + server.checked_reads, sum.1 + server.missed_writes));
         let freshness = if reads >= MIN_READS_FOR_SHARE {
             let share = decimal(100.0 * missed as f64 / reads as f64, 1);
             let tone = if missed == 0 { Tone::Good } else { Tone::Bad };

@@ -52,7 +52,9 @@ pub(crate) fn build(
     let accesses: Vec<_> = servers.iter().map(|(node, server)| (*node as u32, &server.accesses)).collect();
     mark_stale_reads(&mut scene, &accesses, clients, context);
     for (node, client) in clients.iter().map(|(node, client)| (*node as u32, client)) {
-        if let Some(state) = lost_write(client, &group).filter(|_| scene.label_of(node).is_none()) {
+        if let Some(state) = lost_write(client, &group)
+            && scene.label_of(node).is_none()
+        {
             scene.labels.push(NodeLabel::new(node, String::new()).state(state));
         }
     }

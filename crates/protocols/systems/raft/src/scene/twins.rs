@@ -63,7 +63,9 @@ fn add_flows_from_twins(scene: &mut Scene, leads: &dyn Fn(u32) -> bool, context:
     for mut flow in std::mem::take(&mut scene.flows) {
         let is_heard = |node: u32| leads(node) && context.can_reach(node, flow.to);
         if let Some(twin) = context.core.twin_of(NodeId(flow.from)).filter(|twin| is_heard(twin.0)) {
-            scene.flows.extend(is_heard(flow.from).then(|| flow.clone()));
+            if is_heard(flow.from) {
+                scene.flows.push(flow.clone());
+            }
             flow.from = twin.0;
         }
         scene.flows.push(flow);

@@ -39,7 +39,7 @@ impl Observer<Hosted<Server>> for Run {
             .collect();
         let highest =
             live.iter().max_by_key(|(_, server)| server.number()).map(|(index, _)| NodeId(*index as u32));
-        match live.iter().find(|(_, server)| server.coordinator != highest || server.participant) {
+        match live.iter().find(|(_, server)| server.coordinator != highest || server.is_participant) {
             Some((index, server)) => Err(format!(
                 "one coordinator: n{} follows {:?}, the highest is {highest:?}",
                 index + 1,
@@ -56,7 +56,7 @@ fn run_schedule(seed: u64, bug: &'static str) -> Result<Run, String> {
         ring::cluster(&crashes::baseline(&RING).seed(seed).nodes(nodes).rate(4.0).planted_bug(bug).build());
     let mut run = Run::default();
     let pick_target = |nodes: &[Hosted<Server>]| {
-        nodes.iter().position(|node| node.server().is_some_and(Server::coordinates))
+        nodes.iter().position(|node| node.server().is_some_and(Server::is_coordinator))
     };
     let schedule = Schedule { seed, servers: nodes, duration: 30 * SECOND, settle_time: SETTLE };
     schedule.run(&mut sim, pick_target, &mut run)?;

@@ -18,6 +18,8 @@ use crate::{MAX_NODES, OPENING_BALANCE, SNAPSHOT_ACTION, TRANSFER_ACTION, view};
 
 const CUT_HUE: u32 = 2;
 const MARKER_HUE: u32 = 5;
+/// The offset that draws a transfer after a marker with the same time, which [`after_transfers`] has moved by 1.
+const PAST_MARKER: u64 = 2;
 /// The diagram covers this many transfers and recorded balances, and the rest of a cut that they belong to.
 const MAX_STEPS: usize = 10;
 
@@ -135,9 +137,13 @@ impl History {
             let (tone, is_after_cut) = self.classify(transfer, &arrow);
             // A transfer can share its time with the marker before it, or with the receiver's point on the cut.
             let is_at_cut = self.cut().any(|(lane, at, _)| (lane, at) == arrow.to);
-            arrow.from.1 += if transfer.sent_after.0 == self.snapshot { 2 } else { 0 };
-            arrow.to.1 +=
-                if is_after_cut && (is_at_cut || transfer.sent_after.0 == self.snapshot) { 2 } else { 0 };
+            let is_sent_after_cut = transfer.sent_after.0 == self.snapshot;
+            if is_sent_after_cut {
+                arrow.from.1 += PAST_MARKER;
+            }
+            if is_after_cut && (is_at_cut || is_sent_after_cut) {
+                arrow.to.1 += PAST_MARKER;
+            }
             let line = if tone == Tone::Normal { Line::Normal } else { Line::Bold };
             board
                 .events
@@ -166,6 +172,7 @@ impl History {
         });
         let Some(received_after) = received_after else { return (Tone::Normal, false) };
         let in_channel = matches!(events.next(), Some(Event::RecordTransfer { snapshot, .. }) if snapshot == self.snapshot);
+        // The snapshot counts the money in the sender's balance, in the channel, or in the receiver's balance.
         let (at_sender, at_receiver) =
             (transfer.sent_after.0 == self.snapshot, received_after < self.snapshot);
         let tone = match (at_sender, in_channel, at_receiver) {

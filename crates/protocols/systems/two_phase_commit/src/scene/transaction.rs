@@ -66,7 +66,7 @@ impl Transaction {
     }
 
     pub(super) fn involves(&self, node: u32) -> bool {
-        self.task.parts(self.participants).iter().any(|part| part.0 == node)
+        self.task.participants(self.participants).iter().any(|part| part.0 == node)
     }
 
     pub(super) fn progress(&self, participant: &Participant) -> Progress {
