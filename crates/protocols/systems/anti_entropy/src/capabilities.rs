@@ -5,7 +5,6 @@ use netsplit_parts::narrator_on_demand;
 
 use crate::narration::NARRATOR;
 
-/// The capabilities of all algorithms of this system.
 pub static CAPABILITIES: Capabilities =
     Capabilities::DEFAULT.narrated_by(narrator_on_demand!(NARRATOR)).with_key_settings("nodes interval sync");
 

@@ -34,13 +34,11 @@ use netsplit_parts::host::build_hosted;
 use netsplit_parts::record::{Algorithm, EVENTUAL_CONSISTENCY, REPLICATION, Setup, Start, Uses};
 use netsplit_parts::{build_on_demand, choices, parameters};
 
-/// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&ANTI_ENTROPY];
 
 /// Every promise depends on every server.
 pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT;
 
-/// Anti-entropy with last-writer-wins.
 pub static ANTI_ENTROPY: Algorithm = Algorithm {
     id: "anti_entropy_lww",
     semantics: 2,
@@ -71,7 +69,6 @@ pub static ANTI_ENTROPY: Algorithm = Algorithm {
 };
 
 parameters! {
-    /// Settings of a replica.
     pub struct Config {
         interval: Nanos = duration(500 * MILLISECOND, MILLISECOND, 3600 * SECOND),
         sync: Distribution = SYNC_TIME,
@@ -81,9 +78,7 @@ parameters! {
 }
 
 choices! {
-    /// A planted bug.
     pub enum PlantedBug {
-        /// No bug.
         Nothing = "none",
         /// The last version to arrive wins, regardless of its timestamp.
         LastArrival = "last_arrival",

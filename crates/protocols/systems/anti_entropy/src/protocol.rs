@@ -28,17 +28,13 @@ pub struct Version {
     pub node: u32,
 }
 
-/// A stored value with its version.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct VersionedValue {
-    /// The version of the write.
     pub version: Version,
-    /// The written value.
     pub value: u64,
 }
 
 messages! {
-    /// An anti-entropy message.
     pub enum Gossip {
         /// The versions of all the sender's keys.
         Digest(Arc<[(u64, Version)]>): Gossip Hexagon,
@@ -91,7 +87,6 @@ impl Storage for Disk {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Reconcile;
 
-/// A replica.
 #[derive(Clone, Debug)]
 pub struct Replica {
     config: Arc<Config>,
@@ -123,7 +118,6 @@ impl Replica {
         }
     }
 
-    /// The stored items, by key.
     pub fn items(&self) -> &Map<u64, VersionedValue> {
         &self.items
     }

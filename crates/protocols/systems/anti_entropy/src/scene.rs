@@ -16,7 +16,6 @@ use netsplit_sim::time::{Nanos, SECOND};
 
 use crate::protocol::{Replica, Version, VersionedValue};
 
-/// The maximum number of keys on the board.
 const MAX_KEYS: usize = 20;
 /// With more keys than this, the board omits timestamps and lost writes.
 const MAX_DETAILED_KEYS: usize = 4;
@@ -151,13 +150,8 @@ impl<'a> Replicas<'a> {
     /// Iterates over the repairs at a replica that still stand out, newest first.
     fn recent_repairs(&self, node: u32) -> impl Iterator<Item = &'a Repair> {
         let elapsed = self.context.status(node).elapsed;
-        self.replicas[node as usize]
-            .trail
-            .0
-            .repairs
-            .iter()
-            .rev()
-            .take_while(move |repair| repair.is_recent(elapsed))
+        let repairs = &self.replicas[node as usize].trail.0.repairs;
+        repairs.iter().rev().take_while(move |repair| repair.is_recent(elapsed))
     }
 
     fn latest_repair(&self) -> Option<Flow> {

@@ -14,7 +14,6 @@ use netsplit_parts::measures;
 use netsplit_parts::names;
 
 measures! {
-    /// The cluster-wide metrics.
     pub struct Measured {
         /// Keys whose version differs between replicas.
         divergent_keys: gauge(),
@@ -35,7 +34,6 @@ struct KeyCopies {
     current: usize,
 }
 
-/// Builds a replica's node view.
 pub(super) fn replica(replica: &Replica, status: &NodeStatus, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Ring, "role-replica");
     let newest = replica.items.values().map(|item| item.version).max().unwrap_or_default();

@@ -6,7 +6,6 @@ use netsplit_sim::time::SECOND;
 
 use crate::narration::NARRATOR;
 
-/// The capabilities of all algorithms of this system.
 pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
     .narrated_by(narrator_on_demand!(NARRATOR))
     .with_key_settings("mode nodes rate jitter")

@@ -43,7 +43,6 @@ const FIFO_ORDER: &str = "fifo_delivery";
 const CAUSAL_ORDER: &str = "causal_delivery";
 const TOTAL_ORDER: &str = "total_order_delivery";
 
-/// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&BROADCAST];
 
 /// Every node takes part in every broadcast.
@@ -113,7 +112,6 @@ impl Mode {
 }
 
 choices! {
-    /// A planted bug.
     #[derive(Hash)]
     enum PlantedBug {
         /// The correct algorithms.

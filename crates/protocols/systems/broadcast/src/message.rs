@@ -68,7 +68,6 @@ pub struct Envelope {
 }
 
 messages! {
-    /// A message between nodes.
     #[derive(Copy)]
     pub enum Message {
         /// A message from its sender, or from the leader.

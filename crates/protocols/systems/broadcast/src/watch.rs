@@ -85,12 +85,8 @@ impl Watch {
         let skipped =
             |sender: usize| (next[sender] < past[sender]).then(|| MessageId::new(sender, next[sender]));
         if let Some(other) = skipped(id.sender.index()) {
-            self.report(
-                FIFO_ORDER,
-                node,
-                id,
-                Text::new("broadcast-breach-fifo").with("other", other).with("peer", id.sender),
-            );
+            let text = Text::new("broadcast-breach-fifo").with("other", other).with("peer", id.sender);
+            self.report(FIFO_ORDER, node, id, text);
         }
         if let Some(other) = (0..MAX_NODES).find_map(skipped) {
             self.report(CAUSAL_ORDER, node, id, Text::new("broadcast-breach-causal").with("other", other));
@@ -113,12 +109,8 @@ impl Watch {
             }
         }
         if let Some((peer, other)) = conflict {
-            self.report(
-                TOTAL_ORDER,
-                node,
-                id,
-                Text::new("broadcast-breach-total").with("other", other).with("peer", peer),
-            );
+            let text = Text::new("broadcast-breach-total").with("other", other).with("peer", peer);
+            self.report(TOTAL_ORDER, node, id, text);
         }
     }
 
@@ -138,12 +130,8 @@ impl Watch {
                 up.iter().find(|peer| record.delivered_at[**peer] > 0 && !record.has_violated_agreement);
             if let Some(peer) = witness {
                 record.has_violated_agreement = true;
-                self.report(
-                    AGREEMENT,
-                    node,
-                    id,
-                    Text::new("broadcast-breach-agreement").with("peer", NodeId(*peer as u32)),
-                );
+                let text = Text::new("broadcast-breach-agreement").with("peer", NodeId(*peer as u32));
+                self.report(AGREEMENT, node, id, text);
             }
             if violates_validity {
                 self.report(VALIDITY, node, id, Text::new("broadcast-breach-validity"));

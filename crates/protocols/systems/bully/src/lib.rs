@@ -37,14 +37,12 @@ use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Setup, Uses};
 use netsplit_parts::{build_on_demand, choices, parameters};
 
-/// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&BULLY];
 
 /// An election involves every server.
 pub static FAULT_MODEL: FaultModel =
     FaultModel::DEFAULT.with_timers(&["patience", "timeout", "check"]).with_reply_timeout("timeout");
 
-/// The bully algorithm.
 pub static BULLY: Algorithm = Algorithm {
     id: "bully",
     pattern: LEADER_ELECTION,
@@ -67,7 +65,6 @@ pub static BULLY: Algorithm = Algorithm {
 };
 
 parameters! {
-    /// Settings of a node.
     pub struct Config {
         check: Nanos = duration(300 * MILLISECOND, MILLISECOND, 60 * SECOND),
         patience: Nanos = duration(SECOND, MILLISECOND, 3600 * SECOND),
@@ -78,7 +75,6 @@ parameters! {
 }
 
 choices! {
-    /// A planted bug.
     pub enum PlantedBug {
         /// The correct algorithm.
         Nothing = "none",
@@ -91,14 +87,8 @@ fn promises(settings: &Settings) -> Vec<Promise> {
     // If the coordinator timeout is too short for the check interval, nodes suspect a healthy coordinator.
     let config = Config::of(settings);
     let promised = config.patience >= config.check + config.timeout;
-    let mut promises = PROMISES.to_vec();
-    for promise in &mut promises {
-        promise.promised = promised;
-    }
-    promises
+    synchronous_promises("").map(|promise| Promise { promised, ..promise }).to_vec()
 }
-
-static PROMISES: [Promise; 2] = synchronous_promises("");
 
 /// Builds the cluster with its concrete node type, so that tests can inspect the servers.
 pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {

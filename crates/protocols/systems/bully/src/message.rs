@@ -6,7 +6,6 @@ use netsplit_sim::node::{Message, NodeId};
 use netsplit_parts::messages;
 
 messages! {
-    /// A message between nodes.
     #[derive(PartialEq, Eq)]
     pub enum Bully {
         /// Starts an election. Sent to every higher node.

@@ -18,7 +18,6 @@ use netsplit_parts::host::{ClientTotals, Envelope, Overview};
 use netsplit_parts::measures;
 
 measures! {
-    /// Cluster-wide metrics.
     pub struct Measured {
         /// The number of nodes that believe they are the coordinator.
         coordinators: gauge(),
@@ -48,7 +47,6 @@ pub struct Server {
     node_count: u32,
     /// The node that this one regards as coordinator, which may be itself.
     pub coordinator: Option<NodeId>,
-    /// The current phase.
     pub phase: Phase,
     /// The number of elections started in this incarnation.
     pub elections: u64,

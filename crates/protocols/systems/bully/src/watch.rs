@@ -25,7 +25,6 @@ struct NodeState {
     now: Nanos,
 }
 
-/// The invariant checker for the bully algorithm.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
     event: u64,
@@ -45,10 +44,12 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
     fn after(&mut self, nodes: &[N], node_id: NodeId, up: &[bool]) -> Option<Violation> {
         self.event += 1;
         self.states.resize(nodes.len(), NodeState::default());
+        let event = self.event;
+        let just_started =
+            NodeState { up: true, started_at: event, silence_event: event, ..NodeState::default() };
         for (state, up) in self.states.iter_mut().zip(up) {
             if *up && !state.up {
-                *state =
-                    NodeState { started_at: self.event, silence_event: self.event, ..NodeState::default() };
+                *state = just_started;
             }
             state.up = *up;
         }
@@ -62,12 +63,7 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
         let state = &mut self.states[me];
         // The node's clock went back, so it restarted without any event occurring while it was down.
         if server.now < state.now {
-            *state = NodeState {
-                up: true,
-                started_at: self.event,
-                silence_event: self.event,
-                ..NodeState::default()
-            };
+            *state = just_started;
         }
         state.now = server.now;
         let became_coordinator = server.is_coordinator() && !state.is_coordinator;
@@ -99,7 +95,6 @@ fn id(node: usize) -> NodeId {
     NodeId(node as u32)
 }
 
-/// Returns a node's display name.
 pub(super) fn node_name(node: NodeId) -> String {
     format!("n{}", node.0 + 1)
 }

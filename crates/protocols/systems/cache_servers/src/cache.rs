@@ -16,7 +16,6 @@ use super::{Member, SharedConfig, Timer, hash, view};
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
 
-/// A cache server.
 #[derive(Clone, Debug)]
 pub struct Cache {
     shared: Arc<SharedConfig>,

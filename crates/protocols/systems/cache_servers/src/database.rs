@@ -39,7 +39,6 @@ struct UnsyncedWrite {
     written: Written,
 }
 
-/// The database.
 #[derive(Clone, Debug)]
 pub struct Database {
     pub(super) shared: Arc<SharedConfig>,

@@ -52,7 +52,6 @@ use netsplit_parts::placement::{Placement, Strategy};
 use netsplit_parts::record::{Algorithm, Hues, Invariant, SHARDING, Setup};
 use netsplit_parts::{build_on_demand, parameters, roles};
 
-/// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&CACHE_SERVERS];
 
 /// Only the database stores anything that must survive.
@@ -86,7 +85,6 @@ pub static CACHE_SERVERS: Algorithm = Algorithm {
 };
 
 parameters! {
-    /// Settings of all nodes.
     pub struct Config {
         placement: Strategy = Strategy::OPTION,
         virtual_nodes: u32 = count(32, 1, 1000),
@@ -105,15 +103,12 @@ parameters! {
 /// The static configuration that all nodes share.
 #[derive(Debug)]
 pub struct SharedConfig {
-    /// The parameter values.
     pub config: Config,
-    /// The database.
     pub database: NodeId,
     /// All cache servers: the initial ones, followed by the spares.
     pub caches: Vec<NodeId>,
     /// The number of initial cache servers.
     pub initial_count: usize,
-    /// All clients.
     pub clients: Vec<NodeId>,
     /// The number of keys in the workload.
     pub keys: u64,
@@ -143,7 +138,6 @@ fn hash(key: u64) -> u64 {
     ring_position(&names::raw_key(key))
 }
 
-/// The timers of the client library.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
     /// A cache request has timed out. The fields are the operation and its step.
@@ -179,11 +173,7 @@ fn promises(settings: &Settings) -> Vec<Promise> {
             },
             ..Promise::not_promised("fresh", Aspect::Consistency)
         },
-        Promise {
-            promised: true,
-            assuming: &[Condition::NoDiskLost],
-            ..Promise::not_promised("durable", Aspect::Durability)
-        },
+        Promise::new("durable", Aspect::Durability, &[Condition::NoDiskLost]),
         Promise::not_promised("live", Aspect::Liveness),
     ]
 }

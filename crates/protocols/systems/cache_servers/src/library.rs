@@ -34,7 +34,6 @@ enum Stage {
     Cache,
     /// The key's cache server from before the list changed.
     PreviousCache,
-    /// The database.
     Database,
     /// The cache servers that must invalidate the key.
     Deletes,
@@ -54,7 +53,6 @@ struct PendingOperation {
     lease: Option<(u32, u64)>,
 }
 
-/// The caching library inside a client.
 #[derive(Clone, Debug)]
 pub struct Library {
     shared: Arc<SharedConfig>,
@@ -207,10 +205,9 @@ impl Library {
         let Some(key) = self.pending.get(&id).map(|op| op.request.operation.key) else { return };
         let mut copies = self.copies(key);
         if self.shared.config.warm_up {
-            let previous_copies = self.previous_placement.servers(hash(key), self.replica_count());
-            copies.extend(
-                previous_copies.into_iter().filter(|server| !copies.contains(server)).collect::<Vec<_>>(),
-            );
+            let mut previous_copies = self.previous_placement.servers(hash(key), self.replica_count());
+            previous_copies.retain(|server| !copies.contains(server));
+            copies.extend(previous_copies);
         }
         if copies.is_empty() {
             return self.finish(id, Answer::Ok(None), ctx);

@@ -18,7 +18,6 @@ use netsplit_parts::names;
 const MAX_RING_POINTS: usize = 512;
 
 measures! {
-    /// The cluster-wide metrics.
     pub struct Measured {
         /// Cache hits.
         hits: total().in_chart("cache"),

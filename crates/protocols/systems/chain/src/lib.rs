@@ -52,7 +52,6 @@ use netsplit_parts::node_roles::{CLIENT, SERVER};
 use netsplit_parts::record::{Algorithm, Invariant, Setup};
 use netsplit_parts::{build_on_demand, choices, parameters, roles};
 
-/// The algorithms that this crate exports to the registry.
 pub static RECORDS: &[&Algorithm] = &[&CHAIN];
 
 /// The master shortens the chain around servers that have crashed.
@@ -65,7 +64,6 @@ pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
     // A lease of four fifths of the master's timeout expires first, unless the master's clock is a quarter faster.
     .with_drift_margin(250_000);
 
-/// Chain replication.
 pub static CHAIN: Algorithm = Algorithm {
     id: "chain",
     semantics: 2,
@@ -90,7 +88,6 @@ pub static CHAIN: Algorithm = Algorithm {
 const MASTER: NodeRole = NodeRole { id: "master", prefix: "m", tier: 0, client: false };
 
 parameters! {
-    /// Settings of a node.
     pub struct Config {
         reads: Reads = Reads::OPTION,
         heartbeat: Nanos = duration(100 * MILLISECOND, MILLISECOND, 60 * SECOND),
@@ -120,9 +117,7 @@ choices! {
 }
 
 choices! {
-    /// A planted bug.
     pub enum PlantedBug {
-        /// No bug.
         Nothing = "none",
         /// After a server is removed, its predecessor does not resend the writes that its successor missed.
         NoResend = "no_resend",

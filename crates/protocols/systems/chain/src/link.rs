@@ -16,7 +16,6 @@ use netsplit_parts::host::Envelope;
 #[derive(Clone, Copy, Debug)]
 pub(super) struct PendingWrite {
     pub update: Update,
-    /// The key's previous value.
     pub previous_value: Option<u64>,
     /// Digest of all writes up to and including this one.
     pub history: u64,

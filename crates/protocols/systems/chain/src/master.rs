@@ -74,7 +74,7 @@ impl Master {
             self.plan = Arc::new(Plan { epoch: heartbeat.epoch, members: self.plan.members.clone() });
             self.reconfigure(self.plan.members.clone(), ctx);
         }
-        let mut members = self.plan.members.clone();
+        let (mut members, incarnation) = (self.plan.members.clone(), heartbeat.incarnation);
         match members.iter().position(|member| member.node == from) {
             Some(index) if members[index].incarnation < heartbeat.incarnation => {
                 // A server that was still waiting for its snapshot has only stale data on its disk.
@@ -84,21 +84,15 @@ impl Master {
                 } else {
                     // No other live server has the state, so this one continues from its disk.
                     ctx.notable(|| Text::new("chain-kept").with("node", from));
-                    members[index] = Membership {
-                        incarnation: heartbeat.incarnation,
-                        since: self.plan.epoch + 1,
-                        ..members[index]
-                    };
+                    members[index] = Membership { incarnation, since: self.plan.epoch + 1, ..members[index] };
                 }
                 self.reconfigure(members, ctx);
             }
             Some(index) => {
-                let member = &mut members[index];
-                if member.incarnation == heartbeat.incarnation
-                    && member.since <= heartbeat.epoch
-                    && member.has_full_state != heartbeat.has_full_state
-                {
-                    member.has_full_state = heartbeat.has_full_state;
+                let Membership { incarnation, since, has_full_state, .. } = members[index];
+                let is_current = incarnation == heartbeat.incarnation && since <= heartbeat.epoch;
+                if is_current && has_full_state != heartbeat.has_full_state {
+                    members[index].has_full_state = heartbeat.has_full_state;
                     self.plan = Arc::new(Plan { epoch: self.plan.epoch, members });
                 }
             }
@@ -108,21 +102,13 @@ impl Master {
             {
                 ctx.notable(|| Text::new("chain-joins").with("node", from));
                 let since = self.plan.epoch + 1;
-                members.push(Membership {
-                    node: from,
-                    incarnation: heartbeat.incarnation,
-                    since,
-                    has_full_state: false,
-                });
+                members.push(Membership { node: from, incarnation, since, has_full_state: false });
                 self.reconfigure(members, ctx);
             }
             None => {}
         }
-        let is_member = self
-            .plan
-            .members
-            .iter()
-            .any(|member| member.node == from && member.incarnation == heartbeat.incarnation);
+        let is_member =
+            self.plan.members.iter().any(|member| member.node == from && member.incarnation == incarnation);
         let answer = Chain::Plan(Arc::clone(&self.durable_plan), is_member.then_some(heartbeat.sent));
         ctx.send(from, Envelope::Server(answer));
     }

@@ -16,7 +16,6 @@ use netsplit_parts::messages;
 pub struct Alive {
     /// The epoch of the newest configuration that the server knows.
     pub epoch: u64,
-    /// The server's incarnation.
     pub incarnation: u32,
     /// Whether the server has the full state on disk.
     pub has_full_state: bool,

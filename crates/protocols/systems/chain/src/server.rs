@@ -21,7 +21,6 @@ use netsplit_parts::durable::Durable;
 use netsplit_parts::host::Envelope;
 use netsplit_parts::store::Applied;
 
-/// A server.
 #[derive(Clone, Debug)]
 pub struct Server {
     pub(super) config: Arc<Config>,
@@ -117,7 +116,6 @@ impl Server {
         Some(self.plan.members.get(self.position()? + 1)?.node)
     }
 
-    /// Loads the state from disk.
     fn load(&mut self, disk: &Disk) {
         let last = disk.state.last;
         (self.clean, self.durable, self.has_full_state) = (last, last, true);

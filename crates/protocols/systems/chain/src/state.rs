@@ -14,14 +14,12 @@ use netsplit_parts::store::{Applied, Store};
 pub struct Update {
     /// The sequence number, starting at 1.
     pub number: u64,
-    /// The client's request.
     pub request: Request,
 }
 
 /// The result of applying all writes up to `last` (the paper's `Hist`).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct State {
-    /// The key-value store.
     pub store: Store,
     /// The sequence number of the last write.
     pub last: u64,
@@ -53,9 +51,7 @@ impl Hash for State {
 /// A server's membership in the chain. A restarted server counts as a different member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Membership {
-    /// The server.
     pub node: NodeId,
-    /// The server's incarnation.
     pub incarnation: u32,
     /// The epoch in which this incarnation became a member.
     pub since: u64,
@@ -90,14 +86,12 @@ pub struct Disk {
     pub plan: Option<Arc<Plan>>,
 }
 
-/// A disk write.
 #[derive(Clone, Debug)]
 pub enum Write {
     /// One client write.
     Update(Update),
     /// A snapshot from another server, which replaces the state.
     Copy(Arc<State>),
-    /// The master's plan.
     Plan(Arc<Plan>),
 }
 

@@ -12,7 +12,6 @@ use netsplit_parts::measures;
 use netsplit_parts::names;
 
 measures! {
-    /// The cluster's metrics.
     pub struct Measured {
         /// Servers in the chain.
         length: gauge(),

@@ -20,7 +20,6 @@ struct Commit {
     node: usize,
 }
 
-/// Checks the invariants after every event.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
     /// Each node's last committed write and history digest.

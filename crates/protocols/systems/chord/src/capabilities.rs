@@ -23,7 +23,6 @@ pub(crate) const ACTIONS: &[ActionKind] = &[
 const KEY: ActionParam =
     ActionParam::new("key", "chord-key", ActionParamKind::Count((1 << identifiers::MAX_BITS) - 1));
 
-/// The capabilities of this system.
 pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
     .narrated_by(narrator_on_demand!(NARRATOR))
     .with_key_settings("nodes successors stabilize timeout")

@@ -36,7 +36,6 @@ pub use capabilities::{CAPABILITIES, VOCABULARY};
 use identifiers::{Directory, MAX_BITS, MIN_BITS, SPARES};
 use peer::Peer;
 
-/// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&CHORD];
 
 /// Which crashes the ring survives depends on the successor lists at that moment, so the watch decides.
@@ -45,7 +44,6 @@ pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
     .with_watched_assumption("chord-assumption")
     .with_reply_timeout("timeout");
 
-/// A Chord ring.
 pub static CHORD: Algorithm = Algorithm {
     id: "chord",
     semantics: 2,

@@ -9,7 +9,6 @@ use crate::routing::Referral;
 pub(crate) type RequestId = u64;
 
 messages! {
-    /// A message between peers.
     pub(crate) enum Message {
         /// Asks for the way to a key.
         FindSuccessor(RequestId, Id): Client Circle "Find successor",

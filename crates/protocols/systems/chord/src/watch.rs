@@ -36,17 +36,10 @@ pub(crate) const INVARIANTS: &[Invariant] = &[
 ];
 
 pub(crate) fn promises(_: &Settings) -> Vec<Promise> {
-    let promise = |id, promised, assuming| Promise {
-        id,
-        aspect: Aspect::Consistency,
-        promised,
-        assuming,
-        sentence: "",
-    };
     vec![
-        promise(ONE_RING, true, ASSUMPTIONS),
-        promise(STABILIZES, true, ASSUMPTIONS),
-        promise(CORRECT_LOOKUPS, false, &[]),
+        Promise::new(ONE_RING, Aspect::Consistency, ASSUMPTIONS),
+        Promise::new(STABILIZES, Aspect::Consistency, ASSUMPTIONS),
+        Promise::not_promised(CORRECT_LOOKUPS, Aspect::Consistency),
     ]
 }
 

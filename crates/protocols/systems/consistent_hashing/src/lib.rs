@@ -31,11 +31,11 @@ mod watch;
 
 use std::sync::Arc;
 
+use netsplit_sim::Cluster;
 use netsplit_sim::declare::{ActionKind, Aspect, Condition, Layout, Promise, Value};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
-use netsplit_sim::{Cluster, Simulation};
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use message::Move;
@@ -50,13 +50,11 @@ use netsplit_parts::record::{Algorithm, Hues, Invariant, SHARDING, Setup, Start}
 use netsplit_parts::{build_on_demand, choices, parameters};
 use ownership::Rings;
 
-/// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&CONSISTENT_HASHING];
 
 /// Every promise depends on every server.
 pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT;
 
-/// The declaration of consistent hashing: its parameters, messages and promises.
 pub static CONSISTENT_HASHING: Algorithm = Algorithm {
     id: "consistent_hashing",
     semantics: 3,
@@ -92,24 +90,17 @@ pub static CONSISTENT_HASHING: Algorithm = Algorithm {
     promises: |_| {
         vec![
             Promise::new("durable", Aspect::Durability, &[Condition::NoDiskLost]),
-            Promise {
-                id: "linearizable",
-                aspect: Aspect::Consistency,
-                promised: true,
-                // Each key has a single copy. Surviving a lost disk takes replication ("Dynamo", section 4.3).
-                assuming: &[Condition::NoDiskLost],
-                sentence: "",
-            },
+            // Each key has a single copy. Surviving a lost disk takes replication ("Dynamo", section 4.3).
+            Promise::new("linearizable", Aspect::Consistency, &[Condition::NoDiskLost]),
             Promise::new("live", Aspect::Liveness, &[Condition::OwnerReachable]),
         ]
     },
     invariants: &[Invariant::implied_by("linearizable", "one_owner")],
-    build: build_on_demand!(build),
+    build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };
 
 parameters! {
-    /// Settings of a server.
     pub struct Config {
         virtual_nodes: u64 = count(8, 1, 256),
         stock: u64 = count(2_000, 0, 100_000),
@@ -123,9 +114,7 @@ parameters! {
 }
 
 choices! {
-    /// A planted bug.
     pub enum PlantedBug {
-        /// No bug.
         Nothing = "none",
         /// The joiner serves keys as soon as it has copied them, before the old owner has stopped.
         Early = "early",
@@ -134,10 +123,6 @@ choices! {
         /// The joiner never serves the keys that it got from the first server.
         Unclaimed = "unclaimed",
     }
-}
-
-fn build(setup: &Setup) -> Box<dyn Simulation> {
-    Box::new(cluster(setup))
 }
 
 /// Builds the cluster with its concrete type, so that tests can inspect nodes.

@@ -16,7 +16,6 @@ pub(super) type Items = Arc<[(u64, u64)]>;
 pub(super) type OwnershipRecords = Arc<[OwnershipRecord]>;
 
 messages! {
-    /// A message between servers.
     pub enum Move {
         /// A client request forwarded to the key's owner, with its hop count.
         Forward(Request, u8): Client Circle "Forwarded request",
@@ -85,7 +84,6 @@ pub struct Disk {
     pub(super) is_replacement: bool,
 }
 
-/// A disk write.
 #[derive(Clone, Debug)]
 pub enum Write {
     /// Stores keys and values.

@@ -77,7 +77,6 @@ pub struct OwnershipRecord {
     pub(super) version: u32,
     /// The new owner, which takes over once it has the last writes.
     pub(super) owner: u32,
-    /// The previous owner.
     pub(super) previous_owner: u32,
 }
 

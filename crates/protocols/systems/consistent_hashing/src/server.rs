@@ -56,7 +56,6 @@ pub struct Shard {
     pub(super) is_tracking_writes: bool,
     /// The phase of each incoming transfer, by old owner.
     pub(super) transfers: Map<u32, TransferPhase>,
-    /// Whether the `Tick` timer is running.
     pub(super) is_tick_set: bool,
     pub(super) held_requests: Vec<Request>,
     pub(super) ticket: u64,
@@ -341,23 +340,17 @@ impl Node for Shard {
     }
 
     fn digest(&self) -> u64 {
+        let client_items = self.items.iter().take_while(|(key, _)| **key < FIRST_PRELOADED_KEY);
         let digest = Digest::new()
             .add(self.items.len() as u64)
             .add(self.requests)
             .add(self.copied_keys)
             .add(u64::from(self.ownership.handed_to_joiner))
-            .all(self.ownership.moved.keys().map(|n| u64::from(*n)))
-            .all(
-                self.items
-                    .iter()
-                    .take_while(|(key, _)| **key < FIRST_PRELOADED_KEY)
-                    .flat_map(|(k, v)| [*k, *v]),
-            );
+            .all(self.ownership.moved.keys().map(|node| u64::from(*node)))
+            .all(client_items.flat_map(|(key, value)| [*key, *value]));
         let leaving = self.ownership.leaving.keys().map(|node| u64::from(*node));
-        leaving
-            .chain(self.ownership.records.values().flat_map(OwnershipRecord::words))
-            .fold(digest, Digest::add)
-            .end()
+        let records = self.ownership.records.values().flat_map(OwnershipRecord::words);
+        leaving.chain(records).fold(digest, Digest::add).end()
     }
 
     fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {

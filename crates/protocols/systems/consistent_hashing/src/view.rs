@@ -17,7 +17,6 @@ use netsplit_parts::measures;
 use netsplit_parts::names;
 
 measures! {
-    /// Cluster-wide metrics.
     pub struct Measured {
         /// The number of keys copied to new owners.
         keys_moved: gauge(),
@@ -28,7 +27,6 @@ measures! {
     }
 }
 
-/// Builds a server's view.
 pub(super) fn shard(shard: &Shard, status: &NodeStatus, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Ring, "role-shard");
     view.hue = shard.ownership.me + 1;

@@ -38,7 +38,6 @@ const ACTIVE_PLAN_EXISTS: &str = "active_plan_exists";
 /// The operator's action that points the record at the newest plan.
 const REPAIR: &str = "repair_record";
 
-/// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&DNS];
 
 /// Only the DNS service stores data and answers clients.
@@ -68,7 +67,6 @@ static DNS: Algorithm = Algorithm {
 };
 
 parameters! {
-    /// The settings of the automation.
     struct Config {
         conditional: bool = switch(false),
         interval: Nanos = duration(2 * SECOND, 100 * MILLISECOND, 3600 * SECOND),

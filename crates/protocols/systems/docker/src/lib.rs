@@ -35,7 +35,6 @@ use params::Config;
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
 
-/// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&DOCKER];
 
 /// Every promise depends on the host.

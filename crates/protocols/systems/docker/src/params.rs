@@ -68,9 +68,7 @@ choices! {
 }
 
 choices! {
-    /// A planted bug.
     pub(crate) enum PlantedBug {
-        /// No bug.
         None = "none",
         /// After a reboot, the daemon believes that the containers it saved as running still are.
         TrustsSavedState = "trusts_saved_state",

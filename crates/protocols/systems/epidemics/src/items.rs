@@ -12,7 +12,6 @@ use super::rumor::Hot;
 /// An item at a site.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Item {
-    /// The value and its version.
     pub versioned: VersionedValue,
     /// The cycle in which the item arrived.
     pub arrival_cycle: u64,

@@ -50,7 +50,6 @@ use netsplit_parts::record::{
 };
 use netsplit_parts::{build_on_demand, choices, parameters};
 
-/// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&EPIDEMICS];
 
 /// Every promise depends on every server.
@@ -101,7 +100,6 @@ const RESIDUE_PLOT: Plot = Plot {
 };
 
 parameters! {
-    /// Settings of a site.
     pub struct Config {
         cycle: Nanos = duration(500 * MILLISECOND, MILLISECOND, 3600 * SECOND),
         rumors: RumorMode = RumorMode::OPTION.in_group("rumors"),
@@ -165,9 +163,7 @@ choices! {
 }
 
 choices! {
-    /// A planted bug.
     pub enum PlantedBug {
-        /// No bug.
         Nothing = "none",
         /// A dormant death certificate is not reactivated when the deleted item reappears.
         SleepsOn = "sleeps_on",

@@ -31,7 +31,6 @@ pub struct VersionedValue {
 /// A rumor in a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Rumor {
-    /// The key.
     pub key: u64,
     /// The value or death certificate.
     pub versioned: VersionedValue,
@@ -51,7 +50,6 @@ pub enum Novelty {
 }
 
 messages! {
-    /// Between sites.
     #[derive(PartialEq, Eq, Hash)]
     pub enum Epidemic {
         /// An update sent to all sites at once (direct mail).

@@ -42,7 +42,6 @@ impl Storage for Disk {
     }
 }
 
-/// A site's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
     /// A cycle begins.
@@ -53,7 +52,6 @@ pub enum Timer {
     Expire(u64),
 }
 
-/// A site.
 #[derive(Clone, Debug)]
 pub struct Site {
     pub(super) config: Arc<Config>,
@@ -112,7 +110,6 @@ impl Site {
         }
     }
 
-    /// The stored items, by key.
     pub fn items(&self) -> &Map<u64, Item> {
         &self.items
     }
@@ -122,7 +119,6 @@ impl Site {
         self.sent
     }
 
-    /// The current cycle number.
     fn cycle(&self, ctx: &Ctx<'_, Self>) -> u64 {
         self.cycle_at(ctx.elapsed())
     }
@@ -195,11 +191,8 @@ impl Site {
         }
         self.stale_keys.push(key);
         if self.config.broken != PlantedBug::SleepsOn {
-            self.store_if_newer(
-                key,
-                VersionedValue { activated_at: ctx.clock().max(local_copy.activated_at + 1), ..local_copy },
-                ctx,
-            );
+            let activated_at = ctx.clock().max(local_copy.activated_at + 1);
+            self.store_if_newer(key, VersionedValue { activated_at, ..local_copy }, ctx);
             ctx.notable(|| Text::new("epidemics-awakens").with("key", names::format_key(key)));
         }
     }
@@ -409,14 +402,11 @@ impl Site {
                 self.handle_rumors(from, rumors, cycle, ctx);
             }
             Epidemic::Feedback(feedback) => {
-                let with_feedback = |wanted: Novelty| {
-                    feedback
-                        .iter()
-                        .filter(move |(.., kind)| *kind == wanted)
-                        .map(|(key, version, _)| (*key, *version))
-                };
-                self.record_contact(with_feedback(Novelty::New), true);
-                self.record_contact(with_feedback(Novelty::Known), false);
+                for (key, version, novelty) in feedback.iter() {
+                    if *novelty != Novelty::CountedByRecipient {
+                        self.record_contact(std::iter::once((*key, *version)), *novelty == Novelty::New);
+                    }
+                }
             }
             Epidemic::Busy => self.handle_busy(from, cycle, ctx),
             Epidemic::Versions(peer_versions) => self.handle_versions(from, peer_versions, ctx),
@@ -505,11 +495,8 @@ impl Node for Site {
 
     /// Items survive a restart, but their rumor state does not.
     fn recall(&mut self, disk: &Disk) -> bool {
-        self.items = disk
-            .0
-            .iter()
-            .map(|(key, versioned)| (*key, Item { versioned: *versioned, ..Item::default() }))
-            .collect();
+        let item = |versioned| Item { versioned, ..Item::default() };
+        self.items = disk.0.iter().map(|(key, versioned)| (*key, item(*versioned))).collect();
         true
     }
 

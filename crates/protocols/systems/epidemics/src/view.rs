@@ -15,7 +15,6 @@ use netsplit_parts::measures;
 use netsplit_parts::names;
 
 measures! {
-    /// The cluster-wide metrics.
     pub struct Measured {
         /// The percentage of sites that have the newest update.
         told: gauge(),
@@ -33,7 +32,6 @@ fn value(versioned: &VersionedValue) -> String {
     versioned.value.map_or_else(|| localized("phrase-deleted", &[]), names::format_value)
 }
 
-/// Builds a site's node view.
 pub(super) fn site(site: &Site, status: &NodeStatus, detail: Detail) -> NodeView {
     let hot = site.items.values().filter(|item| item.hot.is_some()).count();
     let (role, dot) = if site.items.is_empty() {

@@ -89,12 +89,8 @@ fn resolve(command: &Command, cache: &Objects, clock: Nanos) -> Result<Vec<Goal>
     let not_found = |name: &str| Text::new("kubernetes-not-found").with("name", name);
     let find_workload = |name: &str| cache.workload(name).ok_or_else(|| not_found(name));
     let find_node = |name: &str| {
-        cache
-            .nodes
-            .values()
-            .map(|node| &node.meta)
-            .find(|meta| *meta.name == *name)
-            .ok_or_else(|| not_found(name))
+        let mut nodes = cache.nodes.values().map(|node| &node.meta);
+        nodes.find(|meta| *meta.name == *name).ok_or_else(|| not_found(name))
     };
     let goal = match command {
         Command::Scale { workload, replicas } => Goal::Replicas(find_workload(workload)?.meta.key, *replicas),
@@ -121,8 +117,9 @@ fn resolve(command: &Command, cache: &Objects, clock: Nanos) -> Result<Vec<Goal>
             if number == workload.revision {
                 return Ok(vec![Goal::Restored(meta.key, workload.latest_revision())]);
             }
+            // Revision 0 stands for the previous one.
             let revision =
-                cache.history_of(workload).into_iter().rfind(|old| [0, old.number].contains(&number));
+                cache.history_of(workload).into_iter().rfind(|old| number == 0 || old.number == number);
             let missing = || match number {
                 0 => meta.text("kubernetes-no-history"),
                 _ => meta.text("kubernetes-no-revision").with("revision", number),
@@ -233,7 +230,8 @@ impl Admin {
     fn finish_goal(&mut self) {
         if let Some(Goal::Draining(node)) = self.goals.pop_front() {
             self.drains.insert(node, 0);
-        } else if let (true, Some((_, outcome @ Outcome::Running))) = (self.goals.is_empty(), &mut self.last)
+        } else if self.goals.is_empty()
+            && let Some((_, outcome @ Outcome::Running)) = &mut self.last
         {
             *outcome = Outcome::Done;
         }
@@ -260,11 +258,8 @@ impl Admin {
         } else if ctx.elapsed() >= retry_at && !self.client.is_awaiting(Activity::Drain(node)) {
             netsplit_sim::small::sort_by_key(&mut pods, |pod| pod.meta.uid);
             for pod in pods.iter().filter(|pod| pod.is_active()) {
-                self.client.write(
-                    Activity::Drain(node),
-                    Write::terminate(&pod.meta, DeletionCause::Drain),
-                    ctx,
-                );
+                let eviction = Write::terminate(&pod.meta, DeletionCause::Drain);
+                self.client.write(Activity::Drain(node), eviction, ctx);
             }
         }
     }

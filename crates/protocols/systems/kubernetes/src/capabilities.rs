@@ -9,7 +9,6 @@ use netsplit_parts::narrator_on_demand;
 use crate::narration::NARRATOR;
 use crate::spec::MAX_REPLICAS;
 
-/// The capabilities of all algorithms of this system.
 pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
     .narrated_by(narrator_on_demand!(NARRATOR))
     .with_key_settings("replicas readiness_probe pre_stop autoscaler")

@@ -163,7 +163,8 @@ impl<T: Copy + PartialEq> ApiClient<T> {
     }
 
     pub fn connection_lost(&mut self, peer: NodeId, ctx: &mut Context<'_>) {
-        if peer == self.topology.api && !std::mem::replace(&mut self.is_reconnecting, true) {
+        if peer == self.topology.api && !self.is_reconnecting {
+            self.is_reconnecting = true;
             ctx.set_timer(RECONNECT_DELAY, Timer::Client(ClientTimer::Reconnect));
         }
     }

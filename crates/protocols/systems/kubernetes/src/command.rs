@@ -57,7 +57,6 @@ pub enum Command {
     DeleteNode(String),
     /// `kubectl taint` with `node.kubernetes.io/out-of-service`, which declares that a node is shut down.
     OutOfService {
-        /// The node's name.
         node: String,
         /// Whether to remove the taint instead of adding it.
         remove: bool,
@@ -107,7 +106,7 @@ impl Command {
 
     /// Decodes the result of [`Command::to_action`]. Returns `None` for any other action.
     pub fn from_action(action: &Action) -> Option<Self> {
-        ACTIONS.iter().any(|kind| kind.id == action.id).then(|| decode(&action.args))?
+        if ACTIONS.iter().any(|kind| kind.id == action.id) { decode(&action.args) } else { None }
     }
 }
 

@@ -14,9 +14,7 @@ pub struct Event {
     pub is_warning: bool,
     /// A short name for what happened, such as `BackOff`.
     pub reason: &'static str,
-    /// The type of the object.
     pub resource: Resource,
-    /// The name of the object.
     pub name: String,
 }
 

@@ -56,7 +56,6 @@ pub use capabilities::{CAPABILITIES, MAX_IMAGE_CHARS, VOCABULARY};
 use message::Message;
 pub use params::REPLACED_BY_MANIFEST;
 
-/// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&KUBERNETES];
 
 /// The cluster's state is in etcd, and the database keeps its fencing token in memory.

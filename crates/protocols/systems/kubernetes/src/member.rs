@@ -29,7 +29,7 @@ use crate::service::ServiceEntry;
 use crate::topology::Topology;
 use crate::view;
 use crate::watch::Invariants;
-use crate::worker::{ContainerTimer, RunId, Worker};
+use crate::worker::{Container, ContainerTimer, RunId, Worker};
 
 /// How long a restarted scheduler or controller manager waits for the leader lease of its previous process
 /// (`--leader-elect-lease-duration`).
@@ -174,11 +174,14 @@ impl<'a> Components<'a> {
         }
     }
 
+    pub fn container(&self, node: NodeId, uid: u64) -> Option<&'a Container> {
+        self.workers.get(node.index())?.containers.get(&uid)
+    }
+
     /// Returns whether a pod would answer a user's request.
     pub fn can_serve(&self, context: &SceneContext<'_>, node: NodeId, uid: u64) -> bool {
-        let container = self.workers.get(node.index()).and_then(|worker| worker.containers.get(&uid));
         let entry = self.topology.service.0;
-        container.is_some_and(|container| container.is_listening)
+        self.container(node, uid).is_some_and(|container| container.is_listening)
             && context.can_reach(entry, node.0)
             && context.can_reach(node.0, entry)
     }

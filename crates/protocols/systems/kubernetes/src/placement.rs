@@ -70,7 +70,6 @@ impl Allocation {
         *group.active_pods.get_or_insert_with(node, || 0) += u32::from(pod.is_active());
     }
 
-    /// Returns the best node for `pod`.
     pub fn choose(&self, pod: &Pod, objects: &Objects) -> Result<NodeId, Obstacle> {
         let load = |node: &Node| self.loads.get(&node.id).copied().unwrap_or_default();
         let has_room = |node: &&Node| {

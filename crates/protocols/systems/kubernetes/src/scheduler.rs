@@ -83,7 +83,8 @@ impl Component for Scheduler {
     }
 
     fn receive(&mut self, _: NodeId, message: Message, ctx: &mut Context<'_>) {
-        if self.client.receive(message, ctx).is_some_and(|done| !self.client.is_awaiting(done.tag)) {
+        let Some(done) = self.client.receive(message, ctx) else { return };
+        if !self.client.is_awaiting(done.tag) {
             self.schedule(ctx);
         }
     }

@@ -82,9 +82,8 @@ impl ServiceEntry {
                 self.proxy.endpoints.iter().map(|endpoint| (endpoint.node, Some(endpoint.uid))).collect()
             }
             (Entry::NodePort, _) => {
-                let healthy =
-                    self.unanswered_checks.iter().filter(|(_, count)| **count <= UNHEALTHY_THRESHOLD);
-                healthy.map(|(worker, _)| (*worker, None)).collect()
+                let healthy = self.unanswered_checks.keys().filter(|worker| self.is_in_rotation(**worker));
+                healthy.map(|worker| (*worker, None)).collect()
             }
         };
         if targets.iter().any(|(worker, _)| Some(*worker) != failed_worker) {
@@ -183,7 +182,9 @@ impl Component for ServiceEntry {
     fn connection_lost(&mut self, peer: NodeId, ctx: &mut Context<'_>) {
         self.client.connection_lost(peer, ctx);
         let was_refused = self.disconnected.contains(&peer);
-        self.disconnected.extend((!was_refused).then_some(peer));
+        if !was_refused {
+            self.disconnected.push(peer);
+        }
         let calls: Vec<u64> =
             self.open.iter().filter(|(_, open)| open.worker == peer).map(|(call, _)| *call).collect();
         for call in calls {

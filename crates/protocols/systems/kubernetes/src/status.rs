@@ -6,7 +6,7 @@ use netsplit_sim::{Cluster, Simulation};
 
 use crate::admin::Outcome;
 use crate::member::{Components, Member};
-use crate::objects::{Key, Kind, Meta, Objects, Phase, Pod, Rollout, Workload};
+use crate::objects::{Key, Kind, Meta, Objects, Phase, Pod, Revision, Rollout, Workload};
 use crate::spec::{Container, CpuBasis, Labels};
 
 /// A type of object that can be listed.
@@ -72,7 +72,6 @@ impl Resource {
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Row {
-    /// The object's name.
     pub name: String,
     /// The labels of the pod, or of the pods that the object stands for.
     pub labels: Labels,
@@ -93,7 +92,6 @@ impl Row {
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct WorkloadStatus {
-    /// The workload's name.
     pub name: String,
     /// Whether it is a Deployment or a StatefulSet.
     pub resource: Resource,
@@ -105,7 +103,6 @@ pub struct WorkloadStatus {
     pub current: u32,
     /// The number of those that have the current template.
     pub updated: u32,
-    /// The number of available pods.
     pub available: u32,
     /// Whether the rollout has exceeded its progress deadline.
     pub is_stalled: bool,
@@ -125,7 +122,6 @@ pub struct RevisionStatus {
     pub number: u32,
     /// The `kubernetes.io/change-cause` annotation, or empty.
     pub change_cause: String,
-    /// The template's containers.
     pub containers: Vec<Container>,
 }
 
@@ -292,6 +288,11 @@ fn workload_status(workload: &Workload, objects: &Objects) -> WorkloadStatus {
     let latest = workload.latest_revision();
     let mut history = objects.history_of(workload);
     history.push(&latest);
+    let revision_status = |revision: &Revision| RevisionStatus {
+        number: revision.number,
+        change_cause: revision.change_cause.to_string(),
+        containers: revision.template.containers.clone(),
+    };
     WorkloadStatus {
         name: workload.meta.name.to_string(),
         resource: resource_of(workload),
@@ -302,17 +303,7 @@ fn workload_status(workload: &Workload, objects: &Objects) -> WorkloadStatus {
         available: status.available,
         is_stalled: is_observed && status.rollout == Rollout::DeadlineExceeded,
         is_complete: status.is_settled && status.observed_generation == workload.meta.generation,
-        revisions: history
-            .iter()
-            .map(|revision| (revision.number, revision.template.image.clone()))
-            .collect(),
-        history: history
-            .iter()
-            .map(|revision| RevisionStatus {
-                number: revision.number,
-                change_cause: revision.change_cause.to_string(),
-                containers: revision.template.containers.clone(),
-            })
-            .collect(),
+        revisions: history.iter().map(|it| (it.number, it.template.image.clone())).collect(),
+        history: history.into_iter().map(revision_status).collect(),
     }
 }

@@ -54,8 +54,7 @@ impl Overview for Member {
         let workloads = objects.workloads.values();
         let endpoints = &cluster.service.proxy.endpoints;
         let dead_endpoints = endpoints.iter().filter(|endpoint| {
-            let container = cluster.workers[endpoint.node.index()].containers.get(&endpoint.uid);
-            !container.is_some_and(|container| container.is_running())
+            !cluster.container(endpoint.node, endpoint.uid).is_some_and(|container| container.is_running())
         });
         let metrics = Metrics {
             desired_pods: workloads.clone().map(|workload| workload.replicas).sum::<u32>().into(),

@@ -53,7 +53,6 @@ use netsplit_parts::{build_on_demand, choices, parameters};
 use store::Store;
 use worker::Worker;
 
-/// The algorithms that this crate exports.
 pub static RECORDS: &[&Algorithm] = &[&LEASES];
 
 /// Workers store nothing, and any one of them can hold the lease. The store's clock plays no part in it.
@@ -103,7 +102,6 @@ pub static LEASES: Algorithm = Algorithm {
 };
 
 parameters! {
-    /// Settings of a node.
     pub struct Config {
         guard: Guard = Guard::OPTION,
         ttl: Nanos = duration(2 * SECOND, 10 * MILLISECOND, 3600 * SECOND),
@@ -143,9 +141,7 @@ choices! {
 }
 
 choices! {
-    /// A planted bug.
     pub enum PlantedBug {
-        /// None.
         Nothing = "none",
         /// The store keeps no token on disk.
         StoreForgets = "store_forgets",
@@ -180,15 +176,9 @@ fn promises(settings: &Settings) -> Vec<Promise> {
             },
             sentence: "",
         },
-        Promise {
-            id: "live",
-            aspect: Aspect::Liveness,
-            promised: true,
-            // Progress needs a leader, and electing one takes randomness or real time (Lamport, "Paxos Made Simple",
-            // section 2.4). The lock service uses timeouts. The paper gives no bound on delays.
-            assuming: &[Condition::LocksConnected, Condition::QuickBesideTimeout],
-            sentence: "",
-        },
+        // Progress needs a leader, and electing one takes randomness or real time (Lamport, "Paxos Made Simple",
+        // section 2.4). The lock service uses timeouts. The paper gives no bound on delays.
+        Promise::new("live", Aspect::Liveness, &[Condition::LocksConnected, Condition::QuickBesideTimeout]),
     ]
 }
 

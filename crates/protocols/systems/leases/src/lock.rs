@@ -19,7 +19,6 @@ use netsplit_parts::host::Envelope;
 use netsplit_parts::paxos::PaxosCtx;
 use netsplit_parts::paxos::{Command, Replica, Role as PaxosRole};
 
-/// A lock server.
 #[derive(Clone, Debug)]
 pub struct Lock {
     /// Its Paxos replica.
@@ -91,6 +90,12 @@ impl Lock {
         self.was_leader = is_leader;
     }
 
+    fn propose(&mut self, command: Command, ctx: &mut Ctx<'_, Node>) {
+        self.with_replica(ctx, |replica, ctx| {
+            replica.propose(command, ctx);
+        });
+    }
+
     fn set_expiry_timer(&mut self, ctx: &mut Ctx<'_, Node>) {
         if self.holder.is_some() {
             self.expiry_started.0 = ctx.elapsed();
@@ -154,10 +159,7 @@ impl Lock {
     /// Proposes to expire the lease, unless it was renewed since the timer was set.
     fn expire(&mut self, token: Token, renewals: u64, ctx: &mut Ctx<'_, Node>) {
         if self.token == token && self.renewals == renewals && self.holder.is_some() {
-            let command = command(ctx.me(), renewals, EXPIRE, token);
-            self.with_replica(ctx, |replica, ctx| {
-                replica.propose(command, ctx);
-            });
+            self.propose(command(ctx.me(), renewals, EXPIRE, token), ctx);
         }
     }
 
@@ -187,10 +189,7 @@ impl Lock {
             } else {
                 token
             };
-            let command = command(from, request_id, function, token);
-            self.with_replica(ctx, |replica, ctx| {
-                replica.propose(command, ctx);
-            });
+            self.propose(command(from, request_id, function, token), ctx);
         }
     }
 }

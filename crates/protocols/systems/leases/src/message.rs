@@ -11,13 +11,11 @@ use netsplit_parts::paxos::{self, Paxos};
 
 /// The id of a request to the lock service or the store. A sender never reuses one.
 pub type RequestId = u64;
-/// A fencing token.
 pub type Token = u64;
 
 /// The store's document. A holder reads it, changes it and writes it back whole.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Document {
-    /// Values by key.
     pub values: Map<u64, u64>,
     /// The ids of recent writes (client and number), for deduplication.
     pub recent_writes: Vec<u64>,
@@ -52,7 +50,6 @@ impl Document {
         true
     }
 
-    /// A digest of the document.
     pub fn content_digest(&self) -> u64 {
         let pairs = self.values.iter().flat_map(|(key, value)| [*key, *value]);
         let floors = self.floors.values().copied();
@@ -61,7 +58,6 @@ impl Document {
 }
 
 messages! {
-    /// Between nodes.
     pub enum Lease {
         /// A Paxos message between lock servers.
         Log(Paxos): [Paxos],
@@ -132,10 +128,8 @@ impl Message for Lease {
     }
 }
 
-/// The store's durable state.
 #[derive(Clone, Debug, Default)]
 pub struct StoreState {
-    /// The document.
     pub document: Arc<Document>,
     /// The highest token that it has seen.
     pub token: Token,
@@ -148,11 +142,9 @@ pub struct StoreState {
 pub struct Disk {
     /// A lock server's log.
     pub log: paxos::Disk,
-    /// The store's state.
     pub state: StoreState,
 }
 
-/// One write to disk.
 #[derive(Clone, Debug)]
 pub enum Write {
     /// A write to a lock server's log.

@@ -13,7 +13,6 @@ use netsplit_parts::roles;
 use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::view::ClusterView;
 
-/// Timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
     /// A timer of a lock server's log.
@@ -29,7 +28,6 @@ pub enum Timer {
 }
 
 roles! {
-    /// A node.
     pub enum Node(message: Envelope<Lease>, timer: Timer, disk: Disk, watch: Watch) {
         /// Serves clients while it holds the lease.
         worker: Worker(Worker),

@@ -15,7 +15,6 @@ use netsplit_parts::declare::Role;
 use netsplit_parts::durable::Durable;
 use netsplit_parts::host::Envelope;
 
-/// The store.
 #[derive(Clone, Debug)]
 pub struct Store {
     config: Arc<Config>,

@@ -11,7 +11,6 @@ use super::node::Node;
 use netsplit_parts::host::AsServer;
 use netsplit_parts::paxos;
 
-/// Checks the invariants after every event.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
     log: paxos::Watch,

@@ -25,7 +25,6 @@ struct LeaseRequest {
     sent_at: Nanos,
 }
 
-/// A worker.
 #[derive(Clone, Debug)]
 pub struct Worker {
     pub(super) config: Arc<Config>,
@@ -116,7 +115,6 @@ impl Worker {
         ctx.send(self.locks[self.lock_index], Envelope::Server(message));
     }
 
-    /// Handles the poll timer.
     fn poll(&mut self, ctx: &mut Ctx<'_, Node>) {
         if self.lease_request.is_some() {
             // The last request got no reply, so try the next lock server.
@@ -242,6 +240,13 @@ impl Worker {
         ctx.send(self.store, Envelope::Server(Lease::Put(request_id, token, self.write_count, document)));
     }
 
+    /// Answers the client whose request was waiting for the store.
+    fn reply(&mut self, request_id: RequestId, answer: Answer, ctx: &mut Ctx<'_, Node>) {
+        if let Some(request) = self.awaiting_store.remove(&request_id) {
+            request.reply(answer, ctx);
+        }
+    }
+
     fn handle_message(&mut self, from: NodeId, message: Lease, ctx: &mut Ctx<'_, Node>) {
         match message {
             Lease::Granted(request_id, token) => self.handle_grant(request_id, token, ctx),
@@ -262,24 +267,14 @@ impl Worker {
                 self.load_request = None;
                 self.document = Some(Document::clone(&document));
             }
-            Lease::Value(request_id, value) => {
-                if let Some(request) = self.awaiting_store.remove(&request_id) {
-                    request.reply(Answer::Ok(value), ctx);
-                }
-            }
-            Lease::Stored(request_id) => {
-                if let Some(request) = self.awaiting_store.remove(&request_id) {
-                    request.reply(Answer::Ok(None), ctx);
-                }
-            }
+            Lease::Value(request_id, value) => self.reply(request_id, Answer::Ok(value), ctx),
+            Lease::Stored(request_id) => self.reply(request_id, Answer::Ok(None), ctx),
             Lease::Fenced(request_id, newest) => {
                 self.rejected += 1;
                 if self.token.is_some_and(|token| token < newest) {
                     self.give_up_lease(ctx);
                 }
-                if let Some(request) = self.awaiting_store.remove(&request_id) {
-                    request.reply(Answer::Refused(Cause::Unavailable), ctx);
-                }
+                self.reply(request_id, Answer::Refused(Cause::Unavailable), ctx);
             }
             _ => {}
         }

@@ -57,7 +57,6 @@ impl Event {
 pub struct StampedEvent {
     /// A name such as "B3".
     pub name: String,
-    /// The node.
     pub node: NodeId,
     /// The time on the node's clock.
     pub time: Nanos,

@@ -35,7 +35,6 @@ const SEND: &str = "send";
 const CLOCK_CONDITION: &str = "clock_condition";
 const VECTOR_ORDER: &str = "vector_order";
 
-/// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&LOGICAL_TIME];
 
 /// The guarantees hold under every fault.
@@ -57,7 +56,6 @@ static LOGICAL_TIME: Algorithm = Algorithm {
 };
 
 parameters! {
-    /// The settings of all nodes.
     struct Config {
         timestamps: Timestamps = Timestamps::OPTION,
         rate: f64 = real(1.0, 0.0, 100.0).with_unit("1/s"),
@@ -81,7 +79,6 @@ choices! {
 }
 
 choices! {
-    /// A planted bug.
     enum PlantedBug {
         /// The correct algorithm.
         Nothing = "none",

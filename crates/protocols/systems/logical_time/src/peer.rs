@@ -16,7 +16,6 @@ use crate::{Config, LOCAL_EVENT, PlantedBug, Timestamps, scene, view, watch};
 const SPREAD_MS: u32 = 1000;
 
 messages! {
-    /// A message between processes.
     #[derive(Copy)]
     pub enum Payload {
         /// Carries the send event and its timestamps.

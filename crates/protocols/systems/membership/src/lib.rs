@@ -47,7 +47,6 @@ use netsplit_parts::record::{
 };
 use netsplit_parts::{build_on_demand, choices, parameters};
 
-/// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&MEMBERSHIP];
 
 /// Every promise depends on every member.
@@ -87,7 +86,6 @@ pub static MEMBERSHIP: Algorithm = Algorithm {
 };
 
 parameters! {
-    /// Settings of a member.
     pub struct Config {
         detector: Detector = Detector::OPTION,
         period: Nanos = duration(SECOND, MILLISECOND, 3600 * SECOND),
@@ -133,7 +131,6 @@ choices! {
 }
 
 choices! {
-    /// A planted bug.
     pub enum PlantedBug {
         /// The correct algorithm.
         Nothing = "none",
@@ -179,21 +176,11 @@ fn promises(settings: &Settings) -> Vec<Promise> {
     let config = Config::of(settings);
     // Random target selection can skip a member indefinitely, so detection time is unbounded.
     let bounded = config.detector != Detector::Swim || config.order == Order::RoundRobin;
+    let promise =
+        |id, assuming| Promise { promised: bounded, ..Promise::new(id, Aspect::Consistency, assuming) };
     vec![
-        Promise {
-            id: "complete",
-            aspect: Aspect::Consistency,
-            promised: bounded,
-            assuming: &[Condition::NoMessageLost, Condition::DelaysBounded],
-            sentence: "",
-        },
-        Promise {
-            id: "accurate",
-            aspect: Aspect::Consistency,
-            promised: bounded,
-            assuming: &[Condition::NoMessageLost, Condition::DelaysBounded, Condition::SameRate],
-            sentence: "",
-        },
+        promise("complete", &[Condition::NoMessageLost, Condition::DelaysBounded]),
+        promise("accurate", &[Condition::NoMessageLost, Condition::DelaysBounded, Condition::SameRate]),
     ]
 }
 

@@ -57,7 +57,6 @@ pub(super) struct Probe {
     nacks: u32,
 }
 
-/// A member's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
     /// A protocol period begins.
@@ -72,7 +71,6 @@ pub enum Timer {
     PushPull,
 }
 
-/// A member of the group.
 #[derive(Clone, Debug)]
 pub struct Member {
     pub(super) config: Arc<Config>,

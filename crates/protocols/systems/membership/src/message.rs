@@ -41,7 +41,6 @@ impl Update {
 pub type Piggyback = Arc<[Update]>;
 
 messages! {
-    /// A message between members.
     pub enum Gossip {
         /// A probe, with its sequence number.
         Ping(u64, Piggyback): Append HollowSquare,

@@ -38,7 +38,6 @@ impl BroadcastQueue {
         Arc::from(updates)
     }
 
-    /// Returns the number of pending updates.
     pub fn len(&self) -> usize {
         self.0.len()
     }

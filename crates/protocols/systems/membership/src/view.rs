@@ -1,6 +1,6 @@
 //! Node views, and metrics that compare the members' views with the true state.
 
-use netsplit_sim::node::{NodeId, NodeStatus};
+use netsplit_sim::node::NodeStatus;
 use netsplit_sim::view::{Body, ClusterView, Detail, Item, NodeView, localized};
 
 use super::member::{Member, Opinion};
@@ -9,7 +9,6 @@ use netsplit_parts::declare::gauge;
 use netsplit_parts::measures;
 
 measures! {
-    /// Cluster-wide metrics.
     pub struct Measured {
         /// The number of running members that at least one member has marked as dead.
         wrongly_dead: gauge(),
@@ -57,7 +56,6 @@ fn opinion_label(opinion: &Opinion, phi: Option<f64>) -> String {
     localized(id, &[("incarnation", &opinion.incarnation), ("phi", &phi)])
 }
 
-/// Builds a member's node view.
 pub(super) fn member(member: &Member, me: u32, status: &NodeStatus, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Ring, "role-member");
     let others = || (0..).zip(&member.opinions).filter(|(peer, _)| *peer != me);
@@ -120,9 +118,4 @@ pub(super) fn overview(nodes: &[Member], up: &[bool]) -> ClusterView {
             .collect(),
         ..ClusterView::default()
     }
-}
-
-/// Converts a member's index to its node id.
-pub(super) fn id(member: usize) -> NodeId {
-    NodeId(member as u32)
 }

@@ -7,11 +7,9 @@ use netsplit_sim::watch::Violation;
 
 use super::member::Member;
 use super::message::State;
-use super::view::id;
 use netsplit_parts::host::AsServer;
 use netsplit_parts::stability::StabilityTracker;
 
-/// The invariant checker for group membership.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
     stability: StabilityTracker,
@@ -44,7 +42,7 @@ impl<N: AsServer<Member>> watch::Watch<N> for Watch {
             State::Dead => ("living_are_known", "breach-membership-living"),
             _ => ("dead_are_known", "breach-membership-dead"),
         };
-        let text = Text::new(text_id).with("node", node_id).with("other", id(other));
+        let text = Text::new(text_id).with("node", node_id).with("other", NodeId(other as u32));
         Some(Violation::new(invariant, &[me, other], text))
     }
 }

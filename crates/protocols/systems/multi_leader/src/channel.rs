@@ -34,7 +34,6 @@ struct Source {
     last_contact: Nanos,
     /// The number of consecutive unanswered connection attempts.
     failed_attempts: u32,
-    /// Whether a reconnect timer is pending.
     is_reconnect_pending: bool,
     /// The elapsed time at which that timer was set.
     reconnect_scheduled_at: DisplayOnly<Nanos>,

@@ -52,13 +52,11 @@ use netsplit_parts::record::{
 };
 use netsplit_parts::{build_on_demand, choices, parameters};
 
-/// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&MULTI_LEADER];
 
 /// Every promise depends on every server.
 pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT;
 
-/// Asynchronous multi-leader replication.
 pub static MULTI_LEADER: Algorithm = Algorithm {
     id: "multi_leader",
     semantics: 3,
@@ -94,7 +92,6 @@ pub static MULTI_LEADER: Algorithm = Algorithm {
 };
 
 parameters! {
-    /// Settings of a site.
     pub struct Config {
         topology: Topology = Topology::OPTION,
         conflicts: Conflicts = Conflicts::OPTION,
@@ -135,7 +132,6 @@ const MYSQL: Preset = Preset {
 };
 
 choices! {
-    /// The replication topology.
     pub enum Topology {
         /// Each site sends to all others.
         AllToAll = "all_to_all",
@@ -159,9 +155,7 @@ choices! {
 }
 
 choices! {
-    /// A planted bug.
     pub enum PlantedBug {
-        /// No bug.
         Nothing = "none",
         /// The last change to arrive wins, even if it is causally older.
         LastArrival = "last_arrival",
@@ -173,30 +167,23 @@ choices! {
 fn promises(settings: &Settings) -> Vec<Promise> {
     let uses_timestamps = Config::of(settings).conflicts == Conflicts::LastWriter;
     let keeps_conflicts = Config::of(settings).conflicts == Conflicts::Merge;
-    let promise =
-        |id, aspect, promised, assuming, sentence| Promise { id, aspect, promised, assuming, sentence };
     let convergence_conditions: &[Condition] = if uses_timestamps {
         &[Condition::WritesStop, Condition::AllReachable, Condition::ClocksLeftAlone, Condition::SameRate]
     } else {
         &[Condition::WritesStop, Condition::AllReachable]
     };
     vec![
-        promise(
-            "eventual",
-            Aspect::Consistency,
-            true,
-            convergence_conditions,
-            if uses_timestamps { "eventual-clocks" } else { "" },
-        ),
-        promise("linearizable", Aspect::Consistency, false, &[], ""),
-        promise(
-            "concurrent_kept",
-            Aspect::Durability,
-            keeps_conflicts,
-            &[Condition::NoDiskLost],
-            if keeps_conflicts { "" } else { "concurrent-dropped" },
-        ),
-        promise("available", Aspect::Liveness, true, &[Condition::OneReachable], ""),
+        Promise {
+            sentence: if uses_timestamps { "eventual-clocks" } else { "" },
+            ..Promise::new("eventual", Aspect::Consistency, convergence_conditions)
+        },
+        Promise::not_promised("linearizable", Aspect::Consistency),
+        Promise {
+            promised: keeps_conflicts,
+            sentence: if keeps_conflicts { "" } else { "concurrent-dropped" },
+            ..Promise::new("concurrent_kept", Aspect::Durability, &[Condition::NoDiskLost])
+        },
+        Promise::new("available", Aspect::Liveness, &[Condition::OneReachable]),
     ]
 }
 

@@ -19,7 +19,6 @@ use netsplit_parts::host::Envelope;
 use netsplit_parts::messages;
 
 messages! {
-    /// A replication message.
     #[derive(PartialEq, Eq, Hash)]
     pub enum ReplicationMessage {
         /// The changes after this position in the sender's log.
@@ -45,7 +44,6 @@ impl Message for ReplicationMessage {
     }
 }
 
-/// A site's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
     /// Reconnect to this source.

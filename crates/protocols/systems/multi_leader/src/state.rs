@@ -7,7 +7,6 @@ use netsplit_sim::time::Nanos;
 use super::{Conflicts, PlantedBug};
 use netsplit_parts::chunked::Chunked;
 
-/// The maximum number of sites.
 pub const MAX_SITES: usize = 7;
 
 /// A write in the replication log.
@@ -19,9 +18,7 @@ pub struct Change {
     pub number: u32,
     /// The client that wrote it.
     pub client: NodeId,
-    /// The key.
     pub key: u64,
-    /// Its new value.
     pub value: u64,
     /// The key's version vector, including this write.
     pub version_vector: [u32; MAX_SITES],
@@ -38,7 +35,6 @@ impl Change {
     }
 }
 
-/// One write to a site's disk.
 #[derive(Clone, Copy, Debug)]
 pub struct Write {
     /// The change to apply, or `None` if it is skipped.
@@ -51,7 +47,6 @@ pub struct Write {
     pub from: Option<(u32, u64)>,
     /// The conflict resolution policy.
     pub rule: Conflicts,
-    /// The planted bug, if any.
     pub broken: PlantedBug,
 }
 
@@ -66,12 +61,10 @@ pub struct Effect {
     pub undone: bool,
 }
 
-/// A site's durable state.
 #[derive(Clone, Debug, Default)]
 pub struct SiteState {
     /// The stored versions of each key. Reads return the first.
     pub items: Map<u64, Vec<Change>>,
-    /// The replication log.
     pub log: Chunked<Change>,
     /// The highest sequence number applied from each site.
     pub applied_up_to: [u32; MAX_SITES],

@@ -15,7 +15,6 @@ use netsplit_parts::measures;
 use netsplit_parts::names;
 
 measures! {
-    /// The cluster-wide metrics.
     pub struct Measured {
         /// Keys whose value differs between sites.
         divergent_keys: gauge(),
@@ -35,7 +34,6 @@ struct KeySummary {
     has_conflict: bool,
 }
 
-/// Builds a site's node view.
 pub(super) fn site_view(site_node: &Site, status: &NodeStatus, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Ring, "role-site");
     if detail == Detail::Dot {

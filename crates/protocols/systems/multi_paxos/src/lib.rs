@@ -40,7 +40,6 @@ use netsplit_parts::paxos;
 use netsplit_parts::paxos::{Paxos, PlantedBug, Replica};
 use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, REPLICATION, Setup, Start};
 
-/// The algorithms that this crate exports.
 pub static RECORDS: &[&Algorithm] = &[&MULTI_PAXOS];
 
 /// Requests are answered while a majority of the servers is up.
@@ -75,7 +74,6 @@ pub static MULTI_PAXOS: Algorithm = Algorithm {
 };
 
 parameters! {
-    /// Settings of a server.
     pub struct Config {
         election_min: Nanos = duration(300 * MILLISECOND, MILLISECOND, 60 * SECOND),
         election_max: Nanos = duration(600 * MILLISECOND, MILLISECOND, 60 * SECOND),

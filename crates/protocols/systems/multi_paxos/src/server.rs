@@ -31,7 +31,6 @@ measures! {
     }
 }
 
-/// A server.
 #[derive(Clone, Debug)]
 pub struct Server {
     /// Its Paxos replica.

@@ -8,7 +8,6 @@ use super::server::Server;
 use netsplit_parts::host::AsServer;
 use netsplit_parts::paxos;
 
-/// Checks the invariants after every event.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
     /// The monitor for the Paxos log.

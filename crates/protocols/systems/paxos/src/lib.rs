@@ -38,7 +38,6 @@ use netsplit_parts::paxos::PlantedBug;
 use netsplit_parts::record::{Algorithm, LEADER_ELECTION, Setup, Start};
 use netsplit_parts::{build_on_demand, choices, parameters};
 
-/// The algorithms that this crate exports.
 pub static RECORDS: &[&Algorithm] = &[&PAXOS];
 
 /// Each client stays with one proposer, so every server counts.
@@ -47,7 +46,6 @@ pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
     .with_timers(&["pause"])
     .with_reply_timeout("timeout");
 
-/// Single-decree Paxos.
 pub static PAXOS: Algorithm = Algorithm {
     id: "paxos",
     pattern: LEADER_ELECTION,
@@ -68,7 +66,6 @@ pub static PAXOS: Algorithm = Algorithm {
 };
 
 parameters! {
-    /// Settings of a server.
     pub struct Config {
         backoff: Backoff = Backoff::OPTION,
         pause: Nanos = duration(50 * MILLISECOND, MILLISECOND, 10 * SECOND),

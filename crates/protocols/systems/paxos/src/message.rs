@@ -65,7 +65,6 @@ pub struct Disk {
     pub(super) decided: Chunked<Value>,
 }
 
-/// A disk write.
 #[derive(Clone, Copy, Debug)]
 pub enum Write {
     /// The acceptor's state for an open decree.

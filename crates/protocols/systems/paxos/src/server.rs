@@ -126,10 +126,22 @@ impl Server {
         }
     }
 
-    fn restart_timer(&mut self, delay: Nanos, ctx: &mut Ctx<'_, Self>) {
+    fn cancel_timer(&mut self, ctx: &mut Ctx<'_, Self>) {
         if let Some(timer) = self.timer.take() {
             ctx.cancel(timer);
         }
+    }
+
+    /// Cancels the attempt and its timer if there is nothing left to propose.
+    fn stop_if_idle(&mut self, ctx: &mut Ctx<'_, Self>) {
+        if self.queue.is_empty() {
+            self.attempt = None;
+            self.cancel_timer(ctx);
+        }
+    }
+
+    fn restart_timer(&mut self, delay: Nanos, ctx: &mut Ctx<'_, Self>) {
+        self.cancel_timer(ctx);
         self.timer_span.0 = (ctx.elapsed(), delay);
         self.timer = Some(ctx.set_timer(delay, AttemptTimer(self.attempts)));
     }
@@ -436,18 +448,6 @@ impl Node for Server {
 
     fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
         view::node(self, status, detail)
-    }
-}
-
-impl Server {
-    /// Cancels the attempt and its timer if there is nothing left to propose.
-    fn stop_if_idle(&mut self, ctx: &mut Ctx<'_, Self>) {
-        if self.queue.is_empty() {
-            self.attempt = None;
-            if let Some(timer) = self.timer.take() {
-                ctx.cancel(timer);
-            }
-        }
     }
 }
 

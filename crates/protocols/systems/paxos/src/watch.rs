@@ -23,7 +23,6 @@ struct ServerState {
     answered: Map<u64, Ballot>,
 }
 
-/// Checks the invariants after every event.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
     /// For each decree, the first value that a server learned, and that server. Each was requested by a

@@ -30,14 +30,12 @@ use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Invariant, Setup, TIME, Uses};
 use netsplit_parts::{build_on_demand, choices, parameters};
 
-/// The algorithms that this crate exports.
 pub static RECORDS: &[&Algorithm] = &[&PING];
 
 /// Every promise depends on every machine.
 pub static FAULT_MODEL: FaultModel =
     FaultModel::DEFAULT.with_reply_timeout("timeout").with_drift_bound("drift");
 
-/// The distributed ping.
 pub static PING: Algorithm = Algorithm {
     id: "ping",
     pattern: TIME,
@@ -57,7 +55,6 @@ pub static PING: Algorithm = Algorithm {
 };
 
 parameters! {
-    /// Settings of the machines.
     pub struct Config {
         interval: Nanos = duration(250 * MILLISECOND, MILLISECOND, 3600 * SECOND),
         turnaround: Nanos = duration(0, 0, 10 * SECOND),
@@ -70,9 +67,7 @@ parameters! {
 }
 
 choices! {
-    /// A planted bug.
     pub enum PlantedBug {
-        /// None.
         Nothing = "none",
         /// Skips NTP's origin timestamp check (RFC 5905, section 8), so every reply is matched to the latest
         /// ping.

@@ -19,7 +19,6 @@ use netsplit_parts::messages;
 const FILTER_SIZE: usize = 8;
 
 messages! {
-    /// Messages between machines.
     pub enum PingMessage {
         /// A ping's number, and its send time by the sender's clock.
         Ping(u64, Nanos): Client Circle,
@@ -42,7 +41,6 @@ impl Message for PingMessage {
     }
 }
 
-/// A machine's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
     /// Time for the next ping.
@@ -76,7 +74,6 @@ impl ClockReading {
     }
 }
 
-/// A machine.
 #[derive(Clone, Debug)]
 pub struct Machine {
     pub(super) config: Arc<Config>,

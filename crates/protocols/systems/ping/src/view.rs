@@ -21,7 +21,6 @@ measures! {
     }
 }
 
-/// A machine's view.
 pub(super) fn machine(machine: &Machine, status: &NodeStatus, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Ring, "role-machine");
     if detail == Detail::Dot {
@@ -45,7 +44,6 @@ pub(super) fn machine(machine: &Machine, status: &NodeStatus, detail: Detail) ->
     view
 }
 
-/// The cluster's metrics.
 pub(super) fn cluster(nodes: &[Machine], up: &[bool]) -> ClusterView {
     let estimates = nodes.iter().zip(up).filter(|(_, up)| **up).flat_map(|(machine, _)| {
         let peers = machine.peers.keys();

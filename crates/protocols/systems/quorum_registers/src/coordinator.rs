@@ -34,7 +34,6 @@ pub(super) struct RequestId {
 /// An operation in progress.
 #[derive(Clone, Debug)]
 pub struct PendingOperation {
-    /// The client's request.
     pub request: Request,
     /// The operation's id, which is the id of its first step.
     operation: u64,
@@ -165,7 +164,6 @@ impl Server {
         servers
     }
 
-    /// Starts the query step.
     fn start_query(&mut self, step: u64, mut open: PendingOperation, ctx: &mut Ctx<'_, Self>) {
         open.contacted = self.pick_servers(step, self.read_quorum, ctx);
         let message = Envelope::Server(Quorum::Read(step, open.request.operation.key));
@@ -173,7 +171,6 @@ impl Server {
         self.await_quorum(step, open, ctx);
     }
 
-    /// Starts the write step.
     fn start_write(
         &mut self,
         step: u64,

@@ -7,7 +7,6 @@ use netsplit_sim::small::{Map, Set};
 use super::message::{TaggedValue, Update};
 use netsplit_parts::chunked::Chunked;
 
-/// A disk write.
 #[derive(Clone, Copy, Debug)]
 pub enum Change {
     /// Stores a version, unless the key has a newer one.
@@ -52,7 +51,6 @@ impl Storage for Copies {
 }
 
 impl Copies {
-    /// Digest of the whole state.
     pub fn digest(&self) -> u64 {
         let hints = self.hints.keys().flat_map(|(key, home)| [*key, u64::from(home.0)]);
         let tagged = self.versions.iter().flat_map(|(key, tagged)| {

@@ -47,7 +47,6 @@ use netsplit_parts::record::{Algorithm, Invariant, Setup, Uses};
 use netsplit_parts::workload::Arrivals;
 use netsplit_parts::{build_on_demand, choices, parameters};
 
-/// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&QUORUM_REGISTERS];
 
 /// A client that coordinates its own requests takes their tags from its own clock.
@@ -60,7 +59,6 @@ pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
     ])
     .with_timers(&["patience"]);
 
-/// The declaration of quorum registers: their parameters, messages and promises.
 pub static QUORUM_REGISTERS: Algorithm = Algorithm {
     id: "quorum_registers",
     nodes: (1, 15, 3),
@@ -80,7 +78,6 @@ pub static QUORUM_REGISTERS: Algorithm = Algorithm {
 };
 
 parameters! {
-    /// Settings of all nodes.
     pub struct Config {
         copies: u32 = count(3, 1, 15),
         r: u32 = count(0, 0, 15),
@@ -130,9 +127,7 @@ choices! {
 }
 
 choices! {
-    /// A planted bug.
     pub enum PlantedBug {
-        /// No bug.
         Nothing = "none",
         /// A writer skips the query, and increments the highest tag that it has seen itself.
         NoQuery = "no_query",

@@ -18,18 +18,14 @@ pub struct Tag {
 /// A version of a key.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct TaggedValue {
-    /// Its tag.
     pub tag: Tag,
-    /// Its value.
     pub value: u64,
 }
 
 /// A version for a server to store.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Update {
-    /// The key.
     pub key: u64,
-    /// The version.
     pub tagged: TaggedValue,
     /// The silent server for which the receiver stands in.
     pub home: Option<NodeId>,

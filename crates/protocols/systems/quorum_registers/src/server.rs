@@ -21,7 +21,6 @@ use netsplit_parts::durable::Durable;
 use netsplit_parts::host::Envelope;
 use netsplit_parts::names;
 
-/// A server's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
     /// This step has timed out, so fallback servers replace the silent ones.

@@ -21,8 +21,8 @@ fn a_server_acknowledges_what_is_on_its_disk_and_keeps_the_newest() {
     let (mut bench, _) = Bench::new(&Server::new(config, servers, true), NodeId(0), 5);
     let client = NodeId(3);
     let held = |time, value| TaggedValue { tag: Tag { time, writer: 3, operation: value }, value };
-    let mut write = |step, held| {
-        let update = Update { key: 1, held, home: None };
+    let mut write = |step, tagged| {
+        let update = Update { key: 1, tagged, home: None };
         let sent = bench.receive(client, Envelope::Server(Quorum::Write(step, update))).sent;
         assert!(sent.is_empty(), "first it is on disk");
         bench.sync().expect("a sync is under way").sent

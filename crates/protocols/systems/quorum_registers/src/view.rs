@@ -15,7 +15,6 @@ use netsplit_parts::measures;
 use netsplit_parts::names;
 
 measures! {
-    /// Cluster-wide metrics.
     pub struct Measured {
         /// The share of first reads after a client's own write that saw it (%).
         sees_own_write: gauge(),
@@ -46,7 +45,6 @@ fn operation_row(open: &PendingOperation, server: &Server) -> (String, String, u
     }
 }
 
-/// Builds a server's view.
 pub(super) fn server(server: &Server, status: &NodeStatus, detail: Detail) -> NodeView {
     let stored = &server.copies.versions;
     let mut view = NodeView::new(Body::Ring, if server.is_replica { "role-copy" } else { "role-no-copy" });

@@ -34,7 +34,6 @@ use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::raft::{Members, Raft};
 use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, REPLICATION, Setup, Start};
 
-/// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&RAFT];
 
 /// Requests are answered while a majority of the servers is up.

@@ -13,7 +13,6 @@ use netsplit_parts::record::Setup;
 use netsplit_parts::{choices, parameters};
 
 parameters! {
-    /// Settings of a server.
     pub struct Config {
         election_min: Nanos = duration(150 * MILLISECOND, MILLISECOND, 60 * SECOND),
         election_max: Nanos = duration(300 * MILLISECOND, MILLISECOND, 60 * SECOND),

@@ -34,7 +34,6 @@ pub enum ClientStep {
     Answered(u64, NodeId, u64, u64),
 }
 
-/// A Raft server.
 #[derive(Clone, Debug)]
 pub struct Server {
     config: Arc<Config>,
@@ -105,7 +104,7 @@ impl Server {
         // compacted.
         if self.replica.wants_snapshot(self.applied) {
             let mut state = self.store.clone();
-            if self.planted_bug() == PlantedBug::SnapshotWithoutSessions {
+            if self.config.broken == PlantedBug::SnapshotWithoutSessions {
                 state.clear_sessions();
             }
             let (index, digest, bytes) = (self.applied, state.digest(), state.bytes());
@@ -132,7 +131,7 @@ impl Server {
 
     fn apply(&mut self, term: u64, command: &Command, ctx: &mut ServerCtx<'_>) {
         let operation = command.operation;
-        if self.planted_bug() == PlantedBug::NoSessions {
+        if self.config.broken == PlantedBug::NoSessions {
             self.store.clear_sessions();
         }
         let applied = self.store.apply(command.client.0, &operation);
@@ -176,10 +175,6 @@ impl Server {
         others.get(self.redirect_counter as usize % others.len().max(1)).copied()
     }
 
-    fn planted_bug(&self) -> PlantedBug {
-        self.config.broken
-    }
-
     fn handle_request(&mut self, request: Request, ctx: &mut ServerCtx<'_>) {
         let operation = request.operation;
         let is_read = operation.function == Function::Read;
@@ -203,7 +198,7 @@ impl Server {
         }
         // An applied command is already committed, so a retry gets the cached answer at once (dissertation,
         // 6.3).
-        if self.planted_bug() != PlantedBug::NoSessions
+        if self.config.broken != PlantedBug::NoSessions
             && let Some(answer) = self.store.cached_answer(request.client.0, operation.number)
         {
             request.reply(Answer::Ok(answer), ctx);

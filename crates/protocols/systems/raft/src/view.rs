@@ -12,7 +12,6 @@ use netsplit_parts::names;
 use netsplit_parts::raft::{Entry, Members, Payload, Replica, views};
 
 measures! {
-    /// Cluster-wide metrics.
     pub struct Measured {
         /// The number of servers that believe they are the leader.
         leaders: gauge(),

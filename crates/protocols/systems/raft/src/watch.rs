@@ -45,6 +45,11 @@ struct ServerState {
 }
 
 impl ServerState {
+    /// Clones everything except `terms`, for comparison with the state after the next event.
+    fn without_terms(&self) -> Self {
+        Self { terms: Vec::new(), ..*self }
+    }
+
     /// Returns the term of the entry at `index`, or 0 if there is none.
     fn term_at(&self, index: u64) -> u64 {
         if index > self.last_index {
@@ -76,7 +81,6 @@ struct AckedEntry {
     members: Members,
 }
 
-/// The invariant checker for a Raft cluster.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
     servers: Vec<ServerState>,
@@ -390,13 +394,6 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
             + self.committed.heap()
             + window_bytes(&self.applied_at)
             + window_bytes(&self.min_read_indexes)
-    }
-}
-
-impl ServerState {
-    /// Clones everything except `terms`, for comparison with the state after the next event.
-    fn without_terms(&self) -> Self {
-        Self { terms: Vec::new(), ..*self }
     }
 }
 

@@ -45,7 +45,6 @@ use netsplit_parts::{build_on_demand, choices, parameters};
 
 const ORDER: Purpose = Purpose::named("ring.order");
 
-/// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&RING];
 
 /// An election involves every server.
@@ -79,7 +78,6 @@ pub static RING: Algorithm = Algorithm {
 };
 
 parameters! {
-    /// Settings of a node.
     pub struct Config {
         order: Order = Order::OPTION,
         check: Nanos = duration(300 * MILLISECOND, MILLISECOND, 60 * SECOND),
@@ -103,7 +101,6 @@ choices! {
 }
 
 choices! {
-    /// A planted bug.
     pub enum PlantedBug {
         /// The correct algorithm.
         Nothing = "none",

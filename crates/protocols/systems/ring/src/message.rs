@@ -17,7 +17,6 @@ pub struct Token {
 }
 
 messages! {
-    /// A message between nodes.
     pub enum Ring {
         /// Passes a candidate's ID to the next node.
         Election(Token): VoteRequest Diamond,

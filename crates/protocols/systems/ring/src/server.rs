@@ -15,7 +15,6 @@ use super::{Config, PlantedBug, view};
 use netsplit_parts::client::{Answer, Client, ClientMessage, Request};
 use netsplit_parts::host::{ClientTotals, Envelope, Overview};
 
-/// A node's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
     /// The next neighbor check is due.

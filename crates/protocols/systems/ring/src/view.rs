@@ -8,7 +8,6 @@ use netsplit_parts::declare::gauge;
 use netsplit_parts::measures;
 
 measures! {
-    /// Cluster-wide metrics.
     pub struct Measured {
         /// The number of nodes that believe they are the coordinator.
         coordinators: gauge(),

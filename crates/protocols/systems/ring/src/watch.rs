@@ -21,7 +21,6 @@ struct NodeState {
     last_forwarded: Option<Token>,
 }
 
-/// The invariant checker for the ring election.
 #[derive(Clone, Debug, Default)]
 pub struct Watch {
     event: u64,

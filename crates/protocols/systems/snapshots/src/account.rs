@@ -25,7 +25,6 @@ pub struct Transfer {
 }
 
 messages! {
-    /// A message between accounts.
     #[derive(Copy)]
     pub enum Message {
         /// Money that has left the sender's account.

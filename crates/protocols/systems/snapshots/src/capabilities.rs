@@ -20,7 +20,6 @@ const TRANSFER_PARAMS: &[ActionParam] = &[
     .suggesting(DEFAULT_AMOUNT),
 ];
 
-/// The capabilities of all algorithms of this system.
 pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
     .narrated_by(narrator_on_demand!(NARRATOR))
     .with_key_settings("fifo nodes rate jitter")

@@ -35,13 +35,11 @@ const SNAPSHOT_ACTION: &str = "snapshot";
 const SNAPSHOT_TOTAL: &str = "snapshot_total";
 const CONSISTENT_CUT: &str = "consistent_cut";
 
-/// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&CHANDY_LAMPORT];
 
 /// Every node takes part in every snapshot.
 pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT;
 
-/// The Chandy–Lamport algorithm.
 pub static CHANDY_LAMPORT: Algorithm = Algorithm {
     id: "snapshots",
     semantics: 2,
@@ -57,7 +55,6 @@ pub static CHANDY_LAMPORT: Algorithm = Algorithm {
 };
 
 parameters! {
-    /// The settings of all accounts.
     struct Config {
         fifo: bool = switch(true),
         rate: f64 = real(0.4, 0.0, 2.0).with_unit("1/s"),
@@ -67,7 +64,6 @@ parameters! {
 }
 
 choices! {
-    /// A planted bug.
     #[derive(Hash)]
     enum PlantedBug {
         /// The correct algorithm.

@@ -24,7 +24,6 @@ pub struct Messenger {
 }
 
 messages! {
-    /// A message between the generals.
     pub enum Message {
         /// Proposes to attack at this round's deadline.
         Plan(Messenger): VoteRequest Diamond,

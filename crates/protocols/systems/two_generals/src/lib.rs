@@ -29,13 +29,11 @@ use general::{General, Message};
 const COORDINATED_ATTACK: &str = "coordinated_attack";
 const SOUND_KNOWLEDGE: &str = "sound_knowledge";
 
-/// The algorithms that this crate registers.
 pub static RECORDS: &[&Algorithm] = &[&TWO_GENERALS];
 
 /// Both generals take part in every round.
 pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT;
 
-/// The two generals.
 pub static TWO_GENERALS: Algorithm = Algorithm {
     id: "two_generals",
     semantics: 2,
@@ -68,7 +66,6 @@ parameters! {
 }
 
 choices! {
-    /// A planted bug.
     enum PlantedBug {
         /// The correct protocol.
         Nothing = "none",

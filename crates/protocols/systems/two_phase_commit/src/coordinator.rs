@@ -3,8 +3,7 @@
 //! It uses presumed abort: only commits are logged, and a transaction that is neither active nor logged is
 //! reported as aborted.
 //!
-//! *Wait-die* prevents deadlocks: a transaction may wait for a younger one's lock, but aborts and is retried if an older
-//! one has the lock.
+//! [`crate::participant`] explains *wait-die*, the rule that makes a transaction abort and retry.
 
 use std::sync::Arc;
 
@@ -51,7 +50,6 @@ pub(super) struct ActiveTxn {
     pub(crate) began: DisplayOnly<Nanos>,
 }
 
-/// The coordinator.
 #[derive(Clone, Debug)]
 pub struct Coordinator {
     pub(crate) config: Arc<Config>,
@@ -156,7 +154,7 @@ impl Coordinator {
         let Some(task) = self.ledger.committed.get(&txn) else { return };
         let participants = self.unacked.get_or_insert_with(txn, || task.participants(self.participants));
         ctx.send_all(participants.iter().copied(), &Envelope::Server(TwoPhase::Commit(txn)));
-        ctx.set_timer(self.config.patience, Timer::InDoubt(txn));
+        ctx.set_timer(self.config.patience, Timer::Retry(txn));
     }
 
     fn handle_ack(&mut self, from: NodeId, txn: Txn, ctx: &mut Context<'_>) {
@@ -271,7 +269,7 @@ impl Role<Server> for Coordinator {
                     self.finish(txn, Answer::Refused(Cause::Unavailable), ctx);
                 }
             }
-            Timer::InDoubt(txn) => self.send_commit(txn, ctx),
+            Timer::Retry(txn) => self.send_commit(txn, ctx),
         }
     }
 

@@ -25,7 +25,6 @@ pub struct Prepared {
     pub after: Vec<(u64, u64)>,
 }
 
-/// A log record.
 #[derive(Clone, Debug)]
 pub enum Record {
     /// A participant has prepared.
@@ -74,7 +73,6 @@ impl Storage for Ledger {
 }
 
 impl Ledger {
-    /// An account's balance.
     pub fn balance(&self, account: u64) -> u64 {
         self.balances.get(&account).copied().unwrap_or(INITIAL_BALANCE)
     }
@@ -84,7 +82,6 @@ impl Ledger {
         self.ended.len() >= MAX_OUTCOMES && self.ended.keys().next().is_some_and(|first| txn < *first)
     }
 
-    /// Digest of the whole state.
     pub fn digest(&self) -> u64 {
         Digest::new()
             .all(self.balances.iter().flat_map(|(account, balance)| [*account, *balance]))

@@ -44,14 +44,12 @@ use netsplit_parts::operations::Object;
 use netsplit_parts::record::{Algorithm, Invariant, Leader, REPLICATION, Setup, Start, TRANSACTIONS};
 use netsplit_parts::{build_on_demand, choices, parameters};
 
-/// The algorithms that this crate exports.
 pub static RECORDS: &[&Algorithm] = &[&TWO_PHASE_COMMIT];
 
 /// A transaction needs the coordinator and all of its participants.
 pub static FAULT_MODEL: FaultModel =
     FaultModel::DEFAULT.with_timers(&["timeout", "patience"]).with_reply_timeout("timeout");
 
-/// Two-phase commit.
 pub static TWO_PHASE_COMMIT: Algorithm = Algorithm {
     id: "two_phase_commit",
     pattern: REPLICATION,
@@ -75,7 +73,6 @@ pub static TWO_PHASE_COMMIT: Algorithm = Algorithm {
 };
 
 parameters! {
-    /// Settings of a server.
     pub struct Config {
         timeout: Nanos = duration(500 * MILLISECOND, MILLISECOND, 3600 * SECOND),
         patience: Nanos = duration(300 * MILLISECOND, MILLISECOND, 3600 * SECOND),
@@ -87,9 +84,7 @@ parameters! {
 }
 
 choices! {
-    /// A planted bug.
     pub enum PlantedBug {
-        /// None.
         Nothing = "none",
         /// A participant votes before its prepare record is on disk.
         Early = "early",

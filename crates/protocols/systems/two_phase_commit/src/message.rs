@@ -37,14 +37,7 @@ impl Txn {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Task {
     /// Moves money between two accounts.
-    Transfer {
-        /// The source account.
-        from: u64,
-        /// The destination account.
-        to: u64,
-        /// The amount to move.
-        amount: u64,
-    },
+    Transfer { from: u64, to: u64, amount: u64 },
     /// Reads all accounts.
     Balances,
 }
@@ -84,7 +77,6 @@ impl Task {
 pub enum Refusal {
     /// This older transaction holds or awaits a conflicting lock.
     Older(Txn),
-    /// The account has insufficient funds.
     InsufficientFunds,
     /// It has already aborted, because another participant asked for the outcome before it had voted.
     Ended,

@@ -44,8 +44,8 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
 fn in_doubt(context: &NarrationContext<'_>, participants: &[(u32, &Participant)]) -> Option<Reason> {
     let is_stranded = |node| context.is_running(node) && !context.can_reach(COORDINATOR.0, node);
     let stranded = || participants.iter().filter(|(node, _)| is_stranded(*node));
-    let oldest = stranded().filter_map(|(_, it)| it.books.prepared.keys().next()).min()?;
-    let voters = stranded().filter(|(_, it)| it.books.prepared.contains_key(oldest)).map(|(node, _)| *node);
+    let oldest = stranded().filter_map(|(_, it)| it.ledger.prepared.keys().next()).min()?;
+    let voters = stranded().filter(|(_, it)| it.ledger.prepared.contains_key(oldest)).map(|(node, _)| *node);
     let wait = Reason::blocking(Text::new("why-two-phase-in-doubt")).by(voters).awaiting([COORDINATOR.0]);
     let cooperative = if Config::of(context.settings()).cooperative { "on" } else { "off" };
     let wait = wait.with("txn", oldest.name()).with("cooperative", cooperative);

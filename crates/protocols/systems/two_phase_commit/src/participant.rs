@@ -25,7 +25,6 @@ use netsplit_parts::durable::Durable;
 use netsplit_parts::host::Envelope;
 use netsplit_parts::names;
 
-/// A participant.
 #[derive(Clone, Debug)]
 pub struct Participant {
     config: Arc<Config>,
@@ -34,15 +33,15 @@ pub struct Participant {
     /// The number of accounts in the workload, across all participants.
     pub(super) accounts: u64,
     /// Its balances and prepared transactions.
-    pub books: Ledger,
+    pub ledger: Ledger,
     /// Transactions that wait for locks.
     pub(super) waiting: Map<Txn, Task>,
     /// In-doubt transactions: it voted yes, and has had to ask for the outcome.
-    pub doubt: Set<Txn>,
+    pub in_doubt: Set<Txn>,
     durable: Durable<(NodeId, TwoPhase), Record>,
     /// The last commit that it could not carry out, because it had aborted the transaction (true) or has no
     /// record of it.
-    pub torn: Option<(Txn, bool)>,
+    pub failed_commit: Option<(Txn, bool)>,
     pub(super) recent: DisplayOnly<Recent>,
 }
 
@@ -53,18 +52,13 @@ impl Participant {
             me,
             participants,
             accounts,
-            books: Ledger::default(),
+            ledger: Ledger::default(),
             waiting: Map::new(),
-            doubt: Set::new(),
+            in_doubt: Set::new(),
             durable: Durable::default(),
-            torn: None,
+            failed_commit: None,
             recent: DisplayOnly::default(),
         }
-    }
-
-    /// How many transactions wait for a lock here.
-    pub fn waits(&self) -> usize {
-        self.waiting.len()
     }
 
     pub(super) fn owns(&self, account: u64) -> bool {
@@ -72,7 +66,7 @@ impl Participant {
     }
 
     fn write(&mut self, record: Record, ctx: &mut Context<'_>) {
-        self.books.apply(record.clone());
+        self.ledger.apply(record.clone());
         self.durable.write(record, ctx);
     }
 
@@ -89,7 +83,7 @@ impl Participant {
 
     /// The transactions that hold or await a conflicting lock.
     fn conflicting_txns(&self, txn: Txn, task: Task) -> Vec<Txn> {
-        let held = self.books.prepared.iter().map(|(txn, prepared)| (*txn, prepared.task));
+        let held = self.ledger.prepared.iter().map(|(txn, prepared)| (*txn, prepared.task));
         let candidates = held.chain(self.waiting.iter().map(|(txn, task)| (*txn, *task)));
         let conflicts = |(other, other_task): &(Txn, Task)| {
             *other != txn && task.conflicts(*other_task, |account| self.owns(account))
@@ -101,7 +95,7 @@ impl Participant {
         if task != Task::Balances {
             self.recent.0.transfer = Some((txn, task));
         }
-        if self.books.ended.contains_key(&txn) {
+        if self.ledger.ended.contains_key(&txn) {
             return Self::vote_no(txn, Refusal::Ended, ctx);
         }
         let others = self.conflicting_txns(txn, task);
@@ -122,15 +116,15 @@ impl Participant {
     fn vote(&mut self, txn: Txn, task: Task, ctx: &mut Context<'_>) {
         let (mut new_balances, mut read_balances) = (Vec::new(), Vec::new());
         match task {
-            Task::Transfer { from, amount, .. } if self.owns(from) && self.books.balance(from) < amount => {
+            Task::Transfer { from, amount, .. } if self.owns(from) && self.ledger.balance(from) < amount => {
                 return Self::vote_no(txn, Refusal::InsufficientFunds, ctx);
             }
             Task::Transfer { from, to, amount } if from != to => {
                 if self.owns(from) {
-                    new_balances.push((from, self.books.balance(from) - amount));
+                    new_balances.push((from, self.ledger.balance(from) - amount));
                 }
                 if self.owns(to) {
-                    new_balances.push((to, self.books.balance(to).saturating_add(amount)));
+                    new_balances.push((to, self.ledger.balance(to).saturating_add(amount)));
                 }
             }
             Task::Transfer { .. } => {}
@@ -146,19 +140,19 @@ impl Participant {
         } else {
             self.send_when_durable(COORDINATOR, yes, ctx);
         }
-        ctx.set_timer(self.config.patience, Timer::InDoubt(txn));
+        ctx.set_timer(self.config.patience, Timer::Retry(txn));
     }
 
     /// The balances of its accounts.
     fn balances(&self) -> Vec<(u64, u64)> {
         let numbered = (0..self.accounts).filter(|account| self.owns(*account));
-        let named = self.books.balances.range_from(&self.accounts).map(|(account, _)| *account);
-        numbered.chain(named).map(|account| (account, self.books.balance(account))).collect()
+        let named = self.ledger.balances.range_from(&self.accounts).map(|(account, _)| *account);
+        numbered.chain(named).map(|account| (account, self.ledger.balance(account))).collect()
     }
 
     /// The accounts that its prepared transactions have locked. A read of all balances locks every account.
     pub(super) fn locked_accounts(&self) -> Set<u64> {
-        let accounts = self.books.prepared.values().flat_map(|prepared| match prepared.task {
+        let accounts = self.ledger.prepared.values().flat_map(|prepared| match prepared.task {
             Task::Transfer { from, to, .. } => vec![from, to],
             Task::Balances => self.balances().into_iter().map(|(account, _)| account).collect(),
         });
@@ -166,19 +160,19 @@ impl Participant {
     }
 
     fn commit(&mut self, txn: Txn, ctx: &mut Context<'_>) {
-        if self.books.prepared.contains_key(&txn) {
+        if self.ledger.prepared.contains_key(&txn) {
             self.record_outcome(txn, true, ctx);
-        } else if !self.books.may_have_forgotten(txn) {
-            let ended = self.books.ended.get(&txn);
+        } else if !self.ledger.may_have_forgotten(txn) {
+            let ended = self.ledger.ended.get(&txn);
             if ended != Some(&true) {
-                self.torn = Some((txn, ended.is_some()));
+                self.failed_commit = Some((txn, ended.is_some()));
             }
         }
         self.send_when_durable(COORDINATOR, TwoPhase::Ack(txn), ctx);
     }
 
     fn abort(&mut self, txn: Txn, ctx: &mut Context<'_>) {
-        if self.books.prepared.contains_key(&txn) {
+        if self.ledger.prepared.contains_key(&txn) {
             self.record_outcome(txn, false, ctx);
         } else if self.waiting.remove(&txn).is_some() {
             self.resume_waiting(ctx);
@@ -187,7 +181,7 @@ impl Participant {
 
     fn record_outcome(&mut self, txn: Txn, is_committed: bool, ctx: &mut Context<'_>) {
         self.write(Record::Ended(txn, is_committed), ctx);
-        if self.doubt.remove(&txn).is_some() {
+        if self.in_doubt.remove(&txn).is_some() {
             ctx.note(|| Text::new("two-phase-learns").with("txn", txn.name()));
         }
         self.resume_waiting(ctx);
@@ -207,7 +201,7 @@ impl Participant {
 
     /// Asks for the outcome of a prepared transaction after a timeout. It must not decide on its own.
     fn ask_for_outcome(&mut self, txn: Txn, ctx: &mut Context<'_>) {
-        let Some(task) = self.books.prepared.get(&txn).map(|prepared| prepared.task) else { return };
+        let Some(task) = self.ledger.prepared.get(&txn).map(|prepared| prepared.task) else { return };
         if self.config.broken == PlantedBug::Alone {
             ctx.notable(|| Text::new("two-phase-alone").with("txn", txn.name()));
             if task != Task::Balances {
@@ -215,7 +209,7 @@ impl Participant {
             }
             return self.record_outcome(txn, false, ctx);
         }
-        if self.doubt.add(txn) {
+        if self.in_doubt.add(txn) {
             ctx.notable(|| Text::new("two-phase-doubts").with("txn", txn.name()));
         }
         let ask = Envelope::Server(TwoPhase::Ask(txn));
@@ -224,15 +218,15 @@ impl Participant {
             let me = self.me;
             ctx.send_all(task.participants(self.participants).into_iter().filter(|node| *node != me), &ask);
         }
-        ctx.set_timer(self.config.patience, Timer::InDoubt(txn));
+        ctx.set_timer(self.config.patience, Timer::Retry(txn));
     }
 
     /// Answers a participant that is in doubt. If this one has not voted yet, it can safely abort.
     fn handle_outcome_query(&mut self, from: NodeId, txn: Txn, ctx: &mut Context<'_>) {
-        if self.books.prepared.contains_key(&txn) || self.books.may_have_forgotten(txn) {
+        if self.ledger.prepared.contains_key(&txn) || self.ledger.may_have_forgotten(txn) {
             return;
         }
-        let recorded = self.books.ended.get(&txn).copied();
+        let recorded = self.ledger.ended.get(&txn).copied();
         if recorded.is_none() {
             self.write(Record::Ended(txn, false), ctx);
             if self.waiting.remove(&txn).is_some() {
@@ -247,8 +241,8 @@ impl Participant {
 
 impl Role<Server> for Participant {
     fn start(&mut self, disk: &Ledger, ctx: &mut Context<'_>) {
-        self.books = disk.clone();
-        let prepared: Vec<Txn> = self.books.prepared.keys().copied().collect();
+        self.ledger = disk.clone();
+        let prepared: Vec<Txn> = self.ledger.prepared.keys().copied().collect();
         if ctx.incarnation() > 0 {
             ctx.note(|| Text::new("two-phase-reads-prepared").with("count", prepared.len() as u64));
         }
@@ -258,7 +252,7 @@ impl Role<Server> for Participant {
     }
 
     fn recall(&mut self, disk: &Ledger) -> bool {
-        self.books = disk.clone();
+        self.ledger = disk.clone();
         true
     }
 
@@ -278,7 +272,7 @@ impl Role<Server> for Participant {
 
     fn timer(&mut self, timer: Timer, ctx: &mut Context<'_>) {
         self.durable.retry(ctx);
-        if let Timer::InDoubt(txn) = timer {
+        if let Timer::Retry(txn) = timer {
             self.ask_for_outcome(txn, ctx);
         }
     }
@@ -296,18 +290,18 @@ impl Role<Server> for Participant {
 
     fn digest(&self) -> u64 {
         Digest::new()
-            .add(self.books.digest())
+            .add(self.ledger.digest())
             .all(self.waiting.iter().map(|pair| digest::hashed(&pair)))
-            .all(self.doubt.keys().map(digest::hashed))
+            .all(self.in_doubt.keys().map(digest::hashed))
             .end()
     }
 
     fn heap(&self) -> usize {
-        256 + self.books.heap() + 48 * self.waiting.len()
+        256 + self.ledger.heap() + 48 * self.waiting.len()
     }
 
     fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
-        let (role, mark) = match (self.doubt.is_empty(), self.books.prepared.is_empty()) {
+        let (role, mark) = match (self.in_doubt.is_empty(), self.ledger.prepared.is_empty()) {
             (false, _) => ("role-in-doubt", Mark::LeaderInDoubt),
             (true, false) => ("role-prepared", Mark::Candidate),
             (true, true) => ("role-participant", Mark::None),
@@ -317,10 +311,10 @@ impl Role<Server> for Participant {
         if detail == Detail::Dot {
             return view;
         }
-        view.caption = txn_names(self.books.prepared.keys().copied());
+        view.caption = txn_names(self.ledger.prepared.keys().copied());
         view.items.push(Item::Fact("two-phase-locks", view.caption.clone()));
         if !status.up {
-            let prepared = !self.books.prepared.is_empty();
+            let prepared = !self.ledger.prepared.is_empty();
             let accounts = || localized("phrase-accounts", &[("number", &self.balances().len())]);
             view.caption = if prepared {
                 localized("phrase-prepared", &[("transactions", &view.caption)])

@@ -14,20 +14,16 @@ use netsplit_parts::declare::gauge;
 use netsplit_parts::host::{ClientTotals, Envelope, Overview};
 use netsplit_parts::{measures, roles};
 
-/// A server's simulation context.
 pub type Context<'a> = Ctx<'a, Server>;
 
-/// Timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
-    /// The coordinator's vote timeout.
     VoteTimeout(Txn),
     /// The retry timer: a participant asks for the outcome, or the coordinator resends the commit.
-    InDoubt(Txn),
+    Retry(Txn),
 }
 
 roles! {
-    /// A server.
     pub enum Server(message: Envelope<TwoPhase>, timer: Timer, disk: Ledger, watch: Watch) {
         /// Decides each transaction's outcome.
         coordinator: Coordinator(Coordinator),
@@ -59,10 +55,10 @@ impl Overview for Server {
         for (index, participant) in
             running.filter_map(|(index, server)| Some((*index, server.participant()?)))
         {
-            measured.prepared += participant.books.prepared.len() as f64;
-            measured.in_doubt += participant.doubt.len() as f64;
-            measured.waiting += participant.waits() as f64;
-            if !participant.doubt.is_empty() {
+            measured.prepared += participant.ledger.prepared.len() as f64;
+            measured.in_doubt += participant.in_doubt.len() as f64;
+            measured.waiting += participant.waiting.len() as f64;
+            if !participant.in_doubt.is_empty() {
                 view.bands.push(("in_doubt", name(NodeId(index as u32)), index as u32 + 1));
             }
         }
@@ -71,7 +67,6 @@ impl Overview for Server {
     }
 }
 
-/// A server's name.
 pub(super) fn name(node: NodeId) -> String {
     format!("n{}", node.0 + 1)
 }

@@ -92,7 +92,7 @@ fn a_participant_that_is_asked_before_it_votes_aborts_for_good() {
     bench.receive(COORDINATOR, Envelope::Server(TwoPhase::Prepare(txn(2), TRANSFER)));
     bench.sync();
     assert!(bench.receive(N3, Envelope::Server(TwoPhase::Ask(txn(2)))).sent.is_empty());
-    let after_timeout = bench.fire(300 * MILLISECOND, Timer::InDoubt(txn(2)));
+    let after_timeout = bench.fire(300 * MILLISECOND, Timer::Retry(txn(2)));
     assert_eq!(
         server_messages(after_timeout.sent),
         [COORDINATOR, N3].map(|node| (node, TwoPhase::Ask(txn(2))))

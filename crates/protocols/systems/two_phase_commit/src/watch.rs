@@ -37,12 +37,12 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
     fn after(&mut self, nodes: &[N], node_id: NodeId, up: &[bool]) -> Option<Violation> {
         let node = nodes.get(node_id.index()).filter(|_| up[node_id.index()])?;
         let participant = node.server()?.participant()?;
-        if let Some(txn) = self.forgotten_commit(node_id, &participant.books) {
+        if let Some(txn) = self.forgotten_commit(node_id, &participant.ledger) {
             self.reported.insert(node_id, txn);
             let text = Text::new("breach-commit-forgotten").with("node", node_id).with("txn", txn.name());
             return Some(Violation::new("commit_kept", &[node_id.index()], text));
         }
-        let (txn, aborted) = participant.torn?;
+        let (txn, aborted) = participant.failed_commit?;
         if self.reported.insert(node_id, txn) == Some(txn) {
             return None;
         }

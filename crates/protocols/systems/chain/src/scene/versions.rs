@@ -9,7 +9,6 @@ use netsplit_sim::text;
 use super::{Chain, HUE};
 use crate::Server;
 
-/// The number of keys on the board.
 const KEYS: usize = 3;
 const DIRTY_HUE: u32 = 3;
 

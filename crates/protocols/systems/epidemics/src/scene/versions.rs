@@ -11,7 +11,6 @@ use super::{REACHED_HUE, SPREADING_HUE, Sites};
 use crate::message::Version;
 use crate::site::Site;
 
-/// The maximum number of keys on the board.
 const MAX_KEYS: usize = 5;
 /// An item with a longer value is labeled with its key.
 const MAX_VALUE_LENGTH: usize = 8;

@@ -124,9 +124,11 @@ impl ApiServer {
 
     /// Checks a write against the cache, and either answers it or sends a transaction to etcd.
     fn attempt(&mut self, id: RequestId, ctx: &mut Context<'_>) {
-        let Some(pending) = self.pending.get(&id).filter(|_| self.is_ready || id.0 == ctx.me()) else {
+        // Until the cache has caught up, only the API server's own lease renewal goes through.
+        if !self.is_ready && id.0 != ctx.me() {
             return;
-        };
+        }
+        let Some(pending) = self.pending.get(&id) else { return };
         let change = match self.plan(id, pending) {
             Ok(change) => change,
             Err(status) => return self.respond(id, status, ctx),
@@ -191,7 +193,9 @@ impl ApiServer {
                 }
             }
             let old = self.cache.apply(&change);
-            if let (Some(Object::Service(old)), true) = (&old, self.is_ready) {
+            if self.is_ready
+                && let Some(Object::Service(old)) = &old
+            {
                 self.endpoints_replaced_at.0.insert(endpoints_digest(&old.endpoints), ctx.elapsed());
             }
             self.latest_changes.push(Transition { old, new: change.object });
@@ -229,9 +233,9 @@ impl Component for ApiServer {
 
     fn timer(&mut self, _: Timer, ctx: &mut Context<'_>) {
         let oldest = self.pending.values().filter_map(|pending| Some(pending.transaction?.sent_at)).min();
-        if std::mem::take(&mut self.is_disconnected)
-            || oldest.is_some_and(|sent_at| ctx.elapsed() >= sent_at + ETCD_TIMEOUT)
-        {
+        let has_timed_out = oldest.is_some_and(|sent_at| ctx.elapsed() >= sent_at + ETCD_TIMEOUT);
+        if self.is_disconnected || has_timed_out {
+            self.is_disconnected = false;
             ctx.note(|| Text::new("kubernetes-etcd-failover").with("node", self.etcd_member()));
             self.failovers += 1;
             self.watch_etcd(ctx);

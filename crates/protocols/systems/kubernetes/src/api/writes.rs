@@ -26,7 +26,8 @@ impl ApiServer {
                 Some(object)
             }
             (Write::Update(object), Some(current)) => {
-                if ![0, current.meta().version].contains(&object.meta().version) {
+                // Version 0 makes the update unconditional.
+                if object.meta().version != 0 && object.meta().version != current.meta().version {
                     return Err(Status::Conflict);
                 }
                 Some(object.clone())
@@ -58,9 +59,8 @@ impl ApiServer {
         let mut charged = None;
         for budget in self.cache.budgets.values().filter(|budget| budget.protects(pod)) {
             let status = &budget.status;
-            let is_harmless = !pod.status.is_ready
-                && (budget.spec.always_evicts_unhealthy
-                    || (1..=status.healthy).contains(&status.desired_healthy));
+            let is_met = status.desired_healthy > 0 && status.healthy >= status.desired_healthy;
+            let is_harmless = !pod.status.is_ready && (budget.spec.always_evicts_unhealthy || is_met);
             if is_harmless || status.disrupted.contains(&pod.meta.uid) {
                 continue;
             }

@@ -10,8 +10,9 @@ use netsplit_sim::time::{Nanos, SECOND};
 use super::{ControllerManager, Task};
 use crate::member::{Context, Timer};
 use crate::message::Message;
-use crate::objects::{Autoscaler, Key, Phase};
+use crate::objects::{Autoscaler, Key, Phase, Pod};
 use crate::rules::{AUTOSCALER_PERIOD, PodMetric, Stabilizer, recommend};
+use crate::spec::CpuBasis;
 
 /// How long the kubelets have to report. The pods of a slower one have no metric.
 const METRICS_TIMEOUT: Nanos = SECOND;
@@ -23,6 +24,17 @@ pub(super) struct Autoscaling {
     stabilizers: Map<Key, Stabilizer>,
     /// Each autoscaler's decision that has not been stored yet, as `(current, desired)` replicas.
     decisions: Map<Key, (u32, u32)>,
+}
+
+impl Autoscaling {
+    fn metric(&self, pod: &Pod, basis: &CpuBasis) -> PodMetric {
+        let usage = self.usage.get(&pod.meta.uid).copied();
+        // A started pod without a metric counts as missing instead of unready, so that losing a node
+        // does not cause a scale-down.
+        let has_started = matches!(pod.status.phase, Phase::Running | Phase::CrashLoopBackOff);
+        let is_ready = pod.status.is_ready || (has_started && usage.is_none());
+        PodMetric { request: pod.template.cpu_basis(basis), usage, is_ready }
+    }
 }
 
 impl ControllerManager {
@@ -42,20 +54,13 @@ impl ControllerManager {
         for (key, autoscaler) in self.client.cache.autoscalers.clone() {
             let (cache, spec, task) = (&self.client.cache, &autoscaler.spec, Task::Sync(key));
             // Scaling a workload to zero switches its autoscaler off.
-            let workload = cache.target_of(&autoscaler).filter(|workload| workload.replicas > 0);
-            let Some(workload) = workload.filter(|_| !self.client.is_awaiting(task)) else { continue };
-            let metrics: Vec<PodMetric> = cache
-                .pods_of(workload.meta.key)
-                .filter(|pod| pod.is_active())
-                .map(|pod| {
-                    let usage = self.autoscaling.usage.get(&pod.meta.uid).copied();
-                    // A started pod without a metric counts as missing instead of unready, so that losing a node
-                    // does not cause a scale-down.
-                    let has_started = matches!(pod.status.phase, Phase::Running | Phase::CrashLoopBackOff);
-                    let is_ready = pod.status.is_ready || (has_started && usage.is_none());
-                    PodMetric { request: pod.template.cpu_basis(&spec.cpu_basis), usage, is_ready }
-                })
-                .collect();
+            let Some(workload) = cache.target_of(&autoscaler) else { continue };
+            if workload.replicas == 0 || self.client.is_awaiting(task) {
+                continue;
+            }
+            let pods = cache.pods_of(workload.meta.key).filter(|pod| pod.is_active());
+            let metrics: Vec<PodMetric> =
+                pods.map(|pod| self.autoscaling.metric(pod, &spec.cpu_basis)).collect();
             let text = |id| workload.meta.text(id).with("owner", &*autoscaler.meta.name);
             if spec.target_utilization > 0 && metrics.iter().any(|metric| metric.request == 0) {
                 ctx.note(|| text("kubernetes-autoscaler-no-request"));
@@ -77,11 +82,11 @@ impl ControllerManager {
             };
             if desired != current {
                 let text = |id| text(id).with("from", current).with("to", desired);
-                ctx.notable(|| match utilization.filter(|_| limited == current) {
-                    Some(usage) => text("kubernetes-autoscales")
+                ctx.notable(|| match utilization {
+                    Some(usage) if limited == current => text("kubernetes-autoscales")
                         .with("usage", usage)
                         .with("target", spec.target_utilization),
-                    None => text("kubernetes-autoscales-to-limit"),
+                    _ => text("kubernetes-autoscales-to-limit"),
                 });
                 self.autoscaling.decisions.insert(key, (current, desired));
                 self.queue.add(task);

@@ -15,8 +15,8 @@ pub(crate) fn budget_status(budget: &Budget, objects: &Objects) -> BudgetStatus 
         workloads.add(pod.workload);
         if pod.is_active() && budget.status.disrupted.contains(&pod.meta.uid) {
             status.disrupted.push(pod.meta.uid);
-        } else {
-            status.healthy += u32::from(pod.is_healthy());
+        } else if pod.is_healthy() {
+            status.healthy += 1;
         }
     }
     let replicas =

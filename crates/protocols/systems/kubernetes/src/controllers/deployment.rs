@@ -40,7 +40,9 @@ impl ControllerManager {
                 (if has_old_pods { new.replicas } else { deployment.replicas }, vec![0; old.len()])
             }
         };
-        if let Some(bounds) = deployment.bounds().filter(|_| old_targets.iter().sum::<u32>() == old_total) {
+        if let Some(bounds) = deployment.bounds()
+            && old_targets.iter().sum::<u32>() == old_total
+        {
             // Scaling down during a stalled rollout leaves a surplus of unavailable new pods.
             new_target = new_target.min(bounds.max_pods().saturating_sub(old_total).max(new.available));
         }

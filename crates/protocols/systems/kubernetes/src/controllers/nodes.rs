@@ -88,7 +88,7 @@ impl ControllerManager {
             if !is_ready && !is_tainted {
                 let zone = nodes.iter().filter(|(other, ..)| other.zone == cached.zone);
                 let unready = zone.clone().filter(|(_, is_ready, _)| !is_ready).count();
-                let interval = taint_interval(zone.count(), unready).filter(|_| is_any_ready);
+                let interval = if is_any_ready { taint_interval(zone.count(), unready) } else { None };
                 let last_taint = self.monitor.last_taint_by_zone.get(&cached.zone);
                 is_spared = interval.is_none();
                 is_tainted =
@@ -99,9 +99,10 @@ impl ControllerManager {
                 }
             }
             let health = self.monitor.health.get_or_insert_with(cached.id, NodeHealth::default);
-            if !std::mem::replace(&mut health.is_spared, is_spared) && is_spared {
+            if is_spared && !health.is_spared {
                 ctx.notable(|| text("kubernetes-evictions-stopped"));
             }
+            health.is_spared = is_spared;
             if (is_ready, is_tainted) != (cached.is_ready, cached.is_tainted) {
                 self.update(task, Node { is_ready, is_tainted, ..Node::clone(cached) }, ctx);
             } else if !is_ready {
@@ -124,6 +125,7 @@ impl ControllerManager {
         let pods: Vec<Arc<Pod>> =
             self.client.cache.pods.values().filter(|pod| pod.node == Some(id)).cloned().collect();
         for pod in pods {
+            // If the node is deleted, or is silent and out of service, no kubelet will remove the pod.
             let Some(node) = node.as_ref().filter(|node| node.is_ready || !node.is_out_of_service) else {
                 ctx.notable(|| pod.meta.text("kubernetes-collects-pod").with("node", id));
                 self.client.write(task, Write::force_remove(&pod.meta), ctx);

@@ -34,11 +34,8 @@ impl ControllerManager {
         if status.pods > set.replicas {
             for pod in self.deletion_order(set, ctx).iter().take((status.pods - set.replicas) as usize) {
                 ctx.note(|| text("kubernetes-deletes-pod", pod));
-                self.client.write(
-                    Task::Sync(key),
-                    Write::terminate(&pod.meta, DeletionCause::Controller),
-                    ctx,
-                );
+                let deletion = Write::terminate(&pod.meta, DeletionCause::Controller);
+                self.client.write(Task::Sync(key), deletion, ctx);
             }
         }
         self.queue.add(Task::ReportStatus(key));

@@ -11,14 +11,13 @@ use crate::spec::Policy;
 impl ControllerManager {
     /// Returns when a healthy pod has been ready for `minReadySeconds`.
     fn available_at(&self, pod: &Pod) -> Option<Nanos> {
-        let policy = self.client.cache.workloads.get(&pod.workload).filter(|_| pod.is_healthy())?.policy;
+        let policy = self.client.cache.workloads.get(&pod.workload)?.policy;
         let (Policy::Deployment { min_ready, .. } | Policy::StatefulSet { min_ready, .. }) = policy;
-        Some(
-            self.ready_since
-                .get(&pod.meta.uid)
-                .filter(|_| min_ready > 0)
-                .map_or(0, |since| since + min_ready),
-        )
+        match self.ready_since.get(&pod.meta.uid) {
+            _ if !pod.is_healthy() => None,
+            Some(since) if min_ready > 0 => Some(since + min_ready),
+            _ => Some(0),
+        }
     }
 
     pub(super) fn is_available(&self, pod: &Pod, now: Nanos) -> bool {
@@ -43,7 +42,8 @@ impl ControllerManager {
         if let Some(at) = pods.filter_map(|pod| self.available_at(pod)).filter(|at| *at > now).min() {
             self.requeue_after(task, at - now, ctx);
         }
-        status.is_settled = [status.pods, status.available] == [workload.replicas; 2]
+        status.is_settled = status.pods == workload.replicas
+            && status.available == workload.replicas
             && !has_outdated_pod
             && !self.client.is_writing(task);
         status.rollout = self.track_rollout(workload, &status, ctx);

@@ -73,12 +73,14 @@ impl Cluster<'_> {
 
     /// Restates a wait of etcd. None of them delays a user's request.
     fn as_seen_by_users(&self, wait: &Reason) -> Reason {
-        let Some((have, need)) = wait.tally.filter(|_| is_lack_of_majority(wait)) else {
-            let mut wait = wait.clone();
-            wait.kind = ReasonKind::Tolerated;
-            return wait;
-        };
-        let frozen = Text::new("why-kubernetes-no-etcd").with("members", self.config.etcd_members);
-        Reason::degrading(frozen).tally(have, need).awaiting(wait.awaited.iter().copied())
+        if is_lack_of_majority(wait)
+            && let Some((have, need)) = wait.tally
+        {
+            let frozen = Text::new("why-kubernetes-no-etcd").with("members", self.config.etcd_members);
+            return Reason::degrading(frozen).tally(have, need).awaiting(wait.awaited.iter().copied());
+        }
+        let mut wait = wait.clone();
+        wait.kind = ReasonKind::Tolerated;
+        wait
     }
 }

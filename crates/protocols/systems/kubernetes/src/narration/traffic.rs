@@ -113,11 +113,7 @@ impl Cluster<'_> {
     /// Describes a pod that has more requests than it can answer in time, or else one on a slow worker.
     fn strained_pod(&self, endpoints: &[Endpoint]) -> Option<Reason> {
         let is_overloaded = |it: &&Endpoint| {
-            let container = self
-                .components
-                .workers
-                .get(it.node.index())
-                .and_then(|worker| worker.containers.get(&it.uid));
+            let container = self.components.container(it.node, it.uid);
             container.is_some_and(|container| container.backlog() >= self.components.topology.request_timeout)
         };
         if let Some(endpoint) = endpoints.iter().find(is_overloaded) {

@@ -44,11 +44,9 @@ impl Objects {
         let spec::Object::Workload(workload) = manifest else { return None };
         let key = self.identify(Kind::Workload, manifest.kind(), &workload.name, &workload.namespace).key;
         let existing = self.workloads.get(&key)?;
-        let selectors = [&*existing.selector, &workload.selector];
+        let (old, new, unset) = (&*existing.selector, &workload.selector, &Selector::default());
         match (workload.policy, existing.policy) {
-            _ if !selectors.contains(&&Selector::default()) && selectors[0] != selectors[1] => {
-                Some("spec.selector")
-            }
+            _ if old != unset && new != unset && old != new => Some("spec.selector"),
             (Policy::StatefulSet { is_parallel: new, .. }, Policy::StatefulSet { is_parallel: old, .. }) => {
                 (new != old).then_some("spec.podManagementPolicy")
             }

@@ -145,7 +145,9 @@ impl Workload {
             next.template = Arc::new(template.clone());
             next.revision += 1;
         }
-        next.meta.generation += u64::from(next != *self);
+        if next != *self {
+            next.meta.generation += 1;
+        }
         next
     }
 }

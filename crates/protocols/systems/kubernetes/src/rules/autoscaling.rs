@@ -65,7 +65,9 @@ impl Stabilizer {
         let fewest = current.saturating_sub(self.allowed_change(now, current, &behavior.down, -1));
         let most = current.saturating_add(self.allowed_change(now, current, &behavior.up, 1));
         let desired = stabilized.clamp(fewest, most).max(spec.min_replicas).min(spec.max_replicas);
-        self.changes.extend((desired != current).then_some((now, i64::from(desired) - i64::from(current))));
+        if desired != current {
+            self.changes.push((now, i64::from(desired) - i64::from(current)));
+        }
         desired
     }
 

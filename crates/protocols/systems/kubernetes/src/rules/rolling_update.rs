@@ -13,7 +13,6 @@ pub struct Bounds {
     pub unavailable: u32,
 }
 
-/// The size of a ReplicaSet.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct SetSize {
     /// The desired number of pods.

@@ -204,7 +204,7 @@ impl Cluster<'_> {
 
     fn endpoint_chip(&self, endpoint: &Endpoint) -> Chip {
         let chip = self.pod_chip(&endpoint.name, endpoint.revision);
-        match self.container(endpoint.node, endpoint.uid) {
+        match self.components.container(endpoint.node, endpoint.uid) {
             None if !self.components.service.proxy.endpoints.contains(endpoint) => chip.fill(Fill::Missing),
             _ if !self.can_serve(endpoint.node, endpoint.uid) => chip.tone(Tone::Bad),
             Some(container) if container.is_stopping => chip.fill(Fill::Hatched),

@@ -83,7 +83,7 @@ impl Cluster<'_> {
         if routes.all.iter().all(|count| *count == 0) {
             return Counter::new(label, "–".to_owned());
         }
-        let percent = routes.percent(routes.broken.iter().sum());
+        let percent = routes.percent(routes.dead.iter().sum());
         let tone = match percent {
             0 => Tone::Normal,
             // A second attempt can reach a working endpoint.

@@ -16,12 +16,12 @@ impl Cluster<'_> {
         let mut flows: Vec<Flow> =
             clients.iter().map(|client| Flow::new(*client, topology.service.0)).collect();
         let is_small = self.components.workers.len() <= MAX_WORKERS_WITH_LINES;
-        let has_errors = |node: NodeId| routes.broken[node.0 as usize] > 0;
+        let has_errors = |node: NodeId| routes.dead[node.0 as usize] > 0;
         let workers = self.workers().filter(|(node, _)| is_small || has_errors(*node));
         for (node, worker) in workers.take(MAX_WORKERS_WITH_LINES) {
             if let count @ 1.. = routes.all[node.0 as usize] {
                 let share = text!("scene-kubernetes-percent", percent = routes.percent(count));
-                let tone = if routes.broken[node.0 as usize] == count { Tone::Bad } else { Tone::Normal };
+                let tone = if routes.dead[node.0 as usize] == count { Tone::Bad } else { Tone::Normal };
                 flows.push(Flow::new(topology.service.0, node.0).label(share).tone(tone));
             }
             if self.context.is_subject(HEARTBEATS) {

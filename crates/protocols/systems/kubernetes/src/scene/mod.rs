@@ -41,8 +41,8 @@ struct Cluster<'a> {
     entry: Option<&'a Service>,
     /// The UIDs of the workloads, in ascending order.
     workload_uids: Vec<u64>,
-    /// See [`own_words`].
-    own_words: Map<&'a str, &'a str>,
+    /// See [`short_names`].
+    short_names: Map<&'a str, &'a str>,
     config: &'a Config,
     context: &'a SceneContext<'a>,
 }
@@ -52,13 +52,13 @@ pub(crate) fn scene(components: &Components<'_>, clients: &[u32], context: &Scen
     let mut workload_uids: Vec<u64> = objects.workloads.values().map(|workload| workload.meta.uid).collect();
     netsplit_sim::small::sort_by_key(&mut workload_uids, |uid| *uid);
     let entry = objects.entry_service().map(|service| &**service);
-    let own_words = own_words(&objects);
+    let short_names = short_names(&objects);
     let cluster = Cluster {
         components,
         objects: &objects,
         entry,
         workload_uids,
-        own_words,
+        short_names,
         config: &topology.config,
         context,
     };
@@ -83,19 +83,19 @@ pub(crate) fn scene(components: &Components<'_>, clients: &[u32], context: &Scen
 
 /// Maps each workload's name to what remains without the first words that it shares with another, such as the name of a
 /// Helm release.
-fn own_words(objects: &Objects) -> Map<&str, &str> {
+fn short_names(objects: &Objects) -> Map<&str, &str> {
     let names = || objects.workloads.values().map(|workload| &*workload.meta.name);
     let prefixes = |name| str::match_indices(name, '-').map(move |(index, _)| name.split_at(index));
     let mut counts: Map<&str, u32> = Map::new();
     for prefix in names().flat_map(prefixes).map(|(prefix, _)| prefix).chain(names()) {
         *counts.get_or_insert_with(prefix, || 0) += 1;
     }
-    let mut own_words = Map::new();
+    let mut short_names = Map::new();
     for name in names() {
         let shared = prefixes(name).rfind(|(prefix, _)| counts.get(prefix) > Some(&1));
-        own_words.insert(name, shared.map_or(name, |(_, rest)| &rest[1..]));
+        short_names.insert(name, shared.map_or(name, |(_, rest)| &rest[1..]));
     }
-    own_words
+    short_names
 }
 
 /// Joins the tags of a pod's images. A tag such as `16` becomes `v16`, so that it does not read as a count.
@@ -115,7 +115,7 @@ pub(crate) fn hue_of(revision: u32) -> u32 {
 struct Routes {
     all: Vec<u64>,
     /// Those that cannot answer.
-    broken: Vec<u64>,
+    dead: Vec<u64>,
 }
 
 impl Routes {
@@ -136,10 +136,6 @@ impl Cluster<'_> {
             .flat_map(|(node, worker)| worker.containers.values().map(move |container| (node, container)))
     }
 
-    fn container(&self, node: NodeId, uid: u64) -> Option<&Container> {
-        self.components.workers.get(node.0 as usize)?.containers.get(&uid)
-    }
-
     fn are_connected(&self, a: NodeId, b: NodeId) -> bool {
         self.context.can_reach(a.0, b.0) && self.context.can_reach(b.0, a.0)
     }
@@ -151,11 +147,13 @@ impl Cluster<'_> {
 
     fn routes(&self) -> Routes {
         let zeros = vec![0; self.components.workers.len()];
-        let mut routes = Routes { all: zeros.clone(), broken: zeros };
+        let mut routes = Routes { all: zeros.clone(), dead: zeros };
         let mut add = |endpoints: &[Endpoint]| {
             for Endpoint { node, uid, .. } in endpoints {
                 routes.all[node.0 as usize] += 1;
-                routes.broken[node.0 as usize] += u64::from(!self.can_serve(*node, *uid));
+                if !self.can_serve(*node, *uid) {
+                    routes.dead[node.0 as usize] += 1;
+                }
             }
         };
         match self.config.entry {
@@ -170,9 +168,9 @@ impl Cluster<'_> {
 
     /// Returns the label of the entry point, which names the Service that users call if there are several.
     fn service_label(&self) -> String {
-        match self.entry.filter(|_| self.objects.services.len() > 1) {
-            Some(service) => format!("Service ({})", service.meta.name),
-            None => "Service".to_owned(),
+        match self.entry {
+            Some(service) if self.objects.services.len() > 1 => format!("Service ({})", service.meta.name),
+            _ => "Service".to_owned(),
         }
     }
 
@@ -186,8 +184,8 @@ impl Cluster<'_> {
         let label = if self.objects.workloads.len() == 1 && suffix.starts_with(char::is_alphabetic) {
             suffix.to_owned()
         } else if name.len() > MAX_POD_LABEL {
-            let own_words = self.own_words.get(&workload).copied().unwrap_or(workload);
-            let start: String = own_words.chars().take(ABBREVIATED_NAME).collect();
+            let short_names = self.short_names.get(&workload).copied().unwrap_or(workload);
+            let start: String = short_names.chars().take(ABBREVIATED_NAME).collect();
             format!("{}…{suffix}", start.trim_end_matches('-'))
         } else {
             name.to_owned()

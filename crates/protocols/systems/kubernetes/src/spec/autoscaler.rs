@@ -15,9 +15,7 @@ pub struct Autoscaler {
     pub namespace: String,
     /// The name of the Deployment or StatefulSet to scale.
     pub workload: String,
-    /// The lower limit on replicas.
     pub min_replicas: u32,
-    /// The upper limit on replicas.
     pub max_replicas: u32,
     /// The target CPU use, as a percentage of the pods' requests. With 0, only the limits apply.
     pub target_utilization: u32,
@@ -74,9 +72,7 @@ pub enum CpuBasis {
 pub struct ScalingBehavior {
     /// How long a lower recommendation prevents scaling up.
     pub scale_up_window: Nanos,
-    /// The limits on scaling up.
     pub up: ScalingPolicies,
-    /// The limits on scaling down.
     pub down: ScalingPolicies,
 }
 

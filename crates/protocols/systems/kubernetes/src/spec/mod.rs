@@ -27,7 +27,6 @@ pub const MAX_REPLICAS: u32 = 1_000;
 pub enum Object {
     /// A Deployment or a StatefulSet.
     Workload(Box<Workload>),
-    /// A Service.
     Service(Service),
     /// A HorizontalPodAutoscaler.
     Autoscaler(Autoscaler),

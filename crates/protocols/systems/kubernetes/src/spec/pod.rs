@@ -170,15 +170,12 @@ impl PodTemplate {
 pub struct Container {
     /// The name, which is unique in the pod.
     pub name: String,
-    /// The image.
     pub image: String,
     /// The requested CPU in millicores, if there is a request.
     pub cpu_request: Option<u32>,
-    /// Its purpose in the pod.
     pub role: ContainerRole,
 }
 
-/// The purpose of a [`Container`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum ContainerRole {
     /// It serves the requests, and its probes are simulated.
@@ -232,7 +229,6 @@ impl Default for Probe {
 /// A rule that limits a pod's nodes according to where other pods run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct PlacementRule {
-    /// The rule's requirement.
     pub kind: PlacementKind,
     /// Whether it compares zones instead of nodes.
     pub is_zonal: bool,

@@ -7,7 +7,6 @@ use super::{Amount, PodTemplate, Selector};
 /// A Deployment or a StatefulSet.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Workload {
-    /// The name.
     pub name: String,
     /// The namespace, or empty if the manifest names none.
     pub namespace: String,

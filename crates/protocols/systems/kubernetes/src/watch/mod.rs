@@ -67,11 +67,10 @@ impl Invariants {
 
     fn check_convergence(&mut self, node: NodeId, controller: &ControllerManager) {
         let cache = &controller.client.cache;
-        if !controller.is_idle()
-            || self.converged_revision.replace(controller.changed_at) == Some(controller.changed_at)
-        {
+        if !controller.is_idle() || self.converged_revision == Some(controller.changed_at) {
             return;
         }
+        self.converged_revision = Some(controller.changed_at);
         if let Some(workload) = cache.workloads.values().find(|workload| !has_converged(workload, cache)) {
             let text = workload.meta.text("kubernetes-violation-converge").with("desired", workload.replicas);
             self.report("replicas_converge", &[node], text);

@@ -59,7 +59,6 @@ pub(crate) struct Container {
     pub run: RunId,
     /// The actual status, which the API server may not know yet.
     pub status: PodStatus,
-    /// Whether the application accepts connections.
     pub is_listening: bool,
     /// Whether the `preStop` hook or the shutdown is under way.
     pub is_stopping: bool,
@@ -176,10 +175,11 @@ impl Container {
             self.text(id).with("image", self.pod.template.images().replace(',', ", ").as_str())
         });
         self.status.phase = Phase::Running;
-        if std::mem::replace(&mut self.has_run, true) {
+        if self.has_run {
             self.status.restarts += 1;
             ctx.count_for_scene(crate::scene::CONTAINER_RESTARTS);
         }
+        self.has_run = true;
         self.starts_at = ctx.elapsed();
         self.set_timer(self.config.startup_time, ContainerTimer::Listen, ctx);
         self.start_probes(ctx);
@@ -206,17 +206,19 @@ impl Container {
 
     /// Stops the container for good.
     pub(super) fn delete(&mut self, ctx: &mut Context<'_>) {
-        if std::mem::replace(&mut self.is_deleted, true) {
+        if self.is_deleted {
             return;
         }
+        self.is_deleted = true;
         if self.is_running() { self.stop(ctx) } else { self.exit(ctx) }
     }
 
     /// Runs the `preStop` hook, and then sends SIGTERM.
     pub(super) fn stop(&mut self, ctx: &mut Context<'_>) {
-        if std::mem::replace(&mut self.is_stopping, true) {
+        if self.is_stopping {
             return;
         }
+        self.is_stopping = true;
         let sleep = self.pod.template.pre_stop.min(self.pod.template.grace_period);
         if sleep > 0 {
             ctx.note(|| self.text("kubernetes-pre-stop").with("delay", Arg::Time(sleep)));
@@ -238,7 +240,8 @@ impl Container {
     fn exit(&mut self, ctx: &mut Context<'_>) {
         self.drop_requests(ctx);
         ctx.unexpose(self.run.pod, self.is_deleted);
-        if std::mem::take(&mut self.is_listening) {
+        if self.is_listening {
+            self.is_listening = false;
             ctx.report_container(self.run.pod, false);
         }
         self.run.exits += 1;

@@ -105,15 +105,20 @@ impl Container {
             return;
         }
         // Checks never overlap, even if the timeout is longer than the period.
-        if !std::mem::replace(&mut state.is_waiting, true) {
+        if !state.is_waiting {
+            state.is_waiting = true;
             state.checks += 1;
             let check = state.checks;
             let id = ProbeId { run: self.run, kind, check };
-            let is_queued = !self.pod.template.probes_skip_queue[kind as usize];
-            if !self.is_listening || is_queued && self.is_full(ctx) {
+            let uses_queue = !self.pod.template.probes_skip_queue[kind as usize];
+            if !self.is_listening || uses_queue && self.is_full(ctx) {
                 self.finish_probe(kind, check, ProbeResult::Refused, ctx);
-            } else if is_queued && self.enqueue_probe(id, ctx) || !self.answer_probe(id, ctx) {
-                self.set_timer(probe.timeout, ContainerTimer::ProbeTimeout(kind, check), ctx);
+            } else {
+                let is_enqueued = uses_queue && self.enqueue_probe(id, ctx);
+                let is_answered = !is_enqueued && self.answer_probe(id, ctx);
+                if !is_answered {
+                    self.set_timer(probe.timeout, ContainerTimer::ProbeTimeout(kind, check), ctx);
+                }
             }
         }
         self.set_timer(probe.period, ContainerTimer::Probe(kind), ctx);
@@ -140,9 +145,10 @@ impl Container {
         ctx: &mut Context<'_>,
     ) {
         let Some((probe, state)) = self.probe_of(kind) else { return };
-        if state.checks != check || !std::mem::take(&mut state.is_waiting) {
+        if state.checks != check || !state.is_waiting {
             return;
         }
+        state.is_waiting = false;
         let succeeded = result == ProbeResult::Passed;
         (state.successes, state.failures) =
             if succeeded { (state.successes + 1, 0) } else { (0, state.failures + 1) };

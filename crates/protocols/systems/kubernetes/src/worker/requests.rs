@@ -56,9 +56,12 @@ impl Container {
 
     /// Puts a probe's check behind the open requests. Returns false if it has none to wait for.
     pub(super) fn enqueue_probe(&mut self, probe: ProbeId, ctx: &Context<'_>) -> bool {
-        let ahead = self.requests.open.back().filter(|_| !ctx.is_attached());
-        self.requests.probes.extend(ahead.map(|(call, _)| (*call, probe)));
-        ahead.is_some()
+        let Some(&(ahead, _)) = self.requests.open.back() else { return false };
+        if ctx.is_attached() {
+            return false;
+        }
+        self.requests.probes.push((ahead, probe));
+        true
     }
 
     pub(super) fn accept(&mut self, call: Call, ctx: &mut Context<'_>) {
@@ -68,11 +71,8 @@ impl Container {
         }
         self.requests.open.push_back((call.id, ctx.elapsed()));
         if ctx.is_attached() {
-            ctx.delegate_to(
-                self.run.pod,
-                call.operation.key,
-                Timer::Container(self.run, ContainerTimer::Served(call.id)),
-            );
+            let served = Timer::Container(self.run, ContainerTimer::Served(call.id));
+            ctx.delegate_to(self.run.pod, call.operation.key, served);
         } else if self.requests.open.len() == 1 {
             self.serve_next(ctx);
         }
@@ -81,10 +81,8 @@ impl Container {
     fn serve_next(&mut self, ctx: &mut Context<'_>) {
         if let Some(&(call, _)) = self.requests.open.front() {
             self.requests.work_started_at = Some(ctx.elapsed());
-            ctx.start_work(
-                self.config.request_time,
-                Timer::Container(self.run, ContainerTimer::Served(call)),
-            );
+            let served = Timer::Container(self.run, ContainerTimer::Served(call));
+            ctx.start_work(self.config.request_time, served);
         }
     }
 
@@ -124,9 +122,9 @@ impl Container {
 
     /// Returns the average CPU usage in millicores since the previous sample.
     pub(super) fn sample_cpu(&mut self, now: Nanos) -> Option<u32> {
-        let window = now - std::mem::replace(&mut self.requests.sampled_at, now);
-        let usage =
-            (std::mem::take(&mut self.requests.cpu_time) * MILLICORES_PER_CORE).checked_div(window)?;
+        let (window, cpu_time) = (now - self.requests.sampled_at, self.requests.cpu_time);
+        (self.requests.sampled_at, self.requests.cpu_time) = (now, 0);
+        let usage = (cpu_time * MILLICORES_PER_CORE).checked_div(window)?;
         self.is_listening.then_some(usage as u32)
     }
 }

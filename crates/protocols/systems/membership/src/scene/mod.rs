@@ -26,7 +26,6 @@ struct Reputation {
     accuser: u32,
 }
 
-/// Builds the scene.
 pub(super) fn build(members: &[Member], context: &SceneContext<'_>) -> Scene {
     let mut scene = Scene::default();
     let reputations = reputations(members, context);

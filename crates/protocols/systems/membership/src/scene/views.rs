@@ -12,7 +12,6 @@ const MAX_MEMBERS: usize = 10;
 /// The largest number of members that a remark names. More are only counted.
 const MAX_NAMES: usize = 2;
 
-/// Builds the board.
 pub(super) fn table(members: &[Member], reputations: &[Reputation], context: &SceneContext<'_>) -> Table {
     let visible = visible_members(reputations, context);
     let header = |node: u32| Header::node(node).label(context.name(node));

@@ -11,7 +11,6 @@ use crate::Conflicts;
 use crate::site::Site;
 use crate::state::Change;
 
-/// The maximum number of keys on the board.
 const MAX_KEYS: usize = 5;
 
 /// Adds the board and its legend.

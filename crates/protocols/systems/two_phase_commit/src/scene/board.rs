@@ -85,14 +85,16 @@ fn participant_row(
         Progress::Prepared if !snapshot.context.is_up(node) => Progress::InDoubt,
         progress => progress,
     };
-    let own_id = format!("outcome-{}", snapshot.context.name(node));
+    let node_outcome_id = format!("outcome-{}", snapshot.context.name(node));
     let is_violated = transaction.is_violated_by(participant);
     let outcome = match progress {
         Progress::Unasked | Progress::AwaitingLock => None,
         Progress::Prepared => Some(pending(text!("scene-two-phase-prepared")).id("outcomes")),
-        Progress::InDoubt => Some(tinted(text!("scene-two-phase-in-doubt"), Tone::Warning).id(own_id)),
+        Progress::InDoubt => {
+            Some(tinted(text!("scene-two-phase-in-doubt"), Tone::Warning).id(node_outcome_id))
+        }
         Progress::Committed => Some(tinted(text!("scene-two-phase-committed"), Tone::Good).id("outcomes")),
-        _ if is_violated => Some(tinted(text!("scene-two-phase-aborted"), Tone::Bad).id(own_id)),
+        _ if is_violated => Some(tinted(text!("scene-two-phase-aborted"), Tone::Bad).id(node_outcome_id)),
         Progress::Aborted | Progress::Refused => {
             Some(tinted(text!("scene-two-phase-aborted"), Tone::Normal).id("outcomes"))
         }
@@ -129,7 +131,7 @@ fn balance(participant: &Participant, task: Task) -> Option<Chip> {
     let Task::Transfer { from, to, .. } = task else { return None };
     let accounts = [from, to].into_iter().filter(|account| participant.owns(*account));
     let balances: Vec<String> = accounts
-        .map(|account| format!("{} = {}", format_key(account), participant.books.balance(account)))
+        .map(|account| format!("{} = {}", format_key(account), participant.ledger.balance(account)))
         .collect();
     Some(tinted(balances.join(", "), Tone::Normal).id("balances"))
 }

@@ -48,12 +48,12 @@ struct Snapshot<'a> {
 impl Snapshot<'_> {
     /// Returns the oldest transaction that a participant is in doubt about. If it has crashed, that is any prepared one.
     fn oldest_in_doubt(&self, node: u32, participant: &Participant) -> Option<Txn> {
-        let prepared = participant.books.prepared.keys().next().filter(|_| !self.context.is_up(node));
-        participant.doubt.keys().next().or(prepared).copied()
+        let prepared =
+            if self.context.is_up(node) { None } else { participant.ledger.prepared.keys().next() };
+        participant.in_doubt.keys().next().or(prepared).copied()
     }
 }
 
-/// Builds the scene.
 pub(super) fn build(
     servers: &[(usize, &Server)],
     clients: &[(usize, &Client)],
@@ -104,9 +104,9 @@ fn coordinator_state(transaction: &Transaction) -> Note {
 }
 
 fn participant_state(participant: &Participant, transaction: Option<&Transaction>) -> Note {
-    if !participant.doubt.is_empty() {
+    if !participant.in_doubt.is_empty() {
         Note::new(text!("scene-two-phase-blocked"), Tone::Warning)
-    } else if !participant.books.prepared.is_empty() {
+    } else if !participant.ledger.prepared.is_empty() {
         Note::new(text!("scene-two-phase-holds-locks"), Tone::Waiting)
     } else if transaction.is_some_and(|transaction| transaction.is_violated_by(participant)) {
         Note::new(text!("scene-two-phase-aborted-alone"), Tone::Bad)
@@ -138,9 +138,10 @@ fn flow(node: u32, participant: &Participant, transaction: &Transaction) -> Opti
 
 /// Names a read of all balances, or a transfer between accounts with readable names. The shared label names neither.
 fn client_state(client: &Client) -> Option<Note> {
-    let (operation, Outcome::Ok(result)) = client.latest_result().filter(|_| client.in_flight() == 0)? else {
+    if client.in_flight() > 0 {
         return None;
-    };
+    }
+    let (operation, Outcome::Ok(result)) = client.latest_result()? else { return None };
     match operation.function {
         Function::Balances => Some(text!("scene-two-phase-read-balances").into()),
         Function::Transfer if result == Some(1) && is_readable() => {
@@ -169,11 +170,11 @@ fn counters(snapshot: &Snapshot<'_>) -> Vec<Counter> {
 
 /// The money that a participant's accounts have gained, including commits that it has yet to hear of.
 fn net_change(snapshot: &Snapshot<'_>, participant: &Participant) -> i64 {
-    let books = &participant.books;
-    let applied = books.balances.values().map(|balance| balance.wrapping_sub(INITIAL_BALANCE));
+    let ledger = &participant.ledger;
+    let applied = ledger.balances.values().map(|balance| balance.wrapping_sub(INITIAL_BALANCE));
     let decided =
-        books.prepared.iter().filter(|(id, _)| snapshot.coordinator.ledger.committed.contains_key(id));
+        ledger.prepared.iter().filter(|(id, _)| snapshot.coordinator.ledger.committed.contains_key(id));
     let pending = decided.flat_map(|(_, prepared)| &prepared.after);
-    let pending = pending.map(|(account, balance)| balance.wrapping_sub(books.balance(*account)));
+    let pending = pending.map(|(account, balance)| balance.wrapping_sub(ledger.balance(*account)));
     applied.chain(pending).fold(0, u64::wrapping_add) as i64
 }

@@ -45,13 +45,13 @@ impl Transaction {
             (snapshot.coordinator, snapshot.participants.iter().map(|(_, it)| *it));
         let violated = participants.clone().find_map(|participant| {
             let (id, task) = participant.recent.0.aborted_alone?;
-            let was_committed =
-                participant.torn == Some((id, true)) || coordinator.ledger.committed.contains_key(&id);
+            let was_committed = participant.failed_commit == Some((id, true))
+                || coordinator.ledger.committed.contains_key(&id);
             was_committed.then_some((id, task))
         });
         let blocked = snapshot.participants.iter().filter_map(|(node, participant)| {
             let id = snapshot.oldest_in_doubt(*node, participant)?;
-            Some((id, participant.books.prepared.get(&id)?.task))
+            Some((id, participant.ledger.prepared.get(&id)?.task))
         });
         let open = coordinator.active.values().map(|open| (open.txn, open.task));
         let transfers = participants.filter_map(|participant| participant.recent.0.transfer).chain(open);
@@ -70,9 +70,9 @@ impl Transaction {
     }
 
     pub(super) fn progress(&self, participant: &Participant) -> Progress {
-        match participant.books.ended.get(&self.id) {
-            _ if participant.doubt.contains(&self.id) => Progress::InDoubt,
-            _ if participant.books.prepared.contains_key(&self.id) => Progress::Prepared,
+        match participant.ledger.ended.get(&self.id) {
+            _ if participant.in_doubt.contains(&self.id) => Progress::InDoubt,
+            _ if participant.ledger.prepared.contains_key(&self.id) => Progress::Prepared,
             _ if participant.waiting.contains_key(&self.id) => Progress::AwaitingLock,
             Some(true) => Progress::Committed,
             Some(false) => Progress::Aborted,
@@ -94,8 +94,8 @@ fn decision(snapshot: &Snapshot<'_>, id: Txn) -> Decision {
     let coordinator = snapshot.coordinator;
     // The coordinator forgets a commit once all participants have acknowledged it.
     let was_announced = snapshot.participants.iter().any(|(_, participant)| {
-        participant.books.ended.get(&id) == Some(&true)
-            || participant.torn.is_some_and(|(torn, _)| torn == id)
+        participant.ledger.ended.get(&id) == Some(&true)
+            || participant.failed_commit.is_some_and(|(failed_commit, _)| failed_commit == id)
     });
     match coordinator.active_attempt(id) {
         Some(open) if open.phase == Phase::Deciding => Decision::Logging,

@@ -114,7 +114,7 @@ fn no_money_is_lost_under_random_faults() {
         assert_eq!(sum, 600, "seed {seed}");
         let prepared_count = |node: &Hosted<Server>| {
             let participant = node.server().and_then(Server::participant);
-            participant.map_or(0, |participant| participant.books.prepared.len())
+            participant.map_or(0, |participant| participant.ledger.prepared.len())
         };
         let still_prepared: usize = cluster.nodes().iter().map(prepared_count).sum();
         assert_eq!(still_prepared, 0, "seed {seed}: somebody is still in doubt");
