@@ -5,7 +5,6 @@ use std::sync::Arc;
 
 /// One action of a program. All text comes from the program: its length is bounded, but it is not escaped.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Effect {
     /// A line on standard output, without its line break. It should be a message, but may be anything.
     Output(String),
@@ -70,7 +69,6 @@ impl fmt::Display for Location {
 
 /// Why and where a process ended.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub struct Crash {
     pub kind: CrashKind,
     /// A complete description in English, such as `TypeError: not a function`.
@@ -90,7 +88,6 @@ impl Crash {
 
 /// The cause of a [`Crash`].
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub enum CrashKind {
     /// An uncaught exception or an unhandled promise rejection.
     Exception,

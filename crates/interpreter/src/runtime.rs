@@ -34,7 +34,6 @@ pub struct Start {
 
 /// An event for a process to handle.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Input<'a> {
     /// A message in Maelstrom's format, as one line of JSON. The first one should be `init`.
     Message(&'a str),

@@ -16,7 +16,6 @@ const ARROWHEAD_LENGTH: f64 = 9.0;
 
 /// How far the student has come.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Phase {
     /// The student is answering this step. The picture reveals nothing about it.
     Asking(usize),
@@ -28,7 +27,6 @@ pub enum Phase {
 
 /// The space for a picture, and what it should show.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct View<'a> {
     /// The width in CSS pixels, from [`Self::MIN_WIDTH`] to [`Self::MAX_WIDTH`].
     pub width: f64,
@@ -65,7 +63,6 @@ impl<'a> View<'a> {
 
 /// An element of the picture that the student can click instead of a choice in the form.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Target {
     /// The field's id.
     pub field: String,
@@ -76,7 +73,6 @@ pub struct Target {
 
 /// A laid-out picture.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Illustration {
     /// The bounds, which start at zero.
     pub bounds: Rect,

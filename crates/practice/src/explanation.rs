@@ -4,7 +4,6 @@ use serde::Serialize;
 
 /// The grade of one field.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct Mark {
     /// The field's id.
     pub field: String,
@@ -20,7 +19,6 @@ pub struct Mark {
 
 /// The rule behind an answer, with the problem's own numbers.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct Explanation {
     /// The correct answer as a short sentence.
     pub headline: String,
@@ -38,7 +36,6 @@ pub struct Explanation {
 
 /// One step of an [`Explanation`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct Check {
     /// The letter that marks its evidence in the picture, if it has one.
     pub letter: Option<char>,

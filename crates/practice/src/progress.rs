@@ -14,7 +14,6 @@ const REMEMBERED_SEEDS: usize = 50;
 
 /// A student's results in one kind.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Record {
     /// The number of correct problems since the last wrong one, up to [`MASTERY_STREAK`]. It is 0 after a wrong answer.
     pub streak: u32,

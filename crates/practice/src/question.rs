@@ -6,7 +6,6 @@ use serde_json::{Map, Value};
 
 /// A task and the fields of its answer, in the current language.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct Question {
     /// The task in a few words.
     pub title: String,
@@ -34,7 +33,6 @@ impl Question {
 
 /// One part of an answer.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct Field {
     /// The key in an [`Answer`].
     pub id: String,
@@ -52,7 +50,6 @@ pub struct Field {
 /// The kind of value in a [`Field`].
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(tag = "type", rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Input {
     /// Exactly one of the choices.
     Choice { choices: Vec<Choice> },
@@ -72,7 +69,6 @@ pub enum Input {
 
 /// Something that the student can choose.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct Choice {
     /// The value in an [`Answer`], which is the same in every language.
     pub id: String,
@@ -237,7 +233,6 @@ impl Answer {
 
 /// The facts in a problem's picture, for screen readers and for those who prefer text.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct Table {
     pub caption: String,
     pub columns: Vec<String>,

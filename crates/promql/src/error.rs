@@ -11,7 +11,6 @@ pub(crate) type Result<T> = std::result::Result<T, Error>;
 macro_rules! error_kinds {
     ($($kind:ident => $id:literal,)*) => {
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-        #[non_exhaustive]
         pub enum ErrorKind {
             $(#[doc = concat!("Explained by the message `", $id, "`.")] $kind,)*
         }
@@ -61,7 +60,6 @@ error_kinds! {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Error {
     pub kind: ErrorKind,
     /// The number of characters in the query before the error, if it has a location.

@@ -15,7 +15,6 @@ pub struct Selector<'a> {
 
 /// A part of a selector that fits none of the series in a store.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Mismatch {
     /// No series has this metric name.
     Metric(String),

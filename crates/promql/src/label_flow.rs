@@ -14,7 +14,6 @@ type Names = Option<BTreeSet<String>>;
 
 /// An operation that cannot work, whatever the values of the samples are.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum LabelConflict {
     /// The argument of `histogram_quantile` has no label `le`.
     NoBuckets,

@@ -15,7 +15,6 @@ pub(crate) const MAX_TIME: i64 = 1 << 60;
 
 /// A deliberate mistake in the evaluator, for checkers to find.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum PlantedBug {
     /// `rate`, `increase` and `irate` treat a counter reset as a decrease.
     IgnoreCounterResets,

@@ -42,5 +42,7 @@ const fn variant_index(model: Model) -> u8 {
         Model::Replicated(_) => 9,
         Model::Topic => 10,
         Model::Index => 11,
+        Model::UniqueIds => 12,
+        Model::Transactions => 13,
     }
 }

@@ -9,7 +9,6 @@ use crate::systems::{DECLARATIONS, Declarations, FOLDERS, SYSTEMS, design, maels
 
 /// An algorithm's entry in the [`index`].
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct IndexEntry {
     /// The id of the algorithm's primary pattern.
     pub pattern: &'static str,

@@ -14,7 +14,6 @@ const SHA_256: &str = "4dc2ff0d041a35fa89e2b08158c4fd4b625aafd134a297eb8da33a99f
 
 /// The reason why [`fetch`] failed.
 #[derive(Debug)]
-#[non_exhaustive]
 pub enum FetchError {
     /// npm is not installed, or could not download the package.
     Download(String),

@@ -6,7 +6,7 @@
 use netsplit_chaos::{Incident, Kind, Plan, TargetKind, Victim};
 
 use crate::draw::{self, Purpose};
-use crate::fault::{FAULTS, Fault, FaultKind, Selector};
+use crate::fault::{Fault, FaultKind, FaultType, Selector};
 use crate::node::NodeId;
 use crate::time::{MILLISECOND, Nanos, SECOND};
 
@@ -61,7 +61,7 @@ pub fn expand(seed: u64, chaos: &Chaos, nodes: &[NodeId]) -> Vec<Fault> {
             "one_way" | "cut" => TargetKind::Link,
             _ => TargetKind::Node,
         };
-        Kind { id, aim, lasts: FAULTS.iter().any(|fault| fault.id == id && fault.lasts) }
+        Kind { id, aim, lasts: FaultType::from_id(id).is_some_and(FaultType::lasts) }
     };
     let enabled = KINDS.iter().copied().filter(|id| chaos.kinds.iter().any(|kind| kind == id));
     let plan = Plan {

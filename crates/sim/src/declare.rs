@@ -9,6 +9,7 @@
 use crate::distribution::Distribution;
 use crate::time::Nanos;
 
+pub use crate::action::{ActionKind, ActionParam, ActionParamKind};
 pub use crate::condition::Condition;
 
 /// The type of a parameter, with its default and bounds.
@@ -277,17 +278,6 @@ impl Series {
     pub const fn in_chart(self, chart: &'static str) -> Self {
         Self { chart, ..self }
     }
-}
-
-/// The declaration of an [`Action`](crate::node::Action) that a system accepts.
-#[derive(Clone, Copy, Debug)]
-pub struct ActionKind {
-    /// The name in documents, such as `add_node`, `decommission` or `transfer_leadership`.
-    pub id: &'static str,
-    /// The name shown to users.
-    pub label: &'static str,
-    /// Whether the action takes a target node.
-    pub on_node: bool,
 }
 
 /// The category of a [`Promise`].

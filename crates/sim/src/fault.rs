@@ -1,11 +1,13 @@
 //! Faults: what goes wrong, where, and for how long.
 //!
-//! Schedule a [`Fault`] with [`Simulation::schedule_fault`](crate::Simulation::schedule_fault). [`FAULTS`]
-//! declares the id and parameters of each kind for frontends.
+//! Schedule a [`Fault`] with [`Simulation::schedule_fault`](crate::Simulation::schedule_fault). [`FaultType`]
+//! declares the id and parameters of each kind, and explains how to add one.
 
-use crate::declare::{Kind, Param};
+mod types;
+
+pub use self::types::{FaultType, Target};
 use crate::node::{Action, NodeId};
-use crate::time::{MILLISECOND, Nanos, SECOND};
+use crate::time::Nanos;
 
 /// Selects the nodes that a fault applies to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -93,21 +95,47 @@ pub enum FaultKind {
     DelayMessage(Nanos),
     /// Delivers a copy of [`Fault::message`] this long after the original. It has no effect on a stream.
     DuplicateMessage(Nanos),
+    /// Starts the [reserved](crate::twins::reserve) twin that [`Fault::from`] selects, which makes its original Byzantine
+    /// for the rest of the run.
+    Byzantine,
 }
 
 impl FaultKind {
+    /// Returns the type without the parameters.
+    pub const fn fault_type(&self) -> FaultType {
+        match self {
+            Self::Crash { .. } => FaultType::Crash,
+            Self::Restart => FaultType::Restart,
+            Self::Pause => FaultType::Pause,
+            Self::Slow(..) => FaultType::Slow,
+            Self::LoseDisk => FaultType::DiskLost,
+            Self::StallDisk => FaultType::DiskStalled,
+            Self::FillDisk => FaultType::DiskFull,
+            Self::LoseUnsynced => FaultType::UnsyncedLost,
+            Self::ClockOffset(..) => FaultType::ClockOffset,
+            Self::ClockDrift(..) => FaultType::ClockDrift,
+            Self::ClockJump(..) => FaultType::ClockJump,
+            Self::Partition(..) => FaultType::Partition,
+            Self::OneWay => FaultType::OneWay,
+            Self::Cut => FaultType::Cut,
+            Self::Flap(..) => FaultType::Flap,
+            Self::Loss(..) => FaultType::Loss,
+            Self::Duplicate(..) => FaultType::Duplicate,
+            Self::Reorder(..) => FaultType::Reorder,
+            Self::Latency(..) => FaultType::Latency,
+            Self::Bandwidth(..) => FaultType::Bandwidth,
+            Self::TrafficSpike(..) => FaultType::TrafficSpike,
+            Self::HotKey(..) => FaultType::HotKey,
+            Self::DropMessage => FaultType::DropMessage,
+            Self::DelayMessage(..) => FaultType::DelayMessage,
+            Self::DuplicateMessage(..) => FaultType::DuplicateMessage,
+            Self::Byzantine => FaultType::Byzantine,
+        }
+    }
+
     /// Returns true if this kind of fault happens at a single point in time and has no duration.
     pub fn is_instant(&self) -> bool {
-        matches!(
-            self,
-            Self::Restart
-                | Self::LoseDisk
-                | Self::LoseUnsynced
-                | Self::ClockJump(_)
-                | Self::DropMessage
-                | Self::DelayMessage(_)
-                | Self::DuplicateMessage(_)
-        )
+        !self.fault_type().lasts()
     }
 }
 
@@ -146,152 +174,3 @@ impl Entry {
         matches!(self, Self::Fault(fault) if fault.message.is_some())
     }
 }
-
-/// The kind of target that a fault takes.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Target {
-    /// A set of nodes.
-    Node,
-    /// The links between two sets of nodes, or all links of one set.
-    Link,
-    /// The sides of a partition.
-    Groups,
-    /// One message in flight.
-    Message,
-    /// The clients' workload as a whole.
-    Traffic,
-}
-
-/// Describes one kind of fault to frontends.
-#[derive(Clone, Copy, Debug)]
-pub struct FaultDeclaration {
-    /// The name in documents.
-    pub id: &'static str,
-    /// The kind of target that it takes.
-    pub target: Target,
-    /// Whether it has a duration.
-    pub lasts: bool,
-    /// Its parameters, such as a probability or a delay.
-    pub params: &'static [Param],
-}
-
-/// Declares a parameter without texts. Numeric kinds take `(default, min, max)`.
-const fn param(id: &'static str, unit: &'static str, kind: Kind) -> Param {
-    Param { id, label: "", unit, group: "", kind, help: "" }
-}
-
-/// Every kind of fault that the simulator supports.
-pub static FAULTS: &[FaultDeclaration] = &[
-    FaultDeclaration {
-        id: "crash",
-        target: Target::Node,
-        lasts: true,
-        params: &[param("host", "", Kind::Bool(false))],
-    },
-    FaultDeclaration { id: "restart", target: Target::Node, lasts: false, params: &[] },
-    FaultDeclaration { id: "pause", target: Target::Node, lasts: true, params: &[] },
-    FaultDeclaration {
-        id: "slow",
-        target: Target::Node,
-        lasts: true,
-        params: &[param("factor", "×", Kind::Real(8.0, 0.01, 10_000.0))],
-    },
-    FaultDeclaration { id: "disk_lost", target: Target::Node, lasts: false, params: &[] },
-    FaultDeclaration { id: "disk_stalled", target: Target::Node, lasts: true, params: &[] },
-    FaultDeclaration { id: "disk_full", target: Target::Node, lasts: true, params: &[] },
-    FaultDeclaration { id: "unsynced_lost", target: Target::Node, lasts: false, params: &[] },
-    FaultDeclaration {
-        id: "clock_offset",
-        target: Target::Node,
-        lasts: true,
-        params: &[
-            param("offset", "", Kind::Duration(SECOND, 0, 86_400 * SECOND)),
-            param("behind", "", Kind::Bool(false)),
-        ],
-    },
-    FaultDeclaration {
-        id: "clock_drift",
-        target: Target::Node,
-        lasts: true,
-        params: &[param("ppm", "ppm", Kind::Real(200.0, -500_000.0, 500_000.0))],
-    },
-    FaultDeclaration {
-        id: "clock_jump",
-        target: Target::Node,
-        lasts: false,
-        params: &[
-            param("by", "", Kind::Duration(SECOND, 0, 86_400 * SECOND)),
-            param("back", "", Kind::Bool(false)),
-        ],
-    },
-    FaultDeclaration { id: "partition", target: Target::Groups, lasts: true, params: &[] },
-    FaultDeclaration { id: "one_way", target: Target::Link, lasts: true, params: &[] },
-    FaultDeclaration { id: "cut", target: Target::Link, lasts: true, params: &[] },
-    FaultDeclaration {
-        id: "flap",
-        target: Target::Link,
-        lasts: true,
-        params: &[param("period", "", Kind::Duration(500 * MILLISECOND, MILLISECOND, 3600 * SECOND))],
-    },
-    FaultDeclaration {
-        id: "loss",
-        target: Target::Link,
-        lasts: true,
-        params: &[param("p", "", Kind::Real(0.2, 0.0, 1.0))],
-    },
-    FaultDeclaration {
-        id: "duplicate",
-        target: Target::Link,
-        lasts: true,
-        params: &[param("p", "", Kind::Real(0.2, 0.0, 1.0))],
-    },
-    FaultDeclaration {
-        id: "reorder",
-        target: Target::Link,
-        lasts: true,
-        params: &[
-            param("p", "", Kind::Real(0.2, 0.0, 1.0)),
-            param("by", "", Kind::Duration(50 * MILLISECOND, 0, 60 * SECOND)),
-        ],
-    },
-    FaultDeclaration {
-        id: "latency",
-        target: Target::Link,
-        lasts: true,
-        params: &[param("add", "", Kind::Duration(100 * MILLISECOND, 0, 3600 * SECOND))],
-    },
-    FaultDeclaration {
-        id: "bandwidth",
-        target: Target::Link,
-        lasts: true,
-        params: &[param("bytes_per_s", "B/s", Kind::Int(10_000, 1, 1_000_000_000_000))],
-    },
-    FaultDeclaration {
-        id: "traffic_spike",
-        target: Target::Traffic,
-        lasts: true,
-        params: &[param("factor", "×", Kind::Real(3.0, 1.0, 1000.0))],
-    },
-    FaultDeclaration {
-        id: "hot_key",
-        target: Target::Traffic,
-        lasts: true,
-        params: &[
-            param("key", "", Kind::Int(0, 0, 1_000_000)),
-            param("share", "", Kind::Real(0.4, 0.0, 1.0)),
-        ],
-    },
-    FaultDeclaration { id: "drop_message", target: Target::Message, lasts: false, params: &[] },
-    FaultDeclaration {
-        id: "delay_message",
-        target: Target::Message,
-        lasts: false,
-        params: &[param("by", "", Kind::Duration(500 * MILLISECOND, 0, 3600 * SECOND))],
-    },
-    FaultDeclaration {
-        id: "duplicate_message",
-        target: Target::Message,
-        lasts: false,
-        params: &[param("after", "", Kind::Duration(100 * MILLISECOND, 0, 3600 * SECOND))],
-    },
-];

@@ -8,7 +8,6 @@ use crate::history::Observation;
 
 /// An event in one of a run's instances.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct InstanceEvent {
     /// The index of the instance.
     pub instance: u32,
@@ -18,7 +17,6 @@ pub struct InstanceEvent {
 
 /// An observation that a nested instance has made.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct NestedObservation {
     /// The index of the instance.
     pub instance: u32,

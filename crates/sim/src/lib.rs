@@ -45,6 +45,7 @@
 //! check for code that depends on the width of `usize`; see [`digest`] for the one place where that is easy
 //! to miss.
 
+mod action;
 pub mod chaos;
 pub mod chunked;
 pub mod cluster;

@@ -23,7 +23,6 @@ pub enum Exchange {
 
 /// The content of a [`Measurement`].
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub enum Measured {
     /// A request of this caller started or ended.
     Exchange(NodeId, Exchange),
@@ -39,7 +38,6 @@ pub enum Measured {
 
 /// Something that a process observed about itself.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Measurement {
     /// The true time.
     pub time: Nanos,

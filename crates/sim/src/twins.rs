@@ -9,23 +9,18 @@
 //! does not inherit messages that were sent earlier, or [jobs](crate::Context::start_work).
 //!
 //! A system opts in with [`Watch::ALLOWS_TWINS`](crate::watch::Watch::ALLOWS_TWINS). Call [`reserve`] before the run, and
-//! schedule [`start_action`].
+//! schedule [`FaultKind::Byzantine`](crate::fault::FaultKind::Byzantine) on the twin.
 
 use crate::Simulation;
 use crate::cluster::start_twin;
-use crate::node::{Action, NodeId};
+use crate::node::NodeId;
 
 /// Adds a twin of `original` to a simulation that has not started, and returns it. The twin comes after all other nodes,
-/// and is absent until [`start_action`] runs. Returns `None` if the system does not allow twins, or if `original` does not
+/// and is absent until its fault begins. Returns `None` if the system does not allow twins, or if `original` does not
 /// exist or already belongs to a pair.
 pub fn reserve(simulation: &mut dyn Simulation, original: NodeId, name: String) -> Option<NodeId> {
     if !simulation.core().can_get_twin(original) {
         return None;
     }
     Some(simulation.append_copy(original)?.0.add_twin(original, name, start_twin))
-}
-
-/// Returns the action that starts a reserved twin, which makes its original Byzantine for the rest of the run.
-pub fn start_action(twin: NodeId) -> Action {
-    Action { id: "add_node".to_owned(), node: Some(twin), args: Vec::new() }
 }

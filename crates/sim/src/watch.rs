@@ -10,9 +10,6 @@
 use crate::node::NodeId;
 use crate::view::Text;
 
-/// The name of a reserved argument in a violation's text.
-const EXCUSED: &str = "excused";
-
 /// A report that an invariant was violated.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Violation {
@@ -22,24 +19,26 @@ pub struct Violation {
     pub nodes: Vec<NodeId>,
     /// An explanation for the user.
     pub text: Text,
+    /// Whether the run had already left an assumption that only the watch can check, such as a
+    /// [watched condition](crate::declare::Condition::is_watched).
+    pub is_excused: bool,
 }
 
 impl Violation {
     /// Creates a violation that involves the nodes at these indices.
     pub fn new(invariant: &'static str, nodes: &[usize], text: Text) -> Self {
-        Self { invariant, nodes: nodes.iter().map(|node| NodeId(*node as u32)).collect(), text }
+        Self::on_nodes(invariant, nodes.iter().map(|node| NodeId(*node as u32)).collect(), text)
     }
 
-    /// Records that the run had already left an assumption which only the watch can check. The system's fault model
-    /// names that assumption.
+    /// Creates a violation that involves these nodes.
+    pub fn on_nodes(invariant: &'static str, nodes: Vec<NodeId>, text: Text) -> Self {
+        Self { invariant, nodes, text, is_excused: false }
+    }
+
+    /// Sets [`Self::is_excused`].
     #[must_use]
     pub fn excused(self) -> Self {
-        Self { text: self.text.with(EXCUSED, 1_u32), ..self }
-    }
-
-    /// Returns whether the watch has [excused](Self::excused) the violation.
-    pub fn is_excused(&self) -> bool {
-        self.text.args.iter().any(|(name, _)| *name == EXCUSED)
+        Self { is_excused: true, ..self }
     }
 }
 

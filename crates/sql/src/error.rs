@@ -4,7 +4,6 @@ use crate::Product;
 
 /// Why a statement failed: either a server's error, or a [refusal](Error::is_refusal).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub enum Error {
     Empty,
     MultipleStatements,

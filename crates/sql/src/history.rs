@@ -8,7 +8,6 @@ use crate::query::Query;
 use crate::{Row, SessionId, StatementKind, TableId, TxnId, Value, VersionId};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Entry {
     pub txn: TxnId,
     pub session: SessionId,
@@ -18,12 +17,10 @@ pub struct Entry {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Op {
     Begin,
     Snapshot,
     /// A `SELECT`, `UPDATE` or `DELETE` succeeded, or an upsert updated a row. This entry follows the statement's own writes.
-    #[non_exhaustive]
     Read {
         predicate: Predicate,
         /// The version set. An id that is missing did not exist for the statement, or can never match.
@@ -42,7 +39,6 @@ pub enum Op {
 
 /// The version on which a statement decided whether a row matches.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct RowRead {
     pub id: i32,
     /// The version, which may be a tombstone.

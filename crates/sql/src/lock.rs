@@ -3,7 +3,6 @@
 use crate::{IndexId, SessionId, TxnId};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub enum LockMode {
     /// A read lock, which several transactions can hold together.
     Shared,
@@ -23,7 +22,6 @@ impl LockMode {
 /// The object that a lock covers, within one index of one table. [`Database::key`](crate::Database::key) has the values
 /// that its ids stand for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub enum LockTarget {
     /// The row or the index record with this id.
     Row(i32),
@@ -48,7 +46,6 @@ pub enum LockTarget {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub struct Lock {
     /// The owner. A SIREAD lock can outlive its transaction.
     pub txn: TxnId,
@@ -62,7 +59,6 @@ pub struct Lock {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub struct Wait {
     /// The number to pass to [`Database::wait_expired`](crate::Database::wait_expired). Later waits have higher ones.
     pub id: u32,

@@ -4,7 +4,6 @@ use crate::{Error, Product, SessionId, Value, Wait};
 
 /// A change in a statement's progress. It can be blocked several times, and finishes once.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub enum Event {
     Finished {
         session: SessionId,
@@ -18,7 +17,6 @@ pub enum Event {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub enum Reply {
     /// The answer to `BEGIN`, `SET` and changes to the schema.
     Done,
@@ -38,7 +36,6 @@ pub enum Reply {
     /// Any other result of a `SELECT` or of `RETURNING`.
     Values(Vec<Vec<Value>>),
     /// The answer to an `INSERT` that updates the rows that it conflicts with.
-    #[non_exhaustive]
     Upserted {
         inserted: usize,
         /// The number of existing rows that were written.

@@ -2,7 +2,6 @@
 
 /// The server whose concurrency control is simulated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub enum Product {
     /// PostgreSQL 15.
     Postgres,
@@ -22,7 +21,6 @@ impl Product {
 
 /// An isolation level. Stronger levels compare as greater.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum Level {
     /// Reads see uncommitted changes on MySQL. PostgreSQL treats this level as Read Committed.
     ReadUncommitted,
@@ -52,7 +50,6 @@ impl Level {
 
 /// A deliberate mistake. Each affects only one product.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub enum PlantedBug {
     /// PostgreSQL overwrites a row that changed after the transaction's snapshot.
     NoFirstUpdaterCheck,

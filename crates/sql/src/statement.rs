@@ -11,7 +11,6 @@ use crate::{Error, Level, Product, Table, bind, parse};
 pub struct Statement(pub(crate) Command);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub enum StatementKind {
     /// `BEGIN` or `START TRANSACTION`.
     Begin,

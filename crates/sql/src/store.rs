@@ -10,7 +10,6 @@ use crate::{
 };
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Version {
     pub table: TableId,
     /// The row's id in the example table. In other tables, it is a number that stands for the row's
@@ -29,7 +28,6 @@ pub struct Version {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Status {
     Active,
     Committed,
@@ -37,7 +35,6 @@ pub enum Status {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Transaction {
     pub id: TxnId,
     pub session: SessionId,

@@ -44,7 +44,6 @@ pub enum Generation {
 
 /// One of a table's unique indexes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, PartialOrd, Ord)]
-#[non_exhaustive]
 pub struct IndexId {
     pub table: TableId,
     /// 0 for the index that identifies the rows, and from 1 for the `UNIQUE` constraints.

@@ -6,7 +6,6 @@ use std::sync::Arc;
 use crate::{Decimal, Product};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub enum Value {
     Null,
     /// A whole number. MySQL's booleans are the numbers 0 and 1.

@@ -58,6 +58,5 @@ fn describe_contents(words: &Words<'_>, board: &Board, lines: &mut Vec<String>) 
         Board::Transactions(board) => {
             transactions::describe(words, board, lines);
         }
-        _ => {}
     }
 }

@@ -18,7 +18,6 @@ pub const SWATCH_SIZE: f64 = 18.0;
 pub const MAX_LEGEND_ITEMS: usize = 6;
 
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct LegendItem {
     /// The sample, drawn in a square of [`SWATCH_SIZE`] at the origin.
     pub swatch: Vec<Shape>,

@@ -19,7 +19,6 @@ pub struct Spotlight {
 
 /// The space for a picture, and the viewer's choices.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Options {
     pub width: f64,
     pub height: f64,
@@ -62,7 +61,6 @@ impl Options {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct NodePlace {
     pub id: u32,
     /// The bounds of its circle or card.
@@ -116,7 +114,6 @@ pub(crate) struct Segment {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct BoxPlace {
     pub id: String,
     /// The translated title.
@@ -130,7 +127,6 @@ pub struct BoxPlace {
 
 /// An element of the board that the user can select or press.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Target {
     /// The element's id. A control that leads elsewhere each time, such as to the next page, has the id `name=destination`.
     pub id: String,
@@ -153,7 +149,6 @@ impl Target {
 
 /// A map and a board as shapes, in drawing order, with the positions that a frontend needs for interaction.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Picture {
     pub bounds: Rect,
     pub map_area: Rect,

@@ -18,7 +18,6 @@ const LANE_OFFSET: f64 = 6.0;
 
 /// A picture with a header above it and a legend below it.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Poster {
     /// The total height. The width is the picture's.
     pub height: f64,

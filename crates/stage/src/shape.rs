@@ -101,7 +101,6 @@ impl Color {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Paint {
     pub color: Color,
     /// The opacity, from 0 to 1.
@@ -116,7 +115,6 @@ impl From<Color> for Paint {
 
 /// The style of a line. Joins are round, and ends are flat.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Stroke {
     pub paint: Paint,
     pub width: f64,
@@ -172,7 +170,6 @@ impl Align {
 
 /// A figure and its style. It is filled first, and then stroked.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Shape {
     pub figure: Figure,
     /// The color of the interior, or of the text.

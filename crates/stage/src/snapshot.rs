@@ -9,7 +9,6 @@ use crate::shape::{Color, Stroke};
 
 /// The state of a run at one instant, ready to be laid out.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Snapshot {
     /// The system's scene. Its groups must list every node in `actors` once. Any other node in them has not joined yet,
     /// and its place stays empty.
@@ -132,7 +131,6 @@ impl Snapshot {
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Status {
     #[default]
     Up,
@@ -143,7 +141,6 @@ pub enum Status {
 
 /// A node as it is displayed. Its own texts are already translated.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Actor {
     pub id: u32,
     /// The same as `id`, except that a twin has the number of its original.
@@ -223,7 +220,6 @@ impl Actor {
 
 /// Why a link is drawn.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum LinkState {
     /// It has recently carried a message.
     Busy,

@@ -6,7 +6,6 @@ use std::fmt;
 
 /// A failed import. It never quotes the traces.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Error {
     /// The decompressed files together exceed this number of bytes.
     TooLarge(u64),

@@ -4,7 +4,6 @@ use netsplit_scenario::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Summary {
     pub formats: BTreeSet<Format>,
     pub spans: usize,
@@ -28,7 +27,6 @@ impl Summary {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum Format {
     /// OpenTelemetry's OTLP JSON, as one document or as JSON lines.
     Otlp,
@@ -51,7 +49,6 @@ impl Format {
 
 /// The reason why a whole trace was not used.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum Skip {
     MissingParent,
     MissingTime,
@@ -75,7 +72,6 @@ impl Skip {
 
 /// An irregularity that did not prevent the import.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum Repair {
     /// A file or a line broke off, or a gzip file did not end with its checksum. Its complete spans were read.
     Truncated,
@@ -129,7 +125,6 @@ impl Repair {
 
 /// A way in which a part of the design may differ from the real system.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum Caveat {
     /// Requests were slower when the service was busy, so its work probably includes time in its queue. Sparsely
     /// sampled traces cannot show this.

@@ -30,7 +30,6 @@ impl<T: SystemRecord> SystemRecord for &T {
 
 /// The function of a part, which determines what it can be connected to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Category {
     /// The source of requests.
     Users,
@@ -107,7 +106,6 @@ impl Category {
 
 /// The operation of one of a service's steps.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub enum StepKind {
     /// Reads from a store.
     #[default]

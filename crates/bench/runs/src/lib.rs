@@ -7,7 +7,7 @@ use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::present::report::full_report;
 use netsplit_lab::scenario::{self, Duration, Mode, Scenario};
 use netsplit_lab::{Experiment, default_scenario, gallery};
-use netsplit_protocols::registry::{self, ALL_PATTERNS};
+use netsplit_protocols::registry::{self, PATTERNS};
 
 /// The system that the others are compared with. It also stands for all other load-balancing algorithms.
 pub const BASELINE: &str = "round_robin";
@@ -34,7 +34,7 @@ pub struct System {
 /// Every system that the benchmark measures.
 pub fn systems() -> Vec<System> {
     let mut systems = Vec::new();
-    for pattern in ALL_PATTERNS {
+    for pattern in PATTERNS {
         for algorithm in registry::algorithms_of(pattern) {
             if pattern.id != "load_balancing" || algorithm.id == BASELINE {
                 systems.push(System { index: systems.len(), name: algorithm.id, pattern: Some(pattern.id) });

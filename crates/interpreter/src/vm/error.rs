@@ -4,7 +4,6 @@ use std::fmt;
 
 /// The reason why an operation of a [`Vm`](super::Vm) failed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum VmError {
     /// The code threw a value. The VM remains usable.
     Exception {
@@ -21,7 +20,6 @@ pub enum VmError {
 
 /// The reason why a VM was stopped. JavaScript code cannot catch a trap.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Trap {
     /// The code used up its fuel.
     Fuel,
@@ -37,7 +35,6 @@ pub enum Trap {
 
 /// The reason why the interpreter cannot be used.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Unavailable {
     /// This native program was built without QuickJS.
     NotBuilt,

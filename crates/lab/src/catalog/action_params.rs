@@ -1,12 +1,12 @@
 //! The parameters of operator actions, and the nodes that they apply to.
 
-use netsplit_protocols::parts::capabilities::{ActionParam, ActionParamKind};
 use netsplit_protocols::registry::{self, Algorithm};
-use netsplit_protocols::systems::kubernetes::command::ACTIONS;
+use netsplit_protocols::systems::kubernetes::command::ACTION_IDS;
 use netsplit_scenario::catalogue::{Control, ParamDecl, ParamKind};
 use netsplit_scenario::names::split_node;
 use netsplit_scenario::{Action, Scenario, limits};
 use netsplit_sim::declare::NodeRole;
+pub use netsplit_sim::declare::{ActionParam, ActionParamKind};
 use serde_json::Value;
 
 use crate::i18n::text::translate;
@@ -35,9 +35,15 @@ pub(super) fn declare(param: &ActionParam) -> ParamDecl {
     }
 }
 
+/// Returns the parameters of one of the actions of a scenario's system.
+pub fn params_of(scenario: &Scenario, kind: &str) -> &'static [ActionParam] {
+    let algorithm = registry::find(&scenario.system.pattern, &scenario.system.algorithm);
+    algorithm.map_or(&[], |algorithm| algorithm.action_params(kind))
+}
+
 /// Returns whether this kind of action is a `kubectl` command. No other system uses these kinds.
 pub fn is_kubectl_kind(kind: &str) -> bool {
-    ACTIONS.iter().any(|action| action.id == kind)
+    ACTION_IDS.contains(&kind)
 }
 
 /// Returns whether a scenario has a manifest, or a `kubectl` command in any branch.
@@ -63,9 +69,7 @@ pub(crate) fn accepts_target(algorithm: &Algorithm, kind: &str, node: &str) -> b
 }
 
 fn accepts(algorithm: &Algorithm, kind: &str, role: Option<&NodeRole>) -> bool {
-    role.is_some_and(|role| {
-        registry::capabilities(algorithm.pattern.id, algorithm.id).action_accepts(kind, role)
-    })
+    role.is_some_and(|role| algorithm.action_accepts(kind, role))
 }
 
 /// Returns the role that declares the prefix of a node's name. The node need not exist yet.

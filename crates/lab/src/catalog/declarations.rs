@@ -21,7 +21,7 @@ use netsplit_scenario::limits::RunLimits;
 use netsplit_scenario::product::{AliasDecl, ProductDecl, ProductNames};
 use netsplit_scenario::{Duration, LazyAlgorithm, Scenario, declarations};
 use netsplit_sim::declare::{Kind, NodeRole, Param};
-use netsplit_sim::fault::{FAULTS, Target};
+use netsplit_sim::fault::{FaultType, Target};
 
 use crate::catalog::action_params;
 use crate::catalog::defaults::default_transport;
@@ -44,7 +44,7 @@ pub(crate) fn runs_as_current_engine(engine: u32, scenario: &Scenario) -> bool {
         faults.clone().any(|fault| fault.params.get("host").is_some_and(|host| *host == true));
     let oldest_equivalent = if has_power_cut && scenario.system.recording.is_none() {
         7
-    } else if faults.any(|fault| fault.kind == "restart") {
+    } else if faults.any(|fault| fault.kind == FaultType::Restart.id()) {
         6
     } else {
         5
@@ -70,7 +70,7 @@ pub fn catalog() -> &'static Catalogue {
     static CATALOG: OnceLock<Catalogue> = OnceLock::new();
     CATALOG.get_or_init(|| Catalogue {
         engine: ENGINE_SEMANTICS,
-        patterns: registry::ALL_PATTERNS.iter().map(|pattern| declare_pattern(pattern.id)).collect(),
+        patterns: registry::PATTERNS.iter().map(|pattern| declare_pattern(pattern.id)).collect(),
         network: localize_common_params("network", declarations::network()),
         workload: localize_common_params("workload", declarations::workload()),
         faults: declare_faults(),
@@ -90,23 +90,22 @@ pub(super) fn declare_pattern(id: &str) -> PatternDecl {
 }
 
 fn declare_faults() -> Vec<FaultDecl> {
-    FAULTS
-        .iter()
+    FaultType::universal()
         .map(|fault| FaultDecl {
-            kind: fault.id.to_owned(),
-            label: labels::fault(fault.id),
-            help: text::translate(&format!("fault-{}.help", fault.id.replace('_', "-")), &[]),
-            target: match fault.target {
+            kind: fault.id().to_owned(),
+            label: labels::fault(fault.id()),
+            help: text::translate(&format!("fault-{}.help", fault.id().replace('_', "-")), &[]),
+            target: match fault.target() {
                 Target::Node => TargetKind::Node,
                 Target::Link => TargetKind::Link,
                 Target::Groups => TargetKind::Groups,
                 Target::Message => TargetKind::Message,
                 Target::Traffic => TargetKind::None,
             },
-            has_duration: fault.lasts,
+            has_duration: fault.lasts(),
             params: localize_common_params(
-                &format!("fault-{}", fault.id),
-                fault.params.iter().map(declare_param).collect(),
+                &format!("fault-{}", fault.id()),
+                fault.params().iter().map(declare_param).collect(),
             ),
         })
         .collect()
@@ -168,7 +167,7 @@ pub(super) fn declare_algorithm(algorithm: &Algorithm) -> AlgorithmDecl {
                     (_, true) => NodeUse::Required,
                     (_, false) => NodeUse::No,
                 },
-                params: capabilities.action_params(action.id).map(action_params::declare).collect(),
+                params: action.params.iter().map(action_params::declare).collect(),
             })
             .collect(),
         operations: manual_operations(algorithm),

@@ -1,6 +1,5 @@
 //! Default scenarios, and other properties that follow from the choice of system.
 
-use netsplit_protocols::parts::capabilities::Capabilities;
 use netsplit_protocols::parts::record::Start;
 use netsplit_protocols::registry::{self, Algorithm, Hues};
 use netsplit_scenario::{
@@ -8,6 +7,7 @@ use netsplit_scenario::{
 };
 use netsplit_sim::network;
 
+use crate::catalog::action_params::params_of;
 use crate::catalog::declarations::capabilities_of;
 use crate::catalog::params::{resolve_settings, value_to_json};
 
@@ -42,7 +42,7 @@ pub fn default_scenario(pattern: &str, algorithm: &str) -> Scenario {
         scenario.view.speed = Some(1.0);
     }
     scenario.duration = capabilities_of(&scenario).default_duration.map_or(scenario.duration, Duration);
-    add_start_actions(capabilities_of(&scenario), &mut scenario.actions);
+    add_start_actions(&mut scenario);
     if start.rate > 0.0 {
         scenario.workload.mode = Mode::Open;
         scenario.workload.rate = start.rate;
@@ -52,16 +52,14 @@ pub fn default_scenario(pattern: &str, algorithm: &str) -> Scenario {
     scenario
 }
 
-fn add_start_actions(capabilities: &Capabilities, actions: &mut Vec<Action>) {
-    for start in capabilities.start_actions {
+fn add_start_actions(scenario: &mut Scenario) {
+    for start in capabilities_of(scenario).start_actions {
         let (kind, node) = (start.id.to_owned(), Some(start.node.to_owned()));
         let mut action = Action { at: Duration(start.at), kind, node, ..Action::default() };
-        if let Some(param) =
-            capabilities.action_params(start.id).next().filter(|_| !start.argument.is_empty())
-        {
+        if let Some(param) = params_of(scenario, start.id).first().filter(|_| !start.argument.is_empty()) {
             action.params.insert(param.id.to_owned(), start.argument.into());
         }
-        actions.push(action);
+        scenario.actions.push(action);
     }
 }
 

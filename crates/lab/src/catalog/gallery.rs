@@ -5,7 +5,7 @@
 
 use std::sync::OnceLock;
 
-use netsplit_protocols::registry::ALL_PATTERNS;
+use netsplit_protocols::registry::PATTERNS;
 use netsplit_scenario::{Compare, Moment, Scenario, design, from_value, json, read};
 use netsplit_sim::small;
 use serde::Serialize;
@@ -123,9 +123,9 @@ pub fn gallery() -> &'static [GalleryEntry] {
         let mut entries: Vec<GalleryEntry> =
             text.lines().filter(|line| !is_lesson(line)).filter_map(parse_entry).collect();
         small::sort_by_key(&mut entries, |entry| {
-            let pattern = ALL_PATTERNS.iter().position(|pattern| pattern.id == entry.pattern);
+            let pattern = PATTERNS.iter().position(|pattern| pattern.id == entry.pattern);
             let story = STORY_ORDER.iter().position(|id| *id == entry.id).map_or(0, |index| index + 1);
-            small::sort_key([pattern.unwrap_or(ALL_PATTERNS.len()) as u32, story as u32])
+            small::sort_key([pattern.unwrap_or(PATTERNS.len()) as u32, story as u32])
         });
         entries
     })

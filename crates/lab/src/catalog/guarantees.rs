@@ -69,7 +69,6 @@ pub fn guarantees(pattern: &str, algorithm: &str) -> Vec<Guarantee> {
                     .iter()
                     .copied()
                     .map(text::condition_name)
-                    .chain(labels::watched_assumption(algorithm).filter(|_| promise.promised))
                     .chain(super::twins::general_assumption(algorithm).filter(|_| promise.promised))
                     .collect(),
             });

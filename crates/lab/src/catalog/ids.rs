@@ -4,6 +4,7 @@
 //! and [`StringId`] converts between the two. Each string is declared once, next to its variant.
 
 pub use netsplit_sim::declare::{Aspect, Layout, Role, Shape};
+pub use netsplit_sim::fault::FaultType;
 pub use netsplit_sim::trace::Kind as EventKind;
 pub use netsplit_sim::view::{Body, Dot, IntervalStyle, Mark};
 
@@ -51,65 +52,6 @@ macro_rules! string_id_enum {
 }
 
 pub(crate) use {impl_string_id, string_id_enum};
-
-string_id_enum! {
-    /// A kind of fault, without its target and parameters.
-    #[non_exhaustive]
-    FaultType {
-        /// A process or its machine stops.
-        Crash = "crash",
-        /// A stopped node starts again.
-        Restart = "restart",
-        /// A process freezes and keeps its memory.
-        Pause = "pause",
-        /// A node's work takes longer.
-        Slow = "slow",
-        /// A disk loses all its data.
-        DiskLost = "disk_lost",
-        /// A disk stops completing syncs.
-        DiskStalled = "disk_stalled",
-        /// A disk has no space left.
-        DiskFull = "disk_full",
-        /// A disk loses the writes that were not synced.
-        UnsyncedLost = "unsynced_lost",
-        /// A clock is off by a fixed amount.
-        ClockOffset = "clock_offset",
-        /// A clock runs too fast or too slowly.
-        ClockDrift = "clock_drift",
-        /// A clock jumps forward or backward.
-        ClockJump = "clock_jump",
-        /// The network splits into groups that cannot reach each other.
-        Partition = "partition",
-        /// A link is cut in one direction.
-        OneWay = "one_way",
-        /// A link is cut in both directions.
-        Cut = "cut",
-        /// A link goes down and up periodically.
-        Flap = "flap",
-        /// A link drops some messages.
-        Loss = "loss",
-        /// A link delivers some messages twice.
-        Duplicate = "duplicate",
-        /// A link delivers some messages out of order.
-        Reorder = "reorder",
-        /// A link has additional latency.
-        Latency = "latency",
-        /// A link has limited bandwidth.
-        Bandwidth = "bandwidth",
-        /// Clients send more requests than usual.
-        TrafficSpike = "traffic_spike",
-        /// One key receives a large share of the requests.
-        HotKey = "hot_key",
-        /// One particular message is dropped.
-        DropMessage = "drop_message",
-        /// One particular message is delayed.
-        DelayMessage = "delay_message",
-        /// One particular message is delivered twice.
-        DuplicateMessage = "duplicate_message",
-        /// A server runs as two copies with one identity.
-        Byzantine = "byzantine",
-    }
-}
 
 // The simulator's enums. Their ids appear in serialized data, so they cannot change, even where they differ
 // from the variant's name.

@@ -4,6 +4,7 @@
 use netsplit_protocols::registry;
 use netsplit_scenario::catalogue::AlgorithmDecl;
 use netsplit_scenario::{Mode, Scenario, Transport};
+use netsplit_sim::fault::FaultType;
 
 use crate::catalog::declarations::{ADD_NODE, capabilities_of};
 use crate::catalog::defaults::default_transport;
@@ -13,6 +14,7 @@ use crate::i18n::text;
 /// A translated explanation of why a fault of this kind has no effect in the scenario, or `None` if it can
 /// have one.
 pub fn no_op_reason(scenario: &Scenario, kind: &str) -> Option<String> {
+    use FaultType::*;
     let system = &scenario.system;
     let algorithm = registry::find(&system.pattern, &system.algorithm)?;
     let capabilities = capabilities_of(scenario);
@@ -30,16 +32,20 @@ pub fn no_op_reason(scenario: &Scenario, kind: &str) -> Option<String> {
     };
     let has_requests = scenario.workload.clients > 0 && uses.clients;
     // Each reason names what is missing or in the way, and selects the message `idle-REASON`.
-    let reason = match kind {
-        "traffic_spike" | "hot_key" if capabilities.has_fixed_workload => "code",
-        "traffic_spike" | "hot_key" if !has_requests => "clients",
-        "traffic_spike" if scenario.workload.mode != Mode::Open && !capabilities.has_own_traffic => "closed",
-        "hot_key" if !uses.keys => "keys",
-        "slow" if !uses.work => "work",
-        "disk_stalled" | "disk_full" if !uses.disk => "disk",
-        "clock_offset" | "clock_jump" if !uses.clock => "clock",
-        "duplicate" | "reorder" | "duplicate_message" if all_links_are_streams() => "streams",
-        _ => return None,
+    let reason = match FaultType::from_id(kind)? {
+        TrafficSpike | HotKey if capabilities.has_fixed_workload => "code",
+        TrafficSpike | HotKey if !has_requests => "clients",
+        TrafficSpike if scenario.workload.mode != Mode::Open && !capabilities.has_own_traffic => "closed",
+        HotKey if !uses.keys => "keys",
+        Slow if !uses.work => "work",
+        DiskStalled | DiskFull if !uses.disk => "disk",
+        ClockOffset | ClockJump if !uses.clock => "clock",
+        Duplicate | Reorder | DuplicateMessage if all_links_are_streams() => "streams",
+        TrafficSpike | HotKey | Slow | DiskStalled | DiskFull | ClockOffset | ClockJump | Duplicate
+        | Reorder | DuplicateMessage => return None,
+        // These affect every system.
+        Crash | Restart | Pause | DiskLost | UnsyncedLost | ClockDrift | Partition | OneWay | Cut | Flap
+        | Loss | Latency | Bandwidth | DropMessage | DelayMessage | Byzantine => return None,
     };
     Some(text::translate(&format!("idle-{reason}"), &[]))
 }

@@ -9,7 +9,7 @@ use netsplit_checker::{Call, Event};
 use netsplit_protocols::parts::common_params::sync_time;
 use netsplit_sim::NodeId;
 use netsplit_sim::declare::{Aspect, Condition, Promise};
-use netsplit_sim::fault::FaultKind;
+use netsplit_sim::fault::{FaultKind, FaultType};
 use netsplit_sim::network::{Profile, Transport};
 
 use crate::check::clocks::clocks_wrong_from;
@@ -61,7 +61,7 @@ fn link_breaks(experiment: &Experiment, link: &Profile, condition: Condition) ->
     }
     // A lossy link counts as a permanent `loss` fault, unless a stream transport retransmits what it drops.
     let loses_messages = link.transport == Transport::Datagram && link.loss > 0.0;
-    loses_messages && condition.broken_by().contains(&"loss")
+    loses_messages && condition.is_broken_by(FaultType::Loss)
 }
 
 /// Whether the slowest messages on a link (the 99.9th percentile) take longer than the system assumes.
@@ -158,7 +158,7 @@ fn breaks_from(
     roles: Roles,
 ) -> Option<u64> {
     let span = &disruption.span;
-    if disruption.is_orderly || !condition.broken_by().contains(&disruption.kind) {
+    if disruption.is_orderly || !condition.is_broken_by(disruption.kind) {
         return None;
     }
     let is_harmless_crash = || match condition {
@@ -214,24 +214,17 @@ pub(crate) fn describe_unmet_assumption(experiment: &Experiment, result: &CheckR
             conditions_broken_since(experiment, &[condition]).filter(|since| *since <= experiment.now())?;
         Some((since, condition_name(condition)))
     });
-    let (since, name) = broken
-        .chain(byzantine::unmet_by(experiment, experiment.now()))
-        .chain(watched::unmet_by(experiment, experiment.now()))
-        .min_by_key(|(since, _)| *since)?;
+    let (since, name) =
+        broken.chain(byzantine::unmet_by(experiment, experiment.now())).min_by_key(|(since, _)| *since)?;
     Some(translate("judged-unmet", &[("condition", name), ("time", format_time(since))]))
 }
 
-/// The time (ns) from which a safety promise with these conditions is excused, by one of them, by Byzantine servers or
-/// by the system's watch.
+/// The time (ns) from which a safety promise with these conditions is excused, by one of them or by Byzantine servers.
 pub(crate) fn broken_since(experiment: &Experiment, conditions: &[Condition]) -> Option<u64> {
-    [
-        conditions_broken_since(experiment, conditions),
-        byzantine::exceeded_since(experiment),
-        watched::unmet_since(experiment),
-    ]
-    .into_iter()
-    .flatten()
-    .min()
+    [conditions_broken_since(experiment, conditions), byzantine::exceeded_since(experiment)]
+        .into_iter()
+        .flatten()
+        .min()
 }
 
 /// The time (ns) at which a fault, an action or the network itself first breaks one of a safety promise's conditions.
@@ -245,7 +238,9 @@ pub(crate) fn conditions_broken_since(experiment: &Experiment, conditions: &[Con
     let mut delays = vec![0; disruptions.len()];
     for condition in conditions {
         let groups = groups(experiment, *condition, false);
-        if *condition == Condition::FewDisksLost {
+        if condition.is_watched() {
+            times.extend(watched::first_excused(experiment));
+        } else if *condition == Condition::FewDisksLost {
             times.extend(
                 groups.iter().filter_map(|it| disks_lost_at(experiment, &disruptions, it, it.tolerated)),
             );

@@ -2,18 +2,22 @@
 
 use netsplit_on_demand::{on_demand, part};
 use netsplit_sim::NodeId;
+use netsplit_sim::fault::{FaultKind, Selector};
 
 use crate::catalog::twins;
 use crate::run::experiment::Experiment;
-use crate::run::timeline::entry::{EntryKind, Origin};
+use crate::run::timeline::entry::EntryKind;
 use crate::run::twins::has_twins;
 
 /// Each server that becomes Byzantine, with the time (ns), in order. That can be after the cursor.
 pub(super) fn onsets(experiment: &Experiment) -> impl Iterator<Item = (u64, NodeId)> {
     (0u32..).zip(&experiment.timeline.entries).filter_map(|(index, entry)| {
-        let (Origin::Fault(_), EntryKind::Action(start)) = (entry.origin, &entry.kind) else { return None };
+        let EntryKind::Fault(fault) = &entry.kind else { return None };
+        let (FaultKind::Byzantine, &[Selector::Node(twin)]) = (&fault.kind, &fault.from[..]) else {
+            return None;
+        };
         let had_effect = experiment.recorder.no_op_entries.iter().all(|(_, no_op)| *no_op != index);
-        had_effect.then_some((entry.at, experiment.simulation.core().identity(start.node?)))
+        had_effect.then_some((entry.at, experiment.simulation.core().identity(twin)))
     })
 }
 

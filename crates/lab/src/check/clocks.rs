@@ -88,7 +88,7 @@ pub(super) fn clocks_wrong_from(
     condition: Condition,
     roles: Roles,
 ) -> Option<u64> {
-    let is_listed = |it: &&Disruption| it.is_on_clocks() && condition.broken_by().contains(&it.kind);
+    let is_listed = |it: &&Disruption| it.is_on_clocks() && condition.is_broken_by(it.kind);
     let (mut faults, mut times) = (Vec::new(), vec![0, experiment.duration()]);
     for fault in disruptions.iter().filter(is_listed) {
         times.extend([fault.span.fault.at, fault.span.end]);

@@ -4,10 +4,9 @@
 
 use netsplit_on_demand::{on_demand, part};
 use netsplit_protocols::parts::fault_model::{Dependency, Harm};
-use netsplit_scenario::twins::BYZANTINE;
 use netsplit_sim::NodeId;
 use netsplit_sim::declare::Condition;
-use netsplit_sim::fault::{FAULTS, Fault, FaultKind, Selector, Target};
+use netsplit_sim::fault::{Fault, FaultKind, FaultType, Selector, Target};
 use netsplit_sim::small::{self, Set};
 
 use crate::check::byzantine;
@@ -19,12 +18,11 @@ use crate::run::twins::has_twins;
 
 /// A fault that can do harm, or the fault that an operator's action amounts to.
 pub(super) struct Disruption {
-    /// The id of the fault's kind.
-    pub kind: &'static str,
+    /// The fault's type in the document.
+    pub kind: FaultType,
     pub span: FaultSpan,
     /// Whether this is a node's orderly departure, which loses no data.
     pub is_orderly: bool,
-    target: Target,
 }
 
 /// Whether a fault makes anything worse. Its parameters can also make a node faster, or the traffic lighter.
@@ -38,12 +36,9 @@ fn can_harm(kind: &FaultKind) -> bool {
 
 /// Lists the disruptions of the whole run, including those after the cursor.
 pub(super) fn disruptions(experiment: &Experiment) -> Vec<Disruption> {
-    let new = |kind: &str, span, is_orderly| {
-        let declared = FAULTS.iter().find(|declared| declared.id == kind)?;
-        Some(Disruption { kind: declared.id, span, is_orderly, target: declared.target })
-    };
     let faults = effective_faults(experiment).into_iter().filter(|(_, span)| can_harm(&span.fault.kind));
-    let mut all: Vec<Disruption> = faults.filter_map(|(kind, span)| new(&kind, span, false)).collect();
+    let mut all: Vec<Disruption> =
+        faults.map(|(kind, span)| Disruption { kind, span, is_orderly: false }).collect();
     let fault_count = all.len();
 
     let core = experiment.simulation.core();
@@ -52,10 +47,10 @@ pub(super) fn disruptions(experiment: &Experiment) -> Vec<Disruption> {
         let harmful =
             declared.find(|it| it.id == action.id && (it.applies)(experiment.instance().settings()));
         let has_failed_node = || all[..fault_count].iter().any(|fault| fault.span.end > at);
-        let (id, kind) = match harmful.map(|harmful| harmful.harm) {
-            Some(Harm::Removes) => ("crash", FaultKind::Crash { host: false }),
+        let kind = match harmful.map(|harmful| harmful.harm) {
+            Some(Harm::Removes) => FaultKind::Crash { host: false },
             Some(Harm::Replaces) if !has_failed_node() => continue,
-            Some(_) => ("disk_lost", FaultKind::LoseDisk),
+            Some(_) => FaultKind::LoseDisk,
             None => continue,
         };
         // An action that names no node adds a spare one.
@@ -63,7 +58,8 @@ pub(super) fn disruptions(experiment: &Experiment) -> Vec<Disruption> {
             action.node.or_else(|| Some(NodeId(core.meta.iter().position(|meta| meta.absent)? as u32)));
         let from = node.into_iter().map(Selector::Node).collect();
         let fault = Fault { at, duration: None, kind, from, to: Vec::new(), message: None, directed: false };
-        all.extend(new(id, FaultSpan::new(core, usize::MAX, fault), id == "crash"));
+        let (kind, span) = (fault.kind.fault_type(), FaultSpan::new(core, usize::MAX, fault));
+        all.push(Disruption { kind, span, is_orderly: kind == FaultType::Crash });
     }
     if has_twins(experiment) {
         on_demand!(part::TWINS, add_byzantine_servers(experiment, &mut all));
@@ -77,7 +73,7 @@ fn add_byzantine_servers(experiment: &Experiment, all: &mut Vec<Disruption>) {
         let (kind, from) = (FaultKind::Crash { host: false }, vec![Selector::Node(server)]);
         let fault = Fault { at, duration: None, kind, from, to: Vec::new(), message: None, directed: false };
         let span = FaultSpan::new(experiment.simulation.core(), usize::MAX, fault);
-        all.push(Disruption { kind: BYZANTINE, span, is_orderly: true, target: Target::Node });
+        all.push(Disruption { kind: FaultType::Byzantine, span, is_orderly: true });
     }
 }
 
@@ -94,7 +90,7 @@ impl Disruption {
     }
 
     pub(super) fn is_on_nodes(&self) -> bool {
-        self.target == Target::Node
+        self.kind.target() == Target::Node
     }
 
     /// The nodes with these roles that a fault on nodes hits. Empty for any other fault.
@@ -107,7 +103,7 @@ impl Disruption {
     pub(super) fn touches(&self, experiment: &Experiment, roles: Roles) -> bool {
         let fault = &self.span.fault;
         let select = |selectors: &[Selector]| roles.select(experiment, selectors);
-        match (self.target, &fault.kind, fault.message) {
+        match (self.kind.target(), &fault.kind, fault.message) {
             (Target::Traffic, ..) => true,
             (Target::Node, ..) => !select(&fault.from).is_empty(),
             (.., Some(message)) => roles.has(experiment, message.from) && roles.has(experiment, message.to),
@@ -212,8 +208,10 @@ pub(super) fn disks_lost_at(
     group: &Group,
     limit: usize,
 ) -> Option<u64> {
-    let mut losses: Vec<&Disruption> =
-        disruptions.iter().filter(|it| ["disk_lost", BYZANTINE].contains(&it.kind)).collect();
+    let mut losses: Vec<&Disruption> = disruptions
+        .iter()
+        .filter(|it| matches!(it.kind, FaultType::DiskLost | FaultType::Byzantine))
+        .collect();
     small::sort_by_key(&mut losses, |loss| loss.span.fault.at);
     let (mut lost, mut has_lost_disk) = (Set::new(), false);
     let exceeds_limit = |loss: &&Disruption| {

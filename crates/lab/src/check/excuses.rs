@@ -6,7 +6,7 @@
 
 use netsplit_sim::NodeId;
 use netsplit_sim::declare::Condition;
-use netsplit_sim::fault::FaultKind;
+use netsplit_sim::fault::{FaultKind, FaultType};
 use netsplit_sim::small::{self, Set};
 
 use crate::check::byzantine;
@@ -113,11 +113,10 @@ pub(super) fn fault_excuses(
                 recovery.saturating_add(aftermath(experiment, &disruption.span)),
             )
         };
-        let is_listed = |kind: &str| condition.broken_by().contains(&kind);
         let wrong_from = clocks_wrong_from(experiment, &disruptions, *condition, Roles::of(&groups));
         let is_large_enough =
             |it: &&Disruption| !it.is_on_clocks() || wrong_from.is_some_and(|since| since <= it.span.end);
-        let listed = disruptions.iter().filter(|it| !it.is_crash() && is_listed(it.kind));
+        let listed = disruptions.iter().filter(|it| !it.is_crash() && condition.is_broken_by(it.kind));
         for disruption in listed.filter(is_large_enough) {
             let is_on_nodes = disruption.is_on_nodes();
             let hit = |group: &&Group| !is_on_nodes || disruption.touches(experiment, group.roles);
@@ -129,7 +128,7 @@ pub(super) fn fault_excuses(
             }
         }
         // A condition that is only about clocks says nothing about crashes.
-        if !is_listed("pause") && !is_listed("crash") {
+        if !condition.is_broken_by(FaultType::Pause) && !condition.is_broken_by(FaultType::Crash) {
             continue;
         }
         for group in &groups {
@@ -146,7 +145,7 @@ pub(super) fn fault_excuses(
             }
             let tolerated = match failure {
                 Failure::SomeRequests => 0,
-                Failure::Stall if is_listed("crash") => group.tolerated,
+                Failure::Stall if condition.is_broken_by(FaultType::Crash) => group.tolerated,
                 Failure::Stall => group.size.saturating_sub(1),
             };
             if tolerated == 0 {

@@ -95,7 +95,7 @@ impl InvariantTerms {
 
     fn grade(&self, experiment: &Experiment, record: &ViolationRecord) -> Grade {
         let time = occurred_at(experiment, record);
-        let broken_since = if record.violation.is_excused() { Some(time) } else { self.broken_since };
+        let broken_since = if record.violation.is_excused { Some(time) } else { self.broken_since };
         grade_violation(self.promised, broken_since, time)
     }
 }
@@ -114,6 +114,7 @@ pub(super) fn promised_and_conditions(experiment: &Experiment, invariant: &str) 
     // If it is tied to several promises, the first one that the system declares with these settings counts.
     let mut ties = declarations.filter(|declared| declared.id == invariant);
     let Some(parent) = ties.find_map(|tie| promises.iter().find(|promise| promise.id == tie.promise)) else {
+        conditions.extend(watched::condition(experiment));
         return (true, conditions);
     };
     for condition in parent.assuming {
@@ -189,7 +190,6 @@ pub(crate) fn invariant_results(experiment: &Experiment) -> Vec<CheckResult> {
                 .copied()
                 .map(text::condition_name)
                 .chain(byzantine::assumption(experiment))
-                .chain(watched::assumption(experiment))
                 .collect(),
             conditions: violation.assuming.clone(),
             grade: violation.grade,

@@ -17,6 +17,7 @@ use netsplit_checker::versions::Order;
 use netsplit_checker::witness::witness;
 use netsplit_checker::{Call, Event, History, Outcome, Record, linear, sequential};
 use netsplit_protocols::operations;
+use netsplit_sim::fault::FaultType;
 use netsplit_sim::small;
 use netsplit_sim::view::StoredData;
 
@@ -399,7 +400,7 @@ impl<'a> ModelChecker<'a> {
         let has_lost_disk = || {
             disruptions(self.experiment)
                 .iter()
-                .any(|it| it.kind == "disk_lost" && it.span.fault.at <= self.experiment.now())
+                .any(|it| it.kind == FaultType::DiskLost && it.span.fault.at <= self.experiment.now())
         };
         self.data().versions.is_none()
             && self.operations().has_unique_values()

@@ -21,7 +21,7 @@ use crate::check::hindsight::withdraw_late_excuses;
 use crate::check::invariants::{evidence_for_promise, invariant_results};
 use crate::check::liveness::{find_stalls, liveness_evidence};
 use crate::check::models::{MODEL_IDS, ModelChecker};
-use crate::check::{byzantine, grader, watched};
+use crate::check::{byzantine, grader};
 use crate::i18n::labels;
 use crate::i18n::numbers::format_time;
 use crate::i18n::text::{self, translate};
@@ -462,7 +462,6 @@ pub(super) fn grade_evidence(
             .iter()
             .copied()
             .map(text::condition_name)
-            .chain(watched::assumption(experiment).filter(|_| promised))
             .chain(byzantine::assumption(experiment).filter(|_| promised))
             .collect(),
         conditions,

@@ -4,7 +4,7 @@ use netsplit_on_demand::{on_demand, part};
 use netsplit_protocols::registry::Leader;
 use netsplit_scenario::twins::twin_name;
 use netsplit_scenario::{Action, Duration, Fault, Operation, Scenario};
-use netsplit_sim::fault::FAULTS;
+use netsplit_sim::fault::FaultType;
 
 use crate::catalog::action_params::accepts_target;
 use crate::catalog::declarations::{capabilities_of, runs_as_current_engine};
@@ -132,7 +132,8 @@ fn early_twin_fault_warnings(scenario: &Scenario) -> Vec<String> {
         let Some(twin) = start.byzantine_server().map(twin_name) else { continue };
         for (index, fault) in scenario.faults.iter().enumerate() {
             // A crash needs a process to kill. Any other lasting fault takes effect once the twin starts.
-            let acts_once = fault.kind == "crash" || FAULTS.iter().any(|it| it.id == fault.kind && !it.lasts);
+            let acts_once =
+                FaultType::from_id(&fault.kind).is_some_and(|it| it == FaultType::Crash || !it.lasts());
             let is_too_early = if acts_once {
                 (fault.at, index) < (start.at, start_index)
             } else {

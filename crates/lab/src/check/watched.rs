@@ -1,31 +1,31 @@
-//! The assumption that a system's own watch checks, because it depends on the state of the nodes.
+//! The [conditions](Condition::is_watched) that a system's own watch checks, because they depend on the state of the nodes.
 
-use netsplit_protocols::registry::fault_model;
+use netsplit_sim::declare::Condition;
 
-use crate::i18n::labels;
+use crate::i18n::text::condition_name;
 use crate::run::experiment::Experiment;
 
-/// The time (ns) of the first violation that the watch has excused. If the system has no such assumption, an excuse
-/// covers only its own violation.
-pub(super) fn unmet_since(experiment: &Experiment) -> Option<u64> {
-    fault_model(experiment.instance().algorithm()).watched_assumption?;
-    let mut records = experiment.recorder.invariant_violations.iter();
-    records.find(|record| record.violation.is_excused()).map(|record| record.time)
+/// The watched condition that the system's promises assume. Without one, an excuse covers only its own violation.
+pub(super) fn condition(experiment: &Experiment) -> Option<Condition> {
+    let promises = experiment.instance().promises();
+    promises.iter().flat_map(|promise| promise.assuming).copied().find(|condition| condition.is_watched())
 }
 
-/// Whether the watch has excused a violation of this invariant without naming an assumption. The violation's own sentence
+/// The time (ns) of the first violation that the watch has excused.
+pub(super) fn first_excused(experiment: &Experiment) -> Option<u64> {
+    let mut records = experiment.recorder.invariant_violations.iter();
+    records.find(|record| record.violation.is_excused).map(|record| record.time)
+}
+
+/// Whether the watch has excused a violation of this invariant without naming a condition. The violation's own sentence
 /// then gives the reason, and no fault should be blamed.
 pub(crate) fn explains_itself(experiment: &Experiment, invariant: &str) -> bool {
     let mut violations = experiment.recorder.invariant_violations.iter().map(|record| &record.violation);
-    unmet_since(experiment).is_none() && violations.any(|it| it.invariant == invariant && it.is_excused())
+    violations.any(|it| it.invariant == invariant && it.is_excused) && condition(experiment).is_none()
 }
 
-/// The assumption's display name, if the system has one.
-pub(crate) fn assumption(experiment: &Experiment) -> Option<String> {
-    labels::watched_assumption(experiment.instance().algorithm())
-}
-
-/// That time and that name, if the watch has excused a violation by `time`.
+/// The time (ns) at which the watched condition failed and its display name, if that has happened by `time`.
 pub(crate) fn unmet_by(experiment: &Experiment, time: u64) -> Option<(u64, String)> {
-    unmet_since(experiment).filter(|since| *since <= time).zip(assumption(experiment))
+    let since = first_excused(experiment).filter(|since| *since <= time)?;
+    Some((since, condition_name(condition(experiment)?)))
 }

@@ -120,11 +120,6 @@ pub fn is_periodic(kind: &MessageKind) -> bool {
         || terms.iter().any(|term| label.contains(term))
 }
 
-/// The name of the assumption that an algorithm's watch checks, if there is one.
-pub(crate) fn watched_assumption(algorithm: &Algorithm) -> Option<String> {
-    netsplit_protocols::registry::fault_model(algorithm).watched_assumption.map(|id| translate(id, &[]))
-}
-
 /// Like [`message`], but replaces an identifier from the product's source, such as `GossipDigestAck2`, with the
 /// message's purpose.
 pub fn plain_message(algorithm: &Algorithm, kind: &MessageKind) -> String {
@@ -177,7 +172,7 @@ pub fn plot(algorithm: &Algorithm, id: &str) -> [String; 3] {
 
 /// Returns the name of an operator action.
 pub fn action(algorithm: &Algorithm, action: &ActionKind) -> String {
-    literal_or_message(action.label, algorithm, &format!("action-{}", slug(action.id)))
+    find(algorithm, &format!("action-{}", slug(action.id))).unwrap_or_default()
 }
 
 /// Describes one use of an action, such as "Look up key 54 from n8". This is the message's `.entry` attribute, whose
@@ -185,7 +180,7 @@ pub fn action(algorithm: &Algorithm, action: &ActionKind) -> String {
 pub(crate) fn action_entry(algorithm: &Algorithm, action: &netsplit_scenario::Action) -> Option<String> {
     let id = format!("{}-action-{}.entry", slug(algorithm.id), slug(&action.kind));
     let mut args = Vec::from_iter(action.node.clone().map(|node| ("node", node)));
-    for param in registry::capabilities(algorithm.pattern.id, algorithm.id).action_params(&action.kind) {
+    for param in algorithm.action_params(&action.kind) {
         let value = action.params.get(param.id)?;
         args.push((param.id, value.as_str().map_or_else(|| value.to_string(), str::to_owned)));
     }

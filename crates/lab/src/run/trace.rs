@@ -5,7 +5,7 @@
 
 use netsplit_sim::Simulation;
 use netsplit_sim::core::Core;
-use netsplit_sim::fault::Entry;
+use netsplit_sim::fault::{Entry, FaultKind};
 use netsplit_sim::history::Observation;
 use netsplit_sim::instance::NestedObservation;
 use netsplit_sim::small;
@@ -125,11 +125,14 @@ pub(crate) fn read_trace(
     }
 }
 
-/// Returns the node that a scheduled event's action is for, or else [`NO_NODE`]. At equal times, the engine starts and
-/// ends its entries in their order.
+/// Returns the node that a scheduled event's action is for, or the twin that it starts, or else [`NO_NODE`]. At equal times,
+/// the engine starts and ends its entries in their order.
 fn acting_node(core: &Core, record: &Record) -> u32 {
     let events = core.entries.iter().flat_map(|entry| match entry {
         Entry::Action(at, action) => [Some((*at, action.node)), None],
+        Entry::Fault(fault) if fault.kind == FaultKind::Byzantine => {
+            [Some((fault.at, core.selected(&fault.from).pop())), None]
+        }
         Entry::Fault(fault) => {
             [Some((fault.at, None)), fault.duration.map(|duration| (fault.at.saturating_add(duration), None))]
         }

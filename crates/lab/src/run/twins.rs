@@ -6,6 +6,7 @@
 use netsplit_scenario::names::NameSet;
 use netsplit_scenario::twins::{identity, twin_name};
 use netsplit_scenario::{Duration, Fault, Problems, Scenario, Target};
+use netsplit_sim::fault::FaultType;
 use netsplit_sim::{NodeId, Simulation, twins};
 
 use crate::catalog::declarations::is_server_role;
@@ -13,7 +14,6 @@ use crate::run::breakpoints::{Breakpoint, StopCondition};
 use crate::run::experiment::{Editor, Experiment};
 use crate::run::removed_nodes::forget_nodes;
 use crate::run::setup::node_index;
-use crate::run::timeline::entry::{Entry, EntryKind, Origin};
 use crate::run::timeline::faults::names_mut;
 
 /// The servers that become Byzantine at some time. They are sorted, so that the order of the faults does not matter.
@@ -28,12 +28,6 @@ pub(super) fn reserve(simulation: &mut dyn Simulation, scenario: &Scenario) {
             twins::reserve(simulation, NodeId(original), twin_name(server));
         }
     }
-}
-
-/// The timeline entry that starts the twin of a `byzantine` fault.
-pub(super) fn entry(simulation: &dyn Simulation, fault: &Fault, origin: Origin) -> Option<Entry> {
-    let twin = NodeId(node_index(simulation, &twin_name(fault.byzantine_server()?))?);
-    Some(Entry { at: fault.at.0, origin, kind: EntryKind::Action(twins::start_action(twin)) })
 }
 
 /// Returns a test for the name of a twin whose `byzantine` fault is no longer in the scenario.
@@ -96,11 +90,11 @@ impl Editor<'_> {
     /// Fails if the run has ended, or if no server is Byzantine by then.
     pub fn separate_twins(&mut self) -> Result<usize, Problems> {
         let (now, target) = (self.experiment.now(), Target::Groups(vec![side_of_twins(self.experiment)]));
-        let index = self.inject(Fault { target, ..Fault::new(Duration::ZERO, "partition") })?;
+        let index = self.inject(Fault { target, ..Fault::new(Duration::ZERO, FaultType::Partition.id()) })?;
         for earlier in 0..index {
             let mut fault = self.experiment.scenario.faults[earlier].clone();
             let names_twin = names_mut(&mut fault.target).iter().any(|node| identity(node) != node.as_str());
-            if fault.kind == "partition" && names_twin && fault.at.0 <= now {
+            if fault.kind == FaultType::Partition.id() && names_twin && fault.at.0 <= now {
                 self.end_fault(earlier);
             }
         }

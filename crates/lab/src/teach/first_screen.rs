@@ -6,7 +6,7 @@
 use netsplit_protocols::registry;
 use netsplit_scenario::document::System;
 use netsplit_scenario::{Duration, Fault, Scenario, Target, from_value};
-use netsplit_sim::fault::FAULTS;
+use netsplit_sim::fault::FaultType;
 use serde_json::Value;
 
 use crate::i18n::labels;
@@ -57,7 +57,7 @@ impl FirstScreen {
     /// The node that the button's fault targets, or the first node if it targets groups. Returns `None` for
     /// an action, because its node may not exist yet.
     pub fn node(&self) -> Option<&str> {
-        let is_fault = FAULTS.iter().any(|declared| declared.id == self.fault.kind);
+        let is_fault = FaultType::universal().any(|fault| fault.id() == self.fault.kind);
         match &self.fault.target {
             Target::Node(node) if is_fault => Some(node),
             Target::Groups(groups) if is_fault => groups.first()?.first().map(String::as_str),

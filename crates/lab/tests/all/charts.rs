@@ -2,7 +2,7 @@
 
 use netsplit_lab::run::experiment::Experiment;
 use netsplit_protocols::registry;
-use netsplit_protocols::registry::ALL_PATTERNS;
+use netsplit_protocols::registry::PATTERNS;
 use netsplit_scenario::{Duration, Fault, Mode, Scenario, Target};
 
 #[test]
@@ -31,7 +31,7 @@ fn latency_from_the_intended_start_gets_a_line_only_if_it_differs() {
 
 #[test]
 fn the_timeline_has_at_most_four_lanes() {
-    for pattern in ALL_PATTERNS {
+    for pattern in PATTERNS {
         for algorithm in registry::algorithms_of(pattern) {
             let experiment = Experiment::open(&Scenario::new(pattern.id, algorithm.id)).expect("valid");
             let lanes = 1 + experiment.instance().lanes().len() + experiment.time_series().amounts().len();

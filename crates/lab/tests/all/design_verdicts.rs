@@ -165,7 +165,7 @@ fn the_request_limit_counts_peaks_and_traffic_spikes() {
 
 #[test]
 fn the_registry_finds_the_record_of_designs_but_does_not_list_it() {
-    let has_pattern = |id: &str| registry::ALL_PATTERNS.iter().any(|pattern| pattern.id == id);
+    let has_pattern = |id: &str| registry::PATTERNS.iter().any(|pattern| pattern.id == id);
     assert!(registry::algorithms().all(|algorithm| has_pattern(algorithm.pattern.id)));
     assert!(registry::find("architecture", "design").is_some());
     assert_eq!(registry::folder("architecture", "design"), Some("design"));

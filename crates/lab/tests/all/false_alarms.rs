@@ -61,7 +61,7 @@ fn a_write_that_only_a_crashed_primary_has_is_not_lost_before_the_election() {
 #[test]
 fn no_system_reports_a_loss_that_a_restart_undoes() {
     let mut cases = Vec::new();
-    for algorithm in registry::ALL_PATTERNS.iter().flat_map(registry::algorithms_of) {
+    for algorithm in registry::PATTERNS.iter().flat_map(registry::algorithms_of) {
         let mut experiment = open(&documents::validate(&json!({"system": {"algorithm": algorithm.id}})));
         if experiment.instance().promises().iter().all(|promise| promise.id != "durable") {
             continue;

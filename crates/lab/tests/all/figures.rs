@@ -576,7 +576,7 @@ fn a_crash_does_not_reset_the_count_of_writes_lost_to_conflicts() {
 
 #[test]
 fn a_run_in_the_workbench_starts_healthy() {
-    let algorithms = registry::ALL_PATTERNS.iter().flat_map(registry::algorithms_of);
+    let algorithms = registry::PATTERNS.iter().flat_map(registry::algorithms_of);
     let mut scenarios: Vec<Scenario> =
         algorithms.map(|algorithm| workbench_scenario(algorithm.pattern.id, algorithm.id)).collect();
     let first_screens =

@@ -47,7 +47,7 @@ fn chips(scene: &Scene) -> impl Iterator<Item = &Chip> {
 }
 
 fn all_algorithms() -> impl Iterator<Item = &'static registry::Algorithm> {
-    registry::ALL_PATTERNS.iter().flat_map(registry::algorithms_of)
+    registry::PATTERNS.iter().flat_map(registry::algorithms_of)
 }
 
 #[test]

@@ -51,7 +51,7 @@ fn a_missing_message_shows_its_id_and_arguments() {
 #[test]
 fn every_metric_has_a_label() {
     let mut unlabeled = std::collections::BTreeSet::new();
-    for pattern in registry::ALL_PATTERNS {
+    for pattern in registry::PATTERNS {
         for algorithm in registry::algorithms_of(pattern) {
             let scenario = default_scenario(pattern.id, algorithm.id);
             let mut experiment = Experiment::open(&scenario).expect("valid");

@@ -22,7 +22,6 @@ pub enum Outcome {
 }
 
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Report<'a> {
     /// The command's line number, counted from 1.
     pub line: usize,

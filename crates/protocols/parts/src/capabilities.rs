@@ -7,10 +7,13 @@
 //! use netsplit_parts::capabilities::{Capabilities, FeaturedAction, FirstDifference};
 //!
 //! // A batch job has no clients, and its most instructive setting is the shuffle service.
-//! pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
-//!     .without_clients()
-//!     .featuring(&[FeaturedAction::new("kill_executor")])
-//!     .comparing(FirstDifference::Param("shuffle_service"));
+//! pub static CAPABILITIES: Capabilities = Capabilities {
+//!     accepts_clients: false,
+//!     accepts_operations: false,
+//!     featured_actions: &[FeaturedAction::new("kill_executor")],
+//!     first_difference: FirstDifference::Param("shuffle_service"),
+//!     ..Capabilities::DEFAULT
+//! };
 //! ```
 
 mod actions;
@@ -19,12 +22,12 @@ mod part;
 pub mod script;
 mod vocabulary;
 
-use netsplit_sim::declare::{NodeRole, Settings};
+use netsplit_sim::declare::Settings;
 use netsplit_sim::time::{Nanos, SECOND};
 
 use crate::narration::Narrator;
 
-pub use actions::{ActionParam, ActionParamKind, ActionRules, OneTimeAction, StartAction};
+pub use actions::{OneTimeAction, StartAction};
 pub use part::PartRules;
 pub use vocabulary::Vocabulary;
 
@@ -34,7 +37,6 @@ pub type ServerNumbers = fn(&Settings, u32) -> Vec<u32>;
 
 /// The facts about one system that the page, the command line and the analyses use. Start from [`Self::DEFAULT`].
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Capabilities {
     /// Whether a scenario may give the system clients.
     pub accepts_clients: bool,
@@ -76,13 +78,11 @@ pub struct Capabilities {
     pub default_duration: Option<Nanos>,
     /// If minutes pass between its steps, the id of the parameter that holds the mean interval.
     pub step_interval_param: Option<&'static str>,
-    /// The targets and parameters of its actions. Any other action has no parameters, and applies to every server.
-    pub actions: &'static [ActionRules],
     /// An action that works only once, and that one of its guarantees is about.
     pub one_time_action: Option<&'static OneTimeAction>,
     /// Returns its language and sessions, if a script drives it. Use `on_demand!` in the function.
     pub script: Option<fn() -> &'static dyn script::Script>,
-    /// Returns its explanations of itself.
+    /// Returns its explanations of itself. Use [`narrator_on_demand!`](crate::narrator_on_demand) for the function.
     pub narrator: Option<fn() -> &'static Narrator>,
     /// The numbers in its servers' names, if they do not count up from 1.
     pub server_numbers: Option<ServerNumbers>,
@@ -126,7 +126,6 @@ impl Capabilities {
         max_duration: 24 * 3_600 * SECOND,
         default_duration: None,
         step_interval_param: None,
-        actions: &[],
         one_time_action: None,
         script: None,
         narrator: None,
@@ -139,202 +138,10 @@ impl Capabilities {
         key_prefixes: &[],
         first_difference: FirstDifference::Algorithm(None),
     };
-
-    /// Clears [`Self::accepts_clients`] and [`Self::accepts_operations`].
-    #[must_use]
-    pub const fn without_clients(self) -> Self {
-        Self { accepts_clients: false, ..self.without_operations() }
-    }
-
-    /// Clears [`Self::accepts_operations`].
-    #[must_use]
-    pub const fn without_operations(self) -> Self {
-        Self { accepts_operations: false, ..self }
-    }
-
-    /// Sets [`Self::narrator`]. Use [`narrator_on_demand!`](crate::narrator_on_demand) for the argument.
-    #[must_use]
-    pub const fn narrated_by(self, narrator: fn() -> &'static Narrator) -> Self {
-        Self { narrator: Some(narrator), ..self }
-    }
-
-    /// Sets [`Self::has_slow_events`].
-    #[must_use]
-    pub const fn with_slow_events(self) -> Self {
-        Self { has_slow_events: true, ..self }
-    }
-
-    /// Sets [`Self::has_immune_clients`].
-    #[must_use]
-    pub const fn with_immune_clients(self) -> Self {
-        Self { has_immune_clients: true, ..self }
-    }
-
-    /// Sets [`Self::has_final_phase`].
-    #[must_use]
-    pub const fn with_final_phase(self) -> Self {
-        Self { has_final_phase: true, ..self }
-    }
-
-    /// Sets [`Self::plays_in_real_time`].
-    #[must_use]
-    pub const fn in_real_time(self) -> Self {
-        Self { plays_in_real_time: true, ..self }
-    }
-
-    /// Sets [`Self::has_fixed_workload`].
-    #[must_use]
-    pub const fn with_fixed_workload(self) -> Self {
-        Self { has_fixed_workload: true, ..self }
-    }
-
-    /// Sets [`Self::has_own_traffic`].
-    #[must_use]
-    pub const fn with_own_traffic(self) -> Self {
-        Self { has_own_traffic: true, ..self }
-    }
-
-    /// Sets [`Self::lacks_assumptions`].
-    #[must_use]
-    pub const fn without_assumptions(self) -> Self {
-        Self { lacks_assumptions: true, ..self }
-    }
-
-    /// Sets [`Self::checks_every_property`].
-    #[must_use]
-    pub const fn checking_every_property(self) -> Self {
-        Self { checks_every_property: true, ..self }
-    }
-
-    /// Sets [`Self::traces_requests`].
-    #[must_use]
-    pub const fn tracing_requests(self) -> Self {
-        Self { traces_requests: true, ..self }
-    }
-
-    /// Sets [`Self::mixes_transports`].
-    #[must_use]
-    pub const fn mixing_transports(self) -> Self {
-        Self { mixes_transports: true, ..self }
-    }
-
-    /// Sets [`Self::shows_rates`].
-    #[must_use]
-    pub const fn showing_rates(self) -> Self {
-        Self { shows_rates: true, ..self }
-    }
-
-    /// Sets [`Self::has_verbatim_messages`].
-    #[must_use]
-    pub const fn with_verbatim_messages(self) -> Self {
-        Self { has_verbatim_messages: true, ..self }
-    }
-
-    /// Sets [`Self::key_prefixes`].
-    #[must_use]
-    pub const fn with_key_prefixes(self, key_prefixes: &'static [(&'static str, &'static str)]) -> Self {
-        Self { key_prefixes, ..self }
-    }
-
-    /// Sets [`Self::has_containers`].
-    #[must_use]
-    pub const fn with_containers(self) -> Self {
-        Self { has_containers: true, ..self }
-    }
-
-    /// Sets [`Self::allows_twins`].
-    #[must_use]
-    pub const fn with_twins(self) -> Self {
-        Self { allows_twins: true, ..self }
-    }
-
-    /// Sets [`Self::default_duration`] and [`Self::max_duration`].
-    #[must_use]
-    pub const fn lasting(self, default: Nanos, max_duration: Nanos) -> Self {
-        Self { default_duration: Some(default), max_duration, ..self }
-    }
-
-    /// Sets [`Self::step_interval_param`].
-    #[must_use]
-    pub const fn with_step_interval(self, param: &'static str) -> Self {
-        Self { step_interval_param: Some(param), ..self }
-    }
-
-    /// Sets [`Self::actions`].
-    #[must_use]
-    pub const fn with_actions(self, actions: &'static [ActionRules]) -> Self {
-        Self { actions, ..self }
-    }
-
-    /// Sets [`Self::one_time_action`].
-    #[must_use]
-    pub const fn with_one_time_action(self, action: &'static OneTimeAction) -> Self {
-        Self { one_time_action: Some(action), ..self }
-    }
-
-    /// Sets [`Self::script`].
-    #[must_use]
-    pub const fn with_script(self, script: fn() -> &'static dyn script::Script) -> Self {
-        Self { script: Some(script), ..self }
-    }
-
-    /// Sets [`Self::server_numbers`].
-    #[must_use]
-    pub const fn with_server_numbers(self, numbers: ServerNumbers) -> Self {
-        Self { server_numbers: Some(numbers), ..self }
-    }
-
-    /// Sets [`Self::has_churn`].
-    #[must_use]
-    pub const fn with_churn(self) -> Self {
-        Self { has_churn: true, ..self }
-    }
-
-    /// Sets [`Self::start_actions`].
-    #[must_use]
-    pub const fn starting_with(self, start_actions: &'static [StartAction]) -> Self {
-        Self { start_actions, ..self }
-    }
-
-    /// Sets [`Self::as_part`].
-    #[must_use]
-    pub const fn with_part_rules(self, as_part: &'static PartRules) -> Self {
-        Self { as_part, ..self }
-    }
-
-    /// Sets [`Self::featured_actions`].
-    #[must_use]
-    pub const fn featuring(self, featured_actions: &'static [FeaturedAction]) -> Self {
-        Self { featured_actions, ..self }
-    }
-
-    /// Sets [`Self::key_settings`].
-    #[must_use]
-    pub const fn with_key_settings(self, key_settings: &'static str) -> Self {
-        Self { key_settings, ..self }
-    }
-
-    /// Sets [`Self::first_difference`].
-    #[must_use]
-    pub const fn comparing(self, first_difference: FirstDifference) -> Self {
-        Self { first_difference, ..self }
-    }
-
-    /// Returns the parameters of an action.
-    pub fn action_params(&self, action: &str) -> impl Iterator<Item = &'static ActionParam> {
-        self.actions.iter().filter(move |rules| rules.ids.contains(&action)).flat_map(|rules| rules.params)
-    }
-
-    /// Returns whether an action that takes a node accepts those with this role. No action applies to a client.
-    pub fn action_accepts(&self, action: &str, role: &NodeRole) -> bool {
-        let mut restrictions = self.actions.iter().filter(|rules| rules.ids.contains(&action));
-        !role.client && restrictions.all(|rules| rules.roles.is_empty() || rules.roles.contains(&role.id))
-    }
 }
 
 /// An action that comes first in a node's menu, and gets a button in the inspector.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct FeaturedAction {
     /// The action's id.
     pub id: &'static str,
@@ -366,7 +173,6 @@ impl FeaturedAction {
 
 /// The setting in which the second run of a new comparison differs from the first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum FirstDifference {
     /// Another algorithm of the same pattern: the one with this id. Without an id, a key setting differs at first. With
     /// any other variant, the system cannot be compared with another algorithm.

@@ -57,7 +57,6 @@ pub struct Committable {
 
 /// A task's request to its connector.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Request {
     /// Waits for records. The answer is any number of [`Response::Record`]s, and then [`Response::Fetched`].
     Fetch {
@@ -82,7 +81,6 @@ pub enum Request {
 
 /// A connector's response to a task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Response {
     /// A fetched record, with its partition.
     Record(u32, Record),
@@ -234,7 +232,6 @@ impl Connectors {
 /// A consumer group that a design asks a message broker for. The groups follow the [`Connectors`] in the attachment
 /// of its settings, and divide its consumers among themselves in that order.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ConsumerGroup {
     /// Its `group.id`, which is the name of the consuming part.
     pub name: String,

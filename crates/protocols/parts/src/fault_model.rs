@@ -8,9 +8,11 @@
 //! use netsplit_parts::fault_model::{Dependency, FaultModel, minority};
 //!
 //! // Only the servers store data, and requests are answered while a majority of them is up.
-//! pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
-//!     .depending_on(&[Dependency::disks(&["server"]), Dependency::liveness(&["server"]).tolerating(minority)])
-//!     .with_failure_timeout(&["election"]);
+//! pub static FAULT_MODEL: FaultModel = FaultModel {
+//!     dependencies: &[Dependency::disks(&["server"]), Dependency::liveness(&["server"]).tolerating(minority)],
+//!     failure_timeout: &["election"],
+//!     ..FaultModel::DEFAULT
+//! };
 //! ```
 
 use netsplit_sim::declare::{Condition, Promise, Settings};
@@ -18,7 +20,6 @@ use netsplit_sim::time::Nanos;
 
 /// The dependencies and the timers of one system. Start from [`Self::DEFAULT`].
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct FaultModel {
     /// The nodes that its conditions are about. A condition that no entry covers is about all nodes except clients.
     pub dependencies: &'static [Dependency],
@@ -43,9 +44,6 @@ pub struct FaultModel {
     pub actions: &'static [HarmfulAction],
     /// The difference between clock rates (ppm) that it is built to withstand, if it has no [`Self::drift_bound`].
     pub drift_margin: u32,
-    /// The message id of an assumption of all its promises that depends on the nodes' state. Once the assumption fails,
-    /// its watch [excuses](netsplit_sim::watch::Violation::excused) violations.
-    pub watched_assumption: Option<&'static str>,
     /// Given the settings and the number of servers, returns how many may be Byzantine. Any more excuse every violation.
     /// A Byzantine server also counts as crashed for liveness, and as a lost disk under [`Condition::FewDisksLost`].
     pub tolerated_byzantine: fn(&Settings, u32) -> u32,
@@ -68,94 +66,14 @@ impl FaultModel {
         drift_bound: None,
         actions: &[],
         drift_margin: 0,
-        watched_assumption: None,
         tolerated_byzantine: |_, _| 0,
         quorum: None,
         size_limits: |_, _, _| {},
     };
-
-    /// Sets [`Self::dependencies`].
-    #[must_use]
-    pub const fn depending_on(self, dependencies: &'static [Dependency]) -> Self {
-        Self { dependencies, ..self }
-    }
-
-    /// Sets [`Self::failure_timeout`].
-    #[must_use]
-    pub const fn with_failure_timeout(self, failure_timeout: &'static [&'static str]) -> Self {
-        Self { failure_timeout, ..self }
-    }
-
-    /// Sets [`Self::timers`].
-    #[must_use]
-    pub const fn with_timers(self, timers: &'static [&'static str]) -> Self {
-        Self { timers, ..self }
-    }
-
-    /// Sets [`Self::heartbeat`].
-    #[must_use]
-    pub const fn with_heartbeat(self, param: &'static str) -> Self {
-        Self { heartbeat: Some(param), ..self }
-    }
-
-    /// Sets [`Self::reply_timeout`].
-    #[must_use]
-    pub const fn with_reply_timeout(self, param: &'static str) -> Self {
-        Self { reply_timeout: Some(param), ..self }
-    }
-
-    /// Sets [`Self::errors_from`].
-    #[must_use]
-    pub const fn with_errors_from(self, param: &'static str) -> Self {
-        Self { errors_from: Some(param), ..self }
-    }
-
-    /// Sets [`Self::drift_bound`].
-    #[must_use]
-    pub const fn with_drift_bound(self, param: &'static str) -> Self {
-        Self { drift_bound: Some(param), ..self }
-    }
-
-    /// Sets [`Self::actions`].
-    #[must_use]
-    pub const fn with_actions(self, actions: &'static [HarmfulAction]) -> Self {
-        Self { actions, ..self }
-    }
-
-    /// Sets [`Self::tolerated_byzantine`].
-    #[must_use]
-    pub const fn tolerating_byzantine(self, tolerated_byzantine: fn(&Settings, u32) -> u32) -> Self {
-        Self { tolerated_byzantine, ..self }
-    }
-
-    /// Sets [`Self::quorum`].
-    #[must_use]
-    pub const fn with_quorum(self, quorum: fn(&Settings, u32) -> u32) -> Self {
-        Self { quorum: Some(quorum), ..self }
-    }
-
-    /// Sets [`Self::size_limits`].
-    #[must_use]
-    pub const fn with_size_limits(self, size_limits: fn(&Settings, u32, &mut [Promise])) -> Self {
-        Self { size_limits, ..self }
-    }
-
-    /// Sets [`Self::watched_assumption`].
-    #[must_use]
-    pub const fn with_watched_assumption(self, message: &'static str) -> Self {
-        Self { watched_assumption: Some(message), ..self }
-    }
-
-    /// Sets [`Self::drift_margin`].
-    #[must_use]
-    pub const fn with_drift_margin(self, drift_margin: u32) -> Self {
-        Self { drift_margin, ..self }
-    }
 }
 
 /// A group of nodes that some conditions are about.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Dependency {
     /// The conditions. If empty, these are the conditions of the liveness promises that no other entry names.
     pub conditions: &'static [Condition],
@@ -207,7 +125,6 @@ pub fn minority(_: &Settings, nodes: u32) -> u32 {
 
 /// An operator action that does the same harm as a fault.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct HarmfulAction {
     /// The action's id.
     pub id: &'static str,
@@ -232,7 +149,6 @@ impl HarmfulAction {
 
 /// The effect of a [`HarmfulAction`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Harm {
     /// The node's data is erased, which counts as a lost disk.
     Wipes,

@@ -17,7 +17,6 @@ const MAX_DOTS: u64 = 100;
 
 /// A request that has not ended.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct OpenRequest {
     age: Nanos,
     hedged_after: Option<Nanos>,

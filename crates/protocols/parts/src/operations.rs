@@ -45,6 +45,10 @@ pub enum Model {
     Topic,
     /// A read-only search index. The system's watch knows its contents and checks the results.
     Index,
+    /// A generator of ids, no two of which may be equal. The system checks this itself.
+    UniqueIds,
+    /// Transactions at an isolation level that a setting chooses. The system checks them itself.
+    Transactions,
 }
 
 /// A data type that several replicas update concurrently.
@@ -156,9 +160,9 @@ impl Object {
     pub const SEARCH: Self =
         Self { model: Model::Index, functions: &[(Function::Search, 1)], promise: "complete", aside: false };
 
-    /// Returns whether the model is anything other than [`Model::Work`] or [`Model::Registers`].
+    /// Returns whether the object holds any data other than registers.
     pub fn is_special(&self) -> bool {
-        !matches!(self.model, Model::Work | Model::Registers)
+        !matches!(self.model, Model::Work | Model::UniqueIds | Model::Registers)
     }
 
     /// Returns whether a client can invoke `function`, either in the workload or manually.

@@ -10,7 +10,6 @@ use netsplit_sim::time::Nanos;
 
 /// The properties of a request that a load balancer can read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Header {
     /// The key that the request is about, as in its URL.
     pub key: u64,
@@ -40,7 +39,6 @@ impl Header {
 
 /// A signal between a design and a load balancer or a cluster. A backend's notices carry the request's body.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Notice {
     /// From the backend: nobody is waiting for the response.
     Cancel,

@@ -9,7 +9,7 @@
 use netsplit_sim::Simulation;
 use netsplit_sim::core::NodeMeta;
 use netsplit_sim::declare::{
-    ActionKind, Layout, MessageKind, NodeRole, Param, Promise, Series, Settings, Value,
+    ActionKind, ActionParam, Layout, MessageKind, NodeRole, Param, Promise, Series, Settings, Value,
 };
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::network::{Network, Transport};
@@ -185,6 +185,17 @@ impl Algorithm {
         warnings: |_| Vec::new(),
         build: |_| unreachable!("every record must set `build`"),
     };
+
+    /// Returns the parameters of one of its actions.
+    pub fn action_params(&self, id: &str) -> &'static [ActionParam] {
+        self.actions.iter().find(|action| action.id == id).map_or(&[], |action| action.params)
+    }
+
+    /// Returns whether an action that takes a node accepts those with this role. No action applies to a client.
+    pub fn action_accepts(&self, id: &str, role: &NodeRole) -> bool {
+        let mut declared = self.actions.iter().filter(|action| action.id == id);
+        !role.client && declared.all(|action| action.roles.is_empty() || action.roles.contains(&role.id))
+    }
 }
 
 /// How to find a system's leader. If several nodes qualify, the one with the highest term wins, or the one of
@@ -284,7 +295,7 @@ pub struct Pattern {
 }
 
 /// All patterns, in the order in which the page lists them.
-pub static ALL_PATTERNS: &[Pattern] = &[
+pub static PATTERNS: &[Pattern] = &[
     Pattern { id: "load_balancing" },
     Pattern { id: "sharding" },
     Pattern { id: "replication" },
@@ -297,23 +308,23 @@ pub static ALL_PATTERNS: &[Pattern] = &[
 ];
 
 /// Spreading requests over servers.
-pub const LOAD_BALANCING: &Pattern = &ALL_PATTERNS[0];
+pub const LOAD_BALANCING: &Pattern = &PATTERNS[0];
 /// Spreading data over servers.
-pub const SHARDING: &Pattern = &ALL_PATTERNS[1];
+pub const SHARDING: &Pattern = &PATTERNS[1];
 /// Keeping copies of data on several servers.
-pub const REPLICATION: &Pattern = &ALL_PATTERNS[2];
+pub const REPLICATION: &Pattern = &PATTERNS[2];
 /// Choosing one node to coordinate the others.
-pub const LEADER_ELECTION: &Pattern = &ALL_PATTERNS[3];
+pub const LEADER_ELECTION: &Pattern = &PATTERNS[3];
 /// Letting replicas diverge and reconciling them later.
-pub const EVENTUAL_CONSISTENCY: &Pattern = &ALL_PATTERNS[4];
+pub const EVENTUAL_CONSISTENCY: &Pattern = &PATTERNS[4];
 /// Physical and logical clocks.
-pub const TIME: &Pattern = &ALL_PATTERNS[5];
+pub const TIME: &Pattern = &PATTERNS[5];
 /// Deploying and monitoring services.
-pub const OPERATIONS: &Pattern = &ALL_PATTERNS[6];
+pub const OPERATIONS: &Pattern = &PATTERNS[6];
 /// Batch jobs and stream processing.
-pub const DATA_PROCESSING: &Pattern = &ALL_PATTERNS[7];
+pub const DATA_PROCESSING: &Pattern = &PATTERNS[7];
 /// Making groups of reads and writes atomic and isolated.
-pub const TRANSACTIONS: &Pattern = &ALL_PATTERNS[8];
+pub const TRANSACTIONS: &Pattern = &PATTERNS[8];
 
 /// The inputs from which a simulation is built.
 #[derive(Clone, Debug)]

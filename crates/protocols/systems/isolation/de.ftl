@@ -48,7 +48,7 @@ isolation-setup = Vorbereitung, in SQL
 members-isolation = Es gibt einen Datenbankserver. Die Zahl der Sitzungen ist eine Einstellung.
 
 # Guarantees, and the anomalies that violate them.
-isolation-assumes-level = keine Transaktion wählt eine schwächere Isolationsstufe
+condition-no-weaker-isolation = keine Transaktion wählt eine schwächere Isolationsstufe
 isolation-promise-no-dirty-read = Bei einem Dirty Read sieht eine Transaktion eine Änderung vor deren Commit. Jede Stufe außer Read Uncommitted in MySQL verhindert das.
 outcome-no-dirty-read = Keine Dirty Reads
     .not = Ein Dirty Read tritt auf

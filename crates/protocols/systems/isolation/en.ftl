@@ -48,7 +48,7 @@ isolation-setup = Setup, in SQL
 members-isolation = There is one database server. The number of sessions is a setting.
 
 # Guarantees, and the anomalies that violate them.
-isolation-assumes-level = no transaction chooses a weaker isolation level
+condition-no-weaker-isolation = no transaction chooses a weaker isolation level
 isolation-promise-no-dirty-read = In a dirty read, a transaction sees another’s uncommitted change. Every level prevents this, except MySQL’s Read Uncommitted.
 outcome-no-dirty-read = No dirty reads
     .not = A dirty read occurs

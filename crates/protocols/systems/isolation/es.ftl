@@ -48,7 +48,7 @@ isolation-setup = Preparación, en SQL
 members-isolation = Hay un solo servidor de base de datos. El número de sesiones es un ajuste.
 
 # Guarantees, and the anomalies that violate them.
-isolation-assumes-level = ninguna transacción elige un nivel de aislamiento más débil
+condition-no-weaker-isolation = ninguna transacción elige un nivel de aislamiento más débil
 isolation-promise-no-dirty-read = En una lectura sucia, una transacción ve un cambio ajeno sin confirmar. Todos los niveles lo impiden, salvo Read Uncommitted de MySQL.
 outcome-no-dirty-read = Sin lecturas sucias
     .not = Hay una lectura sucia

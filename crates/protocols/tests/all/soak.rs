@@ -8,6 +8,7 @@ use netsplit_protocols::registry::{self, Algorithm, Setup};
 use netsplit_sim::chaos;
 use netsplit_sim::declare::Condition;
 use netsplit_sim::distribution::Distribution;
+use netsplit_sim::fault::FaultType;
 use netsplit_sim::history::{Observation, ObservationKind, Outcome};
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
@@ -132,7 +133,9 @@ fn run_one(algorithm: &Algorithm, seed: u64) -> Result<Tally, String> {
     }
     sim.drain(&mut observations);
     // Excuse a violation if its promise was not made, or rests on an assumption that the faults can break.
-    let breaks = |condition: &Condition| condition.broken_by().iter().any(|kind| chaos::KINDS.contains(kind));
+    let breaks = |condition: &Condition| {
+        chaos::KINDS.iter().filter_map(|id| FaultType::from_id(id)).any(|kind| condition.is_broken_by(kind))
+    };
     let excused = |invariant: &str| {
         let declared = algorithm.invariants.iter().find(|declared| declared.id == invariant);
         let promise_id = declared.map_or(invariant, |declared| declared.promise);
@@ -171,5 +174,5 @@ fn assert_survives(algorithm: &Algorithm) {
 #[test]
 fn every_algorithm_survives_chaos() {
     // This leaves out the record of designs, which has no nodes of its own.
-    for_each_in_parallel(registry::ALL_PATTERNS.iter().flat_map(registry::algorithms_of), assert_survives);
+    for_each_in_parallel(registry::PATTERNS.iter().flat_map(registry::algorithms_of), assert_survives);
 }

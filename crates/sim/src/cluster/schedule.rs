@@ -143,8 +143,28 @@ impl Engine<'_> {
                 }
             }
             FaultKind::ClockJump(jump) => self.core.machines[node.index()].clock.total_jumps += jump,
-            // The other kinds have only ongoing effects.
-            _ => {}
+            FaultKind::Byzantine => return self.add_node(Some(node)),
+            // These have only ongoing effects, which `Core::recompute_effects` derives.
+            FaultKind::Slow(_)
+            | FaultKind::StallDisk
+            | FaultKind::FillDisk
+            | FaultKind::ClockOffset(_)
+            | FaultKind::ClockDrift(_) => {}
+            // These do not target nodes.
+            FaultKind::Partition(_)
+            | FaultKind::OneWay
+            | FaultKind::Cut
+            | FaultKind::Flap(_)
+            | FaultKind::Loss(_)
+            | FaultKind::Duplicate(_)
+            | FaultKind::Reorder(..)
+            | FaultKind::Latency(_)
+            | FaultKind::Bandwidth(_)
+            | FaultKind::TrafficSpike(_)
+            | FaultKind::HotKey(..)
+            | FaultKind::DropMessage
+            | FaultKind::DelayMessage(_)
+            | FaultKind::DuplicateMessage(_) => {}
         }
         true
     }

@@ -69,7 +69,6 @@ pub enum Input {
 
 /// The end of a job that a member's node has [delegated](Context::delegate).
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Finished {
     /// The token that the node passed.
     pub token: u64,

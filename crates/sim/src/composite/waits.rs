@@ -16,7 +16,6 @@ const MAX_IN_FLIGHT: usize = 4096;
 
 /// A call's time at a server whose workers were all busy when it arrived.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct QueueWait {
     /// The call's [`ticket`](super::Call::ticket).
     pub ticket: u64,

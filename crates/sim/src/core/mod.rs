@@ -131,7 +131,7 @@ pub struct Core {
     /// The time at which each `(from, to)` link with limited bandwidth finishes sending its backlog.
     link_free_at: Map<(u32, u32), Nanos>,
     /// Whether the message being sent is a TCP handshake packet, which travels outside any stream. It is a field
-    /// because the call passes through the public `Sink::send`, which cannot gain an argument.
+    /// so that the fast path for all other messages does not have to pass it along.
     pub(crate) sending_handshake: bool,
     /// Whether the slots have run out.
     pub(crate) overflowed: bool,

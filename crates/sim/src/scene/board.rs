@@ -7,7 +7,6 @@ use super::{Chain, Dataflow, Inventory, Note, Panel, Queue, Shared, SpaceTime, T
 /// One picture of a system's data. Keep its rows in a fixed order, and their number small and steady: about
 /// six rows fit below the map, and ten beside it.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub enum Board {
     /// Each replica's entries, and the commit point. The axis counts entries.
     Logs(Tracks),
@@ -43,7 +42,6 @@ pub enum Board {
 
 /// The kind of a [`Board`], by which a story asks for one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum BoardKind {
     /// [`Board::Logs`].
     Logs,
@@ -131,7 +129,6 @@ impl Board {
 
 /// The name of a row, column or tray on a board.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Header {
     /// The id for spotlights.
     pub id: String,

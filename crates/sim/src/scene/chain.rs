@@ -4,7 +4,6 @@ use super::{Chip, Note};
 
 /// A tree of blocks that grows from left to right.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Chain {
     /// The title, such as "Block tree".
     pub title: String,
@@ -27,7 +26,6 @@ impl Chain {
 
 /// One block of a [`Chain`].
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Block {
     /// The block's label and style. A tone is drawn as a ring around it.
     pub chip: Chip,
@@ -60,7 +58,6 @@ impl Block {
 
 /// An arrow from the end of an abandoned branch of a [`Chain`] to the block that replaced it.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Reorganization {
     /// The id for spotlights.
     pub id: String,

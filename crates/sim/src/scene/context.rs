@@ -11,7 +11,6 @@ use crate::time::Nanos;
 /// The engine's state, and what the viewer wants to see. Unlike a node, a scene may use true time and the
 /// state of the network.
 #[derive(Clone, Copy)]
-#[non_exhaustive]
 pub struct SceneContext<'a> {
     /// The engine's state.
     pub core: &'a Core,

@@ -2,7 +2,6 @@
 
 /// A line chart.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Graph {
     /// The labeled horizontal lines, in ascending order. The first and the last bound the vertical axis.
     pub levels: Vec<(f64, String)>,
@@ -12,7 +11,6 @@ pub struct Graph {
 
 /// One line of a [`Graph`].
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Curve {
     /// The id for spotlights.
     pub id: String,

@@ -4,7 +4,6 @@ use super::{Chip, Header, Note};
 
 /// One titled list on a [`Board::Inventory`](super::Board::Inventory).
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Inventory {
     /// The id for spotlights.
     pub id: String,
@@ -29,7 +28,6 @@ impl Inventory {
 
 /// A row of an [`Inventory`].
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct InventoryRow {
     /// The row's name.
     pub header: Header,

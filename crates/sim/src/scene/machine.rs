@@ -9,7 +9,6 @@ use super::{Chip, Note};
 /// is drawn behind it if it is arranged as a [column](super::Group::column), and otherwise off to the side.
 /// On a map with machines, all other nodes are cards and groups have no boxes.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Machine {
     /// The node.
     pub node: u32,
@@ -30,7 +29,6 @@ impl Machine {
 
 /// A process on a [`Machine`]. As space runs out, its tile loses the detail, the state and finally the name.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Process {
     /// The id, the name, a detail such as the version, and the hue. The fill is tinted while the process is
     /// running, pending while it starts, hatched while it shuts down, and missing once it has stopped.

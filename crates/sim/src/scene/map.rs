@@ -5,7 +5,6 @@ use crate::view::Mark;
 
 /// How a group would like its members to be arranged. A small screen may force a grid instead.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Arrangement {
     /// The grid that takes the least space.
     #[default]
@@ -24,7 +23,6 @@ pub enum Arrangement {
 /// Nodes and smaller groups that are drawn together. A group with a label gets a box. Nest boxes at most two
 /// deep.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Group {
     /// The id for spotlights.
     pub id: String,
@@ -104,7 +102,6 @@ impl Group {
 
 /// A node's kind and state.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct NodeLabel {
     /// The node.
     pub node: u32,
@@ -152,7 +149,6 @@ impl NodeLabel {
 
 /// A labeled line around a changing set of nodes, such as the in-sync replicas or a quorum.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Outline {
     /// The id for spotlights.
     pub id: String,
@@ -177,7 +173,6 @@ impl Outline {
 
 /// A replica group that spans several boxes, such as a Paxos group with one replica in each zone.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Stripe {
     /// The id for spotlights.
     pub id: String,
@@ -198,7 +193,6 @@ impl Stripe {
 
 /// A node's part in a [`Stripe`].
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct StripeCell {
     /// The node.
     pub node: u32,
@@ -221,7 +215,6 @@ impl StripeCell {
 
 /// How a [`Flow`] is drawn.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum FlowKind {
     /// Requests or replication: an arrow.
     #[default]
@@ -236,7 +229,6 @@ pub enum FlowKind {
 
 /// A line between two nodes. It is drawn as stopped if either node is down or the link is cut.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Flow {
     /// The id for spotlights.
     pub id: String,

@@ -87,7 +87,6 @@ pub use tracks::{Bracket, Folding, Marker, Span, SpanForm, Track, Tracks, Transf
 
 /// Everything that a system declares about its picture at one instant.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Scene {
     /// The nodes of the control plane, which are drawn in a quiet band above the others.
     pub control: Vec<u32>,
@@ -136,7 +135,6 @@ impl Scene {
 
 /// How the map and the board of a [`Scene`] share the stage.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Layout {
     /// Both lose as little detail as possible.
     #[default]
@@ -149,7 +147,6 @@ pub enum Layout {
 
 /// A headline number, such as "Replicas in sync: 1 of 3".
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Counter {
     /// The label, in at most three words.
     pub label: String,

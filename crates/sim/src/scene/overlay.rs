@@ -6,7 +6,6 @@ use super::{Chip, Row, Span, Tone};
 ///
 /// An entry of the scene's legend that has the id of a link or a span gets that element as its sample.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct RingOverlay {
     /// The number of identifiers. They run clockwise from 0 at the top.
     pub size: u32,
@@ -20,7 +19,6 @@ pub struct RingOverlay {
 
 /// The meaning of a [`Link`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum LinkKind {
     /// The next node: an arrow along the ring, or a loop if it is the node itself.
     #[default]
@@ -37,7 +35,6 @@ pub enum LinkKind {
 
 /// A pointer from one node to another.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Link {
     /// The id for spotlights.
     pub id: String,
@@ -66,7 +63,6 @@ impl Link {
 
 /// Either one node's routing table with the steps of a lookup, or the neighbors of every node.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Routing {
     /// The heading.
     pub title: String,
@@ -82,7 +78,6 @@ pub struct Routing {
 
 /// One step of a lookup.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Step {
     /// The hop's number and color. Without a label, the tone's icon is shown. Its id stands for the whole step.
     pub badge: Chip,

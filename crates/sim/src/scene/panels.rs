@@ -5,7 +5,6 @@ use crate::time::Nanos;
 
 /// One part of a [`Board::Panels`](super::Board::Panels).
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Panel {
     /// The id for spotlights.
     pub id: String,
@@ -33,7 +32,6 @@ impl Panel {
 
 /// A row of a [`Panel`]. All rows of a panel have the same scale.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Bar {
     /// The row's name.
     pub header: Header,
@@ -54,7 +52,6 @@ impl Bar {
 
 /// The windows of an operator, and the watermark that closes them.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct EventTime {
     /// The name of the row of windows.
     pub label: String,
@@ -70,7 +67,6 @@ pub struct EventTime {
 
 /// A window of event time.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct TimeWindow {
     /// The id, the state as the label, the contents as the detail, and the style.
     pub chip: Chip,

@@ -4,7 +4,6 @@ use super::{Chip, Fill, Header, Note};
 
 /// One step of a [`Queue`] or a [`Dataflow`], drawn as a column.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Phase<T> {
     /// The name, such as "Ready", and a remark, such as a count.
     pub header: Header,
@@ -27,7 +26,6 @@ impl<T> Phase<T> {
 
 /// Trays that hold one square per message or request.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Queue {
     /// The title, such as "Where the messages are".
     pub title: String,
@@ -50,7 +48,6 @@ impl Queue {
 
 /// A place where messages or requests wait.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Tray {
     /// The tray's name, which may be empty if it is alone in its phase.
     pub header: Header,
@@ -78,7 +75,6 @@ impl Tray {
 
 /// Tasks and their dependencies.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Dataflow {
     /// The title, such as "Query 17".
     pub title: String,
@@ -101,7 +97,6 @@ impl Dataflow {
 
 /// A dependency between two tasks of a [`Dataflow`], each given as `(phase, index)`.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Edge {
     /// The task that produces the data.
     pub from: (usize, usize),

@@ -6,7 +6,6 @@ use super::{Chip, Header, Note, Tone};
 
 /// A space-time diagram.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct SpaceTime {
     /// The title.
     pub title: String,
@@ -53,7 +52,6 @@ impl SpaceTime {
 
 /// The timeline of one process.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Lane {
     /// The name. Without a label, it is the name of its node.
     pub header: Header,
@@ -78,7 +76,6 @@ impl Lane {
 
 /// A button that makes the node of a [`Lane`] perform one of the system's actions.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Button {
     /// A word or two, such as "Send to B".
     pub label: String,
@@ -101,7 +98,6 @@ impl Button {
 
 /// The shape of an [`Event`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Symbol {
     /// A filled circle.
     #[default]
@@ -122,7 +118,6 @@ pub enum Symbol {
 
 /// A point on a lane.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Event {
     /// The id for spotlights and for selecting.
     pub id: String,
@@ -162,7 +157,6 @@ impl Event {
 
 /// The line of an [`Arrow`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Line {
     /// A solid line.
     #[default]
@@ -177,7 +171,6 @@ pub enum Line {
 
 /// The fate of the message that an [`Arrow`] stands for.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Delivery {
     /// It has arrived.
     #[default]
@@ -190,7 +183,6 @@ pub enum Delivery {
 
 /// A message between two points, each given as `(lane, position)`. Within one lane, it is drawn as an arc.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Arrow {
     /// The id for spotlights.
     pub id: String,
@@ -221,7 +213,6 @@ impl Arrow {
 
 /// A hatched bar on a lane, such as the time that a message spends in a buffer.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Wait {
     /// The id for spotlights.
     pub id: String,
@@ -250,7 +241,6 @@ impl Wait {
 
 /// A shaded area across all lanes.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Region {
     /// The id for spotlights.
     pub id: String,
@@ -275,7 +265,6 @@ impl Region {
 
 /// A named column. Every other one is shaded.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Phase {
     /// The id for spotlights.
     pub id: String,
@@ -298,7 +287,6 @@ impl Phase {
 
 /// A dashed box around neighboring lanes, with their headers and notes.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Outline {
     /// The id for spotlights.
     pub id: String,
@@ -321,7 +309,6 @@ impl Outline {
 
 /// A list of named values. A row's name is its chip's label, and its value is the chip's detail.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct SideTable {
     /// The id for spotlights.
     pub id: String,
@@ -346,7 +333,6 @@ impl SideTable {
 
 /// A style that the legend explains. The numbers are hues.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Sample {
     /// An [`Event`].
     Event(Symbol, u32, Tone),

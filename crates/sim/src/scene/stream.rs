@@ -5,7 +5,6 @@ use super::{Header, Note};
 /// A streaming job. It replaces the scene's groups and flows: tasks are cards in their operators' boxes, and all
 /// other nodes are cards along the edge.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct StreamGraph {
     /// The operators, in the order in which records pass through them.
     pub operators: Vec<Operator>,
@@ -25,7 +24,6 @@ pub struct StreamGraph {
 
 /// One step of a [`StreamGraph`].
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Operator {
     /// The name, and a remark on what it does.
     pub header: Header,
@@ -46,7 +44,6 @@ impl Operator {
 
 /// A node that runs one task of an [`Operator`]. Its state comes from its [`NodeLabel`](super::NodeLabel).
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct StreamTask {
     /// The node.
     pub node: u32,
@@ -69,7 +66,6 @@ impl StreamTask {
 
 /// The buffers between two tasks.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Channel {
     /// The id for spotlights.
     pub id: String,
@@ -94,7 +90,6 @@ impl Channel {
 
 /// Something that waits in a [`Channel`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum ChannelItem {
     /// This many records, which no barrier precedes.
     Ahead(u64),

@@ -2,7 +2,6 @@
 
 /// Whether something is good or bad news. It selects a color and an icon, and overrides any hue.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Tone {
     /// Neither good nor bad.
     #[default]
@@ -19,7 +18,6 @@ pub enum Tone {
 
 /// How a cell, bar or chip is filled. Each fill means the same in every system.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Fill {
     /// Present or committed.
     #[default]
@@ -42,7 +40,6 @@ pub enum Fill {
 
 /// A short remark with a tone, such as "stale".
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Note {
     /// The text. If space is short, only the part before its first comma is shown.
     pub text: String,
@@ -65,7 +62,6 @@ impl From<String> for Note {
 
 /// A small labeled box: a value, a replica, a task, a belief or a legend entry.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Chip {
     /// The id for spotlights.
     pub id: String,

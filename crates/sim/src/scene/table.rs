@@ -5,7 +5,6 @@ use crate::time::Nanos;
 
 /// A table whose cells hold chips.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Table {
     /// The title, such as "Where each block is stored".
     pub title: String,
@@ -40,7 +39,6 @@ impl Table {
 
 /// A column of a [`Table`].
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Column {
     /// The column's name.
     pub header: Header,
@@ -60,7 +58,6 @@ impl Column {
 
 /// A row of a [`Table`].
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Row {
     /// The row's name.
     pub header: Header,
@@ -83,7 +80,6 @@ impl Row {
 
 /// An arrow between two cells of a [`Table`], each given as `(row, column)`.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Arrow {
     /// The source cell.
     pub from: (usize, usize),
@@ -106,7 +102,6 @@ impl Arrow {
 
 /// A strip above or below the rows of a [`Table`].
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Section {
     /// The name, with its remark below it.
     pub header: Header,
@@ -131,7 +126,6 @@ impl Section {
 
 /// How a [`Section`] is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum SectionForm {
     /// Tokens on a stretch of a ring, above the rows. The chip at this index is the key, and the walk from it ends at the
     /// last token that is not [missing](super::Fill::Missing).
@@ -145,7 +139,6 @@ pub enum SectionForm {
 /// The recent history of one of the system's [series](crate::declare::Series). A system only names the series, and the
 /// frontend fills in the rest from its recording of the run.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Trend {
     /// The chart's name, with the current value as its remark.
     pub header: Header,

@@ -5,7 +5,6 @@ use super::{Chip, Shared, Tone};
 
 /// How the servers of a [`Topology`] are placed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum TopologyShape {
     /// On a circle.
     #[default]
@@ -20,7 +19,6 @@ pub enum TopologyShape {
 
 /// Servers, the edges between them, and the nodes around them.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Topology {
     /// The heading, such as "25 nodes".
     pub title: String,
@@ -46,7 +44,6 @@ pub struct Topology {
 
 /// A box of text that points to some nodes.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Annotation {
     /// The nodes that it is about.
     pub nodes: Vec<u32>,

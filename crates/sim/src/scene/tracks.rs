@@ -4,7 +4,6 @@ use super::{Fill, Graph, Header, Note, Tone};
 
 /// Rows of spans along a shared axis.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Tracks {
     /// The title, such as "Log of partition 0".
     pub title: String,
@@ -42,7 +41,6 @@ pub struct Tracks {
 /// differ. Any other run of similar entries is folded into one cell, and the committed entries that all nodes have
 /// become one block across their rows. The axis should cover the whole log.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Folding {
     /// The id of a message that counts folded entries, such as "{ $count } entries".
     pub count: &'static str,
@@ -70,7 +68,6 @@ impl Tracks {
 
 /// One row of [`Tracks`].
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Track {
     /// The row's name.
     pub header: Header,
@@ -113,7 +110,6 @@ impl Track {
 
 /// The shape of a [`Span`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum SpanForm {
     /// One cell per position, each with the label. If they would be too narrow, one cell stands for several.
     #[default]
@@ -128,7 +124,6 @@ pub enum SpanForm {
 
 /// A range of one row.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Span {
     /// The id for spotlights.
     pub id: String,
@@ -179,7 +174,6 @@ impl Span {
 
 /// A labeled position on the axis, such as the commit index or a key.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Marker {
     /// The id for spotlights.
     pub id: String,
@@ -211,7 +205,6 @@ impl Marker {
 
 /// A labeled range of the axis, such as "only on b1".
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Bracket {
     /// The id for spotlights.
     pub id: String,
@@ -232,7 +225,6 @@ impl Bracket {
 
 /// Arrows from one row to another, along a range of the axis.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Transfer {
     /// The indices of the source and the target row.
     pub rows: (usize, usize),

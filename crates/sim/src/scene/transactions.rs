@@ -4,7 +4,6 @@ use super::{Chip, Header, Note, Tone};
 
 /// The board. Its transcript stands for the nodes, so use it with [`Layout::BoardOnly`](super::Layout::BoardOnly).
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Transactions {
     /// The statements and their results.
     pub transcript: Transcript,
@@ -16,7 +15,6 @@ pub struct Transactions {
 
 /// The statements of a few sessions, with one column for each session.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Transcript {
     /// The title.
     pub title: String,
@@ -42,7 +40,6 @@ pub struct Transcript {
 
 /// As many consecutive statements of a [`Transcript`] as fit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Page {
     /// The [number](Step::number) of the statement at one end.
     pub number: usize,
@@ -71,7 +68,6 @@ impl Page {
 
 /// One statement of a [`Transcript`].
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Step {
     /// The id for spotlights.
     pub id: String,
@@ -95,7 +91,6 @@ pub struct Step {
 
 /// The versions of some rows.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct VersionTable {
     /// The title.
     pub title: String,
@@ -107,7 +102,6 @@ pub struct VersionTable {
 
 /// A row. Without versions, it is something else that can be locked, such as a gap.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct VersionRow {
     /// The name of the table that it belongs to, if there are several. It is shown above that table's first row.
     pub section: String,
@@ -126,7 +120,6 @@ pub struct VersionRow {
 
 /// A small directed graph of transactions.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct DependencyGraph {
     /// The id for spotlights.
     pub id: String,

@@ -2,6 +2,7 @@
 
 use netsplit_sim::core::NodeMeta;
 use netsplit_sim::distribution::Distribution;
+use netsplit_sim::fault::{Fault, FaultKind, Selector};
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::node::{Message, NodeStatus, TimerId};
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
@@ -85,7 +86,15 @@ fn forked() -> Cluster<Probe> {
     assert_eq!(twins::reserve(&mut cluster, ORIGINAL, "n1'".to_owned()), Some(TWIN));
     assert_eq!(twins::reserve(&mut cluster, ORIGINAL, "again".to_owned()), None);
     cluster.watch(true);
-    cluster.schedule_action(MILLISECOND / 2, twins::start_action(TWIN));
+    cluster.schedule_fault(Fault {
+        at: MILLISECOND / 2,
+        duration: None,
+        kind: FaultKind::Byzantine,
+        from: vec![Selector::Node(TWIN)],
+        to: Vec::new(),
+        message: None,
+        directed: false,
+    });
     cluster.run(MILLISECOND / 2, u64::MAX);
     cluster
 }

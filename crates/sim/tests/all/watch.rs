@@ -42,10 +42,12 @@ impl Watch<Counter> for Thousands {
         self.events += 1;
         self.down += u64::from(up.contains(&false));
         let count = nodes[node.index()].count;
-        (count > 0 && count.is_multiple_of(1_000)).then(|| Violation {
-            invariant: "thousands",
-            nodes: vec![node],
-            text: Text::new("test").with("events", self.events).with("down", self.down),
+        (count > 0 && count.is_multiple_of(1_000)).then(|| {
+            Violation::on_nodes(
+                "thousands",
+                vec![node],
+                Text::new("test").with("events", self.events).with("down", self.down),
+            )
         })
     }
 }

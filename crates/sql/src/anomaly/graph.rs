@@ -15,7 +15,6 @@ const ALL_COLUMNS: u64 = u64::MAX;
 type RowId = (TableId, i32);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Scope {
     Committed,
     /// Also the open ones, as if they committed now.

@@ -23,7 +23,6 @@ pub fn find(database: &Database) -> Vec<Anomaly> {
 
 /// The name of an anomaly. Every cycle has one. From `ReadSkew` on, the names get less and less specific.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum Kind {
     /// A transaction read uncommitted data. This covers Adya's G1a, G1b and G1c.
     DirtyRead,
@@ -81,7 +80,6 @@ impl Kind {
 
 /// Why one transaction must come before another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Reason {
     /// The second overwrote a version that the first wrote.
     WriteWrite,
@@ -101,7 +99,6 @@ impl Reason {
 
 /// An edge of the serialization graph.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Dependency {
     /// The transaction that must come first.
     pub from: TxnId,
@@ -116,7 +113,6 @@ pub struct Dependency {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Anomaly {
     pub kind: Kind,
     /// The cycle, in order. A dirty read has only the edge from the writer to the reader.

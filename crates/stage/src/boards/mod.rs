@@ -114,7 +114,6 @@ pub(crate) fn draw(painter: &mut Painter<'_>, board: &Board, area: Rect) {
         Board::Dataflow(_) => {
             |painter, board, area| on_demand!(part::BOARD_DATAFLOW, dataflow::draw(painter, board, area))
         }
-        _ => return,
     };
     (painter.may_dim, painter.dimmed) = (false, false);
     painter.panel(area, 10.0, Color::SURFACE, Color::HAIRLINE.stroke(1.0));

@@ -7,7 +7,6 @@ use std::collections::BTreeSet;
 
 /// A traced part. Users and load balancers are not traced.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct MeasuredPart {
     /// Its name in the design.
     pub name: String,
@@ -21,7 +20,6 @@ pub struct MeasuredPart {
 
 /// The server spans of one endpoint.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct MeasuredEndpoint {
     /// The service's name in the design.
     pub part: String,

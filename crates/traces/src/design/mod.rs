@@ -27,7 +27,6 @@ const WARM_UP_DIVISOR: u64 = 5;
 
 /// A design that was inferred from traces.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Import {
     /// The design, without a title. Validate it, because answers can add up to more nodes than a design allows.
     pub scenario: Scenario,

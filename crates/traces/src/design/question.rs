@@ -12,7 +12,6 @@ pub type Answers = BTreeMap<String, Value>;
 
 /// A value that the user should check.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Question {
     /// The key of its answer, such as `pricing.timeout` or `sampling`.
     pub id: String,
@@ -31,7 +30,6 @@ pub struct Question {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Source {
     /// A rule of thumb.
     Guessed,
@@ -42,7 +40,6 @@ pub enum Source {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Setting {
     /// The number of real requests for each traced one. It multiplies the observed rates.
     Sampling,

@@ -2,7 +2,7 @@
 
 use netsplit_lab::run::design::Run;
 use netsplit_lab::scenario::design::{Category, Design};
-use netsplit_lab::{FaultType, Frame, StringId};
+use netsplit_lab::{FaultType, Frame};
 
 use super::graph::Edge;
 use super::kinds::category_of;

@@ -185,6 +185,13 @@ mod tests {
     }
 
     #[test]
+    fn every_type_of_fault_has_a_checkbox() {
+        for fault in netsplit_lab::FaultType::ALL {
+            assert!(FAULT_GROUPS.iter().any(|(_, kinds)| kinds.contains(&fault.id())), "{fault:?}");
+        }
+    }
+
+    #[test]
     fn every_kind_of_fault_is_in_one_group() {
         for fault in &catalog().faults {
             let groups = FAULT_GROUPS.iter().filter(|(_, kinds)| kinds.contains(&fault.kind.as_str()));

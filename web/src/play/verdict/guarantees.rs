@@ -371,7 +371,8 @@ impl<'a> Marks<'a> {
             };
             let mut faults = self.experiment.faults();
             faults.retain(|fault| {
-                let breaks_one = conditions.iter().any(|it| it.broken_by().contains(&fault.kind.as_str()));
+                let breaks_one =
+                    fault.fault_type().is_some_and(|kind| conditions.iter().any(|it| it.is_broken_by(kind)));
                 breaks_one && !fault.no_effect && fault.from <= to && fault.to >= from
             });
             guarantee.cause = match checks.unmet_byzantine_assumption(to) {
@@ -388,20 +389,23 @@ impl<'a> Marks<'a> {
 
 /// Returns the variant of `summary-excused` that describes all of these faults, or an empty string.
 fn common_cause(experiment: &Experiment, faults: &[FaultBlock]) -> &'static str {
+    use netsplit_lab::FaultType::*;
     let is_only_target = |name: &str| faults.iter().all(|it| it.target == name);
     let hit_one_node = experiment.instance().nodes().any(|node| is_only_target(&experiment.node_name(node)));
     let by_number = |singular, plural| if hit_one_node { singular } else { plural };
-    let mut causes = faults.iter().map(|fault| match fault.kind.as_str() {
-        "disk_lost" | "disk_stalled" => by_number("disk", "disks"),
-        "crash" if fault.cuts_power => by_number("power", "power-cuts"),
-        "crash" | "unsynced_lost" => by_number("crash", "crashes"),
-        "pause" => by_number("pause", "pauses"),
-        "partition" => "partition",
-        "cut" | "one_way" | "flap" | "loss" | "drop_message" => "loss",
-        "latency" | "delay_message" => "delay",
-        "clock_offset" | "clock_drift" | "clock_jump" => by_number("clock", "clocks"),
-        _ => "",
-    });
+    let mut causes = faults.iter().filter_map(|fault| Some((fault, fault.fault_type()?))).map(
+        |(fault, kind)| match kind {
+            DiskLost | DiskStalled => by_number("disk", "disks"),
+            Crash if fault.cuts_power => by_number("power", "power-cuts"),
+            Crash | UnsyncedLost => by_number("crash", "crashes"),
+            Pause => by_number("pause", "pauses"),
+            Partition => "partition",
+            Cut | OneWay | Flap | Loss | DropMessage => "loss",
+            Latency | DelayMessage => "delay",
+            ClockOffset | ClockDrift | ClockJump => by_number("clock", "clocks"),
+            _ => "",
+        },
+    );
     let first = causes.next().unwrap_or_default();
     if causes.all(|cause| cause == first) { first } else { "" }
 }

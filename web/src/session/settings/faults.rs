@@ -6,32 +6,31 @@ use netsplit_lab::catalog::twins::byzantine_fault;
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::catalogue::{Catalogue, FaultDecl};
 use netsplit_lab::scenario::{Duration, Fault, LinkName, Scenario, Target};
-use netsplit_lab::{FaultType, StringId, no_op_reason};
+use netsplit_lab::{FaultType, no_op_reason};
 
 /// The kind of the tool that cuts a machine's power. Documents store it as a `crash` with `host` set.
 pub const POWER_CUT: &str = "power_cut";
 
-/// A common kind of fault, which has a key and an icon of its own.
+/// A common kind of fault, which has a key of its own.
 pub struct Shortcut {
     /// The kind of fault.
     pub kind: &'static str,
-    pub icon: &'static str,
     /// The keyboard shortcut.
     pub key: &'static str,
 }
 
 pub const SHORTCUTS: [Shortcut; 11] = [
-    Shortcut { kind: "crash", icon: "i-crash", key: "C" },
-    Shortcut { kind: POWER_CUT, icon: "i-power", key: "O" },
-    Shortcut { kind: "restart", icon: "i-restart", key: "R" },
-    Shortcut { kind: "pause", icon: "i-pause", key: "Z" },
-    Shortcut { kind: "slow", icon: "i-slow", key: "S" },
-    Shortcut { kind: "cut", icon: "i-cut", key: "X" },
-    Shortcut { kind: "partition", icon: "i-partition", key: "P" },
-    Shortcut { kind: "loss", icon: "i-loss", key: "L" },
-    Shortcut { kind: "latency", icon: "i-latency", key: "T" },
-    Shortcut { kind: "clock_offset", icon: "i-skew", key: "K" },
-    Shortcut { kind: "disk_lost", icon: "i-disk", key: "D" },
+    Shortcut { kind: "crash", key: "C" },
+    Shortcut { kind: POWER_CUT, key: "O" },
+    Shortcut { kind: "restart", key: "R" },
+    Shortcut { kind: "pause", key: "Z" },
+    Shortcut { kind: "slow", key: "S" },
+    Shortcut { kind: "cut", key: "X" },
+    Shortcut { kind: "partition", key: "P" },
+    Shortcut { kind: "loss", key: "L" },
+    Shortcut { kind: "latency", key: "T" },
+    Shortcut { kind: "clock_offset", key: "K" },
+    Shortcut { kind: "disk_lost", key: "D" },
 ];
 
 /// Lists the faults that the page offers. The catalog's `crash` becomes two tools: one kills the process, and
@@ -69,18 +68,22 @@ pub fn to_document_fault(mut fault: Fault) -> Fault {
 
 /// Returns the id of the icon for a kind of fault.
 pub fn fault_icon(kind: &str) -> &'static str {
-    if let Some(tool) = SHORTCUTS.iter().find(|tool| tool.kind == kind) {
-        return tool.icon;
-    }
+    use FaultType::*;
     match FaultType::from_id(kind) {
-        Some(FaultType::DiskStalled | FaultType::DiskFull | FaultType::UnsyncedLost) => "i-disk",
-        Some(FaultType::ClockDrift | FaultType::ClockJump) => "i-skew",
-        Some(FaultType::OneWay | FaultType::Flap) => "i-cut",
-        Some(FaultType::Duplicate | FaultType::DuplicateMessage | FaultType::Byzantine) => "i-copy",
-        Some(FaultType::Reorder | FaultType::DelayMessage | FaultType::Bandwidth) => "i-latency",
-        Some(FaultType::HotKey) => "i-hot",
-        Some(FaultType::DropMessage) => "i-loss",
-        _ => "i-bolt",
+        Some(Crash) => "i-crash",
+        Some(Restart) => "i-restart",
+        Some(Pause) => "i-pause",
+        Some(Slow) => "i-slow",
+        Some(DiskLost | DiskStalled | DiskFull | UnsyncedLost) => "i-disk",
+        Some(ClockOffset | ClockDrift | ClockJump) => "i-skew",
+        Some(Partition) => "i-partition",
+        Some(Cut | OneWay | Flap) => "i-cut",
+        Some(Loss | DropMessage) => "i-loss",
+        Some(Duplicate | DuplicateMessage | Byzantine) => "i-copy",
+        Some(Latency | Reorder | DelayMessage | Bandwidth) => "i-latency",
+        Some(HotKey) => "i-hot",
+        None if kind == POWER_CUT => "i-power",
+        Some(TrafficSpike) | None => "i-bolt",
     }
 }
 

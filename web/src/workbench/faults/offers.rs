@@ -84,24 +84,26 @@ fn is_named(node: &str, name: &str) -> bool {
 
 /// Applies a kind of fault to `hit`, unless it does not fit that target or would change nothing.
 fn fault_offer(run: &Run, decl: &FaultDecl, hit: &Hit) -> Option<Offer> {
+    use FaultType::*;
     let kind = decl.kind.as_str();
     let mut label = decl.label.clone();
-    let mut group = match kind {
-        "restart" => Group::Repair,
-        "crash" | POWER_CUT | "pause" | "slow" | "cut" | "loss" | "latency" | BYZANTINE => Group::Common,
-        _ if kind.starts_with("clock") => Group::Clock,
-        _ if decl.target == TargetKind::Node => Group::Disk,
-        _ if decl.target == TargetKind::Link => Group::Network,
-        _ => Group::Common,
+    let fault_type = if kind == POWER_CUT { Crash } else { FaultType::from_id(kind)? };
+    let mut group = match fault_type {
+        Restart => Group::Repair,
+        Crash | Pause | Slow | Partition | Cut | Loss | Latency | Byzantine => Group::Common,
+        TrafficSpike | HotKey | DropMessage | DelayMessage | DuplicateMessage => Group::Common,
+        ClockOffset | ClockDrift | ClockJump => Group::Clock,
+        DiskLost | DiskStalled | DiskFull | UnsyncedLost => Group::Disk,
+        OneWay | Flap | Duplicate | Reorder | Bandwidth => Group::Network,
     };
     let mut pinned_clients = Vec::new();
     let has_nodes = nodes_of(run, hit).next().is_some();
-    let applies_to = |node: &NodeFrame| match kind {
-        "restart" => is_stopped(node),
-        "crash" | POWER_CUT => node.status() != NodeStatus::Crashed,
-        "pause" => !is_stopped(node),
-        "slow" => !is_stopped(node) && !node.client,
-        BYZANTINE => matches!(hit, Hit::Node(_)) && !is_stopped(node) && can_get_twin(run, node),
+    let applies_to = |node: &NodeFrame| match fault_type {
+        Restart => is_stopped(node),
+        Crash => node.status() != NodeStatus::Crashed,
+        Pause => !is_stopped(node),
+        Slow => !is_stopped(node) && !node.client,
+        Byzantine => matches!(hit, Hit::Node(_)) && !is_stopped(node) && can_get_twin(run, node),
         _ => true,
     };
     let target = match (hit, decl.target) {

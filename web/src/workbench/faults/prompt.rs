@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use netsplit_lab::capabilities::{ActionParam, ActionParamKind};
 use netsplit_lab::capabilities_of;
+use netsplit_lab::catalog::action_params::{ActionParam, ActionParamKind, params_of};
 use netsplit_lab::i18n::text::raw_message;
 use netsplit_lab::scenario::Action;
 use netsplit_lab::scenario::catalogue::{ActionDecl, NodeUse, ParamDecl};
@@ -115,9 +115,11 @@ impl<'a> Prompt<'a> {
                 let kind = FieldKind::Identifier { prefix: algorithm.roles.first()?.prefix.clone() };
                 vec![Field { id: "node", label: raw_message("menu-new-identifier").to_owned(), kind }]
             }
-            NodeUse::Required => {
-                capabilities.action_params(kind).zip(&decl.params).map(Field::of).collect::<Option<_>>()?
-            }
+            NodeUse::Required => params_of(&run.scenario, kind)
+                .iter()
+                .zip(&decl.params)
+                .map(Field::of)
+                .collect::<Option<_>>()?,
             _ => return None,
         };
         (!fields.is_empty()).then_some(Self { decl, fields })

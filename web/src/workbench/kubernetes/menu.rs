@@ -1,7 +1,7 @@
 //! The `kubectl` button in the tool row, and its menu.
 
 use netsplit_lab::i18n::text::raw_message;
-use netsplit_lab::present::kubernetes::{self, ACTIONS};
+use netsplit_lab::present::kubernetes::{self, ACTION_IDS};
 
 use super::model::{KubectlMsg, ManifestMsg, Panel};
 use super::view::Page;
@@ -26,7 +26,7 @@ pub(super) const COMMANDS: [(Panel, &str, &str, &str, &str); 5] = [
 
 /// Returns whether the user may run any command. A lesson has to introduce one first.
 pub(super) fn has_commands(page: &Page<'_>) -> bool {
-    ACTIONS.iter().any(|action| page.ui.allows(action.id))
+    ACTION_IDS.iter().any(|id| page.ui.allows(id))
 }
 
 pub(super) fn button(page: &Page<'_>) -> Option<El> {

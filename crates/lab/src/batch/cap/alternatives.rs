@@ -7,7 +7,7 @@
 //!
 //! A *pattern* is a family of systems that solve the same problem, such as leader election.
 
-use netsplit_protocols::registry::{self, ALL_PATTERNS, Algorithm, Pattern};
+use netsplit_protocols::registry::{self, Algorithm, PATTERNS, Pattern};
 use netsplit_scenario::{Params, Scenario};
 use netsplit_sim::declare::{Aspect, Kind, Promise};
 
@@ -162,10 +162,10 @@ fn other_systems(base_algorithm: &Algorithm, base: &Scenario) -> Vec<Candidate> 
     let is_base_pattern = |pattern: &&Pattern| pattern.id == base.system.pattern;
     // Sharding is about distributing many keys, not about the guarantees for one key.
     let other_patterns =
-        ALL_PATTERNS.iter().filter(|pattern| !is_base_pattern(pattern) && pattern.id != "sharding");
+        PATTERNS.iter().filter(|pattern| !is_base_pattern(pattern) && pattern.id != "sharding");
     let (_, _, default_node_count) = base_algorithm.nodes;
     let mut candidates = Vec::new();
-    for pattern in ALL_PATTERNS.iter().filter(is_base_pattern).chain(other_patterns) {
+    for pattern in PATTERNS.iter().filter(is_base_pattern).chain(other_patterns) {
         for algorithm in registry::algorithms_of(pattern) {
             let is_superseded = !algorithm.instead.is_empty();
             if algorithm.id == base.system.algorithm

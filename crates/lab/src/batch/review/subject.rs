@@ -15,7 +15,7 @@ use super::text::{Sentence, problem};
 use super::traffic::{self, Flow, Takeover};
 use super::violations::allowed_share;
 use crate::catalog::declarations::catalog;
-use crate::catalog::ids::{FaultType, StringId};
+use crate::catalog::ids::FaultType;
 use crate::check::objectives::label;
 use crate::run::experiment::{Experiment, Options};
 use crate::run::validation::validate;

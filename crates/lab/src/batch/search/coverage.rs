@@ -87,7 +87,7 @@ impl Coverage {
         };
         for kind in fault_kinds(scenario) {
             let is_tried = attacks.iter().any(|attack| {
-                attack.twin_kinds.contains(&kind) || attack.kinds.iter().any(|tried| tried.id == kind)
+                attack.twin_kinds.contains(&kind) || attack.kinds.iter().any(|tried| tried.id() == kind)
             });
             let list = if is_tried { &mut coverage.faults } else { &mut coverage.untried_faults };
             list.push(kind.to_owned());

@@ -2,7 +2,7 @@
 
 use netsplit_scenario::design::Category;
 use netsplit_scenario::{Fault, Target};
-use netsplit_sim::fault::{self, FAULTS};
+use netsplit_sim::fault::{self, FaultType};
 
 use super::random_fault::clients;
 use crate::run::design::Run;
@@ -15,9 +15,8 @@ pub(super) fn hits_users(experiment: &Experiment, fault: &Fault) -> bool {
     let mut target = fault.target.clone();
     let names = names_mut(&mut target);
     let is_hit = |node: String| fault.target == Target::All || names.iter().any(|name| **name == node);
-    let is_on_network = FAULTS.iter().any(|kind| {
-        kind.id == fault.kind && matches!(kind.target, fault::Target::Groups | fault::Target::Link)
-    });
+    let is_on_network = FaultType::from_id(&fault.kind)
+        .is_some_and(|kind| matches!(kind.target(), fault::Target::Groups | fault::Target::Link));
     let hits_all_links = is_on_network && !matches!(fault.target, Target::Link(_));
     let parts = &run.design().parts;
     let is_cut_off = |entry: usize| {

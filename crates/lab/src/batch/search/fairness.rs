@@ -5,7 +5,7 @@
 
 use netsplit_protocols::systems::maelstrom::workload::AVAILABLE;
 use netsplit_scenario::{Duration, Fault, Scenario};
-use netsplit_sim::fault::FAULTS;
+use netsplit_sim::fault::FaultType;
 use netsplit_sim::time::SECOND;
 
 use crate::catalog::declarations::capabilities_of;
@@ -18,7 +18,8 @@ pub(super) const MAX_DELAY: u64 = SECOND / 2;
 ///
 /// Programs for Maelstrom expect lost and late messages, but no duplicates, clock faults or crashes. A program is
 /// taken to expect crashes if it uses its disk, and any kind of fault that its scenario already has.
-pub(super) fn expects_fault(scenario: &Scenario, kind: &str) -> bool {
+pub(super) fn expects_fault(scenario: &Scenario, kind: FaultType) -> bool {
+    use FaultType::*;
     let uses_disk = || {
         scenario
             .system
@@ -26,21 +27,18 @@ pub(super) fn expects_fault(scenario: &Scenario, kind: &str) -> bool {
             .as_deref()
             .is_some_and(|code| code.files.values().any(|source| source.contains("disk.set(")))
     };
+    let has = |kinds: &[FaultType]| {
+        scenario.faults.iter().any(|fault| kinds.iter().any(|kind| fault.kind == kind.id()))
+    };
+    // No program can answer its clients while it is stopped.
+    let may_stop = || !requires_availability(scenario);
     match kind {
-        "partition" | "one_way" | "cut" | "flap" | "loss" | "reorder" | "latency" => true,
-        "drop_message" | "delay_message" => true,
-        _ if scenario
-            .faults
-            .iter()
-            .any(|fault| fault.kind.trim_end_matches("_message") == kind.trim_end_matches("_message")) =>
-        {
-            true
-        }
-        // No program can answer its clients while it is stopped.
-        _ if requires_availability(scenario) => false,
-        "pause" => true,
-        "crash" | "unsynced_lost" | "disk_stalled" => uses_disk(),
-        _ => false,
+        Partition | OneWay | Cut | Flap | Loss | Reorder | Latency | DropMessage | DelayMessage => true,
+        Duplicate | DuplicateMessage => has(&[Duplicate, DuplicateMessage]),
+        Pause => has(&[kind]) || may_stop(),
+        Crash | UnsyncedLost | DiskStalled => has(&[kind]) || (may_stop() && uses_disk()),
+        Restart | Slow | DiskLost | DiskFull | ClockOffset | ClockDrift | ClockJump | Bandwidth
+        | TrafficSpike | HotKey | Byzantine => has(&[kind]),
     }
 }
 
@@ -69,7 +67,7 @@ pub(super) fn set_deadline(scenario: &mut Scenario, time: u64) {
 
 /// Shortens a fault that starts before `time`, so that it has healed by then.
 pub(super) fn heal_by(fault: &mut Fault, time: u64) {
-    if fault.at.0 < time && FAULTS.iter().any(|declared| declared.id == fault.kind && declared.lasts) {
+    if fault.at.0 < time && FaultType::from_id(&fault.kind).is_some_and(FaultType::lasts) {
         let limit = Duration(time - fault.at.0);
         fault.lasts = Some(fault.lasts.map_or(limit, |lasts| lasts.min(limit)));
     }

@@ -4,7 +4,7 @@ use netsplit_protocols::registry;
 use netsplit_scenario::Scenario;
 use netsplit_scenario::design::Objective;
 use netsplit_sim::declare::{Aspect, Condition, Promise};
-use netsplit_sim::fault::{FAULTS, FaultDeclaration};
+use netsplit_sim::fault::FaultType;
 
 use super::{Query, SearchError, fairness, twins};
 use crate::batch::sweep::{check_name, check_title};
@@ -81,9 +81,6 @@ pub fn goals(scenario: &Scenario) -> Result<Vec<Goal>, SearchError> {
                 .iter()
                 .copied()
                 .map(text::condition_name)
-                .chain(
-                    labels::watched_assumption(experiment.instance().algorithm()).filter(|_| terms.promised),
-                )
                 .chain(byzantine_assumption.clone().filter(|_| terms.promised))
                 .collect(),
             faults: kinds
@@ -100,34 +97,38 @@ pub fn goals(scenario: &Scenario) -> Result<Vec<Goal>, SearchError> {
 /// The kinds of fault that a search can inject with some effect on this scenario.
 pub fn fault_kinds(scenario: &Scenario) -> Vec<&'static str> {
     // A crash includes its restart, so `restart` is not a fault of its own here.
-    let is_useful = |kind: &&str| *kind != "restart" && no_op_reason(scenario, kind).is_none();
-    FAULTS
-        .iter()
-        .map(|declared| declared.id)
+    let is_useful =
+        |kind: &FaultType| *kind != FaultType::Restart && no_op_reason(scenario, kind.id()).is_none();
+    FaultType::universal()
         .filter(is_useful)
+        .map(FaultType::id)
         .chain(twins::kinds(scenario).iter().copied())
         .collect()
 }
 
 /// Whether a search uses this kind of fault unless the user chooses the kinds.
 fn is_default(scenario: &Scenario, terms: &Terms, kind: &str) -> bool {
-    if capabilities_of(scenario).lacks_assumptions && !fairness::expects_fault(scenario, kind) {
+    let fault_type = FaultType::from_id(kind);
+    let is_expected = || fault_type.is_some_and(|it| fairness::expects_fault(scenario, it));
+    if capabilities_of(scenario).lacks_assumptions && !is_expected() {
         return false;
     }
     if twins::is_excessive(scenario, kind) {
         return false;
     }
     // Wiping disks is a trivial way to violate what is not promised, and it would hide the instructive ways.
-    let is_trivial = kind == "disk_lost" && !terms.promised;
+    let wipes_disks = fault_type == Some(FaultType::DiskLost);
+    let is_trivial = wipes_disks && !terms.promised;
     // Liveness means that the system recovers after a fault has healed, so temporary faults are fair.
-    let tests_recovery = terms.aspect == Some(Aspect::Liveness) && kind != "disk_lost";
+    let tests_recovery = terms.aspect == Some(Aspect::Liveness) && !wipes_disks;
     !is_trivial && (tests_recovery || !terms.conditions.iter().any(|condition| breaks(kind, *condition)))
 }
 
 /// Whether every fault of this kind can break the condition. [`Attack`] avoids the particular crashes that do.
 pub(super) fn breaks(kind: &str, condition: Condition) -> bool {
     let allows_some_crashes = condition == Condition::NoRestart || condition.survives_process_kill();
-    condition.broken_by().contains(&kind) && !(kind == "crash" && allows_some_crashes)
+    FaultType::from_id(kind)
+        .is_some_and(|it| condition.is_broken_by(it) && !(it == FaultType::Crash && allows_some_crashes))
 }
 
 /// The faults that a search uses against one property.
@@ -135,7 +136,7 @@ pub(super) struct Attack {
     pub id: String,
     pub conditions: Vec<Condition>,
     /// Empty if every kind of fault would break an assumption. The search then only varies the seed.
-    pub kinds: Vec<&'static FaultDeclaration>,
+    pub kinds: Vec<FaultType>,
     /// The allowed kinds among [`twins::KINDS`].
     pub twin_kinds: Vec<&'static str>,
     /// The kinds that break an assumption, and whose violations count anyway because the user asked for them.
@@ -153,7 +154,8 @@ pub(super) struct Attack {
 impl Attack {
     fn new(scenario: &Scenario, id: &str, terms: Terms, available: &[&'static str], query: &Query) -> Self {
         let is_allowed = |kind: &str| query.faults.is_some() || is_default(scenario, &terms, kind);
-        let kinds = FAULTS.iter().filter(|kind| available.contains(&kind.id) && is_allowed(kind.id));
+        let kinds =
+            FaultType::universal().filter(|kind| available.contains(&kind.id()) && is_allowed(kind.id()));
         let goes_outside = query.outside_assumptions
             && query.faults.is_some()
             && terms.promised
@@ -213,7 +215,7 @@ fn requested_kinds(scenario: &Scenario, query: &Query) -> Result<Vec<&'static st
     let accepted = ("accepted", kinds.join(", "));
     if let Some(unknown) = requested
         .iter()
-        .find(|kind| !kinds.contains(&kind.as_str()) && FAULTS.iter().all(|declared| declared.id != *kind))
+        .find(|kind| !kinds.contains(&kind.as_str()) && FaultType::universal().all(|it| it.id() != *kind))
     {
         return Err(SearchError::new("problem-search-fault", &[("name", unknown.clone()), accepted]));
     }

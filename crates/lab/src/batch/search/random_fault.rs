@@ -1,7 +1,7 @@
 //! Makes one random fault: its target, duration and parameters.
 
 use netsplit_scenario::{Duration, Fault, LEADER, LinkName, MessageName, Target};
-use netsplit_sim::fault::{self, FaultDeclaration};
+use netsplit_sim::fault::{self, FaultType};
 use netsplit_sim::time::{MILLISECOND, SECOND};
 use serde_json::Value;
 
@@ -99,13 +99,13 @@ impl<'a> FaultMaker<'a> {
     pub(super) fn make(
         &mut self,
         experiment: &Experiment,
-        kind: &FaultDeclaration,
+        kind: FaultType,
         event: Option<Event>,
         dice: &mut Dice,
     ) -> Option<Fault> {
         let now = experiment.now();
         let at = if event.is_some() { now + 1 } else { (now + 1).next_multiple_of(MILLISECOND) };
-        let mut fault = Fault::new(Duration(at), kind.id);
+        let mut fault = Fault::new(Duration(at), kind.id());
         // A spare node has a name only in the documents that add it.
         let name = |node: u32| {
             Some(experiment.node_name(node))
@@ -115,7 +115,7 @@ impl<'a> FaultMaker<'a> {
         let sender = event.and_then(|event| name(event.message?.0));
         let leader =
             self.focus.as_ref().map_or_else(|| experiment.leader(), |part| part_leader(experiment, part));
-        fault.target = match kind.target {
+        fault.target = match kind.target() {
             fault::Target::Traffic => Target::None,
             fault::Target::Message => {
                 let (_, sent) = event?.message?;
@@ -128,9 +128,9 @@ impl<'a> FaultMaker<'a> {
                 self.pick_target(kind, involved, leader, dice)?
             }
         };
-        let heals = if kind.id == "crash" && !self.attack.restarts { false } else { dice.chance(92) };
-        fault.lasts = (kind.lasts && heals).then(|| self.pick_duration(kind, dice));
-        for (name, value) in self.pick_params(kind.id, dice) {
+        let heals = if kind == FaultType::Crash && !self.attack.restarts { false } else { dice.chance(92) };
+        fault.lasts = (kind.lasts() && heals).then(|| self.pick_duration(kind, dice));
+        for (name, value) in self.pick_params(kind, dice) {
             // Only `true` is worth writing, because every flag defaults to false.
             if value != false {
                 fault.params.insert(name.to_owned(), value);
@@ -142,7 +142,7 @@ impl<'a> FaultMaker<'a> {
     /// `involved` holds the node at which the event happened, and the sender of its message.
     fn pick_target(
         &mut self,
-        kind: &FaultDeclaration,
+        kind: FaultType,
         involved: [Option<String>; 2],
         leader: Option<String>,
         dice: &mut Dice,
@@ -169,7 +169,7 @@ impl<'a> FaultMaker<'a> {
             names.into_iter().map(to_placeholder).collect::<Vec<_>>()
         };
         let roll = dice.below(100);
-        Some(match kind.target {
+        Some(match kind.target() {
             fault::Target::Groups => {
                 // At least one server stays on the other side.
                 let count = if roll < 50 { 0 } else { dice.index(others.len()) };
@@ -184,10 +184,12 @@ impl<'a> FaultMaker<'a> {
                 let partner =
                     partner.filter(|_| dice.chance(50)).unwrap_or_else(|| dice.pick(&others).clone());
                 let (from, to) = if dice.chance(50) { (victim, partner) } else { (partner, victim) };
-                let both = kind.id != "one_way" && (kind.id == "cut" || dice.chance(50));
+                let both = kind != FaultType::OneWay && (kind == FaultType::Cut || dice.chance(50));
                 Target::Link(LinkName { from: to_placeholder(from), to: to_placeholder(to), both })
             }
-            fault::Target::Link if roll < 70 && !matches!(kind.id, "cut" | "one_way") => Target::All,
+            fault::Target::Link if roll < 70 && !matches!(kind, FaultType::Cut | FaultType::OneWay) => {
+                Target::All
+            }
             fault::Target::Node if roll < 25 && !others.is_empty() => {
                 let count = if roll < 10 { others.len() } else { 1 + dice.index(others.len()) };
                 Target::Nodes(list(sample(&others, count, dice)))
@@ -196,39 +198,41 @@ impl<'a> FaultMaker<'a> {
         })
     }
 
-    fn pick_duration(&self, kind: &FaultDeclaration, dice: &mut Dice) -> Duration {
+    fn pick_duration(&self, kind: FaultType, dice: &mut Dice) -> Duration {
         // A quick restart puts a node that has lost its memory back into the exchange that it left.
-        if kind.id == "crash" && dice.chance(self.brief_percent) {
+        if kind == FaultType::Crash && dice.chance(self.brief_percent) {
             return whole_millis(dice.log_uniform(MILLISECOND, 100 * MILLISECOND));
         }
         whole_millis(dice.log_uniform(self.scale / 2, self.scale * 2))
     }
 
-    fn pick_params(&self, kind: &str, dice: &mut Dice) -> Vec<(&'static str, Value)> {
+    fn pick_params(&self, kind: FaultType, dice: &mut Dice) -> Vec<(&'static str, Value)> {
+        use FaultType::*;
         let delay = dice.log_uniform(10 * MILLISECOND, (2 * self.scale).min(self.max_delay));
         let delay = Value::from(whole_millis(delay).to_string());
         let offset = Value::from(whole_millis(dice.log_uniform(10 * MILLISECOND, 60 * SECOND)).to_string());
         let probability = Value::from(*dice.pick(&[0.1, 0.3, 0.5, 0.8]));
         let flag = dice.chance(50);
         match kind {
-            "crash" => vec![("host", (flag && self.attack.cuts_power).into())],
-            "slow" => vec![("factor", (*dice.pick(&[4, 20, 100])).into())],
-            "clock_offset" => vec![("offset", offset), ("behind", flag.into())],
-            "clock_jump" => vec![("by", offset), ("back", flag.into())],
-            "clock_drift" => {
+            Crash => vec![("host", (flag && self.attack.cuts_power).into())],
+            Slow => vec![("factor", (*dice.pick(&[4, 20, 100])).into())],
+            ClockOffset => vec![("offset", offset), ("behind", flag.into())],
+            ClockJump => vec![("by", offset), ("back", flag.into())],
+            ClockDrift => {
                 let ppm: i32 = *dice.pick(&[1_000, 100_000, 500_000, 500_000]);
                 vec![("ppm", if flag { -ppm } else { ppm }.into())]
             }
-            "flap" => vec![("period", delay)],
-            "loss" | "duplicate" => vec![("p", probability)],
-            "reorder" => vec![("p", probability), ("by", delay)],
-            "latency" => vec![("add", delay)],
-            "bandwidth" => vec![("bytes_per_s", (*dice.pick(&[1_000, 10_000, 100_000])).into())],
-            "traffic_spike" => vec![("factor", (*dice.pick(&[2, 5, 10])).into())],
-            "hot_key" => vec![("share", probability)],
-            "delay_message" => vec![("by", delay)],
-            "duplicate_message" => vec![("after", delay)],
-            _ => Vec::new(),
+            Flap => vec![("period", delay)],
+            Loss | Duplicate => vec![("p", probability)],
+            Reorder => vec![("p", probability), ("by", delay)],
+            Latency => vec![("add", delay)],
+            Bandwidth => vec![("bytes_per_s", (*dice.pick(&[1_000, 10_000, 100_000])).into())],
+            TrafficSpike => vec![("factor", (*dice.pick(&[2, 5, 10])).into())],
+            HotKey => vec![("share", probability)],
+            DelayMessage => vec![("by", delay)],
+            DuplicateMessage => vec![("after", delay)],
+            Restart | Pause | DiskLost | DiskStalled | DiskFull | UnsyncedLost | Partition | OneWay | Cut
+            | DropMessage | Byzantine => Vec::new(),
         }
     }
 }

@@ -13,7 +13,7 @@
 //! A run that attacks liveness goes on after its faults, as [`recovery`] describes.
 
 use netsplit_scenario::{Scenario, Seed};
-use netsplit_sim::fault::{FaultDeclaration, Target};
+use netsplit_sim::fault::{FaultType, Target};
 use netsplit_sim::time::{MILLISECOND, SECOND};
 
 use super::dice::Dice;
@@ -47,7 +47,7 @@ const EXTRA_EVENTS: u64 = 100_000;
 /// The choices that hold for a whole run.
 struct Plan {
     fault_count: usize,
-    kinds: Vec<&'static FaultDeclaration>,
+    kinds: Vec<FaultType>,
     /// Whether the run has the scenario's own seed, so that the events of the census happen in it.
     keeps_seed: bool,
     /// The share of faults that are aimed at an event, in percent.
@@ -118,14 +118,18 @@ fn pick_duration(search: &Search, seed: u64, dice: &mut Dice) -> u64 {
 }
 
 /// Picks a kind of fault. Crashes and partitions get extra weight, because most bugs need one of them.
-fn pick_kind(kinds: &[&'static FaultDeclaration], dice: &mut Dice) -> &'static FaultDeclaration {
-    let weight = |kind: &FaultDeclaration| match kind.id {
-        "crash" | "partition" => 8,
-        "pause" | "one_way" | "cut" | "unsynced_lost" | "latency" => 3,
+fn pick_kind(kinds: &[FaultType], dice: &mut Dice) -> FaultType {
+    let weight = |kind: FaultType| match kind {
+        FaultType::Crash | FaultType::Partition => 8,
+        FaultType::Pause
+        | FaultType::OneWay
+        | FaultType::Cut
+        | FaultType::UnsyncedLost
+        | FaultType::Latency => 3,
         _ => 1,
     };
-    let weighted: Vec<_> = kinds.iter().flat_map(|kind| std::iter::repeat_n(*kind, weight(kind))).collect();
-    dice.pick::<&FaultDeclaration>(&weighted)
+    let weighted: Vec<_> = kinds.iter().flat_map(|kind| std::iter::repeat_n(*kind, weight(*kind))).collect();
+    *dice.pick(&weighted)
 }
 
 /// Simulates the run with this seed to its end.
@@ -186,7 +190,7 @@ pub(super) fn run(search: &Search, seed: u64, options: Options) -> Experiment {
     }
     for index in 0..fault_count {
         let kind = *dice.pick(&plan.kinds);
-        let needs_message = kind.target == Target::Message;
+        let needs_message = kind.target() == Target::Message;
         let is_aimed = needs_message || dice.chance(plan.aimed_percent);
         let mut event: Option<Event> = None;
         if index == 0 && is_aimed && plan.keeps_seed && !needs_message {
@@ -205,7 +209,7 @@ pub(super) fn run(search: &Search, seed: u64, options: Options) -> Experiment {
             continue;
         }
         // A node that stays down tests whether the others take over.
-        let stays_down = fault.kind == "crash" && fault.lasts.is_none();
+        let stays_down = fault.kind == FaultType::Crash.id() && fault.lasts.is_none();
         if has_final_phase || (recovery_window > 0 && !stays_down) {
             fairness::heal_by(&mut fault, plan.duration);
         }

@@ -5,6 +5,7 @@
 
 use netsplit_scenario::twins::{BYZANTINE, twin_name};
 use netsplit_scenario::{Duration, Fault, Scenario, Target};
+use netsplit_sim::fault::FaultType;
 use netsplit_sim::time::MILLISECOND;
 
 use super::dice::Dice;
@@ -82,7 +83,7 @@ pub(super) fn attack(
             scenario.faults.push(Fault {
                 lasts: Some(Duration(length)),
                 target,
-                ..Fault::new(Duration(at), "partition")
+                ..Fault::new(Duration(at), FaultType::Partition.id())
             });
         }
         at += length;

@@ -257,7 +257,7 @@ pub(crate) fn plots(experiment: &Experiment) -> Vec<Plot> {
 mod tests {
     use super::*;
 
-    use netsplit_protocols::registry::ALL_PATTERNS;
+    use netsplit_protocols::registry::PATTERNS;
     use netsplit_scenario::{Duration, Fault, Scenario, Target};
 
     #[test]
@@ -280,7 +280,7 @@ mod tests {
 
     #[test]
     fn series_that_share_a_chart_are_compatible() {
-        for algorithm in ALL_PATTERNS.iter().flat_map(registry::algorithms_of) {
+        for algorithm in PATTERNS.iter().flat_map(registry::algorithms_of) {
             for series in algorithm.series {
                 let is_builtin =
                     |id: &str| ["throughput", "latency", LATENCY_BY_OUTCOME, "queues"].contains(&id);

@@ -3,7 +3,7 @@
 use netsplit_checker::{Call, Event};
 use netsplit_on_demand::{on_demand, part};
 use netsplit_protocols::parts::names;
-use netsplit_protocols::registry::{self, Algorithm};
+use netsplit_protocols::registry::Algorithm;
 use netsplit_scenario::Action;
 use netsplit_sim::history::{Cause, Function, Observation, ObservationKind, Operation, Outcome};
 use serde_json::Value;
@@ -178,11 +178,10 @@ pub(crate) enum LabelStyle {
 
 /// Formats the parameters of an action, to follow its name.
 fn action_params_label(algorithm: &Algorithm, action: &Action, style: LabelStyle) -> String {
-    let capabilities = registry::capabilities(algorithm.pattern.id, algorithm.id);
     let params = action.params.iter().filter(|(id, _)| *id != netsplit_scenario::initial_manifest::FIELD);
     let describe = |(id, value): (&String, &Value)| {
         let LabelStyle::Words = style else { return format!(" {id}={value}") };
-        let declared = capabilities.action_params(&action.kind).find(|param| param.id == id);
+        let declared = algorithm.action_params(&action.kind).iter().find(|param| param.id == id);
         let name = declared.map_or(id.as_str(), |param| param.label);
         match value {
             Value::Bool(true) => format!(" ({})", text::translate_label(name)),

@@ -3,7 +3,7 @@
 use netsplit_scenario::MessageName;
 use netsplit_sim::NodeId;
 use netsplit_sim::core::{Core, InFlight};
-use netsplit_sim::fault::{Entry, Fault, FaultKind};
+use netsplit_sim::fault::{Entry, Fault, FaultKind, Target};
 use netsplit_sim::small::{self, Set};
 use netsplit_sim::trace::Kind;
 use netsplit_sim::view::{Detail, Group, RingArc};
@@ -198,14 +198,9 @@ fn faulty_links(experiment: &Experiment) -> Vec<LinkFrame> {
     let core = whole_core(experiment);
     let mut links: Vec<LinkFrame> = Vec::new();
     for (_, fault) in displayed_faults(experiment) {
-        let fault_type = match &fault.kind {
-            FaultKind::OneWay | FaultKind::Cut => FaultType::Cut,
-            FaultKind::Flap(_) => FaultType::Flap,
-            FaultKind::Loss(_) => FaultType::Loss,
-            FaultKind::Duplicate(_) => FaultType::Duplicate,
-            FaultKind::Reorder(..) => FaultType::Reorder,
-            FaultKind::Latency(_) => FaultType::Latency,
-            FaultKind::Bandwidth(_) => FaultType::Bandwidth,
+        let fault_type = match fault.kind.fault_type() {
+            FaultType::OneWay => FaultType::Cut,
+            fault_type if fault_type.target() == Target::Link => fault_type,
             _ => continue,
         };
         let directed = fault.directed || fault.kind == FaultKind::OneWay;

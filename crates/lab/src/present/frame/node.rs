@@ -65,19 +65,20 @@ pub(super) fn fault_badges(experiment: &Experiment) -> Map<u32, Vec<(String, Str
     let core = whole_core(experiment);
     let mut badges: Map<u32, Vec<(String, String)>> = Map::new();
     for (_, fault) in active_faults(core) {
-        let (kind, amount) = match &fault.kind {
-            FaultKind::Crash { .. } => ("crash", String::new()),
-            FaultKind::Pause => ("pause", String::new()),
-            FaultKind::Slow(factor) => ("slow", format!("×{factor}")),
-            FaultKind::StallDisk => ("disk_stalled", String::new()),
-            FaultKind::FillDisk => ("disk_full", String::new()),
-            FaultKind::ClockOffset(offset) => ("clock_offset", format_offset(*offset)),
-            FaultKind::ClockDrift(ppm) => ("clock_drift", format!("{ppm:+} ppm")),
+        let kind = fault.kind.fault_type().id();
+        let amount = match &fault.kind {
+            FaultKind::Crash { .. } => String::new(),
+            FaultKind::Pause => String::new(),
+            FaultKind::Slow(factor) => format!("×{factor}"),
+            FaultKind::StallDisk => String::new(),
+            FaultKind::FillDisk => String::new(),
+            FaultKind::ClockOffset(offset) => format_offset(*offset),
+            FaultKind::ClockDrift(ppm) => format!("{ppm:+} ppm"),
             FaultKind::HotKey(key, share) => {
                 // A hot key affects the workload, so its badge goes on the node that owns the key.
                 if let Some(node) = experiment.simulation.keeper(*key) {
                     let amount = format!("{} {} %", names::format_key(*key), (share * 100.0) as u32);
-                    badges.get_or_insert_with(node, Vec::new).push(("hot_key".to_owned(), amount));
+                    badges.get_or_insert_with(node, Vec::new).push((kind.to_owned(), amount));
                 }
                 continue;
             }

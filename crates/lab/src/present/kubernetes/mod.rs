@@ -8,7 +8,7 @@ mod changes;
 mod events;
 mod queries;
 
-pub use netsplit_protocols::systems::kubernetes::command::ACTIONS;
+pub use netsplit_protocols::systems::kubernetes::command::ACTION_IDS;
 pub use netsplit_protocols::systems::kubernetes::status::{Resource, RevisionStatus, Status, WorkloadStatus};
 pub use netsplit_protocols::systems::kubernetes::{REPLACED_BY_MANIFEST, spec};
 use netsplit_scenario::Action;

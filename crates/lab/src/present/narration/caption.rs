@@ -5,7 +5,7 @@
 
 use netsplit_protocols::parts::narration::{Progress, ReasonKind};
 use netsplit_sim::declare::Aspect;
-use netsplit_sim::fault::Entry;
+use netsplit_sim::fault::{Entry, FaultKind};
 use netsplit_sim::time::SECOND;
 
 use super::reasons::RunReason;
@@ -167,9 +167,10 @@ fn violation_caption(experiment: &Experiment) -> Option<Caption> {
     Some(Caption { kind: CaptionKind::Violation, id, at: Some(at), statement })
 }
 
-/// The times up to the cursor at which a fault has begun or ended.
+/// The times up to the cursor at which a fault has begun or ended, apart from the start of a twin.
 fn fault_changes(experiment: &Experiment) -> impl Iterator<Item = u64> {
     let times = |entry: &Entry| match entry {
+        Entry::Fault(fault) if fault.kind == FaultKind::Byzantine => [None; 2],
         Entry::Fault(fault) => [Some(fault.at), fault.duration.map(|time| fault.at.saturating_add(time))],
         Entry::Action(..) => [None; 2],
     };

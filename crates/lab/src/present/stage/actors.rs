@@ -5,7 +5,7 @@ use netsplit_sim::view::Body;
 use netsplit_stage::{Actor, Status};
 
 use super::translate;
-use crate::catalog::ids::{FaultType, StringId};
+use crate::catalog::ids::FaultType;
 use crate::i18n::{labels, text};
 use crate::present::frame::{Frame, NodeFrame, NodeStatus};
 

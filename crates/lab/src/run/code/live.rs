@@ -11,7 +11,7 @@ use netsplit_sim::time::MILLISECOND;
 use netsplit_sim::{NodeId, Simulation};
 
 use super::recording::{OutputKind, Recording};
-use crate::catalog::ids::{FaultType, StringId as _};
+use crate::catalog::ids::FaultType;
 use crate::run::experiment::{Experiment, Options};
 
 /// A run that is being recorded. Nodes are identified by their indices, and times are in nanoseconds.

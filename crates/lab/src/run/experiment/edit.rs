@@ -11,7 +11,7 @@
 use netsplit_on_demand::{on_demand, part};
 use netsplit_protocols::parts::names;
 use netsplit_scenario::{Action, Duration, Fault, Operation, Problem, Problems, Scenario};
-use netsplit_sim::fault::FAULTS;
+use netsplit_sim::fault::FaultType;
 use netsplit_sim::history::Function;
 use serde_json::Value;
 
@@ -204,8 +204,8 @@ impl Editor<'_> {
             return self.remove_fault(index);
         }
         let new_duration = self.time + 1 - start;
-        let has_duration = FAULTS.iter().any(|declared| declared.id == fault.kind && declared.lasts)
-            || fault.chaos().is_some();
+        let has_duration =
+            FaultType::from_id(&fault.kind).is_some_and(FaultType::lasts) || fault.chaos().is_some();
         if has_duration && fault.lasts.is_none_or(|duration| duration.0 > new_duration) {
             let mut changed = self.experiment.document().clone();
             changed.faults[index].lasts = Some(Duration(new_duration));

@@ -148,7 +148,6 @@ impl<'a> Inspector<'a> {
             LabelConflict::OneSided(names) => {
                 translate("dashboard-one-sided", &[("names", list(&names, MAX_VALUES))])
             }
-            _ => return None,
         };
         Some((Cause::Operation, reason))
     }

@@ -147,8 +147,7 @@ impl LostWriteMonitor {
             .with("count", total)
             .with("which", listed.join(", "))
             .with("more", total - listed.len() as u64);
-        let violation =
-            Violation { invariant: ACKED_WRITES_SURVIVE, nodes: cause.into_iter().collect(), text };
+        let violation = Violation::on_nodes(ACKED_WRITES_SURVIVE, cause.into_iter().collect(), text);
         Some(Observation {
             event: simulation.events(),
             time: simulation.now(),

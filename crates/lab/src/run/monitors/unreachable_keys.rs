@@ -121,7 +121,7 @@ impl UnreachableKeyMonitor {
         let event = experiment.events();
         self.reported.insert(key, event);
         let text = Text::new("unreached").with("key", names::format_key(key)).with("count", failures);
-        let violation = Violation { invariant: EVERY_KEY_REACHED, nodes: Vec::new(), text };
+        let violation = Violation::on_nodes(EVERY_KEY_REACHED, Vec::new(), text);
         Some(Observation {
             event,
             time: now,

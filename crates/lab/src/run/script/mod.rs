@@ -6,9 +6,10 @@ mod report;
 mod whole;
 
 pub use netsplit_protocols::parts::capabilities::script::{Execution, Script, Session, Status};
-use netsplit_protocols::parts::capabilities::{ActionParam, ActionParamKind, Capabilities};
-use netsplit_protocols::registry;
+
+use netsplit_protocols::registry::{self, Algorithm};
 use netsplit_scenario::{Action, Duration, Params, Problem, ProblemMessage, Problems, Scenario, limits};
+use netsplit_sim::declare::{ActionParam, ActionParamKind};
 use netsplit_sim::small;
 use netsplit_sim::view::Text;
 
@@ -42,14 +43,17 @@ impl Statement {
 pub struct ScriptFormat {
     /// The system's language and sessions.
     pub script: &'static dyn Script,
-    capabilities: &'static Capabilities,
+    algorithm: &'static Algorithm,
 }
 
 impl ScriptFormat {
     /// Returns `None` unless a script drives the scenario's system.
     pub fn of(scenario: &Scenario) -> Option<Self> {
-        let capabilities = capabilities_of(scenario);
-        Some(Self { script: capabilities.script?(), capabilities })
+        let script = capabilities_of(scenario).script?();
+        Some(Self {
+            script,
+            algorithm: registry::find(&scenario.system.pattern, &scenario.system.algorithm)?,
+        })
     }
 
     /// Whether an action is a part of the script.
@@ -170,7 +174,7 @@ impl ScriptFormat {
     }
 
     fn param(self, kind: &str) -> Option<&'static ActionParam> {
-        self.capabilities.action_params(kind).next()
+        self.algorithm.action_params(kind).first()
     }
 
     fn param_id(self, kind: &str) -> &'static str {

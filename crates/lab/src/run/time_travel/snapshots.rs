@@ -262,7 +262,7 @@ mod tests {
 
     #[test]
     fn size_estimates_match_actual_allocations() {
-        let defaults = netsplit_protocols::registry::ALL_PATTERNS.iter().flat_map(|pattern| {
+        let defaults = netsplit_protocols::registry::PATTERNS.iter().flat_map(|pattern| {
             netsplit_protocols::registry::algorithms_of(pattern)
                 .map(|algorithm| default_scenario(pattern.id, algorithm.id))
         });

@@ -4,12 +4,11 @@
 
 use netsplit_scenario::{Fault, Scenario, Target};
 use netsplit_sim::NodeId;
-use netsplit_sim::fault::{FAULTS, FaultKind};
+use netsplit_sim::fault::FaultKind;
 use netsplit_sim::small::Map;
 use serde::{Deserialize, Serialize};
 
 use crate::catalog::ids::FaultType;
-use crate::catalog::ids::StringId;
 use crate::catalog::no_op_faults::no_op_reason;
 use crate::i18n::{labels, nodes, text};
 use crate::run::experiment::Experiment;
@@ -51,7 +50,7 @@ impl FaultBlock {
 
     /// Whether healing can end the fault. A Byzantine server stays Byzantine.
     pub fn can_heal(&self) -> bool {
-        self.kind != netsplit_scenario::twins::BYZANTINE
+        self.fault_type() != Some(FaultType::Byzantine)
     }
 
     /// The label without the target, such as "Crash" or "Power cut".
@@ -73,11 +72,11 @@ fn fault_blocks(experiment: &Experiment, spans: &[FaultSpan]) -> Vec<FaultBlock>
         spans.iter().filter(|span| !span.node_ends.is_empty()).map(|span| (span.index, span)).collect();
     let to_block = |(index, fault): (usize, &Fault)| {
         let (from, stop) = (fault.at.0, stops.get(&index));
-        let declared = FAULTS.iter().find(|declared| declared.id == fault.kind);
-        let to = match stop {
-            Some(span) => span.end,
-            None if declared.is_some_and(|declared| !declared.lasts) => from,
-            None => fault.lasts.map_or(NEVER, |duration| from.saturating_add(duration.0)),
+        let to = match (stop, FaultType::from_id(&fault.kind)) {
+            (Some(span), _) => span.end,
+            (None, Some(FaultType::Byzantine)) => NEVER,
+            (None, Some(fault_type)) if !fault_type.lasts() => from,
+            (None, _) => fault.lasts.map_or(NEVER, |duration| from.saturating_add(duration.0)),
         };
         // Generated faults are numbered after the scenario's own.
         let origin = index.checked_sub(scenario.faults.len()).map_or(Origin::Fault(index), Origin::Chaos);
@@ -152,13 +151,14 @@ pub(crate) fn fault_in_words(experiment: &Experiment, block: &FaultBlock) -> Str
     })
 }
 
-/// The faults that have an effect at some time, each with the id of its kind.
-pub(crate) fn effective_faults(experiment: &Experiment) -> Vec<(String, FaultSpan)> {
+/// The faults that have an effect at some time, each with its type in the document. Byzantine servers are left out,
+/// because they are judged by their number.
+pub(crate) fn effective_faults(experiment: &Experiment) -> Vec<(FaultType, FaultSpan)> {
     let spans = fault_spans(experiment);
     let blocks = fault_blocks(experiment, &spans);
     let with_kind = |span: FaultSpan| {
         let block = blocks.get(span.index).filter(|block| !block.no_effect)?;
-        Some((block.kind.clone(), span))
+        Some((block.fault_type().filter(|it| *it != FaultType::Byzantine)?, span))
     };
     spans.into_iter().filter_map(with_kind).collect()
 }
@@ -203,7 +203,7 @@ pub(crate) fn names_mut(target: &mut Target) -> Vec<&mut String> {
 
 /// Whether a fault crashes the whole machine, not only the process.
 fn cuts_power(fault: &Fault) -> bool {
-    fault.kind == "crash" && fault.params.get("host").is_some_and(|host| *host == true)
+    fault.kind == FaultType::Crash.id() && fault.params.get("host").is_some_and(|host| *host == true)
 }
 
 /// A short description of a fault, such as "crash n5" or "partition n1 n2 | n3 n4 n5".

@@ -3,16 +3,15 @@
 //! A *chaos entry* is an item in the scenario's fault list that generates random faults.
 
 use netsplit_on_demand::{on_demand, part};
-use netsplit_protocols::parts::capabilities::ActionParamKind;
 use netsplit_protocols::parts::client::UNIQUE_ELEMENT;
 use netsplit_protocols::parts::names;
 use netsplit_protocols::registry::Algorithm;
 use netsplit_scenario::design::DesignNodes;
-use netsplit_scenario::twins::{BYZANTINE, identity};
+use netsplit_scenario::twins::{identity, twin_name};
 use netsplit_scenario::{Action, Fault, LinkName, Operation, Scenario, Target};
-use netsplit_sim::declare::Settings;
+use netsplit_sim::declare::ActionParamKind;
 use netsplit_sim::draw::{self, Purpose};
-use netsplit_sim::fault::{self, FAULTS, FaultKind, MessageName, Selector};
+use netsplit_sim::fault::{self, FaultKind, FaultType, MessageName, Selector};
 use netsplit_sim::history::Function;
 use netsplit_sim::node::{self, NodeId};
 use netsplit_sim::{Simulation, small};
@@ -28,7 +27,6 @@ use crate::run::runner::Definition;
 use crate::run::setup::node_index;
 use crate::run::timeline::entry::{Entry, EntryKind, Origin};
 use crate::run::timeline::leader::leader_names;
-use crate::run::twins;
 
 /// Keeps the random draws for chaos entries independent of all other draws from the same seed.
 const CHAOS: Purpose = Purpose::named("lab.chaos");
@@ -193,16 +191,15 @@ impl Resolver<'_> {
     /// The entry for a fault. Returns `None` if its kind is unknown, or if it targets a message between
     /// unknown nodes.
     pub(crate) fn fault(&self, spec: &Fault, origin: Origin) -> Option<Entry> {
-        if spec.kind == BYZANTINE {
-            return on_demand!(part::TWINS, twins::entry(self.simulation, spec, origin));
-        }
-        let declared = FAULTS.iter().find(|declared| declared.id == spec.kind)?;
+        let fault_type = FaultType::from_id(&spec.kind)?;
         if !leader_names(&spec.target).is_empty() {
             return Some(Entry { at: spec.at.0, origin, kind: EntryKind::OnLeader(Box::new(spec.clone())) });
         }
-        let settings = resolve_settings(declared.params, &[&spec.params]);
-        let mut kind = fault_kind(declared.id, &settings)?;
-        let mut from = self.selectors(&spec.target);
+        let mut kind = fault_type.with_settings(&resolve_settings(fault_type.params(), &[&spec.params]));
+        let mut from = match spec.byzantine_server() {
+            Some(server) => vec![Selector::Node(self.node(&twin_name(server))?)],
+            None => self.selectors(&spec.target),
+        };
         let mut to = Vec::new();
         let mut message = None;
         let mut directed = false;
@@ -244,7 +241,7 @@ impl Resolver<'_> {
                 }
             }
         }
-        let duration = spec.lasts.map(|lasts| lasts.0).filter(|_| declared.lasts);
+        let duration = spec.lasts.map(|lasts| lasts.0).filter(|_| fault_type.lasts());
         // A power cut stops every process on the machine.
         if kind == (FaultKind::Crash { host: true }) {
             self.add_neighbors(&mut from);
@@ -271,7 +268,7 @@ impl Resolver<'_> {
     fn action_args(&self, spec: &Action) -> Vec<u64> {
         let mut args = Vec::new();
         for param in
-            capabilities_of(self.scenario).action_params(&spec.kind).filter(|_| !is_kubectl_kind(&spec.kind))
+            self.algorithm().action_params(&spec.kind).iter().filter(|_| !is_kubectl_kind(&spec.kind))
         {
             let value = spec.params.get(param.id).unwrap_or(&Value::Null);
             let text = value.as_str().unwrap_or_default();
@@ -353,57 +350,4 @@ fn encode_value(value: Option<&Value>) -> u64 {
 
 fn encode_key(key: Option<&Value>) -> u64 {
     key.and_then(Value::as_str).map_or_else(|| encode_value(key), names::parse_raw_key)
-}
-
-/// The simulator's fault kind for a kind id and its parameters.
-fn fault_kind(id: &str, settings: &Settings) -> Option<FaultKind> {
-    let signed_duration = |duration_param: &str, negate_param: &str| {
-        let nanos = i64::try_from(settings.duration(duration_param)).unwrap_or(i64::MAX);
-        if settings.bool(negate_param) { -nanos } else { nanos }
-    };
-    Some(match id {
-        "crash" => FaultKind::Crash { host: settings.bool("host") },
-        "restart" => FaultKind::Restart,
-        "pause" => FaultKind::Pause,
-        "slow" => FaultKind::Slow(settings.real("factor")),
-        "disk_lost" => FaultKind::LoseDisk,
-        "disk_stalled" => FaultKind::StallDisk,
-        "disk_full" => FaultKind::FillDisk,
-        "unsynced_lost" => FaultKind::LoseUnsynced,
-        "clock_offset" => FaultKind::ClockOffset(signed_duration("offset", "behind")),
-        "clock_drift" => FaultKind::ClockDrift(settings.real("ppm")),
-        "clock_jump" => FaultKind::ClockJump(signed_duration("by", "back")),
-        // The caller fills in the groups from the fault's target.
-        "partition" => FaultKind::Partition(Vec::new()),
-        "one_way" => FaultKind::OneWay,
-        "cut" => FaultKind::Cut,
-        "flap" => FaultKind::Flap(settings.duration("period")),
-        "loss" => FaultKind::Loss(settings.real("p")),
-        "duplicate" => FaultKind::Duplicate(settings.real("p")),
-        "reorder" => FaultKind::Reorder(settings.real("p"), settings.duration("by")),
-        "latency" => FaultKind::Latency(settings.duration("add")),
-        "bandwidth" => FaultKind::Bandwidth(settings.int("bytes_per_s").max(1) as u64),
-        "traffic_spike" => FaultKind::TrafficSpike(settings.real("factor")),
-        "hot_key" => FaultKind::HotKey(settings.int("key").max(0) as u64, settings.real("share")),
-        "drop_message" => FaultKind::DropMessage,
-        "delay_message" => FaultKind::DelayMessage(settings.duration("by")),
-        "duplicate_message" => FaultKind::DuplicateMessage(settings.duration("after")),
-        _ => return None,
-    })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn every_declared_fault_has_a_kind() {
-        for declared in FAULTS {
-            assert!(
-                fault_kind(declared.id, &Settings::defaults(declared.params)).is_some(),
-                "{}",
-                declared.id
-            );
-        }
-    }
 }

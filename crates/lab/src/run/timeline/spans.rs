@@ -78,8 +78,6 @@ fn apply_restarts(core: &Core, spans: &mut [FaultSpan]) {
 pub(crate) fn fault_spans(experiment: &Experiment) -> Vec<FaultSpan> {
     let core = whole_core(experiment);
     let indices = experiment.timeline.entries.iter().filter_map(|entry| match entry.origin {
-        // The engine starts a twin with an action.
-        _ if matches!(entry.kind, EntryKind::Action(_)) => None,
         Origin::Fault(index) => Some(index),
         Origin::Chaos(index) => Some(experiment.scenario.faults.len() + index),
         Origin::Action(_) | Origin::Operation(_) => None,

@@ -17,7 +17,7 @@ use crate::run::design::{algorithm_at, part_leader};
 use crate::run::experiment::Experiment;
 use crate::run::numbering::message_label;
 use crate::run::script::ScriptFormat;
-use crate::run::timeline::entry::{EntryKind, Origin};
+use crate::run::timeline::entry::Origin;
 use crate::run::timeline::leader::engine_faults;
 use crate::run::trace::cores;
 use crate::teach::counterexample::draft::{Draft, Topic, join_list, lead_of, phrase, rough_duration};
@@ -45,8 +45,6 @@ pub(crate) struct Disturbances {
 
 enum Disturbance {
     Fault(Fault),
-    /// This twin starts.
-    Twin(NodeId),
     /// An index into the scenario's actions.
     Action(usize),
 }
@@ -75,8 +73,10 @@ impl Disturbances {
             // The roles of the nodes, and the messages in flight, are those just before the fault.
             experiment.seek(at.saturating_sub(1));
             steps.push(match disturbance {
+                Disturbance::Fault(fault) if fault.kind == FaultKind::Byzantine => {
+                    describe_twin(experiment, fault)
+                }
                 Disturbance::Fault(fault) => describe_fault(experiment, fault, violation_time),
-                Disturbance::Twin(twin) => describe_twin(experiment, *at, *twin),
                 Disturbance::Action(index) => {
                     describe_action(experiment, &experiment.scenario.actions[*index])
                 }
@@ -134,11 +134,6 @@ fn effective_disturbances(experiment: &Experiment) -> Vec<(u64, Origin, Disturba
             }
             Origin::Operation(_) => continue,
         };
-        if let EntryKind::Action(start) = &entry.kind {
-            let twin = start.node.filter(|_| !block.no_effect);
-            disturbances.extend(twin.map(|twin| (entry.at, entry.origin, Disturbance::Twin(twin))));
-            continue;
-        }
         let fault = faults.next().filter(|_| !block.no_effect && !experiment.timeline.continues_fault(index));
         disturbances.extend(fault.map(|fault| (entry.at, entry.origin, Disturbance::Fault(fault))));
     }
@@ -153,6 +148,7 @@ fn merge_simultaneous(disturbances: Vec<(u64, Disturbance)>) -> Vec<(u64, Distur
             (merged.last_mut(), &disturbance)
             && (last.at, last.duration, last.directed) == (next.at, next.duration, next.directed)
             && last.kind == next.kind
+            && next.kind != FaultKind::Byzantine
             && !next.from.is_empty()
         {
             if last.to.is_empty() && next.to.is_empty() {
@@ -178,7 +174,8 @@ fn summarize(disturbances: &[(u64, Disturbance)], has_actions: bool) -> Option<D
     Some(Draft { period, ..Draft::new(period.to, Topic::Disturbance, sentence, label, Vec::new()) })
 }
 
-fn describe_twin(experiment: &Experiment, at: u64, twin: NodeId) -> Draft {
+fn describe_twin(experiment: &Experiment, fault: &Fault) -> Draft {
+    let twin = select(experiment, &fault.from)[0];
     let original = experiment.simulation.core().identity(twin);
     let names = node_names(experiment, &[original, twin]);
     let args = [
@@ -186,7 +183,13 @@ fn describe_twin(experiment: &Experiment, at: u64, twin: NodeId) -> Draft {
         ("node", names[0].clone()),
         ("twin", names[1].clone()),
     ];
-    Draft::new(at, Topic::Disturbance, phrase("byzantine", &args), phrase("byzantine.label", &args), names)
+    Draft::new(
+        fault.at,
+        Topic::Disturbance,
+        phrase("byzantine", &args),
+        phrase("byzantine.label", &args),
+        names,
+    )
 }
 
 fn describe_action(experiment: &Experiment, action: &Action) -> Draft {
@@ -324,6 +327,7 @@ fn kind_message(kind: &FaultKind) -> (&'static str, Args) {
         FaultKind::DropMessage => ("drop-message", vec![]),
         FaultKind::DelayMessage(by) => ("delay-message", vec![time(by)]),
         FaultKind::DuplicateMessage(after) => ("duplicate-message", vec![time(after)]),
+        FaultKind::Byzantine => ("byzantine", vec![]),
     }
 }
 

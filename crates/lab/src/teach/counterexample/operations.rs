@@ -4,6 +4,7 @@ use netsplit_checker::{Call, Event, History, Outcome};
 use netsplit_protocols::operations::Model;
 use netsplit_protocols::parts::client::REPLIER_ARG;
 use netsplit_protocols::parts::names;
+use netsplit_sim::fault::FaultKind;
 use netsplit_sim::history::{Function, ObservationKind, Step};
 use netsplit_sim::trace::Kind;
 use netsplit_sim::view::Arg;
@@ -168,11 +169,11 @@ impl Operation {
         let label = if id == "object" { lead_of(&sentence).to_owned() } else { label };
         // If a fault begins while the reply is in flight, the server's part belongs before the fault.
         let overlaps_fault = |reply: &TraceRecord| {
-            let mut faults = experiment
-                .timeline
-                .entries
-                .iter()
-                .filter(|entry| !matches!(entry.kind, EntryKind::Action(_)));
+            let mut faults = experiment.timeline.entries.iter().filter(|entry| match &entry.kind {
+                EntryKind::Fault(fault) => fault.kind != FaultKind::Byzantine,
+                EntryKind::OnLeader(_) => true,
+                EntryKind::Action(_) => false,
+            });
             faults.any(|fault| reply.sent < fault.at && fault.at <= reply.time)
         };
         let at = match reply.filter(overlaps_fault) {

@@ -10,7 +10,7 @@ use super::chain;
 use super::harm::{Case, Harm, SAME_TIME, Trial};
 use super::incident::scenario_with;
 use crate::batch::search::{Interleaver, violations};
-use crate::catalog::ids::{FaultType, StringId};
+use crate::catalog::ids::FaultType;
 use crate::check::promises::DEFAULT_STEP_BUDGET;
 use crate::i18n::numbers::format_time;
 use crate::i18n::text::translate;

@@ -120,7 +120,6 @@ fn series_figure(Observed { run, window, .. }: &Observed, cost: SeriesCost) -> O
     let (id, form) = match cost {
         SeriesCost::Peak(id) | SeriesCost::Lowest(id) => (id, "worst"),
         SeriesCost::Increase(id) => (id, "increase"),
-        _ => return None,
     };
     let algorithm = run.instance().algorithm();
     let index = algorithm.series.iter().position(|series| series.id == id)?;

@@ -5,7 +5,7 @@ use netsplit_scenario::lesson::{Lesson, Solution};
 use netsplit_scenario::{Action, Duration, Fault, LinkName, Scenario, Target};
 
 use crate::catalog::declarations::catalog;
-use crate::catalog::ids::{FaultType, StringId};
+use crate::catalog::ids::FaultType;
 use crate::run::experiment::Experiment;
 use crate::teach::lesson::{learner_edits, scenario_at_step, solve, tools};
 

@@ -15,12 +15,9 @@ use netsplit_scenario::lesson::Goal;
 use netsplit_scenario::{Action, Fault, Scenario};
 
 use crate::catalog::declarations::{capabilities_of, catalog};
-use crate::catalog::ids::{FaultType, StringId};
+use crate::catalog::ids::FaultType;
 use crate::i18n::text::translate;
 use crate::teach::lesson::design;
-
-/// Fault kinds that repair something, and therefore do not count toward a goal's limit on faults.
-const REPAIR_KINDS: [&str; 1] = ["restart"];
 
 /// The learner's changes since the start of a step.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -79,8 +76,7 @@ pub fn learner_edits(initial: &Scenario, current: &Scenario) -> LearnerEdits {
 impl LearnerEdits {
     /// The number of faults that the learner injected, not counting restarts.
     pub fn fault_count(&self) -> usize {
-        let is_fault =
-            |kind: &&String| !REPAIR_KINDS.contains(&kind.as_str()) && FaultType::from_id(kind).is_some();
+        let is_fault = |kind: &&String| FaultType::from_id(kind).is_some_and(|it| it != FaultType::Restart);
         self.made.iter().filter(is_fault).count()
     }
 

@@ -4,7 +4,6 @@ use netsplit_lab::catalog::declarations::*;
 use netsplit_lab::catalog::ids::*;
 use netsplit_protocols::registry;
 use netsplit_scenario::Scenario;
-use netsplit_sim::fault::FAULTS;
 
 #[test]
 fn the_catalog_is_valid() {
@@ -24,7 +23,7 @@ fn the_usual_duration_survives_saving_for_every_system() {
 
 #[test]
 fn presets_set_only_declared_parameters() {
-    for pattern in registry::ALL_PATTERNS {
+    for pattern in registry::PATTERNS {
         let is_declared = |id| {
             registry::algorithms_of(pattern)
                 .any(|algorithm| algorithm.params.iter().any(|param| param.id == id))
@@ -37,9 +36,7 @@ fn presets_set_only_declared_parameters() {
 }
 
 #[test]
-fn every_fault_of_the_simulator_has_a_type() {
-    for fault in FAULTS {
-        assert_eq!(FaultType::from_id(fault.id).map(FaultType::id), Some(fault.id));
-    }
+fn documents_and_the_simulator_agree_on_the_built_in_kinds_of_fault() {
+    assert_eq!(FaultType::Byzantine.id(), netsplit_scenario::twins::BYZANTINE);
     assert_eq!(FaultType::from_id("chaos"), None);
 }

@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 
 #[test]
 fn a_healthy_run_decides_every_guarantee() {
-    let all = registry::ALL_PATTERNS.iter().flat_map(registry::algorithms_of).map(|algorithm| algorithm.id);
+    let all = registry::PATTERNS.iter().flat_map(registry::algorithms_of).map(|algorithm| algorithm.id);
     for_each_in_parallel(sample(all).chain(["chain", "consistent_hashing", "hdfs", "zookeeper"]), |id| {
         let mut results = run(&json!({"duration": "5s", "system": id})).checks().results(DEFAULT_STEP_BUDGET);
         // Replicas differ for as long as clients write.

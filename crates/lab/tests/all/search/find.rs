@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use netsplit_lab::batch::search::{Query, Search, fault_kinds, goals};
 use netsplit_lab::scenario::{Duration, Fault, Scenario, Target};
 use netsplit_lab::{Grade, default_scenario};
+use netsplit_sim::fault::FaultType;
 use netsplit_sim::time::SECOND;
 use netsplit_testkit::stories::{run_to_end, run_until};
 
@@ -40,7 +41,7 @@ fn a_run_depends_only_on_its_seed() {
 fn every_kind_of_fault_is_generated_as_a_valid_fault_that_has_an_effect() {
     let datagrams = r#"{"duration": "4s", "system": "raft", "network": {"transport": "datagram"}}"#;
     let documents = [datagrams, r#"{"duration": "4s", "system": "cassandra", "workload": {"mode": "open"}}"#];
-    let mut untested: BTreeSet<&str> = netsplit_sim::fault::FAULTS.iter().map(|kind| kind.id).collect();
+    let mut untested: BTreeSet<&str> = FaultType::universal().map(FaultType::id).collect();
     for scenario in documents.map(read) {
         for kind in fault_kinds(&scenario).into_iter().filter(|kind| untested.remove(kind)) {
             let search = Search::new(&scenario, &with_faults(Query::default(), &[kind])).expect("valid");

@@ -8,7 +8,6 @@ pub type Rule<T = Fact> = (&'static str, Condition<T>);
 
 /// A reason why a setting has no effect. `T` is a test of the part's surroundings.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub enum Condition<T: 'static = Fact> {
     /// This other setting is 0 or false.
     Off(&'static str),
@@ -24,7 +23,6 @@ pub enum Condition<T: 'static = Fact> {
 
 /// Something that can be true of a part in its design.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub enum Fact {
     /// True in every design.
     Always,

@@ -7,7 +7,6 @@ use crate::record::Algorithm;
 
 /// How a system behaves as a part of a design. Start from [`Self::DEFAULT`].
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct PartRules {
     /// The roles of the nodes that other parts replace, such as a queue's built-in consumers.
     pub replaced_roles: &'static [&'static str],
@@ -36,42 +35,6 @@ impl PartRules {
         is_single_threaded: false,
         has_consumer_groups: false,
     };
-
-    /// Sets [`Self::replaced_roles`] and [`Self::replaced_params`].
-    #[must_use]
-    pub const fn replacing(self, roles: &'static [&'static str], params: &'static [&'static str]) -> Self {
-        Self { replaced_roles: roles, replaced_params: params, ..self }
-    }
-
-    /// Sets [`Self::ignored`].
-    #[must_use]
-    pub const fn ignoring(self, ignored: &'static [Rule]) -> Self {
-        Self { ignored, ..self }
-    }
-
-    /// Sets [`Self::can_cache`].
-    #[must_use]
-    pub const fn caching(self) -> Self {
-        Self { can_cache: true, ..self }
-    }
-
-    /// Sets [`Self::has_connectors`].
-    #[must_use]
-    pub const fn with_connectors(self) -> Self {
-        Self { has_connectors: true, ..self }
-    }
-
-    /// Sets [`Self::is_single_threaded`].
-    #[must_use]
-    pub const fn single_threaded(self) -> Self {
-        Self { is_single_threaded: true, ..self }
-    }
-
-    /// Sets [`Self::has_consumer_groups`].
-    #[must_use]
-    pub const fn with_consumer_groups(self) -> Self {
-        Self { has_consumer_groups: true, ..self }
-    }
 }
 
 impl SystemRecord for Algorithm {

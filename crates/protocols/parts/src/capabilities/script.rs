@@ -89,7 +89,6 @@ pub trait Script: Sync {
 
 /// A script that was read from one text.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct WholeScript {
     /// The initial data, if the text has any.
     pub setup: Option<String>,
@@ -103,7 +102,6 @@ pub struct WholeScript {
 
 /// A node that runs statements.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Session {
     /// The node.
     pub node: NodeId,
@@ -124,7 +122,6 @@ impl Session {
 
 /// The progress of a statement.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Execution {
     /// The time of its action.
     pub at: Nanos,
@@ -145,7 +142,6 @@ impl Execution {
 
 /// The answer to a statement. The fields that do not apply are empty.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Answer {
     /// The headings of its rows.
     pub columns: Vec<String>,
@@ -161,7 +157,6 @@ pub struct Answer {
 
 /// A value in a row.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Cell {
     /// No value.
     Null,
@@ -175,7 +170,6 @@ pub enum Cell {
 
 /// How far a statement has come.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Status {
     /// It is on its way, or behind an unfinished statement of its own session.
     Pending,

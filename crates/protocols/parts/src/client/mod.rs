@@ -79,7 +79,6 @@ pub const ASKING: u64 = u64::MAX;
 
 /// Consecutive [slots](ClientConfig::slot) that one server owns.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct SlotRange {
     first: u64,
     last: u64,

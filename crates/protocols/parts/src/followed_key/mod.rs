@@ -23,7 +23,6 @@ use choice::Choice;
 pub use requests::{RequestKind, RequestLog, RequestStatus, TrackedRequest};
 
 /// The key that a scene follows.
-#[non_exhaustive]
 pub struct FollowedKey<'a> {
     /// The key.
     pub key: u64,

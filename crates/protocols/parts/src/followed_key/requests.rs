@@ -12,7 +12,6 @@ use super::choice::CANDIDATES;
 
 /// The kind of work that a request gives the replicas.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum RequestKind {
     /// A read that needs this many responses.
     Read(usize),
@@ -24,7 +23,6 @@ pub enum RequestKind {
 
 /// How far a request has come.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum RequestStatus {
     /// The coordinator is waiting for replicas.
     Open,
@@ -40,7 +38,6 @@ pub enum RequestStatus {
 
 /// A request, as its coordinator saw it.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct TrackedRequest {
     /// The nodes through which it reached the coordinator, starting with the client.
     pub senders: Vec<u32>,

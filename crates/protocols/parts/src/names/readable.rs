@@ -75,7 +75,7 @@ impl Naming {
     pub fn readable(algorithm: &Algorithm, capabilities: &Capabilities, keys: u32, clients: u32) -> Self {
         let object = algorithm.operations.first().filter(|_| capabilities.accepts_operations);
         let (words, values) = match object.map(|object| object.model) {
-            None | Some(Model::Work | Model::Index) => return Self::RAW,
+            None | Some(Model::Work | Model::UniqueIds | Model::Index) => return Self::RAW,
             Some(Model::Registers) if keys as usize <= PLACES.len() => (PLACES, CITIES),
             Some(Model::Set) => (PEOPLE, GROCERIES),
             Some(_) => (PEOPLE, CITIES),

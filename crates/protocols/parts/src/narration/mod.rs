@@ -56,10 +56,9 @@ pub use context::NarrationContext;
 pub use reason::{Countdown, Decision, Progress, Reason, ReasonKind};
 pub use what_if::{Change, WhatIf};
 
-/// A system's explanations of itself. [`Capabilities::narrated_by`](crate::capabilities::Capabilities::narrated_by)
+/// A system's explanations of itself. [`Capabilities::narrator`](crate::capabilities::Capabilities::narrator)
 /// registers it.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Narrator {
     /// Adds the standing rule, the risks and the current waits. Among those of one kind, the most important comes first.
     /// It is called many times a second, so it should not scan a whole history.
@@ -88,7 +87,6 @@ impl Narrator {
 
 /// One of a system's [series](netsplit_sim::declare::Series), by its id, and how to sum it up over a period.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Cost {
     /// The highest value of something undesirable, such as replication lag.
     Peak(&'static str),

@@ -8,7 +8,6 @@ use super::WhatIf;
 
 /// The part that a [`Reason`] plays in an explanation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum ReasonKind {
     /// See [`Reason::standing_rule`].
     StandingRule,
@@ -28,7 +27,6 @@ pub enum ReasonKind {
 
 /// The kinds of decision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Decision {
     /// A node notices a failure, for example because a timeout expires.
     Detect,
@@ -48,7 +46,6 @@ pub enum Decision {
 
 /// The state of a system whose purpose is not to answer requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Progress {
     /// It is making progress.
     Running,
@@ -64,7 +61,6 @@ pub enum Progress {
 
 /// A node's timeout, on its own clock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Countdown {
     /// The node that waits.
     pub node: u32,
@@ -76,7 +72,6 @@ pub struct Countdown {
 
 /// A rule, a wait or a decision. The [module's documentation](super) describes its message.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Reason {
     /// The part that it plays.
     pub kind: ReasonKind,

@@ -4,7 +4,6 @@ use netsplit_sim::declare::Value;
 
 /// A new value for a parameter.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub enum Change {
     /// This value.
     To(Value),
@@ -14,7 +13,6 @@ pub enum Change {
 
 /// A change of one setting, or of several that only work together.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct WhatIf {
     /// The id of a sentence that says what the change gives up. `$value` is the first parameter's new value.
     pub trade_off: &'static str,

@@ -53,7 +53,6 @@ pub fn without_repeats(reasons: Vec<Reason>) -> Vec<Reason> {
 
 /// The voters of a log, and those among them that one proposer can count on.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Quorum {
     /// All voters.
     pub voters: Vec<u32>,

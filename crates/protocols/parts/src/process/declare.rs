@@ -1,6 +1,6 @@
 //! The declarations that the textbook algorithms have in common.
 
-use netsplit_sim::declare::{ActionKind, Aspect, Promise};
+use netsplit_sim::declare::{Aspect, Promise};
 use netsplit_sim::network::Transport;
 use netsplit_sim::view::Text;
 
@@ -17,11 +17,6 @@ pub const DEFAULTS: Algorithm = Algorithm {
     warnings,
     ..Algorithm::DEFAULTS
 };
-
-/// Declares an action that the user performs on a node.
-pub const fn action(id: &'static str) -> ActionKind {
-    ActionKind { id, label: "", on_node: true }
-}
 
 /// Declares the invariant that decides the promise with the same id.
 pub const fn invariant(id: &'static str) -> Invariant {

@@ -8,7 +8,6 @@ use crate::narration::{Decision, NarrationContext, Reason, WhatIf};
 
 /// The ids of the host's parameters that configure its group.
 #[derive(Clone, Copy, Debug, Default)]
-#[non_exhaustive]
 pub struct RaftSettings {
     election_timeout: &'static [&'static str],
     check_quorum: Option<&'static str>,

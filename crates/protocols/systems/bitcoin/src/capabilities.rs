@@ -1,28 +1,31 @@
 //! Declares this system's capabilities for shared code.
 
 use netsplit_parts::capabilities::{
-    ActionRules, Capabilities, FeaturedAction, FirstDifference, OneTimeAction, Vocabulary,
+    Capabilities, FeaturedAction, FirstDifference, OneTimeAction, Vocabulary,
 };
 use netsplit_parts::narrator_on_demand;
 use netsplit_sim::time::{Nanos, SECOND};
 
 use crate::narration::NARRATOR;
 
-pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
-    .narrated_by(narrator_on_demand!(NARRATOR))
-    .with_key_settings("confirmations attack attacker_share propagation_delay")
-    .without_clients()
-    .featuring(&[
+pub static CAPABILITIES: Capabilities = Capabilities {
+    narrator: Some(narrator_on_demand!(NARRATOR)),
+    key_settings: "confirmations attack attacker_share propagation_delay",
+    accepts_clients: false,
+    accepts_operations: false,
+    featured_actions: &[
         FeaturedAction::new(crate::PAY).offered_by(&["customer", "shop"]),
         FeaturedAction::new("spend_again").offered_by(&["customer"]),
         FeaturedAction::new(crate::STOP_MINING),
         FeaturedAction::new(crate::START_MINING),
-    ])
-    .comparing(FirstDifference::Param("attack"))
-    .lasting(DAY, 100 * DAY)
-    .with_step_interval("block_interval")
-    .with_actions(&[ActionRules::on_roles(&[crate::STOP_MINING, crate::START_MINING], &["miner"])])
-    .with_one_time_action(&PAYMENT);
+    ],
+    first_difference: FirstDifference::Param("attack"),
+    default_duration: Some(DAY),
+    max_duration: 100 * DAY,
+    step_interval_param: Some("block_interval"),
+    one_time_action: Some(&PAYMENT),
+    ..Capabilities::DEFAULT
+};
 
 /// The message ids of its nodes' states, facts and values.
 pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY

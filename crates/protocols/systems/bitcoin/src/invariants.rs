@@ -133,7 +133,7 @@ impl Watch<FullNode> for Invariants {
             if let Some(text) = text
                 && self.reported.add(invariant)
             {
-                self.pending.push_back(Violation { invariant, nodes: vec![id], text });
+                self.pending.push_back(Violation::on_nodes(invariant, vec![id], text));
             }
         }
         self.pending.pop_front()

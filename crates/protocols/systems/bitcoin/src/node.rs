@@ -33,10 +33,10 @@ pub const STOP_MINING: &str = "stop_mining";
 pub const START_MINING: &str = "start_mining";
 
 pub(crate) const ACTIONS: &[ActionKind] = &[
-    ActionKind { id: PAY, label: "", on_node: false },
-    ActionKind { id: SPEND_AGAIN, label: "", on_node: false },
-    ActionKind { id: STOP_MINING, label: "", on_node: true },
-    ActionKind { id: START_MINING, label: "", on_node: true },
+    ActionKind::on_system(PAY),
+    ActionKind::on_system(SPEND_AGAIN),
+    ActionKind::on_roles(STOP_MINING, &["miner"]),
+    ActionKind::on_roles(START_MINING, &["miner"]),
 ];
 
 pub(crate) type Context<'a> = Ctx<'a, FullNode>;

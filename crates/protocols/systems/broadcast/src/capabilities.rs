@@ -6,14 +6,18 @@ use netsplit_sim::time::SECOND;
 
 use crate::narration::NARRATOR;
 
-pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
-    .narrated_by(narrator_on_demand!(NARRATOR))
-    .with_key_settings("mode nodes rate jitter")
-    .without_clients()
-    .checking_every_property()
-    .featuring(&[FeaturedAction::new(crate::BROADCAST_ACTION), FeaturedAction::new(crate::ASK_ACTION)])
-    .comparing(FirstDifference::Param("mode"))
-    .lasting(60 * SECOND, 600 * SECOND);
+pub static CAPABILITIES: Capabilities = Capabilities {
+    narrator: Some(narrator_on_demand!(NARRATOR)),
+    key_settings: "mode nodes rate jitter",
+    accepts_clients: false,
+    accepts_operations: false,
+    checks_every_property: true,
+    featured_actions: &[FeaturedAction::new(crate::BROADCAST_ACTION), FeaturedAction::new(crate::ASK_ACTION)],
+    first_difference: FirstDifference::Param("mode"),
+    default_duration: Some(60 * SECOND),
+    max_duration: 600 * SECOND,
+    ..Capabilities::DEFAULT
+};
 
 /// The message ids of its nodes' states, facts and values.
 pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY

@@ -18,11 +18,11 @@ mod watch;
 
 use netsplit_parts::declare::{concat_kinds, duration, real};
 use netsplit_parts::fault_model::FaultModel;
-use netsplit_parts::process::{self, LINK_KINDS, action, invariant, promise, promise_if};
+use netsplit_parts::process::{self, LINK_KINDS, invariant, promise, promise_if};
 use netsplit_parts::record::{Algorithm, Hues, Setup, Start};
 use netsplit_parts::{build_on_demand, choices, parameters};
 use netsplit_sim::Simulation;
-use netsplit_sim::declare::{Promise, Settings, Value};
+use netsplit_sim::declare::{ActionKind, Promise, Settings, Value};
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::Text;
 
@@ -57,7 +57,7 @@ pub static BROADCAST: Algorithm = Algorithm {
     hues: Hues::Shards,
     start: Start { rate: 0.0, params: &[("mode", Value::Choice("causal"))] },
     series: view::Metrics::SERIES,
-    actions: &[action(BROADCAST_ACTION), action(ASK_ACTION)],
+    actions: &[ActionKind::on_server(BROADCAST_ACTION), ActionKind::on_server(ASK_ACTION)],
     promises,
     invariants: &[
         invariant(INTEGRITY),

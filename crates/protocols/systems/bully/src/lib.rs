@@ -40,8 +40,11 @@ use netsplit_parts::{build_on_demand, choices, parameters};
 pub static RECORDS: &[&Algorithm] = &[&BULLY];
 
 /// An election involves every server.
-pub static FAULT_MODEL: FaultModel =
-    FaultModel::DEFAULT.with_timers(&["patience", "timeout", "check"]).with_reply_timeout("timeout");
+pub static FAULT_MODEL: FaultModel = FaultModel {
+    timers: &["patience", "timeout", "check"],
+    reply_timeout: Some("timeout"),
+    ..FaultModel::DEFAULT
+};
 
 pub static BULLY: Algorithm = Algorithm {
     id: "bully",

@@ -1,14 +1,15 @@
 //! Declares this system's capabilities for shared code.
 
-use netsplit_parts::capabilities::{ActionRules, Capabilities, Vocabulary};
+use netsplit_parts::capabilities::{Capabilities, Vocabulary};
 use netsplit_parts::narrator_on_demand;
 
 use crate::narration::NARRATOR;
 
-pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
-    .narrated_by(narrator_on_demand!(NARRATOR))
-    .with_key_settings("placement virtual_nodes copies leases")
-    .with_actions(&[ActionRules::on_roles(&["decommission"], &["cache"])]);
+pub static CAPABILITIES: Capabilities = Capabilities {
+    narrator: Some(narrator_on_demand!(NARRATOR)),
+    key_settings: "placement virtual_nodes copies leases",
+    ..Capabilities::DEFAULT
+};
 
 /// The message ids of its nodes' states, facts and values.
 pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY

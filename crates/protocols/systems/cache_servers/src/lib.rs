@@ -55,7 +55,8 @@ use netsplit_parts::{build_on_demand, parameters, roles};
 pub static RECORDS: &[&Algorithm] = &[&CACHE_SERVERS];
 
 /// Only the database stores anything that must survive.
-pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT.depending_on(&[Dependency::disks(&["database"])]);
+pub static FAULT_MODEL: FaultModel =
+    FaultModel { dependencies: &[Dependency::disks(&["database"])], ..FaultModel::DEFAULT };
 
 /// Client-sharded cache servers in front of a database.
 pub static CACHE_SERVERS: Algorithm = Algorithm {
@@ -74,10 +75,7 @@ pub static CACHE_SERVERS: Algorithm = Algorithm {
     layout: Layout::Ring,
     hues: Hues::Shards,
     series: view::Measured::SERIES,
-    actions: &[
-        ActionKind { id: "add_node", label: "", on_node: false },
-        ActionKind { id: "decommission", label: "", on_node: true },
-    ],
+    actions: &[ActionKind::on_system("add_node"), ActionKind::on_roles("decommission", &["cache"])],
     promises,
     invariants: &[Invariant::equivalent_to("fresh", "no_old_value")],
     build: build_on_demand!(|setup| Box::new(cluster(setup))),

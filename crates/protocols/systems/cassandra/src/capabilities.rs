@@ -8,10 +8,12 @@ use netsplit_parts::narrator_on_demand;
 use crate::narration::NARRATOR;
 
 /// The capabilities of all algorithms of this system.
-pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
-    .narrated_by(narrator_on_demand!(NARRATOR))
-    .with_key_settings("write read replication hinted_handoff")
-    .with_part_rules(&PartRules::DEFAULT.ignoring(IGNORED_PARAMS));
+pub static CAPABILITIES: Capabilities = Capabilities {
+    narrator: Some(narrator_on_demand!(NARRATOR)),
+    key_settings: "write read replication hinted_handoff",
+    as_part: &PartRules { ignored: IGNORED_PARAMS, ..PartRules::DEFAULT },
+    ..Capabilities::DEFAULT
+};
 
 /// The message ids of its nodes' states, facts and values.
 pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY

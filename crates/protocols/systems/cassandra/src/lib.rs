@@ -79,17 +79,19 @@ use netsplit_parts::record::{
 pub static RECORDS: &[&Algorithm] = &[&CASSANDRA];
 
 /// A replacement node streams from the other replicas, so whatever only the dead node had is lost.
-pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
-    .depending_on(&[
+pub static FAULT_MODEL: FaultModel = FaultModel {
+    dependencies: &[
         Dependency::disks(&["server"]).tolerating(params::spare_copies),
         Dependency::liveness(&["server"])
             .tolerating(params::spare_replicas)
             .with_extra_recovery(params::detection_time),
-    ])
-    .with_actions(&[
+    ],
+    actions: &[
         HarmfulAction::new("add_node", Harm::Replaces).only_if(|settings| Config::of(settings).replace),
         HarmfulAction::new("decommission", Harm::Removes),
-    ]);
+    ],
+    ..FaultModel::DEFAULT
+};
 
 /// The declaration of Cassandra: its parameters, messages and promises.
 pub static CASSANDRA: Algorithm = Algorithm {
@@ -112,10 +114,10 @@ pub static CASSANDRA: Algorithm = Algorithm {
     series: view::Measured::SERIES,
     lanes: &[("members", "")],
     actions: &[
-        ActionKind { id: "add_node", label: "", on_node: false },
-        ActionKind { id: "decommission", label: "", on_node: true },
-        ActionKind { id: "repair", label: "", on_node: true },
-        ActionKind { id: halt::RESTART, label: "", on_node: true },
+        ActionKind::on_system("add_node"),
+        ActionKind::on_server("decommission"),
+        ActionKind::on_server("repair"),
+        ActionKind::on_server(halt::RESTART),
     ],
     // With the default level ONE, even a healthy cluster returns stale values.
     start: Start {

@@ -84,14 +84,16 @@ pub static RECORDS: &[&Algorithm] = &[&CEPH];
 /// A power failure closes no connections, so an OSD learns only from its next keepalive that the monitor has
 /// restarted and has forgotten the OSD's requests. That takes up to 10 s (`mon_client_ping_interval`; see
 /// `MonClient::tick` in Ceph's source).
-pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
-    .depending_on(&[
+pub static FAULT_MODEL: FaultModel = FaultModel {
+    dependencies: &[
         Dependency::disks(&["osd"]).tolerating(|settings, _| Config::of(settings).required_copies() - 1),
         Dependency::disks(&["monitor"]),
         Dependency::liveness(&["osd"]),
         Dependency::liveness(&["monitor"]).with_extra_recovery(|_| 10 * SECOND),
-    ])
-    .with_actions(&[HarmfulAction::new("mark_out", Harm::Removes)]);
+    ],
+    actions: &[HarmfulAction::new("mark_out", Harm::Removes)],
+    ..FaultModel::DEFAULT
+};
 
 pub static CEPH: Algorithm = Algorithm {
     id: "ceph",
@@ -112,9 +114,9 @@ pub static CEPH: Algorithm = Algorithm {
     series: view::Measured::SERIES,
     lanes: &[("down", ""), ("out", "")],
     actions: &[
-        ActionKind { id: "mark_out", label: "", on_node: true },
-        ActionKind { id: "mark_in", label: "", on_node: true },
-        ActionKind { id: monitor::REBUILD, label: "", on_node: true },
+        ActionKind::on_roles("mark_out", &["osd"]),
+        ActionKind::on_roles("mark_in", &["osd"]),
+        ActionKind::on_roles(monitor::REBUILD, &["monitor"]),
     ],
     promises: params::promises,
     invariants: &[

@@ -55,14 +55,16 @@ use netsplit_parts::{build_on_demand, choices, parameters, roles};
 pub static RECORDS: &[&Algorithm] = &[&CHAIN];
 
 /// The master shortens the chain around servers that have crashed.
-pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
-    .depending_on(&[
+pub static FAULT_MODEL: FaultModel = FaultModel {
+    dependencies: &[
         Dependency::liveness(&["server"]).tolerating(|_, nodes| nodes - 1),
         Dependency::liveness(&["master"]),
-    ])
-    .with_timers(&["patience"])
+    ],
+    timers: &["patience"],
     // A lease of four fifths of the master's timeout expires first, unless the master's clock is a quarter faster.
-    .with_drift_margin(250_000);
+    drift_margin: 250_000,
+    ..FaultModel::DEFAULT
+};
 
 pub static CHAIN: Algorithm = Algorithm {
     id: "chain",

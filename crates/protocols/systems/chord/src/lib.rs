@@ -39,10 +39,8 @@ use peer::Peer;
 pub static RECORDS: &[&Algorithm] = &[&CHORD];
 
 /// Which crashes the ring survives depends on the successor lists at that moment, so the watch decides.
-pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
-    .with_timers(&["stabilize", "timeout"])
-    .with_watched_assumption("chord-assumption")
-    .with_reply_timeout("timeout");
+pub static FAULT_MODEL: FaultModel =
+    FaultModel { timers: &["stabilize", "timeout"], reply_timeout: Some("timeout"), ..FaultModel::DEFAULT };
 
 pub static CHORD: Algorithm = Algorithm {
     id: "chord",

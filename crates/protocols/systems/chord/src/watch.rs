@@ -22,8 +22,12 @@ const STABILIZES: &str = "stabilizes";
 const CORRECT_LOOKUPS: &str = "correct_lookups";
 
 /// Together, these make a timeout a perfect failure detector.
-const ASSUMPTIONS: &[Condition] =
-    &[Condition::DelaysBounded, Condition::NoMessageLost, Condition::OnlyCrashes];
+const ASSUMPTIONS: &[Condition] = &[
+    Condition::DelaysBounded,
+    Condition::NoMessageLost,
+    Condition::OnlyCrashes,
+    Condition::EnoughSuccessors,
+];
 
 /// A correction moves by one node per round, so the rounds allowed grow with the ring and with the lists.
 const ROUNDS_PER_NODE: usize = 3;
@@ -71,7 +75,7 @@ pub(crate) struct Watch {
 }
 
 fn violation(invariant: &'static str, peers: &[Peer], ids: &[Id], text: Text) -> Violation {
-    Violation { invariant, nodes: ids.iter().map(|id| peers[0].directory.address(*id)).collect(), text }
+    Violation::on_nodes(invariant, ids.iter().map(|id| peers[0].directory.address(*id)).collect(), text)
 }
 
 impl Watch {

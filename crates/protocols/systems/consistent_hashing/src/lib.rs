@@ -72,10 +72,7 @@ pub static CONSISTENT_HASHING: Algorithm = Algorithm {
     layout: Layout::Ring,
     series: view::Measured::SERIES,
     lanes: &[("members", "")],
-    actions: &[
-        ActionKind { id: "add_node", label: "", on_node: false },
-        ActionKind { id: "decommission", label: "", on_node: true },
-    ],
+    actions: &[ActionKind::on_system("add_node"), ActionKind::on_server("decommission")],
     hues: Hues::Shards,
     // In an open loop, a request that waits for a failed owner does not hold up those for other keys.
     start: Start {

@@ -39,7 +39,6 @@ use crate::pipeline::End;
 use crate::spec::{Category, Design, Part, Verb};
 
 /// An existing system, built as [`Design::member_needs`] asks.
-#[non_exhaustive]
 pub struct BuiltMember {
     pub algorithm: &'static Algorithm,
     /// Its simulation at time 0.

@@ -6,17 +6,19 @@ use netsplit_parts::narrator_on_demand;
 use crate::narration::NARRATOR;
 
 /// The capabilities of all algorithms of this system.
-pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
-    .narrated_by(narrator_on_demand!(NARRATOR))
-    .without_operations()
-    .in_real_time()
-    .comparing(FirstDifference::Param("workers"))
-    .with_key_settings("idempotency_key leases compensate")
-    .with_own_traffic()
-    .checking_every_property()
-    .tracing_requests()
-    .mixing_transports()
-    .showing_rates();
+pub static CAPABILITIES: Capabilities = Capabilities {
+    narrator: Some(narrator_on_demand!(NARRATOR)),
+    accepts_operations: false,
+    plays_in_real_time: true,
+    first_difference: FirstDifference::Param("workers"),
+    key_settings: "idempotency_key leases compensate",
+    has_own_traffic: true,
+    checks_every_property: true,
+    traces_requests: true,
+    mixes_transports: true,
+    shows_rates: true,
+    ..Capabilities::DEFAULT
+};
 
 /// The message ids of its nodes' states, facts and values.
 pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY.including(&[&Vocabulary::CLIENT]).with_states(

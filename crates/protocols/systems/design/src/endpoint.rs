@@ -7,7 +7,6 @@ use crate::spec::{Category, Design, Part, Verb};
 
 /// One kind of request that a service handles.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Endpoint {
     /// Its name, which is empty if the service's document has no endpoints.
     pub name: String,
@@ -24,7 +23,6 @@ impl Endpoint {
 
 /// A step or a group of steps.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub enum Flow {
     /// The step with this index in [`Part::steps`].
     Step(usize),

@@ -49,7 +49,8 @@ pub use spec::{Category, Design, PART_KINDS, PartKind};
 pub static RECORDS: &[&Algorithm] = &[&DESIGN];
 
 /// The payment provider's disk holds the idempotency keys. Each part has its own system's fault model.
-pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT.depending_on(&[Dependency::disks(&["api"])]);
+pub static FAULT_MODEL: FaultModel =
+    FaultModel { dependencies: &[Dependency::disks(&["api"])], ..FaultModel::DEFAULT };
 
 /// The pattern of designs. Pickers do not list it, because a design is built instead of picked.
 pub static ARCHITECTURE: Pattern = Pattern { id: "architecture" };
@@ -83,7 +84,7 @@ pub static DESIGN: Algorithm = Algorithm {
     layout: Layout::Tiers,
     series: Measured::SERIES,
     lanes: &[("bottleneck", "")],
-    actions: &[ActionKind { id: PURGE, label: "", on_node: false }],
+    actions: &[ActionKind::on_system(PURGE)],
     uses: |_| Uses::DATA,
     promises: |_| promises::ALL.to_vec(),
     invariants: &[

@@ -21,7 +21,6 @@ const BURST: Parameter<u32> = count(10, 1, 1_000_000);
 
 parameters! {
     /// The traffic that users send. It is open loop: new requests arrive however slow the answers are.
-    #[non_exhaustive]
     pub struct UsersConfig {
         /// New requests per second outside peaks, from all of the part's nodes together.
         rate: f64 = real(100.0, 0.0, MAX_RATE).with_unit("1/s"),
@@ -46,7 +45,6 @@ parameters! {
 
 choices! {
     /// How the request rate changes over time.
-    #[non_exhaustive]
     pub enum Traffic {
         /// A constant rate.
         Steady = "steady",
@@ -59,7 +57,6 @@ choices! {
 
 parameters! {
     /// One instance of a service. A request holds a worker until its last step has ended.
-    #[non_exhaustive]
     pub struct ServiceConfig {
         workers: u32 = count(32, 1, MAX_WORKERS),
         /// The number of requests that can wait for a worker, or 0 for no limit.
@@ -104,7 +101,6 @@ parameters! {
 
 choices! {
     /// The requests that share a token bucket.
-    #[non_exhaustive]
     pub enum RateLimitBy {
         /// All that reach the instance.
         Instance = "instance",
@@ -115,7 +111,6 @@ choices! {
 
 parameters! {
     /// One endpoint of a service.
-    #[non_exhaustive]
     pub struct EndpointConfig {
         /// The service's own processing time for this endpoint.
         work: Distribution = SERVICE_WORK,
@@ -128,7 +123,6 @@ parameters! {
 
 parameters! {
     /// One edge of a global load balancer.
-    #[non_exhaustive]
     pub struct GlobalBalancerConfig {
         routing: Routing = Routing::OPTION,
         check_interval: Nanos = duration(5 * SECOND, 100 * MILLISECOND, HOUR),
@@ -142,7 +136,6 @@ parameters! {
 
 choices! {
     /// How a global balancer chooses among the healthy regions.
-    #[non_exhaustive]
     pub enum Routing {
         /// The first one.
         Failover = "failover",
@@ -155,7 +148,6 @@ choices! {
 
 parameters! {
     /// The parameters that a design adds to those of a database.
-    #[non_exhaustive]
     pub struct StoreConfig {
         /// The number of queries that each server runs at the same time.
         cores: u32 = count(1, 1, MAX_CORES),
@@ -164,7 +156,6 @@ parameters! {
 
 parameters! {
     /// The parameters that a design adds to those of a database with one primary.
-    #[non_exhaustive]
     pub struct PrimaryConfig {
         /// The most connections that a server accepts, or 0 for no limit. PostgreSQL's default is 100, and MySQL's 151.
         max_connections: u32 = count(0, 0, 100_000),
@@ -173,7 +164,6 @@ parameters! {
 
 parameters! {
     /// One server of a cache. Callers hash each key to one server.
-    #[non_exhaustive]
     pub struct CacheConfig {
         capacity: u32 = count(10_000, 1, MAX_KEYS),
         /// The time to live of an entry, or 0 for no expiry.
@@ -193,7 +183,6 @@ parameters! {
 
 parameters! {
     /// One edge of a content delivery network.
-    #[non_exhaustive]
     pub struct CdnConfig {
         capacity: u32 = count(10_000, 1, MAX_KEYS),
         /// The time to live of a fetched object, or 0 for no expiry.
@@ -211,7 +200,6 @@ parameters! {
 
 parameters! {
     /// An external API.
-    #[non_exhaustive]
     pub struct ApiConfig {
         effect: Effect = Effect::OPTION,
         work: Distribution = distribution(LogNormal(100 * MILLISECOND, 0.3), HOUR),
@@ -231,7 +219,6 @@ parameters! {
 
 choices! {
     /// The side effect of a call to an external API.
-    #[non_exhaustive]
     pub enum Effect {
         /// It charges the customer. Its compensation is a refund.
         Charge = "charge",
@@ -246,7 +233,6 @@ choices! {
 
 parameters! {
     /// When a step runs, and how it deals with failures.
-    #[non_exhaustive]
     pub struct StepConfig {
         when: When = When::OPTION,
         /// The fraction of those requests for which it runs.
@@ -313,7 +299,6 @@ impl StepConfig {
 
 choices! {
     /// The requests for which a step runs.
-    #[non_exhaustive]
     pub enum When {
         /// All of them.
         Always = "always",
@@ -332,7 +317,6 @@ choices! {
 
 choices! {
     /// A service's reaction if every attempt of a step fails. A failed cache lookup always counts as a miss.
-    #[non_exhaustive]
     pub enum OnFailure {
         /// It runs the compensations and returns an error.
         Fail = "fail",

@@ -12,7 +12,6 @@ const MIN_TRANSACTION_TIMEOUT: Nanos = 100 * MILLISECOND;
 
 /// The way from a topic, through one or more jobs, to a consuming service.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Pipeline {
     /// The topic to which services publish.
     pub input: usize,

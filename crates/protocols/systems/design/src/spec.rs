@@ -28,7 +28,6 @@ const WORKER_PREFIX: &str = "worker";
 
 /// A kind of part that this crate simulates. Documents name it by its category's id.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct PartKind {
     pub category: Category,
     /// The number of its nodes, as `(min, max, default)`.
@@ -66,7 +65,6 @@ pub static PART_KINDS: &[PartKind] = &[
 
 /// One step of a service.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Step {
     pub verb: Verb,
     /// The part that it uses.
@@ -111,7 +109,6 @@ impl Step {
 
 /// One box of a design.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Part {
     /// Its name in documents, which prefixes the names of its nodes.
     pub name: String,
@@ -222,7 +219,6 @@ impl Part {
 
 /// An architecture that has passed a document's validation.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Design {
     pub parts: Vec<Part>,
     /// Requests that start before this time are left out of the counts of requests and calls.
@@ -231,7 +227,6 @@ pub struct Design {
 
 /// How an existing system has to be built in order to be a part.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct MemberNeeds {
     /// Its workload. The clients generate no traffic of their own, and leave retries to their callers.
     pub workload: Workload,

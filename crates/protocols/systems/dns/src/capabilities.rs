@@ -5,10 +5,12 @@ use netsplit_parts::narrator_on_demand;
 
 use crate::narration::NARRATOR;
 
-pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
-    .narrated_by(narrator_on_demand!(NARRATOR))
-    .with_key_settings("nodes conditional keep")
-    .comparing(FirstDifference::Param("conditional"));
+pub static CAPABILITIES: Capabilities = Capabilities {
+    narrator: Some(narrator_on_demand!(NARRATOR)),
+    key_settings: "nodes conditional keep",
+    first_difference: FirstDifference::Param("conditional"),
+    ..Capabilities::DEFAULT
+};
 
 /// The message ids of its nodes' states, facts and values.
 pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY

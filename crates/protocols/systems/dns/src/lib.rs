@@ -41,8 +41,10 @@ const REPAIR: &str = "repair_record";
 pub static RECORDS: &[&Algorithm] = &[&DNS];
 
 /// Only the DNS service stores data and answers clients.
-pub static FAULT_MODEL: FaultModel =
-    FaultModel::DEFAULT.depending_on(&[Dependency::disks(&["dns"]), Dependency::liveness(&["dns"])]);
+pub static FAULT_MODEL: FaultModel = FaultModel {
+    dependencies: &[Dependency::disks(&["dns"]), Dependency::liveness(&["dns"])],
+    ..FaultModel::DEFAULT
+};
 
 static DNS: Algorithm = Algorithm {
     id: "dns",
@@ -58,7 +60,7 @@ static DNS: Algorithm = Algorithm {
     operations: &[Object::WORK],
     messages: &concat_kinds::<{ REQUESTS.len() + Message::KINDS.len() }>(&[REQUESTS, Message::KINDS]),
     series: Metrics::SERIES,
-    actions: &[ActionKind { id: REPAIR, label: "", on_node: false }],
+    actions: &[ActionKind::on_system(REPAIR)],
     uses: |_| Uses { keys: false, work: false, ..Uses::DATA },
     promises,
     invariants: &[Invariant::equivalent_to(ACTIVE_PLAN_EXISTS, ACTIVE_PLAN_EXISTS)],

@@ -16,18 +16,14 @@ const RESTART_WEB: &str = "restart_web";
 const RESTART_DAEMON: &str = "restart_daemon";
 const COMPOSE_UP: &str = "compose_up";
 
-const fn action(id: &'static str) -> ActionKind {
-    ActionKind { id, label: "", on_node: true }
-}
-
 pub(crate) const ACTIONS: &[ActionKind] = &[
-    action(CRASH_WEB),
-    action(CRASH_DB),
-    action(HANG_WEB),
-    action(STOP_WEB),
-    action(RESTART_WEB),
-    action(RESTART_DAEMON),
-    action(COMPOSE_UP),
+    ActionKind::on_server(CRASH_WEB),
+    ActionKind::on_server(CRASH_DB),
+    ActionKind::on_server(HANG_WEB),
+    ActionKind::on_server(STOP_WEB),
+    ActionKind::on_server(RESTART_WEB),
+    ActionKind::on_server(RESTART_DAEMON),
+    ActionKind::on_server(COMPOSE_UP),
 ];
 
 impl Host {

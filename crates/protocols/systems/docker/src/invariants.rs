@@ -142,7 +142,7 @@ impl<N: AsServer<Host>> Watch<N> for Invariants {
                     && violation.is_none()
                     && self.reported.add(invariant)
                 {
-                    violation = Some(Violation { invariant, nodes: vec![node], text });
+                    violation = Some(Violation::on_nodes(invariant, vec![node], text));
                 }
             }
         }

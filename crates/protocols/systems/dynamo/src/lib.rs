@@ -70,13 +70,15 @@ use netsplit_parts::record::{
 pub static RECORDS: &[&Algorithm] = &[&DYNAMO];
 
 /// A request needs R or W of the N nodes that hold its key.
-pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
-    .depending_on(&[
+pub static FAULT_MODEL: FaultModel = FaultModel {
+    dependencies: &[
         Dependency::disks(&["server"]).tolerating(params::spare_copies),
         Dependency::liveness(&["server"]).tolerating(params::spare_replicas),
-    ])
-    .with_timers(&["patience"])
-    .with_actions(&[HarmfulAction::new("decommission", Harm::Removes)]);
+    ],
+    timers: &["patience"],
+    actions: &[HarmfulAction::new("decommission", Harm::Removes)],
+    ..FaultModel::DEFAULT
+};
 
 /// The declaration of Dynamo: its parameters, messages and promises.
 pub static DYNAMO: Algorithm = Algorithm {
@@ -95,9 +97,9 @@ pub static DYNAMO: Algorithm = Algorithm {
     series: view::Measured::SERIES,
     lanes: &[("agreement", "")],
     actions: &[
-        ActionKind { id: "add_node", label: "", on_node: false },
-        ActionKind { id: "decommission", label: "", on_node: true },
-        ActionKind { id: "join", label: "", on_node: true },
+        ActionKind::on_system("add_node"),
+        ActionKind::on_server("decommission"),
+        ActionKind::on_server("join"),
     ],
     // A single client creates no siblings while all nodes are reachable.
     start: Start {

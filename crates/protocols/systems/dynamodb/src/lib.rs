@@ -80,16 +80,18 @@ use netsplit_sim::history::Function;
 pub static RECORDS: &[&Algorithm] = &[&DYNAMODB];
 
 /// Routers store nothing, and a partition survives the crash of one replica if its region has three.
-pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
-    .depending_on(&[
+pub static FAULT_MODEL: FaultModel = FaultModel {
+    dependencies: &[
         Dependency::disks(&["storage", "log_node", "region"]),
         Dependency::of(&[Condition::DriftBounded], &["storage", "log_node", "region"]),
         Dependency::liveness(&["storage"])
             .tolerating(|settings, nodes| u32::from(nodes / Config::of(settings).regions >= 3)),
         Dependency::liveness(&["log_node", "router", "region"]),
-    ])
-    .with_timers(&["lease", "silence"])
-    .with_drift_bound("drift");
+    ],
+    timers: &["lease", "silence"],
+    drift_bound: Some("drift"),
+    ..FaultModel::DEFAULT
+};
 
 pub static DYNAMODB: Algorithm = Algorithm {
     id: "dynamodb",

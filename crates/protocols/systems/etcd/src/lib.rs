@@ -51,10 +51,12 @@ use keepalive::Keepalive;
 pub static RECORDS: &[&Algorithm] = &[&ETCD, &failover::FAILOVER];
 
 /// Watchers and lock contenders are applications, so no promise depends on them.
-pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
-    .depending_on(&[Dependency::disks(&["server"]), Dependency::liveness(&["server"]).tolerating(minority)])
-    .with_failure_timeout(&["election"])
-    .with_heartbeat("heartbeat");
+pub static FAULT_MODEL: FaultModel = FaultModel {
+    dependencies: &[Dependency::disks(&["server"]), Dependency::liveness(&["server"]).tolerating(minority)],
+    failure_timeout: &["election"],
+    heartbeat: Some("heartbeat"),
+    ..FaultModel::DEFAULT
+};
 
 /// etcd, with clients that watch and lock.
 pub static ETCD: Algorithm = Algorithm {
@@ -79,10 +81,7 @@ pub static ETCD: Algorithm = Algorithm {
     messages: &concat_kinds::<{ REQUESTS.len() + Etcd::KINDS.len() }>(&[REQUESTS, Etcd::KINDS]),
     series: view::Measured::SERIES,
     lanes: &[("leaders", ""), ("holders", "")],
-    actions: &[
-        ActionKind { id: "transfer_leadership", label: "", on_node: false },
-        ActionKind { id: "compact", label: "", on_node: false },
-    ],
+    actions: &[ActionKind::on_system("transfer_leadership"), ActionKind::on_system("compact")],
     // Clients wait for the first election.
     start: Start { rate: 0.0, params: &[("/workload/start", Value::Duration(3 * SECOND))] },
     promises: promises::promises,

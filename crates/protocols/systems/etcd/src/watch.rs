@@ -62,7 +62,7 @@ fn violation_at(
     number: u64,
 ) -> Option<Violation> {
     let text = Text::new(id).with("node", node_id).with("revision", number);
-    Some(Violation { invariant, nodes: vec![node_id], text })
+    Some(Violation::on_nodes(invariant, vec![node_id], text))
 }
 
 impl Watch {

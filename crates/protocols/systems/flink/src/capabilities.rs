@@ -8,13 +8,21 @@ use netsplit_parts::narrator_on_demand;
 use crate::narration::NARRATOR;
 
 /// The capabilities of all algorithms of this system.
-pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
-    .narrated_by(narrator_on_demand!(NARRATOR))
-    .with_key_settings("sink checkpoint_interval unaligned")
-    .without_clients()
-    .featuring(&[FeaturedAction::new("submit_job").offered_by(&["jobmanager"]).only_as_remedy()])
-    .comparing(FirstDifference::Param("sink"))
-    .with_part_rules(&PartRules::DEFAULT.replacing(&["log", "store"], TOPIC_PARAMS).ignoring(IGNORED_PARAMS));
+pub static CAPABILITIES: Capabilities = Capabilities {
+    narrator: Some(narrator_on_demand!(NARRATOR)),
+    key_settings: "sink checkpoint_interval unaligned",
+    accepts_clients: false,
+    accepts_operations: false,
+    featured_actions: &[FeaturedAction::new("submit_job").offered_by(&["jobmanager"]).only_as_remedy()],
+    first_difference: FirstDifference::Param("sink"),
+    as_part: &PartRules {
+        replaced_roles: &["log", "store"],
+        replaced_params: TOPIC_PARAMS,
+        ignored: IGNORED_PARAMS,
+        ..PartRules::DEFAULT
+    },
+    ..Capabilities::DEFAULT
+};
 
 /// The message ids of its nodes' states, facts and values.
 pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY

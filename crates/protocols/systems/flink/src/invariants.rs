@@ -181,7 +181,7 @@ impl Invariants {
             let Some(text) = text else { continue };
             let is_first = self.reported.add(invariant);
             if is_first {
-                self.pending.push_back(Violation { invariant, nodes: vec![node], text });
+                self.pending.push_back(Violation::on_nodes(invariant, vec![node], text));
             }
         }
         self.pending.pop_front()

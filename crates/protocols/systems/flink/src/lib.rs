@@ -59,7 +59,7 @@ pub static RECORDS: &[&Algorithm] = &[&FLINK];
 
 /// Tasks restore their state from a checkpoint, so only the disks with checkpoints, input and output matter.
 pub static FAULT_MODEL: FaultModel =
-    FaultModel::DEFAULT.depending_on(&[Dependency::disks(&["jobmanager", "log", "store"])]);
+    FaultModel { dependencies: &[Dependency::disks(&["jobmanager", "log", "store"])], ..FaultModel::DEFAULT };
 
 /// A Flink job between a replayable log and an output store.
 pub static FLINK: Algorithm = Algorithm {
@@ -88,7 +88,7 @@ pub static FLINK: Algorithm = Algorithm {
     },
     series: view::Metrics::SERIES,
     lanes: &[(view::JOB_LANE, "")],
-    actions: &[ActionKind { id: job_manager::SUBMIT_JOB, label: "", on_node: false }],
+    actions: &[ActionKind::on_system(job_manager::SUBMIT_JOB)],
     promises: invariants::promises,
     invariants: invariants::INVARIANTS,
     warnings: params::warnings,

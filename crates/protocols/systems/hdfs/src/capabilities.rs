@@ -1,19 +1,17 @@
 //! Declares this system's capabilities for shared code.
 
-use netsplit_parts::capabilities::{ActionRules, Capabilities, Vocabulary};
+use netsplit_parts::capabilities::{Capabilities, Vocabulary};
 use netsplit_parts::narrator_on_demand;
 
 use crate::narration::NARRATOR;
 
 /// The capabilities of all algorithms of this system.
-pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
-    .narrated_by(narrator_on_demand!(NARRATOR))
-    .with_key_settings("replication hsync namenodes")
-    .with_key_prefixes(&[("hdfs", "log")])
-    .with_actions(&[ActionRules::on_roles(
-        &["failover", "start_namenode", "leave_safe_mode"],
-        &["namenode"],
-    )]);
+pub static CAPABILITIES: Capabilities = Capabilities {
+    narrator: Some(narrator_on_demand!(NARRATOR)),
+    key_settings: "replication hsync namenodes",
+    key_prefixes: &[("hdfs", "log")],
+    ..Capabilities::DEFAULT
+};
 
 /// The message ids of its nodes' states, facts and values.
 pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY

@@ -74,14 +74,17 @@ pub static RECORDS: &[&Algorithm] = &[&HDFS];
 
 /// Clients write to the pipeline themselves. After a fault, the NameNode may stay in safe mode for
 /// `dfs.namenode.safemode.extension`.
-pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT.depending_on(&[
-    Dependency::of(
-        &[Condition::NoMessageLost, Condition::NobodyPauses],
-        &["datanode", "namenode", "journalnode", "client"],
-    ),
-    Dependency::liveness(&["datanode", "namenode", "journalnode"])
-        .with_extra_recovery(|settings| Config::of(settings).safe_mode_extension()),
-]);
+pub static FAULT_MODEL: FaultModel = FaultModel {
+    dependencies: &[
+        Dependency::of(
+            &[Condition::NoMessageLost, Condition::NobodyPauses],
+            &["datanode", "namenode", "journalnode", "client"],
+        ),
+        Dependency::liveness(&["datanode", "namenode", "journalnode"])
+            .with_extra_recovery(|settings| Config::of(settings).safe_mode_extension()),
+    ],
+    ..FaultModel::DEFAULT
+};
 
 /// HDFS.
 pub static HDFS: Algorithm = Algorithm {
@@ -110,9 +113,9 @@ pub static HDFS: Algorithm = Algorithm {
     series: view::Measured::SERIES,
     lanes: &[("active", "")],
     actions: &[
-        ActionKind { id: operator::FAILOVER, label: "", on_node: true },
-        ActionKind { id: operator::START, label: "", on_node: true },
-        ActionKind { id: operator::LEAVE_SAFE_MODE, label: "", on_node: true },
+        ActionKind::on_roles(operator::FAILOVER, &["namenode"]),
+        ActionKind::on_roles(operator::START, &["namenode"]),
+        ActionKind::on_roles(operator::LEAVE_SAFE_MODE, &["namenode"]),
     ],
     // Clients wait until the DataNodes have registered.
     start: Start { rate: 0.0, params: &[("/workload/start", Value::Duration(2 * SECOND))] },

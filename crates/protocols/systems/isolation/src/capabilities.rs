@@ -1,47 +1,52 @@
 //! Declares this system's capabilities for shared code.
 
 use netsplit_parts::capabilities::script::Script;
-use netsplit_parts::capabilities::{
-    ActionParam, ActionParamKind, ActionRules, Capabilities, FirstDifference, StartAction, Vocabulary,
-};
+use netsplit_parts::capabilities::{Capabilities, FirstDifference, StartAction, Vocabulary};
 use netsplit_parts::narrator_on_demand;
 use netsplit_parts::on_demand;
+use netsplit_sim::declare::{ActionKind, ActionParam, ActionParamKind};
 use netsplit_sim::time::{MILLISECOND, SECOND};
 
 use crate::narration::NARRATOR;
 use crate::script::{SET_ROWS, SETUP, STATEMENT, Sql};
 
+pub(crate) const ACTIONS: &[ActionKind] = &[
+    ActionKind::on_roles(STATEMENT, &["session"]).with_params(&[ActionParam::new(
+        "statement",
+        "isolation-statement",
+        ActionParamKind::Text(2000),
+    )]),
+    ActionKind::on_system(SET_ROWS).with_params(&[ActionParam::new(
+        "rows",
+        "isolation-rows",
+        ActionParamKind::Text(2000),
+    )]),
+    ActionKind::on_system(SETUP).with_params(&[ActionParam::new(
+        "sql",
+        "isolation-setup",
+        ActionParamKind::Text(8000),
+    )]),
+];
+
 /// The capabilities of all algorithms of this system.
-pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
-    .narrated_by(narrator_on_demand!(NARRATOR))
-    .without_clients()
-    .in_real_time()
-    .checking_every_property()
-    .with_script(|| on_demand!(env!("CARGO_CRATE_NAME"), &Sql as &dyn Script))
-    .with_actions(&[
-        ActionRules::on_roles(&[STATEMENT], &["session"]),
-        ActionRules::with_params(
-            &[STATEMENT],
-            &[ActionParam::new("statement", "isolation-statement", ActionParamKind::Text(2000))],
-        ),
-        ActionRules::with_params(
-            &[SET_ROWS],
-            &[ActionParam::new("rows", "isolation-rows", ActionParamKind::Text(2000))],
-        ),
-        ActionRules::with_params(
-            &[SETUP],
-            &[ActionParam::new("sql", "isolation-setup", ActionParamKind::Text(8000))],
-        ),
-    ])
-    .starting_with(&[
+pub static CAPABILITIES: Capabilities = Capabilities {
+    narrator: Some(narrator_on_demand!(NARRATOR)),
+    accepts_clients: false,
+    accepts_operations: false,
+    plays_in_real_time: true,
+    checks_every_property: true,
+    script: Some(|| on_demand!(env!("CARGO_CRATE_NAME"), &Sql as &dyn Script)),
+    start_actions: &[
         StartAction::new(SECOND, STATEMENT, "s1", "BEGIN"),
         StartAction::new(2 * SECOND, STATEMENT, "s1", "UPDATE t SET value = 70 WHERE id = 1"),
         StartAction::new(3 * SECOND, STATEMENT, "s2", "SELECT * FROM t"),
         StartAction::new(4 * SECOND, STATEMENT, "s2", "UPDATE t SET value = value + 5"),
         StartAction::new(5250 * MILLISECOND, STATEMENT, "s1", "COMMIT"),
-    ])
-    .with_key_settings("product level sessions")
-    .comparing(FirstDifference::Param("level"));
+    ],
+    key_settings: "product level sessions",
+    first_difference: FirstDifference::Param("level"),
+    ..Capabilities::DEFAULT
+};
 
 /// The message ids of its nodes' states, facts and values.
 pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY

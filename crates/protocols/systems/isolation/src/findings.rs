@@ -195,7 +195,6 @@ impl Findings {
                     }
                     waits[*session] = None;
                 }
-                _ => {}
             }
         }
     }

@@ -27,7 +27,7 @@ mod watch;
 use netsplit_parts::build_on_demand;
 use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::record::{Algorithm, Hues, Setup, TRANSACTIONS, Uses};
-use netsplit_sim::declare::{ActionKind, Layout, NodeRole};
+use netsplit_sim::declare::{Layout, NodeRole};
 use netsplit_sim::{Cluster, NodeId};
 
 pub use capabilities::{CAPABILITIES, VOCABULARY};
@@ -36,10 +36,9 @@ use member::Member;
 
 pub static RECORDS: &[&Algorithm] = &[&ISOLATION];
 
-/// Only the database stores data. A level's guarantees do not cover transactions that choose a weaker one.
-pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
-    .depending_on(&[Dependency::disks(&["database"])])
-    .with_watched_assumption("isolation-assumes-level");
+/// Only the database stores data.
+pub static FAULT_MODEL: FaultModel =
+    FaultModel { dependencies: &[Dependency::disks(&["database"])], ..FaultModel::DEFAULT };
 
 pub static ISOLATION: Algorithm = Algorithm {
     id: "isolation",
@@ -58,11 +57,7 @@ pub static ISOLATION: Algorithm = Algorithm {
     hues: Hues::Shards,
     uses: |_| Uses { clients: false, keys: false, work: false, ..Uses::DATA },
     series: view::Metrics::SERIES,
-    actions: &[
-        ActionKind { id: script::STATEMENT, label: "", on_node: true },
-        ActionKind { id: script::SET_ROWS, label: "", on_node: false },
-        ActionKind { id: script::SETUP, label: "", on_node: false },
-    ],
+    actions: capabilities::ACTIONS,
     promises: watch::promises,
     invariants: watch::INVARIANTS,
     warnings: config::warnings,

@@ -244,7 +244,6 @@ impl Server {
                     self.wait_starts.0[session] = ctx.elapsed();
                     ctx.set_timer(self.config.wait_timeout(), Timer::Wait(session, request, wait.id));
                 }
-                _ => {}
             }
         }
     }

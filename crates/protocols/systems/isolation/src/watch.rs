@@ -2,7 +2,7 @@
 
 use netsplit_parts::record::Invariant;
 use netsplit_sim::NodeId;
-use netsplit_sim::declare::{Aspect, Promise, Settings};
+use netsplit_sim::declare::{Aspect, Condition, Promise, Settings};
 use netsplit_sim::view::Text;
 use netsplit_sim::watch::{self, Violation};
 use netsplit_sql::anomaly::{Kind, Reason};
@@ -35,9 +35,12 @@ guarantees! {
 
 pub(crate) fn promises(settings: &Settings) -> Vec<Promise> {
     let config = Config::of(settings);
-    let promise = |&(kind, id, _): &(Kind, &'static str, &str)| Promise {
-        promised: !kind.is_allowed(config.product(), config.level()),
-        ..Promise::new(id, Aspect::Consistency, &[])
+    let promise = |&(kind, id, _): &(Kind, &'static str, &str)| {
+        if kind.is_allowed(config.product(), config.level()) {
+            Promise::not_promised(id, Aspect::Consistency)
+        } else {
+            Promise::new(id, Aspect::Consistency, &[Condition::NoWeakerIsolation])
+        }
     };
     GUARANTEES.iter().map(promise).collect()
 }

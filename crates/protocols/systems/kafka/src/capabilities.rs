@@ -8,16 +8,19 @@ use netsplit_parts::narrator_on_demand;
 use crate::narration::NARRATOR;
 
 /// The capabilities of all algorithms of this system.
-pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
-    .narrated_by(narrator_on_demand!(NARRATOR))
-    .with_key_settings("acks min_insync unclean")
-    .with_part_rules(
-        &PartRules::DEFAULT
-            .replacing(&["consumer", "reader"], &["consumers", "processing", "readers"])
-            .with_connectors()
-            .with_consumer_groups()
-            .ignoring(IGNORED_PARAMS),
-    );
+pub static CAPABILITIES: Capabilities = Capabilities {
+    narrator: Some(narrator_on_demand!(NARRATOR)),
+    key_settings: "acks min_insync unclean",
+    as_part: &PartRules {
+        replaced_roles: &["consumer", "reader"],
+        replaced_params: &["consumers", "processing", "readers"],
+        has_connectors: true,
+        has_consumer_groups: true,
+        ignored: IGNORED_PARAMS,
+        ..PartRules::DEFAULT
+    },
+    ..Capabilities::DEFAULT
+};
 
 /// The message ids of its nodes' states, facts and values.
 pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY

@@ -110,15 +110,17 @@ use connector::Direction;
 pub static RECORDS: &[&Algorithm] = &[&KAFKA];
 
 /// Records, offsets and metadata are on the brokers and controllers, and producers do not wait for consumers.
-pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
-    .depending_on(&[
+pub static FAULT_MODEL: FaultModel = FaultModel {
+    dependencies: &[
         Dependency::disks(&["broker", "controller"]),
         // A request to a broker that lost power ends only at the request timeout. That can overlap with two of the
         // three session timeouts in the recovery time.
         Dependency::liveness(&["broker", "controller"])
             .with_extra_recovery(|settings| REQUEST_TIMEOUT.saturating_sub(2 * Config::of(settings).session)),
-    ])
-    .with_failure_timeout(&["session"]);
+    ],
+    failure_timeout: &["session"],
+    ..FaultModel::DEFAULT
+};
 
 /// Kafka's parameters, roles, messages and promises.
 pub static KAFKA: Algorithm = Algorithm {

@@ -150,7 +150,6 @@ fn initial_pods(workload: &Workload) -> (Option<ReplicaSet>, Vec<Pod>) {
 
 /// The cluster size that the pods of a manifest need. Returned by [`capacity`].
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Capacity {
     /// A number of workers on which all pods fit, apart from the `oversized` ones. It is `None` if even the largest
     /// cluster is too small.

@@ -1,20 +1,26 @@
 //! Declares this system's capabilities for shared code.
 
-use netsplit_parts::capabilities::ActionParamKind::{Count, File, Flag, Name, Text};
 use netsplit_parts::capabilities::ignored::Condition::{Because, Both, Is, Off};
 use netsplit_parts::capabilities::ignored::{Fact, Rule};
-use netsplit_parts::capabilities::{ActionParam, ActionRules, Capabilities, PartRules, Vocabulary};
+use netsplit_parts::capabilities::{Capabilities, PartRules, Vocabulary};
 use netsplit_parts::narrator_on_demand;
+use netsplit_sim::declare::ActionParamKind::{Count, File, Flag, Name, Text};
+use netsplit_sim::declare::{ActionKind, ActionParam};
 
 use crate::narration::NARRATOR;
 use crate::spec::MAX_REPLICAS;
 
-pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
-    .narrated_by(narrator_on_demand!(NARRATOR))
-    .with_key_settings("replicas readiness_probe pre_stop autoscaler")
-    .with_containers()
-    .with_actions(ACTION_RULES)
-    .with_part_rules(&PartRules::DEFAULT.replacing(&[], APPLICATION_PARAMS).ignoring(IGNORED_PARAMS));
+pub static CAPABILITIES: Capabilities = Capabilities {
+    narrator: Some(narrator_on_demand!(NARRATOR)),
+    key_settings: "replicas readiness_probe pre_stop autoscaler",
+    has_containers: true,
+    as_part: &PartRules {
+        replaced_params: APPLICATION_PARAMS,
+        ignored: IGNORED_PARAMS,
+        ..PartRules::DEFAULT
+    },
+    ..Capabilities::DEFAULT
+};
 
 /// The message ids of its nodes' states, facts and values.
 pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
@@ -48,18 +54,19 @@ const FORCE: ActionParam = ActionParam::new("force", "kubectl-param-force", Flag
 const REMOVE: ActionParam = ActionParam::new("remove", "kubectl-param-remove", Flag);
 const MANIFEST: ActionParam = ActionParam::new("manifest", "kubectl-param-manifest", File);
 
-const ACTION_RULES: &[ActionRules] = &[
-    ActionRules::on_roles(
-        &["drain_node", "cordon", "uncordon", "delete_node", "out_of_service"],
-        &["worker"],
-    ),
-    ActionRules::with_params(&["scale"], &[WORKLOAD, REPLICAS]),
-    ActionRules::with_params(&["set_image"], &[WORKLOAD, CONTAINER, IMAGE]),
-    ActionRules::with_params(&["rollout_restart"], &[WORKLOAD]),
-    ActionRules::with_params(&["rollout_undo"], &[WORKLOAD, REVISION]),
-    ActionRules::with_params(&["delete_pod"], &[POD, FORCE]),
-    ActionRules::with_params(&["out_of_service"], &[REMOVE]),
-    ActionRules::with_params(&["apply"], &[MANIFEST]),
+/// The kind of action for each [`Command`](crate::command::Command), indexed by the tag of its encoding.
+pub(crate) const ACTIONS: &[ActionKind] = &[
+    ActionKind::on_system("scale").with_params(&[WORKLOAD, REPLICAS]),
+    ActionKind::on_system("set_image").with_params(&[WORKLOAD, CONTAINER, IMAGE]),
+    ActionKind::on_system("rollout_restart").with_params(&[WORKLOAD]),
+    ActionKind::on_system("rollout_undo").with_params(&[WORKLOAD, REVISION]),
+    ActionKind::on_system("delete_pod").with_params(&[POD, FORCE]),
+    ActionKind::on_system("apply").with_params(&[MANIFEST]),
+    ActionKind::on_roles("drain_node", &["worker"]),
+    ActionKind::on_roles("cordon", &["worker"]),
+    ActionKind::on_roles("uncordon", &["worker"]),
+    ActionKind::on_roles("delete_node", &["worker"]),
+    ActionKind::on_roles("out_of_service", &["worker"]).with_params(&[REMOVE]),
 ];
 
 /// The parameters that describe the demo application. In a design, the deployed service takes its place.

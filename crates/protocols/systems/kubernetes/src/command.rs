@@ -1,8 +1,9 @@
 //! The commands that an operator runs with `kubectl`, and their encoding as the engine's actions.
 
-use netsplit_sim::declare::{ActionKind, Settings};
+use netsplit_sim::declare::Settings;
 use netsplit_sim::node::Action;
 
+use crate::capabilities::ACTIONS;
 use crate::encoding::{decode, encode, encode_enum};
 use crate::spec::Object;
 
@@ -77,36 +78,27 @@ encode_enum!(Command {
     10 => OutOfService { node, remove },
 });
 
-const fn kind(id: &'static str, on_node: bool) -> ActionKind {
-    ActionKind { id, label: "", on_node }
-}
-
-/// The kind of action for each [`Command`], indexed by the tag of its encoding.
-pub const ACTIONS: &[ActionKind] = &[
-    kind("scale", false),
-    kind("set_image", false),
-    kind("rollout_restart", false),
-    kind("rollout_undo", false),
-    kind("delete_pod", false),
-    kind("apply", false),
-    kind("drain_node", true),
-    kind("cordon", true),
-    kind("uncordon", true),
-    kind("delete_node", true),
-    kind("out_of_service", true),
-];
+/// The ids of the system's actions. The page needs them without downloading the actions' parameters.
+pub const ACTION_IDS: [&str; ACTIONS.len()] = {
+    let (mut ids, mut index) = ([""; ACTIONS.len()], 0);
+    while index < ids.len() {
+        ids[index] = ACTIONS[index].id;
+        index += 1;
+    }
+    ids
+};
 
 impl Command {
     /// Encodes the command. The action has no target even if the command names a node, because the operator
     /// runs it, and that node may be down.
     pub fn to_action(&self) -> Action {
         let args = encode(self);
-        Action { id: ACTIONS[args[0] as usize].id.to_owned(), node: None, args }
+        Action { id: ACTION_IDS[args[0] as usize].to_owned(), node: None, args }
     }
 
     /// Decodes the result of [`Command::to_action`]. Returns `None` for any other action.
     pub fn from_action(action: &Action) -> Option<Self> {
-        if ACTIONS.iter().any(|kind| kind.id == action.id) { decode(&action.args) } else { None }
+        if ACTION_IDS.contains(&action.id.as_str()) { decode(&action.args) } else { None }
     }
 }
 

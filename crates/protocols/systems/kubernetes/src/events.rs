@@ -8,7 +8,6 @@ use crate::status::Resource::{self, Autoscalers, Deployments, Nodes, Pods, Repli
 
 /// An event about one object.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Event {
     /// Whether its type is `Warning` instead of `Normal`.
     pub is_warning: bool,

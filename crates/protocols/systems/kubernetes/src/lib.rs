@@ -59,10 +59,13 @@ pub use params::REPLACED_BY_MANIFEST;
 pub static RECORDS: &[&Algorithm] = &[&KUBERNETES];
 
 /// The cluster's state is in etcd, and the database keeps its fencing token in memory.
-pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT.depending_on(&[
-    Dependency::disks(&["etcd_member"]),
-    Dependency::of(&[Condition::NoRestart], &["database"]),
-]);
+pub static FAULT_MODEL: FaultModel = FaultModel {
+    dependencies: &[
+        Dependency::disks(&["etcd_member"]),
+        Dependency::of(&[Condition::NoRestart], &["database"]),
+    ],
+    ..FaultModel::DEFAULT
+};
 
 /// Links the promise `id` to the invariant of the same name.
 const fn checked(id: &'static str) -> Invariant {
@@ -87,7 +90,7 @@ pub static KUBERNETES: Algorithm = Algorithm {
     start: Start { rate: 30.0, params: &[] },
     series: view::Metrics::SERIES,
     lanes: &[("rollouts", "")],
-    actions: command::ACTIONS,
+    actions: capabilities::ACTIONS,
     promises: params::promises,
     invariants: &[
         checked("rollout_bounds"),

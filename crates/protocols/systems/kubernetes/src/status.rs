@@ -11,7 +11,6 @@ use crate::spec::{Container, CpuBasis, Labels};
 
 /// A type of object that can be listed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 #[expect(missing_docs, reason = "the variants are Kubernetes' own names")]
 pub enum Resource {
     Pods,
@@ -70,7 +69,6 @@ impl Resource {
 
 /// One object in a listing.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Row {
     pub name: String,
     /// The labels of the pod, or of the pods that the object stands for.
@@ -90,7 +88,6 @@ impl Row {
 
 /// The progress of a Deployment or a StatefulSet.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct WorkloadStatus {
     pub name: String,
     /// Whether it is a Deployment or a StatefulSet.
@@ -116,7 +113,6 @@ pub struct WorkloadStatus {
 
 /// One revision of a workload's template.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct RevisionStatus {
     /// The revision's number. A rollback gives an old template a new number.
     pub number: u32,

@@ -56,8 +56,8 @@ use worker::Worker;
 pub static RECORDS: &[&Algorithm] = &[&LEASES];
 
 /// Workers store nothing, and any one of them can hold the lease. The store's clock plays no part in it.
-pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
-    .depending_on(&[
+pub static FAULT_MODEL: FaultModel = FaultModel {
+    dependencies: &[
         Dependency::disks(&["lock", "store"]),
         Dependency::of(
             &[Condition::SameRate, Condition::ClocksLeftAlone, Condition::NobodyPauses],
@@ -66,9 +66,11 @@ pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
         Dependency::liveness(&["worker"]).tolerating(|_, nodes| nodes - 1),
         Dependency::liveness(&["lock"]).tolerating(minority),
         Dependency::liveness(&["store"]),
-    ])
-    .with_failure_timeout(&["poll"])
-    .with_timers(&["ttl"]);
+    ],
+    failure_timeout: &["poll"],
+    timers: &["ttl"],
+    ..FaultModel::DEFAULT
+};
 
 /// A lock service, the workers that compete for its lease, and the store that they write to.
 pub static LEASES: Algorithm = Algorithm {

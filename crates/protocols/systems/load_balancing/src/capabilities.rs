@@ -2,19 +2,23 @@
 
 use netsplit_parts::capabilities::ignored::Condition::{AllOff, Because, Both, Is, Off};
 use netsplit_parts::capabilities::ignored::{Condition, Fact, Rule};
-use netsplit_parts::capabilities::{ActionRules, Capabilities, FirstDifference, PartRules, Vocabulary};
+use netsplit_parts::capabilities::{Capabilities, FirstDifference, PartRules, Vocabulary};
 use netsplit_parts::narrator_on_demand;
 
 use crate::narration::NARRATOR;
 
-pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
-    .narrated_by(narrator_on_demand!(NARRATOR))
-    .with_key_settings("nodes service retries check_interval")
-    .comparing(FirstDifference::Algorithm(Some("two_choices")))
-    .with_actions(&[ActionRules::on_roles(&["decommission"], &["backend"])])
-    .with_part_rules(
-        &PartRules::DEFAULT.replacing(&["backend", "database"], BACKEND_PARAMS).ignoring(IGNORED_PARAMS),
-    );
+pub static CAPABILITIES: Capabilities = Capabilities {
+    narrator: Some(narrator_on_demand!(NARRATOR)),
+    key_settings: "nodes service retries check_interval",
+    first_difference: FirstDifference::Algorithm(Some("two_choices")),
+    as_part: &PartRules {
+        replaced_roles: &["backend", "database"],
+        replaced_params: BACKEND_PARAMS,
+        ignored: IGNORED_PARAMS,
+        ..PartRules::DEFAULT
+    },
+    ..Capabilities::DEFAULT
+};
 
 /// The message ids of its nodes' states, facts and values.
 pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY

@@ -48,9 +48,11 @@ pub static RECORDS: &[&Algorithm] = &[
 ];
 
 /// Every promise depends on every node behind the clients.
-pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
-    .depending_on(&[Dependency::liveness(&["balancer", "backend", "router", "database"])
-        .with_extra_recovery(system::declare::readmission_time)])
-    .with_size_limits(system::declare::size_limits)
-    .with_actions(&[HarmfulAction::new("decommission", Harm::Removes)])
-    .with_errors_from("error_from");
+pub static FAULT_MODEL: FaultModel = FaultModel {
+    dependencies: &[Dependency::liveness(&["balancer", "backend", "router", "database"])
+        .with_extra_recovery(system::declare::readmission_time)],
+    size_limits: system::declare::size_limits,
+    actions: &[HarmfulAction::new("decommission", Harm::Removes)],
+    errors_from: Some("error_from"),
+    ..FaultModel::DEFAULT
+};

@@ -1,16 +1,17 @@
 //! Declares this system's capabilities for shared code.
 
-use netsplit_parts::capabilities::{
-    ActionParam, ActionParamKind, ActionRules, Capabilities, FeaturedAction, FirstDifference, StartAction,
-    Vocabulary,
-};
+use netsplit_parts::capabilities::{Capabilities, FeaturedAction, FirstDifference, StartAction, Vocabulary};
 use netsplit_parts::narrator_on_demand;
+use netsplit_sim::declare::{ActionKind, ActionParam, ActionParamKind};
 use netsplit_sim::time::{MILLISECOND, SECOND};
 
 use crate::narration::NARRATOR;
 use crate::{LOCAL_EVENT, SEND};
 
 const RECEIVER: ActionParam = ActionParam::new("to", "logical-time-receiver", ActionParamKind::Node);
+
+pub(crate) const ACTIONS: &[ActionKind] =
+    &[ActionKind::on_server(LOCAL_EVENT), ActionKind::on_server(SEND).with_params(&[RECEIVER])];
 
 /// Ten events, which leave room on the board for the user's own.
 const EXAMPLE: &[StartAction] = &[
@@ -24,16 +25,19 @@ const EXAMPLE: &[StartAction] = &[
 ];
 
 /// The capabilities of this system. A run is long, so that it does not end while the user adds events.
-pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
-    .narrated_by(narrator_on_demand!(NARRATOR))
-    .without_clients()
-    .in_real_time()
-    .lasting(60 * SECOND, 3_600 * SECOND)
-    .with_actions(&[ActionRules::with_params(&[SEND], &[RECEIVER])])
-    .featuring(&[FeaturedAction::new(LOCAL_EVENT), FeaturedAction::new(SEND)])
-    .starting_with(EXAMPLE)
-    .with_key_settings("timestamps nodes rate jitter")
-    .comparing(FirstDifference::Param("timestamps"));
+pub static CAPABILITIES: Capabilities = Capabilities {
+    narrator: Some(narrator_on_demand!(NARRATOR)),
+    accepts_clients: false,
+    accepts_operations: false,
+    plays_in_real_time: true,
+    default_duration: Some(60 * SECOND),
+    max_duration: 3_600 * SECOND,
+    featured_actions: &[FeaturedAction::new(LOCAL_EVENT), FeaturedAction::new(SEND)],
+    start_actions: EXAMPLE,
+    key_settings: "timestamps nodes rate jitter",
+    first_difference: FirstDifference::Param("timestamps"),
+    ..Capabilities::DEFAULT
+};
 
 /// The message ids of its nodes' states, facts and values.
 pub static VOCABULARY: Vocabulary =

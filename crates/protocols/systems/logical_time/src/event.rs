@@ -53,7 +53,6 @@ impl Event {
 
 /// An event with the vector timestamp that its node gave it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct StampedEvent {
     /// A name such as "B3".
     pub name: String,

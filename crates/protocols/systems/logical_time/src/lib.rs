@@ -16,7 +16,7 @@ mod watch;
 
 use netsplit_parts::declare::{concat_kinds, duration, real};
 use netsplit_parts::fault_model::FaultModel;
-use netsplit_parts::process::{self, Host, LINK_KINDS, action, invariant, promise};
+use netsplit_parts::process::{self, Host, LINK_KINDS, invariant, promise};
 use netsplit_parts::record::{Algorithm, Hues, Setup, Start};
 use netsplit_parts::{build_on_demand, choices, parameters};
 use netsplit_sim::Cluster;
@@ -48,7 +48,7 @@ static LOGICAL_TIME: Algorithm = Algorithm {
     hues: Hues::Shards,
     start: Start { rate: 0.0, params: &[("rate", Value::Real(0.0))] },
     series: view::Metrics::SERIES,
-    actions: &[action(LOCAL_EVENT), action(SEND)],
+    actions: capabilities::ACTIONS,
     promises: |_| vec![promise(CLOCK_CONDITION), promise(VECTOR_ORDER)],
     invariants: &[invariant(CLOCK_CONDITION), invariant(VECTOR_ORDER)],
     build: build_on_demand!(|setup| Box::new(cluster(setup))),

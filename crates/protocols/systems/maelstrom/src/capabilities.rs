@@ -5,17 +5,19 @@ use netsplit_parts::narrator_on_demand;
 
 use crate::narration::NARRATOR;
 
-pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
-    .narrated_by(narrator_on_demand!(NARRATOR))
-    .without_operations()
-    .with_slow_events()
-    .with_immune_clients()
-    .with_final_phase()
-    .in_real_time()
-    .comparing(FirstDifference::Nodes)
-    .with_fixed_workload()
-    .without_assumptions()
-    .with_verbatim_messages();
+pub static CAPABILITIES: Capabilities = Capabilities {
+    narrator: Some(narrator_on_demand!(NARRATOR)),
+    accepts_operations: false,
+    has_slow_events: true,
+    has_immune_clients: true,
+    has_final_phase: true,
+    plays_in_real_time: true,
+    first_difference: FirstDifference::Nodes,
+    has_fixed_workload: true,
+    lacks_assumptions: true,
+    has_verbatim_messages: true,
+    ..Capabilities::DEFAULT
+};
 
 /// The message ids of its nodes' states, facts and values.
 pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY

@@ -22,7 +22,6 @@ const MAX_MESSAGE_TYPES: usize = 1_000;
 
 /// The meaning of an [`Output`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum OutputKind {
     /// A line on standard output.
     Stdout,

@@ -30,7 +30,6 @@ const MIN_LOOP_ERRORS: u64 = 50;
 
 /// The ways in which a program can fail. Each one stops its node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum FailureKind {
     /// It threw an exception, exceeded a limit or exited.
     Crashed,
@@ -53,7 +52,6 @@ impl FailureKind {
 
 /// Why a program stopped.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Failure {
     pub kind: FailureKind,
     /// The description and the position in the source. Its text is safe to display.
@@ -80,7 +78,6 @@ impl Failure {
 
 /// A failure, with its node and moment.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct NodeCrash {
     /// The true time.
     pub time: Nanos,
@@ -91,7 +88,6 @@ pub struct NodeCrash {
 
 /// One entry of the console.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct LogLine {
     /// The true time.
     pub time: Nanos,
@@ -114,7 +110,6 @@ impl LogLine {
 
 /// A message that a program read or wrote.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Transfer {
     /// The program's server.
     pub node: NodeId,
@@ -125,7 +120,6 @@ pub struct Transfer {
 
 /// Errors that programs have sent in answer to errors.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct ErrorLoop {
     /// The true time of the first one.
     pub time: Nanos,

@@ -12,7 +12,6 @@ use crate::services::Service;
 
 /// A node of a run.
 #[derive(Clone)]
-#[non_exhaustive]
 pub enum Member {
     /// Runs the program.
     Server(Box<Server>),
@@ -24,7 +23,6 @@ pub enum Member {
 
 /// The reason why a timer was set.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub enum Timer {
     /// The program asked for the timer with this id.
     Program(u32),

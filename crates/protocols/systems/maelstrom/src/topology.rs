@@ -7,7 +7,6 @@ use netsplit_sim::scene::TopologyShape;
 
 netsplit_parts::choices! {
     /// The graph in the `topology` message.
-    #[non_exhaustive]
     pub enum Topology {
         /// The smallest square grid that holds all nodes, filled row by row.
         Grid = "grid",

@@ -50,7 +50,7 @@ use netsplit_parts::{build_on_demand, choices, parameters};
 pub static RECORDS: &[&Algorithm] = &[&MEMBERSHIP];
 
 /// Every promise depends on every member.
-pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT.with_reply_timeout("timeout");
+pub static FAULT_MODEL: FaultModel = FaultModel { reply_timeout: Some("timeout"), ..FaultModel::DEFAULT };
 
 /// Group membership with a choice of failure detectors.
 pub static MEMBERSHIP: Algorithm = Algorithm {

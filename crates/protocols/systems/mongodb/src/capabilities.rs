@@ -2,18 +2,19 @@
 
 use netsplit_parts::capabilities::ignored::Condition::{Because, Is, Off};
 use netsplit_parts::capabilities::ignored::{Fact, NO_READS, NO_WRITES, Rule};
-use netsplit_parts::capabilities::{ActionRules, Capabilities, PartRules, Vocabulary};
+use netsplit_parts::capabilities::{Capabilities, PartRules, Vocabulary};
 use netsplit_parts::narrator_on_demand;
 
 use crate::narration::NARRATOR;
 
 /// The capabilities of all algorithms of this system.
-pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
-    .narrated_by(narrator_on_demand!(NARRATOR))
-    .with_key_settings("shard_key balancer write_concern read_concern read_preference journaled")
-    .with_key_prefixes(&[("mongodb_sharded", "user")])
-    .with_actions(&[ActionRules::on_roles(&["resync", "initiate"], &["server", "mongod", "config"])])
-    .with_part_rules(&PartRules::DEFAULT.ignoring(IGNORED_PARAMS));
+pub static CAPABILITIES: Capabilities = Capabilities {
+    narrator: Some(narrator_on_demand!(NARRATOR)),
+    key_settings: "shard_key balancer write_concern read_concern read_preference journaled",
+    key_prefixes: &[("mongodb_sharded", "user")],
+    as_part: &PartRules { ignored: IGNORED_PARAMS, ..PartRules::DEFAULT },
+    ..Capabilities::DEFAULT
+};
 
 /// The message ids of its nodes' states, facts and values.
 pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY

@@ -82,19 +82,21 @@ use params::Preferred;
 pub static RECORDS: &[&Algorithm] = &[&MONGODB, &SHARDED];
 
 /// Routers store nothing. An initial sync begins by deleting the data of the member.
-pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
-    .depending_on(&[
+pub static FAULT_MODEL: FaultModel = FaultModel {
+    dependencies: &[
         Dependency::disks(&["server", "mongod", "config"]),
         Dependency::liveness(&["server"]).tolerating(params::spare_members),
         Dependency::liveness(&["mongod", "config", "router"]),
-    ])
-    .with_failure_timeout(&["election"])
-    .with_timers(&["silence", "heartbeat"])
-    .with_actions(&[HarmfulAction::new(RESYNC.id, Harm::Wipes)])
-    .with_heartbeat("heartbeat");
+    ],
+    failure_timeout: &["election"],
+    timers: &["silence", "heartbeat"],
+    actions: &[HarmfulAction::new(RESYNC.id, Harm::Wipes)],
+    heartbeat: Some("heartbeat"),
+    ..FaultModel::DEFAULT
+};
 
-const RESYNC: ActionKind = ActionKind { id: "resync", label: "", on_node: true };
-const INITIATE: ActionKind = ActionKind { id: "initiate", label: "", on_node: true };
+const RESYNC: ActionKind = ActionKind::on_roles("resync", &["server", "mongod", "config"]);
+const INITIATE: ActionKind = ActionKind::on_roles("initiate", &["server", "mongod", "config"]);
 
 /// A replica set.
 pub static MONGODB: Algorithm = Algorithm {
@@ -110,12 +112,7 @@ pub static MONGODB: Algorithm = Algorithm {
     messages: &concat_kinds::<{ REQUESTS.len() + Mongo::KINDS.len() }>(&[REQUESTS, Mongo::KINDS]),
     series: view::Measured::SERIES,
     lanes: &[("primaries", "")],
-    actions: &[
-        ActionKind { id: "step_down", label: "", on_node: false },
-        ActionKind { id: "step_up", label: "", on_node: true },
-        RESYNC,
-        INITIATE,
-    ],
+    actions: &[ActionKind::on_system("step_down"), ActionKind::on_server("step_up"), RESYNC, INITIATE],
     promises: params::promises,
     invariants: &[Invariant::equivalent_to("reads_stay", "reads_stay")],
     warnings: |setup| operator::warnings(&replica_set(setup), &Config::of(&setup.settings)),

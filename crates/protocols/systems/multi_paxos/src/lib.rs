@@ -43,11 +43,13 @@ use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, REPLICATION,
 pub static RECORDS: &[&Algorithm] = &[&MULTI_PAXOS];
 
 /// Requests are answered while a majority of the servers is up.
-pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
-    .depending_on(&[Dependency::liveness(&["server"]).tolerating(minority)])
-    .with_failure_timeout(&["election_min"])
-    .with_timers(&["election_max"])
-    .with_heartbeat("heartbeat");
+pub static FAULT_MODEL: FaultModel = FaultModel {
+    dependencies: &[Dependency::liveness(&["server"]).tolerating(minority)],
+    failure_timeout: &["election_min"],
+    timers: &["election_max"],
+    heartbeat: Some("heartbeat"),
+    ..FaultModel::DEFAULT
+};
 
 /// Paxos with a stable leader and a replicated log.
 pub static MULTI_PAXOS: Algorithm = Algorithm {

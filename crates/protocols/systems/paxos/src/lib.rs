@@ -41,10 +41,12 @@ use netsplit_parts::{build_on_demand, choices, parameters};
 pub static RECORDS: &[&Algorithm] = &[&PAXOS];
 
 /// Each client stays with one proposer, so every server counts.
-pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
-    .with_failure_timeout(&["timeout"])
-    .with_timers(&["pause"])
-    .with_reply_timeout("timeout");
+pub static FAULT_MODEL: FaultModel = FaultModel {
+    failure_timeout: &["timeout"],
+    timers: &["pause"],
+    reply_timeout: Some("timeout"),
+    ..FaultModel::DEFAULT
+};
 
 pub static PAXOS: Algorithm = Algorithm {
     id: "paxos",

@@ -47,13 +47,15 @@ const CLIENT_ROLE: u8 = 1;
 pub static RECORDS: &[&Algorithm] = &[&PBFT];
 
 /// Safety needs at most f Byzantine replicas, and progress needs a quorum of correct ones.
-pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
-    .depending_on(&[Dependency::liveness(&["server"])
-        .tolerating(|settings, replicas| replicas.saturating_sub(Quorums::of(settings, replicas).size))])
-    .tolerating_byzantine(|settings, replicas| Quorums::of(settings, replicas).faulty)
-    .with_quorum(|settings, replicas| Quorums::of(settings, replicas).size)
-    .with_failure_timeout(&["view_change_timeout"])
-    .with_timers(&["resend_interval", "status_interval"]);
+pub static FAULT_MODEL: FaultModel = FaultModel {
+    dependencies: &[Dependency::liveness(&["server"])
+        .tolerating(|settings, replicas| replicas.saturating_sub(Quorums::of(settings, replicas).size))],
+    tolerated_byzantine: |settings, replicas| Quorums::of(settings, replicas).faulty,
+    quorum: Some(|settings, replicas| Quorums::of(settings, replicas).size),
+    failure_timeout: &["view_change_timeout"],
+    timers: &["resend_interval", "status_interval"],
+    ..FaultModel::DEFAULT
+};
 
 /// PBFT, replicating a key-value store.
 pub static PBFT: Algorithm = Algorithm {

@@ -84,7 +84,7 @@ impl Watch {
             self.violated.push(invariant);
             let text = text.with("node", node).with("other", other).with("sequence", proposal.sequence);
             let nodes = if other == node { vec![node] } else { vec![other, node] };
-            self.unreported.push(Violation { invariant, nodes, text });
+            self.unreported.push(Violation::on_nodes(invariant, nodes, text));
         }
     }
 }

@@ -34,7 +34,7 @@ pub static RECORDS: &[&Algorithm] = &[&PING];
 
 /// Every promise depends on every machine.
 pub static FAULT_MODEL: FaultModel =
-    FaultModel::DEFAULT.with_reply_timeout("timeout").with_drift_bound("drift");
+    FaultModel { reply_timeout: Some("timeout"), drift_bound: Some("drift"), ..FaultModel::DEFAULT };
 
 pub static PING: Algorithm = Algorithm {
     id: "ping",

@@ -30,7 +30,8 @@ pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub static RECORDS: &[&Algorithm] = &[&PROMETHEUS];
 
 /// Only Prometheus stores anything.
-pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT.depending_on(&[Dependency::disks(&["prometheus"])]);
+pub static FAULT_MODEL: FaultModel =
+    FaultModel { dependencies: &[Dependency::disks(&["prometheus"])], ..FaultModel::DEFAULT };
 
 /// A monitored application. `build` has no access to a document's rules; [`monitoring::standalone`] takes them.
 pub static PROMETHEUS: Algorithm = Algorithm {

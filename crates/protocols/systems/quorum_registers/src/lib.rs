@@ -50,14 +50,16 @@ use netsplit_parts::{build_on_demand, choices, parameters};
 pub static RECORDS: &[&Algorithm] = &[&QUORUM_REGISTERS];
 
 /// A client that coordinates its own requests takes their tags from its own clock.
-pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
-    .depending_on(&[
+pub static FAULT_MODEL: FaultModel = FaultModel {
+    dependencies: &[
         Dependency::disks(&["server"])
             .tolerating(|settings, nodes| Config::of(settings).quorums(nodes).1 - 1),
         Dependency::of(&[Condition::ClocksLeftAlone, Condition::SameRate], &["server", "client"]),
         Dependency::liveness(&["server"]).tolerating(spare_replicas),
-    ])
-    .with_timers(&["patience"]);
+    ],
+    timers: &["patience"],
+    ..FaultModel::DEFAULT
+};
 
 pub static QUORUM_REGISTERS: Algorithm = Algorithm {
     id: "quorum_registers",

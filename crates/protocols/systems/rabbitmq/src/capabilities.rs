@@ -2,18 +2,22 @@
 
 use netsplit_parts::capabilities::ignored::Condition::{Is, Off};
 use netsplit_parts::capabilities::ignored::{NO_CONSUMER, Rule};
-use netsplit_parts::capabilities::{ActionRules, Capabilities, PartRules, Vocabulary};
+use netsplit_parts::capabilities::{Capabilities, PartRules, Vocabulary};
 use netsplit_parts::narrator_on_demand;
 
 use crate::narration::NARRATOR;
 
-pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
-    .narrated_by(narrator_on_demand!(NARRATOR))
-    .with_key_settings("kind delivery_mode prefetch")
-    .with_actions(&[ActionRules::on_roles(&["restart_broker", "add_capacity"], &["server"])])
-    .with_part_rules(
-        &PartRules::DEFAULT.replacing(&["consumer"], &["consumers", "processing"]).ignoring(IGNORED_PARAMS),
-    );
+pub static CAPABILITIES: Capabilities = Capabilities {
+    narrator: Some(narrator_on_demand!(NARRATOR)),
+    key_settings: "kind delivery_mode prefetch",
+    as_part: &PartRules {
+        replaced_roles: &["consumer"],
+        replaced_params: &["consumers", "processing"],
+        ignored: IGNORED_PARAMS,
+        ..PartRules::DEFAULT
+    },
+    ..Capabilities::DEFAULT
+};
 
 /// The message ids of its nodes' states, facts and values.
 pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY

@@ -81,13 +81,16 @@ pub static RECORDS: &[&Algorithm] = &[&RABBITMQ];
 
 /// Consumers store nothing, but a queue that nobody drains can block its publishers. A broker resends a lost
 /// command only after a while.
-pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT.depending_on(&[
-    Dependency::disks(&["server"]),
-    Dependency::liveness(&["server"])
-        .tolerating(params::spare_brokers)
-        .with_extra_recovery(|_| fifo_client::RESEND_TIMEOUT),
-    Dependency::liveness(&["consumer"]),
-]);
+pub static FAULT_MODEL: FaultModel = FaultModel {
+    dependencies: &[
+        Dependency::disks(&["server"]),
+        Dependency::liveness(&["server"])
+            .tolerating(params::spare_brokers)
+            .with_extra_recovery(|_| fifo_client::RESEND_TIMEOUT),
+        Dependency::liveness(&["consumer"]),
+    ],
+    ..FaultModel::DEFAULT
+};
 
 /// The consumers' operations in the history. A delivery completes when the consumer has processed the
 /// message.
@@ -111,9 +114,9 @@ pub static RABBITMQ: Algorithm = Algorithm {
     lanes: &[("leaders", "")],
     amounts: &["ready"],
     actions: &[
-        ActionKind { id: "transfer_leadership", label: "", on_node: false },
-        ActionKind { id: remedy::RESTART, label: "", on_node: true },
-        ActionKind { id: remedy::ADD_CAPACITY, label: "", on_node: true },
+        ActionKind::on_system("transfer_leadership"),
+        ActionKind::on_roles(remedy::RESTART, &["server"]),
+        ActionKind::on_roles(remedy::ADD_CAPACITY, &["server"]),
     ],
     promises: params::promises,
     warnings: params::warnings,

@@ -37,13 +37,15 @@ use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, REPLICATION,
 pub static RECORDS: &[&Algorithm] = &[&RAFT];
 
 /// Requests are answered while a majority of the servers is up.
-pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
-    .depending_on(&[Dependency::liveness(&["server"]).tolerating(minority)])
-    .with_failure_timeout(&["election_min"])
-    .with_timers(&["election_max"])
-    .with_actions(&[HarmfulAction::new("remove_node", Harm::Removes)])
-    .with_heartbeat("heartbeat")
-    .with_drift_bound("drift");
+pub static FAULT_MODEL: FaultModel = FaultModel {
+    dependencies: &[Dependency::liveness(&["server"]).tolerating(minority)],
+    failure_timeout: &["election_min"],
+    timers: &["election_max"],
+    actions: &[HarmfulAction::new("remove_node", Harm::Removes)],
+    heartbeat: Some("heartbeat"),
+    drift_bound: Some("drift"),
+    ..FaultModel::DEFAULT
+};
 
 /// Raft, replicating a key-value store.
 pub static RAFT: Algorithm = Algorithm {
@@ -59,10 +61,10 @@ pub static RAFT: Algorithm = Algorithm {
     series: view::Measured::SERIES,
     lanes: &[("leaders", "")],
     actions: &[
-        ActionKind { id: "transfer_leadership", label: "", on_node: false },
-        ActionKind { id: "add_node", label: "", on_node: false },
-        ActionKind { id: "remove_node", label: "", on_node: true },
-        ActionKind { id: "remove_silent", label: "", on_node: false },
+        ActionKind::on_system("transfer_leadership"),
+        ActionKind::on_system("add_node"),
+        ActionKind::on_server("remove_node"),
+        ActionKind::on_system("remove_silent"),
     ],
     transport: Transport::Datagram,
     // Clients wait for the first election.

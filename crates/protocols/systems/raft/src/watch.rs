@@ -398,7 +398,7 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
 }
 
 fn violation(invariant: &'static str, nodes: &[NodeId], text: Text) -> Violation {
-    Violation { invariant, nodes: nodes.to_vec(), text }
+    Violation::on_nodes(invariant, nodes.to_vec(), text)
 }
 
 /// Returns the first value recorded for `number`, recording `value` if there is none. Evicts old numbers.

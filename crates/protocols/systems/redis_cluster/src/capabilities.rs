@@ -7,10 +7,17 @@ use netsplit_parts::narrator_on_demand;
 
 use crate::narration::NARRATOR;
 
-pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
-    .narrated_by(narrator_on_demand!(NARRATOR))
-    .with_key_settings("replicas timeout full_coverage wait")
-    .with_part_rules(&PartRules::DEFAULT.caching().single_threaded().ignoring(IGNORED_PARAMS));
+pub static CAPABILITIES: Capabilities = Capabilities {
+    narrator: Some(narrator_on_demand!(NARRATOR)),
+    key_settings: "replicas timeout full_coverage wait",
+    as_part: &PartRules {
+        can_cache: true,
+        is_single_threaded: true,
+        ignored: IGNORED_PARAMS,
+        ..PartRules::DEFAULT
+    },
+    ..Capabilities::DEFAULT
+};
 
 /// The message ids of its nodes' states, facts and values.
 pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY

@@ -72,7 +72,7 @@ pub static RECORDS: &[&Algorithm] = &[&REDIS_CLUSTER];
 /// A master stays marked as failed for two node timeouts, even if it is reachable again
 /// (`CLUSTER_FAIL_UNDO_TIME_MULT` in Redis's source).
 pub static FAULT_MODEL: FaultModel =
-    FaultModel::DEFAULT.with_failure_timeout(&["timeout"]).with_reply_timeout("timeout");
+    FaultModel { failure_timeout: &["timeout"], reply_timeout: Some("timeout"), ..FaultModel::DEFAULT };
 
 pub static REDIS_CLUSTER: Algorithm = Algorithm {
     id: "redis_cluster",
@@ -91,11 +91,11 @@ pub static REDIS_CLUSTER: Algorithm = Algorithm {
     series: view::Measured::SERIES,
     lanes: &[("masters", "")],
     actions: &[
-        ActionKind { id: "add_node", label: "", on_node: false },
-        ActionKind { id: "reshard", label: "", on_node: true },
-        ActionKind { id: "drain", label: "", on_node: true },
-        ActionKind { id: remedy::FORCE_FAILOVER, label: "", on_node: true },
-        ActionKind { id: remedy::FIX_SLOTS, label: "", on_node: true },
+        ActionKind::on_system("add_node"),
+        ActionKind::on_server("reshard"),
+        ActionKind::on_server("drain"),
+        ActionKind::on_server(remedy::FORCE_FAILOVER),
+        ActionKind::on_server(remedy::FIX_SLOTS),
     ],
     promises: params::promises,
     warnings: params::warnings,

@@ -48,8 +48,11 @@ const ORDER: Purpose = Purpose::named("ring.order");
 pub static RECORDS: &[&Algorithm] = &[&RING];
 
 /// An election involves every server.
-pub static FAULT_MODEL: FaultModel =
-    FaultModel::DEFAULT.with_timers(&["retry", "timeout", "check"]).with_reply_timeout("timeout");
+pub static FAULT_MODEL: FaultModel = FaultModel {
+    timers: &["retry", "timeout", "check"],
+    reply_timeout: Some("timeout"),
+    ..FaultModel::DEFAULT
+};
 
 /// The Chang-Roberts ring election.
 pub static RING: Algorithm = Algorithm {

@@ -59,7 +59,7 @@ pub static RECORDS: &[&Algorithm] = &[&SEARCH];
 
 /// A query needs the root and a leaf of every shard.
 pub static FAULT_MODEL: FaultModel =
-    FaultModel::DEFAULT.with_timers(&["timeout"]).with_reply_timeout("timeout");
+    FaultModel { timers: &["timeout"], reply_timeout: Some("timeout"), ..FaultModel::DEFAULT };
 
 /// Scatter-gather search.
 pub static SEARCH: Algorithm = Algorithm {

@@ -56,12 +56,14 @@ pub static RECORDS: &[&Algorithm] = &[&SINGLE_LEADER, &classic::ASYNCHRONOUS, &c
 
 /// A failover starts only after the failure detection timeout (`ttl` in Patroni's "Dynamic Configuration
 /// Settings"), and a semi-synchronous leader waits for its followers until it falls back.
-pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
-    .depending_on(&[Dependency::liveness(&["server"])
+pub static FAULT_MODEL: FaultModel = FaultModel {
+    dependencies: &[Dependency::liveness(&["server"])
         .tolerating(minority)
-        .with_extra_recovery(fallback_time)])
-    .with_failure_timeout(&["patience", "failover"])
-    .with_heartbeat("heartbeat");
+        .with_extra_recovery(fallback_time)],
+    failure_timeout: &["patience", "failover"],
+    heartbeat: Some("heartbeat"),
+    ..FaultModel::DEFAULT
+};
 
 pub static SINGLE_LEADER: Algorithm = Algorithm {
     id: "single_leader",
@@ -79,10 +81,7 @@ pub static SINGLE_LEADER: Algorithm = Algorithm {
     ]),
     series: view::Measured::SERIES,
     lanes: &[("primaries", "")],
-    actions: &[
-        ActionKind { id: "promote", label: "", on_node: true },
-        ActionKind { id: "demote", label: "", on_node: true },
-    ],
+    actions: &[ActionKind::on_server("promote"), ActionKind::on_server("demote")],
     promises,
     invariants: &[
         Invariant::equivalent_to("acknowledged_is_copied", "acknowledged_is_copied"),

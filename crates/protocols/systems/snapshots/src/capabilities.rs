@@ -1,9 +1,8 @@
 //! Declares this system's capabilities for shared code.
 
-use netsplit_parts::capabilities::{
-    ActionParam, ActionParamKind, ActionRules, Capabilities, FeaturedAction, FirstDifference, Vocabulary,
-};
+use netsplit_parts::capabilities::{Capabilities, FeaturedAction, FirstDifference, Vocabulary};
 use netsplit_parts::narrator_on_demand;
+use netsplit_sim::declare::{ActionKind, ActionParam, ActionParamKind};
 use netsplit_sim::time::SECOND;
 
 use crate::account::DEFAULT_AMOUNT;
@@ -20,15 +19,23 @@ const TRANSFER_PARAMS: &[ActionParam] = &[
     .suggesting(DEFAULT_AMOUNT),
 ];
 
-pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
-    .narrated_by(narrator_on_demand!(NARRATOR))
-    .with_key_settings("fifo nodes rate jitter")
-    .without_clients()
-    .checking_every_property()
-    .with_actions(&[ActionRules::with_params(&[TRANSFER_ACTION], TRANSFER_PARAMS)])
-    .featuring(&[FeaturedAction::new(TRANSFER_ACTION), FeaturedAction::new(SNAPSHOT_ACTION)])
-    .comparing(FirstDifference::Param("fifo"))
-    .lasting(60 * SECOND, 600 * SECOND);
+pub(crate) const ACTIONS: &[ActionKind] = &[
+    ActionKind::on_server(TRANSFER_ACTION).with_params(TRANSFER_PARAMS),
+    ActionKind::on_server(SNAPSHOT_ACTION),
+];
+
+pub static CAPABILITIES: Capabilities = Capabilities {
+    narrator: Some(narrator_on_demand!(NARRATOR)),
+    key_settings: "fifo nodes rate jitter",
+    accepts_clients: false,
+    accepts_operations: false,
+    checks_every_property: true,
+    featured_actions: &[FeaturedAction::new(TRANSFER_ACTION), FeaturedAction::new(SNAPSHOT_ACTION)],
+    first_difference: FirstDifference::Param("fifo"),
+    default_duration: Some(60 * SECOND),
+    max_duration: 600 * SECOND,
+    ..Capabilities::DEFAULT
+};
 
 /// The message ids of its nodes' states, facts and values.
 pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY

@@ -14,7 +14,7 @@ mod watch;
 
 use netsplit_parts::declare::{concat_kinds, duration, real, switch};
 use netsplit_parts::fault_model::FaultModel;
-use netsplit_parts::process::{self, LINK_KINDS, action, invariant, promise_if};
+use netsplit_parts::process::{self, LINK_KINDS, invariant, promise_if};
 use netsplit_parts::record::{Algorithm, Setup};
 use netsplit_parts::{build_on_demand, choices, parameters};
 use netsplit_sim::Simulation;
@@ -47,7 +47,7 @@ pub static CHANDY_LAMPORT: Algorithm = Algorithm {
     params: Config::TABLE,
     messages: &concat_kinds::<{ LINK_KINDS.len() + Message::KINDS.len() }>(&[LINK_KINDS, Message::KINDS]),
     series: view::Metrics::SERIES,
-    actions: &[action(TRANSFER_ACTION), action(SNAPSHOT_ACTION)],
+    actions: capabilities::ACTIONS,
     promises,
     invariants: &[invariant(SNAPSHOT_TOTAL), invariant(CONSISTENT_CUT)],
     build: build_on_demand!(build),

@@ -57,17 +57,19 @@ pub static RECORDS: &[&Algorithm] = &[&SPANNER];
 
 /// Each group survives the crash of one of its three replicas. A wrong clock stays wrong until its next poll of the
 /// time masters, and the locks of a crashed client stay until they time out.
-pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
-    .depending_on(&[
+pub static FAULT_MODEL: FaultModel = FaultModel {
+    dependencies: &[
         Dependency::liveness(&["server"]).tolerating(|_, _| 1),
         Dependency::liveness(&["client"]).tolerating(|_, nodes| nodes),
         // The client library takes the timestamp of a read-only transaction from its own TrueTime.
         Dependency::of(&[Condition::ClocksHonest], &["server", "client"])
             .with_extra_recovery(|settings| Config::of(settings).poll),
-    ])
-    .with_timers(&["lease", "timeout", "patience"])
-    .with_reply_timeout("timeout")
-    .with_drift_bound("drift");
+    ],
+    timers: &["lease", "timeout", "patience"],
+    reply_timeout: Some("timeout"),
+    drift_bound: Some("drift"),
+    ..FaultModel::DEFAULT
+};
 
 pub static SPANNER: Algorithm = Algorithm {
     id: "spanner",

@@ -1,21 +1,23 @@
 //! Declares this system's capabilities for shared code.
 
-use netsplit_parts::capabilities::{ActionRules, Capabilities, FeaturedAction, FirstDifference, Vocabulary};
+use netsplit_parts::capabilities::{Capabilities, FeaturedAction, FirstDifference, Vocabulary};
 use netsplit_parts::narrator_on_demand;
 
 use crate::narration::NARRATOR;
 
 /// The capabilities of all algorithms of this system.
-pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
-    .narrated_by(narrator_on_demand!(NARRATOR))
-    .with_key_settings("job shuffle_service speculation")
-    .without_clients()
-    .featuring(&[
+pub static CAPABILITIES: Capabilities = Capabilities {
+    narrator: Some(narrator_on_demand!(NARRATOR)),
+    key_settings: "job shuffle_service speculation",
+    accepts_clients: false,
+    accepts_operations: false,
+    featured_actions: &[
         FeaturedAction::new(crate::KILL_EXECUTOR),
         FeaturedAction::new("submit_job").offered_by(&["driver"]).only_as_remedy(),
-    ])
-    .comparing(FirstDifference::Param("shuffle_service"))
-    .with_actions(&[ActionRules::on_roles(&[crate::KILL_EXECUTOR], &["host"])]);
+    ],
+    first_difference: FirstDifference::Param("shuffle_service"),
+    ..Capabilities::DEFAULT
+};
 
 /// The message ids of its nodes' states, facts and values.
 pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY

@@ -47,7 +47,7 @@ pub(crate) struct Invariants {
 
 impl Invariants {
     fn report(&mut self, invariant: &'static str, node: NodeId, text: Text) {
-        self.unreported.insert(0, Violation { invariant, nodes: vec![node], text });
+        self.unreported.insert(0, Violation::on_nodes(invariant, vec![node], text));
     }
 
     fn check_output(&mut self, store: &Store) {

@@ -56,7 +56,8 @@ pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub static RECORDS: &[&Algorithm] = &[&SPARK];
 
 /// The store holds the input and the output. Whatever a host's disk loses is recomputed from its lineage.
-pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT.depending_on(&[Dependency::disks(&["store"])]);
+pub static FAULT_MODEL: FaultModel =
+    FaultModel { dependencies: &[Dependency::disks(&["store"])], ..FaultModel::DEFAULT };
 
 /// The id of the action that kills a host's executor, and leaves its disk and its shuffle service alone.
 pub const KILL_EXECUTOR: &str = "kill_executor";
@@ -93,10 +94,7 @@ pub static SPARK: Algorithm = Algorithm {
     },
     series: view::Metrics::SERIES,
     lanes: &[(view::STAGE_LANE, ""), (view::FAILURE_LANE, "")],
-    actions: &[
-        ActionKind { id: KILL_EXECUTOR, label: "", on_node: true },
-        ActionKind { id: SUBMIT_JOB, label: "", on_node: false },
-    ],
+    actions: &[ActionKind::on_roles(KILL_EXECUTOR, &["host"]), ActionKind::on_system(SUBMIT_JOB)],
     promises: invariants::promises,
     invariants: invariants::INVARIANTS,
     warnings: params::warnings,

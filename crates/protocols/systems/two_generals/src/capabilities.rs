@@ -6,13 +6,17 @@ use netsplit_sim::time::SECOND;
 
 use crate::narration::NARRATOR;
 
-pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
-    .narrated_by(narrator_on_demand!(NARRATOR))
-    .with_key_settings("acknowledgments messengers capture")
-    .without_clients()
-    .checking_every_property()
-    .comparing(FirstDifference::Param("messengers"))
-    .lasting(60 * SECOND, 600 * SECOND);
+pub static CAPABILITIES: Capabilities = Capabilities {
+    narrator: Some(narrator_on_demand!(NARRATOR)),
+    key_settings: "acknowledgments messengers capture",
+    accepts_clients: false,
+    accepts_operations: false,
+    checks_every_property: true,
+    first_difference: FirstDifference::Param("messengers"),
+    default_duration: Some(60 * SECOND),
+    max_duration: 600 * SECOND,
+    ..Capabilities::DEFAULT
+};
 
 /// The message ids of its nodes' states, facts and values.
 pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY

@@ -48,7 +48,7 @@ pub static RECORDS: &[&Algorithm] = &[&TWO_PHASE_COMMIT];
 
 /// A transaction needs the coordinator and all of its participants.
 pub static FAULT_MODEL: FaultModel =
-    FaultModel::DEFAULT.with_timers(&["timeout", "patience"]).with_reply_timeout("timeout");
+    FaultModel { timers: &["timeout", "patience"], reply_timeout: Some("timeout"), ..FaultModel::DEFAULT };
 
 pub static TWO_PHASE_COMMIT: Algorithm = Algorithm {
     id: "two_phase_commit",

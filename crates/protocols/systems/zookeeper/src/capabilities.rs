@@ -1,15 +1,16 @@
 //! Declares this system's capabilities for shared code.
 
-use netsplit_parts::capabilities::{ActionRules, Capabilities, Vocabulary};
+use netsplit_parts::capabilities::{Capabilities, Vocabulary};
 use netsplit_parts::narrator_on_demand;
 
 use crate::narration::NARRATOR;
 
 /// The capabilities of all algorithms of this system.
-pub static CAPABILITIES: Capabilities = Capabilities::DEFAULT
-    .narrated_by(narrator_on_demand!(NARRATOR))
-    .with_key_settings("nodes tick reads session")
-    .with_actions(&[ActionRules::on_roles(&["close_session"], &["contender"])]);
+pub static CAPABILITIES: Capabilities = Capabilities {
+    narrator: Some(narrator_on_demand!(NARRATOR)),
+    key_settings: "nodes tick reads session",
+    ..Capabilities::DEFAULT
+};
 
 /// The message ids of its nodes' states, facts and values.
 pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY

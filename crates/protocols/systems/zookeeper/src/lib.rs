@@ -61,15 +61,17 @@ pub static RECORDS: &[&Algorithm] = &[&ZOOKEEPER];
 
 /// Lock contenders are applications, so no promise depends on them. A new leader waits up to `initLimit` ticks for
 /// its followers.
-pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT
-    .depending_on(&[
+pub static FAULT_MODEL: FaultModel = FaultModel {
+    dependencies: &[
         Dependency::disks(&["server"]),
         Dependency::liveness(&["server"]).tolerating(minority).with_extra_recovery(|settings| {
             let config = Config::of(settings);
             config.tick * config.init_limit
         }),
-    ])
-    .with_failure_timeout(&["tick"]);
+    ],
+    failure_timeout: &["tick"],
+    ..FaultModel::DEFAULT
+};
 
 /// ZooKeeper, with clients that contend for a lock.
 pub static ZOOKEEPER: Algorithm = Algorithm {
@@ -85,7 +87,7 @@ pub static ZOOKEEPER: Algorithm = Algorithm {
     messages: &concat_kinds::<{ REQUESTS.len() + Zk::KINDS.len() }>(&[REQUESTS, Zk::KINDS]),
     series: view::Measured::SERIES,
     lanes: &[("leaders", ""), ("holders", "")],
-    actions: &[ActionKind { id: "close_session", label: "", on_node: true }],
+    actions: &[ActionKind::on_roles("close_session", &["contender"])],
     // Clients wait for the first election.
     start: Start { rate: 0.0, params: &[("/workload/start", Value::Duration(SECOND))] },
     promises: params::promises,

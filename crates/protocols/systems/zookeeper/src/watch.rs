@@ -145,7 +145,7 @@ impl Watch {
     fn check_server(&mut self, node_id: NodeId, server: &Server) -> Option<Violation> {
         if server.clients.regressed && !self.reported.contains(&(node_id.0, "session_order")) {
             let text = Text::new("zk-breach-served").with("node", node_id);
-            return Some(Violation { invariant: "session_order", nodes: vec![node_id], text });
+            return Some(Violation::on_nodes("session_order", vec![node_id], text));
         }
         let (delivered, last) = (server.tree.zxid, server.last_zxid());
         let led_epoch = if server.established() { server.epoch() } else { 0 };
@@ -204,20 +204,20 @@ impl Watch {
             .copied()
             .or(orphan)?;
         let text = Text::new("zk-breach-ephemeral").with("node", node_id).with("child", u64::from(path.1));
-        Some(Violation { invariant: "ephemeral", nodes: vec![node_id], text })
+        Some(Violation::on_nodes("ephemeral", vec![node_id], text))
     }
 
     /// Checks session order and watch order for a contender.
     fn check_contender(&mut self, node_id: NodeId, client: &Contender) -> Option<Violation> {
         if client.regressed {
             let text = Text::new("zk-breach-session").with("node", node_id);
-            return Some(Violation { invariant: "session_order", nodes: vec![node_id], text });
+            return Some(Violation::on_nodes("session_order", vec![node_id], text));
         }
         let (path, since) = client.watches?;
         let deleted_at = self.deletion_zxid(path)?;
         (since > 0 && since < deleted_at && client.zxid >= deleted_at).then(|| {
             let text = Text::new("zk-breach-watch").with("node", node_id).with("child", u64::from(path.1));
-            Violation { invariant: "watch_order", nodes: vec![node_id], text }
+            Violation::on_nodes("watch_order", vec![node_id], text)
         })
     }
 }
@@ -225,12 +225,12 @@ impl Watch {
 /// Builds a violation. Not inlined, to keep the code small.
 #[inline(never)]
 fn violation_at(node_id: NodeId, invariant: &'static str, text: Text, zxid: u64) -> Option<Violation> {
-    Some(Violation { invariant, nodes: vec![node_id], text: with_zxid(text.with("node", node_id), zxid) })
+    Some(Violation::on_nodes(invariant, vec![node_id], with_zxid(text.with("node", node_id), zxid)))
 }
 
 fn primary_integrity_violation(node_id: NodeId, epoch: u64, zxid: u64) -> Violation {
     let text = Text::new("zk-breach-primary").with("node", node_id).with("primary", epoch);
-    Violation { invariant: "primary_integrity", nodes: vec![node_id], text: with_zxid(text, zxid) }
+    Violation::on_nodes("primary_integrity", vec![node_id], with_zxid(text, zxid))
 }
 
 impl<N: AsServer<Member>> watch::Watch<N> for Watch {

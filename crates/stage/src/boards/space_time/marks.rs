@@ -225,7 +225,6 @@ pub(crate) fn add_samples(snapshot: &Snapshot, diagram: &SpaceTime, items: &mut 
             Sample::Wait(hue, tone) => draw_bar(&mut painter, area, color(hue, tone)),
             Sample::Cut(hue) => painter.line(line_to(SWATCH_SIZE), color(hue, Tone::Normal).stroke(2.0)),
             Sample::Outline(tone) => draw_outline(&mut painter, area, tone),
-            _ => {}
         }
         items.push(LegendItem { swatch: painter.shapes, label: snapshot.text(label) });
     }

@@ -1,11 +1,11 @@
 //! The nodes of the selected part: their machines and zones, and the buttons that crash or restart them.
 
+use netsplit_lab::FaultType;
 use netsplit_lab::catalog::design::designs;
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
 use netsplit_lab::scenario::catalogue::{ActionDecl, NodeUse};
 use netsplit_lab::scenario::design::{Category, Part};
 use netsplit_lab::scenario::{Action, Duration, Fault, Target};
-use netsplit_lab::{FaultType, StringId};
 
 use super::section;
 use super::zones::placement;

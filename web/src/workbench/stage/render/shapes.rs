@@ -5,9 +5,9 @@
 use std::cell::OnceCell;
 use std::f64::consts::TAU;
 
+use netsplit_lab::FaultType;
 use netsplit_lab::catalog::ids::Shape;
 use netsplit_lab::stage::Rect;
-use netsplit_lab::{FaultType, StringId};
 use wasm_bindgen::JsValue;
 use web_sys::{CanvasRenderingContext2d as Canvas, Path2d};
 

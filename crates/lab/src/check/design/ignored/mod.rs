@@ -180,7 +180,6 @@ impl<'a> Settings<'a> {
             }),
             Condition::Both(first, second) => self.explain(second).and_then(|_| self.explain(first)),
             Condition::Because(id, test) => test.holds(self).then(|| (id, Vec::new())),
-            _ => None,
         }
     }
 

@@ -57,7 +57,6 @@ impl Test for Fact {
             Self::LessThanOneBackend(id) => {
                 settings.value(id).as_u64().is_some_and(|percent| percent * u64::from(place.backends()) < 100)
             }
-            _ => false,
         }
     }
 }

@@ -1,7 +1,7 @@
 //! Random faults over random settings. The faults come from `chaos` entries, as in a user's document.
 
 use netsplit_protocols::registry::Algorithm;
-use netsplit_sim::fault::{FAULTS, Target};
+use netsplit_sim::fault::{FaultType, Target};
 use netsplit_testkit::documents;
 use serde_json::{Value, json};
 
@@ -27,10 +27,11 @@ fn document(algorithm: &Algorithm, seed: u64) -> Value {
         speed_up(&mut document["system"]);
     }
     // A lost disk excuses nearly every promise, so it would hide what the other faults break.
-    let drawn = FAULTS.iter().filter(|fault| fault.target != Target::Message && fault.id != "disk_lost");
+    let drawn =
+        FaultType::universal().filter(|fault| fault.target() != Target::Message && fault.id() != "disk_lost");
     // Each run has only some of the kinds, for the same reason.
     let kinds: Vec<&str> =
-        drawn.map(|fault| fault.id).filter(|id| *id == "crash" || bits(id) % 4 == 0).collect();
+        drawn.map(FaultType::id).filter(|id| *id == "crash" || bits(id) % 4 == 0).collect();
     document["faults"] = json!([{
         "at": "2s", "for": "18s", "kind": "chaos", "kinds": kinds,
         "rate": 0.6, "max_at_once": 2, "each": "3s", "host": bits("host") % 2 == 0,

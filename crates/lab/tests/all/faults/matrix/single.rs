@@ -3,7 +3,7 @@
 use netsplit_lab::Experiment;
 use netsplit_protocols::registry::Algorithm;
 use netsplit_sim::draw;
-use netsplit_sim::fault::{FAULTS, FaultDeclaration, Target};
+use netsplit_sim::fault::{FaultType, Target};
 use netsplit_sim::time::SECOND;
 use netsplit_testkit::documents;
 use serde_json::{Value, json};
@@ -18,15 +18,14 @@ pub(super) fn cells(algorithm: &Algorithm) -> Vec<Cell> {
     let scenario = documents::validate(&default_document(algorithm, 0));
     let probe = documents::open_scenario(&scenario);
     let mut cells = Vec::new();
-    for declared in FAULTS
-        .iter()
-        .filter(|fault| netsplit_lab::catalog::no_op_faults::no_op_reason(&scenario, fault.id).is_none())
+    for declared in FaultType::universal()
+        .filter(|fault| netsplit_lab::catalog::no_op_faults::no_op_reason(&scenario, fault.id()).is_none())
     {
         for (name, mut fault) in variants(declared, algorithm, &probe) {
             let seed = draw::hash_bytes(name.as_bytes()) % 100;
             let mut document = default_document(algorithm, seed);
             fault["at"] = json!(format!("{FAULT_START_SECONDS}s"));
-            if declared.target == Target::Message && !aim_at_message(&mut fault, &document) {
+            if declared.target() == Target::Message && !aim_at_message(&mut fault, &document) {
                 continue;
             }
             document["faults"] = json!([fault]);
@@ -37,12 +36,12 @@ pub(super) fn cells(algorithm: &Algorithm) -> Vec<Cell> {
 }
 
 /// The named variants of a fault: each target, each duration, and both kinds of crash.
-fn variants(declared: &FaultDeclaration, algorithm: &Algorithm, probe: &Experiment) -> Vec<(String, Value)> {
+fn variants(declared: FaultType, algorithm: &Algorithm, probe: &Experiment) -> Vec<(String, Value)> {
     let mut variants = Vec::new();
     for (field, target) in targets(declared, algorithm, probe) {
-        for duration in if declared.lasts { &DURATIONS[..] } else { &[""] } {
-            for host in if declared.id == "crash" { &[false, true][..] } else { &[false] } {
-                let mut fault = json!({"kind": declared.id});
+        for duration in if declared.lasts() { &DURATIONS[..] } else { &[""] } {
+            for host in if declared.id() == "crash" { &[false, true][..] } else { &[false] } {
+                let mut fault = json!({"kind": declared.id()});
                 for (field, value) in [(field, target.as_str()), ("for", duration)] {
                     if !value.is_empty() {
                         fault[field] = json!(value);
@@ -51,7 +50,7 @@ fn variants(declared: &FaultDeclaration, algorithm: &Algorithm, probe: &Experime
                 if *host {
                     fault["host"] = json!(true);
                 }
-                let kind = if *host { "power_cut" } else { declared.id };
+                let kind = if *host { "power_cut" } else { declared.id() };
                 variants.push((format!("{kind} {target} {duration}").trim().to_owned(), fault));
             }
         }
@@ -60,12 +59,8 @@ fn variants(declared: &FaultDeclaration, algorithm: &Algorithm, probe: &Experime
 }
 
 /// For each role: its first node (often the leader), its last node, and all of its nodes at once.
-fn targets(
-    declared: &FaultDeclaration,
-    algorithm: &Algorithm,
-    probe: &Experiment,
-) -> Vec<(&'static str, String)> {
-    if declared.target == Target::Traffic {
+fn targets(declared: FaultType, algorithm: &Algorithm, probe: &Experiment) -> Vec<(&'static str, String)> {
+    if declared.target() == Target::Traffic {
         return vec![("node", String::new())];
     }
     let frame = probe.frame();
@@ -78,7 +73,7 @@ fn targets(
         if let [_, .., last] = names[..] {
             targets.push(("node", last.to_owned()));
             // Only a backup helps when every disk is lost.
-            if declared.id != "disk_lost" && declared.target != Target::Message {
+            if declared.id() != "disk_lost" && declared.target() != Target::Message {
                 targets.push(("role", role.id.to_owned()));
             }
         }

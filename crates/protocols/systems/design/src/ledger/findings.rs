@@ -21,7 +21,6 @@ const INVALIDATION_GRACE: Nanos = 5 * SECOND;
 
 /// A kind of end-to-end problem.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Finding {
     /// The customer was charged more than once for an order. Each order is one case, however often it was charged.
     ChargedTwice,

@@ -14,7 +14,6 @@ pub(crate) const WINDOW: Nanos = SECOND;
 /// Calls are counted at the callers, so they include those that never arrive. For users they are the users'
 /// requests. A service behind a load balancer or a queue counts only what reaches it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Totals {
     /// The calls that have started, counting each attempt.
     pub calls: u64,

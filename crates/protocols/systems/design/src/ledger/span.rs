@@ -8,7 +8,6 @@ use crate::message::{Answer, Ask, Refusal};
 
 /// The type of a span.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum SpanKind {
     /// A user's request, from its start to its final answer, including the user's retries.
     Request,
@@ -24,7 +23,6 @@ pub enum SpanKind {
 
 /// The purpose of a span.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Action {
     /// A request to a service, a load balancer, a CDN or an API.
     Call,
@@ -90,7 +88,6 @@ impl Action {
 
 /// How a span ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Ending {
     /// It has not ended yet.
     Open,
@@ -193,7 +190,6 @@ impl Ending {
 
 /// One interval in the life of a request. All times are true times.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Span {
     /// An id that is unique within the run.
     pub id: u64,

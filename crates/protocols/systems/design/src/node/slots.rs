@@ -45,7 +45,6 @@ impl<T> Slots<T> {
 
 /// The current state of a limited resource, such as a connection pool.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Occupancy {
     pub total: u32,
     /// The number in use.

@@ -10,7 +10,6 @@ use crate::spec::{Category, Part, Step};
 
 /// The outcomes of the users' requests of one kind.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct RequestOutcomes {
     /// Those that succeeded in the last second, within [`Self::FAST`].
     pub fast: u64,
@@ -29,7 +28,6 @@ impl RequestOutcomes {
 
 /// The calls to a part that one request caused.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct CallOrigins {
     /// The calls that it would have made without any retries.
     pub first_attempts: u64,

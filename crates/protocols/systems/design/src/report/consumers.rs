@@ -10,7 +10,6 @@ use crate::node::Role;
 
 /// The messages that have left a queue although their consumer failed to process them.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct FailedMessages {
     /// The number that went to a dead-letter queue.
     pub dead_lettered: u64,

@@ -5,7 +5,6 @@ use crate::node::Role;
 
 /// The version of the only key that a part holds. The initial value is version 0, and each write adds 1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Version {
     pub number: usize,
     /// Whether a later write has been acknowledged.

@@ -12,7 +12,6 @@ use crate::spec::Category;
 
 /// The resource that a part's load refers to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Resource {
     /// The workers of a service, a cache, a CDN or an API.
     Workers,

@@ -4,7 +4,6 @@ use super::{Resource, Run};
 
 /// The load of one resource on one node.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct ResourceLoad {
     pub resource: Resource,
     pub node: u32,

@@ -15,7 +15,6 @@ use crate::spec::Category;
 
 /// A part's statistics. Rates, latencies and errors cover the last second, as the part's callers saw it.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct PartStats {
     /// The calls that started per second, counting each attempt.
     pub rate: f64,
@@ -50,7 +49,6 @@ pub struct PartStats {
 
 /// The current activity of the workers in a part's running nodes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Workers {
     /// The number of instances that they belong to. For a service on Kubernetes, these are its running pods.
     pub instances: u32,

@@ -9,7 +9,6 @@ use crate::spec::Category;
 
 /// The records and results that have passed through a job since the start of the run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct JobTotals {
     /// The records that it has read again, because it went back to a checkpoint.
     pub reread: u64,

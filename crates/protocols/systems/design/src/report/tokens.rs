@@ -6,7 +6,6 @@ use super::Run;
 
 /// The sum of one rate limit's token buckets over a part's instances. A bucket counts from its first request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Tokens<'a> {
     /// The part whose nodes own the buckets, if each client has its own.
     pub clients: Option<usize>,

@@ -7,7 +7,6 @@ use crate::ledger::span::{Ending, Span, SpanKind};
 
 /// How a request spent part of its time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum SegmentKind {
     /// In a queue, waiting for a worker, a core, a connection or another request's fetch.
     Queued,
@@ -21,7 +20,6 @@ pub enum SegmentKind {
 
 /// A period in which a request was doing one thing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Segment {
     pub kind: SegmentKind,
     /// The part that it was in or waiting for.
@@ -32,7 +30,6 @@ pub struct Segment {
 
 /// Everything that happened on behalf of one request.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Trace {
     pub request: u32,
     /// The spans in the order of a waterfall, each with its depth. The first is the user's request. Each span is

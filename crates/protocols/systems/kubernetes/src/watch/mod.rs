@@ -50,7 +50,7 @@ fn has_converged(workload: &Workload, objects: &Objects) -> bool {
 impl Invariants {
     fn report(&mut self, invariant: &'static str, nodes: &[NodeId], text: Text) {
         if self.reported.add(invariant) {
-            self.unreported.push(Violation { invariant, nodes: nodes.to_vec(), text });
+            self.unreported.push(Violation::on_nodes(invariant, nodes.to_vec(), text));
         }
     }
 

@@ -59,10 +59,7 @@ pub const BASE: Algorithm = Algorithm {
     layout: Layout::Tiers,
     series: Measured::SERIES,
     lanes: &[("ejected", "")],
-    actions: &[
-        ActionKind { id: "add_node", label: "", on_node: false },
-        ActionKind { id: "decommission", label: "", on_node: true },
-    ],
+    actions: &[ActionKind::on_system("add_node"), ActionKind::on_roles("decommission", &["backend"])],
     uses: |_| Uses { keys: false, ..Uses::WORK },
     // The load is 80% of the default backends' capacity, so queues visibly grow and shrink. The workbench starts at 50%,
     // where they stay short until something goes wrong.

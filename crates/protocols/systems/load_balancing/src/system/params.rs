@@ -92,7 +92,6 @@ parameters! {
 
 parameters! {
     /// A balancer's policy for requests that are not idempotent.
-    #[non_exhaustive]
     pub struct ResendSettings {
         /// Whether they are retried and hedged like any other request.
         retry_non_idempotent: bool = switch(false).in_group("retries"),

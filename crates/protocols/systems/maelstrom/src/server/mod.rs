@@ -204,7 +204,6 @@ impl Server {
                 }
                 Effect::Sync(ticket) => ctx.sync(ticket),
                 Effect::Crash(crash) => self.fail(FailureKind::Crashed, *crash, cause, ctx),
-                _ => {}
             }
         }
     }

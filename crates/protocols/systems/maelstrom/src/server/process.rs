@@ -9,7 +9,6 @@ use crate::kinds::quoted_words;
 
 /// The program that the servers of a run execute.
 #[derive(Clone)]
-#[non_exhaustive]
 pub enum Source {
     /// JavaScript, in the embedded interpreter.
     Script(Program),

@@ -9,7 +9,6 @@ use super::{FINAL_READ_DELAY, Workload};
 
 parameters! {
     /// The settings of the clients and of the checks.
-    #[non_exhaustive]
     pub struct Config {
         availability: f64 = real(0.0, 0.0, 1.0),
         recovery_time: Nanos = duration(FINAL_READ_DELAY, 0, 3600 * SECOND),

@@ -18,7 +18,6 @@ const EXCERPT_LEN: usize = 120;
 
 /// A request that has ended.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Exchange {
     pub request: Request,
     pub response: Response,
@@ -27,7 +26,6 @@ pub struct Exchange {
 
 /// A client's request. The fields have the names that they have in the message.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Request {
     Echo(String),
     Generate,
@@ -85,7 +83,6 @@ pub enum Response {
 
 /// The content of a well-formed answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Reply {
     /// An acknowledgment without data.
     Done,

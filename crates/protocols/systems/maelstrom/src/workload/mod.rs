@@ -30,7 +30,6 @@ pub const AVAILABLE: &str = "requests_succeed";
 
 /// A problem for the user's nodes to solve.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Workload {
     /// Send a payload back.
     Echo,
@@ -141,11 +140,11 @@ impl Workload {
     /// The value for `Algorithm::operations`.
     pub const fn objects(self) -> &'static [Object] {
         use Function::{Append, Commit, Poll, Read};
-        use Model::{Registers, Replicated, Topic, Work};
-        use ReplicatedType::{Counter, Register, Set};
+        use Model::{Registers, Replicated, Topic, Transactions, UniqueIds, Work};
+        use ReplicatedType::{Counter, Set};
         match self {
             Self::Echo => &const { object(Work, Object::WORK.functions, "echoes") },
-            Self::UniqueIds => &const { object(Work, Object::WORK.functions, "unique_ids") },
+            Self::UniqueIds => &const { object(UniqueIds, Object::WORK.functions, "unique_ids") },
             Self::Broadcast | Self::GSet => {
                 &const { object(Replicated(Set), Object::SETS.functions, "no_lost_values") }
             }
@@ -157,7 +156,7 @@ impl Workload {
                 &const { object(Topic, &[(Append, 1), (Poll, 1), (Commit, 1), (Read, 1)], "log_order") }
             }
             Self::TxnRwRegister | Self::TxnListAppend => {
-                &const { object(Replicated(Register), Object::LISTS.functions, "isolation") }
+                &const { object(Transactions, Object::LISTS.functions, "isolation") }
             }
         }
     }

@@ -12,7 +12,6 @@ use super::{Config, Rule};
 
 /// The settings of rules that are evaluated together.
 #[derive(Clone, Copy, Debug, Default)]
-#[non_exhaustive]
 pub struct GroupOptions {
     /// The time between two evaluations, or 0 for [`Config::evaluation_interval`].
     pub interval: Nanos,
@@ -24,7 +23,6 @@ pub struct GroupOptions {
 
 /// The optional settings of a [`Rule`].
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct RuleOptions {
     /// How long an alert keeps firing after its series has left the result.
     pub keep_firing_for: Nanos,
@@ -36,7 +34,6 @@ pub struct RuleOptions {
 
 /// A part of a rule that cannot be evaluated.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct RuleFailure {
     pub rule: String,
     /// The label or annotation whose template failed, or `None` if the whole rule did.
@@ -58,7 +55,6 @@ pub(crate) struct Group {
 
 /// The times at which a group is evaluated, on Prometheus's clock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Schedule {
     pub first: Nanos,
     /// The time between two evaluations.

@@ -65,7 +65,6 @@ pub(super) struct AlertStatus {
 
 /// A period in which an alert's condition held, in true time.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct AlertPeriod {
     pub name: String,
     /// The labels, such as `{instance="n1"}`. Empty if there are none.
@@ -98,7 +97,6 @@ impl AlertPeriod {
 
 /// A message from Alertmanager to the person on call.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Notification {
     /// The true time.
     pub at: Nanos,

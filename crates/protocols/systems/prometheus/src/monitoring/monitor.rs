@@ -15,7 +15,6 @@ use super::{AlertPeriod, Config, Notification, RuleFailure, RuleKind, nanos, tim
 
 /// One series in the result of a range query.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Line {
     /// The metric's name and labels.
     pub name: String,
@@ -24,7 +23,6 @@ pub struct Line {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Scrape {
     /// Its start, on Prometheus's clock.
     pub at: Nanos,

@@ -221,7 +221,6 @@ impl Monitored {
                     }
                 }
                 Measured::Exited(restart_after) => ctx.exit(restart_after),
-                _ => {}
             }
         });
         if changes_targets {
@@ -268,12 +267,12 @@ impl Simulation for Monitored {
         self.system.end_fault(index, at);
     }
 
-    /// A fault that hits only the overlay is not reported as having no effect.
+    /// A fault that hits only the overlay is not reported as having no effect. Only the system can have twins.
     fn drain(&mut self, into: &mut Vec<Observation>) {
         self.observations.iter_mut().for_each(Vec::clear);
         self.system.drain(into);
         let hit_overlay = |index: u32| {
-            matches!(self.core().entries.get(index as usize), Some(Entry::Fault(_)))
+            matches!(self.core().entries.get(index as usize), Some(Entry::Fault(fault)) if fault.kind != FaultKind::Byzantine)
                 && !self.no_op_entries.contains(&index)
         };
         into.retain(

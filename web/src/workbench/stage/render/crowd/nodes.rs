@@ -10,7 +10,7 @@
 use netsplit_lab::catalog::ids::{Body, Mark};
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::present::frame::NodeStatus;
-use netsplit_lab::{FaultType, NodeFrame, StringId};
+use netsplit_lab::{FaultType, NodeFrame};
 use web_sys::CanvasRenderingContext2d as Canvas;
 
 use crate::workbench::stage::layout::NodePosition;

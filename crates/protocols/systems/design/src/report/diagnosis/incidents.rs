@@ -33,7 +33,6 @@ const BUILD_UP: Nanos = SECOND;
 
 /// A period of trouble with one cause.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Incident {
     /// When its effects began, to the second.
     pub from: Nanos,

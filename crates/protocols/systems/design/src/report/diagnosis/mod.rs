@@ -60,7 +60,6 @@ pub(crate) use wait::Assessment;
 
 /// The part that holds up the design at one moment, and the evidence for it.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Bottleneck {
     /// The part, or `None` if nothing is wrong or the evidence does not point to one part.
     pub part: Option<usize>,

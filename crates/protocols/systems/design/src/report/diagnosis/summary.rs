@@ -18,7 +18,6 @@ const NOTABLE_SHARE: f64 = 0.1;
 
 /// The diagnosis of a run from its start to the current time.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Diagnosis {
     /// The incidents, oldest first. Every failed request belongs to one of them.
     pub incidents: Vec<Incident>,
