@@ -12,12 +12,10 @@ use crate::session::navigation::request::{self, OpenRequest};
 /// The protocol's name and version, sent as `ns` in every message.
 pub const NAMESPACE: &str = "netsplit/1";
 
-/// A command from the host page.
 #[derive(Clone, Debug, PartialEq)]
 pub enum HostCommand {
     /// Opens a scenario, paused.
     Open(OpenRequest),
-    /// Plays or pauses.
     SetPlaying(bool),
     /// Seeks to a time in nanoseconds.
     Seek(u64),
@@ -27,7 +25,6 @@ pub enum HostCommand {
     Inject(Fault),
     /// Performs an operator action at the cursor.
     Act(Action),
-    /// Requests data about the run.
     Get(Resource),
 }
 
@@ -42,7 +39,6 @@ pub enum Resource {
     Report,
 }
 
-/// A parsed message from the host page.
 #[derive(Clone, Debug, PartialEq)]
 pub struct HostRequest {
     /// The message's `id`, which the reply echoes.
@@ -51,7 +47,6 @@ pub struct HostRequest {
     pub command: Result<HostCommand, String>,
 }
 
-/// Parses a JSON message from the host page.
 pub fn parse_request(text: &str) -> HostRequest {
     let message = match parse(text) {
         Ok(Value::Object(message)) => message,
@@ -122,7 +117,6 @@ pub fn encode_message(kind: &str, fields: Value) -> String {
     compact(&Value::Object(message))
 }
 
-/// Encodes the reply to a request.
 pub fn encode_reply(id: Option<Value>, result: Result<Value, String>) -> String {
     let mut fields = match result {
         Ok(value) => json!({ "ok": true, "value": value }),
@@ -134,7 +128,6 @@ pub fn encode_reply(id: Option<Value>, result: Result<Value, String>) -> String 
     encode_message("reply", fields)
 }
 
-/// Converts nanoseconds to seconds.
 pub fn to_seconds(ns: u64) -> f64 {
     ns as f64 / 1e9
 }

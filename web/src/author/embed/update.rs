@@ -23,6 +23,7 @@ use crate::session::navigation::lesson::enter_lesson;
 use crate::session::navigation::open::open_paused;
 use crate::session::navigation::request::OpenRequest;
 use crate::session::navigation::story_link::STORY_SUFFIX;
+use crate::session::simulation::Session;
 use crate::session::simulation::document::LinkTarget;
 use crate::ui::browser;
 use crate::ui::browser::iframe::HostChannel;
@@ -35,7 +36,8 @@ const RELOADING_ERROR: &str =
 /// The channel to the host page, and the state that was last reported through it.
 pub struct HostConnection {
     channel: HostChannel,
-    cursor: u64,
+    /// `None` until the first `moment` message.
+    cursor: Option<u64>,
     playing: bool,
     /// The wall-clock time of the last `moment` message.
     moment_sent_ms: f64,
@@ -48,7 +50,6 @@ pub struct HostConnection {
 }
 
 impl HostConnection {
-    /// Sends an encoded message to the host.
     pub fn send(&self, message: &str) {
         self.channel.send(message);
     }
@@ -60,8 +61,7 @@ pub fn connect_to_host(host: &mut Option<HostConnection>, on_message: impl Fn(St
     let channel = HostChannel::connect(&ready, on_message);
     *host = channel.map(|channel| HostConnection {
         channel,
-        // No run reaches this time, so the first update is always sent.
-        cursor: u64::MAX,
+        cursor: None,
         playing: false,
         moment_sent_ms: 0.0,
         faults: 0,
@@ -75,7 +75,9 @@ pub fn on_host_message(host: &Option<HostConnection>, cx: &mut Context, text: &s
     let request = protocol::parse_request(text);
     let wants_reply = request.id.is_some();
     let result = request.command.and_then(|command| run_host_command(cx, command));
-    if let Some(host) = host.as_ref().filter(|_| wants_reply || result.is_err()) {
+    if let Some(host) = host
+        && (wants_reply || result.is_err())
+    {
         host.channel.send(&protocol::encode_reply(request.id, result));
     }
 }
@@ -160,17 +162,27 @@ fn open_for_host(cx: &mut Context, request: OpenRequest) -> Result<Value, String
 /// call.
 pub fn notify_host(host: &mut Option<HostConnection>, cx: &Context) {
     let (Some(host), Some(session)) = (host.as_mut(), cx.run.session.as_ref()) else { return };
-    let (now, playing) = (cx.run.panels.now, session.playback.playing);
+    report_cursor(host, cx.run.panels.now, session.playback.playing);
+    report_faults(host, session, cx);
+    report_violations(host, session, cx);
+    report_height(host, cx);
+}
+
+fn report_cursor(host: &mut HostConnection, now: u64, playing: bool) {
     let wall_ms = browser::now_ms();
     let throttled = playing && wall_ms - host.moment_sent_ms < MOMENT_INTERVAL_MS;
-    let should_report_cursor = now != host.cursor && !throttled;
+    let should_report_cursor = host.cursor != Some(now) && !throttled;
     if playing != host.playing || should_report_cursor {
-        host.cursor = now;
+        host.cursor = Some(now);
         host.playing = playing;
         host.moment_sent_ms = wall_ms;
         host.channel
             .send(&protocol::encode_message("moment", json!({ "at": to_seconds(now), "playing": playing })));
     }
+}
+
+fn report_faults(host: &mut HostConnection, session: &Session, cx: &Context) {
+    let now = cx.run.panels.now;
     let mut started: Vec<_> = cx.run.panels.faults.iter().filter(|fault| fault.from <= now).collect();
     started.sort_by_key(|fault| fault.from);
     for fault in started.iter().skip(host.faults) {
@@ -181,6 +193,10 @@ pub fn notify_host(host: &mut Option<HostConnection>, cx: &Context) {
         host.channel.send(&protocol::encode_message("fault", fields));
     }
     host.faults = started.len();
+}
+
+fn report_violations(host: &mut HostConnection, session: &Session, cx: &Context) {
+    let now = cx.run.panels.now;
     let marks = &cx.run.panels.violations;
     let passed = marks.partition_point(|mark| mark.time <= now);
     for (index, mark) in marks.iter().enumerate().take(passed).skip(host.violations) {
@@ -189,6 +205,9 @@ pub fn notify_host(host: &mut Option<HostConnection>, cx: &Context) {
         host.channel.send(&protocol::encode_message("violation", fields));
     }
     host.violations = passed;
+}
+
+fn report_height(host: &mut HostConnection, cx: &Context) {
     let options = &cx.ui.options;
     let has_captions = options.show_captions && !cx.run.scenario.moments.is_empty();
     let content = embed::Content::new(cx.ui.lesson.is_some(), has_captions);

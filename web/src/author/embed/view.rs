@@ -51,14 +51,8 @@ pub fn embed_header(run: &Run, ui: &Ui, actions: Option<El>, dispatch: &Callback
     let faults =
         ui.offers_search().then(|| toggle(Drawer::Faults, "i-partition", raw_message("label-faults")));
     // The run keeps changing, so the link's `href` is filled in just before it can be followed or copied.
-    let refresh_on_press = || {
-        let dispatch = dispatch.clone();
-        Callback::from(move |_: PointerEvent| dispatch.emit(WindowMsg::RefreshExternalLink.into()))
-    };
-    let refresh_on_focus = {
-        let dispatch = dispatch.clone();
-        Callback::from(move |_: FocusEvent| dispatch.emit(WindowMsg::RefreshExternalLink.into()))
-    };
+    let refresh_on_press = dispatch.reform(|_: PointerEvent| WindowMsg::RefreshExternalLink.into());
+    let refresh_on_focus = dispatch.reform(|_: FocusEvent| WindowMsg::RefreshExternalLink.into());
     let external_link = el("a")
         .class("btn sm away")
         .attr("href", initial_link())
@@ -66,7 +60,7 @@ pub fn embed_header(run: &Run, ui: &Ui, actions: Option<El>, dispatch: &Callback
         .attr("rel", "noopener")
         .emit_on_click(dispatch, WindowMsg::RefreshExternalLink)
         .on_focus(refresh_on_focus)
-        .on_pointer(refresh_on_press(), Callback::noop(), Callback::noop())
+        .on_pointer(refresh_on_press, Callback::noop(), Callback::noop())
         .child(el("span").child(raw_message("embed-open")))
         .child(icon("i-ext", "i16"));
     let title = displayed_title(run).title;
@@ -85,8 +79,11 @@ pub fn embed_header(run: &Run, ui: &Ui, actions: Option<El>, dispatch: &Callback
         .child(
             return_button(run, "btn sm line", dispatch)
                 .or_else(|| {
-                    has_settings
-                        .then(|| once_loaded!(part::WORKBENCH, crash_leader_button(run, dispatch)))??
+                    if has_settings {
+                        once_loaded!(part::WORKBENCH, crash_leader_button(run, dispatch))?
+                    } else {
+                        None
+                    }
                 })
                 .or_else(|| ui.offers_search().then(|| search_button("btn sm find-open", dispatch))),
         )

@@ -48,7 +48,8 @@ impl Pane {
         moment: Option<usize>,
         viewing_ms: f64,
     ) {
-        if std::mem::replace(&mut self.moment, moment) != moment {
+        if self.moment != moment {
+            self.moment = moment;
             self.seen_messages.clear();
             self.options.previous_areas = None;
         }

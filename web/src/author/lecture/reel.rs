@@ -84,7 +84,7 @@ impl Reel {
         if index == 0 {
             self.composer.panes = Default::default();
         }
-        // Rests do not count, so a design's calls resume where they have stopped.
+        // A held shot counts as one frame, so that a design's calls resume where they stopped.
         let viewing_ms = index as f64 * 1e3 / f64::from(FRAMES_PER_SECOND);
         self.drawn_shots += 1;
         self.composer.capture(session, shot.content, viewing_ms);

@@ -1,4 +1,4 @@
-//! The large room: presentation mode with the caption and only the map or only the board.
+//! The *large room*: presentation mode for a lecture hall, with the caption and only the map or only the board.
 //!
 //! The page draws a system as usual, at a fixed enlargement. A design gets the simpler drawing that slides have.
 

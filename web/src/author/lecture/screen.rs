@@ -61,7 +61,7 @@ fn open_reel(cx: &mut Context, storyboard: fn(&Session, &Lookahead) -> Vec<Shot>
 fn required_parts(msg: LectureMsg, story: &Scenario) -> Vec<&'static str> {
     let mut parts = pane::required_parts(story);
     let plays_replay = matches!(msg, LectureMsg::OpenSlides | LectureMsg::OpenVideo);
-    if let Some(replay) = plays_replay.then(|| story.with_fix()).flatten() {
+    if plays_replay && let Some(replay) = story.with_fix() {
         parts.extend([pane::required_parts(&replay), systems::for_scenario(&replay)].concat());
     }
     parts
@@ -119,9 +119,15 @@ impl Screen for LectureScreen {
 
     fn refresh(&mut self, stages: &Stages<'_>, cx: &mut Context) {
         let open_title = if let Some(Dialog::Screen { title_id, .. }) = cx.ui.dialog { title_id } else { "" };
-        self.deck.take_if(|_| open_title != SLIDES_TITLE);
-        self.video.take_if(|_| open_title != VIDEO_TITLE);
-        self.qr_link.take_if(|_| open_title != QR_TITLE);
+        if open_title != SLIDES_TITLE {
+            self.deck = None;
+        }
+        if open_title != VIDEO_TITLE {
+            self.video = None;
+        }
+        if open_title != QR_TITLE {
+            self.qr_link = None;
+        }
         self.room.refresh(stages.stage, cx);
     }
 

@@ -49,7 +49,6 @@ pub struct ShareInfo {
 /// The kind of site that a snippet will be pasted into.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Platform {
-    /// A plain HTML page.
     Html,
     /// mdBook, MkDocs and others that keep HTML in Markdown.
     Markdown,
@@ -173,7 +172,6 @@ impl EmbedOptions {
         format!("{url}#{fragment}")
     }
 
-    /// Builds the snippet for the selected platform.
     pub fn snippet(&self, run_url: &str) -> String {
         // A line break would end the tag in Markdown.
         let escape_attribute = |text: &str| escape(&text.replace(char::is_control, " "));
@@ -204,10 +202,8 @@ impl EmbedOptions {
     }
 }
 
-/// A tab of the dialog.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ShareTab {
-    /// The link to the run.
     Link,
     /// A snippet for another page.
     Embed,

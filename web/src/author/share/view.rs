@@ -62,13 +62,11 @@ const FILE_EXPORTS: [(Download, &str); 5] = [
 /// The maximum width of the embed preview (px).
 const MAX_PREVIEW_WIDTH: u32 = 480;
 
-/// The state of the dialog.
 pub struct ShareForm {
     tab: ShareTab,
     embed: EmbedOptions,
 }
 
-/// A change to the dialog's state.
 #[derive(Clone)]
 pub enum ShareFormMsg {
     SelectTab(ShareTab),
@@ -124,10 +122,12 @@ pub fn share_dialog(
         ShareTab::Image => download_list(props, "share-stage", &IMAGE_EXPORTS),
         ShareTab::File => {
             let mut exports = FILE_EXPORTS.to_vec();
-            exports.extend(
-                info.has_request_traces.then_some((Download::File(ExportFormat::Otlp), "share-otlp")),
-            );
-            exports.extend(info.is_gradable.then_some((Download::Scorm, "share-scorm")));
+            if info.has_request_traces {
+                exports.push((Download::File(ExportFormat::Otlp), "share-otlp"));
+            }
+            if info.is_gradable {
+                exports.push((Download::Scorm, "share-scorm"));
+            }
             download_list(props, "share-files", &exports)
         }
     };
@@ -170,19 +170,17 @@ fn link_tab(props: &FormProps, info: &ShareInfo) -> El {
         .bool_attr("readonly", true)
         .value(&info.cursor_url)
         .attr("aria-label", raw_message("share-link"))
-        .on_focus(Callback::from(|event: FocusEvent| {
-            if let Some(input) = event.target_dyn_into::<web_sys::HtmlInputElement>() {
-                input.select();
-            }
-        }));
+        .on_focus(controls::select_all_text());
     let row = |(label_id, text): &(&'static str, String)| {
         let description = el("span").child(el("b").child(raw_message(label_id))).child("  ").child(text);
         el("li").child(icon("i-ok", "i16")).child(description).child(el("em"))
     };
-    let lead = raw_message(match () {
-        () if is_local(info) => "share-local-lead",
-        () if info.opens_at_start => "author-link-lead",
-        () => "share-lead",
+    let lead = raw_message(if is_local(info) {
+        "share-local-lead"
+    } else if info.opens_at_start {
+        "author-link-lead"
+    } else {
+        "share-lead"
     });
     let body = el("div")
         .class("body")
@@ -356,7 +354,6 @@ impl EmbedForm<'_> {
         el("label").class("line").child(raw_message("language-choice")).child(select)
     }
 
-    /// Renders one button of a segmented control.
     fn segment(&self, label: &'static str, is_pressed: bool, edit: &dyn Fn(&mut EmbedOptions)) -> El {
         el("button")
             .attr("aria-pressed", is_pressed)
@@ -372,18 +369,14 @@ impl EmbedForm<'_> {
         toggle: &dyn Fn(&mut EmbedOptions),
     ) -> El {
         let text = el("span").child(label).child(el("small").child(hint));
-        let switch = el("button")
-            .class("switch")
-            .attr("role", "switch")
-            .attr("aria-checked", is_on)
-            .attr("aria-label", label)
+        let switch = controls::switch(&label.to_owned(), is_on)
             .emit_on_click(self.on_edit, edit_msg(self.options, toggle));
         el("label").class("line").child(text).child(switch)
     }
 
     /// Renders a field for a size from 200 to 2,000 px.
     fn pixel_field(&self, label: &'static str, value: u32, set: fn(&mut EmbedOptions, u32)) -> El {
-        let (on_edit, options) = (self.on_edit.clone(), self.options.clone());
+        let options = self.options.clone();
         el("input")
             .class("box")
             .attr("type", "number")
@@ -391,17 +384,17 @@ impl EmbedForm<'_> {
             .attr("max", "2000")
             .attr("aria-label", label)
             .value(value.to_string())
-            .on_change(Callback::from(move |event: Event| {
+            .on_change(self.on_edit.reform(move |event: Event| {
                 let typed = controls::input_value(&event).parse::<u32>().unwrap_or(value);
-                on_edit.emit(edit_msg(&options, &|edited| set(edited, typed.clamp(200, 2000))));
+                edit_msg(&options, &|edited| set(edited, typed.clamp(200, 2000)))
             }))
     }
 
     /// Returns a change handler that passes the value of an input or dropdown to `set`.
     fn on_change(&self, set: fn(&mut EmbedOptions, String)) -> Callback<Event> {
-        let (on_edit, options) = (self.on_edit.clone(), self.options.clone());
-        Callback::from(move |event: Event| {
-            on_edit.emit(edit_msg(&options, &|edited| set(edited, controls::input_value(&event))));
+        let options = self.options.clone();
+        self.on_edit.reform(move |event: Event| {
+            edit_msg(&options, &|edited| set(edited, controls::input_value(&event)))
         })
     }
 }

@@ -38,7 +38,7 @@ pub fn shortened(run: &Scenario, draft: &Draft) -> Result<Scenario, String> {
         .map_err(|problems| problem_sentence(&problems.list[0].message))
 }
 
-/// `outcomes` are the suggested headlines of the story and of its replay.
+/// Builds the story, leaving out whatever is invalid. `outcomes` are the suggested headlines of the story and its replay.
 pub fn compose(run: &Scenario, draft: &Draft, outcomes: [&str; 2]) -> Composed {
     let mut rejected = Vec::new();
     let run = &shortened(run, draft).unwrap_or_else(|reason| {
@@ -71,8 +71,13 @@ pub fn compose(run: &Scenario, draft: &Draft, outcomes: [&str; 2]) -> Composed {
         if let Some(index) = moment {
             usable.moments.remove(index);
             rejected.push((Page::Moment(sources.remove(index)), reason));
-        } else if let Some(ending) = usable.ending.as_mut().filter(|_| problem.path.starts_with("ending")) {
-            if ending.replay.take().is_none() {
+        } else if let Some(ending) = &mut usable.ending
+            && problem.path.starts_with("ending")
+        {
+            // The ending may be valid without its replay, so that goes first.
+            if ending.replay.is_some() {
+                ending.replay = None;
+            } else {
                 usable.ending = None;
             }
             rejected.push((Page::Ending, reason));
@@ -86,7 +91,7 @@ pub fn compose(run: &Scenario, draft: &Draft, outcomes: [&str; 2]) -> Composed {
     }
 }
 
-/// At the very end of the run, the end card would hide the moment.
+/// Returns whether a moment is at or after the end of the run, where the end card would hide it.
 pub fn is_too_late(moment: &DraftMoment, run: &Scenario) -> bool {
     moment.moment.at.is_some_and(|time| time >= run.duration)
 }
@@ -104,11 +109,14 @@ pub fn is_blank(text: &str) -> bool {
 pub fn complete_question(question: &Question) -> Result<Question, &'static str> {
     let mut question = question.clone();
     question.answers.retain(|answer| !is_blank(&answer.text));
-    match () {
-        () if is_blank(&question.text) => Err("author-issue-question"),
-        () if question.answers.len() < MIN_ANSWERS => Err("author-issue-answers"),
-        () if !question.answers.iter().any(|answer| answer.right) => Err("author-issue-correct"),
-        () => Ok(question),
+    if is_blank(&question.text) {
+        Err("author-issue-question")
+    } else if question.answers.len() < MIN_ANSWERS {
+        Err("author-issue-answers")
+    } else if !question.answers.iter().any(|answer| answer.right) {
+        Err("author-issue-correct")
+    } else {
+        Ok(question)
     }
 }
 
@@ -122,10 +130,12 @@ fn usable_moment(draft: &DraftMoment) -> DraftMoment {
 }
 
 fn or_default(text: &str, default: &str, max_chars: usize) -> String {
-    match () {
-        () if !is_blank(text) => text.to_owned(),
-        () if default.chars().count() <= max_chars => default.to_owned(),
-        () => default.chars().take(max_chars - 1).chain(['…']).collect(),
+    if !is_blank(text) {
+        text.to_owned()
+    } else if default.chars().count() <= max_chars {
+        default.to_owned()
+    } else {
+        default.chars().take(max_chars - 1).chain(['…']).collect()
     }
 }
 

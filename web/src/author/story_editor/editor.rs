@@ -93,10 +93,10 @@ impl Editor {
     /// Switches to a run that may have changed, and flags what the change can affect. `frame` is one of its frames.
     pub fn set_run(&mut self, run: Scenario, frame: &Frame) {
         // A link omits defaults, so a reload must not count as a change.
-        let [before, after] = [replace(&mut self.run, run.clone()), run].map(|mut run| {
-            catalog().leave_out_defaults(&mut run);
-            run
-        });
+        let mut before = replace(&mut self.run, run.clone());
+        let mut after = run;
+        catalog().leave_out_defaults(&mut before);
+        catalog().leave_out_defaults(&mut after);
         let compared = |run: &Scenario| run.compare.clone().filter(|_| run.view.compare);
         let changed_at = if compared(&before) == compared(&after) {
             earliest_difference(&before, &after)
@@ -170,7 +170,9 @@ impl Editor {
             return;
         }
         let [undo, redo] = &mut self.history;
-        if replace(&mut self.gesture, gesture) != gesture || gesture.is_none() {
+        let continues_gesture = gesture.is_some() && gesture == self.gesture;
+        self.gesture = gesture;
+        if !continues_gesture {
             undo.push(before);
             undo.drain(..undo.len().saturating_sub(MAX_UNDO_STEPS));
         }

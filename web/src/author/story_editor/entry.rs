@@ -31,7 +31,10 @@ pub enum EditorMsg {
 impl FeatureMsg for EditorMsg {
     fn parts(&self) -> Vec<&'static str> {
         // A new draft starts with the moments of an explanation.
-        [part::STORY_EDITOR].into_iter().chain(matches!(self, Self::Open).then_some(part::FINDER)).collect()
+        match self {
+            Self::Open => vec![part::STORY_EDITOR, part::FINDER],
+            _ => vec![part::STORY_EDITOR],
+        }
     }
 
     fn is_typing(&self) -> bool {
@@ -96,15 +99,21 @@ pub enum Field {
 
 /// Returns the id of the label for [`EditorMsg::Open`], if the run can become a story.
 pub fn open_label_id(run: &Run, ui: &Ui) -> Option<&'static str> {
-    match () {
-        () if !ui.offers_search() || run.is_recording() || run.frame.nodes.is_empty() => None,
-        () if matches!(&run.screen_layout.way_back, Some((_, Intent::Feature(msg))) if msg.is::<EditorMsg>()) => {
-            None
-        }
-        // A page that is saved as one file does not contain the editor.
-        () if browser::is_one_file() => None,
-        () if has_draft(ui) => Some("story-edit"),
-        () if run.scenario.moments.is_empty() => Some("story-make"),
-        () => Some("story-copy"),
+    let is_preview =
+        matches!(&run.screen_layout.way_back, Some((_, Intent::Feature(msg))) if msg.is::<EditorMsg>());
+    // A page that is saved as one file does not contain the editor.
+    if !ui.offers_search()
+        || run.is_recording()
+        || run.frame.nodes.is_empty()
+        || is_preview
+        || browser::is_one_file()
+    {
+        None
+    } else if has_draft(ui) {
+        Some("story-edit")
+    } else if run.scenario.moments.is_empty() {
+        Some("story-make")
+    } else {
+        Some("story-copy")
     }
 }

@@ -76,7 +76,9 @@ impl EditorScreen {
             draft.moments = suggested_moments(session);
         }
         let mut editor = Editor::new(without_story(session.current_branch_document()), draft);
-        session.current_moment().into_iter().for_each(|cue| editor.select(Page::Moment(cue.index)));
+        if let Some(cue) = session.current_moment() {
+            editor.select(Page::Moment(cue.index));
+        }
         let origin = Some((cx.ui.history_id.clone(), session.document_without_cursor()));
         push_history_entry(cx);
         cx.run.suspended.clear();
@@ -316,7 +318,10 @@ impl Screen for EditorScreen {
         }
         let has_left = self.editor.selected_time().is_some_and(|time| time != session.now());
         let is_at_rest = !session.playback.playing && session.seek_target.is_none();
-        if let Some(index) = self.editor.draft.moment_at(session.now()).filter(|_| has_left && is_at_rest) {
+        if has_left
+            && is_at_rest
+            && let Some(index) = self.editor.draft.moment_at(session.now())
+        {
             self.editor.select(Page::Moment(index));
         }
         if is_at_rest {
@@ -335,8 +340,10 @@ impl Screen for EditorScreen {
     fn poll(&mut self, _wall_ms: f64, budget_ms: f64, _stages: &Stages<'_>, cx: &mut Context) -> bool {
         let Some(session) = cx.run.session.as_ref().filter(|_| self.is_visible) else { return false };
         let time = self.editor.selected_time();
-        let has_new_times =
-            session.lookahead.as_ref().is_some_and(|it| self.editor.record_times(&it.moment_times));
+        let has_new_times = match &session.lookahead {
+            Some(lookahead) => self.editor.record_times(&lookahead.moment_times),
+            None => false,
+        };
         if self.editor.selected_time() != time {
             cx.dispatch.emit(EditorMsg::Select(self.editor.page).into());
         } else if has_new_times {

@@ -32,23 +32,27 @@ fn decode<T: DeserializeOwned>(text: &str) -> Option<(usize, T)> {
     Some((index.parse().ok()?, serde_json::from_value(json::parse(content).ok()?).ok()?))
 }
 
-struct GoalRunner(Option<(usize, Evaluation)>);
+struct GoalRunner {
+    /// The run in progress, with its index in the exercise.
+    current: Option<(usize, Evaluation)>,
+}
 
 pub fn new_runner() -> Box<dyn Runner> {
-    Box::new(GoalRunner(None))
+    Box::new(GoalRunner { current: None })
 }
 
 impl Runner for GoalRunner {
     fn begin(&mut self, request: &str) -> bool {
-        self.0 = decode::<Scenario>(request).map(|(index, scenario)| (index, Evaluation::new(&scenario)));
-        self.0.is_some()
+        self.current =
+            decode::<Scenario>(request).map(|(index, scenario)| (index, Evaluation::new(&scenario)));
+        self.current.is_some()
     }
 
     fn advance(&mut self, send: &mut dyn FnMut(&str)) -> bool {
-        let Some((index, evaluation)) = &mut self.0 else { return true };
+        let Some((index, evaluation)) = &mut self.current else { return true };
         let Some(result) = evaluation.step(EVENTS_PER_STEP) else { return false };
         send(&encode(*index, &result));
-        self.0 = None;
+        self.current = None;
         true
     }
 }

@@ -131,8 +131,9 @@ fn line_list(page: &Page<'_>) -> El {
             _ => "",
         };
         // A node goes down in the event after the one in which its program failed.
+        let event = if line.is_crash { line.event + 1 } else { line.event };
         let moment = page
-            .button("", CodeMsg::GoToEvent { event: line.event + u64::from(line.is_crash), time: line.time })
+            .button("", CodeMsg::GoToEvent { event, time: line.time })
             .attr("title", raw_message("editor-console-hint"))
             .child(el("span").child(format::short_time(line.time, 3) + " "))
             .child(el("b").child(format!("{} ", line.node_name)))

@@ -49,9 +49,12 @@ impl Draft {
             items.iter().find(|item| Some(item.key()) == requested),
             of_task,
         ];
-        let fits =
+        let has_running_code =
             |item: &&Item| ["code", "last_run"].iter().any(|it| code_in(item, it).as_ref() == Some(&running));
-        let item = candidates.into_iter().flatten().find(fits).inspect(|item| store::open(item));
+        let item = candidates.into_iter().flatten().find(has_running_code);
+        if let Some(item) = item {
+            store::open(item);
+        }
         let conflict = if item.is_some() { Conflict::Copy } else { Conflict::OtherRun };
         let title = if scenario.title.is_empty() { &running.main } else { &scenario.title };
         Self {
@@ -126,7 +129,9 @@ impl Draft {
             return;
         }
         let is_typed = !self.is_from_file && Some(&self.code) != starter;
-        if let Some(mut copy) = self.saved_key().and_then(|key| store::seen(&key)).filter(|_| is_typed) {
+        if let Some(mut copy) = self.saved_key().and_then(|key| store::seen(&key))
+            && is_typed
+        {
             copy.assign_new_id();
             copy.fields["origin"] = "file".into();
             copy.fields["history_id"].take();

@@ -107,7 +107,6 @@ pub(super) struct TaskChoice {
     pub label: String,
 }
 
-/// The code screen.
 #[derive(Default)]
 pub(super) struct CodeScreen {
     pub workspace: Option<Workspace>,

@@ -39,7 +39,8 @@ pub fn refresh(screen: &mut CodeScreen, cx: &mut Context) {
     };
     if workspace.scenario != cx.run.scenario {
         // Another history entry can have another version of the task's code.
-        if std::mem::replace(&mut workspace.history_id, cx.ui.history_id.clone()) != cx.ui.history_id {
+        if workspace.history_id != cx.ui.history_id {
+            workspace.history_id = cx.ui.history_id.clone();
             workspace.draft = None;
         }
         workspace.scenario = cx.run.scenario.clone();
@@ -168,6 +169,6 @@ impl Workspace {
             self.select_file(&location.file);
         }
         // Measuring reads the whole history, which is too slow for every refresh during playback.
-        self.results = (self.exercise.is_none() && is_at_rest).then(|| code_results(experiment)).flatten();
+        self.results = if self.exercise.is_none() && is_at_rest { code_results(experiment) } else { None };
     }
 }

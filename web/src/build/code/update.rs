@@ -184,14 +184,7 @@ pub fn poll(screen: &mut CodeScreen, stages: &Stages<'_>, cx: &Context, budget_m
         return true;
     }
     if let Some(index) = check.failed_goal(exercise, None) {
-        // Show the failure, unless the user has changed the open run or is examining it.
-        let session = cx.run.session.as_ref();
-        let is_watching = session.is_some_and(|session| session.playback.playing || session.finished());
-        let is_busy = cx.ui.dialog.is_some() || cx.ui.sheet.is_some() || stages.stage.partition.is_some();
-        let is_examining = cx.ui.menu.is_some()
-            || matches!(cx.ui.drawer, Drawer::Details | Drawer::Why)
-            || cx.ui.shows_diagram();
-        if workspace.open_run.is_some() && is_watching && !is_busy && !is_examining {
+        if workspace.open_run.is_some() && is_only_watching(stages, cx) {
             cx.dispatch.emit(CodeMsg::ShowGoal(index).into());
         }
     } else if workspace.draft.as_ref().is_some_and(|draft| draft.conflict().is_none()) {
@@ -199,4 +192,15 @@ pub fn poll(screen: &mut CodeScreen, stages: &Stages<'_>, cx: &Context, budget_m
         workspace.read_library();
     }
     true
+}
+
+/// Returns whether the user is not working with the open run, so that a failed run may replace it.
+fn is_only_watching(stages: &Stages<'_>, cx: &Context) -> bool {
+    let session = cx.run.session.as_ref();
+    let is_watching = session.is_some_and(|session| session.playback.playing || session.finished());
+    let is_busy = cx.ui.dialog.is_some() || cx.ui.sheet.is_some() || stages.stage.partition.is_some();
+    let is_examining = cx.ui.menu.is_some()
+        || matches!(cx.ui.drawer, Drawer::Details | Drawer::Why)
+        || cx.ui.shows_diagram();
+    is_watching && !is_busy && !is_examining
 }

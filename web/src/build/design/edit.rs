@@ -109,8 +109,8 @@ impl Edit {
                     (Some(cluster), None) => drop(undeploy(&mut design, cluster)),
                     (None, _) => drop(design.set(key, value)),
                 }
-                if let Some(consumer) =
-                    key.strip_suffix(".lag_threshold").filter(|_| value.as_f64() > Some(0.0))
+                if let Some(consumer) = key.strip_suffix(".lag_threshold")
+                    && value.as_f64() > Some(0.0)
                 {
                     use_consumer_group(&mut design, consumer);
                 }
@@ -168,39 +168,41 @@ pub(super) fn add(design: &mut Design, offer: &Offer) -> Result<String, String> 
     if design.parts.len() >= limits::PARTS {
         return Err(translate("build-full", &[("count", limits::PARTS.to_string())]));
     }
-    let numbered = |number: usize| {
-        let (name, title) = (kinds::kind(offer.category).name, offer.label());
-        let (name, title) = match number {
-            1 => (name.to_owned(), title),
-            _ => (format!("{name}{number}"), format!("{title} {number}")),
-        };
-        let mut part = Part::new(name, offer.system);
-        part.title = title;
-        match offer.category {
-            Category::Service => drop(part.params.insert("cpu".to_owned(), SERVICE_CPU.into())),
-            Category::Store if designs().params(&part).iter().any(|decl| decl.id == "cores") => {
-                part.params.insert("cores".to_owned(), STORE_CORES.into());
-            }
-            _ => {}
-        }
-        // These products need a tool such as Patroni or Orchestrator to fail over, and most deployments have one.
-        // The tool also fences the old primary.
-        if let Some((_, limit)) = MAX_CONNECTIONS.iter().find(|(product, _)| *product == offer.system) {
-            part.params.insert("failover".to_owned(), "timeout".into());
-            part.params.insert("fencing".to_owned(), "followers".into());
-            part.params.insert("max_connections".to_owned(), (*limit).into());
-        }
-        // Flink takes no checkpoints by default, and without them a job does not survive a failure.
-        if offer.category == Category::Processor {
-            part.params.insert("checkpoint_interval".to_owned(), "5s".into());
-            // One result for each record lets the user trace a request all the way.
-            part.params.insert("aggregation".to_owned(), "running".into());
-        }
-        part
-    };
-    let unused = (1..).map(numbered).find(|part| design.part(&part.name).is_none());
+    let unused = (1..).map(|number| new_part(offer, number)).find(|part| design.part(&part.name).is_none());
     design.parts.extend(unused);
     Ok(design.parts.last().map(|part| part.name.clone()).unwrap_or_default())
+}
+
+/// Creates the part with this number (from 1) among those of its kind, with realistic settings.
+fn new_part(offer: &Offer, number: usize) -> Part {
+    let (name, title) = (kinds::kind(offer.category).name, offer.label());
+    let (name, title) = match number {
+        1 => (name.to_owned(), title),
+        _ => (format!("{name}{number}"), format!("{title} {number}")),
+    };
+    let mut part = Part::new(name, offer.system);
+    part.title = title;
+    match offer.category {
+        Category::Service => drop(part.params.insert("cpu".to_owned(), SERVICE_CPU.into())),
+        Category::Store if designs().params(&part).iter().any(|decl| decl.id == "cores") => {
+            part.params.insert("cores".to_owned(), STORE_CORES.into());
+        }
+        _ => {}
+    }
+    // These products need a tool such as Patroni or Orchestrator to fail over, and most deployments have one.
+    // The tool also fences the old primary.
+    if let Some((_, limit)) = MAX_CONNECTIONS.iter().find(|(product, _)| *product == offer.system) {
+        part.params.insert("failover".to_owned(), "timeout".into());
+        part.params.insert("fencing".to_owned(), "followers".into());
+        part.params.insert("max_connections".to_owned(), (*limit).into());
+    }
+    // Flink takes no checkpoints by default, and without them a job does not survive a failure.
+    if offer.category == Category::Processor {
+        part.params.insert("checkpoint_interval".to_owned(), "5s".into());
+        // One result for each record lets the user trace a request all the way.
+        part.params.insert("aggregation".to_owned(), "running".into());
+    }
+    part
 }
 
 /// Connects two parts. A service gets the steps in its first endpoint.
@@ -234,15 +236,16 @@ fn connect_endpoint(design: &mut Design, from: &str, endpoint: usize, to: &str) 
     {
         return Ok(());
     }
-    let room = limits::SERVICE_STEPS + steps.len() - source.step_tree().len();
+    // The limit applies to all of the service's steps together.
+    let max_list_len = limits::SERVICE_STEPS + steps.len() - source.step_tree().len();
     match (method_writes(&source, &list), target) {
         (None, Some(target)) => add_for_reads_and_writes(&mut steps, target, to),
         (Some(true), Some(Category::Store)) => steps.push(Step::new(StepKind::Write, to)),
         (Some(true), Some(Category::Cache)) => steps.push(Step::new(StepKind::Invalidate, to)),
         _ => return Ok(()),
     }
-    if let Some(list) =
-        design.part_mut(from).and_then(|part| part.steps_in_mut(&list)).filter(|_| steps.len() <= room)
+    if steps.len() <= max_list_len
+        && let Some(list) = design.part_mut(from).and_then(|part| part.steps_in_mut(&list))
     {
         *list = steps;
     }
@@ -276,7 +279,9 @@ fn add_for_reads_and_writes(steps: &mut Vec<Step>, target: Category, to: &str) {
             let cache = find(steps, StepKind::LookAside).map(|index| steps[index].to.clone());
             steps.push(step(StepKind::Read, to, if cache.is_some() { "miss" } else { "read" }));
             steps.push(step(StepKind::Write, to, "write"));
-            if let Some(cache) = cache.filter(|_| find(steps, StepKind::Invalidate).is_none()) {
+            if let Some(cache) = cache
+                && find(steps, StepKind::Invalidate).is_none()
+            {
                 steps.push(step(StepKind::Invalidate, &cache, "write"));
             }
         }
@@ -325,7 +330,8 @@ fn remove(design: &mut Design, name: &str) {
             steps.retain(|step| step.to != name);
             for step in steps {
                 step.fallback.take_if(|fallback| fallback == name);
-                if step.queue.take_if(|queue| queue == name).is_some() && step.kind == StepKind::Outbox {
+                let lost_queue = step.queue.take_if(|queue| queue == name).is_some();
+                if lost_queue && step.kind == StepKind::Outbox {
                     step.kind = StepKind::Write;
                 }
             }

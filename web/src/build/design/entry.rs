@@ -111,8 +111,9 @@ impl Screen for BuildScreen {
         let (Some(editor), Some(session)) = (&mut self.editor, &cx.run.session) else { return false };
         let fork_changed = trace::update::poll_fork(editor, session, wall_ms);
         let interior = editor.interior.as_mut();
-        fork_changed
-            | interior.is_some_and(|interior| interior.draw(session, wall_ms, stages.surfaces.pixel_ratio))
+        let nodes_moved =
+            interior.is_some_and(|interior| interior.draw(session, wall_ms, stages.surfaces.pixel_ratio));
+        fork_changed || nodes_moved
     }
 
     fn export(&self, format: ExportFormat, cx: &mut Context) -> bool {

@@ -13,6 +13,7 @@ pub(super) fn node_faults(frame: &Frame, run: &Run<'_>, design: &Design, node: u
     let badges = frame.nodes.iter().filter(|other| other.id == node).flat_map(|node| &node.badges);
     let mut faults: Vec<_> = badges.filter(|(kind, _)| FaultType::from_id(kind).is_some()).cloned().collect();
     let is_cut_off = frame.partitions.iter().any(|partition| {
+        // Prefer a side that has both users and another part, then the one with the most parts, then the most nodes.
         let rank = |side: &&Vec<u32>| {
             let parts = design.parts.iter().enumerate();
             let present = parts.filter(|(part, _)| run.nodes(*part).any(|node| side.contains(&node)));
@@ -23,7 +24,9 @@ pub(super) fn node_faults(frame: &Frame, run: &Run<'_>, design: &Design, node: u
         let main_side = partition.sides.iter().rev().max_by_key(rank);
         partition.sides.iter().any(|side| side.contains(&node) && Some(side) != main_side)
     });
-    faults.extend(is_cut_off.then(|| (FaultType::Partition.id().to_owned(), String::new())));
+    if is_cut_off {
+        faults.push((FaultType::Partition.id().to_owned(), String::new()));
+    }
     faults
 }
 

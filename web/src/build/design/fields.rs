@@ -184,7 +184,6 @@ pub fn declare_number(id: &str, label: String, kind: ParamKind) -> ParamDecl {
     }
 }
 
-/// Builds a collapsed section.
 pub fn folded(heading: String, content: El) -> El {
     el("details").class("sec").child(el("summary").child(heading).child(icon("i-down", "i16"))).child(content)
 }

@@ -15,7 +15,9 @@ use super::status::Status;
 use crate::ui::util::format;
 
 /// The time (ns) over which measurements fade. A single second is too noisy.
-const MEMORY: f64 = 10e9;
+const FADE_TIME: f64 = 10e9;
+/// There is no estimate while a larger share of any part's calls fails.
+const MAX_ERROR_SHARE: f64 = 0.05;
 /// The number of measured calls that an estimate needs.
 const MIN_CALLS: f64 = 50.0;
 /// The settings that cap the calls to a part and to those behind it, or that add capacity as the load grows.
@@ -44,17 +46,19 @@ struct LoadSum {
 
 /// Updates the sentence below the headline.
 pub(super) fn refresh(status: &mut Status, run: &Run<'_>) {
+    // An early return drops the sums, so that they start over after a problem or the warm-up.
     let mut forecast = std::mem::take(&mut status.forecast);
-    let has_errors = status.parts.iter().any(|stats| stats.errors.is_some_and(|share| share > 0.05));
-    status.subheading = status.busiest.filter(|_| !has_errors).and_then(|part| {
-        let warm_up = run.design().warm_up;
-        if run.now() < warm_up {
-            return Some(translate("build-saturates-later", &[("time", format::duration(warm_up))]));
-        }
-        forecast.sample(status, run, warm_up);
-        status.forecast = forecast;
-        status.forecast.sentence(status, part)
-    });
+    status.subheading = None;
+    let has_errors = status.parts.iter().any(|stats| stats.errors > Some(MAX_ERROR_SHARE));
+    let Some(part) = status.busiest.filter(|_| !has_errors) else { return };
+    let warm_up = run.design().warm_up;
+    if run.now() < warm_up {
+        status.subheading = Some(translate("build-saturates-later", &[("time", format::duration(warm_up))]));
+        return;
+    }
+    forecast.sample(status, run, warm_up);
+    status.subheading = forecast.sentence(status, part);
+    status.forecast = forecast;
 }
 
 impl Forecast {
@@ -66,7 +70,7 @@ impl Forecast {
         if elapsed < PartStats::WINDOW {
             return;
         }
-        let weight = (1.0 - elapsed as f64 / MEMORY).max(0.0);
+        let weight = (1.0 - elapsed as f64 / FADE_TIME).max(0.0);
         let earlier = std::mem::take(&mut self.loads);
         (self.sampled_at, self.requests) = (run.now(), self.requests * weight);
         for (part, stats) in status.parts.iter().enumerate() {
@@ -95,12 +99,14 @@ impl Forecast {
         let Status { design, edges, .. } = status;
         let sum = self.loads.iter().filter(|it| it.part == part).max_by(|a, b| a.load.total_cmp(&b.load))?;
         let upstream = reachable(part, edges, |edge| (edge.to, edge.from));
-        let own = &design.parts[part];
-        let is_limited = upstream.iter().any(|index| turns_on(&design.parts[*index], &LIMITS));
-        let mut hosts =
-            design.parts.iter().filter(|it| it.name == own.name || it.calls.as_ref() == Some(&own.name));
+        let busiest = &design.parts[part];
+        let is_limited = upstream.iter().any(|index| uses_any_setting(&design.parts[*index], &LIMITS));
+        let mut hosts = design
+            .parts
+            .iter()
+            .filter(|it| it.name == busiest.name || it.calls.as_ref() == Some(&busiest.name));
         // A busy disk syncs more writes at a time.
-        let can_grow = sum.resource == Resource::Disk || hosts.any(|it| turns_on(it, &AUTOSCALERS));
+        let can_grow = sum.resource == Resource::Disk || hosts.any(|it| uses_any_setting(it, &AUTOSCALERS));
         if is_limited || can_grow || sum.calls < MIN_CALLS || sum.load * self.requests <= 0.0 {
             return None;
         }
@@ -124,7 +130,7 @@ impl Forecast {
 }
 
 /// Returns whether a part or one of its endpoints uses any of these settings.
-fn turns_on(part: &Part, ids: &[&str]) -> bool {
+fn uses_any_setting(part: &Part, ids: &[&str]) -> bool {
     let is_on = |params: &Params| {
         ids.iter().filter_map(|id| params.get(*id)).any(|value| value == true || value.as_f64() > Some(0.0))
     };

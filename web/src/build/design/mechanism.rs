@@ -52,44 +52,26 @@ fn gauge(id: &str, mut shares: Vec<Share>) -> Option<Gauge> {
 impl Mechanism {
     pub fn measure(run: &Run<'_>, status: &Status, part: usize) -> Self {
         let stats = &status.parts[part];
-        let is_recent = |span: &&Span| span.end + PartStats::WINDOW > run.now();
         let buckets = token_buckets(run, part);
-        // A load balancer records no attempts, so a part with a rate limit counts the calls that it has received.
-        let kind = if buckets.is_empty() { SpanKind::Attempt } else { SpanKind::Serve };
-        let is_call = |span: &&Span| {
-            usize::from(span.target) == part && (span.kind == kind || span.kind == SpanKind::Request)
-        };
-        let calls: Vec<&Span> = run.ended_spans().take_while(is_recent).filter(is_call).collect();
-        let has_own_subject = stats.hit_rate.is_some()
+        let calls = recent_calls(run, part, !buckets.is_empty());
+        let has_better_gauge = stats.hit_rate.is_some()
             || !buckets.is_empty()
             || run.design().effect_of(part) == Some(Effect::Charge);
         let mut gauges = [
             harm(run, status, part),
             // The workers of a cache, a rate-limited part or a payment provider matter only once they run out.
-            capacity(run, stats, part).filter(|_| !has_own_subject || stats.queued > 0),
+            capacity(run, stats, part).filter(|_| !has_better_gauge || stats.queued > 0),
             connections(run, stats, part),
             gauge("queue", vec![share("queued", stats.queued.into(), "queued", "")]),
             outcomes(&calls),
         ];
-        // The charges come last unless something has gone wrong. Then the workers do.
+        // A board may show only the first gauges. If nothing has gone wrong at the part, `harm` moves to the end.
+        // Otherwise it stays first, and `capacity` moves there.
         if status.findings.iter().all(|harm| harm.part != part) {
             gauges.rotate_left(1);
         } else {
             gauges[1..].rotate_left(1);
         }
-        let paths = leaf_paths(&status.design.parts[part]);
-        let breaker = |index: usize| {
-            let step = &run.design().parts[part].steps[index];
-            let open = run.open_breakers(part, index);
-            let mut target = run.design().parts[step.to].title.clone();
-            if let Some(endpoint) = paths.get(index).and_then(|path| path.endpoint) {
-                target = format!("{target} ({})", status.design.parts[part].endpoints[endpoint].name);
-            }
-            let args = [("target", target), ("count", open.to_string()), ("all", stats.nodes.to_string())];
-            (step.config.breaker > 0)
-                .then(|| Breaker { is_open: open > 0, label: translate("mechanism-breaker", &args) })
-        };
-        let breakers = (0..run.design().parts[part].steps.len()).filter_map(breaker).collect();
         let mut gauges: Vec<Gauge> = buckets
             .into_iter()
             .chain(multiplied_calls(run, part))
@@ -100,8 +82,37 @@ impl Mechanism {
             gauges.truncate(1);
             gauges.extend([requests("page-views", page_views), requests("orders", orders)]);
         }
-        Self { part, gauges, breakers }
+        Self { part, gauges, breakers: breakers(run, status, part) }
     }
+}
+
+/// The calls to a part that ended in the last second.
+fn recent_calls<'a>(run: &'a Run<'_>, part: usize, has_rate_limit: bool) -> Vec<&'a Span> {
+    let is_recent = |span: &&Span| span.end + PartStats::WINDOW > run.now();
+    // A load balancer records no attempts, so a part with a rate limit counts the calls that it has received.
+    let kind = if has_rate_limit { SpanKind::Serve } else { SpanKind::Attempt };
+    let is_call = |span: &&Span| {
+        usize::from(span.target) == part && (span.kind == kind || span.kind == SpanKind::Request)
+    };
+    run.ended_spans().take_while(is_recent).filter(is_call).collect()
+}
+
+/// The breakers of each of a service's steps that has them.
+fn breakers(run: &Run<'_>, status: &Status, part: usize) -> Vec<Breaker> {
+    let stats = &status.parts[part];
+    let paths = leaf_paths(&status.design.parts[part]);
+    let breaker = |index: usize| {
+        let step = &run.design().parts[part].steps[index];
+        let open = run.open_breakers(part, index);
+        let mut target = run.design().parts[step.to].title.clone();
+        if let Some(endpoint) = paths.get(index).and_then(|path| path.endpoint) {
+            target = format!("{target} ({})", status.design.parts[part].endpoints[endpoint].name);
+        }
+        let args = [("target", target), ("count", open.to_string()), ("all", stats.nodes.to_string())];
+        (step.config.breaker > 0)
+            .then(|| Breaker { is_open: open > 0, label: translate("mechanism-breaker", &args) })
+    };
+    (0..run.design().parts[part].steps.len()).filter_map(breaker).collect()
 }
 
 /// The outcomes of one kind of request. The gauge keeps its place even if there are none.

@@ -15,7 +15,9 @@ impl SavedMixes {
         for part in &before.parts {
             if !before.endpoints_behind(&part.name).is_empty() {
                 self.0.retain(|saved| saved.name != part.name);
-                self.0.extend((!part.mix.is_empty()).then(|| part.clone()));
+                if !part.mix.is_empty() {
+                    self.0.push(part.clone());
+                }
             } else if let Some(saved) = self.0.iter().find(|saved| saved.name == part.name)
                 && saved.mix.keys().all(|name| design.endpoints_behind(&part.name).contains(&name.as_str()))
                 && let Some(users) = design.part_mut(&part.name)

@@ -50,7 +50,6 @@ pub enum BuildMsg {
 
 impl FeatureMsg for BuildMsg {}
 
-/// The state of the Build page.
 #[derive(Default)]
 pub struct Editor {
     /// The state of the open run, and of the second run of a comparison.
@@ -69,8 +68,10 @@ pub struct Editor {
     pub(super) interior: Option<Interior>,
     /// The verdicts of the open and the selected part, by name.
     pub(super) part_verdicts: Vec<(String, Vec<PartVerdict>)>,
-    /// The wall-clock time at which `part_verdicts` was computed, and the number of events up to the cursor.
-    pub(super) parts_graded_at: (f64, u64),
+    /// The wall-clock time at which `part_verdicts` was computed.
+    pub(super) parts_graded_ms: f64,
+    /// The number of events up to the cursor at that time, or `None` if a part had not caught up with it.
+    pub(super) parts_graded_events: Option<u64>,
     pub(super) trace: Option<TraceSheet>,
     /// The requests of each of `runs`.
     pub(super) requests: [RequestLog; 2],

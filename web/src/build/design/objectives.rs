@@ -117,10 +117,12 @@ fn propose(experiment: &Experiment) -> Option<Objective> {
         })?;
     let mut objective = Objective::new(metric, default_limit(metric));
     objective.endpoint = endpoint;
-    if let Some(latency) = measure(experiment, &objective).value.filter(|_| metric != Metric::Errors) {
-        let mut round =
+    if let Some(latency) = measure(experiment, &objective).value
+        && metric != Metric::Errors
+    {
+        let mut round_limits =
             (0..6).flat_map(|zeros| [1, 2, 3, 5].map(|digit| f64::from(digit * 10u32.pow(zeros))));
-        objective.limit = round.find(|limit| *limit >= latency * HEADROOM).unwrap_or(objective.limit);
+        objective.limit = round_limits.find(|limit| *limit >= latency * HEADROOM).unwrap_or(objective.limit);
     }
     Some(objective)
 }

@@ -2,7 +2,6 @@
 
 use std::cell::OnceCell;
 
-use netsplit_lab::Experiment;
 use netsplit_lab::catalog::design::designs;
 use netsplit_lab::catalog::ids::Mark;
 use netsplit_lab::i18n::text::{render_attribute, render_text, translate, translate_count};
@@ -11,6 +10,7 @@ use netsplit_lab::run::design::{Effect, Finding, PartStats, Run, Span, SpanKind}
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::scenario::design::{Category, Design, Part, StepKind};
 use netsplit_lab::scene::Process;
+use netsplit_lab::{Experiment, Frame};
 
 use super::faults::{is_faulty, node_faults};
 use super::forecast::Forecast;
@@ -73,7 +73,7 @@ impl NodeState {
 /// A design and its statistics.
 #[derive(Default)]
 pub struct Status {
-    /// The document's field that `design` was read from.
+    /// The document that `design` was read from.
     source: Option<Scenario>,
     pub design: Design,
     pub edges: Vec<Edge>,
@@ -110,8 +110,10 @@ pub struct Status {
     pub dots: Vec<Dot>,
     /// The parts on the board, which only stories and lessons have.
     pub mechanisms: Vec<Mechanism>,
-    /// The simulated time and the wall-clock time of the latest refresh.
-    refreshed_at: (u64, f64),
+    /// The simulated time of the latest refresh.
+    refreshed_at: u64,
+    /// Its wall-clock time.
+    refreshed_ms: f64,
 }
 
 /// An end-to-end problem.
@@ -137,10 +139,12 @@ impl Status {
     pub fn wire_trouble(&self, index: usize) -> Option<WireTrouble> {
         let edge = &self.edges[index];
         let is_blocked = |(part, step)| edge.from == part && edge.steps.iter().any(|(leaf, _)| *leaf == step);
-        match () {
-            () if self.wire_faults[index] => Some(WireTrouble::Faulty),
-            () if self.unhealthy_regions.contains(&index) => Some(WireTrouble::Unhealthy),
-            () => self.blocked.is_some_and(is_blocked).then_some(WireTrouble::Blocked),
+        if self.wire_faults[index] {
+            Some(WireTrouble::Faulty)
+        } else if self.unhealthy_regions.contains(&index) {
+            Some(WireTrouble::Unhealthy)
+        } else {
+            self.blocked.is_some_and(is_blocked).then_some(WireTrouble::Blocked)
         }
     }
 
@@ -155,7 +159,30 @@ impl Status {
         let Some(run) = experiment.design() else { return has_changed };
         self.parts = part_stats(experiment);
         let frame = experiment.frame();
-        let names = self.design.nodes(designs());
+        self.nodes = self.node_states(experiment, &run, &frame);
+        let running_pods = |part| run.design().cluster_of(part).map(|_| run.workers(part).instances);
+        self.running_pods = (0..self.parts.len()).map(running_pods).collect();
+        self.wire_faults = self.edges.iter().map(|edge| is_faulty(&frame, &run, edge)).collect();
+        let rates = |(index, part): (usize, &Part)| {
+            part.endpoints.iter().map(|endpoint| run.endpoint_stats(index, &endpoint.name).rate).collect()
+        };
+        self.endpoint_rates = self.design.parts.iter().enumerate().map(rates).collect();
+        let is_unhealthy =
+            |edge: &Edge| edge.region.is_some_and(|region| run.is_region_unhealthy(edge.from, region));
+        self.unhealthy_regions =
+            (0..self.edges.len()).filter(|edge| is_unhealthy(&self.edges[*edge])).collect();
+        self.holdings = (0..self.parts.len()).map(|part| holding(&run, part, &self.parts[part])).collect();
+        self.findings = self.locate_findings(experiment, &run);
+        let failed_jobs = (0..self.parts.len()).filter(|part| run.has_job_failed(*part));
+        self.failed_jobs = failed_jobs.map(|part| self.design.parts[part].name.clone()).collect();
+        self.diagnose(experiment, &run);
+        self.sample_calls(&run, wall_ms);
+        has_changed
+    }
+
+    /// Returns the processes of each part.
+    fn node_states(&self, experiment: &Experiment, run: &Run<'_>, frame: &Frame) -> Vec<Vec<NodeState>> {
+        let (scenario, names) = (experiment.document(), self.design.nodes(designs()));
         let nodes_of = |index: usize| {
             let machines = run.machines(index).unwrap_or_default();
             let state = |(id, is_running): (u32, bool)| {
@@ -175,29 +202,18 @@ impl Status {
                     is_running,
                     is_leader,
                     name,
-                    faults: node_faults(&frame, &run, &self.design, id),
+                    faults: node_faults(frame, run, &self.design, id),
                     zone,
                     pods,
                 }
             };
             run.present_nodes(index).map(state).collect()
         };
-        self.nodes = (0..self.design.parts.len()).map(nodes_of).collect();
-        let running_pods = |part| run.design().cluster_of(part).map(|_| run.workers(part).instances);
-        self.running_pods = (0..self.parts.len()).map(running_pods).collect();
-        self.wire_faults = self.edges.iter().map(|edge| is_faulty(&frame, &run, edge)).collect();
-        let rates = |(index, part): (usize, &Part)| {
-            part.endpoints.iter().map(|endpoint| run.endpoint_stats(index, &endpoint.name).rate).collect()
-        };
-        self.endpoint_rates = self.design.parts.iter().enumerate().map(rates).collect();
-        let is_unhealthy =
-            |edge: &Edge| edge.region.is_some_and(|region| run.is_region_unhealthy(edge.from, region));
-        self.unhealthy_regions =
-            (0..self.edges.len()).filter(|edge| is_unhealthy(&self.edges[*edge])).collect();
-        self.holdings = (0..self.parts.len()).map(|part| holding(&run, part, &self.parts[part])).collect();
-        self.findings = self.locate_findings(experiment, &run);
-        let failed_jobs = (0..self.parts.len()).filter(|part| run.has_job_failed(*part));
-        self.failed_jobs = failed_jobs.map(|part| self.design.parts[part].name.clone()).collect();
+        (0..self.design.parts.len()).map(nodes_of).collect()
+    }
+
+    /// Finds the bottleneck or the busiest part, and writes the headline.
+    fn diagnose(&mut self, experiment: &Experiment, run: &Run<'_>) {
         let bottleneck = run.bottleneck();
         (self.bottleneck, self.blocked) = (bottleneck.part, bottleneck.blocked);
         self.headline = render_text(&bottleneck.sentence, |_| String::new());
@@ -205,10 +221,8 @@ impl Status {
             .max_by_key(|part| self.parts[*part].load.map(|load| (load * 100.0).round() as u64))
             .filter(|part| bottleneck.busiest == Some(*part) && !experiment.finished());
         if experiment.finished() {
-            self.diagnose_whole_run(&run);
+            self.diagnose_whole_run(run);
         }
-        self.sample_calls(&run, wall_ms);
-        has_changed
     }
 
     /// Replaces the diagnosis of the last second with that of the whole run, which the status line covers too.
@@ -254,7 +268,8 @@ impl Status {
 
     /// Retires the dots that have arrived, and starts one for the latest call on each wire that has room.
     fn sample_calls(&mut self, run: &Run<'_>, wall_ms: f64) {
-        let (since, previous_ms) = std::mem::replace(&mut self.refreshed_at, (run.now(), wall_ms));
+        let (since, previous_ms) = (self.refreshed_at, self.refreshed_ms);
+        (self.refreshed_at, self.refreshed_ms) = (run.now(), wall_ms);
         if run.now() == since {
             return;
         }

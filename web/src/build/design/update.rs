@@ -110,11 +110,9 @@ pub(super) fn update(editor: &mut Editor, stages: &Stages<'_>, cx: &mut Context,
                 on_demand!(part::DESIGN_EDITOR, trace::update::update(editor, cx, action));
             }
         }
-        BuildMsg::Cancel => {
-            if editor.wire_start.take().is_none() && editor.trace.take().is_none() {
-                editor.selected = None;
-            }
-        }
+        BuildMsg::Cancel if editor.wire_start.is_some() => editor.wire_start = None,
+        BuildMsg::Cancel if editor.trace.is_some() => editor.trace = None,
+        BuildMsg::Cancel => editor.selected = None,
     }
 }
 
@@ -274,21 +272,8 @@ pub(super) fn refresh(editor: &mut Editor, stages: &Stages<'_>, cx: &mut Context
         // In a low window, scrolling to a card would move the lesson's text or the caption out of view.
         cx.focus.scroll_to_all = (!browser::is_low_window()).then_some(".build-card.subject");
     }
-    let spotlight = &stages.stage.overlay.framing.spotlight;
-    if editor.callout != spotlight.callout {
-        editor.callout.clone_from(&spotlight.callout);
-        // On a phone, the card that a story points at may be out of view.
-        if !browser::is_low_window() {
-            cx.focus.scroll_to_id = Some(CALLOUT_ID);
-        }
-        let (width, height) = stages.surfaces.map_size;
-        if cx.ui.narrates(&cx.run) && width >= ROOM_TO_OPEN.0 && height >= ROOM_TO_OPEN.1 {
-            let part = part_to_open(&spotlight.subjects, design);
-            if part != editor.interior.as_ref().map(|interior| interior.part.as_str()) {
-                editor.interior = part.map(|part| Interior::new(part.to_owned()));
-            }
-        }
-    }
+    follow_callout(editor, stages, cx);
+    let Some(session) = cx.run.session.as_ref() else { return };
     if let Some(interior) = editor.interior.as_mut() {
         interior.refresh(session.experiment(), stages.stage);
     }
@@ -310,21 +295,41 @@ pub(super) fn refresh(editor: &mut Editor, stages: &Stages<'_>, cx: &mut Context
     trace::update::refresh(editor, session, wall_ms);
 }
 
+/// When a story's callout changes, scrolls to it and opens the card that it is about.
+fn follow_callout(editor: &mut Editor, stages: &Stages<'_>, cx: &mut Context) {
+    let design = &editor.runs[0].design;
+    let spotlight = &stages.stage.overlay.framing.spotlight;
+    if editor.callout != spotlight.callout {
+        editor.callout.clone_from(&spotlight.callout);
+        // On a phone, the card that a story points at may be out of view.
+        if !browser::is_low_window() {
+            cx.focus.scroll_to_id = Some(CALLOUT_ID);
+        }
+        let (width, height) = stages.surfaces.map_size;
+        if cx.ui.narrates(&cx.run) && width >= ROOM_TO_OPEN.0 && height >= ROOM_TO_OPEN.1 {
+            let part = part_to_open(&spotlight.subjects, design);
+            if part != editor.interior.as_ref().map(|interior| interior.part.as_str()) {
+                editor.interior = part.map(|part| Interior::new(part.to_owned()));
+            }
+        }
+    }
+}
+
 /// Computes the verdicts of the open and the selected part, if they are missing or have become too old.
 fn grade_parts(editor: &mut Editor, session: &Session, wall_ms: f64) {
     let experiment = session.experiment();
     let open = editor.interior.as_ref().map(|interior| interior.part.as_str());
     let is_wanted = |name: &&str| Some(*name) == open || Some(*name) == editor.selected.as_deref();
     let wanted: Vec<&str> = member_names(experiment).filter(is_wanted).collect();
-    let (graded_ms, graded_events) = editor.parts_graded_at;
     let is_moving = session.playback.playing || session.seek_target.is_some();
-    let is_current =
-        graded_events == experiment.events() || (is_moving && wall_ms - graded_ms < GRADING_INTERVAL_MS);
+    let is_current = editor.parts_graded_events == Some(experiment.events())
+        || (is_moving && wall_ms - editor.parts_graded_ms < GRADING_INTERVAL_MS);
     if is_current && editor.part_verdicts.iter().map(|(name, _)| name.as_str()).eq(wanted.iter().copied()) {
         return;
     }
     let has_caught_up = wanted.iter().all(|name| experiment.advance_part(name, GRADING_STEPS));
     let grade = |name: &str| Some((name.to_owned(), grade_part(experiment, name, GRADING_STEPS)?));
     editor.part_verdicts = wanted.into_iter().filter_map(grade).collect();
-    editor.parts_graded_at = (wall_ms, if has_caught_up { experiment.events() } else { u64::MAX });
+    editor.parts_graded_ms = wall_ms;
+    editor.parts_graded_events = has_caught_up.then(|| experiment.events());
 }

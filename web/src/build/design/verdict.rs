@@ -67,7 +67,7 @@ fn objective_guarantee(measured: &Measurement) -> Guarantee {
         violation: translate("objective-violation", &[("name", name.clone())]),
         statement: name,
         why: (measured.grade == Grade::Broken).then(|| inquiry.into()),
-        // The user asked for it, whereas most findings, such as a stale read, are allowed.
+        // A violated objective outranks every finding, because the user set it. Most findings are allowed.
         rank: u8::MAX,
         ..Guarantee::default()
     }
@@ -109,25 +109,27 @@ pub(super) fn status_without_findings(experiment: &Experiment) -> Status {
         return Status { tone: Tone::Warn, icon: "i-warn", text, detail: String::new() };
     }
     let (objectives, warm_up) = (measure_all(experiment), experiment.document().workload.warm_up.0);
-    match (
-        objectives.len() as u64,
-        objectives.iter().filter(|it| it.grade == Grade::Undecided).count() as u64,
-    ) {
-        (0, _) => {}
-        _ if experiment.now() < warm_up => {
+    if !objectives.is_empty() {
+        let undecided = objectives.iter().filter(|it| it.grade == Grade::Undecided).count() as u64;
+        return if experiment.now() < warm_up {
             let text = translate("objectives-warming-up", &[("time", format::duration(warm_up))]);
-            return Status::new(Grade::Undecided, text);
-        }
-        (count, 0) => return Status::new(Grade::Kept, translate_count("objectives-hold", count)),
-        (_, count) => return Status::new(Grade::Undecided, translate_count("objectives-undecided", count)),
+            Status::new(Grade::Undecided, text)
+        } else if undecided > 0 {
+            Status::new(Grade::Undecided, translate_count("objectives-undecided", undecided))
+        } else {
+            Status::new(Grade::Kept, translate_count("objectives-hold", objectives.len() as u64))
+        };
     }
     let promises = experiment.design().map(|run| run.design().promises()).unwrap_or_default();
     let has = |id: &str| promises.iter().any(|promise| promise.id == id);
-    let (grade, id) = match (promises.is_empty(), has(CHARGED_ONCE)) {
-        (true, _) => (Grade::Undecided, "build-no-checks"),
-        _ if has(EXACTLY_ONCE) => (Grade::Kept, "build-exactly-once"),
-        (false, true) => (Grade::Kept, "build-charged-once"),
-        (false, false) => (Grade::Kept, "build-no-data-lost"),
+    let (grade, id) = if promises.is_empty() {
+        (Grade::Undecided, "build-no-checks")
+    } else if has(EXACTLY_ONCE) {
+        (Grade::Kept, "build-exactly-once")
+    } else if has(CHARGED_ONCE) {
+        (Grade::Kept, "build-charged-once")
+    } else {
+        (Grade::Kept, "build-no-data-lost")
     };
     Status::new(grade, translate(id, &[]))
 }

@@ -1,7 +1,5 @@
 //! Handles the review's messages, and starts and stops its workers.
 
-use std::mem::{replace, take};
-
 use netsplit_lab::batch::review::Format;
 use netsplit_lab::i18n::text::{problem_sentence, translate};
 use netsplit_lab::scenario::Problems;
@@ -122,7 +120,8 @@ impl Screen for ReviewScreen {
             ReviewMsg::Close => (self.is_open, cx.focus.pending_selector) = (false, Some(".review-open")),
             ReviewMsg::Return => return_from_story(cx),
             _ => {
-                if let Some(job) = self.job().filter(|_| self.is_visible)
+                if self.is_visible
+                    && let Some(job) = self.job()
                     && let Err(problems) = self.update_job(&mut job.borrow_mut(), msg, cx)
                 {
                     cx.show_toast(Toast::notice(reason(&problems), NOTICE_MS));
@@ -136,13 +135,15 @@ impl Screen for ReviewScreen {
         let is_watching = cx.run.suspended.last().is_some_and(|run| is_reviewed(&run.history_id));
         let is_visible =
             is_reviewed(&cx.ui.history_id) && cx.ui.mode == Mode::Workbench && cx.run.scenario.is_design();
-        if !replace(&mut self.is_visible, is_visible) && is_visible {
+        if is_visible && !self.is_visible {
             cx.focus.pending_selector =
                 Some(self.watched.map_or(REPORT_SELECTOR, |_| ".review [data-watched]"));
         }
-        if let Some(session) = cx.run.session.as_mut().filter(|_| is_visible) {
+        self.is_visible = is_visible;
+        if is_visible && let Some(session) = cx.run.session.as_mut() {
             session.playback.set_playing(false);
-            if take(&mut self.may_be_stale) {
+            if self.may_be_stale {
+                self.may_be_stale = false;
                 self.current =
                     Some(self.reviews.select(session.document_without_cursor()).map_err(|it| reason(&it)));
             }

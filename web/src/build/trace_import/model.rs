@@ -90,7 +90,8 @@ impl TraceImport {
 
     /// Returns the file that is being read, or that could not be read.
     pub fn current_file(&self) -> Option<&TraceFile> {
-        self.files.get(self.requested_file).filter(|_| (self.file_index, self.offset) != (0, 0))
+        let has_started = self.file_index > 0 || self.offset > 0;
+        if has_started { self.files.get(self.requested_file) } else { None }
     }
 
     pub fn next_step(&mut self) -> Option<Step> {
@@ -114,12 +115,15 @@ impl TraceImport {
                     self.unchecked_draft().map(|draft| (draft.id.clone(), draft.value.clone()));
                 match self.sent_answer.clone() {
                     Some((id, value)) => Request::Answer(id, value),
-                    None => report.verdict.is_none().then_some(Request::Simulate)?,
+                    None if report.verdict.is_none() => Request::Simulate,
+                    None => return None,
                 }
             }
         };
         let request = encode(&request);
-        Some(if take(&mut self.must_retry) { Step::Retry(request) } else { Step::Send(request) })
+        let step = if self.must_retry { Step::Retry(request) } else { Step::Send(request) };
+        self.must_retry = false;
+        Some(step)
     }
 
     pub fn on_reply(&mut self, reply: &str) {

@@ -48,8 +48,16 @@ struct ImportRunner {
     import: Option<Import>,
     slices_left: u32,
     reply: Option<Reply>,
-    /// `None` unless a download is under way (`true`) or has failed.
-    download: Rc<Cell<Option<bool>>>,
+    download: Rc<Cell<Download>>,
+}
+
+/// The state of the download of the design's systems.
+#[derive(Clone, Copy, Default)]
+enum Download {
+    #[default]
+    Idle,
+    Running,
+    Failed,
 }
 
 pub fn new_runner() -> Box<dyn Runner> {
@@ -87,15 +95,17 @@ impl ImportRunner {
         let missing = parts::missing(&systems_of(&model.import(answers).ok()?.scenario.design()?.parts));
         match self.download.get() {
             _ if missing.is_empty() => return None,
-            Some(true) => {}
-            Some(false) => {
-                self.download.set(None);
+            Download::Running => {}
+            Download::Failed => {
+                self.download.set(Download::Idle);
                 return Some(Reply::Refused(translate("fetch-failed", &[])));
             }
-            None => {
+            Download::Idle => {
                 let download = self.download.clone();
-                download.set(Some(true));
-                parts::load_all(&missing, move |success| download.set((!success).then_some(false)));
+                download.set(Download::Running);
+                parts::load_all(&missing, move |success| {
+                    download.set(if success { Download::Idle } else { Download::Failed })
+                });
             }
         }
         Some(Reply::Loading)

@@ -139,7 +139,8 @@ impl Screen for ImportScreen {
         if import.needs_render && import.report.is_some() && browser::element_exists(".import-start :focus") {
             cx.focus.pending_selector = Some(PAGE_SELECTOR);
         }
-        if import.unchecked_draft().is_none() && take(&mut self.wants_design) {
+        if import.unchecked_draft().is_none() && self.wants_design {
+            self.wants_design = false;
             create_design(import, cx);
             return true;
         }

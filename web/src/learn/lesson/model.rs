@@ -2,16 +2,13 @@
 
 use crate::session::intent::FeatureMsg;
 
-/// A user action in a lesson.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LessonMsg {
     /// Selects the answer with this index.
     SelectAnswer(usize),
     /// Submits the selected answer, which unblocks playback.
     SubmitAnswer,
-    /// Reveals the next hint.
     ShowHint,
-    /// Plays the step's solution.
     ShowSolution,
     /// Shows or hides the preview of the stage with the goal reached.
     TogglePreview,
@@ -21,7 +18,6 @@ pub enum LessonMsg {
     ShowResult,
     /// Sets the name for the result link.
     SetName(String),
-    /// Copies a link that contains the learner's result.
     CopyResultLink,
 }
 

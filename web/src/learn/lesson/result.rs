@@ -3,7 +3,6 @@
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::teach::lesson::{Step, StepRecord};
 use netsplit_practice::{KINDS, Kind};
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::model::LessonMsg;
@@ -15,7 +14,7 @@ use crate::session::intent::Intent;
 use crate::session::intent::mode::Mode;
 use crate::ui::browser::is_one_file;
 use crate::ui::util::format;
-use crate::ui::widgets::controls::input_value;
+use crate::ui::widgets::controls::{input_value, select_all_text};
 use crate::ui::widgets::dom::{El, el};
 use crate::ui::widgets::icons::icon;
 
@@ -133,9 +132,8 @@ pub fn hand_in_form(
         .child(icon("i-copy", "i16"))
         .child(translate("result-copy", &[]));
     let link = card.copied_link.as_ref().map(|link| {
-        let select_all =
-            Callback::from(|event: FocusEvent| event.target_unchecked_into::<HtmlInputElement>().select());
-        let field = el("input").class("field result-link").bool_attr("readonly", true).on_focus(select_all);
+        let field =
+            el("input").class("field result-link").bool_attr("readonly", true).on_focus(select_all_text());
         field.attr("aria-label", translate("result-link", &[])).value(link)
     });
     el("div")

@@ -28,7 +28,6 @@ use crate::workbench::stage::surfaces::Surfaces;
 /// The lesson panel's heading, which gets the focus when the panel's content changes.
 const HEADING_SELECTOR: &str = ".taught .rail h2";
 
-/// Handles a lesson message.
 pub fn update_lesson(cx: &mut Context, msg: &LessonMsg) {
     let Some(active) = cx.ui.lesson.as_deref_mut() else { return };
     match *msg {
@@ -42,7 +41,7 @@ pub fn update_lesson(cx: &mut Context, msg: &LessonMsg) {
                 "answer",
                 json!({ "step": step_number, "chosen": answer_index + 1, "right": is_correct }),
             );
-            if let Some(session) = cx.run.session.as_mut().filter(|_| should_play) {
+            if should_play && let Some(session) = cx.run.session.as_mut() {
                 session.playback.set_playing(true);
             }
             cx.focus.scroll_to_id = Some(FEEDBACK_ID);

@@ -58,8 +58,12 @@ pub(super) enum Download {
 /// The result of the latest task. Any change to the form discards it.
 enum Outcome {
     Failed(Task, String),
-    /// The sheets of this many of the students are done.
-    Sheets(Class, Sheets, usize),
+    /// The sheets of the first `done` students.
+    Sheets {
+        class: Class,
+        sheets: Sheets,
+        done: usize,
+    },
     /// A set with its code.
     Set(ProblemSet, String),
 }
@@ -160,11 +164,11 @@ impl ClassPage {
             return Ok(Some(Outcome::Set(set, code)));
         };
         link.send_message(Msg::AddSheet);
-        Ok(Some(Outcome::Sheets(class, Sheets::new(self.is_for_credit), 0)))
+        Ok(Some(Outcome::Sheets { class, sheets: Sheets::new(self.is_for_credit), done: 0 }))
     }
 
     fn add_sheet(&mut self, ctx: &Context<Self>) {
-        let Some(Outcome::Sheets(class, sheets, done)) = &mut self.outcome else { return };
+        let Some(Outcome::Sheets { class, sheets, done }) = &mut self.outcome else { return };
         let Some((student, set)) = class.students().get(*done) else { return };
         *done += 1;
         if let Err(error) = sheets.add(student, set) {
@@ -176,10 +180,10 @@ impl ClassPage {
 
     fn download(&self, download: Download) {
         match (download, &self.outcome) {
-            (Download::Sheets, Some(Outcome::Sheets(_, sheets, _))) => {
+            (Download::Sheets, Some(Outcome::Sheets { sheets, .. })) => {
                 browser::download_text(&sheets.sheets_html(), "sheets.html", "text/html")
             }
-            (Download::Keys, Some(Outcome::Sheets(_, sheets, _))) => {
+            (Download::Keys, Some(Outcome::Sheets { sheets, .. })) => {
                 browser::download_text(&sheets.keys_html(), "keys.html", "text/html")
             }
             (Download::Package, Some(Outcome::Set(set, code))) => {
@@ -238,51 +242,6 @@ impl ClassPage {
         });
         let students =
             el("textarea").class("field").attr("rows", "6").value(&self.texts[Text::Students as usize]);
-        let download = |download: Download, label_id: &'static str| {
-            el("button")
-                .class("btn line")
-                .emit_on_click(dispatch, Msg::Download(download))
-                .child(raw_message(label_id))
-        };
-        let (sheets, set) = match &self.outcome {
-            Some(Outcome::Sheets(class, _, done)) => {
-                let args = [("done", done.to_string()), ("total", class.students().len().to_string())];
-                let seed = [("seed", self.text(Text::Seed).to_owned())];
-                let files = (*done == class.students().len()).then(|| {
-                    let buttons = [
-                        download(Download::Sheets, "practice-sheets-download"),
-                        download(Download::Keys, "practice-sheets-download-keys"),
-                    ];
-                    fragment()
-                        .child(el("div").class("practice-row").children(buttons))
-                        .child(el("p").announced().child(translate("practice-sheets-print", &seed)))
-                });
-                (
-                    Some(
-                        fragment()
-                            .child(el("p").child(translate("practice-sheets-progress", &args)))
-                            .child(files),
-                    ),
-                    None,
-                )
-            }
-            Some(Outcome::Set(_, code)) => {
-                let link = copy_field(
-                    raw_message("practice-sets-link"),
-                    browser::base_url() + &ProblemSet::link(code),
-                );
-                (
-                    None,
-                    Some(
-                        fragment()
-                            .child(link)
-                            .child(download(Download::Package, "practice-sets-scorm"))
-                            .child(local_address_warning()),
-                    ),
-                )
-            }
-            _ => (None, None),
-        };
         let numbers = [
             self.input(Text::Count, "practice-sheets-count", dispatch),
             self.input(Text::Seed, "practice-sheets-seed", dispatch),
@@ -306,10 +265,42 @@ impl ClassPage {
             .child(checkbox(translate("practice-sheets-credit", &[]), self.is_for_credit, Msg::ToggleCredit))
             .child(self.is_for_credit.then(|| el("p").child(raw_message("practice-sheets-credit-note"))))
             .child(self.task_button(Task::MakeSheets, "practice-sheets-make", dispatch))
-            .child(sheets)
+            .child(self.sheet_downloads(dispatch))
             .child(el("h2").child(raw_message("practice-sets-title")))
             .child(el("p").child(raw_message("practice-sets-about")))
             .child(self.task_button(Task::MakeLink, "practice-sets-make", dispatch))
-            .child(set)
+            .child(self.set_link(dispatch))
     }
+
+    /// Renders the progress of the sheets, and their downloads once all are done.
+    fn sheet_downloads(&self, dispatch: &Callback<Msg>) -> Option<El> {
+        let Some(Outcome::Sheets { class, done, .. }) = &self.outcome else { return None };
+        let args = [("done", done.to_string()), ("total", class.students().len().to_string())];
+        let seed = [("seed", self.text(Text::Seed).to_owned())];
+        let files = (*done == class.students().len()).then(|| {
+            let buttons = [
+                download_button(Download::Sheets, "practice-sheets-download", dispatch),
+                download_button(Download::Keys, "practice-sheets-download-keys", dispatch),
+            ];
+            fragment()
+                .child(el("div").class("practice-row").children(buttons))
+                .child(el("p").announced().child(translate("practice-sheets-print", &seed)))
+        });
+        Some(fragment().child(el("p").child(translate("practice-sheets-progress", &args))).child(files))
+    }
+
+    fn set_link(&self, dispatch: &Callback<Msg>) -> Option<El> {
+        let Some(Outcome::Set(_, code)) = &self.outcome else { return None };
+        let link =
+            copy_field(raw_message("practice-sets-link"), browser::base_url() + &ProblemSet::link(code));
+        let package = download_button(Download::Package, "practice-sets-scorm", dispatch);
+        Some(fragment().child(link).child(package).child(local_address_warning()))
+    }
+}
+
+fn download_button(download: Download, label_id: &'static str, dispatch: &Callback<Msg>) -> El {
+    el("button")
+        .class("btn line")
+        .emit_on_click(dispatch, Msg::Download(download))
+        .child(raw_message(label_id))
 }

@@ -20,7 +20,7 @@ pub(super) enum Origin {
 /// A change to the current attempt, or a move within the series.
 #[derive(Clone, Debug)]
 pub(super) enum Action {
-    /// Picks a choice of a field.
+    /// Picks a choice: the field's id, then the choice's.
     Choose(String, String),
     /// Says that none of a field's choices apply.
     ChooseNone(String),

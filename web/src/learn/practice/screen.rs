@@ -24,8 +24,9 @@ pub(super) struct Props {
 
 #[derive(Clone, Debug)]
 pub(super) enum Msg {
-    /// Tries to open the address, unless a download has failed.
-    Open(bool),
+    /// Tries to open the address.
+    Open,
+    DownloadFailed,
     Act(Action),
     /// Replaces the current problem of a review with another one of its kind.
     Replace,
@@ -80,7 +81,7 @@ impl Component for Practice {
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
-        ctx.link().send_message(Msg::Open(true));
+        ctx.link().send_message(Msg::Open);
         let link = ctx.link().clone();
         let Props { is_embedded, is_presented, .. } = *ctx.props();
         Self {
@@ -93,8 +94,8 @@ impl Component for Practice {
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         match msg {
-            Msg::Open(false) => self.content = Some(Err(Refusal::new("practice-error-download"))),
-            Msg::Open(true) => self.open(ctx),
+            Msg::DownloadFailed => self.content = Some(Err(Refusal::new("practice-error-download"))),
+            Msg::Open => self.open(ctx),
             Msg::Act(action) => self.act(ctx, action),
             Msg::Replace => self.act(ctx, Action::Replace(random_seed())),
             Msg::PressKey(key) => self.press_key(ctx, key),
@@ -112,7 +113,7 @@ impl Component for Practice {
             Msg::ToggleQrCode => {
                 let link = ctx.link().clone();
                 parts::load_all(&[part::LECTURE], move |is_loaded| {
-                    link.send_message(if is_loaded { Msg::ToggleQrCode } else { Msg::Open(false) })
+                    link.send_message(if is_loaded { Msg::ToggleQrCode } else { Msg::DownloadFailed })
                 });
             }
             Msg::SetName(name) => self.ui.name = name,
@@ -150,7 +151,9 @@ impl Practice {
         self.content = match open::open(&ctx.props().path) {
             Ok(Opened::Awaits(missing)) => {
                 let link = ctx.link().clone();
-                return parts::load_all(&missing, move |is_loaded| link.send_message(Msg::Open(is_loaded)));
+                return parts::load_all(&missing, move |is_loaded| {
+                    link.send_message(if is_loaded { Msg::Open } else { Msg::DownloadFailed })
+                });
             }
             Ok(Opened::Series(series)) => Some(Ok(series)),
             Err(refusal) => Some(Err(refusal)),
@@ -201,7 +204,9 @@ impl Practice {
     /// Keeps the attempts, counts the current one toward mastery, and reports a set to the host page.
     fn save(&self, ctx: &Context<Self>) {
         let Some(Ok(series)) = &self.content else { return };
-        if let Some(submission) = series.submission("").filter(|_| open::hosted_state().is_some()) {
+        if let Some(submission) = series.submission("")
+            && open::hosted_state().is_some()
+        {
             // Several students may share the browser, so the host page alone keeps their work.
             let outcomes = series.outcomes();
             let fields = json!({

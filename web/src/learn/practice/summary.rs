@@ -35,7 +35,7 @@ pub(super) fn summary(series: &Series, ui: &Ui, dispatch: &Callback<Msg>) -> El 
         }
         Origin::Review => el("button")
             .class("btn solid")
-            .emit_on_click(dispatch, Msg::Open(true))
+            .emit_on_click(dispatch, Msg::Open)
             .child(raw_message("practice-review-again")),
         _ => hand_in(series, ui, dispatch),
     };

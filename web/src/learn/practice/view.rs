@@ -15,6 +15,7 @@ use super::open::Refusal;
 use super::screen::{Msg, Ui};
 use super::{feedback, form, picture, progress, summary};
 use crate::ui::browser;
+use crate::ui::widgets::controls::select_all_text;
 use crate::ui::widgets::dom::{El, el, fragment};
 use crate::ui::widgets::icons::icon;
 use crate::ui::widgets::qr_code::qr_code;
@@ -177,9 +178,8 @@ fn header(series: &Series, problem: &Problem, attempt: &Attempt, ui: &Ui, dispat
 
 /// Renders a read-only text with a button that copies it. If copying is blocked, the text can be selected.
 pub(super) fn copy_field(label: &'static str, text: String) -> El {
-    let select_all =
-        Callback::from(|event: FocusEvent| event.target_unchecked_into::<HtmlInputElement>().select());
-    let field = el("input").class("field").bool_attr("readonly", true).on_focus(select_all).value(&text);
+    let field =
+        el("input").class("field").bool_attr("readonly", true).on_focus(select_all_text()).value(&text);
     let copy = Callback::from(move |event: MouseEvent| {
         let button: web_sys::Element = event.target_unchecked_into();
         browser::copy_to_clipboard(&text, move |is_copied| {

@@ -25,7 +25,7 @@ use crate::workbench::screen::{Region, Screen, Stages};
 
 /// The question at the playhead.
 #[derive(Clone, Copy, Default)]
-pub struct Asked {
+pub struct OpenQuestion {
     pub step: usize,
     time: u64,
     pub choice: Option<usize>,
@@ -44,8 +44,8 @@ struct Quiz {
     /// Those of `moments` whose question is a prediction.
     predictions: Vec<usize>,
     /// Those of `predictions` whose outcome is still hidden. The title is hidden too, until there are none.
-    unseen: Vec<usize>,
-    asked: Option<Asked>,
+    unseen_predictions: Vec<usize>,
+    open_question: Option<OpenQuestion>,
 }
 
 #[derive(Default)]
@@ -85,7 +85,13 @@ impl Quiz {
             store::load(&mut lesson);
         }
         lesson.result.get_or_insert_with(ResultCard::default);
-        Some(Self { lesson, moments, unseen: predictions.clone(), predictions, asked: None })
+        Some(Self {
+            lesson,
+            moments,
+            unseen_predictions: predictions.clone(),
+            predictions,
+            open_question: None,
+        })
     }
 
     fn shows_shared_result(&self) -> bool {
@@ -94,12 +100,13 @@ impl Quiz {
 
     /// Notes each prediction whose outcome the reader may know by now, because they have answered it or gone past it.
     fn note_passed_predictions(&mut self, cx: &Context) {
-        let Some(session) = asking_session(cx) else { return self.unseen.clear() };
+        let Some(session) = asking_session(cx) else { return self.unseen_predictions.clear() };
         let times = session.lookahead.as_ref().map_or(&[][..], |it| &it.moment_times);
-        let ended = self.asked.filter(|it| it.is_revealed || it.is_dismissed).map(|it| self.moments[it.step]);
+        let ended =
+            self.open_question.filter(|it| it.is_revealed || it.is_dismissed).map(|it| self.moments[it.step]);
         let is_passed =
             |index: usize| times.get(index).and_then(|it| it.at()).is_some_and(|at| at < session.now());
-        self.unseen.retain(|index| ended != Some(*index) && !is_passed(*index));
+        self.unseen_predictions.retain(|index| ended != Some(*index) && !is_passed(*index));
     }
 
     /// Returns whether the reader has skipped every question, and so has no score.
@@ -109,37 +116,22 @@ impl Quiz {
 
     /// Pauses at a question, and returns to one that was passed although it requires an answer.
     fn follow_playhead(&mut self, cx: &mut Context) {
-        let Some(session) = asking_session(cx) else { return self.asked = None };
+        let Some(session) = asking_session(cx) else { return self.open_question = None };
         let now = session.seek_target.unwrap_or(session.now());
         // In a presentation, the clicker's first press reveals the answer and its second moves on.
-        if let Some(asked) =
-            self.asked.as_mut().filter(|it| cx.ui.presenting && !it.is_revealed && now > it.time)
+        if let Some(open_question) =
+            self.open_question.as_mut().filter(|it| cx.ui.presenting && !it.is_revealed && now > it.time)
         {
-            asked.is_revealed = true;
-            return pause_at(asked.time, cx);
+            open_question.is_revealed = true;
+            return pause_at(open_question.time, cx);
         }
         let may_skip = cx.ui.presenting || self.shows_shared_result();
-        let due = self.moments.iter().enumerate().find_map(|(step, index)| {
-            let time = session.lookahead.as_ref()?.moment_times.get(*index)?.at()?;
-            // A learning platform records the attempt only once every question has an answer.
-            let is_optional = self.predictions.contains(index) && !store::is_hosted();
-            let is_open = !may_skip && !is_optional && !self.lesson.attempt.steps[step].done;
-            // Two questions at the same time take turns.
-            let is_over =
-                self.asked.is_some_and(|it| it.time == time && step < it.step + usize::from(it.is_dismissed));
-            ((time == now && !is_over) || (time < now && is_open)).then_some(Asked {
-                step,
-                time,
-                is_optional,
-                ..Asked::default()
-            })
-        });
-        let Some(due) = due else {
-            self.asked.take_if(|it| it.time != now);
+        let Some(due) = self.due_question(session, now, may_skip) else {
+            self.open_question.take_if(|it| it.time != now);
             return;
         };
-        if self.asked.is_none_or(|it| it.step != due.step) {
-            self.asked = Some(due);
+        if self.open_question.is_none_or(|it| it.step != due.step) {
+            self.open_question = Some(due);
             // An embed must not take the focus from its host page.
             cx.focus.pending_selector = browser::document().has_focus().unwrap_or(false).then_some(".quiz");
             pause_at(due.time, cx);
@@ -149,12 +141,30 @@ impl Quiz {
         }
     }
 
+    /// Returns the first question that is at `now`, or that is before it and still requires an answer.
+    fn due_question(&self, session: &Session, now: u64, may_skip: bool) -> Option<OpenQuestion> {
+        self.moments.iter().enumerate().find_map(|(step, index)| {
+            let time = session.lookahead.as_ref()?.moment_times.get(*index)?.at()?;
+            // A learning platform records the attempt only once every question has an answer.
+            let is_optional = self.predictions.contains(index) && !store::is_hosted();
+            let needs_answer = !may_skip && !is_optional && !self.lesson.attempt.steps[step].done;
+            // Two questions at the same time take turns.
+            let had_its_turn = self.open_question.is_some_and(|it| {
+                it.time == time && (step < it.step || (step == it.step && it.is_dismissed))
+            });
+            let is_due = (time == now && !had_its_turn) || (time < now && needs_answer);
+            is_due.then_some(OpenQuestion { step, time, is_optional, ..OpenQuestion::default() })
+        })
+    }
+
     fn answer(&mut self, choice: usize, cx: &mut Context) {
-        let Some(asked) = self.asked.as_mut().filter(|it| !it.is_revealed) else { return };
-        (asked.choice, asked.is_revealed, self.lesson.step_index) = (Some(choice), true, asked.step);
+        let Some(open_question) = self.open_question.as_mut().filter(|it| !it.is_revealed) else { return };
+        (open_question.choice, open_question.is_revealed, self.lesson.step_index) =
+            (Some(choice), true, open_question.step);
         (cx.ui.toast, cx.focus.pending_selector) = (None, Some(".quiz footer .btn"));
-        // An answer after the outcome is no prediction.
-        let is_late = asked.is_optional && !self.unseen.contains(&self.moments[asked.step]);
+        // An answer is not recorded if the reader may already have seen the outcome.
+        let is_late =
+            open_question.is_optional && !self.unseen_predictions.contains(&self.moments[open_question.step]);
         if is_late || self.shows_shared_result() {
             return;
         }
@@ -205,8 +215,8 @@ impl Screen for QuizScreen {
         match (msg, &mut self.quiz) {
             (QuizMsg::SavePackage, _) => _ = save_package(cx),
             (QuizMsg::Answer(choice), Some(quiz)) => quiz.answer(choice, cx),
-            (QuizMsg::Continue, Some(Quiz { asked: Some(asked), .. })) => {
-                asked.is_dismissed = true;
+            (QuizMsg::Continue, Some(Quiz { open_question: Some(open_question), .. })) => {
+                open_question.is_dismissed = true;
                 cx.run.session.iter_mut().filter(|it| !it.finished()).for_each(Session::toggle_play);
             }
             (QuizMsg::SetName(name), Some(quiz)) => quiz.lesson.set_result_name(&name),
@@ -223,9 +233,10 @@ impl Screen for QuizScreen {
             quiz.follow_playhead(cx);
             quiz.note_passed_predictions(cx);
         }
-        let hides_title = self.quiz.as_ref().is_some_and(|quiz| !quiz.unseen.is_empty());
+        let hides_title = self.quiz.as_ref().is_some_and(|quiz| !quiz.unseen_predictions.is_empty());
         cx.run.screen_layout.neutral_title_id = hides_title.then_some("quiz-neutral-title");
-        if std::mem::replace(&mut self.hides_title, hides_title) != hides_title {
+        if self.hides_title != hides_title {
+            self.hides_title = hides_title;
             show_run_title(cx);
         }
     }
@@ -236,15 +247,19 @@ impl Screen for QuizScreen {
     }
 
     fn invalidate(&mut self, is_new_run: bool) {
-        self.quiz.take_if(|_| is_new_run);
+        if is_new_run {
+            self.quiz = None;
+        }
     }
 
     fn view(&self, region: Region<'_>, _stages: &Stages<'_>, cx: &Context) -> Option<El> {
         let quiz = self.quiz.as_ref()?;
         match region {
-            Region::StoryCard => {
-                question_card(&quiz.lesson.lesson, quiz.asked.filter(|it| !it.is_dismissed)?, &cx.dispatch)
-            }
+            Region::StoryCard => question_card(
+                &quiz.lesson.lesson,
+                quiz.open_question.filter(|it| !it.is_dismissed)?,
+                &cx.dispatch,
+            ),
             Region::StoryScore if !cx.ui.presenting && !quiz.is_skipped() => {
                 score(&quiz.lesson, &cx.dispatch)
             }

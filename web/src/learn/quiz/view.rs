@@ -5,7 +5,7 @@ use netsplit_lab::teach::lesson::{Answer, Lesson};
 use yew::prelude::*;
 
 use super::entry::QuizMsg;
-use super::screen::Asked;
+use super::screen::OpenQuestion;
 use crate::learn::lesson::result::hand_in_form;
 use crate::session::course::model::ActiveLesson;
 use crate::session::course::store::is_hosted;
@@ -13,7 +13,7 @@ use crate::session::intent::Intent;
 use crate::ui::widgets::dom::{El, el};
 use crate::ui::widgets::icons::icon;
 
-pub fn question_card(lesson: &Lesson, asked: Asked, dispatch: &Callback<Intent>) -> Option<El> {
+pub fn question_card(lesson: &Lesson, asked: OpenQuestion, dispatch: &Callback<Intent>) -> Option<El> {
     let question = lesson.steps.get(asked.step)?.question.as_ref()?;
     let choice = |(index, answer): (usize, &Answer)| {
         let (class, mark) = match asked.is_revealed {

@@ -39,7 +39,6 @@ struct Page<'a> {
     dispatch: &'a Callback<PageMsg>,
 }
 
-/// The course page.
 #[component]
 pub fn Course(props: &Props) -> Html {
     let sprite_sheet = use_asset(Asset::Thumbnails);

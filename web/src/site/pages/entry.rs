@@ -21,7 +21,6 @@ pub fn load_glossary(done: Box<dyn FnOnce(bool)>) {
     parts::load_all(&[part::GLOSSARY], done);
 }
 
-/// Renders the page for `route`.
 pub fn page_view(route: &Route, dispatch: &Callback<Intent>) -> Html {
     on_demand!(part::PAGES, super::view(route, dispatch))
 }

@@ -8,7 +8,6 @@ use std::collections::BTreeMap;
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::i18n::numbers::format_count;
 use netsplit_lab::i18n::text::{has_message, translate};
-use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 use super::card::Card;
@@ -22,7 +21,7 @@ use super::{PageMsg, exercises};
 use crate::play::story::ending::INCIDENT_TOPIC;
 use crate::session::loading::assets::{Asset, use_asset};
 use crate::ui::browser::{self, Listener};
-use crate::ui::widgets::controls::open_file_button;
+use crate::ui::widgets::controls::{input_value, open_file_button};
 use crate::ui::widgets::icons::icon;
 use crate::workbench::setup::view::pattern_icon;
 
@@ -75,7 +74,6 @@ fn use_query() -> (GalleryQuery, Callback<GalleryQuery>) {
     ((*query).clone(), set_query)
 }
 
-/// The gallery page.
 #[component]
 pub fn Gallery(props: &Props) -> Html {
     let index = use_memo((), |()| GalleryIndex::new(catalog()));
@@ -226,7 +224,6 @@ fn result_shelves(index: &GalleryIndex, query: &GalleryQuery, results: &SearchRe
     shelves.into_iter().filter(|shelf| !shelf.item_indices.is_empty()).collect()
 }
 
-/// Builds a shelf with the heading of `category`.
 fn category_shelf(category: Category, item_indices: Vec<usize>) -> Shelf {
     let (icon, title_id, description_id) = match category {
         Category::Story => ("i-play", "gallery-stories", "gallery-stories-about"),
@@ -243,30 +240,27 @@ fn category_shelf(category: Category, item_indices: Vec<usize>) -> Shelf {
 }
 
 fn search_field(query: &GalleryQuery, on_query: &Callback<GalleryQuery>) -> Html {
-    let on_input = {
-        let (query, on_query) = (query.clone(), on_query.clone());
-        move |event: InputEvent| {
-            let text =
-                event.target_dyn_into::<HtmlInputElement>().map(|field| field.value()).unwrap_or_default();
-            on_query.emit(GalleryQuery { text, ..query.clone() });
-        }
-    };
+    let current = query.clone();
+    let on_text = on_query.reform(move |text| GalleryQuery { text, ..current.clone() });
+    search_box(translate("gallery-find", &[]), &query.text, on_text)
+}
+
+/// Renders a page's search field, which passes its new text to `on_text`.
+pub(super) fn search_box(label: String, text: &str, on_text: Callback<String>) -> Html {
+    let on_input = on_text.reform(|event: InputEvent| input_value(&event));
+    let has_text = !text.is_empty();
     // The first Escape clears the field. Only a second one closes the page.
-    let on_key_down = {
-        let (query, on_query) = (query.clone(), on_query.clone());
-        move |event: KeyboardEvent| {
-            if event.key() == "Escape" && !query.text.is_empty() {
-                event.prevent_default();
-                on_query.emit(GalleryQuery { text: String::new(), ..query.clone() });
-            }
+    let on_key_down = move |event: KeyboardEvent| {
+        if event.key() == "Escape" && has_text {
+            event.prevent_default();
+            on_text.emit(String::new());
         }
     };
-    let label = translate("gallery-find", &[]);
     html! {
         <label class="findbox">
             {icon("i-search", "").build()}
             <input class="pagefind" type="search" aria-label={label.clone()}
-                placeholder={label} value={query.text.clone()}
+                placeholder={label} value={text.to_owned()}
                 autocomplete="off" spellcheck="false" oninput={on_input} onkeydown={on_key_down} />
             <kbd aria-hidden="true">{"/"}</kbd>
         </label>
@@ -310,10 +304,8 @@ fn filter_dropdowns(index: &GalleryIndex, query: &GalleryQuery, on_query: &Callb
         }
         let (current, on_query) = (query.clone(), on_query.clone());
         let onchange = move |event: Event| {
-            let value =
-                event.target_dyn_into::<HtmlSelectElement>().map(|select| select.value()).unwrap_or_default();
             let mut next = current.clone();
-            set_filter(&mut next, value);
+            set_filter(&mut next, input_value(&event));
             on_query.emit(next);
         };
         let option = |(id, name): (&str, &str)| {

@@ -190,7 +190,8 @@ impl GalleryItem {
         self.pattern == pattern || self.topics.contains(&pattern.replace('_', " "))
     }
 
-    /// Returns the scenario's place among those of a pattern. A guest from another pattern follows its peers.
+    /// Returns the scenario's sort key on a pattern's shelf: by category, then with the leading scenarios first, and
+    /// then with the pattern's own scenarios before those that only have it as a topic.
     fn shelf_rank(&self, pattern: &str) -> u64 {
         let is_leading = self.is_introduction() || (self.pattern == pattern && FEATURED.contains(&self.id));
         4 * self.category as u64 + 2 * u64::from(!is_leading) + u64::from(self.pattern != pattern)

@@ -2,19 +2,18 @@
 
 use netsplit_lab::gallery;
 use netsplit_lab::i18n::text::translate;
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::PageMsg;
 use super::card::open_on_click;
 use super::entry::SEARCH_FIELD_SELECTOR;
+use super::gallery::search_box;
 use super::keyboard::on_list_key;
 use super::query::GalleryQuery;
 use super::search::{Coverage, find};
 use super::terms::{self, Term};
 use crate::session::loading::assets::{Asset, use_asset};
 use crate::ui::browser;
-use crate::ui::widgets::icons::icon;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct Props {
@@ -26,7 +25,6 @@ pub struct Props {
 /// The maximum number of example scenarios linked from a term.
 const MAX_EXAMPLES: usize = 2;
 
-/// The glossary page.
 #[component]
 pub fn Glossary(props: &Props) -> Html {
     let file = use_asset(Asset::Glossary);
@@ -55,25 +53,9 @@ pub fn Glossary(props: &Props) -> Html {
     let documents = use_memo(terms.clone(), |terms| terms.iter().map(Term::to_document).collect::<Vec<_>>());
     let concepts = use_memo(terms.clone(), |terms| terms.iter().map(Term::to_concept).collect::<Vec<_>>());
     let results = find(&documents, &concepts, &query);
-    let on_input = {
-        let query = query.clone();
-        move |event: InputEvent| {
-            query.set(
-                event.target_dyn_into::<HtmlInputElement>().map(|field| field.value()).unwrap_or_default(),
-            );
-        }
-    };
-    // The first Escape clears the field. Only a second one closes the page.
-    let on_key_down = {
-        let query = query.clone();
-        move |event: KeyboardEvent| {
-            if event.key() == "Escape" && !query.is_empty() {
-                event.prevent_default();
-                query.set(String::new());
-            }
-        }
-    };
-    let label = translate("glossary-find", &[]);
+    let set_query = query.setter();
+    let search =
+        search_box(translate("glossary-find", &[]), &query, Callback::from(move |text| set_query.set(text)));
     let is_loaded = !terms.is_empty();
     let note = if load_failed {
         translate("glossary-missing", &[])
@@ -88,13 +70,7 @@ pub fn Glossary(props: &Props) -> Html {
         <main class="shelves terms" onkeydown={|event: KeyboardEvent| on_list_key(&event, ".termcard")}>
             <div class="finder">
                 <h1 tabindex="-1">{translate("glossary-title", &[])}</h1>
-                <label class="findbox">
-                    {icon("i-search", "").build()}
-                    <input class="pagefind" type="search" aria-label={label.clone()}
-                        placeholder={label} value={(*query).clone()}
-                        autocomplete="off" spellcheck="false" oninput={on_input} onkeydown={on_key_down} />
-                    <kbd aria-hidden="true">{"/"}</kbd>
-                </label>
+                {search}
                 <p>{translate("glossary-about", &[])}</p>
             </div>
             <p class="nothing" role="status">{note}</p>

@@ -17,7 +17,6 @@ pub struct Props {
     pub dispatch: Callback<PageMsg>,
 }
 
-/// The page for a route.
 #[component]
 pub fn PageLayout(props: &Props) -> Html {
     let Props { route, dispatch } = props;

@@ -52,7 +52,6 @@ fn term_tooltip(word: &web_sys::Element) -> Html {
     html! { <tooltip::Tooltip word={word.clone()} /> }
 }
 
-/// Renders the page for `route`.
 fn view(route: &Route, dispatch: &Callback<Intent>) -> Html {
     let dispatch = dispatch.reform(|msg| match msg {
         PageMsg::OpenScenario(id) => Intent::OpenGalleryScenario(id),

@@ -83,7 +83,6 @@ pub enum Coverage {
     NotCovered,
 }
 
-/// The outcome of [`find`].
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SearchResults {
     /// The matching documents, best first.
@@ -98,7 +97,6 @@ impl SearchResults {
     }
 }
 
-/// A document that matches the query.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Hit {
     pub index: usize,

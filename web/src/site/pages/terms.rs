@@ -11,7 +11,6 @@ use super::words::tokenize;
 pub struct Term {
     /// The id used in URLs and `data-term` attributes, such as `fencing-token`.
     pub id: String,
-    /// The display name.
     pub term: String,
     /// A definition of one to three sentences.
     pub text: String,

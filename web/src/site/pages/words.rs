@@ -81,34 +81,40 @@ fn stem(word: &str) -> String {
         return word.to_owned();
     }
     let mut stem = word.to_owned();
-    // Replaces the suffix if at least `min_stem_len` letters precede it, and returns whether it did.
-    let replace_suffix = |stem: &mut String, suffix: &str, min_stem_len: usize, replacement: &str| {
-        let matches = stem.len() >= suffix.len() + min_stem_len && stem.ends_with(suffix);
-        if matches {
-            stem.truncate(stem.len() - suffix.len());
-            stem.push_str(replacement);
-        }
-        matches
-    };
     // Each pass applies its first matching rule: plurals, verb forms, then other endings.
     // The final "s" of "loss", "consensus" and "redis" is not a plural.
     let is_singular = ["ss", "us", "is"].iter().any(|ending| word.ends_with(*ending));
-    let _ = replace_suffix(&mut stem, "ies", 2, "y")
-        || ["sses", "shes", "ches", "xes"]
-            .iter()
-            .any(|suffix| replace_suffix(&mut stem, suffix, 1, &suffix[..suffix.len() - 2]))
-        || (!is_singular && replace_suffix(&mut stem, "s", 3, ""));
-    let _ = replace_suffix(&mut stem, "ied", 2, "y")
-        || replace_suffix(&mut stem, "ing", 3, "")
-        || replace_suffix(&mut stem, "ed", 3, "");
+    if !is_singular {
+        let plurals = [
+            ("ies", 2, "y"),
+            ("sses", 1, "ss"),
+            ("shes", 1, "sh"),
+            ("ches", 1, "ch"),
+            ("xes", 1, "x"),
+            ("s", 3, ""),
+        ];
+        replace_first_suffix(&mut stem, &plurals);
+    }
+    replace_first_suffix(&mut stem, &[("ied", 2, "y"), ("ing", 3, ""), ("ed", 3, "")]);
     // "Lagging" and "dropped" double their last consonant.
     if stem.len() + 2 <= word.len() && ["gg", "nn", "pp", "tt"].iter().any(|ending| stem.ends_with(*ending)) {
         stem.pop();
     }
     // These end German and Spanish plurals too, as in "Partitionen" and "particiones".
-    let _ = replace_suffix(&mut stem, "en", 3, "") || replace_suffix(&mut stem, "e", 3, "");
-    replace_suffix(&mut stem, "ion", 4, "");
+    replace_first_suffix(&mut stem, &[("en", 3, ""), ("e", 3, "")]);
+    replace_first_suffix(&mut stem, &[("ion", 4, "")]);
     stem
+}
+
+/// Applies the first rule that matches. A rule is a suffix, the fewest letters that must precede it, and its replacement.
+fn replace_first_suffix(stem: &mut String, rules: &[(&str, usize, &str)]) {
+    for &(suffix, min_stem_len, replacement) in rules {
+        if stem.len() >= suffix.len() + min_stem_len && stem.ends_with(suffix) {
+            stem.truncate(stem.len() - suffix.len());
+            stem.push_str(replacement);
+            return;
+        }
+    }
 }
 
 /// Counts the substitutions, insertions, deletions and adjacent swaps that turn `a` into `b` (the optimal

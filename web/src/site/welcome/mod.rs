@@ -16,10 +16,8 @@ pub mod view;
 
 use crate::session::intent::FeatureMsg;
 
-/// A user action on the home page.
 #[derive(Clone, Debug)]
 pub(crate) enum WelcomeMsg {
-    /// Runs the suggested action.
     RunAction,
     /// Applies the fix that is offered after the action.
     ApplyFix,

@@ -25,7 +25,6 @@ fn is_in_menu(run: &Run, index: usize) -> bool {
     index >= VISIBLE_TABS - 1 && index != selected.unwrap_or(0).max(VISIBLE_TABS - 1)
 }
 
-/// Renders the tabs and the menu's button.
 pub fn pattern_bar(run: &Run, ui: &Ui, dispatch: &Callback<Intent>) -> El {
     let patterns = &run.catalog.patterns;
     let tab = |(index, pattern): (usize, &PatternDecl)| {

@@ -25,7 +25,6 @@ pub fn url_suffix() -> String {
     url_query() + &url_fragment()
 }
 
-/// Reloads the page.
 pub fn reload() {
     let _ = window().location().reload();
 }
@@ -71,7 +70,6 @@ fn cursor_storage(history_id: &str) -> Option<(web_sys::Storage, String)> {
     Some((window().session_storage().ok()??, format!("netsplit-left-{history_id}")))
 }
 
-/// A run that was saved with a history entry.
 pub struct SavedRun {
     /// Distinguishes this run from those of other entries.
     pub history_id: String,
@@ -123,7 +121,9 @@ pub fn saved_run() -> Option<SavedRun> {
 /// Saves the cursor's time. Call this before leaving the open run.
 pub fn save_cursor() {
     let history_id = SAVED_HISTORY_ID.with_borrow(String::clone);
-    if let Some((storage, key)) = cursor_storage(&history_id).filter(|_| !history_id.is_empty()) {
+    if let Some((storage, key)) = cursor_storage(&history_id)
+        && !history_id.is_empty()
+    {
         // The render loop records the cursor there on every frame, so this needs no access to the app.
         let now = CRASH_CONTEXT.with(|context| context.try_borrow().map_or(0, |context| context.cursor));
         let _ = storage.set_item(&key, &now.to_string());

@@ -27,7 +27,6 @@ pub fn announce(message: &str) {
     }
 }
 
-/// Returns whether any element matches `selector`.
 pub fn element_exists(selector: &str) -> bool {
     document().query_selector(selector).ok().flatten().is_some()
 }
@@ -46,16 +45,16 @@ pub fn set_title(title: &str) {
     document().set_title(&if title.is_empty() { name.to_owned() } else { format!("{title} · {name}") });
 }
 
-/// Returns the document's `lang` attribute.
 pub fn document_language() -> String {
     let root = document().document_element();
     root.and_then(|root| root.get_attribute("lang")).unwrap_or_default()
 }
 
-/// Sets the document's `lang` attribute.
 pub fn set_document_language(code: &str) {
     // Setting the attribute triggers a full style recalculation, even if the value is unchanged.
-    if let Some(root) = document().document_element().filter(|_| document_language() != code) {
+    if let Some(root) = document().document_element()
+        && document_language() != code
+    {
         let _ = root.set_attribute("lang", code);
     }
 }
@@ -115,15 +114,13 @@ pub fn is_low_window() -> bool {
 /// Enters or leaves fullscreen. Does nothing if the browser refuses.
 pub fn set_fullscreen(fullscreen: bool) {
     let document = document();
-    let root_to_enlarge = document.document_element().filter(|_| fullscreen);
-    match root_to_enlarge {
-        Some(root) => drop(root.request_fullscreen()),
-        None if is_fullscreen() => document.exit_fullscreen(),
-        None => {}
+    if fullscreen && let Some(root) = document.document_element() {
+        let _ = root.request_fullscreen();
+    } else if is_fullscreen() {
+        document.exit_fullscreen();
     }
 }
 
-/// Returns whether the page is in fullscreen.
 pub fn is_fullscreen() -> bool {
     document().fullscreen_element().is_some()
 }

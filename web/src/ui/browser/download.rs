@@ -46,7 +46,6 @@ extern "C" {
     pub fn open_offline_dialog() -> JsValue;
 }
 
-/// The contents of a standalone HTML file.
 pub struct StandaloneContents<'a> {
     /// The fragment of the run's link.
     pub link: &'a str,

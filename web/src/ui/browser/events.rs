@@ -40,7 +40,6 @@ impl ResizeWatcher {
         Self { observer, changed, _closure: closure }
     }
 
-    /// Adds an element to the watched set.
     pub fn watch(&self, element: &Element) {
         if let Some(observer) = &self.observer {
             observer.observe(element);

@@ -12,7 +12,6 @@ use super::{document, window};
 const MIN_WORKBENCH_WIDTH: f64 = 900.0;
 const MIN_WORKBENCH_HEIGHT: f64 = 560.0;
 
-/// Returns whether the app runs in an iframe.
 pub fn is_framed() -> bool {
     // A top-level window is its own parent. If the parent is inaccessible, assume an iframe.
     let is_top_level = matches!(window().parent(), Ok(Some(parent)) if parent == window());
@@ -60,7 +59,6 @@ pub fn navigate_host(url: &str) {
     }
 }
 
-/// A message channel to the host page.
 pub struct HostChannel {
     port: MessagePort,
     _on_message: Closure<dyn FnMut(MessageEvent)>,
@@ -86,7 +84,6 @@ impl HostChannel {
         Some(Self { port, _on_message: listener })
     }
 
-    /// Sends a JSON message to the host.
     pub fn send(&self, text: &str) {
         if let Ok(message) = js_sys::JSON::parse(text) {
             let _ = self.port.post_message(&message);

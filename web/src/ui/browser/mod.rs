@@ -35,7 +35,6 @@ pub fn window() -> Window {
     web_sys::window().expect("a page has a window")
 }
 
-/// Returns the window's document.
 pub fn document() -> Document {
     window().document().expect("a window has a document")
 }

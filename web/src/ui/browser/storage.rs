@@ -9,7 +9,6 @@ pub fn storage_set(key: &str, value: &str) {
     }
 }
 
-/// Returns a stored value.
 pub fn storage_get(key: &str) -> Option<String> {
     window().local_storage().ok().flatten()?.get_item(key).ok().flatten()
 }

@@ -6,7 +6,6 @@ use web_sys::{Element, HtmlElement};
 
 use super::{document, window};
 
-/// Returns whether a media query matches.
 pub fn media_matches(query: &str) -> bool {
     window().match_media(query).ok().flatten().is_some_and(|list| list.matches())
 }

@@ -4,10 +4,12 @@
 //! Results can differ between platforms, so they must never influence a simulation.
 
 #[cfg(target_arch = "wasm32")]
-use js_sys::Math as platform;
+pub use js_sys::Math::{atan2, cos, log10, pow, sin};
+#[cfg(not(target_arch = "wasm32"))]
+pub use native::{atan2, cos, log10, pow, sin};
 
 #[cfg(not(target_arch = "wasm32"))]
-mod platform {
+mod native {
     //! For native tests.
     pub fn sin(x: f64) -> f64 {
         x.sin()
@@ -24,25 +26,4 @@ mod platform {
     pub fn log10(x: f64) -> f64 {
         x.log10()
     }
-}
-
-pub fn sin(x: f64) -> f64 {
-    platform::sin(x)
-}
-
-pub fn cos(x: f64) -> f64 {
-    platform::cos(x)
-}
-
-/// Returns the angle of the vector `(x, y)` in radians.
-pub fn atan2(y: f64, x: f64) -> f64 {
-    platform::atan2(y, x)
-}
-
-pub fn pow(base: f64, exponent: f64) -> f64 {
-    platform::pow(base, exponent)
-}
-
-pub fn log10(x: f64) -> f64 {
-    platform::log10(x)
 }

@@ -45,7 +45,7 @@ pub fn timeline_end(frontier: u64, duration: u64, faults: &[netsplit_lab::FaultB
 }
 
 /// Picks the shortest window, in seconds, that holds at least 20 samples, given the time between samples. If neither
-/// 10 nor 30 seconds is enough, picks the whole run.
+/// 10 nor 30 seconds is enough, returns 0, which stands for the whole run.
 pub fn window_for_bucket(bucket_ns: u64) -> u64 {
     const MIN_SAMPLES: u64 = 20;
     let min_secs = bucket_ns / (1_000_000_000 / MIN_SAMPLES);

@@ -12,7 +12,6 @@ use crate::ui::browser;
 /// Matches every kind of row that contains a field. CSS displays a row's `data-wrong` attribute as its error.
 const FIELD_ROW_SELECTOR: &str = ".prow,.law,.kv,.sh";
 
-/// Builds an on/off switch.
 pub fn switch(label: &String, checked: bool) -> El {
     el("button")
         .class("switch")
@@ -36,7 +35,6 @@ pub fn dropdown(class: &'static str, select: El) -> El {
     el("span").class(class).child(select).child(icon("i-down", "i16"))
 }
 
-/// Builds an `option` element.
 pub fn option(value: String, name: String, selected: bool) -> El {
     el("option").attr("value", value).selected(selected).child(name)
 }
@@ -45,6 +43,15 @@ pub fn option(value: String, name: String, selected: bool) -> El {
 pub fn input_value(event: &Event) -> String {
     let value = event.target().and_then(|field| js_sys::Reflect::get(&field, &"value".into()).ok());
     value.and_then(|value| value.as_string()).unwrap_or_default()
+}
+
+/// Returns a focus handler that selects all of an input's text.
+pub fn select_all_text() -> Callback<FocusEvent> {
+    Callback::from(|event: FocusEvent| {
+        if let Some(input) = event.target_dyn_into::<HtmlInputElement>() {
+            input.select();
+        }
+    })
 }
 
 /// Keeps the browser from completing or correcting the code that is typed into a field.

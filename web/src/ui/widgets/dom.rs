@@ -35,7 +35,6 @@ struct Parts {
     node: NodeRef,
 }
 
-/// Starts an element with this tag.
 pub fn el(tag: &'static str) -> El {
     El(Box::new(Parts {
         tag,
@@ -55,12 +54,10 @@ pub fn fragment() -> El {
 }
 
 impl El {
-    /// Sets an attribute.
     pub fn attr(self, name: &'static str, value: impl IntoAttr) -> Self {
         self.attribute(name, Some(value.into_attr()))
     }
 
-    /// Sets an attribute if `value` is `Some`.
     pub fn optional_attr(self, name: &'static str, value: Option<impl IntoAttr>) -> Self {
         self.attribute(name, value.map(IntoAttr::into_attr))
     }
@@ -95,12 +92,10 @@ impl El {
         self
     }
 
-    /// Sets the `class` attribute.
     pub fn class(self, class: impl IntoAttr) -> Self {
         self.attr("class", class)
     }
 
-    /// Sets a form field's value.
     pub fn value(mut self, value: impl IntoAttr) -> Self {
         self.0.value = Some(value.into_attr());
         self
@@ -118,7 +113,6 @@ impl El {
         self
     }
 
-    /// Appends a child.
     pub fn child(mut self, content: impl Content) -> Self {
         self.0.children.push(content.into_html());
         self

@@ -32,17 +32,14 @@ pub fn px(value: f64) -> String {
     format!("{value:.1}")
 }
 
-/// Builds a `rect` element.
 pub fn rect(class: &'static str, x: f64, y: f64, width: f64, height: String) -> El {
     el("rect").class(class).attr("x", px(x)).attr("y", px(y)).attr("width", px(width)).attr("height", height)
 }
 
-/// Starts a `text` element.
 pub fn svg_text(class: &'static str, x: String, y: String) -> El {
     el("text").class(class).attr("x", x).attr("y", y)
 }
 
-/// Builds a `path` element from its path data.
 pub fn path(class: &'static str, d: String) -> El {
     el("path").class(class).attr("d", d)
 }

@@ -186,14 +186,15 @@ impl View<'_> {
             Some(_) => icon("i-warn", "i16 c-warn"),
             None => icon("i-compare", "i16"),
         };
-        let result = match () {
-            () if outcome.text.is_empty() => fragment().child(self.suggestion(1)),
-            () => fragment().child(symbol).child(
+        let result = if outcome.text.is_empty() {
+            fragment().child(self.suggestion(1))
+        } else {
+            fragment().child(symbol).child(
                 el("div").child(line("span", "author-replay-outcome", &outcome.text)).child(
                     (!original.text.is_empty())
                         .then(|| line("small", "author-original-outcome", &original.text)),
                 ),
-            ),
+            )
         };
         let field = |field, label_id, value: &String, default: String| {
             let label = raw_message(label_id);

@@ -6,7 +6,6 @@ use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::present::design::endpoint_stats;
 use netsplit_lab::run::design::PartStats;
 use netsplit_lab::scenario::design::{Category, Part, StepPath, is_write_endpoint};
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::routing::weight_field;
@@ -19,7 +18,7 @@ use crate::build::design::model::{BuildMsg, can_edit};
 use crate::build::design::page::Page;
 use crate::build::design::service_edit::{ServiceEdit, leads_to};
 use crate::ui::util::format;
-use crate::ui::widgets::controls::{input_value, text_field};
+use crate::ui::widgets::controls::{input_value, select_all_text, text_field};
 use crate::ui::widgets::dom::{El, el, fragment};
 use crate::ui::widgets::icons::icon;
 
@@ -129,13 +128,10 @@ pub(super) fn endpoint_form(page: &Page<'_>, service: &Part, root: &StepPath) ->
     let rename = page.dispatch.reform(move |event: Event| {
         edit_msg(&part, &path, ServiceEdit::RenameEndpoint(input_value(&event).trim().to_owned())).into()
     });
-    let select_all = Callback::from(|event: FocusEvent| {
-        event.target_dyn_into::<HtmlInputElement>().iter().for_each(HtmlInputElement::select)
-    });
     let label = translate("build-endpoint-name", &[]);
     let name = text_field("endpoint-name", endpoint.name.clone(), rename)
         .attr("aria-label", &label)
-        .on_focus(select_all);
+        .on_focus(select_all_text());
     let design = page.editor.design();
     let feeds = |part: &&Part| {
         category_of(part) == Category::Users && leads_to(design, part.calls.as_ref(), &service.name)

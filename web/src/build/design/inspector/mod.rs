@@ -1,4 +1,6 @@
 //! The inspector of the selected part: its settings, steps, workers, verdicts and nodes.
+//!
+//! A *product* is a part that runs one of the existing systems, such as PostgreSQL.
 
 mod endpoints;
 mod nodes;
@@ -73,18 +75,7 @@ fn selected_part(page: &Page<'_>) -> Option<El> {
         .child(icon(icon_of(part), "i20"))
         .child(el("h2").child(part.label().to_owned()));
     let top = if category == Category::Service {
-        // These parameters have a place of their own, so they leave the list of settings.
-        let mut take = |id: &str, words_id: &str| {
-            let decl = decls.remove(decls.iter().position(|decl| decl.id == id)?);
-            Some(form.short(&decl, part.params.get(id).unwrap_or(&decl.default), words_id))
-        };
-        let instances =
-            node_count(page, part).map(|decl| form.short(&decl, &decl.default, "build-unit-instances"));
-        let size = fragment().child(instances).child(take("workers", "build-unit-workers"));
-        let pool = fragment()
-            .child(take("pool_size", "build-unit-connections"))
-            .child(take("pool_timeout", "build-wait-at-most"));
-        decls.retain(|decl| decl.id != "work");
+        let (size, pool) = take_service_fields(page, part, &form, &mut decls);
         fragment()
             .child(title.child(editable(page, size)))
             .child(endpoints::endpoint_list(page, experiment, index, part))
@@ -125,6 +116,28 @@ fn selected_part(page: &Page<'_>) -> Option<El> {
         )
         .child(is_editable.then(remove));
     Some(fragment().child(body))
+}
+
+/// Renders the fields for a service's size and for its connection pools. Removes the parameters that have a place of
+/// their own from `decls`, the general list of settings.
+fn take_service_fields(
+    page: &Page<'_>,
+    part: &Part,
+    form: &Form<'_>,
+    decls: &mut Vec<ParamDecl>,
+) -> (El, El) {
+    let mut take = |id: &str, words_id: &str| {
+        let decl = decls.remove(decls.iter().position(|decl| decl.id == id)?);
+        Some(form.short(&decl, part.params.get(id).unwrap_or(&decl.default), words_id))
+    };
+    let instances =
+        node_count(page, part).map(|decl| form.short(&decl, &decl.default, "build-unit-instances"));
+    let size = fragment().child(instances).child(take("workers", "build-unit-workers"));
+    let pool = fragment()
+        .child(take("pool_size", "build-unit-connections"))
+        .child(take("pool_timeout", "build-wait-at-most"));
+    decls.retain(|decl| decl.id != "work");
+    (size, pool)
 }
 
 fn section(heading: Option<String>) -> El {

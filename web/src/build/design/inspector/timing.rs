@@ -63,8 +63,9 @@ impl Waterfall {
         let parallel = service.step(list).filter(|group| group.kind == StepKind::Parallel);
         let mut ends = Vec::new();
         for (index, step) in service.steps_in(list).into_iter().flatten().enumerate() {
-            let (path, start) =
-                (list.child(index), *ends.last().filter(|_| parallel.is_none()).unwrap_or(&start));
+            let path = list.child(index);
+            // Parallel steps start together. Otherwise, a step starts when the previous one ends.
+            let start = if parallel.is_some() { start } else { *ends.last().unwrap_or(&start) };
             let end = match self.bars.iter_mut().find(|bar| bar.path == path) {
                 Some(bar) => {
                     bar.start = start;

@@ -96,7 +96,9 @@ fn zone_picker(page: &Page<'_>, label: &String, target: String, current: &str) -
     let others = zones.iter().map(|zone| zone.name.as_str()).filter(|name| !ZONES.contains(name));
     let mut options = vec![(String::new(), translate("build-no-zone", &[]))];
     options.extend(others.chain(ZONES).map(|name| (name.to_owned(), name.to_owned())));
-    options.extend((current == MIXED).then(|| (MIXED.to_owned(), translate("build-zone-mixed", &[]))));
+    if current == MIXED {
+        options.push((MIXED.to_owned(), translate("build-zone-mixed", &[])));
+    }
     let place = page.dispatch.reform(move |event: Event| {
         BuildMsg::Edit(Edit::Place { node: target.clone(), zone: input_value(&event) }).into()
     });

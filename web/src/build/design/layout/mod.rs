@@ -73,7 +73,6 @@ pub struct CardShape {
     pub has_load: bool,
 }
 
-/// The card that is open.
 #[derive(Clone, Copy, Debug)]
 pub struct OpenCard {
     pub part: usize,
@@ -102,7 +101,6 @@ impl Style {
     }
 }
 
-/// The map of a design.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Layout {
     /// The bounds of each part's card.

@@ -147,6 +147,7 @@ impl Card<'_> {
         let is_subject = |subject: &String| part_of_subject(subject) == part.name;
         let lesson = ui.lesson.as_ref().filter(|lesson| lesson.goal_reached_at.is_none());
         let is_pointed_out = lesson.is_some_and(|lesson| lesson.step().look_at.iter().any(is_subject));
+        let is_saturated = stats.load.is_some_and(|load| load >= HIGH_LOAD);
         let classes = [
             (true, "build-card"),
             (self.interior.is_some(), "open"),
@@ -157,12 +158,8 @@ impl Card<'_> {
             (stats.nodes_up < stats.nodes, "degraded"),
             (stats.nodes > 1 && category_of(part) == Category::Service, "stacked"),
             (self.status.bottleneck == Some(self.index), "bottleneck"),
-            (stats.load.is_some_and(|load| load >= HIGH_LOAD), "saturated"),
-            (
-                stats.load.is_some_and(|load| load >= HIGH_LOAD)
-                    && stats.queued >= super::details::MIN_SHOWN_QUEUE,
-                "overloaded",
-            ),
+            (is_saturated, "saturated"),
+            (is_saturated && stats.queued >= super::details::MIN_SHOWN_QUEUE, "overloaded"),
             (self.is_selected(part), "selected"),
             (accepts_wire == Some(true) || stage.partition.is_some(), "target"),
             (
@@ -250,9 +247,14 @@ pub fn figures(part: &Part, stats: &PartStats, is_dense: bool) -> Vec<Figure> {
         figures.push(figure(Some(format::percent(load)), label, (load >= HIGH_LOAD).then_some("c-warn")));
     }
     let has_errors = stats.errors.is_some_and(|errors| errors >= MANY_ERRORS);
+    // The p99 has only two significant digits, so that a card's numbers keep their places.
     let bound = if stats.is_p99_cut_off { "≥" } else { "" };
     figures.extend([
-        figure(stats.p99.map(|p99| format!("{bound}{}", short_duration(p99))), "p99", None),
+        figure(
+            stats.p99.map(|p99| format!("{bound}{}", format::duration(format::two_digits(p99)))),
+            "p99",
+            None,
+        ),
         figure(
             stats.errors.map(format::success_and_error_percent).map(|[_, errors]| errors),
             raw_message("build-errors"),
@@ -324,11 +326,6 @@ pub fn subtitle(part: &Part, stats: &PartStats, running_pods: Option<u32>) -> St
     };
     // A part without a load has its rate among the figures.
     if stats.load.is_none() { kind } else { format!("{}/s · {kind}", per_second(stats.rate)) }
-}
-
-/// Formats a duration with two significant digits, so that a card's numbers keep their places.
-fn short_duration(nanos: u64) -> String {
-    format::duration(format::two_digits(nanos))
 }
 
 fn can_connect(design: &Design, from: &str, to: &str) -> bool {

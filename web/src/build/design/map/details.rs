@@ -38,8 +38,16 @@ pub(super) fn node_chips(page: &Page<'_>, nodes: &[NodeState], category: Categor
         _ => MAX_CHIPS,
     };
     let mut spare = slots.saturating_sub(nodes.iter().filter(|node| is_notable(node)).count());
-    let mut takes_spare = || spare.checked_sub(1).map(|rest| spare = rest).is_some();
-    let visible_nodes = nodes.iter().filter(|node| is_notable(node) || takes_spare()).take(slots);
+    let mut visible_nodes = Vec::new();
+    for node in nodes {
+        if is_notable(node) {
+            visible_nodes.push(node);
+        } else if spare > 0 {
+            spare -= 1;
+            visible_nodes.push(node);
+        }
+    }
+    visible_nodes.truncate(slots);
     let chip = |node: &NodeState| {
         let tool = page.stage.partition.as_ref();
         let is_picked = tool.is_some_and(|tool| tool.picked_nodes.contains(&node.name));
@@ -59,15 +67,18 @@ pub(super) fn node_chips(page: &Page<'_>, nodes: &[NodeState], category: Categor
                 None => fragment().child(node.short_name().to_owned()),
             })
     };
-    // A card has no room for several full names.
+    // A card has no room for several full zone names, so they lose this prefix.
     let prefix = if nodes.iter().all(|node| node.zone == nodes[0].zone) { "" } else { "zone_" };
     let mut zone = "";
     let mut chips = Vec::new();
     for node in visible_nodes {
-        if std::mem::replace(&mut zone, &node.zone) != node.zone {
+        if zone != node.zone {
+            zone = &node.zone;
             chips.push(el("small").child(zone.strip_prefix(prefix).unwrap_or(zone).to_owned()));
         }
-        chips.extend(has_names.then(|| chip(node)));
+        if has_names {
+            chips.push(chip(node));
+        }
     }
     let rest = (has_names && nodes.len() > slots).then(|| el("b").child(format!("+{}", nodes.len() - slots)));
     // The inspector lists the same nodes for keyboards and screen readers.

@@ -58,7 +58,8 @@ pub fn row_count(status: &Status, part: usize) -> usize {
 /// Returns the endpoints that have a row: the first ones and the selected one. If some have none, the last row offers them.
 pub fn listed_endpoints(status: &Status, part: usize, selected: Option<usize>) -> Vec<usize> {
     let rows = row_count(status, part);
-    let count = rows - usize::from(rows < status.design.parts[part].endpoints.len());
+    let count = if rows < status.design.parts[part].endpoints.len() { rows - 1 } else { rows };
+    // The selected endpoint takes the last place if it would not be listed otherwise.
     (0..count).map(|row| if row + 1 == count { row.max(selected.unwrap_or(0)) } else { row }).collect()
 }
 

@@ -26,15 +26,18 @@ pub(super) fn instances(page: &Page<'_>, status: &Status, part: usize) -> Option
         let mut facts = Vec::new();
         if node.is_running {
             let args = [("busy", count(workers.busy)), ("all", count(workers.total))];
-            facts.extend(has_workers.then(|| translate("build-node-busy", &args)));
+            if has_workers {
+                facts.push(translate("build-node-busy", &args));
+            }
             facts.extend(run.cached_keys(node.id).map(|(keys, capacity)| {
                 translate("build-node-keys", &[("count", count(keys)), ("all", count(capacity))])
             }));
         } else {
             facts.push(translate("build-node-stopped", &[]));
         }
-        let queued = [("count", count(workers.queued))];
-        facts.extend((workers.queued > 0).then(|| translate("build-badge-queued", &queued)));
+        if workers.queued > 0 {
+            facts.push(translate("build-badge-queued", &[("count", count(workers.queued))]));
+        }
         let button = page
             .button(if node.is_running { "" } else { "down" }, StageMsg::Click(Hit::Node(node.name.clone())))
             .attr("data-name", &node.name)

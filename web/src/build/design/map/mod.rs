@@ -62,7 +62,6 @@ pub fn needs_full_width(status: &Status) -> bool {
     status.design.parts.len() >= if has_pills { MIN_FULL_WIDTH_PARTS } else { MANY_PARTS }
 }
 
-/// The rendered cards and wires.
 struct Diagram {
     content: El,
     legend: Option<El>,
@@ -95,11 +94,7 @@ pub fn map_view(page: &Page<'_>, run: usize) -> Option<El> {
         None => lag.map(|speed| translate("stage-behind", &[("speed", speed)])),
     };
     let scroller = el("div").class("build-scroll").attr("tabindex", "0").attr("role", "group");
-    // This changes the viewport's height, so it must not depend on it.
-    let is_overlaid = status.design.parts.iter().any(|part| !part.endpoints.is_empty())
-        && page.map_size.0 >= MIN_OVERLAID_WIDTH
-        && can_edit(ui)
-        && !(ui.narrates(page.run) || page.run.is_comparing() || page.run.scenario.has_monitoring());
+    let is_overlaid = overlays_headline(page, status);
     let Diagram { content, legend, style, has_free_corners, needs_overview } = if is_empty {
         Diagram::placeholder(start::start_page(page))
     } else {
@@ -132,6 +127,16 @@ pub fn map_view(page: &Page<'_>, run: usize) -> Option<El> {
         .child((!is_empty && !page.run.is_comparing()).then(|| guide(page)).flatten())
         .child((run == 0).then(|| el("svg").class("build-drag").attr("aria-hidden", true).child(el("path"))));
     Some(map)
+}
+
+/// Returns whether the headline and the legend lie on top of the map. That changes the viewport's height, so it must
+/// not depend on the height.
+fn overlays_headline(page: &Page<'_>, status: &Status) -> bool {
+    let ui = page.ui;
+    status.design.parts.iter().any(|part| !part.endpoints.is_empty())
+        && page.map_size.0 >= MIN_OVERLAID_WIDTH
+        && can_edit(ui)
+        && !(ui.narrates(page.run) || page.run.is_comparing() || page.run.scenario.has_monitoring())
 }
 
 fn header(page: &Page<'_>, status: &Status, is_first_run: bool) -> El {
@@ -203,14 +208,7 @@ fn diagram(page: &Page<'_>, status: &Status, is_first_run: bool, is_overlaid: bo
         card::Card { page, status, index, interior, focus, is_first_run }.view(&layout)
     };
     let canvas = el("div")
-        .class(match layout.style {
-            Style::Full => "build-canvas",
-            Style::Dense => "build-canvas dense",
-            Style::Compact => "build-canvas compact",
-            Style::Rows if width >= WIDE_MAP => "build-canvas compact rows roomy",
-            Style::Rows => "build-canvas compact rows",
-            Style::FullRows => "build-canvas rows",
-        })
+        .class(canvas_class(&layout))
         .attr(
             "data-css",
             format!(
@@ -237,9 +235,20 @@ fn diagram(page: &Page<'_>, status: &Status, is_first_run: bool, is_overlaid: bo
     }
 }
 
+fn canvas_class(layout: &Layout) -> &'static str {
+    match layout.style {
+        Style::Full => "build-canvas",
+        Style::Dense => "build-canvas dense",
+        Style::Compact => "build-canvas compact",
+        Style::Rows if layout.width >= WIDE_MAP => "build-canvas compact rows roomy",
+        Style::Rows => "build-canvas compact rows",
+        Style::FullRows => "build-canvas rows",
+    }
+}
+
 /// Renders the line under the map that says what to do next.
 fn guide(page: &Page<'_>) -> Option<El> {
-    can_edit(page.ui).then(|| once_loaded!(part::DESIGN_EDITOR, guide_line(page)))??
+    if can_edit(page.ui) { once_loaded!(part::DESIGN_EDITOR, guide_line(page))? } else { None }
 }
 
 fn guide_line(page: &Page<'_>) -> Option<El> {

@@ -21,8 +21,12 @@ impl Routes {
             if is_users || part.callees().next().is_none() {
                 let mut names = design.endpoints_behind(&part.name);
                 names.retain(|name| part.weight_of(name) > 0.0);
-                names.extend(names.is_empty().then_some(""));
-                names.into_iter().for_each(|name| _ = routes.stop(design, index, name));
+                if names.is_empty() {
+                    names.push("");
+                }
+                for name in names {
+                    routes.find_or_add_stop(design, index, name);
+                }
             }
         }
         let mut caller = 0;
@@ -34,7 +38,7 @@ impl Routes {
                 let requested = steps
                     .filter_map(|(_, path)| Some(part.step(path)?.endpoint.as_deref().unwrap_or_default()));
                 for name in requested.chain(edge.steps.is_empty().then_some(name.as_str())) {
-                    let callee = routes.stop(design, edge.to, name);
+                    let callee = routes.find_or_add_stop(design, edge.to, name);
                     routes.calls.push(([caller, callee], index));
                 }
             }
@@ -44,7 +48,7 @@ impl Routes {
     }
 
     /// Returns the index of the stop that handles a request for the endpoint `name`, and adds it if it is new.
-    fn stop(&mut self, design: &Design, index: usize, name: &str) -> usize {
+    fn find_or_add_stop(&mut self, design: &Design, index: usize, name: &str) -> usize {
         let part = &design.parts[index];
         let is_kept = part.callees().next().is_some() || part.endpoints.iter().any(|it| it.name == name);
         let name = if is_kept { name } else { part.endpoints.first().map_or("", |first| &first.name) };
@@ -57,6 +61,7 @@ impl Routes {
     /// Returns the indices of the edges on the path of a service's endpoint. They may repeat.
     pub(super) fn path(&self, service: usize, endpoint: &str) -> Vec<usize> {
         let mut edges = Vec::new();
+        // Follow the calls downstream to the callees, and then upstream to the callers.
         for (near, far) in [(0, 1), (1, 0)] {
             let mut is_seen = vec![false; self.stops.len()];
             let mut open =
@@ -64,7 +69,8 @@ impl Routes {
             while let Some(stop) = open.pop() {
                 for (ends, edge) in self.calls.iter().filter(|(ends, _)| ends[near] == stop) {
                     edges.push(*edge);
-                    if !std::mem::replace(&mut is_seen[ends[far]], true) {
+                    if !is_seen[ends[far]] {
+                        is_seen[ends[far]] = true;
                         open.push(ends[far]);
                     }
                 }

@@ -29,8 +29,10 @@ const FEATURED: [&str; 7] = [
 const MAX_RECENT_DESIGNS: usize = 6;
 
 fn recent_designs(page: &Page<'_>) -> Option<El> {
-    let designs =
-        (page.ui.mode != Mode::Embed).then(|| store::list(Kind::Design)).filter(|it| !it.is_empty())?;
+    let designs = if page.ui.mode == Mode::Embed { Vec::new() } else { store::list(Kind::Design) };
+    if designs.is_empty() {
+        return None;
+    }
     let all = el("a").class("link").attr("href", WORK_FRAGMENT).child(raw_message("work-show-all"));
     let cards = designs.iter().take(MAX_RECENT_DESIGNS).map(|design| el("li").child(item_link(design)));
     let heading = el("h3").child(raw_message("work-recent-designs"));

@@ -34,11 +34,14 @@ pub fn draw(
     endpoint_rows: usize,
 ) {
     let stats = &status.parts[index];
-    let outline = match () {
-        () if status.bottleneck == Some(index) => Color::WARNING.stroke(2.0),
-        () if stats.nodes_up < stats.nodes => Color::BAD.stroke(2.0),
-        () if is_subject => Color::INK.stroke(2.0),
-        () => Color::STRONG_LINE.stroke(0.8),
+    let outline = if status.bottleneck == Some(index) {
+        Color::WARNING.stroke(2.0)
+    } else if stats.nodes_up < stats.nodes {
+        Color::BAD.stroke(2.0)
+    } else if is_subject {
+        Color::INK.stroke(2.0)
+    } else {
+        Color::STRONG_LINE.stroke(0.8)
     };
     draw_frame(drawing, bounds, outline);
     let face = Rect { height: bounds.height - endpoint_rows as f64 * ENDPOINT_ROW, ..bounds };

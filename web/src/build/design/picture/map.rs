@@ -49,10 +49,12 @@ fn stretched(layout: &Layout, area: Rect, focus: usize) -> Layout {
         let (spare, centered) = (room - length * scale, room / 2.0 - (focus - MARGIN) * scale);
         // The room for the callout is on the side that is nearer to its part.
         let margin = (spare / 2.0).max(reserved);
-        let offset = match () {
-            () if spare < 0.0 => centered.clamp(spare, 0.0),
-            () if focus - MARGIN > 0.6 * length => spare - margin,
-            () => margin,
+        let offset = if spare < 0.0 {
+            centered.clamp(spare, 0.0)
+        } else if focus - MARGIN > 0.6 * length {
+            spare - margin
+        } else {
+            margin
         };
         (scale, offset)
     };
@@ -170,7 +172,9 @@ pub fn legend(status: &Status, focus: Option<&Focus>, has_calls: bool) -> Vec<Le
         focus.map(|it| ("endpoint", status.design.parts[it.service].endpoints[it.endpoint].name.clone()));
     let mut items = Vec::new();
     let mut add = |applies: bool, label_id: &str, draw: &dyn Fn(&mut Drawing)| {
-        items.extend(applies.then(|| LegendItem::new(translate(label_id, endpoint.as_slice()), draw)));
+        if applies {
+            items.push(LegendItem::new(translate(label_id, endpoint.as_slice()), draw));
+        }
     };
     add(focus.is_some(), "build-legend-path", &line(ON_PATH));
     add(has_calls, "build-legend-call", &|it| wire::draw_call(it, center, false));

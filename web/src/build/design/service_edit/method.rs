@@ -1,4 +1,7 @@
 //! Fits an endpoint's steps to the HTTP method in its new name.
+//!
+//! An endpoint without a method serves both reads and writes, and its steps have conditions that tell them apart.
+//! Giving it a method *splits* it: it keeps one kind of request, and a sibling endpoint takes the other.
 
 use netsplit_lab::catalog::design::designs;
 use netsplit_lab::scenario::design::{Design, Endpoint, Part, Step, StepKind, is_write_endpoint};
@@ -20,7 +23,7 @@ pub(super) fn fit_steps(design: &mut Design, service: &str, index: usize, old_na
         let other = split(&mut fitted, service, index, writes)?;
         divide_calls(&mut fitted, service, if writes { [other, index] } else { [index, other] }, index);
     } else {
-        part.endpoints[index].steps.iter_mut().for_each(|step| keep_running(step, writes));
+        part.endpoints[index].steps.iter_mut().for_each(|step| drop_impossible_conditions(step, writes));
     }
     let fits = |part: &Part| {
         part.step_tree().len() <= limits::SERVICE_STEPS && part.endpoints.len() <= limits::ENDPOINTS
@@ -29,9 +32,9 @@ pub(super) fn fit_steps(design: &mut Design, service: &str, index: usize, old_na
 }
 
 /// Removes the conditions that would never hold in an endpoint that only `writes`, or only reads.
-pub(super) fn keep_running(step: &mut Step, writes: bool) {
+pub(super) fn drop_impossible_conditions(step: &mut Step, writes: bool) {
     step.params.retain(|id, value| id != WHEN || *value != if writes { "read" } else { "write" });
-    step.steps.iter_mut().for_each(|step| keep_running(step, writes));
+    step.steps.iter_mut().for_each(|step| drop_impossible_conditions(step, writes));
 }
 
 /// Redirects other services' calls to the endpoint `split`, whose `halves` now handle the reads and the writes.
@@ -145,7 +148,9 @@ fn steps_for(steps: &[Step], writes: bool, earlier: &mut Vec<StepKind>) -> Vec<S
             step.steps = steps_for(&step.steps, writes, earlier);
             return !step.steps.is_empty();
         }
-        earlier.extend(can_run.then_some(step.kind));
+        if can_run {
+            earlier.push(step.kind);
+        }
         can_run
     });
     steps

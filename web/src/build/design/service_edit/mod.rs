@@ -54,7 +54,7 @@ impl ServiceEdit {
             Self::MoveToEndpoint(index) => take_step(part, path).map(|mut step| {
                 let root = StepPath::root(Some(*index));
                 if let Some(writes) = method_writes(part, &root) {
-                    method::keep_running(&mut step, writes);
+                    method::drop_impossible_conditions(&mut step, writes);
                 }
                 append(part, &root, step);
                 release_conditions(part);
@@ -98,8 +98,8 @@ fn rename_endpoint(design: &mut Design, service: &str, path: &StepPath, new: &st
     let old = std::mem::replace(&mut endpoint.name, new.to_owned());
     let renamed = design.clone();
     for part in &mut design.parts {
-        if let Some(weight) =
-            part.mix.get(&old).cloned().filter(|_| leads_to(&renamed, part.calls.as_ref(), service))
+        if let Some(weight) = part.mix.get(&old).cloned()
+            && leads_to(&renamed, part.calls.as_ref(), service)
         {
             part.mix.entry(new.to_owned()).or_insert(weight);
         }

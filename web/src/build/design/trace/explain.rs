@@ -136,8 +136,8 @@ impl Explainer<'_> {
             self.add(index, Anchor::Timeout, name, &args);
         } else if row.is_pool_wait() && span.ending == Ending::Timeout {
             self.add(index, Anchor::End, "pool-timeout", &[]);
-        } else if let Some(bottleneck) =
-            self.bottleneck_behind(row).filter(|_| row.work_ending() == Some(Ending::Overload))
+        } else if let Some(bottleneck) = self.bottleneck_behind(row)
+            && row.work_ending() == Some(Ending::Overload)
         {
             self.add(index, Anchor::End, "rejected", &[bottleneck]);
         } else if span.ending.is_failure()
@@ -149,7 +149,9 @@ impl Explainer<'_> {
             self.add(index, Anchor::End, "failed", &[("ending", ending.id().to_owned())]);
         } else if span.ending == Ending::Hit && case.subject == Subject::StaleRead {
             self.add(index, Anchor::End, "stale", &[]).is_harm = true;
-        } else if let Some(loss) = case.loss.filter(|_| case.is_lost(row)) {
+        } else if let Some(loss) = case.loss
+            && case.is_lost(row)
+        {
             self.add(index, Anchor::Start, "acknowledged", &[("time", format::time(span.end))]);
             let reason = self.add(index, Anchor::End, "lost", &[("time", format::time(loss.time))]);
             (reason.is_harm, reason.at) = (true, loss.time);

@@ -35,7 +35,7 @@ struct Scale {
 impl Scale {
     /// Fits the scale to both runs of a comparison.
     fn new(page: &Page<'_>) -> Self {
-        let logs = &page.editor.requests[..=usize::from(page.run.is_comparing())];
+        let logs = &page.editor.requests[..if page.run.is_comparing() { 2 } else { 1 }];
         let samples = || logs.iter().flat_map(|log| log.samples());
         // Rejections take next to no time, and would push every other dot up.
         let fastest = samples().filter(|sample| !sample.has_failed).map(|sample| sample.latency).min();
@@ -102,12 +102,13 @@ pub fn request_lane(page: &Page<'_>, run: usize) -> El {
 pub fn lane_maximum(log: &RequestLog) -> String {
     match log.slowest() {
         0 => String::new(),
-        slowest => translate("build-lane-top", &[("time", format::duration(two_digits(slowest)))]),
+        slowest => {
+            translate("build-lane-top", &[("time", format::duration(round_up_to_two_digits(slowest)))])
+        }
     }
 }
 
-/// Rounds up to two significant digits.
-fn two_digits(time: u64) -> u64 {
+fn round_up_to_two_digits(time: u64) -> u64 {
     time.next_multiple_of(10_u64.pow(time.max(1).ilog10().saturating_sub(1)))
 }
 

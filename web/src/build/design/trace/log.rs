@@ -32,9 +32,28 @@ impl Sample {
     }
 }
 
-/// The earliest and the slowest successful request, followed by the same for failed ones. The earliest one
-/// stands for the typical request.
-type Column = [Option<Sample>; 4];
+/// The requests that a column keeps of those with one outcome.
+#[derive(Clone, Copy, Default)]
+struct Kept {
+    /// This one stands for the typical request.
+    earliest: Option<Sample>,
+    slowest: Option<Sample>,
+}
+
+#[derive(Clone, Copy, Default)]
+struct Column {
+    succeeded: Kept,
+    failed: Kept,
+}
+
+impl Column {
+    /// Iterates over the distinct requests.
+    fn samples(self) -> impl Iterator<Item = Sample> {
+        let distinct =
+            |Kept { earliest, slowest }| [earliest, if slowest == earliest { None } else { slowest }];
+        [self.succeeded, self.failed].into_iter().flat_map(distinct).flatten()
+    }
+}
 
 #[derive(Default)]
 pub struct RequestLog {
@@ -72,16 +91,17 @@ impl RequestLog {
         let mut charges = Vec::new();
         for span in run.ended_spans().take_while(|span| span.end >= since) {
             if span.kind == SpanKind::Request {
-                run.request_number(span)
-                    .into_iter()
-                    .for_each(|number| self.insert(Sample::new(number, span)));
+                if let Some(number) = run.request_number(span) {
+                    self.insert(Sample::new(number, span));
+                }
             } else if is_charge(&run, span) {
                 charges.extend(run.request_number(span).map(|number| (number as usize, span.end)));
             }
         }
         self.is_paid.resize(self.is_paid.len().max(run.request_count() as usize + 1), false);
         for (request, time) in charges.into_iter().rev() {
-            if !std::mem::replace(&mut self.is_paid[request], true) {
+            if !self.is_paid[request] {
+                self.is_paid[request] = true;
                 self.paid_at.push(time);
             }
         }
@@ -134,34 +154,25 @@ impl RequestLog {
     fn insert(&mut self, sample: Sample) {
         while sample.end / (FIRST_COLUMN_WIDTH << self.doublings) >= MAX_COLUMNS {
             self.doublings += 1;
-            for kept in std::mem::take(&mut self.columns).into_iter().flatten().flatten() {
+            for kept in std::mem::take(&mut self.columns).into_iter().flat_map(Column::samples) {
                 self.insert(kept);
             }
         }
         let index = (sample.end / (FIRST_COLUMN_WIDTH << self.doublings)) as usize;
         self.columns.resize(self.columns.len().max(index + 1), Column::default());
-        let slots = &mut self.columns[index][2 * usize::from(sample.has_failed)..];
-        if slots[0].is_none_or(|earliest| (sample.end, sample.request) < (earliest.end, earliest.request)) {
-            slots[0] = Some(sample);
+        let column = &mut self.columns[index];
+        let kept = if sample.has_failed { &mut column.failed } else { &mut column.succeeded };
+        if kept.earliest.is_none_or(|it| (sample.end, sample.request) < (it.end, it.request)) {
+            kept.earliest = Some(sample);
         }
-        if slots[1]
-            .is_none_or(|slowest| (sample.latency, sample.request) > (slowest.latency, slowest.request))
-        {
-            slots[1] = Some(sample);
+        if kept.slowest.is_none_or(|it| (sample.latency, sample.request) > (it.latency, it.request)) {
+            kept.slowest = Some(sample);
         }
     }
 
     /// Iterates over the sample, without [`Self::flagged`].
     pub fn samples(&self) -> impl Iterator<Item = Sample> {
-        let distinct = |[earliest, slowest, failed, slowest_failed]: Column| {
-            [
-                earliest,
-                slowest.filter(|_| slowest != earliest),
-                failed,
-                slowest_failed.filter(|_| slowest_failed != failed),
-            ]
-        };
-        self.columns.iter().copied().flat_map(distinct).flatten()
+        self.columns.iter().copied().flat_map(Column::samples)
     }
 
     /// Returns the requests with an end-to-end problem, and none for any other subject.

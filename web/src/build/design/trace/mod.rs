@@ -123,7 +123,7 @@ impl Case<'_> {
     fn bottleneck_called_by(&self, row: &Row) -> Option<usize> {
         let name = &self.design.parts[self.bottleneck?].name;
         let mut steps = self.design.parts[row.part()].step_tree().into_iter();
-        self.bottleneck.filter(|_| steps.any(|(_, step)| step.to == *name))
+        if steps.any(|(_, step)| step.to == *name) { self.bottleneck } else { None }
     }
 
     fn is_job(&self, row: &Row) -> bool {

@@ -1,4 +1,6 @@
 //! Handles the trace's messages, and keeps the trace and the samples of requests up to date with the run.
+//!
+//! The *fork* is the second run of a comparison, which has the changed settings.
 
 use netsplit_lab::Experiment;
 use netsplit_lab::i18n::text::translate;
@@ -118,9 +120,10 @@ fn show(editor: &mut Editor, cx: &mut Context, run: usize, request: Option<u32>,
         return cx.show_toast(Toast::notice(translate("build-trace-none", &[]), NOTICE_MS));
     };
     session.playback.set_playing(false);
-    if editor.trace.replace(sheet).is_none() {
+    if editor.trace.is_none() {
         cx.focus.pending_selector = Some(".build-trace h2");
     }
+    editor.trace = Some(sheet);
     (cx.ui.drawer, cx.ui.sheet) = (Drawer::Closed, None);
     if cx.ui.shows_diagram() {
         cx.ui.tab = Tab::Metrics;

@@ -4,7 +4,7 @@ use netsplit_lab::Experiment;
 use netsplit_lab::run::design::{Action, Effect, Ending, SegmentKind, Span, SpanKind, Trace};
 use netsplit_lab::scenario::design::{Category, Design, StepKind, StepPath};
 
-use crate::build::design::graph::leaf_paths;
+use crate::build::design::graph::{is_optional, leaf_paths};
 use crate::build::design::kinds::category_of;
 
 /// A period in a row, in simulated time.
@@ -87,6 +87,13 @@ impl Row {
 }
 
 pub fn rows(trace: &Trace, experiment: &Experiment, design: &Design) -> Vec<Row> {
+    let mut rows = pair_calls_with_work(trace, design);
+    add_outcomes(&mut rows, experiment, design);
+    rows
+}
+
+/// Creates a row for each span, except that the work for a call joins the call's row.
+fn pair_calls_with_work(trace: &Trace, design: &Design) -> Vec<Row> {
     let mut rows: Vec<Row> = Vec::new();
     let paths: Vec<_> = design.parts.iter().map(leaf_paths).collect();
     for (_, span) in &trace.spans {
@@ -108,11 +115,11 @@ pub fn rows(trace: &Trace, experiment: &Experiment, design: &Design) -> Vec<Row>
         let step = span.step.and_then(|step| paths[usize::from(span.part)].get(usize::from(step)));
         let chain = step.map(|path| caller.step_and_groups(path)).unwrap_or_default();
         let is_parallel = chain.iter().any(|step| step.kind == StepKind::Parallel);
-        let is_round = |other: &Span| {
+        let is_first_attempt_of_step = |other: &Span| {
             (other.kind, other.attempt) == (SpanKind::Attempt, 0)
                 && (other.parent, other.step, other.action) == (span.parent, span.step, span.action)
         };
-        let is_repeated = is_round(span) && chain.iter().any(|step| step.repeats().1 > 1);
+        let is_repeated = is_first_attempt_of_step(span) && chain.iter().any(|step| step.repeats().1 > 1);
         rows.push(Row {
             depth,
             span: *span,
@@ -122,21 +129,25 @@ pub fn rows(trace: &Trace, experiment: &Experiment, design: &Design) -> Vec<Row>
             effect: None,
             endpoint: None,
             step: step.cloned(),
-            repetition: is_repeated.then(|| rows.iter().filter(|row| is_round(&row.span)).count() + 1),
+            repetition: is_repeated
+                .then(|| rows.iter().filter(|row| is_first_attempt_of_step(&row.span)).count() + 1),
             is_parallel,
             is_detached: span.is_background
                 && step.is_some()
                 && (!is_parallel
                     || chain.iter().any(|step| step.params.get("background").is_some_and(|it| *it == true))),
-            is_optional: chain
-                .iter()
-                .any(|step| step.params.get("on_failure").is_some_and(|it| it == "continue")),
+            is_optional: chain.iter().copied().any(is_optional),
             is_critical: !span.is_background
                 && parent.is_none_or(|index| rows[index].is_critical)
                 && (!is_parallel || is_in_slowest_branch(span, trace)),
             ending: span.ending,
         });
     }
+    rows
+}
+
+/// Fills in each row's effect, ending, endpoint, node and bars, which depend on its work and on other rows.
+fn add_outcomes(rows: &mut [Row], experiment: &Experiment, design: &Design) {
     let effect_time = |row: &Row| row.work.filter(|work| work.ending == Ending::Effect).map(|work| work.end);
     for index in 0..rows.len() {
         let (row, part) = (&rows[index], rows[index].part());
@@ -159,7 +170,6 @@ pub fn rows(trace: &Trace, experiment: &Experiment, design: &Design) -> Vec<Row>
         row.node = row.work.map(|work| experiment.node_name(work.node));
         (row.bars, row.effect) = (bars(row, is_opaque), effect);
     }
-    rows
 }
 
 /// Returns whether a span is in the chain of calls that leads back from the last one that its parent waited for.

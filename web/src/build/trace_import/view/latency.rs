@@ -70,7 +70,12 @@ fn cells(view: &View<'_>, row: &EndpointRow, scale: f64) -> El {
     let difference = row.differences().map_or_else(
         || absent.to_owned(),
         |[_, p99]| {
-            ["−", "", "+"][(p99.signum() + 1) as usize].to_owned()
+            let sign = match p99 {
+                ..0 => "−",
+                0 => "",
+                1.. => "+",
+            };
+            sign.to_owned()
                 + &translate("share-in-percent", &[("percent", format::count(p99.unsigned_abs().into()))])
         },
     );

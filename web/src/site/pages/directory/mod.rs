@@ -30,7 +30,6 @@ struct Props {
     dispatch: Callback<Intent>,
 }
 
-/// Renders a section.
 pub fn view(section: Section, dispatch: &Callback<Intent>) -> Html {
     html! { <Directory {section} dispatch={dispatch.clone()} /> }
 }

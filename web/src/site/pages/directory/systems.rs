@@ -12,7 +12,6 @@ use crate::ui::widgets::dom::{El, el};
 use crate::ui::widgets::icons::icon;
 use crate::workbench::setup::view::pattern_icon;
 
-/// Renders the section "All systems".
 pub fn all_systems() -> El {
     let group = |pattern: &PatternDecl| {
         let entry = |algorithm: &AlgorithmDecl| {

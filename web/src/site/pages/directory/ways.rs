@@ -15,7 +15,6 @@ use crate::ui::widgets::icons::icon;
 /// The number of lessons in the preview of the course.
 const PREVIEW_LESSONS: usize = 4;
 
-/// A lesson of the course.
 struct CourseLesson {
     number: u64,
     title: &'static str,

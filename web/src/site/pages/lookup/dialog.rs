@@ -46,7 +46,7 @@ pub fn Lookup(props: &Props) -> Html {
         let file = file.clone().unwrap_or_default();
         LazyCell::new(move || ManualIndex::new(&file))
     });
-    // The manual's results may arrive late, unless they come first.
+    // The search need not wait for the manual's index, except within the manual, where its results come first.
     let files = glossary.zip(exercises).filter(|_| manual_file.is_some() || !is_lookup_frame());
     let is_loading = files.is_none() || manual_file.is_none();
     // The query, and the position of the selected option.

@@ -27,14 +27,12 @@ const MAX_OTHERS: usize = 3;
 /// A result is left out if it scores less than this percentage of the best one.
 const MIN_SCORE_PERCENT: u32 = 40;
 
-/// The results of one kind.
 #[derive(Debug)]
 pub struct Group {
     pub kind: Kind,
     pub entries: Vec<Entry>,
 }
 
-/// The answer to a query.
 #[derive(Debug, Default)]
 pub struct Answer {
     pub groups: Vec<Group>,
@@ -82,7 +80,7 @@ impl LookupIndex {
                 Some(group) if group.entries.len() < limit => group.entries.push(item.entry.clone()),
                 Some(_) => {}
                 None => {
-                    if let Some(target) = item.workbench.clone().filter(|_| !is_empty) {
+                    if !is_empty && let Some(target) = item.workbench.clone() {
                         let title = translate("lookup-workbench", &[("system", item.entry.title.clone())]);
                         workbench = Some(Entry::new("i-sliders", &title, "", target));
                     }

@@ -33,7 +33,9 @@ pub(crate) fn import(cx: &mut Context, file: &ChosenFile) {
     let (mut item_count, mut has_progress) = (0, false);
     for (key, text) in entries {
         if let Some(item) = Item::parse(&key, &text) {
-            item_count += u64::from(add_item(item, &existing));
+            if add_item(item, &existing) {
+                item_count += 1;
+            }
         } else {
             let stored = storage::get(&key);
             let merged = stored.as_ref().map_or(Some(text.clone()), |stored| merge(&key, stored, &text));

@@ -96,7 +96,8 @@ impl Component for WorkPage {
     }
 
     fn rendered(&mut self, _ctx: &Context<Self>, _first_render: bool) {
-        if self.pending_focus.take().is_some_and(browser::focus)
+        let Some(selector) = self.pending_focus.take() else { return };
+        if browser::focus(selector)
             && let Some(Ok(field)) = browser::focused_element().map(JsCast::dyn_into::<HtmlInputElement>)
         {
             field.select();
@@ -110,7 +111,9 @@ impl Component for WorkPage {
 
 /// Links to the course, if the user has started it.
 fn progress_section() -> Option<El> {
-    storage::keys().iter().find(|key| *key == PROGRESS_KEY || key.starts_with(SETTINGS_PREFIX))?;
+    if !storage::keys().iter().any(|key| *key == PROGRESS_KEY || key.starts_with(SETTINGS_PREFIX)) {
+        return None;
+    }
     let heading = el("h2").child(icon("i-book", "i20")).child(raw_message("work-progress"));
     let link = el("a").attr("href", Bookmark::course().link).child(raw_message("work-progress-saved"));
     Some(el("section").child(heading).child(el("p").child(link)))
