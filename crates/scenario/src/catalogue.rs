@@ -64,21 +64,18 @@ impl PartialEq for Catalogue {
 pub struct PatternDecl {
     /// The id used in documents.
     pub id: String,
-    /// The display name.
     pub label: String,
     /// The algorithms. The first is the default choice.
     pub algorithms: Vec<LazyAlgorithm>,
 }
 
 impl PatternDecl {
-    /// Looks up an algorithm by id.
     pub fn algorithm(&self, id: &str) -> Option<&AlgorithmDecl> {
         self.algorithms.iter().find(|decl| decl.id == id).map(|decl| &**decl)
     }
 
     /// Returns the algorithms that menus offer, which excludes superseded ones.
     pub fn offered(&self) -> impl Iterator<Item = &AlgorithmDecl> + Clone {
-        // `instead` names the replacement of a superseded algorithm.
         self.algorithms.iter().map(|decl| &**decl).filter(|decl| decl.instead.is_none())
     }
 
@@ -94,7 +91,6 @@ impl PatternDecl {
 pub struct AlgorithmDecl {
     /// The id used in documents.
     pub id: String,
-    /// The display name.
     pub label: String,
     /// A one-sentence description.
     pub summary: String,
@@ -173,7 +169,6 @@ pub struct NodeCount {
 pub struct RoleDecl {
     /// The id used in documents.
     pub id: String,
-    /// The display name.
     pub label: String,
     /// The letters that start each node's name: `n` for `n1`, `n2`, and so on.
     pub prefix: String,
@@ -198,7 +193,6 @@ pub enum RoleCount {
 pub struct ParamDecl {
     /// The id used in documents.
     pub id: String,
-    /// The display name.
     pub label: String,
     /// One sentence of help text.
     pub help: String,
@@ -219,27 +213,17 @@ pub struct ParamDecl {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(tag = "type", rename_all = "snake_case")]
 pub enum ParamKind {
-    /// A Boolean.
     Bool,
-    /// An integer.
     Int {
-        /// The minimum.
         min: i64,
-        /// The maximum.
         max: i64,
     },
-    /// A floating-point number.
     Real {
-        /// The minimum.
         min: f64,
-        /// The maximum.
         max: f64,
     },
-    /// A duration.
     Duration {
-        /// The minimum.
         min: Duration,
-        /// The maximum.
         max: Duration,
     },
     /// One of a fixed set of options.
@@ -265,20 +249,17 @@ pub enum ParamKind {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Control {
-    /// A slider.
     Slider {
         /// Whether the scale is logarithmic.
         log: bool,
     },
     /// A numeric input field.
     Number,
-    /// An on/off switch.
     Switch,
     /// A row of buttons, for a choice with few options.
     Segmented,
     /// A drop-down list.
     Select,
-    /// The distribution editor.
     Distribution,
     /// A text input field.
     Text,
@@ -289,17 +270,12 @@ pub enum Control {
 pub enum ParamValue {
     /// The parameter is unset and has no default.
     None,
-    /// The value of a [`ParamKind::Bool`].
     Bool(bool),
-    /// The value of a [`ParamKind::Int`].
     Int(i64),
-    /// The value of a [`ParamKind::Real`].
     Real(f64),
-    /// The value of a [`ParamKind::Duration`].
     Duration(Duration),
     /// The value of a [`ParamKind::Choice`], [`ParamKind::Text`] or [`ParamKind::Node`].
     Text(String),
-    /// The value of a [`ParamKind::Distribution`].
     Distribution(Distribution),
 }
 
@@ -308,13 +284,11 @@ pub enum ParamValue {
 pub struct ActionDecl {
     /// The id used in documents.
     pub kind: String,
-    /// The display name.
     pub label: String,
     /// One sentence of help text.
     pub help: String,
     /// Whether the action takes a `node` field.
     pub node: NodeUse,
-    /// The action's parameters.
     pub params: Vec<ParamDecl>,
 }
 
@@ -337,7 +311,6 @@ pub enum NodeUse {
 pub struct FaultDecl {
     /// The id used in documents.
     pub kind: String,
-    /// The display name.
     pub label: String,
     /// One sentence of help text.
     pub help: String,
@@ -345,7 +318,6 @@ pub struct FaultDecl {
     pub target: TargetKind,
     /// Whether the fault lasts for a period, and so accepts `for`.
     pub has_duration: bool,
-    /// The fault's parameters.
     pub params: Vec<ParamDecl>,
 }
 
@@ -388,7 +360,6 @@ impl TargetKind {
 }
 
 impl Catalogue {
-    /// Looks up a pattern by id.
     pub fn pattern(&self, id: &str) -> Option<&PatternDecl> {
         if id == design::PATTERN {
             return self.designs().map(|designs| &designs.pattern);
@@ -416,7 +387,6 @@ impl Catalogue {
         Some(names)
     }
 
-    /// Looks up a fault kind by id.
     pub fn fault(&self, kind: &str) -> Option<&FaultDecl> {
         self.faults.iter().find(|fault| fault.kind == kind)
     }
@@ -458,7 +428,6 @@ pub(crate) fn remove_defaults(params: &mut Params, declared: &[ParamDecl]) {
 }
 
 impl AlgorithmDecl {
-    /// Looks up an action by kind.
     pub fn action(&self, kind: &str) -> Option<&ActionDecl> {
         self.actions.iter().find(|action| action.kind == kind)
     }

@@ -98,7 +98,10 @@ impl AlgorithmDecl {
     pub(crate) fn name_nodes(&self, ranges: Vec<(String, u32)>, added: NameSet) -> NodeNames {
         let mut names = NodeNames { ranges, added };
         // As in Maelstrom, the servers, which are the first range, are numbered from 0.
-        if let Some((_, count)) = names.ranges.first_mut().filter(|_| self.runs_code()) {
+        // A range starts at 1, so it loses its last server, and server 0 is added by name.
+        if self.runs_code()
+            && let Some((_, count)) = names.ranges.first_mut()
+        {
             *count = count.saturating_sub(1);
             for name in SERVICES.into_iter().chain([FIRST_SERVER]) {
                 names.added.insert(name);

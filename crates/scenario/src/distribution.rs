@@ -23,12 +23,7 @@ pub const ACCEPTED: &str = "a duration such as \"5ms\", or an object such as {\"
 #[derive(Clone, Debug, PartialEq)]
 pub enum Distribution {
     /// The uniform distribution between `min` and `max`.
-    Uniform {
-        /// The lower bound.
-        min: Duration,
-        /// The upper bound.
-        max: Duration,
-    },
+    Uniform { min: Duration, max: Duration },
     /// The normal distribution, clamped at zero.
     Normal {
         /// The mean before clamping.
@@ -45,10 +40,7 @@ pub enum Distribution {
         sigma: f64,
     },
     /// The exponential distribution, which models the gaps in a Poisson process.
-    Exponential {
-        /// The mean.
-        mean: Duration,
-    },
+    Exponential { mean: Duration },
     /// The heavy-tailed Pareto distribution: a sample exceeds `x` with probability `(scale / x)^shape`.
     Pareto {
         /// The minimum value.
@@ -75,7 +67,6 @@ pub enum Distribution {
 pub struct MixturePart {
     /// The component's weight, relative to the sum of all weights.
     pub weight: f64,
-    /// The component's distribution.
     pub of: Distribution,
 }
 

@@ -68,7 +68,6 @@ pub struct Scenario {
     pub workload: Workload,
     /// Scripted client operations, which run in addition to the workload.
     pub operations: Vec<Operation>,
-    /// The faults to inject.
     pub faults: Vec<Fault>,
     /// The operator actions to perform.
     pub actions: Vec<Action>,
@@ -525,7 +524,7 @@ impl TraceHash {
     /// Parses exactly 8 lowercase hexadecimal digits.
     pub fn parse(text: &str) -> Option<Self> {
         let is_well_formed = text.len() == 8 && text.bytes().all(|b| matches!(b, b'0'..=b'9' | b'a'..=b'f'));
-        u32::from_str_radix(text, 16).ok().filter(|_| is_well_formed).map(Self)
+        if is_well_formed { u32::from_str_radix(text, 16).ok().map(Self) } else { None }
     }
 }
 

@@ -26,10 +26,8 @@ const UNITS: [(&str, u64); 6] = [
 ];
 
 impl Duration {
-    /// The zero duration.
     pub const ZERO: Self = Self(0);
 
-    /// Creates a duration from nanoseconds.
     pub const fn from_nanos(nanos: u64) -> Self {
         Self(nanos)
     }
@@ -49,7 +47,6 @@ impl Duration {
         Self(secs.saturating_mul(1_000_000_000))
     }
 
-    /// Returns the duration in nanoseconds.
     pub const fn nanos(self) -> u64 {
         self.0
     }

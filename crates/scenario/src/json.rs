@@ -94,7 +94,7 @@ pub fn pretty(value: &Value) -> String {
 /// Parses a decimal number such as `-1.5e3`. Unlike [`str::parse`], this rejects `inf` and `NaN`.
 pub fn parse_number(text: &str) -> Option<f64> {
     let is_decimal = text.bytes().all(|byte| byte.is_ascii_digit() || b"+-.eE".contains(&byte));
-    text.parse().ok().filter(|_| is_decimal)
+    if is_decimal { text.parse().ok() } else { None }
 }
 
 /// Reads a number, which may be quoted.

@@ -124,7 +124,6 @@ impl Record for Step {
 /// A multiple-choice question.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Question {
-    /// The question's text.
     pub text: String,
     /// The choices.
     pub answers: Vec<Answer>,
@@ -140,7 +139,6 @@ impl Record for Question {
 /// One choice of a [`Question`].
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Answer {
-    /// The answer's text.
     pub text: String,
     /// Whether the answer is correct.
     pub right: bool,
@@ -181,9 +179,7 @@ impl Record for Goal {
 /// The user input that reaches a goal. Times are relative to the start of the step.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Solution {
-    /// The faults to inject.
     pub faults: Vec<Fault>,
-    /// The actions to perform.
     pub actions: Vec<Action>,
     /// The time at which to heal all faults.
     pub heal: Option<Duration>,

@@ -47,14 +47,12 @@ pub mod v1 {
     use crate::document::{MessageLatencies, Mode, Network, Transport, Workload};
     use crate::{Distribution, Duration, Seed};
 
-    /// The default seed.
     pub const SEED: Seed = Seed::Number(1);
     /// The default length of a run.
     pub const DURATION: Duration = Duration::from_secs(60);
     /// The algorithms that have another default duration, so that a document must state this one. They are listed here
     /// because documents are written without a catalog.
     pub(crate) const ALWAYS_WITH_DURATION: [&str; 1] = ["bitcoin"];
-    /// The default network latency.
     pub const LATENCY: Distribution =
         Distribution::Uniform { min: Duration::from_millis(5), max: Duration::from_millis(15) };
     /// The default client think time.

@@ -58,7 +58,7 @@ impl NodeNames {
 
     /// Returns the number of the first node with this prefix: 1, unless there is a node 0.
     pub(crate) fn first_index(&self, prefix: &str) -> u32 {
-        u32::from(!self.added.contains(&format!("{prefix}0")))
+        if self.added.contains(&format!("{prefix}0")) { 0 } else { 1 }
     }
 
     /// Summarizes the names for an error message, such as `n1 to n5, c1 to c3`.
@@ -75,7 +75,9 @@ impl NodeNames {
         parts.extend(
             self.added.iter().filter(|name| *name != FIRST_SERVER).take(MAX_LISTED_ADDED_NODES).cloned(),
         );
-        parts.extend((self.added.iter().len() > MAX_LISTED_ADDED_NODES).then(|| "…".to_owned()));
+        if self.added.iter().len() > MAX_LISTED_ADDED_NODES {
+            parts.push("…".to_owned());
+        }
         if parts.is_empty() { "a node, but the scenario has none".to_owned() } else { parts.join(", ") }
     }
 }
@@ -115,9 +117,7 @@ fn is_node_name(text: &str) -> bool {
 /// be a part or a machine, as in `shop>db`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LinkName {
-    /// The source node.
     pub from: String,
-    /// The destination node.
     pub to: String,
     /// Whether the name covers both directions.
     pub both: bool,
@@ -150,9 +150,7 @@ impl FromStr for LinkName {
 /// Identifies a message by sender, receiver and send time in seconds, such as `n1>n2@12.480123456`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct MessageName {
-    /// The sender.
     pub from: String,
-    /// The receiver.
     pub to: String,
     /// The send time in nanoseconds.
     pub at: u64,
@@ -188,7 +186,7 @@ impl FromStr for MessageName {
         let error = NotAName(MESSAGE_ACCEPTED);
         let parse_u64 = |text: &str| -> Result<u64, NotAName> {
             let all_digits = !text.is_empty() && text.bytes().all(|b| b.is_ascii_digit());
-            text.parse().ok().filter(|_| all_digits).ok_or(error)
+            if all_digits { text.parse().map_err(|_| error) } else { Err(error) }
         };
         let parse_u32 = |text: &str| parse_u64(text).and_then(|n| u32::try_from(n).map_err(|_| error));
         let (link, time) = text.split_once('@').ok_or(error)?;
@@ -237,7 +235,6 @@ impl NameSet {
         }
     }
 
-    /// Returns whether the set contains `name`.
     pub fn contains(&self, name: &str) -> bool {
         self.0.binary_search_by(|other| other.as_str().cmp(name)).is_ok()
     }

@@ -44,7 +44,6 @@ pub struct AliasDecl {
 }
 
 impl ProductNames {
-    /// Looks up a product by name.
     pub fn product(&self, name: &str) -> Option<&ProductDecl> {
         self.products.iter().find(|product| product.name == name)
     }

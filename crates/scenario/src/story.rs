@@ -83,7 +83,8 @@ impl Scenario {
     /// if the story [asks those](Self::asks_predictions).
     pub fn question(&self, moment_index: usize) -> Option<&Question> {
         let moment = self.moments.get(moment_index)?;
-        moment.question.as_ref().or(moment.prediction.as_ref().filter(|_| self.predict))
+        let prediction = if self.predict { moment.prediction.as_ref() } else { None };
+        moment.question.as_ref().or(prediction)
     }
 
     /// Returns whether a moment's [`Self::question`] is a prediction, which a reader may skip.

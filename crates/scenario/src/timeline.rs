@@ -25,13 +25,9 @@ pub enum Target {
     /// No target is specified.
     #[default]
     None,
-    /// One node.
     Node(String),
-    /// Several nodes.
     Nodes(Vec<String>),
-    /// One link.
     Link(LinkName),
-    /// One message.
     Message(MessageName),
     /// The groups of a partition. Nodes that are not listed form one additional group.
     Groups(Vec<Vec<String>>),

@@ -45,7 +45,6 @@ impl Record for Zone {
 /// The latency between two zones.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct ZoneLatency {
-    /// The source zone.
     pub from: String,
     /// The destination zone, which may equal the source.
     pub to: String,
@@ -67,9 +66,7 @@ impl Record for ZoneLatency {
 /// Overrides for one link. Omitted properties come from the zone latencies and from [`Network`].
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct LinkSpec {
-    /// The source node.
     pub from: String,
-    /// The destination node.
     pub to: String,
     /// The one-way message delay.
     pub latency: Option<Distribution>,

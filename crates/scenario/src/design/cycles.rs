@@ -16,13 +16,15 @@ fn edges(design: &Design) -> Vec<Edge<'_>> {
     for (index, part) in design.parts.iter().enumerate() {
         let from = part.name.as_str();
         let path = |field: &str| format!("{SYSTEMS}[{index}].{field}");
-        edges.extend(part.calls.as_deref().map(|to| Edge { from, to, path: path("calls") }));
-        edges.extend(part.writes_to.as_deref().map(|to| Edge { from, to, path: path("writes_to") }));
-        edges.extend(part.reads_from.as_deref().map(|topic| Edge {
-            from: topic,
-            to: from,
-            path: path("reads_from"),
-        }));
+        if let Some(to) = &part.calls {
+            edges.push(Edge { from, to, path: path("calls") });
+        }
+        if let Some(to) = &part.writes_to {
+            edges.push(Edge { from, to, path: path("writes_to") });
+        }
+        if let Some(topic) = &part.reads_from {
+            edges.push(Edge { from: topic, to: from, path: path("reads_from") });
+        }
         edges.extend(part.regions.iter().map(|to| Edge { from, to, path: path("regions") }));
         for (position, step) in part.step_tree() {
             let path = position.in_document(&format!("{SYSTEMS}[{index}]"));

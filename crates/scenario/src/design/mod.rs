@@ -60,12 +60,10 @@ pub struct Design {
 }
 
 impl Design {
-    /// Creates a design from its parts.
     pub fn new(parts: Vec<Part>) -> Self {
         Self { parts }
     }
 
-    /// Looks up a part by name.
     pub fn part(&self, name: &str) -> Option<&Part> {
         self.parts.iter().find(|part| part.name == name)
     }
@@ -77,7 +75,6 @@ impl Design {
 }
 
 impl Scenario {
-    /// Returns whether the scenario is a design.
     pub fn is_design(&self) -> bool {
         is_design(&self.system)
     }

@@ -50,7 +50,9 @@ impl Design {
             let mut nodes = Vec::new();
             let count = self.max_instances(catalog, part).or(owner.nodes);
             for (prefix, count) in decl.algorithm.node_ranges(count, &decl.effective_params(owner)) {
-                if runs_service && (prefix == WORKER_PREFIX) != cluster.is_some() {
+                // The workers are listed under the deployed service, and the other roles under the cluster itself.
+                let is_role_of_part = (prefix == WORKER_PREFIX) == cluster.is_some();
+                if runs_service && !is_role_of_part {
                     continue;
                 }
                 let indices = 1..=count.min(limits::NODES);

@@ -21,8 +21,12 @@ impl Design {
     /// | `checkout.GET /cart.work`, `checkout.GET /cart.3.retries` | The same for an endpoint and its steps |
     pub fn set(&mut self, key: &str, value: &Value) -> bool {
         let mut parts = to_value(&self.parts);
-        let changed = apply(&mut parts, key, value).and_then(|_| from_value(&parts).ok());
-        changed.map(|parts| self.parts = parts).is_some()
+        if apply(&mut parts, key, value).is_none() {
+            return false;
+        }
+        let Ok(parts) = from_value(&parts) else { return false };
+        self.parts = parts;
+        true
     }
 
     /// Declares the node count and the parameters of every part, endpoint and step under their dotted names. Each
@@ -40,8 +44,9 @@ impl Design {
                     ..decl
                 });
             };
-            let nodes =
-                node_count_param(part, catalog).filter(|_| self.cluster_of(catalog, &part.name).is_none());
+            // A cluster decides the number of instances of the service that it runs.
+            let is_deployed = self.cluster_of(catalog, &part.name).is_some();
+            let nodes = if is_deployed { None } else { node_count_param(part, catalog) };
             for decl in nodes.into_iter().chain(catalog.params(part)) {
                 add(&part.name, part.label(), decl, &part.params);
             }
@@ -131,6 +136,7 @@ pub(crate) fn split_endpoint<'s>(part: &Value, setting: &'s str) -> Option<(usiz
         .min_by_key(|(_, rest)| rest.len())
 }
 
+/// Applies one override, and returns the path of the value that it set. `None` means that its part or step is missing.
 fn apply(parts: &mut Value, key: &str, value: &Value) -> Option<String> {
     let (name, setting) = key.split_once('.')?;
     let mut parts = parts.as_array_mut()?.iter_mut().take(crate::limits::PARTS).enumerate();
@@ -144,7 +150,9 @@ fn apply(parts: &mut Value, key: &str, value: &Value) -> Option<String> {
             (object.get_mut("steps")?.get_mut(index)?, format!("{path}.steps[{index}]"), rest);
     }
     clear_mark(object.as_object_mut()?, field);
-    if field == setting && !is_part_field(object, field) {
+    // A part keeps its parameters in `params`. Those of an endpoint or a step are its own fields.
+    let is_setting_of_part = field == setting;
+    if is_setting_of_part && !is_part_field(object, field) {
         object = object.as_object_mut()?.entry("params").or_insert(Map::new().into());
         path += ".params";
     }

@@ -31,7 +31,6 @@ pub struct Marks {
 }
 
 impl Marks {
-    /// Returns a setting's mark.
     pub fn get(&self, setting: &str) -> Option<Mark> {
         let is_in = |list: &[String]| list.iter().any(|name| name == setting);
         if is_in(&self.guessed) {

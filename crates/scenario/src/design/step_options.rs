@@ -94,7 +94,7 @@ pub(super) fn check_options(
         return refuse(SHARDS, "problem-wire-repeated-shard", &[], "1");
     }
     // A count of 0 is already reported as out of range.
-    if (1..shard).contains(&shards) {
+    if shards > 0 && shard > shards {
         let args = [("number", &*shard.to_string()), ("count", &shards.to_string())];
         return refuse(SHARD, "problem-wire-shard", &args, &format!("a whole number from 1 to {shards}"));
     }

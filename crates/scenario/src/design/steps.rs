@@ -226,7 +226,6 @@ impl Part {
         path.indices.iter().try_fold(root, |steps, index| Some(&mut steps.get_mut(*index)?.steps))
     }
 
-    /// Looks up a step.
     pub fn step(&self, path: &StepPath) -> Option<&Step> {
         let (parent, index) = path.parent()?;
         self.steps_in(&parent)?.get(index)
@@ -247,9 +246,13 @@ impl Part {
         if earlier.endpoint != later.endpoint || earlier.indices[depth] > later.indices[depth] {
             return false;
         }
-        let (chain, unshared) = (self.step_and_groups(earlier), earlier.indices.len() - depth);
-        chain.iter().take(unshared).all(|step| step.params.get("background") != Some(&Value::Bool(true)))
-            && chain.iter().skip(1).take(unshared).all(|group| group.kind != StepKind::Parallel)
+        // The result has to leave `earlier` and each of its groups that does not also contain `later`.
+        let chain = self.step_and_groups(earlier);
+        let levels_to_leave = earlier.indices.len() - depth;
+        let is_background = |step: &&Step| step.params.get("background") == Some(&Value::Bool(true));
+        let mut parents = chain.iter().skip(1).take(levels_to_leave);
+        !chain.iter().take(levels_to_leave).any(is_background)
+            && parents.all(|group| group.kind != StepKind::Parallel)
     }
 
     fn endpoint_name(&self, path: &StepPath) -> Option<&str> {

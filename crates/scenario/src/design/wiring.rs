@@ -49,15 +49,7 @@ impl Design {
             Category::Service => {
                 let missing = || ProblemMessage::new("problem-design-no-step", &[("name", from)]);
                 let steps = changed.steps_in_mut(list).ok_or_else(missing)?;
-                let fits = StepKind::ALL.iter().copied().filter(|kind| target_decl.is_any(kind.targets()));
-                let is_new = |kind: &StepKind| {
-                    !matches!(
-                        kind,
-                        StepKind::Consume | StepKind::Outbox | StepKind::Mark | StepKind::CheckMarker
-                    ) && !steps.iter().any(|step| step.kind == *kind && step.to == to)
-                };
-                let kind = fits.clone().find(is_new).or_else(|| fits.clone().next());
-                let step = Step::new(kind.unwrap_or(StepKind::Call), to);
+                let step = Step::new(usual_step_kind(steps, to, target_decl), to);
                 let is_parallel = source.step(list).is_some_and(|group| group.kind == StepKind::Parallel);
                 if is_parallel { steps.push(step) } else { add_step(steps, step) }
             }
@@ -90,8 +82,9 @@ impl Design {
             *part = changed;
         }
         design.forget_missing_endpoints();
-        let known = self.wiring_problems(catalog);
-        let is_new = |problem: &Problem| known.iter().all(|other| other.message != problem.message);
+        // Only a problem that this connection causes is a reason to refuse it.
+        let old_problems = self.wiring_problems(catalog);
+        let is_new = |problem: &Problem| old_problems.iter().all(|other| other.message != problem.message);
         match design.wiring_problems(catalog).into_iter().find(is_new) {
             Some(problem) => Err(problem.message),
             None => {
@@ -159,6 +152,17 @@ pub(crate) fn too_many_steps(name: &str) -> ProblemMessage {
         "problem-design-steps",
         &[("name", name), ("max", &limits::SERVICE_STEPS.to_string())],
     )
+}
+
+/// Chooses the kind of a new step that uses the part `to`: the first that fits it and that `steps` does not use on it yet.
+/// Kinds with a special purpose are passed over. If none is left, the first that fits is used again.
+fn usual_step_kind(steps: &[Step], to: &str, target_decl: &PartDecl) -> StepKind {
+    let mut fitting = StepKind::ALL.iter().copied().filter(|kind| target_decl.is_any(kind.targets()));
+    let is_special =
+        |kind| matches!(kind, StepKind::Consume | StepKind::Outbox | StepKind::Mark | StepKind::CheckMarker);
+    let is_used = |kind| steps.iter().any(|step| step.kind == kind && step.to == to);
+    let unused = fitting.clone().find(|&kind| !is_special(kind) && !is_used(kind));
+    unused.or_else(|| fitting.next()).unwrap_or(StepKind::Call)
 }
 
 /// Adds a step where it usually belongs, and for the requests that it usually applies to.

@@ -14,7 +14,6 @@ const DAY: Duration = Duration::from_secs(24 * 3_600);
 /// An entry of a rule file's `groups`.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct RuleGroup {
-    /// The name of the group.
     pub name: String,
     /// The time between two evaluations, or zero for `evaluation_interval`.
     pub interval: Duration,
@@ -44,7 +43,6 @@ impl Record for RuleGroup {
 /// An alerting rule, or a recording rule if it has `record` instead of `alert`.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct AlertRule {
-    /// The name of the alert.
     pub alert: String,
     /// The name of the metric under which the result is stored.
     pub record: String,

@@ -264,7 +264,9 @@ fn action<'a>(algorithms: impl Iterator<Item = &'a AlgorithmDecl>) -> Value {
         if action.node != NodeUse::No {
             properties.insert("node".to_owned(), json!({"$ref": "#/$defs/node"}));
         }
-        required.extend(matches!(action.node, NodeUse::Required | NodeUse::New).then_some("node"));
+        if matches!(action.node, NodeUse::Required | NodeUse::New) {
+            required.push("node");
+        }
         let mut schema = object(Value::Object(properties), &required);
         schema["title"] = json!(action.label);
         schema["description"] = json!(action.help);

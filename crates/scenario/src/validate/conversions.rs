@@ -74,9 +74,9 @@ fn visit_values(path: &str, value: &mut Value, visit: &mut dyn FnMut(&str, &mut 
     }
     for (name, value) in value.as_object_mut().into_iter().flatten() {
         // The parts of a design have the path `systems`, although they are stored as a parameter of `system`.
-        match path.strip_suffix("system.params").filter(|_| name == SYSTEMS) {
-            Some(parent) => visit_values(&[parent, SYSTEMS].concat(), value, visit),
-            None => visit_values(&field_path(path, name), value, visit),
+        match path.strip_suffix("system.params") {
+            Some(parent) if name == SYSTEMS => visit_values(&[parent, SYSTEMS].concat(), value, visit),
+            _ => visit_values(&field_path(path, name), value, visit),
         }
     }
 }

@@ -183,7 +183,8 @@ impl<'a> Validator<'a> {
 
     fn check_seed(&mut self, value: &Value) {
         let accepted = "a string, or a whole number below 2^53 (9007199254740992)";
-        let whole = json::to_integer(value).filter(|_| value.is_f64());
+        // `7.0` becomes `7`, but `"7"` stays a string.
+        let whole = if value.is_f64() { json::to_integer(value) } else { None };
         let value = &self.convert("seed", value, whole.map(Value::from), accepted);
         match value {
             Value::String(_) => drop(self.check_string("seed", value, limits::TEXT_CHARS)),
@@ -200,7 +201,9 @@ impl<'a> Validator<'a> {
             && let Some((_, count)) = self.scope.nodes.ranges.first_mut()
             && let Some(names) = name_servers(&system_params(document), algorithm.nodes.max.min(*count))
         {
-            let (initial, spares) = (std::mem::take(count), self.scope.spares.insert(Default::default()));
+            // Empty the numbered range. The first names take its place, and actions may add the rest.
+            let initial = std::mem::take(count);
+            let spares = self.scope.spares.insert(Default::default());
             for (index, name) in (0..).zip(&names) {
                 if index < initial {
                     self.scope.nodes.added.insert(name);
@@ -261,7 +264,7 @@ impl<'a> Validator<'a> {
         if let Some(value) = map.get(crate::initial_manifest::FIELD) {
             self.check_string("system.manifest", value, limits::MANIFEST_CHARS);
         }
-        if let Some(value) = map.get(crate::initial_manifest::SERVICE_FIELD).filter(|_| accepts_manifest) {
+        if accepts_manifest && let Some(value) = map.get(crate::initial_manifest::SERVICE_FIELD) {
             self.check_string("system.service", value, limits::NAME_CHARS);
             self.require(
                 "system",

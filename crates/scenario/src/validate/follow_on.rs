@@ -21,9 +21,11 @@ pub(super) fn remove(problems: &mut Problems) {
     problems.list.retain(|problem| !causes.iter().any(|cause| follows_from(problem, cause)));
 }
 
+/// Returns whether `problem` would probably disappear if `cause` were fixed.
 fn follows_from(problem: &Problem, cause: &Problem) -> bool {
-    let suggestion = argument(cause, "near").filter(|_| cause.code == "unknown_field");
+    let suggestion = if cause.code == "unknown_field" { argument(cause, "near") } else { None };
     let parent = cause.path.trim_end_matches(|c| c != '.');
+    // The path of the field that is invalid, or that the author meant to write.
     let field = suggestion.map_or_else(|| cause.path.clone(), |name| [parent, name].concat());
     if problem.code == "missing" {
         // The parent needs one of several fields, as a fault needs a target.

@@ -122,24 +122,10 @@ impl Validator<'_> {
                 }
             }
         }
-        if let Some((value, path)) = lookup("tools").filter(|_| !self.scope.is_system_invalid) {
-            // A step can unlock any fault kind, any of the algorithm's actions, or a built-in tool.
-            let faults = self.catalogue.faults.iter().map(|fault| fault.kind.as_str());
-            let actions = self.scope.algorithm.into_iter().flat_map(|decl| &decl.actions);
-            let mut tools: Vec<&str> = faults.chain(actions.map(|action| action.kind.as_str())).collect();
-            let design = self.scope.design.clone();
-            tools.extend(design.iter().flat_map(|design| design.action_kinds()));
-            tools.push(crate::twins::BYZANTINE);
-            tools.extend(BUILTIN_TOOLS.iter().chain(&SEARCH_TOOLS));
-            for (index, tool) in self.check_list(&path, value, 0, tools.len()).iter().enumerate() {
-                // A step may lock a tool of an earlier step's system, so any action qualifies.
-                let locked = tool.as_str().and_then(|tool| tool.strip_prefix(LOCK_PREFIX));
-                let algorithms = self.catalogue.patterns.iter().flat_map(|pattern| &pattern.algorithms);
-                let is_action = |kind| algorithms.clone().any(|algorithm| algorithm.action(kind).is_some());
-                if !locked.is_some_and(|kind| tools.contains(&kind) || is_action(kind)) {
-                    self.check_one_of(&format!("{path}[{index}]"), tool, "problem-a-tool", &tools);
-                }
-            }
+        if !self.scope.is_system_invalid
+            && let Some((value, path)) = lookup("tools")
+        {
+            self.check_tools(&path, value);
         }
         if let Some((value, path)) = lookup("question") {
             self.check_question(&path, value, Attempts::Unlimited);
@@ -150,6 +136,26 @@ impl Validator<'_> {
         if let Some((value, path)) = lookup("hints") {
             for (index, hint) in self.check_list(&path, value, 0, limits::HINTS).iter().enumerate() {
                 self.check_string(&format!("{path}[{index}]"), hint, limits::LINE_CHARS);
+            }
+        }
+    }
+
+    /// Checks a step's `tools`. It can unlock any fault kind, any of the algorithm's actions, or a built-in tool.
+    fn check_tools(&mut self, path: &str, value: &Value) {
+        let faults = self.catalogue.faults.iter().map(|fault| fault.kind.as_str());
+        let actions = self.scope.algorithm.into_iter().flat_map(|decl| &decl.actions);
+        let mut tools: Vec<&str> = faults.chain(actions.map(|action| action.kind.as_str())).collect();
+        let design = self.scope.design.clone();
+        tools.extend(design.iter().flat_map(|design| design.action_kinds()));
+        tools.push(crate::twins::BYZANTINE);
+        tools.extend(BUILTIN_TOOLS.iter().chain(&SEARCH_TOOLS));
+        for (index, tool) in self.check_list(path, value, 0, tools.len()).iter().enumerate() {
+            // A step may lock a tool of an earlier step's system, so any action qualifies.
+            let locked = tool.as_str().and_then(|tool| tool.strip_prefix(LOCK_PREFIX));
+            let algorithms = self.catalogue.patterns.iter().flat_map(|pattern| &pattern.algorithms);
+            let is_action = |kind| algorithms.clone().any(|algorithm| algorithm.action(kind).is_some());
+            if !locked.is_some_and(|kind| tools.contains(&kind) || is_action(kind)) {
+                self.check_one_of(&format!("{path}[{index}]"), tool, "problem-a-tool", &tools);
             }
         }
     }

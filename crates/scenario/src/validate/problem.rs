@@ -57,12 +57,10 @@ pub struct Problems {
 }
 
 impl Problems {
-    /// Creates a list with a single problem.
     pub fn one(problem: Problem) -> Self {
         Self { list: vec![problem], more: 0 }
     }
 
-    /// Returns whether there are no problems.
     pub fn is_empty(&self) -> bool {
         self.list.is_empty()
     }

@@ -184,7 +184,10 @@ fn expand_per_node_list(system: &mut Map<String, Value>, algorithm: &LazyAlgorit
     let Some(params) = system.get_mut("params").and_then(Value::as_object_mut) else { return };
     let Some(values) = params.get(PER_NODE_PARAM).and_then(Value::as_array).cloned() else { return };
     let is_declared = algorithm.params.iter().any(|param| param.id == PER_NODE_PARAM);
-    let Some(role) = algorithm.roles.first().filter(|_| is_declared && !values.is_empty()) else { return };
+    if !is_declared || values.is_empty() {
+        return;
+    }
+    let Some(role) = algorithm.roles.first() else { return };
     params.remove(PER_NODE_PARAM);
     system.entry("nodes").or_insert(values.len().into());
     let Some(overrides) = system.entry("overrides").or_insert(Map::new().into()).as_object_mut() else {

@@ -72,9 +72,11 @@ impl Validator<'_> {
             }
             if let Some((decisive, path)) = lookup("decisive")
                 && self.check_bool(&path, decisive) == Some(true)
-                && std::mem::replace(&mut has_decisive, true)
             {
-                self.report("conflict", &path, "problem-decisive", "at most one decisive moment");
+                if has_decisive {
+                    self.report("conflict", &path, "problem-decisive", "at most one decisive moment");
+                }
+                has_decisive = true;
             }
         }
     }

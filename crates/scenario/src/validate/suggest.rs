@@ -43,11 +43,12 @@ pub(crate) fn unknown_name(code: &str, path: &str, noun_id: &str, name: &str, kn
         // A field may be abbreviated, but `connect_timeout` is not `timeout`.
         "problem-a-field" => synonym(name, known, usize::MAX)
             .or_else(|| respelled(name, known))
-            .or_else(|| nearest(name, known).filter(|_| words(name).len() == 1)),
+            .or_else(|| if words(name).len() == 1 { nearest(name, known) } else { None }),
         _ => synonym(name, known, usize::MAX).or_else(|| nearest(name, known)),
     };
     // A number that is out of range is not a typo.
-    let suggestion = suggestion.filter(|_| !name.bytes().all(|byte| byte.is_ascii_digit()));
+    let is_number = name.bytes().all(|byte| byte.is_ascii_digit());
+    let suggestion = if is_number { None } else { suggestion };
     let name = excerpt(name);
     let message = match &suggestion {
         Some(suggestion) => ProblemMessage::new(
@@ -111,12 +112,16 @@ pub fn nearest(name: &str, known: &[&str]) -> Option<String> {
         let distance = edit_distance(&name, &candidate);
         let has_all_words = !words.is_empty() && words.iter().all(|word| own_words.contains(word));
         let is_long = name.len().min(candidate.len()) >= MIN_PREFIX_BYTES;
-        let tier = match () {
-            () if has_all_words && words.len() == own_words.len() => 0,
-            () if distance <= max_distance => 1,
-            () if is_long && has_all_words => 2,
-            () if is_long && (candidate.starts_with(&name) || name.starts_with(&candidate)) => 3,
-            () => return None,
+        let tier = if has_all_words && words.len() == own_words.len() {
+            0
+        } else if distance <= max_distance {
+            1
+        } else if is_long && has_all_words {
+            2
+        } else if is_long && (candidate.starts_with(&name) || name.starts_with(&candidate)) {
+            3
+        } else {
+            return None;
         };
         Some((tier, distance))
     };

@@ -125,7 +125,9 @@ impl Validator<'_> {
 
     pub(super) fn check_faults(&mut self, path: &str, value: &Value, earliest: Duration) {
         let mut kinds: Vec<&str> = self.catalogue.faults.iter().map(|fault| fault.kind.as_str()).collect();
-        kinds.extend(self.scope.limits.allows_twins.then_some(BYZANTINE));
+        if self.scope.limits.allows_twins {
+            kinds.push(BYZANTINE);
+        }
         kinds.push(CHAOS);
         for (index, fault) in self.check_list(path, value, 0, limits::FAULTS).iter().enumerate() {
             let path = format!("{path}[{index}]");
@@ -174,7 +176,9 @@ impl Validator<'_> {
         }
         self.check_targets(path, map);
         let mut known = vec!["at", "kind"];
-        known.extend(fault.has_duration.then_some("for"));
+        if fault.has_duration {
+            known.push("for");
+        }
         known.extend(target_fields);
         known.extend(fault.params.iter().map(|param| param.id.as_str()));
         for (name, value) in map {
@@ -258,14 +262,11 @@ impl Validator<'_> {
                     None => self.report_wrong_type(&path, value, MESSAGE_ACCEPTED),
                 },
                 "role" => {
-                    let roles = self
-                        .scope
-                        .algorithm
-                        .into_iter()
-                        .flat_map(|decl| &decl.roles)
-                        .map(|role| role.id.as_str());
-                    let roles: Vec<&str> =
-                        roles.chain(self.scope.limits.accepts_clients.then_some("client")).collect();
+                    let declared = self.scope.algorithm.into_iter().flat_map(|decl| &decl.roles);
+                    let mut roles: Vec<&str> = declared.map(|role| role.id.as_str()).collect();
+                    if self.scope.limits.accepts_clients {
+                        roles.push("client");
+                    }
                     self.check_one_of(&path, value, "problem-a-role", &roles);
                 }
                 // The remaining field is `groups`.
@@ -374,7 +375,9 @@ impl Validator<'_> {
         takes_node: bool,
     ) {
         let mut known = vec!["at", "kind"];
-        known.extend(takes_node.then_some("node"));
+        if takes_node {
+            known.push("node");
+        }
         known.extend(params.iter().map(|param| param.id.as_str()));
         for (name, value) in map {
             let param_path = field_path(path, name);

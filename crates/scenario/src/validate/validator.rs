@@ -294,7 +294,8 @@ impl<'a> Validator<'a> {
 
     pub(super) fn check_number(&mut self, path: &str, value: &Value, min: f64, max: f64) -> Option<f64> {
         let accepted = format!("a number from {min} to {max}");
-        let value = &self.convert(path, value, quoted_number(value).filter(|_| value.is_string()), &accepted);
+        let unquoted = if value.is_string() { quoted_number(value) } else { None };
+        let value = &self.convert(path, value, unquoted, &accepted);
         match value.as_f64() {
             Some(number) if number >= min && number <= max => return Some(number),
             Some(_) => self.report_out_of_range(path, &json::compact(value), &accepted),
@@ -327,6 +328,7 @@ impl<'a> Validator<'a> {
             self.report_wrong_type(path, value, duration::ACCEPTED);
             return None;
         };
+        // The longest run depends on the system, so that limit is not enforced while the system is invalid.
         let is_max_known = !self.scope.is_system_invalid || max != self.scope.limits.max_duration;
         if parsed < min || (parsed > max && is_max_known) {
             self.report_out_of_range(path, &parsed.to_string(), &format!("a duration from {min} to {max}"));

@@ -33,6 +33,8 @@ impl<'a> FanOut<'a> {
         if weights > 0.0 { calls / weights } else { self.behind(target, None) }
     }
 
+    /// Returns the calls that one request or message to `target` leads to: those of the server that makes the most,
+    /// plus those of every consumer if `target` is a queue.
     fn behind(&mut self, target: &'a str, endpoint: Option<&'a str>) -> f64 {
         if let Some(known) = self.known.iter().find(|it| it.target == target && it.endpoint == endpoint) {
             return known.calls;

@@ -90,7 +90,9 @@ impl Names {
                 let nodes = self.nodes.parts().iter().flat_map(|part| &part.nodes);
                 names.extend(nodes.filter(|node| node.split('.').next() == Some(&part.name)).cloned());
                 let leader = format!("{}.{LEADER}", part.name);
-                names.extend(self.nodes.leader_of(&leader).is_some().then_some(leader));
+                if self.nodes.leader_of(&leader).is_some() {
+                    names.push(leader);
+                }
             }
             targets.extend(names.into_iter().map(|name| (name, action.params.as_slice())));
         }

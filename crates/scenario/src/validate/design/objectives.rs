@@ -10,18 +10,24 @@ use serde_json::Value;
 
 /// Rewrites each objective as its id, and replaces the word `objectives` in `expect` with all of them.
 pub(super) fn expand(document: &mut Value) {
-    for field in [FIELD, "expect"] {
-        let declared = document[FIELD].as_array().filter(|list| field != FIELD && !list.is_empty()).cloned();
-        let Some(Value::Array(list)) = document.get_mut(field) else { continue };
-        if let Some((index, declared)) = list.iter().position(|entry| entry == FIELD).zip(declared) {
-            list.remove(index);
-            // A malformed objective is reported only where it was written.
-            list.extend(declared.into_iter().filter(|entry| parse(entry).is_some()));
-        }
-        for entry in list {
-            if let Some(objective) = parse(entry) {
-                *entry = objective.to_string().into();
-            }
+    respell(document.get_mut(FIELD));
+    let declared = document[FIELD].as_array().cloned().unwrap_or_default();
+    if !declared.is_empty()
+        && let Some(Value::Array(expected)) = document.get_mut("expect")
+        && let Some(index) = expected.iter().position(|entry| entry == FIELD)
+    {
+        expected.remove(index);
+        // A malformed objective is reported only where it was written.
+        expected.extend(declared.into_iter().filter(|entry| parse(entry).is_some()));
+    }
+    respell(document.get_mut("expect"));
+}
+
+/// Rewrites each well-formed objective in a list as its id.
+fn respell(list: Option<&mut Value>) {
+    for entry in list.and_then(Value::as_array_mut).into_iter().flatten() {
+        if let Some(objective) = parse(entry) {
+            *entry = objective.to_string().into();
         }
     }
 }

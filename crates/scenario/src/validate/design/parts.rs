@@ -41,7 +41,10 @@ impl Context {
             is_well_formed &= self.check_part(validator, &path, part, &mut names).is_some();
         }
         validator.apply_conversions(SYSTEMS, value);
-        let design = Design::new(from_value(value).ok().filter(|_| is_well_formed)?);
+        if !is_well_formed {
+            return None;
+        }
+        let design = Design::new(from_value(value).ok()?);
         for problem in design.wiring_problems(self.catalog) {
             validator.problems.push(problem);
         }
@@ -114,7 +117,22 @@ impl Context {
                 "",
             );
         }
+        let is_connectable = self.check_connection_fields(validator, path, map, decl);
+        (name.is_some() && is_connectable).then_some(())
+    }
+
+    /// Checks the fields that connect a part to others, and that its category allows them. Returns whether they are
+    /// well formed enough to check what they refer to.
+    fn check_connection_fields(
+        &self,
+        validator: &mut Validator<'_>,
+        path: &str,
+        map: &Map<String, Value>,
+        decl: &PartDecl,
+    ) -> bool {
+        let system = map.get("system").and_then(Value::as_str).unwrap_or_default();
         let mut is_connectable = true;
+        let is_service = decl.category == Category::Service;
         let is_processor = decl.category == Category::Processor;
         for (field, is_allowed) in [
             ("calls", !decl.category.callees().is_empty()),
@@ -125,7 +143,8 @@ impl Context {
             ("reads_from", is_processor),
             ("writes_to", is_processor),
         ] {
-            let Some((value, path)) = lookup(field) else { continue };
+            let Some(value) = map.get(field) else { continue };
+            let path = field_path(path, field);
             if !is_allowed {
                 let id = match field {
                     "calls" if is_service => "problem-design-service-calls",
@@ -156,7 +175,7 @@ impl Context {
                 _ => is_connectable &= validator.check_name(&path, value).is_some(),
             }
         }
-        name.filter(|_| is_connectable).map(drop)
+        is_connectable
     }
 
     /// Reports a part's unknown fields, and the parameters that were written as fields.
@@ -263,7 +282,9 @@ impl Context {
         let params = &self.catalog.find(&queue.system)?.algorithm.params;
         let services =
             design.parts.iter().filter(|part| part.consume_step().is_some_and(|step| step.to == queue.name));
-        services.clone().next_back().filter(|last| last.name == service.name)?;
+        if services.clone().next_back()?.name != service.name {
+            return None;
+        }
         let default = self.catalog.find(&service.system)?.algorithm.nodes.default;
         let instances: u32 = services
             .map(|part| design.max_instances(self.catalog, part).or(part.nodes).unwrap_or(default))

@@ -132,7 +132,10 @@ impl Validator<'_> {
         if value.is_null() || is_part_field(part, setting) || split_step(setting).is_some() {
             return None;
         }
-        let decl = self.part_decl(part).filter(|_| split_endpoint(part, setting).is_none())?;
+        if split_endpoint(part, setting).is_some() {
+            return None;
+        }
+        let decl = self.part_decl(part)?;
         let assignments = self.resolve_setting(path, setting, value, &decl.algorithm)?;
         Some(assignments.into_iter().map(|(id, value)| (format!("{name}.{id}"), value)).collect())
     }

@@ -60,6 +60,7 @@ impl Context {
         let kinds: Vec<&str> = StepKind::ALL.iter().chain(StepKind::GROUPS).map(|kind| kind.id()).collect();
         for (index, step) in validator.check_list(path, value, 0, limits::SERVICE_STEPS).iter().enumerate() {
             let path = format!("{path}[{index}]");
+            // If `do` is invalid, guess the kind, so that the other fields can still be checked.
             let guess = if step.get("steps").is_some() { StepKind::Parallel } else { StepKind::Read };
             let kind = step["do"].as_str().and_then(StepKind::from_id).unwrap_or(guess);
             let mut fields = field_names_of(&mut Step::new(kind, ""));
