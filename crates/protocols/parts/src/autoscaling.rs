@@ -11,7 +11,6 @@ pub struct PodMetric {
     pub request: u32,
     /// The used CPU in millicores, or `None` if the metric is missing.
     pub usage: Option<u32>,
-    /// Whether the pod is ready.
     pub is_ready: bool,
 }
 
@@ -44,7 +43,7 @@ pub fn recommend(current: u32, target: u32, pods: &[PodMetric]) -> Option<Recomm
         return None;
     }
     let target = u64::from(target);
-    let measured_usage = |pod: &PodMetric| pod.usage.filter(|_| pod.is_ready).map(u64::from);
+    let measured_usage = |pod: &PodMetric| if pod.is_ready { pod.usage.map(u64::from) } else { None };
     let (measured, measured_pods) = utilization(pods, measured_usage)?;
     let direction = measured.cmp(&target);
 

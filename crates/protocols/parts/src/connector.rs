@@ -16,7 +16,6 @@ use netsplit_sim::time::Nanos;
 pub struct Record {
     /// Its offset. Offsets have gaps where the topic has transaction markers or aborted records.
     pub offset: u64,
-    /// Its key.
     pub key: u64,
     /// Its event time: when its producer created it.
     pub time: Nanos,
@@ -27,7 +26,6 @@ pub struct Record {
 /// A result for the output topic.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Output {
-    /// Its key.
     pub key: u64,
     /// The token of the record that it was computed from. For a window, this is the first of its records.
     pub token: u64,
@@ -103,6 +101,8 @@ pub enum Response {
     Failed,
 }
 
+/// Packs a request or a response. `tag` identifies its variant, `small` is its 32-bit field, and `a` to `c` are its
+/// 64-bit fields. Unused fields are 0.
 fn signal(client: u64, tag: u8, small: u32, [a, b, c]: [u64; 3], token: u64) -> Signal {
     Signal { words: [u64::from(small) << 8 | u64::from(tag), client, a, b, c], token }
 }
@@ -240,12 +240,12 @@ pub struct ConsumerGroup {
 }
 
 impl ConsumerGroup {
-    /// Creates a group.
     pub fn new(name: &str, consumers: u32) -> Self {
         Self { name: name.to_owned(), consumers }
     }
 
-    /// Appends it to an attachment that starts with [`Connectors::attachment`].
+    /// Appends it to an attachment that starts with [`Connectors::attachment`]: `u64::MAX` as a separator, the number of
+    /// consumers, and the characters of the name.
     pub fn append_to(&self, attachment: &mut Vec<u64>) {
         attachment.extend([u64::MAX, self.consumers.into()]);
         attachment.extend(self.name.chars().map(u64::from));

@@ -25,7 +25,6 @@ pub const LIVE: Promise = Promise {
     id: "live",
     aspect: Aspect::Liveness,
     promised: true,
-    // `QuickBesideElection`: message delays are far below the election timeout.
     assuming: &[Condition::MajorityConnected, Condition::QuickBesideElection],
     sentence: "",
 };

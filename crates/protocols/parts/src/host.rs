@@ -170,9 +170,7 @@ pub enum HostTimer<T> {
 #[derive(Debug)]
 #[expect(clippy::large_enum_variant, reason = "a server is usually larger than a client")]
 pub enum Hosted<S> {
-    /// A server.
     Server(S),
-    /// A client.
     Client(Client),
     /// A client and a part of the system that runs as a library in the client's process, in that order.
     Library(Box<(Client, S)>),

@@ -186,7 +186,7 @@
 //! - Load the disk's contents in `Node::recall`. `Node::observe` should then return a caption and at least
 //!   one item even while the node is down (`NodeStatus::up` is false).
 //! - A watch sees a node that is down in its initial state, so it must check `up` before reading the node.
-//! - If the state can grow, report the size of the node and its disk in `Node::heap`.
+//! - If the state can grow, report the size of the node and its disk in `Node::heap_bytes`.
 //!
 //! # Texts
 //!

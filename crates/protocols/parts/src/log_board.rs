@@ -16,8 +16,9 @@ pub fn runs(positions: Range<u64>, singled_out: &[u64], key: &dyn Fn(u64) -> u64
     let (mut start, mut runs) = (positions.start, Vec::new());
     while start < positions.end {
         let upcoming = singled_out.iter().copied().filter(|position| *position >= start);
-        let (mut end, mut limit) =
-            (start + 1, upcoming.fold(positions.end.saturating_sub(LATEST_ENTRIES), u64::min));
+        // The run stops before the next position that stands alone. Bisect for the first one before that with another key.
+        let mut limit = upcoming.fold(positions.end.saturating_sub(LATEST_ENTRIES), u64::min);
+        let mut end = start + 1;
         while end < limit {
             let middle = end.midpoint(limit);
             if key(middle) == key(start) { end = middle + 1 } else { limit = middle }

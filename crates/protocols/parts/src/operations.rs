@@ -167,8 +167,7 @@ impl Object {
 
     /// Returns whether a client can invoke `function`, either in the workload or manually.
     pub fn offers(&self, function: Function) -> bool {
-        let is_for_clients = !self.aside;
-        is_for_clients && self.functions.iter().any(|(listed, _)| *listed == function)
+        !self.aside && self.functions.iter().any(|(listed, _)| *listed == function)
     }
 }
 

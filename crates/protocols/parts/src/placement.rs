@@ -98,7 +98,9 @@ impl Placement {
     pub fn moved_fraction(&self, other: &Self, hashes: impl Iterator<Item = u64>) -> f64 {
         let (mut moved, mut total) = (0u32, 0u32);
         for hash in hashes {
-            moved += u32::from(self.servers(hash, 1) != other.servers(hash, 1));
+            if self.servers(hash, 1) != other.servers(hash, 1) {
+                moved += 1;
+            }
             total += 1;
         }
         f64::from(moved) / f64::from(total.max(1))

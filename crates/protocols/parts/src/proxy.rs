@@ -18,7 +18,6 @@ pub struct Header {
 }
 
 impl Header {
-    /// Creates a header.
     pub const fn new(key: u64, is_write: bool) -> Self {
         Self { key, is_write }
     }

@@ -3,8 +3,8 @@
 //!
 //! `netsplit_protocols::systems` lists the records of all systems.
 //!
-//! The fields keep their released names for compatibility, so rely on their descriptions. A *document* is a
-//! scenario's JSON, a [`Pattern`] is a family of algorithms, and a *watch* is a system's invariant checker.
+//! A *document* is a scenario's JSON, a [`Pattern`] is a family of algorithms, and a *watch* is a system's
+//! invariant checker.
 
 use netsplit_sim::Simulation;
 use netsplit_sim::core::NodeMeta;

@@ -10,8 +10,8 @@
 //!   start. Frontends derive the recent load from that count and compare it with an even distribution.
 //! - **The cost of rebalancing,** in [`KeyMovement`] and [`Partitioning::misrouted`].
 //!
-//! It also implements [`Overview::find`](crate::host::Overview::find), or `Node::find` if it has no clients.
-//! Given the text that the user typed, `find` explains how the key is hashed, which server owns it and how a
+//! It also implements [`Overview::find`](crate::host::Overview::find), or `Node::locate_key` if it has no clients.
+//! Given the text that the user typed, it explains how the key is hashed, which server owns it and how a
 //! request gets there. [`parse_key`] turns that text into the number that servers use. A system that hashes
 //! key names hashes the result of [`raw_key`].
 //!
@@ -19,7 +19,6 @@
 //! use netsplit_parts::shard_map;
 //! use netsplit_sim::view::{ClusterView, ServerShare};
 //!
-//! // `view.split` is the `Partitioning`.
 //! // Of eight slots, n1 (node 0) owns five, one of which is still migrating from n2. The last slot is unassigned.
 //! let n1 = Some((0, None));
 //! let n2 = Some((1, None));

@@ -28,12 +28,10 @@ impl<V> Default for Slab<V> {
 }
 
 impl<V> Slab<V> {
-    /// Returns the number of values.
     pub fn len(&self) -> u32 {
         self.len
     }
 
-    /// Returns whether the slab has no values.
     pub fn is_empty(&self) -> bool {
         self.len == 0
     }

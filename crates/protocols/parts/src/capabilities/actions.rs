@@ -35,7 +35,6 @@ impl OneTimeAction {
 /// An action of a new scenario.
 #[derive(Clone, Copy, Debug)]
 pub struct StartAction {
-    /// Its time.
     pub at: Nanos,
     /// The action's id.
     pub id: &'static str,

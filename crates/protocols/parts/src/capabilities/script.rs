@@ -103,7 +103,6 @@ pub struct WholeScript {
 /// A node that runs statements.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Session {
-    /// The node.
     pub node: NodeId,
     /// Its name in sentences, such as "A".
     pub label: String,

@@ -35,8 +35,7 @@ pub enum Route {
 
 /// The settings that all clients of a run share.
 ///
-/// Create it with [`Self::new`], then set the fields that describe the product's driver. The public fields
-/// keep their released names for compatibility, so rely on their descriptions.
+/// Create it with [`Self::new`], then set the fields that describe the product's driver.
 #[derive(Clone, Debug)]
 pub struct ClientConfig {
     /// The load to generate.
@@ -181,7 +180,7 @@ impl ClientConfig {
 }
 
 /// Returns the Zipf weight of the client with this zero-based index. Without a skew it is exactly 1, so that
-/// rounding cannot change released runs.
+/// rounding cannot change the arrival times.
 fn client_weight(index: u32, skew: f64) -> f64 {
     if skew > 0.0 { math::pow(f64::from(index) + 1.0, -skew) } else { 1.0 }
 }

@@ -279,7 +279,6 @@ impl Client {
         }
     }
 
-    /// Handles a timer.
     pub fn timer(&mut self, timer: ClientTimer, ctx: &mut ClientCtx<'_>) {
         match timer {
             ClientTimer::Arrival => {
@@ -445,7 +444,6 @@ impl Client {
             return self.select_next(number, None, Execution::NotExecuted, ctx);
         }
         let timeout = self.config.workload.timeout;
-        let sends_timeout = self.config.tells_patience;
         let request = Request {
             client: ctx.me(),
             operation: pending.operation,
@@ -457,7 +455,7 @@ impl Client {
                 0 => session,
                 timestamp => timestamp,
             },
-            patience: if sends_timeout { timeout } else { 0 },
+            patience: if self.config.tells_patience { timeout } else { 0 },
         };
         // A call has its own connection, which the client closes when the attempt times out.
         if self.config.calls_only && timeout > 0 {
@@ -494,8 +492,7 @@ impl Client {
         self.mark_responsive(from);
         let number = reply.number;
         let Some(pending) = self.pending.get(number) else { return };
-        let any_node_may_reply = self.config.relayed;
-        let from_target = pending.target == from || any_node_may_reply;
+        let from_target = pending.target == from || self.config.relayed;
         let is_current =
             pending.attempt == reply.attempt && pending.phase == Phase::AwaitingReply && from_target;
         if is_current && self.waits_for_server() && self.continue_selection(&reply, ctx) {
@@ -566,8 +563,7 @@ impl Client {
         let Some(pending) = self.pending.get_mut(number) else { return };
         let workload = &self.config.workload;
         let uses_budget = workload.retry_permille > 0;
-        let lacks_deduplication = self.config.careful;
-        let could_duplicate = lacks_deduplication && is_update && pending.maybe_executed;
+        let could_duplicate = self.config.careful && is_update && pending.maybe_executed;
         let out_of_retries =
             pending.attempt >= workload.retries || (uses_budget && self.retry_budget < RETRY_COST);
         if could_duplicate || out_of_retries {

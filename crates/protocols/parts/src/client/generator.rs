@@ -162,7 +162,7 @@ impl ClientConfig {
     #[inline(never)]
     fn sample_function(&self, is_read: bool, random: u64) -> Function {
         let offered = || {
-            // Objects that are set `aside` are for the system's own nodes, not for clients.
+            // Background objects are for the system's own nodes, not for clients.
             let objects = self.objects.iter().filter(|object| !object.aside);
             objects.flat_map(|object| object.functions).copied().filter(|(_, weight)| *weight > 0)
         };

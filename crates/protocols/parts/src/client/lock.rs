@@ -1,7 +1,7 @@
 //! Records in the history how one of the system's own nodes acquires and releases a lock.
 //!
-//! The lock checker can then verify mutual exclusion among servers. The system must list a lock object with
-//! [`aside`](crate::operations::Object::aside) set.
+//! The lock checker can then verify mutual exclusion among servers. The system must list a
+//! [background](crate::operations::Object::aside) lock object.
 
 use netsplit_sim::history::{Cause, Function, Operation, Outcome};
 use netsplit_sim::node::{Context, Message};

@@ -127,7 +127,6 @@ pub struct Reply {
     pub number: u64,
     /// The request's attempt.
     pub attempt: u32,
-    /// The result.
     pub answer: Answer,
     /// The version that the client has now seen, for session guarantees, or 0 if the system has none.
     pub session: u64,

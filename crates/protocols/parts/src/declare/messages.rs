@@ -42,7 +42,7 @@ pub const fn concat_kinds<const N: usize>(tables: &[&[MessageKind]]) -> [Message
 ///   color and a shape. The variant then has all the kinds of `Inner`, which must provide `KINDS` and
 ///   `place()`.
 /// - **Custom size or digest.** Put `by hand` after the closing brace and implement `Message` yourself,
-///   returning `place()` from `kind()`. This is also how to preserve the digests of a released system.
+///   returning `place()` from `kind()`. This also keeps a system's trace hashes when its enum changes.
 /// - **Appearance that depends on content.** Declare the kinds in a second enum without fields, and write a
 ///   `place()` that selects one, as [`Raft`](crate::raft::Raft) does.
 ///

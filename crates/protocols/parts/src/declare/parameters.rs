@@ -59,7 +59,6 @@ impl Setting for bool {
 
 impl Setting for Distribution {
     fn read(value: &Value) -> Option<Self> {
-        // `Law` is the released name of the variant for distributions.
         if let Value::Law(distribution) = value { Some(distribution.clone()) } else { None }
     }
 }
@@ -176,7 +175,6 @@ macro_rules! parameters {
     }) => {
         $(#[$about])*
         #[derive(Clone, Debug)]
-        #[allow(missing_docs, reason = "the system's Fluent file says what each parameter does")]
         $vis struct $name {
             $($(#[$doc])* pub $field: $type,)*
         }

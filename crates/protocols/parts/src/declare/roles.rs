@@ -51,7 +51,7 @@ pub trait Role<N: Node> {
     }
     /// Estimates the heap bytes that a clone allocates; see [`Node::heap`].
     fn heap(&self) -> usize {
-        // The same default as `Node::heap`.
+        // The same default as `Node::heap_bytes`.
         2_048
     }
 }

@@ -36,7 +36,6 @@ impl Server {
         true
     }
 
-    /// Handles a message.
     pub fn receive(&mut self, from: NodeId, message: Envelope<Etcd>, ctx: &mut EtcdCtx<'_>) {
         self.begin_event();
         match message {
@@ -69,7 +68,6 @@ impl Server {
         self.apply_committed(ctx);
     }
 
-    /// Handles a timer.
     pub fn timer(&mut self, timer: Timer, ctx: &mut EtcdCtx<'_>) {
         self.begin_event();
         match timer {
@@ -126,7 +124,6 @@ impl Server {
         size_of::<Self>() + 2 * self.replica.log.heap() + self.store.heap() + maps
     }
 
-    /// Hashes the member's state.
     pub fn digest(&self) -> u64 {
         Digest::new()
             .add(self.replica.digest())

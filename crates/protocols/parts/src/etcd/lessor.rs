@@ -126,19 +126,29 @@ impl Server {
         self.lessor.term?;
         let Some(ttl) = self.store.leases.get(&lease) else { return Some(0) };
         let (now, until) = (ctx.elapsed(), self.lessor.expiry.get_mut(&lease)?);
-        (*until > now).then(|| {
-            *until = now + ttl;
-            *ttl
-        })
+        if *until <= now {
+            return None;
+        }
+        *until = now + ttl;
+        Some(*ttl)
     }
 
     /// Revokes expired leases.
     pub(super) fn revoke_expired_leases(&mut self, ctx: &mut EtcdCtx<'_>) {
         let now = ctx.elapsed();
-        let local = self.config.broken == Broken::LocalExpiry;
         let expired = self.lessor.expiry.iter().filter(|(_, until)| **until <= now);
         let expired: Vec<u64> = expired.map(|(lease, _)| *lease).collect();
-        if self.lessor.term.is_none() && !local {
+        if self.config.broken == Broken::LocalExpiry {
+            // The planted bug: every member revokes by its own clock, without the log.
+            for lease in expired {
+                let before = self.store.revision;
+                self.store.revoke(lease);
+                self.lessor.expiry.remove(&lease);
+                self.fresh.extend(self.store.since(before + 1));
+            }
+            return;
+        }
+        if self.lessor.term.is_none() {
             // A former leader still has expiry times only if a bug is planted.
             if let Some(leader) = self.leader() {
                 expired.iter().for_each(|lease| {
@@ -151,21 +161,11 @@ impl Server {
         // During a leadership transfer or after a stall, a revocation could reach a successor that has reset
         // the lease (`revokeExpiredLeases` in `server.go`).
         let is_stalled = !self.is_active(ctx) && self.config.broken != Broken::RevokesForwarded;
-        if (self.leader() != Some(self.replica.me()) || is_stalled) && !local {
+        if self.leader() != Some(self.replica.me()) || is_stalled {
             return;
         }
         for lease in expired {
-            if local {
-                let before = self.store.revision;
-                self.store.revoke(lease);
-                self.lessor.expiry.remove(&lease);
-                self.fresh.extend(self.store.since(before + 1));
-            } else if self
-                .lessor
-                .revoking
-                .get(&lease)
-                .is_none_or(|since| now - since >= REVOKE_RETRY_INTERVAL)
-            {
+            if self.lessor.revoking.get(&lease).is_none_or(|since| now - since >= REVOKE_RETRY_INTERVAL) {
                 self.lessor.revoking.insert(lease, now);
                 self.propose(self.internal_command(Kind::Expire, lease), ctx);
             }

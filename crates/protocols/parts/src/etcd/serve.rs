@@ -47,7 +47,9 @@ pub struct Reads {
     in_flight: Vec<(Nanos, Request)>,
     /// The outstanding request's number, and its read index once that is known.
     current: Option<(u64, Option<u64>)>,
+    /// When that request was last sent.
     sent: Nanos,
+    /// The number of the latest ReadIndex request.
     count: u64,
     /// On the leader, the request behind each pending leadership confirmation.
     confirmations: Map<u64, Confirmation>,
@@ -258,7 +260,9 @@ impl Server {
         }
     }
 
-    fn send_events(&mut self, index: usize, always: bool, ctx: &mut EtcdCtx<'_>) {
+    /// Sends a watcher its new events, or cancels the watch if they have been compacted. With `even_if_empty`, a
+    /// message without events serves as a progress notification.
+    fn send_events(&mut self, index: usize, even_if_empty: bool, ctx: &mut EtcdCtx<'_>) {
         let watcher = &mut self.watchers[index];
         if watcher.next < self.store.compacted {
             let canceled = Talk::Compacted(watcher.watch_id, self.store.compacted);
@@ -269,7 +273,7 @@ impl Server {
         let wanted = |event: &&Event| watcher.key.is_none_or(|key| key == event.key);
         let events: Arc<[Event]> = self.store.since(watcher.next).filter(wanted).copied().collect();
         watcher.next = watcher.next.max(self.store.revision + 1);
-        if always || !events.is_empty() {
+        if even_if_empty || !events.is_empty() {
             let until = self.store.revision.max(watcher.sent_up_to);
             let after = std::mem::replace(&mut watcher.sent_up_to, until);
             say(watcher.client, Etcd::Talk(Talk::Events(watcher.watch_id, after, until, events)), ctx);

@@ -106,7 +106,9 @@ pub struct Server {
     applied_before_crash: DisplayOnly<(u64, u64)>,
     /// Pending requests by id, with their arrival time and sender.
     pub(super) waiting: Map<u64, (Nanos, Requester)>,
+    /// Proposals that wait until a leader is known.
     held_proposals: Vec<Command>,
+    /// The number of requests that this incarnation has begun.
     requests: u64,
     pub(super) active_peers: ActivePeers,
     pub(super) raft_loop: RaftLoop,
@@ -203,7 +205,7 @@ impl Server {
 
     /// Returns the leader to send proposals to. There is none during a leadership transfer.
     pub(super) fn leader(&self) -> Option<NodeId> {
-        self.replica.leader.filter(|_| self.replica.transfer_target().is_none())
+        if self.replica.transfer_target().is_some() { None } else { self.replica.leader }
     }
 
     pub(super) fn is_leader(&self) -> bool {
@@ -244,6 +246,7 @@ impl Server {
         let prefix = u64::from(self.replica.me().0) << 20 | u64::from(ctx.incarnation() & 0xf_ffff);
         let id = prefix << 32 | self.requests;
         self.waiting.insert(id, (ctx.elapsed(), requester));
+        // A command's tag is its request id, followed by one byte for its kind.
         self.propose(Command { client, operation, tag: id << 8 | kind as u64 }, ctx);
     }
 
@@ -282,8 +285,9 @@ impl Server {
                 self.handle_session_request(from, number, kind, argument, ctx)
             }
             Talk::KeepAlive(lease) => {
-                let leader = self.replica.leader.filter(|_| !self.is_leader());
-                if let Some(leader) = leader {
+                if !self.is_leader()
+                    && let Some(leader) = self.replica.leader
+                {
                     say(leader, Etcd::Renew(from, lease, None), ctx);
                 } else {
                     self.keep_alive(KeepAliveRequest { client: from, via: self.replica.me(), lease }, ctx);

@@ -25,7 +25,6 @@ pub const fn locks(key: u64) -> bool {
 /// A key's current state.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct KeyValue {
-    /// The key's value.
     pub value: u64,
     /// The revision at which the key was created.
     pub create_revision: u64,
@@ -46,7 +45,6 @@ pub struct Event {
     pub sub: u32,
     /// True for a put, false for a delete.
     pub put: bool,
-    /// The key.
     pub key: u64,
     /// The value written.
     pub value: u64,
@@ -159,7 +157,10 @@ impl Store {
 
     /// Deletes keys in one transaction.
     fn delete(&mut self, keys: &[u64]) {
-        self.revision += u64::from(!keys.is_empty());
+        if keys.is_empty() {
+            return;
+        }
+        self.revision += 1;
         for (sub, key) in (0..).zip(keys) {
             self.keys.remove(key);
             let revision = self.revision;

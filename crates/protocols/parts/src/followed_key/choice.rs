@@ -62,14 +62,13 @@ impl Choice {
 /// Reads a [`Choice::target_id`], unless there has been a manual operation since it was selected.
 fn selected_key(id: &str, operation_count: usize) -> Option<u64> {
     let (key, count_at_selection) = id.strip_prefix("follow-")?.split_once('=')?;
-    key.parse()
-        .ok()
-        .filter(|_| count_at_selection.parse().is_ok_and(|count: u64| operation_count as u64 <= count))
+    let is_current = operation_count as u64 <= count_at_selection.parse::<u64>().ok()?;
+    if is_current { key.parse().ok() } else { None }
 }
 
 /// Returns the key of an action that is a [client operation](crate::client::Client::act).
 fn operation_key(action: &Action) -> Option<u64> {
-    action.args.get(1).copied().filter(|_| action.id == "operation")
+    if action.id == "operation" { action.args.get(1).copied() } else { None }
 }
 
 /// Starts with the first key, and moves to another only for a fault that affects that one and spares the current one.

@@ -24,7 +24,6 @@ pub use requests::{RequestKind, RequestLog, RequestStatus, TrackedRequest};
 
 /// The key that a scene follows.
 pub struct FollowedKey<'a> {
-    /// The key.
     pub key: u64,
     /// The nodes that hold it.
     pub holders: Vec<u32>,
@@ -88,7 +87,9 @@ impl<'a> FollowedKey<'a> {
         servers: &mut dyn Iterator<Item = u32>,
         request: Option<&TrackedRequest>,
     ) {
-        if let Some(request) = request.filter(|_| self.is_featured) {
+        if self.is_featured
+            && let Some(request) = request
+        {
             scene.flows.extend(request.flows(&self.holders, self.context));
         }
         if !self.context.is_story {

@@ -107,7 +107,9 @@ impl RequestLog {
     pub fn respond(&mut self, request: (u64, u64), node: NodeId, counts: bool) {
         if let Some(request) = self.find(request).filter(|request| !request.responded.contains(&node.0)) {
             request.responded.push(node.0);
-            request.counted += usize::from(counts);
+            if counts {
+                request.counted += 1;
+            }
         }
     }
 
@@ -131,6 +133,7 @@ impl RequestLog {
     pub fn latest(logs: &mut dyn Iterator<Item = &Self>, key: u64) -> Option<TrackedRequest> {
         let requests: Vec<&TrackedRequest> = logs.filter_map(|log| log.0.get(&key)).collect();
         let mut latest = (*requests.iter().max_by_key(|request| request.began)?).clone();
+        // If the sender is itself a coordinator, it forwarded the request, so the client is that request's sender.
         if let Some(forwarded) = requests.iter().find(|request| latest.senders == [request.coordinator]) {
             latest.senders.insert(0, forwarded.senders[0]);
         }
@@ -161,9 +164,13 @@ impl TrackedRequest {
         for node in &self.contacted {
             // A response from before a fault would contradict the line, which the fault has stopped.
             let is_working = context.can_reach(self.coordinator, *node);
-            let action = self.quorum().filter(|_| is_working && self.responded.contains(node));
-            let label = action.map(|(action, _)| text!("scene-key-responded", action = action));
-            flows.push(Flow::new(self.coordinator, *node).label(label.unwrap_or_default()));
+            let label = match self.quorum() {
+                Some((action, _)) if is_working && self.responded.contains(node) => {
+                    text!("scene-key-responded", action = action)
+                }
+                _ => String::new(),
+            };
+            flows.push(Flow::new(self.coordinator, *node).label(label));
         }
         let skipped = replicas.iter().filter(|replica| self.skips(**replica));
         flows.extend(skipped.map(|replica| Flow::new(self.coordinator, *replica).kind(FlowKind::Stopped)));

@@ -24,12 +24,13 @@ impl FollowedKey<'_> {
                 skipped.push(owner);
                 continue;
             }
-            let skipped_tokens = match std::mem::take(&mut skipped)[..] {
+            let skipped_tokens = match skipped[..] {
                 [] => None,
                 [only] => Some(token(only)),
                 ref several => Some(Chip::new(format!("+{}", several.len())).fill(Fill::Missing)),
             };
             chips.extend(skipped_tokens.map(|chip| chip.detail(text!("scene-key-token-skipped"))));
+            skipped.clear();
             found.push(owner);
             let fill = if self.context.is_running(owner) { Fill::Solid } else { Fill::Lost };
             let rank = text!("scene-key-token-rank", rank = found.len());

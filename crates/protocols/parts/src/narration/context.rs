@@ -42,7 +42,6 @@ impl<'a> NarrationContext<'a> {
         Self { simulation, settings, scene: SceneContext::new(core), slow }
     }
 
-    /// Returns the simulation.
     pub fn simulation(&self) -> &'a dyn Simulation {
         self.simulation
     }

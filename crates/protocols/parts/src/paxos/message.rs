@@ -57,7 +57,6 @@ pub struct Value {
 }
 
 impl Value {
-    /// Hashes the value.
     pub fn digest(&self) -> u64 {
         match &self.command {
             Command::Noop => digest::of(&[self.origin]),

@@ -2,8 +2,7 @@
 //!
 //! The log is a sequence of *slots*. A value is *chosen* once a majority has accepted it, and the *decided*
 //! slots are the gap-free prefix of chosen ones. The *host* is the node that embeds the replica. Sets of
-//! nodes are `u32` bit sets. `config.broken` selects a planted bug: a deliberate mistake for learners to
-//! find. Public fields keep their released names for compatibility.
+//! nodes are `u32` bit sets. A *planted bug* is a deliberate mistake for learners to find.
 
 mod membership;
 
@@ -196,8 +195,7 @@ impl Replica {
 
     /// Returns the last slot that a leader reports as decided; see [`Self::hushed`].
     pub fn announced(&self) -> u64 {
-        let first_withheld_slot = self.hushed;
-        self.decided().min(first_withheld_slot - 1)
+        self.decided().min(self.hushed - 1)
     }
 
     /// Returns the number of voting members.
@@ -299,7 +297,6 @@ impl Replica {
         self.election_timer = Some(ctx.set_timer(timeout, Timer::Election));
     }
 
-    /// Handles a timer.
     pub fn timer(&mut self, timer: Timer, ctx: &mut PaxosCtx<'_>) {
         self.durable.retry(ctx);
         match timer {
@@ -554,7 +551,6 @@ impl Replica {
 
     // Message dispatch and acceptor
 
-    /// Handles a message.
     pub fn receive(&mut self, from: NodeId, message: Paxos, ctx: &mut PaxosCtx<'_>) {
         self.durable.retry(ctx);
         match message {

@@ -149,9 +149,9 @@ impl Watch {
             return None;
         }
         let replica = replica_of(index)?;
-        if replica.role == Role::Leading {
-            self.ballots += u64::from(replica.ballot > self.highest_leader_ballot);
-            self.highest_leader_ballot = self.highest_leader_ballot.max(replica.ballot);
+        if replica.role == Role::Leading && replica.ballot > self.highest_leader_ballot {
+            self.ballots += 1;
+            self.highest_leader_ballot = replica.ballot;
         }
         let undecided = replica.accepted.iter().filter(|(_, (ballot, _))| *ballot != CHOSEN);
         let votes = undecided
@@ -168,8 +168,9 @@ impl Watch {
     }
 
     fn check_promises(&mut self, node: NodeId, replica: &Replica) -> Option<Violation> {
-        let answered = &mut self.nodes[node.index()].highest_answered;
-        let highest_answered = std::mem::replace(answered, replica.answered.max(*answered));
+        let progress = &mut self.nodes[node.index()];
+        let highest_answered = progress.highest_answered;
+        progress.highest_answered = highest_answered.max(replica.answered);
         (replica.promised < highest_answered).then(|| {
             let text = Text::new("breach-paxos-promise").with("node", node);
             let text =

@@ -104,7 +104,9 @@ pub fn scene(mut diagram: SpaceTime, context: &SceneContext<'_>) -> Scene {
     let mut points: Vec<(usize, Nanos)> = diagram.events.iter().map(|event| (event.lane, event.at)).collect();
     for arrow in &diagram.arrows {
         points.push(arrow.from);
-        points.extend((arrow.delivery == Delivery::Arrived).then_some(arrow.to));
+        if arrow.delivery == Delivery::Arrived {
+            points.push(arrow.to);
+        }
         diagram.to = diagram.to.max(arrow.to.1);
     }
     for lane in nodes.filter(|node| !context.is_up(*node)).map(|node| node as usize) {

@@ -213,6 +213,7 @@ impl<P: Process> Node for Host<P> {
     }
 
     fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_, Self>) {
+        // A sync also covers all earlier inputs, so apply them in order until this ticket's is gone.
         while self.unsynced.get(ticket).is_some()
             && let Some((_, input)) = self.unsynced.pop_first()
         {

@@ -94,13 +94,15 @@ pub fn cluster<P: Process>(
     process: impl Fn(NodeId) -> P,
 ) -> Cluster<Host<P>> {
     let mut network = setup.network.clone();
-    for profile in network.profiles.iter_mut().filter(|_| jitter > 0) {
-        // The first override for a kind counts.
-        profile.own.extend((0..kinds.len()).map(|kind| LatencyOverride {
-            kind: (LINK_KINDS.len() + kind) as u8,
-            latency: Distribution::Uniform { min: 0, max: jitter },
-            adds: true,
-        }));
+    if jitter > 0 {
+        for profile in &mut network.profiles {
+            // The first override for a kind counts.
+            profile.own.extend((0..kinds.len()).map(|kind| LatencyOverride {
+                kind: (LINK_KINDS.len() + kind) as u8,
+                latency: Distribution::Uniform { min: 0, max: jitter },
+                adds: true,
+            }));
+        }
     }
     let round_length = (rate > 0.0).then(|| (SECOND as f64 / rate) as Nanos);
     let nodes = (0..setup.nodes).map(NodeId).map(|me| {

@@ -4,7 +4,7 @@
 //! Earlier entries are committed along with those.
 //!
 //! Sets of nodes are `u128` bit sets, and `roster` maps nodes to bits. During a joint configuration, a quorum
-//! needs a majority of both the old and the new voters. `config.broken` selects a planted bug: a deliberate
+//! needs a majority of both the old and the new voters. A *planted bug* is a deliberate
 //! mistake for learners to find.
 
 use netsplit_sim::NodeId;
@@ -62,8 +62,7 @@ impl Replica {
                 self.start_deferred_reads(ctx);
             }
             self.advance_membership_changes(ctx);
-            let broadcasts_commit_index = self.config.announce;
-            if broadcasts_commit_index {
+            if self.config.announce {
                 if self.uses_detector {
                     // Heartbeats continue to any follower that has not acknowledged the new round.
                     self.start_heartbeat_round(ctx);

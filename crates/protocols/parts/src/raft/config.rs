@@ -1,7 +1,7 @@
 //! A replica's settings, and the bugs that can be planted in it.
 //!
-//! The fields keep their released names for compatibility, so rely on their descriptions. "The paper" and
-//! "the dissertation" are Ongaro's, and the *host* is the node that embeds the replica; see [`crate::raft`].
+//! "The paper" and "the dissertation" are Ongaro's, and the *host* is the node that embeds the replica; see
+//! [`crate::raft`].
 
 use netsplit_sim::time::Nanos;
 

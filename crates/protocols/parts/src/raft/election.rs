@@ -3,8 +3,7 @@
 //! It includes three extensions from the dissertation: pre-vote (section 9.6), rejecting candidates while a
 //! leader is active (section 4.2.3), and leadership transfer (section 3.10).
 //!
-//! The *host* is the node that embeds the replica. In messages, `pre` marks a pre-vote. `config.broken`
-//! selects a planted bug: a deliberate mistake for learners to find.
+//! The *host* is the node that embeds the replica. A *planted bug* is a deliberate mistake for learners to find.
 
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::draw::Purpose;
@@ -57,7 +56,7 @@ impl Replica {
         self.election_timer = Some(ctx.set_timer(timeout, Timer::Election));
     }
 
-    pub(super) fn election_timeout(&mut self, ctx: &mut RaftCtx<'_>) {
+    pub(super) fn handle_election_timeout(&mut self, ctx: &mut RaftCtx<'_>) {
         self.election_timer = None;
         if self.role == Role::Leader {
             return;
@@ -108,8 +107,7 @@ impl Replica {
         // that before replies. Its log must be durable, though, or it could win votes with entries that a
         // crash then erases.
         let log_is_durable = self.log_dirty_after == LOG_CLEAN && self.stable >= last;
-        let persists_before_sending = self.config.in_turn;
-        let send_now = pre || (!persists_before_sending && log_is_durable);
+        let send_now = pre || (!self.config.in_turn && log_is_durable);
         for peer in self.roster.nodes(self.members.voters() & !self.roster.bit(self.me)) {
             if send_now {
                 ctx.send(peer, request.clone());
@@ -249,8 +247,7 @@ impl Replica {
     ) {
         let VoteRequest { term, last_index, last_term, pre, transfer } = request;
         // A lease is safe only if voters protect the leader. A transfer is the leader's own request.
-        let rejects_disruptive_candidates = self.config.refuse;
-        let protects_leader = (pre || rejects_disruptive_candidates || self.config.lease > 0) && !transfer;
+        let protects_leader = (pre || self.config.refuse || self.config.lease > 0) && !transfer;
         if protects_leader && term > self.term && self.has_recent_leader(ctx) {
             self.reject_disruptive_candidate(candidate, request, ctx);
             return;

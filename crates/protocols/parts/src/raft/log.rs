@@ -54,7 +54,6 @@ impl Log {
         self.entries.heap()
     }
 
-    /// Appends an entry.
     pub fn push(&mut self, entry: Entry) {
         self.entries.push(entry);
     }

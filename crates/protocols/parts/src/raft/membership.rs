@@ -6,7 +6,7 @@
 //! (dissertation, section 4.2.1).
 //!
 //! A *configuration* ([`Members`]) holds the voters as bit sets, and `roster` maps nodes to bits.
-//! `config.broken` selects a planted bug: a deliberate mistake for learners to find.
+//! A *planted bug* is a deliberate mistake for learners to find.
 
 use netsplit_sim::NodeId;
 use netsplit_sim::time::Nanos;

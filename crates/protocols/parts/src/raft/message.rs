@@ -42,12 +42,10 @@ pub enum Payload {
 pub struct Entry {
     /// The term in which a leader created the entry.
     pub term: u64,
-    /// The entry's content.
     pub payload: Payload,
 }
 
 impl Entry {
-    /// Hashes the entry.
     pub fn digest(&self) -> u64 {
         match &self.payload {
             Payload::Noop => digest::of(&[self.term]),
@@ -72,7 +70,6 @@ impl Entry {
 }
 
 impl Members {
-    /// Hashes the configuration.
     pub fn digest(&self) -> u64 {
         let halves = |set: u128| [set as u64, (set >> 64) as u64];
         digest::Digest::new().all(halves(self.new)).all(halves(self.old)).end()
@@ -316,7 +313,6 @@ pub struct Disk {
     pub vote: Option<NodeId>,
     /// Whether the replica has been told to leave the cluster.
     pub leaving: bool,
-    /// The log entries.
     pub log: Log,
     /// The latest snapshot.
     pub snapshot: Option<Arc<Snapshot>>,

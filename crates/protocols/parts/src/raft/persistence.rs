@@ -4,7 +4,7 @@
 //! 2). A leader writes its own log in parallel with replicating it (dissertation, section 10.2.1).
 //!
 //! Each disk sync has an increasing *ticket*, and an [`Effect`] waits for the ticket that covers its writes.
-//! `config.broken` selects a planted bug: a deliberate mistake for learners to find.
+//! A *planted bug* is a deliberate mistake for learners to find.
 
 use netsplit_sim::NodeId;
 
@@ -116,7 +116,7 @@ impl Replica {
         self.log_dirty_after = self.log_dirty_after.min(keep);
         // `stable` is the index of the last durable entry.
         self.stable = self.stable.min(keep);
-        // `edited` tells invariant checks which entries to look at again.
+        // Invariant checks look at the entries from this index on again.
         self.edited = self.edited.min(keep + 1);
         // Syncs in progress cover the old entries, so they must not mark the new ones as durable.
         for (_, effect) in &mut self.deferred_effects {

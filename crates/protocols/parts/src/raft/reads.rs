@@ -10,7 +10,7 @@
 //! relies on time instead: a follower that acknowledges a heartbeat grants no vote for the minimum election
 //! timeout.
 //!
-//! The *host* is the node that embeds the replica. `config.broken` selects a planted bug: a deliberate
+//! The *host* is the node that embeds the replica. A *planted bug* is a deliberate
 //! mistake for learners to find.
 
 use netsplit_sim::NodeId;

@@ -1,8 +1,7 @@
 //! A replica's state, and the dispatch of messages, timers and completed syncs to their handlers.
 //!
-//! Public fields keep their released names for compatibility, so rely on their descriptions. A *ticket* is a
-//! number that identifies a disk sync. A heartbeat *round* is a counter that the leader sends and followers
-//! echo, which shows how recent a reply is.
+//! A *ticket* is a number that identifies a disk sync. A heartbeat *round* is a counter that the leader sends and
+//! followers echo, which shows how recent a reply is.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -112,7 +111,6 @@ pub struct Replica {
     pub members: Members,
     /// The log index of that configuration, or 0 for the initial one.
     pub members_index: u64,
-    /// The current role.
     pub role: Role,
     /// The leader of the current term, if known.
     pub leader: Option<NodeId>,
@@ -334,7 +332,6 @@ impl Replica {
         self.edited = u64::MAX;
     }
 
-    /// Handles a message.
     pub fn receive(&mut self, from: NodeId, message: Raft, ctx: &mut RaftCtx<'_>) {
         let accepts_stale_replies = self.config.broken == PlantedBug::StaleReplies;
         match message {
@@ -418,10 +415,9 @@ impl Replica {
         true
     }
 
-    /// Handles a timer.
     pub fn timer(&mut self, timer: Timer, ctx: &mut RaftCtx<'_>) {
         match timer {
-            Timer::Election => self.election_timeout(ctx),
+            Timer::Election => self.handle_election_timeout(ctx),
             Timer::Heartbeat => self.heartbeat(ctx),
             Timer::Flush => self.flush(ctx),
         }
@@ -499,7 +495,6 @@ impl Replica {
         self.removed || !self.is_voter(self.me)
     }
 
-    /// Returns this replica's node id.
     pub fn me(&self) -> NodeId {
         self.me
     }

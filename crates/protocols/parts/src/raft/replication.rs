@@ -2,7 +2,7 @@
 //! section 10.2).
 //!
 //! The leader tracks each follower in a [`Progress`], whose fields are described there. A *flush* sends and
-//! writes the entries appended since the previous one. `config.broken` selects a planted bug: a deliberate
+//! writes the entries appended since the previous one. A *planted bug* is a deliberate
 //! mistake for learners to find.
 
 use std::sync::Arc;
@@ -43,7 +43,6 @@ impl Progress {
     fn rewind_if_stalled(&mut self) {
         let (_, snapshot_bytes) = self.chunk;
         let snapshot_advanced = snapshot_bytes > 0 && self.chunk != self.chunk_before;
-        // `before`, `sent` and `chunk_before` are `matched`, `next` and `chunk` as of the previous heartbeat.
         let is_stalled = self.matched == self.before && !snapshot_advanced;
         let has_old_unacked_entries = self.matched + 1 < self.sent;
         if has_old_unacked_entries && is_stalled {
@@ -288,9 +287,10 @@ impl Replica {
         ctx: &mut RaftCtx<'_>,
     ) {
         let now = ctx.elapsed();
-        let Some(progress) = self.progress.get_mut(&from.0).filter(|_| self.role == Role::Leader) else {
+        if self.role != Role::Leader {
             return;
-        };
+        }
+        let Some(progress) = self.progress.get_mut(&from.0) else { return };
         progress.heard = now;
         progress.round = progress.round.max(round);
         match result {

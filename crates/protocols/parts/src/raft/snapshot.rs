@@ -32,11 +32,10 @@ impl Replica {
     pub fn wants_snapshot(&self, applied: u64) -> bool {
         let snapshot_index = self.snapshot.as_ref().map_or(0, |snapshot| snapshot.index);
         let interval = self.config.compact;
-        let retained_entries = self.config.keep;
         // An interval of 0 disables snapshots. The last condition ensures that an entry would be discarded.
         interval > 0
             && applied >= snapshot_index + interval
-            && applied > self.log.base_index() + retained_entries
+            && applied > self.log.base_index() + self.config.keep
     }
 
     /// Stores the host's `state` as a snapshot at `index`, and discards the entries that are no longer
@@ -55,8 +54,7 @@ impl Replica {
         let term = self.log.term_at(index);
         let members = self.members_at(index);
         // Some entries stay in the log, so that a slightly lagging follower needs no snapshot.
-        let retained_entries = self.config.keep;
-        let new_base = index.saturating_sub(retained_entries).max(self.log.base_index());
+        let new_base = index.saturating_sub(self.config.keep).max(self.log.base_index());
         let new_base_term = self.log.term_at(new_base);
         self.snapshot = Some(Arc::new(Snapshot { index, term, members, digest, bytes, state }));
         self.log.compact(new_base, new_base_term);
@@ -74,8 +72,7 @@ impl Replica {
         let (transfer_index, acked_bytes) = progress.chunk;
         let offset = if transfer_index == snapshot.index { acked_bytes } else { 0 };
         progress.chunk = (snapshot.index, offset);
-        let max_chunk_bytes = self.config.chunk;
-        let length = snapshot.bytes.saturating_sub(offset).min(max_chunk_bytes);
+        let length = snapshot.bytes.saturating_sub(offset).min(self.config.chunk);
         let (term, round) = (self.term, self.round);
         ctx.send(to, Raft::Install { term, snapshot: snapshot.clone(), offset, length, round });
     }
@@ -91,9 +88,10 @@ impl Replica {
         ctx: &mut RaftCtx<'_>,
     ) {
         let now = ctx.elapsed();
-        let Some(progress) = self.progress.get_mut(&from.0).filter(|_| self.role == Role::Leader) else {
+        if self.role != Role::Leader {
             return;
-        };
+        }
+        let Some(progress) = self.progress.get_mut(&from.0) else { return };
         progress.heard = now;
         progress.round = progress.round.max(round);
         let is_in_flight = progress.snapshot == index;
@@ -146,7 +144,6 @@ impl Replica {
                 self.log_dirty_after = LOG_CLEAN;
             }
             self.snapshot = Some(snapshot.clone());
-            // The host loads `restored` into its state machine.
             self.restored = Some(snapshot);
             self.unwritten_snapshot = Some((index, term));
             self.reload_members();

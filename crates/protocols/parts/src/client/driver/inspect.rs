@@ -19,7 +19,6 @@ impl Client {
         self.pending.len() * size_of::<(u64, Pending)>() + optional_bytes + self.deadlines.heap()
     }
 
-    /// Hashes the client's state.
     pub fn digest(&self) -> u64 {
         let digest = Digest::new()
             .all(self.issued)
@@ -65,8 +64,7 @@ impl Client {
         }
         if detail == Detail::Full {
             view.items.push(Item::Fact("client-unknown", self.unknown_count.to_string()));
-            let hides_session = self.config.opaque;
-            if self.session > 0 && !hides_session {
+            if self.session > 0 && !self.config.opaque {
                 view.items.push(Item::Fact("client-session", self.session.to_string()));
             }
         }

@@ -114,8 +114,7 @@ impl Client {
         let Some(pending) = self.pending.get_mut(number) else { return };
         pending.target = next;
         // Like Redis Cluster's `ASKING`, the marker tells `next` that the request was sent there on purpose.
-        let marks_temporary_redirects = self.config.says_once;
-        pending.asking = marks_temporary_redirects && kind == Redirect::Temporary;
+        pending.asking = self.config.says_once && kind == Redirect::Temporary;
         pending.redirects += 1;
         let server_count = self.config.targets.len().max(1) as u32;
         if pending.redirects.is_multiple_of(server_count) {

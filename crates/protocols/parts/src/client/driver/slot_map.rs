@@ -67,7 +67,11 @@ impl Client {
     /// Returns the server that the host must ask for the slot map, once for each request.
     pub(crate) fn take_slot_map_request(&mut self) -> Option<NodeId> {
         let map = &mut self.optional_state.as_mut()?.slot_map;
-        std::mem::take(&mut map.is_unsent).then_some(map.source)
+        if !map.is_unsent {
+            return None;
+        }
+        map.is_unsent = false;
+        Some(map.source)
     }
 
     /// Replaces all that the client knows about the owners of slots.

@@ -128,12 +128,13 @@ impl LogRow<'_> {
         let id = self.id_at(positions.start);
         let fill = if positions.start < self.committed { Fill::Solid } else { Fill::Pending };
         let span = entry_cells(positions, first).fill(fill);
-        match NamedWrite::of(first).filter(|_| !span.label.is_empty()) {
-            Some(write) => {
+        let is_single_entry = !span.label.is_empty();
+        match NamedWrite::of(first) {
+            Some(write) if is_single_entry => {
                 let tone = if id == "conflict" && self.is_overruled { Tone::Bad } else { Tone::Normal };
                 span.id(write_id(write.key)).tone(tone)
             }
-            None => span.id(id),
+            _ => span.id(id),
         }
     }
 
@@ -146,6 +147,7 @@ impl LogRow<'_> {
         // A snapshot records only its last term.
         let term = if base_term == 1 { text!("scene-raft-term", term = 1) } else { String::new() };
         track.push(snapshot.label(text!("scene-raft-snapshot")).detail(term));
+        // The key grows wherever the term, the commit status or the conflict status changes, so each run has one style.
         let key = |position: u64| {
             let boundaries = [Some(self.committed), self.conflict].into_iter().flatten();
             log.term_at(position + 1) + boundaries.filter(|boundary| position >= *boundary).count() as u64
@@ -161,8 +163,11 @@ impl LogRow<'_> {
             lag => missing.label(text!("scene-raft-missing", count = count(lag))),
         });
         if let Some((Truncation { keep, last, first, .. }, ..CROSSED_OUT_FOR)) = self.truncation {
-            let cells = first.filter(|_| last == keep + 1).map(|entry| entry_cells(keep..last, &entry));
-            track.push(cells.unwrap_or(Span::cells(keep, last)).id("truncated").fill(Fill::Lost));
+            let cells = match first {
+                Some(entry) if last == keep + 1 => entry_cells(keep..last, &entry),
+                _ => Span::cells(keep, last),
+            };
+            track.push(cells.id("truncated").fill(Fill::Lost));
         }
         track
     }

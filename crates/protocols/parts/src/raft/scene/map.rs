@@ -94,12 +94,15 @@ impl RaftScene<'_> {
 
     /// Returns a candidate of the current term whose log is too old to get the vote of `voter`.
     fn rejected_candidate(&self, voter: &Replica) -> Option<&Replica> {
+        if voter.vote.is_some() {
+            return None;
+        }
         let is_behind =
             |candidate: &&Replica| candidate.term == voter.term && log_end(candidate) < log_end(voter);
         let mut reachable = self
             .in_role(Role::Candidate)
             .filter(|candidate| self.context.can_reach(self.node(candidate), self.node(voter)));
-        reachable.find(is_behind).filter(|_| voter.vote.is_none())
+        reachable.find(is_behind)
     }
 
     /// Returns the arrow from a replica's leader, or the one that carries its vote.
