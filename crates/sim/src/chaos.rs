@@ -73,8 +73,7 @@ pub fn expand(seed: u64, chaos: &Chaos, nodes: &[NodeId]) -> Vec<Fault> {
         until: chaos.until,
         max_incidents: MAX_FAULTS,
     };
-    let schedule_index = chaos.place;
-    let key = draw::join(draw::mix(seed ^ CHAOS.0), schedule_index);
+    let key = draw::join(draw::mix(seed ^ CHAOS.0), chaos.place);
     let incidents = netsplit_chaos::incidents(&plan, nodes, &|occasion| draw::keyed(key, occasion));
     incidents.iter().map(|incident| to_fault(incident, draw::keyed(draw::mix(key), incident.at))).collect()
 }

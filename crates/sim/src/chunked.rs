@@ -19,12 +19,10 @@ impl<T> Default for Chunked<T> {
 }
 
 impl<T: Copy> Chunked<T> {
-    /// Returns the number of items.
     pub fn len(&self) -> usize {
         self.full_chunks.len() * CHUNK_LEN + self.tail.len()
     }
 
-    /// Returns whether the list has no items.
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
@@ -57,12 +55,10 @@ impl<T: Copy> Chunked<T> {
         items
     }
 
-    /// Iterates over the items in order.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = &T> + ExactSizeIterator {
         (0..self.len()).map(|index| self.get(index).unwrap_or_else(|| unreachable!()))
     }
 
-    /// Appends an item.
     pub fn push(&mut self, item: T) {
         if self.tail.capacity() == 0 {
             self.tail.reserve_exact(CHUNK_LEN);
@@ -74,7 +70,6 @@ impl<T: Copy> Chunked<T> {
         }
     }
 
-    /// Appends all of `items`.
     pub fn extend(&mut self, mut items: &[T]) {
         while let Some((first, rest)) = items.split_first() {
             if self.tail.is_empty() && items.len() >= CHUNK_LEN {

@@ -1,8 +1,6 @@
 //! The assumptions behind a system's promises, and the faults that invalidate each assumption.
 //!
-//! Each entry of the table below is `Variant(id, the faults that can invalidate it)`. The variants
-//! keep their released names for compatibility. `QuickBesideX` means that message delays are small compared
-//! with X.
+//! Each entry of the table below is `Variant(id, the faults that can invalidate it)`.
 //!
 //! A fault invalidates an assumption only if it also touches a node that the assumption is about. Each system
 //! declares those nodes in its `netsplit_parts::fault_model::FaultModel`.
@@ -47,7 +45,6 @@ macro_rules! conditions {
         }
 
         impl Condition {
-            /// Every condition.
             pub const ALL: &'static [Self] = &[$(Self::$name),*];
 
             /// Returns the id that the locale files use.
@@ -141,7 +138,7 @@ conditions! {
     BackendsWork("backends-work", DelaysAnd(&[])),
     /// At least one load balancer accepts requests.
     BalancerUp("balancer-up", DelaysAnd(&[])),
-    /// The remaining backends can carry the whole load. The same faults break this as `LoadCarried`.
+    /// The remaining backends can carry the whole load. The same faults break this as `LoadWithinCapacity`.
     OthersCarry("others-carry", Only(&[TrafficSpike, HotKey, Slow, Crash, UnsyncedLost, DiskLost, Pause])),
     /// Failures are visible to the health checks.
     ChecksSee("checks-see", DelaysAnd(&[])),

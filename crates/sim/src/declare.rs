@@ -2,9 +2,6 @@
 //!
 //! Frontends combine these tables into a catalog, from which they build controls and validate documents.
 //! Nothing here depends on a document format.
-//!
-//! Public fields and variants keep their released names for compatibility. In particular, `Law` means a
-//! probability distribution.
 
 use crate::distribution::Distribution;
 use crate::time::Nanos;
@@ -76,17 +73,12 @@ pub struct Param {
 /// The value of a parameter.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Value {
-    /// The value of a [`Kind::Bool`] parameter.
     Bool(bool),
-    /// The value of a [`Kind::Int`] parameter.
     Int(i64),
-    /// The value of a [`Kind::Real`] parameter.
     Real(f64),
-    /// The value of a [`Kind::Duration`] parameter.
     Duration(Nanos),
     /// The id of the selected option of a [`Kind::Choice`] parameter.
     Choice(&'static str),
-    /// The value of a [`Kind::Law`] (distribution) parameter.
     Law(Distribution),
 }
 
@@ -266,7 +258,7 @@ pub struct Series {
     /// The name in documents and reports.
     pub id: &'static str,
     /// The id of a shared chart, or empty for a separate chart. Series that share a chart must have the same
-    /// unit and the same value of `counts`.
+    /// unit, and be either all counters or all gauges.
     pub chart: &'static str,
     /// Whether the series is a cumulative counter. Charts show a counter as a rate per second.
     pub counts: bool,

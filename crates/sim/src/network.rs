@@ -111,7 +111,7 @@ pub struct Network {
     pub by_link: Map<(u32, u32), u16>,
     /// The initial retransmission timeout of a stream. It doubles up to three times.
     pub retransmit: Nanos,
-    /// The timeout for establishing a connection, capped by `give_up`. Both ends are notified when it
+    /// The timeout for establishing a connection, capped by the stall timeout. Both ends are notified when it
     /// expires.
     pub connect: Nanos,
     /// The timeout for a stream that makes no progress. Both ends are notified when it expires.

@@ -234,7 +234,6 @@ impl<V> Window<V> {
         guess.or_else(|| self.pairs.binary_search_by(|(other, _)| other.cmp(&number)).ok())
     }
 
-    /// Returns the number of items.
     pub fn len(&self) -> usize {
         self.pairs.len()
     }

@@ -10,8 +10,6 @@
 //! - A *hue* is an index into the frontend's color palette, which repeats. Protocols typically use a term or
 //!   a shard number. Hue 0 is neutral.
 //! - A node is identified by the number in its [`NodeId`](crate::NodeId).
-//!
-//! Public fields and variants keep their released names for compatibility, so rely on their descriptions.
 
 mod localized;
 
@@ -39,7 +37,6 @@ impl Text {
         Self { id, args: Vec::new() }
     }
 
-    /// Adds an argument.
     #[must_use]
     pub fn with(mut self, name: &'static str, value: impl Into<Arg>) -> Self {
         self.args.push((name, value.into()));
@@ -52,7 +49,6 @@ impl Text {
 pub enum Arg {
     /// A node, displayed by name.
     Node(u32),
-    /// An integer.
     Number(i64),
     /// A time or a duration.
     Time(Nanos),
@@ -104,7 +100,6 @@ pub enum Detail {
 /// A marker on a node that shows its status.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mark {
-    /// No marker.
     None,
     /// A working leader or primary. Drawn as a solid crown.
     Leader,
@@ -237,11 +232,9 @@ pub enum IntervalStyle {
 /// which the node no longer does.
 #[derive(Clone, Debug, PartialEq)]
 pub struct TimelineInterval {
-    /// The drawing style.
     pub form: IntervalStyle,
     /// A short description.
     pub text: Text,
-    /// The color.
     pub hue: u32,
     /// The expiry time on the node's wall clock, if known. For a wait, this is the timestamp that must pass.
     pub until: Option<Nanos>,
@@ -347,7 +340,6 @@ pub struct Partitioning {
 /// One server's share of the keys and requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ServerShare {
-    /// The server.
     pub node: u32,
     /// The number of keys that it owns.
     pub keys: u64,
@@ -406,9 +398,7 @@ impl KeyLocation {
 pub struct Group {
     /// A short name, such as "shard 2". May be [`localized()`].
     pub label: String,
-    /// The color.
     pub hue: u32,
-    /// The members.
     pub nodes: Vec<u32>,
     /// Whether a request is still waiting for a reply from this group.
     pub awaited: bool,

@@ -192,12 +192,10 @@ impl<N: Node> Bench<N> {
         self.cluster.nodes.reset_state(&mut self.cluster.core, self.me.0);
         self.cluster.core.abandon_syncs(self.me);
         self.cluster.nodes.recover(&mut self.cluster.core, self.me.0);
-        // `life` is the incarnation number.
         self.cluster.core.nodes[self.me.index()].life += 1;
         self.step(|node, disk, ctx| node.start(disk, ctx))
     }
 
-    /// Returns the node's state.
     pub fn node(&self) -> &N {
         &self.cluster.nodes()[self.me.index()]
     }

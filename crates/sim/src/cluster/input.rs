@@ -35,10 +35,11 @@ impl Engine<'_> {
                 self.core.port.query_time = query_time;
                 self.act_on_input(node, "operation", &[function as u64, key, value, expected, server]);
                 self.core.port.query_time = 0;
-                let number = self.core.observations[earlier..].iter().find_map(|seen| match seen.what {
-                    ObservationKind::Invoke(operation, _) => Some(operation.number),
-                    _ => None,
-                });
+                let number =
+                    self.core.observations[earlier..].iter().find_map(|observation| match observation.what {
+                        ObservationKind::Invoke(operation, _) => Some(operation.number),
+                        _ => None,
+                    });
                 self.core.port.outputs.push((node, Outbound::Started { ticket, number }));
             }
             Inbound::MemberSignal(signal) => {

@@ -1,7 +1,7 @@
 //! Starting and ending processes, and the dispatch of other rare events.
 //!
 //! Each pending event occupies a numbered *slot* in the core. An event's `aux` field holds a value that
-//! depends on its kind. A machine is *silent* if it is off, so that it ignores connections instead of
+//! depends on its kind. A machine that is powered off ignores connections instead of
 //! refusing them. Events for a paused node are *parked* until it resumes.
 
 use super::nodes::AnyNodes;
@@ -181,7 +181,8 @@ impl Engine<'_> {
         if self.core.nodes[index].incarnation() > 0 {
             self.core.resolve_half_open(NodeId(node));
         }
-        if std::mem::take(&mut self.core.machines[index].was_off) {
+        let was_off = std::mem::take(&mut self.core.machines[index].was_off);
+        if was_off {
             self.core.reset_old_segments(NodeId(node));
         }
     }
@@ -189,19 +190,19 @@ impl Engine<'_> {
     /// Ends a node's process, and discards its connections, work, open operations and in-memory state.
     pub(super) fn end_process(&mut self, node: u32, failure: Failure) {
         let index = node as usize;
-        let silent = failure == Failure::PowerCut;
+        let loses_power = failure == Failure::PowerCut;
         let mut lost_writes = self.nodes.buffered_writes(node);
         if failure != Failure::Process {
             lost_writes += self.nodes.drop_page_cache(self.core, node);
             self.core.drop_send_buffers(NodeId(node));
         }
         self.core.machines[index].starts_at = None;
-        self.core.machines[index].was_off |= silent;
+        self.core.machines[index].was_off |= loses_power;
         if !self.core.nodes[index].up {
-            self.core.nodes[index].silent |= silent;
+            self.core.nodes[index].silent |= loses_power;
             return;
         }
-        self.core.reset_streams(NodeId(node), silent);
+        self.core.reset_streams(NodeId(node), loses_power);
         let mut protocol_messages = self.core.reset_processor(NodeId(node));
         while let Some(slot) = self.core.pop_waiting(NodeId(node)).or_else(|| protocol_messages.pop_front()) {
             self.nodes.drop_payload(slot);
@@ -212,7 +213,7 @@ impl Engine<'_> {
         let state = &mut self.core.nodes[index];
         state.up = false;
         state.refresh_flags(&self.core.link_effects);
-        state.silent = silent;
+        state.silent = loses_power;
         // Begin the next incarnation, which makes the pending events of this one stale.
         state.life += 1;
         // Also clear any load that the node reported itself.

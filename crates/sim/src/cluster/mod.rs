@@ -68,7 +68,6 @@ pub enum Stop {
 pub trait Simulation {
     /// Runs events up to and including time `until`, but no more than `max_events` of them.
     fn run(&mut self, until: Nanos, max_events: u64) -> Stop;
-    /// Returns the engine's state.
     fn core(&self) -> &Core;
     /// Returns the current true time.
     fn now(&self) -> Nanos {

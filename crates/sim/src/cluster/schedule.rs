@@ -223,6 +223,7 @@ impl Engine<'_> {
         let had_effect = match (action.id.as_str(), action.node) {
             ("add_node", node) => self.add_node(node),
             (_, Some(node)) => self.offer_action(node.0, action),
+            // Without a target, the first node that accepts the action performs it.
             (_, None) => (0..self.core.nodes.len() as u32).any(|node| self.offer_action(node, action)),
         };
         if !had_effect {
@@ -241,7 +242,8 @@ impl Engine<'_> {
         let index = node.map(NodeId::index).or_else(|| self.core.nodes.iter().position(|state| state.absent));
         let Some(index) = index.filter(|index| self.core.nodes[*index].absent) else { return false };
         let node = NodeId(index as u32);
-        if let Some(twins) = self.core.twins.as_ref().filter(|_| self.core.identity(node) != node) {
+        let is_twin = self.core.identity(node) != node;
+        if is_twin && let Some(twins) = &self.core.twins {
             return (twins.start)(self, node);
         }
         self.start_process(node.0, self.core.events);

@@ -60,7 +60,6 @@ pub enum Input {
     },
     /// A member's node has a request or a message to process. End it with [`Context::finish_job`].
     Job {
-        /// The job's id.
         id: JobId,
         /// Its contents, or `None` if the member made it up itself, as for a health check.
         body: Option<Body>,

@@ -121,12 +121,10 @@ impl<N: Host> Composite<N> {
         self.front.run_handler(node, |state, ctx| handler(state, &mut self.journal, ctx));
     }
 
-    /// Returns the journal.
     pub fn journal(&self) -> &N::Journal {
         &self.journal
     }
 
-    /// Returns the journal for modification.
     pub fn journal_mut(&mut self) -> &mut N::Journal {
         &mut self.journal
     }

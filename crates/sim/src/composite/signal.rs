@@ -17,7 +17,6 @@ pub type Words = [u64; 5];
 /// A signal as a member's node sends or receives it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Signal {
-    /// Its contents.
     pub words: Words,
     /// The token of the [`Body`] that it carries, or 0 for none.
     pub token: u64,

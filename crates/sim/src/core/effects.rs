@@ -114,7 +114,8 @@ impl Core {
     /// Records that a message, or one transmission of it, was cut off or lost.
     #[cold]
     pub(super) fn note_blocked_message(&mut self) {
-        if std::mem::take(&mut self.awaits_blocked_message) {
+        let is_first_since_change = std::mem::take(&mut self.awaits_blocked_message);
+        if is_first_since_change {
             self.first_blocked_times.push(self.now);
         }
     }

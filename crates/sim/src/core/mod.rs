@@ -246,7 +246,7 @@ impl Core {
         self.observations.push(Observation { event: self.events, time: self.now, node, what: kind });
     }
 
-    /// Records an observation only if optional observations are on; see `Simulation::listen`.
+    /// Records an observation only if optional observations are on; see `Simulation::record_details`.
     pub(crate) fn observe_if_listening(&mut self, node: NodeId, kind: ObservationKind) {
         if self.listening {
             self.observe(node, kind);

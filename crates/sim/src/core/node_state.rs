@@ -4,8 +4,8 @@
 //! [`NodeState`] has what every event needs, `Endpoint` has what a sender needs to know about a receiver, and
 //! `Machine` has the rest.
 //!
-//! Public fields keep their released names for compatibility. A *draw* is a pseudorandom `u64`, computed by
-//! hashing a *key*. An *incarnation* is one lifetime of a node's process.
+//! A *draw* is a pseudorandom `u64`, computed by hashing a *key*. An *incarnation* is one lifetime of a node's
+//! process.
 
 use super::clock::Clock;
 use super::disk::Disk;

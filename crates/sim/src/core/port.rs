@@ -103,8 +103,11 @@ pub(crate) struct Port {
     /// The sources of the inputs that ran at `sources_time`, by event number.
     sources: Map<u64, InstanceEvent>,
     sources_time: Nanos,
+    /// The number of inputs so far, which orders those at the same time.
     inputs: u64,
+    /// The unfinished jobs, by job number.
     delegated: Map<u64, Delegated>,
+    /// The number of the latest job.
     jobs: u64,
     /// The latest job to end, and the number of the event that reports it.
     finished: Option<(u64, Finished)>,
@@ -135,7 +138,8 @@ impl Core {
 
     /// Notes that the next event is an input that `source` has produced.
     pub(crate) fn set_next_source(&mut self, source: InstanceEvent) {
-        if std::mem::replace(&mut self.port.sources_time, self.now) != self.now {
+        let previous_time = std::mem::replace(&mut self.port.sources_time, self.now);
+        if previous_time != self.now {
             self.port.sources.clear();
         }
         self.port.sources.insert(self.events + 1, source);

@@ -300,7 +300,7 @@ impl Core {
     /// Breaks the connections of a node whose process has ended.
     ///
     /// Each peer is notified after the segments that the node already sent have arrived. Normally a reset
-    /// does this. If the machine is `silent` or cut off, the connection stays half-open until a timeout
+    /// does this. If the machine is powered off or cut off, the connection stays half-open until a timeout
     /// expires.
     pub(crate) fn reset_streams(&mut self, node: NodeId, silent: bool) {
         for peer in self.stream_peers(node).into_iter().map(NodeId) {

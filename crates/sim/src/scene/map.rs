@@ -154,11 +154,9 @@ pub struct Outline {
     pub id: String,
     /// The name of the set.
     pub label: String,
-    /// The color.
     pub hue: u32,
     /// Whether the set is good or bad news. A bad one is dashed.
     pub tone: Tone,
-    /// The members.
     pub nodes: Vec<u32>,
 }
 
@@ -178,7 +176,6 @@ pub struct Stripe {
     pub id: String,
     /// The name of the replica group.
     pub label: String,
-    /// The color.
     pub hue: u32,
     /// One entry below each member.
     pub cells: Vec<StripeCell>,
@@ -240,7 +237,6 @@ pub struct Flow {
     pub kind: FlowKind,
     /// The label, such as "writes, acks=all". It is dropped if space is short.
     pub label: String,
-    /// The color.
     pub hue: u32,
     /// Whether it is good or bad news.
     pub tone: Tone,

@@ -46,7 +46,6 @@ pub struct Link {
     pub to: u32,
     /// A hop's number.
     pub label: String,
-    /// The color.
     pub hue: u32,
     /// Whether it is good or bad news.
     pub tone: Tone,

@@ -133,7 +133,6 @@ pub struct Event {
     pub detail: String,
     /// A text for screen readers, in place of the label and the detail.
     pub description: String,
-    /// The color.
     pub hue: u32,
     /// Whether it is good or bad news.
     pub tone: Tone,
@@ -192,7 +191,6 @@ pub struct Arrow {
     pub to: (usize, u64),
     /// The label. It is dropped if space is short.
     pub label: String,
-    /// The color.
     pub hue: u32,
     /// Whether it is good or bad news.
     pub tone: Tone,
@@ -224,7 +222,6 @@ pub struct Wait {
     pub to: u64,
     /// The label.
     pub label: String,
-    /// The color.
     pub hue: u32,
     /// Whether it is good or bad news.
     pub tone: Tone,
@@ -248,7 +245,6 @@ pub struct Region {
     pub label: String,
     /// The first and the last position on each lane. 0 and `u64::MAX` reach the edges of the diagram.
     pub spans: Vec<(u64, u64)>,
-    /// The color.
     pub hue: u32,
     /// Whether its right edge is drawn as a curved line.
     pub is_cut: bool,
@@ -294,7 +290,6 @@ pub struct Outline {
     pub first: usize,
     /// The bottom lane.
     pub last: usize,
-    /// The color.
     pub tone: Tone,
 }
 

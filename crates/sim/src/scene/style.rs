@@ -69,7 +69,6 @@ pub struct Chip {
     pub label: String,
     /// A smaller text, such as a version vector or an author. It is dropped if space is short.
     pub detail: String,
-    /// The color.
     pub hue: u32,
     /// The fill.
     pub fill: Fill,

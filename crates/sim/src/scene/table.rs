@@ -85,7 +85,6 @@ pub struct Arrow {
     pub from: (usize, usize),
     /// The target cell.
     pub to: (usize, usize),
-    /// The color.
     pub hue: u32,
     /// The label. It is dropped if space is short.
     pub label: String,

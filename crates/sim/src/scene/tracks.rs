@@ -140,7 +140,6 @@ pub struct Span {
     /// In a [folded](Folding) log, the term, epoch or ballot of the entries, such as "term 3". A narrow cell shows only
     /// its last word.
     pub detail: String,
-    /// The color.
     pub hue: u32,
     /// The fill.
     pub fill: Fill,
@@ -183,7 +182,6 @@ pub struct Marker {
     pub label: String,
     /// Whether a line crosses all rows. Otherwise there is only a pointer above them.
     pub has_line: bool,
-    /// The color.
     pub hue: u32,
     /// Whether it is good or bad news.
     pub tone: Tone,
@@ -232,7 +230,6 @@ pub struct Transfer {
     pub from: u64,
     /// The end position, exclusive.
     pub to: u64,
-    /// The color.
     pub hue: u32,
     /// A remark beside the arrows, such as "copy interrupted".
     pub note: Note,
