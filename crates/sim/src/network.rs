@@ -84,8 +84,7 @@ impl Profile {
     /// Converts a draw to the latency of a message of this kind.
     #[inline]
     pub(crate) fn sample_latency(&self, kind: u8, bits: u64) -> Nanos {
-        let overrides = &self.own;
-        match overrides.iter().find(|entry| entry.kind == kind) {
+        match self.own.iter().find(|entry| entry.kind == kind) {
             None => self.latency.sample(bits),
             Some(entry) if entry.adds => {
                 // A second draw keeps the two latencies independent.

@@ -62,7 +62,7 @@ impl Daemon {
     /// Reads the corrected clock. A poll that came due since the last call happens now.
     pub fn now<M: Message, T: Copy, W>(&mut self, time: &TrueTime, ctx: &Context<'_, M, T, W>) -> Interval {
         let corrected = |error: i64| ctx.clock().saturating_add_signed(-error);
-        // `poll` is the polling interval. The random phase keeps nodes from polling at the same time.
+        // The random phase keeps nodes from polling at the same time.
         let poll_number = (corrected(ctx.clock_error()) + ctx.draw(POLL_PHASE, 0) % time.poll) / time.poll;
         let error = match self.last_poll {
             Some((number, error)) if number == poll_number => error,
@@ -82,8 +82,7 @@ fn signed_error(random: u64, bound: Nanos) -> i64 {
 impl TrueTime {
     /// Returns the paper's ε, which is half the width of the interval.
     fn uncertainty(&self, since_poll: Nanos) -> Nanos {
-        let uncertainty_at_poll = self.master;
-        uncertainty_at_poll + self.max_drift(since_poll)
+        self.master + self.max_drift(since_poll)
     }
 
     fn max_drift(&self, duration: Nanos) -> Nanos {

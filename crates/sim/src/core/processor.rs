@@ -106,6 +106,7 @@ impl Core {
     fn assign_cores(&mut self, node: NodeId) {
         let mut processor = std::mem::take(&mut self.processors[node.index()]);
         let Processor { cores, waiting, last_message_end } = &mut processor;
+        // A protocol message takes an idle core if there is one, and otherwise preempts a query.
         while let Some(&slot) = waiting.front()
             && let Some(core) =
                 cores.iter_mut().filter(|core| core.message.is_none()).min_by_key(|core| core.query.is_some())

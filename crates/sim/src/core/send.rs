@@ -235,8 +235,7 @@ impl Core {
     /// Returns the `(count, latency)` of a message that a node sends to itself. Such a message arrives
     /// immediately, unless its kind has a latency override.
     fn loopback(&mut self, node: NodeId, kind: u8) -> (u32, Nanos) {
-        let latency_overrides = &self.network.profiles[0].own;
-        if latency_overrides.iter().all(|entry| entry.kind != kind) {
+        if self.network.profiles[0].own.iter().all(|entry| entry.kind != kind) {
             return (0, 0);
         }
         let count = self.count_send(node, node);

@@ -5,7 +5,7 @@
 //! out. When a connection breaks, the stream's *epoch* advances, and all segments from earlier epochs are
 //! lost.
 //!
-//! Each pending event occupies a numbered *slot* in the core. A machine is *silent* if it is off, so that it
+//! Each pending event occupies a numbered *slot* in the core. A machine that is powered off
 //! sends no resets. For a segment, `event.aux` is the time at which the sender closes the connection, or 0
 //! for never.
 
@@ -172,8 +172,7 @@ impl Core {
         let per_request = stream.per_request;
         let connect_timeout = if established { Nanos::MAX } else { self.network.connect };
         let keepalive_timeout = self.keepalive_timeout(from, to).unwrap_or(Nanos::MAX);
-        let no_progress_timeout = self.network.give_up;
-        let timeout = connect_timeout.min(no_progress_timeout).min(keepalive_timeout);
+        let timeout = connect_timeout.min(self.network.give_up).min(keepalive_timeout);
         if self.now - event.sent >= timeout {
             self.drop_on_arrival(slot, event);
             self.break_stream(from, to, self.now);
@@ -302,12 +301,12 @@ impl Core {
     /// Each peer is notified after the segments that the node already sent have arrived. Normally a reset
     /// does this. If the machine is powered off or cut off, the connection stays half-open until a timeout
     /// expires.
-    pub(crate) fn reset_streams(&mut self, node: NodeId, silent: bool) {
+    pub(crate) fn reset_streams(&mut self, node: NodeId, is_powered_off: bool) {
         for peer in self.stream_peers(node).into_iter().map(NodeId) {
             self.start_new_epoch(peer, node);
             let last_arrival =
                 self.streams[node.index()].get(&peer.0).map_or(0, |stream| stream.last_arrival);
-            if silent || self.is_cut(node, peer) {
+            if is_powered_off || self.is_cut(node, peer) {
                 let timeout = self.keepalive_timeout(peer, node).unwrap_or(self.network.give_up);
                 let stream = self.stream_mut(peer, node);
                 stream.half_open = true;

@@ -70,8 +70,8 @@ impl Core {
         for ((from, to), profile) in links.clone() {
             links.get_or_insert_with((replace(from), replace(to)), || profile);
         }
-        let none = || Arc::new(Twins { pairs: Vec::new(), inherited_timers: Vec::new(), start });
-        Arc::make_mut(self.twins.get_or_insert_with(none)).pairs.push((original, twin));
+        let no_twins = || Arc::new(Twins { pairs: Vec::new(), inherited_timers: Vec::new(), start });
+        Arc::make_mut(self.twins.get_or_insert_with(no_twins)).pairs.push((original, twin));
         twin
     }
 

@@ -157,9 +157,8 @@ impl Core {
         if !is_current || !matches!(event.kind, EventKind::JobDone | EventKind::SharedJob) {
             return false;
         }
-        if std::mem::replace(&mut event.kind, EventKind::Canceled) == EventKind::SharedJob
-            && let Some(shared) = &mut machine.shared_cores
-        {
+        let was_shared = std::mem::replace(&mut event.kind, EventKind::Canceled) == EventKind::SharedJob;
+        if was_shared && let Some(shared) = &mut machine.shared_cores {
             shared.advance(self.now, self.meta[node.index()].cores, machine.slowdown);
             shared.running = shared.running.saturating_sub(1);
             self.reschedule_completion(node.0);
