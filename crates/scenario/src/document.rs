@@ -6,18 +6,8 @@
 //! Each type lists its JSON fields in a [`Record`] implementation, which both reading and writing use. That
 //! is why defaults are passed as `&mut`. The braces in `&mut { CONSTANT }` make a temporary copy.
 //!
-//! # Adding a field
-//!
-//! 1. Add it to its struct. Its default must leave existing documents unchanged.
-//! 2. Pass it to the visitor in that struct's [`Record::fields`], at its position in the JSON. For [`Scenario`], also give
-//!    it its default in [`Scenario::new`]. The compiler reports both.
-//! 3. Check its value in `validate/document.rs`, or in the file of that folder that is named after its section.
-//! 4. Add it to `schema/mod.rs`. A top-level field also needs a line in `schema/descriptions.rs`.
-//!
-//! The tests in `tests/all/fields.rs` fail until steps 3 and 4 are done.
-//!
-//! A top-level field that changes the run also belongs in [`crate::lesson::RUN_FIELDS`], and in `run_inputs` and
-//! `same_setup` in `netsplit-lab`. For a large field that few scenarios have, use a [`Section`].
+//! To add a field, add it to its struct and to that struct's [`Record::fields`]. For a large one that few scenarios have, use a
+//! [`Section`]. `docs/contributing/extending.md` lists the remaining steps.
 
 use crate::breakpoint::BreakpointSpec;
 use crate::design::{Objective, Origin};

@@ -330,7 +330,7 @@ impl App {
     fn root_classes(&self, layout: StageLayout) -> String {
         let (ui, screens) = (&self.cx.ui, &self.cx.run.screen_layout);
         let lesson = ui.lesson.as_deref();
-        // The class names are fixed for compatibility. The condition beside each one is its definition.
+        // Each class, with the condition under which the root element has it.
         let conditional_classes = [
             (ui.mode == Mode::Embed, "embed"),
             (ui.mode == Mode::Story, "story"),

@@ -35,16 +35,8 @@ macro_rules! fault_types {
     ($($(#[$doc:meta])* $name:ident($id:literal, $target:ident, $timing:ident, $params:expr),)*) => {
         /// A type of fault, without its target and the values of its parameters.
         ///
-        /// # Adding a fault
-        ///
-        /// 1. Add a row to the table in this file. Validation, the schema and the page's menus derive from it.
-        /// 2. Add a variant to [`FaultKind`], which holds the parameters' values for the engine.
-        /// 3. Compile, and fill in each `match` that the compiler reports. They decide the fault's effect, the
-        ///    assumptions that it breaks, when it does nothing, how a search uses it, and how it is described.
-        /// 4. Add its texts in each language under `static/locales`: `fault-ID` and its parameters in `choices.ftl`,
-        ///    `effect-ID` in `workbench.ftl`, and its sentence in `counterexample.ftl`.
-        /// 5. Give it a checkbox for searches, in `FAULT_GROUPS` in `web/src/inspect/search/form.rs`.
-        /// 6. Run `cargo xtask renew`, which updates the manual's tables and the list of accepted names.
+        /// To add one, add a row to the table in this file and a variant to [`FaultKind`], and fill in each `match` that the
+        /// compiler reports. `docs/contributing/extending.md` lists the texts that it needs.
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         pub enum FaultType {
             $($(#[$doc])* $name,)*

@@ -174,11 +174,6 @@ impl<M: Message, T: Copy, W> Context<'_, M, T, W> {
         self.core.clock(self.me)
     }
 
-    /// Returns the true time, for a history that the scene draws.
-    pub fn true_time(&self) -> crate::scene::DisplayOnly<Nanos> {
-        crate::scene::DisplayOnly(self.core.now)
-    }
-
     /// Returns how many nanoseconds jumps and drift have moved the wall clock ahead. This is the error that a
     /// time daemon would measure and correct. It excludes `clock_offset` faults, which model an error that
     /// synchronization cannot remove.

@@ -113,7 +113,7 @@ impl<P: Process> Host<P> {
     }
 
     fn write(&self, input: Input<P>, ctx: &mut Ctx<'_, Self>) -> bool {
-        ctx.write(LogEntry { initial: self.initial.clone(), input, at: ctx.true_time() }).is_ok()
+        ctx.write(LogEntry { initial: self.initial.clone(), input, at: ctx.time_for_scene() }).is_ok()
     }
 
     /// Logs an input, which takes effect once it is durable. Returns false if the disk is full.
@@ -133,7 +133,7 @@ impl<P: Process> Host<P> {
             ctx.send(*peer, Packet::Ack(segment.sequence));
         }
         let (sent_before, events_before) = (self.state.outbox.sent.len(), self.events().len());
-        self.state.apply(input, ctx.true_time());
+        self.state.apply(input, ctx.time_for_scene());
         for (_, event) in (events_before..).map_while(|index| self.events().get(index)) {
             ctx.note(|| P::describe(*event));
         }
@@ -149,7 +149,7 @@ impl<P: Process> Host<P> {
             for (&sequence, &message) in
                 overdue.take(if interval.has_heard_peer { RETRANSMIT_BATCH } else { 1 })
             {
-                ctx.send(NodeId(peer), Packet::Data(Segment { sequence, message, sent_at: ctx.true_time() }));
+                ctx.send(NodeId(peer), Packet::Data(Segment { sequence, message, sent_at: ctx.time_for_scene() }));
             }
             *interval = Interval { first_sequence: link.sent_count, has_heard_peer: false };
         }

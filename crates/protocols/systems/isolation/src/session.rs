@@ -98,7 +98,7 @@ impl Session {
     pub fn submit(&mut self, text: Arc<str>, ctx: &mut Ctx<'_, Member>) {
         self.transcript.0.push(Line {
             text: text.clone(),
-            submitted_at: ctx.true_time().0,
+            submitted_at: ctx.time_for_scene().0,
             request: None,
             progress: Progress::Queued,
         });
@@ -117,7 +117,7 @@ impl Session {
             self.note_autocommit();
         }
         let in_transaction = outcome.in_transaction;
-        let progress = Progress::Finished(ctx.true_time().0, outcome);
+        let progress = Progress::Finished(ctx.time_for_scene().0, outcome);
         if is_lost {
             self.reconnect(progress);
         } else {
@@ -172,7 +172,7 @@ impl Session {
                 let request = Request { id: self.request, text, autocommits: self.autocommits };
                 return ctx.send(DATABASE, Wire::Statement(request));
             }
-            self.abandon(Progress::Finished(ctx.true_time().0, Outcome::CONNECTION_LOST));
+            self.abandon(Progress::Finished(ctx.time_for_scene().0, Outcome::CONNECTION_LOST));
         }
     }
 
