@@ -1,6 +1,6 @@
 //! The summary of a run, which `netsplit run --json` prints.
 //!
-//! The field names are JSON keys, so compatibility fixes them. The *cursor* is the current position in the
+//! It is serialized as JSON, whose keys users rely on. The *cursor* is the current position in the
 //! run.
 
 use std::collections::BTreeMap;

@@ -10,3 +10,10 @@ pub mod explanation;
 pub mod first_screen;
 pub mod lesson;
 pub mod story;
+
+use crate::run::experiment::Experiment;
+
+/// Whether the nodes run a program that the user wrote. Only such a run is judged by its workload's checker alone.
+fn runs_user_code(experiment: &Experiment) -> bool {
+    experiment.is_judged_by_workload()
+}

@@ -13,8 +13,7 @@
 //! The analysis also measures latency and consistency outside of faults, which is the "else" of PACELC
 //! (Abadi, "Consistency Tradeoffs in Modern Distributed Database System Design", 2012).
 //!
-//! The public field names are JSON keys, so compatibility fixes them: `cuts` are partitions, `calm` means
-//! fault-free, `silent` servers failed a probe, and `asked` and `answered` count requests sent and succeeded.
+//! The results are serialized as JSON, whose keys users rely on.
 
 mod alternatives;
 mod measure;

@@ -25,6 +25,16 @@ const SLOW_MULTIPLE: u64 = 4;
 const UNNOTICED_SHARE: f64 = 0.75;
 const TYPICAL_STEPS: usize = 5;
 
+/// A part that cannot keep up with a load, although the users do not notice.
+#[derive(Clone, Copy)]
+struct Lag<'a> {
+    load: Load,
+    part: &'a str,
+    /// The id of the headline's message.
+    message_id: &'static str,
+}
+
+/// The state of the search. *Today's load* is the one that the design declares.
 #[derive(Default)]
 struct Search<'a> {
     /// The highest load without a violation, and the objectives that were undecided there.
@@ -35,9 +45,8 @@ struct Search<'a> {
     violated: Option<(Load, &'a JobResult)>,
     /// Whether only the first seed has run at that load.
     has_skipped_seeds: bool,
-    /// The lowest load at which a part could not keep up with any seed although the objectives held, that part, and
-    /// the headline's message.
-    behind: Option<(Load, &'a str, &'static str)>,
+    /// The lowest load at which the objectives held, but a part could not keep up with any seed.
+    behind: Option<Lag<'a>>,
     /// The highest load below that at which every part kept up.
     kept_up: Option<Load>,
     /// The load that the consumers handled while they were behind.
@@ -50,7 +59,8 @@ struct Search<'a> {
 impl<'a> Search<'a> {
     fn run(subject: &Subject, today: &Runs<'a>, lookup: &mut Lookup<'a>) -> Self {
         let mut search = Self { seed_count: lookup.seed_count() as usize, ..Self::default() };
-        let (mut is_decided, mut steps) = (search.add(subject, subject.load, today), 0);
+        let mut is_decided = search.add(subject, subject.load, today);
+        let mut steps = 0;
         while is_decided && let Some(load) = search.next_load(subject.load) {
             lookup.is_deferring = load.0 > SLOW_MULTIPLE * subject.load.0;
             let runs = if search.met.is_some() && search.violated.is_some() {
@@ -61,7 +71,8 @@ impl<'a> Search<'a> {
             if runs.refusal.is_some() {
                 break;
             }
-            (is_decided, steps) = (search.add(subject, load, &runs), steps + 1);
+            is_decided = search.add(subject, load, &runs);
+            steps += 1;
         }
         if is_decided {
             search.complete_limit(subject, lookup);
@@ -115,7 +126,7 @@ impl<'a> Search<'a> {
     }
 
     fn note_lag(&mut self, subject: &Subject, load: Load, runs: &Runs<'a>) {
-        if self.behind.is_some_and(|(lowest, ..)| lowest < load) {
+        if self.behind.is_some_and(|lag| lag.load < load) {
             return;
         }
         let results = || runs.finished.iter();
@@ -127,16 +138,21 @@ impl<'a> Search<'a> {
             self.consumed = consumed.map(|spread| Load::new(spread.median).rounded());
         }
         match (queue, saturated) {
-            (Some(queue), _) => self.behind = Some((load, queue, "review-capacity-behind")),
-            (None, Some(part)) => self.behind = Some((load, part, "review-capacity-background")),
+            (Some(queue), _) => {
+                self.behind = Some(Lag { load, part: queue, message_id: "review-capacity-behind" })
+            }
+            (None, Some(part)) => {
+                self.behind = Some(Lag { load, part, message_id: "review-capacity-background" })
+            }
             (None, None) => self.kept_up = Some(load),
         }
     }
 
     /// Finds the load above today's from which a part no longer keeps up. Returns false while runs are missing.
     fn bisect_lag(&mut self, subject: &Subject, lookup: &mut Lookup<'a>) -> bool {
-        while let (Some(low), Some((high, ..))) = (self.kept_up, self.behind)
-            && let Some(load) = between(low, high).filter(|_| low >= subject.load)
+        while let (Some(low), Some(Lag { load: high, .. })) = (self.kept_up, self.behind)
+            && low >= subject.load
+            && let Some(load) = between(low, high)
         {
             let runs = lookup.all_seeds(&Case::Load(load));
             if !runs.is_complete {
@@ -218,7 +234,7 @@ impl<'a> Search<'a> {
             (None, _) if is_violated_today => (Tone::Bad, "review-capacity-none"),
             (None, _) => (Tone::Warning, "review-capacity-undecided"),
             _ if is_violated_today => (Tone::Bad, "review-capacity-below"),
-            (_, Some((load, behind, id))) => {
+            (_, Some(Lag { load, part: behind, message_id: id })) => {
                 let kept_up = self.kept_up.unwrap_or(load).per_second();
                 let consumed = self.consumed.map(Load::per_second);
                 let sustained = consumed.filter(|it| (UNNOTICED_SHARE * kept_up..kept_up).contains(it));
@@ -262,11 +278,14 @@ impl<'a> Search<'a> {
             let args = |name: &String| [("name", name.clone()), ("load", number(load.per_second()))];
             notes.extend(names.iter().map(|name| translate("review-undecided", &args(name))));
         }
+        // The p99 covers only successful requests, so it can fall at a load at which requests start to fail.
         let p99 = |point: &LoadPoint| point.p99_ms.map(|spread| spread.median);
         let falls = |pair: &[LoadPoint]| {
             pair[1].error_percent.median >= 1.0 && p99(&pair[1]) < p99(&pair[0]).map(|ms| ms * 0.95)
         };
-        notes.extend(self.points.windows(2).any(falls).then(|| message("review-capacity-p99-falls")));
+        if self.points.windows(2).any(falls) {
+            notes.push(message("review-capacity-p99-falls"));
+        }
         notes
     }
 }

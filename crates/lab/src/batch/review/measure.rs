@@ -1,4 +1,7 @@
 //! Performs a job: samples its run once a second, and stops as soon as the result is clear.
+//!
+//! A job starts with a *warm-up*, which is not measured. If it has a failure, that is *repaired* [`RECOVERY_SECONDS`] before
+//! the planned end. Seconds are counted from the end of the warm-up.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -56,8 +59,10 @@ struct Samples {
     queues: BTreeMap<usize, Vec<u32>>,
     /// The last sample at which a global balancer avoided a region, and that region's entry point.
     last_avoided: Option<(usize, usize)>,
-    /// Each member's leader a second before the failure, and a second before the repair.
-    leaders: [Vec<Option<String>>; 2],
+    /// Each member's leader a second before the failure.
+    leaders_before_failure: Vec<Option<String>>,
+    /// Each member's leader a second before the repair.
+    leaders_before_repair: Vec<Option<String>>,
 }
 
 impl Samples {
@@ -135,7 +140,7 @@ impl JobRunner {
             key: job.key.clone(),
             experiment,
             next_sample,
-            samples: Samples { tallies, impact, leaders: [leaders, Vec::new()], ..Samples::default() },
+            samples: Samples { tallies, impact, leaders_before_failure: leaders, ..Samples::default() },
             max_violated_seconds: job.max_violated_seconds,
             warm_ups,
             shared,
@@ -149,12 +154,14 @@ impl JobRunner {
 
     /// Runs about `budget_events` events at most. Returns the result once the job is done.
     pub fn advance(&mut self, budget_events: u64) -> Option<JobResult> {
-        let is_kept_next = self.shared.is_some() && self.next_sample == self.experiment.metrics().warm_up;
-        if !self.experiment.advance(self.next_sample - u64::from(is_kept_next), budget_events).done {
+        // A warm-up that other jobs share is saved 1 ns before it ends.
+        let saves_warm_up = self.shared.is_some() && self.next_sample == self.experiment.metrics().warm_up;
+        let until = if saves_warm_up { self.next_sample - 1 } else { self.next_sample };
+        if !self.experiment.advance(until, budget_events).done {
             return None;
         }
-        if let Some(scenario) = self.shared.take_if(|_| is_kept_next) {
-            self.warm_ups.keep(scenario, &self.experiment, &self.samples.leaders[0]);
+        if saves_warm_up && let Some(scenario) = self.shared.take() {
+            self.warm_ups.keep(scenario, &self.experiment, &self.samples.leaders_before_failure);
             return None;
         }
         let run = self.experiment.design().expect("a review runs designs");
@@ -169,20 +176,22 @@ impl JobRunner {
         let leaders =
             || member_names(&self.experiment).map(|name| part_leader(&self.experiment, name)).collect();
         if run.now() < run.design().warm_up {
-            self.samples.leaders[0] = leaders();
+            self.samples.leaders_before_failure = leaders();
             return None;
         }
         self.samples.record(run, repaired_at);
         if repaired_at == Some(self.samples.seconds + 1) {
-            self.samples.leaders[1] = leaders();
+            self.samples.leaders_before_repair = leaders();
         }
         let Samples { seconds, tallies, calls, .. } = &self.samples;
+        // A run without a failure stops early once a violation is certain.
         let Some(repaired_at) = repaired_at.map(|at| at as usize) else {
             let is_lost = *seconds >= MIN_SECONDS.max(planned / 4)
                 && tallies.iter().any(|tally| tally.is_lost(planned))
                 && measure_all(&self.experiment).iter().any(|it| it.grade == Grade::Broken);
             return (is_lost || *seconds >= planned).then(|| self.result(run, 0, &[]));
         };
+        // A replay with a limit is judged from its first second, and any other run only after the repair.
         let first_judged = if self.max_violated_seconds.is_some() { 1 } else { repaired_at + 1 };
         if (*seconds as usize) < first_judged {
             return None;
@@ -243,7 +252,8 @@ impl JobRunner {
             causes(run, at_end, (violation.is_some() || effect.is_some()) && !is_only_lag).into_iter();
         let avoided =
             samples.last_avoided.filter(|(at, _)| at + RECOVERED_SECONDS >= samples.seconds as usize);
-        let leaders = member_names(experiment).zip(samples.leaders[0].iter().zip(&samples.leaders[1]));
+        let leaders = member_names(experiment)
+            .zip(samples.leaders_before_failure.iter().zip(&samples.leaders_before_repair));
         let failed_over = leaders.filter(|(_, pair)| matches!(pair, (Some(old), Some(new)) if old != new));
         let id = RunId { key: self.key.clone(), seconds: run.now().div_ceil(SECOND) };
         JobResult {

@@ -57,7 +57,9 @@ impl FailureRun<'_> {
         if let Some(remedy) = self.remedy() {
             sentences
                 .push(translate("review-recovered-operator.description", &[("remedy", remedy.text.clone())]));
-            sentences.extend(self.needs_fencing.then(|| message("review-prevent-fencing")));
+            if self.needs_fencing {
+                sentences.push(message("review-prevent-fencing"));
+            }
         }
         sentences.join(" ")
     }

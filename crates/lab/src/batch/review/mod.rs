@@ -9,7 +9,7 @@
 //! let mut review = Review::new(design, &Options::default())?;
 //! let mut warm_ups = WarmUps::default();
 //! while let Some(job) = review.next_job() {
-//!     review.accept(job.run_with(&mut warm_ups)?);
+//!     review.accept(job.run(&mut warm_ups)?);
 //! }
 //! println!("{}", review.report().headlines[0].text);
 //! # Ok(())

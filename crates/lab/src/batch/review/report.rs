@@ -1,6 +1,6 @@
 //! The results of a review. Texts are in the active language, and loads are in requests per second.
 //!
-//! The field names are JSON keys, so compatibility fixes them.
+//! These types are serialized as JSON, whose keys users rely on.
 
 use netsplit_scenario::Params;
 use serde::Serialize;

@@ -48,8 +48,9 @@ pub(super) struct Lookup<'a> {
     pub seeds: Range<u64>,
     /// Whether the runs that are looked up next should wait for all others.
     pub is_deferring: bool,
-    /// The first missing run that is urgent, and the first that is deferred.
-    missing: [Option<Key>; 2],
+    /// The first missing run that is urgent, and the first that can wait for the others.
+    first_urgent: Option<Key>,
+    first_deferred: Option<Key>,
     pub finished: usize,
     pub unfinished: usize,
     /// An estimate of the runs that cannot be planned yet.
@@ -62,7 +63,8 @@ impl<'a> Lookup<'a> {
             results,
             seeds,
             is_deferring: false,
-            missing: [None, None],
+            first_urgent: None,
+            first_deferred: None,
             finished: 0,
             unfinished: 0,
             foreseen: 0,
@@ -104,7 +106,9 @@ impl<'a> Lookup<'a> {
                 }
                 state => {
                     if state.is_none() {
-                        self.missing[usize::from(is_deferred)].get_or_insert(key);
+                        let first =
+                            if is_deferred { &mut self.first_deferred } else { &mut self.first_urgent };
+                        first.get_or_insert(key);
                     }
                     runs.is_complete = false;
                     self.unfinished += 1;
@@ -116,6 +120,6 @@ impl<'a> Lookup<'a> {
     }
 
     pub fn most_useful(self) -> Option<Key> {
-        self.missing.into_iter().flatten().next()
+        self.first_urgent.or(self.first_deferred)
     }
 }

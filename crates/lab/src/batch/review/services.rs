@@ -71,7 +71,9 @@ impl Service {
             Some(_) if self.cluster.is_some() => overrides.insert(self.key("min_replicas"), count.into()),
             _ => None,
         };
-        overrides.extend((count != self.instances).then(|| (self.size_key(), count.into())));
+        if count != self.instances {
+            overrides.insert(self.size_key(), count.into());
+        }
         overrides
     }
 }

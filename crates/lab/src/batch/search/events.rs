@@ -3,6 +3,9 @@
 //! Bugs hide in short windows: just after a vote, or between a write and its sync. A random time rarely hits
 //! one, so the search aims at events instead. It sorts them into classes, and gives a rare class, such as a
 //! vote, at least the same chance as a frequent one, such as a heartbeat.
+//!
+//! The [`Census`] counts and samples the classes in one run without added faults. A class is a `u64`: for an ordinary event,
+//! it packs the instance, the kind of event, the kind of message or timer, and the [`UNSYNCED`] bit.
 
 use netsplit_sim::draw::hash_bytes;
 use netsplit_sim::small::{Map, Set};
@@ -126,9 +129,8 @@ impl Census {
             }
             chosen = Some(event);
             let is_rare = self.classes.get(&class).is_none_or(|class| class.count < RARE_COUNT);
-            if seen_classes.add(class)
-                && dice.chance(if is_rare { CHANCE_IF_RARE } else { CHANCE_IF_FREQUENT })
-            {
+            let is_first_of_class = seen_classes.add(class);
+            if is_first_of_class && dice.chance(if is_rare { CHANCE_IF_RARE } else { CHANCE_IF_FREQUENT }) {
                 break;
             }
         }

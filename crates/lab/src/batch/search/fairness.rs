@@ -53,8 +53,10 @@ pub(super) fn excuses(scenario: &Scenario, promise: &str) -> bool {
 
 /// The time by which all faults must start (ns). If a final phase follows, they must also heal by then.
 pub(super) fn deadline(scenario: &Scenario) -> u64 {
-    let stop = scenario.workload.stop.filter(|_| capabilities_of(scenario).has_final_phase);
-    stop.unwrap_or(scenario.duration).min(scenario.duration).0
+    match scenario.workload.stop {
+        Some(stop) if capabilities_of(scenario).has_final_phase => stop.min(scenario.duration).0,
+        _ => scenario.duration.0,
+    }
 }
 
 /// Moves the [`deadline`], and keeps the length of the run after it.

@@ -158,7 +158,7 @@ impl Search {
         let added_action = one_time_action::prepare(&mut base, query, from);
         let experiment = Experiment::open_with(&base, Options::REPORT)?;
         let attacks = goals::attacks(&experiment, scenario, query)?;
-        let interleaver = Interleaver::new(&base, from).filter(|_| query.faults.is_none());
+        let interleaver = if query.faults.is_none() { Interleaver::new(&base, from) } else { None };
         let mut coverage = Coverage::new(&experiment, &attacks, from);
         if let Some(interleaver) = &interleaver {
             coverage.set_interleavings(&experiment, interleaver, query);
@@ -218,32 +218,36 @@ impl Search {
 
     /// The worst violation in a finished run that answers the query.
     fn violation_in(&self, experiment: &Experiment, step_budget: u64) -> Option<CheckResult> {
-        let is_named = self.promise.is_some();
-        let is_outside = |attack: &Attack| !attack.outside_kinds.is_empty();
-        let mut results = violations(experiment, self.promise.as_deref(), step_budget);
-        results.retain(|result| match result.grade {
-            _ if !is_named && fairness::excuses(&self.base, &result.id) => {
-                *experiment.document() == self.base
-            }
-            _ if Objective::is_id(&result.id) => {
-                let mut added =
-                    experiment.document().faults.iter().filter(|it| !self.base.faults.contains(it));
-                // In a shorter run, the same bad requests would be a larger share.
-                experiment.now() >= self.base.duration.0
-                    && !added.any(|fault| design::hits_users(experiment, fault))
-            }
-            Grade::NeverPromised => is_named || self.interleaver.is_some(),
+        let results = violations(experiment, self.promise.as_deref(), step_budget);
+        results.into_iter().find(|result| self.answers_query(experiment, result))
+    }
+
+    /// Whether a violation is one that the user is looking for.
+    fn answers_query(&self, experiment: &Experiment, result: &CheckResult) -> bool {
+        let names_promise = self.promise.is_some();
+        if !names_promise && fairness::excuses(&self.base, &result.id) {
+            // Added faults excuse this violation, so it counts only in the unchanged scenario.
+            return *experiment.document() == self.base;
+        }
+        if Objective::is_id(&result.id) {
+            let mut added = experiment.document().faults.iter().filter(|it| !self.base.faults.contains(it));
+            // A run that ended early does not count, because the same bad requests would be a larger share of it.
+            return experiment.now() >= self.base.duration.0
+                && !added.any(|fault| design::hits_users(experiment, fault));
+        }
+        let breaks_assumptions = |attack: &Attack| !attack.outside_kinds.is_empty();
+        match result.grade {
+            Grade::NeverPromised => names_promise || self.interleaver.is_some(),
             // A script that chooses a weaker level for itself has asked for what that level allows.
             Grade::AssumptionBroken if self.interleaver.is_some() => true,
-            Grade::AssumptionBroken if is_named => self.attacks.iter().any(is_outside),
+            Grade::AssumptionBroken if names_promise => self.attacks.iter().any(breaks_assumptions),
             // Almost any long fault stalls requests, which is of no interest unless the user asked about it.
             Grade::AssumptionBroken => {
                 result.aspect() != Some(Aspect::Liveness)
-                    && self.attacks.iter().any(|attack| attack.id == result.id && is_outside(attack))
+                    && self.attacks.iter().any(|attack| attack.id == result.id && breaks_assumptions(attack))
             }
             _ => true,
-        });
-        results.into_iter().next()
+        }
     }
 }
 

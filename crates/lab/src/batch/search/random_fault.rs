@@ -20,6 +20,9 @@ const MAX_NAMES: usize = 12;
 /// The share of a design's runs whose faults concentrate on one part, in percent.
 const FOCUS_PERCENT: u64 = 70;
 
+/// The share of faults that heal, in percent. The others last to the end of the run.
+const HEALING_PERCENT: u64 = 92;
+
 /// Makes the faults of one run.
 pub(super) struct FaultMaker<'a> {
     attack: &'a Attack,
@@ -70,10 +73,12 @@ impl<'a> FaultMaker<'a> {
         if capabilities.has_churn {
             let additions = experiment.document().actions.iter().filter(|action| action.kind == ADD_NODE);
             for name in additions.filter_map(|action| action.node.as_ref()) {
-                servers.extend((!servers.contains(name)).then(|| name.clone()));
+                if !servers.contains(name) {
+                    servers.push(name.clone());
+                }
             }
         }
-        // No design can meet its objectives for users who are themselves cut off.
+        // An attack on an objective spares the clients, because no design can serve users who are themselves cut off.
         if !capabilities.has_immune_clients && !attack.is_objective {
             others.extend(clients(experiment));
         }
@@ -128,7 +133,7 @@ impl<'a> FaultMaker<'a> {
                 self.pick_target(kind, involved, leader, dice)?
             }
         };
-        let heals = if kind == FaultType::Crash && !self.attack.restarts { false } else { dice.chance(92) };
+        let heals = if kind == FaultType::Crash && !self.attack.restarts { false } else { dice.chance(HEALING_PERCENT) };
         fault.lasts = (kind.lasts() && heals).then(|| self.pick_duration(kind, dice));
         for (name, value) in self.pick_params(kind, dice) {
             // Only `true` is worth writing, because every flag defaults to false.
@@ -148,6 +153,8 @@ impl<'a> FaultMaker<'a> {
         dice: &mut Dice,
     ) -> Option<Target> {
         let [node, sender] = involved;
+        // Unless the leader is chosen, the victim is the event's node (5 in 10), the sender (2 in 10), the previous victim
+        // (1 in 10), a client (1 in 20), or else a random server.
         let preferred = match dice.below(10) {
             _ if leader.is_some() && dice.chance(self.leader_percent) => leader.clone(),
             0..=4 => node.clone(),
@@ -168,6 +175,7 @@ impl<'a> FaultMaker<'a> {
             names.insert(0, victim.clone());
             names.into_iter().map(to_placeholder).collect::<Vec<_>>()
         };
+        // A percentage that selects the form of the target, such as one node or several.
         let roll = dice.below(100);
         Some(match kind.target() {
             fault::Target::Groups => {

@@ -97,6 +97,17 @@ impl Plan {
             duration,
         }
     }
+
+    /// Picks the time from the start of a fault that `lasts` this long to the next fault (ns). That one comes at the same
+    /// time, during this one, when it heals, or some time later.
+    fn pick_gap(&self, lasts: u64, dice: &mut Dice) -> u64 {
+        match dice.below(8) {
+            0 | 1 => 0,
+            2 | 3 => dice.below(lasts),
+            4 | 5 => lasts.min(4 * self.gap_scale),
+            _ => dice.below(2 * self.gap_scale),
+        }
+    }
 }
 
 /// Picks the length of a run. Most are shorter than the scenario, because short runs find most violations
@@ -135,6 +146,7 @@ fn pick_kind(kinds: &[FaultType], dice: &mut Dice) -> FaultType {
 /// Simulates the run with this seed to its end.
 pub(super) fn run(search: &Search, seed: u64, options: Options) -> Experiment {
     let max_events = search.census.total_events.saturating_mul(MAX_EVENT_RATIO).saturating_add(EXTRA_EVENTS);
+    // Returns false if the run has used up its events before that time.
     let advance = |experiment: &mut Experiment, until: u64| {
         // User-written code makes `advance` return before its budget of events is used up.
         while !experiment.advance(until, max_events.saturating_sub(experiment.events())).done {
@@ -214,16 +226,9 @@ pub(super) fn run(search: &Search, seed: u64, options: Options) -> Experiment {
             fairness::heal_by(&mut fault, plan.duration);
         }
 
-        // The next fault comes at the same time, during this one, when it heals, or some time later.
         let now = experiment.now();
         let lasts = fault.lasts.map_or(plan.gap_scale, |lasts| lasts.0);
-        time = now
-            + match dice.below(8) {
-                0 | 1 => 0,
-                2 | 3 => dice.below(lasts),
-                4 | 5 => lasts.min(4 * plan.gap_scale),
-                _ => dice.below(2 * plan.gap_scale),
-            };
+        time = now + plan.pick_gap(lasts, dice);
         if let Err(fault) = experiment.inject_unchecked(fault) {
             // A message is chosen when it arrives, which is too late to drop it, so start over with the fault.
             let mut scenario = experiment.document().clone();

@@ -2,6 +2,9 @@
 //!
 //! The paper picks a partition and a leader for each round of the protocol. The search knows nothing about a protocol's
 //! rounds, so here a *round* is a period of about the system's timeouts. A long one makes a side elect another leader.
+//!
+//! A Byzantine server is modeled by running a second copy of it, its *twin*, under the same identity. A partition then lets
+//! each copy tell a different side something else.
 
 use netsplit_scenario::twins::{BYZANTINE, twin_name};
 use netsplit_scenario::{Duration, Fault, Scenario, Target};

@@ -1,6 +1,6 @@
 //! The report on a design: its parts, its bottleneck, its findings and the traces of its requests.
 //!
-//! The field names are JSON keys, so compatibility fixes them.
+//! These types are serialized as JSON, whose keys users rely on.
 
 pub(super) mod charts;
 mod diagnosis;

@@ -5,18 +5,7 @@
 //! into the frontend's color palette, where 0 is neutral. Fields that hold one of a fixed set of strings have
 //! typed accessors, such as [`NodeFrame::status()`].
 //!
-//! The field names are also JSON keys, so compatibility fixes them. These are the ones that do not explain
-//! themselves:
-//!
-//! | Field | Meaning |
-//! | --- | --- |
-//! | [`Frame::split`] | The sharding of keys. Network partitions are in `partitions`. |
-//! | [`Frame::sought`] | The ring position of the key being looked up |
-//! | [`KeyFrame::heir`], [`KeyFrame::way`] | A key's next owner, and the route of a request for it |
-//! | [`NodeFrame::cells_are`] | The title of `cells` |
-//! | [`NodeFrame::told`] | Acknowledged writes that are unreplicated or lost |
-//! | [`NodeFrame::inside`], [`NodeInternals::lives`] | A node's internals, and its incarnations |
-//! | [`MessageFrame::left`] | The departure time of the latest transmission |
+//! Frames are serialized as JSON, whose keys users rely on.
 
 mod build;
 pub(crate) mod kinds;

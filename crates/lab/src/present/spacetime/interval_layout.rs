@@ -3,10 +3,6 @@
 //!
 //! Labels are placed greedily in order of importance, and a label that does not fit is dropped.
 //! Positions and lengths are in pixels.
-//!
-//! Compatibility fixes the names of the public fields: `wide` is a width, `tall` a height, `form` a style,
-//! `over` an expiry and `date` a timestamp. `doubts` are uncertainty bars, `words` are labels, and a *span*
-//! is an [`Interval`].
 
 use netsplit_sim::small;
 

@@ -5,8 +5,7 @@
 //! expires on the node's own clock. [`interval_layout`](crate::present::spacetime::interval_layout) positions
 //! the results.
 //!
-//! *True time* is the simulation's time, from which a node's clock can differ. Compatibility fixes some field
-//! names: `form` is a style, `over` an expiry time and `date` a timestamp. A *span* is an [`Interval`].
+//! *True time* is the simulation's time, from which a node's clock can differ.
 
 use netsplit_sim::view::{Detail, IntervalStyle, Item, Text, TimelineInterval};
 use netsplit_sim::{NodeId, Simulation};

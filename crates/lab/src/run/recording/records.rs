@@ -115,6 +115,13 @@ pub(crate) struct LifecycleEvent {
     pub crash_lost_writes: Option<u64>,
 }
 
+impl LifecycleEvent {
+    /// Whether the node crashed. Otherwise it started.
+    pub(crate) fn is_crash(&self) -> bool {
+        self.crash_lost_writes.is_some()
+    }
+}
+
 /// The bands on the timeline at one time, each as `(lane id, label, hue)`.
 pub(crate) type ActiveBands = Vec<(&'static str, String, u32)>;
 

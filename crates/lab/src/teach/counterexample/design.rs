@@ -27,9 +27,9 @@ pub(super) fn violated_objective(experiment: &Experiment, result: &CheckResult) 
     Some(Violation {
         effect: text("counterexample-objective"),
         outcome: text("counterexample-objective.outcome"),
-        excuse: String::new(),
+        why_allowed: String::new(),
         verdict: String::new(),
-        terms: String::new(),
+        caveat: String::new(),
         is_stall: false,
         aspect: Aspect::Liveness,
         step: Draft::new(experiment.now(), Topic::Violation, result.sentence.clone(), label, Vec::new()),

@@ -428,8 +428,7 @@ fn describe_link(experiment: &Experiment, fault: &Fault, list: &dyn Fn(&[NodeId]
 /// same time before the violation.
 fn describe_restart(experiment: &Experiment, fault: &Fault, nodes: &[NodeId], violation_time: u64) -> String {
     let restart_time = |node: &NodeId| {
-        let mut starts =
-            experiment.recorder.lifecycle.iter().filter(|change| change.crash_lost_writes.is_none());
+        let mut starts = experiment.recorder.lifecycle.iter().filter(|change| !change.is_crash());
         starts.find(|start| start.node == node.0 && start.time > fault.at).map(|start| start.time)
     };
     let time = nodes.first().and_then(restart_time).filter(|time| *time <= violation_time);

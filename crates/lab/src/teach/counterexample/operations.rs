@@ -33,8 +33,15 @@ pub(super) struct Operation {
     pub from: u64,
     /// `None` unless the operation succeeded.
     pub response: Option<Response>,
-    /// The time at which the operation ended without success (ns), and whether it certainly had no effect.
-    failure: Option<(u64, bool)>,
+    failure: Option<Failure>,
+}
+
+/// The end of an [`Operation`] that did not succeed.
+#[derive(Clone, Copy)]
+struct Failure {
+    time: u64,
+    /// Whether the operation certainly had no effect. Otherwise its outcome is unknown.
+    is_definite: bool,
 }
 
 /// The successful completion of an [`Operation`].
@@ -68,7 +75,10 @@ impl Operation {
                     operation.response =
                         Some(Response { record: index, event: record.event, time: record.time, value });
                 }
-                _ => operation.failure = Some((record.time, matches!(outcome, Outcome::Fail(_)))),
+                _ => {
+                    operation.failure =
+                        Some(Failure { time: record.time, is_definite: matches!(outcome, Outcome::Fail(_)) })
+                }
             }
             break;
         }
@@ -157,12 +167,12 @@ impl Operation {
             }
         };
         args.push(("request", label.clone()));
-        let failure = self.failure.filter(|(time, _)| *time <= violation_time);
+        let failure = self.failure.filter(|failure| failure.time <= violation_time);
         let id = match (response, failure) {
             (Some(_), _) => id,
             (None, _) if id == "transaction" => "transaction-open",
-            (None, Some((_, true))) => "failed",
-            (None, Some((_, false))) => "unanswered",
+            (None, Some(failure)) if failure.is_definite => "failed",
+            (None, Some(_)) => "unanswered",
             (None, None) => "pending",
         };
         let sentence = phrase(id, &args);
@@ -181,7 +191,7 @@ impl Operation {
             None => response.map_or(self.from, |response| response.time),
         };
         let subjects = [self.client.clone()].into_iter().chain(servers).collect();
-        let to = self.failure.map_or(self.end(), |(time, _)| time);
+        let to = self.failure.map_or(self.end(), |failure| failure.time);
         let period = Period { from: self.from, to };
         Draft {
             period,

@@ -1,6 +1,6 @@
 //! The results of a search and of shrinking, as the command and the JavaScript API report them.
 //!
-//! The field names are JSON keys, so they cannot change. Nothing here depends on timing or on the number of
+//! They are serialized as JSON, whose keys users rely on. Nothing here depends on timing or on the number of
 //! threads.
 
 use std::ops::Range;

@@ -1,4 +1,6 @@
 //! Explains a violation in a system that a script drives, and finds the setting that prevents it.
+//!
+//! A *script* is a list of statements, such as the SQL of several sessions. The setting is typically the isolation level.
 
 use netsplit_protocols::parts::capabilities::FirstDifference;
 use netsplit_scenario::Params;
@@ -16,22 +18,25 @@ use crate::i18n::labels;
 use crate::i18n::text::translate;
 use crate::run::experiment::Experiment;
 
-/// A setting with which the system gives a guarantee, and with which a replay has no violation of any kind.
+/// A setting with which the system gives a guarantee, and with which the script runs without any violation.
 pub(crate) struct Fix {
     pub params: Params,
     /// A phrase such as `“Isolation level” set to “Serializable”`.
     label: String,
-    replay: Experiment,
+    /// The script's run with that setting.
+    run: Experiment,
 }
 
 impl Fix {
-    /// Tries the options of the setting that a comparison of the system varies, in their declared order.
+    /// Finds the first option of the system's main setting that prevents the violation of `promise`. The main setting is
+    /// the one that a side-by-side comparison varies by default.
     pub(crate) fn find(experiment: &Experiment, promise: &str) -> Option<Self> {
         let FirstDifference::Param(id) = experiment.capabilities.first_difference else { return None };
         let algorithm = experiment.instance().algorithm();
         let param = algorithm.params.iter().find(|param| param.id == id)?;
         let Kind::Choice(options) = param.kind else { return None };
-        // Another option could only hide a bug.
+        // If the current option already promises the guarantee, the violation is a bug. Another option might hide that
+        // bug, but would not fix it.
         if Terms::of(experiment, promise).promised {
             return None;
         }
@@ -39,50 +44,54 @@ impl Fix {
             let params = Params::from_iter([(id.to_owned(), option.0.into())]);
             let mut scenario = experiment.document().clone();
             scenario.system.params.extend(params.clone());
-            let mut replay =
-                Experiment::open(&scenario).ok().filter(|run| Terms::of(run, promise).promised)?;
-            replay.seek(replay.duration());
+            let mut run = Experiment::open(&scenario).ok()?;
+            if !Terms::of(&run, promise).promised {
+                return None;
+            }
+            run.seek(run.duration());
+            if !violations(&run, None, DEFAULT_STEP_BUDGET).is_empty() {
+                return None;
+            }
             let setting = ("setting", labels::param(algorithm, param));
             let value = ("value", labels::param_option(algorithm, param, *option));
             let label = translate("explain-setting-option", &[setting, value]);
-            violations(&replay, None, DEFAULT_STEP_BUDGET).is_empty().then_some(Self {
-                params,
-                label,
-                replay,
-            })
+            Some(Self { params, label, run })
         })
     }
 
-    fn into_replay(mut self) -> story::Replay {
-        let (args, end) = ([("settings", self.label)], self.replay.duration());
-        story::Replay {
+    fn into_fixed_run(mut self) -> story::FixedRun {
+        let (args, end) = ([("settings", self.label)], self.run.duration());
+        story::FixedRun {
             params: self.params,
             advice: translate("explain-fix", &args),
             headline: translate("interleavings-fixed", &[]),
             cause: translate("interleavings-fixed.cause", &args),
-            steps: steps_until(&mut self.replay, end),
+            steps: steps_until(&mut self.run, end),
         }
     }
 }
 
-/// The statements themselves are the picture of such a run, so its counterexample has no lanes.
+/// Builds the counterexample, whose steps are the script's statements. It has no lanes, because the statements already
+/// show the order of events.
 pub(super) fn explain(mut experiment: Experiment, promise: &str, mut violation: Violation) -> Counterexample {
-    let replay = Fix::find(&experiment, promise).map(Fix::into_replay);
+    let fixed_run = Fix::find(&experiment, promise).map(Fix::into_fixed_run);
     let mut drafts = steps_until(&mut experiment, violation.step.at);
-    // The usual excuse names a setting that no replay has confirmed, and that a statement may override.
-    violation.excuse.clone_from(&violation.terms);
+    // `why_allowed` may recommend a setting that has not been tested, and that a statement in the script could override.
+    // So the story uses the caveat, which recommends none, and the tested advice comes from `fixed_run`.
+    violation.why_allowed.clone_from(&violation.caveat);
     let step = &mut violation.step;
+    // The violation is the last step, so it must not be earlier than the last statement.
     step.at = drafts.last().map_or(step.at, |last| last.at.max(step.at));
-    step.detail = if violation.terms.is_empty() {
+    step.detail = if violation.caveat.is_empty() {
         translate("interleavings-broken", &[])
     } else {
-        violation.terms.clone()
+        violation.caveat.clone()
     };
     step.subjects.clear();
-    let advice = replay.as_ref().map_or("", |replay| &replay.advice);
+    let advice = fixed_run.as_ref().map_or("", |run| &run.advice);
     drafts.push(Draft { detail: join_sentences(&[&step.detail, advice]), ..step.clone() });
     Counterexample {
-        story: story::build(&experiment, &violation.outcome, &drafts, &violation, replay),
+        story: story::build(&experiment, &violation.outcome, &drafts, &violation, fixed_run),
         headline: violation.outcome,
         duration: experiment.duration(),
         steps: drafts.iter().map(Draft::to_step).collect(),
@@ -90,6 +99,7 @@ pub(super) fn explain(mut experiment: Experiment, promise: &str, mut violation: 
     }
 }
 
+/// The faults and the statements up to `time` (ns), in chronological order.
 fn steps_until(experiment: &mut Experiment, time: u64) -> Vec<Draft> {
     let mut drafts = Disturbances::until(experiment, time, &[]).steps;
     drafts.extend(statements::steps_until(experiment, time));

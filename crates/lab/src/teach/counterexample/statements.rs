@@ -63,15 +63,15 @@ impl Tracker {
     /// Returns a step if the current statement has blocked or finished, with a key that sorts causes before effects.
     fn next_step(&mut self, experiment: &Experiment, session: &Session) -> Option<(u64, Draft)> {
         let execution = session.statements.get(self.finished)?;
-        // A session that is down misses its statements.
-        // A statement at time 0 runs 1 ns later.
+        // Skip the statements that were due before this execution began: the session missed them while it was down.
+        // A statement that is due at time 0 runs at 1 ns.
         self.remaining.retain(|(at, _)| (*at).max(1) >= execution.at);
         let text = self.remaining.last()?.1.clone();
         let started = self.waited_until.max(execution.at);
         if execution.status != Status::Pending {
             self.waited_until = experiment.now();
         }
-        // A deadlock's victim fails before the other statement resumes.
+        // `delay` (ns) only orders simultaneous steps: a deadlock's victim aborts before the other statement resumes.
         let (delay, id) = match (self.has_blocked, execution.status) {
             (false, Status::Done) if execution.result.is_none() => (0, "runs"),
             (false, Status::Failed) if execution.answer.error.is_some() => (0, "fails"),

@@ -16,7 +16,7 @@ const MAX_SUBJECTS: usize = 6;
 const MAX_FAULTS_IN_ENDING: usize = 2;
 
 /// The same run with settings that prevent the violation.
-pub(super) struct Replay {
+pub(super) struct FixedRun {
     pub params: Params,
     /// The sentence with which the story's ending offers it.
     pub advice: String,
@@ -31,10 +31,10 @@ pub(super) fn build(
     headline: &str,
     drafts: &[Draft],
     violation: &Violation,
-    replay: Option<Replay>,
+    fixed_run: Option<FixedRun>,
 ) -> Scenario {
     let notes =
-        phrase("notes", &[("outcome", violation.outcome.clone()), ("excuse", violation.excuse.clone())]);
+        phrase("notes", &[("outcome", violation.outcome.clone()), ("excuse", violation.why_allowed.clone())]);
     let run = Scenario {
         title: shorten(headline, LINE_CHARS),
         notes,
@@ -52,7 +52,7 @@ pub(super) fn build(
     };
     document["moments"] = moments(drafts);
     document["ending"] = ending(drafts, violation);
-    if let Some(Replay { params, advice, headline, cause, steps }) = replay {
+    if let Some(FixedRun { params, advice, headline, cause, steps }) = fixed_run {
         document["ending"]["fix"] = advice.into();
         document["ending"]["replay"] =
             json!({ "params": params, "headline": headline, "cause": cause, "moments": moments(&steps) });
@@ -94,7 +94,7 @@ fn ending(drafts: &[Draft], violation: &Violation) -> Value {
 }
 
 fn captions<'a>(drafts: impl Iterator<Item = &'a Draft>) -> String {
-    // The violation's detail is long, so it waits for the ending.
+    // Only a fault's caption includes its detail. The violation's detail is long, so the ending shows it instead.
     let caption = |draft: &Draft| match draft.topic {
         Topic::Disturbance => join_sentences(&[&draft.caption(), &draft.detail]),
         _ => draft.caption(),

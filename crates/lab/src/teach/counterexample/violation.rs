@@ -1,4 +1,7 @@
 //! Finds the first violation of a guarantee, and describes it from the checker's evidence.
+//!
+//! The *witness* is the few client operations that the checker names as proof, and the *culprit* is the one among them
+//! whose result is impossible. A *stall* is a period in which no request succeeds.
 
 use netsplit_checker::{Call, Event};
 use netsplit_on_demand::{on_demand, part};
@@ -28,6 +31,7 @@ use crate::teach::counterexample::draft::{
 };
 use crate::teach::counterexample::operations::{MAX_OPERATION_STEPS, Operation};
 use crate::teach::counterexample::setting::describe_required_setting;
+use crate::teach::runs_user_code;
 
 /// A violation in words.
 pub(crate) struct Violation {
@@ -35,12 +39,13 @@ pub(crate) struct Violation {
     pub effect: String,
     /// The violation, in one short sentence without a period.
     pub outcome: String,
-    /// Says that the system does not give the guarantee, or which assumption was not met. Otherwise empty.
-    pub excuse: String,
-    /// The excuse, or else the name of the guarantee if the headline lacks it.
+    /// Why the violation is no bug: the system does not give the guarantee (with the setting that would give it), or an
+    /// assumption was not met. Empty if it is a bug.
+    pub why_allowed: String,
+    /// The sentence that closes the violation's step: `why_allowed`, or else the guarantee's name if the headline lacks it.
     pub verdict: String,
-    /// Like `excuse`, but without what only a replay could confirm.
-    pub terms: String,
+    /// A more cautious `why_allowed` that recommends no setting, for callers that test settings with a replay.
+    pub caveat: String,
     /// Whether the violation is that requests do not succeed.
     pub is_stall: bool,
     /// The aspect of the guarantee. That of an invariant is consistency.
@@ -89,7 +94,7 @@ pub(crate) fn marks(experiment: &Experiment, result: &CheckResult) -> Vec<(u64, 
     let mut marks = match records().find(|record| Some((record.event, record.time)) == result.first) {
         // Each report of lost writes includes the earlier ones.
         Some(first) if first.violation.invariant == ACKED_WRITES_SURVIVE => Vec::new(),
-        _ if experiment.is_judged_by_workload() => Vec::new(),
+        _ if runs_user_code(experiment) => Vec::new(),
         _ if result.id == LINEARIZABLE && !result.operations.is_empty() => experiment.checks().violations(),
         Some(first) if result.operations.is_empty() && violated_invariant(experiment, result).is_some() => {
             let alike = records().filter(|record| record.violation.invariant == first.violation.invariant);
@@ -145,7 +150,7 @@ impl Violation {
             .or_else(|| labels::promise_outcome(algorithm, id, false).filter(|_| !is_invariant));
 
         let effect = lookup(&effect_id);
-        let excuse = match result.grade {
+        let why_allowed = match result.grade {
             Grade::NeverPromised => {
                 let setting = describe_required_setting(experiment, id).unwrap_or_default();
                 join_sentences(&[&phrase("never-promised", &name), &setting])
@@ -154,10 +159,10 @@ impl Violation {
             _ => String::new(),
         };
         // A headline without an effect of its own already names the guarantee.
-        let is_unnamed = excuse.is_empty() && effect.is_some();
-        let verdict = if is_unnamed { phrase("broken", &property) } else { excuse.clone() };
+        let is_unnamed = why_allowed.is_empty() && effect.is_some();
+        let verdict = if is_unnamed { phrase("broken", &property) } else { why_allowed.clone() };
         let is_stall = result.aspect() == Some(Aspect::Liveness);
-        let terms = match result.grade {
+        let caveat = match result.grade {
             Grade::NeverPromised => translate("explain-allowed", &[]),
             Grade::AssumptionBroken => {
                 let unmet = unmet_assumptions(experiment, &result, step.at);
@@ -165,7 +170,7 @@ impl Violation {
                 match (unmet.is_empty(), is_stall) {
                     (true, _) => String::new(),
                     (_, true) => translate("explain-assumes", &args),
-                    (_, false) => excuse.clone(),
+                    (_, false) => why_allowed.clone(),
                 }
             }
             _ => String::new(),
@@ -176,9 +181,9 @@ impl Violation {
         Self {
             effect: effect.unwrap_or_else(|| phrase("effect", &property)),
             outcome: outcome.unwrap_or_else(|| capitalize(&phrase("effect.outcome", &property))),
-            excuse,
+            why_allowed,
             verdict,
-            terms,
+            caveat,
             is_stall,
             aspect: result.aspect().unwrap_or(Aspect::Consistency),
             step,
@@ -220,23 +225,10 @@ fn account(experiment: &Experiment, result: &CheckResult) -> Account {
     let witness: Vec<Operation> =
         result.operations.iter().filter_map(|invoke| Operation::new(experiment, *invoke)).collect();
     let account = match (result.id.as_str(), witness.first()) {
-        // Requests that carry no data are not in the history.
-        (_, None) => violated_invariant(experiment, result).or_else(|| {
-            let is_stall = result.aspect() == Some(Aspect::Liveness)
-                && experiment.instance().history().records().is_empty();
-            let (_, from) =
-                result.first.filter(|(_, from)| is_stall && from + MIN_RECOVERY_TIME <= experiment.now())?;
-            let step = Draft::new(
-                from + MIN_RECOVERY_TIME,
-                Topic::Violation,
-                result.sentence.clone(),
-                String::new(),
-                Vec::new(),
-            );
-            let step = Draft { period: Period { from, to: step.at }, ..step };
-            Some(Account { kind: result.id.clone(), step, operations: Vec::new() })
-        }),
-        (id, _) if experiment.is_judged_by_workload() && id != LINEARIZABLE => {
+        (_, None) => {
+            violated_invariant(experiment, result).or_else(|| stall_without_history(experiment, result))
+        }
+        (id, _) if runs_user_code(experiment) && id != LINEARIZABLE => {
             Some(workload_failure(experiment, result))
         }
         (_, Some(first)) if result.aspect() == Some(Aspect::Liveness) => stall(experiment, first),
@@ -257,6 +249,20 @@ fn account(experiment: &Experiment, result: &CheckResult) -> Account {
         let step = Draft::new(at, Topic::Violation, result.sentence.clone(), String::new(), Vec::new());
         Account { kind: result.id.clone(), step, operations: Vec::new() }
     })
+}
+
+/// Describes a stall of requests that carry no data. They are not in the history, so the stall has no witness.
+fn stall_without_history(experiment: &Experiment, result: &CheckResult) -> Option<Account> {
+    let is_stall =
+        result.aspect() == Some(Aspect::Liveness) && experiment.instance().history().records().is_empty();
+    let (_, from) = result.first?;
+    if !is_stall || from + MIN_RECOVERY_TIME > experiment.now() {
+        return None;
+    }
+    let to = from + MIN_RECOVERY_TIME;
+    let step = Draft::new(to, Topic::Violation, result.sentence.clone(), String::new(), Vec::new());
+    let step = Draft { period: Period { from, to }, ..step };
+    Some(Account { kind: result.id.clone(), step, operations: Vec::new() })
 }
 
 /// The account of a failure of the user's code, whose check has described it already.

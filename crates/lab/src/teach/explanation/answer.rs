@@ -1,4 +1,4 @@
-//! The result of an explanation. The field names are JSON keys, so they cannot change.
+//! The result of an explanation. It is serialized as JSON, whose keys users rely on.
 
 use std::fmt;
 
@@ -331,6 +331,10 @@ impl fmt::Display for Explanation {
                 write!(f, "\n  {}: {}", heading("trade-off"), what_if.trade_off)?;
             }
         }
-        Some(self.method()).filter(|text| !text.is_empty()).map_or(Ok(()), |text| write!(f, "\n\n{text}"))
+        let method = self.method();
+        if !method.is_empty() {
+            write!(f, "\n\n{method}")?;
+        }
+        Ok(())
     }
 }

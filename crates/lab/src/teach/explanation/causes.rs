@@ -39,6 +39,7 @@ pub(super) struct CauseSearch {
     suspects: Vec<Suspect>,
     /// The indices of the suspects that have yet to be left out. `None` before the first replay.
     untested: Option<Vec<usize>>,
+    /// The indices of the suspects without which the harm does not occur.
     needed: Vec<usize>,
     has_undecided_replay: bool,
 }
@@ -80,6 +81,7 @@ impl CauseSearch {
         }
         let unneeded = count - self.needed.len();
         let only_needed = self.scenario_with(case, &|index| self.needed.contains(&index));
+        // If the needed suspects alone do no harm, some of the others can stand in for each other.
         if unneeded > 0
             && !matches!(case.replay(&only_needed), Trial::Harmed)
             && case.harmful_seed(&only_needed).is_none()
@@ -97,12 +99,14 @@ impl CauseSearch {
         let mut causes = self.conclude(case, id);
         let others = (0..count).filter(|index| !self.needed.contains(index) && !lucky.contains(index));
         causes.irrelevant = others.flat_map(|index| self.suspects[index].origins.clone()).collect();
-        let remarks = [
-            (!lucky.is_empty()).then(|| translate("explain-cause-luck", &[("times", self.times(&lucky))])),
-            (unneeded > 0).then(|| translate("explain-cause-others", &[("count", unneeded.to_string())])),
-        ];
-        causes.sentence =
-            remarks.iter().flatten().fold(causes.sentence, |text, next| join_sentences(&[&text, next]));
+        if !lucky.is_empty() {
+            let remark = translate("explain-cause-luck", &[("times", self.times(&lucky))]);
+            causes.sentence = join_sentences(&[&causes.sentence, &remark]);
+        }
+        if unneeded > 0 {
+            let remark = translate("explain-cause-others", &[("count", unneeded.to_string())]);
+            causes.sentence = join_sentences(&[&causes.sentence, &remark]);
+        }
         Some(causes)
     }
 
@@ -171,6 +175,7 @@ impl CauseSearch {
         violations(&run, None, DEFAULT_STEP_BUDGET).is_empty()
     }
 
+    /// Runs the first replay, which has no suspects. Returns the result, unless the suspects have to be tested one by one.
     fn replay_without_faults(&mut self, case: &mut Case) -> Option<Causes> {
         if self.suspects.is_empty() {
             let id = if Self::is_due_to_order(case) { "order" } else { "no-faults" };
@@ -191,8 +196,13 @@ impl CauseSearch {
             Trial::Undecided => return Some(self.conclude(case, "unknown")),
         }
         let count = self.suspects.len();
-        self.needed.extend((count == 1).then_some(0));
-        self.untested = Some((count.saturating_sub(MAX_TESTED)..count).filter(|_| count > 1).collect());
+        if count == 1 {
+            // The replay without any suspect has just shown that the only one is needed.
+            self.needed.push(0);
+            self.untested = Some(Vec::new());
+        } else {
+            self.untested = Some((count.saturating_sub(MAX_TESTED)..count).collect());
+        }
         None
     }
 

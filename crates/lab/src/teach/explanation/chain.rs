@@ -1,4 +1,7 @@
 //! Chooses the steps of an explanation: the faults that matter, the waits and decisions that they led to, and the harm.
+//!
+//! A *reason* is a wait, a decision or a standing rule that a system reports. The *evidence* is the client operations and
+//! messages that show the harm.
 
 use std::ops::RangeInclusive;
 
@@ -27,10 +30,12 @@ use crate::teach::counterexample::draft::{Draft, Topic, join_sentences};
 use crate::teach::counterexample::faults::{Disturbances, effective_origins};
 use crate::teach::counterexample::statements;
 use crate::teach::counterexample::violation::{Violation, grade, marks};
+use crate::teach::runs_user_code;
 
 /// Waits and decisions are added until there are this many steps, but there is always room for a few.
 const PREFERRED_STEPS: usize = 7;
-const REASONS: RangeInclusive<usize> = 3..=4;
+/// The fewest and the most steps that waits and decisions are given room for.
+const REASON_STEPS: RangeInclusive<usize> = 3..=4;
 
 /// The steps up to a harm.
 pub(super) struct Account {
@@ -40,6 +45,7 @@ pub(super) struct Account {
     pub deciding: Option<RunReason>,
 }
 
+/// Drafts the steps that lead to the case's harm, leaving out the faults that `causes` has found irrelevant.
 pub(super) fn account(case: &mut Case, causes: &Causes) -> Account {
     let time = case.time();
     let Case { run, harm, until, .. } = case;
@@ -80,17 +86,22 @@ pub(super) fn account(case: &mut Case, causes: &Causes) -> Account {
     }
     small::sort_by_key(&mut drafts, |draft| draft.at);
     drafts.push(last);
-    // What happens to a request in one instant is one step.
-    drafts.dedup_by(|next, first| {
-        let is_one_step = next.at == first.at && [next.topic, first.topic] == [Topic::Operation; 2];
-        if is_one_step {
-            first.detail = join_sentences(&[&first.detail, &next.caption(), &next.detail]);
-            next.subjects.retain(|name| !first.subjects.contains(name));
-            first.subjects.append(&mut next.subjects);
-        }
-        is_one_step
-    });
+    merge_simultaneous_operations(&mut drafts);
     Account { steps: drafts, incident, deciding }
+}
+
+/// Makes one step of everything that happens to a request in one instant.
+fn merge_simultaneous_operations(drafts: &mut Vec<Draft>) {
+    for mut next in std::mem::take(drafts) {
+        match drafts.last_mut() {
+            Some(first) if next.at == first.at && [next.topic, first.topic] == [Topic::Operation; 2] => {
+                first.detail = join_sentences(&[&first.detail, &next.caption(), &next.detail]);
+                next.subjects.retain(|name| !first.subjects.contains(name));
+                first.subjects.append(&mut next.subjects);
+            }
+            _ => drafts.push(next),
+        }
+    }
 }
 
 /// Adds the waits and decisions that lead to a counterexample's violation. The rule that decided it goes
@@ -146,7 +157,8 @@ fn reason_steps(
     deciding: Option<&RunReason>,
 ) -> Vec<Draft> {
     let evidence = drafts.iter().chain([harm]).filter(|draft| draft.topic != Topic::Disturbance);
-    let room = PREFERRED_STEPS.saturating_sub(drafts.len() + 1).clamp(*REASONS.start(), *REASONS.end());
+    let room =
+        PREFERRED_STEPS.saturating_sub(drafts.len() + 1).clamp(*REASON_STEPS.start(), *REASON_STEPS.end());
     let mut episodes = incident.episodes_before(harm, aspect, &Vec::from_iter(evidence), room);
     if let Some(deciding) = deciding.filter(|it| episodes.iter().all(|episode| episode.first.id() != it.id()))
     {
@@ -181,11 +193,8 @@ fn evidence(run: &Experiment, id: &str, violation: &Violation) -> Vec<Draft> {
     if Objective::is_id(id) {
         return violation.operations.clone();
     }
-    if let Some(spans) = run
-        .capabilities
-        .traces_requests
-        .then(|| on_demand!(part::DESIGN, design::violation(run, id, violation.step.at)))
-        .flatten()
+    if run.capabilities.traces_requests
+        && let Some(spans) = on_demand!(part::DESIGN, design::violation(run, id, violation.step.at))
     {
         return spans.into_iter().map(span_step).collect();
     }
@@ -193,10 +202,11 @@ fn evidence(run: &Experiment, id: &str, violation: &Violation) -> Vec<Draft> {
     let invocations = || violation.operations.iter().filter_map(|draft| history.records().get(draft.invoke?));
     let failure = match invocations().next() {
         // The first requests of a stall fail while the system is still reacting, so a later one is more typical.
-        _ if violation.is_stall && period.length() > 0 => FailedRequest::last(run, &|it| {
-            it.sent >= period.from && it.ended <= period.from.midpoint(period.to)
-        })
-        .ok(),
+        _ if violation.is_stall && period.length() > 0 => {
+            let is_in_first_half =
+                |it: &FailedRequest| it.sent >= period.from && it.ended <= period.from.midpoint(period.to);
+            FailedRequest::search(run, &is_in_first_half).found
+        }
         Some(first) if violation.is_stall => FailedRequest::begun_in(run, first.event),
         _ => None,
     };
@@ -205,8 +215,13 @@ fn evidence(run: &Experiment, id: &str, violation: &Violation) -> Vec<Draft> {
     }
 
     let mut drafts = violation.operations.clone();
-    let write = invocations().rfind(|record| !matches!(history.call(record), Some(Call::Read { .. })));
-    if let Some(write) = if run.is_judged_by_workload() { invocations().next() } else { write } {
+    // The operation whose messages are followed is the last write or, in the user's code, the first operation.
+    let write = if runs_user_code(run) {
+        invocations().next()
+    } else {
+        invocations().rfind(|record| !matches!(history.call(record), Some(Call::Read { .. })))
+    };
+    if let Some(write) = write {
         let client = run.recorder.process_owners[write.process as usize];
         let journey = Journey::follow(run, client, write.event, u64::MAX, violation.step.at);
         let is_missed = |hop: &Hop| match hop.fate {
@@ -216,7 +231,7 @@ fn evidence(run: &Experiment, id: &str, violation: &Violation) -> Vec<Draft> {
             _ => true,
         };
         let missed_messages = hop_steps(run, &journey.hops, client, &is_missed);
-        // Replication that runs on a timer is not caused by the write.
+        // Replication that runs on a timer is not part of the write's journey, so name the unreachable servers instead.
         if missed_messages.is_empty() {
             drafts
                 .iter_mut()

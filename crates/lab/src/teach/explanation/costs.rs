@@ -1,4 +1,6 @@
 //! Compares a run with one that lacks the fault.
+//!
+//! A *figure* is one measurement of a run, such as its failed requests. The *baseline* is the run without the fault.
 
 use netsplit_protocols::parts::narration::{Cost as SeriesCost, Progress};
 
@@ -133,7 +135,12 @@ fn series_figure(Observed { run, window, .. }: &Observed, cost: SeriesCost) -> O
         // A node forgets its count when it crashes, so only the rises are added up.
         _ => {
             let mut last = values(0, window.from).next_back().unwrap_or(0.0);
-            during.map(|value| (value - std::mem::replace(&mut last, value)).max(0.0)).sum()
+            let rises = during.map(|value| {
+                let rise = (value - last).max(0.0);
+                last = value;
+                rise
+            });
+            rises.sum()
         }
     };
     let series = &algorithm.series[index];

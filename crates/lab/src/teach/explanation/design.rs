@@ -35,34 +35,43 @@ pub(super) fn violation(experiment: &Experiment, id: &str, time: u64) -> Option<
     request_steps(experiment, run, first.map(|(number, _)| number).or_else(lost)?, time, true)
 }
 
+/// Describes the remarkable spans of request `number` up to the time `until` (ns).
+///
+/// With `shows_effects`, those are the spans that stored or read data, including the ones in the background, as a
+/// violation needs. Without it, they are the ones that the request was still waiting for. Failures always count.
 fn request_steps(
     experiment: &Experiment,
     run: Run<'_>,
     number: u32,
     until: u64,
-    has_effects: bool,
+    shows_effects: bool,
 ) -> Option<Vec<SpanStep>> {
     let (trace, parts) = (run.trace(number)?, &run.design().parts);
     let mut steps: Vec<SpanStep> = Vec::new();
+    // The spans are in tree order. This is the depth of the outermost background call around the current one.
     let mut background_depth = None;
     for (depth, span) in &trace.spans {
         // A request cannot fail because of a call that it does not wait for.
         let is_detached = span.is_background
             && matches!(span.action, Action::Call | Action::Read | Action::Write | Action::Publish);
-        background_depth = background_depth.filter(|outer| *outer < depth).or(is_detached.then_some(depth));
-        if background_depth.is_some() && !has_effects {
+        let is_inside_detached = background_depth.is_some_and(|outer| outer < depth);
+        if !is_inside_detached {
+            background_depth = is_detached.then_some(depth);
+        }
+        if background_depth.is_some() && !shows_effects {
             continue;
         }
         let has_cores = parts[usize::from(span.part)].settings.real("cpu") > 0.0;
         let has_ended = span.end <= until && span.ending != Ending::Open;
         let is_served = trace.spans.iter().any(|(_, child)| child.parent == span.id);
+        // When the step happens, and the end of the id of its message.
         let (time, id) = match (span.kind, span.ending) {
             (SpanKind::Request, _) => (span.start, "begins"),
             (SpanKind::Serve, _) if span.dequeued > until => {
                 (until, if has_cores { "queued-cpu" } else { "queued" })
             }
-            (SpanKind::PoolWait, _) if !has_ended && !has_effects => (until, "pool-wait"),
-            (SpanKind::Attempt, _) if !has_ended && !is_served && !has_effects => (until, "waiting"),
+            (SpanKind::PoolWait, _) if !has_ended && !shows_effects => (until, "pool-wait"),
+            (SpanKind::Attempt, _) if !has_ended && !is_served && !shows_effects => (until, "waiting"),
             _ if !has_ended => continue,
             (SpanKind::PoolWait, Ending::Timeout | Ending::DeadlineExceeded) => (span.end, "pool-timeout"),
             (SpanKind::Attempt, Ending::DeadlineExceeded) => (span.end, "deadline-call"),
@@ -74,7 +83,7 @@ fn request_steps(
                 | Ending::Shed
                 | Ending::DeadlineExceeded,
             ) => (span.end, span.ending.id()),
-            (SpanKind::Serve, Ending::Effect) if has_effects => (span.end, "effect"),
+            (SpanKind::Serve, Ending::Effect) if shows_effects => (span.end, "effect"),
             (
                 SpanKind::Attempt,
                 Ending::Timeout
@@ -85,9 +94,9 @@ fn request_steps(
                 | Ending::ReadOnly,
             ) => (span.end, span.ending.id()),
             (SpanKind::Attempt, Ending::Error | Ending::Overload) if !is_served => (span.end, "error"),
-            (SpanKind::Attempt, Ending::Hit) if has_effects => (span.end, "hit"),
+            (SpanKind::Attempt, Ending::Hit) if shows_effects => (span.end, "hit"),
             (SpanKind::Attempt, Ending::Ok)
-                if has_effects && matches!(span.action, Action::Write | Action::Publish) =>
+                if shows_effects && matches!(span.action, Action::Write | Action::Publish) =>
             {
                 (span.end, "stored")
             }

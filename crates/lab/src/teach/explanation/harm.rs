@@ -1,4 +1,7 @@
 //! Finds the violation, the failed request or the fault that a question is about, and looks for it in changed runs.
+//!
+//! That thing is the *harm*, and a [`Case`] is the user's run together with it. A *replay* is a run of a changed copy of
+//! the scenario, for example without one of its faults.
 
 use netsplit_scenario::design::Objective;
 use netsplit_scenario::{Scenario, Seed};
@@ -171,8 +174,9 @@ impl Case {
         // With another seed, the client sends its requests at other times.
         let slack = if is_violation || scenario.seed == self.run.document().seed { 0 } else { SECOND };
         let end = (self.horizon + slack).min(run.duration());
-        // Lost data can come back, so a violation at the first time may be gone at the second.
-        for time in (is_violation && self.until < end).then_some(self.until).into_iter().chain([end]) {
+        // Lost data can come back, so a violation is checked where the question ends as well as at the end of the replay.
+        let check_times: &[u64] = if is_violation && self.until < end { &[self.until, end] } else { &[end] };
+        for &time in check_times {
             if advance(&mut run, time, self.event_limit).is_none() {
                 return Trial::Undecided;
             }
@@ -200,7 +204,7 @@ impl Case {
         })
     }
 
-    /// Returns `None` if that is undecided.
+    /// Whether a replay has the same kind of harm as this case. Returns `None` if its check is undecided.
     fn has_harm(&self, run: &Experiment) -> Option<bool> {
         match &self.harm {
             // Faults that lose a write only briefly do not explain a lasting loss. A fix has to prevent both.
@@ -239,53 +243,8 @@ fn is_durable(run: &Experiment) -> bool {
 }
 
 fn find_harm(run: &Experiment, question: &Question) -> Result<Harm, SearchError> {
-    let request = |number: Option<u64>, client: Option<&str>, message_id: &str| {
-        let error = |count: u64| SearchError::new(message_id, &[("count", count.to_string())]);
-        FailedRequest::find(run, number, client).map(Harm::Request).map_err(error)
-    };
     match question {
-        Question::Worst => {
-            let mut results = violations(run, None, DEFAULT_STEP_BUDGET);
-            let since = effective_origins(run).first().map_or(0, |(at, _)| *at);
-            // A violated guarantee or objective comes first, then lost data, and then what the faults may have caused.
-            small::sort_by_key(&mut results, |result| {
-                let is_early = result.first.is_some_and(|(_, time)| time < since);
-                let is_minor = is_early || (result.aspect() == Some(Aspect::Liveness) && !result.promised);
-                let sorts_later =
-                    [result.grade != Grade::Broken, result.aspect() != Some(Aspect::Durability), is_minor];
-                small::sort_key(sorts_later.map(u32::from))
-            });
-            // An allowed violation that only precedes the faults says nothing about them. A loss is dated by its write.
-            results.retain(|result| {
-                result.grade == Grade::Broken
-                    || result.aspect() == Some(Aspect::Durability)
-                    || numbered_faults(run).is_empty()
-                    || result.first.is_none_or(|(_, time)| time >= since)
-                    || after_latest_fault(run, &result.id).is_some()
-            });
-            if let Some(worst) = results.first() {
-                return find_violation(run, &worst.id);
-            }
-            // A statement can fail, but it is not a request.
-            if run.capabilities.script.is_some() && numbered_faults(run).is_empty() {
-                return Err(SearchError::new("interleavings-no-anomaly", &[]));
-            }
-            let failures_before =
-                |time: u64| FailedRequest::last(run, &|it| it.ended < time).map_or(0, |it| it.number);
-            let (earlier, all) = (failures_before(since), failures_before(u64::MAX));
-            // The same holds for failed requests. A few of them are not typical of anything.
-            let min_failures = if numbered_faults(run).is_empty() { 1 } else { MIN_TYPICAL_FAILURES };
-            if all - earlier < min_failures || run.capabilities.script.is_some() {
-                return find_faults(run, None);
-            }
-            // If the failures never end, the last one also shows why they do not.
-            let never_end = failures_before(run.now() - (run.now() - since) / FINAL_SHARE) < all;
-            request(
-                Some(if never_end { all } else { (earlier + all).div_ceil(2) }),
-                None,
-                "explain-no-request",
-            )
-        }
+        Question::Worst => find_worst(run),
         Question::Fault(number) => find_faults(run, Some(*number)),
         Question::LastFault => find_faults(run, None),
         Question::Promise(id) => find_violation(run, id),
@@ -298,9 +257,71 @@ fn find_harm(run: &Experiment, question: &Question) -> Result<Harm, SearchError>
             ids.find_map(|id| find_violation(run, id).ok())
                 .map_or_else(|| find_violation(run, LINEARIZABLE), Ok)
         }
-        Question::Request(number) => request(Some(*number), None, "explain-no-request"),
-        Question::LastFailure(client) => request(None, client.as_deref(), "explain-no-failure"),
+        Question::Request(number) => find_request(run, Some(*number), None, "explain-no-request"),
+        Question::LastFailure(client) => find_request(run, None, client.as_deref(), "explain-no-failure"),
     }
+}
+
+/// Finds the last failed request with this number and this client. `error_id` is the message if there is none.
+fn find_request(
+    run: &Experiment,
+    number: Option<u64>,
+    client: Option<&str>,
+    error_id: &str,
+) -> Result<Harm, SearchError> {
+    let search = FailedRequest::find(run, number, client);
+    match search.found {
+        Some(request) => Ok(Harm::Request(request)),
+        None => Err(SearchError::new(error_id, &[("count", search.failure_count.to_string())])),
+    }
+}
+
+/// Answers [`Question::Worst`].
+fn find_worst(run: &Experiment) -> Result<Harm, SearchError> {
+    let first_fault_at = effective_origins(run).first().map_or(0, |(at, _)| *at);
+    if let Some(id) = worst_violation(run, first_fault_at) {
+        return find_violation(run, &id);
+    }
+    // A statement can fail, but it is not a request.
+    let (has_script, has_faults) = (run.capabilities.script.is_some(), !numbered_faults(run).is_empty());
+    if has_script && !has_faults {
+        return Err(SearchError::new("interleavings-no-anomaly", &[]));
+    }
+    let failures_before =
+        |time: u64| FailedRequest::search(run, &|it| it.ended < time).found.map_or(0, |it| it.number);
+    // Requests that failed before the first fault say nothing about it, and a few failures are not typical of anything.
+    let (earlier, all) = (failures_before(first_fault_at), failures_before(u64::MAX));
+    let min_failures = if has_faults { MIN_TYPICAL_FAILURES } else { 1 };
+    if all - earlier < min_failures || has_script {
+        return find_faults(run, None);
+    }
+    // The middle failure is typical. But if the failures never end, the last one also shows why they do not.
+    let never_end = failures_before(run.now() - (run.now() - first_fault_at) / FINAL_SHARE) < all;
+    let number = if never_end { all } else { (earlier + all).div_ceil(2) };
+    find_request(run, Some(number), None, "explain-no-request")
+}
+
+/// The id of the violation that most deserves an explanation.
+fn worst_violation(run: &Experiment, first_fault_at: u64) -> Option<String> {
+    let mut results = violations(run, None, DEFAULT_STEP_BUDGET);
+    // A violated guarantee or objective comes first, then lost data, and then what the faults may have caused.
+    small::sort_by_key(&mut results, |result| {
+        let is_early = result.first.is_some_and(|(_, time)| time < first_fault_at);
+        let is_minor = is_early || (result.aspect() == Some(Aspect::Liveness) && !result.promised);
+        let sorts_later =
+            [result.grade != Grade::Broken, result.aspect() != Some(Aspect::Durability), is_minor];
+        small::sort_key(sorts_later.map(u32::from))
+    });
+    // An allowed violation that only precedes the faults says nothing about them, so it is skipped. Lost data is not,
+    // because its time is that of the write, which can precede the fault that loses it.
+    let worst = results.into_iter().find(|result| {
+        result.grade == Grade::Broken
+            || result.aspect() == Some(Aspect::Durability)
+            || numbered_faults(run).is_empty()
+            || result.first.is_none_or(|(_, time)| time >= first_fault_at)
+            || after_latest_fault(run, &result.id).is_some()
+    });
+    worst.map(|result| result.id)
 }
 
 /// The faults that have begun by the cursor, in the order of their start times. A restart only ends another.
@@ -339,8 +360,8 @@ fn find_violation(run: &Experiment, id: &str) -> Result<Harm, SearchError> {
             &[("name", id.to_owned()), ("reason", reason.unwrap_or_default())],
         ));
     };
-    let (since, violation) =
-        part.is_none().then(|| after_latest_fault(run, id)).flatten().unwrap_or((0, violation));
+    let recurrence = if part.is_none() { after_latest_fault(run, id) } else { None };
+    let (since, violation) = recurrence.unwrap_or((0, violation));
     Ok(Harm::Violation { id: id.to_owned(), violation: Box::new(violation), part: part.map(Box::new), since })
 }
 

@@ -23,6 +23,7 @@ const MIN_SERIES: u64 = 5;
 pub(crate) struct Impact {
     from: u64,
     now: u64,
+    /// The latency above which a request counts as slow.
     pub slow_after: u64,
     /// The number of the run's requests that have been looked at, including those before the period.
     seen: u64,
@@ -143,8 +144,11 @@ impl Impact {
 
     fn count(&mut self, latency: u64, has_failed: bool) {
         self.requests += 1;
-        self.failed += u64::from(has_failed);
-        self.slow += u64::from(!has_failed && latency > self.slow_after);
+        if has_failed {
+            self.failed += 1;
+        } else if latency > self.slow_after {
+            self.slow += 1;
+        }
         self.slowest = self.slowest.max(latency);
         self.total_latency = self.total_latency.saturating_add(latency);
     }
@@ -188,6 +192,7 @@ impl Impact {
         if let Some(progress) = self.progress {
             return self.work_outcome(progress, baseline);
         }
+        // "Usual" is what the run without the fault has.
         let (usual, usual_gap) = baseline.map_or((0, 0), |it| (it.troubled(), it.longest_gap));
         let min_outage = (usual_gap * OUTAGE_FACTOR).max(self.slow_after);
         let outage = self.longest_outage.filter(|it| it.length() > min_outage);
@@ -199,6 +204,7 @@ impl Impact {
         });
         // "Resumed" would suggest that nothing has succeeded since the fault.
         let is_late = outage.is_some_and(|it| it.from - self.from > it.length());
+        // The margin is a quarter of the usual count, plus twice its square root for chance.
         let is_worse = self.troubled() > usual + usual / 4 + 2 * usual.isqrt();
         let last = self.last_trouble.unwrap_or(self.now);
         let span = last - resumed.unwrap_or(self.from).min(last);

@@ -2,6 +2,9 @@
 //!
 //! Its *chain* has the waits and decisions that only the first run has. "What happened" reads it forward from the fault,
 //! and "Show why" and counterexamples read it backward from a harm.
+//!
+//! The run without the faults is the *baseline*. An [`Episode`] is one wait or decision, and it is *routine* if the baseline
+//! has it too.
 
 use netsplit_protocols::parts::narration::{Decision, ReasonKind};
 use netsplit_scenario::Scenario;
@@ -106,16 +109,19 @@ impl Incident {
         if lost > baseline.as_ref().map_or(0, Observed::lost_writes) {
             return translate_count("report-lost-writes", lost);
         }
-        let id = match () {
-            () if outcome != Outcome::Unharmed => None,
-            () if observed.has_violation() && baseline.as_ref().is_some_and(|it| !it.has_violation()) => {
-                Some("report-violation")
+        if outcome == Outcome::Unharmed {
+            if observed.has_violation() && baseline.as_ref().is_some_and(|it| !it.has_violation()) {
+                return translate("report-violation", &[]);
             }
-            () if observed.impact.troubled() > 0 || !self.is_costly() => None,
-            () if observed.impact.progress.is_some() => Some("report-work-other-costs"),
-            () => Some("report-requests-other-costs"),
-        };
-        id.map_or_else(|| observed.describe(outcome), |id| translate(id, &[]))
+            if observed.impact.troubled() == 0 && self.is_costly() {
+                let has_progress = observed.impact.progress.is_some();
+                return translate(
+                    if has_progress { "report-work-other-costs" } else { "report-requests-other-costs" },
+                    &[],
+                );
+            }
+        }
+        observed.describe(outcome)
     }
 
     /// The waits and decisions that the faults have caused, in the order in which they began.
@@ -132,12 +138,15 @@ impl Incident {
             let is_connected = !it.is_decision()
                 || self.baseline.is_none()
                 || it.from <= active_until.max(last_change) + max_pause;
-            active_until = active_until.max(if is_connected { it.to } else { 0 });
+            if is_connected {
+                active_until = active_until.max(it.to);
+            }
             is_connected
         });
         chain
     }
 
+    /// Whether the run without the faults has this wait or decision too, so that the faults have not caused it.
     fn is_routine(&self, episode: &Episode) -> bool {
         let Some(baseline) = &self.baseline else { return false };
         let alike = |run: &'_ Observed| run.episodes.iter().filter(|it| it.is_like(&episode.first)).count();
@@ -194,10 +203,15 @@ impl Incident {
                 .or_else(|| decision(&[Decision::Discard])),
             None => wait(ReasonKind::Blocking).filter(|it| !is_fallback(it.id())),
         };
-        let refusal = || decision(&[Decision::Refuse, Decision::Discard]).filter(|_| aspect.is_none());
-        let last_resort =
-            || wait(ReasonKind::Blocking).filter(|_| aspect.is_none()).or_else(|| self.standing_rule());
-        reason.or_else(|| wait(ReasonKind::Degrading)).or_else(refusal).or_else(last_resort)
+        let reason = reason.or_else(|| wait(ReasonKind::Degrading));
+        if aspect.is_some() {
+            return reason.or_else(|| self.standing_rule());
+        }
+        // Refusing and waiting can explain failed requests, but not wrong data.
+        reason
+            .or_else(|| decision(&[Decision::Refuse, Decision::Discard]))
+            .or_else(|| wait(ReasonKind::Blocking))
+            .or_else(|| self.standing_rule())
     }
 
     /// Returns the `count` waits and decisions that best explain a harm. `evidence` has its steps, without the faults.
@@ -217,13 +231,16 @@ impl Incident {
             |it: &Episode| it.first.subjects().iter().any(|node| involved.contains(&run.node_name(*node)));
         let mut chain = self.chain();
         chain.retain(|it| {
-            let shard = shard_of(it.first.note.as_ref().unwrap_or(&it.first.reason.text));
-            it.from <= harm.at
-                && (shard.is_none() || harm.shard.is_none() || shard == harm.shard.as_deref())
-                && it.first.note.as_ref().is_none_or(|note| !is_about_another_request(note, &requests))
-                && (it.from >= evidence_start
-                    || it.first.note.as_ref().is_none_or(|note| argument(note, "key").is_none()))
-                && (self.baseline.is_some() || is_involved(it))
+            let note = it.first.note.as_ref();
+            let shard = shard_of(note.unwrap_or(&it.first.reason.text));
+            let is_other_shard = shard.is_some() && harm.shard.is_some() && shard != harm.shard.as_deref();
+            let is_other_request = note.is_some_and(|note| {
+                is_about_another_request(note, &requests)
+                    || (it.from < evidence_start && argument(note, "key").is_some())
+            });
+            // Without a baseline, the chain also has routine episodes, so only those of the harm's nodes are kept.
+            let is_related = self.baseline.is_some() || is_involved(it);
+            it.from <= harm.at && !is_other_shard && !is_other_request && is_related
         });
         // Waiting and refusing cost time, but they do not lead to wrong data.
         let is_cautious =
@@ -235,8 +252,9 @@ impl Incident {
             let key =
                 (it.first.id(), self.observed.window.changes.iter().filter(|time| **time <= it.from).count());
             let is_repeated = detections.contains(&key);
-            detections
-                .extend((it.kind() == ReasonKind::Decision(Decision::Detect) && !is_repeated).then_some(key));
+            if it.kind() == ReasonKind::Decision(Decision::Detect) && !is_repeated {
+                detections.push(key);
+            }
             !is_repeated
         });
         chain.reverse();

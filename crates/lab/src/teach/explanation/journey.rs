@@ -72,11 +72,13 @@ impl Journey {
             let event_count = tracker.events.len();
             for record in records.drain(..) {
                 tracker.visit(&record, &observations, replay.simulation.core());
-                end = end.or(Some(record).filter(|record| record.event == last));
+                if end.is_none() && record.event == last {
+                    end = Some(record);
+                }
             }
             if tracker.events.len() > event_count {
-                let is_held = |hop: &Hop| hop.sent == replay.simulation.now() && hop.fate != Fate::Late;
-                tracker.held.extend(in_flight(run, &replay).into_iter().filter(is_held));
+                let is_obstructed = |hop: &Hop| hop.sent == replay.simulation.now() && hop.fate != Fate::Late;
+                tracker.obstructed.extend(in_flight(run, &replay).into_iter().filter(is_obstructed));
             }
             observations.clear();
         }
@@ -108,9 +110,11 @@ fn in_flight(run: &Experiment, replay: &Replay) -> Vec<Hop> {
     hops
 }
 
+/// Collects the events and the messages that belong to one request, as a replay goes on.
 #[derive(Default)]
 struct Tracker {
     client: u32,
+    /// The event in which the request begins.
     first: u64,
     /// The request's events, each with its node and time.
     events: Map<u64, (u32, u64)>,
@@ -118,7 +122,7 @@ struct Tracker {
     /// The index in `hops` at which the client's latest attempt begins.
     attempt_start: usize,
     /// The messages that had an obstacle when they were sent. It may be gone by the time that they are given up on.
-    held: Vec<Hop>,
+    obstructed: Vec<Hop>,
     client_traffic: Vec<Hop>,
 }
 
@@ -131,9 +135,12 @@ impl Tracker {
             Kind::Lost => {
                 let fate = obstacle(core, record.peer, record.node).filter(|fate| *fate != Fate::Paused);
                 let lost = hop(fate.unwrap_or(Fate::Dropped));
-                self.held.extend((is_caused && record.time == record.sent).then_some(lost));
+                if is_caused && record.time == record.sent {
+                    self.obstructed.push(lost);
+                }
                 // A loss on arrival is an event of its own, and may tell the sender that its connection was refused.
-                self.add(lost, is_caused) && record.cause != record.event
+                let is_part_of_request = self.add(lost, is_caused);
+                is_part_of_request && record.cause != record.event
             }
             _ if record.event == self.first => true,
             Kind::Arrive => self.add(hop(Fate::Delivered), is_caused),
@@ -162,10 +169,11 @@ impl Tracker {
             return is_caused;
         }
         if hop.fate != Fate::Delivered {
-            let held =
-                self.held.iter().find(|held| (held.from, held.to, held.sent) == (hop.from, hop.to, hop.sent));
-            hop.fate = match (held, hop.fate) {
-                (Some(held), _) => held.fate,
+            let obstructed = self.obstructed.iter().find(|obstructed| {
+                (obstructed.from, obstructed.to, obstructed.sent) == (hop.from, hop.to, hop.sent)
+            });
+            hop.fate = match (obstructed, hop.fate) {
+                (Some(obstructed), _) => obstructed.fate,
                 (None, Fate::Crashed | Fate::Paused | Fate::Blocked) => Fate::Interrupted,
                 (None, fate) => fate,
             };
@@ -179,7 +187,9 @@ impl Tracker {
         let repeats = |other: &Hop| (other.from, other.to, other.kind) == (hop.from, hop.to, hop.kind);
         let is_new = || hop.from == self.client || !self.hops[self.attempt_start..].iter().any(repeats);
         let belongs = is_caused && self.hops.len() < MAX_HOPS && is_new();
-        self.hops.extend(belongs.then_some(hop));
+        if belongs {
+            self.hops.push(hop);
+        }
         belongs
     }
 }
@@ -187,10 +197,13 @@ impl Tracker {
 /// Returns the obstacle that keeps a message between two nodes from arriving at the moment.
 pub(super) fn obstacle(core: &Core, from: u32, to: u32) -> Option<Fate> {
     let (_, receiver) = core.nodes.get(from as usize).zip(core.nodes.get(to as usize))?;
-    match () {
-        () if receiver.absent => None,
-        () if !receiver.up => Some(Fate::Crashed),
-        () if core.is_cut(NodeId(from), NodeId(to)) => Some(Fate::Blocked),
-        () => receiver.paused().then_some(Fate::Paused),
+    if receiver.absent {
+        None
+    } else if !receiver.up {
+        Some(Fate::Crashed)
+    } else if core.is_cut(NodeId(from), NodeId(to)) {
+        Some(Fate::Blocked)
+    } else {
+        receiver.paused().then_some(Fate::Paused)
     }
 }

@@ -144,8 +144,8 @@ impl Explainer {
     }
 
     fn report_faults(&mut self) -> Account {
-        let (period, Case { run, harm, .. }) =
-            (Period { from: self.case.start(), to: self.case.until }, &mut self.case);
+        let period = Period { from: self.case.start(), to: self.case.until };
+        let Case { run, harm, .. } = &mut self.case;
         let faults = if let Harm::Faults(faults) = harm { &faults[..] } else { &[] };
         let origins: Vec<Origin> = faults.iter().map(|fault| Origin::Fault(fault.index)).collect();
         // The report ends before a later fault, unless the system is still in trouble by then.
@@ -156,9 +156,9 @@ impl Explainer {
             .map(|it| it.at_ns)
             .filter(|at| *at >= period.from + SAME_TIME)
             .collect();
-        let Some(incident) =
-            (!faults.is_empty()).then(|| Incident::observe(run, &origins, period, later, None)).flatten()
-        else {
+        let incident =
+            if faults.is_empty() { None } else { Incident::observe(run, &origins, period, later, None) };
+        let Some(incident) = incident else {
             self.explanation.headline =
                 translate(if faults.is_empty() { "report-no-faults" } else { "explain-cause-unknown" }, &[]);
             let deciding = current_reasons(run).into_iter().find(|it| it.kind() == ReasonKind::StandingRule);
@@ -179,13 +179,14 @@ impl Explainer {
             explanation.setting = render_reason(&case.run, reason).setting;
             explanation.is_rule_general = reason.kind() == ReasonKind::StandingRule;
         }
+        // Whether the harm is that requests fail or are slow, as opposed to wrong or lost data.
         let is_about_service =
             !matches!(&case.harm, Harm::Violation { violation, .. } if violation.aspect != Aspect::Liveness);
         let mut is_costly = !matches!(case.harm, Harm::Faults(_));
         if let Some(incident) = &incident {
-            case.replays += u64::from(incident.baseline.is_some());
             reasons.extend(incident.chain().into_iter().map(|episode| &episode.first));
             if let Some(baseline) = &incident.baseline {
+                case.replays += 1;
                 // Beside wrong data, it is no news that the requests went well.
                 if is_about_service || incident.outcome() != Outcome::Unharmed {
                     explanation.outcome = incident.headline();
@@ -204,15 +205,20 @@ impl Explainer {
             }
             _ => Vec::new(),
         };
-        reasons.truncate(if is_about_service { usize::MAX } else { 1 });
+        if !is_about_service {
+            reasons.truncate(1);
+        }
         reasons.extend(&risks);
         let has_lost_writes =
             is_about_service && explanation.costs.iter().any(|cost| cost.id == costs::LOST_WRITES);
         let durability_risks =
             if has_lost_writes { reasons::risks(&case.run, 0, Aspect::Durability) } else { Vec::new() };
         reasons.splice(..0, durability_risks.first());
-        let suggestions: Vec<_> =
-            reasons.iter().filter(|_| is_costly).flat_map(|it| it.reason.what_ifs.clone()).collect();
+        // A harmless fault needs no other settings.
+        if !is_costly {
+            reasons.clear();
+        }
+        let suggestions: Vec<_> = reasons.iter().flat_map(|it| it.reason.what_ifs.clone()).collect();
         explanation.deciding_step =
             deciding.as_ref().and_then(|it| steps.iter().rposition(|step| step.reason_id == Some(it.id())));
         explanation.steps = steps.into_iter().map(Step::new).collect();

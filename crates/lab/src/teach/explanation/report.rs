@@ -1,5 +1,7 @@
 //! "What happened": reads an incident's chain forward, from the fault to a recovery, an open wait, or the reason that nothing
 //! happened.
+//!
+//! A wait is *open* if it lasts to the end of the observed period. A *tolerated* episode says why the system could cope.
 
 use netsplit_protocols::parts::narration::{Decision, ReasonKind};
 use netsplit_scenario::Scenario;
@@ -45,7 +47,8 @@ pub(super) fn report(run: &mut Experiment, incident: &Incident, faults: &[FaultB
     let turns: Vec<u64> = steps.iter().map(|step| step.at).filter(|at| *at > window.from).collect();
     // Unless the service is back, a wait that an earlier fault has caused can also be the reason that it is not.
     let open = |kind| incident.open_wait(kind, &chain);
-    let all: Vec<&Episode> = incident.observed.episodes.iter().filter(|_| outcome.is_unresolved()).collect();
+    let all: Vec<&Episode> =
+        if outcome.is_unresolved() { incident.observed.episodes.iter().collect() } else { Vec::new() };
     let open_wait = [ReasonKind::Blocking, ReasonKind::Degrading]
         .into_iter()
         .find_map(|kind| open(kind).or_else(|| incident.open_wait(kind, &all)));
@@ -214,7 +217,7 @@ fn no_reaction_step(run: &Experiment, incident: &Incident, faults: &[FaultBlock]
     let is_about = |types: &[FaultType]| {
         faults.iter().all(|it| it.fault_type().is_some_and(|kind| types.contains(&kind)))
     };
-    // A node that cannot write tells nothing about whether it would.
+    // Whether the targets use their disks is read from the baseline, because the fault may keep them from writing.
     let core = incident.baseline.as_ref().unwrap_or(&incident.observed).run.simulation.core();
     let targets = engine_faults(run).filter(|it| it.at == incident.observed.window.from);
     let targets: Vec<NodeId> = targets.flat_map(|fault| core.selected(&fault.from)).collect();
@@ -222,14 +225,20 @@ fn no_reaction_step(run: &Experiment, incident: &Incident, faults: &[FaultBlock]
     let impact = &incident.observed.impact;
     let is_as_fast = impact.requests > 0
         && incident.baseline.as_ref().is_some_and(|it| it.impact.total_latency == impact.total_latency);
-    let id = match () {
-        () if faults.iter().all(|fault| fault.no_effect) => "report-no-target",
-        () if is_about(&[FaultType::DiskStalled, FaultType::DiskFull]) && is_diskless => "report-no-writes",
-        () if is_about(&[FaultType::ClockDrift]) => "report-no-reaction-drift",
-        () if is_about(&[FaultType::ClockOffset, FaultType::ClockJump]) => "report-no-reaction-clock",
-        () if is_about(&[FaultType::Slow]) && is_as_fast => "report-no-work",
-        () if is_about(&[FaultType::Slow, FaultType::Latency]) => "report-no-reaction-slow",
-        () => "report-no-reaction",
+    let id = if faults.iter().all(|fault| fault.no_effect) {
+        "report-no-target"
+    } else if is_about(&[FaultType::DiskStalled, FaultType::DiskFull]) && is_diskless {
+        "report-no-writes"
+    } else if is_about(&[FaultType::ClockDrift]) {
+        "report-no-reaction-drift"
+    } else if is_about(&[FaultType::ClockOffset, FaultType::ClockJump]) {
+        "report-no-reaction-clock"
+    } else if is_about(&[FaultType::Slow]) && is_as_fast {
+        "report-no-work"
+    } else if is_about(&[FaultType::Slow, FaultType::Latency]) {
+        "report-no-reaction-slow"
+    } else {
+        "report-no-reaction"
     };
     let sentence =
         unused.and_then(|reasons| reasons.into_iter().next()).unwrap_or_else(|| translate(id, &[]));
@@ -278,7 +287,11 @@ pub(super) fn phases(incident: &Incident, faults: Vec<FaultBlock>) -> Vec<Phase>
     events.retain(|(time, _)| *time <= end);
     small::sort_by_key(&mut events, |(time, _)| *time);
     // Without a decision or the end of the fault, there is nothing to divide.
-    events.extend(last_phase.filter(|_| !events.is_empty()).map(|id| (end, id)));
+    if let Some(id) = last_phase
+        && !events.is_empty()
+    {
+        events.push((end, id));
+    }
 
     let mut phases: Vec<Phase> = Vec::new();
     for (to_ns, id) in events {

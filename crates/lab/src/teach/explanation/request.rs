@@ -1,4 +1,7 @@
 //! Describes where a request went, and what stopped it.
+//!
+//! A *hop* is one message on the request's [`Journey`]. An *attempt* is a hop from the client, and a *forwarded* request
+//! is one that a server passes on to another.
 
 use netsplit_on_demand::{on_demand, part};
 use netsplit_sim::NodeId;
@@ -20,10 +23,19 @@ use crate::run::time_travel::replay::Replay;
 use crate::run::trace::TraceRecord;
 use crate::teach::counterexample::draft::{Draft, Topic, join_list, join_sentences, rough_duration};
 use crate::teach::counterexample::faults::{describe_nodes, is_client};
+use crate::teach::runs_user_code;
 
 const EVENTS_PER_SLICE: u64 = 4_096;
 /// The most steps about the client's attempts, about servers passing the request on, and about other messages.
 const MAX_STEPS_PER_TOPIC: usize = 2;
+
+/// The result of a search among the requests that have failed by the cursor.
+pub(super) struct FailureSearch {
+    /// The last one that matches.
+    pub found: Option<FailedRequest>,
+    /// The number of failed requests, whether or not they match.
+    pub failure_count: u64,
+}
 
 /// A request that did not succeed.
 pub(super) struct FailedRequest {
@@ -43,10 +55,9 @@ pub(super) struct FailedRequest {
 }
 
 impl FailedRequest {
-    /// Finds the last failure up to the cursor that has this number and this client. Otherwise returns the number of
-    /// failures.
-    pub(super) fn find(run: &Experiment, number: Option<u64>, client: Option<&str>) -> Result<Self, u64> {
-        Self::last(run, &|it| {
+    /// Finds the last failure up to the cursor that has this number and this client. `None` matches any.
+    pub(super) fn find(run: &Experiment, number: Option<u64>, client: Option<&str>) -> FailureSearch {
+        Self::search(run, &|it| {
             number.is_none_or(|number| number == it.number)
                 && client.is_none_or(|name| name == run.node_name(it.client))
         })
@@ -54,13 +65,16 @@ impl FailedRequest {
 
     /// Finds the request that began in `event`, if it has failed by the cursor.
     pub(super) fn begun_in(run: &Experiment, event: u64) -> Option<Self> {
-        Self::last(run, &|it| it.first_event == event).ok()
+        Self::search(run, &|it| it.first_event == event).found
     }
 
+    /// Finds the last failure up to the cursor that `is_wanted` accepts.
+    ///
     /// This replays the run, because the event log has a limited size and the history lacks requests without data.
-    pub(super) fn last(run: &Experiment, is_wanted: &dyn Fn(&Self) -> bool) -> Result<Self, u64> {
+    pub(super) fn search(run: &Experiment, is_wanted: &dyn Fn(&Self) -> bool) -> FailureSearch {
         let mut replay = Replay::before_event(run, 1);
         replay.simulation.listen(false);
+        // The open requests by client and operation number, each with the event and the time at which it began.
         let mut open: Map<(u32, u64), (Operation, u64, u64)> = Map::new();
         let (mut observations, mut count, mut found, mut is_done) = (Vec::new(), 0, None, false);
         while !is_done {
@@ -87,11 +101,13 @@ impl FailedRequest {
                         is_in_doubt: matches!(outcome, Outcome::Unknown(_)),
                         attempts,
                     };
-                    found = Some(request).filter(is_wanted).or(found);
+                    if is_wanted(&request) {
+                        found = Some(request);
+                    }
                 }
             }
         }
-        found.ok_or(count)
+        FailureSearch { found, failure_count: count }
     }
 
     fn args(&self, run: &Experiment) -> Vec<(&'static str, String)> {
@@ -104,54 +120,39 @@ impl FailedRequest {
     }
 
     /// Whether the request has no key and no data.
-    fn is_plain(&self) -> bool {
+    fn is_generic_call(&self) -> bool {
         self.operation.function == Function::Call
     }
 
     pub(super) fn headline(&self, run: &Experiment) -> String {
-        translate(if self.is_plain() { "explain-request-plain" } else { "explain-request" }, &self.args(run))
+        translate(
+            if self.is_generic_call() { "explain-request-plain" } else { "explain-request" },
+            &self.args(run),
+        )
     }
 
     /// The steps from sending the request to its failure, which is the last one and covers the request's whole time.
     pub(super) fn steps(&self, run: &Experiment) -> Vec<Draft> {
-        let spans = run
-            .capabilities
-            .traces_requests
-            .then(|| on_demand!(part::DESIGN, design::failure(run, self.client, self.ended)))
-            .flatten();
-        if let Some(spans) = spans {
+        if run.capabilities.traces_requests
+            && let Some(spans) = on_demand!(part::DESIGN, design::failure(run, self.client, self.ended))
+        {
             return spans.into_iter().map(span_step).chain([self.failure_step(run, None)]).collect();
         }
         let mut journey = Journey::follow(run, self.client, self.first_event, self.last_event, self.ended);
-        let is_background = |hop: &Hop| {
-            message_kinds(run).get(usize::from(hop.kind)).is_some_and(|it| labels::is_periodic(it.kind))
-        };
-        // A failure detector's requests are pings.
-        if journey.hops.iter().any(|hop| hop.from == self.client && !is_background(hop)) {
-            journey.hops.retain(|hop| !is_background(hop));
-        }
-        // A client also sends messages that are no attempts, such as a cancellation or a query for the cluster's layout.
-        if journey.hops.iter().any(|hop| hop.from == self.client && is_request(run, hop)) {
-            let is_before_end = |hop: &Hop| hop.sent < self.ended || hop.sent == self.sent;
-            journey
-                .hops
-                .retain(|hop| hop.from != self.client || (is_request(run, hop) && is_before_end(hop)));
-        }
-        let is_attempt = |hop: &Hop| hop.from == self.client;
-        let is_forwarded = |hop: &Hop| !is_attempt(hop) && is_request(run, hop);
-        let is_stopped = |hop: &Hop| {
-            !is_attempt(hop) && !is_forwarded(hop) && hop.fate != Fate::Delivered
-                // A message that has only just left is not what the request has been waiting for.
-                && (hop.fate != Fate::Late || (self.cause == Cause::Timeout && hop.sent <= self.sent.midpoint(self.ended)))
-        };
-        let mut steps = Vec::new();
-        for is_wanted in [&is_attempt as &dyn Fn(&Hop) -> bool, &is_forwarded, &is_stopped] {
-            steps.extend(hop_steps(run, &journey.hops, self.client, is_wanted));
-        }
+        self.drop_unrelated_hops(run, &mut journey.hops);
+        let (hops, client) = (&journey.hops, self.client);
+        let attempts = hop_steps(run, hops, client, &|hop| hop.from == client);
+        let forwarded = hop_steps(run, hops, client, &|hop| hop.from != client && is_request(run, hop));
+        let stopped = hop_steps(run, hops, client, &|hop| {
+            hop.from != client && !is_request(run, hop) && self.was_stopped(hop)
+        });
+        let mut steps = [attempts, forwarded, stopped].concat();
         steps.extend(self.silence_step(run, &journey));
+
+        // The first step says which request this is, unless it is a generic call and the first attempt is immediate.
         let begins = translate("explain-request-begins", &self.args(run));
         match steps.first_mut().filter(|first| first.at == self.sent) {
-            Some(_) if self.is_plain() => {}
+            Some(_) if self.is_generic_call() => {}
             Some(first) => first.sentence = join_sentences(&[&begins, &first.sentence]),
             None => steps.insert(0, step(run, self.sent, begins, &[self.client])),
         }
@@ -159,7 +160,34 @@ impl FailedRequest {
         steps
     }
 
-    /// Describes the last server that received the request, unless it passed it on or replied.
+    /// Removes periodic messages, and the client's messages that are not attempts. Each kind stays if the client would
+    /// be left without any message.
+    fn drop_unrelated_hops(&self, run: &Experiment, hops: &mut Vec<Hop>) {
+        let is_periodic = |hop: &Hop| {
+            message_kinds(run).get(usize::from(hop.kind)).is_some_and(|it| labels::is_periodic(it.kind))
+        };
+        // If the client is a failure detector, its periodic pings are the requests.
+        if hops.iter().any(|hop| hop.from == self.client && !is_periodic(hop)) {
+            hops.retain(|hop| !is_periodic(hop));
+        }
+        // A client also sends other messages, such as a cancellation or a query for the cluster's layout.
+        if hops.iter().any(|hop| hop.from == self.client && is_request(run, hop)) {
+            let is_before_end = |hop: &Hop| hop.sent < self.ended || hop.sent == self.sent;
+            hops.retain(|hop| hop.from != self.client || (is_request(run, hop) && is_before_end(hop)));
+        }
+    }
+
+    /// Whether a message failed to arrive, in a way that can explain this failure.
+    fn was_stopped(&self, hop: &Hop) -> bool {
+        match hop.fate {
+            Fate::Delivered => false,
+            // A message in flight explains only a timeout, and only if it was sent in the first half of the wait.
+            Fate::Late => self.cause == Cause::Timeout && hop.sent <= self.sent.midpoint(self.ended),
+            _ => true,
+        }
+    }
+
+    /// Says why the last server that received the request stayed silent. `None` if it passed the request on or replied.
     fn silence_step(&self, run: &Experiment, journey: &Journey) -> Option<Draft> {
         let last = journey.hops.iter().rfind(|hop| hop.from == self.client || is_request(run, hop))?;
         let server = last.to;
@@ -172,25 +200,31 @@ impl FailedRequest {
         let core = journey.replay.simulation.core();
         let state = core.nodes.get(server as usize)?;
         let mut lifecycle = run.recorder.lifecycle.iter();
-        let has_crashed = lifecycle.any(|it| {
-            it.node == server && it.crash_lost_writes.is_some() && (last.sent..=self.ended).contains(&it.time)
-        });
+        let has_crashed = lifecycle
+            .any(|it| it.node == server && it.is_crash() && (last.sent..=self.ended).contains(&it.time));
         let unreachable = unreachable_servers(run, core, server);
         let is_lost_reply = |hop: &Hop| {
             hop.fate != Fate::Delivered
                 && hop.from == server
                 && hop.sent >= last.sent
-                && (hop.fate != Fate::Late || run.is_judged_by_workload())
+                && (hop.fate != Fate::Late || runs_user_code(run))
         };
-        let id = match () {
-            () if has_crashed => "crashed",
-            () if state.paused() => "paused",
-            () if journey.client_traffic.iter().any(is_lost_reply) => "replies",
-            () if run.is_judged_by_workload() => "handler",
-            () if state.stalled => "disk",
-            () if state.queued > 0 => "queue",
-            () if unreachable.iter().any(|peer| core.nodes[*peer as usize].up) => "alone",
-            () => "waiting",
+        let id = if has_crashed {
+            "crashed"
+        } else if state.paused() {
+            "paused"
+        } else if journey.client_traffic.iter().any(is_lost_reply) {
+            "replies"
+        } else if runs_user_code(run) {
+            "handler"
+        } else if state.stalled {
+            "disk"
+        } else if state.queued > 0 {
+            "queue"
+        } else if unreachable.iter().any(|peer| core.nodes[*peer as usize].up) {
+            "alone"
+        } else {
+            "waiting"
         };
         let mut args = self.args(run);
         args.extend([
@@ -201,16 +235,21 @@ impl FailedRequest {
         Some(step(run, self.ended, translate(&format!("explain-silent-{id}"), &args), &[server]))
     }
 
+    /// Describes how the request ended. `end` is the event in which it did, which may be the arrival of a reply.
     fn failure_step(&self, run: &Experiment, end: Option<TraceRecord>) -> Draft {
         let reply = end.filter(|end| end.kind == Kind::Arrive && end.peer != self.client);
         let mut args = self.args(run);
         args.extend(reply.map(|reply| ("node", run.node_name(reply.peer))));
         let id = format!("explain-ends-{}", to_checker_cause(self.cause).id().replace('_', "-"));
         let mut sentences = vec![translate(&if reply.is_some() { id + ".reply" } else { id }, &args)];
-        sentences.extend((self.attempts > 1).then(|| translate("explain-attempts", &args)));
+        if self.attempts > 1 {
+            sentences.push(translate("explain-attempts", &args));
+        }
         let may_write =
             !matches!(self.operation.function.id(), "read" | "poll" | "balances" | "search" | "call");
-        sentences.extend((self.is_in_doubt && may_write).then(|| translate("explain-in-doubt", &args)));
+        if self.is_in_doubt && may_write {
+            sentences.push(translate("explain-in-doubt", &args));
+        }
         let nodes: Vec<u32> = [self.client].into_iter().chain(reply.map(|reply| reply.peer)).collect();
         let period = Period { from: self.sent, to: self.ended };
         Draft { topic: Topic::Violation, period, ..step(run, self.ended, sentences.join(" "), &nodes) }
@@ -218,6 +257,9 @@ impl FailedRequest {
 }
 
 /// Whether the message carries a client's request.
+///
+/// Requests and replies share [`Role::Client`]. A system tells them apart by declaring a [`Shape`], of which the circle
+/// stands for a request and the square for a message that carries data.
 fn is_request(run: &Experiment, hop: &Hop) -> bool {
     let listed = message_kinds(run).get(usize::from(hop.kind));
     listed.is_some_and(|it| {
@@ -233,61 +275,70 @@ pub(super) fn hop_steps(
     client: u32,
     is_wanted: &dyn Fn(&Hop) -> bool,
 ) -> Vec<Draft> {
-    let mut groups: Vec<(Hop, Vec<u32>)> = Vec::new();
-    for hop in hops.iter().filter(|hop| is_wanted(hop)) {
-        let is_alike = |(first, receivers): &&mut (Hop, Vec<u32>)| {
-            (first.from, first.fate) == (hop.from, hop.fate)
-                && (receivers.contains(&hop.to) || (first.kind, first.sent) == (hop.kind, hop.sent))
-        };
-        match groups.iter_mut().find(is_alike) {
-            Some((_, receivers)) if receivers.contains(&hop.to) => {}
-            Some((_, receivers)) => receivers.push(hop.to),
-            None => groups.push((*hop, vec![hop.to])),
-        }
-    }
+    let mut groups = group_hops(hops, is_wanted);
     if groups.len() > MAX_STEPS_PER_TOPIC {
-        let stopped =
-            (1..groups.len()).find(|index| !matches!(groups[*index].0.fate, Fate::Delivered | Fate::Late));
+        let stopped = (1..groups.len())
+            .find(|index| !matches!(groups[*index].first.fate, Fate::Delivered | Fate::Late));
         let second = stopped.unwrap_or(groups.len() - 1);
         groups.swap(1, second);
         groups.truncate(MAX_STEPS_PER_TOPIC);
     }
-    let describe = |(hop, receivers): &(Hop, Vec<u32>)| {
-        let fate = match hop.fate {
-            Fate::Delivered => "delivered",
-            Fate::Crashed => "crashed",
-            Fate::Paused => "paused",
-            Fate::Blocked => "blocked",
-            Fate::Interrupted => "interrupted",
-            Fate::Dropped => "dropped",
-            Fate::Late => "late",
-        };
-        let content = match () {
-            () if is_request(run, hop) && !run.is_judged_by_workload() => {
-                let is_retry =
-                    groups.iter().any(|(earlier, _)| earlier.from == hop.from && earlier.sent < hop.sent);
-                if is_retry { "retry" } else { "request" }
-            }
-            () if hop.to == client => "reply",
-            () => "message",
-        };
-        let args = [
-            ("from", run.node_name(hop.from)),
-            ("to", list(run, receivers)),
-            ("count", receivers.len().to_string()),
-            (
-                "what",
-                translate(&format!("explain-content-{content}"), &[("kind", message_label(run, hop.kind))]),
-            ),
-        ];
-        step(
-            run,
-            hop.sent,
-            translate(&format!("explain-hop-{fate}"), &args),
-            &[&[hop.from], &receivers[..]].concat(),
-        )
+    groups.iter().map(|group| group_step(run, group, &groups, client)).collect()
+}
+
+/// Messages that have the same sender and the same fate.
+struct HopGroup {
+    first: Hop,
+    receivers: Vec<u32>,
+}
+
+/// Groups the wanted messages. A message joins a group if it repeats one of the group's receivers, or if it was sent
+/// together with the group's first message.
+fn group_hops(hops: &[Hop], is_wanted: &dyn Fn(&Hop) -> bool) -> Vec<HopGroup> {
+    let mut groups: Vec<HopGroup> = Vec::new();
+    for hop in hops.iter().filter(|hop| is_wanted(hop)) {
+        let group = groups.iter_mut().find(|HopGroup { first, receivers }| {
+            (first.from, first.fate) == (hop.from, hop.fate)
+                && (receivers.contains(&hop.to) || (first.kind, first.sent) == (hop.kind, hop.sent))
+        });
+        match group {
+            Some(group) if group.receivers.contains(&hop.to) => {}
+            Some(group) => group.receivers.push(hop.to),
+            None => groups.push(HopGroup { first: *hop, receivers: vec![hop.to] }),
+        }
+    }
+    groups
+}
+
+/// Describes one of `groups`. A request is called a retry if its sender has an earlier group.
+fn group_step(run: &Experiment, group: &HopGroup, groups: &[HopGroup], client: u32) -> Draft {
+    let HopGroup { first: hop, receivers } = group;
+    let fate = match hop.fate {
+        Fate::Delivered => "delivered",
+        Fate::Crashed => "crashed",
+        Fate::Paused => "paused",
+        Fate::Blocked => "blocked",
+        Fate::Interrupted => "interrupted",
+        Fate::Dropped => "dropped",
+        Fate::Late => "late",
     };
-    groups.iter().map(describe).collect()
+    let content = if is_request(run, hop) && !runs_user_code(run) {
+        let is_retry = groups.iter().any(|other| other.first.from == hop.from && other.first.sent < hop.sent);
+        if is_retry { "retry" } else { "request" }
+    } else if hop.to == client {
+        "reply"
+    } else {
+        "message"
+    };
+    let what = translate(&format!("explain-content-{content}"), &[("kind", message_label(run, hop.kind))]);
+    let args = [
+        ("from", run.node_name(hop.from)),
+        ("to", list(run, receivers)),
+        ("count", receivers.len().to_string()),
+        ("what", what),
+    ];
+    let nodes = [&[hop.from], &receivers[..]].concat();
+    step(run, hop.sent, translate(&format!("explain-hop-{fate}"), &args), &nodes)
 }
 
 /// The servers to which `node` cannot get a message at the moment.

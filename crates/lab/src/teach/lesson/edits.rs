@@ -4,8 +4,7 @@
 //! one from the start of the step is enough.
 //!
 //! A step unlocks *tools*: the kinds of faults and actions that the learner may use, plus "heal" and
-//! "settings". Compatibility fixes the field names of [`LearnerEdits`]: `made` lists what was added, and
-//! `scenery` is the environment that the system runs in.
+//! "settings".
 //!
 //! A design's settings include its traffic and the speed of its dependencies, so changing any of them at will
 //! would make most goals trivial. The learner may change only those that the goal's solution names.

@@ -48,7 +48,9 @@ struct Outline<'a>(Vec<Block<'a>>);
 
 impl<'a> Outline<'a> {
     fn paragraph(&mut self, text: &str) {
-        self.0.extend((!text.is_empty()).then(|| Block::Paragraph(plain(text))));
+        if !text.is_empty() {
+            self.0.push(Block::Paragraph(plain(text)));
+        }
     }
 
     fn section(&mut self, id: &str, introduction: &str) {
@@ -224,7 +226,9 @@ fn size_row(size: &ServiceSize) -> Vec<Inline<'_>> {
 
 fn failure_row(row: &FailureRow) -> Vec<Inline<'_>> {
     let mut cells = vec![plain(&row.label)];
-    cells.extend((!row.description.is_empty()).then(|| plain(&row.description)));
+    if !row.description.is_empty() {
+        cells.push(plain(&row.description));
+    }
     cells.extend(row.cells.iter().enumerate().map(|(index, cell)| Inline {
         text: Sentence::bold_if(index == row.featured && row.cells.len() > 1, &cell.text),
         detail: &cell.failed_text,

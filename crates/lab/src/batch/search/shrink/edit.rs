@@ -1,4 +1,8 @@
 //! The changes that the shrinker can make to a scenario.
+//!
+//! An *entry* is anything that the scenario schedules: a fault, an operator action or a scripted operation. The *workload*
+//! is the requests that clients generate at random. To *cut* a period is to remove it from the run, so that everything
+//! after it happens earlier.
 
 use std::ops::Range;
 
@@ -36,19 +40,25 @@ pub(super) enum Edit {
     Remove(List, Range<usize>),
     /// Ends the run at this time, if that is earlier, and drops the entries that would come later.
     EndAt(u64),
-    /// Stops a program's clients and heals its faults at this time, if that is earlier.
+    /// For a run with a final phase, such as a test of the user's code: stops the clients and heals all faults at this
+    /// time, if that is earlier. The final phase keeps its length.
     StopClientsAt(u64),
     /// Cuts this period out of the run: whatever comes after it happens earlier.
     Cut(Range<u64>),
     /// Cuts the beginning of the run, so that the first fault starts at about this time, if that is earlier.
     FirstFaultAt(u64),
-    /// Removes the fault at `index`, if there is one, and cuts `shift` off the beginning of the run.
+    /// Removes the fault at `index`, if there is one, and cuts `shift` off the beginning of the run. The shift changes
+    /// the latencies, which gives a race another chance to recur without that fault.
     RemoveAndRetime {
         index: usize,
         shift: u64,
     },
-    /// Replaces the scripted operations if there are more of them, and cuts this much off the beginning of the run.
-    KeepAndRetime(Vec<Operation>, u64),
+    /// Keeps only these scripted operations, and cuts `shift` off the beginning of the run. Does nothing unless that
+    /// leaves fewer operations.
+    KeepAndRetime {
+        operations: Vec<Operation>,
+        shift: u64,
+    },
     /// Changes the fault at this index.
     Fault(usize, Box<dyn Fn(&mut Fault)>),
     /// Starts the generated workload at this time, if that is later.
@@ -63,17 +73,17 @@ pub(super) enum Edit {
     Clients(u32),
 }
 
-/// A scenario, and where its faults came from.
+/// A scenario that is being shrunk.
 #[derive(Clone)]
 pub(super) struct Case {
     pub scenario: Scenario,
     /// For each fault, its index in the scenario before shrinking.
-    pub fault_origins: Vec<usize>,
+    pub original_indices: Vec<usize>,
 }
 
 impl Case {
     pub(super) fn new(scenario: Scenario) -> Self {
-        Self { fault_origins: (0..scenario.faults.len()).collect(), scenario }
+        Self { original_indices: (0..scenario.faults.len()).collect(), scenario }
     }
 
     /// A copy with the edit applied.
@@ -100,17 +110,18 @@ impl Case {
                 cut(scenario, &(0..*shift));
                 case.remove_faults(*index..index + 1);
             }
-            Edit::KeepAndRetime(operations, shift) if operations.len() < scenario.operations.len() => {
+            Edit::KeepAndRetime { operations, shift } if operations.len() < scenario.operations.len() => {
                 scenario.operations.clone_from(operations);
                 cut(scenario, &(0..*shift));
             }
-            Edit::RemoveAndRetime { .. } | Edit::KeepAndRetime(..) => {}
+            Edit::RemoveAndRetime { .. } | Edit::KeepAndRetime { .. } => {}
             Edit::Fault(index, change) => change(&mut scenario.faults[*index]),
             Edit::StartWorkloadAt(time) => {
                 scenario.workload.start = scenario.workload.start.max(Duration(*time))
             }
             Edit::Script(operations) => {
                 scenario.operations.clone_from(operations);
+                // A workload that starts when the run ends sends nothing.
                 scenario.workload.start = scenario.duration;
                 scenario.workload.stop = None;
             }
@@ -123,12 +134,17 @@ impl Case {
 
     fn remove_faults(&mut self, range: Range<usize>) {
         self.scenario.faults.drain(range.clone());
-        self.fault_origins.drain(range);
-        // A fault that is left without a target makes the case invalid. Removing it would shift the planned edits.
+        self.original_indices.drain(range);
+        // Removing a Byzantine fault also removes its twin (the second copy of the server), so the other faults must stop
+        // naming that twin. A fault that names nothing else stays, because the planned edits refer to faults by index.
+        // The scenario is then invalid, and the shrinker rejects this edit.
         let is_missing = is_missing_twin(&self.scenario);
-        self.scenario.faults.iter_mut().for_each(|fault| _ = narrow_target(fault, &is_missing));
+        for fault in &mut self.scenario.faults {
+            narrow_target(fault, &is_missing);
+        }
     }
 
+    /// Ends the run at `end`. Later entries are dropped, and a fault that would heal later no longer heals.
     fn end_at(&mut self, end: u64) {
         for index in (0..self.scenario.faults.len()).rev() {
             if self.scenario.faults[index].at.0 >= end {
@@ -150,12 +166,15 @@ impl Case {
     }
 }
 
+/// Removes `period` from the run. A time inside it moves to its start, and a later time moves back by its length.
 fn cut(scenario: &mut Scenario, period: &Range<u64>) {
     let moved = |time: u64| time - (time.clamp(period.start, period.end) - period.start);
     for fault in &mut scenario.faults {
         let end = fault.lasts.map(|lasts| moved(fault.at.0.saturating_add(lasts.0)));
         fault.at.0 = moved(fault.at.0);
+        // A fault that lies entirely inside the period still lasts 1 ns.
         fault.lasts = end.map(|end| Duration((end - fault.at.0).max(1)));
+        // A message is identified by the time at which it is sent.
         if let Target::Message(message) = &mut fault.target {
             message.at = moved(message.at);
         }

@@ -185,7 +185,7 @@ impl Shrinker {
             grade: self.grade,
             scenario: self.best.scenario.clone(),
             original: self.original.clone(),
-            kept_faults: self.best.fault_origins.clone(),
+            kept_faults: self.best.original_indices.clone(),
             runs: self.runs,
             minimal: self.tasks.is_empty() && !self.has_changed,
         }

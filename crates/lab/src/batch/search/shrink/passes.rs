@@ -1,4 +1,6 @@
 //! The passes of the shrinker. Each plans some edits for the best scenario so far.
+//!
+//! An *entry* is a fault, an action or a scripted operation. The *witness* is the operations that demonstrate the violation.
 
 use netsplit_scenario::catalogue::CLIENT_PREFIX;
 use netsplit_scenario::names::split_node;
@@ -21,12 +23,15 @@ const MAX_SCRIPT_LEN: usize = 120;
 /// The passes that try several edits per entry are skipped if more entries than this remain.
 const MAX_ENTRIES: usize = 24;
 
+/// The chunk size with which [`Pass::Remove`] first tries to remove all entries at once.
+const WHOLE_LIST: usize = usize::MAX;
+
 /// The passes that run once, in order. Faults go first, because a generated workload adapts to the changed run
 /// and scripted operations do not.
 pub(super) const SIMPLIFYING_PASSES: &[Pass] = &[
     Pass::EndAtViolation,
-    Pass::Remove(List::Faults, usize::MAX),
-    Pass::Remove(List::Actions, usize::MAX),
+    Pass::Remove(List::Faults, WHOLE_LIST),
+    Pass::Remove(List::Actions, WHOLE_LIST),
     Pass::EndAtViolation,
     Pass::Remove(List::Faults, 1),
     Pass::RemoveAndRetime,
@@ -34,18 +39,18 @@ pub(super) const SIMPLIFYING_PASSES: &[Pass] = &[
     Pass::SimplifyFaults,
     Pass::Shorten(u64::MAX),
     Pass::CloseGaps,
-    Pass::Remove(List::Faults, usize::MAX),
+    Pass::Remove(List::Faults, WHOLE_LIST),
     Pass::EndAtViolation,
     Pass::Script { pins_nodes: true },
     Pass::Script { pins_nodes: false },
     Pass::DelayWorkload,
     Pass::KeepWitness,
-    Pass::Remove(List::Operations, usize::MAX),
+    Pass::Remove(List::Operations, WHOLE_LIST),
     Pass::KeepWitness,
     Pass::RetimeWitness,
     Pass::SimplifyFaults,
     Pass::CloseGaps,
-    Pass::Remove(List::Operations, usize::MAX),
+    Pass::Remove(List::Operations, WHOLE_LIST),
     Pass::RoundOperations,
     Pass::DropClients,
     Pass::RenumberValues,
@@ -55,7 +60,7 @@ pub(super) const SIMPLIFYING_PASSES: &[Pass] = &[
 
 /// The same for a system with a final phase, which scripting the clients or ending the run early would remove.
 pub(super) const FINAL_PHASE_PASSES: &[Pass] = &[
-    Pass::Remove(List::Faults, usize::MAX),
+    Pass::Remove(List::Faults, WHOLE_LIST),
     Pass::StopClientsEarly,
     Pass::StartEarly,
     Pass::SimplifyFaults,
@@ -64,7 +69,7 @@ pub(super) const FINAL_PHASE_PASSES: &[Pass] = &[
 
 /// The same for an objective. The run keeps its length, because any fault looks worse in a shorter one.
 pub(super) const OBJECTIVE_PASSES: &[Pass] =
-    &[Pass::Remove(List::Faults, usize::MAX), Pass::Remove(List::Actions, usize::MAX), Pass::SimplifyFaults];
+    &[Pass::Remove(List::Faults, WHOLE_LIST), Pass::Remove(List::Actions, WHOLE_LIST), Pass::SimplifyFaults];
 
 /// The only passes for a system that a script drives. Without a statement such as `BEGIN`, the script would no longer
 /// have the user's transactions, so all statements stay.
@@ -132,9 +137,9 @@ impl Pass {
                 Vec::new()
             }
             Self::Remove(list, size) => remove_chunks(list, size, list.len(scenario)),
+            Self::RemoveAndRetime if scenario.faults.len() <= 1 => Vec::new(),
             Self::RemoveAndRetime => {
-                let faults =
-                    (0..scenario.faults.len().min(MAX_ENTRIES)).rev().filter(|_| scenario.faults.len() > 1);
+                let faults = (0..scenario.faults.len().min(MAX_ENTRIES)).rev();
                 let retry = |index| {
                     (1..=RETRIES)
                         .map(move |retry| Edit::RemoveAndRetime { index, shift: retry * RETRY_SHIFT })
@@ -161,7 +166,10 @@ impl Pass {
             ),
             Self::CloseGaps => {
                 let times = entry_times(scenario);
-                let gaps = times.iter().enumerate().rev().skip(1).filter(|_| times.len() <= MAX_ENTRIES);
+                if times.len() > MAX_ENTRIES {
+                    return Vec::new();
+                }
+                let gaps = times.iter().enumerate().rev().skip(1);
                 gaps.map(|(index, start)| {
                     Task::Plan(Self::CloseGap { start: *start, index, length: u64::MAX })
                 })
@@ -190,8 +198,9 @@ impl Pass {
                 let mut kept = scenario.operations.clone();
                 kept.retain(|operation| witness.operation_times.contains(&operation.at.0));
                 let is_shorter = (1..scenario.operations.len()).contains(&kept.len());
-                let retry = |retry| Edit::KeepAndRetime(kept.clone(), retry * RETRY_SHIFT);
-                try_all((1..=RETRIES).filter(|_| is_shorter).map(retry).collect())
+                let retry =
+                    |retry| Edit::KeepAndRetime { operations: kept.clone(), shift: retry * RETRY_SHIFT };
+                if is_shorter { try_all((1..=RETRIES).map(retry).collect()) } else { Vec::new() }
             }
             Self::RoundOperations => {
                 let round_all = |unit: u64| {

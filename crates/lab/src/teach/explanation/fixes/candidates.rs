@@ -24,6 +24,7 @@ use crate::teach::counterexample::design::suspected_parts;
 use crate::teach::counterexample::script::Fix;
 use crate::teach::explanation::design;
 use crate::teach::explanation::harm::{Case, Harm};
+use crate::teach::runs_user_code;
 
 const MAX_CANDIDATES: usize = 20;
 const MAX_SUGGESTIONS: usize = 5;
@@ -51,9 +52,9 @@ pub(super) struct Candidate {
 /// Returns the candidates in the order in which to try them. `settings` are the [`current_settings`].
 pub(super) fn list(case: &Case, settings: &[ParamDecl], suggestions: &[WhatIf]) -> Vec<Candidate> {
     let run = &case.run;
-    // The settings of a user's program are those of its test.
+    // A user's program has only the settings of its test, and changing the test fixes nothing.
     let [reasoned, guesses] = match &case.harm {
-        _ if run.is_judged_by_workload() => Default::default(),
+        _ if runs_user_code(run) => Default::default(),
         Harm::Violation { id, .. } => match suspected_parts(run, id) {
             Some(parts) => [more_capacity(settings, &parts), Vec::new()],
             None => candidates(run, settings, id),
@@ -166,9 +167,11 @@ fn more_capacity(settings: &[ParamDecl], parts: &[&str]) -> Vec<Params> {
     settings.iter().filter_map(double).collect()
 }
 
-/// Returns the candidates for which there is a reason, and the guesses.
+/// Returns the candidates for which there is a reason, and the guesses. `id` is the violated guarantee, or empty if the
+/// harm is a failed request.
 fn candidates(run: &Experiment, settings: &[ParamDecl], id: &str) -> [Vec<Params>; 2] {
     let change = |setting: &ParamDecl, value: Value| Params::from_iter([(setting.id.clone(), value)]);
+    // `singles` are the changes of one setting, each with that setting's rank among the system's key settings, if any.
     let (mut bugs, mut singles) = (Vec::new(), Vec::new());
     for setting in settings {
         let algorithm = owner(run, &setting.id).algorithm();
@@ -183,7 +186,7 @@ fn candidates(run: &Experiment, settings: &[ParamDecl], id: &str) -> [Vec<Params
                         .map(|none| change(setting, none.0.as_str().into())),
                 );
             }
-            // Another duration shifts all later events, which can avoid a violation by luck.
+            // A duration is not ranked as a key setting: it shifts all later events, which can avoid a violation by luck.
             kind => {
                 let rank = rank.filter(|_| !matches!(kind, ParamKind::Duration { .. }));
                 singles.extend(other_values(setting).into_iter().map(|value| (rank, change(setting, value))));
@@ -198,7 +201,11 @@ fn candidates(run: &Experiment, settings: &[ParamDecl], id: &str) -> [Vec<Params
         singles.iter().filter(|(rank, _)| rank.is_some()).map(|it| it.1.clone()).collect();
     let singles: Vec<Params> = singles.into_iter().map(|(_, changes)| changes).collect();
     let mut list = bugs;
-    list.extend(run.capabilities.script.and_then(|_| Fix::find(run, id)).map(|fix| fix.params));
+    if run.capabilities.script.is_some()
+        && let Some(fix) = Fix::find(run, id)
+    {
+        list.push(fix.params);
+    }
     list.extend(story_fix(run, settings));
     list.extend(improvements(singles.clone()).take(MAX_CANDIDATES / 4));
     list.extend(improvements(combine(&key_changes, &singles)).take(MAX_CANDIDATES / 4));

@@ -157,6 +157,7 @@ impl FixSearch {
         let (before, after) =
             (incident.outcome(), changed.impact.outcome(incident.baseline.as_ref().map(|it| &it.impact)));
         let duration = |outcome: Outcome| outcome.recovery().map(|time| time - original.window.from);
+        // A recovery counts as sooner if it takes less than four fifths of the time.
         let is_sooner = match (duration(after), duration(before)) {
             _ if self.is_whole_run => false,
             (Some(new), Some(old)) => 5 * new < 4 * old,
@@ -197,6 +198,7 @@ impl FixSearch {
             }
             true => join_sentences(&[&outcome, &gain_text, &loss_text]),
             false => {
+                // It is worse if it takes a quarter longer, and a little help if it saves a twentieth of the time.
                 let id = match (duration(after), duration(before)) {
                     (Some(new), Some(old)) if 4 * new > 5 * old => "report-if-worse",
                     (Some(new), Some(old)) if 20 * new < 19 * old => "report-if-little-help",
@@ -214,8 +216,10 @@ impl FixSearch {
         let Harm::Violation { id, .. } = &case.harm else { return None };
         let (id, mut changes) = (id.clone(), candidate.changes.clone());
         let mut run = replay_unharmed(case, &changes, candidate.source)?;
-        // A system suggests several changes only if they belong together.
-        for key in candidate.changes.keys().filter(|_| !matches!(candidate.source, Source::Suggested(_))) {
+        // Try to do without each change, unless the system has suggested them, in which case they belong together.
+        let is_suggested = matches!(candidate.source, Source::Suggested(_));
+        let removable = if is_suggested { Vec::new() } else { candidate.changes.keys().collect() };
+        for key in removable {
             let mut fewer = changes.clone();
             fewer.remove(key);
             // A change is needed if the guarantee depends on it, even if this run happens to do without it.
@@ -272,16 +276,12 @@ impl FixSearch {
             ("after", format_count(failed)),
         ];
         let lost_guarantee = describe_lost_guarantee(&case.run, &run).unwrap_or_default();
-        (failed * 2 <= failed_before
-            && failed < failed_before
-            && ok > ok_before
-            && matches!(case.replay(&scenario), Trial::Unharmed(_)))
-        .then(|| Fix {
-            changes: changes.clone(),
-            result: translate("explain-fix-fewer", &args),
-            failures: String::new(),
-            lost_guarantee,
-        })
+        let halves_failures = failed * 2 <= failed_before && failed < failed_before && ok > ok_before;
+        if !halves_failures || !matches!(case.replay(&scenario), Trial::Unharmed(_)) {
+            return None;
+        }
+        let result = translate("explain-fix-fewer", &args);
+        Some(Fix { changes: changes.clone(), result, failures: String::new(), lost_guarantee })
     }
 
     fn conclude(&mut self, case: &mut Case, explanation: &mut Explanation) {
@@ -292,7 +292,7 @@ impl FixSearch {
         {
             offers[..=index].rotate_right(1);
         }
-        // One change that fails is a lesson, but only if there is something to fix.
+        // One change that does not help is offered too, because it is instructive, unless there was nothing to fix.
         let has_harm = !matches!(case.harm, Harm::Faults(_))
             || self.incident.as_ref().is_some_and(|it| it.outcome() != Outcome::Unharmed);
         let useless = useless.into_iter().take(usize::from(has_harm));
@@ -301,16 +301,16 @@ impl FixSearch {
         let remedy = case.run.checks().remedy().map(|remedy| remedy.sentence).unwrap_or_default();
         let violation =
             if let Harm::Violation { violation, .. } = &case.harm { Some(&**violation) } else { None };
-        // The wait that holds up the requests says more than the general conditions for progress.
-        let needs_terms = |it: &&Violation| !it.is_stall || explanation.deciding_step.is_none();
-        let terms = violation.filter(needs_terms).map_or("", |violation| &violation.terms);
+        // A stall's deciding step names the wait that holds up the requests, which says more than an unmet assumption.
+        let needs_caveat = |it: &&Violation| !it.is_stall || explanation.deciding_step.is_none();
+        let caveat = violation.filter(needs_caveat).map_or("", |violation| &violation.caveat);
         explanation.prevention = match (&self.fix, violation) {
-            (Some(fix), _) => join_sentences(&[terms, &fix.result, &fix.failures, &fix.lost_guarantee]),
+            (Some(fix), _) => join_sentences(&[caveat, &fix.result, &fix.failures, &fix.lost_guarantee]),
             (None, Some(violation)) if !violation.is_stall || remedy.is_empty() => {
                 let named = &self.tried[..self.tried.len().min(MAX_NAMED)];
                 let result = (!named.is_empty())
                     .then(|| translate("explain-fix-none", &[("settings", join_list(named))]));
-                join_sentences(&[terms, &result.unwrap_or_default(), &remedy])
+                join_sentences(&[caveat, &result.unwrap_or_default(), &remedy])
             }
             (None, _) => remedy,
         };
@@ -325,10 +325,16 @@ fn replay_unharmed(case: &mut Case, changes: &Params, source: Source) -> Option<
     let scenario = apply(&case.scenario(), changes)?;
     let Trial::Unharmed(run) = case.replay(&scenario) else { return None };
     // A system that serves hardly anybody, or accepts no write, has nothing to get wrong.
-    let (served, needed) = (run.tally().ok, case.run.tally().ok);
-    let is_idle = served < if source == Source::Guessed { needed / 2 } else { needed.min(1) }
-        || (has_writes(&case.run) && !has_writes(&run));
-    (!is_idle && (source != Source::Guessed || case.harmful_seed(&scenario).is_none())).then_some(run)
+    let (served, served_before) = (run.tally().ok, case.run.tally().ok);
+    let is_guess = source == Source::Guessed;
+    let min_served = if is_guess { served_before / 2 } else { served_before.min(1) };
+    if served < min_served || (has_writes(&case.run) && !has_writes(&run)) {
+        return None;
+    }
+    if is_guess && case.harmful_seed(&scenario).is_some() {
+        return None;
+    }
+    Some(run)
 }
 
 fn has_writes(run: &Experiment) -> bool {
