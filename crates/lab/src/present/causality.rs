@@ -28,7 +28,7 @@ pub const MAX_CHAIN_STEPS: usize = 12;
 pub const DEFAULT_LOOKBACK_EVENTS: u64 = 4_096;
 /// The interpreter's work after which a chain ends early (µs).
 const MAX_CHAIN_WORK: u64 = 500_000;
-/// An older decision is not what the user is looking at (ns).
+/// [`key_event`] ignores a decision or a failure that is older than this (ns).
 const RECENT: u64 = 2_000_000_000;
 const LOSS_CHECK_STEPS: u64 = 100_000;
 
@@ -181,19 +181,23 @@ pub fn key_event(experiment: &Experiment) -> Option<(u64, String)> {
             .map(|it| (it.event, it.sentence))
     };
     let notable = || {
-        let past = experiment.recorder.log.iter().take_while(|record| record.event <= now);
-        let notable = past.filter(|it| {
-            it.time > experiment.now().saturating_sub(RECENT)
-                && matches!(
-                    it.kind,
-                    LogEvent::Note(_, true) | LogEvent::Failed { .. } | LogEvent::Answered(..)
-                )
-        });
-        let event =
-            notable.last().map(|record| record.source).or_else(|| Some(completions().next_back()?.1))?;
-        Some((event, String::new()))
+        Some((
+            recent_notable_event(experiment).or_else(|| Some(completions().next_back()?.1))?,
+            String::new(),
+        ))
     };
     lost_write().or_else(anomaly).or_else(invariant).or_else(notable)
+}
+
+/// The event of the latest important decision, failure or answer to the user, if that is [`RECENT`].
+fn recent_notable_event(experiment: &Experiment) -> Option<u64> {
+    let since = experiment.now().saturating_sub(RECENT);
+    let past = experiment.recorder.log.iter().take_while(|record| record.event <= experiment.events());
+    let notable = past.filter(|it| {
+        it.time > since
+            && matches!(it.kind, LogEvent::Note(_, true) | LogEvent::Failed { .. } | LogEvent::Answered(..))
+    });
+    notable.last().map(|record| record.source)
 }
 
 /// Finds the last event that a node of any instance has at this time (ns).

@@ -87,8 +87,10 @@ impl Presenter for DesignPresenter {
     }
 
     fn current_value(&self, run: &Experiment, series: &str) -> Option<f64> {
-        (series == design::stats::CALLS_SERIES)
-            .then(|| on_demand!(part::DESIGN, design::stats::calls_per_second(run)))?
+        if series != design::stats::CALLS_SERIES {
+            return None;
+        }
+        on_demand!(part::DESIGN, design::stats::calls_per_second(run))
     }
 
     fn endpoint_charts(&self, run: &Experiment) -> Vec<(Chart, Vec<Option<f64>>)> {

@@ -54,7 +54,9 @@ impl Guarantees {
     /// apply.
     fn new(algorithm: &Algorithm, params: &Params) -> Option<Self> {
         let promises = (algorithm.promises)(&resolve_settings(algorithm.params, &[params]));
-        promises.iter().find(|promise| promise.id == LINEARIZABLE)?;
+        if !promises.iter().any(|promise| promise.id == LINEARIZABLE) {
+            return None;
+        }
         let promised = |aspect: Aspect| {
             promises.iter().filter(move |promise| promise.promised && promise.aspect == aspect)
         };
@@ -72,7 +74,7 @@ impl Guarantees {
 /// The experiment's own scenario, followed by the alternatives. Returns `None` if CAP does not apply to its
 /// system.
 pub(super) fn scenarios_to_compare(experiment: &Experiment) -> Option<Vec<Candidate>> {
-    // The probes are manual operations.
+    // Availability is probed with scripted operations, so the system has to accept those.
     if !capabilities_of(&experiment.scenario).accepts_operations {
         return None;
     }
@@ -192,7 +194,7 @@ fn other_systems(base_algorithm: &Algorithm, base: &Scenario) -> Vec<Candidate> 
 fn is_compatible(a: &Algorithm, b: &Algorithm) -> bool {
     let prefixes = |algorithm: &Algorithm| algorithm.roles.iter().map(|role| role.prefix).collect::<Vec<_>>();
     let models = |algorithm: &Algorithm| {
-        // An object marked `aside` is used by the system's own nodes, not by the clients.
+        // A background object is used by the system's own nodes, not by the clients.
         let workload_objects = algorithm.operations.iter().filter(|object| !object.aside);
         workload_objects.map(|object| object.model).collect::<Vec<_>>()
     };

@@ -3,8 +3,7 @@
 //! The run pauses during each partition to probe the servers, and after each partition to see whether the
 //! replicas have converged. At the end, it counts requests and violations in the history.
 //!
-//! To *probe* a server is to send it a write and a read in a fork of the run. A server that fails a probe is
-//! listed as `silent`.
+//! To *probe* a server is to send it a write and a read in a fork of the run.
 
 use netsplit_checker::staleness::{self, Replica};
 use netsplit_checker::{Call, Event, Outcome, Record};
@@ -241,7 +240,9 @@ impl MeasuredRun {
                     && let Some(side) = sides.iter().position(|members| members.contains(&request.client))
                 {
                     partition.sides[side].asked += 1;
-                    partition.sides[side].answered += u64::from(request.succeeded_at.is_some());
+                    if request.succeeded_at.is_some() {
+                        partition.sides[side].answered += 1;
+                    }
                 }
             }
         }

@@ -1,4 +1,7 @@
 //! Builds the table of single failures.
+//!
+//! Each *cell* is one kind of failure of one part. It shows the worst run among its seeds, compared with the *baseline*,
+//! which is a run without a failure. A row's *featured* cell is the one that the report explains.
 
 use netsplit_scenario::LEADER;
 use netsplit_scenario::design::{Category, Part};
@@ -245,6 +248,7 @@ impl Table<'_, '_> {
         let aftereffect = |cell| run(cell).and_then(FailureRun::aftereffect);
         let has_hidden_effects = |cell| run(cell).is_some_and(|run| !run.hidden_effects().is_empty());
         // The most telling cell is the mildest failure that does the worst harm. If all held, it is the harshest.
+        // The ranks are compared field by field.
         let rank = |index: &usize| {
             let cell = &cells[*index];
             let harshness = (cell.outcome == Outcome::Held)

@@ -17,7 +17,7 @@ use crate::run::experiment::Experiment;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Impact {
     pub failed_percent: Option<Fixed>,
-    /// Each endpoint's name, its share of failed requests, and its p99 latency.
+    /// Each endpoint's name, its share of failed requests (percent), and its p99 latency (ms).
     endpoints: Vec<(String, Option<Fixed>, Option<Fixed>)>,
 }
 

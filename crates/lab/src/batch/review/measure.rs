@@ -186,10 +186,10 @@ impl JobRunner {
         let Samples { seconds, tallies, calls, .. } = &self.samples;
         // A run without a failure stops early once a violation is certain.
         let Some(repaired_at) = repaired_at.map(|at| at as usize) else {
-            let is_lost = *seconds >= MIN_SECONDS.max(planned / 4)
-                && tallies.iter().any(|tally| tally.is_lost(planned))
+            let is_surely_violated = *seconds >= MIN_SECONDS.max(planned / 4)
+                && tallies.iter().any(|tally| tally.is_surely_violated(planned))
                 && measure_all(&self.experiment).iter().any(|it| it.grade == Grade::Broken);
-            return (is_lost || *seconds >= planned).then(|| self.result(run, 0, &[]));
+            return (is_surely_violated || *seconds >= planned).then(|| self.result(run, 0, &[]));
         };
         // A replay with a limit is judged from its first second, and any other run only after the repair.
         let first_judged = if self.max_violated_seconds.is_some() { 1 } else { repaired_at + 1 };

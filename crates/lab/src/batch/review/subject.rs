@@ -157,17 +157,20 @@ impl Subject {
 
     /// Returns a part's nodes or pods, as the design states them. Users have none.
     pub fn instances(&self, part: &Part) -> Option<u32> {
+        if is_any(part, &[Category::Users]) {
+            return None;
+        }
         let service = self.services.iter().find(|service| service.name == part.name);
         let default = || Some(design_catalog().find(&part.system)?.node_count()?.default);
-        let count = service.map(|service| service.instances).or(part.nodes).or_else(default);
-        count.filter(|_| !is_any(part, &[Category::Users]))
+        service.map(|service| service.instances).or(part.nodes).or_else(default)
     }
 
     /// Lists the users that the objectives cover, unless that is all of them.
     pub fn covered_users(&self) -> Option<String> {
         let groups: Vec<_> =
             covered_groups(&self.objectives).iter().flatten().map(|name| self.label(name)).collect();
-        (1..users(&self.design).count()).contains(&groups.len()).then(|| groups.join(", "))
+        let covers_only_some = !groups.is_empty() && groups.len() < users(&self.design).count();
+        covers_only_some.then(|| groups.join(", "))
     }
 
     /// Lists the objectives, from the index `first` on, that any of these runs violated.

@@ -12,6 +12,8 @@ use crate::i18n::text::translate;
 const ESCAPED_ASTERISK: &str = "\u{fdd0}";
 
 /// Plain text in which some spans are emphasized. It is displayed and serialized without the emphasis.
+///
+/// The spans alternate between plain and emphasized, starting with a plain one.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Sentence(Vec<String>);
 
@@ -66,6 +68,7 @@ pub(super) fn problem(id: &str) -> Problems {
 
 /// Formats a number with about three significant digits, or as an integer if it has more.
 pub(super) fn number(value: f64) -> String {
+    // The number of decimals is the number of these bounds that the value is below.
     match [100.0, 10.0, 1.0].iter().filter(|bound| value < **bound).count() as u32 {
         0 => format_count(value.round() as u64),
         digits => format_decimal(value, digits)

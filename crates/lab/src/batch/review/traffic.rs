@@ -92,13 +92,19 @@ pub(super) fn flows(design: &Design) -> Vec<Flow> {
 struct Walk<'a> {
     design: &'a Design,
     flows: Vec<Flow>,
+    /// Whether the walk has hit [`MAX_DEPTH`] or [`MAX_FLOWS`], so that some flows are missing.
     is_cut_off: bool,
 }
 
 impl Walk<'_> {
+    /// Records a flow, and follows it through the part's steps, the parts that it calls, and its consumers.
     fn arrive(&mut self, mut flow: Flow, endpoint: Option<&str>) {
         let design = self.design;
-        let Some(part) = design.part(&flow.to).filter(|_| flow.rate > 0.0) else { return };
+        let has_traffic = flow.rate > 0.0;
+        if !has_traffic {
+            return;
+        }
+        let Some(part) = design.part(&flow.to) else { return };
         if flow.depth > MAX_DEPTH || self.flows.len() > MAX_FLOWS {
             self.is_cut_off = true;
             return;
@@ -141,6 +147,8 @@ impl Walk<'_> {
             };
             let (fewest, most) = step.repeats();
             let rounds = number("probability") * (fewest + most) as f64 / 2.0 / number("shards");
+            // A group of steps that waits for only some of them can lose any one.
+            let waits_for_some = (1..step.steps.len()).contains(&(number("wait_for") as usize));
             let flow = Flow {
                 to: step.to.clone(),
                 kind: step.kind,
@@ -151,7 +159,7 @@ impl Walk<'_> {
                     || step.fallback.is_some()
                     || value("background") == true
                     || value("on_failure") == "continue"
-                    || (1..step.steps.len()).contains(&(number("wait_for") as usize)),
+                    || waits_for_some,
                 timeout: number("timeout"),
                 has_retries: number("retries") > 0.0 && step.fallback.is_none(),
                 write_share,

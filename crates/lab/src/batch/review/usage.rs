@@ -59,7 +59,9 @@ impl UsageMeter {
             for usage in run.resource_loads(part) {
                 self.add((part, usage.resource.id(), usage.store), (usage.node, 0), usage.load);
             }
-            *self.disk_backlogs.get_or_insert_with(part, || 0) += u32::from(run.has_disk_backlog(part));
+            if run.has_disk_backlog(part) {
+                *self.disk_backlogs.get_or_insert_with(part, || 0) += 1;
+            }
             self.record_rate_limits(run, part);
         }
     }

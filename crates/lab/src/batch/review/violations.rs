@@ -120,7 +120,7 @@ impl Tally {
     }
 
     /// Whether the bad requests so far are well over what a run of this length allows in all.
-    pub fn is_lost(&self, run_seconds: u64) -> bool {
+    pub fn is_surely_violated(&self, run_seconds: u64) -> bool {
         let Count { good, bad } = self.seconds.iter().sum();
         let expected = (good + bad) as f64 * run_seconds as f64 / self.seconds.len() as f64;
         bad >= MIN_REQUESTS && bad as f64 > 3.0 * expected * allowed_share(&self.objective)

@@ -133,7 +133,11 @@ impl<'a> FaultMaker<'a> {
                 self.pick_target(kind, involved, leader, dice)?
             }
         };
-        let heals = if kind == FaultType::Crash && !self.attack.restarts { false } else { dice.chance(HEALING_PERCENT) };
+        let heals = if kind == FaultType::Crash && !self.attack.restarts {
+            false
+        } else {
+            dice.chance(HEALING_PERCENT)
+        };
         fault.lasts = (kind.lasts() && heals).then(|| self.pick_duration(kind, dice));
         for (name, value) in self.pick_params(kind, dice) {
             // Only `true` is worth writing, because every flag defaults to false.

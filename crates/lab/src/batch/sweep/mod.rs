@@ -68,7 +68,7 @@ impl SeedResult {
         (grade != Grade::NeverPromised || self.against.iter().any(|other| other == id)).then_some(grade)
     }
 
-    /// Whether the run violated a property. Unlike `against`, this includes violations after an assumption broke.
+    /// Whether the run violated a property. Unlike `violated`, this includes violations after an assumption broke.
     pub fn violates(&self, id: &str) -> bool {
         self.outcome(id).is_some_and(Grade::is_violation)
     }

@@ -82,7 +82,7 @@ impl Samples {
 /// Divides the range of a metric into at most `max_bars` bars. The histogram is empty if no seed has the
 /// metric.
 pub fn histogram(results: &[SeedResult], metric: &str, max_bars: usize) -> Histogram {
-    let Some(samples) = Samples::collect(results, metric).filter(|_| max_bars > 0) else {
+    let (Some(samples), 1..) = (Samples::collect(results, metric), max_bars) else {
         return Histogram::default();
     };
     samples.to_histogram(samples.min, (samples.max - samples.min) / max_bars as f64, max_bars)
@@ -92,7 +92,7 @@ pub fn histogram(results: &[SeedResult], metric: &str, max_bars: usize) -> Histo
 ///
 /// The width is 1, 2 or 5 times a power of ten, and at least 1 if all values are integers.
 pub fn round_histogram(results: &[SeedResult], metric: &str, max_bars: usize) -> Histogram {
-    let Some(samples) = Samples::collect(results, metric).filter(|_| max_bars > 0) else {
+    let (Some(samples), 1..) = (Samples::collect(results, metric), max_bars) else {
         return Histogram::default();
     };
     let range = samples.max - samples.min;

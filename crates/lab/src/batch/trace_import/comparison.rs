@@ -154,6 +154,7 @@ impl Simulation {
             latencies.sort_unstable();
             let at = |percent: usize| latencies[(latencies.len() * percent).div_ceil(100) - 1] as f64 / 1e6;
             row.simulated = (!latencies.is_empty()).then(|| Percentiles { p50_ms: at(50), p99_ms: at(99) });
+            // Failures matter if there is more than one for every 50 successes.
             has_failures |= failures * 50 > latencies.len();
             is_run_sparse &= row.is_match() || latencies.len() < row.calls.min(SPARSE_RUN_CALLS);
         }

@@ -60,7 +60,9 @@ impl From<Error> for Failure {
 
 impl fmt::Display for Failure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.question.iter().try_for_each(|id| write!(f, "{id}: "))?;
+        if let Some(id) = &self.question {
+            write!(f, "{id}: ")?;
+        }
         f.write_str(&self.message)
     }
 }

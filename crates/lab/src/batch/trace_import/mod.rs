@@ -105,7 +105,8 @@ impl Import {
     /// Simulates for a few milliseconds. Returns whether the run has ended, so that the report is complete.
     pub fn advance(&mut self) -> bool {
         on_demand!(part::TRACE_IMPORT, {
-            if let Some(simulation) = self.simulation.take_if(Simulation::advance) {
+            let has_ended = self.simulation.as_mut().is_some_and(Simulation::advance);
+            if has_ended && let Some(simulation) = self.simulation.take() {
                 simulation.complete(&mut self.report);
             }
             self.simulation.is_none()

@@ -109,7 +109,9 @@ pub(super) fn skips(skipped: &BTreeMap<Skip, usize>) -> Vec<Note> {
 
 pub(super) fn omissions(input: &Summary) -> Vec<Note> {
     let mut notes = skips(&input.skipped);
-    notes.extend((input.omitted_parts > 0).then(|| note("skip", "rare-parts", input.omitted_parts)));
+    if input.omitted_parts > 0 {
+        notes.push(note("skip", "rare-parts", input.omitted_parts));
+    }
     notes
 }
 
@@ -132,17 +134,21 @@ pub(super) fn assumptions(import: &Import, design: &Design) -> Vec<Note> {
     let guesses =
         import.questions.iter().filter(|it| it.setting == Setting::Cpu && it.source == Source::Guessed);
     let parts: Vec<String> = guesses.filter_map(|question| question.part.clone()).collect();
-    notes.extend((!parts.is_empty()).then(|| part_note("assumed", "cpu", parts, design)));
+    if !parts.is_empty() {
+        notes.push(part_note("assumed", "cpu", parts, design));
+    }
     let balancers = design.parts.iter().filter(|part| part.system != Category::Users.id());
     let balanced: Vec<String> = balancers.filter_map(|part| part.calls.clone()).collect();
-    notes.extend((!balanced.is_empty()).then(|| part_note("assumed", "balancer", balanced, design)));
+    if !balanced.is_empty() {
+        notes.push(part_note("assumed", "balancer", balanced, design));
+    }
     notes
 }
 
 pub(super) fn parts(import: &Import, design: &Design) -> Vec<PartRow> {
     let row = |part: &Part| {
         let traced = import.parts.iter().find(|traced| traced.name == part.name);
-        // Only users and their load balancers have no spans.
+        // Only users and their load balancers have no traced rate. Both get the rate that the users are set to.
         let users =
             design.parts.iter().find(|users| users.calls.as_ref() == Some(&part.name)).unwrap_or(part);
         let rate = traced.map(|traced| traced.rate).or_else(|| users.params.get("rate")?.as_f64());

@@ -71,11 +71,14 @@ impl<'a> CurrentValues<'a> {
         let samples = recorder.samples_between(0, self.experiment.now());
         let (earlier, recent) = samples
             .split_at(samples.len().saturating_sub(SECOND.div_ceil(recorder.sample_interval) as usize));
+        // There is no rate unless the latest sample has a value.
         recent.last()?.values[index]?;
         let mut previous = earlier.last().and_then(|sample| sample.values[index]).unwrap_or(0.0);
-        let totals = recent.iter().filter_map(|sample| sample.values[index]);
-        let increase: f64 =
-            totals.map(|total| (total - std::mem::replace(&mut previous, total)).max(0.0)).sum();
+        let mut increase = 0.0;
+        for total in recent.iter().filter_map(|sample| sample.values[index]) {
+            increase += (total - previous).max(0.0);
+            previous = total;
+        }
         Some(increase * 1e9 / (recent.len() as u64 * recorder.sample_interval) as f64)
     }
 }

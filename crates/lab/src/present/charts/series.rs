@@ -46,14 +46,7 @@ pub(crate) fn charts(experiment: &Experiment) -> Vec<Chart> {
     let p50 = series(&|bucket| bucket?.latencies.all.quantile(0.5));
     let p99: Vec<Option<f64>> =
         (0..bucket_count).map(|index| experiment.recorder.p99(index..index + 1)).collect();
-    let intended_p99 = series(&|bucket| bucket?.latencies.intended()?.quantile(0.99));
-    // A client that falls behind sends requests later than intended, which hides part of their latency. Add a
-    // line for latency from the intended start if it exceeds p99 by more than the histograms' 1% resolution.
-    let pairs = || p99.iter().zip(&intended_p99);
-    let differs = pairs().any(|pair| matches!(pair, (Some(p99), Some(intended)) if *intended > p99 * 1.01));
-    let intended_line = differs.then(|| {
-        pairs().map(|(p99, intended)| (*intended).into_iter().chain(*p99).reduce(f64::max)).collect()
-    });
+    let intended_line = intended_line(&p99, &series(&|bucket| bucket?.latencies.intended()?.quantile(0.99)));
     let mut latency = vec![("p50".to_owned(), p50), ("p99".to_owned(), p99)];
     latency.extend(intended_line.map(|values| (label("intended"), values)));
     let mut charts = vec![
@@ -100,6 +93,16 @@ pub(crate) fn charts(experiment: &Experiment) -> Vec<Chart> {
         });
     }
     charts
+}
+
+/// A client that falls behind sends requests later than intended, which hides part of their latency. Returns a line for
+/// the latency from the intended start, if it ever exceeds `p99` by more than the histograms' 1% resolution.
+fn intended_line(p99: &[Option<f64>], intended_p99: &[Option<f64>]) -> Option<Vec<Option<f64>>> {
+    let pairs = || p99.iter().zip(intended_p99);
+    let differs = pairs().any(|pair| matches!(pair, (Some(p99), Some(intended)) if *intended > p99 * 1.01));
+    differs.then(|| {
+        pairs().map(|(p99, intended)| (*intended).into_iter().chain(*p99).reduce(f64::max)).collect()
+    })
 }
 
 /// Reduces a gauge to one value per bucket. Uses the last sample if all of the bucket's samples are integers,

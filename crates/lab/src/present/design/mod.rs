@@ -152,17 +152,18 @@ pub struct PartReport {
 
 /// Adds the results of a design at the cursor to one of this experiment's reports.
 pub fn extend_report(experiment: &Experiment, report: Report) -> RunReport {
-    let monitoring = experiment
-        .scenario
-        .has_monitoring()
-        .then(|| on_demand!(part::PROMETHEUS, monitoring::report(experiment)));
+    let monitoring = if experiment.scenario.has_monitoring() {
+        on_demand!(part::PROMETHEUS, monitoring::report(experiment))
+    } else {
+        None
+    };
     RunReport {
         report,
         latency_by_outcome_ms: latency_by_outcome(experiment),
         first_failures: first_failures(experiment),
         startup: startup_within(experiment, &experiment.metrics()).filter(|startup| startup.failed > 0),
         design: design_report(experiment),
-        monitoring: monitoring.flatten(),
+        monitoring,
         statements: experiment
             .capabilities
             .script

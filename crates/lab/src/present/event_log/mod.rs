@@ -62,15 +62,6 @@ pub struct LogPage {
     pub counts: [u64; 6],
 }
 
-pub(crate) fn entries_from(experiment: &Experiment, from_event: u64, limit: usize) -> Vec<LogEntry> {
-    let log = &experiment.recorder.log;
-    let start = log.partition_point(|record| record.event < from_event);
-    let up_to_cursor = log
-        .range(start, log.len())
-        .take_while(|record| record.event <= experiment.events() && record.time <= experiment.now());
-    up_to_cursor.take(limit).map(|record| to_entry(experiment, record)).collect()
-}
-
 string_id_enum! {
     /// The category of a log entry. `kind as usize` is its index in [`LogPage::counts`].
     LogKind {
@@ -90,7 +81,7 @@ string_id_enum! {
 }
 
 fn log_kind(event: &LogEvent) -> LogKind {
-    // The flag of a note means "notable", and that of a failure means "issued by the user".
+    // A note's flag says whether it is notable. A `manual` operation is one that the user issued.
     match event {
         LogEvent::Note(_, false) => LogKind::Note,
         LogEvent::Note(_, true) | LogEvent::InvariantViolation(_) => LogKind::Notable,
@@ -165,7 +156,13 @@ pub struct EventLog<'a> {
 impl EventLog<'_> {
     /// Returns up to `limit` entries between event `from_event` and the cursor.
     pub fn entries(&self, from_event: u64, limit: usize) -> Vec<LogEntry> {
-        entries_from(self.experiment, from_event, limit)
+        let experiment = self.experiment;
+        let log = &experiment.recorder.log;
+        let start = log.partition_point(|record| record.event < from_event);
+        let up_to_cursor = log
+            .range(start, log.len())
+            .take_while(|record| record.event <= experiment.events() && record.time <= experiment.now());
+        up_to_cursor.take(limit).map(|record| to_entry(experiment, record)).collect()
     }
 
     /// Returns the last `before` entries up to the cursor and the first `after` entries beyond it. `kind`

@@ -215,38 +215,45 @@ pub(crate) fn timeline_entry_label(experiment: &Experiment, index: u32, style: L
         Some(origin @ Origin::Chaos(position)) => {
             chaos_faults(experiment).get(position).map(|fault| label(fault, origin))
         }
-        Some(Origin::Action(position)) => experiment.scenario.actions.get(position).map(|action| {
-            if experiment.capabilities.script.is_some()
-                && let Some(label) = on_demand!(part::SCRIPT, statement_label(experiment, action))
-            {
-                return label;
-            }
-            let algorithm = algorithm_at(experiment, action.node.as_deref().unwrap_or_default());
-            if let Some(label) = labels::action_entry(algorithm, action) {
-                return label;
-            }
-            let declared = algorithm.actions.iter().find(|declaration| declaration.id == action.kind);
-            let label = declared
-                .map_or_else(|| action.kind.clone(), |declaration| labels::action(algorithm, declaration));
-            let label = format!("{label} {}", action.node.as_deref().unwrap_or("")).trim_end().to_owned();
-            label + &action_params_label(algorithm, action, style)
-        }),
-        Some(Origin::Operation(position)) => experiment.scenario.operations.get(position).map(|operation| {
-            let key = operation.key.as_deref().unwrap_or("k0");
-            let node = operation.node.as_ref().map(|node| format!(" at {node}")).unwrap_or_default();
-            match &operation.value {
-                Some(Value::String(value)) => {
-                    format!("{} {} {key} {value}{node}", operation.client, operation.f)
-                }
-                Some(Value::Array(steps)) if operation.f == "txn" => {
-                    let steps: Vec<String> = steps.iter().map(transaction_step_label).collect();
-                    format!("{} {}{node}", operation.client, steps.join(", "))
-                }
-                Some(value) => format!("{} {} {key} {value}{node}", operation.client, operation.f),
-                None => format!("{} {} {key}{node}", operation.client, operation.f),
-            }
-        }),
+        Some(Origin::Action(position)) => {
+            experiment.scenario.actions.get(position).map(|action| action_label(experiment, action, style))
+        }
+        Some(Origin::Operation(position)) => {
+            experiment.scenario.operations.get(position).map(operation_label)
+        }
         None => None,
     }
     .unwrap_or_default()
+}
+
+fn action_label(experiment: &Experiment, action: &Action, style: LabelStyle) -> String {
+    if experiment.capabilities.script.is_some()
+        && let Some(label) = on_demand!(part::SCRIPT, statement_label(experiment, action))
+    {
+        return label;
+    }
+    let node = action.node.as_deref().unwrap_or_default();
+    let algorithm = algorithm_at(experiment, node);
+    if let Some(label) = labels::action_entry(algorithm, action) {
+        return label;
+    }
+    let declared = algorithm.actions.iter().find(|declaration| declaration.id == action.kind);
+    let label =
+        declared.map_or_else(|| action.kind.clone(), |declaration| labels::action(algorithm, declaration));
+    format!("{label} {node}").trim_end().to_owned() + &action_params_label(algorithm, action, style)
+}
+
+fn operation_label(operation: &netsplit_scenario::Operation) -> String {
+    let netsplit_scenario::Operation { client, f: function, .. } = operation;
+    let key = operation.key.as_deref().unwrap_or("k0");
+    let node = operation.node.as_ref().map(|node| format!(" at {node}")).unwrap_or_default();
+    match &operation.value {
+        Some(Value::String(value)) => format!("{client} {function} {key} {value}{node}"),
+        Some(Value::Array(steps)) if function == "txn" => {
+            let steps: Vec<String> = steps.iter().map(transaction_step_label).collect();
+            format!("{client} {}{node}", steps.join(", "))
+        }
+        Some(value) => format!("{client} {function} {key} {value}{node}"),
+        None => format!("{client} {function} {key}{node}"),
+    }
 }

@@ -20,8 +20,10 @@ pub(crate) fn history_line(experiment: &Experiment, record: &Record, kind: &str)
     if let Some(key) = request.remove("key") {
         line["key"] = key;
     }
-    let result =
-        operation.end.as_ref().filter(|_| kind == "ok").and_then(|(_, exchange)| exchange.result(workload));
+    let result = match &operation.end {
+        Some((_, exchange)) if kind == "ok" => exchange.result(workload),
+        _ => None,
+    };
     line["value"] = result.or_else(|| request.into_values().next()).into();
     line["time"] = record.time.into();
     Some(line.to_string())

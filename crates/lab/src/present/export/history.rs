@@ -158,10 +158,9 @@ pub fn history_line(experiment: &Experiment, record: &Record) -> String {
     let mut line = json!({ "process": record.process, "type": kind, "f": name });
     // Operations on several keys get no `key`. A read of all balances is recognized by its JSON object.
     let spans_keys = ["transfer", "txn"].contains(&name) || value.is_object();
-    let object_key = if let Call::Other(object_call) = call {
-        Some(object_call.key).filter(|_| !spans_keys)
-    } else {
-        None
+    let object_key = match call {
+        Call::Other(object_call) if !spans_keys => Some(object_call.key),
+        _ => None,
     };
     if let Some(key) = call.key().or(object_key) {
         line["key"] = named(key);

@@ -77,8 +77,10 @@ pub fn update_frame(experiment: &Experiment, frame: &mut Frame, update: FrameUpd
     for id in 0..core.nodes.len() as u32 {
         let badges = badges.get(&id).unwrap_or(&no_badges);
         // Only dots are worth reusing, because only large clusters are expensive to rebuild.
-        let previous = frame.nodes.get_mut(id as usize).filter(|_| detail == Detail::Dot);
-        if previous.is_some_and(|previous| try_reuse(experiment, id, previous, badges, &mut role_names)) {
+        if detail == Detail::Dot
+            && let Some(previous) = frame.nodes.get_mut(id as usize)
+            && try_reuse(experiment, id, previous, badges, &mut role_names)
+        {
             continue;
         }
         let rebuilt = node_frame(experiment, id, detail, badges.clone());

@@ -59,7 +59,10 @@ fn recent_requests(experiment: &Experiment, shares: &[ServerShare]) -> Vec<u64> 
 pub fn locate_key(experiment: &Experiment, key: &str) -> Option<KeyFrame> {
     let _names = experiment.use_names();
     let key = key.trim();
-    let location = (!key.is_empty()).then(|| experiment.simulation.find(key)).flatten()?;
+    if key.is_empty() {
+        return None;
+    }
+    let location = experiment.simulation.find(key)?;
     let KeyLocation { hash, at: ring_position, owner, replicas, heir: next_owner, way: route } = location;
     // The steps start from the name that the servers hash.
     let raw_name = names::key_named(key).map(|key| ("key-stored-as", names::raw_key(key)));

@@ -42,7 +42,7 @@ impl Kubectl<'_> {
                 self.change_nodes(verb, &self.action("out_of_service", &[("remove", remove.into())]), args)
             }
             "drain" => {
-                // This flag concerns pods without a controller, and there are none.
+                // This flag is accepted and ignored. It concerns pods without a controller, and there are none.
                 args.switch("force")?;
                 self.change_nodes(verb, &self.action("drain_node", &[]), args)
             }
@@ -77,7 +77,9 @@ impl Kubectl<'_> {
             || application.is_some_and(|container| names == [&container.name]);
         let mut params =
             vec![("workload", workload.name.as_str().into()), ("image", images.join(",").into())];
-        params.extend((!is_default).then(|| ("container", names.join(",").into())));
+        if !is_default {
+            params.push(("container", names.join(",").into()));
+        }
         Ok(self.action("set_image", &params))
     }
 

@@ -25,6 +25,29 @@ struct Series<'a> {
     count: u32,
 }
 
+/// A condition of a field selector, such as `type=Warning` or `reason!=Started`.
+struct Filter<'a> {
+    field: &'a str,
+    value: &'a str,
+    is_negated: bool,
+}
+
+impl<'a> Filter<'a> {
+    fn equals(field: &'a str, value: &'a str) -> Self {
+        Self { field, value, is_negated: false }
+    }
+
+    fn accepts(&self, event: &Event) -> bool {
+        let actual = match self.field {
+            "type" => event_type(event),
+            "reason" => event.reason,
+            "involvedObject.kind" => event.resource.names().0,
+            _ => &event.name,
+        };
+        actual.eq_ignore_ascii_case(self.value) != self.is_negated
+    }
+}
+
 fn age(time: Nanos) -> String {
     match time / SECOND {
         seconds @ ..120 => format!("{seconds}s"),
@@ -36,37 +59,35 @@ fn age(time: Nanos) -> String {
 impl Kubectl<'_> {
     /// Answers `get events` and `events`.
     pub(super) fn get_events(&self, args: &mut Arguments<'_>) -> Result<Response, String> {
-        // The rows are always in the order of time.
+        // This flag is accepted and ignored, because the rows are always in the order of time.
         args.flag("sort-by");
         let mut filters = Vec::new();
         if let Some(object) = args.flag("for") {
             let (kind, name) = object.split_once('/').ok_or_else(|| unsupported_flag("for", object))?;
             filters.extend([
-                ("involvedObject.kind", resource(kind)?.names().0, true),
-                ("involvedObject.name", name, true),
+                Filter::equals("involvedObject.kind", resource(kind)?.names().0),
+                Filter::equals("involvedObject.name", name),
             ]);
         }
-        filters
-            .extend(args.flag("types").filter(|types| !types.contains(',')).map(|kind| ("type", kind, true)));
+        // There are only two types, so a list of several selects every event.
+        if let Some(kind) = args.flag("types")
+            && !kind.contains(',')
+        {
+            filters.push(Filter::equals("type", kind));
+        }
         for filter in args.flag("field-selector").into_iter().flat_map(|filters| filters.split(',')) {
             let (key, value) = filter.split_once('=').unwrap_or_default();
             let field = key.trim_end_matches('!');
             if !["type", "reason", "involvedObject.kind", "involvedObject.name"].contains(&field) {
                 return Err(unsupported_flag("field-selector", filter));
             }
-            filters.push((field, value.trim_start_matches('='), field == key));
+            filters.push(Filter {
+                field,
+                value: value.trim_start_matches('='),
+                is_negated: key.ends_with('!'),
+            });
         }
-        let table = self.events(&|event| {
-            filters.iter().all(|(field, value, is_equal)| {
-                let actual = match *field {
-                    "type" => event_type(event),
-                    "reason" => event.reason,
-                    "involvedObject.kind" => event.resource.names().0,
-                    _ => &event.name,
-                };
-                actual.eq_ignore_ascii_case(value) == *is_equal
-            })
-        });
+        let table = self.events(&|event| filters.iter().all(|filter| filter.accepts(event)));
         let text = if table.len() > 1 { align(&table) } else { translate("kubectl-none", &[]) };
         Ok(if args.switch("watch")? { Response::Watch(text) } else { Response::Output(text) })
     }
@@ -77,6 +98,7 @@ impl Kubectl<'_> {
         if table.len() == 1 {
             return "Events:   <none>".to_owned();
         }
+        // The OBJECT column would be the same in every row.
         for row in &mut table {
             row.remove(3);
         }

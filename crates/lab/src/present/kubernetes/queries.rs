@@ -36,7 +36,10 @@ impl Kubectl<'_> {
                     row[0] = format!("{}/{}", target.resource.names().0, row[0]);
                 }
             }
-            blocks.extend((table.len() > 1).then(|| align(&table)));
+            let has_rows = table.len() > 1;
+            if has_rows {
+                blocks.push(align(&table));
+            }
         }
         Ok(if args.switch("watch")? {
             Response::Watch(join(&blocks))

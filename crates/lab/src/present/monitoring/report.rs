@@ -46,6 +46,11 @@ pub struct AlertEvent {
 }
 
 impl Dashboard<'_> {
+    /// An inspector that uses what has happened in the run, and not only its settings.
+    fn inspector(&self) -> Inspector<'_> {
+        Inspector::new(self, true)
+    }
+
     /// Summarizes the run up to the cursor.
     pub fn report(&self) -> MonitoringReport {
         let mut alerts: Vec<_> = self.alerts().iter().flat_map(events).collect();
@@ -61,23 +66,23 @@ impl Dashboard<'_> {
         let scrapes = self.scrapes(0, u64::MAX);
         let failed_scrapes = scrapes.iter().filter(|scrape| !scrape.up).count();
         let (mut warnings, rule_warnings) = (self.warnings(), self.rule_warnings());
-        warnings.extend(Inspector::new(self, true).panel_warning(self.experiment.scenario.duration.0));
+        warnings.extend(self.inspector().panel_warning(self.experiment.scenario.duration.0));
         MonitoringReport { scrapes: scrapes.len(), failed_scrapes, alerts, warnings, rule_warnings }
     }
 
     /// Returns every reason why a rule may not work as intended, such as a failure or a metric that does not exist.
     pub fn rule_warnings(&self) -> Vec<RuleWarning> {
-        Inspector::new(self, true).rule_warnings(self.experiment.scenario.duration.0)
+        self.inspector().rule_warnings(self.experiment.scenario.duration.0)
     }
 
     /// Returns the likely mistake in a panel's query, such as a label that its metric does not have.
     pub fn query_warning(&self, query: &str, step: u64, range: u64) -> Option<String> {
-        Inspector::new(self, true).check_panel_query(query, step, range)
+        self.inspector().check_panel_query(query, step, range)
     }
 
     /// Returns a short summary of [`Self::rule_warnings`], and a sentence if a limit has caused data to be dropped.
     pub fn warnings(&self) -> Vec<String> {
-        let mut warnings = Inspector::new(self, true).summarize(&self.rule_warnings());
+        let mut warnings = self.inspector().summarize(&self.rule_warnings());
         let limit = self.reached_limits().map(|(targets, samples)| {
             translate(
                 "prometheus-limit",

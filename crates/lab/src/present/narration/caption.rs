@@ -102,6 +102,15 @@ pub(crate) fn caption_where(experiment: &Experiment, is_wanted: &dyn Fn(&RunReas
         })
 }
 
+/// The latest repetitions of one kind of note, each less than [`NEWS_TIME`] after the one before.
+struct NoteSeries<'a> {
+    id: &'a str,
+    is_decision: bool,
+    first: &'a LogRecord,
+    /// The number of log records between `first` and the cursor.
+    age: usize,
+}
+
 /// The newest decision since a fault last began or ended, with its time. One that keeps being repeated is not new.
 fn latest_decision(experiment: &Experiment) -> Option<(u64, RunReason)> {
     let log = &experiment.recorder.log;
@@ -111,23 +120,25 @@ fn latest_decision(experiment: &Experiment) -> Option<(u64, RunReason)> {
         record.time + MAX_DECISION_AGE + NEWS_TIME > experiment.now()
             && !matches!(record.kind, LogEvent::Fault { .. })
     };
-    // Each kind of decision, with the start of its latest series of repetitions.
-    let mut latest: Vec<(&str, &LogRecord, Option<usize>)> = Vec::new();
+    let mut all_series: Vec<NoteSeries<'_>> = Vec::new();
     for (age, record) in
         log.range(end.saturating_sub(MAX_RECORDS), end).rev().take_while(is_recent).enumerate()
     {
         let LogEvent::Note(note, _) = &record.kind else { continue };
-        match latest.iter_mut().find(|(id, ..)| *id == note.id) {
-            Some((_, first, Some(first_age))) if record.time + NEWS_TIME > first.time => {
-                (*first, *first_age) = (record, age);
+        match all_series.iter_mut().find(|series| series.id == note.id) {
+            Some(series) if series.is_decision && record.time + NEWS_TIME > series.first.time => {
+                series.first = record;
+                series.age = age;
             }
             Some(_) => {}
-            None => latest.push((note.id, record, decision_in(experiment, record).map(|_| age))),
+            None => {
+                let is_decision = decision_in(experiment, record).is_some();
+                all_series.push(NoteSeries { id: note.id, is_decision, first: record, age });
+            }
         }
     }
-    let (_, record) =
-        latest.iter().filter_map(|(_, record, age)| Some(((*age)?, record))).min_by_key(|it| it.0)?;
-    Some((record.time, decision_in(experiment, record)?))
+    let newest = all_series.iter().filter(|series| series.is_decision).min_by_key(|series| series.age)?;
+    Some((newest.first.time, decision_in(experiment, newest.first)?))
 }
 
 /// Describes a violation that is news, with the rule that allows it.

@@ -34,6 +34,7 @@ pub(super) fn network_wait(context: &NarrationContext<'_>) -> Option<Reason> {
     context.core.active.iter().rev().find_map(describe).map(Reason::degrading)
 }
 
+/// Describes the clients that are cut off, paused or crashed, and the longest backlog, while a fault is active.
 pub(super) fn common_waits(context: &NarrationContext<'_>, algorithm: &Algorithm) -> Vec<Reason> {
     let core = context.core;
     if core.active.is_empty() {
@@ -53,7 +54,8 @@ pub(super) fn common_waits(context: &NarrationContext<'_>, algorithm: &Algorithm
     if !cut_off.is_empty() && !servers.is_empty() {
         let wait = Reason::blocking(Text::new("why-client-cut-off"));
         let is_everyone = cut_off.len() + stopped.len() == clients.len();
-        waits.push(if is_everyone { wait } else { wait.at_most_degrading() }.by(cut_off));
+        let wait = if is_everyone { wait } else { wait.at_most_degrading() };
+        waits.push(wait.by(cut_off));
     }
     let has_extra_traffic = core.traffic.extra_permille > 0 || core.traffic.hot_permille > 0;
     let queued = |server: &u32| core.nodes[*server as usize].queued;

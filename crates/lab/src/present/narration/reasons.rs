@@ -1,4 +1,7 @@
 //! Collects the waits and decisions of all systems in a run.
+//!
+//! A *reason* is what a system says about its own behavior: a wait, a decision, a risk that its settings accept, or the
+//! *standing rule* by which it always works. Instance 0 is the run's main system, and the others are a design's parts.
 
 use netsplit_protocols::parts::narration::{NarrationContext, Narrator, Reason, ReasonKind};
 use netsplit_protocols::registry;
@@ -64,7 +67,7 @@ pub fn narrated_instances(experiment: &Experiment) -> &[Instance] {
 /// The rules and the waits at the cursor. Among those of one kind, the most important comes first.
 pub(crate) fn current_reasons(experiment: &Experiment) -> Vec<RunReason> {
     let mut all = Vec::new();
-    // What a design's part waits for is the cause of what its callers wait for.
+    // A design's parts come before the design itself, because their waits are the cause of their callers' waits.
     for (index, instance) in narrated_instances(experiment).iter().enumerate().rev() {
         let simulation = instance.numbering.simulation_in(experiment.simulation.as_ref());
         let context = NarrationContext::new(simulation, instance.settings());
@@ -79,8 +82,8 @@ pub(crate) fn current_reasons(experiment: &Experiment) -> Vec<RunReason> {
             reasons.extend(common_waits(&context, instance.algorithm()));
             if reasons.iter().all(|it| !matches!(it.kind, ReasonKind::Blocking | ReasonKind::Degrading)) {
                 let copes = reasons.iter().any(|it| it.kind == ReasonKind::Tolerated);
-                reasons
-                    .extend(network_wait(&context).filter(|_| !copes).or_else(|| clients_wait(experiment)));
+                let network = if copes { None } else { network_wait(&context) };
+                reasons.extend(network.or_else(|| clients_wait(experiment)));
             }
         }
         // No node is up before its first event, but nothing is wrong yet.
@@ -95,7 +98,9 @@ pub(crate) fn current_reasons(experiment: &Experiment) -> Vec<RunReason> {
 pub(crate) fn risks(experiment: &Experiment, instance: usize, aspect: Aspect) -> Vec<RunReason> {
     let all = current_reasons(experiment).into_iter().filter(|it| it.kind() == ReasonKind::Risk(aspect));
     let (mut risks, others): (Vec<RunReason>, Vec<RunReason>) = all.partition(|it| it.instance == instance);
-    risks.extend(others.into_iter().filter(|_| instance == 0 && aspect == Aspect::Durability));
+    if instance == 0 && aspect == Aspect::Durability {
+        risks.extend(others);
+    }
     risks
 }
 
@@ -108,6 +113,7 @@ pub(crate) fn decision_in(experiment: &Experiment, record: &LogRecord) -> Option
     Some(RunReason { instance: index, reason: qualify(instance, reason), note: Some(note.clone()) })
 }
 
+/// Converts a nested instance's node numbers to those of the whole run.
 fn renumber_nodes(instance: &Instance, reason: &mut Reason) {
     let lists = reason.lists.iter_mut().flat_map(|(_, nodes)| nodes);
     let args = reason.text.args.iter_mut();
@@ -118,6 +124,7 @@ fn renumber_nodes(instance: &Instance, reason: &mut Reason) {
     }
 }
 
+/// Prefixes the ids of a reason's settings with the name of their part.
 fn qualify(instance: &Instance, mut reason: Reason) -> Reason {
     let changes = reason.what_ifs.iter_mut().flat_map(|what_if| &mut what_if.changes);
     for id in reason.setting.iter_mut().chain(changes.map(|(id, _)| id)) {

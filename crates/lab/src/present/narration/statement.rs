@@ -120,7 +120,7 @@ fn product_name(algorithm: &Algorithm, param: &str) -> Option<&'static str> {
 fn describe_value(instance: &Instance, param: &Param) -> Option<String> {
     let value = instance.settings().get(param.id)?;
     let is_zero = matches!(value, Value::Int(0) | Value::Duration(0));
-    if let Some(word) = labels::param_zero(instance.algorithm(), param.id).filter(|_| is_zero) {
+    if is_zero && let Some(word) = labels::param_zero(instance.algorithm(), param.id) {
         return Some(word);
     }
     Some(match (value, param.kind) {
@@ -139,7 +139,9 @@ fn describe_value(instance: &Instance, param: &Param) -> Option<String> {
 /// Capitalizes the first word, unless it is a name such as "n1".
 pub(crate) fn capitalize(text: &str) -> String {
     let mut capitalized = text.to_owned();
-    if let Some(first) = capitalized.get_mut(..1).filter(|_| !starts_with_name(text)) {
+    if !starts_with_name(text)
+        && let Some(first) = capitalized.get_mut(..1)
+    {
         first.make_ascii_uppercase();
     }
     capitalized
@@ -217,7 +219,10 @@ pub(crate) fn setting_name(experiment: &Experiment, id: &str) -> SettingName {
 pub(crate) fn planted_bug_sentence(experiment: &Experiment, instance: usize) -> Option<String> {
     let (instance, param) = find_param(experiment, &experiment.instances()[instance].qualify(PLANTED_BUG))?;
     let is_planted = instance.settings().get(param.id) != Some(&param.kind.default());
-    let bug = describe_value(instance, param).filter(|_| is_planted)?;
+    if !is_planted {
+        return None;
+    }
+    let bug = describe_value(instance, param)?;
     Some(translate("why-planted-bug", &[("bug", bug)]))
 }
 

@@ -1,4 +1,6 @@
 //! Builds a space-time diagram by replaying part of a run.
+//!
+//! A message is *held* while a TCP stream cannot get it across a cut link, and *released* when a retransmission succeeds.
 
 use netsplit_sim::NodeId;
 use netsplit_sim::core::{Core, InFlight, LinkEffect};
@@ -72,7 +74,16 @@ impl SpaceTimeBuilder {
             return self.replay_events(experiment, budget);
         }
         let work_limit = WorkLimit::for_budget(budget);
-        (0..budget).take_while(|_| !work_limit.is_exceeded()).any(|_| self.replay_events(experiment, 1))
+        // One event of the user's code can take long, so the work limit is checked after each.
+        for _ in 0..budget {
+            if work_limit.is_exceeded() {
+                break;
+            }
+            if self.replay_events(experiment, 1) {
+                return true;
+            }
+        }
+        false
     }
 
     /// The number of events that the replay has run in all instances.
@@ -193,8 +204,13 @@ fn in_flight_arrows(numbering: &Numbering, core: &Core, window_end: u64) -> Vec<
     let blocker = |message: &InFlight| {
         let link = (message.from, message.to);
         let is_overdue = !message.held && message.at <= core.now;
-        let held_on_link = in_flight.iter().filter(|other| other.held && (other.from, other.to) == link);
-        held_on_link.filter(|_| is_overdue).max_by_key(|other| other.at)
+        if !is_overdue {
+            return None;
+        }
+        in_flight
+            .iter()
+            .filter(|other| other.held && (other.from, other.to) == link)
+            .max_by_key(|other| other.at)
     };
     let to_arrow = |message: &InFlight| {
         // The message whose progress determines this one's: its blocker, or else the message itself.
@@ -285,14 +301,11 @@ fn lane(experiment: &Experiment, node: u32, window: (u64, u64)) -> Lane {
     let mut first_start = None;
     for transition in experiment.recorder.lifecycle.iter().filter(|transition| transition.node == node) {
         first_start = first_start.or(Some(transition.time));
-        // `crash_lost_writes` is `Some` for a crash and `None` for a start.
-        match (transition.crash_lost_writes, down_since) {
-            (Some(_), _) => down_since = Some(transition.time),
-            (None, Some(from)) => {
-                down.push((from, transition.time));
-                down_since = None;
-            }
-            (None, None) => {}
+        if transition.is_crash() {
+            down_since = Some(transition.time);
+        } else if let Some(from) = down_since {
+            down.push((from, transition.time));
+            down_since = None;
         }
     }
     down.extend(down_since.map(|from| (from, u64::MAX)));

@@ -64,7 +64,7 @@ pub struct IntervalBar {
 }
 
 impl IntervalBar {
-    /// The `form` field as an enum.
+    /// The bar's style as an enum.
     pub fn form(&self) -> IntervalStyle {
         IntervalStyle::from_id(self.form).unwrap_or(IntervalStyle::Lease)
     }
@@ -127,7 +127,7 @@ struct PendingBar<'a> {
     /// The y coordinate of the node's line.
     line_y: f64,
     bar: IntervalBar,
-    span: &'a Interval,
+    interval: &'a Interval,
 }
 
 /// The areas that new labels must avoid.
@@ -153,30 +153,30 @@ impl OccupiedAreas<'_> {
 
     /// Places `text` at the first free position. Each position is a `(left edge, baseline)` pair.
     fn place_label(&mut self, text: String, positions: impl Iterator<Item = (f64, f64)>) -> Option<Label> {
-        let wide = (self.viewport.wide)(&text);
+        let width = (self.viewport.wide)(&text);
         let mut areas = positions.map(|(x, y)| Area {
             left: x - 2.0,
             top: y + BASELINE_OFFSET - LINE_HEIGHT,
-            right: x + wide + 2.0,
+            right: x + width + 2.0,
             bottom: y + BASELINE_OFFSET,
         });
         let area = areas.find(|area| self.reserve(*area))?;
-        Some(Label { x: area.left + 2.0, y: area.bottom - BASELINE_OFFSET, wide, text, inside: false })
+        Some(Label { x: area.left + 2.0, y: area.bottom - BASELINE_OFFSET, wide: width, text, inside: false })
     }
 }
 
 /// Assigns overlapping intervals, sorted by start time, to different rows. Returns each interval's row
 /// (`None` if all `max_rows` are in use) and the number of rows used.
-fn assign_rows(spans: &[&Interval], max_rows: usize) -> (Vec<Option<usize>>, usize) {
+fn assign_rows(intervals: &[&Interval], max_rows: usize) -> (Vec<Option<usize>>, usize) {
     let mut row_ends: Vec<u64> = Vec::new();
-    let rows = spans.iter().map(|span| {
-        let row = row_ends.iter().position(|end| *end <= span.from).unwrap_or(row_ends.len());
+    let rows = intervals.iter().map(|interval| {
+        let row = row_ends.iter().position(|end| *end <= interval.from).unwrap_or(row_ends.len());
         if row == row_ends.len() && row < max_rows {
             row_ends.push(0);
         }
         // `row` is out of range if all rows are busy and no more may be added.
         let end = row_ends.get_mut(row)?;
-        *end = span.to;
+        *end = interval.to;
         Some(row)
     });
     let rows = rows.collect();
@@ -202,18 +202,19 @@ pub fn lay_out(lanes: &[Lane], viewport: &Viewport<'_>) -> IntervalLayout {
     }
     for lane in lanes {
         let y = (viewport.y)(lane.node);
-        let has_waits = lane.spans.iter().any(|span| span.form == "wait");
-        for (priority, form) in (0..).zip(STYLES_BY_PRIORITY) {
-            let mut spans: Vec<&Interval> = lane.spans.iter().filter(|span| span.form == form).collect();
-            small::sort_by_key(&mut spans, |span| span.from);
-            for (bar, span) in place_bars(&spans, has_waits, y, viewport) {
+        let has_waits = lane.spans.iter().any(|interval| interval.form == "wait");
+        for (priority, style) in (0..).zip(STYLES_BY_PRIORITY) {
+            let mut intervals: Vec<&Interval> =
+                lane.spans.iter().filter(|interval| interval.form == style).collect();
+            small::sort_by_key(&mut intervals, |interval| interval.from);
+            for (bar, interval) in place_bars(&intervals, has_waits, y, viewport) {
                 // Labels must not cover a wait, or a lock whose middle is far from the node's line.
-                let is_distant_lock = form == "lock" && (bar.top + 2.0 - y).abs() > 8.0;
-                if form == "wait" || is_distant_lock {
+                let is_distant_lock = style == "lock" && (bar.top + 2.0 - y).abs() > 8.0;
+                if style == "wait" || is_distant_lock {
                     let (left, right) = bar.x;
                     occupied.areas.push(Area { left, top: bar.top, right, bottom: bar.top + bar.tall });
                 }
-                pending.push(PendingBar { priority, line_y: y, bar, span });
+                pending.push(PendingBar { priority, line_y: y, bar, interval });
             }
         }
     }
@@ -227,8 +228,8 @@ pub fn lay_out(lanes: &[Lane], viewport: &Viewport<'_>) -> IntervalLayout {
     let waits = pending;
 
     // Label the waits first, then the clock readings, then the locks and leases.
-    for PendingBar { line_y, bar, span, .. } in waits.iter().take(MAX_LABELED_BARS) {
-        layout.words.extend(bar_labels(bar, span, *line_y, &mut occupied));
+    for PendingBar { line_y, bar, interval, .. } in waits.iter().take(MAX_LABELED_BARS) {
+        layout.words.extend(bar_labels(bar, interval, *line_y, &mut occupied));
     }
     for lane in lanes {
         for reading in &lane.readings {
@@ -238,8 +239,8 @@ pub fn lay_out(lanes: &[Lane], viewport: &Viewport<'_>) -> IntervalLayout {
             }
         }
     }
-    for PendingBar { line_y, bar, span, .. } in locks_and_leases.iter().take(MAX_LABELED_BARS) {
-        layout.words.extend(bar_labels(bar, span, *line_y, &mut occupied));
+    for PendingBar { line_y, bar, interval, .. } in locks_and_leases.iter().take(MAX_LABELED_BARS) {
+        layout.words.extend(bar_labels(bar, interval, *line_y, &mut occupied));
     }
     // Draw leases at the bottom, then locks, then waits on top.
     layout.bars = locks_and_leases.into_iter().rev().chain(waits).map(|pending| pending.bar).collect();
@@ -248,20 +249,20 @@ pub fn lay_out(lanes: &[Lane], viewport: &Viewport<'_>) -> IntervalLayout {
 
 /// Positions the bars of one node's intervals, which all have the same style. `y` is the node's line.
 fn place_bars<'a>(
-    spans: &[&'a Interval],
+    intervals: &[&'a Interval],
     has_waits: bool,
     y: f64,
     viewport: &Viewport<'_>,
 ) -> Vec<(IntervalBar, &'a Interval)> {
     let lane_height = viewport.lane;
-    let form = spans.first().map_or("", |span| span.form);
+    let style = intervals.first().map_or("", |interval| interval.form);
     let wait_clearance = if has_waits { wait_half_height(lane_height) + 3.0 } else { 0.0 };
     // Rows of locks are 5 px apart, so their number depends on the lane's height.
     let max_rows =
-        if form == "lock" { ((lane_height / 2.0 - 4.0) / 5.0).clamp(1.0, 5.0) as usize } else { 4 };
-    let (rows, count) = assign_rows(spans, max_rows);
+        if style == "lock" { ((lane_height / 2.0 - 4.0) / 5.0).clamp(1.0, 5.0) as usize } else { 4 };
+    let (rows, count) = assign_rows(intervals, max_rows);
     // Returns the top edge and height of the bars in a row.
-    let place = |row: usize| match form {
+    let place = |row: usize| match style {
         // The first lock is on the line, and the rest alternate below and above it. If the node also has
         // waits, the locks leave room for them in the middle.
         "lock" => {
@@ -271,27 +272,35 @@ fn place_bars<'a>(
             (if below { y + offset } else { y - offset } - 2.0, 4.0)
         }
         _ => {
-            let total_height = if form == "wait" {
+            let total_height = if style == "wait" {
                 2.0 * wait_half_height(lane_height)
             } else {
                 (lane_height * 0.35).min(14.0)
             };
-            let tall = total_height / count as f64;
-            (y - total_height / 2.0 + tall * row as f64, tall)
+            let height = total_height / count as f64;
+            (y - total_height / 2.0 + height * row as f64, height)
         }
     };
-    let bar = |(span, row): (&&'a Interval, Option<usize>)| {
-        let (from, to) = ((viewport.x)(span.from), (viewport.x)(span.to));
+    let bar = |(interval, row): (&&'a Interval, Option<usize>)| {
+        let (from, to) = ((viewport.x)(interval.from), (viewport.x)(interval.to));
         let x = (from.max(viewport.left), to.min(viewport.right));
-        let (top, tall) = place(row?);
-        let is_start_visible = !span.before && from >= viewport.left;
-        let is_end_visible = !span.after && to <= viewport.right;
+        let (top, height) = place(row?);
+        let is_start_visible = !interval.before && from >= viewport.left;
+        let is_end_visible = !interval.after && to <= viewport.right;
         let ends = (is_start_visible, is_end_visible);
-        let over = span.over.map(|at| (viewport.x)(at).max(x.0)).filter(|at| *at < x.1);
-        let bar = IntervalBar { form: span.form, hue: span.hue, x, ends, top, tall, over };
-        (x.1 - x.0 >= 1.0).then_some((bar, *span))
+        let expiry_x = interval.over.map(|at| (viewport.x)(at).max(x.0)).filter(|at| *at < x.1);
+        let bar = IntervalBar {
+            form: interval.form,
+            hue: interval.hue,
+            x,
+            ends,
+            top,
+            tall: height,
+            over: expiry_x,
+        };
+        (x.1 - x.0 >= 1.0).then_some((bar, *interval))
     };
-    spans.iter().zip(rows).filter_map(bar).collect()
+    intervals.iter().zip(rows).filter_map(bar).collect()
 }
 
 /// Returns half the height of a wait's bar.
@@ -311,27 +320,32 @@ fn label_baselines(y: f64, lane_height: f64) -> impl Iterator<Item = f64> + Clon
 }
 
 /// Places a bar's description and, if it has expired, a label at the expiry. Omits labels that do not fit.
-fn bar_labels(bar: &IntervalBar, span: &Interval, y: f64, occupied: &mut OccupiedAreas<'_>) -> Vec<Label> {
+fn bar_labels(
+    bar: &IntervalBar,
+    interval: &Interval,
+    y: f64,
+    occupied: &mut OccupiedAreas<'_>,
+) -> Vec<Label> {
     let (from, to) = bar.x;
     // A wait's duration is known only if it starts and ends within the window.
-    let is_complete_wait = bar.form == "wait" && !span.before && !span.after;
+    let is_complete_wait = bar.form == "wait" && !interval.before && !interval.after;
     let text = if is_complete_wait {
-        format!("{}, {}", span.label, format_rounded_duration(span.to - span.from))
+        format!("{}, {}", interval.label, format_rounded_duration(interval.to - interval.from))
     } else {
-        span.label.clone()
+        interval.label.clone()
     };
-    let wide = (occupied.viewport.wide)(&text);
-    if bar.form == "wait" && bar.tall >= LINE_HEIGHT && to - from >= wide + 10.0 {
-        let (x, y) = ((from + to - wide) / 2.0, bar.top + bar.tall / 2.0 + BASELINE_OFFSET);
-        return vec![Label { x, y, wide, text, inside: true }];
+    let width = (occupied.viewport.wide)(&text);
+    if bar.form == "wait" && bar.tall >= LINE_HEIGHT && to - from >= width + 10.0 {
+        let (x, y) = ((from + to - width) / 2.0, bar.top + bar.tall / 2.0 + BASELINE_OFFSET);
+        return vec![Label { x, y, wide: width, text, inside: true }];
     }
     if to - from < MIN_LABELED_WIDTH {
         return Vec::new();
     }
     let rows = label_baselines(y, occupied.viewport.lane);
     // Try the start of the bar, then positions further along it, without crossing the right edge.
-    let max_x = occupied.viewport.right - wide - 3.0;
-    let slack = (to - from - wide).max(0.0);
+    let max_x = occupied.viewport.right - width - 3.0;
+    let slack = (to - from - width).max(0.0);
     let starts = [0.0, 0.35, 0.7, 1.0].map(|fraction| (from + 3.0 + slack * fraction).min(max_x));
     let positions = starts.into_iter().flat_map(|x| rows.clone().map(move |y| (x, y)));
     let mut labels: Vec<Label> = occupied.place_label(text, positions).into_iter().collect();
@@ -361,7 +375,7 @@ fn place_uncertainty(
         (true, false) => translate("lasting-not-past", &[]),
     };
     let visible = (x.0.max(viewport.left), x.1.min(viewport.right));
-    let wide = (viewport.wide)(&text);
+    let width = (viewport.wide)(&text);
     let rows = (0..4).map(|row| y + wait_half_height(viewport.lane) + 12.0 + LINE_HEIGHT * f64::from(row));
     let rows: Vec<f64> = rows.filter(|row| row + 5.0 <= y + viewport.lane / 2.0 + 2.0).collect();
     let bar_at =
@@ -369,9 +383,9 @@ fn place_uncertainty(
     let area = |row: f64, left: f64, right: f64| Area { left, top: row - 6.0, right, bottom: row + 6.0 };
     for row in &rows {
         // Try the label to the right of the bar, then to the left.
-        for left in [visible.1 + 7.0, visible.0 - 7.0 - wide] {
-            if occupied.reserve(area(*row, left.min(visible.0), (left + wide).max(visible.1))) {
-                let label = Label { x: left, y: row + BASELINE_OFFSET, wide, text, inside: false };
+        for left in [visible.1 + 7.0, visible.0 - 7.0 - width] {
+            if occupied.reserve(area(*row, left.min(visible.0), (left + width).max(visible.1))) {
+                let label = Label { x: left, y: row + BASELINE_OFFSET, wide: width, text, inside: false };
                 return Some((bar_at(*row), Some(label)));
             }
         }

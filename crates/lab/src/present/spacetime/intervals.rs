@@ -40,7 +40,7 @@ pub struct Interval {
 }
 
 impl Interval {
-    /// The `form` field as an enum.
+    /// The interval's style as an enum.
     pub fn form(&self) -> IntervalStyle {
         IntervalStyle::from_id(self.form).unwrap_or(IntervalStyle::Lease)
     }
@@ -71,7 +71,7 @@ impl ClockReading {
 /// An interval that is still in the node's view.
 struct OpenInterval {
     item: TimelineInterval,
-    span: Interval,
+    interval: Interval,
     /// The true time at which it expires on the node's clock (ns). `u64::MAX` if it has expired or has no
     /// deadline.
     expires_at: u64,
@@ -81,7 +81,7 @@ struct OpenInterval {
 #[derive(Default)]
 struct NodeIntervals {
     open: Vec<OpenInterval>,
-    spans: Vec<Interval>,
+    closed: Vec<Interval>,
     readings: Vec<ClockReading>,
 }
 
@@ -144,7 +144,7 @@ impl IntervalTracker {
         for mut open in std::mem::take(&mut track.open) {
             let Some(index) = items.iter().position(|item| is_same_interval(item, &open.item)) else {
                 track.readings.extend(reading(&open.item, true));
-                track.spans.push(Interval { to: now, ..open.span });
+                track.closed.push(Interval { to: now, ..open.interval });
                 continue;
             };
             open.item = items.remove(index);
@@ -153,16 +153,18 @@ impl IntervalTracker {
             let passed_deadline =
                 open.item.until.filter(|until| open.item.form != IntervalStyle::Wait && *until <= clock);
             let expired_at =
-                passed_deadline.map(|until| now.saturating_sub(clock - until).max(open.span.from));
-            open.span.over = expired_at.map(|expired_at| open.span.over.unwrap_or(expired_at));
+                passed_deadline.map(|until| now.saturating_sub(clock - until).max(open.interval.from));
+            open.interval.over = expired_at.map(|expired_at| open.interval.over.unwrap_or(expired_at));
             track.open.push(open);
         }
         // The remaining items are new.
         for item in items {
-            track.readings.extend(reading(&item, false).filter(|_| !at_window_start));
+            if !at_window_start {
+                track.readings.extend(reading(&item, false));
+            }
             let form = item.form.id();
             let label = text::render_text(&item.text, |node| core.meta[node as usize].name.clone());
-            let span = Interval {
+            let interval = Interval {
                 form,
                 label,
                 hue: item.hue,
@@ -170,16 +172,20 @@ impl IntervalTracker {
                 before: at_window_start,
                 ..Interval::default()
             };
-            track.open.push(OpenInterval { expires_at: expiry_time(&item, now, clock), item, span });
+            track.open.push(OpenInterval { expires_at: expiry_time(&item, now, clock), item, interval });
         }
     }
 
     /// Closes all intervals and returns each node's intervals and clock readings, clipped to the window.
     pub(crate) fn finish(self, from: u64, to: u64) -> Vec<(Vec<Interval>, Vec<ClockReading>)> {
         let finish = |mut track: NodeIntervals| {
-            track.spans.extend(track.open.into_iter().map(|open| Interval { to, after: true, ..open.span }));
-            track.spans.iter_mut().for_each(|span| span.from = span.from.max(from));
-            (track.spans, track.readings)
+            track.closed.extend(track.open.into_iter().map(|open| Interval {
+                to,
+                after: true,
+                ..open.interval
+            }));
+            track.closed.iter_mut().for_each(|interval| interval.from = interval.from.max(from));
+            (track.closed, track.readings)
         };
         self.0.into_iter().map(finish).collect()
     }

@@ -122,7 +122,9 @@ impl MessageArrow {
         let middle = (from.1 + next_node.map_or(to.1, &y)) / 2.0;
         let end = until.map_or(to.0, &x);
         let mut points = vec![from, (x(since).max(from.0), middle), (end.max(from.0), middle)];
-        points.extend(until.map(|_| to));
+        if until.is_some() {
+            points.push(to);
+        }
         (points, until.is_some())
     }
 }
@@ -153,6 +155,10 @@ impl SpaceTime {
     pub fn logical_time(&self, event: u64) -> Option<LogicalTime> {
         let last = self.events.iter().position(|dot| dot.event == event)?;
         let mut clocks = LogicalClocks::default();
-        self.events[..=last].iter().fold(None, |_, dot| Some(clocks.tick(dot.node, dot.event, dot.cause)))
+        let mut time = None;
+        for dot in &self.events[..=last] {
+            time = Some(clocks.tick(dot.node, dot.event, dot.cause));
+        }
+        time
     }
 }

@@ -8,8 +8,11 @@ use netsplit_stage::Snapshot;
 
 /// Returns the node names on each side of a story's first partition into two sides.
 pub(super) fn scripted_sides(scenario: &Scenario) -> Option<&[Vec<String>]> {
-    let mut faults = scenario.faults.iter().filter(|_| !scenario.moments.is_empty());
-    faults.find_map(|fault| match &fault.target {
+    let is_story = !scenario.moments.is_empty();
+    if !is_story {
+        return None;
+    }
+    scenario.faults.iter().find_map(|fault| match &fault.target {
         Target::Groups(sides) if sides.len() == 2 && !fault.target.names_leader() => Some(sides.as_slice()),
         _ => None,
     })
@@ -22,11 +25,12 @@ pub(super) fn place_by_side(snapshot: &mut Snapshot, sides: &[Vec<String>]) {
     let is_client = |node: &u32| snapshot.actor(*node).is_some_and(|actor| actor.is_client);
     let others: Vec<u32> = rest.iter().flat_map(Group::all_nodes).collect();
     let is_plain_column = clients.label.is_empty() && clients.groups.is_empty();
-    let Some(first) = others.first().filter(|_| is_plain_column && clients.nodes.iter().all(is_client))
-    else {
+    if !is_plain_column || !clients.nodes.iter().all(is_client) {
         return;
-    };
+    }
+    let Some(first) = others.first() else { return };
     let side = |node: u32| snapshot.actor(node).is_some_and(|actor| sides[0].contains(&actor.name));
+    // The near side is that of the node just to the right of the clients.
     let is_near = |node: &u32| side(*node) == side(*first);
     let (mut near, far): (Vec<u32>, Vec<u32>) = clients.nodes.iter().copied().partition(is_near);
     let sides_are_contiguous = others.iter().skip_while(|node| is_near(node)).all(|node| !is_near(node));

@@ -29,6 +29,7 @@ pub(super) fn complete(snapshot: &mut Snapshot, zones: &[Zone], joining: &[u32])
     for &node in &vacant {
         reserve_place(&mut scene.columns, node);
     }
+    // The actors by node number. The first list that names one claims it, and those that remain were never listed.
     let mut unlisted: Vec<Option<&Actor>> =
         vec![None; actors.last().map_or(0, |actor| actor.id as usize + 1)];
     for actor in actors.iter() {
@@ -49,8 +50,10 @@ pub(super) fn complete(snapshot: &mut Snapshot, zones: &[Zone], joining: &[u32])
         let actor = &actors[actors.binary_search_by_key(&node, |actor| actor.id).ok()?];
         zones.iter().position(|zone| zone.nodes.iter().any(|name| name == identity(&actor.name)))
     };
-    for column in scene.columns.iter_mut().filter(|_| !zones.is_empty()) {
-        divide_by_zone(column, zones, &zone_of, &mut clients);
+    if !zones.is_empty() {
+        for column in &mut scene.columns {
+            divide_by_zone(column, zones, &zone_of, &mut clients);
+        }
     }
     if !clients.is_empty() {
         scene.columns.insert(0, Group::default().nodes(clients));
@@ -68,6 +71,7 @@ fn reserve_place(columns: &mut [Group], node: u32) {
     }
 }
 
+/// Removes the nodes that `keep` rejects, except for the `vacant` places, and then the groups that have no real member.
 fn prune(groups: &mut Vec<Group>, keep: &mut dyn FnMut(&u32) -> bool, vacant: &[u32]) {
     for group in groups.iter_mut() {
         group.nodes.retain(|node| keep(node) || vacant.contains(node));

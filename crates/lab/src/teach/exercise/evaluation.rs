@@ -141,9 +141,8 @@ impl RunResult {
         let needs_fresh_offsets = exercise.runs.get(run).is_some_and(|run| run.fresh_offsets);
         match self.used_services.iter().find(|service| !exercise.services.contains(service)) {
             Some(service) => Some(RunFailure::new("forbidden_service", &[("service", service.clone())])),
-            None => {
-                self.failure.as_ref().or(self.stale_offset.as_ref().filter(|_| needs_fresh_offsets)).cloned()
-            }
+            None if needs_fresh_offsets => self.failure.clone().or_else(|| self.stale_offset.clone()),
+            None => self.failure.clone(),
         }
     }
 

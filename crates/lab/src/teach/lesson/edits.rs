@@ -44,7 +44,10 @@ pub fn learner_edits(initial: &Scenario, current: &Scenario) -> LearnerEdits {
         let equal_except_duration =
             |other: &&Fault| Fault { lasts: fault.lasts, ..Fault::clone(other) } == *fault;
         match added_faults.iter().position(equal_except_duration) {
-            Some(index) => edits.healed |= added_faults.remove(index).lasts != fault.lasts,
+            Some(index) => {
+                let current_fault = added_faults.remove(index);
+                edits.healed |= current_fault.lasts != fault.lasts;
+            }
             None => edits.removed = true,
         }
     }

@@ -63,7 +63,8 @@ pub fn earliest_goal_time(start: &Scenario, current: &Scenario, goal: &Goal) -> 
     }
     let edit_time = |fault: &Fault| {
         let is_healed = start.faults.iter().any(|old| old.at == fault.at && old.kind == fault.kind);
-        fault.at.0.saturating_add(fault.lasts.filter(|_| is_healed).map_or(0, |lasts| lasts.0))
+        // Healing an existing fault is an edit at the fault's end. Adding a fault is one at its start.
+        if is_healed { fault.at.0.saturating_add(fault.lasts.unwrap_or_default().0) } else { fault.at.0 }
     };
     let faults = current.faults.iter().filter(|fault| !start.faults.contains(fault)).map(edit_time);
     let actions = current.actions.iter().filter(|action| !start.actions.contains(action));

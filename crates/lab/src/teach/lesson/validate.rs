@@ -37,13 +37,15 @@ pub fn validate_lesson(document: &Scenario, lesson: &Lesson) -> Vec<StepReport> 
 /// Returns a warning for each of a step's conditions that already holds when the step begins. That is no error, because
 /// the learner may have to keep it true.
 pub fn step_warnings(document: &Scenario, lesson: &Lesson, step_index: usize) -> Vec<String> {
-    let goal = lesson.steps.get(step_index).and_then(|step| step.goal.as_ref());
-    let start = goal.and_then(|_| Experiment::open(&scenario_at_step(document, lesson, step_index)?).ok());
-    let Some((goal, mut start)) = goal.zip(start) else { return Vec::new() };
+    let Some(goal) = lesson.steps.get(step_index).and_then(|step| step.goal.as_ref()) else {
+        return Vec::new();
+    };
+    let Some(scenario) = scenario_at_step(document, lesson, step_index) else { return Vec::new() };
+    let Ok(mut start) = Experiment::open(&scenario) else { return Vec::new() };
     start.seek_to_opening();
     let mut warnings = Vec::new();
     for (written, absolute) in goal.when.iter().zip(counted_from_cursor(&start, &goal.when)) {
-        // These are limits by their nature.
+        // These conditions are limits that the learner has to stay within, so they are meant to hold at the start.
         let is_limit = increasing_metric(written).is_some()
             || written.is.as_deref().and_then(PromiseOutcome::from_id) == Some(PromiseOutcome::Kept)
             || written.answered.is_some();

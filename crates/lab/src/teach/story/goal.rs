@@ -40,7 +40,7 @@ impl GoalWatch {
     pub(super) fn timing(&self, experiment: &Experiment) -> GoalTiming {
         GoalTiming {
             from: self.from,
-            met_at: experiment.stop_conditions().goal_met_at().filter(|_| self.is_armed),
+            met_at: if self.is_armed { experiment.stop_conditions().goal_met_at() } else { None },
         }
     }
 }

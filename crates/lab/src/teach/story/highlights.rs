@@ -70,7 +70,8 @@ impl HighlightCollector {
             LogEvent::Fault { entry: index, .. } => {
                 let origin = experiment.timeline.origin(*index);
                 is_scripted = !matches!(origin, Some(Origin::Chaos(_)) | None);
-                // If actions are the workload, the first would lend its name to the whole run.
+                // In a system without clients, the actions are the workload. They get a generic reason, because the
+                // name of the first one would otherwise label the whole run.
                 let are_actions_workload =
                     !experiment.instance().has_clients() && experiment.scenario.actions.len() > 1;
                 let fault = match origin {

@@ -263,7 +263,9 @@ impl PlanInput<'_> {
 
         let mut boundaries = vec![0, opening];
         boundaries.extend(self.moments.iter().map(|moment| moment.time));
-        boundaries.extend(self.is_complete.then_some(self.end));
+        if self.is_complete {
+            boundaries.push(self.end);
+        }
         for boundary in &boundaries {
             split_at(segments, *boundary);
         }

@@ -205,7 +205,9 @@ impl PlaybackPlan {
     pub fn viewing_seconds(&self, from: u64, to: u64) -> f64 {
         let mut time = from;
         let mut total = 0.0;
-        while let Some(mut ramp) = self.ramp_from(time).filter(|_| time < to) {
+        while time < to
+            && let Some(mut ramp) = self.ramp_from(time)
+        {
             if ramp.end.time > to {
                 ramp.end = ramp.knot_at(to);
             }

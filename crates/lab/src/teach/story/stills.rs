@@ -138,7 +138,8 @@ impl Still {
         for (order, (size, width, height)) in STAGE_SIZES.into_iter().enumerate() {
             let picture = self.picture(width, height);
             let mut found = picture.problems();
-            let required = if order == 0 { usize::MAX } else { 1 };
+            let is_desktop = order == 0;
+            let required = if is_desktop { self.spotlight.subjects.len() } else { 1 };
             let is_missing = |subject: &&String| !picture.anchors.iter().any(|(id, _)| id == *subject);
             let missing: Vec<_> = self.spotlight.subjects.iter().take(required).filter(is_missing).collect();
             if missing.is_empty() && !self.spotlight.callout.is_empty() && picture.callout_area.is_none() {
@@ -151,7 +152,8 @@ impl Still {
                 Figure::Text(.., text) => Some(text),
                 _ => None,
             });
-            let is_raw = |text: &&String| order == 0 && has_placeholder(text);
+            // The texts are the same at every size, so they are checked only once.
+            let is_raw = |text: &&String| is_desktop && has_placeholder(text);
             found.extend(
                 drawn
                     .chain(&picture.omitted)

@@ -43,7 +43,7 @@ fn decisive_step(document: &Scenario) -> Option<(Experiment, Vec<String>)> {
     let lesson = from_scenario(document)?;
     let (step, experiment) =
         opening_incident(document, &lesson).or_else(|| last_intervention(document, &lesson))?;
-    // A step can point only at nodes, although it may be about their data.
+    // A step can point only at nodes, but it may be about their data, so the board joins its subjects.
     let board = (!step.look_at.is_empty()).then(|| "board".to_owned());
     Some((experiment, step.look_at.iter().cloned().chain(board).collect()))
 }
@@ -52,7 +52,10 @@ fn decisive_step(document: &Scenario) -> Option<(Experiment, Vec<String>)> {
 fn opening_incident<'a>(document: &Scenario, lesson: &'a Lesson) -> Option<(&'a Step, Experiment)> {
     let step = lesson.steps.first()?;
     let is_incident = step.run.is_empty() && document.faults.iter().any(|fault| Some(fault.at) < step.at);
-    is_incident.then(|| Some((step, open_step(document, lesson, 0)?)))?
+    if !is_incident {
+        return None;
+    }
+    Some((step, open_step(document, lesson, 0)?))
 }
 
 /// Returns the last step that is solved with a fault or an action, or else the last one with a goal, and the run at that

@@ -1,6 +1,9 @@
 //! Finds the fewest instances of each service for a target load, and adds a spare one.
 //!
 //! Each standby region is sized first, with all of the traffic. Those sizes are the minimum for normal operation.
+//!
+//! A *standby* region gets no traffic today, and a *takeover* is a run in which it gets all of it. A service's *floor* is
+//! the fewest instances that have not been ruled out.
 
 mod search;
 

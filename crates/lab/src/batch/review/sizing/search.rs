@@ -85,10 +85,9 @@ impl Search<'_> {
             let usages = busiest_resources(self.subject, &runs.finished);
             if let Some(failed) = runs.finished.iter().find(|result| has_failed(result)) {
                 last = Unconfirmed { why: failed.explanation(), run: Some(failed.run.clone()) };
-                match self.grow(failed, &usages) {
-                    Some(()) => continue,
-                    None => break,
-                }
+                let Some(index) = self.service_at_fault(failed, &usages) else { break };
+                self.grow(index, failed, &usages);
+                continue;
             }
             let first = runs.finished[0];
             last.run = Some(first.run.clone());
@@ -123,24 +122,29 @@ impl Search<'_> {
             .collect()
     }
 
-    /// Grows the service that made a run fail. Returns `None` if more instances would not help.
-    fn grow(&mut self, failed: &JobResult, usages: &[Usage]) -> Option<()> {
-        let index = match failed.cause.as_ref().and_then(|cause| Some((cause.part.as_ref()?, &cause.kind))) {
-            Some((part, kind)) => {
-                // A load balancer's limits apply to each instance behind it.
-                let behind = self.subject.design.part(part)?.calls.as_ref().filter(|_| kind == "limit");
-                self.subject.services.iter().position(|service| service.name == *behind.unwrap_or(part))?
-            }
-            None => (0..usages.len())
-                .max_by_key(|index| usages[*index].mean)
-                .filter(|index| usages[*index].mean.get() >= MIN_QUEUEING_UTILIZATION)?,
+    /// The index of the service that made a run fail. Returns `None` if more instances would not help.
+    fn service_at_fault(&self, failed: &JobResult, usages: &[Usage]) -> Option<usize> {
+        let Some((part, kind)) =
+            failed.cause.as_ref().and_then(|cause| Some((cause.part.as_ref()?, &cause.kind)))
+        else {
+            let busiest = (0..usages.len()).max_by_key(|index| usages[*index].mean);
+            return busiest.filter(|index| usages[*index].mean.get() >= MIN_QUEUEING_UTILIZATION);
         };
+        // A load balancer's limits apply to each instance behind it, so the service behind it has to grow.
+        let name = match &self.subject.design.part(part)?.calls {
+            Some(behind) if kind == "limit" => behind,
+            _ => part,
+        };
+        self.subject.services.iter().position(|service| service.name == *name)
+    }
+
+    /// Gives the service at `index` more instances in the next candidate.
+    fn grow(&mut self, index: usize, failed: &JobResult, usages: &[Usage]) {
         // The requests that failed are missing from the measured utilization.
         let factor = 1.0 / (1.0 - failed.error_percent.get() / 100.0).max(0.5);
         self.grown.push(self.subject.services[index].name.clone());
         self.floors[index] = self.counts[index] + 1;
         self.counts[index] =
             self.estimate(usages, factor)[index].max((f64::from(self.counts[index]) * factor) as u32);
-        Some(())
     }
 }

@@ -75,7 +75,9 @@ impl Plot<'_> {
             let (mut paths, mut heads) = (Vec::new(), Vec::new());
             for arrow in arrows.iter().filter(|arrow| !arrow.lost && usize::from(arrow.kind) == kind) {
                 let (points, arrives) = self.arrow_path(arrow);
-                heads.extend(arrowhead(&points).filter(|_| arrives));
+                if arrives {
+                    heads.extend(arrowhead(&points));
+                }
                 paths.push(points);
             }
             let color = Color::of_message(entry.role());
