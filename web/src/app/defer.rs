@@ -79,12 +79,11 @@ pub fn defer_until_parts_loaded(cx: &mut Context, required: &[&'static str], msg
     await_parts(cx, &missing, choice);
     cx.start_timer(Timer::LoadingNotice, LOADING_NOTICE_DELAY_MS);
     let (dispatch, msg) = (cx.dispatch.clone(), Box::new(msg.clone()));
-    let count = choice.map(Choice::count);
+    let count_when_deferred = choice.map(Choice::count);
     parts::load_all(&missing, move |success| {
-        dispatch.emit(
-            Msg::PartsLoaded { success, deferred: (choice.map(Choice::count) == count).then_some(msg) }
-                .into(),
-        )
+        // A later message of the same choice replaces this one.
+        let is_latest = choice.map(Choice::count) == count_when_deferred;
+        dispatch.emit(Msg::PartsLoaded { success, deferred: is_latest.then_some(msg) }.into())
     });
     true
 }
@@ -99,10 +98,10 @@ pub fn on_parts_loaded(cx: &mut Context, success: bool, deferred: Option<Msg>) {
     let keeps_waiting = success || deferred.is_none();
     cx.ui.awaited_parts.retain(|(part, _)| keeps_waiting && !parts::is_loaded(part));
     hide_notice_if_done(cx);
-    if success {
-        return deferred.into_iter().for_each(|msg| cx.dispatch.emit(msg.into()));
-    }
     let Some(msg) = deferred else { return };
+    if success {
+        return cx.dispatch.emit(msg.into());
+    }
     cx.ui.lookup_typeahead = None;
     // A view's own request must not reload the page, which could then reload forever.
     if parts::is_outdated() && !matches!(msg, Msg::LoadParts(_)) {

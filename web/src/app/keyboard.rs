@@ -145,10 +145,7 @@ impl App {
         if tag == "CODE-EDITOR" {
             return None;
         }
-        let in_slider = target
-            .as_ref()
-            .and_then(|element| element.get_attribute("type"))
-            .is_some_and(|input_type| input_type == "range");
+        let in_slider = target.as_ref().is_some_and(is_slider);
         let in_form_field = matches!(tag.as_str(), "INPUT" | "TEXTAREA" | "SELECT");
         if has_command_key {
             let msg: Intent = match key.as_str() {
@@ -161,7 +158,9 @@ impl App {
             return (!has_own_undo && self.cx.ui.dialog.is_none()).then_some(KeyAction::Send(msg));
         }
         if let Some(open) = &self.cx.ui.menu {
-            if let Some((parent, _)) = open.parent.as_ref().filter(|_| key == "ArrowLeft") {
+            if key == "ArrowLeft"
+                && let Some((parent, _)) = &open.parent
+            {
                 return Some(KeyAction::Send(UiMsg::SwitchMenu(parent.clone()).into()));
             }
             return menu_key_action(event, target.as_ref(), in_form_field)
@@ -195,19 +194,24 @@ impl App {
             let in_console = target.is_some_and(|element| browser::is_inside(&element, ".console"));
             return (in_console && key.starts_with("Page")).then_some(KeyAction::Suppress);
         }
+        self.page_key_action(event, target)
+    }
+
+    /// Returns the action for a key that no menu, dialog or text field has taken: a focus move, or else a shortcut.
+    fn page_key_action(&self, event: &KeyboardEvent, target: Option<Element>) -> Option<KeyAction> {
+        let key = event.key();
+        let is_arrow = key.starts_with("Arrow");
+        let in_slider = target.as_ref().is_some_and(is_slider);
+        let tag = target.as_ref().map(Element::tag_name).unwrap_or_default();
         let on_button = matches!(tag.as_str(), "BUTTON" | "A" | "SUMMARY");
         let role = target.as_ref().and_then(|element| element.get_attribute("role")).unwrap_or_default();
         let handles_own_arrows = in_slider || matches!(role.as_str(), "tab" | "slider" | "separator");
         let is_home_or_end = matches!(key.as_str(), "Home" | "End");
-        if let Some(step) = target.as_ref().filter(|_| is_arrow || is_home_or_end).and_then(|element| {
-            focus_move_for_key(
-                (&self.comparison.frame, &self.comparison.renderer),
-                &self.stage,
-                &self.cx,
-                element,
-                &key,
-            )
-        }) {
+        let second_stage = (&self.comparison.frame, &self.comparison.renderer);
+        if (is_arrow || is_home_or_end)
+            && let Some(element) = &target
+            && let Some(step) = focus_move_for_key(second_stage, &self.stage, &self.cx, element, &key)
+        {
             return Some(KeyAction::MoveNodeFocus(step));
         }
         let in_toolbar = target.as_ref().is_some_and(|element| browser::is_inside(element, "[role=toolbar]"));
@@ -398,6 +402,10 @@ fn menu_key_action(
     Some(KeyAction::Focus { element: items.into_iter().nth(index)?, click: false })
 }
 
+fn is_slider(element: &Element) -> bool {
+    element.get_attribute("type").is_some_and(|input_type| input_type == "range")
+}
+
 fn visible_elements(selector: &str) -> Vec<HtmlElement> {
     let Ok(list) = browser::document().query_selector_all(selector) else { return Vec::new() };
     let elements = (0..list.length()).filter_map(|index| list.get(index)?.dyn_into::<HtmlElement>().ok());
@@ -415,8 +423,8 @@ fn trap_focus(container: &str, backward: bool) -> Option<KeyAction> {
     let focused = browser::focused_element();
     let is_at_edge = Some::<&Element>(controls.first()?) == focused.as_ref();
     let is_on_container = focused.is_some_and(|element| element.matches(container).unwrap_or(false));
-    let element = controls.pop().filter(|_| is_at_edge || is_on_container)?;
-    Some(KeyAction::Focus { element, click: false })
+    let element = controls.pop()?;
+    (is_at_edge || is_on_container).then_some(KeyAction::Focus { element, click: false })
 }
 
 /// Selects the next or previous tab of the enclosing list, or focuses that button of the enclosing toolbar.

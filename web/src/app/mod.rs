@@ -231,9 +231,10 @@ impl Component for App {
 impl App {
     /// Applies what the virtual DOM cannot express to the latest render's elements, unless that is already done.
     fn finish_render(&mut self, ctx: &yew::Context<Self>) {
-        if !self.has_unfinished_render.take() {
+        if !self.has_unfinished_render.get() {
             return;
         }
+        self.has_unfinished_render.set(false);
         self.follow_stage(ctx);
         // The board's targets come and go during a run.
         if self.surfaces.sync() || !self.stage.renderer.picture().targets.is_empty() {

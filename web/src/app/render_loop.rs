@@ -101,7 +101,8 @@ impl App {
         if let Some(message) = session.take_stop_message() {
             self.cx.ui.alert = message;
         }
-        if std::mem::take(&mut session.hash_mismatch) {
+        if session.hash_mismatch {
+            session.hash_mismatch = false;
             report_hash_mismatch(&mut self.cx);
         }
         if_loaded!(part::VIEWER, report_breakpoint_hit(&mut self.cx));
@@ -111,27 +112,9 @@ impl App {
         let playing = session.playback.playing;
         let busy = playing || session.seek_target.is_some() || session.is_catching_up();
         let just_settled = (was_busy && !busy) || session.checker_caught_up() || rest_changed || turn_offered;
-        let mut nodes_are_current = true;
         // A compared run can catch up while the playhead stands still.
-        if moved || (was_busy && !busy) || self.cx.ui.needs_redraw {
-            // In a large cluster, most frames update only the messages.
-            let large_cluster = self.cx.run.frame.nodes.len() > CROWD_THRESHOLD;
-            let throttles_nodes = large_cluster && playing && !self.cx.ui.needs_redraw;
-            let nodes_are_due = wall_ms - self.nodes_updated_ms > NODE_INTERVAL_MS;
-            nodes_are_current = nodes_are_due || !throttles_nodes;
-            if nodes_are_current && large_cluster {
-                self.nodes_updated_ms = wall_ms;
-            }
-            // Skip the messages' ids while too many are moving to draw them individually.
-            let message_ids = !playing || self.cx.run.frame.messages.len() <= MAX_GLYPHS;
-            session.update_frame(
-                &mut self.cx.run.frame,
-                FrameUpdate { messages_only: !nodes_are_current, message_ids },
-            );
-            hide_background(&self.stage, &mut self.cx.run.frame);
-            // The second frame belongs to the other run of a comparison.
-            update_second_frame(&mut self.comparison, &self.cx, nodes_are_current);
-        }
+        let frames_are_stale = moved || (was_busy && !busy) || self.cx.ui.needs_redraw;
+        let nodes_are_current = if frames_are_stale { self.update_frames(wall_ms) } else { true };
         self.stage.overlay.playing = playing;
         let resized = self.measure_if_resized();
         self.stage.snapshot_stale |= moved;
@@ -143,29 +126,7 @@ impl App {
         // While paused, no regular refresh brings the DOM up to date with a new picture.
         let picture_changed = !busy && (snapshot_due || resized);
         if moved || playing || snapshot_due || resized || self.stage.view_changed {
-            let controls_are_stale = draw_stage(&mut self.stage, &mut self.surfaces, &self.cx, wall_ms);
-            // Draw these before moving any element, because setting a canvas's font flushes pending style changes.
-            draw_time_indicators(&mut self.indicators, &self.stage, &self.surfaces, &self.cx);
-            if controls_are_stale {
-                self.position_controls();
-            }
-            if (self.cx.ui.needs_redraw || resized) && self.cx.ui.lesson.is_some() {
-                on_demand!(
-                    part::WORKBENCH,
-                    draw_goal_preview(&self.stage, &mut self.surfaces, &self.cx, wall_ms)
-                );
-            }
-            if self.cx.run.is_comparing() {
-                on_demand!(part::COMPARE, {
-                    draw_second_stage(
-                        &mut self.comparison,
-                        &self.stage,
-                        &mut self.surfaces,
-                        &self.cx,
-                        wall_ms,
-                    )
-                });
-            }
+            self.draw_canvases(wall_ms, resized);
         }
         // The workbench's stage counts as resized when it is first measured.
         if resized && self.cx.ui.mode == Mode::Workbench {
@@ -189,6 +150,43 @@ impl App {
             });
         self.work_finished_ms = browser::now_ms();
         panels_due || background_changed || log_scrolled || picture_changed
+    }
+
+    /// Brings the frames of both runs to the cursor. Returns whether that included their nodes, because in a large cluster
+    /// most animation frames update only the messages.
+    fn update_frames(&mut self, wall_ms: f64) -> bool {
+        let Some(session) = &self.cx.run.session else { return true };
+        let playing = session.playback.playing;
+        let large_cluster = self.cx.run.frame.nodes.len() > CROWD_THRESHOLD;
+        let throttles_nodes = large_cluster && playing && !self.cx.ui.needs_redraw;
+        let updates_nodes = !throttles_nodes || wall_ms - self.nodes_updated_ms > NODE_INTERVAL_MS;
+        if updates_nodes && large_cluster {
+            self.nodes_updated_ms = wall_ms;
+        }
+        // Skip the messages' ids while too many are moving to draw them individually.
+        let message_ids = !playing || self.cx.run.frame.messages.len() <= MAX_GLYPHS;
+        session
+            .update_frame(&mut self.cx.run.frame, FrameUpdate { messages_only: !updates_nodes, message_ids });
+        hide_background(&self.stage, &mut self.cx.run.frame);
+        update_second_frame(&mut self.comparison, &self.cx, updates_nodes);
+        updates_nodes
+    }
+
+    /// Draws the stages, the clock and the playhead.
+    fn draw_canvases(&mut self, wall_ms: f64, resized: bool) {
+        let controls_are_stale = draw_stage(&mut self.stage, &mut self.surfaces, &self.cx, wall_ms);
+        // Draw these before moving any element, because setting a canvas's font flushes pending style changes.
+        draw_time_indicators(&mut self.indicators, &self.stage, &self.surfaces, &self.cx);
+        if controls_are_stale {
+            self.position_controls();
+        }
+        let Self { stage, comparison, surfaces, cx, .. } = self;
+        if (cx.ui.needs_redraw || resized) && cx.ui.lesson.is_some() {
+            on_demand!(part::WORKBENCH, draw_goal_preview(stage, surfaces, cx, wall_ms));
+        }
+        if cx.run.is_comparing() {
+            on_demand!(part::COMPARE, draw_second_stage(comparison, stage, surfaces, cx, wall_ms));
+        }
     }
 
     /// Advances the diagram, the sheets, the screens and the lookahead, none of which the home page needs.

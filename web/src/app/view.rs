@@ -169,10 +169,12 @@ impl App {
     /// Returns the part of the site that the open run belongs to.
     fn destination(&self) -> Destination {
         let Context { run, ui, .. } = &self.cx;
-        match () {
-            () if ui.lesson.is_some() => Destination::Learn,
-            () if ui.mode == Mode::Story => Destination::Explore,
-            () => run.screen_layout.destination,
+        if ui.lesson.is_some() {
+            Destination::Learn
+        } else if ui.mode == Mode::Story {
+            Destination::Explore
+        } else {
+            run.screen_layout.destination
         }
     }
 

@@ -17,7 +17,6 @@ use crate::session::navigation::undo::undo_or_redo;
 use crate::session::run::undo::HistoryStep;
 use crate::ui::browser::{self, iframe};
 
-/// Handles a shell message.
 pub fn update_shell(cx: &mut Context, msg: UiMsg) {
     match msg {
         // The click that ends dragging a fault must not select it.
@@ -107,12 +106,7 @@ pub fn update_shell(cx: &mut Context, msg: UiMsg) {
 
 /// Focuses the first field of a menu that only asks for values.
 fn focus_menu_field(cx: &mut Context) {
-    if cx
-        .ui
-        .menu
-        .as_ref()
-        .is_some_and(|open| matches!(open.menu, Menu::Rename | Menu::Faults(_, FaultPage::Prompt(_))))
-    {
+    if let Some(OpenMenu { menu: Menu::Rename | Menu::Faults(_, FaultPage::Prompt(_)), .. }) = cx.ui.menu {
         cx.focus.pending_selector = Some(".menu :is(input,select)");
     }
 }

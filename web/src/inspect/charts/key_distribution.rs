@@ -126,10 +126,7 @@ fn bar_chart(bars: &[Bar], even_share: Option<f64>, hues_are_shards: bool) -> El
 
 /// Renders the field for entering a key, followed by that key's hash, owner and replicas.
 fn lookup_section(settings: &ChartSettings, location: Option<&KeyFrame>, dispatch: &Callback<Intent>) -> El {
-    let on_change = {
-        let dispatch = dispatch.clone();
-        Callback::from(move |event: Event| dispatch.emit(ChartMsg::LookUpKey(input_value(&event)).into()))
-    };
+    let on_change = dispatch.reform(|event: Event| ChartMsg::LookUpKey(input_value(&event)).into());
     let field = text_field("key", settings.lookup_key.clone(), on_change)
         .class("box")
         .attr("placeholder", "k7")

@@ -56,7 +56,6 @@ pub enum KindFilter {
     Notable,
     /// The starts and ends of faults and actions.
     Faults,
-    /// Lost messages.
     Lost,
     /// Failed client operations.
     Failed,
@@ -209,11 +208,8 @@ impl EventLog {
     /// Shows the notable entries if there are any, or else all entries, unless the user has picked a filter.
     pub fn choose_default_filter(&mut self, counts: &[u64; 6]) {
         if !self.filter_chosen {
-            self.set_kind_filter(if KindFilter::Notable.count(counts) > 0 {
-                KindFilter::Notable
-            } else {
-                KindFilter::All
-            });
+            let has_notable = KindFilter::Notable.count(counts) > 0;
+            self.set_kind_filter(if has_notable { KindFilter::Notable } else { KindFilter::All });
         }
     }
 

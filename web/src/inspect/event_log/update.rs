@@ -53,7 +53,9 @@ pub fn reveal_in_event_log(event_log: &mut EventLog, cx: &Context) {
 
 /// Updates the list if the Events tab is open.
 pub fn refresh_event_log(event_log: &mut EventLog, cx: &Context) {
-    if let Some(session) = cx.run.session.as_ref().filter(|_| cx.ui.shows_tab(Tab::Events)) {
+    if cx.ui.shows_tab(Tab::Events)
+        && let Some(session) = &cx.run.session
+    {
         event_log.choose_default_filter(&cx.run.panels.log.counts);
         event_log.refresh(session.experiment());
     }
@@ -77,7 +79,8 @@ pub fn poll_event_log(
     cx: &Context,
 ) -> bool {
     let mut needs_render = false;
-    if log_scroller.has_scrolled.take()
+    let has_scrolled = log_scroller.has_scrolled.replace(false);
+    if has_scrolled
         && let Some((panel, list_offset)) = event_log_offset(log_scroller, surfaces)
         && let Some(session) = cx.run.session.as_ref()
     {

@@ -80,7 +80,9 @@ impl AlertHistory {
     /// Iterates over the spans after which the rule became inactive.
     pub fn final_spans(&self) -> impl Iterator<Item = &Span> {
         let episodes = self.spans.chunk_by(|earlier, later| earlier.to == later.from);
-        episodes.rev().skip(usize::from(self.current.is_some())).filter_map(<[Span]>::last)
+        // The last episode has not ended if the rule is still active.
+        let ongoing_count = usize::from(self.current.is_some());
+        episodes.rev().skip(ongoing_count).filter_map(<[Span]>::last)
     }
 
     /// Returns the CSS class and the description of the way that a final span ended.
@@ -165,6 +167,7 @@ fn phases(alert: &AlertPeriod, now: u64) -> Vec<Span> {
 /// Turns overlapping spans into consecutive ones, keeping the most advanced phase at each time.
 fn flatten(spans: &[Span]) -> Vec<Span> {
     let spans = spans.iter().filter(|span| span.from < span.to);
+    // Sweep over the starts (+1) and ends (-1) of the spans, counting how many of each phase are active.
     let mut edges: Vec<_> =
         spans.flat_map(|span| [(span.from, span.phase, 1), (span.to, span.phase, -1)]).collect();
     sort_by_key(&mut edges, |(time, ..)| *time);

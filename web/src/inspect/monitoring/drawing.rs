@@ -1,4 +1,6 @@
 //! Lays out the dashboard's chart: the query's series over the true series. The panel and slides both show it.
+//!
+//! The *true series* is what really happened in the simulation, whether or not Prometheus saw it.
 
 use netsplit_lab::i18n::numbers::HOUR;
 use netsplit_lab::i18n::text::raw_message;
@@ -62,11 +64,12 @@ impl ChartDrawing {
         let has_dots = is_single && axes.x((from + step) as f64) - axes.area().x >= MIN_DOT_SPACING;
         let mut series = Vec::new();
         for (index, line) in plot.lines.iter().take(MAX_SERIES).enumerate() {
-            let (drawing, pieces) =
-                (series.push_mut(Drawing::default()), pieces(&line.points, plot.query_sampling));
+            let drawing = series.push_mut(Drawing::default());
+            let pieces = pieces(&line.points, plot.query_sampling);
             let stroke = if is_single { Color::SERIES[0].stroke(2.25) } else { series_stroke(index) };
             labels.avoid(&axes.draw_curve(drawing, &pieces, stroke));
-            let dots = pieces.iter().flatten().filter(|_| has_dots).map(|sample| axes.point(*sample));
+            let dotted_pieces = if has_dots { &pieces[..] } else { &[] };
+            let dots = dotted_pieces.iter().flatten().map(|sample| axes.point(*sample));
             drawing.dots(&dots.collect::<Vec<_>>(), 3.0, stroke.paint);
         }
 

@@ -10,7 +10,7 @@ use crate::ui::widgets::dom::{El, el};
 use crate::ui::widgets::svg::{estimate_text_width, path, px, rect, svg_text};
 use crate::workbench::screen::AlertArea;
 
-/// A lower row has tooltips, but no labels (px).
+/// The height that a row needs for its labels (px). Below it, the row has only tooltips.
 const MIN_LABELED_HEIGHT: f64 = 14.0;
 const LABEL_PADDING: f64 = 9.0;
 /// The most alerts in a tooltip.
@@ -62,7 +62,9 @@ fn count_row(hidden_alerts: &[&AlertHistory], &AlertArea { x, top, height }: &Al
         format!("{}: {}", history.name, history.current.map_or(inactive_label, Phase::label))
     };
     let mut states: Vec<String> = hidden_alerts.iter().take(MAX_LISTED_ALERTS).map(state).collect();
-    states.extend((hidden_alerts.len() > MAX_LISTED_ALERTS).then(|| "…".to_owned()));
+    if hidden_alerts.len() > MAX_LISTED_ALERTS {
+        states.push("…".to_owned());
+    }
     let label = svg_text("", px(x(0) + LABEL_PADDING), px(top + height / 2.0 + 3.5))
         .child(count_label(hidden_alerts));
     el("g")
@@ -71,6 +73,7 @@ fn count_row(hidden_alerts: &[&AlertHistory], &AlertArea { x, top, height }: &Al
         .child((height >= MIN_LABELED_HEIGHT).then_some(label))
 }
 
+/// Draws a rule's row: a bar for each phase, a diamond for each notification, and a tick where an alert ended.
 fn row(history: &AlertHistory, &AlertArea { x, top, height }: &AlertArea<'_>) -> El {
     let middle = top + height / 2.0;
     let radius = (height * 0.42).min(7.0);

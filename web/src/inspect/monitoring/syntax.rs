@@ -12,8 +12,8 @@ pub fn tokens(query: &str) -> Vec<(&'static str, &str)> {
             _ if is_word(first) => rest.find(|c| !is_word(c)),
             _ => Some(first.len_utf8()),
         };
-        let token;
-        (token, rest) = rest.split_at(length.unwrap_or(rest.len()));
+        let (token, after) = rest.split_at(length.unwrap_or(rest.len()));
+        rest = after;
         let is_call = ["(", "by", "without"].iter().any(|next| rest.trim_start().starts_with(next));
         let class = match first {
             _ if is_string || first == '$' => "literal",

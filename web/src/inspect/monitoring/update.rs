@@ -65,7 +65,9 @@ pub fn update(screen: &mut DashboardScreen, cx: &mut Context, msg: DashboardMsg)
     if state.panel != previous_panel {
         state.is_stale = true;
         // A lesson's run has to stay as its step defines it.
-        if let Some(session) = cx.run.session.as_mut().filter(|_| cx.ui.lesson.is_none()) {
+        if cx.ui.lesson.is_none()
+            && let Some(session) = &mut cx.run.session
+        {
             session.edited_panel = Some(state.panel.clone());
             on_run_changed(cx);
         }

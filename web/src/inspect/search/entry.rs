@@ -23,7 +23,6 @@ pub struct Search {
     pub(super) workers: WorkerPool,
 }
 
-/// Handles a search message.
 pub fn update_search(search: &mut Search, cx: &mut Context, msg: SearchMsg) {
     on_demand!(part::FINDER, update::update(search, cx, msg));
 }

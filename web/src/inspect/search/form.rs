@@ -24,7 +24,7 @@ const FAULT_GROUPS: [(&str, &[&str]); 11] = [
     ("twins-search", &["byzantine", "too_many_byzantine"]),
 ];
 
-/// A guarantee that can be attacked.
+/// A guarantee that a search can try to violate.
 pub struct Target {
     pub goal: Goal,
     /// The guarantee in plain words, such as "No acknowledged write is lost".
@@ -99,7 +99,7 @@ impl SearchForm {
         )
     }
 
-    /// Returns the number of different runs that there are to try.
+    /// Returns the number of different runs that there are to try, or `u64::MAX` if there is no known limit.
     pub fn seed_limit(&self) -> u64 {
         self.interleavings.and_then(|interleavings| interleavings.count).unwrap_or(u64::MAX)
     }

@@ -231,7 +231,9 @@ fn not_found(sheet: &SearchSheet, job: &SearchJob, dispatch: &Callback<Intent>) 
             _ => translate("find-tried-cluster", &[("nodes", nodes), ("clients", clients)]),
         });
         untried.push(translate_count("find-untried-count", coverage.max_faults as u64));
-        untried.extend((coverage.from > 0).then(|| translate("find-untried-earlier", &time(coverage.from))));
+        if coverage.from > 0 {
+            untried.push(translate("find-untried-earlier", &time(coverage.from)));
+        }
         untried.push(translate("find-untried-longer", &time(coverage.duration)));
         untried.push(translate("find-untried-settings", &[]));
     }

@@ -24,7 +24,6 @@ const START_BUTTON_SELECTOR: &str = ".find-go";
 const WATCH_BUTTON_SELECTOR: &str = ".find-result .solid";
 const RESULT_SELECTOR: &str = ".find-result";
 
-/// Handles a search message.
 pub fn update(search: &mut Search, cx: &mut Context, msg: SearchMsg) {
     if matches!(msg, SearchMsg::Open | SearchMsg::Simplify) {
         open_sheet(search, cx, msg == SearchMsg::Simplify);
@@ -58,7 +57,13 @@ pub fn update(search: &mut Search, cx: &mut Context, msg: SearchMsg) {
             run_job(search, cx);
         }
         SearchMsg::Stop | SearchMsg::Clear => {
-            sheet.job = sheet.job.take().filter(|job| msg == SearchMsg::Stop && job.borrow_mut().stop());
+            let keeps_result = match &sheet.job {
+                Some(job) if msg == SearchMsg::Stop => job.borrow_mut().stop(),
+                _ => false,
+            };
+            if !keeps_result {
+                sheet.job = None;
+            }
             if sheet.is_simplifying && sheet.job.is_none() {
                 set_dialog(cx, None);
             }
@@ -130,7 +135,13 @@ pub fn poll(search: &mut Search, cx: &mut Context, budget_ms: f64) -> bool {
     let Some(sheet) = search.sheet.as_deref_mut() else { return false };
     if cx.ui.dialog != Some(Dialog::Search) {
         search.workers.stop();
-        sheet.job = sheet.job.take().filter(|job| job.borrow_mut().stop() && !job.borrow().is_running());
+        if let Some(job) = &sheet.job {
+            let has_result = job.borrow_mut().stop();
+            // Stopped shrinking would go on to explain, which needs the workers.
+            if !has_result || job.borrow().is_running() {
+                sheet.job = None;
+            }
+        }
         return false;
     }
     let needs_render = search.workers.poll(budget_ms);

@@ -16,7 +16,9 @@ fn open_sheet(sheets: &mut SheetData, cx: &mut Context, sheet: Option<Sheet>) {
         return cx.show_toast(Toast::notice(translate("cap-not-with-code", &[]), 8000.0));
     }
     let previous = std::mem::replace(&mut cx.ui.sheet, sheet);
-    if let Some(session) = cx.run.session.as_mut().filter(|_| sheet.is_some()) {
+    if sheet.is_some()
+        && let Some(session) = &mut cx.run.session
+    {
         session.playback.set_playing(false);
     }
     if let Some(Sheet::Witness(index)) = sheet {
@@ -58,12 +60,11 @@ pub fn advance_cap_analysis(sheets: &mut SheetData, cx: &Context, budget_ms: f64
     matches!(cx.ui.sheet, Some(Sheet::Cap(_))) && sheets.advance_cap_analysis(budget_ms, browser::now_ms)
 }
 
-/// Handles a sheet message.
 pub fn update_sheets(sheets: &mut SheetData, cx: &mut Context, msg: SheetMsg) {
     match msg {
         SheetMsg::Open(sheet) => {
             // Dismiss the toast so that it does not cover the sheet, unless it offers an undo.
-            cx.ui.toast = cx.ui.toast.take().filter(|toast| toast.kind == ToastKind::Undoable);
+            cx.ui.toast.take_if(|toast| toast.kind != ToastKind::Undoable);
             open_sheet(sheets, cx, sheet);
         }
         SheetMsg::SelectModel(id) => sheets.selected_model = id,

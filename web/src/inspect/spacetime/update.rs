@@ -203,9 +203,8 @@ fn draw_diagram(
         diagram_canvas.size = browser::client_size(&container);
     }
     let size @ (width, height) = diagram_canvas.size;
-    if std::mem::take(&mut diagram.needs_redraw)
-        && let Some(context) = browser::resize_canvas(&canvas, size, browser::pixel_ratio())
-    {
+    let needs_redraw = std::mem::take(&mut diagram.needs_redraw);
+    if needs_redraw && let Some(context) = browser::resize_canvas(&canvas, size, browser::pixel_ratio()) {
         let painter = Painter {
             canvas: &context,
             diagram,

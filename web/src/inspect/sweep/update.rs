@@ -21,7 +21,6 @@ use crate::ui::browser;
 /// Selects the button that starts or cancels the sweep.
 const START_BUTTON_SELECTOR: &str = ".sweepgo";
 
-/// Handles a sweep message.
 pub fn update_sweep(
     sweep: &mut Option<SweepSheet>,
     sweep_workers: &mut WorkerPool,

@@ -95,8 +95,7 @@ fn sweep_dropdown(
     to_msg: fn(String) -> SweepMsg,
     options: Vec<El>,
 ) -> El {
-    let dispatch = dispatch.clone();
-    let on_change = Callback::from(move |event: Event| dispatch.emit(to_msg(input_value(&event)).into()));
+    let on_change = dispatch.reform(move |event: Event| to_msg(input_value(&event)).into());
     dropdown(
         "pick",
         el("select")
@@ -182,7 +181,8 @@ fn selected_metric(run: &Run, sweep_sheet: &SweepSheet, metrics: &[String]) -> S
     if metrics.contains(&sweep_sheet.metric) {
         return sweep_sheet.metric.clone();
     }
-    // A rate is what a single run cannot show. Those of attacks sort after the fork rate, which every run has.
+    // Prefer a rate, because a single run cannot show one. Take the last, because the rates of attacks sort after the
+    // fork rate, which every run has.
     let sweeps = sweep_sheet.sweeps.borrow();
     let rate = metrics.iter().rfind(|metric| sweeps.iter().any(|it| rate_of(&it.results, metric).is_some()));
     rate.cloned().unwrap_or_else(|| default_metric(metrics, &run.scenario.notes))

@@ -75,7 +75,7 @@ fn ask(why: &mut Why, cx: &mut Context, inquiry: Inquiry, min_until: Option<u64>
         Scenario { branches: Vec::new(), compare: None, view: scenario.view.cleared(), ..scenario };
     let parts = systems::for_explaining_worker(&scenario);
     // Only this thread has loaded a recording, which takes no replays to explain.
-    let workers = usize::from(scenario.system.recording.is_none());
+    let workers = if scenario.system.recording.is_some() { 0 } else { 1 };
     let until = session.seek_target.unwrap_or(session.now()).max(min_until.unwrap_or(0));
     let job = Rc::new(RefCell::new(ExplainJob::new(&(scenario, inquiry.question.clone(), until))));
     why.workers.start(job.clone(), RunnerSetup { kind: EXPLAIN_RUNNER, parts, data: String::new() }, workers);

@@ -39,16 +39,18 @@ pub fn drawer(why: &Why, cx: &Context) -> Option<El> {
     };
     let can_simplify = inquiry.run_index == 0
         && explanation.is_some_and(|it| it.promise.is_some())
-        && cx.run.scenario.system.recording.is_none();
+        && !cx.run.is_recording();
     let actions = el("div")
         .class("acts")
         .child(evidence_button(inquiry, explanation, cx))
         .child(can_simplify.then(|| simplify_button(&cx.dispatch)))
         .child(update_button(inquiry, cx));
-    let title_id = match () {
-        () if is_about_fault(inquiry) => "caption-what-happened",
-        () if cx.run.is_comparing() => "explain-title-of",
-        () => "explain-title",
+    let title_id = if is_about_fault(inquiry) {
+        "caption-what-happened"
+    } else if cx.run.is_comparing() {
+        "explain-title-of"
+    } else {
+        "explain-title"
     };
     let title = translate(title_id, &[("run", if inquiry.run_index == 0 { "A" } else { "B" }.to_owned())]);
     let panel = el("div")
@@ -90,6 +92,7 @@ fn fault_choice(faults: &[FaultSummary], cx: &Context) -> Option<El> {
     Some(dropdown("pick", select.children(faults.iter().map(to_option))))
 }
 
+/// Renders the button that opens the evidence. A witness opens at the violation that the explanation ends with.
 fn evidence_button(inquiry: &Inquiry, explanation: Option<&Explanation>, cx: &Context) -> Option<El> {
     let (mut msg, label_id) = inquiry.evidence.clone()?;
     if let Intent::Feature(feature_msg) = &msg
@@ -109,7 +112,9 @@ fn evidence_button(inquiry: &Inquiry, explanation: Option<&Explanation>, cx: &Co
 
 /// Offers to extend a fault's report, once the playhead has moved past its end.
 fn update_button(inquiry: &Inquiry, cx: &Context) -> Option<El> {
-    cx.ui.explained_until.filter(|until| is_about_fault(inquiry) && *until < cx.run.panels.now)?;
+    if !is_about_fault(inquiry) || cx.run.panels.now <= cx.ui.explained_until? {
+        return None;
+    }
     let button = el("button").class("btn line sm").emit_on_click(&cx.dispatch, inquiry.clone());
     Some(button.child(raw_message("report-update")))
 }
@@ -178,12 +183,12 @@ fn rule_text(explanation: &Explanation, rule: &str, setting: Option<&SettingName
 /// Renders a step, with its rule if that decided the outcome or if the user has chosen the step.
 fn step_item(why: &Why, explanation: &Explanation, index: usize, step: &Step, cx: &Context) -> El {
     let label = Some(step.kind.label()).filter(|label| !label.is_empty());
-    let rule = match () {
-        () if step.rule.is_empty() => None,
-        () if explanation.deciding_step == Some(index) => Some(
-            el("span").class("deciding").child(rule_text(explanation, &step.rule, step.setting.as_ref())),
-        ),
-        () => (why.step == Some(index)).then(|| el("small").child(&step.rule)),
+    let rule = if step.rule.is_empty() {
+        None
+    } else if explanation.deciding_step == Some(index) {
+        Some(el("span").class("deciding").child(rule_text(explanation, &step.rule, step.setting.as_ref())))
+    } else {
+        (why.step == Some(index)).then(|| el("small").child(&step.rule))
     };
     let text = el("span")
         .child(label.map(|label| el("b").child(label).child(" ")))

@@ -20,7 +20,7 @@ use crate::workbench::screen::{Region, Screen, Stages};
 
 #[derive(Default)]
 struct CaptionScreen {
-    shown: Option<ShownCaption>,
+    visible: Option<ShownCaption>,
     /// The caption for screen readers, which includes a diagnosis that the map shows as its headline.
     spoken: Option<ShownCaption>,
     service: Option<ServiceState>,
@@ -40,9 +40,9 @@ pub fn new_screen() -> Box<dyn Screen> {
 }
 
 impl CaptionScreen {
-    /// Returns whether the narration of the run's systems has loaded, and otherwise loads it. Nothing waits for that, and a
-    /// failed download only leaves the caption out.
-    fn has_narration(&mut self, cx: &Context) -> bool {
+    /// Starts loading the narration that the run's systems lack, and lists it in `awaited`. Nothing else waits for it, and
+    /// a failed download only leaves the caption out.
+    fn request_narration(&mut self, cx: &Context) {
         let missing = parts::missing(&systems::narration_parts(&cx.run.scenario));
         for &name in &missing {
             if !self.requested.contains(&name) {
@@ -51,7 +51,6 @@ impl CaptionScreen {
             }
         }
         self.awaited = missing;
-        self.awaited.is_empty()
     }
 }
 
@@ -69,11 +68,17 @@ impl Screen for CaptionScreen {
     }
 
     fn refresh(&mut self, _stages: &Stages<'_>, cx: &mut Context) {
-        let (previous, previous_state) = (self.shown.take(), self.service.take());
+        let (previous, previous_state) = (self.visible.take(), self.service.take());
         let previously_spoken = self.spoken.take();
         let has_status = cx.ui.mode != Mode::Welcome && cx.ui.has_status_line();
-        if !cx.ui.explains_live(&cx.run) || !(self.is_up_to_date || self.has_narration(cx)) {
+        if !cx.ui.explains_live(&cx.run) {
             return;
+        }
+        if !self.is_up_to_date {
+            self.request_narration(cx);
+            if !self.awaited.is_empty() {
+                return;
+            }
         }
         let Some(session) = cx.run.session.as_ref() else { return };
         let (experiment, wall_ms) = (session.experiment(), browser::now_ms());
@@ -83,9 +88,10 @@ impl Screen for CaptionScreen {
         let spoken = next_caption(previously_spoken, narration::caption(experiment), moment);
         // A design's map has the diagnosis as its headline.
         let has_headline = cx.run.screen_layout.replaces_map;
-        let shown = match has_headline {
-            true => next_caption(previous, caption_beside_diagnosis(experiment), moment),
-            false => spoken.clone(),
+        let visible = if has_headline {
+            next_caption(previous, caption_beside_diagnosis(experiment), moment)
+        } else {
+            spoken.clone()
         };
         let service = has_status.then(|| narration::service(experiment));
 
@@ -104,16 +110,16 @@ impl Screen for CaptionScreen {
         cx.ui.needs_redraw |= previous_id.is_none() || !self.is_up_to_date;
         self.is_up_to_date = true;
         cx.run.screen_layout.shows_waits = cx.ui.has_live_caption(&cx.run);
-        (self.shown, self.service) = (Some(shown), service.as_ref().map(|it| it.state));
+        (self.visible, self.service) = (Some(visible), service.as_ref().map(|it| it.state));
         self.spoken = Some(spoken);
         cx.run.screen_layout.service = service;
     }
 
     fn view(&self, region: Region<'_>, _stages: &Stages<'_>, cx: &Context) -> Option<El> {
-        self.shown
-            .as_ref()
-            .filter(|_| matches!(region, Region::LiveCaption))
-            .map(|shown| view::caption(shown, cx))
+        match region {
+            Region::LiveCaption => Some(view::caption(self.visible.as_ref()?, cx)),
+            _ => None,
+        }
     }
 
     fn poll(&mut self, _wall_ms: f64, _budget_ms: f64, stages: &Stages<'_>, cx: &mut Context) -> bool {
@@ -132,7 +138,7 @@ impl Screen for CaptionScreen {
     fn invalidate(&mut self, _is_new_run: bool) {
         self.is_up_to_date = false;
         // The user wants to see the effect of an edit at once.
-        self.shown.iter_mut().chain(&mut self.spoken).for_each(ShownCaption::expire);
+        self.visible.iter_mut().chain(&mut self.spoken).for_each(ShownCaption::expire);
     }
 }
 

@@ -22,9 +22,9 @@ use crate::ui::widgets::dom::{El, el, fragment};
 use crate::ui::widgets::icons::icon;
 
 /// Renders the content of the row above the map.
-pub fn caption(shown: &ShownCaption, cx: &Context) -> El {
-    let Caption { kind, id, statement, .. } = &shown.caption;
-    let (text, time) = shown.first_line(cx.run.panels.now);
+pub fn caption(visible: &ShownCaption, cx: &Context) -> El {
+    let Caption { kind, id, statement, .. } = &visible.caption;
+    let (text, time) = visible.first_line(cx.run.panels.now);
     let time =
         time.map(|time| el("time").child(translate("caption-at", &[("time", format_time(time))])).child(" "));
     // The home page has no settings, and a standing rule depends on several.
@@ -48,14 +48,14 @@ pub fn caption(shown: &ShownCaption, cx: &Context) -> El {
         .child(line(None, &statement.rule, second_setting));
     // Yew does not allow a keyed element beside one without a key. A tap focuses this one, which unfolds a long caption.
     let text = el("div").class("live-text").attr("tabindex", "-1").child(lines);
-    fragment().child(symbol(shown, cx)).child(text).child(report_button(cx))
+    fragment().child(symbol(visible, cx)).child(text).child(report_button(cx))
 }
 
 /// Renders an icon for the caption's kind, or the arc of its countdown.
-fn symbol(shown: &ShownCaption, cx: &Context) -> El {
-    let Caption { kind, statement, .. } = &shown.caption;
+fn symbol(visible: &ShownCaption, cx: &Context) -> El {
+    let Caption { kind, statement, .. } = &visible.caption;
     let remaining = statement.waiting.iter().filter_map(|wait| wait.remaining).reduce(f32::min);
-    if let Some(remaining) = remaining.filter(|_| shown.outdated_since.is_none()) {
+    if let Some(remaining) = remaining.filter(|_| visible.outdated_since.is_none()) {
         return el("i").class("live-arc").attr("data-css", format!("--left:{}", (remaining * 100.0) as u32));
     }
     let violations = || cx.run.guarantees[0].list.iter().filter(|guarantee| guarantee.is_violated());

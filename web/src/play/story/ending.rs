@@ -88,9 +88,10 @@ pub fn sections<'a>(ending: &'a Ending, story: &'a Scenario) -> Vec<(Option<&'st
         (Some("ending-fix"), &ending.fix),
         (None, &ending.setting),
     ];
-    // A replay's notes are its explanation.
-    let has_sources = has_topic(INCIDENT_TOPIC) && story.notes != ending.cause;
-    sections.extend(has_sources.then_some((Some("ending-sources"), &story.notes)));
+    // An incident's notes name its sources, except in a replay, whose notes only repeat the explanation.
+    if has_topic(INCIDENT_TOPIC) && story.notes != ending.cause {
+        sections.push((Some("ending-sources"), &story.notes));
+    }
     sections.retain(|(_, text)| !text.is_empty());
     sections
 }

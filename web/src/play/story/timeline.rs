@@ -157,10 +157,7 @@ pub fn story_timeline(
     });
     let (on_down, on_move) =
         scrub_handlers_with(refs, dispatch, Gutters { left: PADDING, right: PADDING }, time_at);
-    let on_up = {
-        let dispatch = dispatch.clone();
-        Callback::from(move |_: PointerEvent| dispatch.emit(PlaybackMsg::SetScrubbing(false).into()))
-    };
+    let on_up = dispatch.reform(|_: PointerEvent| PlaybackMsg::SetScrubbing(false).into());
     el("div")
         .class("line-area sline")
         .node_ref(&refs.timeline)

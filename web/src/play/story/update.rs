@@ -45,7 +45,9 @@ pub fn update_story(cx: &mut Context, msg: StoryMsg) {
     if !open_playing(cx, scenario) {
         return show_open_error(cx);
     }
-    if let Some(session) = cx.run.session.as_mut().filter(|_| msg == StoryMsg::ReplayWithFix) {
+    if msg == StoryMsg::ReplayWithFix
+        && let Some(session) = &mut cx.run.session
+    {
         session.original_story = Some(Box::new(previous));
     }
 }
@@ -53,8 +55,11 @@ pub fn update_story(cx: &mut Context, msg: StoryMsg) {
 /// Gives the user the console when a tutorial reaches its last moment. Returns whether it did.
 pub fn offer_turn(cx: &mut Context) -> bool {
     // Dragging the playhead across the moment does not count.
-    let session = cx.run.session.as_mut().filter(|_| !cx.run.timeline_frozen);
-    if !session.is_some_and(Session::take_turn) {
+    if cx.run.timeline_frozen {
+        return false;
+    }
+    let is_users_turn = cx.run.session.as_mut().is_some_and(Session::take_turn);
+    if !is_users_turn {
         return false;
     }
     if cx.ui.presenting || !cx.ui.options.editable {

@@ -118,7 +118,8 @@ fn attach_dragging(button: El, dispatch: &Callback<Intent>, index: usize, ns_per
         let dispatch = dispatch.clone();
         Callback::from(move |event: PointerEvent| {
             let target: Option<Element> = event.target_dyn_into();
-            let Some(target) = target.filter(|_| event.button() == 0) else { return };
+            let is_primary_button = event.button() == 0;
+            let Some(target) = target.filter(|_| is_primary_button) else { return };
             let _ = target.set_pointer_capture(event.pointer_id());
             let handle = match target.class_name().as_str() {
                 "edge" => DragHandle::Start,

@@ -31,7 +31,7 @@ pub fn comparison_status(runs: &[Guarantees; 2], requests: [Status; 2]) -> Statu
         status.detail = next.text;
     } else if status.detail.is_empty() {
         let extra_guarantee = |index: usize| {
-            let guarantee = runs[index].beyond(&runs[1 - index]).next()?;
+            let guarantee = runs[index].promised_beyond(&runs[1 - index]).next()?;
             Some(about_run("versus-guarantee", index, &guarantee.statement))
         };
         status.detail = match [0, 1].map(extra_guarantee) {
@@ -69,17 +69,20 @@ fn violation_findings(runs: &[Guarantees; 2]) -> Vec<Status> {
 
 /// Describes the runs whose requests are failing or overdue.
 fn request_findings(requests: [Status; 2]) -> Vec<Status> {
-    let is_same = requests[0].text == requests[1].text;
-    let id = match requests.iter().all(|it| it.tone == Tone::Warn) {
-        _ if is_same => "versus-both",
-        true => "versus-run",
-        false => "versus-only",
+    let is_failing = |status: &Status| status.tone == Tone::Warn;
+    let finding = |id, index, status: Status| Status {
+        text: about_run(id, index, &status.text),
+        detail: String::new(),
+        ..status
     };
-    let failing =
-        requests.into_iter().enumerate().skip(usize::from(is_same)).filter(|(_, it)| it.tone == Tone::Warn);
-    failing
-        .map(|(index, it)| Status { text: about_run(id, index, &it.text), detail: String::new(), ..it })
-        .collect()
+    let [a, b] = requests;
+    match (is_failing(&a), is_failing(&b)) {
+        (_, true) if a.text == b.text => vec![finding("versus-both", 1, b)],
+        (true, true) => vec![finding("versus-run", 0, a), finding("versus-run", 1, b)],
+        (true, false) if a.text != b.text => vec![finding("versus-only", 0, a)],
+        (false, true) => vec![finding("versus-only", 1, b)],
+        _ => Vec::new(),
+    }
 }
 
 fn about_run(message_id: &str, index: usize, what: &str) -> String {

@@ -30,6 +30,8 @@ const INTERVAL_PER_COST: f64 = 50.0;
 const SLOW_CHECK_MS: f64 = 100.0;
 /// The length from which a stall violates liveness (ns).
 const LONG_STALL: u64 = 10_000_000_000;
+/// The rank of a violated guarantee with no other merit: the highest of the five bits in `describe_violation`.
+const BROKEN_RANK: u8 = 1 << 4;
 /// The id of the promise that no acknowledged write is lost.
 pub(super) const DURABLE: &str = "durable";
 /// The id of the promise that requests are eventually answered.
@@ -65,6 +67,30 @@ pub fn refresh_guarantees(run: &mut Run, ui: &Ui) {
     }
 }
 
+impl FullCheck {
+    /// Whether this check can stand in for a new one at the playhead. `now_ms` is the wall-clock time.
+    fn is_fresh_enough(&self, experiment: &Experiment, refresh: Refresh, now_ms: f64) -> bool {
+        let position = (experiment.events(), experiment.now());
+        let is_current = self.position == position && (refresh.is_moving || !self.was_moving);
+        let has_violation = self.results.iter().any(|result| is_violation(result.grade));
+        let may_be_undone = has_violation && position < self.position;
+        let is_recent = now_ms - self.ended_ms < MIN_INTERVAL_MS.max(INTERVAL_PER_COST * self.cost_ms);
+        let is_optional = self.cost_ms > SLOW_CHECK_MS && !refresh.is_menu_open && !experiment.finished();
+        let can_wait = is_recent && !may_be_undone && (refresh.is_moving || is_optional);
+        is_current || can_wait
+    }
+}
+
+/// Leaves a result undecided if it was pending in the `previous` check and holds now. Replicas agree and differ in
+/// turns while clients write, which would otherwise make the status line flicker.
+fn keep_pending(results: &mut [CheckResult], previous: &[CheckResult]) {
+    for pending in previous.iter().filter(|it| it.grade == Grade::Undecided && it.number > 0) {
+        if let Some(result) = results.iter_mut().find(|it| it.id == pending.id && it.grade == Grade::Kept) {
+            (result.grade, result.number) = (Grade::Undecided, 1);
+        }
+    }
+}
+
 impl Guarantees {
     /// Grades a run that is not on display.
     pub fn of(experiment: &Experiment) -> Self {
@@ -83,30 +109,20 @@ impl Guarantees {
         let marks = Marks::new(experiment, consistency, refresh.run_index);
         let marked_kinds = marks.invariants.len() + usize::from(marks.anomaly().is_some());
         let (position, started_ms) = ((experiment.events(), experiment.now()), (refresh.clock)());
-        let is_usable = |check: &FullCheck| {
-            let has_violation = check.results.iter().any(|result| is_violation(result.grade));
-            let may_be_undone = has_violation && position < check.position;
-            let is_recent =
-                started_ms - check.ended_ms < MIN_INTERVAL_MS.max(INTERVAL_PER_COST * check.cost_ms);
-            let is_optional =
-                check.cost_ms > SLOW_CHECK_MS && !refresh.is_menu_open && !experiment.finished();
-            let can_wait = is_recent && !may_be_undone && (refresh.is_moving || is_optional);
-            check.marked_kinds == marked_kinds
-                && check.language == language()
-                && (can_wait || (check.position == position && (refresh.is_moving || !check.was_moving)))
-        };
+        let has_same_marks =
+            |check: &FullCheck| check.marked_kinds == marked_kinds && check.language == language();
         let check = match self.check.take() {
-            Some(check) if is_usable(&check) => check,
+            Some(check)
+                if has_same_marks(&check) && check.is_fresh_enough(experiment, refresh, started_ms) =>
+            {
+                check
+            }
             previous => {
                 let mut results = check_declared(experiment, STEP_BUDGET);
-                // Replicas agree and differ in turns while clients write, which would make the line flicker.
-                for earlier in previous.iter().flat_map(|check| &check.results).filter(|_| refresh.is_moving)
+                if refresh.is_moving
+                    && let Some(previous) = &previous
                 {
-                    let was_pending = earlier.grade == Grade::Undecided && earlier.number > 0;
-                    let is_kept_now = |it: &&mut CheckResult| it.id == earlier.id && it.grade == Grade::Kept;
-                    if let Some(result) = results.iter_mut().find(is_kept_now).filter(|_| was_pending) {
-                        (result.grade, result.number) = (Grade::Undecided, 1);
-                    }
+                    keep_pending(&mut results, &previous.results);
                 }
                 let ended_ms = (refresh.clock)();
                 let (cost_ms, was_moving) = (ended_ms - started_ms, refresh.is_moving);
@@ -144,7 +160,7 @@ impl Guarantees {
     }
 
     /// The guarantees that this run makes and `other` explicitly does not. Another system may have one under another id.
-    pub(super) fn beyond<'a>(&'a self, other: &'a Self) -> impl Iterator<Item = &'a Guarantee> {
+    pub(super) fn promised_beyond<'a>(&'a self, other: &'a Self) -> impl Iterator<Item = &'a Guarantee> {
         let is_waived = |id: &str| {
             other.check.iter().flat_map(|check| &check.results).any(|it| it.id == id && !it.promised)
         };
@@ -223,21 +239,11 @@ impl<'a> Marks<'a> {
 
     /// Lists the guarantees, and the other properties that were violated.
     fn guarantees(&self, results: &[CheckResult]) -> Vec<Guarantee> {
-        let (instance, checks) = (self.experiment.instance(), self.experiment.checks());
+        let instance = self.experiment.instance();
         let (algorithm, promises) = (instance.algorithm(), instance.promises());
         let is_violated = |id: &str| results.iter().any(|it| it.id == id && is_violation(it.grade));
         // The full check can run out of steps, or miss a lost write, where the monitors of the run do not.
-        let lost = self.invariants.iter().find(|mark| mark.id == ACKED_WRITES_SURVIVE);
-        let lost =
-            lost.filter(|_| !is_violated(DURABLE)).and_then(|mark| checks.invariant_violation(mark.index));
-        let lost = lost.map(|it| CheckResult {
-            id: DURABLE.to_owned(),
-            promised: it.grade != Grade::NeverPromised,
-            grade: it.grade,
-            number: results.iter().find(|it| it.id == DURABLE).map_or(0, |it| it.number),
-            sentence: it.sentence,
-            ..CheckResult::default()
-        });
+        let lost = if is_violated(DURABLE) { None } else { self.marked_loss(results) };
         let has_failures = self.experiment.tally().failed > 0;
         let mut list = Vec::new();
         for result in results.iter().filter(|it| lost.is_none() || it.id != DURABLE).chain(&lost) {
@@ -281,7 +287,7 @@ impl<'a> Marks<'a> {
                 violation: anomaly.title.clone(),
                 finding: anomaly.sentence.clone(),
                 why: Some(self.explain(Question::LatestViolation(None), true)),
-                rank: if anomaly.grade == Grade::Broken { 16 } else { 0 },
+                rank: if anomaly.grade == Grade::Broken { BROKEN_RANK } else { 0 },
                 ..Guarantee::default()
             });
         }
@@ -289,6 +295,20 @@ impl<'a> Marks<'a> {
             guarantee.is_routine = self.is_undisturbed();
         }
         list
+    }
+
+    /// Returns a violation of durability if the timeline has a mark for a lost write.
+    fn marked_loss(&self, results: &[CheckResult]) -> Option<CheckResult> {
+        let mark = self.invariants.iter().find(|mark| mark.id == ACKED_WRITES_SURVIVE)?;
+        let violation = self.experiment.checks().invariant_violation(mark.index)?;
+        Some(CheckResult {
+            id: DURABLE.to_owned(),
+            promised: violation.grade != Grade::NeverPromised,
+            grade: violation.grade,
+            number: results.iter().find(|it| it.id == DURABLE).map_or(0, |it| it.number),
+            sentence: violation.sentence,
+            ..CheckResult::default()
+        })
     }
 
     /// Whether only the workload has acted so far: no fault has begun, and no story or user has set out to show something.
@@ -311,15 +331,14 @@ impl<'a> Marks<'a> {
             && self.anomalies.iter().any(is_first)
     }
 
-    /// Names a violation, and finds its mark and the cause of an unmet assumption.
-    fn describe_violation(&self, result: &CheckResult, guarantee: &mut Guarantee) {
-        let (instance, checks) = (self.experiment.instance(), self.experiment.checks());
-        let algorithm = instance.algorithm();
-        let (is_loss, is_stall) = (result.id == DURABLE, result.aspect() == Some(Aspect::Liveness));
+    /// Returns the latest invariant mark that belongs to a violated property.
+    fn mark_of(&self, result: &CheckResult) -> Option<&InvariantMark> {
+        let algorithm = self.experiment.instance().algorithm();
+        let is_loss = result.id == DURABLE;
         let latest = |is_related: &dyn Fn(&InvariantMark) -> bool| {
             self.invariants.iter().rev().find(|mark| is_related(mark))
         };
-        let mark = latest(&|mark| mark.id == if is_loss { ACKED_WRITES_SURVIVE } else { &result.id })
+        latest(&|mark| mark.id == if is_loss { ACKED_WRITES_SURVIVE } else { &result.id })
             .or_else(|| latest(&|mark| result.first.is_some_and(|(event, _)| event == mark.first_event)))
             .or_else(|| {
                 latest(&|mark| {
@@ -327,7 +346,14 @@ impl<'a> Marks<'a> {
                 })
             })
             // Some systems, such as Kafka, mark only the consequences of lost writes.
-            .or_else(|| latest(&|_| is_loss));
+            .or_else(|| latest(&|_| is_loss))
+    }
+
+    /// Names and ranks a violation.
+    fn describe_violation(&self, result: &CheckResult, guarantee: &mut Guarantee) {
+        let algorithm = self.experiment.instance().algorithm();
+        let (is_loss, is_stall) = (result.id == DURABLE, result.aspect() == Some(Aspect::Liveness));
+        let mark = self.mark_of(result);
         let anomaly = self.anomaly().filter(|_| self.is_anomaly(result));
         guarantee.why =
             Some(self.explain(Question::LatestViolation(Some(result.id.clone())), anomaly.is_some()));
@@ -360,29 +386,35 @@ impl<'a> Marks<'a> {
         guarantee.rank = merits.into_iter().fold(0, |rank, has_merit| 2 * rank + u8::from(has_merit));
 
         if result.grade == Grade::AssumptionBroken {
-            let declared = instance.promises().into_iter().find(|it| it.id == result.id);
-            let of_mark = || Some(checks.invariant_violation(mark?.index)?.assuming);
-            let conditions = declared.map(|it| it.assuming.to_vec()).or_else(of_mark).unwrap_or_default();
-            let (from, to) = match result.first {
-                Some((_, start)) if is_stall => (start, start + LONG_STALL),
-                _ => {
-                    checks.assumptions_broken_since(&conditions).map_or((u64::MAX, 0), |since| (since, since))
-                }
-            };
-            let mut faults = self.experiment.faults();
-            faults.retain(|fault| {
-                let breaks_one =
-                    fault.fault_type().is_some_and(|kind| conditions.iter().any(|it| it.is_broken_by(kind)));
-                breaks_one && !fault.no_effect && fault.from <= to && fault.to >= from
-            });
-            guarantee.cause = match checks.unmet_byzantine_assumption(to) {
-                Some(_) => "byzantine",
-                None if mark.is_some() && conditions.iter().any(|it| it.id() == "checks-see") => "checks",
-                None => common_cause(self.experiment, &faults),
-            };
+            guarantee.cause = self.unmet_assumption_cause(result, mark);
             if !result.assuming.is_empty() {
                 guarantee.remark = translate("summary-assumes", &[("what", result.assuming.join("; "))]);
             }
+        }
+    }
+
+    /// Returns the variant of `summary-excused` that names the faults behind an unmet assumption.
+    fn unmet_assumption_cause(&self, result: &CheckResult, mark: Option<&InvariantMark>) -> &'static str {
+        let (instance, checks) = (self.experiment.instance(), self.experiment.checks());
+        let is_stall = result.aspect() == Some(Aspect::Liveness);
+        let declared = instance.promises().into_iter().find(|it| it.id == result.id);
+        let of_mark = || Some(checks.invariant_violation(mark?.index)?.assuming);
+        let conditions = declared.map(|it| it.assuming.to_vec()).or_else(of_mark).unwrap_or_default();
+        // A fault counts if it overlaps this period. Without a known time, the period is empty.
+        let (from, to) = match result.first {
+            Some((_, start)) if is_stall => (start, start + LONG_STALL),
+            _ => checks.assumptions_broken_since(&conditions).map_or((u64::MAX, 0), |since| (since, since)),
+        };
+        let mut faults = self.experiment.faults();
+        faults.retain(|fault| {
+            let breaks_one =
+                fault.fault_type().is_some_and(|kind| conditions.iter().any(|it| it.is_broken_by(kind)));
+            breaks_one && !fault.no_effect && fault.from <= to && fault.to >= from
+        });
+        match checks.unmet_byzantine_assumption(to) {
+            Some(_) => "byzantine",
+            None if mark.is_some() && conditions.iter().any(|it| it.id() == "checks-see") => "checks",
+            None => common_cause(self.experiment, &faults),
         }
     }
 }

@@ -40,10 +40,10 @@ pub fn guarantees_menu(
         run.session.as_ref().is_some_and(|session| session.experiment().instance().has_clients());
     let run_items = |items: Option<El>, index: usize, counts: &OperationCounts| {
         let heading = second_run.map(|_| translate("summary-run", &[("run", RUN_LETTERS[index].to_owned())]));
-        let own = &run.guarantees[index];
-        let lacking = run.guarantees[1 - index].beyond(own);
-        let mut lacking = lacking
-            .filter(|it| second_run.is_some() && own.violation_of(&it.id).is_none())
+        let (this_run, other_run) = (&run.guarantees[index], &run.guarantees[1 - index]);
+        let mut lacking = other_run
+            .promised_beyond(this_run)
+            .filter(|it| second_run.is_some() && this_run.violation_of(&it.id).is_none())
             .map(|it| {
                 let grade = el("em").child(raw_message("summary-unpromised"));
                 item("i-never", &it.statement).attr("aria-disabled", true).child(grade)
@@ -51,7 +51,7 @@ pub fn guarantees_menu(
             .peekable();
         fragment()
             .child(heading.map(|text| group_heading(el("b").child(text))))
-            .child(items.unwrap_or_else(|| guarantee_items(&own.list, run, ui, dispatch)))
+            .child(items.unwrap_or_else(|| guarantee_items(&this_run.list, run, ui, dispatch)))
             .child(lacking.peek().map(|_| group_heading(raw_message("versus-lacking"))))
             .children(lacking)
             .child(separator())

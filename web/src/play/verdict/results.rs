@@ -147,7 +147,7 @@ fn metric_label(run: &Run, row: &MetricComparison) -> String {
     }
 }
 
-/// Renders one run's grade for a promise. `grade_id` is `None` if that run does not make the promise.
+/// Renders one run's grade for a promise. `grade` is `None` if that run does not make the promise.
 fn grade_cell(grade: Option<Grade>, outcome: Option<Grade>) -> El {
     let (Some(grade), Some(outcome)) = (grade, outcome) else {
         return el("td").child(el("small").child(raw_message("compare-no-promise")));
@@ -178,7 +178,9 @@ pub fn comparison_verdict(
     let p99_row = results.rows.iter().find(|row| row.id == "latency_ms.p99" && row.a.and(row.b).is_some());
     if results.is_pending {
         status = Status::new(Grade::Undecided, translate("compare-catching", &[]));
-    } else if let Some(row) = p99_row.filter(|_| status.detail.is_empty()) {
+    } else if status.detail.is_empty()
+        && let Some(row) = p99_row
+    {
         status.detail = translate(
             "versus-latency",
             &[("a", format_value(row.a, "ms")), ("b", format_value(row.b, "ms"))],

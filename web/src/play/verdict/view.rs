@@ -44,7 +44,7 @@ pub fn single_run_line(
     let requests =
         Some(availability(&run.panels.operations)).filter(|it| it.tone == Tone::Warn && service.is_none());
     // A narrow line has no other place for failing requests.
-    let brief = requests.as_ref().filter(|_| violation.is_none()).map(|_| {
+    let brief = (requests.is_some() && violation.is_none()).then(|| {
         let counts = &run.panels.operations;
         let id = if counts.window_failed > 0 { "summary-failed-brief" } else { "summary-overdue-brief" };
         el("small").class("status-brief").child(translate(id, &[]))
@@ -113,7 +113,7 @@ pub fn status_icon(status: &Status) -> El {
 }
 
 /// Renders the active faults and the button that heals them, below the sentence about `requests`. Without faults, it
-/// says how to inject one if it `invites`.
+/// says how to inject one if `invites` is set.
 pub fn faults_part(
     run: &Run,
     ui: &Ui,
@@ -156,7 +156,7 @@ pub(super) fn active_faults(run: &Run) -> Option<String> {
 }
 
 pub(super) fn can_edit(run: &Run, ui: &Ui) -> bool {
-    ui.options.editable && run.scenario.system.recording.is_none()
+    ui.options.editable && !run.is_recording()
 }
 
 pub(super) fn can_heal(run: &Run, ui: &Ui) -> bool {

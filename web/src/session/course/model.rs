@@ -21,7 +21,6 @@ use crate::session::settings::faults::POWER_CUT;
 /// A setting that the learner has to change to reach a goal.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Setting {
-    /// The algorithm.
     Algorithm,
     /// The number of nodes.
     Nodes,
@@ -105,11 +104,8 @@ impl ActiveLesson {
         if reopens_result && is_finished && linked_index.is_none_or(|index| index + 1 >= step_count) {
             self.show_result(ResultCard::default());
         } else {
-            self.go_to_step(linked_index.unwrap_or(if steps_completed < step_count {
-                steps_completed
-            } else {
-                0
-            }));
+            let next_index = if steps_completed < step_count { steps_completed } else { 0 };
+            self.go_to_step(linked_index.unwrap_or(next_index));
         }
     }
 
@@ -148,12 +144,10 @@ impl ActiveLesson {
         self.lesson.after.is_some()
     }
 
-    /// Returns the current step.
     pub fn step(&self) -> &Step {
         &self.lesson.steps[self.step_index]
     }
 
-    /// Returns the current step's goal, if it has one.
     pub fn goal(&self) -> Option<&Goal> {
         self.step().goal.as_ref()
     }

@@ -78,7 +78,7 @@ impl UrlOptions {
         let show_controls = flag("controls", true);
         let editable = flag("editable", true);
         let show_settings = flag("settings", false);
-        // `navigation::request` applies it to the story.
+        // This call only reports an invalid value. `navigation::request` applies the parameter to the story.
         flag("predict", false);
         let autoplay = flag("autoplay", !embed);
         let themes = ["light", "dark", "auto"];

@@ -12,14 +12,20 @@ use crate::session::settings::presets;
 #[derive(Clone, Debug, PartialEq)]
 pub enum SetupMsg {
     /// Selects an algorithm by its id and the id of its pattern (its family, such as `leader_election`).
-    ChooseAlgorithm { pattern: String, algorithm: String },
+    ChooseAlgorithm {
+        pattern: String,
+        algorithm: String,
+    },
     /// Sets the parameter with this id.
-    SetParam { section: Section, id: String, value: Value },
+    SetParam {
+        section: Section,
+        id: String,
+        value: Value,
+    },
     /// Starts a Kubernetes cluster from this YAML, with this many workers.
     SetManifest(String, Option<u32>),
     /// Chooses the manifest's Service that users call.
     SetService(String),
-    /// Sets the size of the cluster.
     SetNodeCount(u32),
     /// Sets how long a process takes to start after a crash.
     SetRestartTime(Duration),
@@ -31,7 +37,6 @@ pub enum SetupMsg {
     SetSeed(String),
     /// Renames the run, which continues where it is.
     SetTitle(String),
-    /// Picks a random seed.
     RandomizeSeed,
     /// Doubles the duration of the run, up to the limit.
     DoubleDuration,
@@ -108,11 +113,15 @@ impl SetupMsg {
 /// story keeps them, and is marked as modified instead.
 fn remove_gallery_texts(scenario: &mut Scenario) {
     let original = gallery::document_with_title(&scenario.title).and_then(|text| json::parse(text).ok());
-    let Some(original) = original.filter(|_| scenario.moments.is_empty()) else { return };
+    let Some(original) = original else { return };
+    if !scenario.moments.is_empty() {
+        return;
+    }
     if original["notes"] == scenario.notes.as_str() {
         scenario.notes.clear();
     }
-    (scenario.title, scenario.view.story) = Default::default();
+    scenario.title.clear();
+    scenario.view.story = None;
 }
 
 #[cfg(test)]

@@ -31,9 +31,7 @@ pub enum UiMsg {
     ToggleTheme,
     /// Switches to the language with this code.
     SetLanguage(String),
-    /// Undoes the last edit to the run.
     Undo,
-    /// Redoes the last undone edit.
     Redo,
     /// Copies text to the clipboard.
     CopyText(String),
@@ -43,7 +41,6 @@ pub enum UiMsg {
     ShowToast(String),
     /// Shows or hides the scenario's notes.
     ShowNotes(bool),
-    /// Opens the home page.
     GoHome,
     /// Switches from the home page or story mode to the workbench.
     OpenWorkbench,

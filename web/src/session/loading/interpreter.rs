@@ -24,9 +24,10 @@ pub fn module() -> Option<WebAssembly::Module> {
 
 /// Downloads and compiles the interpreter unless it is loaded, and calls `done` with whether it is available.
 pub fn load(done: Box<dyn FnOnce(bool)>) {
-    let Some(window) = web_sys::window().filter(|_| module().is_none()) else {
-        return done(module().is_some());
-    };
+    if module().is_some() {
+        return done(true);
+    }
+    let Some(window) = web_sys::window() else { return done(false) };
     let request = window.fetch_with_str(&browser::asset_url(part::INTERPRETER, "interpreter.wasm"));
     // Streaming compilation would fail on a host that does not know the MIME type of WebAssembly.
     browser::on_settled(&request, |response| {

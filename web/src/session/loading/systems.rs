@@ -1,4 +1,5 @@
-//! Works out which parts a scenario needs. A system's part is named after its folder.
+//! Works out which parts a scenario needs. A *part* is a piece of the app that downloads on demand, and a system's
+//! part is named after its folder.
 
 use std::cell::RefCell;
 
@@ -53,18 +54,27 @@ fn for_document(text: &str, has_catalog: bool) -> Vec<&'static str> {
     let mut systems: Vec<_> = string_fields(text, "\"algorithm\"").map(folder).collect();
     systems.dedup();
     let mut required = match systems[..] {
-        _ if mentions_design(text) && (has_catalog || !parts::is_loaded(part::BUILD)) => vec![part::BUILD],
-        // The pattern also finds overrides such as "db.system".
-        _ if mentions_design(text) && systems.is_empty() => {
-            parts_for_systems(&mut string_fields(text, "system\""))
-        }
-        _ if mentions_design(text) => vec![part::CATALOG],
+        _ if mentions_design(text) => parts_for_design(text, !systems.is_empty(), has_catalog),
         [Some(system)] if !has_catalog => vec![system],
         _ => vec![part::CATALOG],
     };
     required.extend(string_fields(text, "\"story\"").flat_map(parts_of_document));
-    required.extend(string_fields(text, "\"kind\"").any(|kind| kind == BYZANTINE).then_some(part::TWINS));
+    if string_fields(text, "\"kind\"").any(|kind| kind == BYZANTINE) {
+        required.push(part::TWINS);
+    }
     required
+}
+
+/// Returns the next parts that a design's document needs. Its systems are looked at only once Build has loaded.
+fn parts_for_design(text: &str, names_algorithm: bool, has_catalog: bool) -> Vec<&'static str> {
+    if has_catalog || !parts::is_loaded(part::BUILD) {
+        vec![part::BUILD]
+    } else if names_algorithm {
+        vec![part::CATALOG]
+    } else {
+        // The pattern also finds overrides such as "db.system".
+        parts_for_systems(&mut string_fields(text, "system\""))
+    }
 }
 
 /// Returns the string values of all JSON fields with this name, at any depth.
@@ -86,12 +96,19 @@ pub fn for_scenario(scenario: &Scenario) -> Vec<&'static str> {
     let (pattern, algorithm) = (&scenario.system.pattern, &scenario.system.algorithm);
     let mut parts: Vec<_> = declarations::folder(pattern, algorithm).into_iter().collect();
     let is_declared = parts::is_loaded(part::CATALOG) || parts::missing(&parts).is_empty();
-    parts.extend((is_declared && needs_object_checkers(pattern, algorithm)).then_some(part::CHECKERS));
-    parts.extend(scenario.has_twins().then_some(part::TWINS));
-    let compare = scenario.compare.as_ref().filter(|_| scenario.view.compare);
-    parts.extend(compare.map(|_| part::COMPARE));
-    if let Some(other) = compare.and_then(|compare| compare.algorithm.as_ref()) {
-        parts.extend(for_algorithm(pattern, other));
+    if is_declared && needs_object_checkers(pattern, algorithm) {
+        parts.push(part::CHECKERS);
+    }
+    if scenario.has_twins() {
+        parts.push(part::TWINS);
+    }
+    if scenario.view.compare
+        && let Some(compare) = &scenario.compare
+    {
+        parts.push(part::COMPARE);
+        if let Some(other) = &compare.algorithm {
+            parts.extend(for_algorithm(pattern, other));
+        }
     }
     let screens = SCREEN_PARTS.iter().filter(|(is_needed, _)| is_needed(scenario));
     let members = if needs_screen(scenario, part::BUILD) { member_systems(scenario) } else { Vec::new() };
@@ -136,8 +153,12 @@ pub fn for_worker(scenario: &Scenario) -> Vec<&'static str> {
 pub fn for_saved_page(scenario: &Scenario) -> Vec<&'static str> {
     let mut parts = for_scenario(scenario);
     parts.extend(narration_parts(scenario));
-    parts.extend(parts.contains(&part::BUILD).then_some(part::DESIGN_EDITOR));
-    parts.extend(declarations::capabilities_of(scenario).script.map(|_| part::CONSOLE));
+    if parts.contains(&part::BUILD) {
+        parts.push(part::DESIGN_EDITOR);
+    }
+    if declarations::capabilities_of(scenario).script.is_some() {
+        parts.push(part::CONSOLE);
+    }
     parts
 }
 

@@ -68,21 +68,30 @@ pub(crate) fn is_edited_experiment(cx: &Context) -> bool {
 pub(crate) fn follow_run(cx: &mut Context) {
     let Some(document) = cx.run.history.current().cloned() else { return };
     let previous_id = replace(&mut cx.run.autosave.history_id, cx.ui.history_id.clone());
-    let previous = cx.run.autosave.document.replace(document.clone()).filter(|it| !Rc::ptr_eq(it, &document));
+    let last_seen = cx.run.autosave.document.replace(document.clone());
+    // This is `None` if the document has not changed.
+    let previous = last_seen.filter(|it| !Rc::ptr_eq(it, &document));
     if previous_id != cx.ui.history_id {
-        // The home page's run keeps its edits in the workbench.
+        // A new id with the same document keeps its edits, as when the home page's run opens in the workbench.
         cx.run.autosave.is_edited &= previous.is_none();
         on_run_opened(cx);
     } else if let Some(previous) = &previous {
         on_edit(cx, previous, &document);
     }
-    if let Some(previous) = previous.filter(|_| item_id(&previous_id) != item_id(&cx.ui.history_id)) {
-        let runs = &mut cx.run.autosave.earlier_runs;
-        runs.retain(|(run, id)| run.strong_count() > 0 && item_id(id) != item_id(&cx.ui.history_id));
-        // A copy that was made because of another tab continues the same run.
-        if open_item(cx).is_none_or(|item| item.text("origin").is_empty()) {
-            cx.run.autosave.earlier_runs.push((Rc::downgrade(&previous), previous_id));
-        }
+    if item_id(&previous_id) != item_id(&cx.ui.history_id)
+        && let Some(previous) = previous
+    {
+        remember_earlier_run(cx, &previous, previous_id);
+    }
+}
+
+/// Records the item of a run that was just left, so that undo can return to that item.
+fn remember_earlier_run(cx: &mut Context, document: &Rc<Scenario>, history_id: String) {
+    let runs = &mut cx.run.autosave.earlier_runs;
+    runs.retain(|(run, id)| run.strong_count() > 0 && item_id(id) != item_id(&cx.ui.history_id));
+    // A copy that was made because of another tab continues the same run.
+    if open_item(cx).is_none_or(|item| item.text("origin").is_empty()) {
+        cx.run.autosave.earlier_runs.push((Rc::downgrade(document), history_id));
     }
 }
 
@@ -94,8 +103,12 @@ fn on_edit(cx: &mut Context, previous: &Scenario, document: &Rc<Scenario>) {
     if cx.run.session.as_ref().is_some_and(|session| session.narration.is_edited) {
         return;
     }
+    // If undo or redo has returned to an earlier run, continue with that run's item.
     let earlier = cx.run.autosave.earlier_runs.iter().find(|(run, _)| run.as_ptr() == Rc::as_ptr(document));
-    if let Some((_, history_id)) = earlier.cloned().filter(|_| !has_draft(&cx.ui) && can_save(cx)) {
+    if let Some((_, history_id)) = earlier.cloned()
+        && !has_draft(&cx.ui)
+        && can_save(cx)
+    {
         detach(cx);
         set_history_id(cx, history_id);
         return open_item(cx).iter().for_each(address::show);
@@ -112,7 +125,7 @@ fn on_edit(cx: &mut Context, previous: &Scenario, document: &Rc<Scenario>) {
     if is_replaced || is_preview {
         detach(cx);
     }
-    if let Some(kind) = run_kind(cx).filter(|_| !is_replaced) {
+    if !is_replaced && let Some(kind) = run_kind(cx) {
         save_run(cx, kind, json!({}));
     }
 }
@@ -127,10 +140,12 @@ pub(crate) fn detach(cx: &mut Context) {
 }
 
 fn on_run_opened(cx: &mut Context) {
-    let is_only_in_history = cx.ui.history_id.ends_with(REFUSED_SUFFIX) && open_item(cx).is_none();
     if let Some(item) = open_item(cx) {
-        address::show(&item);
-    } else if (take(&mut cx.run.autosave.saves_next_run) || is_only_in_history)
+        return address::show(&item);
+    }
+    let was_requested = take(&mut cx.run.autosave.saves_next_run);
+    let is_only_in_history = cx.ui.history_id.ends_with(REFUSED_SUFFIX);
+    if (was_requested || is_only_in_history)
         && let Some(kind) = run_kind(cx).filter(|kind| *kind != Kind::Story)
     {
         set_history_id(cx, browser::new_history_id());
@@ -197,11 +212,13 @@ fn set_history_id(cx: &mut Context, history_id: String) {
 
 /// Returns the kind of work that a scenario contains, if it is saved with the whole run.
 fn work_in(scenario: &Scenario) -> Option<Kind> {
-    let has_script = || capabilities_of(scenario).script.is_some() && !scenario.actions.is_empty();
-    match () {
-        () if needs_screen(scenario, part::BUILD) => Some(Kind::Design),
-        () if scenario.has_manifest() => Some(Kind::Manifest),
-        () => has_script().then_some(Kind::Script),
+    if needs_screen(scenario, part::BUILD) {
+        Some(Kind::Design)
+    } else if scenario.has_manifest() {
+        Some(Kind::Manifest)
+    } else {
+        let has_script = capabilities_of(scenario).script.is_some() && !scenario.actions.is_empty();
+        has_script.then_some(Kind::Script)
     }
 }
 

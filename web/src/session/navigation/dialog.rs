@@ -39,20 +39,12 @@ pub fn set_dialog(cx: &mut Context, dialog: Option<Dialog>) {
     // Closing a dialog that covers a page, such as the gallery, returns to that page.
     let dialog =
         dialog.or_else(|| visible_route(&cx.ui).filter(|_| !is_page(&cx.ui.dialog)).map(Dialog::Page));
-    // Returns whether the run was playing before.
-    let set_playing = |run: &mut Run, playing: bool| {
-        let session = run.session.as_mut();
-        session.is_some_and(|session| {
-            let was_playing = session.playback.playing;
-            session.playback.set_playing(playing);
-            was_playing
-        })
-    };
     if dialog.is_some() && cx.ui.dialog.is_none() {
         if cx.focus.opener.is_none() {
             cx.focus.opener = browser::focused_element();
         }
-        cx.ui.resume_after_dialog = set_playing(&mut cx.run, false);
+        cx.ui.resume_after_dialog = cx.run.session.as_ref().is_some_and(|session| session.playback.playing);
+        set_playing(&mut cx.run, false);
     } else if dialog.is_none() {
         // Clear the flag even if no dialog was open.
         let should_resume = std::mem::take(&mut cx.ui.resume_after_dialog);
@@ -69,4 +61,10 @@ pub fn set_dialog(cx: &mut Context, dialog: Option<Dialog>) {
         close_route(cx);
     }
     cx.ui.dialog = dialog;
+}
+
+fn set_playing(run: &mut Run, playing: bool) {
+    if let Some(session) = &mut run.session {
+        session.playback.set_playing(playing);
+    }
 }

@@ -32,8 +32,9 @@ pub fn edit_run(cx: &mut Context, msg: RunMsg) -> Option<usize> {
         set_dialog(cx, None);
     }
     // The home page has its own Undo button, and a lesson restarts the step instead.
-    if let Some(session) =
-        cx.run.session.as_ref().filter(|_| cx.ui.mode != Mode::Welcome && cx.ui.lesson.is_none())
+    if cx.ui.mode != Mode::Welcome
+        && cx.ui.lesson.is_none()
+        && let Some(session) = &cx.run.session
         && let Some(fault) =
             new_fault.and_then(|index| fault_descriptions(session.experiment()).into_iter().nth(index))
     {
@@ -43,7 +44,8 @@ pub fn edit_run(cx: &mut Context, msg: RunMsg) -> Option<usize> {
     new_fault
 }
 
-/// Typing leaves the cursor at the end of the run. An edit there extends the run like a statement, and shows its effect.
+/// Applies an edit to a run that the console drives. Typing leaves the cursor at the end of the run, so an edit there
+/// first extends the run by one statement's interval, and then seeks to the new end to show its effect.
 fn edit_scripted_run(run: &mut Run, msg: RunMsg) -> Effects {
     let is_at_cursor = matches!(
         msg,
@@ -81,7 +83,7 @@ pub fn apply_effects(cx: &mut Context, effects: Effects) {
     }
     let announced_branch = effects.run_changed && on_run_changed(cx);
     // Do not replace the toast that announces a new branch.
-    if let Some(toast) = effects.toast.filter(|_| !announced_branch) {
+    if !announced_branch && let Some(toast) = effects.toast {
         cx.show_toast(toast);
     }
 }
@@ -105,7 +107,7 @@ pub fn on_run_changed(cx: &mut Context) -> bool {
     if let Some(session) = cx.run.session.as_ref() {
         if cx.run.history.record(session.document_without_cursor(), cx.run.last_cursor) {
             // The toast's Undo button would now undo a different step.
-            cx.ui.toast = cx.ui.toast.take().filter(|toast| toast.kind != ToastKind::Undoable);
+            cx.ui.toast.take_if(|toast| toast.kind == ToastKind::Undoable);
         }
         let now = session.now();
         // The unedited welcome scenario needs no link of its own.

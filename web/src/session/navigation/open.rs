@@ -73,7 +73,8 @@ pub fn report_hash_mismatch(cx: &mut Context) {
 pub fn install_session(cx: &mut Context, mut session: Session, play_state: PlayState) {
     session.playback.reduced_motion = browser::media_matches("(prefers-reduced-motion: reduce)");
     session.playback.set_playing(play_state == PlayState::Playing);
-    if std::mem::take(&mut session.hash_mismatch) {
+    if session.hash_mismatch {
+        session.hash_mismatch = false;
         report_hash_mismatch(cx);
     }
     // The zoom and the breakpoints refer to particular nodes, so a different cluster resets them.
@@ -115,7 +116,9 @@ pub fn install_session(cx: &mut Context, mut session: Session, play_state: PlayS
     reset_comparison(cx);
     // Guided steps appear in the inspector tab.
     let first_tab = starts_guided_steps.then_some(Tab::Inspector).or(linked_tab);
-    if let Some(tab) = first_tab.filter(|_| cx.ui.mode == Mode::Workbench) {
+    if cx.ui.mode == Mode::Workbench
+        && let Some(tab) = first_tab
+    {
         cx.ui.open_tab(tab);
     }
     reset_for_new_branch(cx);
@@ -178,10 +181,15 @@ pub fn show_notes(cx: &mut Context) {
 
 /// Returns the gallery story that `scenario` replays with its fix, if it is such a replay.
 fn original_in_gallery(scenario: &Scenario) -> Option<Box<Scenario>> {
-    scenario.ending.as_deref().filter(|ending| ending.replay.is_none())?;
+    // The original has an ending that offers the replay, and the replay has one that does not.
+    if scenario.ending.as_deref()?.replay.is_some() {
+        return None;
+    }
     let id = scenario.view.story.as_deref()?;
     // Searching the text avoids validating the story a second time.
-    gallery::document(id).filter(|document| document.contains("\"replay\":"))?;
+    if !gallery::document(id)?.contains("\"replay\":") {
+        return None;
+    }
     let OpenRequest::Scenario(original) = request::from_gallery(id) else { return None };
     Some(original)
 }

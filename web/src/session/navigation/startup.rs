@@ -49,7 +49,9 @@ pub fn initial_parts(request: &OpenRequest, mode: Mode) -> Vec<&'static str> {
     };
     // Saved work opens from the store, even if its history entry has a link to a story.
     let is_saved = browser::saved_run().is_some_and(|entry| saved_key(&entry.history_id).is_some());
-    required.extend((has_workbench || is_saved).then_some(part::WORKBENCH));
+    if has_workbench || is_saved {
+        required.push(part::WORKBENCH);
+    }
     required.extend(Route::requested(mode).as_ref().map(Route::part));
     required
 }

@@ -120,7 +120,10 @@ pub enum BreakpointMsg {
     /// Switches to the Events tab, expands the list and focuses the form.
     OpenForm,
     /// Stores the text of a field.
-    SetField { field: FormField, text: String },
+    SetField {
+        field: FormField,
+        text: String,
+    },
     /// Adds the form's breakpoint to the list, or replaces the one that is being edited.
     Submit,
     /// Clears the form's text fields and cancels editing.
@@ -129,7 +132,6 @@ pub enum BreakpointMsg {
     Edit(usize),
     /// Enables or disables a breakpoint.
     ToggleEnabled(usize),
-    /// Deletes a breakpoint.
     Remove(usize),
 }
 
@@ -185,7 +187,6 @@ impl Breakpoints {
             .unwrap_or(BreakpointKind::Fact)
     }
 
-    /// Applies `msg` to the list and the form.
     pub fn update(&mut self, msg: BreakpointMsg) {
         self.form_error.clear();
         match msg {

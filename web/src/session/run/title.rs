@@ -14,15 +14,8 @@ pub fn client_count(frame: &Frame) -> u64 {
 
 /// Counts the nodes on the stage that are not clients, including routers and controllers.
 pub fn server_count(frame: &Frame) -> u64 {
-    frame
-        .nodes
-        .iter()
-        .filter(|node| {
-            !node.client
-                && netsplit_lab::scenario::twins::identity(&node.name) == node.name
-                && node.is_present()
-        })
-        .count() as u64
+    let is_twin = |name: &str| netsplit_lab::scenario::twins::identity(name) != name;
+    frame.nodes.iter().filter(|node| !node.client && !is_twin(&node.name) && node.is_present()).count() as u64
 }
 
 /// The heading of a run.

@@ -51,7 +51,7 @@ pub fn is_planted_bug(decl: &ParamDecl) -> bool {
     decl.id == "broken"
 }
 
-/// Returns whether a parameter has no effect, because the scenario's manifest says the same.
+/// Returns whether a parameter has no effect, because the scenario's manifest sets it instead.
 pub fn is_replaced_by_manifest(scenario: &Scenario, id: &str) -> bool {
     scenario.has_manifest() && REPLACED_BY_MANIFEST.contains(&id)
 }

@@ -47,23 +47,8 @@ impl Session {
         let start = self.now();
         let lookahead = self.lookahead.as_ref().filter(|_| self.playback.auto_speed);
         if self.playback.reduced_motion {
-            // Instead of animating, jump to the next still frame, or to the next event if there is none.
             let next_still = lookahead.map(|lookahead| lookahead.next_still_frame(start));
-            // A run that plays in real time has far too many events to show each.
-            let is_real_time = capabilities_of(&self.scenario).plays_in_real_time;
-            let next_still =
-                next_still.or(is_real_time.then(|| self.playback.next_still(start, self.duration())));
-            if self.playback.step_due(wall_ms, next_still.is_some()) {
-                match next_still {
-                    Some(time) => {
-                        let has_slow_events = capabilities_of(&self.scenario).has_slow_events;
-                        let budget_ms =
-                            if has_slow_events { CODE_STILL_BUDGET_MS } else { UNLIMITED_BUDGET_MS };
-                        self.advance_to(self.limit_to_next_moment(time), budget_ms, clock);
-                    }
-                    None => self.step_with_breakpoints(),
-                }
-            }
+            self.play_without_motion(next_still, wall_ms, clock);
         } else {
             let auto_target = lookahead.and_then(|lookahead| lookahead.next_cursor(start, wall_ms));
             let end = self.duration();
@@ -77,6 +62,22 @@ impl Session {
         if self.finished() || self.hit_breakpoint.is_some() {
             self.playback.set_playing(false);
         }
+    }
+
+    /// Instead of animating, jumps to the next still frame when that is due, or to the next event if there is none.
+    fn play_without_motion(&mut self, planned_still: Option<u64>, wall_ms: f64, clock: &impl Fn() -> f64) {
+        // A run that plays in real time has far too many events to show each.
+        let is_real_time = capabilities_of(&self.scenario).plays_in_real_time;
+        let next_still =
+            planned_still.or(is_real_time.then(|| self.playback.next_still(self.now(), self.duration())));
+        let is_due = self.playback.step_due(wall_ms, next_still.is_some());
+        if !is_due {
+            return;
+        }
+        let Some(time) = next_still else { return self.step_with_breakpoints() };
+        let has_slow_events = capabilities_of(&self.scenario).has_slow_events;
+        let budget_ms = if has_slow_events { CODE_STILL_BUDGET_MS } else { UNLIMITED_BUDGET_MS };
+        self.advance_to(self.limit_to_next_moment(time), budget_ms, clock);
     }
 
     /// Simulates toward `target` until it is reached or the budget is spent.
@@ -111,7 +112,8 @@ impl Session {
     /// Moves toward `target`, which is at `time`. Returns whether it arrived, and otherwise leaves the seek pending.
     pub(super) fn seek_toward(&mut self, target: SeekTarget, time: u64, budget_events: u64) -> bool {
         let has_arrived = self.branches.current_mut().seek_toward(target, budget_events);
-        (self.seek_target, self.interrupted_seek) = (!has_arrived).then_some((time, target)).unzip();
+        self.seek_target = (!has_arrived).then_some(time);
+        self.interrupted_seek = (!has_arrived).then_some(target);
         if has_arrived {
             if target == SeekTarget::SavedCursor {
                 self.hash_mismatch = matches_saved_hash(self.experiment()) == Some(false);

@@ -92,7 +92,7 @@ impl Session {
         }
         scenario.view.selection = selection;
         scenario.view.window = Some(Duration::from_secs(chart_window_secs));
-        scenario.view.speed = Some(self.playback.speed).filter(|_| !self.playback.auto_speed);
+        scenario.view.speed = (!self.playback.auto_speed).then_some(self.playback.speed);
         let specs = self
             .breakpoints
             .iter()

@@ -36,16 +36,6 @@ pub struct MomentCue {
     pub upcoming: bool,
 }
 
-impl MomentCue {
-    fn upcoming(index: usize) -> Self {
-        Self { index, upcoming: true }
-    }
-
-    fn passed(index: usize) -> Self {
-        Self { index, upcoming: false }
-    }
-}
-
 /// A simulation that runs ahead of the open run, and the playback plan derived from it.
 pub struct Lookahead {
     simulation: story::Lookahead,
@@ -126,8 +116,9 @@ impl Lookahead {
         }
         let found_times = self.simulation.moments();
         let resolved_count = found_times.iter().filter(|time| **time != MomentTime::Ahead).count();
-        let has_new_times = std::mem::replace(&mut self.planned_moments, resolved_count) != resolved_count;
+        let has_new_times = resolved_count != self.planned_moments;
         if has_new_times {
+            self.planned_moments = resolved_count;
             // Keep the inherited time of each moment that the simulation has not reached yet.
             let merged = found_times.iter().zip(&self.moment_times);
             self.moment_times =
@@ -148,10 +139,10 @@ impl Lookahead {
     /// Simulates for up to `budget_ms` to find the time at which the story starts (ns).
     pub fn find_start(&mut self, budget_ms: f64, clock: &dyn Fn() -> f64) -> Option<u64> {
         let start = clock();
-        while self.simulation.opening_time().is_none()
-            && clock() - start < budget_ms
-            && !self.simulation.advance(EVENTS_PER_SLICE)
-        {}
+        let mut done = false;
+        while !done && self.simulation.opening_time().is_none() && clock() - start < budget_ms {
+            done = self.simulation.advance(EVENTS_PER_SLICE);
+        }
         self.collect_results(self.complete);
         self.simulation.opening_time()
     }
@@ -184,9 +175,9 @@ impl Lookahead {
 
     /// Returns the moment to narrate: the most recent one, or the first one until it occurs.
     pub fn current_moment(&self, now: u64) -> Option<MomentCue> {
-        let passed =
-            self.moments().rfind(|(_, time)| *time <= now).map(|(index, _)| MomentCue::passed(index));
-        passed.or_else(|| self.moments().next().map(|(index, _)| MomentCue::upcoming(index)))
+        let latest = self.moments().rfind(|(_, time)| *time <= now);
+        let (index, time) = latest.or_else(|| self.moments().next())?;
+        Some(MomentCue { index, upcoming: time > now })
     }
 
     /// Returns the time of the last moment before `now` (ns).

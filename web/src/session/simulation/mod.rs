@@ -298,7 +298,6 @@ impl Session {
         self.branches.current().now()
     }
 
-    /// Returns the length of the run.
     pub fn duration(&self) -> u64 {
         self.branches.current().duration()
     }

@@ -42,10 +42,10 @@ impl Session {
     /// Returns what the stage emphasizes for the current moment.
     pub fn spotlight(&self) -> Option<Spotlight> {
         // Between moments, an author needs to see everything.
-        let cue = self
-            .current_moment()
-            .filter(|_| !self.narration.is_edited || self.moment_at_cursor().is_some())?;
-        self.scenario.spotlight(cue.index)
+        if self.narration.is_edited && self.moment_at_cursor().is_none() {
+            return None;
+        }
+        self.scenario.spotlight(self.current_moment()?.index)
     }
 
     /// Returns whether the run stands still at a moment. Only then is a callout shown, because it describes the
@@ -61,10 +61,8 @@ impl Session {
 
     /// Returns the story's conclusion, unless the user has changed the events that it describes.
     pub fn ending(&self) -> Option<&Ending> {
-        self.scenario
-            .ending
-            .as_deref()
-            .filter(|_| self.has_original_timeline(self.branches.current().document()))
+        let ending = self.scenario.ending.as_deref()?;
+        self.has_original_timeline(self.branches.current().document()).then_some(ending)
     }
 
     /// Returns whether the user has changed the faults or settings of the run that the captions describe.
@@ -118,10 +116,12 @@ impl Session {
 
     /// Limits a frame's target to the next moment, so that playback shows the picture that its caption describes.
     pub(super) fn limit_to_next_moment(&self, target: u64) -> u64 {
-        let lookahead = self.lookahead.as_ref().filter(|_| self.narration.is_visible);
-        lookahead
-            .and_then(|lookahead| lookahead.moment_after(self.now()))
-            .map_or(target, |time| time.min(target))
+        match &self.lookahead {
+            Some(lookahead) if self.narration.is_visible => {
+                lookahead.moment_after(self.now()).map_or(target, |time| time.min(target))
+            }
+            _ => target,
+        }
     }
 
     /// Spends a frame of `wall_ms` on reading, if the cursor is at a moment. Returns whether playback has to wait.
@@ -132,7 +132,8 @@ impl Session {
             self.narration.rested_at = None;
             return false;
         };
-        if self.narration.rested_at.replace(now) != Some(now) {
+        if self.narration.rested_at != Some(now) {
+            self.narration.rested_at = Some(now);
             self.narration.reading_ms_left = self.reading_ms(index);
         }
         self.narration.reading_ms_left -= wall_ms;
@@ -173,8 +174,8 @@ impl Session {
     pub fn take_turn(&mut self) -> bool {
         let is_at_turn = has_guided_steps(&self.scenario)
             && self.moment_at_cursor().is_some_and(|index| index + 1 == self.scenario.moments.len());
-        let was_taken = std::mem::replace(&mut self.narration.turn_taken, is_at_turn);
-        let is_new = is_at_turn && !was_taken;
+        let is_new = is_at_turn && !self.narration.turn_taken;
+        self.narration.turn_taken = is_at_turn;
         if is_new {
             self.playback.set_playing(false);
             // The story's own pace would now hurry to the end of the run.
@@ -190,8 +191,9 @@ impl Session {
 
     /// Returns to automatic speed if playback is in slow motion, in which a restarted run would take minutes to get anywhere.
     pub fn leave_slow_motion(&mut self) {
-        self.playback.auto_speed |=
-            self.playback.speed < 1.0 && self.playback.speed <= self.slow_motion_speed();
+        if self.playback.speed < 1.0 && self.playback.speed <= self.slow_motion_speed() {
+            self.playback.auto_speed = true;
+        }
     }
 }
 

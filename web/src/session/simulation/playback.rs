@@ -117,7 +117,6 @@ impl Playback {
         self.achieved_fraction.filter(|_| self.playing)
     }
 
-    /// Plays or pauses.
     pub fn set_playing(&mut self, playing: bool) {
         self.playing = playing;
         self.carry_ns = 0.0;

@@ -102,13 +102,14 @@ impl Session {
         self.condition_met_at = met_at;
     }
 
-    /// Pauses at a crash of the user's code after this event, unless a story is being told. Returns whether it did.
+    /// Pauses at a crash of the user's code after this event, unless a story is narrated. Returns whether it did.
     pub(super) fn pause_at_crash(&mut self, time: u64, event: u64) -> bool {
         // The nodes start before playback does, so a syntax error is already in the past.
         let event = if time == 0 && self.crash_time.is_none() { 0 } else { event };
-        let Some(crash) = crash_since(self.experiment(), event).filter(|_| !self.narration.is_visible) else {
+        let Some(crash) = crash_since(self.experiment(), event) else { return false };
+        if self.narration.is_visible {
             return false;
-        };
+        }
         self.playback.set_playing(false);
         self.seek(crash.time);
         self.crash_time = Some(crash.time);

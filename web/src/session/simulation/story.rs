@@ -52,8 +52,9 @@ impl Session {
     pub fn seek_to_story_start(&mut self, budget_ms: f64, clock: impl Fn() -> f64) {
         let mut lookahead = Lookahead::new(self.branches.current().document(), &self.wait_condition, None);
         let has_fixed_time = self.scenario.moments.first().is_some_and(|moment| moment.at.is_some());
-        let search = lookahead.as_mut().filter(|_| !has_fixed_time);
-        if let Some(start) = search.and_then(|lookahead| lookahead.find_start(budget_ms, &clock)) {
+        if !has_fixed_time
+            && let Some(start) = lookahead.as_mut().and_then(|it| it.find_start(budget_ms, &clock))
+        {
             self.seek(start);
         }
         self.lookahead = lookahead;
@@ -62,7 +63,9 @@ impl Session {
     /// Updates the displayed speed to the automatic speed at the cursor.
     pub fn sync_auto_speed(&mut self) {
         let speed = self.lookahead.as_ref().and_then(|lookahead| lookahead.speed_at(self.now()));
-        if let Some(speed) = speed.filter(|_| self.playback.auto_speed) {
+        if self.playback.auto_speed
+            && let Some(speed) = speed
+        {
             self.playback.display_auto_speed(speed);
         }
     }

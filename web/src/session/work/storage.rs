@@ -45,16 +45,23 @@ pub(crate) fn get(key: &str) -> Option<String> {
 
 /// Stores a text, or removes the key if the text is empty.
 pub(crate) fn set(key: &str, text: &str) {
-    let write = |storage: Storage| match is_embedded() {
-        true => storage.set_item(&[EMBED_PREFIX, key].concat(), text),
-        false if text.is_empty() => storage.remove_item(&[PREFIX, key].concat()),
-        false => storage.set_item(&[PREFIX, key].concat(), text),
+    let write = |storage: Storage| {
+        if is_embedded() {
+            // An embed stores even an empty text, which hides the reader's own text under that key.
+            storage.set_item(&[EMBED_PREFIX, key].concat(), text)
+        } else if text.is_empty() {
+            storage.remove_item(&[PREFIX, key].concat())
+        } else {
+            storage.set_item(&[PREFIX, key].concat(), text)
+        }
     };
     let is_stored = local_storage().is_some_and(|storage| write(storage).is_ok());
-    REFUSED.with_borrow_mut(|refused| match is_stored || text.is_empty() {
-        true => refused.remove(key),
-        false => refused.insert(key.to_owned(), Refused { text: text.to_owned(), replaces: stored(key) }),
-    });
+    if is_stored || text.is_empty() {
+        forget_refused(key);
+    } else {
+        let entry = Refused { text: text.to_owned(), replaces: stored(key) };
+        REFUSED.with_borrow_mut(|refused| refused.insert(key.to_owned(), entry));
+    }
 }
 
 /// Returns the key that the browser stores under this name.
@@ -84,7 +91,7 @@ pub(super) fn is_overtaken(key: &str) -> bool {
     REFUSED.with_borrow(|refused| refused.get(key).is_some_and(|it| it.replaces != stored(key)))
 }
 
-/// Drops a refused text, which the caller has saved under another key.
+/// Drops a refused text that is no longer needed.
 pub(super) fn forget_refused(key: &str) {
     REFUSED.with_borrow_mut(|refused| refused.remove(key));
 }

@@ -59,15 +59,19 @@ pub(crate) fn save(kind: Kind, id: &str, fields: &Value) -> Item {
         }
         storage::forget_refused(&key);
         item.assign_new_id();
-        (item.fields["origin"], stored) = ("tab".into(), None);
+        item.fields["origin"] = "tab".into();
+        stored = None;
     }
     if is_edited {
         item.mark_changed();
     }
     item.fields["based_on"] = stored.as_ref().and_then(Item::changed).into();
+    // The first access installs the listener.
     RACE_LISTENER.with(|_| ());
-    // Later comparisons are with a parsed text, in which a number may have been rounded.
-    Item::parse(&item.key(), &json::compact(&item.fields)).iter().for_each(open);
+    // Remember the item as it will be read back, because parsing may round a number.
+    if let Some(parsed) = Item::parse(&item.key(), &json::compact(&item.fields)) {
+        open(&parsed);
+    }
     // The item may have been renamed elsewhere.
     if let Some(stored) = stored.filter(|stored| !is_renamed && stored.text("title") != item.text("title")) {
         item.fields["title"] = stored.text("title").into();

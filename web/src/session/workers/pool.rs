@@ -54,7 +54,9 @@ impl PoolState {
         let mut job = job.borrow_mut();
         let Some(slot) = self.slots.get_mut(index).filter(|slot| !slot.failed) else { return };
         if text == IDLE {
-            self.ready_count += usize::from(!slot.ready);
+            if !slot.ready {
+                self.ready_count += 1;
+            }
             (slot.ready, slot.request) = (true, None);
         } else if text.starts_with(FAILED) {
             slot.failed = true;

@@ -20,7 +20,6 @@ use crate::workbench::stage::model::{StageMsg, StageState};
 use crate::workbench::stage::render::{CROWD_THRESHOLD, Overlay};
 use crate::workbench::stage::surfaces::Surfaces;
 
-/// Handles a comparison message.
 pub fn update_comparison(comparison: &Comparison, cx: &mut Context, msg: &CompareMsg) {
     if let CompareMsg::ClickStage { x, y } = *msg {
         // Nodes are matched by name, so a click in run B selects the same node in both runs.

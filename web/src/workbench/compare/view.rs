@@ -51,18 +51,9 @@ pub fn first_run_header(run: &Run, ui: &Ui, dispatch: &Callback<Intent>) -> Opti
     let setting = match &difference {
         Difference::Algorithm => {
             let pattern = scenario.system.pattern.clone();
-            let on_change = {
-                let dispatch = dispatch.clone();
-                Callback::from(move |event: Event| {
-                    dispatch.emit(
-                        SetupMsg::ChooseAlgorithm {
-                            pattern: pattern.clone(),
-                            algorithm: input_value(&event),
-                        }
-                        .into(),
-                    )
-                })
-            };
+            let on_change = dispatch.reform(move |event: Event| {
+                SetupMsg::ChooseAlgorithm { pattern: pattern.clone(), algorithm: input_value(&event) }.into()
+            });
             algorithm_select(run, "A", &scenario.system.algorithm)
                 .map(|select| dropdown("pick", select.on_change(on_change)))
         }

@@ -1,4 +1,6 @@
 //! Handles the console's messages, and replays the run after each change to its script.
+//!
+//! Here a *session* is one client's column in the console, not the simulation in `cx.run.session`.
 
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::run::script::{self, ScriptFormat, SessionState};
@@ -40,7 +42,9 @@ pub struct Console {
     pub remark: Option<String>,
     /// The remarks on how a pasted script was read. They last until its statements or the settings change.
     pub paste_remarks: Vec<String>,
-    pasted: (Vec<Action>, Params),
+    /// The statements and settings that `paste_remarks` are about.
+    pasted_actions: Vec<Action>,
+    pasted_params: Params,
     /// The text in the dialog for pasting a script, and the reason why it could not run.
     pub paste: String,
     pub paste_error: Option<String>,
@@ -50,7 +54,7 @@ pub struct Console {
     examples_setup: Option<String>,
     /// The statements that were typed into any session, oldest first.
     typed: Vec<String>,
-    /// It outlives a dialog that was dismissed without Cancel, until the run changes.
+    /// The script editor's draft. It outlives a dialog that was dismissed without Cancel, until the run changes.
     pub(super) editor: Option<Editor>,
     /// The history id of the run that the inputs belong to.
     pub(super) history_id: String,
@@ -99,16 +103,19 @@ impl Console {
                 self.error = self.run(format, scenario, cx).err().map(|reason| (index, reason));
             }
             Control::Pasted(index) => {
-                self.error = self.run_whole(format, &scenario, cx).err().map(|reason| (index, reason));
+                self.error =
+                    self.run_if_whole_script(format, &scenario, cx).err().map(|reason| (index, reason));
             }
             Control::OpenPaste => {
                 set_dialog(cx, Some(PASTE_DIALOG));
-                return cx.focus.pending_selector = Some(PASTE_INPUT);
+                cx.focus.pending_selector = Some(PASTE_INPUT);
+                return;
             }
             Control::RunPaste => {
                 self.paste_error = self.run_paste(format, scenario, cx).err();
                 if self.paste_error.is_some() {
-                    return cx.focus.pending_selector = Some(PASTE_INPUT);
+                    cx.focus.pending_selector = Some(PASTE_INPUT);
+                    return;
                 }
                 self.paste.clear();
                 set_dialog(cx, None);
@@ -143,9 +150,11 @@ impl Console {
 
     /// Runs the selected session's input. After an error the text stays, so that the user can correct it.
     fn run(&mut self, format: ScriptFormat, mut scenario: Scenario, cx: &mut Context) -> Result<(), String> {
-        self.run_whole(format, &scenario, cx)?;
+        self.run_if_whole_script(format, &scenario, cx)?;
         let texts = parse(format, &self.prompts[self.selected].text)?;
-        if let Some(session) = self.sessions.get(self.selected).filter(|_| !texts.is_empty()) {
+        if !texts.is_empty()
+            && let Some(session) = self.sessions.get(self.selected)
+        {
             if is_down_at_end(cx, &session.node) {
                 return Err(translate("script-session-down", &[("session", session.label.clone())]));
             }
@@ -159,7 +168,7 @@ impl Console {
     }
 
     /// Replaces the script and empties the selected session's input, if that holds a whole script.
-    fn run_whole(
+    fn run_if_whole_script(
         &mut self,
         format: ScriptFormat,
         scenario: &Scenario,
@@ -205,13 +214,15 @@ impl Console {
         }
         check_length(format.statements(&scenario).len())?;
         replay(cx, scenario)?;
-        self.pasted = (cx.run.scenario.actions.clone(), cx.run.scenario.system.params.clone());
+        self.pasted_actions = cx.run.scenario.actions.clone();
+        self.pasted_params = cx.run.scenario.system.params.clone();
         self.paste_remarks = remarks;
         cx.show_toast(Toast::undoable(translate("script-replaced", &[]), 6000.0));
         Ok(())
     }
 
-    /// The sessions share their history, because they tend to run similar statements.
+    /// Puts an earlier statement into a session's input. The sessions share their history, because
+    /// they tend to run similar statements.
     fn recall(&mut self, index: usize, steps: isize, format: ScriptFormat, scenario: &Scenario) {
         let mut history = Vec::new();
         format.statements(scenario).iter().for_each(|(_, it)| remember(&mut history, &it.text));
@@ -311,7 +322,9 @@ impl Screen for Console {
             (self.examples, self.examples_setup) =
                 (format.script.examples_for(setup), Some(setup.to_owned()));
         }
-        if self.pasted.0 != cx.run.scenario.actions || self.pasted.1 != cx.run.scenario.system.params {
+        if self.pasted_actions != cx.run.scenario.actions
+            || self.pasted_params != cx.run.scenario.system.params
+        {
             self.paste_remarks.clear();
         }
         self.remark = script::remark(session.experiment());

@@ -107,7 +107,6 @@ impl FaultForm {
         }
     }
 
-    /// Applies an edit.
     pub fn update(&mut self, msg: FaultFormMsg) {
         match msg {
             FaultFormMsg::SelectKind(kind) => {

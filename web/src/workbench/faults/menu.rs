@@ -26,6 +26,7 @@ use crate::ui::widgets::dom::{El, el, fragment};
 /// The most nodes that the menu lists as the other end of a link. The dialog has more.
 const MAX_PEERS: usize = 60;
 
+/// The groups on the first page. An empty id means that a group has no heading.
 const FIRST_PAGE: [(Group, &str); 4] =
     [(Group::Repair, ""), (Group::Featured, ""), (Group::Common, ""), (Group::Action, "")];
 /// The groups under "More faults", with the ids of their headings.
@@ -126,12 +127,10 @@ impl FaultMenu<'_> {
     /// For a client that has had a failure, offers to explain the latest one.
     fn failure_item(&self) -> Option<El> {
         let Hit::Node(name) = self.target else { return None };
-        let experiment = self
-            .run
-            .session
-            .as_ref()
-            .filter(|_| !self.ui.presenting && (self.ui.lesson.is_none() || self.ui.offers_details()))?
-            .experiment();
+        if self.ui.presenting || (self.ui.lesson.is_some() && !self.ui.offers_details()) {
+            return None;
+        }
+        let experiment = self.run.session.as_ref()?.experiment();
         let time = format::time(failures::last_failure_of(experiment, self.run.node_id(name)?)?);
         let item = item("i-warn", translate("explain-failure-at", &[("time", time)]));
         Some(

@@ -195,7 +195,7 @@ fn is_client(run: &Run, name: &str) -> bool {
 fn add_heal_offers(run: &Run, ui: &Ui, hit: &Hit, offers: &mut Vec<Offer>) {
     let Some(session) = &run.session else { return };
     let names = hit.node_names();
-    let is_hit = |name: &String| names.iter().any(|own| is_named(own, name) || is_named(name, own));
+    let is_hit = |name: &String| names.iter().any(|node| is_named(node, name) || is_named(name, node));
     for block in run.panels.active_faults.iter().filter(|block| block.can_heal()) {
         let needs_restart = matches!(block.fault_type(), Some(FaultType::Crash | FaultType::Pause));
         let Some(fault) = session.fault(block.index) else { continue };
@@ -209,14 +209,16 @@ fn add_heal_offers(run: &Run, ui: &Ui, hit: &Hit, offers: &mut Vec<Offer>) {
             (Target::None, Hit::Node(name)) => is_client(run, name),
             _ => false,
         };
-        offers.extend(is_on_target.then(|| Offer {
-            kind: "heal".to_owned(),
-            group: Group::Repair,
-            icon: "i-heal",
-            label: translate("lesson-heal", &[]),
-            detail: run.fault_descriptions().into_iter().nth(block.index).unwrap_or_default(),
-            edit: Some(RunMsg::HealFault(block.index)),
-        }));
+        if is_on_target {
+            offers.push(Offer {
+                kind: "heal".to_owned(),
+                group: Group::Repair,
+                icon: "i-heal",
+                label: translate("lesson-heal", &[]),
+                detail: run.fault_descriptions().into_iter().nth(block.index).unwrap_or_default(),
+                edit: Some(RunMsg::HealFault(block.index)),
+            });
+        }
     }
 }
 

@@ -72,11 +72,11 @@ pub fn setting_chips(run: &Run, ui: &Ui, dispatch: &Callback<Intent>) -> El {
         };
         // A long name wraps if the row is full.
         let is_brief = real_name.unwrap_or(&setting.decl.label).len() <= 14;
+        // A system may have a name for the value 0, such as "off".
         let is_zero = params::to_number(&setting.decl, &setting.value) == Some(0.0);
+        let session = run.session.as_ref().filter(|_| is_zero);
         let zero_label =
-            run.session.as_ref().filter(|_| is_zero).and_then(|session| {
-                param_zero(session.experiment().instance().algorithm(), &setting.decl.id)
-            });
+            session.and_then(|it| param_zero(it.experiment().instance().algorithm(), &setting.decl.id));
         let chip = menu_button(Menu::Setting(id), ui, dispatch)
             .class(if is_brief { "setting-chip brief" } else { "setting-chip" })
             .attr("data-setting", &setting.decl.id)

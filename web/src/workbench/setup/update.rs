@@ -22,7 +22,6 @@ use crate::session::simulation::Session;
 use crate::session::simulation::playback::PlayState;
 use crate::ui::browser;
 
-/// Handles a setup message.
 pub fn update_setup(cx: &mut Context, msg: SetupMsg) {
     match msg {
         SetupMsg::ChooseAlgorithm { pattern, algorithm } if cx.ui.lesson.is_none() => {

@@ -207,10 +207,13 @@ impl<'a> SetupPanel<'a> {
         for (section, heading_id, decls) in sections {
             let decls = decls.into_iter().filter(|decl| matches(decl));
             let mut controls: Vec<El> = decls.map(|decl| self.setting_control(section, decl)).collect();
-            let is_resizable =
-                |it: &&AlgorithmDecl| it.nodes.min < it.nodes.max && matches(&node_count_decl(it));
-            let resizable = self.algorithm().filter(is_resizable).filter(|_| section == Section::System);
-            controls.extend(resizable.map(|algorithm| self.node_count_control(algorithm)));
+            if section == Section::System
+                && let Some(algorithm) = self.algorithm()
+                && algorithm.nodes.min < algorithm.nodes.max
+                && matches(&node_count_decl(algorithm))
+            {
+                controls.push(self.node_count_control(algorithm));
+            }
             if !controls.is_empty() {
                 found.push(
                     el("div").class("sec").child(el("h2").child(raw_message(heading_id))).children(controls),
@@ -227,15 +230,10 @@ impl<'a> SetupPanel<'a> {
         let FormProps { catalog, scenario, dispatch, .. } = self.props;
         let system = &scenario.system;
         let pattern = catalog.pattern(&system.pattern);
-        let on_change = {
-            let (dispatch, pattern) = (dispatch.clone(), system.pattern.clone());
-            Callback::from(move |event: Event| {
-                dispatch.emit(
-                    SetupMsg::ChooseAlgorithm { pattern: pattern.clone(), algorithm: input_value(&event) }
-                        .into(),
-                );
-            })
-        };
+        let pattern_id = system.pattern.clone();
+        let on_change = dispatch.reform(move |event: Event| {
+            SetupMsg::ChooseAlgorithm { pattern: pattern_id.clone(), algorithm: input_value(&event) }.into()
+        });
         let selected_id = pattern.map_or("", |pattern| pattern.offered_id(&system.algorithm));
         let to_option = |algorithm: &AlgorithmDecl| {
             option(algorithm.id.clone(), algorithm.label.clone(), algorithm.id == selected_id)

@@ -1,4 +1,6 @@
 //! Decides what the stage shows: when a snapshot of the run is taken, with which board and which spotlight.
+//!
+//! The *board* is the diagram beside the map, such as a hash ring. The *spotlight* is what the picture emphasizes.
 
 use netsplit_lab::Frame;
 use netsplit_lab::i18n::text::raw_message;
@@ -50,7 +52,10 @@ pub fn take_snapshot(stage: &mut StageState, cx: &Context, wall_ms: f64, lookup_
             simplify_for_story(experiment, &mut snapshot, frame, &session.scenario, &stage.hidden_kinds)
         });
     }
-    if let Some(step) = cx.ui.lesson.as_ref().map(|lesson| lesson.step()).filter(|_| !browser::is_phone()) {
+    if let Some(lesson) = &cx.ui.lesson
+        && !browser::is_phone()
+    {
+        let step = lesson.step();
         let question = step.question.as_ref().map_or("", |question| &question.text);
         snapshot.scene.counters.extend(on_demand!(
             part::VIEWER,
@@ -76,15 +81,18 @@ pub fn take_snapshot(stage: &mut StageState, cx: &Context, wall_ms: f64, lookup_
 
 /// Returns the kinds of message that the story's current moment is not about.
 pub fn background_kinds(cx: &Context) -> Vec<u8> {
-    let session = cx.run.session.as_ref().filter(|_| cx.ui.narrates(&cx.run) && !cx.run.is_comparing());
-    let kinds = |session: &Session| {
-        let moment = session.scenario.moments.get(session.current_moment()?.index)?;
-        Some(on_demand!(part::VIEWER, stage::background_kinds(session.experiment(), &moment.text)))
-    };
-    session.and_then(kinds).unwrap_or_default()
+    if cx.ui.narrates(&cx.run)
+        && !cx.run.is_comparing()
+        && let Some(session) = &cx.run.session
+        && let Some(cue) = session.current_moment()
+        && let Some(moment) = session.scenario.moments.get(cue.index)
+    {
+        return on_demand!(part::VIEWER, stage::background_kinds(session.experiment(), &moment.text));
+    }
+    Vec::new()
 }
 
-/// Removes those messages from a frame, and those of a control plane that is not in the spotlight.
+/// Removes the messages of the [`background_kinds`] from a frame, and those of a control plane that is not in the spotlight.
 pub fn hide_background(stage: &StageState, frame: &mut Frame) {
     if !stage.hidden_kinds.is_empty() {
         let (snapshot, subjects) = (stage.renderer.snapshot(), &stage.overlay.framing.spotlight.subjects);
@@ -101,7 +109,10 @@ pub fn hide_background(stage: &StageState, frame: &mut Frame) {
 /// Returns the story's spotlight and board while it is narrated, and otherwise the user's.
 fn spotlight_and_board(stage: &StageState, cx: &Context, session: &Session) -> (Spotlight, Option<String>) {
     let explains = cx.ui.drawer == Drawer::Why;
-    if let Some(moment) = (cx.ui.narrates(&cx.run) && !explains).then(|| session.spotlight()).flatten() {
+    if cx.ui.narrates(&cx.run)
+        && !explains
+        && let Some(moment) = session.spotlight()
+    {
         // The end card is about the whole run, not about its last moment. Only a selection on the board stays.
         let mut spotlight = Spotlight { subjects: moment.subjects, callout: moment.callout };
         if session.finished() {
@@ -128,8 +139,9 @@ fn spotlight_and_board(stage: &StageState, cx: &Context, session: &Session) -> (
 fn remove_graph(snapshot: &mut Snapshot) {
     let scene = &mut snapshot.scene;
     if let Some(Board::Clocks(tracks)) = &mut scene.board
-        && !std::mem::take(&mut tracks.graphs).is_empty()
+        && !tracks.graphs.is_empty()
     {
+        tracks.graphs.clear();
         tracks.title = raw_message("dashboard-board").to_owned();
         tracks.subtitle.clear();
         scene.counters.clear();

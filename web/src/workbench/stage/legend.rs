@@ -29,11 +29,7 @@ pub fn legend(run: &Run, ui: &Ui, stage: &StageState) -> El {
     let mut groups = if is_crowd { crowd::group_by_state(&run.frame) } else { Vec::new() };
     if groups.len() > MAX_LEGEND_ITEMS {
         // There is no room for each color of a state.
-        groups.dedup_by(|next, first| {
-            let is_alike = (&next.state, next.dot_style) == (&first.state, first.dot_style);
-            first.count += if is_alike { next.count } else { 0 };
-            is_alike
-        });
+        merge_colors(&mut groups);
     }
     // A count is not informative if all nodes are in the same state.
     let groups = if groups.len() > 1 { groups.as_slice() } else { &[] };
@@ -41,17 +37,18 @@ pub fn legend(run: &Run, ui: &Ui, stage: &StageState) -> El {
     let scene = &stage.renderer.snapshot().scene;
     // The symbols that follow the board's samples belong to the map, which a crowd does not use.
     let mut symbols = samples.split_off(scene.legend.len().min(samples.len()));
-    symbols.retain(|_| !is_crowd);
-    samples.retain(|item| {
-        (!takes_turns(run, ui) || stage.board.is_in_front || stage.board.fills_stage)
-            && !groups.iter().any(|group| group.state == item.label)
-    });
+    if is_crowd {
+        symbols.clear();
+    }
+    let is_board_visible = !takes_turns(run, ui) || stage.board.is_in_front || stage.board.fills_stage;
+    samples.retain(|item| is_board_visible && !groups.iter().any(|group| group.state == item.label));
     let hues_are_shards = hues_are_shards(&run.scenario);
     // A huge graph does not draw its messages.
     let mut messages = if is_huge_graph(&run.frame) { Vec::new() } else { message_items(session, stage) };
-    let lost_item =
-        || el("li").key(String::new()).child(lost_message_glyph()).child(raw_message("stage-lost"));
-    messages.extend(stage.legend_shows_lost().then(lost_item));
+    if stage.legend_shows_lost() {
+        messages
+            .push(el("li").key(String::new()).child(lost_message_glyph()).child(raw_message("stage-lost")));
+    }
     if stage.renderer.picture().is_board_only {
         messages.clear();
     }
@@ -76,6 +73,17 @@ pub fn legend(run: &Run, ui: &Ui, stage: &StageState) -> El {
         .children(groups.iter().take(MAX_LEGEND_ITEMS).map(|group| state_group_item(group, hues_are_shards)))
         .children(samples.iter().chain(&symbols).enumerate().map(symbol_item))
         .children(messages)
+}
+
+/// Merges neighboring groups that differ only in their color.
+fn merge_colors(groups: &mut Vec<StateGroup>) {
+    groups.dedup_by(|next, first| {
+        let is_alike = (&next.state, next.dot_style) == (&first.state, first.dot_style);
+        if is_alike {
+            first.count += next.count;
+        }
+        is_alike
+    });
 }
 
 /// Renders an item for each visible kind of message, those between servers first. Kinds with the same glyph or the same

@@ -32,7 +32,7 @@ fn context_menu_target(cx: &Context, event: &Event) -> Option<Element> {
 }
 
 fn has_menus(cx: &Context) -> bool {
-    cx.ui.options.editable && cx.run.scenario.system.recording.is_none()
+    cx.ui.options.editable && !cx.run.is_recording()
 }
 
 /// Handles a `contextmenu` event like a click.

@@ -150,7 +150,9 @@ impl Surfaces {
         }
         let controls = browser::document().query_selector_all(".stage button, .stage .divider");
         let control_count = controls.map_or(0, |controls| controls.length() as usize);
-        std::mem::replace(&mut self.control_count, control_count) != control_count
+        let has_changed = control_count != self.control_count;
+        self.control_count = control_count;
+        has_changed
     }
 
     /// Measures the surfaces if a watched element was resized, and returns whether one was.

@@ -91,7 +91,9 @@ fn click_stage_at(stage: &mut StageState, surfaces: &Surfaces, cx: &mut Context,
 
 /// Shows `hit` in the inspector if that is open anyway.
 fn follow_with_inspector(cx: &mut Context, hit: &Hit) {
-    if let Some(selection) = cx.run.selection_of(hit).filter(|_| cx.ui.shows_tab(Tab::Inspector)) {
+    if cx.ui.shows_tab(Tab::Inspector)
+        && let Some(selection) = cx.run.selection_of(hit)
+    {
         cx.ui.selection = selection;
     }
 }
@@ -135,7 +137,10 @@ fn inject_partition(stage: &mut StageState, cx: &mut Context, line: Line) {
 /// Zooms around the pointer.
 pub fn on_stage_wheel(stage: &mut StageState, surfaces: &Surfaces, cx: &Context, event: &Event) {
     let Some(wheel_event) = event.dyn_ref::<WheelEvent>() else { return };
-    let Some(canvas) = surfaces.stage_canvas().filter(|_| captures_wheel(cx, event)) else { return };
+    let Some(canvas) = surfaces.stage_canvas() else { return };
+    if !captures_wheel(cx, event) {
+        return;
+    }
     let rect = canvas.get_bounding_client_rect();
     let x = f64::from(wheel_event.client_x()) - rect.left();
     let y = f64::from(wheel_event.client_y()) - rect.top();

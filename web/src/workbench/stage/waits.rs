@@ -21,7 +21,10 @@ pub(super) fn show_waits(experiment: &Experiment, snapshot: &mut Snapshot) {
             actor.timer =
                 wait.and_then(|wait| wait.remaining).map(|fraction| (fraction * 100.0).round() / 100.0);
         }
-        let Some(wait) = wait.filter(|_| !actor.is_impaired) else { continue };
+        let Some(wait) = wait else { continue };
+        if actor.is_impaired {
+            continue;
+        }
         if has_deadline || actor.state.text.is_empty() {
             actor.state = Note::new(wait.label.clone(), Tone::Warning);
         } else if actor.state.tone == Tone::Good && actor.is_client {

@@ -35,19 +35,8 @@ pub(super) fn update(state: &mut KubectlState, cx: &mut Context, msg: ManifestMs
     state.error = None;
     match msg {
         ManifestMsg::Open => {
-            let in_tab = Some(text).filter(|text| !text.is_empty()).or_else(|| storage::get_in_tab(TAB_KEY));
-            let of_run = manifest_of_run(&cx.run).map(str::to_owned);
-            let saved = autosave::open_item(cx).map(|item| item.text(INPUT_FIELD).to_owned());
-            let latest = store::list(Kind::Manifest)
-                .first()
-                .filter(|_| autosave::can_save(cx))
-                .map(|item| item.text(INPUT_FIELD).to_owned());
-            let candidates = [storage::get_in_tab(&secret_key(cx)), saved, in_tab, of_run, latest];
-            open(
-                state,
-                cx,
-                candidates.into_iter().flatten().find(|text| !text.is_empty()).unwrap_or_default(),
-            );
+            let text = text_to_open(cx, text);
+            open(state, cx, text);
         }
         ManifestMsg::Review => open(state, cx, manifest_of_run(&cx.run).unwrap_or_default().to_owned()),
         ManifestMsg::DismissNotice => {
@@ -102,6 +91,19 @@ pub(super) fn update(state: &mut KubectlState, cx: &mut Context, msg: ManifestMs
             }
         }
     }
+}
+
+/// Returns the text that the sheet opens with: the first candidate that is not empty. `typed` is its last text.
+fn text_to_open(cx: &Context, typed: String) -> String {
+    let in_tab = if typed.is_empty() { storage::get_in_tab(TAB_KEY) } else { Some(typed) };
+    let of_run = manifest_of_run(&cx.run).map(str::to_owned);
+    let saved = autosave::open_item(cx).map(|item| item.text(INPUT_FIELD).to_owned());
+    let latest = store::list(Kind::Manifest)
+        .first()
+        .filter(|_| autosave::can_save(cx))
+        .map(|item| item.text(INPUT_FIELD).to_owned());
+    let candidates = [storage::get_in_tab(&secret_key(cx)), saved, in_tab, of_run, latest];
+    candidates.into_iter().flatten().find(|text| !text.is_empty()).unwrap_or_default()
 }
 
 /// Returns the manifest that the run started from, or else the last one that it applied.

@@ -14,22 +14,23 @@ use crate::workbench::kubernetes::view::Page;
 pub(super) fn check(text: &str, system: &System) -> Result<Report, Vec<Note>> {
     let (manifest, is_initial) = match Manifest::parse_initial(text) {
         Ok(manifest) => (manifest, true),
-        Err(errors) => (
-            Manifest::parse_all(text)
-                .map_err(|others| if others.len() > errors.len() { others } else { errors })?,
-            false,
-        ),
+        Err(initial_errors) => match Manifest::parse_all(text) {
+            Ok(manifest) => (manifest, false),
+            // Neither reading works, so report the one that found more errors.
+            Err(errors) if errors.len() > initial_errors.len() => return Err(errors),
+            Err(_) => return Err(initial_errors),
+        },
     };
     // A design's clusters have settings of their own.
     let is_cluster = system.algorithm == "kubernetes";
     let mut system = system.clone();
-    if is_cluster && system.manifest.as_deref() != Some(text) {
+    let is_running = system.manifest.as_deref() == Some(text);
+    if is_cluster && !is_running {
         system.service = None;
         manifest.add_workers(&mut system);
     }
     let shortages = if is_cluster { manifest.capacity_warnings(&system) } else { Vec::new() };
-    let unserved =
-        manifest.entry_warning(&system).filter(|_| is_cluster && system.manifest.as_deref() == Some(text));
+    let unserved = if is_cluster && is_running { manifest.entry_warning(&system) } else { None };
     Ok(Report {
         cluster_warnings: unserved.into_iter().chain(shortages.into_iter().map(|(_, text)| text)).collect(),
         // Without a workload of its own, a manifest refers to those that are running.

@@ -16,7 +16,9 @@ const MAX_ITEMS: usize = 100;
 
 /// Leads back to a saved text that the run has not applied.
 pub(crate) fn unapplied_notice(cx: &Context) -> Option<El> {
-    super::unapplied_text(cx).filter(|_| cx.ui.dialog.is_none())?;
+    if super::unapplied_text(cx).is_none() || cx.ui.dialog.is_some() {
+        return None;
+    }
     let button = el("button").class("btn line sm").emit_on_click(&cx.dispatch, ManifestMsg::Open);
     let text = el("p").child(raw_message("manifest-unapplied"));
     Some(el("div").class("notice").child(text).child(button.child(raw_message("manifest-continue"))))

@@ -83,7 +83,9 @@ pub fn board_controls(board: &BoardState, renderer: &Renderer, dispatch: &Callba
 
 /// Renders the buttons that choose between the map and the board, for a stage on which they take turns.
 pub fn board_switch(board: &BoardState, snapshot: &Snapshot, dispatch: &Callback<Intent>) -> Option<El> {
-    snapshot.scene.board.as_ref().filter(|_| !board.fills_stage)?;
+    if snapshot.scene.board.is_none() || board.fills_stage {
+        return None;
+    }
     let button = |(is_board, label_id): (bool, &'static str)| {
         el("button")
             .class("btn sm")

@@ -108,19 +108,19 @@ impl Renderer {
     }
 
     fn picture_options(&self, frame: &Frame, overlay: &Overlay, (width, height): (f64, f64)) -> Options {
-        let Framing { spotlight, hides_board, stacks, map_share, .. } = overlay.framing.clone();
+        let framing = &overlay.framing;
         let point = |(x, y): (f64, f64)| Point { x, y };
         let mut options = Options::new(width, height);
-        options.spotlight = spotlight;
-        options.hides_callout = overlay.framing.hides_callout;
-        options.hides_board = hides_board;
-        options.stacks = stacks;
-        options.follows_subjects = overlay.framing.follows_subjects;
-        options.shared_areas = overlay.framing.shared_areas;
-        options.panel = overlay.framing.panel;
-        options.is_editable = overlay.framing.is_editable;
-        options.map_share = map_share;
-        options.hides_map = overlay.framing.hides_map && self.snapshot.scene.board.is_some();
+        options.spotlight = framing.spotlight.clone();
+        options.hides_callout = framing.hides_callout;
+        options.hides_board = framing.hides_board;
+        options.stacks = framing.stacks;
+        options.follows_subjects = framing.follows_subjects;
+        options.shared_areas = framing.shared_areas;
+        options.panel = framing.panel;
+        options.is_editable = framing.is_editable;
+        options.map_share = framing.map_share;
+        options.hides_map = framing.hides_map && self.snapshot.scene.board.is_some();
         options.blank_map = self.draws_crowd(frame) && !options.hides_map;
         options.moved_nodes = self.moved_nodes.iter().map(|(id, at)| (*id, point(*at))).collect();
         options.drawn_partitions =

@@ -98,7 +98,8 @@ impl<'a> Brush<'a> {
         if changes(&mut self.line_width, stroke.width) {
             canvas.set_line_width(stroke.width);
         }
-        if std::mem::replace(&mut self.dash, stroke.dash) != stroke.dash {
+        if self.dash != stroke.dash {
+            self.dash = stroke.dash;
             set_dash(canvas, stroke.dash.as_ref().map_or(&[], |dash| dash.as_slice()));
         }
         self.set_opacity(stroke.paint.opacity);

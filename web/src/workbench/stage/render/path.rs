@@ -48,7 +48,6 @@ impl Path {
         ((ahead.0 - behind.0) / length, (ahead.1 - behind.1) / length)
     }
 
-    /// Returns the polyline.
     pub fn points(&self) -> Vec<(f64, f64)> {
         self.points[..=self.steps].to_vec()
     }

@@ -22,8 +22,11 @@ impl Renderer {
         canvas.set_line_width(1.25);
         set_dash(canvas, &[7.0, 4.0]);
         for link in degraded_links() {
-            let is_drawn = self.drawn_links.contains(&(link.to, link.from));
-            let Some(path) = self.link_path(link.from, link.to).filter(|_| !is_drawn) else { continue };
+            // The two directions of a link share one line.
+            if self.drawn_links.contains(&(link.to, link.from)) {
+                continue;
+            }
+            let Some(path) = self.link_path(link.from, link.to) else { continue };
             self.drawn_links.push((link.from, link.to));
             canvas.set_global_alpha(0.7);
             polyline_path(canvas, &[path.start, path.end]);
