@@ -143,10 +143,8 @@ fn parts_to_open(cx: &Context, msg: &Msg) -> Vec<&'static str> {
             parts_for_request(&request::from_url(&browser::requested_run()))
         }
         Msg::Lesson(LessonMsg::GoToStep(step)) => {
-            let scenario =
-                cx.ui.lesson.as_deref().and_then(|active: &ActiveLesson| {
-                    opening_scenario(&active.document, &active.lesson, *step)
-                });
+            let open_step = |active: &ActiveLesson| opening_scenario(&active.document, &active.lesson, *step);
+            let scenario = cx.ui.lesson.as_deref().and_then(open_step);
             scenario.map_or_else(Vec::new, |scenario| systems::for_scenario(&scenario))
         }
         Msg::Sheets(SheetMsg::Open(Some(Sheet::Cap(_)))) => {

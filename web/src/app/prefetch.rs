@@ -34,9 +34,11 @@ pub fn start_prefetch(cx: &Context) {
         let load_caption = || parts::load_all(&[part::NARRATION], move |success| refresh.emit(success));
         Timeout::new(PREFETCH_DELAY_MS, load_caption).forget();
     }
+    if mode == Mode::Embed || browser::iframe::is_framed() {
+        return;
+    }
     let mut queue = vec![part::WORKBENCH, part::LIBRARY, part::PAGES];
     match mode {
-        _ if mode == Mode::Embed || browser::iframe::is_framed() => return,
         Mode::Welcome => queue.extend(welcome_scenarios::entries().flat_map(|(_, id)| parts_of_document(id))),
         _ => queue.push(part::FINDER),
     }

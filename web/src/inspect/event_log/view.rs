@@ -59,16 +59,13 @@ pub fn event_log_panel(run: &Run, ui: &Ui, log: &EventLog, refs: &Refs, dispatch
 }
 
 fn search_field(log: &EventLog, dispatch: &Callback<Intent>) -> El {
-    let dispatch = dispatch.clone();
     el("input")
         .class("box sm")
         .attr("type", "search")
         .attr("aria-label", raw_message("events-search"))
         .attr("placeholder", raw_message("events-search"))
         .value(log.filter.text.clone())
-        .on_input(Callback::from(move |event: InputEvent| {
-            dispatch.emit(EventLogMsg::SetSearchText(input_value(&event)).into())
-        }))
+        .on_input(dispatch.reform(|event: InputEvent| EventLogMsg::SetSearchText(input_value(&event)).into()))
 }
 
 fn kind_filter(run: &Run, log: &EventLog, dispatch: &Callback<Intent>) -> El {
@@ -89,12 +86,10 @@ fn node_filter(run: &Run, log: &EventLog, dispatch: &Callback<Intent>) -> El {
     let node_option =
         |node: &NodeFrame| option(node.id.to_string(), node.name.clone(), selected_node == Some(node.id));
     let any_node = option(String::new(), raw_message("events-any-node").to_owned(), selected_node.is_none());
-    let dispatch = dispatch.clone();
-    let select = el("select").class("select sm").attr("aria-label", raw_message("label-node")).on_change(
-        Callback::from(move |event: Event| {
-            dispatch.emit(EventLogMsg::SetNodeFilter(input_value(&event).parse().ok()).into())
-        }),
-    );
+    let on_change =
+        dispatch.reform(|event: Event| EventLogMsg::SetNodeFilter(input_value(&event).parse().ok()).into());
+    let select =
+        el("select").class("select sm").attr("aria-label", raw_message("label-node")).on_change(on_change);
     // Leave out the nodes that are not in the cluster, unless one of them is selected.
     let is_listed = |node: &&NodeFrame| node.is_present() || selected_node == Some(node.id);
     let nodes = run.frame.nodes.iter().filter(is_listed).take(MAX_NODE_OPTIONS);
@@ -104,8 +99,12 @@ fn node_filter(run: &Run, log: &EventLog, dispatch: &Callback<Intent>) -> El {
 /// If the selected entry is a failed request, offers to explain it.
 fn failure_button(run: &Run, log: &EventLog, dispatch: &Callback<Intent>) -> Option<El> {
     let (_, entry) = log.rows.iter().find(|(line, _)| log.selected_line == Some(*line))?;
-    let experiment = run.session.as_ref().filter(|_| run.panels.now == entry.time)?.experiment();
-    failures::last_failure_of(experiment, run.node_id(&entry.node)?).filter(|time| *time == entry.time)?;
+    let experiment = run.session.as_ref()?.experiment();
+    if run.panels.now != entry.time
+        || failures::last_failure_of(experiment, run.node_id(&entry.node)?) != Some(entry.time)
+    {
+        return None;
+    }
     let button = el("button").class("btn solid sm log-why");
     Some(
         button

@@ -64,13 +64,13 @@ enum LabelSide {
 
 /// Chooses the first side on which a label of `width` fits, or else the roomiest one. Returns it with its room.
 fn place_label(width: f64, inside: f64, after: f64, before: f64) -> (LabelSide, f64) {
-    let mut best = (LabelSide::Inside, inside);
-    for side in [(LabelSide::After, after), (LabelSide::Before, before)] {
-        if best.1 < width && side.1 > best.1 {
-            best = side;
+    let (mut best_side, mut best_room) = (LabelSide::Inside, inside);
+    for (side, room) in [(LabelSide::After, after), (LabelSide::Before, before)] {
+        if best_room < width && room > best_room {
+            (best_side, best_room) = (side, room);
         }
     }
-    best
+    (best_side, best_room)
 }
 
 /// Estimates the width of the time axis from the layout in `search.css` (px).

@@ -62,11 +62,8 @@ impl Focus {
 /// or, without one, the last timer but one, because a node may have waited in the middle of the exchange.
 pub fn exchange_start(chain: &[CausalStep]) -> Option<u64> {
     let (last, earlier) = chain.split_last()?;
-    let timers = || {
-        earlier
-            .iter()
-            .rev()
-            .filter(|step| step.event_kind() == Some(EventKind::Timer) && step.time < last.time)
-    };
+    let is_earlier_timer =
+        |step: &&CausalStep| step.event_kind() == Some(EventKind::Timer) && step.time < last.time;
+    let timers = || earlier.iter().rev().filter(is_earlier_timer);
     Some(timers().find(|step| step.node == last.node).or(timers().nth(1)).or(earlier.first())?.time)
 }

@@ -69,8 +69,9 @@ impl Diagram {
     pub fn open_on(&mut self, experiment: &Experiment, event: u64) {
         self.follow_cursor(experiment);
         let chain = causality::causal_chain(experiment, event, causality::MAX_CHAIN_STEPS);
-        if let Some((start, last)) =
-            exchange_start(&chain).zip(chain.last()).filter(|(start, last)| *start < last.time)
+        if let Some(start) = exchange_start(&chain)
+            && let Some(last) = chain.last()
+            && start < last.time
         {
             self.window_length = ((last.time - start) * 8 / 5).clamp(MIN_WINDOW_NS, MAX_WINDOW_NS);
             self.window_start =

@@ -46,17 +46,7 @@ pub fn fault_sentences(frame: &Frame, faults: &[FaultBlock], bands: &[Band]) -> 
         }
     }
     for fault in faults.iter().filter(|fault| !described.contains(&fault.kind.as_str())) {
-        let target = Some(fault.target.as_str()).filter(|it| *it != "all");
-        let sentence = lookup(&format!("summary-fault-{}", fault.kind.replace('_', "-")));
-        let sentence = match (sentence, target) {
-            (Some(what), None | Some("")) => what,
-            (Some(what), Some(target)) => format!("{what} ({})", target_in_words(target)),
-            (None, Some(target)) if !target.is_empty() => translate(
-                "summary-fault",
-                &[("what", format!("{} {}", fault.name(), target_in_words(target)))],
-            ),
-            (None, _) => translate("summary-fault", &[("what", fault.label.clone())]),
-        };
+        let sentence = fault_sentence(fault);
         if !sentences.contains(&sentence) {
             sentences.push(sentence);
         }
@@ -68,6 +58,18 @@ pub fn fault_sentences(frame: &Frame, faults: &[FaultBlock], bands: &[Band]) -> 
         sentences.push(translate("summary-fault-cut", &[]));
     }
     sentences
+}
+
+/// Describes a fault whose effect the frame does not show.
+fn fault_sentence(fault: &FaultBlock) -> String {
+    let target = Some(fault.target.as_str()).filter(|it| !matches!(*it, "all" | ""));
+    let wording = lookup(&format!("summary-fault-{}", fault.kind.replace('_', "-")));
+    match (wording, target.map(target_in_words)) {
+        (Some(what), None) => what,
+        (Some(what), Some(target)) => format!("{what} ({target})"),
+        (None, Some(target)) => translate("summary-fault", &[("what", format!("{} {target}", fault.name()))]),
+        (None, None) => translate("summary-fault", &[("what", fault.label.clone())]),
+    }
 }
 
 /// Spells out the target in a fault's label if it is a link.

@@ -71,6 +71,7 @@ impl CourseEntry {
             })
         };
         let mut entries: Vec<Self> = lessons().iter().filter_map(parse_entry).collect();
+        // A challenge comes right after the lesson with its number.
         netsplit_lab::small::sort_by_key(&mut entries, |entry| {
             entry.number * 2 + u64::from(entry.is_challenge)
         });

@@ -14,10 +14,8 @@ use crate::ui::browser::iframe;
 
 /// Returns whether a document may have an interactive lesson, whose code is in the workbench's part.
 pub fn has_lesson(document: &Scenario) -> bool {
-    document
-        .lesson
-        .as_ref()
-        .is_some_and(|lesson| lesson["steps"].get(0).is_some_and(|step| !step.is_string()))
+    let first_step = document.lesson.as_ref().and_then(|lesson| lesson["steps"].get(0));
+    first_step.is_some_and(|step| !step.is_string())
 }
 
 /// Returns the scenario that a document opens with. For a lesson, that is the scenario of its current step.

@@ -54,7 +54,7 @@ impl Run {
         self.timeline_frozen = false;
         // The browser fires a click after a drag, which must not select the fault.
         self.just_dragged = drag.current != drag.original;
-        self.just_dragged.then(|| self.retime_fault(drag.fault_index, drag.handle, drag.current)).flatten()
+        if self.just_dragged { self.retime_fault(drag.fault_index, drag.handle, drag.current) } else { None }
     }
 
     /// Moves the dragged block to an x coordinate (px).

@@ -97,7 +97,8 @@ pub fn value_at(decl: &ParamDecl, current: f64, position: f64) -> Value {
 /// seldom changes the rounded value, so that leads to the next value instead.
 pub fn value_after_move(decl: &ParamDecl, current: f64, position: f64) -> Value {
     let step = position - position_in(range(decl, current), current).round();
-    let positions = if (step.abs() - 1.0).abs() < 0.01 { STEP_COUNT as u32 } else { 0 };
+    let is_arrow_key = (step.abs() - 1.0).abs() < 0.01;
+    let positions = if is_arrow_key { STEP_COUNT as u32 } else { 0 };
     let mut further = (0..positions).map(|index| value_at(decl, current, position + step * f64::from(index)));
     let is_beyond =
         |value: &Value| to_number(decl, value).is_some_and(|number| (number - current) * step > 0.0);

@@ -14,12 +14,10 @@ pub struct CrashStop {
 
 /// Returns the first crash after this event and up to the cursor, skipping repetitions of an earlier error.
 pub fn crash_since(experiment: &Experiment, event: u64) -> Option<CrashStop> {
-    experiment
-        .document()
-        .system
-        .runs_code()
-        .then(|| on_demand!(part::CODE, first_new_crash(experiment, event)))
-        .flatten()
+    if !experiment.document().system.runs_code() {
+        return None;
+    }
+    on_demand!(part::CODE, first_new_crash(experiment, event))
 }
 
 fn first_new_crash(experiment: &Experiment, event: u64) -> Option<CrashStop> {

@@ -49,9 +49,11 @@ pub(crate) fn download() {
     migrate::adopt_loose_work();
     let mut entries = Map::new();
     for key in storage::keys().into_iter().filter(|key| is_work(key)) {
-        entries.extend(
-            storage::get(&key).filter(|text| is_intact(&key, text)).map(|text| (key, Value::from(text))),
-        );
+        if let Some(text) = storage::get(&key)
+            && is_intact(&key, &text)
+        {
+            entries.insert(key, Value::from(text));
+        }
     }
     // The version comes first, so that a truncated file can be recognized.
     let text =

@@ -87,8 +87,12 @@ fn gallery_title(id: &str) -> Option<String> {
 }
 
 fn write(key: &str, text: &str) {
+    if storage::is_embedded() || browser::is_one_file() {
+        return;
+    }
     // An earlier version's bookmark can be the only copy of a design.
-    if !storage::is_embedded() && !browser::is_one_file() && migrate::adopt_loose_work() {
+    let may_replace = migrate::adopt_loose_work();
+    if may_replace {
         storage::set(key, text);
     }
 }

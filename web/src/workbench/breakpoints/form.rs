@@ -143,10 +143,9 @@ impl Form<'_> {
             let is_selected = value == self.value(field);
             option(value, label, is_selected)
         });
-        let dispatch = self.dispatch.clone();
-        let on_change = Callback::from(move |event: Event| {
-            dispatch.emit(BreakpointMsg::SetField { field, text: input_value(&event) }.into());
-        });
+        let on_change = self
+            .dispatch
+            .reform(move |event: Event| BreakpointMsg::SetField { field, text: input_value(&event) }.into());
         let select =
             el("select").class("select sm").attr("aria-label", raw_message(label_id)).on_change(on_change);
         dropdown("pick", select.children(options))
@@ -154,9 +153,8 @@ impl Form<'_> {
 
     fn text_input(&self, field: FormField, label_id: &'static str, placeholder: String) -> El {
         // Store every keystroke, because a render before the field loses focus would otherwise erase the text.
-        let dispatch = self.dispatch.clone();
-        let on_input = Callback::from(move |event: InputEvent| {
-            dispatch.emit(BreakpointMsg::SetField { field, text: input_value(&event) }.into());
+        let on_input = self.dispatch.reform(move |event: InputEvent| {
+            BreakpointMsg::SetField { field, text: input_value(&event) }.into()
         });
         let dispatch = self.dispatch.clone();
         let submit_on_enter = Callback::from(move |event: KeyboardEvent| {

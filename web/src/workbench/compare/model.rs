@@ -127,9 +127,14 @@ impl Run {
         let Some(spec) = spec else { return Effects::run_changed() };
         session.previous_setting = None;
         let has_other_algorithm = spec.algorithm.is_some();
-        let result = session.start_comparison(spec).or_else(|problems| {
-            fallbacks.find_map(|spec| session.start_comparison(spec).ok()).ok_or(problems)
-        });
+        let mut result = session.start_comparison(spec);
+        // Try the fallbacks in turn. If all of them fail too, report the first failure.
+        for fallback in fallbacks {
+            if result.is_ok() {
+                break;
+            }
+            result = session.start_comparison(fallback).or(result);
+        }
         match result {
             Ok(()) => Effects { comparison_started: true, ..Effects::run_changed() },
             Err(problems) => {

@@ -132,9 +132,10 @@ impl<'a> Prompt<'a> {
             let (form, dispatch) = (form.clone(), dispatch.clone());
             Callback::from(move |()| {
                 let (fields, mut action) = (&form.0, form.1.clone());
-                if fields.iter().all(|field| field.read_into(&mut action).is_some()) {
-                    dispatch.emit(RunMsg::PerformAction(action).into());
+                for field in fields {
+                    let Some(()) = field.read_into(&mut action) else { return };
                 }
+                dispatch.emit(RunMsg::PerformAction(action).into());
             })
         };
         let button = el("button").class("btn solid").emit_on_click(&submit, ()).child(&self.decl.label);

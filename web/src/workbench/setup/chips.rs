@@ -72,7 +72,7 @@ pub fn setting_chips(run: &Run, ui: &Ui, dispatch: &Callback<Intent>) -> El {
         };
         // A long name wraps if the row is full.
         let is_brief = real_name.unwrap_or(&setting.decl.label).len() <= 14;
-        // A system may have a name for the value 0, such as "off".
+        // A system may have a name for the value 0.
         let is_zero = params::to_number(&setting.decl, &setting.value) == Some(0.0);
         let session = run.session.as_ref().filter(|_| is_zero);
         let zero_label =

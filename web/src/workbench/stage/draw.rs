@@ -114,7 +114,7 @@ fn update_overlay(stage: &mut StageState, surfaces: &Surfaces, cx: &Context, wal
         (None, Some(lesson)) => (Vec::new(), lesson.step().look_at.clone()),
         (None, None) => Default::default(),
     };
-    overlay.is_picking_nodes = stage.partition.is_some();
+    overlay.tool_targets_nodes = stage.partition.as_ref().map(|_| true);
     if let Some(session) = cx.run.session.as_ref() {
         overlay.hues_are_shards = hues_are_shards(&session.scenario);
         overlay.reduced_motion = session.playback.reduced_motion;

@@ -260,7 +260,9 @@ impl StageState {
             return hit_box();
         }
         let message = hit::message_at(message_positions, x, y).and_then(|index| messages.get(index));
-        if let Some(message) = message.filter(|_| !self.overlay.playing) {
+        if !self.overlay.playing
+            && let Some(message) = message
+        {
             return (!message.lost).then(|| Hit::Message(run.with_message_id(message).id));
         }
         let Some((from, to)) = self.renderer.link_at(x, y) else { return hit_box() };

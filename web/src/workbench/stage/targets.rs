@@ -27,7 +27,8 @@ pub fn toggle(stage: &mut StageState, id: String) {
 pub fn apply_selection(stage: &mut StageState, cx: &Context, spotlight: &mut Spotlight) {
     let (scenario, step) = (&cx.run.scenario, cx.ui.lesson.as_ref().map_or(0, |lesson| lesson.step_index));
     let scope = format!("{} {} {step} {}", scenario.system.algorithm, scenario.title, spotlight.callout);
-    if *stage.board.selection_scope.get_or_insert_with(|| scope.clone()) == scope {
+    let scope_when_selected = stage.board.selection_scope.get_or_insert_with(|| scope.clone());
+    if *scope_when_selected == scope {
         *spotlight = Spotlight::default();
     } else {
         stage.board.selected = None;

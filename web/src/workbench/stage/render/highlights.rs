@@ -38,9 +38,19 @@ fn draw_halos(canvas: &Canvas, nodes: &[&NodePosition], color: &str, width: f64,
 impl Renderer {
     pub(super) fn draw_highlights(&self, canvas: &Canvas, frame: &Frame, overlay: &Overlay) {
         let Self { theme, layout, .. } = self;
-        if overlay.is_picking_nodes {
-            let targets = layout.positions.iter().filter(|node| node.radius >= MIN_TARGET_RADIUS);
-            draw_halos(canvas, &targets.collect::<Vec<_>>(), &theme.line_strong, 1.25, &HALO_DASH);
+        match overlay.tool_targets_nodes {
+            Some(true) => {
+                let targets = layout.positions.iter().filter(|node| node.radius >= MIN_TARGET_RADIUS);
+                draw_halos(canvas, &targets.collect::<Vec<_>>(), &theme.line_strong, 1.25, &HALO_DASH);
+            }
+            // The tool applies to messages or to the whole cluster, so the map recedes.
+            Some(false) => {
+                canvas.set_global_alpha(0.5);
+                canvas.set_fill_style_str(&theme.background);
+                canvas.fill_rect(0.0, 0.0, layout.width, layout.height);
+                canvas.set_global_alpha(1.0);
+            }
+            None => {}
         }
         if let Some(path) = overlay.selected_link.and_then(|(from, to)| self.link_path(from, to)) {
             polyline_path(canvas, &path.points());

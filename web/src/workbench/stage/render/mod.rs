@@ -66,8 +66,8 @@ pub struct Overlay {
     pub picked_nodes: Vec<String>,
     /// The names of the nodes that a lesson's current step points out.
     pub lesson_nodes: Vec<String>,
-    /// Whether the partition tool is active, so that every node is marked as a possible target.
-    pub is_picking_nodes: bool,
+    /// Whether the active tool applies to nodes, or `None` if no tool is active.
+    pub tool_targets_nodes: Option<bool>,
     /// The partition line that the user is dragging.
     pub dragged_line: Option<Line>,
     /// Whether messages are drawn at the middle of an arrow instead of moving.
@@ -282,7 +282,7 @@ impl Renderer {
         add(overlay.selected_link.map_or(0, |(a, b)| (1 + u64::from(a)) ^ (u64::from(b) << 32)));
         overlay.picked_nodes.iter().chain(&overlay.lesson_nodes).for_each(|name| add(hash_text(name)));
         add(u64::from(overlay.shows_handles));
-        add(u64::from(overlay.is_picking_nodes));
+        add(overlay.tool_targets_nodes.map_or(0, |targets_nodes| 1 + u64::from(targets_nodes)));
         add(overlay.dragged_line.map_or(0, |((x0, y0), (x1, y1))| {
             (x0 * 7.0 + y0 + x1 * 4096.0) as u64 ^ (((y1 * 16.0) as u64) << 32)
         }));
