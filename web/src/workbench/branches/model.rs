@@ -17,9 +17,10 @@ pub enum BranchMsg {
     Fork,
     /// Makes a branch the current one.
     Switch(u32),
-    /// Renames a branch.
-    Rename { id: u32, name: String },
-    /// Deletes a branch.
+    Rename {
+        id: u32,
+        name: String,
+    },
     Delete(u32),
     /// Compares the current branch with another one.
     CompareWith(u32),

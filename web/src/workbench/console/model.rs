@@ -72,7 +72,10 @@ pub fn append(
         format.statements(scenario).into_iter().unzip();
     let interval = format.script.interval();
     let last = times.last().copied().or((!scenario.faults.is_empty()).then_some(0));
-    times.extend(last.map(|last| last + now.saturating_sub(last).max(1).next_multiple_of(interval)));
+    if let Some(last) = last {
+        // The next statement comes a whole number of intervals after the last one, and not before the cursor.
+        times.push(last + now.saturating_sub(last).max(1).next_multiple_of(interval));
+    }
     statements.extend(texts.iter().map(|text| Statement::new(node.to_owned(), text.clone())));
     check_length(statements.len())?;
     format.set_statements(scenario, &statements, &times);

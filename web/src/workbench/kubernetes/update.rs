@@ -47,7 +47,8 @@ pub(super) fn update(state: &mut KubectlState, cx: &mut Context, msg: KubectlMsg
         KubectlMsg::SetLine(line) => state.line = line,
         KubectlMsg::Recall(steps) => {
             let recalled = state.recalled.saturating_add_signed(steps).min(state.history.len());
-            if recalled != std::mem::replace(&mut state.recalled, recalled) {
+            if recalled != state.recalled {
+                state.recalled = recalled;
                 let exchange = state.history.get(state.history.len() - recalled);
                 state.line = exchange.map(|exchange| exchange.line.clone()).unwrap_or_default();
             }

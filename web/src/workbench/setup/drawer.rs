@@ -35,7 +35,8 @@ pub struct SettingsPage {
     pub filter: String,
 }
 
-/// Renders the drawer's content. `workload_params` limits the workload to those settings, and no clients omit it.
+/// Renders the drawer's content. The Workload tab exists only if the run `has_clients`, and
+/// `workload_params` limits it to those settings.
 pub fn settings_drawer(
     panel: &SetupPanel<'_>,
     page: &SettingsPage,

@@ -66,7 +66,8 @@ impl BoardState {
     pub fn follow_lesson(&mut self, ui: &Ui) {
         let Some(lesson) = &ui.lesson else { return };
         let progress = (lesson.step_index, lesson.awaits_fault());
-        if self.lesson_progress.replace(progress) != Some(progress) {
+        if self.lesson_progress != Some(progress) {
+            self.lesson_progress = Some(progress);
             self.is_in_front = lesson.step().looks_at_board() && !lesson.awaits_fault();
         }
     }
