@@ -56,6 +56,7 @@ pub fn install(bundle: &'static str) {
 
 /// Adds an excerpt, in the format of a bundle. Excerpts are ignored once there is a complete bundle.
 pub fn add_excerpt(excerpt: &'static str) {
+    // Walk along the list until a link is empty, which takes the excerpt.
     let (mut link, mut excerpt) = (&FIRST_EXCERPT, Some(excerpt));
     while excerpt.is_some() {
         link = &link.get_or_init(|| Box::new(Bundle::new(excerpt.take().unwrap_or_default()))).next_excerpt;
@@ -98,7 +99,10 @@ fn list_from(first: Option<&'static Bundle>) -> impl Iterator<Item = &'static Bu
 /// Returns the compiled text of a message.
 pub(super) fn find(id: &str) -> Option<&'static str> {
     let text = available().find_map(|bundle| bundle.message(id));
-    if let Some(report) = ON_MISSING.get().filter(|_| text.is_none() && complete().is_none()) {
+    if text.is_none()
+        && complete().is_none()
+        && let Some(report) = ON_MISSING.get()
+    {
         report(id);
     }
     text

@@ -71,17 +71,14 @@ pub fn param_zero(algorithm: &Algorithm, id: &str) -> Option<String> {
     find(algorithm, &format!("param-{}.zero", slug(id)))
 }
 
-/// Returns a parameter's name.
 pub fn param(algorithm: &Algorithm, param: &Param) -> String {
     literal_or_message(param.label, algorithm, &format!("param-{}", slug(param.id)))
 }
 
-/// Returns a parameter's help text.
 pub fn param_help(algorithm: &Algorithm, param: &Param) -> String {
     literal_or_message(param.help, algorithm, &format!("param-{}.help", slug(param.id)))
 }
 
-/// Returns a parameter's unit.
 pub fn param_unit(algorithm: &Algorithm, param: &Param) -> String {
     literal_or_message(param.unit, algorithm, &format!("param-{}.unit", slug(param.id)))
 }
@@ -103,6 +100,7 @@ pub fn param_option(algorithm: &Algorithm, param: &Param, (id, label): (&str, &s
 /// Returns the name of a message kind: its translation if there is one, and otherwise the declared name.
 pub fn message(algorithm: &Algorithm, kind: &MessageKind) -> String {
     if registry::capabilities(algorithm.pattern.id, algorithm.id).has_verbatim_messages {
+        // The user's program names its own kinds. The first kind stands for all that are not listed.
         return if algorithm.messages.first().is_some_and(|first| first.label == kind.label) {
             translate("code-other-type", &[])
         } else {
@@ -116,8 +114,9 @@ pub fn message(algorithm: &Algorithm, kind: &MessageKind) -> String {
 pub fn is_periodic(kind: &MessageKind) -> bool {
     let label = kind.label.to_ascii_lowercase();
     let terms = ["heartbeat", "gossip", "ping", "pong", "keep-alive", "keep alive", "beacon"];
-    (kind.role, kind.shape) == (Role::Append, Shape::HollowSquare)
-        || terms.iter().any(|term| label.contains(term))
+    // A hollow square marks an append without entries, which is a leader's heartbeat.
+    let is_empty_append = (kind.role, kind.shape) == (Role::Append, Shape::HollowSquare);
+    is_empty_append || terms.iter().any(|term| label.contains(term))
 }
 
 /// Like [`message`], but replaces an identifier from the product's source, such as `GossipDigestAck2`, with the
@@ -148,12 +147,10 @@ pub fn message_by_index(algorithm: &Algorithm, kind: u8) -> String {
     declared.map_or_else(|| "message".to_owned(), |kind| message(algorithm, kind))
 }
 
-/// Returns the name of a time series.
 pub fn series(algorithm: &Algorithm, series: &Series) -> String {
     find(algorithm, &format!("series-{}", slug(series.id))).unwrap_or_default()
 }
 
-/// Returns the unit of a time series.
 pub fn series_unit(algorithm: &Algorithm, series: &Series) -> String {
     find(algorithm, &format!("series-{}.unit", slug(series.id))).unwrap_or_default()
 }
@@ -170,7 +167,6 @@ pub fn plot(algorithm: &Algorithm, id: &str) -> [String; 3] {
         .map(|attribute| find(algorithm, &format!("plot-{}{attribute}", slug(id))).unwrap_or_default())
 }
 
-/// Returns the name of an operator action.
 pub fn action(algorithm: &Algorithm, action: &ActionKind) -> String {
     find(algorithm, &format!("action-{}", slug(action.id))).unwrap_or_default()
 }
@@ -194,7 +190,6 @@ pub fn short_action(algorithm_id: &str, action_id: &str) -> Option<String> {
     find(algorithm, &format!("action-{}.short", slug(action_id)))
 }
 
-/// Returns a preset's name.
 pub fn preset(algorithm: &Algorithm, preset: &Preset) -> String {
     find(algorithm, &format!("preset-{}", slug(preset.id))).unwrap_or_default()
 }

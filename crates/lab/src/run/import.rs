@@ -18,9 +18,10 @@ pub fn read(source: &str, converted: &str) -> Result<Scenario, Problems> {
 /// Adds the errors in PromQL, which other problems hide, and gives each problem its line and its path in `source`.
 /// `converted` is the result of [`import::to_json`].
 pub fn explain(source: &str, converted: &str, mut problems: Problems) -> Problems {
-    // A list that is already cut short counts its other problems, so they must not be added again.
-    if let Ok(document) = json::parse(converted)
-        && let Some(settings) = document.get("monitoring").filter(|_| problems.more == 0)
+    // If the list has been cut short, `more` may already count these errors, so adding them would count them twice.
+    if problems.more == 0
+        && let Ok(document) = json::parse(converted)
+        && let Some(settings) = document.get("monitoring")
     {
         let mut hidden = on_demand!(part::PROMETHEUS, crate::run::monitoring::invalid_expressions(settings));
         hidden.retain(|problem| problems.list.iter().all(|listed| listed.path != problem.path));

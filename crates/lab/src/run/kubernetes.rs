@@ -55,6 +55,7 @@ fn command(action: &Action) -> Result<Command, Problem> {
         "uncordon" => Command::Uncordon(worker()?),
         "delete_node" => Command::DeleteNode(worker()?),
         "out_of_service" => Command::OutOfService { node: worker()?, remove: flag("remove") },
+        // The only other action applies a manifest.
         _ => {
             let text = require(MANIFEST)?.as_str().unwrap_or_default();
             let manifest = on_demand!(part::MANIFEST, Manifest::parse(text));
@@ -101,9 +102,12 @@ fn actions(scenario: &Scenario) -> Vec<(String, &Action)> {
 /// Adds [`SKIP_VALIDATION`] to each manifest that needs it in a run that was saved before manifests were validated.
 /// The comment stays when the run is edited and saved again, whereas its semantics numbers do not.
 fn exempt_saved_manifests(scenario: &mut Scenario) {
-    // Only Kubernetes's own number says whether it validated manifests, but no later version saves an invalid one.
-    let has_own_number = scenario.system.algorithm == KUBERNETES.id;
-    if !scenario.semantics.is_some_and(|saved| !has_own_number || saved.algorithm < VALIDATED_SINCE) {
+    // A saved run has the semantics number of its main system. For a design that says nothing about Kubernetes, so treat
+    // it as old. That is harmless, because a newer release never saves an invalid manifest.
+    let is_standalone = scenario.system.algorithm == KUBERNETES.id;
+    let may_predate_validation =
+        scenario.semantics.is_some_and(|saved| !is_standalone || saved.algorithm < VALIDATED_SINCE);
+    if !may_predate_validation {
         return;
     }
     let exempted = |text: &str| {

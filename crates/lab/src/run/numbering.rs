@@ -17,6 +17,7 @@ use netsplit_sim::history::{Observation, ObservationKind};
 use netsplit_sim::view::Arg;
 use netsplit_sim::{NodeId, Simulation};
 
+use super::experiment::MAIN_INSTANCE;
 use crate::i18n::labels;
 use crate::run::experiment::Experiment;
 use crate::run::instance::Instance;
@@ -58,7 +59,8 @@ pub(super) fn assign(instances: &mut [Instance]) {
         let used = algorithm.messages.iter().skip(numbering.unused_kinds);
         kinds.extend(used.map(|kind| ListedKind { instance: index, algorithm, kind }));
     }
-    kinds.truncate(instances[0].algorithm().messages.len().max(UNLISTED_KIND.into()));
+    // A kind is stored in a `u8`, so drop the nested instances' kinds that do not fit.
+    kinds.truncate(instances[MAIN_INSTANCE].algorithm().messages.len().max(UNLISTED_KIND.into()));
     let kinds: Rc<[ListedKind]> = kinds.into();
     instances.iter_mut().for_each(|instance| instance.numbering.run_kinds = kinds.clone());
 }
@@ -68,7 +70,8 @@ impl Numbering {
         self.index > 0
     }
 
-    /// Finds the instance's simulation within that of the whole run.
+    /// Finds the instance's simulation within that of the whole run. The main instance comes first, then the members of a
+    /// design, and then the *overlay*, which is the monitoring.
     pub(crate) fn simulation_in<'a>(&self, run: &'a dyn Simulation) -> &'a dyn Simulation {
         let Some(position) = self.index.checked_sub(1) else { return run };
         match run.members().get(position) {
@@ -144,7 +147,7 @@ pub(crate) fn core_of(experiment: &Experiment, node: u32) -> &Core {
     core_in(experiment, experiment.simulation.as_ref(), node)
 }
 
-/// The state of an engine that knows all nodes and faults.
+/// The state of an engine that knows all nodes and faults. Monitoring adds its nodes last, so the last node's engine does.
 pub(crate) fn whole_core(experiment: &Experiment) -> &Core {
     core_of(experiment, experiment.node_names.len().saturating_sub(1) as u32)
 }

@@ -12,6 +12,7 @@ use netsplit_scenario::design::DesignNodes;
 use netsplit_scenario::{Problems, Scenario};
 use netsplit_sim::Simulation;
 
+use super::experiment::MAIN_INSTANCE;
 use crate::run::design;
 use crate::run::design::endpoints::{EndpointSample, sample_endpoints};
 use crate::run::experiment::Experiment;
@@ -108,7 +109,7 @@ impl Runner for BuiltInRunner {
     fn build(&self, scenario: &Scenario, algorithm: &'static Algorithm) -> Assembly {
         let mut assembly = Assembly::single(algorithm, setup::build(scenario, algorithm));
         let (.., default_nodes) = algorithm.nodes;
-        assembly.instances[0].apply_size_limits(scenario.system.nodes.unwrap_or(default_nodes));
+        assembly.instances[MAIN_INSTANCE].apply_size_limits(scenario.system.nodes.unwrap_or(default_nodes));
         assembly
     }
 }
@@ -155,7 +156,7 @@ impl Runner for CodeRunner {
     fn run_checkers(&self, experiment: &mut Experiment, _: u64) -> bool {
         let (marks, has_caught_up) = on_demand!(part::MAELSTROM, checker::code::marks(&*experiment));
         let now = experiment.now();
-        experiment.instances[0].checker.set_code_marks(marks, now);
+        experiment.instances[MAIN_INSTANCE].checker.set_code_marks(marks, now);
         has_caught_up
     }
 }

@@ -97,9 +97,9 @@ pub(crate) fn read_trace(
     {
         let (start, numbering) = (records.len(), &instance.numbering);
         let convert = |record: &Record| {
-            let source = core.source_of(record.event).filter(|_| record.kind != Kind::Lost);
-            // A part that is replayed on its own lacks the instance that its inputs came from.
-            let source = source.filter(|_| experiment.has_nested_instances());
+            // An event can be caused by another instance, which a part that is replayed on its own does not have.
+            let can_have_source = record.kind != Kind::Lost && experiment.has_nested_instances();
+            let source = if can_have_source { core.source_of(record.event) } else { None };
             let node = if record.kind == Kind::Schedule { acting_node(core, record) } else { record.node };
             TraceRecord {
                 event: numbering.event(record.event),
@@ -125,8 +125,9 @@ pub(crate) fn read_trace(
     }
 }
 
-/// Returns the node that a scheduled event's action is for, or the twin that it starts, or else [`NO_NODE`]. At equal times,
-/// the engine starts and ends its entries in their order.
+/// Returns the node that a scheduled event's action is for, or the twin that it starts, or else [`NO_NODE`]. The record does
+/// not name its timeline entry. But entries that start or end at the same time do so in order, so the nth record at that
+/// time belongs to the nth of them.
 fn acting_node(core: &Core, record: &Record) -> u32 {
     let events = core.entries.iter().flat_map(|entry| match entry {
         Entry::Action(at, action) => [Some((*at, action.node)), None],

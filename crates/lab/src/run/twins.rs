@@ -1,5 +1,8 @@
 //! Carries out a scenario's `byzantine` faults with the engine's [twins](netsplit_sim::twins).
 //!
+//! A *twin* is a second copy of a server with the same identity. Both run correct code, but together they can tell
+//! different nodes different things, as a Byzantine server would. `identity` maps a twin's name to its server's.
+//!
 //! A twin is a node of the run from time 0, and stays absent until its fault begins. A run without such a fault has no
 //! extra nodes, so adding or removing one reopens the run. An absent node changes no event, so the past stays the same.
 
@@ -117,7 +120,8 @@ fn side_of_twins(experiment: &Experiment) -> Vec<String> {
         let is_running = state.up || (core.events == 0 && !state.absent);
         if is_running && !byzantine.contains(&identity(&meta.name)) {
             let is_server = is_server_role(&roles[usize::from(meta.role)]);
-            if is_server { &mut servers } else { &mut clients }.push(meta.name.clone());
+            let names = if is_server { &mut servers } else { &mut clients };
+            names.push(meta.name.clone());
         }
     }
     let second_half = |mut names: Vec<String>| names.split_off(names.len().div_ceil(2));

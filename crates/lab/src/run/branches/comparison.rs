@@ -72,8 +72,10 @@ pub fn compared_scenario(scenario: &Scenario) -> Result<Scenario, Problems> {
     }
     let system = &mut compared.system;
     let is_resizable = registry::find(&system.pattern, &system.algorithm)
-        .is_some_and(|algorithm| algorithm.nodes.0 < algorithm.nodes.1);
-    system.nodes = compare.nodes.filter(|_| is_resizable).or(system.nodes);
+        .is_some_and(|algorithm| matches!(algorithm.nodes, (min, max, _) if min < max));
+    if is_resizable && compare.nodes.is_some() {
+        system.nodes = compare.nodes;
+    }
     system.params.extend(compare.params.clone());
     Ok(compared)
 }

@@ -31,8 +31,8 @@ impl Entry for Fault {
         let end =
             |fault: &Self| fault.lasts.map_or(u64::MAX, |duration| fault.at.0.saturating_add(duration.0));
         let only_duration_differs = Self { lasts: other.lasts, ..self.clone() } == *other;
-        // If only the duration changed, the runs agree until the earlier end. Chaos entries do not get this
-        // shortcut.
+        // If only the duration changed, the runs agree until the earlier end. The duration of a chaos entry can also
+        // affect the faults that it generates before then.
         if only_duration_differs && self.chaos().is_none() {
             end(self).min(end(other))
         } else {
@@ -42,11 +42,11 @@ impl Entry for Fault {
     fn label(&self) -> String {
         let mut label = fault_description(self);
         // Lowercase the first letter, because the label appears inside a phrase. German capitalizes its nouns.
-        label
-            .get_mut(..1)
-            .filter(|_| crate::i18n::text::language() != "de")
-            .into_iter()
-            .for_each(str::make_ascii_lowercase);
+        if crate::i18n::text::language() != "de"
+            && let Some(first_letter) = label.get_mut(..1)
+        {
+            first_letter.make_ascii_lowercase();
+        }
         label
     }
 }

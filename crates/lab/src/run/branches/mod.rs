@@ -178,7 +178,6 @@ impl Branches {
         self.branches[self.current].experiment.as_mut().unwrap_or_else(|| unreachable!())
     }
 
-    /// The id of the current branch.
     pub fn current_id(&self) -> u32 {
         self.branches[self.current].id
     }
@@ -241,7 +240,7 @@ impl Branches {
     ) -> Result<R, Problems> {
         let branch = &self.branches[self.current];
         let has_children = self.branches.iter().any(|other| other.parent == Some(branch.id));
-        let Some(parent) = self.parent(branch).filter(|_| !has_children) else {
+        let (Some(parent), false) = (self.parent(branch), has_children) else {
             let (result, _new_branch) = self.edit(change)?;
             return Ok(result);
         };
@@ -396,7 +395,9 @@ impl Branches {
         }
         let branch = self.branches.remove(index);
         // The removal shifted all later branches down by one.
-        self.current -= usize::from(self.current > index);
+        if self.current > index {
+            self.current -= 1;
+        }
         self.compare.take_if(|compare| compare.branch.as_ref() == Some(&branch.name));
         for child in self.branches.iter_mut().filter(|child| child.parent == Some(id)) {
             child.parent = parent;
@@ -507,7 +508,10 @@ pub fn branch_scenario(scenario: &Scenario, name: &str) -> Option<Scenario> {
     // Walk up to the main branch. The length check stops at a cycle.
     let mut ancestry: Vec<&Branch> = vec![find_branch(name)?];
     while let Some(parent) = ancestry.last().and_then(|branch| branch.of.as_deref()) {
-        ancestry.push(find_branch(parent).filter(|_| ancestry.len() <= scenario.branches.len())?);
+        if ancestry.len() > scenario.branches.len() {
+            return None;
+        }
+        ancestry.push(find_branch(parent)?);
     }
     let mut main = scenario.clone();
     main.branches.clear();

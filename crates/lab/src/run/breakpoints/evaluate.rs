@@ -100,8 +100,10 @@ fn max_reachable_servers(experiment: &Experiment) -> Option<usize> {
 pub fn metric_value(experiment: &Experiment, id: &str) -> Option<f64> {
     let core = experiment.simulation.core();
     match id {
-        "ok" => Some(experiment.operation_counts().0 as f64),
-        "failed" => Some(experiment.operation_counts().1 as f64),
+        "ok" | "failed" => {
+            let (ok, failed, _overdue) = experiment.operation_counts();
+            Some(if id == "ok" { ok } else { failed } as f64)
+        }
         "waiting" => Some(core.nodes.iter().map(|node| u64::from(node.queued)).sum::<u64>() as f64),
         "up" => Some(running_servers(experiment).len() as f64),
         "together" => max_reachable_servers(experiment).map(|count| count as f64),
@@ -232,7 +234,9 @@ pub(crate) fn find_hit(
             fires = is_true && !breakpoint.was_true;
             breakpoint.was_true = is_true;
         }
-        first_hit = first_hit.or(fires.then_some(index));
+        if fires && first_hit.is_none() {
+            first_hit = Some(index);
+        }
     }
     first_hit
 }

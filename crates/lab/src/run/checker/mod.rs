@@ -120,7 +120,7 @@ impl OnlineChecker {
         done
     }
 
-    /// Merges the sorted violations of both checkers into `violations`.
+    /// Merges the registers' violations with those of the other objects, or of the user's code, in history order.
     fn merge_violations(&mut self) {
         let object_marks = self.objects.as_ref().map_or(&[][..], ObjectCheckers::violations);
         let object_marks = if self.code_marks.is_empty() { object_marks } else { &self.code_marks };
@@ -163,9 +163,11 @@ impl OnlineChecker {
 
     /// The register checker's details for a violation, or `None` if it concerns another kind of object.
     pub(crate) fn register_violation(&self, mark: &ViolationMark) -> Option<&Violation> {
+        if mark.object_index.is_some() {
+            return None;
+        }
         let violations = self.registers.violations();
-        let index = violations.partition_point(|violation| violation.record < mark.record);
-        violations.get(index).filter(|_| mark.object_index.is_none())
+        violations.get(violations.partition_point(|violation| violation.record < mark.record))
     }
 
     /// The results up to event number `event`, each with its [`ViolationMark::object_index`]. Registers come

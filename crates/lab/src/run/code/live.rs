@@ -18,6 +18,7 @@ use crate::run::experiment::{Experiment, Options};
 pub struct LiveRun {
     scenario: Scenario,
     testbed: Testbed,
+    /// The inputs that wait for the processes, and the outputs that they have written.
     tape: Rc<Tape>,
     has_hit_limit: bool,
 }
@@ -52,7 +53,7 @@ impl LiveRun {
 
     /// Simulates up to `time`, and returns what the processes must get.
     ///
-    /// The run stops at a new nanosecond that has no event, so it may go slightly further.
+    /// It stops at the first new nanosecond from `time` on that has no event, so that the next output has a time of its own.
     pub fn advance(&mut self, time: u64) -> Vec<(usize, ProcessInput)> {
         let mut time = time.max(self.now() + 1);
         loop {
@@ -74,7 +75,6 @@ impl LiveRun {
         }
     }
 
-    /// Returns the simulated time.
     pub fn now(&self) -> u64 {
         self.testbed.now()
     }

@@ -111,12 +111,13 @@ pub(super) fn build(scenario: &Scenario, algorithm: &'static Algorithm) -> Assem
         let source = recording::find_tape(scenario).map_or_else(script, Source::External);
         Box::new(Testbed::new(setup, workload_of(scenario), source))
     };
-    // Any delay gives each restart its own event. Without one, a fault would start the user's program on all of
+    // A delay of 1 ns gives each restart its own event. Without it, a fault would start the user's program on all of
     // its nodes in a single step, which the page cannot interrupt.
-    let restart_time = scenario.system.restart_time.0.max(scenario.system.recording.is_none().into());
+    let min_restart_time = if scenario.system.recording.is_none() { 1 } else { 0 };
+    let restart_time = scenario.system.restart_time.0.max(min_restart_time);
     let built =
         build_with(scenario, algorithm, system_setup(scenario, algorithm), &build_testbed, restart_time);
-    // The testbed's own record also lists the program's kinds of message.
+    // The testbed has its own copy of the `Algorithm`, which also lists the program's kinds of message.
     let record = Testbed::of(built.simulation.as_ref()).map_or(algorithm, Testbed::record);
     Assembly::single(record, built)
 }

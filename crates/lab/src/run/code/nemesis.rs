@@ -89,6 +89,7 @@ fn incident(nemesis: Nemesis, node_count: u32, draws: &mut Draws) -> Vec<Fault> 
 /// Isolates one node, less than a third, or half of the nodes, or else forms a ring of majorities.
 fn partition(nodes: &[u32], draws: &mut Draws) -> Vec<Fault> {
     let count = nodes.len();
+    // `None` stands for the ring.
     let mut isolated_counts = vec![Some(1), Some(((count - 1) / 3).max(1)), Some(count / 2)];
     if RING_SIZES.contains(&count) {
         isolated_counts.push(None);

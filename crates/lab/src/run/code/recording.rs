@@ -134,11 +134,13 @@ impl Recording {
 /// Returns whether a scenario replays a recording whose simulator this release cannot imitate: one with another
 /// engine, or with later workloads. The messages between the nodes may then differ from the real ones.
 pub fn is_from_other_simulator(scenario: &Scenario) -> bool {
-    let numbers =
-        scenario.system.recording.as_deref().and(scenario.semantics).zip(current_semantics(scenario).ok());
-    numbers.is_some_and(|(recorded, current)| {
-        !runs_as_current_engine(recorded.engine, scenario) || recorded.algorithm > current.algorithm
-    })
+    if scenario.system.recording.is_none() {
+        return false;
+    }
+    let (Some(recorded), Ok(current)) = (scenario.semantics, current_semantics(scenario)) else {
+        return false;
+    };
+    !runs_as_current_engine(recorded.engine, scenario) || recorded.algorithm > current.algorithm
 }
 
 /// Returns the output that a scenario replays, unless it is not loaded or the scenario has been changed.
@@ -151,6 +153,7 @@ pub(crate) fn find_tape(scenario: &Scenario) -> Result<Rc<Tape>, Problems> {
         let comparable =
             Scenario { view: recorded.view.clone(), semantics: recorded.semantics, ..scenario.clone() };
         if comparable != *recorded {
+            // This always fails here, with the problem that a recorded run cannot be changed.
             recorded.system.refuse_recording()?;
         }
         Ok(recording.tape.clone())

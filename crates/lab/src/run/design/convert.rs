@@ -47,6 +47,7 @@ fn add_endpoints(design: &Design, part: &Part, converted: &mut spec::Part) {
         let flow = to_flow(design, part, &StepPath::root(index), &mut converted.steps);
         converted.endpoints.push(spec::Endpoint::new(name, config, flow));
     };
+    // A service that declares no endpoints has a single unnamed one.
     if part.endpoints.is_empty() {
         add(None, "", &Params::new());
     }
@@ -59,17 +60,19 @@ fn add_endpoints(design: &Design, part: &Part, converted: &mut spec::Part) {
 fn to_flow(design: &Design, part: &Part, list: &StepPath, leaves: &mut Vec<spec::Step>) -> Vec<Flow> {
     let mut flow = Vec::new();
     for (index, step) in part.steps_in(list).into_iter().flatten().enumerate() {
-        let (path, config) =
-            (list.child(index), StepConfig::of(&resolve_settings(StepConfig::TABLE, &[&step.params])));
+        let path = list.child(index);
+        let config = StepConfig::of(&resolve_settings(StepConfig::TABLE, &[&step.params]));
         flow.push(match (step.kind, index_of(design, Some(&step.to))) {
             (StepKind::Parallel, _) => Flow::Parallel(config, to_flow(design, part, &path, leaves)),
+            // A step that calls no part only groups other steps.
             (_, None) => Flow::Sequence(config, to_flow(design, part, &path, leaves)),
             (kind, Some(to)) => {
                 let leaf = leaves.push_mut(spec::Step::new(kind, to));
                 leaf.fallback = index_of(design, step.fallback.as_ref());
                 leaf.queue = index_of(design, step.queue.as_ref());
-                (leaf.config, leaf.endpoint, leaf.label) =
-                    (config, step.endpoint.clone(), Some(part.step_label(&path)));
+                leaf.config = config;
+                leaf.endpoint = step.endpoint.clone();
+                leaf.label = Some(part.step_label(&path));
                 Flow::Step(leaves.len() - 1)
             }
         });

@@ -16,7 +16,8 @@ pub(crate) struct EndpointSample {
 
 /// Lists the endpoints that users ask for, unless there is only one.
 pub(crate) fn compared_endpoints(run: Run<'_>) -> Vec<&str> {
-    Some(run.requested_endpoints()).filter(|names| names.len() > 1).unwrap_or_default()
+    let names = run.requested_endpoints();
+    if names.len() > 1 { names } else { Vec::new() }
 }
 
 /// Samples each of the [`compared_endpoints`] at the cursor.

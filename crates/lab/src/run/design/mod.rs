@@ -87,7 +87,6 @@ pub struct LostRequest {
     pub time: u64,
 }
 
-/// Designs.
 impl Experiment {
     /// The statistics, request traces and findings of a design at the cursor. `None` for a single system.
     pub fn design(&self) -> Option<Run<'_>> {
@@ -136,7 +135,7 @@ fn keeps_inputs_of(experiment: &Experiment, name: &str) -> bool {
 /// The node that a fault on `NAME.leader` would hit if it began now, such as `db.n2`.
 pub fn part_leader(experiment: &Experiment, name: &str) -> Option<String> {
     let leader = named_leader(
-        &experiment.instances()[1..],
+        experiment.nested_instances(),
         experiment.simulation.as_ref(),
         name,
         experiment.now() + 1,
@@ -172,6 +171,6 @@ pub(crate) fn part_of_check<'run, 'a>(
 
 /// The algorithm that runs on a node or a part.
 pub(crate) fn algorithm_at(experiment: &Experiment, node: &str) -> &'static Algorithm {
-    let nested = experiment.instances()[1..].iter().find(|instance| instance.name() == part_name(node));
+    let nested = experiment.nested_instances().iter().find(|instance| instance.name() == part_name(node));
     nested.unwrap_or(experiment.instance()).algorithm()
 }

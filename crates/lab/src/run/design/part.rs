@@ -108,7 +108,7 @@ impl PartRun {
     }
 }
 
-/// The member that runs the instance at `index`.
+/// The member that runs the instance at `index`. Instance 0 is the design itself, and the members follow it.
 fn member_of(design: &Experiment, index: usize) -> &Member {
     &design.simulation.members()[index - 1]
 }
@@ -134,6 +134,7 @@ pub(in crate::run) fn run_checkers(design: &Experiment, steps: u64) -> bool {
     let steps = steps.div_ceil(member_names(design).count().max(1) as u64);
     let mut all_done = true;
     for (index, instance) in design.instances().iter().enumerate() {
+        // Release the borrow that `follow` returns, because the checker needs the replay mutably.
         drop(follow(design, index, steps));
         if let Some(standalone) = &instance.standalone
             && keeps_inputs_of(design, instance.name())
@@ -146,7 +147,7 @@ pub(in crate::run) fn run_checkers(design: &Experiment, steps: u64) -> bool {
 }
 
 /// Gives the replay the member's faults and actions, both as timeline entries and in its document. Verdicts are
-/// graded against the document, so a fault that does not touch the member cannot excuse it.
+/// graded against the document, so a violation is never blamed on a fault that did not touch the member.
 fn copy_timeline(design: &Experiment, member: &Member, part: &mut Experiment) {
     let generated = chaos_faults(design);
     let (mut faults, mut actions, mut entries) = (Vec::new(), Vec::new(), Vec::new());

@@ -9,6 +9,7 @@ use netsplit_sim::Simulation;
 use netsplit_sim::cluster::Stop;
 use netsplit_sim::history::ObservationKind;
 
+use super::MAIN_INSTANCE;
 use crate::run::experiment::Experiment;
 use crate::run::experiment::pacing::WorkLimit;
 use crate::run::experiment::record::record_batch;
@@ -44,7 +45,7 @@ impl Experiment {
     pub(in crate::run) fn truncate_before(&mut self, time: u64) {
         let snapshot = self.restore_snapshot(|snapshot| snapshot.now < time);
         self.recorder.rewind(&snapshot.checkpoint);
-        self.instances[0]
+        self.instances[MAIN_INSTANCE]
             .rewind(snapshot.checkpoint.history_len, Position { events: snapshot.events, now: snapshot.now });
         self.timeline.forget_unscheduled_hits();
         self.caches.clear_findings();
@@ -93,11 +94,12 @@ impl Experiment {
     /// Like [`Self::run_until`], but also stops once the interpreter has exceeded `work_limit`.
     pub(super) fn run_within(&mut self, until: u64, budget: u64, work_limit: WorkLimit) -> RunOutcome {
         let _names = self.use_names();
-        // Any single slow event can exceed the limit.
-        let max_batch = if self.capabilities.has_slow_events { 1 } else { u64::MAX };
+        // One slow event can exceed the work limit, so such events run one at a time.
+        let runs_singly = self.capabilities.has_slow_events;
+        let max_batch = if runs_singly { 1 } else { u64::MAX };
         let mut remaining = budget;
         // Whether every event at the cursor's time has run.
-        let mut settled = false;
+        let mut has_finished_instant = false;
         loop {
             self.schedule_entries_up_to(self.now());
             if remaining == 0 || work_limit.is_exceeded() {
@@ -109,7 +111,7 @@ impl Experiment {
             }
             // An entry is scheduled at the last possible moment, when everything before its time has run.
             // Until then, the user can still inject something ahead of it.
-            if settled && self.now() < until {
+            if has_finished_instant && self.now() < until {
                 self.schedule_entries_up_to(self.now() + 1);
             }
             let next_entry = self.timeline.next_time().filter(|at| *at <= until);
@@ -125,14 +127,14 @@ impl Experiment {
             let (before, work_before) = (self.cursor(), work_done());
             let stop = self.simulation.run(target, remaining.min(limits.max_events).min(max_batch));
             remaining -= (self.events() - before.events).min(remaining);
-            if max_batch == 1 && self.now() > before.now {
+            if runs_singly && self.now() > before.now {
                 self.time_travel.instant_start = Some(Position { events: before.events, now: self.now() });
             }
             let work = work_done() - work_before;
             let nested = self.drain_observations();
             if is_recording {
                 self.time_travel.snapshots.work += work;
-                if max_batch == 1 && self.options.take_snapshots && self.events() > before.events {
+                if runs_singly && self.options.take_snapshots && self.events() > before.events {
                     self.time_travel.step_log.push(
                         &*self.simulation,
                         before.events,
@@ -147,9 +149,9 @@ impl Experiment {
             self.observation_buffer.clear();
 
             let hit_event_limit = stop == Stop::Events;
-            settled = !hit_event_limit && self.now() >= target;
+            has_finished_instant = !hit_event_limit && self.now() >= target;
             let is_last_batch = target >= until && next_entry.is_none();
-            if settled && is_last_batch {
+            if has_finished_instant && is_last_batch {
                 return RunOutcome::Done;
             }
         }
@@ -183,12 +185,13 @@ impl Experiment {
 
     /// Schedules every timeline entry up to and including `time` in the simulation.
     fn schedule_entries_up_to(&mut self, time: u64) {
-        let mut is_preserved = !self.is_at_frontier();
+        // A fault or an action can destroy the evidence of lost writes, so save it first. A replay has already done so.
+        let mut must_preserve = self.is_at_frontier();
         while self.timeline.next_time().is_some_and(|at| at <= time) {
             let origin = self.timeline.entries[self.timeline.scheduled].origin;
-            if !is_preserved && !matches!(origin, Origin::Operation(_)) {
-                self.instances[0].preserve_evidence(self.simulation.as_ref());
-                is_preserved = true;
+            if must_preserve && !matches!(origin, Origin::Operation(_)) {
+                self.instances[MAIN_INSTANCE].preserve_evidence(self.simulation.as_ref());
+                must_preserve = false;
             }
             let prepared =
                 self.timeline.entries[self.timeline.scheduled].prepare(self, self.simulation.as_ref());
@@ -209,7 +212,7 @@ impl Experiment {
             self.stop_conditions.collect(nested.iter().map(|entry| &entry.observation));
         }
         self.simulation.drain(&mut self.observation_buffer);
-        // To spare the clients, a partition may take several entries, which count as one fault.
+        // A partition that must not cut off any client takes several entries. Report only the first, as they are one fault.
         if self.capabilities.has_immune_clients {
             self.observation_buffer.retain(|observation| {
                 !matches!(observation.what, ObservationKind::Fault(entry, _) if self.timeline.continues_fault(entry))

@@ -43,6 +43,9 @@ pub use edit::Editor;
 pub use options::Options;
 pub use stepping::{Advance, MAX_EVENTS};
 
+/// The index of the scenario's own system among a run's instances.
+pub(super) const MAIN_INSTANCE: usize = 0;
+
 /// A running scenario that can be advanced, rewound, changed and inspected.
 ///
 /// The everyday operations are methods of this type. The others are grouped by topic: [`Self::instance`],
@@ -88,11 +91,11 @@ pub struct Experiment {
     pub(crate) capabilities: &'static Capabilities,
     /// How keys and values are displayed; see [`Self::use_names`].
     naming: Naming,
-    /// The systems in the run, starting with the main one.
+    /// The systems in the run. The main one is at index [`MAIN_INSTANCE`], and the nested ones follow it.
     pub(super) instances: Vec<Instance>,
     /// The names of the nodes of all instances.
     pub(crate) node_names: Vec<String>,
-    /// The names that stand for several nodes.
+    /// The names that stand for several nodes, such as a design's parts and machines.
     pub(super) groups: Rc<DesignNodes>,
     pub(crate) timeline: Timeline,
     pub(crate) recorder: Recorder,
@@ -137,6 +140,7 @@ impl Experiment {
         let Assembly { mut simulation, mut instances, groups } = run;
         simulation.listen(options.record_details);
         if !options.trace_requests {
+            // The members are numbered from 0, but their instances follow the main one.
             let members = 0..simulation.members().len();
             let graded: Vec<usize> =
                 members.filter(|member| instances[member + 1].is_graded_member()).collect();
@@ -147,10 +151,11 @@ impl Experiment {
         let is_judged_by_workload = definition.runner().is_judged_by_workload();
         // Monitors are polled when a sample is taken, so they need samples.
         if options.watch_invariants && options.record_details && !is_judged_by_workload {
-            instances[0].start_monitors();
+            instances[MAIN_INSTANCE].start_monitors();
         }
         let mut node_names = Vec::new();
         for instance in &instances {
+            // A member's nodes are already listed with the main instance's, so only monitoring adds any.
             let nodes = &instance.numbering.simulation_in(simulation.as_ref()).core().meta;
             let added = node_names.len()..instance.nodes().end as usize;
             node_names.extend(added.map(|node| nodes[node].name.clone()));
@@ -161,13 +166,20 @@ impl Experiment {
             groups: &groups,
             scenario: &scenario,
         });
-        let mut recorder = Recorder::new(scenario.duration.0, &scenario.workload, instances[0].algorithm());
+        let mut recorder =
+            Recorder::new(scenario.duration.0, &scenario.workload, instances[MAIN_INSTANCE].algorithm());
         recorder.records_work_requests = is_judged_by_workload;
         recorder.keeps_event_log = options.record_details;
-        let time_travel = TimeTravel::new(simulation.as_ref(), recorder.checkpoint(instances[0].history()));
+        let time_travel =
+            TimeTravel::new(simulation.as_ref(), recorder.checkpoint(instances[MAIN_INSTANCE].history()));
         let (capabilities, workload) = (capabilities_of(&scenario), &scenario.workload);
         let naming = if scenario.view.readable_names {
-            Naming::readable(instances[0].algorithm(), capabilities, workload.keys, workload.clients)
+            Naming::readable(
+                instances[MAIN_INSTANCE].algorithm(),
+                capabilities,
+                workload.keys,
+                workload.clients,
+            )
         } else {
             Naming::RAW
         };
@@ -226,13 +238,18 @@ impl Experiment {
         self.simulation.as_ref()
     }
 
+    /// All instances except the main one.
+    pub(super) fn nested_instances(&self) -> &[Instance] {
+        &self.instances[MAIN_INSTANCE + 1..]
+    }
+
     pub(crate) fn has_nested_instances(&self) -> bool {
         self.instances.len() > 1
     }
 
     /// The main instance: the scenario's `system`, or the users and services of its design.
     pub fn instance(&self) -> &Instance {
-        &self.instances[0]
+        &self.instances[MAIN_INSTANCE]
     }
 
     /// The breakpoints and the goal at which [`Self::advance`] stops.
@@ -240,7 +257,6 @@ impl Experiment {
         &self.stop_conditions
     }
 
-    /// Mutable access to [`Self::stop_conditions`].
     pub fn stop_conditions_mut(&mut self) -> &mut StopConditions {
         &mut self.stop_conditions
     }

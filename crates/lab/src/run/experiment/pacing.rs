@@ -88,10 +88,10 @@ impl Experiment {
         // Go to just before the cursor's time, then run the saved number of events at that time. An earlier
         // call may have run some of them.
         let time = cursor.time.0.min(self.duration());
-        let progress = (self.now() == time)
+        let events_already_run = (self.now() == time)
             .then(|| self.events_at_current_time())
             .filter(|count| *count < cursor.events);
-        if progress.is_none() {
+        if events_already_run.is_none() {
             if time == 0 {
                 self.restore_snapshot(|snapshot| snapshot.events == 0);
             } else if !self.seek_time_within(time - 1, limit) {
@@ -99,10 +99,11 @@ impl Experiment {
             }
         }
         if cursor.events == 0 {
-            // No event moves the clock to the cursor's time.
+            // The cursor lies between events, so only the clock has to reach its time.
             return self.run_within(time, u64::MAX, limit) == RunOutcome::Done || self.now() == time;
         }
-        self.step_within(self.events().saturating_add(cursor.events - progress.unwrap_or(0)), time, limit)
+        let events_left = cursor.events - events_already_run.unwrap_or(0);
+        self.step_within(self.events().saturating_add(events_left), time, limit)
     }
 }
 

@@ -3,6 +3,7 @@
 use netsplit_sim::cluster::Stop;
 use netsplit_sim::history::Observation;
 
+use super::MAIN_INSTANCE;
 use crate::run::experiment::Experiment;
 use crate::run::experiment::memory::rebalance_memory;
 use crate::run::experiment::stepping::MAX_EVENTS;
@@ -13,8 +14,9 @@ use crate::run::trace::NestedEntry;
 pub(super) fn record_batch(experiment: &mut Experiment, stop: Stop, nested: Vec<NestedEntry>) {
     assert!(experiment.events() >= experiment.time_travel.frontier.events, "a replay must not be recorded");
     let lists = &experiment.simulation.core().lists;
-    let history = &mut experiment.instances[0].history;
+    let history = &mut experiment.instances[MAIN_INSTANCE].history;
     let mut observations = experiment.observation_buffer.drain(..);
+    // Merge the nested instances' observations with the main instance's, in the order in which they happened.
     for entry in nested {
         let earlier = observations.as_slice().partition_point(|other| other.event <= entry.after);
         for observation in observations.by_ref().take(earlier) {
@@ -70,7 +72,7 @@ fn take_snapshot_if_due(experiment: &mut Experiment) {
 /// Looks for acknowledged writes that have vanished since the last sample, and returns the number lost so
 /// far.
 fn poll_lost_writes(experiment: &mut Experiment) -> Option<u64> {
-    let instance = &mut experiment.instances[0];
+    let instance = &mut experiment.instances[MAIN_INSTANCE];
     let algorithm = instance.algorithm();
     let monitor = instance.lost_writes.as_mut()?;
     let since = experiment.recorder.next_sample_time() - experiment.recorder.sample_interval;
@@ -88,9 +90,9 @@ fn poll_lost_writes(experiment: &mut Experiment) -> Option<u64> {
 
 fn poll_unreachable_keys(experiment: &mut Experiment) {
     // The monitor reads the whole experiment, so it has to be moved out while it runs.
-    let Some(mut monitor) = experiment.instances[0].unreachable_keys.take() else { return };
+    let Some(mut monitor) = experiment.instances[MAIN_INSTANCE].unreachable_keys.take() else { return };
     let violation = monitor.poll(experiment);
-    experiment.instances[0].unreachable_keys = Some(monitor);
+    experiment.instances[MAIN_INSTANCE].unreachable_keys = Some(monitor);
     record_violation(experiment, violation);
 }
 
@@ -99,7 +101,7 @@ fn record_violation(experiment: &mut Experiment, violation: Option<Observation>)
         experiment.recorder.observe(
             violation,
             &experiment.simulation.core().lists,
-            &mut experiment.instances[0].history,
+            &mut experiment.instances[MAIN_INSTANCE].history,
         );
     }
 }

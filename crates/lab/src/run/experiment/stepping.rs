@@ -1,7 +1,9 @@
 //! Moves the cursor: advance, step, step back and seek.
 //!
 //! The *cursor* is the run's current position, and the *frontier* is the furthest position simulated so far.
+//! A *step* is one event, except that a fault and its effects on all of its nodes make one step of several events.
 
+use super::MAIN_INSTANCE;
 use crate::run::breakpoints::evaluate::Step;
 use crate::run::experiment::Experiment;
 use crate::run::experiment::event_loop::RunOutcome;
@@ -31,7 +33,7 @@ impl Experiment {
     /// the frontier. In a design, it also advances and checks the [parts](Self::part), up to the cursor.
     pub fn run_checker(&mut self, steps: u64) -> bool {
         let others_have_caught_up = self.definition.runner().run_checkers(self, steps);
-        self.instances[0].run_checker(steps) && others_have_caught_up
+        self.instances[MAIN_INSTANCE].run_checker(steps) && others_have_caught_up
     }
 
     /// Moves the cursor forward to `until_ns`, running about `budget_events` events at most. Stops early at a
@@ -161,9 +163,8 @@ impl Experiment {
         let mut conditions = std::mem::take(&mut self.stop_conditions);
         // The empty placeholder that is left behind collects each event's observations.
         self.stop_conditions.is_collecting = true;
-        let mut done = until <= self.now();
         let is_goal_already_met = conditions.arm(self);
-        done |= is_goal_already_met;
+        let mut done = is_goal_already_met || until <= self.now();
         let last_event = self.events().saturating_add(budget);
         let work_limit = WorkLimit::for_budget(budget);
         let mut records = Vec::new();

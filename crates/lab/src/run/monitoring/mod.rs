@@ -13,6 +13,7 @@ pub(crate) use rules::{check_rules, invalid_expressions};
 pub use warnings::RuleWarning;
 pub(crate) use warnings::{Inspector, query_warnings};
 
+use super::experiment::MAIN_INSTANCE;
 use crate::catalog::params::resolve_settings;
 use crate::run::instance::Instance;
 use crate::run::runner::Assembly;
@@ -46,7 +47,7 @@ fn config(scenario: &Scenario) -> Config {
 /// Adds monitoring to a run that has not started.
 pub(super) fn add_to(run: Assembly, scenario: &Scenario) -> Assembly {
     let Assembly { simulation: system, mut instances, groups } = run;
-    let algorithm = instances[0].algorithm();
+    let algorithm = instances[MAIN_INSTANCE].algorithm();
     let node_count = system.core().nodes.len() as u32;
     let added_index =
         |name: &str| (node_count..).zip(NODES).find_map(|(index, node)| (node == name).then_some(index));
@@ -57,12 +58,12 @@ pub(super) fn add_to(run: Assembly, scenario: &Scenario) -> Assembly {
         let nodes = node_count..node_count + NODES.len() as u32;
         let instance = Instance::new(&PROMETHEUS, resolve_settings(PROMETHEUS.params, &[]), nodes);
         let instance = instances.push_mut(instance.with_promises(Vec::new()));
-        // Only when it runs on its own does Prometheus have an application with clients.
+        // The first kinds of message belong to the demo application, which Prometheus has only when it runs on its own.
         instance.numbering.unused_kinds = PROMETHEUS.messages.len() - monitoring::MESSAGES.len();
         let simulation = monitoring::attach(system, algorithm, &setup, config(scenario));
         return Assembly { simulation, instances, groups };
     }
-    // This system already has both servers, but its record built them without the document's settings.
+    // The scenario's system is Prometheus itself. It was built without the `monitoring` settings, so build it again.
     let mut rebuilt = monitoring::standalone(&setup, config(scenario));
     (0..node_count)
         .map(NodeId)

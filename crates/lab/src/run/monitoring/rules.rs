@@ -70,10 +70,10 @@ pub(super) fn invalid_rules(monitoring: &Monitoring, path: &str) -> Vec<Problem>
     for (group, rules) in [(None, &monitoring.rules)].into_iter().chain(groups) {
         let group_path = group.map(|index| format!(".groups[{index}]")).unwrap_or_default();
         for (index, rule) in rules.iter().enumerate() {
-            problems.extend(refusal(rule, group.is_some()).map(|reason| {
+            if let Some(reason) = refusal(rule, group.is_some()) {
                 let path = format!("{path}{group_path}.rules[{index}].expr");
-                Problem::new("syntax", path, ProblemMessage::verbatim(&reason), "")
-            }));
+                problems.push(Problem::new("syntax", path, ProblemMessage::verbatim(&reason), ""));
+            }
         }
     }
     problems
@@ -83,7 +83,7 @@ pub(super) fn invalid_rules(monitoring: &Monitoring, path: &str) -> Vec<Problem>
 pub(crate) fn invalid_expressions(settings: &Value) -> Vec<Problem> {
     let rule = |rule: &Value| {
         let name = rule["alert"].as_str().or(rule["record"].as_str()).unwrap_or_default();
-        // Validation reports an expression that is missing.
+        // Validation already reports a missing expression, so use a valid one in its place.
         AlertRule::new(name, rule["expr"].as_str().unwrap_or("0"), Duration::ZERO)
     };
     let rules = |parent: &Value| parent["rules"].as_array().into_iter().flatten().map(rule).collect();
@@ -111,8 +111,9 @@ pub(super) fn add_rules(config: &mut Config, monitoring: &Monitoring, run_length
         room -= rules.len();
         let compiled = rules.iter().filter_map(|rule| compile(rule, group, &mut config.failures)).collect();
         let mut options = GroupOptions::default();
-        (options.interval, options.limit, options.query_offset) =
-            (interval(group, run_length).0, group.limit, group.query_offset.0);
+        options.interval = interval(group, run_length).0;
+        options.limit = group.limit;
+        options.query_offset = group.query_offset.0;
         config.add_group(options, compiled);
     }
 }
@@ -147,8 +148,13 @@ fn compile(
     group: &RuleGroup,
     failures: &mut Vec<RuleFailure>,
 ) -> Option<(Rule, RuleOptions)> {
-    let query = Query::parse(&rule.expr).and_then(require_vector);
-    let query = query.map_err(|error| failures.push(RuleFailure::new(rule.name(), None, error))).ok()?;
+    let query = match Query::parse(&rule.expr).and_then(require_vector) {
+        Ok(query) => query,
+        Err(error) => {
+            failures.push(RuleFailure::new(rule.name(), None, error));
+            return None;
+        }
+    };
     let kind =
         if rule.record.is_empty() { RuleKind::Alerting(rule.pending_for.0) } else { RuleKind::Recording };
     let mut templates = |texts: &BTreeMap<String, String>| {

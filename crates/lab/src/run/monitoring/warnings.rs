@@ -64,9 +64,11 @@ pub(super) fn list<T: AsRef<str>>(items: &[T], max: usize) -> String {
 /// Compares queries with the series that exist.
 pub(crate) struct Inspector<'a> {
     monitor: &'a Monitor<'a>,
+    /// Every series of one imaginary target, and the metrics of rules.
     possible: Store,
     /// The series of all targets, if those are known before the run.
     expected: Option<Store>,
+    /// The metrics that recording rules produce.
     recorded: BTreeSet<&'a str>,
     /// Whether to use what has happened in the run, or only its settings.
     uses_run: bool,
@@ -83,21 +85,21 @@ impl<'a> Inspector<'a> {
         metric == ALERTS || self.recorded.contains(metric)
     }
 
+    /// Finds out why a selector can match no series.
     fn mismatch(&self, selector: &Selector<'_>) -> Option<Mismatch> {
-        // Rules choose the labels of their own series.
+        // Rules choose the labels of their own series, so those cannot be checked before the run.
         let is_from_rule = selector.metric().is_some_and(|name| self.is_from_rule(name));
-        let certain = selector.mismatch(&self.possible, &FIXED_LABELS).filter(|_| !is_from_rule);
-        // A metric may yet appear, and each alert has other labels.
+        if !is_from_rule && let Some(mismatch) = selector.mismatch(&self.possible, &FIXED_LABELS) {
+            return Some(mismatch);
+        }
         let series = match &self.expected {
-            Some(expected) => Some(expected).filter(|_| !is_from_rule),
-            None => {
-                self.monitor.scraped_series().filter(|_| self.uses_run && selector.metric() != Some(ALERTS))
-            }
+            Some(expected) if !is_from_rule => expected,
+            // Each alert has different labels, so the alerts so far say nothing about later ones.
+            None if self.uses_run && selector.metric() != Some(ALERTS) => self.monitor.scraped_series()?,
+            _ => return None,
         };
-        certain.or_else(|| {
-            let observed = selector.mismatch(series?, &TARGET_LABELS);
-            observed.filter(|mismatch| !matches!(mismatch, Mismatch::Metric(_)))
-        })
+        // A metric that no target has exposed so far may still appear.
+        selector.mismatch(series, &TARGET_LABELS).filter(|mismatch| !matches!(mismatch, Mismatch::Metric(_)))
     }
 
     fn check_selector(&self, selector: &Selector<'_>) -> Option<(Cause, String)> {
@@ -139,8 +141,10 @@ impl<'a> Inspector<'a> {
     /// Finds an operation that lacks the labels that it needs.
     fn check_labels(&self, query: &Query) -> Option<(Cause, String)> {
         let labels_of = |metric: &str| {
-            let (_, labels) =
-                self.possible.series_of(metric).next().filter(|_| !self.is_from_rule(metric))?;
+            if self.is_from_rule(metric) {
+                return None;
+            }
+            let (_, labels) = self.possible.series_of(metric).next()?;
             Some(labels.iter().map(|(name, _)| name.to_owned()).collect())
         };
         let reason = match query.label_conflict(&labels_of)? {
@@ -175,7 +179,8 @@ impl<'a> Inspector<'a> {
         let failures = config.failures.iter().chain(self.monitor.rule_failures().filter(|_| self.uses_run));
         let mut warnings: Vec<_> =
             failures.map(|failure| warning(&failure.rule, describe(failure))).collect();
-        // A recording rule that cannot be compiled explains its missing metric.
+        // A metric is doubtful if its recording rule failed or has a warning. Each pass warns about the rules that read
+        // such a metric, which can make more metrics doubtful.
         let failed = config.failures.iter().filter(|failure| failure.template.is_none());
         let mut doubtful: BTreeSet<&str> = failed.map(|failure| failure.rule.as_str()).collect();
         let mut remaining: Vec<_> = config.scheduled_rules().collect();
@@ -186,16 +191,18 @@ impl<'a> Inspector<'a> {
                 let selectors = rule.query.selectors();
                 let source =
                     selectors.iter().filter_map(Selector::metric).find(|name| doubtful.contains(name));
-                let finding = source
-                    .map(|name| {
-                        (
-                            Cause::Dependency,
-                            translate("dashboard-doubtful-source", &[("name", name.to_owned())]),
-                        )
-                    })
-                    .or_else(|| is_first_pass.then(|| self.check_query(&rule.query)).flatten());
+                let finding = match source {
+                    Some(name) => {
+                        let reason = translate("dashboard-doubtful-source", &[("name", name.to_owned())]);
+                        Some((Cause::Dependency, reason))
+                    }
+                    None if is_first_pass => self.check_query(&rule.query),
+                    None => None,
+                };
                 let Some(finding) = finding else { return true };
-                doubtful.extend((rule.kind == RuleKind::Recording).then_some(rule.name.as_str()));
+                if rule.kind == RuleKind::Recording {
+                    doubtful.insert(rule.name.as_str());
+                }
                 warnings.push(warning(&rule.name, finding));
                 false
             });
@@ -204,6 +211,7 @@ impl<'a> Inspector<'a> {
             }
             is_first_pass = false;
         }
+        // The other rules are correct, but the run may end before they are evaluated or can fire.
         for (rule, schedule) in remaining {
             let pending_for = if let RuleKind::Alerting(pending_for) = rule.kind { pending_for } else { 0 };
             let (id, time) = match schedule.next(schedule.first.saturating_add(pending_for)) {

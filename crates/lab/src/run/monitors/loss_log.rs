@@ -113,7 +113,8 @@ fn missing_operations(
     let send_times: Vec<u64> = requests.map(|request| request.sent).collect();
     let oldest = send_times.iter().copied().fold(u64::MAX, u64::min);
     for record in records.iter().rev().take_while(|record| record.time >= oldest) {
-        if let Some(write) = acknowledged_write(records, record).filter(|_| send_times.contains(&record.time))
+        if let Some(write) = acknowledged_write(records, record)
+            && send_times.contains(&record.time)
         {
             missing.retain(|invoke| *invoke != write.invoke);
         }
@@ -148,8 +149,9 @@ impl LossLog {
         let found = missing_operations(&self.survivors, simulation, algorithm, records);
         let is_settled = !found.is_empty()
             && replicas.iter().flatten().all(|(key, value)| self.survivors.contains(*key, *value));
-        if !found.is_empty() && self.first_leader.is_none() {
-            self.first_leader = current_leader(simulation, algorithm).map(|_| now);
+        if !found.is_empty() && self.first_leader.is_none() && current_leader(simulation, algorithm).is_some()
+        {
+            self.first_leader = Some(now);
         }
         let known = self.recorded(now);
         let missing = self.combine(&found, &known, simulation, algorithm);
@@ -162,7 +164,9 @@ impl LossLog {
                 absence.returned = Some(now);
                 continue;
             };
-            absence.certain = absence.certain.or(value.certain_since.map(|_| now));
+            if value.certain_since.is_some() {
+                absence.certain.get_or_insert(now);
+            }
             if is_settled && found.binary_search(&absence.invoke).is_ok() {
                 absence.settled.get_or_insert(now);
             }
@@ -204,7 +208,8 @@ impl LossLog {
             }
         };
         let mut missing: Vec<MissingValue> = found.iter().map(to_value).collect();
-        // Between two leaders, the versions only predict the election. A lost value is back once a leader has it.
+        // While a leader-based system has no leader, its versions are only a guess at who will win the election. A value
+        // that was certainly lost therefore stays missing until an elected leader has it.
         let mut reappeared = known
             .iter()
             .filter(|value| value.certain_since.is_some() && found.binary_search(&value.invoke).is_err())

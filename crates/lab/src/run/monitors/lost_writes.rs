@@ -95,15 +95,13 @@ impl LostWriteMonitor {
         let previous_count = recorder.lost_writes();
         // While losses are unreported, a deposed leader may still be acknowledging more writes.
         let has_unreported = previous_count.is_some_and(|count| count > self.reported.len() as u64);
+        let has_series = previous_count.is_some();
         let is_due = if records.len() > LONG_HISTORY_RECORDS {
-            let has_lost_writes_series = previous_count.is_some();
-            cause.is_some() && has_lost_writes_series
+            has_series && cause.is_some()
         } else {
-            let is_cheap = previous_count.is_some() && records.len() <= SHORT_HISTORY_RECORDS;
-            is_cheap
-                || cause.is_some()
-                || has_unreported
-                || recorder.samples.len().is_multiple_of(SAMPLES_PER_SEARCH)
+            let is_cheap = has_series && records.len() <= SHORT_HISTORY_RECORDS;
+            let is_periodic = recorder.samples.len().is_multiple_of(SAMPLES_PER_SEARCH);
+            is_cheap || cause.is_some() || has_unreported || is_periodic
         };
         if !is_due {
             return LostWritePoll { lost_count: previous_count, violation: None };
@@ -159,13 +157,11 @@ impl LostWriteMonitor {
 
 /// The time (ns) at which a recorded violation happened. A lost write can be reported long after its loss.
 pub(crate) fn occurred_at(experiment: &Experiment, record: &ViolationRecord) -> u64 {
-    let monitor = experiment
-        .instance()
-        .lost_writes
-        .as_ref()
-        .filter(|_| record.violation.invariant == ACKED_WRITES_SURVIVE);
-    let report =
-        monitor.and_then(|monitor| monitor.loss_times.iter().find(|(event, _)| *event == record.event));
+    if record.violation.invariant != ACKED_WRITES_SURVIVE {
+        return record.time;
+    }
+    let mut loss_times = experiment.instance().lost_writes.iter().flat_map(|monitor| &monitor.loss_times);
+    let report = loss_times.find(|(event, _)| *event == record.event);
     report.map_or(record.time, |(_, time)| *time)
 }
 

@@ -48,6 +48,7 @@ impl Survivors {
     /// Replaces the versions. `records` must begin with the records of the previous update.
     pub(crate) fn update(&mut self, mut lists: VersionLists, records: &[Record]) {
         small::sort_by_key(&mut lists, |(key, _)| *key);
+        // If a version has disappeared, any earlier record may be affected, so start over.
         if !contains_all(&lists, &self.lists) {
             *self = Self::default();
         }
@@ -107,8 +108,8 @@ pub(crate) fn acknowledged_write(records: &[Record], record: &Record) -> Option<
     let Event::Invoke(call) = &records.get(invoke)?.what else { return None };
     // A compare-and-set that returned 0 did not match, so it wrote nothing.
     let is_failed_cas = matches!(call, Call::Cas { .. }) && answer == Some(0);
-    let (key, value) = written_version(call).filter(|_| !is_failed_cas)?;
-    Some(Version { invoke, key, value })
+    let (key, value) = written_version(call)?;
+    (!is_failed_cas).then_some(Version { invoke, key, value })
 }
 
 /// The read that `record` completes with a value, if any.

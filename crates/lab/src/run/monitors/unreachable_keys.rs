@@ -60,9 +60,10 @@ fn unreachable_keys(history: &History, since: u64) -> Vec<(u64, u64)> {
     let mut by_key: Map<u64, RequestCounts> = Map::new();
     for record in &records[start..] {
         let Event::Complete { invoke, outcome } = &record.what else { continue };
-        let key = history.call(record).and_then(netsplit_checker::Call::key);
-        let was_invoked_in_window = *invoke >= start;
-        let Some(key) = key.filter(|_| was_invoked_in_window) else { continue };
+        if *invoke < start {
+            continue;
+        }
+        let Some(key) = history.call(record).and_then(netsplit_checker::Call::key) else { continue };
         let counts = by_key.get_or_insert_with(key, RequestCounts::default);
         if is_unreached(*outcome) { counts.unreached += 1 } else { counts.reached += 1 }
     }

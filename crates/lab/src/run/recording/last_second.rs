@@ -107,8 +107,8 @@ impl RequestLog {
     pub(crate) fn last_success(&self, count: u64) -> (Option<u64>, bool) {
         let end = (count.saturating_sub(self.dropped) as usize).min(self.requests.len());
         let requests = || self.requests.range(0, end);
-        let success =
-            requests().rfind(|it| it.failure.is_none()).or(requests().next().filter(|_| self.dropped > 0));
+        let stand_in = if self.dropped > 0 { requests().next() } else { None };
+        let success = requests().rfind(|it| it.failure.is_none()).or(stand_in);
         (success.map(|it| it.time), requests().next_back().is_some_and(|it| it.failure.is_some()))
     }
 

@@ -104,6 +104,25 @@ pub(crate) struct EarlyFailures {
     pub further_failure: Option<u64>,
 }
 
+impl EarlyFailures {
+    fn add(&mut self, request: &EndedRequest, warm_up: u64) {
+        let invoked = request.time - request.latency;
+        if request.failure.is_none() {
+            self.first_success.get_or_insert(request.time);
+        } else if self.first_success.is_none_or(|first_success| invoked < first_success) {
+            self.count += 1;
+            if invoked >= warm_up {
+                self.count_after_warm_up += 1;
+            }
+            self.last_end = request.time;
+            let (first, last) = self.sent.unwrap_or((invoked, invoked));
+            self.sent = Some((first.min(invoked), last.max(invoked)));
+        } else if self.first_success.is_some_and(|first_success| invoked < first_success + SECOND) {
+            self.further_failure.get_or_insert(request.time);
+        }
+    }
+}
+
 /// The operations that completed in one time interval of the charts. Like a sample, it includes the end of the interval
 /// but not its start.
 #[derive(Clone, Debug)]
@@ -187,7 +206,9 @@ impl OperationMetrics {
 
     /// Counts an invocation.
     pub(crate) fn begin(&mut self, time: u64) {
-        self.invoked += u64::from(time >= self.warm_up);
+        if time >= self.warm_up {
+            self.invoked += 1;
+        }
     }
 
     /// Counts a completion.
@@ -196,19 +217,7 @@ impl OperationMetrics {
         let invoked = time - latency;
         self.bucket_at(time).add(request);
 
-        let early = &mut self.early_failures;
-        if failure.is_none() {
-            early.first_success.get_or_insert(time);
-        } else if early.first_success.is_none_or(|first_success| invoked < first_success) {
-            early.count += 1;
-            early.count_after_warm_up += u64::from(invoked >= self.warm_up);
-            early.last_end = time;
-            let (first, last) = early.sent.unwrap_or((invoked, invoked));
-            early.sent = Some((first.min(invoked), last.max(invoked)));
-        } else if early.first_success.is_some_and(|first_success| invoked < first_success + SECOND) {
-            early.further_failure.get_or_insert(time);
-        }
-
+        self.early_failures.add(request, self.warm_up);
         if invoked < self.warm_up {
             return;
         }

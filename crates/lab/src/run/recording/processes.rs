@@ -76,12 +76,11 @@ impl Processes {
     #[inline(never)]
     pub(crate) fn client_crashed(&mut self, client: u32, history: &mut History, time: u64, event: u64) {
         self.idle.remove(&client);
-        let mut client_locks = Map::new();
         for ((holder, key), process) in std::mem::take(&mut self.locks) {
-            let locks = if holder == client { &mut client_locks } else { &mut self.locks };
-            locks.insert((holder, key), process);
-        }
-        for ((_, key), process) in client_locks {
+            if holder != client {
+                self.locks.insert((holder, key), process);
+                continue;
+            }
             let function = Function::Release as u8;
             // `aside` marks a call that is not part of the workload.
             let release = ObjectCall { function, key, value: 0, other: 0, aside: true };

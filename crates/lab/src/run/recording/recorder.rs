@@ -175,7 +175,9 @@ impl OperationCounter {
                 let completion =
                     Completion { event: observation.event, time: observation.time, outcome, attempts };
                 let mut log = |request: EndedRequest| {
-                    self.last_second.extend(request.is_recent(self.now).then_some(request));
+                    if request.is_recent(self.now) {
+                        self.last_second.push(request);
+                    }
                 };
                 self.state.end(observation.node.0, number, &completion, lists, &mut log);
             }

@@ -30,17 +30,20 @@ impl StallTracker {
     pub(crate) fn begin(&mut self, time: u64) -> Option<StallTimes> {
         let had_given_up =
             self.pending_count == 0 && time.saturating_sub(self.last_completion) > MAX_RETRY_GAP;
-        let abandoned = self.since.take_if(|_| had_given_up).map(|since| (since, self.last_completion));
+        let abandoned = if had_given_up { self.since.take() } else { None };
         self.since.get_or_insert(time);
         self.pending_count += 1;
-        abandoned
+        abandoned.map(|since| (since, self.last_completion))
     }
 
     /// Records the end of a request. A success ends the stall, and the next one begins if other requests are pending.
     pub(crate) fn end(&mut self, time: u64, succeeded: bool) -> Option<StallTimes> {
         self.pending_count = self.pending_count.saturating_sub(1);
         self.last_completion = time;
-        let since = self.since.take_if(|_| succeeded)?;
+        if !succeeded {
+            return None;
+        }
+        let since = self.since?;
         self.since = (self.pending_count > 0).then_some(time);
         Some((since, time))
     }

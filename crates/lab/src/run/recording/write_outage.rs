@@ -91,6 +91,7 @@ impl WriteOutages {
         }
     }
 
+    /// Records a stall that has ended. If a write failed in it, it may continue the previous such stall.
     fn close(&mut self, (mut from, to): StallTimes) {
         let has_failure = std::mem::take(&mut self.has_failure);
         if has_failure {

@@ -32,7 +32,6 @@ pub struct Statement {
 }
 
 impl Statement {
-    /// Creates a statement for the session on `node`.
     pub fn new(node: String, text: String) -> Self {
         Self { node, text }
     }
@@ -155,12 +154,15 @@ impl ScriptFormat {
         let is_data = |index: &usize| self.script.is_setup_action(&actions[*index].kind);
         let mut order: Vec<usize> =
             (0..actions.len()).filter(|index| self.contains(&actions[*index])).collect();
+        // Sort by time, with initial data before the statements that have the same time.
         small::sort_by_key(&mut order, |index| 2 * actions[*index].at.0 + u64::from(!is_data(index)));
         // New data starts the script over.
         for part in order.chunk_by(|_, next| !is_data(next)) {
-            let (setup, statements) = part.split_at(usize::from(is_data(&part[0])));
-            let setup =
-                setup.first().map_or(self.script.default_setup(), |index| self.text(&actions[*index]));
+            let (setup, statements) = if is_data(&part[0]) {
+                (self.text(&actions[part[0]]), &part[1..])
+            } else {
+                (self.script.default_setup(), part)
+            };
             let texts: Vec<&str> = statements.iter().map(|index| self.text(&actions[*index])).collect();
             let checked = self.script.check_together(&settings, setup, &texts);
             checked

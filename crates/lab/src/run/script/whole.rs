@@ -42,7 +42,7 @@ impl ScriptFormat {
         let blame = |action: &Action, reason: String| {
             let start: String = self.text(action).chars().take(MAX_QUOTED_CHARS).collect();
             let statement = if start == self.text(action) { start } else { start + "…" };
-            // The reasons for a setup name their statement.
+            // An error in the initial data already quotes the statement that caused it.
             if self.is_setup(action) {
                 reason
             } else {

@@ -26,7 +26,7 @@ const MIN_SNAPSHOTS: usize = 3;
 const PREALLOCATED_SIZES: Range<usize> = 1 << 19..1 << 23;
 /// The least work of the interpreter between two snapshots. See [`pacing`](crate::run::experiment::pacing).
 const MIN_WORK_SPACING: u64 = 40_000;
-/// Snapshots are at least their size divided by this apart, so that copying stays a small part of the time.
+/// Two snapshots are at least `size / BYTES_PER_WORK` units of work apart, so that copying takes little of the time.
 const BYTES_PER_WORK: u64 = 100;
 
 /// The minimum number of events between two snapshots.

@@ -55,6 +55,7 @@ impl Entry {
             EntryKind::Fault(fault) => fault::Entry::Fault(fault.clone()),
             EntryKind::Action(action) => {
                 let mut action = action.clone();
+                // A name that is not a node's, such as `db` or `db.leader`, is still unresolved.
                 if let (None, Origin::Action(index)) = (action.node, self.origin)
                     && let Some(name) = &experiment.scenario.actions[index].node
                 {
@@ -79,7 +80,7 @@ fn address_part(
     time: u64,
     action: &mut node::Action,
 ) {
-    let nested = &experiment.instances()[1..];
+    let nested = experiment.nested_instances();
     if nested.iter().all(|instance| instance.name() != part_name(name)) {
         return;
     }
@@ -88,6 +89,7 @@ fn address_part(
         action.node = Some(named_leader(nested, simulation, name, time).unwrap_or(NodeId(u32::MAX)));
     } else {
         let first = experiment.groups.expand(name).first().and_then(|node| node_index(simulation, node));
+        // Any node identifies the instance, and `WHOLE_MEMBER` says that the action is not for that node alone.
         action.node = first.map(NodeId);
         action.args = vec![WHOLE_MEMBER];
     }

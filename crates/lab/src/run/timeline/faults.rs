@@ -68,11 +68,12 @@ impl FaultBlock {
 /// The blocks in the order of their indices. Unlike in [`Experiment::faults`], they may reach beyond the run.
 fn fault_blocks(experiment: &Experiment, spans: &[FaultSpan]) -> Vec<FaultBlock> {
     let scenario = &experiment.scenario;
-    let stops: Map<usize, &FaultSpan> =
+    // Only crashes and pauses have `node_ends`, because a restart can end them early.
+    let stopping_spans: Map<usize, &FaultSpan> =
         spans.iter().filter(|span| !span.node_ends.is_empty()).map(|span| (span.index, span)).collect();
     let to_block = |(index, fault): (usize, &Fault)| {
-        let (from, stop) = (fault.at.0, stops.get(&index));
-        let to = match (stop, FaultType::from_id(&fault.kind)) {
+        let (from, stopping_span) = (fault.at.0, stopping_spans.get(&index));
+        let to = match (stopping_span, FaultType::from_id(&fault.kind)) {
             (Some(span), _) => span.end,
             (None, Some(FaultType::Byzantine)) => NEVER,
             (None, Some(fault_type)) if !fault_type.lasts() => from,
@@ -85,7 +86,7 @@ fn fault_blocks(experiment: &Experiment, spans: &[FaultSpan]) -> Vec<FaultBlock>
         let mut no_op_entries = experiment.recorder.no_op_entries.iter();
         let found_no_target = no_op_entries
             .any(|(_, entry)| experiment.timeline.origin(*entry) == Some(origin))
-            && !stop.is_some_and(|span| pauses_later(experiment, span));
+            && !stopping_span.is_some_and(|span| pauses_later(experiment, span));
         let no_effect = found_no_target
             || (no_op_reason(scenario, &fault.kind).is_some() && !spares_main_instance(experiment, fault));
         FaultBlock {
@@ -108,7 +109,7 @@ fn pauses_later(experiment: &Experiment, span: &FaultSpan) -> bool {
         let is_paused = |(node, end): &(NodeId, u64)| {
             node.0 == change.node && (span.fault.at..*end).contains(&change.time)
         };
-        change.crash_lost_writes.is_none() && span.node_ends.iter().any(is_paused)
+        !change.is_crash() && span.node_ends.iter().any(is_paused)
     };
     span.fault.kind == FaultKind::Pause && experiment.recorder.lifecycle.iter().any(starts_paused)
 }
@@ -177,11 +178,12 @@ pub fn expanded_scenario(experiment: &Experiment) -> Scenario {
 
 /// The faults that the scenario's chaos entries generate.
 pub(crate) fn chaos_faults(experiment: &Experiment) -> Vec<Fault> {
-    resolver(experiment).expand_chaos(&experiment.timeline.servers)
+    resolver(experiment).generate_faults(&experiment.timeline.servers)
 }
 
 /// Whether a fault affects only nodes or links that the main instance does not have.
 fn spares_main_instance(experiment: &Experiment, fault: &Fault) -> bool {
+    // Monitoring adds its nodes after those of the main instance.
     let added_nodes = &experiment.node_names[experiment.instance().nodes().end as usize..];
     let mut target = fault.target.clone();
     let names = names_mut(&mut target);

@@ -101,6 +101,7 @@ pub(super) fn targeted_leaders(
 fn substitute_leaders(experiment: &Experiment, fault: &Fault, leaders: &[NodeId]) -> Option<Fault> {
     let mut target = fault.target.clone();
     for leader in leaders {
+        // `with_leader` replaces only the plain name `leader`, so first shorten `db.leader` to that.
         let node = experiment.node_name(leader.0);
         for name in names_mut(&mut target) {
             if is_leader_name(name) && part_name(name) == part_name(&node) {

@@ -1,8 +1,8 @@
 //! The timeline of a run: the scenario's faults, actions and operations, in the order in which they happen.
 //!
-//! An entry is scheduled in the simulation only when the run is about to reach its time. Entries are ordered
-//! by time, then by kind, then by their position in the document. A fault that is injected 1 ns after the
-//! cursor therefore takes the same place as it would in a document, and a recorded session replays exactly.
+//! Each of them becomes an [`Entry`], which is scheduled in the simulation only when the run is about to reach its time.
+//! Entries are ordered by time, then by kind, then by their position in the document. A fault that is injected 1 ns after
+//! the cursor therefore takes the same place as it would in a document, and a recorded session replays exactly.
 //!
 //! The *cursor* is the run's current position, and the *frontier* is the furthest position simulated so far.
 //! A *chaos entry* is an item in the scenario's fault list that generates random faults.

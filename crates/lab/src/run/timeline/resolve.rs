@@ -1,6 +1,8 @@
 //! Resolves the names in a scenario's faults, actions and operations to the simulator's node indices.
 //!
-//! A *chaos entry* is an item in the scenario's fault list that generates random faults.
+//! The result is a list of timeline [`Entry`]s. In a design, one name can stand for several nodes: a part such as `db`,
+//! or a machine. A *chaos entry* is an item in the scenario's fault list that generates random faults. Only those
+//! faults reach the timeline.
 
 use netsplit_on_demand::{on_demand, part};
 use netsplit_protocols::parts::client::UNIQUE_ELEMENT;
@@ -31,11 +33,15 @@ use crate::run::timeline::leader::leader_names;
 /// Keeps the random draws for chaos entries independent of all other draws from the same seed.
 const CHAOS: Purpose = Purpose::named("lab.chaos");
 
+/// The argument of an action whose count or node was not given.
+const MISSING_ARG: u64 = u64::MAX;
+
 /// The context needed to turn a scenario's faults, actions and operations into timeline entries.
 pub(crate) struct Resolver<'a> {
     pub simulation: &'a dyn Simulation,
+    /// The main instance, followed by those that are nested in it.
     pub instances: &'a [Instance],
-    /// The names that stand for several nodes.
+    /// The names that stand for several nodes, such as a design's parts and machines.
     pub groups: &'a DesignNodes,
     pub scenario: &'a Scenario,
 }
@@ -58,21 +64,11 @@ pub(crate) fn resolve_entries(resolver: &Resolver<'_>, servers: &[String]) -> Ve
             entries.extend(resolver.fault(fault, Origin::Fault(index)));
         }
     }
-    for (index, fault) in resolver.expand_chaos(servers).iter().enumerate() {
+    for (index, fault) in resolver.generate_faults(servers).iter().enumerate() {
         entries.extend(resolver.fault(fault, Origin::Chaos(index)));
     }
     for (index, action) in scenario.actions.iter().enumerate() {
-        let origin = Origin::Action(index);
-        let is_instance = |name: &str| resolver.instances[1..].iter().any(|instance| instance.name() == name);
-        match &action.node {
-            // An instance passes an action on to its nodes. In any other group, each node gets its own.
-            Some(name) if !is_instance(name) => {
-                for node in resolver.expand(name) {
-                    entries.push(resolver.action(&Action { node: Some(node), ..action.clone() }, origin));
-                }
-            }
-            _ => entries.push(resolver.action(action, origin)),
-        }
+        entries.extend(resolver.action_entries(action, Origin::Action(index)));
     }
     for (index, operation) in scenario.operations.iter().enumerate() {
         entries.extend(resolver.operation(operation, Origin::Operation(index)));
@@ -84,6 +80,7 @@ pub(crate) fn resolve_entries(resolver: &Resolver<'_>, servers: &[String]) -> Ve
 }
 
 impl Resolver<'_> {
+    /// The algorithm of the main instance.
     fn algorithm(&self) -> &'static Algorithm {
         self.instances[0].algorithm()
     }
@@ -96,19 +93,19 @@ impl Resolver<'_> {
     }
 
     /// The faults that the scenario's chaos entries generate. They depend only on the scenario and its seed.
-    pub(super) fn expand_chaos(&self, servers: &[String]) -> Vec<Fault> {
+    pub(super) fn generate_faults(&self, servers: &[String]) -> Vec<Fault> {
         let scenario = self.scenario;
-        let entries: Vec<Fault> =
+        let chaos: Vec<Fault> =
             scenario.faults.iter().filter(|fault| fault.chaos().is_some()).cloned().collect();
-        if entries.is_empty() {
+        if chaos.is_empty() {
             return Vec::new();
         }
         let candidates = |target: &Target| {
-            self.chaos_candidates(servers, target).iter().flat_map(|name| self.expand(name)).collect()
+            self.chaos_candidates(servers, target).iter().flat_map(|name| self.nodes_named(name)).collect()
         };
         let key = draw::mix(scenario.seed.value() ^ CHAOS.0);
         let random = |entry, counter| draw::keyed(draw::join(key, entry), counter);
-        netsplit_scenario::expand::expand(&entries, catalog(), scenario.duration, &candidates, &random)
+        netsplit_scenario::expand::expand(&chaos, catalog(), scenario.duration, &candidates, &random)
     }
 
     /// The names of the nodes that a chaos entry with this target may hit.
@@ -135,8 +132,8 @@ impl Resolver<'_> {
         node_index(self.simulation, name).map(NodeId)
     }
 
-    /// The names of the nodes that a name stands for. Anything but a group stands for itself.
-    fn expand(&self, name: &str) -> Vec<String> {
+    /// The names of the nodes in a part or on a machine. Any other name stands for itself.
+    fn nodes_named(&self, name: &str) -> Vec<String> {
         let nodes = self.groups.expand(name);
         if nodes.is_empty() { vec![name.to_owned()] } else { nodes }
     }
@@ -147,7 +144,7 @@ impl Resolver<'_> {
     fn select(&self, names: &[String], others: &[&String]) -> Vec<Selector> {
         let mut selectors = Vec::new();
         for name in names {
-            let mut nodes = self.expand(name);
+            let mut nodes = self.nodes_named(name);
             if nodes.len() > 1 {
                 nodes.retain(|node| !others.contains(&node));
             }
@@ -169,7 +166,7 @@ impl Resolver<'_> {
         }
     }
 
-    /// The selectors for a target that names nodes. Empty for links, messages and groups.
+    /// The selectors for a target that names nodes. Empty for a link, a message or the sides of a partition.
     fn selectors(&self, target: &Target) -> Vec<Selector> {
         match target {
             Target::Node(name) => self.select(std::slice::from_ref(name), &[]),
@@ -195,29 +192,23 @@ impl Resolver<'_> {
         if !leader_names(&spec.target).is_empty() {
             return Some(Entry { at: spec.at.0, origin, kind: EntryKind::OnLeader(Box::new(spec.clone())) });
         }
-        let mut kind = fault_type.with_settings(&resolve_settings(fault_type.params(), &[&spec.params]));
-        let mut from = match spec.byzantine_server() {
-            Some(server) => vec![Selector::Node(self.node(&twin_name(server))?)],
-            None => self.selectors(&spec.target),
+        let mut fault = fault::Fault {
+            at: spec.at.0,
+            // An instantaneous kind of fault, such as a restart, ignores the document's duration.
+            duration: if fault_type.lasts() { spec.lasts.map(|duration| duration.0) } else { None },
+            kind: fault_type.with_settings(&resolve_settings(fault_type.params(), &[&spec.params])),
+            from: match spec.byzantine_server() {
+                Some(server) => vec![Selector::Node(self.node(&twin_name(server))?)],
+                None => self.selectors(&spec.target),
+            },
+            to: Vec::new(),
+            message: None,
+            directed: false,
         };
-        let mut to = Vec::new();
-        let mut message = None;
-        let mut directed = false;
         match &spec.target {
-            Target::Link(LinkName { from: sender, to: receiver, both }) => {
-                from = self.select(std::slice::from_ref(sender), &[receiver]);
-                to = self.select(std::slice::from_ref(receiver), &[sender]);
-                // The link's name decides whether one direction is cut or both, even against the fault's
-                // kind.
-                directed = !both;
-                match kind {
-                    FaultKind::Cut if directed => kind = FaultKind::OneWay,
-                    FaultKind::OneWay if *both => kind = FaultKind::Cut,
-                    _ => {}
-                }
-            }
+            Target::Link(link) => self.target_link(&mut fault, link),
             Target::Message(name) => {
-                message = Some(MessageName {
+                fault.message = Some(MessageName {
                     from: self.node(&name.from)?,
                     to: self.node(&name.to)?,
                     sent: name.at,
@@ -225,57 +216,72 @@ impl Resolver<'_> {
                     copy: u8::try_from(name.copy).unwrap_or(u8::MAX),
                 });
             }
-            Target::Groups(groups) => {
-                let all: Vec<&String> = groups.iter().flatten().collect();
-                kind = FaultKind::Partition(groups.iter().map(|group| self.select(group, &all)).collect());
+            Target::Groups(sides) => {
+                let named: Vec<&String> = sides.iter().flatten().collect();
+                fault.kind =
+                    FaultKind::Partition(sides.iter().map(|side| self.select(side, &named)).collect());
             }
-            Target::None
-            | Target::Node(_)
-            | Target::Nodes(_)
-            | Target::Zone(_)
-            | Target::Role(_)
-            | Target::All => {
-                if matches!(kind, FaultKind::Partition(_)) {
-                    // Isolate the selected nodes from all others.
-                    kind = FaultKind::Partition(vec![std::mem::take(&mut from)]);
-                }
+            // A partition with only one side isolates the selected nodes from all others.
+            _ if matches!(fault.kind, FaultKind::Partition(_)) => {
+                let isolated = std::mem::take(&mut fault.from);
+                fault.kind = FaultKind::Partition(vec![isolated]);
             }
+            _ => {}
         }
-        let duration = spec.lasts.map(|lasts| lasts.0).filter(|_| fault_type.lasts());
         // A power cut stops every process on the machine.
-        if kind == (FaultKind::Crash { host: true }) {
-            self.add_neighbors(&mut from);
+        if fault.kind == (FaultKind::Crash { host: true }) {
+            self.add_neighbors(&mut fault.from);
         }
-        let fault = fault::Fault { at: spec.at.0, duration, kind, from, to, message, directed };
         Some(Entry { at: spec.at.0, origin, kind: EntryKind::Fault(fault) })
+    }
+
+    /// Points a fault at a link. The link's name decides whether one direction is cut or both, so it overrides the kind.
+    fn target_link(&self, fault: &mut fault::Fault, link: &LinkName) {
+        fault.from = self.select(std::slice::from_ref(&link.from), &[&link.to]);
+        fault.to = self.select(std::slice::from_ref(&link.to), &[&link.from]);
+        fault.directed = !link.both;
+        if matches!(fault.kind, FaultKind::Cut | FaultKind::OneWay) {
+            fault.kind = if link.both { FaultKind::Cut } else { FaultKind::OneWay };
+        }
+    }
+
+    /// One entry for each node that an action names. A nested instance gets only one, and passes it on to its nodes.
+    fn action_entries(&self, spec: &Action, origin: Origin) -> Vec<Entry> {
+        let is_nested_instance =
+            |name: &str| self.instances.iter().any(|it| it.numbering.is_nested() && it.name() == name);
+        match &spec.node {
+            Some(name) if !is_nested_instance(name) => {
+                let on_node = |node| self.action(&Action { node: Some(node), ..spec.clone() }, origin);
+                self.nodes_named(name).into_iter().map(on_node).collect()
+            }
+            _ => vec![self.action(spec, origin)],
+        }
     }
 
     pub(crate) fn action(&self, spec: &Action, origin: Origin) -> Entry {
         let node = spec.node.as_deref().and_then(|name| self.node(name));
-        let command = is_kubectl_kind(&spec.kind)
-            .then(|| on_demand!(part::KUBERNETES, kubernetes::engine_action(spec, self.simulation)));
-        let action = command.flatten().unwrap_or_else(|| node::Action {
-            id: spec.kind.clone(),
-            node,
-            args: self.action_args(spec),
-        });
+        let action = if is_kubectl_kind(&spec.kind) {
+            let command = on_demand!(part::KUBERNETES, kubernetes::engine_action(spec, self.simulation));
+            command.unwrap_or_else(|| node::Action { id: spec.kind.clone(), node, args: Vec::new() })
+        } else {
+            node::Action { id: spec.kind.clone(), node, args: self.action_args(spec) }
+        };
         // An action at time 0 comes before the nodes have started, which would lose a script's initial data.
-        let earliest = u64::from(capabilities_of(self.scenario).script.is_some());
-        Entry { at: spec.at.0.max(earliest), origin, kind: EntryKind::Action(action) }
+        let has_script = capabilities_of(self.scenario).script.is_some();
+        let at = if has_script { spec.at.0.max(1) } else { spec.at.0 };
+        Entry { at, origin, kind: EntryKind::Action(action) }
     }
 
     /// Encodes an action's parameters, as `ActionParam` describes.
     fn action_args(&self, spec: &Action) -> Vec<u64> {
         let mut args = Vec::new();
-        for param in
-            self.algorithm().action_params(&spec.kind).iter().filter(|_| !is_kubectl_kind(&spec.kind))
-        {
+        for param in self.algorithm().action_params(&spec.kind) {
             let value = spec.params.get(param.id).unwrap_or(&Value::Null);
             let text = value.as_str().unwrap_or_default();
             match param.kind {
                 ActionParamKind::Flag => args.push(u64::from(value.as_bool() == Some(true))),
-                ActionParamKind::Count(_) => args.push(value.as_u64().unwrap_or(u64::MAX)),
-                ActionParamKind::Node => args.push(self.node(text).map_or(u64::MAX, |node| node.0.into())),
+                ActionParamKind::Count(_) => args.push(value.as_u64().unwrap_or(MISSING_ARG)),
+                ActionParamKind::Node => args.push(self.node(text).map_or(MISSING_ARG, |node| node.0.into())),
                 _ => text.chars().for_each(|character| args.push(character.into())),
             }
         }

@@ -44,9 +44,9 @@ pub(super) fn check_started(experiment: &Experiment, operations: &[Operation]) -
 
 /// Checks a run that ended at `end`. `required` is the share of requests that must succeed.
 pub(super) fn check(workload: Workload, operations: &[Operation], required: f64, end: u64) -> Vec<Violation> {
-    let counts = |index: &usize| operations[*index].end.is_some() || is_overdue(&operations[*index], end);
+    let is_decided = |index: &usize| operations[*index].end.is_some() || is_overdue(&operations[*index], end);
     let (answered, unanswered): (Vec<usize>, Vec<usize>) =
-        (0..operations.len()).filter(counts).partition(|index| operations[*index].reply().is_some());
+        (0..operations.len()).filter(is_decided).partition(|index| operations[*index].reply().is_some());
     let violation = |kind, examples: &[usize]| Violation {
         count: examples.len() as u64,
         ..Violation::new(kind, examples[0], &examples[..examples.len().min(MAX_EXAMPLES)])

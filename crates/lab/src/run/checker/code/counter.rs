@@ -16,6 +16,7 @@ fn possible_sums(base: i64, optional: &[i64]) -> Vec<(i64, i64)> {
     for delta in optional {
         sums = sums.iter().flat_map(|&(low, high)| [(low, high), (low + delta, high + delta)]).collect();
         sums.sort_unstable();
+        // Merge each range into the previous one if they overlap or touch.
         sums.dedup_by(|(low, high), (_, previous_high)| {
             let touches = *low <= *previous_high + 1;
             if touches {
@@ -42,6 +43,7 @@ pub(super) fn find_wrong_count(operations: &[Operation]) -> Option<Violation> {
         }
     }
     let sums = possible_sums(acknowledged, &unknown);
+    // Only the wrong reads remain.
     reads.retain(|(_, value)| !sums.iter().any(|(low, high)| (low..=high).contains(&value)));
     let shown: Vec<usize> =
         reads.iter().take(MAX_READS_SHOWN).map(|read| read.0).chain(last_addition).collect();

@@ -55,9 +55,11 @@ impl Log {
             let violation = about_record(Kind::InconsistentOffset, index, &[source], offset, msg);
             return Some(violation.case("twice").with("earlier", other_offset));
         }
+        // A record that was already known has been compared with the gaps before.
         if source != index {
             return None;
         }
+        // A new record must not lie in a gap that an earlier poll jumped over.
         let (_, poll) = self.gaps.range((offset, i64::MAX)..).find(|((_, start), _)| *start <= offset)?;
         Some(about_record(Kind::SkippedRecord, *poll, &[index], offset, msg))
     }
@@ -65,7 +67,11 @@ impl Log {
     fn send_ended(&mut self, msg: i64, index: usize, operations: &[Operation]) -> Option<Violation> {
         let send = &operations[index];
         let Some(&Reply::Number(offset)) = send.reply() else {
-            let (offset, poll) = *self.offsets.get(&msg).filter(|_| send.has_failed())?;
+            // Without a reply, the send is wrong only if it definitely failed although a poll has returned its message.
+            if !send.has_failed() {
+                return None;
+            }
+            let (offset, poll) = *self.offsets.get(&msg)?;
             return Some(about_record(Kind::UnexpectedRecord, poll, &[index], offset, msg).case("failed"));
         };
         let previous = self.latest_sends.insert(send.client, (offset, index));
@@ -77,7 +83,7 @@ impl Log {
     }
 
     /// Checks one record of a poll. `next` is the lowest offset that it may have.
-    fn polled(
+    fn check_polled_record(
         &mut self,
         next: i64,
         record: (i64, i64),
@@ -175,7 +181,7 @@ impl Logs {
             }
             let mut next = position;
             for record in logs.iter().filter(|(other, _)| *other == key).flat_map(|(_, records)| records) {
-                let violation = log.polled(next, *record, poll, operations);
+                let violation = log.check_polled_record(next, *record, poll, operations);
                 first = first.or_else(|| Some(violation?.with("key", key)));
                 next = next.max(record.0.saturating_add(1));
             }

@@ -84,12 +84,12 @@ pub(crate) struct Occurrences {
     pub counts: Vec<(u64, u64)>,
 }
 
-/// Whether the checks that start over each time may wait for more operations.
+/// How current the transaction check must be. It examines the whole history each time, so playback runs it less often.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Pace {
-    /// They may lag by a few percent of the history, except at the end of the run.
+    /// It may lag by a few percent of the history, except at the end of the run.
     Live,
-    /// They cover everything up to the cursor.
+    /// It covers everything up to the cursor.
     Exact,
 }
 
@@ -191,6 +191,7 @@ impl CodeChecker {
         }
     }
 
+    /// Starts or ends the operation that a history record belongs to. Returns `None` if no client's log has it.
     fn add_record(&mut self, record: &Record, node: u32, testbed: &Testbed) -> Option<()> {
         let moment = Moment { record: self.records_fed, event: record.event, time: record.time };
         let client = testbed.members().get(node as usize)?.client()?;
@@ -243,7 +244,9 @@ impl CodeChecker {
                 (first != index).then(|| Violation::new(Kind::DuplicateId, index, &[first]))
             }
             (Request::ReadSet | Request::ReadCounter, Response::Ok(reply)) => {
-                self.final_read_count += u32::from(self.operations[index].is_final);
+                if self.operations[index].is_final {
+                    self.final_read_count += 1;
+                }
                 self.sent_values.check_read(index, reply)
             }
             _ => self.logs.end(index, &self.operations),
@@ -254,10 +257,12 @@ impl CodeChecker {
         }
     }
 
+    /// Checks, only once, that the final reads reflect every acknowledged update.
     fn check_convergence(&mut self, moment: Moment) {
-        if std::mem::replace(&mut self.has_checked_convergence, true) {
+        if self.has_checked_convergence {
             return;
         }
+        self.has_checked_convergence = true;
         let violation = match self.workload {
             Workload::Broadcast | Workload::GSet => set::find_lost_value(&self.operations),
             Workload::GCounter | Workload::PnCounter => counter::find_wrong_count(&self.operations),

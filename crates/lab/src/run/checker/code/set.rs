@@ -82,11 +82,15 @@ fn known_values(operations: &[Operation], event: u64) -> BTreeMap<u32, usize> {
 
 /// The stable latency (ns) of each value that the latest read up to an event contains.
 pub(crate) fn stable_latencies(operations: &[Operation], event: u64) -> Vec<u64> {
+    // Going back in time, the first read that lacks a value is the last to have missed it, and settles its latency.
     let mut unmissed = known_values(operations, event);
     let latest_first = answered(operations, event).into_iter().rev();
     let mut reads = latest_first.filter_map(|(_, read)| Some((read.start.time, values_read(read)?)));
     let Some((_, latest)) = reads.next() else { return Vec::new() };
-    gaps(latest).for_each(|gap| unmissed.extract_if(gap, |_, _| true).for_each(drop));
+    // A value that even the latest read lacks is not stable yet.
+    for gap in gaps(latest) {
+        unmissed.extract_if(gap, |_, _| true).for_each(drop);
+    }
 
     let mut latencies = Vec::new();
     for (time, runs) in reads {
@@ -96,6 +100,7 @@ pub(crate) fn stable_latencies(operations: &[Operation], event: u64) -> Vec<u64>
                 .extend(missed.map(|(_, known)| time.saturating_sub(operations[known].last_moment().time)));
         }
     }
+    // No read has missed the remaining values.
     latencies.extend(unmissed.values().map(|_| 0));
     latencies
 }

@@ -35,6 +35,7 @@ pub(crate) fn consistency_params(names: &[String]) -> Result<Vec<(&'static str, 
         })
     };
     let levels = names.iter().map(parse).collect::<Result<Vec<Level>, String>>()?;
+    // A level is implied by another one if ruling it out also rules out the other.
     let is_implied = |level: Level| {
         levels.iter().any(|other| *other != level && !RuledOut::from_levels(&[level]).allows(*other))
     };
@@ -136,6 +137,7 @@ impl Isolation {
             return None;
         };
         self.is_violated = true;
+        // Find the shortest prefix with a violation by binary search.
         while self.valid_len + 1 < len {
             let middle = usize::midpoint(self.valid_len, len);
             match self.prefix(operations, middle).find_violation(operations) {

@@ -66,7 +66,7 @@ impl Kind {
 #[derive(Clone, Debug)]
 pub(crate) struct Violation {
     pub kind: Kind,
-    /// The attribute of the kind's message that describes this case.
+    /// The attribute of the kind's Fluent message that describes this case. The general one is `"sentence"`.
     pub case: &'static str,
     pub args: Vec<(&'static str, String)>,
     /// The operation whose response is wrong.
