@@ -56,7 +56,9 @@ fn add_start_actions(scenario: &mut Scenario) {
     for start in capabilities_of(scenario).start_actions {
         let (kind, node) = (start.id.to_owned(), Some(start.node.to_owned()));
         let mut action = Action { at: Duration(start.at), kind, node, ..Action::default() };
-        if let Some(param) = params_of(scenario, start.id).first().filter(|_| !start.argument.is_empty()) {
+        if !start.argument.is_empty()
+            && let Some(param) = params_of(scenario, start.id).first()
+        {
             action.params.insert(param.id.to_owned(), start.argument.into());
         }
         scenario.actions.push(action);

@@ -25,9 +25,8 @@ pub fn is_link(text: &str) -> bool {
         version.parse::<u32>().is_ok() && payload.starts_with(|c: char| !c.is_whitespace())
     });
     let has_marker = ["#s=", "s=1.", "scenario=", "src=http"].iter().any(|marker| text.contains(marker));
-    has_version || text.starts_with("http:") || text.starts_with("https:") || {
-        has_marker && target(text) != UrlTarget::Nothing
-    }
+    let is_url = text.starts_with("http:") || text.starts_with("https:");
+    has_version || is_url || (has_marker && target(text) != UrlTarget::Nothing)
 }
 
 /// Returns whether the text is anything but one of netsplit's own JSON documents.

@@ -18,6 +18,8 @@ use crate::i18n::{labels, text};
 const SAMPLES: u64 = 300;
 /// A setting with more values than this is assumed to keep a promise in one unbroken range.
 const MAX_ENUMERATED: i64 = 101;
+/// Users would sooner choose one of the first options of a key setting than change anything else.
+const OTHER_CHANGE_COST: i64 = 4;
 
 /// A property that runs are checked for. It has several entries if its wording or assumptions depend on the settings.
 #[derive(Clone, Debug, Serialize)]
@@ -57,6 +59,11 @@ pub fn guarantees(pattern: &str, algorithm: &str) -> Vec<Guarantee> {
             let setting = |(index, ranges): &Limit| {
                 (space.axes[*index].param.id, space.axes[*index].describe(algorithm, ranges))
             };
+            let mut assumptions: Vec<String> =
+                promise.assuming.iter().copied().map(text::condition_name).collect();
+            if promise.promised {
+                assumptions.extend(super::twins::general_assumption(algorithm));
+            }
             guarantees.push(Guarantee {
                 id: promise.id,
                 sentence: labels::promise(algorithm, promise),
@@ -64,13 +71,7 @@ pub fn guarantees(pattern: &str, algorithm: &str) -> Vec<Guarantee> {
                 is_constant: limits.is_empty() && variants().count() == 1,
                 has_alternatives: space.has_alternatives(promise, point, &limits),
                 settings: limits.iter().map(setting).collect(),
-                assumptions: promise
-                    .assuming
-                    .iter()
-                    .copied()
-                    .map(text::condition_name)
-                    .chain(super::twins::general_assumption(algorithm).filter(|_| promise.promised))
-                    .collect(),
+                assumptions,
             });
         }
     }
@@ -160,7 +161,11 @@ fn last_passing(mut start: i64, mut target: i64, passes: &dyn Fn(i64) -> bool) -
     }
     while start.abs_diff(target) > 1 {
         let middle = start.midpoint(target);
-        *(if passes(middle) { &mut start } else { &mut target }) = middle;
+        if passes(middle) {
+            start = middle;
+        } else {
+            target = middle;
+        }
     }
     start
 }
@@ -214,13 +219,13 @@ impl Space {
         points
     }
 
-    /// Rates how unusual a configuration is. Users would sooner choose an early option of a key setting than change
-    /// anything else.
+    /// Rates how unusual a configuration is. An option of a key setting costs its distance from the default in the list of
+    /// options, and any other change costs [`OTHER_CHANGE_COST`].
     fn distance(&self, point: &Point) -> i64 {
         let key_settings = registry::capabilities(self.algorithm.pattern.id, self.algorithm.id).key_settings;
         let cost = |(axis, number): (&Axis, &i64)| {
             let is_key_option = !axis.is_numeric() && key_settings.split(' ').any(|id| id == axis.param.id);
-            if is_key_option { (number - axis.default).abs() } else { 4 }
+            if is_key_option { (number - axis.default).abs() } else { OTHER_CHANGE_COST }
         };
         self.changes(point).map(cost).sum()
     }

@@ -26,10 +26,10 @@ pub fn byzantine_fault(scenario: &Scenario) -> Option<FaultDecl> {
 pub(crate) fn tolerated(scenario: &Scenario) -> usize {
     let system = &scenario.system;
     let Some(algorithm) = registry::find(&system.pattern, &system.algorithm) else { return 0 };
-    let (settings, (.., default_nodes)) =
-        (resolve_settings(algorithm.params, &[&system.params]), algorithm.nodes);
-    (registry::fault_model(algorithm).tolerated_byzantine)(&settings, system.nodes.unwrap_or(default_nodes))
-        as usize
+    let settings = resolve_settings(algorithm.params, &[&system.params]);
+    let (.., default_nodes) = algorithm.nodes;
+    let nodes = system.nodes.unwrap_or(default_nodes);
+    (registry::fault_model(algorithm).tolerated_byzantine)(&settings, nodes) as usize
 }
 
 /// The assumption that all of the scenario's guarantees make, such as "at most one server is Byzantine".

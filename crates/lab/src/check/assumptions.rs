@@ -14,7 +14,7 @@ use netsplit_sim::network::{Profile, Transport};
 
 use crate::check::clocks::clocks_wrong_from;
 use crate::check::delays::{added_delay, tolerance};
-use crate::check::disruptions::{Disruption, Roles, disks_lost_at, disruptions, groups};
+use crate::check::disruptions::{Disruption, Roles, disks_lost_at, disruptions, safety_pools};
 use crate::check::grade::Grade;
 use crate::check::promises::CheckResult;
 use crate::check::{byzantine, watched};
@@ -124,6 +124,7 @@ fn lost_no_writes(experiment: &Experiment, crash: &Disruption, roles: Roles) -> 
     let mut records = experiment.instance().history().records().iter();
     let first_write =
         records.find(|it| matches!(&it.what, Event::Invoke(call) if !matches!(call, Call::Read { .. })));
+    // Before the first write and the first action, there is nothing to lose.
     let precedes_data = first_write.is_some_and(|write| at < write.time)
         && effective_actions(experiment).all(|(action_at, _)| at < action_at);
     let lost_on = |node: &NodeId| {
@@ -140,7 +141,7 @@ fn blocks_messages_from(experiment: &Experiment, span: &FaultSpan) -> Option<u64
     // A cut also blocks resets, which the engine does not send as messages. They follow a crash, a restart, or a
     // message to a dead process, which passes the cut only if that is one-way.
     let is_one_way = fault.directed || fault.kind == FaultKind::OneWay;
-    let has_crash = recorder.lifecycle.iter().any(|it| it.crash_lost_writes.is_some() && it.time <= span.end);
+    let has_crash = recorder.lifecycle.iter().any(|it| it.is_crash() && it.time <= span.end);
     let overlaps_change = recorder.lifecycle.iter().any(|it| (fault.at..=span.end).contains(&it.time));
     let may_block_reset =
         has_crash && (is_one_way || overlaps_change) && !matches!(fault.kind, FaultKind::Loss(_));
@@ -175,21 +176,20 @@ fn breaks_from(
         }
         // A restart only ends a crash or a pause, and the condition is about those.
         FaultKind::Restart => None,
+        _ if !disruption.touches(experiment, roles) => None,
         FaultKind::Partition(_)
         | FaultKind::Cut
         | FaultKind::OneWay
         | FaultKind::Flap(_)
-        | FaultKind::Loss(_) => {
-            blocks_messages_from(experiment, span).filter(|_| disruption.touches(experiment, roles))
-        }
-        _ => disruption.touches(experiment, roles).then_some(span.fault.at),
+        | FaultKind::Loss(_) => blocks_messages_from(experiment, span),
+        _ => Some(span.fault.at),
     }
 }
 
 /// Whether a fault breaks one of the conditions.
 pub(crate) fn fault_breaks(experiment: &Experiment, fault: &FaultBlock, conditions: &[Condition]) -> bool {
     let breaks = |disruption: &Disruption, condition: Condition| {
-        let roles = Roles::of(&groups(experiment, condition, false));
+        let roles = Roles::of(&safety_pools(experiment, condition));
         breaks_from(experiment, disruption, condition, roles).is_some()
     };
     let mut disruptions = disruptions(experiment).into_iter().filter(|it| it.span.index == fault.index);
@@ -237,15 +237,15 @@ pub(crate) fn conditions_broken_since(experiment: &Experiment, conditions: &[Con
     // For each disruption that only causes a delay, its size (ns) if it goes against one of the conditions.
     let mut delays = vec![0; disruptions.len()];
     for condition in conditions {
-        let groups = groups(experiment, *condition, false);
+        let pools = safety_pools(experiment, *condition);
         if condition.is_watched() {
             times.extend(watched::first_excused(experiment));
         } else if *condition == Condition::FewDisksLost {
             times.extend(
-                groups.iter().filter_map(|it| disks_lost_at(experiment, &disruptions, it, it.tolerated)),
+                pools.iter().filter_map(|it| disks_lost_at(experiment, &disruptions, it, it.tolerated)),
             );
         } else {
-            let roles = Roles::of(&groups);
+            let roles = Roles::of(&pools);
             for (disruption, delay) in
                 disruptions.iter().zip(&mut delays).filter(|(it, _)| !it.is_on_clocks())
             {
@@ -262,12 +262,14 @@ pub(crate) fn conditions_broken_since(experiment: &Experiment, conditions: &[Con
             actions.filter(|(_, action)| condition.broken_by_actions().contains(&action.id.as_str()));
         times.extend(breaking.map(|(at, _)| at));
     }
-    // Faults are listed in the order of their starts.
+    // Delays break a condition once they add up to more than the tolerance. Faults are in the order of their starts.
     let (tolerance, mut total) = (tolerance(experiment, conditions), 0_u64);
-    let too_much = delays.iter().position(|delay| {
-        total = total.saturating_add(*delay);
-        total > tolerance
-    });
-    times.extend(too_much.map(|index| disruptions[index].span.fault.at));
+    for (disruption, delay) in disruptions.iter().zip(delays) {
+        total = total.saturating_add(delay);
+        if total > tolerance {
+            times.push(disruption.span.fault.at);
+            break;
+        }
+    }
     times.into_iter().min()
 }

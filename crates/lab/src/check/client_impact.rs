@@ -221,7 +221,9 @@ impl Requests {
                                 Some(Call::Cas { .. }) => *result != Some(0),
                                 _ => false,
                             };
-                            acked_writes += u64::from(has_written);
+                            if has_written {
+                                acked_writes += 1;
+                            }
                         }
                         _ => {}
                     }

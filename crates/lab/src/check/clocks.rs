@@ -112,6 +112,7 @@ pub(super) fn clocks_wrong_from(
     // These conditions compare the clocks with each other. The others compare them with true time.
     let is_relative = matches!(condition, Condition::SameRate | Condition::DriftBounded);
     let bound = if condition == Condition::DriftBounded { drift_bound(experiment) } else { 0.0 };
+    // Each jump, and any drift beyond the bound, uses up some of the tolerated error. The answer is when none is left.
     let mut allowance = tolerance(experiment);
     // A timer that is already set keeps its rate, so clocks that all slow down fall behind their own timers.
     let mut fastest = if is_relative { f64::MIN } else { 0.0 };

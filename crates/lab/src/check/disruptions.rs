@@ -1,6 +1,7 @@
 //! The faults and harmful actions of a run, and whether they touch the nodes that a condition is about.
 //!
-//! Each system declares those nodes as the [`Dependency`] entries of its fault model.
+//! Each system declares those nodes as the [`Dependency`] entries of its fault model, such as "a majority of the
+//! controllers". A [`Pool`] is the set of nodes that such a dependency stands for in one run.
 
 use netsplit_on_demand::{on_demand, part};
 use netsplit_protocols::parts::fault_model::{Dependency, Harm};
@@ -15,6 +16,9 @@ use crate::run::timeline::faults::effective_faults;
 use crate::run::timeline::recovery::fault_model;
 use crate::run::timeline::spans::{FaultSpan, effective_actions, selected};
 use crate::run::twins::has_twins;
+
+/// The [`FaultSpan::index`] of a disruption that is not one of the scenario's faults.
+const NO_FAULT_INDEX: usize = usize::MAX;
 
 /// A fault that can do harm, or the fault that an operator's action amounts to.
 pub(super) struct Disruption {
@@ -40,13 +44,13 @@ pub(super) fn disruptions(experiment: &Experiment) -> Vec<Disruption> {
     let mut all: Vec<Disruption> =
         faults.map(|(kind, span)| Disruption { kind, span, is_orderly: false }).collect();
     let fault_count = all.len();
-
     let core = experiment.simulation.core();
     for (at, action) in effective_actions(experiment) {
         let mut declared = fault_model(experiment).actions.iter();
         let harmful =
             declared.find(|it| it.id == action.id && (it.applies)(experiment.instance().settings()));
         let has_failed_node = || all[..fault_count].iter().any(|fault| fault.span.end > at);
+        // Removing a node is like an orderly crash. Any other harmful action is like losing the node's disk.
         let kind = match harmful.map(|harmful| harmful.harm) {
             Some(Harm::Removes) => FaultKind::Crash { host: false },
             Some(Harm::Replaces) if !has_failed_node() => continue,
@@ -56,9 +60,8 @@ pub(super) fn disruptions(experiment: &Experiment) -> Vec<Disruption> {
         // An action that names no node adds a spare one.
         let node =
             action.node.or_else(|| Some(NodeId(core.meta.iter().position(|meta| meta.absent)? as u32)));
-        let from = node.into_iter().map(Selector::Node).collect();
-        let fault = Fault { at, duration: None, kind, from, to: Vec::new(), message: None, directed: false };
-        let (kind, span) = (fault.kind.fault_type(), FaultSpan::new(core, usize::MAX, fault));
+        let span = permanent_fault(experiment, at, kind, node);
+        let kind = span.fault.kind.fault_type();
         all.push(Disruption { kind, span, is_orderly: kind == FaultType::Crash });
     }
     if has_twins(experiment) {
@@ -70,11 +73,15 @@ pub(super) fn disruptions(experiment: &Experiment) -> Vec<Disruption> {
 /// Adds a permanent crash for each Byzantine server, because the others cannot count on its help.
 fn add_byzantine_servers(experiment: &Experiment, all: &mut Vec<Disruption>) {
     for (at, server) in byzantine::onsets(experiment) {
-        let (kind, from) = (FaultKind::Crash { host: false }, vec![Selector::Node(server)]);
-        let fault = Fault { at, duration: None, kind, from, to: Vec::new(), message: None, directed: false };
-        let span = FaultSpan::new(experiment.simulation.core(), usize::MAX, fault);
+        let span = permanent_fault(experiment, at, FaultKind::Crash { host: false }, Some(server));
         all.push(Disruption { kind: FaultType::Byzantine, span, is_orderly: true });
     }
+}
+
+fn permanent_fault(experiment: &Experiment, at: u64, kind: FaultKind, node: Option<NodeId>) -> FaultSpan {
+    let from = node.into_iter().map(Selector::Node).collect();
+    let fault = Fault { at, duration: None, kind, from, to: Vec::new(), message: None, directed: false };
+    FaultSpan::new(experiment.simulation.core(), NO_FAULT_INDEX, fault)
 }
 
 impl Disruption {
@@ -107,9 +114,10 @@ impl Disruption {
             (Target::Traffic, ..) => true,
             (Target::Node, ..) => !select(&fault.from).is_empty(),
             (.., Some(message)) => roles.has(experiment, message.from) && roles.has(experiment, message.to),
-            (_, FaultKind::Partition(groups), _) => {
+            // A partition separates these nodes if one of its sides has some of them, but not all.
+            (_, FaultKind::Partition(sides), _) => {
                 let count = select(&[Selector::All]).len();
-                groups.iter().any(|group| (1..count).contains(&select(group).len()))
+                sides.iter().any(|side| (1..count).contains(&select(side).len()))
             }
             _ => {
                 // A fault without receivers affects the links to all nodes.
@@ -142,11 +150,11 @@ impl Roles {
         Self(experiment.simulation.core().meta.get(node.index()).map_or(0, |meta| 1 << meta.role))
     }
 
-    pub(super) fn of(groups: &[Group]) -> Self {
-        groups.iter().fold(Self::default(), |all, group| all.and(group.roles))
+    pub(super) fn of(pools: &[Pool]) -> Self {
+        pools.iter().fold(Self::default(), |all, pool| all.union(pool.roles))
     }
 
-    pub(super) fn and(self, other: Self) -> Self {
+    pub(super) fn union(self, other: Self) -> Self {
         Self(self.0 | other.0)
     }
 
@@ -163,49 +171,64 @@ impl Roles {
 }
 
 /// A [`Dependency`] with the values that it has in one run.
-pub(super) struct Group {
+pub(super) struct Pool {
     pub roles: Roles,
     /// The number of its nodes at the start of the run.
     pub size: usize,
+    /// The number of its nodes that may fail.
     pub tolerated: usize,
+    /// The time (ns) that a fault on one of its nodes adds to the system's recovery time.
     pub extra_recovery: u64,
 }
 
-/// The groups of nodes that a condition is about. `is_liveness` says whether a liveness promise assumes it.
-pub(super) fn groups(experiment: &Experiment, condition: Condition, is_liveness: bool) -> Vec<Group> {
+/// The pools that a condition of a safety promise is about: those whose dependencies name it, or else all servers.
+pub(super) fn safety_pools(experiment: &Experiment, condition: Condition) -> Vec<Pool> {
+    pools(experiment, &|dependency| dependency.conditions.contains(&condition))
+}
+
+/// Like [`safety_pools`], but a condition that no dependency names is about the dependencies that name no condition.
+pub(super) fn liveness_pools(experiment: &Experiment, condition: Condition) -> Vec<Pool> {
+    if fault_model(experiment)
+        .dependencies
+        .iter()
+        .any(|dependency| dependency.conditions.contains(&condition))
+    {
+        safety_pools(experiment, condition)
+    } else {
+        pools(experiment, &|dependency| dependency.conditions.is_empty())
+    }
+}
+
+/// The pools of the dependencies that apply, or one pool of all servers if none does.
+fn pools(experiment: &Experiment, applies: &dyn Fn(&Dependency) -> bool) -> Vec<Pool> {
     let declared = fault_model(experiment).dependencies;
-    let is_named = declared.iter().any(|dependency| dependency.conditions.contains(&condition));
-    let applies = |dependency: &&Dependency| {
-        dependency.conditions.contains(&condition)
-            || (is_liveness && !is_named && dependency.conditions.is_empty())
-    };
     let settings = experiment.instance().settings();
     let meta = &experiment.simulation.core().meta;
     // A node with settings of its own, such as an arbiter, may be unable to stand in for another.
     let has_equal_nodes =
         !experiment.scenario.system.overrides.keys().any(|name| meta.iter().any(|it| it.name == *name));
-    let to_group = |dependency: &Dependency, roles: Roles| {
+    let to_pool = |dependency: &Dependency, roles: Roles| {
         let size = meta.iter().filter(|meta| !meta.absent && roles.0 & (1 << meta.role) != 0).count();
         let can_tolerate = size > 0 && has_equal_nodes;
         let tolerated = if can_tolerate { (dependency.tolerated)(settings, size as u32) as usize } else { 0 };
-        Group { roles, size, tolerated, extra_recovery: (dependency.extra_recovery)(settings) }
+        Pool { roles, size, tolerated, extra_recovery: (dependency.extra_recovery)(settings) }
     };
     let with_roles =
-        |it: &Dependency| to_group(it, Roles::matching(experiment, &|id, _| it.roles.contains(&id)));
-    let mut groups: Vec<Group> = declared.iter().filter(applies).map(with_roles).collect();
-    if groups.is_empty() {
+        |it: &Dependency| to_pool(it, Roles::matching(experiment, &|id, _| it.roles.contains(&id)));
+    let mut pools: Vec<Pool> = declared.iter().filter(|it| applies(it)).map(with_roles).collect();
+    if pools.is_empty() {
         let servers = Roles::matching(experiment, &|_, is_client| !is_client);
-        groups.push(to_group(&Dependency::liveness(&[]), servers));
+        pools.push(to_pool(&Dependency::liveness(&[]), servers));
     }
-    groups
+    pools
 }
 
-/// The time (ns) by which more than `limit` nodes of a group have lost their disks. Once one has, Byzantine servers
+/// The time (ns) by which more than `limit` nodes of a pool have lost their disks. Once one has, Byzantine servers
 /// count too, because they can also forget what they have stored.
 pub(super) fn disks_lost_at(
     experiment: &Experiment,
     disruptions: &[Disruption],
-    group: &Group,
+    pool: &Pool,
     limit: usize,
 ) -> Option<u64> {
     let mut losses: Vec<&Disruption> = disruptions
@@ -214,12 +237,14 @@ pub(super) fn disks_lost_at(
         .collect();
     small::sort_by_key(&mut losses, |loss| loss.span.fault.at);
     let (mut lost, mut has_lost_disk) = (Set::new(), false);
-    let exceeds_limit = |loss: &&Disruption| {
-        for node in loss.victims(experiment, group.roles) {
+    for loss in losses {
+        for node in loss.victims(experiment, pool.roles) {
             lost.add(experiment.simulation.core().identity(node).0);
-            has_lost_disk |= !loss.is_orderly;
+            has_lost_disk |= loss.kind == FaultType::DiskLost;
         }
-        has_lost_disk && lost.len() > limit
-    };
-    losses.into_iter().find(exceeds_limit).map(|loss| loss.span.fault.at)
+        if has_lost_disk && lost.len() > limit {
+            return Some(loss.span.fault.at);
+        }
+    }
+    None
 }

@@ -1,8 +1,8 @@
-//! The periods in which a system is not expected to answer requests.
+//! Finds the *grace periods* of a run, in which a system is not expected to answer requests.
 //!
-//! A fault excuses unanswered requests if it breaks one of the liveness promise's conditions on a node that the
-//! promise depends on, and only until the system has had time to recover. Overload, a wait for an operator and the
-//! loss of too many disks excuse them too.
+//! A fault starts a grace period if it breaks one of the liveness promise's conditions on a node that the promise depends
+//! on. The period ends once the system has had time to recover. Overload, a wait for an operator and the loss of too many
+//! disks give grace periods too.
 
 use netsplit_sim::NodeId;
 use netsplit_sim::declare::Condition;
@@ -11,7 +11,9 @@ use netsplit_sim::small::{self, Set};
 
 use crate::check::byzantine;
 use crate::check::clocks::{clocks_wrong_from, slow_timer_periods};
-use crate::check::disruptions::{Disruption, Group, Roles, disks_lost_at, disruptions, groups};
+use crate::check::disruptions::{
+    Disruption, Pool, Roles, disks_lost_at, disruptions, liveness_pools, safety_pools,
+};
 use crate::check::period::Period;
 use crate::check::remedy::operator_waits;
 use crate::run::experiment::Experiment;
@@ -23,15 +25,16 @@ const MIN_BACKLOG: u32 = 2;
 /// The fewest consecutive samples with a backlog that count as overload.
 const MIN_OVERLOAD_SAMPLES: u64 = 5;
 
-/// A period in which the system need not answer.
+/// A disturbance and the recovery from it, during which the system need not answer.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Excuse {
+pub(super) struct GracePeriod {
+    /// The disturbance itself.
     pub period: Period,
     /// The time (ns) by which the system should have recovered from it.
     pub recovered_by: u64,
 }
 
-impl Excuse {
+impl GracePeriod {
     pub(super) fn new(from: u64, to: u64, recovery_time: u64) -> Self {
         Self { period: Period { from, to }, recovered_by: to.saturating_add(recovery_time) }
     }
@@ -45,7 +48,7 @@ impl Excuse {
     }
 }
 
-/// The kind of failure that needs an excuse.
+/// What the clients observe.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Failure {
     /// No request succeeds. A crash that the system is built to survive excuses this only while it fails over.
@@ -54,12 +57,20 @@ pub(super) enum Failure {
     SomeRequests,
 }
 
-/// The crash of one node in a group that a promise depends on.
+/// The crash of one node in a pool that a promise depends on.
 struct Crash {
     node: NodeId,
-    /// The time (ns) that the system needs to recover after the crash, and again after the restart.
+    /// The grace period if the system cannot do without the node, which covers all of its downtime.
+    grace: GracePeriod,
+}
+
+/// The crashes in one pool.
+struct PoolCrashes {
+    crashes: Vec<Crash>,
+    /// The number of nodes that may be down without an effect on the clients, once the others have taken over.
+    tolerated: usize,
+    /// The time (ns) that the system needs to recover after a crash, and again after the restart.
     recovery_time: u64,
-    excuse: Excuse,
 }
 
 /// Whether a fault on a client can leave its requests unanswered. A client that crashes has no requests left.
@@ -70,118 +81,152 @@ fn hinders_clients(kind: &FaultKind) -> bool {
 /// The roles whose requests are in the history, such as the clients and the applications that contend for a lock.
 fn requesters(experiment: &Experiment) -> Roles {
     let owners = experiment.recorder.process_owners.iter();
-    owners
-        .fold(Roles::clients(experiment), |roles, node| roles.and(Roles::of_node(experiment, NodeId(*node))))
+    owners.fold(Roles::clients(experiment), |roles, node| {
+        roles.union(Roles::of_node(experiment, NodeId(*node)))
+    })
 }
 
-/// The excuses that faults and actions give under these conditions, in no particular order.
-pub(super) fn fault_excuses(
+/// The grace periods that faults and actions give under these conditions, in no particular order.
+pub(super) fn fault_grace_periods(
     experiment: &Experiment,
     conditions: &[Condition],
     failure: Failure,
-) -> Vec<Excuse> {
+) -> Vec<GracePeriod> {
     let disruptions = disruptions(experiment);
     let recovery_time = recovery_time(experiment);
     // Any action can upset the system. For example, a failed handover deposes the leader, and the next election waits
     // for its timeout.
-    let mut excuses: Vec<Excuse> =
-        effective_actions(experiment).map(|(at, _)| Excuse::new(at, at, recovery_time)).collect();
+    let mut grace_periods: Vec<GracePeriod> =
+        effective_actions(experiment).map(|(at, _)| GracePeriod::new(at, at, recovery_time)).collect();
     if disruptions.is_empty() {
-        return excuses;
+        return grace_periods;
     }
-    let action_count = excuses.len();
-    excuses.extend(byzantine::exceeded_since(experiment).map(|since| Excuse::new(since, NEVER, 0)));
+    let action_count = grace_periods.len();
+    grace_periods
+        .extend(byzantine::exceeded_since(experiment).map(|since| GracePeriod::new(since, NEVER, 0)));
     // A lost disk is never healed. A system must recover from losing one, unless it has no other.
-    for group in groups(experiment, Condition::NoDiskLost, false) {
-        let since = disks_lost_at(experiment, &disruptions, &group, usize::from(group.size > 1));
-        excuses.extend(since.map(|since| Excuse::new(since, NEVER, 0)));
+    for pool in safety_pools(experiment, Condition::NoDiskLost) {
+        let survivable_losses = if pool.size > 1 { 1 } else { 0 };
+        let since = disks_lost_at(experiment, &disruptions, &pool, survivable_losses);
+        grace_periods.extend(since.map(|since| GracePeriod::new(since, NEVER, 0)));
     }
 
     let clients = requesters(experiment);
     // Every system needs its timers to fire, whatever else it assumes about clocks.
     let slow_timers =
-        slow_timer_periods(experiment, &disruptions, serving_roles(experiment, conditions).and(clients));
-    excuses.extend(slow_timers.into_iter().map(|Period { from, to }| Excuse::new(from, to, recovery_time)));
-    let mut crashes_by_group: Vec<(Vec<Crash>, usize)> = Vec::new();
+        slow_timer_periods(experiment, &disruptions, serving_roles(experiment, conditions).union(clients));
+    grace_periods
+        .extend(slow_timers.into_iter().map(|Period { from, to }| GracePeriod::new(from, to, recovery_time)));
+    let mut tolerant_pools = Vec::new();
     for condition in conditions {
-        let groups = groups(experiment, *condition, true);
-        let excuse = |disruption: &Disruption, end: u64, extra_recovery: u64| {
-            let recovery = recovery_time.saturating_add(extra_recovery);
-            Excuse::new(
-                disruption.span.fault.at,
-                end,
-                recovery.saturating_add(aftermath(experiment, &disruption.span)),
-            )
-        };
-        let wrong_from = clocks_wrong_from(experiment, &disruptions, *condition, Roles::of(&groups));
-        let is_large_enough =
-            |it: &&Disruption| !it.is_on_clocks() || wrong_from.is_some_and(|since| since <= it.span.end);
-        let listed = disruptions.iter().filter(|it| !it.is_crash() && condition.is_broken_by(it.kind));
-        for disruption in listed.filter(is_large_enough) {
-            let is_on_nodes = disruption.is_on_nodes();
-            let hit = |group: &&Group| !is_on_nodes || disruption.touches(experiment, group.roles);
-            let affects_clients = !is_on_nodes || hinders_clients(&disruption.span.fault.kind);
-            let roles = Roles::of(&groups).and(if affects_clients { clients } else { Roles::default() });
-            if disruption.touches(experiment, roles) {
-                let extra_recovery = groups.iter().filter(hit).map(|group| group.extra_recovery).max();
-                excuses.push(excuse(disruption, disruption.span.end, extra_recovery.unwrap_or(0)));
-            }
-        }
+        let pools = liveness_pools(experiment, *condition);
+        grace_periods.extend(non_crash_grace_periods(experiment, &disruptions, *condition, &pools, clients));
+
         // A condition that is only about clocks says nothing about crashes.
         if !condition.is_broken_by(FaultType::Pause) && !condition.is_broken_by(FaultType::Crash) {
             continue;
         }
-        for group in &groups {
-            let mut crashes = Vec::new();
-            for crash in disruptions.iter().filter(|it| it.is_crash()) {
-                for node in crash.victims(experiment, group.roles) {
-                    let recovery_time = recovery_time.saturating_add(group.extra_recovery);
-                    crashes.push(Crash {
-                        node: experiment.simulation.core().identity(node),
-                        recovery_time,
-                        excuse: excuse(crash, crash.span.end_on(node), group.extra_recovery),
-                    });
-                }
-            }
+        for pool in &pools {
             let tolerated = match failure {
                 Failure::SomeRequests => 0,
-                Failure::Stall if condition.is_broken_by(FaultType::Crash) => group.tolerated,
-                Failure::Stall => group.size.saturating_sub(1),
+                Failure::Stall if condition.is_broken_by(FaultType::Crash) => pool.tolerated,
+                // The promise holds despite crashes, as long as one node is left.
+                Failure::Stall => pool.size.saturating_sub(1),
             };
+            let crashes = crashes_in(experiment, &disruptions, pool);
             if tolerated == 0 {
-                excuses.extend(crashes.iter().map(|crash| crash.excuse));
+                grace_periods.extend(crashes.iter().map(|crash| crash.grace));
             } else {
-                crashes_by_group.push((crashes, tolerated));
+                let recovery_time = recovery_time.saturating_add(pool.extra_recovery);
+                tolerant_pools.push(PoolCrashes { crashes, tolerated, recovery_time });
             }
         }
     }
 
-    let other_faults = action_count..excuses.len();
-    for (crashes, tolerated) in crashes_by_group {
-        for Crash { excuse, recovery_time, .. } in &crashes {
-            // Another fault can keep the other nodes from taking over.
-            let Period { from, to } = excuse.period;
-            let failover = Period { from, to: from.saturating_add(*recovery_time) };
-            let is_weakened = excuses[other_faults.clone()].iter().any(|other| other.overlaps(failover));
-            if is_weakened || nodes_down(&crashes, failover) > tolerated {
-                excuses.push(*excuse);
+    // A crash that the system tolerates gives it time only to fail over, and to take the node back. It must answer in
+    // between, unless further crashes or another fault keep the other nodes from taking over.
+    let other_faults = action_count..grace_periods.len();
+    for PoolCrashes { crashes, tolerated, recovery_time } in tolerant_pools {
+        for crash in &crashes {
+            let Period { from, to } = crash.grace.period;
+            let failover = Period { from, to: from.saturating_add(recovery_time) };
+            let has_other_fault =
+                grace_periods[other_faults.clone()].iter().any(|other| other.overlaps(failover));
+            if has_other_fault || nodes_down(&crashes, failover) > tolerated {
+                grace_periods.push(crash.grace);
             } else {
-                excuses.extend([from, to].map(|time| Excuse::new(time, time, *recovery_time)));
+                grace_periods.extend([from, to].map(|time| GracePeriod::new(time, time, recovery_time)));
             }
         }
     }
-    excuses
+    grace_periods
+}
+
+/// The grace period of a disruption that ends at `end` (ns).
+fn grace_period_of(
+    experiment: &Experiment,
+    disruption: &Disruption,
+    end: u64,
+    extra_recovery: u64,
+) -> GracePeriod {
+    let recovery = recovery_time(experiment).saturating_add(extra_recovery);
+    GracePeriod::new(
+        disruption.span.fault.at,
+        end,
+        recovery.saturating_add(aftermath(experiment, &disruption.span)),
+    )
+}
+
+/// The grace periods of the disruptions, other than crashes, that break a condition on its `pools` or on the `clients`.
+fn non_crash_grace_periods(
+    experiment: &Experiment,
+    disruptions: &[Disruption],
+    condition: Condition,
+    pools: &[Pool],
+    clients: Roles,
+) -> Vec<GracePeriod> {
+    let servers = Roles::of(pools);
+    let wrong_from = clocks_wrong_from(experiment, disruptions, condition, servers);
+    let mut periods = Vec::new();
+    for disruption in disruptions.iter().filter(|it| !it.is_crash() && condition.is_broken_by(it.kind)) {
+        let is_small_clock_error =
+            disruption.is_on_clocks() && wrong_from.is_none_or(|since| since > disruption.span.end);
+        let is_on_nodes = disruption.is_on_nodes();
+        let affects_clients = !is_on_nodes || hinders_clients(&disruption.span.fault.kind);
+        let roles = if affects_clients { servers.union(clients) } else { servers };
+        if is_small_clock_error || !disruption.touches(experiment, roles) {
+            continue;
+        }
+        let affected = pools.iter().filter(|pool| !is_on_nodes || disruption.touches(experiment, pool.roles));
+        let extra_recovery = affected.map(|pool| pool.extra_recovery).max().unwrap_or(0);
+        periods.push(grace_period_of(experiment, disruption, disruption.span.end, extra_recovery));
+    }
+    periods
+}
+
+fn crashes_in(experiment: &Experiment, disruptions: &[Disruption], pool: &Pool) -> Vec<Crash> {
+    let mut crashes = Vec::new();
+    for crash in disruptions.iter().filter(|it| it.is_crash()) {
+        for node in crash.victims(experiment, pool.roles) {
+            let grace = grace_period_of(experiment, crash, crash.span.end_on(node), pool.extra_recovery);
+            crashes.push(Crash { node: experiment.simulation.core().identity(node), grace });
+        }
+    }
+    crashes
 }
 
 /// The number of nodes that are down, or may still be recovering, at some time in a period.
 fn nodes_down(crashes: &[Crash], period: Period) -> usize {
     let mut nodes = Set::new();
-    crashes.iter().filter(|crash| crash.excuse.overlaps(period) && nodes.add(crash.node.0)).count()
+    for crash in crashes.iter().filter(|crash| crash.grace.overlaps(period)) {
+        nodes.add(crash.node.0);
+    }
+    nodes.len()
 }
 
 /// Whether a fault or an action that breaks this condition excuses a stall at `time` (ns).
 pub(crate) fn is_excused_by(experiment: &Experiment, condition: Condition, time: u64) -> bool {
-    fault_excuses(experiment, &[condition], Failure::Stall).iter().any(|excuse| excuse.covers(time))
+    fault_grace_periods(experiment, &[condition], Failure::Stall).iter().any(|grace| grace.covers(time))
 }
 
 /// The periods up to the cursor in which every server was down, which also happens if their processes exit.
@@ -192,8 +237,7 @@ fn all_servers_down_periods(experiment: &Experiment) -> Vec<Period> {
     let mut all_down_since = None;
     let changes = experiment.recorder.lifecycle.iter().filter(|change| change.event <= experiment.events());
     for change in changes.filter(|change| !clients.has(experiment, NodeId(change.node))) {
-        let is_crash = change.crash_lost_writes.is_some();
-        if is_crash {
+        if change.is_crash() {
             running_count = running_count.saturating_sub(1);
             all_down_since = (running_count == 0).then_some(change.time);
         } else {
@@ -205,25 +249,29 @@ fn all_servers_down_periods(experiment: &Experiment) -> Vec<Period> {
     periods
 }
 
-/// Every excuse except overload, sorted by start time.
-pub(super) fn excuses(experiment: &Experiment, conditions: &[Condition], failure: Failure) -> Vec<Excuse> {
+/// All grace periods except those of overload, sorted by start time.
+pub(super) fn grace_periods(
+    experiment: &Experiment,
+    conditions: &[Condition],
+    failure: Failure,
+) -> Vec<GracePeriod> {
     let recovery_time = recovery_time(experiment);
-    let mut excuses = fault_excuses(experiment, conditions, failure);
+    let mut grace_periods = fault_grace_periods(experiment, conditions, failure);
     let periods = operator_waits(experiment).into_iter().chain(all_servers_down_periods(experiment));
-    excuses.extend(periods.map(|Period { from, to }| Excuse::new(from, to, recovery_time)));
-    small::sort_by_key(&mut excuses, |excuse| excuse.period.from);
-    excuses
+    grace_periods.extend(periods.map(|Period { from, to }| GracePeriod::new(from, to, recovery_time)));
+    small::sort_by_key(&mut grace_periods, |grace| grace.period.from);
+    grace_periods
 }
 
 /// The roles that a liveness promise with these conditions depends on.
 pub(super) fn serving_roles(experiment: &Experiment, conditions: &[Condition]) -> Roles {
-    let of_condition = |condition: &Condition| Roles::of(&groups(experiment, *condition, true));
-    conditions.iter().map(of_condition).fold(Roles::default(), Roles::and)
+    let of_condition = |condition: &Condition| Roles::of(&liveness_pools(experiment, *condition));
+    conditions.iter().map(of_condition).fold(Roles::default(), Roles::union)
 }
 
 /// The overloads within a period, each with its server. A server is overloaded if it has a backlog without
 /// interruption for as long as a client waits for a response.
-pub(super) fn overloads(experiment: &Experiment, roles: Roles, period: Period) -> Vec<(NodeId, Excuse)> {
+pub(super) fn overloads(experiment: &Experiment, roles: Roles, period: Period) -> Vec<(NodeId, GracePeriod)> {
     let recorder = &experiment.recorder;
     let interval = recorder.sample_interval;
     let window =
@@ -240,7 +288,7 @@ pub(super) fn overloads(experiment: &Experiment, roles: Roles, period: Period) -
         };
         let nodes = (0..samples.last().map_or(0, |sample| sample.load.len() as u32)).map(NodeId);
         let server = nodes.filter(has_backlog).find(|node| roles.has(experiment, *node));
-        overloads.extend(server.map(|server| (server, Excuse::new(to - window, to, recovery_time))));
+        overloads.extend(server.map(|server| (server, GracePeriod::new(to - window, to, recovery_time))));
         to -= window;
     }
     overloads

@@ -58,6 +58,7 @@ pub fn startup(experiment: &Experiment) -> Option<Startup> {
 fn requests_need_leader(algorithm: &Algorithm) -> bool {
     let Leader::Marked(id) = algorithm.leader else { return algorithm.leader != Leader::None };
     let dependencies = registry::fault_model(algorithm).dependencies.iter();
+    // Liveness depends on the roles of the dependencies that name no condition.
     let mut for_liveness = dependencies.filter(|dependency| dependency.conditions.is_empty());
     let top_tier = algorithm.roles.iter().map(|role| role.tier).max();
     for_liveness.any(|dependency| dependency.roles.contains(&id))
@@ -73,14 +74,15 @@ pub(crate) fn startup_within(experiment: &Experiment, metrics: &OperationMetrics
     // The election ended between these two samples, unless it is still going on.
     let leaderless_until = experiment.recorder.leaderless_until();
     let elected_by = leaderless_until + experiment.recorder.sample_interval;
-    let stop_with_election = if early.first_success.is_some() {
+    // The failures must end with the election. If nothing has succeeded yet, the run must still have time for that.
+    let ends_with_election = if early.first_success.is_some() {
         last_sent <= elected_by + TAKEOVER_TIME && early.further_failure.is_none_or(has_fault_by)
     } else {
         last_sent <= leaderless_until + TAKEOVER_TIME && experiment.frontier() < experiment.duration()
     };
     let is_startup = requests_need_leader(algorithm)
         && first_sent <= elected_by
-        && stop_with_election
+        && ends_with_election
         && early.first_success.unwrap_or(experiment.frontier()) < recovery_time(experiment)
         && !has_fault_by(early.last_end)
         && leader_at(0, initial_state(), algorithm).is_none();

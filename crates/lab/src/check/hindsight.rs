@@ -28,20 +28,21 @@ pub(super) fn withdraw_late_excuses(
     check: &dyn Fn(&Experiment) -> Vec<CheckResult>,
 ) {
     let promises = experiment.instance().promises();
-    // The results just before a time (ns). Most promises share their assumptions.
-    let mut earlier: (u64, Vec<CheckResult>) = (0, Vec::new());
+    // Most promises share their assumptions, so keep the results from just before the last time that was checked.
+    let (mut checked_before, mut earlier_results) = (None, Vec::new());
     for result in results.iter_mut().filter(|result| is_doubtful(result)) {
-        // An isolation level has the terms of the promise about transactions.
+        // An isolation level is not a promise itself, so it takes the assumptions of the promise about transactions.
         let promise = promise_implying(&promises, &result.id)
             .or_else(|| promise_implying(&promises, Object::LISTS.promise));
         let since = promise.and_then(|promise| broken_since(experiment, promise.assuming));
         let Some(since) = since.filter(|since| (1..=experiment.now()).contains(since)) else { continue };
-        if earlier.0 != since {
+        if checked_before != Some(since) {
             let mut copy = experiment.fork();
             copy.seek(since - 1);
-            earlier = (since, check(&copy));
+            earlier_results = check(&copy);
+            checked_before = Some(since);
         }
-        match earlier.1.iter().find(|it| it.id == result.id && it.grade == Grade::Broken) {
+        match earlier_results.iter().find(|it| it.id == result.id && it.grade == Grade::Broken) {
             // The count of lost writes stays the run's total, as in the metrics.
             Some(_) if result.aspect() == Some(Aspect::Durability) => result.grade = Grade::Broken,
             Some(unexcused) => result.clone_from(unexcused),

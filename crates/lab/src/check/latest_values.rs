@@ -8,20 +8,24 @@ use netsplit_sim::small::Map;
 
 use crate::run::monitors::survivors::{acknowledged_write, written_version};
 
+/// The position of a stored value that no client wrote, which counts as older than every write.
+const NOT_WRITTEN: usize = 0;
+/// The position of a write without an acknowledgment, which may have taken effect after every other.
+const NEVER_ACKNOWLEDGED: usize = usize::MAX;
+
 /// Whether some replica has, for each key, its last acknowledged write or a write that may have taken effect after it. Values
 /// must be unique within a key.
 pub(super) fn has_latest_values(records: &[Record], replicas: &[Vec<(u64, u64)>]) -> bool {
-    // The history index at which each stored `(key, value)` was acknowledged. It is `usize::MAX` if the write has no
-    // acknowledgment, and 0 if no client made it.
+    // The history index at which each stored `(key, value)` was acknowledged.
     let mut acknowledged_at: Map<(u64, u64), usize> = Map::new();
     // For each key, the index of the last invocation of an acknowledged write.
     let mut last_invoked_at: Map<u64, usize> = Map::new();
     for version in replicas.iter().flatten() {
-        acknowledged_at.insert(*version, 0);
+        acknowledged_at.insert(*version, NOT_WRITTEN);
     }
     for (index, record) in records.iter().enumerate() {
         let (version, position) = match (&record.what, acknowledged_write(records, record)) {
-            (Event::Invoke(call), _) => (written_version(call), usize::MAX),
+            (Event::Invoke(call), _) => (written_version(call), NEVER_ACKNOWLEDGED),
             (_, Some(write)) => {
                 let last = last_invoked_at.get_or_insert_with(write.key, || 0);
                 *last = write.invoke.max(*last);

@@ -2,7 +2,7 @@
 //!
 //! A finite run cannot refute "eventually". This module looks for *stalls* instead: periods in which at least
 //! one request is pending and none succeeds. A stall is a violation if it goes on for [`MIN_RECOVERY_TIME`] without
-//! an [excuse](super::excuses), and outlasts the time that the system has to recover from the last one.
+//! a [grace period](super::excuses), and outlasts the time that the system has to recover from the last one.
 //! [`AVAILABLE`] is also violated by a stall of one client, even if the others are served.
 //!
 //! The *cursor* is the run's current position.
@@ -12,7 +12,9 @@ use netsplit_sim::declare::{Aspect, Promise};
 use netsplit_sim::{NodeId, small};
 
 use crate::check::assumptions::{backend_fails_from, is_too_slow_or_lossy};
-use crate::check::excuses::{Excuse, Failure, excuses, fault_excuses, overloads, serving_roles};
+use crate::check::excuses::{
+    Failure, GracePeriod, fault_grace_periods, grace_periods, overloads, serving_roles,
+};
 use crate::check::grade::Grade;
 use crate::check::period::Period;
 use crate::check::promises::{Evidence, Gist};
@@ -61,19 +63,19 @@ fn find_stalls_by(experiment: &Experiment, client_of: &dyn Fn(u64) -> Option<u32
         *owner = client;
         match &record.what {
             Event::Invoke(_) => {
-                stalls.extend(
-                    tracker.begin(record.time).map(|times| stall(times, first_invoke.take(), client)),
-                );
+                if let Some(times) = tracker.begin(record.time) {
+                    stalls.push(stall(times, first_invoke.take(), client));
+                }
                 first_invoke.get_or_insert(index);
             }
             Event::Complete { outcome, .. } => {
                 let succeeded = matches!(outcome, Outcome::Ok(_));
-                success_count += usize::from(succeeded);
-                stalls.extend(
-                    tracker
-                        .end(record.time, succeeded)
-                        .map(|times| stall(times, first_invoke.take(), client)),
-                );
+                if succeeded {
+                    success_count += 1;
+                }
+                if let Some(times) = tracker.end(record.time, succeeded) {
+                    stalls.push(stall(times, first_invoke.take(), client));
+                }
             }
         }
     }
@@ -125,17 +127,17 @@ fn find_stalls_in_buckets(experiment: &Experiment) -> Vec<Stall> {
     stalls
 }
 
-/// The parts of a stall between its excuses, each with the time (ns) by which the system should have recovered from
-/// the earlier ones. `excuses` must be sorted by start time.
-fn unexcused_parts(stall: Period, excuses: &[Excuse]) -> Vec<(Period, u64)> {
+/// The parts of a stall outside every disturbance, each with the time (ns) by which the system should have recovered from
+/// the earlier ones. `grace_periods` must be sorted by start time.
+fn unexcused_parts(stall: Period, grace_periods: &[GracePeriod]) -> Vec<(Period, u64)> {
     let mut parts = Vec::new();
     let (mut from, mut recovered_by) = (stall.from, 0);
-    for excuse in excuses.iter().take_while(|excuse| excuse.period.from < stall.to) {
-        if excuse.period.from > from {
-            parts.push((Period { from, to: excuse.period.from }, recovered_by));
+    for grace in grace_periods.iter().take_while(|grace| grace.period.from < stall.to) {
+        if grace.period.from > from {
+            parts.push((Period { from, to: grace.period.from }, recovered_by));
         }
-        from = from.max(excuse.period.to);
-        recovered_by = recovered_by.max(excuse.recovered_by);
+        from = from.max(grace.period.to);
+        recovered_by = recovered_by.max(grace.recovered_by);
     }
     if stall.to > from {
         parts.push((Period { from, to: stall.to }, recovered_by));
@@ -143,8 +145,8 @@ fn unexcused_parts(stall: Period, excuses: &[Excuse]) -> Vec<(Period, u64)> {
     parts
 }
 
-fn is_violation(stall: Period, excuses: &[Excuse]) -> bool {
-    let mut parts = unexcused_parts(stall, excuses).into_iter();
+fn is_violation(stall: Period, grace_periods: &[GracePeriod]) -> bool {
+    let mut parts = unexcused_parts(stall, grace_periods).into_iter();
     parts.any(|(part, recovered_by)| part.length() > MIN_RECOVERY_TIME && part.to > recovered_by)
 }
 
@@ -156,18 +158,18 @@ fn replay_with_samples(experiment: &Experiment) -> Experiment {
     replay
 }
 
-/// The server whose overload explains the part of a stall that `excuses` do not.
+/// The server whose overload explains the part of a stall that `grace_periods` do not.
 fn overloaded_server(
     experiment: &Experiment,
     promise: &Promise,
     stall: Period,
-    excuses: &[Excuse],
+    grace_periods: &[GracePeriod],
 ) -> Option<NodeId> {
     let overloads = overloads(experiment, serving_roles(experiment, promise.assuming), stall);
-    let mut all: Vec<Excuse> =
-        excuses.iter().chain(overloads.iter().map(|(_, excuse)| excuse)).copied().collect();
-    small::sort_by_key(&mut all, |excuse| excuse.period.from);
-    overloads.first().filter(|_| !is_violation(stall, &all)).map(|(server, _)| *server)
+    let mut all: Vec<GracePeriod> =
+        grace_periods.iter().chain(overloads.iter().map(|(_, grace)| grace)).copied().collect();
+    small::sort_by_key(&mut all, |grace| grace.period.from);
+    if is_violation(stall, &all) { None } else { overloads.first().map(|(server, _)| *server) }
 }
 
 /// The evidence for a system whose requests carry no data, if the buckets show no long stall. They would miss one in which
@@ -186,7 +188,8 @@ fn evidence_without_history(experiment: &Experiment) -> Option<Evidence> {
 /// active, whether or not that fault would be an excuse.
 pub(super) fn describe_waits(stalls: &[Stall], success_count: usize, experiment: &Experiment) -> String {
     let spans = effective_faults(experiment).into_iter().filter(|(_, span)| span.end > span.fault.at);
-    let active: Vec<Excuse> = spans.map(|(_, span)| Excuse::new(span.fault.at, span.end, 0)).collect();
+    let active: Vec<GracePeriod> =
+        spans.map(|(_, span)| GracePeriod::new(span.fault.at, span.end, 0)).collect();
     let parts = stalls.iter().flat_map(|stall| unexcused_parts(stall.period, &active));
     let longest = parts.map(|(part, _)| part.length()).max();
     let args = [("count", success_count.to_string()), ("longest", format_duration(longest.unwrap_or(0)))];
@@ -197,6 +200,7 @@ pub(super) fn describe_waits(stalls: &[Stall], success_count: usize, experiment:
 /// no stall is long.
 pub(super) fn liveness_evidence(experiment: &Experiment, promise: &Promise) -> Option<Evidence> {
     let (mut stalls, success_count) = find_stalls(experiment);
+    // Requests without data are not in the history, which then has no stalls at all.
     let uses_buckets = stalls.is_empty() && promise.promised;
     if uses_buckets {
         stalls = find_stalls_in_buckets(experiment);
@@ -210,13 +214,15 @@ pub(super) fn liveness_evidence(experiment: &Experiment, promise: &Promise) -> O
         long_stalls.retain(is_long);
         failure = Failure::SomeRequests;
     }
+    // Only samples show overload and waits for an operator. If faults do not explain a stall, run again to get them.
     if !experiment.options.take_samples && !long_stalls.is_empty() {
-        let mut of_faults = fault_excuses(experiment, promise.assuming, failure);
-        small::sort_by_key(&mut of_faults, |excuse| excuse.period.from);
+        let mut of_faults = fault_grace_periods(experiment, promise.assuming, failure);
+        small::sort_by_key(&mut of_faults, |grace| grace.period.from);
         if long_stalls.iter().any(|stall| is_violation(stall.period, &of_faults)) {
             return liveness_evidence(&replay_with_samples(experiment), promise);
         }
     }
+    // The callers of a design's part may stop calling it, so an outage need not show as a long stall.
     let has_only_silences = long_stalls.is_empty() && experiment.is_part;
     if has_only_silences {
         long_stalls = find_silences(experiment);
@@ -233,23 +239,40 @@ pub(super) fn liveness_evidence(experiment: &Experiment, promise: &Promise) -> O
         });
     }
 
-    let excuses = excuses(experiment, promise.assuming, failure);
-    let (mut unexcused, mut overloaded, mut server) = (Vec::new(), Vec::new(), None);
-    for stall in long_stalls.iter().filter(|stall| is_violation(stall.period, &excuses)) {
-        if has_only_silences {
-            // The part might have answered if it had been asked.
-            let sentence = translate("design-undecided-silence", &[("time", format_time(stall.period.from))]);
-            return Some(Evidence { undecided: true, sentence, ..Evidence::default() });
-        }
-        let culprit = overloaded_server(experiment, promise, stall.period, &excuses);
-        server = server.or(culprit);
-        if culprit.is_some() { &mut overloaded } else { &mut unexcused }.push(*stall);
+    let grace_periods = grace_periods(experiment, promise.assuming, failure);
+    if has_only_silences
+        && let Some(stall) = long_stalls.iter().find(|stall| is_violation(stall.period, &grace_periods))
+    {
+        // The part might have answered if it had been asked.
+        let sentence = translate("design-undecided-silence", &[("time", format_time(stall.period.from))]);
+        return Some(Evidence { undecided: true, sentence, ..Evidence::default() });
     }
+    long_stall_evidence(experiment, promise, long_stalls, &grace_periods)
+}
+
+/// Reports the long stalls, and decides whether something other than the system is to blame for them.
+fn long_stall_evidence(
+    experiment: &Experiment,
+    promise: &Promise,
+    long_stalls: Vec<Stall>,
+    grace_periods: &[GracePeriod],
+) -> Option<Evidence> {
+    let (mut unexcused, mut overloaded, mut server) = (Vec::new(), Vec::new(), None);
+    for stall in long_stalls.iter().filter(|stall| is_violation(stall.period, grace_periods)) {
+        match overloaded_server(experiment, promise, stall.period, grace_periods) {
+            Some(culprit) => {
+                server.get_or_insert(culprit);
+                overloaded.push(*stall);
+            }
+            None => unexcused.push(*stall),
+        }
+    }
+
     // A failing backend excuses only what comes after its first error.
     let is_due_to_backend = || {
         backend_fails_from(experiment, promise).is_some_and(|since| {
             let before = |stall: &Stall| Period { to: stall.period.to.min(since), ..stall.period };
-            !unexcused.iter().any(|stall| is_violation(before(stall), &excuses))
+            !unexcused.iter().any(|stall| is_violation(before(stall), grace_periods))
         })
     };
     let is_overloaded = unexcused.is_empty() && !overloaded.is_empty();
@@ -310,7 +333,7 @@ pub(crate) fn unanswered_grade(experiment: &Experiment) -> Option<Grade> {
     let roles = serving_roles(experiment, promise.assuming);
     let recently = Period { from: now.saturating_sub(recovery_time), to: now };
     let mut nodes = (0..).map(NodeId).zip(&experiment.simulation.core().nodes);
-    let is_excused = excuses(experiment, promise.assuming, Failure::SomeRequests).iter().any(|it| it.covers(now))
+    let is_excused = grace_periods(experiment, promise.assuming, Failure::SomeRequests).iter().any(|it| it.covers(now))
         // A process can exit without a fault. An `absent` node is a spare that has not joined yet.
         || nodes.any(|(id, node)| !node.up && !node.absent && roles.has(experiment, id))
         || is_too_slow_or_lossy(experiment, promise)
@@ -336,16 +359,18 @@ mod tests {
     #[test]
     fn a_stall_is_a_violation_once_it_outlasts_the_recovery_from_every_excuse() {
         let period = |from: u64, to: u64| Period { from: from * SECOND, to: to * SECOND };
-        let excuse =
-            |from, to, recovered_by| Excuse { period: period(from, to), recovered_by: recovered_by * SECOND };
+        let grace = |from, to, recovered_by| GracePeriod {
+            period: period(from, to),
+            recovered_by: recovered_by * SECOND,
+        };
         let stall = period(20, 50);
         assert!(is_violation(stall, &[]));
-        assert!(is_violation(stall, &[excuse(0, 5, 15)]));
-        assert!(is_violation(stall, &[excuse(0, 30, 45)]));
-        assert!(!is_violation(stall, &[excuse(0, 30, 50)]));
-        assert!(!is_violation(stall, &[excuse(0, 5, 60), excuse(6, 7, 17)]));
+        assert!(is_violation(stall, &[grace(0, 5, 15)]));
+        assert!(is_violation(stall, &[grace(0, 30, 45)]));
+        assert!(!is_violation(stall, &[grace(0, 30, 50)]));
+        assert!(!is_violation(stall, &[grace(0, 5, 60), grace(6, 7, 17)]));
         // A later fault does not excuse what came before it, and no part of 10 s or less counts.
-        assert!(is_violation(stall, &[excuse(35, 50, 60)]));
-        assert!(!is_violation(stall, &[excuse(30, 40, 40)]));
+        assert!(is_violation(stall, &[grace(35, 50, 60)]));
+        assert!(!is_violation(stall, &[grace(30, 40, 40)]));
     }
 }

@@ -4,6 +4,9 @@
 //! that it assumes, such as "no disk is lost". An *invariant* is a property of the nodes' internal state that
 //! is checked after every event. Each gets a [`grade::Grade`].
 //!
+//! A violation is *excused* if it happened after a fault broke one of those conditions. It then gets the grade
+//! `AssumptionBroken` instead of `Broken`, because the system is not to blame.
+//!
 //! - [`checks`] is the entry point. It asks the run's `Grader`, which differs for designs and for the user's code.
 //! - [`promises`] and [`invariants`] produce one result for each promise and invariant.
 //! - [`consistency`] summarizes the online checker's verdict, and [`explain`] shows why an operation is a

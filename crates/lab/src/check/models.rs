@@ -382,10 +382,12 @@ impl<'a> ModelChecker<'a> {
         if self.follows_version_order() && self.experiment.instance().losses.recorded(cursor).is_empty() {
             return self.kept();
         }
+        // Versions have no order if the same value occurs in them twice.
         let repeats_values = self.data().versions.is_some() && self.version_order().is_none();
-        let Some(writes) = self.missing_values(Access::Write).filter(|_| !repeats_values) else {
+        if repeats_values {
             return self.without_order();
-        };
+        }
+        let Some(writes) = self.missing_values(Access::Write) else { return self.without_order() };
         // A write is identified by its key and value, so those must be unique.
         if !self.operations().has_unique_values() {
             return Evidence::undecided("values");

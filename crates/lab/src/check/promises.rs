@@ -228,6 +228,7 @@ pub(super) fn check_system(experiment: &Experiment, request: CheckRequest<'_>) -
 
     for invariant in invariant_results(experiment) {
         // A promise is not kept if one of its own invariants is violated, even if the clients' history does not show it.
+        // A declaration *ties* an invariant to a promise, and `whole` means that the two are equivalent.
         let ties = experiment.instance().algorithm().invariants.iter();
         for tie in ties.filter(|tie| tie.whole && tie.id == invariant.id) {
             let promise = results.iter_mut().find(|it| it.id == tie.promise);
@@ -349,7 +350,10 @@ fn lack_of_evidence(experiment: &Experiment, promise: &Promise) -> Evidence {
     // Requests that carry no data are counted, but are not in the history.
     if is_liveness && has_no_history && experiment.operation_counts().0 > 0 {
         Evidence::undecided("waiting")
-    } else if is_liveness || MODEL_IDS.contains(&promise.id) && find_stalls(experiment).1 == 0 {
+    } else if is_liveness
+        || (MODEL_IDS.contains(&promise.id) && matches!(find_stalls(experiment), (_stalls, 0)))
+    {
+        // No request has succeeded.
         Evidence::no_operations()
     } else {
         Evidence::undecided("unchecked")
@@ -435,35 +439,37 @@ pub(super) fn grade_evidence(
 ) -> CheckResult {
     let promised = promise.is_some_and(|promise| promise.promised);
     let conditions = promise.filter(|promise| promise.promised).map_or(&[][..], |promise| promise.assuming);
+    // The liveness checker has already applied the assumptions, because a fault excuses a stall only for a while.
+    let follows_broken_assumption = || {
+        aspect != Aspect::Liveness
+            && is_broken_at(experiment, conditions, violation_time(experiment, aspect, &evidence))
+    };
     let grade = if evidence.undecided {
         Grade::Undecided
     } else if evidence.count == 0 {
         Grade::Kept
     } else if !promised {
         Grade::NeverPromised
-    } else if evidence.excused
-        // The liveness checker has already decided, because a fault excuses a stall only for a while.
-        || (aspect != Aspect::Liveness
-            && is_broken_at(experiment, conditions, violation_time(experiment, aspect, &evidence)))
-    {
+    } else if evidence.excused || follows_broken_assumption() {
         Grade::AssumptionBroken
     } else {
         Grade::Broken
     };
-    let implied = (evidence.overloaded && !conditions.contains(&Condition::LoadCarried))
-        .then_some(Condition::LoadCarried);
-    let conditions: Vec<Condition> = conditions.iter().copied().chain(implied.filter(|_| promised)).collect();
+    let mut conditions = conditions.to_vec();
+    // Every liveness promise implicitly assumes that no server is overloaded.
+    if promised && evidence.overloaded && !conditions.contains(&Condition::LoadCarried) {
+        conditions.push(Condition::LoadCarried);
+    }
+    let mut assuming: Vec<String> = conditions.iter().copied().map(text::condition_name).collect();
+    if promised {
+        assuming.extend(byzantine::assumption(experiment));
+    }
     let name = labels::property(id);
     CheckResult {
         id: id.to_owned(),
         aspect: PropertyKind::Promise(aspect),
         promised,
-        assuming: conditions
-            .iter()
-            .copied()
-            .map(text::condition_name)
-            .chain(byzantine::assumption(experiment).filter(|_| promised))
-            .collect(),
+        assuming,
         conditions,
         grade,
         number: evidence.count,
@@ -488,5 +494,5 @@ fn violation_time(experiment: &Experiment, aspect: Aspect, evidence: &Evidence) 
         evidence.first.map(|(_, time)| time)
     };
     // After a rewind, the recording has reports from beyond the cursor.
-    time.unwrap_or(u64::MAX).min(experiment.now())
+    time.map_or(experiment.now(), |time| time.min(experiment.now()))
 }

@@ -57,11 +57,11 @@ pub(crate) fn checkable_ids(experiment: &Experiment) -> Vec<String> {
     let has_registers = algorithm.operations.iter().any(|object| object.offers(Function::Write));
     let promises = experiment.instance().promises();
     let declared = promises.iter().map(|promise| promise.id);
-    let models = MODEL_IDS.into_iter().filter(|_| has_registers);
+    let models: &[&str] = if has_registers { &MODEL_IDS } else { &[] };
     // An invariant that is a whole promise is listed as that promise.
     let invariants = algorithm.invariants.iter().filter(|invariant| !invariant.whole);
     let mut ids = objective_ids(experiment);
-    for id in declared.chain(models).chain(invariants.map(|invariant| invariant.id)) {
+    for id in declared.chain(models.iter().copied()).chain(invariants.map(|invariant| invariant.id)) {
         if !ids.iter().any(|listed| listed == id) {
             ids.push(id.to_owned());
         }

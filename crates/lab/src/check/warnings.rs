@@ -1,7 +1,6 @@
 //! Warnings about a document that is valid but probably does not do what its author meant.
 
 use netsplit_on_demand::{on_demand, part};
-use netsplit_protocols::registry::Leader;
 use netsplit_scenario::twins::twin_name;
 use netsplit_scenario::{Action, Duration, Fault, Operation, Scenario};
 use netsplit_sim::fault::FaultType;
@@ -82,7 +81,10 @@ pub(super) fn system_warnings(experiment: &Experiment) -> Vec<String> {
 
 /// Warns if the document was saved with another version of the models. A recording replays as it was made.
 fn semantics_warning(experiment: &Experiment) -> Option<String> {
-    let saved = experiment.scenario.semantics.filter(|_| experiment.scenario.system.recording.is_none())?;
+    if experiment.scenario.system.recording.is_some() {
+        return None;
+    }
+    let saved = experiment.scenario.semantics?;
     let is_current = runs_as_current_engine(saved.engine, &experiment.scenario)
         && saved.algorithm == experiment.instance().algorithm().semantics;
     (!is_current).then(|| text::translate("warning-semantics", &[]))
@@ -110,9 +112,12 @@ fn timelines(scenario: &Scenario) -> impl Iterator<Item = Timeline<'_>> {
 
 /// Warns about each fault on the leader of a system that has none.
 pub(super) fn leader_fault_warnings(experiment: &Experiment) -> Vec<String> {
+    if experiment.instance().elects_leader() {
+        return Vec::new();
+    }
     let scenario = &experiment.scenario;
     let mut warnings = Vec::new();
-    for timeline in timelines(scenario).filter(|_| experiment.instance().algorithm().leader == Leader::None) {
+    for timeline in timelines(scenario) {
         for (index, _) in timeline.faults.iter().enumerate().filter(|(_, fault)| fault.target.names_leader())
         {
             let path = format!("{}faults[{index}]", timeline.prefix);

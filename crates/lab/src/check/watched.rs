@@ -1,4 +1,7 @@
 //! The [conditions](Condition::is_watched) that a system's own watch checks, because they depend on the state of the nodes.
+//!
+//! A system's *watch* is its code that checks the invariants after each event. If it finds a violation while such a
+//! condition does not hold, it marks that violation as excused.
 
 use netsplit_sim::declare::Condition;
 

@@ -68,7 +68,7 @@ pub fn to_json(text: &str, title: &str) -> Result<String, ImportError> {
             };
         }
     };
-    if !documents.iter().any(is_own) {
+    if !documents.iter().any(is_netsplit_document) {
         if let Some(groups) = rules::groups(&documents) {
             if documents.iter().any(other_kinds::is_grafana_alerting) {
                 return Err(ImportError::new("file-is-grafana-alerting"));
@@ -114,9 +114,11 @@ fn parse(text: &str) -> Result<Vec<Value>, SyntaxError> {
     if is_json {
         // `kubectl` and Prometheus also read what only looks like JSON, and `kubectl` reads several objects in a row.
         let is_foreign = |document: &Value| {
-            is_kubernetes_object(document) || document.get("groups").is_some() && !is_own(document)
+            is_kubernetes_object(document)
+                || document.get("groups").is_some() && !is_netsplit_document(document)
         };
-        let is_scenario = |all: &[Value]| matches!(all, [only] if is_own(only)) && is_flow_style(text);
+        let is_scenario =
+            |all: &[Value]| matches!(all, [only] if is_netsplit_document(only)) && is_flow_style(text);
         let as_yaml = || {
             parse_yaml(text)
                 .ok()
@@ -151,13 +153,13 @@ fn parse_yaml(text: &str) -> Result<Vec<Value>, SyntaxError> {
             document["groups"] = Value::Null;
         }
         // Only `kubectl` accepts a repeated key. A second `faults` or `groups` would silently replace the first.
-        match values::find_lost_entry(node).filter(|_| !is_kubernetes_object(&document)) {
-            Some((entry, message_id)) => {
-                let text = translate(message_id, &[("name", entry.key.clone())]);
-                Err(SyntaxError::Yaml(Note { line: entry.line, text }))
-            }
-            None => Ok(document),
+        if !is_kubernetes_object(&document)
+            && let Some((entry, message_id)) = values::find_lost_entry(node)
+        {
+            let text = translate(message_id, &[("name", entry.key.clone())]);
+            return Err(SyntaxError::Yaml(Note { line: entry.line, text }));
         }
+        Ok(document)
     };
     match &yaml::parse(text) {
         Ok(documents) => documents.iter().map(convert).collect(),
@@ -167,7 +169,7 @@ fn parse_yaml(text: &str) -> Result<Vec<Value>, SyntaxError> {
     }
 }
 
-fn is_own(document: &Value) -> bool {
+fn is_netsplit_document(document: &Value) -> bool {
     !is_kubernetes_object(document) && OWN_FIELDS.iter().any(|field| document.get(field).is_some())
 }
 

@@ -85,7 +85,9 @@ fn is_logql(query: &str) -> bool {
                     chars.next();
                 }
             }
-            outline.extend((first != '#').then_some('"'));
+            if first != '#' {
+                outline.push('"');
+            }
         } else if !first.is_whitespace() {
             outline.push(first);
         }
@@ -115,10 +117,12 @@ pub(super) fn of_document(document: &Value) -> Option<&'static str> {
     let lists_paths = ["resources", "bases"].iter().any(|field| object[field][0].is_string());
     // A document with `monitoring` is probably a scenario that lacks its system.
     let has_nested_rules = object.get("monitoring").is_none() && contains_rule(object);
-    found
-        .map(|(_, kind)| *kind)
-        .or(lists_paths.then_some("file-is-kustomization"))
-        .or(has_nested_rules.then_some("file-has-nested-rules"))
+    match found {
+        Some((_, kind)) => Some(kind),
+        None if lists_paths => Some("file-is-kustomization"),
+        None if has_nested_rules => Some("file-has-nested-rules"),
+        None => None,
+    }
 }
 
 /// Returns whether there is an alerting or recording rule at any depth.

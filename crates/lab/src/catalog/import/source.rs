@@ -142,7 +142,12 @@ pub fn read(source: &str, converted: &str) -> Result<Scenario, Problems> {
     if let [(root, path, _)] = &origins[..]
         && path.is_empty()
     {
-        while result.as_ref().is_err_and(|problems| restore_text(&mut document, root, problems)) {
+        // The whole file is the scenario. Validate it again for as long as restoring text changes it.
+        while let Err(problems) = &result {
+            let has_changed = restore_text(&mut document, root, problems);
+            if !has_changed {
+                break;
+            }
             result = netsplit_scenario::validate(document.clone(), catalog());
         }
         return result;
@@ -192,6 +197,7 @@ fn is_prometheus_duration(text: &str) -> bool {
     let is_digit = |c: char| c.is_ascii_digit();
     let mut allowed = PROMETHEUS_UNITS.iter();
     let mut units = text.split(is_digit).filter(|unit| !unit.is_empty());
+    // `any` consumes the allowed units up to each match, so a unit that is repeated or out of order fails.
     matches!(text, "" | "0")
         || text.starts_with(is_digit)
             && !text.ends_with(is_digit)
@@ -213,11 +219,11 @@ pub(crate) fn locate(source: &str, problems: &mut Problems) {
     };
     let mut located = std::collections::BTreeMap::new();
     for (index, mut problem) in problems.list.drain(..).enumerate() {
-        let line = position(&problem).map(|(line, path)| {
+        let location = position(&problem);
+        if let Some((line, path)) = &location {
             problem.path = format!("{}: {path}", translate("manifest-line", &[("line", line.to_string())]));
-            line
-        });
-        located.insert((line, index), problem);
+        }
+        located.insert((location.map(|(line, _)| line), index), problem);
     }
     problems.list.extend(located.into_values());
 }

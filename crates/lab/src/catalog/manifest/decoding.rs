@@ -21,32 +21,41 @@ const OWNERS: [(&str, &str); 11] = [
     ("targetCPUUtilizationPercentage", "autoscaling/v1"),
 ];
 
+/// The `kind` and `apiVersion` of an object. The items of a list inherit those that they lack.
+#[derive(Clone, Copy, Default)]
+struct ObjectType<'a> {
+    kind: &'a str,
+    version: &'a str,
+}
+
 /// Changes an object of this kind and API version, and adds warnings. Returns whether anything changed.
-type Step = fn(&mut Node, [&str; 2], &mut Vec<Note>) -> bool;
+type Step = fn(&mut Node, ObjectType<'_>, &mut Vec<Note>) -> bool;
 
 /// Removes the fields that belong to other kinds, and returns a warning for each.
 pub(super) fn remove_unknown_fields(documents: &mut [Node]) -> Vec<Note> {
     let mut warnings = Vec::new();
-    apply(drop_unknown_fields, documents, ["", ""], &mut warnings);
+    apply(drop_unknown_fields, documents, ObjectType::default(), &mut warnings);
     warnings
 }
 
 /// Returns the documents with empty strings for their null labels, if they have any, and adds warnings.
 pub(super) fn with_empty_labels(documents: &[Node], warnings: &mut Vec<Note>) -> Option<Vec<Node>> {
     let mut documents = documents.to_vec();
-    apply(fill_null_labels, &mut documents, ["", ""], warnings).then_some(documents)
+    apply(fill_null_labels, &mut documents, ObjectType::default(), warnings).then_some(documents)
 }
 
 /// Applies a step to the objects of the kinds that can be simulated, including those in lists.
-fn apply(step: Step, objects: &mut [Node], inherited: [&str; 2], warnings: &mut Vec<Note>) -> bool {
+fn apply(step: Step, objects: &mut [Node], inherited: ObjectType<'_>, warnings: &mut Vec<Note>) -> bool {
     let mut has_changed = false;
     for object in objects {
-        let [kind, version] = [("kind", inherited[0]), ("apiVersion", inherited[1])]
-            .map(|(key, default)| child(object, key).map_or(default, |field| field.text.trim()).to_owned());
+        let mut text = |key: &str, default: &str| {
+            child(object, key).map_or(default, |field| field.text.trim()).to_owned()
+        };
+        let (kind, version) = (text("kind", inherited.kind), text("apiVersion", inherited.version));
         if let (Some(kind), Some(items)) = (kind.strip_suffix("List"), child(object, "items")) {
-            has_changed |= apply(step, &mut items.children, [kind, &version], warnings);
+            has_changed |= apply(step, &mut items.children, ObjectType { kind, version: &version }, warnings);
         } else if super::objects::can_simulate(&kind) && !version.contains('.') {
-            has_changed |= step(object, [&kind, &version], warnings);
+            has_changed |= step(object, ObjectType { kind: &kind, version: &version }, warnings);
         }
     }
     has_changed
@@ -56,7 +65,11 @@ fn child<'a>(node: &'a mut Node, key: &str) -> Option<&'a mut Node> {
     node.children.iter_mut().find(|child| child.key == key)
 }
 
-fn drop_unknown_fields(object: &mut Node, [kind, version]: [&str; 2], warnings: &mut Vec<Note>) -> bool {
+fn drop_unknown_fields(
+    object: &mut Node,
+    ObjectType { kind, version }: ObjectType<'_>,
+    warnings: &mut Vec<Note>,
+) -> bool {
     let Some(spec) = child(object, "spec") else { return false };
     let is_unknown = |field: &mut Node| {
         let owners = OWNERS.iter().find(|(key, _)| *key == field.key && field.shape != Shape::Null);
@@ -73,16 +86,18 @@ fn drop_unknown_fields(object: &mut Node, [kind, version]: [&str; 2], warnings: 
     warnings.len() > earlier
 }
 
-fn fill_null_labels(node: &mut Node, object_type: [&str; 2], warnings: &mut Vec<Note>) -> bool {
+fn fill_null_labels(node: &mut Node, object_type: ObjectType<'_>, warnings: &mut Vec<Note>) -> bool {
     let has_strings = match &*node.key {
         "labels" | "matchLabels" | "values" => true,
-        "selector" => matches!(object_type[0], "Service" | "ReplicationController"),
+        "selector" => matches!(object_type.kind, "Service" | "ReplicationController"),
         _ => false,
     };
     let mut has_changed = false;
     for child in &mut node.children {
         if has_strings && child.shape == Shape::Null {
-            (child.shape, child.text, has_changed) = (Shape::Scalar, String::new(), true);
+            child.shape = Shape::Scalar;
+            child.text.clear();
+            has_changed = true;
             if node.shape == Shape::Map {
                 warnings.push(Note::new(child.line, "manifest-null-label", &[("name", child.key.clone())]));
             }

@@ -1,4 +1,4 @@
-//! Chooses the Service that users call. A manifest does not say which one is the front end, so this goes by how each
+//! Chooses the *entry* Service, which users call. A manifest does not say which one is the front end, so this goes by how each
 //! Service is exposed, and then by its name and ports.
 
 use super::field::Field;

@@ -53,11 +53,14 @@ pub(super) fn parse_quantity(text: &str) -> Option<f64> {
 
 /// Parses an unquoted number of YAML 1.1, which may have underscores and a base, as in `1_000`, `0x1f` and `0644`.
 fn parse_yaml_number(text: &str) -> Option<f64> {
+    if text.starts_with('_') {
+        return None;
+    }
     let digits = text.replace('_', "").to_ascii_lowercase();
     let integer =
         |(prefix, radix): (&str, u32)| u64::from_str_radix(digits.strip_prefix(prefix)?, radix).ok();
     let integer = [("0x", 16), ("0b", 2), ("0o", 8), ("0", 8)].into_iter().find_map(integer);
-    integer.map(|integer| integer as f64).or_else(|| parse_number(&digits)).filter(|_| !text.starts_with('_'))
+    integer.map(|integer| integer as f64).or_else(|| parse_number(&digits))
 }
 
 /// Returns whether `text` is `name`, apart from its case or a typo.
@@ -251,9 +254,11 @@ impl<'a> Field<'a> {
             if child.node.is_read.get() {
                 child.collect_unread(unread, warnings);
             } else if !is_default(child.node) {
-                let warning = |key: &String| child.error("manifest-misspelled", &[("name", key.clone())]);
-                let is_known = SIMILAR_FIELDS.contains(&&*child.node.key);
-                warnings.extend(child.node.intended_key.get().filter(|_| !is_known).map(warning));
+                if let Some(key) = child.node.intended_key.get()
+                    && !SIMILAR_FIELDS.contains(&&*child.node.key)
+                {
+                    warnings.push(child.error("manifest-misspelled", &[("name", key.clone())]));
+                }
                 unread.push(child);
             }
         }

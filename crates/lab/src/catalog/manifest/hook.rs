@@ -32,9 +32,11 @@ pub(super) fn pre_stop(hook: &Field<'_>) -> Result<Nanos, Note> {
     let arguments: Vec<&str> = arguments.iter().map(Field::text).collect::<Result<_, _>>()?;
     // A shell runs only the argument after `-c`, which may be combined with other flags as in `-ec`.
     let is_script_flag = |argument: &&str| argument.starts_with('-') && argument.ends_with('c');
-    let script = match arguments.iter().position(is_script_flag).filter(|_| arguments[0].ends_with("sh")) {
-        Some(flag) => arguments.get(flag + 1).copied().unwrap_or_default().to_owned(),
-        None => arguments.join(" "),
+    let script = match arguments.iter().position(is_script_flag) {
+        Some(flag) if arguments[0].ends_with("sh") => {
+            arguments.get(flag + 1).copied().unwrap_or_default().to_owned()
+        }
+        _ => arguments.join(" "),
     };
     let script = script.replace("&&", ";");
     let commands = script.lines().flat_map(|line| line.split('#').next().unwrap_or(line).split(';'));

@@ -79,7 +79,7 @@ pub struct Manifest {
     pub objects: Vec<Object>,
     /// Every object and field that is not simulated. Those that can change the outcome of a run come first.
     pub ignored: Vec<Note>,
-    /// The number of those.
+    /// The number of notes at the start of `ignored` that can change the outcome.
     consequential: usize,
     /// The warnings about single fields and objects.
     remarks: Vec<Note>,
@@ -204,8 +204,9 @@ impl Manifest {
         stand_ins: StandIns,
         remarks: Vec<Note>,
     ) -> Result<Self, Note> {
-        let (mut manifest, mut routine, rejections) =
-            (Self { remarks, ..Self::default() }, Vec::new(), RefCell::default());
+        let mut manifest = Self { remarks, ..Self::default() };
+        let mut routine = Vec::new();
+        let rejections = RefCell::default();
         for document in documents {
             manifest.add_document(&Field::root(document, &rejections), ("", ""), stand_ins, &mut routine)?;
         }
@@ -234,11 +235,11 @@ impl Manifest {
     fn lacks(&self, message_id: &str) -> Note {
         let lines =
             self.ignored.iter().map(|note| note.line).chain(self.sources.iter().map(|source| source.line));
-        match (self.remarks.last().filter(|_| self.objects.is_empty()), lines.min()) {
-            // A missing separator hides every object but the last.
-            (Some(remark), _) => remark.clone(),
-            (None, Some(line)) => Note::new(line, message_id, &[("kinds", list(&self.kinds, ", "))]),
-            (None, None) => Note::new(1, "manifest-empty", &[]),
+        match (self.remarks.last(), lines.min()) {
+            // A remark may explain why nothing is simulated. For example, a missing `---` hides every object but the last.
+            (Some(remark), _) if self.objects.is_empty() => remark.clone(),
+            (_, Some(line)) => Note::new(line, message_id, &[("kinds", list(&self.kinds, ", "))]),
+            (_, None) => Note::new(1, "manifest-empty", &[]),
         }
     }
 
@@ -251,8 +252,9 @@ impl Manifest {
         stand_ins: StandIns,
         routine: &mut Vec<Note>,
     ) -> Result<(), Note> {
-        let version = document.read("apiVersion", Field::text)?.unwrap_or(inherited.1);
-        let kind = document.read("kind", Field::text)?.unwrap_or(inherited.0);
+        let (inherited_kind, inherited_version) = inherited;
+        let version = document.read("apiVersion", Field::text)?.unwrap_or(inherited_version);
+        let kind = document.read("kind", Field::text)?.unwrap_or(inherited_kind);
         if kind.is_empty() {
             return Err(document.missing("kind"));
         }
@@ -275,20 +277,7 @@ impl Manifest {
             self.kinds.push(kind.to_owned());
         }
         let Some(object) = objects::read(kind, version, document, stand_ins, &mut self.remarks)? else {
-            entry::collect_backends(kind, document.node, &mut self.backends);
-            let full_kind = format!("{kind} ({version})");
-            if entry::may_create_pods(kind, version)
-                && self.custom_kinds.iter().all(|known| known.text != full_kind)
-            {
-                self.custom_kinds.push(Note { line, text: full_kind });
-            }
-            let text = format!("{kind} {}", document.peek_text("metadata.name")).trim_end().to_owned();
-            self.ignored_workloads.extend(IgnoredWorkload::of(kind, &text, document));
-            if rule_files::has_rules(kind, document.node) {
-                self.rule_files.push(Note { line, text: text.clone() });
-            }
-            (if ignored::is_consequential_kind(kind) { &mut self.ignored } else { routine })
-                .push(Note { line, text });
+            self.add_ignored_object(kind, version, document, routine);
             return Ok(());
         };
         let mut unread = Vec::new();
@@ -296,7 +285,7 @@ impl Manifest {
         for field in unread {
             let is_consequential = ignored::is_consequential_field(&field.path, field.node);
             let note = Note { line: field.line(), text: field.path };
-            (if is_consequential { &mut self.ignored } else { &mut *routine }).push(note);
+            if is_consequential { self.ignored.push(note) } else { routine.push(note) }
         }
         let candidate = matches!(object, Object::Service(_)).then(|| Candidate::of(document));
         let target_ports = document.peek_list("spec.ports").iter().filter_map(TargetPort::of).collect();
@@ -307,6 +296,31 @@ impl Manifest {
             object,
             Source { line, candidate, target_ports, port_numbers, runs_on_every_worker },
         )
+    }
+
+    /// Notes an object that is not simulated, and what it reveals about the others.
+    fn add_ignored_object(
+        &mut self,
+        kind: &str,
+        version: &str,
+        document: &Field<'_>,
+        routine: &mut Vec<Note>,
+    ) {
+        let line = document.line();
+        entry::collect_backends(kind, document.node, &mut self.backends);
+        let full_kind = format!("{kind} ({version})");
+        if entry::may_create_pods(kind, version)
+            && self.custom_kinds.iter().all(|known| known.text != full_kind)
+        {
+            self.custom_kinds.push(Note { line, text: full_kind });
+        }
+        let text = format!("{kind} {}", document.peek_text("metadata.name")).trim_end().to_owned();
+        self.ignored_workloads.extend(IgnoredWorkload::of(kind, &text, document));
+        if rule_files::has_rules(kind, document.node) {
+            self.rule_files.push(Note { line, text: text.clone() });
+        }
+        let notes = if ignored::is_consequential_kind(kind) { &mut self.ignored } else { routine };
+        notes.push(Note { line, text });
     }
 
     /// Adds an object, or replaces an earlier definition of it as `kubectl apply` does.
@@ -477,7 +491,8 @@ pub(crate) fn list(items: &[impl ToString], separator: &str) -> String {
     }
 }
 
-/// Returns the pods that an object accounts for at the start. An autoscaler adds to the one that is the default.
+/// Returns the pods that an object accounts for at the start. A workload has one by default, so an autoscaler accounts for
+/// the rest of its minimum.
 fn replicas(object: &Object) -> u32 {
     match object {
         Object::Workload(workload) => workload.replicas.unwrap_or(1),

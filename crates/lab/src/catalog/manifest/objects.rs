@@ -73,7 +73,8 @@ pub(super) fn read(
     let change_cause = cause.map_or("", Field::value).to_owned();
     let name = name(kind, document)?;
     for field in ["spec.replicas", "spec.minReplicas"].iter().filter_map(|path| document.peek(path)) {
-        if field.parse_integer(MAX_REPLICAS + 1, i32::MAX as u32).is_ok() {
+        let exceeds_cap = field.parse_integer(MAX_REPLICAS + 1, i32::MAX as u32).is_ok();
+        if exceeds_cap {
             warnings.push(field.error("manifest-replicas-capped", &[("max", MAX_REPLICAS.to_string())]));
         }
     }
@@ -128,9 +129,8 @@ pub(super) fn workload<'a>(
     if let Some(limit) = optional(spec, "revisionHistoryLimit", history_limit) {
         workload.history_limit = limit;
     }
-    match spec
-        .ok_or_record(spec.require("selector").and_then(|field| Ok((placement::selector(&field)?.0, field))))
-    {
+    let selector = spec.require("selector").and_then(|field| Ok((placement::selector(&field)?.0, field)));
+    match spec.ok_or_record(selector) {
         Some((selector, field)) if selector == Default::default() => {
             field.record(field.missing("matchLabels"))
         }
@@ -215,9 +215,10 @@ fn autoscaler(metadata: Metadata, spec: &Field<'_>) -> Result<Option<Object>, No
     let mut cpu_basis = CpuBasis::Pod;
     let metrics = spec.list("metrics")?;
     for metric in &metrics {
-        match metric.ok_or_record(cpu_target(metric)).flatten().filter(|_| target.is_none()) {
-            Some((percent, basis)) => (target, cpu_basis) = (Some(percent), basis),
-            None => metric.mark_unread(),
+        // Only the first CPU target is simulated.
+        match metric.ok_or_record(cpu_target(metric)).flatten() {
+            Some((percent, basis)) if target.is_none() => (target, cpu_basis) = (Some(percent), basis),
+            _ => metric.mark_unread(),
         }
     }
     let min_replicas = spec.get("minReplicas")?.map(|min| min.integer(1, max_replicas)).transpose();

@@ -54,8 +54,8 @@ pub(super) fn rules(spec: &Field<'_>, labels: &Labels) -> Result<Vec<PlacementRu
 fn rule(term: &Field<'_>, kind: PlacementKind, labels: &Labels) -> Result<Option<PlacementRule>, Note> {
     let key = term.require("topologyKey")?.text()?;
     let is_zonal = matches!(key, "topology.kubernetes.io/zone" | "failure-domain.beta.kubernetes.io/zone");
-    let Some(field) = term.get("labelSelector")?.filter(|_| is_zonal || key == "kubernetes.io/hostname")
-    else {
+    let is_simulated = is_zonal || key == "kubernetes.io/hostname";
+    let (Some(field), true) = (term.get("labelSelector")?, is_simulated) else {
         term.mark_unread();
         return Ok(None);
     };

@@ -16,37 +16,59 @@ const DEFAULT_CONTAINER: &str = "kubectl.kubernetes.io/default-container";
 /// An `exec` probe that mentions one of these sends a request to the application.
 const CLIENT_COMMANDS: [&str; 6] = ["curl", "wget", "http", "grpc", "-cli", "ping"];
 
+/// What a pod's containers request of one resource, in cores or bytes.
+#[derive(Default)]
+struct PodRequest {
+    largest_init: f64,
+    sum_of_others: f64,
+}
+
+impl PodRequest {
+    fn add(&mut self, amount: Option<f64>, role: &ContainerRole) {
+        let amount = amount.unwrap_or(0.0);
+        match role {
+            ContainerRole::Init => self.largest_init = self.largest_init.max(amount),
+            _ => self.sum_of_others += amount,
+        }
+    }
+
+    /// Init containers run one at a time before the others, so the pod needs the larger of the two amounts.
+    fn effective(&self) -> f64 {
+        self.sum_of_others.max(self.largest_init)
+    }
+}
+
 pub(super) fn template(field: &Field<'_>) -> Result<PodTemplate, Note> {
     let spec = field.require("spec")?;
     let mut fields = spec.list("containers")?;
     let position = application(field, &fields).ok_or_else(|| spec.missing("containers"))?;
-    let (application, regular) = (fields[position].clone(), fields.len());
+    let application = fields[position].clone();
+    let regular_count = fields.len();
     fields.extend(spec.ok_or_record(spec.list("initContainers")).unwrap_or_default());
     let labels = field.read("metadata.labels", Field::labels)?.unwrap_or_default();
     let defaults = PodTemplate::new(labels, image(&application)?);
 
     let (mut containers, mut host_ports) = (Vec::new(), Vec::new());
-    // The largest request of an init container, and the sum of all others, in cores and bytes.
-    let (mut peak, mut total) = ([0.0_f64; 2], [0.0; 2]);
+    let (mut cpu, mut memory) = (PodRequest::default(), PodRequest::default());
     for (index, field) in fields.iter().enumerate() {
+        let is_regular = index < regular_count;
         let role = match index {
             _ if index == position => ContainerRole::Application,
-            _ if index < regular || field.peek_text("restartPolicy") == "Always" => ContainerRole::Sidecar,
+            _ if is_regular || field.peek_text("restartPolicy") == "Always" => ContainerRole::Sidecar,
             _ => ContainerRole::Init,
         };
         let name =
             field.ok_or_record(field.read("name", Field::text)).flatten().unwrap_or_default().to_owned();
         let image = field.ok_or_record(image(field)).unwrap_or_default().to_owned();
-        let mut requests = [None; 2];
-        for (slot, resource) in ["cpu", "memory"].into_iter().enumerate() {
+        // An invalid request of an init container does not prevent a simulation.
+        let read_request = |resource| {
             let amount = request(field, resource);
-            requests[slot] = if index < regular { amount? } else { field.ok_or_record(amount).flatten() };
-            match role {
-                ContainerRole::Init => peak[slot] = peak[slot].max(requests[slot].unwrap_or(0.0)),
-                _ => total[slot] += requests[slot].unwrap_or(0.0),
-            }
-        }
-        containers.push(Container { name, image, cpu_request: requests[0].map(millicores), role });
+            if is_regular { amount } else { Ok(field.ok_or_record(amount).flatten()) }
+        };
+        let cores = read_request("cpu")?;
+        cpu.add(cores, &role);
+        memory.add(read_request("memory")?, &role);
+        containers.push(Container { name, image, cpu_request: cores.map(millicores), role });
         let host_port = if spec.peek_text("hostNetwork") == "true" { "containerPort" } else { "hostPort" };
         let number = |port: &Field<'_>| port.peek(host_port)?.parse_integer(1, u16::MAX.into()).ok();
         host_ports.extend(field.peek_list("ports").iter().filter_map(number));
@@ -60,8 +82,8 @@ pub(super) fn template(field: &Field<'_>) -> Result<PodTemplate, Note> {
         probes_skip_queue: PROBES.map(|name| application.peek(name).is_some_and(|probe| skips_queue(&probe))),
         named_ports: ports::names(&spec),
         undefined_probe_port: ports::port_that_prevents_readiness(&spec),
-        cpu_request: millicores(total[0].max(peak[0])),
-        memory_request: (total[1].max(peak[1]) / MEBIBYTE).ceil() as u32,
+        cpu_request: millicores(cpu.effective()),
+        memory_request: (memory.effective() / MEBIBYTE).ceil() as u32,
         startup_probe: application.read("startupProbe", probe)?,
         liveness_probe: application.read("livenessProbe", probe)?,
         readiness_probe: application.read("readinessProbe", probe)?,

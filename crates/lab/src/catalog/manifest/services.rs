@@ -135,9 +135,11 @@ impl Manifest {
             return None;
         }
         let workloads = || self.objects.iter().filter(|object| object.template().is_some());
-        let workload = workloads()
-            .find(|workload| replicas(workload) > 0)
-            .or_else(|| workloads().next().filter(|_| services().next().is_none()))?;
+        let workload = match workloads().find(|workload| replicas(workload) > 0) {
+            Some(workload) => workload,
+            None if services().next().is_none() => workloads().next()?,
+            None => return None,
+        };
         let mut name = workload.name().to_owned();
         while services().any(|service| service.name() == name) {
             name.push_str("-pods");
@@ -171,7 +173,10 @@ impl Manifest {
                 if names.insert(name) { name.to_owned() } else { format!("{name}.{}", service.namespace) };
             ranked.insert((rank, index), Choice { index, name, exposure: candidate.exposure, has_pods });
         }
-        let added = self.added_service().filter(|_| !ranked.is_empty()).map(|added| Choice {
+        if ranked.is_empty() {
+            return Vec::new();
+        }
+        let added = self.added_service().map(|added| Choice {
             index: self.objects.len(),
             name: added.service.name,
             exposure: Exposure::Internal,

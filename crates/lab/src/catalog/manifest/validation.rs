@@ -107,7 +107,9 @@ fn check_port(parent: &Field<'_>, key: &str) {
 }
 
 fn check_service(object: &Field<'_>, spec: &Field<'_>) {
-    object.peek("metadata.name").inspect(|name| check_name(name, MAX_LABEL_CHARS));
+    if let Some(name) = object.peek("metadata.name") {
+        check_name(&name, MAX_LABEL_CHARS);
+    }
     check_labels(spec.peek_list("selector"));
     if let Some(kind) = spec.peek("type").filter(|kind| !kind.value().is_empty()) {
         kind.ok_or_record(kind.one_of(&["ClusterIP", "NodePort", "LoadBalancer", "ExternalName"]));
@@ -118,7 +120,9 @@ fn check_service(object: &Field<'_>, spec: &Field<'_>) {
     }
     check_names(&ports, ports.len() > 1, MAX_LABEL_CHARS);
     for port in &ports {
-        port.peek("port").inspect(check_number);
+        if let Some(number) = port.peek("port") {
+            check_number(&number);
+        }
         check_port(port, "port");
         let node_port = port.peek("nodePort").filter(|node_port| node_port.number() != Some(0.0));
         if let (Some(node_port), "" | "ClusterIP") = (node_port, spec.peek_text("type")) {
@@ -142,7 +146,9 @@ fn check_workload(kind: &str, spec: &Field<'_>) -> Vec<Note> {
     {
         deadline.record_invalid("manifest-deadline", &[]);
     }
-    spec.peek("template").inspect(check_metadata);
+    if let Some(template) = spec.peek("template") {
+        check_metadata(&template);
+    }
     let pod = if kind == "Pod" { Some(spec.clone()) } else { spec.peek("template.spec") };
     let Some(pod) = pod else { return Vec::new() };
     if let Some(policy) =

@@ -81,7 +81,8 @@ fn documents(mut text: String) -> Result<Vec<Node>, Note> {
         let finished = documents.len();
         let Err(error) = builder.documents(&mut documents) else { return Ok(documents) };
         // If repairs do not save a document, its first error is the one to report.
-        let error = first_error.take().filter(|_| documents.len() == finished).unwrap_or(error);
+        let is_same_document = documents.len() == finished;
+        let error = if is_same_document { first_error.unwrap_or(error) } else { error };
         let (scan_error, document_line) = (builder.scan_error.take(), builder.document_line);
         copied_bytes = builder.copied_bytes;
         drop(builder);
@@ -345,6 +346,7 @@ impl Builder<'_> {
                 is_read: Cell::new(false),
                 intended_key: OnceCell::new(),
             };
+            // The parser numbers anchors from 1.
             if anchor != 0 {
                 self.count_copy(&node, line, depth)?;
                 self.anchors.insert(anchor, node.clone());
@@ -384,7 +386,12 @@ impl Builder<'_> {
                 None => entries.push(entry),
             }
         }
-        entries.extend(merged.into_iter().filter(|entry| positions.insert(entry.key.clone(), 0).is_none()));
+        for entry in merged {
+            if !positions.contains_key(&entry.key) {
+                positions.insert(entry.key.clone(), entries.len());
+                entries.push(entry);
+            }
+        }
         Ok(entries)
     }
 

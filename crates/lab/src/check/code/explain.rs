@@ -50,7 +50,9 @@ fn format_set(runs: &[Range<u32>], foreign: Option<&Json>) -> String {
     };
     let mut parts: Vec<String> = runs.iter().take(MAX_LISTED).map(format_run).collect();
     parts.extend(foreign.map(|element| element.excerpt().to_owned()));
-    parts.extend((runs.len() > MAX_LISTED || foreign.is_some()).then(|| "…".to_owned()));
+    if runs.len() > MAX_LISTED || foreign.is_some() {
+        parts.push("…".to_owned());
+    }
     format!("[{}]", parts.join(", "))
 }
 

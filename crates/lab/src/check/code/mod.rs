@@ -39,7 +39,6 @@ pub enum Validity {
 pub struct CodeResults {
     /// The workload's name, such as `g-set`.
     pub workload: &'static str,
-    /// The overall outcome.
     pub validity: Validity,
     /// Whether the cursor is at the end of the run.
     pub finished: bool,
@@ -116,21 +115,16 @@ pub struct OperationCounts {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct Quantiles {
-    /// The shortest.
     pub min: u64,
-    /// The 50th percentile.
     pub median: u64,
-    /// The 95th percentile.
     pub p95: u64,
-    /// The 99th percentile.
     pub p99: u64,
-    /// The longest.
     pub max: u64,
 }
 
 /// The results of the user's code up to the cursor. Returns `None` for any other system.
 pub fn code_results(experiment: &Experiment) -> Option<CodeResults> {
-    testbed(experiment).and_then(|_| on_demand!(part::MAELSTROM, results(experiment)))
+    if testbed(experiment).is_some() { on_demand!(part::MAELSTROM, results(experiment)) } else { None }
 }
 
 /// The earliest of [`CodeResults::failures`], without the cost of the statistics.

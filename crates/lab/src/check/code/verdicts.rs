@@ -55,7 +55,11 @@ fn excuse(experiment: &Experiment, workload: Workload, kind: Kind, time: u64) ->
     if is_broken_at(experiment, promise.assuming, time) {
         return Some(translate("code-undecided.disk", &[]));
     }
-    let stop = experiment.scenario.workload.stop.filter(|_| kind.needs_recovery())?.0;
+    if !kind.needs_recovery() {
+        return None;
+    }
+    // A fault that is still active after the workload has stopped leaves the program too little time to converge.
+    let stop = experiment.scenario.workload.stop?.0;
     let grace = Config::of(experiment.instance().settings()).recovery_time / 100 * RECOVERY_GRACE_PERCENT;
     let fault = experiment.faults().into_iter().find(|fault| {
         fault.from <= time
@@ -227,6 +231,7 @@ impl Judgment {
         if names.is_empty() { None } else { reason("unread", join_names(&names)) }
     }
 
+    /// The evidence about one promise. It describes the first failure without an excuse, or else the first with one.
     fn evidence(&self, experiment: &Experiment, promise: &str) -> Evidence {
         let failures = || self.failures.iter().filter(|graded| graded.failure.promise == promise);
         if let Some(GradedFailure { failure, excuse, invocations, .. }) =
@@ -292,7 +297,9 @@ pub(crate) fn consistency(experiment: &Experiment) -> Option<Consistency> {
             Some(on_register) => (grade, on_register.title, on_register.sentence),
             None => (grade, failure.title.clone(), with_excuse(&failure.sentence, excuse.as_deref())),
         }
-    } else if let Some(reason) = judgment.why_undecided(experiment).filter(|_| experiment.finished()) {
+    } else if experiment.finished()
+        && let Some(reason) = judgment.why_undecided(experiment)
+    {
         (Grade::Undecided, translate("verdict-undecided", &[]), reason)
     } else {
         let args = [("count", format_count(counts.ok)), ("unknown", format_count(counts.unknown))];

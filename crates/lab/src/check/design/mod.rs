@@ -47,7 +47,10 @@ pub(crate) fn part_finding(design: &Experiment, name: &str, gist: Option<Gist>) 
         }
         // A part's own timeline lacks the faults on the other parts.
         Gist::ShortStalls => {
-            let part = part_after(design, name, 0).filter(|_| !design.scenario.faults.is_empty())?;
+            let part = part_after(design, name, 0)?;
+            if design.scenario.faults.is_empty() {
+                return None;
+            }
             let (stalls, success_count) = find_stalls(&part);
             Some(describe_waits(&stalls, success_count, design))
         }

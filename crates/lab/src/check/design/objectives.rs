@@ -24,7 +24,6 @@ const MIN_ALLOWANCE: f64 = 3.0;
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Measurement {
-    /// The objective.
     pub objective: Objective,
     /// [`Grade::Kept`], [`Grade::Broken`], or [`Grade::Undecided`] if there are too few requests.
     pub grade: Grade,
@@ -147,11 +146,11 @@ fn measure_lag(run: Run<'_>, unmeasured: Measurement) -> Measurement {
 
 fn measure_requests(experiment: &Experiment, unmeasured: Measurement) -> Measurement {
     let objective = &unmeasured.objective;
-    let (limit, is_narrow) =
-        (to_nanos(objective.threshold()), objective.endpoint.is_some() || objective.part.is_some());
-    let Sample { successes, failed, hung } = match experiment.design().filter(|_| is_narrow) {
-        Some(run) => Sample::of_some(run, objective, limit),
-        None => Sample::of_all(experiment, limit),
+    let limit = to_nanos(objective.threshold());
+    let covers_only_some = objective.endpoint.is_some() || objective.part.is_some();
+    let Sample { successes, failed, hung } = match experiment.design() {
+        Some(run) if covers_only_some => Sample::of_some(run, objective, limit),
+        _ => Sample::of_all(experiment, limit),
     };
     let succeeded = successes.count();
     let (allowed_percent, unanswered, slow) = match objective.metric {
@@ -175,10 +174,10 @@ fn measure_requests(experiment: &Experiment, unmeasured: Measurement) -> Measure
         (percent, percent)
     };
     let needed = MIN_REQUESTS.max((100.0 * MIN_ALLOWANCE / allowed_percent).round() as u64);
-    // Further requests cannot make up for these bad ones by the time that there are enough.
-    let is_lost = unanswered + slow > (needed as f64 * allowed_percent / 100.0).round() as u64;
+    // With more bad requests than a sample of size `needed` allows, there is no need to wait for that many.
+    let is_over_allowance = unanswered + slow > (needed as f64 * allowed_percent / 100.0).round() as u64;
     let grade = match graded_value {
-        _ if requests < needed && !is_lost => Grade::Undecided,
+        _ if requests < needed && !is_over_allowance => Grade::Undecided,
         Some(value) if value < objective.threshold() => Grade::Kept,
         _ => Grade::Broken,
     };

@@ -31,8 +31,8 @@ impl Entry for Fault {
         let end =
             |fault: &Self| fault.lasts.map_or(u64::MAX, |duration| fault.at.0.saturating_add(duration.0));
         let only_duration_differs = Self { lasts: other.lasts, ..self.clone() } == *other;
-        // If only the duration changed, the runs agree until the earlier end. The duration of a chaos entry can also
-        // affect the faults that it generates before then.
+        // If only the duration changed, the runs agree until the earlier end. A chaos entry is left out, because its duration is
+        // an input to the generator of its faults.
         if only_duration_differs && self.chaos().is_none() {
             end(self).min(end(other))
         } else {

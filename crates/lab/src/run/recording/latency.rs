@@ -23,17 +23,12 @@ pub struct Latency {
     pub count: u64,
     /// How many of them failed, timed out, or are still open and overdue.
     pub unanswered: u64,
-    /// Mean.
     pub mean: f64,
-    /// Median.
     pub p50: f64,
-    /// 90th percentile.
     pub p90: f64,
-    /// 99th percentile.
     pub p99: f64,
     /// 99.9th percentile.
     pub p999: f64,
-    /// Maximum.
     pub max: f64,
 }
 

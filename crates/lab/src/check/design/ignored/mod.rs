@@ -153,7 +153,9 @@ struct Settings<'a> {
 impl<'a> Settings<'a> {
     fn warnings(self, rules: &[Rule<impl Test>]) -> Vec<String> {
         let warning = |decl: &ParamDecl| {
-            self.values.get(&decl.id).filter(|value| !decl.values_equal(value, &decl.default))?;
+            if decl.values_equal(self.values.get(&decl.id)?, &decl.default) {
+                return None;
+            }
             let mut rules = rules.iter().filter(|(ids, _)| rules::covers(ids, &decl.id));
             let (id, mut args) = rules.find_map(|(_, condition)| self.explain(condition))?;
             args.push(("setting", self.name(&decl.id)));

@@ -117,17 +117,11 @@ impl<'a> Place<'a> {
         let methods = services
             .flat_map(|it| &it.part.endpoints)
             .filter_map(|endpoint| is_write_endpoint(&endpoint.name));
-        sources
-            .map(
-                |source| {
-                    if source.category() == Some(Category::Users) {
-                        source.number("write_share")
-                    } else {
-                        1.0
-                    }
-                },
-            )
-            .chain(methods.map(f64::from))
+        let share_of = |source: Self| match source.category() {
+            Some(Category::Users) => source.number("write_share"),
+            _ => 1.0,
+        };
+        sources.map(share_of).chain(methods.map(f64::from))
     }
 
     /// Returns whether every request that reaches the part is a read.

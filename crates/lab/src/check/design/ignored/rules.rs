@@ -73,6 +73,8 @@ pub(super) fn of_category(category: Category) -> &'static [Rule] {
     }
 }
 
+// Each rule has the ids of some settings, separated by spaces, and the condition under which they have no effect.
+// `Because` holds the id of the warning and a test. `Both` reports only its first condition, so the second needs no id.
 const USERS: &[Rule] = &[
     ("backoff", Off("retries")),
     ("keys skew", Because("design-ignored-keys", |it| !it.place.downstream().into_iter().any(uses_keys))),
