@@ -64,7 +64,7 @@ fn apply(action: Action, model: Model, state: &State) -> Option<State> {
     };
     match action {
         Action::Read(value) => holds(value).then(|| state.clone()),
-        Action::Differs(value) => (!holds(value)).then(|| state.clone()),
+        Action::CasMismatch(value) => (!holds(value)).then(|| state.clone()),
         Action::Write(value) => Some(state_of(value)),
         Action::Cas(old, new) => holds(old).then(|| state_of(new)),
         Action::Append(suffix) => match (state, model) {

@@ -14,9 +14,9 @@ pub struct ObjectCall {
     pub key: u64,
     pub value: u64,
     /// The key of a second object that the call touches.
-    pub other: u64,
+    pub second_key: u64,
     /// Whether the call is outside the regular workload, so that its latency says nothing about the server.
-    pub aside: bool,
+    pub is_background: bool,
 }
 
 /// The request that a process makes when it invokes an operation.
@@ -27,7 +27,7 @@ pub enum Call {
     },
     Write {
         key: u64,
-        /// The new value. [`Call::NOTHING`] deletes the key.
+        /// The new value. [`Call::DELETED`] deletes the key.
         value: u64,
     },
     /// Compare-and-set (CAS): writes `new` if the register holds `old`.
@@ -46,7 +46,7 @@ pub enum Call {
 
 impl Call {
     /// The value that a deletion writes. Later reads find the key absent.
-    pub const NOTHING: u64 = u64::MAX;
+    pub const DELETED: u64 = u64::MAX;
 
     /// The key of the register that the call accesses, if any.
     pub fn key(&self) -> Option<u64> {
@@ -122,13 +122,13 @@ pub struct Record {
     pub time: u64,
     /// The number of the simulation event that produced the record. See [`History::prefix`].
     pub event: u64,
-    pub what: Event,
+    pub entry: Event,
 }
 
 impl Record {
     /// For a completion, returns whether the operation succeeded. Returns `None` for an invocation.
     pub fn succeeded(&self) -> Option<bool> {
-        match &self.what {
+        match &self.entry {
             Event::Invoke(_) => None,
             Event::Complete { outcome, .. } => Some(matches!(outcome, Outcome::Ok(_))),
         }
@@ -160,14 +160,14 @@ impl History {
 
     /// Records an invocation and returns its index, to be passed to [`History::complete`].
     pub fn invoke(&mut self, process: u64, call: Call, time: u64, event: u64) -> usize {
-        self.records.push(Record { process, time, event, what: Event::Invoke(call) });
+        self.records.push(Record { process, time, event, entry: Event::Invoke(call) });
         self.records.len() - 1
     }
 
     /// Records the completion of the operation that was invoked at index `invoke`.
     pub fn complete(&mut self, invoke: usize, outcome: Outcome, time: u64, event: u64) {
         let process = self.records[invoke].process;
-        self.records.push(Record { process, time, event, what: Event::Complete { invoke, outcome } });
+        self.records.push(Record { process, time, event, entry: Event::Complete { invoke, outcome } });
     }
 
     /// Attaches a list-valued argument or result to the most recent record.
@@ -187,16 +187,16 @@ impl History {
         self.lists.truncate(self.lists.partition_point(|(record, _)| *record < len));
     }
 
-    /// Returns whether a record belongs to the regular workload. See [`ObjectCall::aside`].
+    /// Returns whether a record belongs to the regular workload. See [`ObjectCall::is_background`].
     pub fn is_workload(&self, record: &Record) -> bool {
-        !matches!(self.call(record), Some(Call::Other(ObjectCall { aside: true, .. })))
+        !matches!(self.call(record), Some(Call::Other(ObjectCall { is_background: true, .. })))
     }
 
     /// The call that a record invokes or completes.
     pub fn call<'a>(&'a self, record: &'a Record) -> Option<&'a Call> {
-        match &record.what {
+        match &record.entry {
             Event::Invoke(call) => Some(call),
-            Event::Complete { invoke, .. } => match &self.records.get(*invoke)?.what {
+            Event::Complete { invoke, .. } => match &self.records.get(*invoke)?.entry {
                 Event::Invoke(call) => Some(call),
                 Event::Complete { .. } => None,
             },

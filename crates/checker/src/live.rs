@@ -168,7 +168,7 @@ impl LiveChecker {
         let record_index = self.records_fed as u32;
         // Zones reserve position 0 for the initial value.
         let position = record_index + 1;
-        match &record.what {
+        match &record.entry {
             Event::Invoke(call) => {
                 let Some(key) = call.key() else { return };
                 let key_index = self.key_index(key);
@@ -176,7 +176,7 @@ impl LiveChecker {
                 let zones = &mut self.keys[key_index].zones;
                 let zones_apply = match call {
                     // A deletion writes the initial value again, so the values are no longer distinct.
-                    Call::Write { value: Call::NOTHING, .. } => false,
+                    Call::Write { value: Call::DELETED, .. } => false,
                     Call::Write { value, .. } => zones.write_begins(*value, position),
                     Call::Cas { .. } => false,
                     Call::Read { .. } | Call::Work | Call::Other(_) => true,
@@ -186,7 +186,7 @@ impl LiveChecker {
                 }
             }
             Event::Complete { invoke, outcome } => {
-                let Some(Event::Invoke(call)) = records.get(*invoke).map(|record| &record.what) else {
+                let Some(Event::Invoke(call)) = records.get(*invoke).map(|record| &record.entry) else {
                     return;
                 };
                 let Some(key) = call.key() else { return };

@@ -17,7 +17,7 @@ pub enum Action {
     /// A successful compare-and-set: `Cas(expected, new)`.
     Cas(u32, u32),
     /// A compare-and-set whose comparison failed: the key held anything but this value.
-    Differs(u32),
+    CasMismatch(u32),
     /// An append of this string. Only valid for [`Model::Kv`].
     Append(u32),
 }
@@ -25,8 +25,8 @@ pub enum Action {
 impl Action {
     /// Returns whether the action is read-only. Such an action can be dropped if its result is unknown, and
     /// can be linearized at any point where its result matches the state.
-    pub fn observes(self) -> bool {
-        matches!(self, Self::Read(_) | Self::Differs(_))
+    pub fn is_read_only(self) -> bool {
+        matches!(self, Self::Read(_) | Self::CasMismatch(_))
     }
 }
 
@@ -112,7 +112,7 @@ pub(crate) fn observed_values(ops: impl Iterator<Item = (Action, bool)>) -> IntT
                 optional_cas_by_new.get_or_insert(u64::from(new), Vec::new()).push(old)
             }
             Action::Read(value) | Action::Cas(value, _) => worklist.push(value),
-            Action::Differs(value) => {
+            Action::CasMismatch(value) => {
                 worklist.push(value);
                 has_failed_cas = true;
             }
@@ -166,7 +166,7 @@ impl Transitions {
     pub fn kv(mut actions: Vec<Action>, interner: &Interner) -> Self {
         let mut trie = PrefixTrie::default();
         for action in &mut actions {
-            if let Action::Read(value) | Action::Differs(value) = action {
+            if let Action::Read(value) | Action::CasMismatch(value) = action {
                 *value = trie.insert(interner.text(*value).as_bytes());
             }
         }
@@ -194,7 +194,7 @@ impl Transitions {
     pub fn apply(&self, op: u32, state: u32) -> Option<u32> {
         match self.actions[op as usize] {
             Action::Read(value) => (state == value).then_some(state),
-            Action::Differs(value) => (state != value).then_some(state),
+            Action::CasMismatch(value) => (state != value).then_some(state),
             Action::Write(value) => Some(value),
             Action::Cas(old, new) => (state == old).then_some(new),
             Action::Append(suffix) => Some(

@@ -80,7 +80,7 @@ impl Operations {
         let mut busy = IntMap::default();
         let mut has_overlapping_process = false;
         for (index, record) in records.iter().enumerate() {
-            match &record.what {
+            match &record.entry {
                 Event::Invoke(_) => {
                     let is_busy = busy.get_or_insert(record.process, false);
                     has_overlapping_process |= *is_busy;
@@ -101,7 +101,7 @@ impl Operations {
         // A read of an absent key does not reveal which deletion it saw, so such keys have no version order.
         let mut deleted_keys = IntTable::default();
         for record in records {
-            if let Event::Invoke(Call::Write { key, value: Call::NOTHING }) = record.what {
+            if let Event::Invoke(Call::Write { key, value: Call::DELETED }) = record.entry {
                 deleted_keys.get_or_insert(key, 0);
             }
         }
@@ -109,7 +109,7 @@ impl Operations {
         // One slot for each record.
         let mut endpoints: Vec<Option<Endpoint>> = vec![None; records.len()];
         for (invoke, record) in records.iter().enumerate() {
-            let Event::Invoke(call) = &record.what else { continue };
+            let Event::Invoke(call) = &record.entry else { continue };
             let completion = completions[invoke];
             // The outer `Option` is `None` if the operation is pending.
             let value = match completion {
@@ -163,7 +163,7 @@ impl Operations {
     /// - Each CAS comes directly after the version that it replaced.
     ///
     /// If so, [`crate::staleness`] finds no stale read and no lost update.
-    pub fn follow(&self, order: &Order) -> bool {
+    pub fn took_effect_in(&self, order: &Order) -> bool {
         if !self.has_unique_values() {
             return false;
         }

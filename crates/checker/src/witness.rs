@@ -31,7 +31,7 @@ pub struct Witness {
     pub last: usize,
     /// A linearization of the other operations. It includes `last` only if others observed its effect, and it
     /// may omit pending operations.
-    pub explained: Vec<LinearizedOp>,
+    pub linearization: Vec<LinearizedOp>,
     /// The values that a read in place of `last` could have returned, given the whole prefix and not only
     /// `ops`. Only values that occur in the history are tried, and only as far as the budget allows.
     ///
@@ -39,14 +39,14 @@ pub struct Witness {
     /// the expected value. If it is a successful CAS, the expected value may be listed, in which case other
     /// operations contradict the value that it wrote. The list is empty if `last` is a write or an append, or
     /// if there are too many operations and values.
-    pub possible: Vec<u32>,
+    pub possible_values: Vec<u32>,
     /// Whether brute force confirmed the violation.
-    pub certain: bool,
+    pub is_confirmed: bool,
 }
 
 /// The largest witness that is confirmed by brute force.
 const MAX_BRUTE_FORCE_OPS: usize = 10;
-/// The limit on operations times candidate values for computing [`Witness::possible`].
+/// The limit on operations times candidate values for computing [`Witness::possible_values`].
 const MAX_POSSIBLE_VALUES_WORK: usize = 10_000_000;
 
 /// Builds a witness for the operation that [`check`] reported as `violated`.
@@ -79,7 +79,7 @@ pub fn witness(ops: &Ops, model: Model, violated: usize, budget: u64) -> Option<
             let mut index = 0;
             while index < sources.len() {
                 let op = kept.list()[index];
-                if op.action.observes() == read_only && is_removable(&kept, index, model) {
+                if op.action.is_read_only() == read_only && is_removable(&kept, index, model) {
                     let mut candidate = sources.clone();
                     candidate.remove(index);
                     let smaller = select(&prefix, &candidate);
@@ -96,14 +96,14 @@ pub fn witness(ops: &Ops, model: Model, violated: usize, budget: u64) -> Option<
         }
     }
     let Verdict::Violated { op: last } = check(&kept, model, budget) else { return None };
-    let certain = sources.len() <= MAX_BRUTE_FORCE_OPS;
-    if certain && brute::linearizable(&kept, model) {
+    let is_confirmed = sources.len() <= MAX_BRUTE_FORCE_OPS;
+    if is_confirmed && brute::linearizable(&kept, model) {
         return None;
     }
-    let explained = linearize_without(&kept, model, last, budget)?;
+    let linearization = linearize_without(&kept, model, last, budget)?;
     let last_in_all = all_sources.binary_search(&sources[last]).ok()?;
-    let possible = possible_values(&all_ops, last_in_all, model, budget);
-    Some(Witness { ops: kept, sources, last, explained, possible, certain })
+    let possible_values = possible_values(&all_ops, last_in_all, model, budget);
+    Some(Witness { ops: kept, sources, last, linearization, possible_values, is_confirmed })
 }
 
 /// Linearizes `ops` with the operation `without` treated as pending, so that it appears only if others
@@ -124,7 +124,7 @@ pub fn is_removable(ops: &Ops, op: usize, model: Model) -> bool {
         Model::Register => "",
     };
     match (ops.list()[op].action, model) {
-        (Action::Read(_) | Action::Differs(_), _) => true,
+        (Action::Read(_) | Action::CasMismatch(_), _) => true,
         (Action::Write(value) | Action::Cas(_, value), Model::Register) => {
             is_irrelevant(ops.list(), op, value)
         }
@@ -174,7 +174,7 @@ fn is_irrelevant(ops: &[Op], index: usize, value: u32) -> bool {
         let End::Done(end) = op.end else { return false };
         let matches = match op.action {
             Action::Read(seen) | Action::Cas(seen, _) => derived.contains(&seen),
-            Action::Differs(expected) => derived.iter().any(|value| *value != expected),
+            Action::CasMismatch(expected) => derived.iter().any(|value| *value != expected),
             Action::Write(_) | Action::Append(_) => false,
         };
         // An operation that completed before the write needs it only if no earlier write has the value. Any
@@ -195,7 +195,7 @@ fn select(ops: &Ops, sources: &[usize]) -> Ops {
 fn drop_unobserved_pending(sources: &mut Vec<usize>, ops: &Ops, model: Model) {
     let list = ops.list();
     let unknown = |op: &usize| list[*op].end == End::Unknown;
-    let has_failed_cas = sources.iter().any(|op| matches!(list[*op].action, Action::Differs(_)));
+    let has_failed_cas = sources.iter().any(|op| matches!(list[*op].action, Action::CasMismatch(_)));
     // A string can be observed as part of a longer one, and any value can explain a failed comparison.
     if matches!(model, Model::Kv(_)) || has_failed_cas {
         return;
@@ -220,7 +220,7 @@ fn remove_in_chunks(sources: &mut Vec<usize>, ops: &Ops, model: Model, violates:
             let to = (from + size).min(sources.len());
             // Remove the chunk's read-only operations first, and then the writes that this leaves unobserved.
             let is_read_in_chunk =
-                |index: usize| (from..to).contains(&index) && kept.list()[index].action.observes();
+                |index: usize| (from..to).contains(&index) && kept.list()[index].action.is_read_only();
             let mut candidate: Vec<usize> = (0..sources.len())
                 .filter(|index| !is_read_in_chunk(*index))
                 .map(|index| sources[index])
@@ -250,7 +250,7 @@ fn remove_in_chunks(sources: &mut Vec<usize>, ops: &Ops, model: Model, violates:
 /// [is removable](is_removable).
 fn unobserved_write_test(ops: &Ops, model: Model) -> impl Fn(usize) -> bool {
     let list = ops.list();
-    let has_failed_cas = list.iter().any(|op| matches!(op.action, Action::Differs(_)));
+    let has_failed_cas = list.iter().any(|op| matches!(op.action, Action::CasMismatch(_)));
     let applies = matches!(model, Model::Register) && !has_failed_cas;
     let observed = observed_values(list.iter().map(|op| (op.action, false)));
     move |op| {
@@ -289,7 +289,7 @@ fn linearize(ops: &Ops, model: Model, budget: u64) -> Option<Vec<LinearizedOp>> 
     Some(steps.collect())
 }
 
-/// Computes [`Witness::possible`].
+/// Computes [`Witness::possible_values`].
 fn possible_values(ops: &Ops, last: usize, model: Model, budget: u64) -> Vec<u32> {
     let Op { begin, action, .. } = ops.list()[last];
     if matches!(action, Action::Write(_) | Action::Append(_)) {
@@ -305,7 +305,7 @@ fn possible_values(ops: &Ops, last: usize, model: Model, budget: u64) -> Vec<u32
     for op in ops.list().iter().filter(|op| op.end.position().is_none_or(|end| end > newest)) {
         match op.action {
             Action::Read(value) | Action::Write(value) | Action::Cas(_, value) => values.push(value),
-            Action::Differs(_) | Action::Append(_) => {}
+            Action::CasMismatch(_) | Action::Append(_) => {}
         }
     }
     sort::by_key(&mut values, |value| u64::from(*value));

@@ -45,7 +45,6 @@ pub const FINDER: &str = "finder";
 pub const QUIZ: &str = "quiz";
 /// Generates, shows and grades practice problems.
 pub const PRACTICE: &str = "practice";
-/// The story editor.
 pub const STORY_EDITOR: &str = "story_editor";
 /// The checkers of transactions, locks and other objects that are not registers.
 pub const CHECKERS: &str = "checkers";

@@ -157,7 +157,7 @@ impl Store {
     }
 
     /// Estimates the heap bytes that a clone stops sharing once every series has a new sample.
-    pub fn heap(&self) -> usize {
+    pub fn heap_bytes(&self) -> usize {
         self.series.len() * CHUNK_LEN * size_of::<(i64, u64)>()
             + self.sample_count / CHUNK_LEN * size_of::<Chunk>()
     }

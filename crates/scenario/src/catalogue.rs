@@ -76,13 +76,13 @@ impl PatternDecl {
 
     /// Returns the algorithms that menus offer, which excludes superseded ones.
     pub fn offered(&self) -> impl Iterator<Item = &AlgorithmDecl> + Clone {
-        self.algorithms.iter().map(|decl| &**decl).filter(|decl| decl.instead.is_none())
+        self.algorithms.iter().map(|decl| &**decl).filter(|decl| decl.superseded_by.is_none())
     }
 
     /// Returns the id under which menus list `algorithm`: its replacement if it is superseded, or else its
     /// own.
     pub fn offered_id<'a>(&'a self, algorithm: &'a str) -> &'a str {
-        self.algorithm(algorithm).and_then(|decl| decl.instead.as_deref()).unwrap_or(algorithm)
+        self.algorithm(algorithm).and_then(|decl| decl.superseded_by.as_deref()).unwrap_or(algorithm)
     }
 }
 
@@ -97,7 +97,8 @@ pub struct AlgorithmDecl {
     /// If this algorithm is superseded, the id of its replacement in the same pattern. A superseded algorithm
     /// is hidden from menus, but existing documents still run it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub instead: Option<String>,
+    #[serde(rename = "instead")]
+    pub superseded_by: Option<String>,
     /// The version of the algorithm's behavior; see [`crate::Semantics`].
     pub semantics: u32,
     /// The range and default of `system.nodes`.

@@ -8,7 +8,6 @@ use crate::{Duration, Spotlight};
 /// One caption of a story. It has either `at` or `when`. A scenario lists its moments in chronological order.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Moment {
-    /// The time of the moment.
     pub at: Option<Duration>,
     /// A condition. The moment occurs when it first holds after the previous moment.
     pub when: Option<BreakpointSpec>,

@@ -208,7 +208,6 @@ impl Fault {
 /// A scheduled operator action, such as adding a node.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Action {
-    /// The time of the action.
     pub at: Duration,
     /// The id of the action kind, which the algorithm must support.
     pub kind: String,

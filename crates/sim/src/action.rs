@@ -9,7 +9,6 @@ pub struct ActionKind {
     pub on_node: bool,
     /// The ids of the roles that the target may have. If empty, it may be any node but a client.
     pub roles: &'static [&'static str],
-    /// Its parameters.
     pub params: &'static [ActionParam],
 }
 
@@ -47,7 +46,6 @@ pub struct ActionParam {
     pub id: &'static str,
     /// The message id of its label.
     pub label: &'static str,
-    /// Its type.
     pub kind: ActionParamKind,
     /// The count that a form submits if the user enters none.
     pub suggestion: Option<u32>,

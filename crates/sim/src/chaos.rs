@@ -26,7 +26,7 @@ pub struct Chaos {
     /// The time by which all faults have ended.
     pub until: Nanos,
     /// An index that distinguishes several schedules in one run, so that their draws are independent.
-    pub place: u64,
+    pub schedule_index: u64,
 }
 
 /// The ids of the faults that [`expand`] can generate.
@@ -61,7 +61,7 @@ pub fn expand(seed: u64, chaos: &Chaos, nodes: &[NodeId]) -> Vec<Fault> {
             "one_way" | "cut" => TargetKind::Link,
             _ => TargetKind::Node,
         };
-        Kind { id, aim, lasts: FaultType::from_id(id).is_some_and(FaultType::lasts) }
+        Kind { id, aim, lasts: FaultType::from_id(id).is_some_and(FaultType::has_duration) }
     };
     let enabled = KINDS.iter().copied().filter(|id| chaos.kinds.iter().any(|kind| kind == id));
     let plan = Plan {
@@ -73,7 +73,7 @@ pub fn expand(seed: u64, chaos: &Chaos, nodes: &[NodeId]) -> Vec<Fault> {
         until: chaos.until,
         max_incidents: MAX_FAULTS,
     };
-    let key = draw::join(draw::mix(seed ^ CHAOS.0), chaos.place);
+    let key = draw::join(draw::mix(seed ^ CHAOS.0), chaos.schedule_index);
     let incidents = netsplit_chaos::incidents(&plan, nodes, &|occasion| draw::keyed(key, occasion));
     incidents.iter().map(|incident| to_fault(incident, draw::keyed(draw::mix(key), incident.at))).collect()
 }

@@ -28,7 +28,7 @@ impl<T: Copy> Chunked<T> {
     }
 
     /// Estimates the heap bytes that a clone allocates. Shared chunks do not count.
-    pub fn heap(&self) -> usize {
+    pub fn heap_bytes(&self) -> usize {
         self.full_chunks.len() * size_of::<Arc<[T]>>() + self.tail.len() * size_of::<T>()
     }
 

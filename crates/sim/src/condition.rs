@@ -101,25 +101,25 @@ conditions! {
     /// No clock jumps while two machines are comparing their clocks.
     NoJump("no-jump", Only(&[ClockOffset, ClockJump])),
     /// No clock is set to a different time.
-    ClocksLeftAlone("clocks-left-alone", Only(&[ClockOffset, ClockJump])),
+    ClocksNotSet("clocks-left-alone", Only(&[ClockOffset, ClockJump])),
     /// Every clock's error is within the uncertainty that it reports.
-    ClocksHonest("clocks-honest", Only(&[ClockOffset, ClockJump, ClockDrift])),
+    ClocksWithinUncertainty("clocks-honest", Only(&[ClockOffset, ClockJump, ClockDrift])),
     /// No process is paused.
-    NobodyPauses("nobody-pauses", Only(&[Pause])),
+    NoPauses("nobody-pauses", Only(&[Pause])),
     /// A majority of the servers is up and connected. Any node fault, or any fault that drops or delays
     /// messages, can break this.
     MajorityConnected("majority-connected", DelaysAnd(&[])),
     /// A majority of the lock servers, and the store that they protect, are up and connected.
     LocksConnected("locks-connected", DelaysAnd(&[])),
     /// Message delays are far below the election timeout.
-    QuickBesideElection("quick-beside-election", DelaysAnd(&[TrafficSpike, HotKey])),
+    DelaysBelowElectionTimeout("quick-beside-election", DelaysAnd(&[TrafficSpike, HotKey])),
     /// Message delays are far below the timeout for detecting a failed leader.
-    QuickBesideTimeout("quick-beside-timeout", DelaysAnd(&[TrafficSpike, HotKey])),
+    DelaysBelowFailureTimeout("quick-beside-timeout", DelaysAnd(&[TrafficSpike, HotKey])),
     /// Message delays are far below one tick, the unit in which the system measures its timeouts.
-    QuickBesideTick("quick-beside-tick", DelaysAnd(&[TrafficSpike, HotKey])),
+    DelaysBelowTick("quick-beside-tick", DelaysAnd(&[TrafficSpike, HotKey])),
     /// Message delays are far below the session timeout. Recovery from a fault may have to wait for that
     /// timeout.
-    QuickBesideSession("quick-beside-session", DelaysAnd(&[])),
+    DelaysBelowSessionTimeout("quick-beside-session", DelaysAnd(&[])),
     /// The primary is up, or its failover timeout has passed. Extra traffic can break this, as can node and
     /// link faults.
     PrimaryUp("primary-up", DelaysAnd(&[TrafficSpike, HotKey])),
@@ -133,17 +133,17 @@ conditions! {
     /// A failed server's load moves to the others and can overload them (Google, "Site Reliability
     /// Engineering", chapter 22, "Server Overload"). `unsynced_lost` and `disk_lost` reboot a server, so they
     /// remove capacity as a crash does.
-    LoadCarried("load-carried", Only(&[TrafficSpike, HotKey, Slow, Crash, UnsyncedLost, DiskLost, Pause])),
+    LoadWithinCapacity("load-carried", Only(&[TrafficSpike, HotKey, Slow, Crash, UnsyncedLost, DiskLost, Pause])),
     /// All backends are up and run at normal speed.
     BackendsWork("backends-work", DelaysAnd(&[])),
     /// At least one load balancer accepts requests.
     BalancerUp("balancer-up", DelaysAnd(&[])),
     /// The remaining backends can carry the whole load. The same faults break this as `LoadWithinCapacity`.
-    OthersCarry("others-carry", Only(&[TrafficSpike, HotKey, Slow, Crash, UnsyncedLost, DiskLost, Pause])),
+    OthersHaveCapacity("others-carry", Only(&[TrafficSpike, HotKey, Slow, Crash, UnsyncedLost, DiskLost, Pause])),
     /// Failures are visible to the health checks.
-    ChecksSee("checks-see", DelaysAnd(&[])),
+    HealthChecksDetect("checks-see", DelaysAnd(&[])),
     /// Another backend can answer the request.
-    AnotherAnswers("another-answers", DelaysAnd(&[])),
+    AnotherBackendAnswers("another-answers", DelaysAnd(&[])),
     /// The request is idempotent, so it is safe to repeat.
     Repeatable("repeatable", Only(&[])),
     /// The client has retries left.

@@ -23,7 +23,7 @@ pub enum Kind {
     /// One of several options, each `(id, label)`. The first is the default.
     Choice(&'static [(&'static str, &'static str)]),
     /// A distribution of durations: `(default, max)`, where `max` bounds the distribution's time parameters.
-    Law(DefaultDistribution, Nanos),
+    Distribution(DefaultDistribution, Nanos),
 }
 
 /// The default value of a distribution parameter. Unlike [`Distribution`], it is `Copy`, which suits static
@@ -79,11 +79,10 @@ pub enum Value {
     Duration(Nanos),
     /// The id of the selected option of a [`Kind::Choice`] parameter.
     Choice(&'static str),
-    Law(Distribution),
+    Distribution(Distribution),
 }
 
 impl Kind {
-    /// Returns the default value.
     pub fn default(&self) -> Value {
         match self {
             Self::Bool(value) => Value::Bool(*value),
@@ -91,7 +90,7 @@ impl Kind {
             Self::Real(value, ..) => Value::Real(*value),
             Self::Duration(value, ..) => Value::Duration(*value),
             Self::Choice(options) => Value::Choice(options.first().map_or("", |option| option.0)),
-            Self::Law(default, _) => Value::Law(default.distribution()),
+            Self::Distribution(default, _) => Value::Distribution(default.distribution()),
         }
     }
 }
@@ -166,7 +165,11 @@ impl Settings {
 
     /// Returns a distribution parameter, or a constant 0.
     pub fn distribution(&self, id: &str) -> Distribution {
-        if let Some(Value::Law(value)) = self.get(id) { value.clone() } else { Distribution::Constant(0) }
+        if let Some(Value::Distribution(value)) = self.get(id) {
+            value.clone()
+        } else {
+            Distribution::Constant(0)
+        }
     }
 }
 
@@ -200,7 +203,6 @@ pub enum Shape {
 pub enum Role {
     /// Replication traffic.
     Append,
-    /// A request for a vote.
     VoteRequest,
     /// A reply to a request for a vote.
     Vote,
@@ -261,7 +263,7 @@ pub struct Series {
     /// unit, and be either all counters or all gauges.
     pub chart: &'static str,
     /// Whether the series is a cumulative counter. Charts show a counter as a rate per second.
-    pub counts: bool,
+    pub is_counter: bool,
 }
 
 impl Series {

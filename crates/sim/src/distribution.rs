@@ -26,16 +26,12 @@ pub enum Distribution {
         /// The standard deviation.
         sd: Nanos,
     },
-    /// A log-normal distribution.
     LogNormal {
-        /// The median.
         median: Nanos,
         /// The standard deviation of the logarithm. It has no unit.
         sigma: f64,
     },
-    /// An exponential distribution.
     Exponential {
-        /// The mean.
         mean: Nanos,
     },
     /// A Pareto distribution, with P(X > x) = (scale / x)^shape.

@@ -5,7 +5,7 @@
 
 mod types;
 
-pub use self::types::{FaultType, Target};
+pub use self::types::{FaultType, TargetKind};
 use crate::node::{Action, NodeId};
 use crate::time::Nanos;
 
@@ -25,9 +25,7 @@ pub enum Selector {
 /// Identifies a message in a way that stays valid when the run is replayed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct MessageName {
-    /// The sender.
     pub from: NodeId,
-    /// The receiver.
     pub to: NodeId,
     /// The time at which it was sent.
     pub sent: Nanos,
@@ -135,7 +133,7 @@ impl FaultKind {
 
     /// Returns true if this kind of fault happens at a single point in time and has no duration.
     pub fn is_instant(&self) -> bool {
-        !self.fault_type().lasts()
+        !self.fault_type().has_duration()
     }
 }
 
@@ -147,7 +145,6 @@ pub struct Fault {
     /// The duration. `None` means until the end of the run, unless the kind [is
     /// instant](FaultKind::is_instant).
     pub duration: Option<Nanos>,
-    /// The type of fault.
     pub kind: FaultKind,
     /// The affected nodes, or the sending side of the affected links.
     pub from: Vec<Selector>,
@@ -162,7 +159,6 @@ pub struct Fault {
 /// An entry of the schedule.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Entry {
-    /// A fault.
     Fault(Fault),
     /// An action, and the time at which it runs.
     Action(Nanos, Action),

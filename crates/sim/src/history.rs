@@ -50,7 +50,7 @@ pub struct Observation {
     /// The node at which it happened. Faults and actions are recorded at node 0.
     pub node: NodeId,
     /// The type and details of the observation.
-    pub what: ObservationKind,
+    pub kind: ObservationKind,
 }
 
 /// The type and details of an [`Observation`].
@@ -69,11 +69,11 @@ pub enum ObservationKind {
     /// `(receiver, message_kind)`: a message from the node was dropped or refused, or its receiver was down.
     Lost(NodeId, u8),
     /// The node's process started.
-    Born,
+    Started,
     /// The node's process ended, and this many unsynced writes were lost.
-    Died(u64),
+    Exited(u64),
     /// An invariant was violated after the node handled an event.
-    Breach(Violation),
+    Violation(Violation),
 }
 
 /// The number of buckets in a [`Tally`]'s one-second sliding window.

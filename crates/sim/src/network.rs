@@ -6,7 +6,7 @@
 //! connection was never established (`tcp_syn_retries` = 6), and after 924.6 s if data is not acknowledged
 //! (`tcp_retries2` = 15). Real systems apply shorter timeouts of their own:
 //!
-//! - A system with keepalives sets [`NodeMeta::patience`](crate::core::NodeMeta::patience).
+//! - A system with keepalives sets [`NodeMeta::keepalive_timeouts`](crate::core::NodeMeta::keepalive_timeouts).
 //! - A system that opens a connection per request uses [`Context::send_within`](crate::Context::send_within),
 //!   and can model the handshake with [`Context::send_syn`](crate::Context::send_syn).
 //!
@@ -42,7 +42,7 @@ pub struct LatencyOverride {
     /// The latency of those messages.
     pub latency: Distribution,
     /// Whether `latency` is added to the link's latency instead of replacing it.
-    pub adds: bool,
+    pub is_added: bool,
 }
 
 /// The behavior of a link when no fault is active.
@@ -51,7 +51,7 @@ pub struct Profile {
     /// The one-way latency.
     pub latency: Distribution,
     /// Latency overrides for particular kinds of message.
-    pub own: Vec<LatencyOverride>,
+    pub latency_overrides: Vec<LatencyOverride>,
     /// The probability that a transmission is lost.
     pub loss: f64,
     /// The probability that a datagram arrives twice.
@@ -71,7 +71,7 @@ impl Profile {
     pub fn new(latency: Distribution, transport: Transport) -> Self {
         Self {
             latency,
-            own: Vec::new(),
+            latency_overrides: Vec::new(),
             loss: 0.0,
             duplicate: 0.0,
             reorder: 0.0,
@@ -84,9 +84,9 @@ impl Profile {
     /// Converts a draw to the latency of a message of this kind.
     #[inline]
     pub(crate) fn sample_latency(&self, kind: u8, bits: u64) -> Nanos {
-        match self.own.iter().find(|entry| entry.kind == kind) {
+        match self.latency_overrides.iter().find(|entry| entry.kind == kind) {
             None => self.latency.sample(bits),
-            Some(entry) if entry.adds => {
+            Some(entry) if entry.is_added => {
                 // A second draw keeps the two latencies independent.
                 let link_bits = draw::keyed(bits, LINK_LATENCY_DRAW);
                 entry.latency.sample(bits).saturating_add(self.latency.sample(link_bits))
@@ -109,12 +109,12 @@ pub struct Network {
     /// The profile index for individual `(from, to)` links. It takes precedence over `by_zone`.
     pub by_link: Map<(u32, u32), u16>,
     /// The initial retransmission timeout of a stream. It doubles up to three times.
-    pub retransmit: Nanos,
+    pub retransmit_timeout: Nanos,
     /// The timeout for establishing a connection, capped by the stall timeout. Both ends are notified when it
     /// expires.
-    pub connect: Nanos,
+    pub connect_timeout: Nanos,
     /// The timeout for a stream that makes no progress. Both ends are notified when it expires.
-    pub give_up: Nanos,
+    pub stall_timeout: Nanos,
 }
 
 impl Network {
@@ -125,9 +125,9 @@ impl Network {
             zones: 1,
             by_zone: Vec::new(),
             by_link: Map::new(),
-            retransmit: 200 * MILLISECOND,
-            connect: 131 * SECOND,
-            give_up: 924_600 * MILLISECOND,
+            retransmit_timeout: 200 * MILLISECOND,
+            connect_timeout: 131 * SECOND,
+            stall_timeout: 924_600 * MILLISECOND,
         }
     }
 
@@ -135,7 +135,7 @@ impl Network {
     pub(crate) fn is_delay_only(&self) -> bool {
         self.profiles.iter().all(|link| {
             link.transport == Transport::Datagram
-                && link.own.is_empty()
+                && link.latency_overrides.is_empty()
                 && link.loss == 0.0
                 && link.duplicate == 0.0
                 && link.reorder == 0.0

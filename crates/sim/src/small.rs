@@ -59,22 +59,18 @@ impl<K, V> Default for Map<K, V> {
 }
 
 impl<K, V> Map<K, V> {
-    /// Creates an empty map.
     pub const fn new() -> Self {
         Self { pairs: Vec::new() }
     }
 
-    /// Returns the number of entries.
     pub fn len(&self) -> usize {
         self.pairs.len()
     }
 
-    /// Returns true if the map has no entries.
     pub fn is_empty(&self) -> bool {
         self.pairs.is_empty()
     }
 
-    /// Removes all entries.
     pub fn clear(&mut self) {
         self.pairs.clear();
     }
@@ -129,7 +125,6 @@ impl<K: Ord + Copy, V> Map<K, V> {
         self.search(key).ok().map(|index| &mut self.pairs[index].1)
     }
 
-    /// Returns true if the map contains the key.
     pub fn contains_key(&self, key: &K) -> bool {
         self.search(key).is_ok()
     }
@@ -238,7 +233,6 @@ impl<V> Window<V> {
         self.pairs.len()
     }
 
-    /// Returns true if there are no items.
     pub fn is_empty(&self) -> bool {
         self.pairs.is_empty()
     }

@@ -39,12 +39,11 @@ pub enum Measured {
 /// Something that a process observed about itself.
 #[derive(Clone, Debug)]
 pub struct Measurement {
-    /// The true time.
     pub time: Nanos,
     /// The process.
     pub node: NodeId,
     /// The content.
-    pub what: Measured,
+    pub measured: Measured,
 }
 
 /// Returns the HTTP status that corresponds to a failure.
@@ -72,9 +71,9 @@ pub fn take(simulation: &mut dyn Simulation) -> Vec<Measurement> {
 impl Core {
     #[cold]
     #[inline(never)]
-    pub(crate) fn measure(&mut self, node: NodeId, what: Measured) {
+    pub(crate) fn measure(&mut self, node: NodeId, measured: Measured) {
         if self.measuring {
-            self.port.measurements.push(Measurement { time: self.now, node, what });
+            self.port.measurements.push(Measurement { time: self.now, node, measured });
         }
     }
 

@@ -22,7 +22,7 @@ pub enum Kind {
     /// A disk sync completed.
     Synced = 4,
     /// The node learned that its connection to `peer` was refused, reset or timed out.
-    Broken = 5,
+    ConnectionLost = 5,
     /// A fault started or ended, or an action ran.
     Schedule = 6,
     /// A message from `peer` was lost.

@@ -154,24 +154,24 @@ pub struct Cell {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct UnsafeWrites {
     /// The number of acknowledged writes that exist only on this node.
-    pub alone: u64,
+    pub unreplicated: u64,
     /// The number of log entries that follow those writes.
-    pub after: u64,
+    pub later_entries: u64,
     /// The number of acknowledged writes that this node has discarded.
     pub lost: u64,
     /// The most recently discarded writes. Empty unless the loss is recent.
-    pub gone: Vec<Cell>,
+    pub recently_lost: Vec<Cell>,
 }
 
 impl UnsafeWrites {
     /// Returns the number of acknowledged writes that exist only on this node.
     pub fn unreplicated(&self) -> u64 {
-        self.alone
+        self.unreplicated
     }
 
     /// Returns the most recently discarded writes.
     pub fn recently_lost(&self) -> &[Cell] {
-        &self.gone
+        &self.recently_lost
     }
 }
 
@@ -232,7 +232,7 @@ pub enum IntervalStyle {
 /// which the node no longer does.
 #[derive(Clone, Debug, PartialEq)]
 pub struct TimelineInterval {
-    pub form: IntervalStyle,
+    pub style: IntervalStyle,
     /// A short description.
     pub text: Text,
     pub hue: u32,
@@ -258,11 +258,11 @@ pub enum Item {
     Clock(&'static str, Nanos, Nanos),
     /// An interval that appears only in the space-time diagram. Report it at [`Detail::Card`], which is the
     /// level that the diagram requests.
-    Lasting(TimelineInterval),
+    TimelineInterval(TimelineInterval),
     /// `(label, cells)`: the last entries of a log, oldest first.
     Cells(&'static str, Vec<Cell>),
     /// Acknowledged log entries that are unreplicated or lost.
-    Told(UnsafeWrites),
+    UnsafeWrites(UnsafeWrites),
     /// This node's view of the hash ring.
     Ring(Vec<RingArc>),
     /// `(label, ranges)`: key ranges drawn side by side, in key order.
@@ -330,7 +330,7 @@ pub struct Partitioning {
     /// One entry for each server that owns keys or is about to.
     pub shares: Vec<ServerShare>,
     /// The ranges or slots in key order. Empty if the system uses [`ClusterView::ring`] instead.
-    pub map: Vec<KeyRange>,
+    pub ranges: Vec<KeyRange>,
     /// The fraction of keys that has moved so far.
     pub moved: Option<KeyMovement>,
     /// The number of requests so far that reached the wrong server and were forwarded or redirected.
@@ -359,37 +359,37 @@ pub struct KeyMovement {
     pub modulo: f64,
 }
 
-/// The result of looking up where a key is stored, returned by [`Node::find`](crate::Node::find).
+/// The result of looking up where a key is stored, returned by [`Node::locate_key`](crate::Node::locate_key).
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct KeyLocation {
     /// The steps that map the key to its partition, each as `(label, value)`.
     pub hash: Vec<(&'static str, String)>,
     /// The key's position on [`ClusterView::ring`], out of 2^32.
-    pub at: Option<u32>,
+    pub ring_position: Option<u32>,
     /// The node that currently serves the key, if any.
     pub owner: Option<u32>,
     /// The other nodes that store a copy.
     pub replicas: Vec<u32>,
     /// The future owner, while the key is being moved.
-    pub heir: Option<u32>,
+    pub next_owner: Option<u32>,
     /// The steps by which a request reaches the owner.
-    pub way: Vec<Text>,
+    pub route: Vec<Text>,
 }
 
 impl KeyLocation {
     /// Returns the key's position on [`ClusterView::ring`], out of 2^32.
     pub fn ring_position(&self) -> Option<u32> {
-        self.at
+        self.ring_position
     }
 
     /// Returns the future owner, while the key is being moved.
     pub fn next_owner(&self) -> Option<u32> {
-        self.heir
+        self.next_owner
     }
 
     /// Returns the steps by which a request reaches the owner.
     pub fn route(&self) -> &[Text] {
-        &self.way
+        &self.route
     }
 }
 
@@ -415,13 +415,13 @@ pub struct ClusterView {
     /// The actual hash ring. Empty if the system has none.
     pub ring: Vec<RingArc>,
     /// The partitioning of keys. Empty if the system does not partition them.
-    pub split: Partitioning,
+    pub partitioning: Partitioning,
     /// Groups of related nodes. In a column layout, each group is drawn in a box.
     pub groups: Vec<Group>,
     /// Badges that show how other nodes regard a node, each as `(node, badge_id)`. An example is `left_out`.
-    pub held: Vec<(u32, &'static str)>,
+    pub badges: Vec<(u32, &'static str)>,
     /// An explanation of the system's latest decision.
-    pub line: Option<Text>,
+    pub latest_decision: Option<Text>,
     /// The action that an operator must take, if the system cannot recover by itself.
     pub remedy: Option<Remedy>,
 }

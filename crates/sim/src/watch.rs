@@ -2,7 +2,7 @@
 //!
 //! A [`Watch`] inspects the state of all nodes after each event and reports a [`Violation`] if an invariant
 //! no longer holds. A system selects its watch with [`Node::Watch`](crate::Node::Watch), and
-//! [`Simulation::watch`](crate::Simulation::watch) turns it on.
+//! [`Simulation::watch_invariants`](crate::Simulation::watch_invariants) turns it on.
 //!
 //! A watch can accumulate state, so it must be on from the start of the run, including while the past is
 //! replayed.
@@ -35,7 +35,6 @@ impl Violation {
         Self { invariant, nodes, text, is_excused: false }
     }
 
-    /// Sets [`Self::is_excused`].
     #[must_use]
     pub fn excused(self) -> Self {
         Self { is_excused: true, ..self }
@@ -77,7 +76,7 @@ pub trait Watch<N>: Clone + Default + 'static {
 
     /// Estimates the heap bytes that a clone allocates. Leave out shared data; a few kilobytes can be
     /// ignored.
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         0
     }
 }

@@ -9,8 +9,8 @@ use netsplit_sim::time::Nanos;
 
 /// Makes a simulation record its nodes' log messages and check its system's invariants. Both are off by default.
 pub fn monitored<S: Simulation>(mut sim: S) -> S {
-    sim.listen(true);
-    sim.watch(true);
+    sim.record_details(true);
+    sim.watch_invariants(true);
     sim
 }
 
@@ -41,8 +41,8 @@ pub fn metric(sim: &dyn Simulation, id: &str) -> f64 {
 pub fn acked_writes(observations: &[Observation]) -> Vec<(u64, u64)> {
     let mut writes = BTreeMap::new();
     let mut acked = Vec::new();
-    for Observation { node, what, .. } in observations {
-        match what {
+    for Observation { node, kind, .. } in observations {
+        match kind {
             ObservationKind::Invoke(operation, _) if operation.function == Function::Write => {
                 writes.insert((*node, operation.number), (operation.key, operation.value));
             }
@@ -74,8 +74,8 @@ impl Summary {
     pub fn drain(sim: &mut dyn Simulation) -> Self {
         let mut summary = Self::default();
         let mut started = BTreeMap::new();
-        for Observation { time, node, what, .. } in observations(sim) {
-            match what {
+        for Observation { time, node, kind, .. } in observations(sim) {
+            match kind {
                 ObservationKind::Invoke(operation, _) => {
                     started.entry((node, operation.number)).or_insert((operation.function, time));
                 }
@@ -84,7 +84,7 @@ impl Summary {
                     summary.completed.push((function, outcome, time - start));
                 }
                 ObservationKind::Note(text, _) => summary.notes.push(text.id),
-                ObservationKind::Breach(violation) => summary.violations.push(violation.invariant),
+                ObservationKind::Violation(violation) => summary.violations.push(violation.invariant),
                 _ => {}
             }
         }

@@ -76,7 +76,7 @@ impl RandomFaults<'_> {
             max_at_once: self.max_at_once,
             from: self.period.start,
             until: self.period.end,
-            place: 0,
+            schedule_index: 0,
         };
         let nodes: Vec<NodeId> = nodes.into_iter().map(NodeId).collect();
         chaos::expand(seed, &chaos, &nodes)

@@ -29,7 +29,7 @@ impl ClientHistory {
     /// Adds the invocations and completions among these observations.
     pub fn record(&mut self, observations: &[Observation]) {
         for observation in observations {
-            match &observation.what {
+            match &observation.kind {
                 ObservationKind::Invoke(operation, _) => self.invoke(observation, operation),
                 ObservationKind::Complete(number, outcome, _) => self.complete(observation, *number, outcome),
                 _ => {}

@@ -22,7 +22,7 @@ pub fn assert_no_broken_promise(experiment: &Experiment) {
 
 /// Returns the current value of one of the system's own metrics. Panics if there is no such metric.
 pub fn metric(experiment: &Experiment, id: &str) -> f64 {
-    experiment.report().metrics.own.get(id).copied().unwrap_or_else(|| panic!("no metric `{id}`"))
+    experiment.report().metrics.system_series.get(id).copied().unwrap_or_else(|| panic!("no metric `{id}`"))
 }
 
 /// Like [`metric`], for a metric that counts something.
@@ -78,7 +78,7 @@ pub fn completed(experiment: &Experiment, period: Range<Nanos>) -> Vec<Completed
         .iter()
         .take_while(|record| record.time < period.end)
         .filter(|record| history.is_workload(record))
-        .filter_map(|record| match record.what {
+        .filter_map(|record| match record.entry {
             Event::Complete { invoke, outcome } => Some(Completed {
                 client: experiment.process_name(record.process),
                 began: records[invoke].time,

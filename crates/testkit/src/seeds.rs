@@ -52,7 +52,6 @@ pub struct Seeds {
 }
 
 impl Seeds {
-    /// Returns the seeds as a range.
     pub fn range(self) -> Range<u64> {
         0..self.count
     }

@@ -102,7 +102,7 @@ impl SetupBuilder {
 
     /// Makes every disk sync take exactly `time`.
     pub fn sync_time(self, time: Nanos) -> Self {
-        self.param("sync", Value::Law(Distribution::Constant(time)))
+        self.param("sync", Value::Distribution(Distribution::Constant(time)))
     }
 
     /// Replaces the network, including its latency and transport.
@@ -130,7 +130,7 @@ impl SetupBuilder {
 
     /// Sets how long a stream may make no progress before both ends reset it.
     pub fn stream_timeout(mut self, timeout: Nanos) -> Self {
-        self.setup.network.give_up = timeout;
+        self.setup.network.stall_timeout = timeout;
         self
     }
 

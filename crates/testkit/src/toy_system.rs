@@ -191,7 +191,7 @@ pub fn cluster(setup: &Setup, objects: &'static [Object]) -> Cluster<Hosted<Serv
         delayed_credit: None,
     };
     let nodes = servers.iter().map(|me| (setup.meta(format!("n{}", me.0 + 1), 0), server.clone())).collect();
-    let clients = ClientConfig::new(setup.workload.clone(), servers, Route::Map).with_objects(objects);
+    let clients = ClientConfig::new(setup.workload.clone(), servers, Route::SlotMap).with_objects(objects);
     hosted_cluster(setup, nodes, clients, 1)
 }
 

@@ -40,7 +40,6 @@ pub type Nodes = (u32, u32, u32);
 pub const SINGLE_LEADER_NODES: Nodes = (1, 15, 3);
 /// The members of a MongoDB replica set.
 pub const MONGODB_NODES: Nodes = (1, 7, 3);
-/// The Cassandra nodes.
 pub const CASSANDRA_NODES: Nodes = (3, 50, 6);
 /// The DynamoDB storage nodes.
 pub const DYNAMODB_NODES: Nodes = (3, 18, 3);

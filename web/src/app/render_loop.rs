@@ -271,7 +271,7 @@ impl App {
         hide_background(&self.stage, &mut self.cx.run.frame);
         // `sought` marks the key that the user is looking up on the hash ring.
         let ring_position = session.find_key(&self.charts.lookup_key).and_then(|key| key.at);
-        self.cx.run.frame.sought = ring_position;
+        self.cx.run.frame.lookup_position = ring_position;
         if !session.playback.playing && session.seek_target.is_none() {
             self.cx.run.trace_hash = session.trace_hash();
         }

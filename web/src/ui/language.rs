@@ -70,7 +70,7 @@ fn number_format(code: &str) -> NumberFormat {
     let (group, point) = (separators.next().unwrap_or(','), separators.next().unwrap_or('.'));
     // Some languages group digits only in numbers with five or more.
     let min_grouped_digits = if localize(1234.0).len() > 4 { 4 } else { 5 };
-    NumberFormat { point, group, least: min_grouped_digits, plural }
+    NumberFormat { point, group, min_grouped_digits, plural }
 }
 
 thread_local! {

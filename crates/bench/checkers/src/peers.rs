@@ -27,7 +27,7 @@ fn register_op(op: &Op) -> RegisterOp {
 fn apply((action, is_unknown): RegisterOp, state: u32) -> (bool, u32) {
     match action {
         Action::Read(value) => (state == value, state),
-        Action::Differs(value) => (state != value, state),
+        Action::CasMismatch(value) => (state != value, state),
         Action::Write(value) => (true, value),
         Action::Cas(old, new) => (state == old || is_unknown, if state == old { new } else { state }),
         Action::Append(_) => (false, state),

@@ -8,7 +8,7 @@ use crate::table::IntTable;
 /// Returns each key with its operations, in order of first use. Positions are record indexes, and values get
 /// IDs in order of appearance.
 ///
-/// A CAS becomes two operations: an [`Action::Cas`] and an [`Action::Differs`]. If the comparison fails, the
+/// A CAS becomes two operations: an [`Action::Cas`] and an [`Action::CasMismatch`]. If the comparison fails, the
 /// first is marked as failed and the second as done. Otherwise the second stays pending and has no effect.
 pub fn registers(records: &[Record]) -> Vec<(u64, Ops)> {
     let mut keys: Vec<(u64, RegisterBuilder)> = Vec::new();
@@ -17,7 +17,7 @@ pub fn registers(records: &[Record]) -> Vec<(u64, Ops)> {
     let mut op_by_record = Vec::with_capacity(records.len());
     for (position, record) in records.iter().enumerate() {
         let mut invoked = None;
-        match &record.what {
+        match &record.entry {
             Event::Invoke(call) => {
                 if let Some(key) = call.key() {
                     let key_index = key_indexes.get_or_insert(key, keys.len() as u32);
@@ -46,7 +46,7 @@ pub(crate) fn register_ops(records: &[Record], indexes: &[u32], ignored_completi
     let mut op_by_record = IntTable::default();
     for position in indexes {
         let record = &records[*position as usize];
-        match &record.what {
+        match &record.entry {
             Event::Invoke(call) => {
                 let op = builder.begin(*position, record.process, call);
                 op_by_record.get_or_insert(u64::from(*position), op);
@@ -82,7 +82,7 @@ impl RegisterBuilder {
     fn begin(&mut self, position: u32, process: u64, call: &Call) -> u32 {
         let action = match call {
             Call::Write { value, .. } => {
-                Action::Write(self.value_id(Some(*value).filter(|value| *value != Call::NOTHING)))
+                Action::Write(self.value_id(Some(*value).filter(|value| *value != Call::DELETED)))
             }
             Call::Cas { old, new, .. } => Action::Cas(self.value_id(*old), self.value_id(Some(*new))),
             // The 0 is a placeholder until the read returns.
@@ -90,7 +90,7 @@ impl RegisterBuilder {
         };
         let op = self.ops.begin(process, position, action);
         if let Action::Cas(old, _) = action {
-            self.ops.begin(process, position, Action::Differs(old));
+            self.ops.begin(process, position, Action::CasMismatch(old));
         }
         op as u32
     }
@@ -109,7 +109,7 @@ impl RegisterBuilder {
                 // The comparison failed. The paired `Differs` operation has the next index.
                 Action::Cas(old, _) if *result == Some(0) => {
                     self.ops.failed(op, position);
-                    self.ops.done(op + 1, position, Action::Differs(old));
+                    self.ops.done(op + 1, position, Action::CasMismatch(old));
                 }
                 action => self.ops.done(op, position, action),
             },

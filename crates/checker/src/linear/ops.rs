@@ -43,7 +43,7 @@ pub struct Op {
 impl Op {
     /// Returns whether the operation can affect the verdict: it succeeded, or it is not read-only.
     pub fn is_relevant(&self) -> bool {
-        matches!(self.end, End::Done(_)) || !self.action.observes()
+        matches!(self.end, End::Done(_)) || !self.action.is_read_only()
     }
 }
 

@@ -111,7 +111,7 @@ impl Search {
         // A failed comparison (`Differs`) matches every value but one, so even a write of an unobserved value
         // may be needed to explain it. Such writes can then be neither forced nor dropped.
         let has_failed_cas =
-            ops.list().iter().any(|op| op.is_relevant() && matches!(op.action, Action::Differs(_)));
+            ops.list().iter().any(|op| op.is_relevant() && matches!(op.action, Action::CasMismatch(_)));
         let count = ops.list().len();
         let mut search = Self {
             kinds: Vec::with_capacity(count),
@@ -136,7 +136,7 @@ impl Search {
             let writes_unobserved =
                 !has_failed_cas && matches!(action, Action::Write(UNOBSERVED) | Action::Cas(_, UNOBSERVED));
             search.kinds.push(match op.end {
-                _ if action.observes() => Kind::ReadOnly,
+                _ if action.is_read_only() => Kind::ReadOnly,
                 End::Done(_) if writes_unobserved && matches!(action, Action::Write(_)) => {
                     Kind::UnobservedWrite
                 }
@@ -145,7 +145,7 @@ impl Search {
                 End::Unknown => Kind::Pending,
             });
             // Operations that cannot affect the verdict are dropped by marking them as linearized.
-            let is_read_without_result = op.action.observes() && !op.is_relevant();
+            let is_read_without_result = op.action.is_read_only() && !op.is_relevant();
             let is_useless_write = writes_unobserved && matches!(op.end, End::Unknown | End::Failed(_));
             let dropped = is_read_without_result || is_useless_write;
             search.linearized[search.kinds.len() - 1] = dropped;

@@ -101,7 +101,7 @@ fn values_read(ops: &[Operation]) -> VersionSet {
 ///
 /// Only reads, and writes whose value no remaining operation may have seen, are removed. If the budget
 /// suffices, removing any further such operation would make the rest consistent.
-pub fn witness_of(operations: &Operations, mut budget: u64) -> Option<Vec<usize>> {
+pub fn witness(operations: &Operations, mut budget: u64) -> Option<Vec<usize>> {
     let is_violated =
         |ops: &[Operation], budget: &mut u64| Problem::new(ops).solve(budget) == Verdict::Violated;
     if operations.has_overlapping_process {

@@ -98,10 +98,10 @@ fn keys_can_be_consistent_alone_but_not_together() {
     let mut more = vec![write(3, 7, 5), read(3, 7, Some(5)), read(4, 0, None)];
     more.extend(both);
     assert_eq!(
-        witness_of(&Operations::from_records(sequential_history(&more).records()), BUDGET),
+        witness(&Operations::from_records(sequential_history(&more).records()), BUDGET),
         Some(vec![6, 8, 10, 12])
     );
-    assert_eq!(witness_of(&Operations::from_records(sequential_history(&more[..5]).records()), BUDGET), None);
+    assert_eq!(witness(&Operations::from_records(sequential_history(&more[..5]).records()), BUDGET), None);
 }
 
 #[test]
@@ -121,7 +121,7 @@ fn a_small_budget_or_an_overlapping_process_is_undecided() {
     history.invoke(1, Call::Write { key: 0, value: 1 }, 0, 0);
     history.invoke(1, Call::Write { key: 0, value: 2 }, 1, 1);
     assert_eq!(check(history.records(), BUDGET), Verdict::Undecided);
-    assert_eq!(witness_of(&Operations::from_records(history.records()), BUDGET), None);
+    assert_eq!(witness(&Operations::from_records(history.records()), BUDGET), None);
 }
 
 #[test]
@@ -137,7 +137,7 @@ fn agrees_with_brute_force() {
         assert!(!consistent || brute_force(&start_of(&list, list.len() / 2)), "{round}: {list:#?}");
         verdict_counts[usize::from(consistent)] += 1;
         if !consistent && round % 20 == 0 {
-            let kept = witness_of(&Operations::from_records(history.records()), BUDGET).expect("violated");
+            let kept = witness(&Operations::from_records(history.records()), BUDGET).expect("violated");
             let witness_ops: Vec<Operation> =
                 list.iter().filter(|op| kept.contains(&op.invoke)).copied().collect();
             assert!(!brute_force(&witness_ops));
@@ -192,8 +192,7 @@ fn a_long_history_is_decided_with_a_linear_budget() {
     assert_eq!(check(sequential_history(&ops).records(), budget), Verdict::Consistent);
     ops.splice(100..100, [write(9, 1, 1), read(9, 1, None)]);
     assert_eq!(
-        witness_of(&Operations::from_records(sequential_history(&ops).records()), budget)
-            .map(|kept| kept.len()),
+        witness(&Operations::from_records(sequential_history(&ops).records()), budget).map(|kept| kept.len()),
         Some(2)
     );
 }
@@ -211,7 +210,7 @@ fn thousands_of_operations_are_decided() {
         let history = sequential_history(&ops);
         assert_eq!(check(history.records(), BUDGET), Verdict::Violated);
         assert_eq!(
-            witness_of(&Operations::from_records(history.records()), 20 * BUDGET).map(|kept| kept.len()),
+            witness(&Operations::from_records(history.records()), 20 * BUDGET).map(|kept| kept.len()),
             Some(6)
         );
     }
@@ -222,5 +221,5 @@ fn a_witness_keeps_the_write_that_explains_a_failed_compare_and_set() {
     let failed = (1, Call::Cas { key: 0, old: None, new: 7 }, Outcome::Ok(Some(0)));
     let history =
         sequential_history(&[failed, read(3, 2, None), write(2, 1, 1), read(2, 1, None), write(0, 0, 5)]);
-    assert_eq!(witness_of(&Operations::from_records(history.records()), BUDGET), Some(vec![4, 6]));
+    assert_eq!(witness(&Operations::from_records(history.records()), BUDGET), Some(vec![4, 6]));
 }

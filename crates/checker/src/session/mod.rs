@@ -95,9 +95,9 @@ pub enum Versions<'a> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Verdict {
     /// Nothing in the history contradicts the guarantee.
-    Kept,
+    Satisfied,
     /// No version order satisfies the guarantee.
-    Broken,
+    Violated,
     /// The guarantee is violated only in combination with others, or the check could not finish.
     Undecided,
 }
@@ -108,7 +108,7 @@ pub enum Undecidable {
     /// The same value was written to a key twice.
     ValueWrittenTwice,
     /// A read returned a value that no write invoked so far had written.
-    ValueFromNowhere,
+    UnwrittenValue,
     /// A process had two operations in flight, or continued after an unknown outcome.
     NoSession,
     /// The version order contradicts the successful CAS operations.
@@ -132,9 +132,9 @@ pub struct Violation {
 pub struct Report {
     verdicts: [Verdict; 4],
     /// The earliest violation for each key and each minimal violated set of guarantees.
-    pub breaches: Vec<Violation>,
+    pub violations: Vec<Violation>,
     /// The reason why the check stopped early, if it did.
-    pub why: Option<Undecidable>,
+    pub undecidable: Option<Undecidable>,
 }
 
 impl Report {
@@ -154,22 +154,22 @@ pub fn check(records: &[Record], versions: Versions, budget: u64) -> Report {
 /// A linearization may order the writes differently from `order`, so the operations must also agree with `order`.
 pub fn hold_if_linearizable(operations: &Operations, order: Option<&Order>) -> bool {
     !operations.has_overlapping_process
-        && order.map_or(operations.has_unique_values(), |order| operations.follow(order))
+        && order.map_or(operations.has_unique_values(), |order| operations.took_effect_in(order))
 }
 
 /// Like [`check`], for a history that is already prepared.
 pub fn check_operations(operations: &Operations, versions: Versions, mut budget: u64) -> Report {
-    let mut report = Report { verdicts: [Verdict::Kept; 4], breaches: Vec::new(), why: None };
-    report.why = find_violations(operations, versions, &mut budget, &mut report.breaches).err();
-    if report.why.is_some() {
+    let mut report = Report { verdicts: [Verdict::Satisfied; 4], violations: Vec::new(), undecidable: None };
+    report.undecidable = find_violations(operations, versions, &mut budget, &mut report.violations).err();
+    if report.undecidable.is_some() {
         report.verdicts = [Verdict::Undecided; 4];
     }
-    for violation in &report.breaches {
+    for violation in &report.violations {
         for guarantee in &violation.guarantees {
             let verdict = &mut report.verdicts[*guarantee as usize];
             if violation.guarantees.len() == 1 {
-                *verdict = Verdict::Broken;
-            } else if *verdict == Verdict::Kept {
+                *verdict = Verdict::Violated;
+            } else if *verdict == Verdict::Satisfied {
                 *verdict = Verdict::Undecided;
             }
         }

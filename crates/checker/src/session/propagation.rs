@@ -102,7 +102,7 @@ impl<'a> Propagation<'a> {
     }
 
     fn version_read(&self, op_index: usize) -> Result<u32, Undecidable> {
-        self.accessed[op_index].read.ok_or(Undecidable::ValueFromNowhere)
+        self.accessed[op_index].read.ok_or(Undecidable::UnwrittenValue)
     }
 
     /// Returns all constraints that hold if `guarantees` do.
@@ -217,7 +217,7 @@ impl Replay<'_> {
                 Some(writer) if self.is_unresolved(writer) => {
                     // The chain has looped: these CAS operations would have to read from each other.
                     if chain.len() > self.open.len() {
-                        return Err(Undecidable::ValueFromNowhere);
+                        return Err(Undecidable::UnwrittenValue);
                     }
                     chain.push(writer);
                 }
@@ -258,7 +258,7 @@ impl Replay<'_> {
         }
         if value.is_some() {
             let inherited =
-                self.dependencies[version as usize].as_ref().ok_or(Undecidable::ValueFromNowhere)?;
+                self.dependencies[version as usize].as_ref().ok_or(Undecidable::UnwrittenValue)?;
             frontier.join(inherited, &mut self.graph, cause, explain);
         }
         self.include(&mut frontier, op.key, version, op_index);
@@ -274,7 +274,7 @@ impl Replay<'_> {
             Some(value) => (self.read(op_index, value)?, Some(self.history.version_read(op_index)?)),
             None => (Frontier::default(), None),
         };
-        let version = self.history.accessed[op_index].written.ok_or(Undecidable::ValueFromNowhere)?;
+        let version = self.history.accessed[op_index].written.ok_or(Undecidable::UnwrittenValue)?;
         let mut frontier = Frontier::default();
         let writes_follow_reads = self.has(Guarantee::WritesFollowReads);
         let explain = self.explained_key.is_some();

@@ -16,7 +16,7 @@ fn check_ops(ops: &[TestOp], versions: Versions) -> Report {
 fn violations(report: &Report) -> Vec<(Vec<Guarantee>, Vec<usize>)> {
     // Each operation has two records, so its index is half that of its invocation record.
     let op_indexes = |violation: &Violation| violation.operations.iter().map(|op| op / 2).collect();
-    report.breaches.iter().map(|violation| (violation.guarantees.clone(), op_indexes(violation))).collect()
+    report.violations.iter().map(|violation| (violation.guarantees.clone(), op_indexes(violation))).collect()
 }
 
 /// The verdicts in the order of `Guarantee::ALL`.
@@ -24,7 +24,7 @@ fn verdicts(report: &Report) -> [Verdict; 4] {
     Guarantee::ALL.map(|guarantee| report.verdict(guarantee))
 }
 
-const KEPT: [Verdict; 4] = [Verdict::Kept; 4];
+const KEPT: [Verdict; 4] = [Verdict::Satisfied; 4];
 
 fn order(values: &[u64]) -> Order {
     Order::new([(0, values.to_vec())]).expect("all different")
@@ -44,7 +44,7 @@ fn each_guarantee_can_be_violated_alone() {
         let report = check_ops(ops, known);
         assert_eq!(violations(&report), [(vec![violated], operations.to_vec())]);
         for guarantee in Guarantee::ALL {
-            let expected = if guarantee == violated { Verdict::Broken } else { Verdict::Kept };
+            let expected = if guarantee == violated { Verdict::Violated } else { Verdict::Satisfied };
             assert_eq!(report.verdict(guarantee), expected);
         }
         // If the version order is unknown, some order explains each of these histories.
@@ -83,7 +83,10 @@ fn dependencies_extend_across_keys() {
         [write(1, 0, 1), write(9, 5, 1), write(1, 1, 2), read(2, 1, 2), read(9, 5, 1), read(2, 0, None)];
     let report = check_ops(&ops, Versions::Unknown);
     assert_eq!(violations(&report), [(vec![MonotonicReads, MonotonicWrites], vec![0, 2, 3, 5])]);
-    assert_eq!(verdicts(&report), [Verdict::Kept, Verdict::Undecided, Verdict::Undecided, Verdict::Kept]);
+    assert_eq!(
+        verdicts(&report),
+        [Verdict::Satisfied, Verdict::Undecided, Verdict::Undecided, Verdict::Satisfied]
+    );
     // A causality violation: a reply is visible, but the message that it answers is not.
     let ops = [write(1, 0, 1), read(2, 0, 1), write(2, 1, 2), read(3, 1, 2), read(3, 0, None)];
     let report = check_ops(&ops, Versions::Unknown);
@@ -104,22 +107,22 @@ fn real_time_is_an_assumption() {
 fn undecidable_histories_report_a_reason() {
     let why = |ops: &[TestOp]| {
         let report = check_ops(ops, Versions::Unknown);
-        assert!(report.why.is_none() || verdicts(&report) == [Verdict::Undecided; 4]);
-        report.why
+        assert!(report.undecidable.is_none() || verdicts(&report) == [Verdict::Undecided; 4]);
+        report.undecidable
     };
     assert_eq!(why(&[write(1, 0, 1), write(2, 0, 1)]), Some(Undecidable::ValueWrittenTwice));
     assert_eq!(why(&[write(1, 0, 1), write(2, 1, 1)]), None);
-    assert_eq!(why(&[read(1, 0, 1)]), Some(Undecidable::ValueFromNowhere));
-    assert_eq!(why(&[read(1, 0, 1), write(1, 0, 1)]), Some(Undecidable::ValueFromNowhere));
+    assert_eq!(why(&[read(1, 0, 1)]), Some(Undecidable::UnwrittenValue));
+    assert_eq!(why(&[read(1, 0, 1), write(1, 0, 1)]), Some(Undecidable::UnwrittenValue));
     let timed_out = (1, Call::Write { key: 0, value: 1 }, Outcome::Unknown(Cause::Timeout));
     assert_eq!(why(&[timed_out.clone(), read(2, 0, 1)]), None);
     assert_eq!(why(&[timed_out, read(1, 0, 1)]), Some(Undecidable::NoSession));
     let failed = (1, Call::Write { key: 0, value: 1 }, Outcome::Fail(Cause::Error));
-    assert_eq!(why(&[failed, read(2, 0, 1)]), Some(Undecidable::ValueFromNowhere));
+    assert_eq!(why(&[failed, read(2, 0, 1)]), Some(Undecidable::UnwrittenValue));
     let contrary = check_ops(&[write(1, 0, 1), cas(1, 0, 1, 2)], Versions::Known(&order(&[2, 1])));
-    assert_eq!(contrary.why, Some(Undecidable::NoOrder));
+    assert_eq!(contrary.undecidable, Some(Undecidable::NoOrder));
     let history = sequential_history(&[write(1, 0, 1), read(2, 0, 1)]);
-    assert_eq!(check(history.records(), Versions::Unknown, 1).why, Some(Undecidable::Budget));
+    assert_eq!(check(history.records(), Versions::Unknown, 1).undecidable, Some(Undecidable::Budget));
 }
 
 #[test]
@@ -140,7 +143,7 @@ fn a_cas_may_read_a_write_invoked_after_it() {
         history.complete(invoke, Outcome::Ok(Some(1)), 1, 1);
     }
     let report = check(history.records(), Versions::Unknown, BUDGET);
-    assert_eq!(report.why, Some(Undecidable::ValueFromNowhere));
+    assert_eq!(report.undecidable, Some(Undecidable::UnwrittenValue));
 }
 
 /// Tries every version order and returns whether one satisfies the guarantees in `set`.
@@ -248,14 +251,15 @@ fn agrees_with_brute_force() {
         let history = sequential_history(&ops);
         let list = Operations::from_records(history.records()).list;
         let report = check(history.records(), Versions::Unknown, BUDGET);
-        assert_eq!(report.why, None);
+        assert_eq!(report.undecidable, None);
         for set in 1..16_u8 {
             let set_of =
                 |violation: &Violation| violation.guarantees.iter().fold(0, |set, item| set | item.bit());
-            let found = report.breaches.iter().any(|violation| set_of(violation) & set == set_of(violation));
+            let found =
+                report.violations.iter().any(|violation| set_of(violation) & set == set_of(violation));
             assert_eq!(found, !brute_force(&list, set), "{round}, {set:04b}: {ops:#?} {report:#?}");
         }
-        match report.breaches.iter().map(|violation| violation.guarantees.len()).min() {
+        match report.violations.iter().map(|violation| violation.guarantees.len()).min() {
             None => kept += 1,
             Some(1) => violated += 1,
             Some(_) => joint += 1,
@@ -291,8 +295,8 @@ fn thousands_of_operations_on_a_hundred_keys() {
         ops.extend([write(1, 600 + key, 1), read(1, 600 + key, None)]);
     }
     let report = check_ops(&ops, Versions::Unknown);
-    assert_eq!(report.verdict(ReadYourWrites), Verdict::Broken);
-    println!("{} violations, {:?}", report.breaches.len(), report.why);
+    assert_eq!(report.verdict(ReadYourWrites), Verdict::Violated);
+    println!("{} violations, {:?}", report.violations.len(), report.undecidable);
 }
 
 /// A random history of two keys with overlapping and pending operations, and a version order that is mostly
@@ -345,14 +349,14 @@ fn the_shortcuts_agree_with_the_full_checks() {
         let (history, order) = concurrent_history(&mut rng);
         let records = history.records();
         let operations = Operations::from_records(records);
-        if operations.follow(&order) {
+        if operations.took_effect_in(&order) {
             for report in [
-                staleness::staleness_of(&Operations::from_records(records), &order),
-                staleness::lower_bound_of(&Operations::from_records(records)),
+                staleness::staleness(&Operations::from_records(records), &order),
+                staleness::lower_bound(&Operations::from_records(records)),
             ] {
                 assert_eq!(report.map(|report| report.stale), Some(Vec::new()), "{records:#?} {order:?}");
             }
-            let lost = staleness::lost_updates_of(
+            let lost = staleness::lost_updates(
                 &Operations::from_records(records),
                 &order,
                 UpdateScope::Comparisons,
@@ -371,7 +375,7 @@ fn the_shortcuts_agree_with_the_full_checks() {
                 assert_eq!(verdicts(&report), KEPT, "{records:#?} {known:?}");
                 implied += 1;
             }
-            linearizable_but_violated += usize::from(!report.breaches.is_empty());
+            linearizable_but_violated += usize::from(!report.violations.is_empty());
         }
     }
     assert!(implied > 10_000 && linearizable_but_violated > 100, "{implied} {linearizable_but_violated}");

@@ -9,7 +9,7 @@ use super::{DirectVerdict, PrefixCall, Specification};
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Accounts {
-    pub each: i64,
+    pub initial_balance: i64,
 }
 
 /// An operation on accounts, which are identified by number.
@@ -21,7 +21,7 @@ pub enum Action {
         to: u64,
         amount: i64,
         /// Whether the funds were sufficient, or `None` if the transfer is pending.
-        done: Option<bool>,
+        had_funds: Option<bool>,
     },
     /// A read that returned these `(account, balance)` pairs.
     Read(Arc<[(u64, i64)]>),
@@ -30,14 +30,14 @@ pub enum Action {
 impl Accounts {
     fn balance(self, state: &[(u64, i64)], account: u64) -> i64 {
         let found = state.binary_search_by_key(&account, |(account, _)| *account);
-        found.map_or(self.each, |index| state[index].1)
+        found.map_or(self.initial_balance, |index| state[index].1)
     }
 
     /// Adds `amount`, which may be negative, to an account.
     fn deposit(self, state: &mut Vec<(u64, i64)>, account: u64, amount: i64) {
         let balance = self.balance(state, account).saturating_add(amount);
         // The state omits accounts that have their initial balance.
-        let initial_balance = self.each;
+        let initial_balance = self.initial_balance;
         match state.binary_search_by_key(&account, |(account, _)| *account) {
             Ok(index) if balance == initial_balance => drop(state.remove(index)),
             Ok(index) => state[index].1 = balance,
@@ -58,9 +58,9 @@ impl Specification for Accounts {
 
     fn apply(&self, state: &Self::State, action: &Action, next: &mut Vec<Self::State>) {
         match action {
-            Action::Transfer { from, to, amount, done } => {
+            Action::Transfer { from, to, amount, had_funds } => {
                 let enough = self.balance(state, *from) >= *amount;
-                if done.is_some_and(|done| done != enough) {
+                if had_funds.is_some_and(|had_funds| had_funds != enough) {
                     return;
                 }
                 let mut after = state.clone();
@@ -78,17 +78,17 @@ impl Specification for Accounts {
         }
     }
 
-    fn unanswered(&self, action: &Action) -> Option<Action> {
+    fn pending_form(&self, action: &Action) -> Option<Action> {
         match action {
             Action::Transfer { from, to, amount, .. } => {
-                Some(Action::Transfer { from: *from, to: *to, amount: *amount, done: None })
+                Some(Action::Transfer { from: *from, to: *to, amount: *amount, had_funds: None })
             }
             Action::Read(_) => None,
         }
     }
 
-    fn observes(&self, action: &Action) -> bool {
-        matches!(action, Action::Read(_) | Action::Transfer { done: Some(false), .. })
+    fn is_read_only(&self, action: &Action) -> bool {
+        matches!(action, Action::Read(_) | Action::Transfer { had_funds: Some(false), .. })
     }
 
     /// A read that covers every account touched by a transfer must see the initial total.
@@ -106,7 +106,7 @@ impl Specification for Accounts {
             let is_complete =
                 touched_accounts.iter().all(|account| balances.iter().any(|(listed, _)| listed == account));
             let sum: i128 = balances.iter().map(|(_, balance)| i128::from(*balance)).sum();
-            is_complete && sum != i128::from(self.each) * balances.len() as i128
+            is_complete && sum != i128::from(self.initial_balance) * balances.len() as i128
         };
         calls
             .iter()

@@ -45,7 +45,7 @@ fn extend<S: Specification>(
         }
         let mut others = remaining.to_vec();
         // A pending operation that can take effect repeatedly, such as a drain, stays available.
-        let stays_available = is_pending && spec.repeats(action);
+        let stays_available = is_pending && spec.can_repeat(action);
         if !stays_available {
             others.remove(index);
         }

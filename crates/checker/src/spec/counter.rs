@@ -46,11 +46,11 @@ impl Specification for Counter {
         }
     }
 
-    fn unanswered(&self, action: &Action) -> Option<Action> {
+    fn pending_form(&self, action: &Action) -> Option<Action> {
         matches!(action, Action::Add(_)).then_some(*action)
     }
 
-    fn observes(&self, action: &Action) -> bool {
+    fn is_read_only(&self, action: &Action) -> bool {
         matches!(action, Action::Read(_) | Action::Add(0))
     }
 
@@ -72,7 +72,7 @@ impl Specification for Counter {
     }
 
     /// Replaces the conflict's starting read with an initial add of the value that it returned.
-    fn alone(&self, calls: &[PrefixCall<Action>], conflict: &Conflict) -> Vec<PrefixCall<Action>> {
+    fn isolate_conflict(&self, calls: &[PrefixCall<Action>], conflict: &Conflict) -> Vec<PrefixCall<Action>> {
         let Some(start) = conflict.start else {
             return conflict.calls.iter().map(|call| calls[*call].clone()).collect();
         };
@@ -224,7 +224,7 @@ fn explain(calls: &[PrefixCall<Action>], read: usize) -> Conflict {
     match candidates.min_by_key(|(_, adds)| adds.len()) {
         Some((start, mut adds)) if adds.len() <= MAX_CONFLICT_CALLS => {
             adds.extend(start.into_iter().chain([read]));
-            Conflict { calls: adds, enough: true, elements: Vec::new(), start }
+            Conflict { calls: adds, is_sufficient: true, elements: Vec::new(), start }
         }
         // The bounds do not show the violation, or showing it takes too many operations.
         _ => Conflict { calls: vec![read], ..Conflict::default() },

@@ -104,7 +104,7 @@ impl<'a, A> GrowthOrder<'a, A> {
     }
 }
 
-/// Implements [`Specification::alone`](super::Specification::alone) for grow-only objects.
+/// Implements [`Specification::isolate_conflict`](super::Specification::isolate_conflict) for grow-only objects.
 ///
 /// Reads are projected onto the conflict's elements. If the conflict has no add for one of those elements,
 /// the history's adds of it are appended as pending calls.

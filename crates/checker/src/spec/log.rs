@@ -40,11 +40,11 @@ impl Specification for Log {
         }
     }
 
-    fn unanswered(&self, action: &Action) -> Option<Action> {
+    fn pending_form(&self, action: &Action) -> Option<Action> {
         matches!(action, Action::Append(_)).then(|| action.clone())
     }
 
-    fn observes(&self, action: &Action) -> bool {
+    fn is_read_only(&self, action: &Action) -> bool {
         matches!(action, Action::Poll(_))
     }
 
@@ -71,7 +71,7 @@ impl Specification for Log {
         }
     }
 
-    fn alone(&self, calls: &[PrefixCall<Action>], conflict: &Conflict) -> Vec<PrefixCall<Action>> {
+    fn isolate_conflict(&self, calls: &[PrefixCall<Action>], conflict: &Conflict) -> Vec<PrefixCall<Action>> {
         let added = |action: &Action| if let Action::Append(entry) = action { Some(*entry) } else { None };
         isolate(calls, conflict, added, |action, entries| match action {
             Action::Poll(contents) => {

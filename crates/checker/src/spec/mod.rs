@@ -56,7 +56,7 @@ pub struct PrefixCall<A> {
 
 /// The sequential behavior of an object: what each operation does when there is no concurrency.
 ///
-/// The four required methods define the object. Apart from [`Specification::repeats`], the provided methods
+/// The four required methods define the object. Apart from [`Specification::can_repeat`], the provided methods
 /// only make checks faster or witnesses smaller.
 pub trait Specification {
     /// An operation, including its result if that is known.
@@ -71,12 +71,12 @@ pub trait Specification {
 
     /// Returns the pending form of `action`, without its result. Returns `None` if the pending operation
     /// cannot affect the verdict, as for a read.
-    fn unanswered(&self, action: &Self::Action) -> Option<Self::Action>;
+    fn pending_form(&self, action: &Self::Action) -> Option<Self::Action>;
 
-    fn observes(&self, action: &Self::Action) -> bool;
+    fn is_read_only(&self, action: &Self::Action) -> bool;
 
     /// Returns whether a pending `action` can take effect any number of times, as a drain can.
-    fn repeats(&self, _action: &Self::Action) -> bool {
+    fn can_repeat(&self, _action: &Self::Action) -> bool {
         false
     }
 
@@ -90,16 +90,24 @@ pub trait Specification {
 
     /// Returns the [`RemovalGroup`] of each call, for shrinking a witness. Removing a group from a
     /// linearizable history must leave it linearizable.
-    fn parts(&self, calls: &[PrefixCall<Self::Action>]) -> Vec<RemovalGroup> {
+    fn removal_groups(&self, calls: &[PrefixCall<Self::Action>]) -> Vec<RemovalGroup> {
         calls
             .iter()
-            .map(|call| if self.observes(&call.action) { RemovalGroup::Alone } else { RemovalGroup::Stays })
+            .map(
+                |call| {
+                    if self.is_read_only(&call.action) {
+                        RemovalGroup::Single
+                    } else {
+                        RemovalGroup::Required
+                    }
+                },
+            )
             .collect()
     }
 
     /// Turns a conflict into a self-contained history that is linearizable if `calls` is. The conflict's
     /// calls come first, in order, followed by any others that the history needs.
-    fn alone(
+    fn isolate_conflict(
         &self,
         calls: &[PrefixCall<Self::Action>],
         conflict: &Conflict,
@@ -123,7 +131,7 @@ pub struct Conflict {
     /// The indexes of the conflicting calls.
     pub calls: Vec<usize>,
     /// Whether `calls` alone proves the violation. If not, they are where shrinking starts.
-    pub enough: bool,
+    pub is_sufficient: bool,
     /// For reads that return many elements, the elements that matter.
     pub elements: Vec<u32>,
     /// A read among `calls` that summarizes the earlier history: the object held what it returned.
@@ -133,7 +141,7 @@ pub struct Conflict {
 impl DirectVerdict {
     /// A violation that `calls` prove on their own, considering only `elements`.
     fn proven_by(calls: Vec<usize>, elements: Vec<u32>) -> Self {
-        Self::Violated(Conflict { calls, enough: true, elements, start: None })
+        Self::Violated(Conflict { calls, is_sufficient: true, elements, start: None })
     }
 
     /// A violation that probably involves `calls`, but whose witness has yet to be found.
@@ -146,14 +154,14 @@ impl DirectVerdict {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum RemovalGroup {
     /// The call can be removed on its own.
-    Alone,
+    Single,
     /// The call can be removed only together with all calls that have the same number.
-    Of(u64),
+    Shared(u64),
     /// The call cannot be removed.
-    Stays,
+    Required,
     /// The call cannot be removed, but the witness shows it only if omitting it would make other calls look
     /// unnecessary.
-    Helps,
+    Supporting,
 }
 
 /// Returns the history up to and including `position`. Failed calls are dropped, and calls that complete
@@ -167,7 +175,7 @@ pub fn prefix<S: Specification>(
         let (end, action) = match original.end {
             End::Done(end) if end <= position => (end, original.action.clone()),
             End::Failed(end) if end <= position => return None,
-            _ => (OPEN, spec.unanswered(&original.action)?),
+            _ => (OPEN, spec.pending_form(&original.action)?),
         };
         (original.begin <= position).then_some(PrefixCall { call, begin: original.begin, end, action })
     };

@@ -33,11 +33,11 @@ impl Specification for Mutex {
         }
     }
 
-    fn unanswered(&self, action: &Action) -> Option<Action> {
+    fn pending_form(&self, action: &Action) -> Option<Action> {
         Some(*action)
     }
 
-    fn observes(&self, _: &Action) -> bool {
+    fn is_read_only(&self, _: &Action) -> bool {
         false
     }
 
@@ -59,17 +59,17 @@ impl Specification for Mutex {
     }
 
     /// Groups each acquire with its owner's releases up to that owner's next acquire.
-    fn parts(&self, calls: &[PrefixCall<Action>]) -> Vec<RemovalGroup> {
+    fn removal_groups(&self, calls: &[PrefixCall<Action>]) -> Vec<RemovalGroup> {
         let mut current_group: BTreeMap<u64, u64> = BTreeMap::new();
         let mut group_count = 0;
         let mut group_of = |call: &PrefixCall<Action>| match call.action {
             Action::Acquire(owner) => {
                 group_count += 1;
                 current_group.insert(owner, group_count);
-                RemovalGroup::Of(group_count)
+                RemovalGroup::Shared(group_count)
             }
             Action::Release(owner) => {
-                current_group.get(&owner).map_or(RemovalGroup::Alone, |group| RemovalGroup::Of(*group))
+                current_group.get(&owner).map_or(RemovalGroup::Single, |group| RemovalGroup::Shared(*group))
             }
         };
         calls.iter().map(&mut group_of).collect()

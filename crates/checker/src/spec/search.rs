@@ -189,7 +189,7 @@ impl<S: Specification> Search<'_, S> {
             return;
         }
         self.open.push(call);
-        if self.spec.observes(action) {
+        if self.spec.is_read_only(action) {
             self.open_reads.push(call);
             for config in configs {
                 self.linearize_reads(config);
@@ -262,7 +262,7 @@ impl<S: Specification> Search<'_, S> {
                     class.map(|class| config.pending_used.binary_search_by_key(&class, |usage| usage.class));
                 // Only a pending candidate has a class. It is allowed while its class has unused operations.
                 let allowed = match (class, usage) {
-                    (Some(_), _) if self.spec.repeats(action) => true,
+                    (Some(_), _) if self.spec.can_repeat(action) => true,
                     (Some(class), Some(Ok(index))) => {
                         config.pending_used[index].count < self.pending_counts[class as usize]
                     }
@@ -289,7 +289,7 @@ impl<S: Specification> Search<'_, S> {
                         pending_used: config.pending_used.clone(),
                     };
                     match (class, usage) {
-                        (Some(_), _) if self.spec.repeats(action) => {}
+                        (Some(_), _) if self.spec.can_repeat(action) => {}
                         (Some(_), Some(Ok(index))) => after.pending_used[index].count += 1,
                         (Some(class), Some(Err(index))) => {
                             after.pending_used.insert(index, ClassUsage { class, count: 1 })

@@ -47,11 +47,11 @@ impl Specification for Set {
         }
     }
 
-    fn unanswered(&self, action: &Action) -> Option<Action> {
+    fn pending_form(&self, action: &Action) -> Option<Action> {
         (!matches!(action, Action::Read(_))).then(|| action.clone())
     }
 
-    fn observes(&self, action: &Action) -> bool {
+    fn is_read_only(&self, action: &Action) -> bool {
         matches!(action, Action::Read(_))
     }
 
@@ -62,7 +62,7 @@ impl Specification for Set {
         check_grow_only(calls).err().unwrap_or(DirectVerdict::Linearizable)
     }
 
-    fn alone(&self, calls: &[PrefixCall<Action>], conflict: &Conflict) -> Vec<PrefixCall<Action>> {
+    fn isolate_conflict(&self, calls: &[PrefixCall<Action>], conflict: &Conflict) -> Vec<PrefixCall<Action>> {
         let added = |action: &Action| if let Action::Add(element) = action { Some(*element) } else { None };
         isolate(calls, conflict, added, |action, elements| match action {
             Action::Read(contents) => {

@@ -26,11 +26,11 @@ pub struct Witness {
     pub last: usize,
     /// The index in `calls` of a read that summarizes the earlier history: the object held what it returned.
     pub start: Option<usize>,
-    /// A linearization with `last` treated as pending, as indexes into `calls`. Empty unless `certain` is
+    /// A linearization with `last` treated as pending, as indexes into `calls`. Empty unless `is_confirmed` is
     /// set.
-    pub explained: Vec<usize>,
+    pub linearization: Vec<usize>,
     /// Whether brute force confirmed the violation.
-    pub certain: bool,
+    pub is_confirmed: bool,
 }
 
 /// Builds a witness for the call that [`super::check`] reported as `violated`.
@@ -48,7 +48,7 @@ pub fn witness<S: Specification>(
         DirectVerdict::Violated(conflict) => conflict,
         DirectVerdict::Linearizable | DirectVerdict::Unclear => Conflict::default(),
     };
-    if !conflict.enough {
+    if !conflict.is_sufficient {
         conflict.calls = shrink(spec, &prefix, &conflict.calls, budget)?;
     }
     conflict.calls.sort_unstable();
@@ -61,7 +61,7 @@ pub fn witness<S: Specification>(
     while !conflict.elements.is_empty() && index < conflict.calls.len() {
         let mut fewer = conflict.clone();
         fewer.calls.remove(index);
-        let isolated = spec.alone(&prefix, &fewer);
+        let isolated = spec.isolate_conflict(&prefix, &fewer);
         if isolated.len() <= MAX_BRUTE_FORCE_CALLS && brute::linearization(spec, &isolated).is_none() {
             conflict = fewer;
         } else {
@@ -70,18 +70,18 @@ pub fn witness<S: Specification>(
     }
     let end_of = |index: &usize| prefix[conflict.calls[*index]].end;
     let last = (0..conflict.calls.len()).filter(|index| end_of(index) != OPEN).max_by_key(end_of)?;
-    let mut isolated = spec.alone(&prefix, &conflict);
-    let certain = isolated.len() <= MAX_BRUTE_FORCE_CALLS;
-    if certain && brute::linearization(spec, &isolated).is_some() {
+    let mut isolated = spec.isolate_conflict(&prefix, &conflict);
+    let is_confirmed = isolated.len() <= MAX_BRUTE_FORCE_CALLS;
+    if is_confirmed && brute::linearization(spec, &isolated).is_some() {
         return None;
     }
-    let explained = if certain { linearize_without(spec, &mut isolated, last) } else { Vec::new() };
+    let explained = if is_confirmed { linearize_without(spec, &mut isolated, last) } else { Vec::new() };
     let index_of = |call: usize| conflict.calls.iter().position(|other| *other == call);
     Some(Witness {
         last,
         start: conflict.start.and_then(index_of),
-        explained: explained.into_iter().filter(|index| *index < conflict.calls.len()).collect(),
-        certain,
+        linearization: explained.into_iter().filter(|index| *index < conflict.calls.len()).collect(),
+        is_confirmed,
         calls: conflict.calls.iter().map(|call| prefix[*call].call).collect(),
     })
 }
@@ -92,7 +92,7 @@ fn linearize_without<S: Specification>(
     isolated: &mut Vec<PrefixCall<S::Action>>,
     last: usize,
 ) -> Vec<usize> {
-    match spec.unanswered(&isolated[last].action) {
+    match spec.pending_form(&isolated[last].action) {
         Some(action) => (isolated[last].action, isolated[last].end) = (action, OPEN),
         None => {
             isolated.remove(last);
@@ -114,8 +114,9 @@ fn shrink<S: Specification>(
     suspects: &[usize],
     budget: u64,
 ) -> Option<Vec<usize>> {
-    let groups = spec.parts(calls);
-    let is_removable = |call: usize| !matches!(groups[call], RemovalGroup::Stays | RemovalGroup::Helps);
+    let groups = spec.removal_groups(calls);
+    let is_removable =
+        |call: usize| !matches!(groups[call], RemovalGroup::Required | RemovalGroup::Supporting);
     let mut order: Vec<usize> = (0..calls.len()).filter(|call| is_removable(*call)).collect();
     order.sort_by_key(|call| (!suspects.contains(call), core::cmp::Reverse(calls[*call].end.min(OPEN - 1))));
     // Rank the groups by their most preferred call.
@@ -124,7 +125,7 @@ fn shrink<S: Specification>(
     let mut group_count = 0;
     for call in order {
         rank[call] = match groups[call] {
-            RemovalGroup::Of(group) => *ranks.entry(group).or_insert(group_count),
+            RemovalGroup::Shared(group) => *ranks.entry(group).or_insert(group_count),
             _ => group_count,
         };
         group_count = group_count.max(rank[call] + 1);
@@ -133,8 +134,8 @@ fn shrink<S: Specification>(
     // removed.
     let keep = |rank_limit: usize, required: &[usize], with_support: bool| -> Vec<usize> {
         let kept = |call: &usize| match groups[*call] {
-            RemovalGroup::Stays => true,
-            RemovalGroup::Helps => with_support,
+            RemovalGroup::Required => true,
+            RemovalGroup::Supporting => with_support,
             _ => rank[*call] < rank_limit || required.contains(&rank[*call]),
         };
         (0..calls.len()).filter(kept).collect()

@@ -1,7 +1,7 @@
 //! Measures stale reads, lost updates and replica convergence.
 //!
 //! Staleness and lost updates are defined by the version order of each key ([`Order`]), which responses alone
-//! do not reveal. For a history without a known order, [`lower_bound_of`] measures the staleness that real time
+//! do not reveal. For a history without a known order, [`lower_bound`] measures the staleness that real time
 //! proves.
 //!
 //! A version's *rank* is its position in that order. The initial value has rank 0.
@@ -64,7 +64,7 @@ struct AckedVersion {
 /// Concurrent writes therefore never make a read stale.
 ///
 /// Returns `None` if two operations wrote the same value to a key, because reads are then ambiguous.
-pub fn staleness_of(operations: &Operations, order: &Order) -> Option<Staleness> {
+pub fn staleness(operations: &Operations, order: &Order) -> Option<Staleness> {
     if !operations.has_unique_values() {
         return None;
     }
@@ -115,7 +115,7 @@ pub fn staleness_of(operations: &Operations, order: &Order) -> Option<Staleness>
 /// the order that clients perceive, although a store that orders writes by timestamp may disagree.
 ///
 /// Returns `None` if two operations wrote the same value to a key.
-pub fn lower_bound_of(operations: &Operations) -> Option<Staleness> {
+pub fn lower_bound(operations: &Operations) -> Option<Staleness> {
     let ops = &operations.list;
     let writers = operations.writers.as_ref()?;
     // For each key, the acknowledged writes in invocation order.
@@ -168,12 +168,12 @@ pub enum Loss {
     },
     /// The write was ordered before a version that had already been acknowledged when it was invoked, so it
     /// was never visible.
-    Buried {
+    NeverVisible {
         /// The index of the invocation record that wrote that version.
         under: usize,
     },
     /// The write is missing from the version order, or no replica ends up with it or a later version.
-    Gone,
+    Missing,
 }
 
 /// An acknowledged write that was lost.
@@ -182,7 +182,7 @@ pub struct LostUpdate {
     /// The index of the write's invocation record.
     pub write: usize,
     pub key: u64,
-    pub how: Loss,
+    pub loss: Loss,
 }
 
 /// The final contents of a replica, by key. A missing key has its initial value.
@@ -209,10 +209,10 @@ pub enum UpdateScope {
 /// Finds the acknowledged writes that were lost, in invocation order.
 ///
 /// Each write is reported once, with the first [`Loss`] variant that applies. If `replicas` is empty, a write
-/// is [`Loss::Gone`] only if it is missing from `order`.
+/// is [`Loss::Missing`] only if it is missing from `order`.
 ///
 /// Returns `None` if two operations wrote the same value to a key.
-pub fn lost_updates_of(
+pub fn lost_updates(
     operations: &Operations,
     order: &Order,
     scope: UpdateScope,
@@ -221,8 +221,8 @@ pub fn lost_updates_of(
     let ops = &operations.list;
     let writers = operations.writers.as_ref()?;
     let mut losses: IntMap<LostUpdate> = IntMap::default();
-    let mut record_loss = |write: &Operation, how: Loss| {
-        losses.get_or_insert(write.invoke as u64, LostUpdate { write: write.invoke, key: write.key, how });
+    let mut record_loss = |write: &Operation, loss: Loss| {
+        losses.get_or_insert(write.invoke as u64, LostUpdate { write: write.invoke, key: write.key, loss });
     };
     let rank_of = |op: &Operation| order.rank(op.key, Some(op.effect.value_written()?));
     for (op, base) in updates_with_base(ops, scope) {
@@ -239,7 +239,7 @@ pub fn lost_updates_of(
         }
     }
     for (write, under) in never_visible_writes(operations, order) {
-        record_loss(write, Loss::Buried { under });
+        record_loss(write, Loss::NeverVisible { under });
     }
     for op in ops.iter().filter(|op| op.completion.is_some() && op.effect.value_written().is_some()) {
         let survives = |rank| {
@@ -248,7 +248,7 @@ pub fn lost_updates_of(
             replicas.is_empty() || replicas.iter().any(is_up_to_date)
         };
         if !rank_of(op).is_some_and(survives) {
-            record_loss(op, Loss::Gone);
+            record_loss(op, Loss::Missing);
         }
     }
     let mut lost: Vec<LostUpdate> = losses.values_mut().map(|lost| *lost).collect();
@@ -279,7 +279,7 @@ fn updates_with_base(ops: &[Operation], scope: UpdateScope) -> Vec<(&Operation, 
     result
 }
 
-/// Returns the writes that match [`Loss::Buried`], each with the invocation index of the newest version that
+/// Returns the writes that match [`Loss::NeverVisible`], each with the invocation index of the newest version that
 /// hides it.
 fn never_visible_writes<'a>(operations: &'a Operations, order: &Order) -> Vec<(&'a Operation, usize)> {
     // For each key, the rank and invocation index of the newest acknowledged version.

@@ -15,9 +15,9 @@ fn replica(value: Option<u64>) -> Replica {
 /// Returns the index of each lost operation, which is half that of its invocation record, and its loss.
 fn lost(ops: &[TestOp], order: &Order, scope: UpdateScope, replicas: &[Replica]) -> Vec<(usize, Loss)> {
     let result =
-        lost_updates_of(&Operations::from_records(sequential_history(ops).records()), order, scope, replicas)
+        lost_updates(&Operations::from_records(sequential_history(ops).records()), order, scope, replicas)
             .expect("values are different");
-    result.iter().map(|lost| (lost.write / 2, lost.how)).collect()
+    result.iter().map(|lost| (lost.write / 2, lost.loss)).collect()
 }
 
 #[test]
@@ -35,7 +35,7 @@ fn staleness_is_counted_in_versions_and_time() {
         read(2, 1, None),
     ];
     let result =
-        staleness_of(&Operations::from_records(sequential_history(&ops).records()), &order(&[1, 2, 3, 4]))
+        staleness(&Operations::from_records(sequential_history(&ops).records()), &order(&[1, 2, 3, 4]))
             .expect("values are different");
     assert_eq!((result.reads, result.unknown), (5, 1));
     let stale = |index: usize, versions, time| StaleRead { read: index * 2, key: 0, versions, time };
@@ -43,11 +43,11 @@ fn staleness_is_counted_in_versions_and_time() {
     assert_eq!((result.max_versions(), result.max_time()), (3, 9));
     // The version order decides which value is newer, not real time.
     let result =
-        staleness_of(&Operations::from_records(sequential_history(&ops).records()), &order(&[3, 2, 1, 4]))
+        staleness(&Operations::from_records(sequential_history(&ops).records()), &order(&[3, 2, 1, 4]))
             .expect("values are different");
     assert_eq!(result.stale.iter().map(|read| read.versions).collect::<Vec<_>>(), [2, 3, 2]);
     assert_eq!(
-        staleness_of(
+        staleness(
             &Operations::from_records(sequential_history(&[write(1, 0, 1), write(2, 0, 1)]).records()),
             &order(&[1])
         ),
@@ -67,7 +67,7 @@ fn concurrent_writes_do_not_make_a_read_stale() {
     history.complete(open, Outcome::Unknown(Cause::Timeout), 15, 5);
     let late = history.invoke(4, Call::Read { key: 0 }, 16, 6);
     history.complete(late, Outcome::Ok(Some(1)), 17, 7);
-    let result = staleness_of(&Operations::from_records(history.records()), &order(&[1, 2]))
+    let result = staleness(&Operations::from_records(history.records()), &order(&[1, 2]))
         .expect("values are different");
     assert_eq!((result.reads, result.stale), (2, Vec::new()));
 }
@@ -94,7 +94,7 @@ fn an_update_is_lost_if_it_is_overwritten_unseen() {
 fn an_update_is_lost_if_clocks_put_it_below_an_earlier_one() {
     let ops = [write(1, 0, 1), write(2, 0, 2)];
     let buried = lost(&ops, &order(&[2, 1]), UpdateScope::AllWrites, &[replica(Some(1))]);
-    assert_eq!(buried, [(1, Loss::Buried { under: 0 })]);
+    assert_eq!(buried, [(1, Loss::NeverVisible { under: 0 })]);
     // Concurrent writes may be ordered either way.
     let mut history = History::new();
     let both = [1, 2].map(|value| history.invoke(value, Call::Write { key: 0, value }, 0, 0));
@@ -103,7 +103,7 @@ fn an_update_is_lost_if_clocks_put_it_below_an_earlier_one() {
     }
     let order = order(&[2, 1]);
     let result =
-        lost_updates_of(&Operations::from_records(history.records()), &order, UpdateScope::AllWrites, &[])
+        lost_updates(&Operations::from_records(history.records()), &order, UpdateScope::AllWrites, &[])
             .expect("different");
     assert_eq!(result, []);
 }
@@ -114,15 +114,15 @@ fn an_update_is_lost_if_no_replica_holds_it() {
     let all = order(&[1, 2]);
     for (replicas, gone) in [
         (vec![replica(Some(1)), replica(Some(2))], vec![]),
-        (vec![replica(Some(1)), replica(None)], vec![(1, Loss::Gone)]),
-        (vec![replica(None), replica(None)], vec![(0, Loss::Gone), (1, Loss::Gone)]),
+        (vec![replica(Some(1)), replica(None)], vec![(1, Loss::Missing)]),
+        (vec![replica(None), replica(None)], vec![(0, Loss::Missing), (1, Loss::Missing)]),
         (vec![], vec![]),
     ] {
         assert_eq!(lost(&ops, &all, UpdateScope::Comparisons, &replicas), gone);
     }
     // The second write was rolled back, so the version order lacks it.
     let result = lost(&ops, &order(&[1]), UpdateScope::Comparisons, &[replica(Some(1))]);
-    assert_eq!(result, [(1, Loss::Gone)]);
+    assert_eq!(result, [(1, Loss::Missing)]);
     // An unacknowledged write cannot be lost.
     let open = [(1, Call::Write { key: 0, value: 1 }, Outcome::Unknown(Cause::Timeout))];
     assert_eq!(lost(&open, &order(&[]), UpdateScope::AllWrites, &[replica(None)]), []);
@@ -179,7 +179,7 @@ fn staleness_matches_its_definition() {
             let time = invoke_time - newer.clone().map(|(_, end)| *end).min()?;
             Some(StaleRead { read: *read, key: 0, versions: newer.count() as u32, time })
         });
-        let result = staleness_of(&Operations::from_records(history.records()), &order(&values))
+        let result = staleness(&Operations::from_records(history.records()), &order(&values))
             .expect("values are different")
             .stale;
         assert_eq!(result, expected.collect::<Vec<_>>());
@@ -210,7 +210,7 @@ fn lag_is_measured_exactly_and_correct_histories_pass() {
             }
         }
         let versions = order(&log);
-        let result = staleness_of(&Operations::from_records(sequential_history(&ops).records()), &versions)
+        let result = staleness(&Operations::from_records(sequential_history(&ops).records()), &versions)
             .expect("values are different");
         assert_eq!(result.stale.iter().map(|read| read.versions).collect::<Vec<_>>(), lags);
         let end = [replica(log.last().copied())];
@@ -240,7 +240,7 @@ fn real_time_gives_a_lower_bound_without_a_version_order() {
         read(1, 2, None),
         read(1, 1, 55),
     ]);
-    let result = lower_bound_of(&Operations::from_records(history.records())).expect("all values differ");
+    let result = lower_bound(&Operations::from_records(history.records())).expect("all values differ");
     assert_eq!((result.reads, result.unknown), (5, 1));
     let stale: Vec<(usize, u32, u64)> =
         result.stale.iter().map(|read| (read.read, read.versions, read.time)).collect();
@@ -249,7 +249,7 @@ fn real_time_gives_a_lower_bound_without_a_version_order() {
     // The true version order gives the same result here.
     let order = Order::new([(1, vec![7, 8, 9])]).expect("all different");
     assert_eq!(
-        staleness_of(&Operations::from_records(history.records()), &order).map(|known| known.stale),
+        staleness(&Operations::from_records(history.records()), &order).map(|known| known.stale),
         Some(result.stale)
     );
 }

@@ -62,7 +62,8 @@ impl Stream {
             let Op { action: Action::Cas(old, _), end: End::Failed(position), .. } = prefix.list()[op] else {
                 return false;
             };
-            let mismatch = Op { action: Action::Differs(old), end: End::Done(position), ..prefix.list()[op] };
+            let mismatch =
+                Op { action: Action::CasMismatch(old), end: End::Done(position), ..prefix.list()[op] };
             let before = prefix
                 .filter_map(|other, original| Some(if other == op { mismatch } else { *original }))
                 .prefix(end - 1);
@@ -99,7 +100,7 @@ fn with_initial_value(value_read: u32, ops: &Ops) -> Ops {
             Action::Read(value) => Action::Read(remap(value)),
             Action::Write(value) => Action::Write(remap(value)),
             Action::Cas(old, new) => Action::Cas(remap(old), remap(new)),
-            Action::Differs(value) => Action::Differs(remap(value)),
+            Action::CasMismatch(value) => Action::CasMismatch(remap(value)),
             Action::Append(part) => Action::Append(part),
         };
         Some(Op { action, ..*op })

@@ -51,11 +51,11 @@ pub enum Request<'a> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Response<'a> {
     /// A read returned this value.
-    Saw(Option<&'a str>),
+    Read(Option<&'a str>),
     /// A write, append or compare-and-set succeeded.
     Done,
     /// A compare-and-set found a different value than expected.
-    Differed,
+    CasMismatch,
     /// The operation definitely had no effect.
     Failed,
     Unknown,
@@ -81,7 +81,7 @@ pub enum UndecidedReason {
     /// A search exhausted its budget.
     Budget,
     /// Too many operations passed without a quiescent point.
-    NeverQuiet,
+    NeverQuiescent,
 }
 
 /// The verdict for one key.
@@ -99,15 +99,15 @@ pub struct Violation {
     /// The operation whose completion made the history non-linearizable.
     pub last: Op,
     /// The location of `last`.
-    pub told: Location,
+    pub location: Location,
     /// The witness, if one was requested and could be found within the budget. The online checker finds none.
     pub witness: Option<Witness>,
     /// The location of each operation in the witness.
     pub sources: Vec<Location>,
-    /// Resolves the value IDs in `last`, `witness` and `clues`.
-    pub names: Interner,
+    /// Resolves the value IDs in `last`, `witness` and `hints`.
+    pub interner: Interner,
     /// Possible mistakes in the recorded history. Only computed if a witness was requested.
-    pub clues: Hints,
+    pub hints: Hints,
 }
 
 /// Time and memory limits for one key.
@@ -118,14 +118,14 @@ pub struct Limits {
     /// The number of operations to collect before discarding any. Shorter histories are checked as a whole.
     pub window: usize,
     /// The number of retained operations at which a register tries to switch to the online checker.
-    pub patience: usize,
+    pub online_threshold: usize,
     /// The number of retained operations at which the checker gives up.
-    pub kept: usize,
+    pub max_retained: usize,
 }
 
 impl Default for Limits {
     fn default() -> Self {
-        Self { steps: BUDGET, window: 512, patience: 65_536, kept: 2_000_000 }
+        Self { steps: BUDGET, window: 512, online_threshold: 65_536, max_retained: 2_000_000 }
     }
 }
 
@@ -180,7 +180,7 @@ impl Stream {
             violated: None,
             online: None,
             online_violation: None,
-            next_online_attempt: limits.patience,
+            next_online_attempt: limits.online_threshold,
         }
     }
 
@@ -209,7 +209,7 @@ impl Stream {
                 Request::Write(None) | Request::Cas(..) | Request::Append(_) => None,
             };
             return handle.unwrap_or_else(|| {
-                self.give_up(UndecidedReason::NeverQuiet);
+                self.give_up(UndecidedReason::NeverQuiescent);
                 IGNORED_HANDLE
             });
         }
@@ -223,13 +223,13 @@ impl Stream {
         let op = self.begin(process, action, Location { begin: line, ..Location::default() });
         if let Action::Cas(old, _) = action {
             // A CAS is recorded as two operations, as in `linear::registers`.
-            self.begin(process, Action::Differs(old), Location { begin: line, ..Location::default() });
+            self.begin(process, Action::CasMismatch(old), Location { begin: line, ..Location::default() });
         }
         if self.open_count == 0 {
             self.last_idle_invocation = self.position;
         }
         self.open_count += 1;
-        if !action.observes() {
+        if !action.is_read_only() {
             self.open_writers += 1;
             self.last_write_position = self.position;
         }
@@ -249,10 +249,10 @@ impl Stream {
         }
         if let Some(online) = &mut self.online {
             let (violating_op, read_result) = match response {
-                Response::Saw(read_result) => (online.done(op, read_result), Some(read_result)),
+                Response::Read(read_result) => (online.done(op, read_result), Some(read_result)),
                 Response::Done => (online.done(op, None), None),
                 Response::Failed => (online.fail(op), None),
-                Response::Differed | Response::Unknown => {
+                Response::CasMismatch | Response::Unknown => {
                     online.abandon(op);
                     (None, None)
                 }
@@ -266,22 +266,22 @@ impl Stream {
         let mut op = op as usize;
         let Op { begin, action, .. } = self.ops.list()[op];
         self.open_count -= 1;
-        if !action.observes() {
+        if !action.is_read_only() {
             self.open_writers -= 1;
             self.last_write_position = self.position;
         }
         match response {
-            Response::Saw(value) => {
+            Response::Read(value) => {
                 let seen = self.intern(value);
                 self.ops.done(op, self.position, Action::Read(seen));
             }
             Response::Done => self.ops.done(op, self.position, action),
-            Response::Differed => {
+            Response::CasMismatch => {
                 self.ops.failed(op, self.position);
                 if let Action::Cas(old, _) = action {
                     // The paired `Differs` operation has the next index.
                     op += 1;
-                    self.ops.done(op, self.position, Action::Differs(old));
+                    self.ops.done(op, self.position, Action::CasMismatch(old));
                 }
             }
             Response::Failed => self.ops.failed(op, self.position),
@@ -290,7 +290,7 @@ impl Stream {
         self.locations[op].end = if response == Response::Unknown { 0 } else { line };
         self.locations[op].ended_unknown = response == Response::Unknown;
         let quiescent =
-            matches!(response, Response::Saw(_)) && self.open_count == 0 && self.last_write_position < begin;
+            matches!(response, Response::Read(_)) && self.open_count == 0 && self.last_write_position < begin;
         if quiescent && self.ops.list().len() >= self.next_compaction {
             self.compact(op);
         }
@@ -298,8 +298,8 @@ impl Stream {
             self.next_online_attempt *= 2;
             self.try_online_mode();
         }
-        if self.ops.list().len() >= self.limits.kept && !self.has_verdict() {
-            self.give_up(UndecidedReason::NeverQuiet);
+        if self.ops.list().len() >= self.limits.max_retained && !self.has_verdict() {
+            self.give_up(UndecidedReason::NeverQuiescent);
         }
     }
 
@@ -321,19 +321,19 @@ impl Stream {
 
     /// Records a violation that the online checker found. `read_result` is `None` for a write.
     fn report_online_violation(&mut self, open: OpenOp, read_result: Option<Option<&str>>, line: u64) {
-        let mut names = Interner::new();
-        let value = read_result.flatten().map_or(0, |text| names.value(text));
+        let mut interner = Interner::new();
+        let value = read_result.flatten().map_or(0, |text| interner.value(text));
         let action = if read_result.is_some() { Action::Read(value) } else { Action::Write(value) };
         let last = Op { process: open.process, begin: open.begin, end: End::Done(open.begin + 1), action };
         let location = Location { begin: open.line, end: line, ..Location::default() };
         self.online = None;
         self.online_violation = Some(Box::new(Violation {
             last,
-            told: location,
+            location,
             witness: None,
             sources: Vec::new(),
-            names,
-            clues: Hints::default(),
+            interner,
+            hints: Hints::default(),
         }));
     }
 
@@ -390,7 +390,7 @@ impl Stream {
                 Action::Write(value) => Action::Write(new_id(value)),
                 Action::Cas(old, new) => Action::Cas(new_id(old), new_id(new)),
                 Action::Append(suffix) => Action::Append(new_id(suffix)),
-                Action::Read(_) | Action::Differs(_) => continue,
+                Action::Read(_) | Action::CasMismatch(_) => continue,
             };
             next.position += 1;
             next.begin(process, action, self.locations[op]);
@@ -434,13 +434,13 @@ impl Stream {
         };
         // Any write may be what made a comparison fail, even if its value was never read.
         let has_failed_cas =
-            list.iter().any(|op| op.is_relevant() && matches!(op.action, Action::Differs(_)));
+            list.iter().any(|op| op.is_relevant() && matches!(op.action, Action::CasMismatch(_)));
         let useful = |op: &usize| match list[*op].action {
             Action::Write(value) | Action::Cas(_, value) => {
                 has_failed_cas || self.kind == Kind::Kv || is_observed(value)
             }
             Action::Append(_) => true,
-            Action::Read(_) | Action::Differs(_) => false,
+            Action::Read(_) | Action::CasMismatch(_) => false,
         };
         let candidates: Vec<usize> = (0..list.len()).filter(|op| unknown(*op)).filter(useful).collect();
         if candidates.len() > MAX_PENDING_TESTED {
@@ -490,14 +490,14 @@ impl Stream {
             if explain { witness(&self.ops, self.model(), op, self.limits.steps.min(BUDGET)) } else { None };
         let sources =
             witness.iter().flat_map(|witness| &witness.sources).map(|op| self.locations[*op]).collect();
-        let clues = if explain { self.hints(op) } else { Hints::default() };
+        let hints = if explain { self.hints(op) } else { Hints::default() };
         Finding::Violated(Box::new(Violation {
             last: self.ops.list()[op],
-            told: self.locations[op],
+            location: self.locations[op],
             witness,
             sources,
-            names: self.names,
-            clues,
+            interner: self.names,
+            hints,
         }))
     }
 }

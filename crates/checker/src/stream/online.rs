@@ -76,7 +76,9 @@ impl OnlineChecker {
             let position = if is_completion { operation.end.position().unwrap_or(0) + 1 } else { begin };
             checker.position = checker.position.max(position);
             let write = match operation.action {
-                Action::Write(0) | Action::Cas(..) | Action::Differs(_) | Action::Append(_) => return None,
+                Action::Write(0) | Action::Cas(..) | Action::CasMismatch(_) | Action::Append(_) => {
+                    return None;
+                }
                 Action::Write(value) => Some(value_hash(interner.text(value))),
                 Action::Read(_) => None,
             };

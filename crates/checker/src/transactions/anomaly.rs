@@ -47,7 +47,6 @@ pub enum Order {
     Data,
     /// The order of transactions within a process.
     Process,
-    /// The real-time order.
     RealTime,
 }
 

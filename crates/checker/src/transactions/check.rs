@@ -41,7 +41,7 @@ pub struct Cases {
     pub witnesses: Vec<Witness>,
     /// Whether this process or real-time anomaly only involves transactions that are also in cycles of data
     /// dependencies, which are more informative.
-    pub beside: bool,
+    pub is_redundant: bool,
 }
 
 /// The result of checking a history of transactions.
@@ -49,10 +49,10 @@ pub struct Cases {
 pub struct Report {
     pub anomalies: BTreeMap<Anomaly, Cases>,
     /// The isolation levels that those anomalies rule out.
-    pub ruled: RuledOut,
+    pub ruled_out: RuledOut,
     /// Whether the budget ran out. Cycles may then not be the shortest, and G-single may be reported as a
     /// more subtle anomaly.
-    pub spent: bool,
+    pub is_budget_spent: bool,
     /// Register reads of a value that no transaction wrote.
     pub unwritten: UnattributedReads,
     /// Register reads of a value that several transactions wrote, or that is both written and the initial
@@ -78,7 +78,7 @@ impl UnattributedReads {
 impl Report {
     /// Records one occurrence of an anomaly.
     pub(super) fn add(&mut self, anomaly: Anomaly, witness: impl FnOnce() -> Witness) {
-        anomaly.rules_out().iter().for_each(|level| self.ruled.rule_out(*level));
+        anomaly.rules_out().iter().for_each(|level| self.ruled_out.rule_out(*level));
         let cases = self.anomalies.entry(anomaly).or_default();
         cases.count += 1;
         if cases.witnesses.len() < MAX_WITNESSES {
@@ -88,7 +88,7 @@ impl Report {
 
     /// Returns whether `anomaly` would rule out a level that is still allowed.
     fn rules_out_more(&self, anomaly: Anomaly) -> bool {
-        anomaly.rules_out().iter().any(|level| self.ruled.allows(*level))
+        anomaly.rules_out().iter().any(|level| self.ruled_out.allows(*level))
     }
 }
 
@@ -117,12 +117,12 @@ impl VersionOrder<'_> {
                 Self::Lists(lists) => lists.explain_edge(from, to, kind)?,
                 Self::Registers(registers) => registers.explain_edge(from, to, kind)?,
             };
-            Some(Link { from, to, why: dependency })
+            Some(Link { from, to, dependency })
         };
         let mut links: Vec<Link> = hops.iter().zip(targets).filter_map(link).collect();
         let start = hops[0].transaction;
         if end != start {
-            links.push(Link { from: end, to: start, why: Dependency::RealTime });
+            links.push(Link { from: end, to: start, dependency: Dependency::RealTime });
         }
         // Start the cycle at the transaction that was invoked first.
         let first = (0..links.len()).min_by_key(|index| links[*index].from).unwrap_or(0);
@@ -181,13 +181,13 @@ pub fn check(history: &Transactions, assumption: KeyAssumption, mut budget: u64)
                     let only_in_data_cycles = through.is_none() && !paths.is_empty();
                     paths.into_iter().for_each(|path| report.add(anomaly, || versions.cycle_witness(path)));
                     if only_in_data_cycles && let Some(cases) = report.anomalies.get_mut(&anomaly) {
-                        cases.beside = true;
+                        cases.is_redundant = true;
                     }
                 }
             }
         }
     }
-    report.spent = budget == 0;
+    report.is_budget_spent = budget == 0;
     report
 }
 
@@ -235,7 +235,7 @@ fn with_session_order(graph: &Graph, history: &Transactions) -> Graph {
         let mut after = NONE;
         for (_, transaction) in process.iter().rev() {
             let txn = history.txns[*transaction as usize];
-            if txn.outcome == Outcome::Done {
+            if txn.outcome == Outcome::Committed {
                 builder.add(*transaction, after, SESSION);
             }
             let helper = builder.add_helper();

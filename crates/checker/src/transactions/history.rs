@@ -27,7 +27,7 @@ pub enum Object {
 /// The outcome of a transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Outcome {
-    Done,
+    Committed,
     /// The transaction aborted.
     Failed,
     /// The outcome is unknown, or the transaction has not completed.
@@ -278,7 +278,7 @@ impl Transactions {
         let entry = &mut self.txns[txn as usize];
         entry.outcome = outcome;
         entry.end_line = clamp_line(line);
-        if outcome == Outcome::Done {
+        if outcome == Outcome::Committed {
             entry.end = now;
             if let Some(result) = result {
                 self.record(txn, result, Reads::Store)?;
@@ -301,7 +301,7 @@ impl Transactions {
     ) -> Result<u32, DuplicateAppend> {
         // Without an invocation, its position and its line are both 0.
         let txn = self.push_txn(process, 0, 0);
-        let reads = if outcome == Outcome::Done { Reads::Store } else { Reads::Skip };
+        let reads = if outcome == Outcome::Committed { Reads::Store } else { Reads::Skip };
         self.record(txn, result, reads)?;
         self.end(txn, outcome, None, line)?;
         Ok(txn)
@@ -388,7 +388,7 @@ impl Transactions {
     pub(super) fn writer(&self, write: u32) -> u32 {
         let writer = self.writes[write as usize].writer;
         match self.outcome_of(writer) {
-            Some(Outcome::Done | Outcome::Unknown) => writer,
+            Some(Outcome::Committed | Outcome::Unknown) => writer,
             Some(Outcome::Failed) | None => NONE,
         }
     }
@@ -406,7 +406,7 @@ impl Transactions {
 
     /// The transactions that are known to have committed.
     pub(super) fn committed(&self) -> impl Iterator<Item = u32> {
-        (0..self.txns.len() as u32).filter(|txn| self.txns[*txn as usize].outcome == Outcome::Done)
+        (0..self.txns.len() as u32).filter(|txn| self.txns[*txn as usize].outcome == Outcome::Committed)
     }
 
     fn tick(&mut self) -> u32 {

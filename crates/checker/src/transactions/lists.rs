@@ -157,8 +157,8 @@ impl<'a> Lists<'a> {
             WW => appends().find_map(|op| {
                 let Append { key, value: after, version } = self.append(*op);
                 let version = self.last_known_version(version - 1, self.history.key_of(*op), to)?;
-                let Dependency::Read { value, .. } = self.read_dependency(version) else { return None };
-                (self.writers[version as usize] == from).then_some(Dependency::Over {
+                let Dependency::WriteRead { value, .. } = self.read_dependency(version) else { return None };
+                (self.writers[version as usize] == from).then_some(Dependency::WriteWrite {
                     key,
                     before: value,
                     after,
@@ -182,7 +182,7 @@ impl<'a> Lists<'a> {
                             .all(|writer| [NONE, previous_writer, to].contains(writer))
                 };
                 let Append { key, value: after, .. } = self.append(*appends().find(is_next_append)?);
-                Some(Dependency::Missed { key, saw: saw.to_vec(), after })
+                Some(Dependency::ReadWrite { key, result: saw.to_vec(), after })
             }),
         }
     }
@@ -199,7 +199,7 @@ impl<'a> Lists<'a> {
         let key = self.starts.partition_point(|start| *start <= version) - 1;
         let Key { id: key_id, longest, .. } = self.history.keys[key];
         let list = &self.history.branches[longest as usize].list;
-        Dependency::Read { key: key_id, value: list[(version - self.starts[key]) as usize - 1] }
+        Dependency::WriteRead { key: key_id, value: list[(version - self.starts[key]) as usize - 1] }
     }
 
     fn append(&self, op: StoredOp) -> Append {

@@ -140,7 +140,7 @@ impl LiveChecker {
         self.dirty = true;
         if self.consistent {
             let consistent = match outcome {
-                Outcome::Done => self.on_commit(transaction),
+                Outcome::Committed => self.on_commit(transaction),
                 Outcome::Failed => self.on_abort(transaction),
                 Outcome::Unknown => Some(()),
             };

@@ -64,13 +64,13 @@ fn intermediate_writes(history: &Transactions) -> Vec<bool> {
 pub(super) fn check_internal(history: &Transactions, reader: u32, key_ops: &[StoredOp], report: &mut Report) {
     let mut last_read: Option<usize> = None;
     for (index, op) in key_ops.iter().enumerate() {
-        let MicroOp::Read(key, saw) = history.micro_op(*op) else { continue };
+        let MicroOp::Read(key, result) = history.micro_op(*op) else { continue };
         let previous_read = last_read.replace(index);
         let future_value = |op: &StoredOp| match (history.micro_op(*op), op) {
             (MicroOp::Wrote(_, value), StoredOp::Write(write)) => {
                 let is_same_write = |op: &StoredOp| matches!(op, StoredOp::Write(other) if other == write);
                 let is_only_source =
-                    history.writes[*write as usize].writer != SEVERAL && saw.contains(&value);
+                    history.writes[*write as usize].writer != SEVERAL && result.contains(&value);
                 (is_only_source && !key_ops[..index].iter().any(is_same_write)).then_some(value)
             }
             _ => None,
@@ -82,22 +82,22 @@ pub(super) fn check_internal(history: &Transactions, reader: u32, key_ops: &[Sto
         let mut expected: Vec<u32> = Vec::new();
         for op in &key_ops[previous_read.unwrap_or(0)..index] {
             match history.micro_op(*op) {
-                MicroOp::Read(_, saw) => expected.extend(saw),
+                MicroOp::Read(_, result) => expected.extend(result),
                 MicroOp::Wrote(_, value) if history.object == Object::Register => expected = vec![value],
                 MicroOp::Wrote(_, value) => expected.push(value),
             }
         }
         // If the transaction has not read the list before, only the suffix that it appended is predictable.
-        let whole = previous_read.is_some() || history.object == Object::Register;
-        let is_consistent = if whole { saw == expected } else { saw.ends_with(&expected) };
+        let is_whole = previous_read.is_some() || history.object == Object::Register;
+        let is_consistent = if is_whole { result == expected } else { result.ends_with(&expected) };
         if index > 0 && !is_consistent {
-            let saw = saw.to_vec();
+            let result = result.to_vec();
             report.add(Anomaly::from_data(Kind::Internal), || Witness::Internal {
                 reader,
                 key,
-                saw,
+                result,
                 expected,
-                whole,
+                is_whole,
             });
         }
     }
@@ -220,10 +220,10 @@ fn check_list_orders(history: &Transactions, report: &mut Report) {
             if let Some(writer) = history.failed_writer(write) {
                 failed = Some((writer, *value));
             } else if writer != NONE
-                && history.txns[writer as usize].outcome == Outcome::Done
+                && history.txns[writer as usize].outcome == Outcome::Committed
                 && let Some(failed) = failed.take()
             {
-                let witness = || Witness::Dirty { key: key.id, failed, stayed: (writer, *value) };
+                let witness = || Witness::Dirty { key: key.id, failed, committed: (writer, *value) };
                 report.add(Anomaly::from_data(Kind::DirtyUpdate), witness);
             }
         }
@@ -273,7 +273,7 @@ fn find_lost_updates(history: &Transactions, report: &mut Report) {
         let MicroOp::Read(key, saw) = history.micro_op(group[0].read) else { continue };
         report.add(Anomaly::from_data(Kind::LostUpdate), || Witness::Lost {
             key,
-            saw: saw.to_vec(),
+            result: saw.to_vec(),
             writers: group.iter().map(|update| update.transaction).collect(),
         });
     }

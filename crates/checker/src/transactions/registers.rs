@@ -257,7 +257,7 @@ impl<'a> Registers<'a> {
                 return target
                     .read
                     .filter(|read| source.wrote == Some(*read))
-                    .map(|read| Dependency::Read { key, value: value(read) });
+                    .map(|read| Dependency::WriteRead { key, value: value(read) });
             }
             let before = if kind == WW { source.wrote } else { source.read };
             let (before, after) = (before?, target.wrote?);
@@ -265,11 +265,11 @@ impl<'a> Registers<'a> {
                 return None;
             }
             // A version beyond `writes` is the initial state, which has no value.
-            let saw =
+            let result =
                 if (before as usize) < self.history.writes.len() { vec![value(before)] } else { Vec::new() };
-            Some(match (kind, &saw[..]) {
-                (WW, [before]) => Dependency::Over { key, before: *before, after: value(after) },
-                _ => Dependency::Missed { key, saw, after: value(after) },
+            Some(match (kind, &result[..]) {
+                (WW, [before]) => Dependency::WriteWrite { key, before: *before, after: value(after) },
+                _ => Dependency::ReadWrite { key, result, after: value(after) },
             })
         })
     }

@@ -31,7 +31,7 @@ fn concurrent(object: Object, texts: &[&str]) -> Transactions {
         })
         .collect();
     for (transaction, text) in begun.iter().zip(texts) {
-        let outcome = if text.starts_with('!') { Outcome::Failed } else { Outcome::Done };
+        let outcome = if text.starts_with('!') { Outcome::Failed } else { Outcome::Committed };
         let result = steps(text.trim_start_matches('!'));
         history.end(*transaction, outcome, Some(&result), 100).expect("values are new");
     }
@@ -43,14 +43,14 @@ fn serial(texts: &[(u64, &str)]) -> Transactions {
     let mut history = Transactions::new(Object::List);
     for (process, text) in texts {
         let transaction = history.begin(Some(*process), &Steps::default(), 1).expect("nothing is written");
-        history.end(transaction, Outcome::Done, Some(&steps(text)), 2).expect("values are new");
+        history.end(transaction, Outcome::Committed, Some(&steps(text)), 2).expect("values are new");
     }
     history
 }
 
 fn names(report: &Report) -> Vec<String> {
     // `beside` marks an anomaly whose transactions are also in a cycle of data dependencies.
-    let beside = |cases: &Cases| if cases.beside { " beside" } else { "" };
+    let beside = |cases: &Cases| if cases.is_redundant { " beside" } else { "" };
     report.anomalies.iter().map(|(anomaly, cases)| anomaly.id() + beside(cases)).collect()
 }
 
@@ -123,7 +123,9 @@ fn the_initial_value_may_be_written_again() {
     ] {
         let mut history = Transactions::new(Object::Register).with_initial_value(9);
         for text in texts {
-            history.add_completed(None, Outcome::Done, &steps(text), 1).expect("registers take any value");
+            history
+                .add_completed(None, Outcome::Committed, &steps(text), 1)
+                .expect("registers take any value");
         }
         assert_eq!(names(&check_default(&history)), expected, "{texts:?}");
     }
@@ -152,7 +154,11 @@ fn process_order_and_real_time_reveal_more_anomalies() {
     ] {
         let report = check_default(&serial(texts));
         assert_eq!(names(&report), expected, "{texts:?}");
-        assert!(report.ruled.strongest().contains(&strongest), "{texts:?}: {:?}", report.ruled.strongest());
+        assert!(
+            report.ruled_out.strongest().contains(&strongest),
+            "{texts:?}: {:?}",
+            report.ruled_out.strongest()
+        );
     }
 }
 
@@ -178,7 +184,7 @@ fn key_assumptions_reveal_more_anomalies() {
     // x is written twice in sequence, and a later read returns the first value.
     for (process, text) in [(0, "x+1"), (1, "x+2"), (2, "x:1")] {
         let transaction = history.begin(Some(process), &Steps::default(), 1).expect("nothing is written");
-        history.end(transaction, Outcome::Done, Some(&steps(text)), 2).expect("values are new");
+        history.end(transaction, Outcome::Committed, Some(&steps(text)), 2).expect("values are new");
     }
     assert_eq!(names(&check_default(&history)), [""; 0]);
     assert_eq!(names(&check(&history, KeyAssumption::Linearizable, STEPS)), ["cyclic-versions"]);
@@ -189,7 +195,7 @@ fn key_assumptions_reveal_more_anomalies() {
 fn appending_an_element_twice_is_an_error() {
     let mut history = Transactions::new(Object::List);
     let first = history.begin(None, &steps("x+1"), 4).expect("it is new");
-    history.end(first, Outcome::Done, Some(&steps("x+1")), 5).expect("it is the same");
+    history.end(first, Outcome::Committed, Some(&steps("x+1")), 5).expect("it is the same");
     let error = history.begin(None, &steps("x+1"), 6).expect_err("it is not new");
     assert_eq!((error.key, error.value, error.line), (u32::from(b'x'), 1, 4));
     assert!(history.begin(None, &steps("y+2 y+2"), 7).is_err());

@@ -4,14 +4,14 @@
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Dependency {
     /// Write-read dependency: the second transaction read a value that the first wrote.
-    Read {
+    WriteRead {
         key: u32,
         /// The value that was written and read.
         value: u32,
     },
     /// Write-write dependency: the second transaction overwrote, or appended after, a value that the first
     /// wrote.
-    Over {
+    WriteWrite {
         key: u32,
         /// The value that the first transaction wrote.
         before: u32,
@@ -19,10 +19,10 @@ pub enum Dependency {
         after: u32,
     },
     /// Anti-dependency: the second transaction overwrote, or appended to, a version that the first read.
-    Missed {
+    ReadWrite {
         key: u32,
         /// The result of the first transaction's read.
-        saw: Vec<u32>,
+        result: Vec<u32>,
         /// The value that the second transaction wrote.
         after: u32,
     },
@@ -39,7 +39,7 @@ pub struct Link {
     pub from: u32,
     /// The transaction that must come second.
     pub to: u32,
-    pub why: Dependency,
+    pub dependency: Dependency,
 }
 
 /// The transactions and values that demonstrate an anomaly.
@@ -86,11 +86,11 @@ pub enum Witness {
         reader: u32,
         key: u32,
         /// The result of the read.
-        saw: Vec<u32>,
+        result: Vec<u32>,
         /// The result that the earlier operations imply.
         expected: Vec<u32>,
         /// Whether `expected` is the whole result, as opposed to a suffix of the list.
-        whole: bool,
+        is_whole: bool,
     },
     /// Two reads of a list, neither of which is a prefix of the other.
     Orders {
@@ -104,13 +104,13 @@ pub enum Witness {
         /// The failed append, as `(transaction, element)`.
         failed: (u32, u32),
         /// The committed append, as `(transaction, element)`.
-        stayed: (u32, u32),
+        committed: (u32, u32),
     },
     /// A lost update: several transactions read the same version and then wrote the key.
     Lost {
         key: u32,
         /// The result that they all read.
-        saw: Vec<u32>,
+        result: Vec<u32>,
         writers: Vec<u32>,
     },
     /// A cycle in the version order of a register.
@@ -134,7 +134,7 @@ impl Witness {
             | Self::Future { reader, .. }
             | Self::Internal { reader, .. } => vec![*reader],
             Self::Orders { reads, .. } => reads.iter().map(|(reader, _)| *reader).collect(),
-            Self::Dirty { failed: (aborted, _), stayed: (committed, _), .. } => vec![*aborted, *committed],
+            Self::Dirty { failed: (aborted, _), committed: (committed, _), .. } => vec![*aborted, *committed],
             Self::Lost { writers, .. } => writers.clone(),
             Self::Versions { .. } => Vec::new(),
         }

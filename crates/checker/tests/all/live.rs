@@ -55,7 +55,7 @@ fn every_prefix_gets_its_own_verdict() {
         // Feed the checker in slices of random size while the history grows.
         let mut partial = History::new();
         for record in history.records() {
-            match &record.what {
+            match &record.entry {
                 Event::Invoke(call) => {
                     partial.invoke(record.process, call.clone(), record.time, record.event);
                 }
@@ -87,7 +87,7 @@ fn every_prefix_gets_its_own_verdict() {
                 );
                 assert_eq!(summary.violations, expected.len());
                 let ended = |wanted: fn(&Outcome) -> bool| {
-                    let has_outcome = |record: &&Record| match &record.what {
+                    let has_outcome = |record: &&Record| match &record.entry {
                         Event::Complete { outcome, .. } => wanted(outcome),
                         Event::Invoke(_) => false,
                     };

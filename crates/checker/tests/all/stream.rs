@@ -35,14 +35,14 @@ fn feed(ops: &Ops, kind: Kind, interner: &Interner, limits: Limits) -> Stream {
                 Action::Write(value) | Action::Append(value) => vec![text(value)],
                 Action::Cas(old, new) => vec![text(old), text(new)],
                 // The history does not record the value that this CAS would have written.
-                Action::Differs(old) => vec![text(old), text(1)],
+                Action::CasMismatch(old) => vec![text(old), text(1)],
             };
             let texts: Vec<Option<&str>> = texts.iter().map(Option::as_deref).collect();
             let request = match action {
                 Action::Read(_) => Request::Read,
                 Action::Write(_) => Request::Write(texts[0]),
                 Action::Append(_) => Request::Append(texts[0].unwrap_or("")),
-                Action::Cas(..) | Action::Differs(_) => Request::Cas(texts[0], texts[1]),
+                Action::Cas(..) | Action::CasMismatch(_) => Request::Cas(texts[0], texts[1]),
             };
             open[op] = stream.invoke(process, request, line);
             continue;
@@ -51,8 +51,8 @@ fn feed(ops: &Ops, kind: Kind, interner: &Interner, limits: Limits) -> Stream {
         let response = match (end, action) {
             (End::Unknown, _) => Response::Unknown,
             (End::Failed(_), _) => Response::Failed,
-            (_, Action::Read(_)) => Response::Saw(seen.as_deref()),
-            (_, Action::Differs(_)) => Response::Differed,
+            (_, Action::Read(_)) => Response::Read(seen.as_deref()),
+            (_, Action::CasMismatch(_)) => Response::CasMismatch,
             _ => Response::Done,
         };
         stream.complete(open[op], response, line);
@@ -89,10 +89,11 @@ fn discarding_operations_changes_no_verdict() {
                         // With CAS, the positions can differ, because the stream also knows what a failed CAS
                         // would have written.
                         let end = ops.list()[op].end.position().map_or(0, |at| u64::from(at) + 1);
-                        assert_eq!(violation.told.end, end, "{kind:?} {round}: {}", format_history(&ops));
+                        assert_eq!(violation.location.end, end, "{kind:?} {round}: {}", format_history(&ops));
                     }
                     let witness = violation.witness.expect("the budget is large enough");
-                    let model = if kind == Kind::Kv { Model::Kv(&violation.names) } else { Model::Register };
+                    let model =
+                        if kind == Kind::Kv { Model::Kv(&violation.interner) } else { Model::Register };
                     assert_eq!(violation.sources.len(), witness.ops.list().len());
                     assert!(witness.ops.list().len() > 10 || !brute::linearizable(&witness.ops, model));
                 }
@@ -144,7 +145,7 @@ fn online_mode_agrees_with_the_full_check() {
         let ops = ops.filter_map(|_, op| (!matches!(op.action, Action::Cas(..))).then_some(*op));
         let expected = linear::check(&ops, Model::Register, linear::BUDGET);
         let window = 8 + rng.below(20) as usize;
-        let limits = Limits { patience: 1 + rng.below(6) as usize, window, ..Limits::default() };
+        let limits = Limits { online_threshold: 1 + rng.below(6) as usize, window, ..Limits::default() };
         let stream = feed(&ops, Kind::Distinct, &interner, limits);
         online += u32::from(stream.discarded() > 0);
         assert!(
@@ -157,7 +158,7 @@ fn online_mode_agrees_with_the_full_check() {
             (Verdict::Violated { op }, Finding::Violated(violation)) => {
                 violated += 1;
                 let end = ops.list()[op].end.position().map_or(0, |at| u64::from(at) + 1);
-                assert_eq!(violation.told.end, end, "{round}: {}", format_history(&ops));
+                assert_eq!(violation.location.end, end, "{round}: {}", format_history(&ops));
             }
             (expected, violation) => {
                 panic!("{round}: {expected:?}, but {violation:?}: {}", format_history(&ops))
@@ -170,13 +171,13 @@ fn online_mode_agrees_with_the_full_check() {
 
 #[test]
 fn a_stream_without_quiescent_points_is_undecided() {
-    let limits = Limits { window: 8, patience: 1_000, kept: 100, ..Limits::default() };
+    let limits = Limits { window: 8, online_threshold: 1_000, max_retained: 100, ..Limits::default() };
     let mut stream = Stream::new(stream::Kind::Register, limits);
     let open = stream.invoke(0, Request::Write(Some("1")), 1);
     for n in 0..200 {
         let read = stream.invoke(1, Request::Read, 2 * n + 2);
-        stream.complete(read, Response::Saw(None), 2 * n + 3);
+        stream.complete(read, Response::Read(None), 2 * n + 3);
     }
     stream.complete(open, Response::Done, 1_000);
-    assert_eq!(stream.finish(true), Finding::Undecided(UndecidedReason::NeverQuiet));
+    assert_eq!(stream.finish(true), Finding::Undecided(UndecidedReason::NeverQuiescent));
 }

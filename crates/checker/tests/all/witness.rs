@@ -6,7 +6,7 @@ use netsplit_checker::linear::{self, BUDGET, End, Ops, Verdict};
 use netsplit_checker::model::{Action, Interner, Model};
 use netsplit_checker::witness::{Witness, is_removable, witness};
 
-use Action::{Append, Cas, Differs, Read, Write};
+use Action::{Append, Cas, CasMismatch, Read, Write};
 
 /// Builds operations from `(process, begin, end, action)` in any order. An end of 0 means pending.
 fn build_ops(list: &[(u64, u32, u32, Action)]) -> Ops {
@@ -56,7 +56,7 @@ fn assert_valid(witness: &Witness, original: &Ops, model: Model) {
         }
     }
     // The linearization respects real time and includes every completed operation except the last.
-    let order: Vec<usize> = witness.explained.iter().map(|step| step.op).collect();
+    let order: Vec<usize> = witness.linearization.iter().map(|step| step.op).collect();
     for (index, op) in order.iter().enumerate() {
         for later in &order[index + 1..] {
             assert_ne!(op, later);
@@ -73,10 +73,10 @@ fn assert_valid(witness: &Witness, original: &Ops, model: Model) {
     }
     if let Model::Register = model {
         let mut value = 0;
-        for step in &witness.explained {
+        for step in &witness.linearization {
             match kept.list()[step.op].action {
                 Read(seen) => assert_eq!(seen, value),
-                Differs(other) => assert_ne!(other, value),
+                CasMismatch(other) => assert_ne!(other, value),
                 Cas(old, new) => {
                     assert_eq!(old, value);
                     value = new;
@@ -87,7 +87,10 @@ fn assert_valid(witness: &Witness, original: &Ops, model: Model) {
             assert_eq!(step.state, Some(value));
         }
         if let Read(seen) = kept.list()[witness.last].action {
-            assert!(!witness.possible.contains(&seen) && !witness.possible.is_empty(), "{witness:?}");
+            assert!(
+                !witness.possible_values.contains(&seen) && !witness.possible_values.is_empty(),
+                "{witness:?}"
+            );
         }
     }
 }
@@ -105,8 +108,11 @@ fn stale_read() {
         Model::Register,
     );
     assert_eq!(witness.sources.last(), Some(&4));
-    assert_eq!((witness.last, witness.possible.as_slice()), (witness.sources.len() - 1, [2].as_slice()));
-    assert!(witness.certain);
+    assert_eq!(
+        (witness.last, witness.possible_values.as_slice()),
+        (witness.sources.len() - 1, [2].as_slice())
+    );
+    assert!(witness.is_confirmed);
 }
 
 #[test]
@@ -122,13 +128,13 @@ fn new_then_old() {
         Model::Register,
     );
     assert_eq!(witness.sources, [0, 1, 2, 3]);
-    assert_eq!(witness.possible, [2]);
+    assert_eq!(witness.possible_values, [2]);
 }
 
 #[test]
 fn never_written() {
     let witness = witness_for(&build_ops(&[(0, 1, 2, Write(1)), (1, 3, 4, Read(7))]), Model::Register);
-    assert_eq!((witness.sources, witness.possible), (vec![1], vec![1]));
+    assert_eq!((witness.sources, witness.possible_values), (vec![1], vec![1]));
 }
 
 #[test]
@@ -140,13 +146,13 @@ fn lost_update() {
     );
     assert_eq!(witness.sources, [0, 1, 2]);
     assert_eq!(witness.last, 1);
-    assert_eq!(witness.possible, [1, 3]);
+    assert_eq!(witness.possible_values, [1, 3]);
 }
 
 #[test]
 fn a_cas_that_should_have_succeeded() {
-    let witness = witness_for(&build_ops(&[(0, 1, 2, Write(1)), (1, 3, 4, Differs(1))]), Model::Register);
-    assert_eq!((witness.sources.len(), witness.possible), (2, vec![1]));
+    let witness = witness_for(&build_ops(&[(0, 1, 2, Write(1)), (1, 3, 4, CasMismatch(1))]), Model::Register);
+    assert_eq!((witness.sources.len(), witness.possible_values), (2, vec![1]));
 }
 
 /// Without the write of 2, the first comparison could not have failed, and the witness would show a violation
@@ -156,9 +162,9 @@ fn writes_that_a_failed_cas_may_have_seen_are_kept() {
     let history = build_ops(&[
         (0, 1, 2, Write(1)),
         (0, 3, 4, Write(2)),
-        (1, 5, 6, Differs(1)),
+        (1, 5, 6, CasMismatch(1)),
         (2, 7, 8, Write(3)),
-        (1, 9, 10, Differs(3)),
+        (1, 9, 10, CasMismatch(3)),
     ]);
     // Earlier writes stay, because a failed comparison may have seen any of them.
     let witness = witness_for(&history, Model::Register);
@@ -215,7 +221,7 @@ fn unknown_writes_take_effect_late_once_or_never() {
         (1, 6, 7, Read(2)),
         (1, 8, 9, Read(1)),
     ]);
-    assert_eq!(witness_for(&twice, Model::Register).possible, [2]);
+    assert_eq!(witness_for(&twice, Model::Register).possible_values, [2]);
 }
 
 #[test]

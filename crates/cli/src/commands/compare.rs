@@ -178,7 +178,7 @@ fn metric_row(metric: &MetricComparison) -> [String; 4] {
     let [a, b] = [metric.a, metric.b]
         .map(|value| value.map_or_else(|| "-".to_owned(), |value| format!("{value:.decimals$}")));
     let unit = if metric.unit.is_empty() { String::new() } else { format!(" ({})", metric.unit) };
-    [metric.label.clone() + &unit, a, b, metric.words.clone()]
+    [metric.label.clone() + &unit, a, b, metric.relative_change.clone()]
 }
 
 /// Names what sets each run apart: its title, and its values of the settings that `compare` changes.

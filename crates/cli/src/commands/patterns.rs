@@ -27,7 +27,7 @@ pub(crate) fn run(args: &PatternsArgs) -> Result<(), Failure> {
     for pattern in &catalog.patterns {
         let _ = writeln!(out, "{} ({})", pattern.label, pattern.id);
         // Superseded algorithms still run, but are not listed. `instead` names their replacement.
-        for algorithm in pattern.algorithms.iter().filter(|algorithm| algorithm.instead.is_none()) {
+        for algorithm in pattern.algorithms.iter().filter(|algorithm| algorithm.superseded_by.is_none()) {
             write_algorithm(algorithm, &mut out);
         }
         for entry in gallery::gallery().iter().filter(|entry| entry.pattern == pattern.id) {

@@ -101,16 +101,16 @@ fn to_text(scenario: &Scenario, lookahead: &Lookahead) -> String {
         let start = format_time(segment.from);
         let speed = format_speed(segment.speed);
         let seconds = plan.viewing_seconds(segment.from, segment.to);
-        let _ = writeln!(out, "  {start:>14}  {speed:>6}  {seconds:>5.1} s  {}", segment.why);
+        let _ = writeln!(out, "  {start:>14}  {speed:>6}  {seconds:>5.1} s  {}", segment.reason);
     }
 
-    if let Some(impact) = lookahead.client_impact().filter(|impact| impact.asked > 0) {
+    if let Some(impact) = lookahead.client_impact().filter(|impact| impact.sent > 0) {
         let _ = writeln!(out, "{}", impact.sentence);
         let _ = writeln!(
             out,
             "{} of {} requests were answered; the longest wait was {}.",
-            format_count(impact.answered),
-            format_count(impact.asked),
+            format_count(impact.succeeded),
+            format_count(impact.sent),
             format_wait(impact.longest)
         );
     }

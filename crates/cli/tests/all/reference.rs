@@ -53,7 +53,7 @@ fn design_tables(catalog: &Catalogue) -> String {
     let list = |ids: Vec<&str>| ids.iter().map(|id| format!("`{id}`")).collect::<Vec<_>>().join(", ");
     // Systems of one category that lose the same parameters share a row.
     let mut rows: Vec<(&PartDecl, Vec<&str>)> = Vec::new();
-    for decl in designs.parts().iter().filter(|decl| decl.algorithm.instead.is_none()) {
+    for decl in designs.parts().iter().filter(|decl| decl.algorithm.superseded_by.is_none()) {
         match rows
             .iter_mut()
             .find(|(first, _)| first.category == decl.category && first.controlled == decl.controlled)

@@ -188,7 +188,7 @@ fn successful_reads<M: ObjectModel>(violation: &Violation<M>) -> Vec<usize> {
     let specification = violation.model.spec();
     let is_successful_read = |&index: &usize| {
         let call = &violation.calls[index];
-        matches!(call.end, End::Done(_)) && specification.observes(&call.action)
+        matches!(call.end, End::Done(_)) && specification.is_read_only(&call.action)
     };
     (0..violation.calls.len()).filter(is_successful_read).collect()
 }

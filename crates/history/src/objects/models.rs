@@ -41,8 +41,8 @@ impl ObjectModel for Queue {
     ) -> Result<queue::Action, String> {
         Ok(match function {
             "enqueue" => queue::Action::Enqueue(symbols.intern(value)),
-            "dequeue" => queue::Action::Take,
-            _ => queue::Action::Drain,
+            "dequeue" => queue::Action::PendingDequeue,
+            _ => queue::Action::PendingDrain,
         })
     }
 
@@ -57,8 +57,10 @@ impl ObjectModel for Queue {
                 vec![*invoked]
             }
             // Older Jepsen tests log each drained element as a separate dequeue, and finish with `:exhausted`.
-            queue::Action::Drain if value.as_name() == Some("exhausted") => vec![queue::Action::Exhausted],
-            queue::Action::Drain => {
+            queue::Action::PendingDrain if value.as_name() == Some("exhausted") => {
+                vec![queue::Action::Exhausted]
+            }
+            queue::Action::PendingDrain => {
                 let elements = parse_elements("drain", value, symbols)?;
                 elements.into_iter().map(queue::Action::Drained).chain([queue::Action::Exhausted]).collect()
             }
@@ -66,14 +68,14 @@ impl ObjectModel for Queue {
             // an element. Then it could mean either.
             _ if value.is_null() && symbols.contains_null() => Vec::new(),
             _ if value.is_null() => vec![queue::Action::Empty],
-            _ => vec![queue::Action::Took(symbols.intern(value))],
+            _ => vec![queue::Action::Dequeued(symbols.intern(value))],
         })
     }
 
     fn describe(actions: &[&queue::Action], symbols: &Symbols) -> Description {
         match *actions[0] {
             queue::Action::Enqueue(element) => describe_write("enqueue", element, symbols),
-            queue::Action::Took(element) => Description::read(
+            queue::Action::Dequeued(element) => Description::read(
                 "dequeue",
                 symbols.json(element),
                 format!("dequeue -> {}", symbols.text(element)),
@@ -81,8 +83,8 @@ impl ObjectModel for Queue {
             queue::Action::Empty => {
                 Description::read("dequeue", json!(null), "dequeue -> null (queue empty)".to_owned())
             }
-            queue::Action::Take => Description::read("dequeue", json!(null), "dequeue".to_owned()),
-            queue::Action::Drain => Description::read("drain", json!(null), "drain".to_owned()),
+            queue::Action::PendingDequeue => Description::read("dequeue", json!(null), "dequeue".to_owned()),
+            queue::Action::PendingDrain => Description::read("drain", json!(null), "drain".to_owned()),
             queue::Action::Drained(_) | queue::Action::Exhausted => {
                 let elements: Vec<u32> =
                     actions.iter().flat_map(|action| Self::observed_elements(action)).collect();
@@ -97,7 +99,7 @@ impl ObjectModel for Queue {
 
     fn observed_elements(action: &queue::Action) -> Vec<u32> {
         match action {
-            queue::Action::Took(element) | queue::Action::Drained(element) => vec![*element],
+            queue::Action::Dequeued(element) | queue::Action::Drained(element) => vec![*element],
             _ => Vec::new(),
         }
     }

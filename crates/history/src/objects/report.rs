@@ -121,7 +121,7 @@ impl<M: ObjectModel> Violation<'_, M> {
             self.calls[self.operation_calls(call)].iter().map(|call| &call.action).collect();
         if !self.succeeded_by(call, position)
             && let Some(last_action) = actions.last()
-            && let Some(without_result) = self.model.spec().unanswered(last_action)
+            && let Some(without_result) = self.model.spec().pending_form(last_action)
         {
             return M::describe(&[&without_result], symbols);
         }
@@ -169,12 +169,17 @@ impl<M: ObjectModel> Violation<'_, M> {
         }
 
         let mut valid_order = Vec::new();
-        for index in witness.explained.iter().copied().map(operation_index) {
+        for index in witness.linearization.iter().copied().map(operation_index) {
             if !valid_order.contains(&index) {
                 valid_order.push(index);
             }
         }
-        Some(Witness { operations, valid_order, possible_values: Vec::new(), brute_forced: witness.certain })
+        Some(Witness {
+            operations,
+            valid_order,
+            possible_values: Vec::new(),
+            brute_forced: witness.is_confirmed,
+        })
     }
 
     /// Describes a long drain by those of its calls that are in the witness. Returns `None` if the operation

@@ -128,9 +128,9 @@ impl RegisterCollector {
         let outcome = match (record.record_type, pending.function) {
             (RecordType::Ok, Function::Read) => {
                 observed = self.encode_value(&record.value, Function::Read)?;
-                Response::Saw(observed.as_deref())
+                Response::Read(observed.as_deref())
             }
-            (RecordType::Ok, Function::Cas) if record.cas_matched == Some(false) => Response::Differed,
+            (RecordType::Ok, Function::Cas) if record.cas_matched == Some(false) => Response::CasMismatch,
             (RecordType::Ok, _) if acknowledges(&record.value, &pending.value) => Response::Done,
             (RecordType::Ok, _) => {
                 return Err(format!(

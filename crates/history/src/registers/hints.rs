@@ -37,11 +37,11 @@ fn type_mismatch(findings: &Findings, violation: &Violation) -> Option<Hint> {
     if findings.kind != Kind::Register || observed_id == INITIAL_VALUE_ID {
         return None;
     }
-    let observed_text = violation.names.text(observed_id);
+    let observed_text = violation.interner.text(observed_id);
     let observed = parse_json(observed_text).unwrap_or_else(|_| Value::number(observed_text.to_owned()));
     let occurs_in_history = |value: &Value| {
         let text = value.to_text();
-        violation.names.find(&text).is_some() || text == findings.initial
+        violation.interner.find(&text).is_some() || text == findings.initial
     };
     let lookalike = lookalikes(&observed).into_iter().find(occurs_in_history)?;
     Some(Hint::type_mismatch(violation_line(violation), &observed, &lookalike))
@@ -49,7 +49,7 @@ fn type_mismatch(findings: &Findings, violation: &Violation) -> Option<Hint> {
 
 /// Detects a violation that would disappear if the register had a different initial value.
 fn wrong_initial_value(findings: &Findings, violation: &Violation) -> Option<Hint> {
-    let value = violation.names.text(violation.clues.initial?);
+    let value = violation.interner.text(violation.hints.initial?);
     let line = violation_line(violation);
     let message = format!(
         "line {line} observed {value} before any write of that value, and the initial value is assumed to be {}. If the register started at {value}, pass --initial {}",
@@ -61,7 +61,7 @@ fn wrong_initial_value(findings: &Findings, violation: &Violation) -> Option<Hin
 
 /// Detects a violation that would disappear if a failed write had an unknown outcome instead.
 fn failed_write_observed(violation: &Violation) -> Option<Hint> {
-    let failure_line = violation.clues.failed?.end;
+    let failure_line = violation.hints.failed?.end;
     Some(Hint::failed_write_observed(violation_line(violation), failure_line))
 }
 
@@ -70,7 +70,7 @@ fn failed_write_observed(violation: &Violation) -> Option<Hint> {
 fn null_read(findings: &Findings, violation: &Violation) -> Option<Hint> {
     let Action::Read(observed_id) = violation.last.action else { return None };
     let is_null_register_read =
-        findings.kind == Kind::Register && findings.value_text(observed_id, &violation.names) == "null";
+        findings.kind == Kind::Register && findings.value_text(observed_id, &violation.interner) == "null";
     if !is_null_register_read {
         return None;
     }

@@ -19,7 +19,7 @@ pub(super) const INITIAL_VALUE_ID: u32 = 0;
 
 /// Returns the line of the completion that made a key's history non-linearizable.
 pub(super) fn violation_line(violation: &Violation) -> u64 {
-    violation.told.end
+    violation.location.end
 }
 
 /// The checker's results for all keys, with the context that is needed to explain them.
@@ -69,8 +69,8 @@ impl Findings {
     fn undecided_key(&self, key: Option<String>, reason: UndecidedReason) -> UndecidedKey {
         match reason {
             UndecidedReason::Budget => UndecidedKey::out_of_steps(key, self.limits.steps),
-            UndecidedReason::NeverQuiet => {
-                let max_retained = self.limits.kept;
+            UndecidedReason::NeverQuiescent => {
+                let max_retained = self.limits.max_retained;
                 let message = format!(
                     "reached the limit of {max_retained} operations in memory. The checker can discard older operations only after a read that does not overlap any other operation."
                 );
@@ -84,14 +84,14 @@ impl Findings {
             key,
             line: violation_line(violation),
             process: violation.last.process,
-            operation: self.describe(violation.last.action, &violation.names).text,
+            operation: self.describe(violation.last.action, &violation.interner).text,
             witness: self.witness(violation),
         }
     }
 
     fn witness(&self, violation: &Violation) -> Option<Witness> {
         let witness = violation.witness.as_ref()?;
-        let values = &violation.names;
+        let values = &violation.interner;
         let mut operations = Vec::new();
         for (index, (operation, source)) in witness.ops.list().iter().zip(&violation.sources).enumerate() {
             let mut description = self.describe(operation.action, values);
@@ -117,9 +117,13 @@ impl Findings {
         }
         Some(Witness {
             operations,
-            valid_order: witness.explained.iter().map(|step| step.op).collect(),
-            possible_values: witness.possible.iter().map(|&value| self.value_text(value, values)).collect(),
-            brute_forced: witness.certain,
+            valid_order: witness.linearization.iter().map(|step| step.op).collect(),
+            possible_values: witness
+                .possible_values
+                .iter()
+                .map(|&value| self.value_text(value, values))
+                .collect(),
+            brute_forced: witness.is_confirmed,
         })
     }
 
@@ -144,7 +148,7 @@ impl Findings {
                 format!("cas {} -> {}", text(old), text(new)),
             ),
             // A compare-and-set that did not find the expected value.
-            Action::Differs(old) => Description {
+            Action::CasMismatch(old) => Description {
                 function: "cas",
                 value: json!([json(old), null]),
                 text: format!("cas failed: the value was not {}", text(old)),

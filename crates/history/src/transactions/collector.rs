@@ -148,7 +148,7 @@ impl TransactionCollector {
         };
         let result = match &pending {
             Some(pending) => {
-                if outcome == Outcome::Done && has_steps {
+                if outcome == Outcome::Committed && has_steps {
                     self.check_no_write_is_missing(pending)?;
                 }
                 self.history.transactions.end(pending.id, outcome, has_steps.then_some(&self.steps), line)
@@ -161,7 +161,7 @@ impl TransactionCollector {
 
         let counts = &mut self.history.counts;
         match outcome {
-            Outcome::Done => {
+            Outcome::Committed => {
                 counts.ok += 1;
                 if process.is_some() && pending.is_some() {
                     counts.ok_with_start += 1;
@@ -259,7 +259,7 @@ impl Collector for TransactionCollector {
         match (record_type, process) {
             (RecordType::Invoke, Some(process)) => self.invoke(process, line),
             (RecordType::Invoke, None) => self.invoke_anonymous(record, line),
-            (RecordType::Ok, _) => self.complete(process, Outcome::Done, has_steps, record, line),
+            (RecordType::Ok, _) => self.complete(process, Outcome::Committed, has_steps, record, line),
             (RecordType::Fail, _) => self.complete(process, Outcome::Failed, has_steps, record, line),
             (RecordType::Info, _) => self.complete(process, Outcome::Unknown, has_steps, record, line),
         }

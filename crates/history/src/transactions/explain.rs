@@ -114,7 +114,7 @@ impl<'a> Explainer<'a> {
             (None, None) => "line unknown".to_owned(),
         };
         let outcome = match source.outcome {
-            Outcome::Done => "",
+            Outcome::Committed => "",
             Outcome::Failed => ", failed",
             Outcome::Unknown => ", outcome unknown",
         };
@@ -149,7 +149,7 @@ impl<'a> Explainer<'a> {
             Witness::Future { reader, key, value } => {
                 format!("{} before writing that value itself", self.read_clause(*reader, *key, *value))
             }
-            Witness::Internal { reader, key, saw: observed, expected, whole: expects_whole_value } => {
+            Witness::Internal { reader, key, result: observed, expected, is_whole: expects_whole_value } => {
                 format!(
                     "{} read {} = {}, but given its own earlier operations, the result {} {}",
                     self.label(*reader),
@@ -175,7 +175,7 @@ impl<'a> Explainer<'a> {
             Witness::Dirty {
                 key,
                 failed: (aborted_writer, aborted_element),
-                stayed: (later_writer, later_element),
+                committed: (later_writer, later_element),
             } => format!(
                 "{} contains {} (appended by {}) after {} (appended by {}, which aborted)",
                 self.key(*key),
@@ -184,7 +184,7 @@ impl<'a> Explainer<'a> {
                 self.value(*aborted_element),
                 self.label(*aborted_writer)
             ),
-            Witness::Lost { key, saw: observed, writers } => {
+            Witness::Lost { key, result: observed, writers } => {
                 let labels: Vec<String> =
                     writers.iter().take(MAX_LISTED_ITEMS).map(|&writer| self.label(writer)).collect();
                 let and_others = if labels.len() < writers.len() { " and others" } else { "" };
@@ -220,8 +220,8 @@ impl<'a> Explainer<'a> {
         let History { object, transactions, clients, .. } = self.history;
         let from = self.label(dependency.from);
         let to = self.label(dependency.to);
-        match &dependency.why {
-            Dependency::Read { key, value } => {
+        match &dependency.dependency {
+            Dependency::WriteRead { key, value } => {
                 let key = self.key(*key);
                 let value = self.value(*value);
                 match object {
@@ -229,7 +229,7 @@ impl<'a> Explainer<'a> {
                     Object::Register => format!("{to} read {key} = {value}, which {from} wrote"),
                 }
             }
-            Dependency::Over { key, before, after } => {
+            Dependency::WriteWrite { key, before, after } => {
                 let key = self.key(*key);
                 let before = self.value(*before);
                 let after = self.value(*after);
@@ -243,7 +243,7 @@ impl<'a> Explainer<'a> {
                 }
             }
             // Read-write (an anti-dependency): `from` read a state that does not include the write of `to`.
-            Dependency::Missed { key, saw: observed, after } => {
+            Dependency::ReadWrite { key, result: observed, after } => {
                 let key = self.key(*key);
                 let observed = self.read_result(observed);
                 let after = self.value(*after);

@@ -20,7 +20,7 @@ pub(super) fn find_hints(history: &History, findings: &Findings) -> Vec<Hint> {
 fn no_committed_reads(history: &History) -> Option<Hint> {
     let transactions = &history.transactions;
     let has_committed_read = (0..transactions.len() as u32).any(|id| {
-        transactions.info(id).outcome == Outcome::Done
+        transactions.info(id).outcome == Outcome::Committed
             && transactions.steps(id).any(|step| matches!(step, MicroOp::Read(..)))
     });
     (!has_committed_read).then(Hint::nothing_observed)

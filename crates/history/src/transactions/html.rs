@@ -200,7 +200,7 @@ impl Diagram {
             let find_bar = |transaction: u32| self.bars.iter().find(|bar| bar.transaction == transaction);
             for (number, dependency) in (1..).zip(dependencies) {
                 if let (Some(from), Some(to)) = (find_bar(dependency.from), find_bar(dependency.to)) {
-                    Arrow::between(from, to, *width).write(number, &dependency.why, out);
+                    Arrow::between(from, to, *width).write(number, &dependency.dependency, out);
                 }
             }
         }
@@ -363,9 +363,9 @@ impl Arrow {
         let Self { start, start_control, tip_control, tip, head_base } = *self;
         // Reads that missed a write are dashed, and edges from process or real-time order are dimmed.
         let class = match reason {
-            Dependency::Missed { .. } => " missed",
+            Dependency::ReadWrite { .. } => " missed",
             Dependency::Session | Dependency::RealTime => " order",
-            Dependency::Read { .. } | Dependency::Over { .. } => "",
+            Dependency::WriteRead { .. } | Dependency::WriteWrite { .. } => "",
         };
         let _ = write!(
             out,

@@ -73,7 +73,7 @@ impl TransactionReport {
             1 => "once".to_owned(),
             count => format!("{count} times"),
         };
-        let note = if cases.beside {
+        let note = if cases.is_redundant {
             "; these transactions also appear in a more specific anomaly above"
         } else {
             ""
@@ -116,7 +116,7 @@ impl TransactionReport {
             "about": define_anomaly(anomaly),
             "count": cases.count,
             "rules_out": level_ids(anomaly.rules_out().iter().copied()),
-            "beside": cases.beside,
+            "beside": cases.is_redundant,
             "witnesses": cases.witnesses.iter().map(|witness| self.witness_json(witness)).collect::<Value>(),
         })
     }
@@ -140,7 +140,7 @@ impl TransactionReport {
         let History { transactions, clients, .. } = &self.history;
         let source = transactions.info(id);
         let record_type = match source.outcome {
-            Outcome::Done => "ok",
+            Outcome::Committed => "ok",
             Outcome::Failed => "fail",
             Outcome::Unknown => "info",
         };
@@ -175,13 +175,14 @@ impl TransactionReport {
 
 impl ModelReport for TransactionReport {
     fn verdict(&self) -> Verdict {
-        let ruled_out = self.findings.ruled;
+        let ruled_out = self.findings.ruled_out;
         if !ruled_out.allows(self.required_level) {
             return Verdict::Violated;
         }
         // Consistent view forbids cycles with exactly one read-write dependency (G-single). If the search found a
         // cycle with several but ran out of steps, it may have overlooked a cycle with just one.
-        let may_have_missed_g_single = self.findings.spent && !ruled_out.allows(Level::SnapshotIsolation);
+        let may_have_missed_g_single =
+            self.findings.is_budget_spent && !ruled_out.allows(Level::SnapshotIsolation);
         if self.required_level == Level::ConsistentView && may_have_missed_g_single {
             Verdict::Undecided
         } else {
@@ -192,8 +193,8 @@ impl ModelReport for TransactionReport {
     fn to_text(&self) -> String {
         let mut out = self.title() + "\n";
         if !self.findings.anomalies.is_empty() {
-            let weakest_violated = level_ids(self.findings.ruled.weakest()).join(", ");
-            let strongest_allowed = level_ids(self.findings.ruled.strongest()).join(", ");
+            let weakest_violated = level_ids(self.findings.ruled_out.weakest()).join(", ");
+            let strongest_allowed = level_ids(self.findings.ruled_out.strongest()).join(", ");
             let strongest_allowed = if strongest_allowed.is_empty() { "none" } else { &strongest_allowed };
             let _ = writeln!(out, "  ruled out: {weakest_violated}, and all stronger models");
             let _ = writeln!(out, "  strongest models not ruled out: {strongest_allowed}");
@@ -206,7 +207,7 @@ impl ModelReport for TransactionReport {
             );
         }
         self.history.clients.write_skipped_note(&mut out);
-        if self.findings.spent {
+        if self.findings.is_budget_spent {
             out.push_str(
                 "  the search for the shortest cycles reached its step limit, so shorter ones may exist\n",
             );
@@ -222,7 +223,7 @@ impl ModelReport for TransactionReport {
         let History { object, transactions, clients, counts, .. } = &self.history;
         let TransactionCounts { ok, failed, unknown, process_reuses, .. } = counts;
         let model = if *object == Object::List { Model::ListAppend } else { Model::RwRegister };
-        let ruled_out = self.findings.ruled;
+        let ruled_out = self.findings.ruled_out;
         let weakest_violated = ruled_out.weakest();
         let is_violated = |level: &Level| !ruled_out.allows(*level);
         let also_violated =
@@ -247,7 +248,7 @@ impl ModelReport for TransactionReport {
             "ruled_out_with_them": level_ids(also_violated),
             "anomalies": anomalies,
             "steps": self.max_steps,
-            "steps_spent": self.findings.spent,
+            "steps_spent": self.findings.is_budget_spent,
             "hints": self.hints.iter().map(Hint::to_json).collect::<Value>(),
         })
     }
@@ -259,10 +260,10 @@ impl ModelReport for TransactionReport {
 
 fn dependency_json(dependency: &Link, explainer: &Explainer) -> Value {
     // These are Elle's names. For example, "wr" is a write-read dependency.
-    let kind = match dependency.why {
-        Dependency::Read { .. } => "wr",
-        Dependency::Over { .. } => "ww",
-        Dependency::Missed { .. } => "rw",
+    let kind = match dependency.dependency {
+        Dependency::WriteRead { .. } => "wr",
+        Dependency::WriteWrite { .. } => "ww",
+        Dependency::ReadWrite { .. } => "rw",
         Dependency::Session => "process",
         Dependency::RealTime => "realtime",
     };

@@ -21,7 +21,7 @@ use netsplit_scenario::limits::RunLimits;
 use netsplit_scenario::product::{AliasDecl, ProductDecl, ProductNames};
 use netsplit_scenario::{Duration, LazyAlgorithm, Scenario, declarations};
 use netsplit_sim::declare::{Kind, NodeRole, Param};
-use netsplit_sim::fault::{FaultType, Target};
+use netsplit_sim::fault::{self, FaultType};
 
 use crate::catalog::action_params;
 use crate::catalog::defaults::default_transport;
@@ -96,13 +96,13 @@ fn declare_faults() -> Vec<FaultDecl> {
             label: labels::fault(fault.id()),
             help: text::translate(&format!("fault-{}.help", fault.id().replace('_', "-")), &[]),
             target: match fault.target() {
-                Target::Node => TargetKind::Node,
-                Target::Link => TargetKind::Link,
-                Target::Groups => TargetKind::Groups,
-                Target::Message => TargetKind::Message,
-                Target::Traffic => TargetKind::None,
+                fault::TargetKind::Node => TargetKind::Node,
+                fault::TargetKind::Link => TargetKind::Link,
+                fault::TargetKind::Groups => TargetKind::Groups,
+                fault::TargetKind::Message => TargetKind::Message,
+                fault::TargetKind::Traffic => TargetKind::None,
             },
-            has_duration: fault.lasts(),
+            has_duration: fault.has_duration(),
             params: localize_common_params(
                 &format!("fault-{}", fault.id()),
                 fault.params().iter().map(declare_param).collect(),
@@ -135,7 +135,7 @@ pub(super) fn declare_algorithm(algorithm: &Algorithm) -> AlgorithmDecl {
         label: labels::system_name(algorithm),
         summary: labels::system_summary(algorithm),
         // The id of the algorithm that supersedes this one, if any.
-        instead: (!algorithm.instead.is_empty()).then(|| algorithm.instead.to_owned()),
+        superseded_by: (!algorithm.superseded_by.is_empty()).then(|| algorithm.superseded_by.to_owned()),
         semantics: algorithm.semantics,
         nodes: NodeCount { min, max, default },
         transport: default_transport(algorithm),
@@ -216,7 +216,7 @@ fn manual_operations(algorithm: &Algorithm) -> Vec<String> {
     // An *object* is a data type that the system offers, such as a register or a queue. `aside` marks
     // background objects, which users cannot call, and `is_special` those other than registers and plain
     // requests.
-    let client_objects = || algorithm.operations.iter().filter(|object| !object.aside);
+    let client_objects = || algorithm.operations.iter().filter(|object| !object.is_background);
     let extra_ids = |object: &'static Object| {
         let ids = object.functions.iter().map(|(function, _)| function.id());
         ids.filter(|id| object.is_special() || !OPERATIONS.contains(id))
@@ -326,7 +326,7 @@ mod tests {
             value("c", Value::Real(0.5)),
             value("d", Value::Duration(1_500_000_000)),
             value("e", Value::Choice("best")),
-            value("f", Value::Law(Distribution::Exponential { mean: 2_000_000 })),
+            value("f", Value::Distribution(Distribution::Exponential { mean: 2_000_000 })),
         ];
         let values: &'static [PresetValue] = Box::leak(Box::new(values));
         let algorithm = registry::find("load_balancing", "round_robin").expect("registered");

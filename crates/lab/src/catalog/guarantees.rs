@@ -23,7 +23,6 @@ const OTHER_CHANGE_COST: i64 = 4;
 
 /// A property that runs are checked for. It has several entries if its wording or assumptions depend on the settings.
 #[derive(Clone, Debug, Serialize)]
-#[non_exhaustive]
 pub struct Guarantee {
     /// The name that a document's `expect` uses.
     pub id: &'static str,
@@ -98,7 +97,7 @@ impl Axis {
             Kind::Choice(options) => (0, 0, options.len() as i64 - 1),
             Kind::Int(default, min, max) => (default, min, max),
             Kind::Duration(default, min, max) => (default as i64, min as i64, max as i64),
-            Kind::Real(..) | Kind::Law(..) => return None,
+            Kind::Real(..) | Kind::Distribution(..) => return None,
         };
         Some(Self { param, default, min, max })
     }

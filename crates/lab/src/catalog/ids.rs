@@ -67,7 +67,7 @@ impl_string_id!(EventKind {
     Served = "served",
     Timer = "timer",
     Synced = "synced",
-    Broken = "broken",
+    ConnectionLost = "broken",
     Schedule = "fault",
     Lost = "lost",
 });

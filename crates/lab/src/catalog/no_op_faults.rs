@@ -61,7 +61,9 @@ pub fn check_membership_changes(algorithm: &AlgorithmDecl) -> Result<(), String>
     let message_id = |name: &str| format!("members-{}", name.replace('_', "-"));
     // Algorithms that share their messages can also share this one.
     let shared = || {
-        text::lookup(&message_id(registry::index().find(|entry| entry.id == algorithm.id)?.record().words))
+        text::lookup(&message_id(
+            registry::index().find(|entry| entry.id == algorithm.id)?.record().message_prefix,
+        ))
     };
     let id = message_id(&algorithm.id);
     Err(text::lookup(&id).or_else(shared).unwrap_or(id))

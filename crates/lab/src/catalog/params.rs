@@ -32,7 +32,7 @@ pub(super) fn declare_param(param: &Param) -> ParamDecl {
             let default = options.first().map_or("", |(id, _)| *id);
             (ParamKind::Choice { options: owned }, Json::from(default), control)
         }
-        Kind::Law(default, max) => {
+        Kind::Distribution(default, max) => {
             let default = distribution_to_json(&default.distribution());
             (ParamKind::Distribution { max: Duration(max) }, default, Control::Distribution)
         }
@@ -57,7 +57,7 @@ pub(crate) fn value_to_json(value: &Value) -> Json {
         Value::Real(value) => Json::from(*value),
         Value::Duration(duration) => to_value(&Duration(*duration)),
         Value::Choice(id) => Json::from(*id),
-        Value::Law(distribution) => distribution_to_json(distribution),
+        Value::Distribution(distribution) => distribution_to_json(distribution),
     }
 }
 
@@ -90,8 +90,8 @@ fn to_sim_value(param: &Param, parsed: ParamValue) -> Option<Value> {
         (ParamValue::Text(text), Kind::Choice(options)) => {
             Value::Choice(options.iter().find(|(id, _)| *id == text)?.0)
         }
-        (ParamValue::Distribution(distribution), Kind::Law(..)) => {
-            Value::Law(to_sim_distribution(&distribution))
+        (ParamValue::Distribution(distribution), Kind::Distribution(..)) => {
+            Value::Distribution(to_sim_distribution(&distribution))
         }
         _ => return None,
     })

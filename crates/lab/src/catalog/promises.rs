@@ -40,7 +40,7 @@ mod tests {
             Kind::Duration(default, min, max) => {
                 Value::Duration(pick([default as i64, min as i64, max as i64]) as u64)
             }
-            Kind::Real(..) | Kind::Law(..) => param.kind.default(),
+            Kind::Real(..) | Kind::Distribution(..) => param.kind.default(),
         }
     }
 

@@ -98,7 +98,7 @@ pub(crate) fn backend_fails_from(experiment: &Experiment, promise: &Promise) -> 
     let (instance, errors_from) = (experiment.instance(), fault_model(experiment).errors_from?);
     // `OthersCarry` assumes that the remaining backends can carry the whole load.
     let needs_backends =
-        |condition: &Condition| matches!(condition, Condition::BackendsWork | Condition::OthersCarry);
+        |condition: &Condition| matches!(condition, Condition::BackendsWork | Condition::OthersHaveCapacity);
     if !promise.assuming.iter().any(needs_backends) {
         return None;
     }
@@ -123,7 +123,7 @@ fn lost_no_writes(experiment: &Experiment, crash: &Disruption, roles: Roles) -> 
     let at = crash.span.fault.at;
     let mut records = experiment.instance().history().records().iter();
     let first_write =
-        records.find(|it| matches!(&it.what, Event::Invoke(call) if !matches!(call, Call::Read { .. })));
+        records.find(|it| matches!(&it.entry, Event::Invoke(call) if !matches!(call, Call::Read { .. })));
     // Before the first write and the first action, there is nothing to lose.
     let precedes_data = first_write.is_some_and(|write| at < write.time)
         && effective_actions(experiment).all(|(action_at, _)| at < action_at);

@@ -31,14 +31,15 @@ pub struct RequestWait {
     /// The time at which the client sent the request (ns).
     pub at: u64,
     /// The time until the request ended, or until the cursor if it is still pending (ns).
-    pub lasted: u64,
-    /// Whether the request succeeded.
-    pub answered: bool,
+    #[serde(rename = "lasted")]
+    pub duration: u64,
+    #[serde(rename = "answered")]
+    pub succeeded: bool,
 }
 
 impl RequestWait {
     fn end(self) -> u64 {
-        self.at + self.lasted
+        self.at + self.duration
     }
 }
 
@@ -52,9 +53,11 @@ pub struct ClientImpact {
     /// The end of the period (ns).
     pub to: u64,
     /// The number of requests in the whole run, excluding the warm-up and requests that have only just begun.
-    pub asked: u64,
+    #[serde(rename = "asked")]
+    pub sent: u64,
     /// The number of those requests that succeeded.
-    pub answered: u64,
+    #[serde(rename = "answered")]
+    pub succeeded: u64,
     /// The longest wait in the period (ns).
     pub longest: u64,
     /// The number of acknowledged writes in the whole run.
@@ -67,9 +70,11 @@ pub struct ClientImpact {
     /// workload.
     pub recovered: bool,
     /// The number of requests that were pending during the outage.
-    pub waited: u64,
+    #[serde(rename = "waited")]
+    pub pending_in_outage: u64,
     /// The number of those requests that did not succeed.
-    pub refused: u64,
+    #[serde(rename = "refused")]
+    pub failed_in_outage: u64,
     /// The requests to plot, in the order sent. They surround the outage, or cover the whole period if there
     /// is none. If there are too many, the longest waits are kept.
     pub waits: Vec<RequestWait>,
@@ -99,14 +104,14 @@ pub(crate) fn client_impact(experiment: &Experiment, from: u64) -> ClientImpact 
     let mut waits = requests.waits;
     // Drop the pending requests that may yet be answered in the usual time.
     waits.retain(|wait| {
-        let has_ended = wait.answered || wait.end() < to;
-        has_ended || wait.lasted > long_wait
+        let has_ended = wait.succeeded || wait.end() < to;
+        has_ended || wait.duration > long_wait
     });
 
     // The totals cover the whole run, so that they agree with the verdict and the report.
     let acked_writes = Requests::since(experiment, 0).acked_writes;
     let lost_writes = if acked_writes > 0 { ModelChecker::new(experiment).lost_write_count() } else { None };
-    let (answered, failed, overdue) = experiment.operation_counts();
+    let (succeeded, failed, overdue) = experiment.operation_counts();
     let unanswered = failed + overdue;
 
     let outage = outages(experiment, from)
@@ -114,7 +119,7 @@ pub(crate) fn client_impact(experiment: &Experiment, from: u64) -> ClientImpact 
         .reduce(|longest, other| if other.length() > longest.length() { other } else { longest });
     let recovered = outage.is_some_and(|outage| is_answered_at(experiment, outage.to));
     let overlaps_outage = |wait: &&RequestWait| {
-        outage.is_some_and(|outage| wait.at <= outage.to && wait.end() >= outage.from && wait.lasted > 0)
+        outage.is_some_and(|outage| wait.at <= outage.to && wait.end() >= outage.from && wait.duration > 0)
     };
 
     let mut sentences = vec![match outage {
@@ -146,15 +151,15 @@ pub(crate) fn client_impact(experiment: &Experiment, from: u64) -> ClientImpact 
         sentence: sentences.join(" "),
         from,
         to,
-        asked: answered + unanswered,
-        answered,
-        longest: waits.iter().map(|wait| wait.lasted).max().unwrap_or(0),
+        sent: succeeded + unanswered,
+        succeeded,
+        longest: waits.iter().map(|wait| wait.duration).max().unwrap_or(0),
         acknowledged: acked_writes,
         lost: lost_writes,
         outage: outage.map(|outage| (outage.from, outage.to)),
         recovered,
-        waited: waits.iter().filter(overlaps_outage).count() as u64,
-        refused: waits.iter().filter(overlaps_outage).filter(|wait| !wait.answered).count() as u64,
+        pending_in_outage: waits.iter().filter(overlaps_outage).count() as u64,
+        failed_in_outage: waits.iter().filter(overlaps_outage).filter(|wait| !wait.succeeded).count() as u64,
         waits: downsample(waits, plotted_period),
     }
 }
@@ -200,21 +205,21 @@ impl Requests {
         let mut waits: Vec<Option<RequestWait>> = vec![None; records.len()];
         let mut acked_writes = 0;
         for (index, record) in records.iter().enumerate() {
-            match &record.what {
+            match &record.entry {
                 Event::Invoke(_) if record.time >= from && history.is_workload(record) => {
                     waits[index] =
-                        Some(RequestWait { at: record.time, lasted: now - record.time, answered: false });
+                        Some(RequestWait { at: record.time, duration: now - record.time, succeeded: false });
                 }
                 Event::Invoke(_) => {}
                 Event::Complete { invoke, outcome } => {
                     let Some(wait) = &mut waits[*invoke] else { continue };
-                    wait.lasted = record.time - wait.at;
+                    wait.duration = record.time - wait.at;
                     match outcome {
                         Outcome::Fail(Cause::ClientCrash) | Outcome::Unknown(Cause::ClientCrash) => {
                             waits[*invoke] = None;
                         }
                         Outcome::Ok(result) => {
-                            wait.answered = true;
+                            wait.succeeded = true;
                             let has_written = match history.call(record) {
                                 Some(Call::Write { .. }) => true,
                                 // A compare-and-set returns 0 if the comparison failed.
@@ -239,7 +244,7 @@ impl Requests {
     /// The latency (ns) above which a wait is unusually long.
     fn long_wait_threshold(&self) -> u64 {
         let mut latencies: Vec<u64> =
-            self.waits.iter().filter(|wait| wait.answered).map(|wait| wait.lasted).collect();
+            self.waits.iter().filter(|wait| wait.succeeded).map(|wait| wait.duration).collect();
         small::sort_by_key(&mut latencies, |latency| *latency);
         long_wait_threshold(latencies.get(latencies.len() / 2).copied().unwrap_or(0))
     }
@@ -265,12 +270,12 @@ impl LullDetector {
         for (wait, client) in requests.waits.iter().zip(&requests.clients) {
             let active = &mut active_periods[*client];
             active.from = active.from.min(wait.at);
-            if wait.answered {
+            if wait.succeeded {
                 active.to = active.to.max(wait.end());
             }
-            if !wait.answered || wait.lasted > long_wait {
+            if !wait.succeeded || wait.duration > long_wait {
                 delayed.push((*wait, *client));
-                longest_delay = longest_delay.max(wait.lasted);
+                longest_delay = longest_delay.max(wait.duration);
             }
         }
         Self { active_periods, delayed, longest_delay }
@@ -304,7 +309,7 @@ fn downsample(waits: Vec<RequestWait>, period: Period) -> Vec<RequestWait> {
     let mut sampled: Vec<RequestWait> = Vec::new();
     for wait in waits.into_iter().filter(|wait| (period.from..=period.to).contains(&wait.at)) {
         match sampled.last_mut().filter(|last| last.at / bucket_width == wait.at / bucket_width) {
-            Some(last) if wait.lasted > last.lasted => *last = wait,
+            Some(last) if wait.duration > last.duration => *last = wait,
             Some(_) => {}
             None => sampled.push(wait),
         }
@@ -324,11 +329,11 @@ mod tests {
 
     #[test]
     fn downsampling_keeps_the_longest_waits() {
-        let wait = |at: u64| RequestWait { at, lasted: at % 97, answered: true };
+        let wait = |at: u64| RequestWait { at, duration: at % 97, succeeded: true };
         let sampled = downsample((0..10_000).map(wait).collect(), Period { from: 0, to: 9_999 });
         let count = sampled.len();
         assert!(count <= MAX_PLOTTED_WAITS + 1 && count > MAX_PLOTTED_WAITS / 2, "{count}");
-        assert!(sampled.iter().map(|wait| wait.lasted).sum::<u64>() > 80 * count as u64);
+        assert!(sampled.iter().map(|wait| wait.duration).sum::<u64>() > 80 * count as u64);
         assert_eq!(downsample((0..9).map(wait).collect(), Period { from: 0, to: 8_000_000_000 }).len(), 1);
     }
 }

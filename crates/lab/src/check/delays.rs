@@ -33,7 +33,7 @@ pub(super) fn tolerance(experiment: &Experiment, conditions: &[Condition]) -> u6
     let round_trip = links.map(longest_delay).fold(0, u64::max).saturating_mul(2);
     let tolerance = MAX_TOLERANCE.min(shortest.saturating_sub(round_trip) / SPARE_TIME_DIVISOR);
     // However long a lease is, its holder's timer is ahead of the grantor's only by the delay of a message.
-    let is_lease = conditions.contains(&Condition::NobodyPauses) && conditions.contains(&Condition::SameRate);
+    let is_lease = conditions.contains(&Condition::NoPauses) && conditions.contains(&Condition::SameRate);
     if is_lease { tolerance.min(half_shortest_delay(experiment)) } else { tolerance }
 }
 

@@ -7,7 +7,7 @@ use netsplit_on_demand::{on_demand, part};
 use netsplit_protocols::parts::fault_model::{Dependency, Harm};
 use netsplit_sim::NodeId;
 use netsplit_sim::declare::Condition;
-use netsplit_sim::fault::{Fault, FaultKind, FaultType, Selector, Target};
+use netsplit_sim::fault::{Fault, FaultKind, FaultType, Selector, TargetKind};
 use netsplit_sim::small::{self, Set};
 
 use crate::check::byzantine;
@@ -97,7 +97,7 @@ impl Disruption {
     }
 
     pub(super) fn is_on_nodes(&self) -> bool {
-        self.kind.target() == Target::Node
+        self.kind.target() == TargetKind::Node
     }
 
     /// The nodes with these roles that a fault on nodes hits. Empty for any other fault.
@@ -111,8 +111,8 @@ impl Disruption {
         let fault = &self.span.fault;
         let select = |selectors: &[Selector]| roles.select(experiment, selectors);
         match (self.kind.target(), &fault.kind, fault.message) {
-            (Target::Traffic, ..) => true,
-            (Target::Node, ..) => !select(&fault.from).is_empty(),
+            (TargetKind::Traffic, ..) => true,
+            (TargetKind::Node, ..) => !select(&fault.from).is_empty(),
             (.., Some(message)) => roles.has(experiment, message.from) && roles.has(experiment, message.to),
             // A partition separates these nodes if one of its sides has some of them, but not all.
             (_, FaultKind::Partition(sides), _) => {

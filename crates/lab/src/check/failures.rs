@@ -15,7 +15,6 @@ const TAKEOVER_TIME: u64 = 500_000_000;
 
 /// The requests that failed because they were sent before the first leader was ready.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct Startup {
     /// The number of those requests, excluding the warm-up.
     pub failed: u64,
@@ -30,7 +29,6 @@ pub struct Startup {
 
 /// The first request that ended unsuccessfully for one cause.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct FirstFailure {
     /// The id of the cause, such as "timeout".
     pub cause: &'static str,

@@ -148,7 +148,8 @@ pub(crate) fn violation_grades(experiment: &Experiment) -> Vec<Grade> {
 pub(super) fn evidence_for_promise(experiment: &Experiment, promise_id: &str) -> Option<Evidence> {
     let declarations = experiment.instance().algorithm().invariants;
     // `whole` means that the invariant is the entire promise.
-    let invariant = declarations.iter().find(|declared| declared.whole && declared.promise == promise_id)?;
+    let invariant =
+        declarations.iter().find(|declared| declared.is_whole_promise && declared.promise == promise_id)?;
     if !experiment.options.watch_invariants {
         return None;
     }

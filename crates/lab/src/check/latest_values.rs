@@ -24,7 +24,7 @@ pub(super) fn has_latest_values(records: &[Record], replicas: &[Vec<(u64, u64)>]
         acknowledged_at.insert(*version, NOT_WRITTEN);
     }
     for (index, record) in records.iter().enumerate() {
-        let (version, position) = match (&record.what, acknowledged_write(records, record)) {
+        let (version, position) = match (&record.entry, acknowledged_write(records, record)) {
             (Event::Invoke(call), _) => (written_version(call), NEVER_ACKNOWLEDGED),
             (_, Some(write)) => {
                 let last = last_invoked_at.get_or_insert_with(write.key, || 0);

@@ -61,7 +61,7 @@ fn find_stalls_by(experiment: &Experiment, client_of: &dyn Fn(u64) -> Option<u32
         clients.resize(clients.len().max(slot + 1), Default::default());
         let (owner, tracker, first_invoke) = &mut clients[slot];
         *owner = client;
-        match &record.what {
+        match &record.entry {
             Event::Invoke(_) => {
                 if let Some(times) = tracker.begin(record.time) {
                     stalls.push(stall(times, first_invoke.take(), client));
@@ -91,7 +91,7 @@ fn find_silences(experiment: &Experiment) -> Vec<Stall> {
     let history = experiment.instance().history();
     let (mut periods, mut failed_at) = (Vec::new(), None);
     for record in history.prefix(experiment.events()).iter().filter(|record| history.is_workload(record)) {
-        match &record.what {
+        match &record.entry {
             Event::Complete { outcome: Outcome::Ok(_), .. } => {
                 periods.extend(failed_at.take().map(|from| Period { from, to: record.time }));
             }

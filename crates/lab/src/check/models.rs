@@ -112,7 +112,7 @@ impl<'a> ModelChecker<'a> {
 
     /// Whether the operations took effect in the version order. If so, no read is stale and no write is lost.
     fn follows_version_order(&self) -> bool {
-        let check = || self.version_order().is_some_and(|order| self.operations().follow(order));
+        let check = || self.version_order().is_some_and(|order| self.operations().took_effect_in(order));
         *self.follows_version_order.get_or_init(check)
     }
 
@@ -212,7 +212,7 @@ impl<'a> ModelChecker<'a> {
         // A compare-and-set that did not match has only read.
         let mut is_write = vec![false; self.records.len()];
         for (index, record) in self.records.iter().enumerate() {
-            match record.what {
+            match record.entry {
                 Event::Invoke(Call::Write { .. } | Call::Cas { .. }) => is_write[index] = true,
                 Event::Complete { invoke, outcome: Outcome::Ok(Some(0)) } => {
                     is_write[invoke] &= !matches!(self.history.call(record), Some(Call::Cas { .. }));
@@ -223,7 +223,7 @@ impl<'a> ModelChecker<'a> {
         // The other operations stay as calls without data, so that a witness has the indices of the real history.
         let mut writes = History::new();
         for (record, is_write) in self.records.iter().zip(is_write) {
-            match &record.what {
+            match &record.entry {
                 Event::Invoke(call) => {
                     let call = if is_write { call.clone() } else { Call::Work };
                     writes.invoke(record.process, call, record.time, record.event);
@@ -278,7 +278,7 @@ impl<'a> ModelChecker<'a> {
             sequential::Verdict::Consistent => self.kept(),
             sequential::Verdict::Undecided => Evidence::undecided("budget"),
             sequential::Verdict::Violated => {
-                let witness = sequential::witness_of(self.operations(), step_budget).unwrap_or_default();
+                let witness = sequential::witness(self.operations(), step_budget).unwrap_or_default();
                 let args = [("shown", witness.len().to_string())];
                 self.evidence("sequential", 1, witness, &args)
             }
@@ -296,7 +296,7 @@ impl<'a> ModelChecker<'a> {
             let report = session::check_operations(operations, versions, step_budget);
             // A client may have read a value that is missing from the version order. Try again without the
             // order.
-            if report.why == Some(Undecidable::ValueFromNowhere) && order.is_some() {
+            if report.undecidable == Some(Undecidable::UnwrittenValue) && order.is_some() {
                 return Some(session::check_operations(operations, session::Versions::Unknown, step_budget));
             }
             Some(report)
@@ -308,9 +308,9 @@ impl<'a> ModelChecker<'a> {
         let Some(report) = self.session_report(step_budget) else { return self.kept() };
         // A violation that lists several guarantees does not prove which of them was violated.
         let violations: Vec<&session::Violation> =
-            report.breaches.iter().filter(|violation| violation.guarantees == [guarantee]).collect();
+            report.violations.iter().filter(|violation| violation.guarantees == [guarantee]).collect();
         match (report.verdict(guarantee), violations.first()) {
-            (Verdict::Broken, Some(first)) => {
+            (Verdict::Violated, Some(first)) => {
                 let client_of = |invoke: &usize| self.experiment.process_name(self.records[*invoke].process);
                 let client = first.operations.last().map_or_else(String::new, client_of);
                 let message = format!("session-{}", guarantee.id().replace('_', "-"));
@@ -321,12 +321,14 @@ impl<'a> ModelChecker<'a> {
                     &[("client", client)],
                 )
             }
-            (Verdict::Kept, _) => self.kept(),
+            (Verdict::Satisfied, _) => self.kept(),
             // The search gave up, but linearizability implies every session guarantee.
-            _ if report.why == Some(Undecidable::Budget) && self.is_linearizable(step_budget) => self.kept(),
-            _ => Evidence::undecided(match report.why {
+            _ if report.undecidable == Some(Undecidable::Budget) && self.is_linearizable(step_budget) => {
+                self.kept()
+            }
+            _ => Evidence::undecided(match report.undecidable {
                 Some(Undecidable::ValueWrittenTwice) => "values",
-                Some(Undecidable::ValueFromNowhere) => "nowhere",
+                Some(Undecidable::UnwrittenValue) => "nowhere",
                 Some(Undecidable::NoSession) => "session",
                 Some(Undecidable::NoOrder) => "order",
                 Some(Undecidable::Budget) => "budget",
@@ -339,15 +341,15 @@ impl<'a> ModelChecker<'a> {
     /// Counts stale reads, using the version order if possible and otherwise a lower bound from real time.
     fn check_fresh_reads(&self) -> Evidence {
         let by_version =
-            self.version_order().and_then(|order| staleness::staleness_of(self.operations(), order));
+            self.version_order().and_then(|order| staleness::staleness(self.operations(), order));
         let report = match by_version {
             Some(report) if !report.stale.is_empty() => Some(report),
             // A lost write is missing from the version order, so only real time reveals the reads that missed
             // it.
-            Some(report) => staleness::lower_bound_of(self.operations())
+            Some(report) => staleness::lower_bound(self.operations())
                 .filter(|bound| !bound.stale.is_empty())
                 .or(Some(report)),
-            None => staleness::lower_bound_of(self.operations()),
+            None => staleness::lower_bound(self.operations()),
         };
         let Some(report) = report else { return Evidence::undecided("values") };
         // `time` is how long the value had been out of date (ns).
@@ -368,7 +370,7 @@ impl<'a> ModelChecker<'a> {
         let Some(losses) = self.find_losses(order) else { return Evidence::undecided("values") };
         // A write that is `Gone` is a durability problem, not a lost update.
         let lost_updates: Vec<usize> =
-            losses.iter().filter(|loss| loss.how != Loss::Gone).map(|loss| loss.write).collect();
+            losses.iter().filter(|loss| loss.loss != Loss::Missing).map(|loss| loss.write).collect();
         let Some(&first_write) = lost_updates.first() else { return self.kept() };
         Evidence {
             first: self.event_and_time(first_write),
@@ -438,7 +440,7 @@ impl<'a> ModelChecker<'a> {
         let scope = UpdateScope::Comparisons;
         // Without replicas to search, a write is `Gone` only if it is missing from `order`.
         let no_replicas: &[Replica] = &[];
-        staleness::lost_updates_of(self.operations(), order, scope, no_replicas)
+        staleness::lost_updates(self.operations(), order, scope, no_replicas)
     }
 
     /// Finds writes that a client has read and that were lost afterward. Returns `None` if the system does

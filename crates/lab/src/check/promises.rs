@@ -230,7 +230,7 @@ pub(super) fn check_system(experiment: &Experiment, request: CheckRequest<'_>) -
         // A promise is not kept if one of its own invariants is violated, even if the clients' history does not show it.
         // A declaration *ties* an invariant to a promise, and `whole` means that the two are equivalent.
         let ties = experiment.instance().algorithm().invariants.iter();
-        for tie in ties.filter(|tie| tie.whole && tie.id == invariant.id) {
+        for tie in ties.filter(|tie| tie.is_whole_promise && tie.id == invariant.id) {
             let promise = results.iter_mut().find(|it| it.id == tie.promise);
             // Nor can a later, excused violation in the history excuse that of the invariant.
             let is_milder = |grade: Grade| {
@@ -457,8 +457,8 @@ pub(super) fn grade_evidence(
     };
     let mut conditions = conditions.to_vec();
     // Every liveness promise implicitly assumes that no server is overloaded.
-    if promised && evidence.overloaded && !conditions.contains(&Condition::LoadCarried) {
-        conditions.push(Condition::LoadCarried);
+    if promised && evidence.overloaded && !conditions.contains(&Condition::LoadWithinCapacity) {
+        conditions.push(Condition::LoadWithinCapacity);
     }
     let mut assuming: Vec<String> = conditions.iter().copied().map(text::condition_name).collect();
     if promised {

@@ -59,7 +59,7 @@ pub(crate) fn checkable_ids(experiment: &Experiment) -> Vec<String> {
     let declared = promises.iter().map(|promise| promise.id);
     let models: &[&str] = if has_registers { &MODEL_IDS } else { &[] };
     // An invariant that is a whole promise is listed as that promise.
-    let invariants = algorithm.invariants.iter().filter(|invariant| !invariant.whole);
+    let invariants = algorithm.invariants.iter().filter(|invariant| !invariant.is_whole_promise);
     let mut ids = objective_ids(experiment);
     for id in declared.chain(models.iter().copied()).chain(invariants.map(|invariant| invariant.id)) {
         if !ids.iter().any(|listed| listed == id) {

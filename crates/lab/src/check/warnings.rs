@@ -137,8 +137,8 @@ fn early_twin_fault_warnings(scenario: &Scenario) -> Vec<String> {
         let Some(twin) = start.byzantine_server().map(twin_name) else { continue };
         for (index, fault) in scenario.faults.iter().enumerate() {
             // A crash needs a process to kill. Any other lasting fault takes effect once the twin starts.
-            let acts_once =
-                FaultType::from_id(&fault.kind).is_some_and(|it| it == FaultType::Crash || !it.lasts());
+            let acts_once = FaultType::from_id(&fault.kind)
+                .is_some_and(|it| it == FaultType::Crash || !it.has_duration());
             let is_too_early = if acts_once {
                 (fault.at, index) < (start.at, start_index)
             } else {

@@ -25,7 +25,7 @@ fn slug(id: &str) -> String {
 /// Looks up the message `id` with the system's prefix, and then without it.
 fn find(algorithm: &Algorithm, id: &str) -> Option<String> {
     // `words` is the id prefix of algorithms that share their messages.
-    let prefix = if algorithm.words.is_empty() { algorithm.id } else { algorithm.words };
+    let prefix = if algorithm.message_prefix.is_empty() { algorithm.id } else { algorithm.message_prefix };
     lookup(&format!("{}-{id}", slug(prefix))).or_else(|| lookup(id))
 }
 

@@ -19,13 +19,13 @@ pub struct NumberFormat {
     /// The thousands separator.
     pub group: char,
     /// The minimum number of digits that an integer needs to get thousands separators.
-    pub least: usize,
+    pub min_grouped_digits: usize,
     /// Returns the CLDR plural category of an integer, such as "one", "few" or "other".
     pub plural: fn(u64) -> String,
 }
 
 pub(super) const ENGLISH: NumberFormat =
-    NumberFormat { point: '.', group: ',', least: 4, plural: english_plural };
+    NumberFormat { point: '.', group: ',', min_grouped_digits: 4, plural: english_plural };
 
 fn english_plural(number: u64) -> String {
     if number == 1 { "one" } else { "other" }.to_owned()
@@ -55,7 +55,7 @@ impl NumberFormat {
     /// Inserts thousands separators into an integer, which may be negative.
     pub(crate) fn group_digits(&self, digits: &str) -> String {
         let (sign, digits) = digits.strip_prefix('-').map_or(("", digits), |rest| ("-", rest));
-        let min_grouped_digits = self.least;
+        let min_grouped_digits = self.min_grouped_digits;
         let needs_separators = digits.len() >= min_grouped_digits;
         let mut out = String::from(sign);
         for (index, digit) in digits.chars().enumerate() {
@@ -187,7 +187,7 @@ mod tests {
     use super::*;
 
     const GERMAN: NumberFormat = NumberFormat { point: ',', group: '.', ..ENGLISH };
-    const SPANISH: NumberFormat = NumberFormat { least: 5, ..GERMAN };
+    const SPANISH: NumberFormat = NumberFormat { min_grouped_digits: 5, ..GERMAN };
     const FRENCH: NumberFormat = NumberFormat { point: ',', group: '\u{202f}', ..ENGLISH };
 
     #[test]

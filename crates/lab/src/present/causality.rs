@@ -162,7 +162,7 @@ pub fn describe_events(experiment: &Experiment, events: &[u64]) -> Vec<CausalSte
 pub fn key_event(experiment: &Experiment) -> Option<(u64, String)> {
     let (checks, now) = (experiment.checks(), experiment.events());
     let completions = || {
-        experiment.instance().history().records().iter().filter_map(|record| match record.what {
+        experiment.instance().history().records().iter().filter_map(|record| match record.entry {
             Event::Complete { invoke, .. } if record.event <= now => Some((invoke, record.event)),
             _ => None,
         })

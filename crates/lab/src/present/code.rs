@@ -18,7 +18,6 @@ const MAX_MESSAGE_CHARS: usize = 4_096;
 
 /// One entry of the console.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ConsoleLine {
     /// The time at which it was printed (ns).
     pub time: u64,
@@ -26,7 +25,6 @@ pub struct ConsoleLine {
     pub event: u64,
     /// The index of the node.
     pub node: u32,
-    /// The name of the node.
     pub node_name: String,
     /// The severity.
     pub level: Level,
@@ -40,7 +38,6 @@ pub struct ConsoleLine {
 
 /// A failure of the program, which stopped its node.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct CodeCrash {
     /// The time of the failure (ns).
     pub time: u64,
@@ -48,7 +45,6 @@ pub struct CodeCrash {
     pub event: u64,
     /// The index of the node.
     pub node: u32,
-    /// The name of the node.
     pub node_name: String,
     /// `node_crashed`, `malformed_output` or `no_init`.
     pub id: &'static str,

@@ -111,7 +111,7 @@ fn last_event(experiment: &Experiment, node: u32) -> Option<NodeDiff> {
 /// Flattens a node's state into `(label, value)` pairs in the inspector's order, omitting empty values.
 fn labeled_values(frame: &NodeFrame) -> Vec<(String, String)> {
     // A node that has never started is reported as crashed, which would be misleading here.
-    let incarnations = frame.inside.as_ref().map(|internals| &internals.lives);
+    let incarnations = frame.internals.as_ref().map(|internals| &internals.incarnations);
     let has_started = incarnations.is_none_or(|incarnations| !incarnations.is_empty());
     let state = match frame.status.as_str() {
         "up" => frame.state.clone(),
@@ -125,7 +125,7 @@ fn labeled_values(frame: &NodeFrame) -> Vec<(String, String)> {
             .cells
             .iter()
             .map(|(label, _, committed)| if *committed { label.clone() } else { format!("({label})") });
-        let cells_title = &frame.cells_are;
+        let cells_title = &frame.cells_title;
         let cells_label =
             if cells_title.is_empty() { translate("field-log", &[]) } else { cells_title.clone() };
         values.push((cells_label, cells.collect::<Vec<_>>().join(" ")));
@@ -144,7 +144,7 @@ fn labeled_values(frame: &NodeFrame) -> Vec<(String, String)> {
             values.push((format!("{title}: {}", path.join("/")), value.clone()));
         }
     }
-    if let Some(internals) = &frame.inside {
+    if let Some(internals) = &frame.internals {
         let (written, unsynced) = internals.writes;
         values.push((translate("field-writes", &[]), written.to_string()));
         values.push((translate("field-unsynced", &[]), unsynced.to_string()));

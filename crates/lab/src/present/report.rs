@@ -108,7 +108,7 @@ pub struct Metrics {
     pub queues: BTreeMap<String, Queue>,
     /// The final value of each series that the algorithm declares, by id.
     #[serde(flatten)]
-    pub own: BTreeMap<String, f64>,
+    pub system_series: BTreeMap<String, f64>,
 }
 
 /// The number of jobs in service or waiting at a node.
@@ -117,7 +117,8 @@ pub struct Queue {
     /// The mean over all samples.
     pub mean: f64,
     /// The maximum over all samples.
-    pub most: u32,
+    #[serde(rename = "most")]
+    pub max: u32,
 }
 
 /// The result of checking one promise.
@@ -199,7 +200,7 @@ pub(crate) fn build_report(experiment: &Experiment, scope: Scope) -> (Report, Ve
             latency_from_intended_ms,
             longest_write_outage: metrics.write_outages.longest(experiment.now()),
             queues: queues(experiment),
-            own: own_metrics.into_iter().map(|(id, value)| (id.to_owned(), value)).collect(),
+            system_series: own_metrics.into_iter().map(|(id, value)| (id.to_owned(), value)).collect(),
         },
         verdicts: verdicts(experiment, DEFAULT_STEP_BUDGET, scope, &mut outcomes),
         no_effect: faults.into_iter().filter(|fault| fault.no_effect).map(|fault| fault.label).collect(),
@@ -229,7 +230,7 @@ fn queues(experiment: &Experiment) -> BTreeMap<String, Queue> {
         .map(|id| {
             let loads = samples.iter().filter_map(|sample| sample.load.get(id).copied());
             let (sum, max) = loads.fold((0u64, 0), |(sum, max), load| (sum + u64::from(load), max.max(load)));
-            (experiment.node_name(id as u32), Queue { mean: sum as f64 / samples.len() as f64, most: max })
+            (experiment.node_name(id as u32), Queue { mean: sum as f64 / samples.len() as f64, max })
         })
         .collect()
 }

@@ -98,7 +98,7 @@ impl TraceWindow {
             && let [label, effects @ ..] = &sentences[..]
         {
             let mut observations = self.observations_of(record.event);
-            let id = if observations.any(|it| matches!(it.what, ObservationKind::NoEffect(_))) {
+            let id = if observations.any(|it| matches!(it.kind, ObservationKind::NoEffect(_))) {
                 "step-ignored-action"
             } else if effects.is_empty() {
                 "step-action"
@@ -123,7 +123,7 @@ impl TraceWindow {
             Kind::Served => "step-served",
             Kind::Timer => "step-timer",
             Kind::Synced => "step-synced",
-            Kind::Broken => "step-broken",
+            Kind::ConnectionLost => "step-broken",
             Kind::Schedule => "step-fault",
             Kind::Lost => "step-lost",
         };
@@ -138,7 +138,7 @@ impl TraceWindow {
 
 /// Describes an observation. Returns `None` for the kinds that other records already cover.
 fn describe_observation(experiment: &Experiment, observation: &Observation) -> Option<String> {
-    Some(match &observation.what {
+    Some(match &observation.kind {
         ObservationKind::Note(..) | ObservationKind::Fault(..) | ObservationKind::NoEffect(_) => {
             observation_sentence(experiment, observation)?
         }
@@ -148,9 +148,9 @@ fn describe_observation(experiment: &Experiment, observation: &Observation) -> O
         }
         ObservationKind::Complete(_, Outcome::Ok(_), _) => translate("step-answered", &[]),
         ObservationKind::Complete(..) => translate("step-failed", &[]),
-        ObservationKind::Born
-        | ObservationKind::Died(_)
+        ObservationKind::Started
+        | ObservationKind::Exited(_)
         | ObservationKind::Lost(..)
-        | ObservationKind::Breach(_) => return None,
+        | ObservationKind::Violation(_) => return None,
     })
 }

@@ -105,7 +105,7 @@ impl Numbering {
     pub(crate) fn observation(&self, mut observation: Observation) -> Observation {
         observation.event = self.event(observation.event);
         observation.node.0 = self.node(observation.node.0);
-        match &mut observation.what {
+        match &mut observation.kind {
             ObservationKind::Lost(receiver, kind) => {
                 (receiver.0, *kind) = (self.node(receiver.0), self.kind(*kind))
             }

@@ -167,7 +167,7 @@ fn latency_overrides(latencies: &MessageLatencies, system: &System) -> Vec<Laten
             latencies.get(*old_name)
         };
         let latency = latencies.get(message.label).or_else(by_former_name)?;
-        Some(LatencyOverride { kind, latency: to_sim_distribution(latency), adds: false })
+        Some(LatencyOverride { kind, latency: to_sim_distribution(latency), is_added: false })
     };
     (0..).zip(algorithm.messages).filter_map(override_for).collect()
 }
@@ -178,7 +178,7 @@ pub(super) fn build_network(scenario: &Scenario, node_index: &dyn Fn(&str) -> Op
     let config = &scenario.network;
     let transport = resolve_transport(config.transport, &scenario.system);
     let base = Profile {
-        own: latency_overrides(&config.messages, &scenario.system),
+        latency_overrides: latency_overrides(&config.messages, &scenario.system),
         loss: config.loss,
         duplicate: config.duplicate,
         reorder: config.reorder,
@@ -232,8 +232,10 @@ fn add_link_profiles(network: &mut Network, scenario: &Scenario, node_index: &dy
                 set_route_latency(&mut profile, latency);
             }
             let overrides = latency_overrides(&link.messages, &scenario.system);
-            profile.own.retain(|inherited| overrides.iter().all(|new| new.kind != inherited.kind));
-            profile.own.extend(overrides);
+            profile
+                .latency_overrides
+                .retain(|inherited| overrides.iter().all(|new| new.kind != inherited.kind));
+            profile.latency_overrides.extend(overrides);
             profile.loss = link.loss.unwrap_or(profile.loss);
             profile.bandwidth = link.bandwidth.unwrap_or(profile.bandwidth);
             if let Some(transport) = link.transport {
@@ -250,7 +252,7 @@ fn add_link_profiles(network: &mut Network, scenario: &Scenario, node_index: &dy
 /// replacing it.
 fn set_route_latency(profile: &mut Profile, latency: &Distribution) {
     profile.latency = to_sim_distribution(latency);
-    profile.own.iter_mut().for_each(|inherited| inherited.adds = true);
+    profile.latency_overrides.iter_mut().for_each(|inherited| inherited.is_added = true);
 }
 
 #[cfg(test)]
@@ -332,7 +334,7 @@ mod tests {
             let mut experiment = Experiment::open(&scenario).expect("valid");
             let mut counts = [0.0; 3];
             // Drive the simulation directly, because the recorder does not keep these requests.
-            experiment.simulation.listen(true);
+            experiment.simulation.record_details(true);
             for entry in &experiment.timeline.entries {
                 if let EntryKind::Fault(fault) = &entry.kind {
                     experiment.simulation.schedule_fault(fault.clone());
@@ -342,7 +344,7 @@ mod tests {
             experiment.simulation.run(scenario.duration.0, u64::MAX);
             experiment.simulation.drain(&mut observations);
             let invocations = observations.iter().filter(|observation| {
-                matches!(observation.what, netsplit_sim::history::ObservationKind::Invoke(..))
+                matches!(observation.kind, netsplit_sim::history::ObservationKind::Invoke(..))
             });
             for invocation in invocations {
                 let name = experiment.node_name(invocation.node.0);

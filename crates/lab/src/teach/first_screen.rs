@@ -26,7 +26,7 @@ pub struct FirstScreen {
     /// performs that action on the target node.
     pub fault: Fault,
     /// A hint about what to watch for after pressing the button.
-    pub look: String,
+    pub hint: String,
     /// The message types to show in the legend, as `(display name, plain-language description)`.
     pub legend: Vec<(String, String)>,
 }
@@ -49,7 +49,7 @@ impl FirstScreen {
             unit: text_field("unit"),
             button: text_field("button"),
             fault: from_value(fields.get("fault")?).ok()?,
-            look: text_field("look"),
+            hint: text_field("look"),
             legend: legend.map(|(label, description)| (message_name(label), to_text(description))).collect(),
         })
     }

@@ -87,7 +87,7 @@ fn a_run_stops_at_times_events_and_messages() {
     assert_eq!(stops(&mut experiment, StopCondition::Message(votes)).len(), arrived);
     // A disabled breakpoint is ignored.
     let mut disabled = Breakpoint::new(StopCondition::At(1_000_000_000));
-    disabled.on = false;
+    disabled.is_enabled = false;
     experiment.stop_conditions_mut().set_breakpoints(vec![disabled]);
     experiment.seek(0);
     assert!(
@@ -205,7 +205,7 @@ fn valid_breakpoints_round_trip_and_invalid_ones_are_dropped() {
     for condition in conditions {
         for on in [true, false] {
             let mut breakpoint = Breakpoint::new(condition.clone());
-            breakpoint.on = on;
+            breakpoint.is_enabled = on;
             let spec = breakpoints::to_spec(&experiment, &breakpoint).expect("a valid breakpoint");
             assert_eq!(breakpoints::from_specs(&experiment, std::slice::from_ref(&spec)), [breakpoint]);
             // The breakpoint also survives serialization in a document.

@@ -115,7 +115,7 @@ fn a_diagram_shows_each_event_and_message_once() {
     for experiment in run_all(false) {
         let name = &experiment.document().system.algorithm;
         let whole = space_time(&experiment, 0, END, usize::MAX);
-        assert!(!whole.cut && whole.to == END);
+        assert!(!whole.is_truncated && whole.to == END);
         // Two halves add up to the whole diagram, except for messages in flight at the boundary.
         let (left, right) = (
             space_time(&experiment, 0, END / 2, usize::MAX),
@@ -136,7 +136,7 @@ fn a_diagram_shows_each_event_and_message_once() {
         }
         // The event limit truncates the diagram.
         let cut = space_time(&experiment, 0, END, 100);
-        assert!(cut.cut && cut.events.len() <= 101 + 2 * cut.lanes.len() && cut.to < END, "{name}");
+        assert!(cut.is_truncated && cut.events.len() <= 101 + 2 * cut.lanes.len() && cut.to < END, "{name}");
         // Building incrementally gives the same diagram.
         for (from, max_events) in [(0, usize::MAX), (END / 3, usize::MAX), (END / 3, 100)] {
             let mut builder = SpaceTimeBuilder::new(&experiment, from, END, max_events);
@@ -156,7 +156,7 @@ fn lanes_show_downtime_pauses_and_clocks() {
     // Spare servers have no lane.
     assert_eq!(diagram.lanes.len(), 8);
     for (index, lane) in diagram.lanes.iter().enumerate() {
-        assert_eq!((lane.born, lane_index(&diagram.lanes, lane.node)), (Some(0), index), "{}", lane.name);
+        assert_eq!((lane.started, lane_index(&diagram.lanes, lane.node)), (Some(0), index), "{}", lane.name);
         assert_eq!(lane.down, [(800_000_000, 1_100_000_000)], "{}", lane.name);
         assert_eq!(lane.paused, [(1_500_000_000, 1_700_000_000)], "{}", lane.name);
         assert!(lane.clock.iter().all(|(time, reading)| time == reading) && lane.clock.len() == 9);

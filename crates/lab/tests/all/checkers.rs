@@ -107,7 +107,7 @@ fn writes_lost_in_an_asynchronous_failover_are_counted() {
     scenario.workload.clients = 2;
     scenario.faults.push(partition(5.0, 10.0, &["n1", "c1"], &["n2", "n3", "c2"]));
     let experiment = seek_to_end(&scenario);
-    let lost = experiment.report().metrics.own["lost_writes"];
+    let lost = experiment.report().metrics.system_series["lost_writes"];
     assert!(lost > 5.0, "{lost}");
     let results = promises::check_all(&experiment, DEFAULT_STEP_BUDGET);
     let durable = result(&results, "durable");

@@ -43,7 +43,7 @@ fn invocations(experiment: &Experiment) -> Vec<(String, Vec<(String, u64)>)> {
     let mut by_client: Vec<(String, Vec<(String, u64)>)> =
         names.into_iter().map(|name| (name, Vec::new())).collect();
     for record in experiment.instance().history().records() {
-        if let Event::Invoke(call) = &record.what {
+        if let Event::Invoke(call) = &record.entry {
             let client = experiment.process_name(record.process);
             // Skip background operations that the system's own nodes invoke.
             let Some(entry) = by_client.iter_mut().find(|(name, _)| *name == client) else { continue };
@@ -63,7 +63,7 @@ fn with_algorithm(mut scenario: Scenario, algorithm: &str) -> Scenario {
 fn same_operation_kinds(pair: &Pair) -> bool {
     let kinds = |experiment: &Experiment| -> BTreeSet<String> {
         let calls =
-            experiment.instance().history().records().iter().filter_map(|record| match &record.what {
+            experiment.instance().history().records().iter().filter_map(|record| match &record.entry {
                 Event::Invoke(call) => Some(format!("{call:?}")),
                 Event::Complete { .. } => None,
             });
@@ -130,7 +130,7 @@ fn an_operation_has_the_same_service_time_in_both_runs() {
         let pair = run(&with_algorithm(scenario.clone(), other));
         let latencies = |experiment: &Experiment| -> Vec<u64> {
             let records = experiment.instance().history().records();
-            let completed = records.iter().filter_map(|record| match &record.what {
+            let completed = records.iter().filter_map(|record| match &record.entry {
                 Event::Complete { invoke, .. } => Some((*invoke, record.time - records[*invoke].time)),
                 Event::Invoke(_) => None,
             });

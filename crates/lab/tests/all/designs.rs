@@ -333,8 +333,8 @@ fn comparisons_and_sweeps_take_dotted_parameters() {
     assert_eq!(verdict(&pair.b, "charged_once").verdict, Grade::Kept);
     assert!(pair.comparison().divergence().is_some());
 
-    assert_eq!(sweep::run_seed(pair.a.document(), 1).expect("valid").against[0], "charged_once");
-    assert!(sweep::run_seed(pair.b.document(), 1).expect("valid").against.is_empty());
+    assert_eq!(sweep::run_seed(pair.a.document(), 1).expect("valid").violated[0], "charged_once");
+    assert!(sweep::run_seed(pair.b.document(), 1).expect("valid").violated.is_empty());
 
     let grade = |document| sweep::run_seed(document, 1).expect("valid").verdicts["charged_once"];
     assert_eq!(grade(pair.a.document()), Grade::NeverPromised);

@@ -45,7 +45,7 @@ fn requests(experiment: &Experiment) -> Vec<Request> {
     let mut requests: Vec<Option<Request>> = Vec::new();
     for record in history.prefix(experiment.events()) {
         let mut request = None;
-        match &record.what {
+        match &record.entry {
             Event::Invoke(call) if history.is_workload(record) => {
                 let client = experiment.process_name(record.process);
                 request = Some(Request { call: call.clone(), client, start: record.time, end: None });
@@ -128,14 +128,14 @@ fn check_moment(experiment: &Experiment, at: &str) {
     }
     let durable =
         report.verdicts.iter().find(|verdict| verdict.promise == "durable").map(|verdict| verdict.number);
-    let charted = metrics.own.get("lost_writes").map(|lost| *lost as u64);
+    let charted = metrics.system_series.get("lost_writes").map(|lost| *lost as u64);
     if let Some((charted, durable)) = charted.zip(durable) {
         assert_eq!(charted, durable, "{at}");
     }
     // If writes can conflict, the counter shows those that the conflicts have overwritten.
     let has_conflicts = report.verdicts.iter().any(|verdict| verdict.promise == "no_write_dropped");
     let lost = if has_conflicts {
-        metrics.own.get("dropped").map(|dropped| *dropped as u64)
+        metrics.system_series.get("dropped").map(|dropped| *dropped as u64)
     } else {
         charted.or(durable)
     };
@@ -322,7 +322,7 @@ fn lost_writes_are_one_number_and_mark_their_clients() {
     let scenario = partitioned_leader();
     check_run("a partitioned leader", &scenario, u64::MAX);
     let experiment = seek_to_end(&scenario);
-    let lost = experiment.report().metrics.own["lost_writes"] as u64;
+    let lost = experiment.report().metrics.system_series["lost_writes"] as u64;
     let violations = experiment.checks().invariant_violations();
     let latest = violations.iter().rfind(|violation| violation.is_lost_write()).expect("a violation");
     // The old leader acknowledges these writes until it hears of the new one. A few requests straddle either end.
@@ -569,7 +569,7 @@ fn a_crash_does_not_reset_the_count_of_writes_lost_to_conflicts() {
         report.verdicts.iter().find(|verdict| verdict.promise == "no_write_dropped").expect("conflicts");
     let counter = scene(&experiment).counters.pop().expect("a counter");
     assert_eq!(
-        (counter.value, report.metrics.own["dropped"] as u64),
+        (counter.value, report.metrics.system_series["dropped"] as u64),
         (count(dropped.number), dropped.number)
     );
 }

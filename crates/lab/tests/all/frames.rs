@@ -109,7 +109,7 @@ fn stream_messages_are_held_at_a_partition() {
                 .messages
                 .iter()
                 .filter(|message| !message.lost && side_of(message.from) != side_of(message.to));
-            crossing.map(|message| message.held).collect::<Vec<_>>()
+            crossing.map(|message| message.is_blocked).collect::<Vec<_>>()
         };
         for at in [2_300, 3_000, 3_900] {
             experiment.seek(at * 1_000_000);
@@ -118,7 +118,7 @@ fn stream_messages_are_held_at_a_partition() {
         }
         // Healing the partition releases all held messages.
         experiment.seek(7 * SECOND);
-        assert!(experiment.frame().messages.iter().all(|message| !message.held), "{algorithm}");
+        assert!(experiment.frame().messages.iter().all(|message| !message.is_blocked), "{algorithm}");
 
         // In the diagram, held messages wait at the cut until it heals.
         let diagram = space_time(&experiment, SECOND, 7 * SECOND, usize::MAX);

@@ -57,18 +57,24 @@ fn the_gallery_matches_its_golden_hashes() {
         let _ = writeln!(
             table,
             "{id}: {} events, {} ok, {} failed, {} timed out, {:?}",
-            report.events, operations.ok, operations.failed, operations.timed_out, report.metrics.own
+            report.events,
+            operations.ok,
+            operations.failed,
+            operations.timed_out,
+            report.metrics.system_series
         );
         // A textbook example has no clients, and only a handful of events.
         let has_own_work = !netsplit_lab::capabilities_of(&scenario).accepts_clients;
         assert!(report.events > if has_own_work { 5 } else { 50 }, "{id}: hardly anything happens");
         // A batch job has tasks instead of clients, a streaming job has results, and a blockchain has blocks.
-        let has_blocks = report.metrics.own.contains_key("fork_rate");
-        let finished_tasks = report.metrics.own.get("tasks_finished").copied().unwrap_or_default();
-        let has_results = report.metrics.own.contains_key("input_lag") && report.metrics.own["results"] > 0.0;
-        let is_job = ["tasks_finished", "input_lag"].iter().any(|id| report.metrics.own.contains_key(*id));
+        let has_blocks = report.metrics.system_series.contains_key("fork_rate");
+        let finished_tasks = report.metrics.system_series.get("tasks_finished").copied().unwrap_or_default();
+        let has_results = report.metrics.system_series.contains_key("input_lag")
+            && report.metrics.system_series["results"] > 0.0;
+        let is_job =
+            ["tasks_finished", "input_lag"].iter().any(|id| report.metrics.system_series.contains_key(*id));
         let has_other_results =
-            has_own_work && !is_job && report.metrics.own.values().any(|value| *value > 0.0);
+            has_own_work && !is_job && report.metrics.system_series.values().any(|value| *value > 0.0);
         assert!(
             operations.ok > 0 || has_blocks || has_results || finished_tasks > 0.0 || has_other_results,
             "{id}: no operation is ok"
@@ -176,7 +182,7 @@ fn each_pattern_has_a_first_screen_whose_metric_reacts_to_its_button() {
         let scenario = scenario::read(entry.json, &catalog).expect("valid");
         let Some(screen) = FirstScreen::from_scenario(&scenario) else { continue };
         patterns.push(entry.pattern);
-        let texts = [&screen.label, &screen.button, &screen.look];
+        let texts = [&screen.label, &screen.button, &screen.hint];
         assert!(texts.iter().all(|text| !text.is_empty()), "{}: {screen:?}", entry.id);
         let mut experiment = Experiment::open(&scenario).expect("valid");
         experiment.seek(3_000_000_000);

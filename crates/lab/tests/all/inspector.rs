@@ -22,7 +22,7 @@ fn internals(experiment: &Experiment, node: &str) -> NodeInternals {
         .find(|candidate| candidate.name == node)
         .map(|candidate| candidate.id)
         .expect("a node");
-    *inspect_node(experiment, id).inside.expect("`inspect` includes the internals")
+    *inspect_node(experiment, id).internals.expect("`inspect` includes the internals")
 }
 
 #[test]
@@ -32,7 +32,11 @@ fn incarnations_are_listed_up_to_the_cursor() {
     let mut experiment = Experiment::open(&scenario).expect("valid");
     let period = |from: u64, to: Option<u64>| (from * SECOND, to.map(|to| to * SECOND));
     let incarnations = |experiment: &Experiment, node: &str| -> Vec<_> {
-        internals(experiment, node).lives.iter().map(|Incarnation { from, to, .. }| (*from, *to)).collect()
+        internals(experiment, node)
+            .incarnations
+            .iter()
+            .map(|Incarnation { from, to, .. }| (*from, *to))
+            .collect()
     };
     experiment.seek(8 * SECOND);
     let expected = [period(0, Some(2)), period(3, Some(5)), period(7, None)];
@@ -67,7 +71,7 @@ fn the_inspector_shows_clocks_disks_and_timers() {
         running.iter().all(|(label, remaining, total)| label == "election" && remaining <= total),
         "{running:?}"
     );
-    assert_eq!(experiment.frame().nodes[0].inside, None, "ordinary frames omit the internals");
+    assert_eq!(experiment.frame().nodes[0].internals, None, "ordinary frames omit the internals");
 }
 
 /// A crashed node shows its durable state, but none of its volatile state.
@@ -127,8 +131,10 @@ fn no_disk_looks_empty_after_a_crash() {
         experiment.advance(5 * SECOND, u64::MAX);
         let servers = experiment.frame().nodes.into_iter().filter(|node| !node.client && node.status == "up");
         let has_synced_writes = |node: &NodeFrame| {
-            let (writes, unsynced) =
-                inspect_node(&experiment, node.id).inside.expect("`inspect` includes the internals").writes;
+            let (writes, unsynced) = inspect_node(&experiment, node.id)
+                .internals
+                .expect("`inspect` includes the internals")
+                .writes;
             writes > unsynced
         };
         let with_data: Vec<NodeFrame> = servers.filter(has_synced_writes).collect();

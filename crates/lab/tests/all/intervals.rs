@@ -15,7 +15,7 @@ fn lane<'a>(diagram: &'a SpaceTime, name: &str) -> &'a Lane {
 }
 
 fn spans<'a>(lane: &'a Lane, form: &'a str) -> impl Iterator<Item = &'a Interval> {
-    lane.spans.iter().filter(move |span| span.form == form)
+    lane.intervals.iter().filter(move |span| span.style == form)
 }
 
 #[test]
@@ -23,17 +23,17 @@ fn a_commit_waits_until_its_timestamp_is_definitely_past() {
     let experiment = seek_to(&story("spanner-commit-wait"), 2_150 * MS);
     let diagram = space_time(&experiment, 1_990 * MS, 2_150 * MS, usize::MAX);
     let n1 = lane(&diagram, "n1");
-    let [wait] = spans(n1, "wait").collect::<Vec<_>>()[..] else { panic!("{:?}", n1.spans) };
+    let [wait] = spans(n1, "wait").collect::<Vec<_>>()[..] else { panic!("{:?}", n1.intervals) };
     // The clock uncertainty is 20 ms in each direction.
     assert_eq!((wait.to - wait.from) / MS, 40, "{wait:?}");
     let [at_start, at_end] = &n1.readings[..] else { panic!("{:?}", n1.readings) };
     assert_eq!(
-        (at_start.at, at_start.latest, at_start.ends, at_start.is_surely_past()),
-        (wait.from, at_start.date, false, false)
+        (at_start.at, at_start.latest, at_start.is_end, at_start.is_surely_past()),
+        (wait.from, at_start.timestamp, false, false)
     );
     assert_eq!(
-        (at_end.at, at_end.date, at_end.ends, at_end.is_surely_past()),
-        (wait.to, at_start.date, true, true)
+        (at_end.at, at_end.timestamp, at_end.is_end, at_end.is_surely_past()),
+        (wait.to, at_start.timestamp, true, true)
     );
     for reading in &n1.readings {
         assert!(reading.earliest <= reading.at && reading.at <= reading.latest, "{reading:?}");
@@ -43,7 +43,7 @@ fn a_commit_waits_until_its_timestamp_is_definitely_past() {
     assert!(lock.from <= wait.from && lock.to == wait.to, "{lock:?} {wait:?}");
     let lease = spans(n1, "lease").next().expect("leads");
     assert!(
-        lease.before && lease.after && lease.over.is_none() && lease.label == "leads group A",
+        lease.before && lease.after && lease.expired_at.is_none() && lease.label == "leads group A",
         "{lease:?}"
     );
 }
@@ -55,22 +55,22 @@ fn without_commit_wait_the_timestamp_may_be_in_the_future() {
     let experiment = seek_to(&scenario, 2_100 * MS);
     let diagram = space_time(&experiment, 1_990 * MS, 2_100 * MS, usize::MAX);
     let readings = &lane(&diagram, "n1").readings;
-    assert!(readings.iter().any(|reading| reading.ends && !reading.is_surely_past()), "{readings:?}");
+    assert!(readings.iter().any(|reading| reading.is_end && !reading.is_surely_past()), "{readings:?}");
 }
 
 #[test]
 fn a_paused_node_keeps_an_expired_lease() {
     let experiment = seek_to(&story("late-client-none"), 12_000 * MS);
     let diagram = space_time(&experiment, 1, experiment.now(), usize::MAX);
-    let stale = diagram.lanes.iter().flat_map(|lane| &lane.spans).find(|span| span.over.is_some());
+    let stale = diagram.lanes.iter().flat_map(|lane| &lane.intervals).find(|span| span.expired_at.is_some());
     let stale = stale.expect("a node holds an expired lease");
-    let expiry = stale.over.expect("the lease has expired");
+    let expiry = stale.expired_at.expect("the lease has expired");
     assert!(stale.from < expiry && expiry < stale.to, "{stale:?}");
     // Meanwhile, another node holds a lease.
     let is_rival_lease = |span: &Interval| {
-        span.form == "lease" && span.hue != stale.hue && span.from < stale.to && span.to > expiry
+        span.style == "lease" && span.hue != stale.hue && span.from < stale.to && span.to > expiry
     };
-    assert!(diagram.lanes.iter().flat_map(|lane| &lane.spans).any(is_rival_lease));
+    assert!(diagram.lanes.iter().flat_map(|lane| &lane.intervals).any(is_rival_lease));
 }
 
 #[test]
@@ -92,12 +92,15 @@ fn leases_of_two_leaders_never_overlap() {
 }
 
 fn layout(diagram: &SpaceTime, (width, height): (f64, f64)) -> IntervalLayout {
-    let lane = (height - 84.0) / diagram.lanes.len() as f64;
+    let lane_height = (height - 84.0) / diagram.lanes.len() as f64;
     let span = (diagram.to - diagram.from) as f64;
     let x = |time: u64| 58.0 + (time as f64 - diagram.from as f64) / span * (width - 78.0);
-    let y = |node: u32| 70.0 + lane * (lane_index(&diagram.lanes, node) as f64 + 0.5);
+    let y = |node: u32| 70.0 + lane_height * (lane_index(&diagram.lanes, node) as f64 + 0.5);
     let wide = |text: &str| 6.0 * text.len() as f64;
-    lay_out(&diagram.lanes, &Viewport { x: &x, y: &y, lane, left: 58.0, right: width - 20.0, wide: &wide })
+    lay_out(
+        &diagram.lanes,
+        &Viewport { x: &x, y: &y, lane_height, left: 58.0, right: width - 20.0, text_width: &wide },
+    )
 }
 
 #[test]
@@ -119,17 +122,17 @@ fn labels_never_overlap() {
                 usize::MAX,
             );
             let layout = layout(&diagram, size);
-            assert!(!layout.bars.is_empty() && !layout.words.is_empty(), "{window_ms} ms, {size:?}");
-            for (index, a) in layout.words.iter().enumerate() {
-                assert!(a.x >= 58.0 && a.x + a.wide <= size.0 - 20.0, "{a:?}");
+            assert!(!layout.bars.is_empty() && !layout.labels.is_empty(), "{window_ms} ms, {size:?}");
+            for (index, a) in layout.labels.iter().enumerate() {
+                assert!(a.x >= 58.0 && a.x + a.width <= size.0 - 20.0, "{a:?}");
                 let overlaps = |b: &&_| {
                     let b: &netsplit_lab::present::spacetime::interval_layout::Label = b;
-                    a.x < b.x + b.wide && b.x < a.x + a.wide && (a.y - b.y).abs() < 11.0
+                    a.x < b.x + b.width && b.x < a.x + a.width && (a.y - b.y).abs() < 11.0
                 };
                 assert!(
-                    !layout.words[index + 1..].iter().any(|b| overlaps(&b)),
+                    !layout.labels[index + 1..].iter().any(|b| overlaps(&b)),
                     "{a:?} in {:?}",
-                    layout.words
+                    layout.labels
                 );
             }
         }

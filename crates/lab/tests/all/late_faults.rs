@@ -50,7 +50,7 @@ fn assert_one_number(experiment: &Experiment, context: &str) {
     }
     let lost = result.number;
     let report = experiment.report();
-    if let Some(metric) = report.metrics.own.get("lost_writes") {
+    if let Some(metric) = report.metrics.system_series.get("lost_writes") {
         assert_eq!(*metric as u64, lost, "{context}: the report");
     }
     let labels =

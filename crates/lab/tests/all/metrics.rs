@@ -118,7 +118,7 @@ fn a_comparison_shows_that_a_circuit_breaker_helps() {
     let rows = pair.comparison().rows();
     for id in ["latency_ms.mean", "latency_ms.p50", "latency_by_outcome_ms.failed.p50"] {
         let row = rows.iter().find(|row| row.id == id).expect("a row");
-        assert!(row.b.map(|b| 2.0 * b) < row.a && row.words.ends_with("lower"), "{row:?}");
+        assert!(row.b.map(|b| 2.0 * b) < row.a && row.relative_change.ends_with("lower"), "{row:?}");
     }
 }
 
@@ -235,7 +235,7 @@ fn metrics_exclude_the_warm_up() {
     assert_eq!(measured.invoked, measured.ok + measured.failed + measured.open);
     assert!((report.metrics.goodput_per_s - measured.ok as f64 / 5.0).abs() < 1e-9);
     assert!(latency(&report).max < latency(&full_report).max);
-    let max_queue = |report: &Report| report.metrics.queues.values().map(|queue| queue.most).max();
+    let max_queue = |report: &Report| report.metrics.queues.values().map(|queue| queue.max).max();
     assert!(max_queue(&report) < max_queue(&full_report));
     let swept = sweep::run_seed(&scenario, scenario.seed.value()).expect("valid");
     let expected = [("operations.ok", measured.ok as f64), ("latency_ms.p999", latency(&report).p999)];

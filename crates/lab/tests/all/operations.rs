@@ -47,8 +47,8 @@ fn the_history_alone_separates_correct_systems_from_buggy_ones() {
         let consistency = buggy.checks().consistency().expect("a consistency verdict");
         assert_eq!(consistency.grade, Grade::Broken, "{}: {consistency:?}", algorithm.id);
         let finding = buggy.checks().finding(0).expect("it is explained");
-        println!("  {}. {} {}", finding.title, finding.sentence, finding.because);
-        finding.shown.iter().for_each(|op| println!("    {}", op.sentence));
+        println!("  {}. {} {}", finding.title, finding.sentence, finding.reason);
+        finding.operations.iter().for_each(|op| println!("    {}", op.sentence));
         finding.links.iter().for_each(|link| println!("    {}", link.sentence));
         // The links form a cycle.
         assert!(
@@ -58,14 +58,14 @@ fn the_history_alone_separates_correct_systems_from_buggy_ones() {
                 .zip(finding.links.iter().cycle().skip(1))
                 .all(|(link, next)| link.to == next.from)
         );
-        assert_eq!(finding.shown.iter().filter(|op| op.odd).count(), 1, "{finding:?}");
-        let texts = [&finding.title, &finding.sentence, &finding.because, &finding.proof];
+        assert_eq!(finding.operations.iter().filter(|op| op.is_culprit).count(), 1, "{finding:?}");
+        let texts = [&finding.title, &finding.sentence, &finding.reason, &finding.proof];
         assert!(texts.iter().all(|text| text.contains(' ') && !text.contains("  ")), "{finding:?}");
         assert!(
             buggy
                 .checks()
                 .witness_context(0)
-                .is_some_and(|context| context.bars.len() == finding.shown.len())
+                .is_some_and(|context| context.bars.len() == finding.operations.len())
         );
         let result = promises::check_declared(&buggy, promises::DEFAULT_STEP_BUDGET)
             .into_iter()

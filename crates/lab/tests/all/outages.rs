@@ -39,7 +39,7 @@ fn an_outage_that_lasts_to_the_end_is_not_reported_as_recovered() {
         assert!(impact.outage.is_some_and(|(from, to)| to - from > 10 * SECOND), "{impact:?}");
         assert_eq!((impact.recovered, impact.sentence.contains("still not over")), (recovered, !recovered));
         let plan = lookahead.plan();
-        assert!(recovered || plan.segments().iter().all(|segment| !segment.why.contains("succeed again")));
+        assert!(recovered || plan.segments().iter().all(|segment| !segment.reason.contains("succeed again")));
     }
 }
 
@@ -47,7 +47,7 @@ fn an_outage_that_lasts_to_the_end_is_not_reported_as_recovered() {
 fn the_pace_is_never_quiet_during_an_outage() {
     let plan = lookahead_to_end(&without_majority(Some("11s"))).plan();
     let reasons: Vec<&str> =
-        (6..16).filter_map(|second| Some(plan.segment_at(second * SECOND)?.why.as_str())).collect();
+        (6..16).filter_map(|second| Some(plan.segment_at(second * SECOND)?.reason.as_str())).collect();
     assert!(
         !reasons.contains(&"between key events") && reasons.iter().any(|reason| reason.contains("waiting")),
         "{reasons:?}"
@@ -66,7 +66,7 @@ fn the_cost_of_a_crash_is_the_outage_of_the_end_card() {
     assert!(outage.is_some());
     let (ok, failed, waiting) = run_until(&scenario, 25).operation_counts();
     let impact = cap.measurements()[0].impact.clone().expect("there is a fault");
-    assert_eq!((impact.answered, impact.asked), (ok, ok + failed + waiting));
+    assert_eq!((impact.succeeded, impact.sent), (ok, ok + failed + waiting));
     assert_eq!(impact.outage, outage);
 }
 

@@ -72,10 +72,11 @@ fn the_plan_is_deterministic_and_slows_down_for_key_events() {
         speed(4_000),
         speed(2_000)
     );
-    let reason = |ms: u64| plan.segment_at(ms * 1_000_000).map(|segment| (segment.slow, segment.why.clone()));
+    let reason =
+        |ms: u64| plan.segment_at(ms * 1_000_000).map(|segment| (segment.slow, segment.reason.clone()));
     assert_eq!(reason(4_001), Some((true, "Crash n1".to_owned())));
     assert_eq!(reason(4_150), Some((true, "n1 crashes".to_owned())), "a key moment");
-    let elected = plan.segments().iter().any(|segment| segment.slow && segment.why == "an election");
+    let elected = plan.segments().iter().any(|segment| segment.slow && segment.reason == "an election");
     assert!(elected, "{:?}", plan.segments());
 }
 
@@ -90,8 +91,10 @@ fn the_client_impact_matches_the_run() {
         "{}",
         impact.sentence
     );
-    assert!(impact.waited > 0 && impact.longest * 2 > to - from && impact.answered <= impact.asked);
-    assert!(impact.waits.is_sorted_by_key(|wait| wait.at) && impact.waits.len() as u64 <= impact.asked);
+    assert!(
+        impact.pending_in_outage > 0 && impact.longest * 2 > to - from && impact.succeeded <= impact.sent
+    );
+    assert!(impact.waits.is_sorted_by_key(|wait| wait.at) && impact.waits.len() as u64 <= impact.sent);
     let lossy = lookahead_to_end(&story("acknowledged-then-gone"));
     let lossy = lossy.client_impact().expect("the lookahead has finished");
     assert!(lossy.lost.is_some_and(|lost| lost > 0) && lossy.sentence.contains("lost"), "{}", lossy.sentence);

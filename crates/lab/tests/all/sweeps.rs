@@ -75,7 +75,7 @@ fn a_violated_invariant_is_counted() {
             "{id}: {sweep_verdicts:?}"
         );
         let result = sweep::run_seed(&scenario, seed).expect("valid");
-        assert!(!result.against.is_empty(), "{id}");
+        assert!(!result.violated.is_empty(), "{id}");
     }
 }
 

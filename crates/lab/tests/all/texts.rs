@@ -56,7 +56,7 @@ fn every_metric_has_a_label() {
             let scenario = default_scenario(pattern.id, algorithm.id);
             let mut experiment = Experiment::open(&scenario).expect("valid");
             experiment.seek(2_000_000_000);
-            let ids = experiment.report().metrics.own.into_keys();
+            let ids = experiment.report().metrics.system_series.into_keys();
             let is_unlabeled = |id: &String| labels::metric(algorithm, id).starts_with("value-");
             unlabeled.extend(ids.filter(is_unlabeled).map(|id| (algorithm.id, id)));
         }

@@ -56,7 +56,7 @@ fn a_stale_read_is_found_and_explained() {
     assert_eq!(finding.kind, "stale_read");
     assert!((7.0e9..7.1e9).contains(&(finding.time as f64)), "{finding:?}");
     let operations: Vec<(&str, &str, bool)> =
-        finding.shown.iter().map(|op| (op.client.as_str(), op.words.as_str(), op.odd)).collect();
+        finding.operations.iter().map(|op| (op.client.as_str(), op.label.as_str(), op.is_culprit)).collect();
     assert_eq!(operations, [("c1", "x = 7", false), ("c1", "x = 9", false), ("c2", "x = 7", true)]);
     assert_eq!(
         finding.sentence,
@@ -102,7 +102,7 @@ fn local_reads_at_a_deposed_leader_are_violations_but_reads_through_the_log_are_
             violations += verdict.violations;
             if verdict.violations > 0 {
                 assert_eq!(verdict.grade, grade);
-                assert!(!experiment.checks().finding(0).expect("it exists").shown.is_empty());
+                assert!(!experiment.checks().finding(0).expect("it exists").operations.is_empty());
             }
             let reported = experiment
                 .report()
@@ -124,30 +124,31 @@ fn the_witness_context_contains_the_witness_and_linearizes_the_rest() {
         experiment.checks().finding(0).expect("it exists"),
         experiment.checks().witness_context(0).expect("it exists"),
     );
-    assert_eq!(finding.clash, Some(1));
+    assert_eq!(finding.conflicting, Some(1));
     assert_eq!(finding.order.1, "3 read a value from before 2");
     assert!(
-        finding.because.starts_with("Operation 3 started after operation 2 had finished"),
+        finding.reason.starts_with("Operation 3 started after operation 2 had finished"),
         "{}",
-        finding.because
+        finding.reason
     );
     assert!(finding.proof.contains("of them on x"), "{}", finding.proof);
     // The numbered bars are the operations that the explanation mentions.
     let mut numbered: Vec<_> = context.bars.iter().filter(|bar| bar.number > 0).collect();
     numbered.sort_by_key(|bar| bar.number);
-    let times: Vec<_> = numbered.iter().map(|bar| (bar.from, bar.to, bar.write, bar.odd)).collect();
-    let shown: Vec<_> = finding.shown.iter().map(|op| (op.from, op.to, op.write, op.odd)).collect();
+    let times: Vec<_> = numbered.iter().map(|bar| (bar.from, bar.to, bar.write, bar.is_culprit)).collect();
+    let shown: Vec<_> =
+        finding.operations.iter().map(|op| (op.from, op.to, op.write, op.is_culprit)).collect();
     assert_eq!(times, shown);
     assert_eq!((context.key.as_str(), context.clients.join(" ").as_str()), ("x", "c1 c2"));
     // All operations except the anomalous one are linearized in order, each between its start and its end.
-    assert_eq!(context.fits, (2, 3));
+    assert_eq!(context.explained_counts, (2, 3));
     let mut last = 0;
     for (bar, time) in &context.order {
         let bar = &context.bars[*bar];
-        assert!(!bar.odd && bar.from <= *time && bar.to.is_none_or(|to| *time <= to) && last <= *time);
+        assert!(!bar.is_culprit && bar.from <= *time && bar.to.is_none_or(|to| *time <= to) && last <= *time);
         last = *time;
     }
-    let held: Vec<&str> = context.held.iter().map(|(_, value)| value.as_str()).collect();
+    let held: Vec<&str> = context.value_changes.iter().map(|(_, value)| value.as_str()).collect();
     assert_eq!(held, ["7", "9"]);
     assert!(
         context.spans.len() >= 2 && context.spans.windows(2).all(|pair| pair[0].1 < pair[1].0),
@@ -178,16 +179,19 @@ fn every_violation_in_a_long_run_has_a_small_witness() {
                 experiment.checks().witness_context(index).expect("it exists"),
             );
             assert_eq!(Some(finding.kind), experiment.checks().finding_kind(index));
-            let anomalous: Vec<_> = finding.shown.iter().filter(|op| op.odd).collect();
+            let anomalous: Vec<_> = finding.operations.iter().filter(|op| op.is_culprit).collect();
             assert!(
-                anomalous.len() == 1 && (2..=6).contains(&finding.shown.len()),
+                anomalous.len() == 1 && (2..=6).contains(&finding.operations.len()),
                 "{algorithm} {index}: {finding:?}"
             );
-            if let Some(clash) = finding.clash.map(|index| &finding.shown[index]) {
+            if let Some(clash) = finding.conflicting.map(|index| &finding.operations[index]) {
                 assert!(clash.to.expect("answered") <= anomalous[0].from, "{finding:?}");
             }
-            assert_eq!(context.bars.iter().filter(|bar| bar.number > 0).count(), finding.shown.len());
-            assert!(context.fits.0 > 0 && !context.order.is_empty(), "{algorithm} {index}: {context:?}");
+            assert_eq!(context.bars.iter().filter(|bar| bar.number > 0).count(), finding.operations.len());
+            assert!(
+                context.explained_counts.0 > 0 && !context.order.is_empty(),
+                "{algorithm} {index}: {context:?}"
+            );
         }
     }
 }

@@ -78,7 +78,7 @@ fn lost_acknowledged_writes_are_reported_when_they_are_lost() {
     let [loss] = &violations[..] else { panic!("{violations:?}") };
     assert_eq!(loss.grade, Grade::NeverPromised);
     assert!((15 * SECOND..17 * SECOND).contains(&loss.time), "{loss:?}");
-    let lost_count = experiment.report().metrics.own["lost_writes"];
+    let lost_count = experiment.report().metrics.system_series["lost_writes"];
     assert!(
         loss.sentence.starts_with(&format!("{lost_count} acknowledged writes were lost: erin")),
         "{}",

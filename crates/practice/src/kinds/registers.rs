@@ -79,8 +79,8 @@ pub(super) fn operations(run: &Experiment) -> Vec<Operation> {
     let records = run.instance().history().records();
     let mut operations = Vec::new();
     for record in records {
-        let Event::Complete { invoke, outcome: Outcome::Ok(result) } = record.what else { continue };
-        let (is_write, value) = match (&records[invoke].what, result) {
+        let Event::Complete { invoke, outcome: Outcome::Ok(result) } = record.entry else { continue };
+        let (is_write, value) = match (&records[invoke].entry, result) {
             (Event::Invoke(Call::Write { value, .. }), _) => (true, *value),
             (_, Some(value)) => (false, value),
             _ => continue,

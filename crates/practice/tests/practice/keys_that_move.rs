@@ -64,7 +64,7 @@ fn the_wrong_arc_is_named_and_the_run_copies_the_keys_in_the_answer() {
 fn key_counts(run: &mut Experiment, time: u64) -> [u64; 10] {
     run.seek(time);
     let mut counts = [0; 10];
-    for share in run.simulation().overview().split.shares {
+    for share in run.simulation().overview().partitioning.shares {
         counts[share.node as usize] = share.keys;
     }
     counts

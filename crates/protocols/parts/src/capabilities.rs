@@ -143,7 +143,6 @@ impl Capabilities {
 /// An action that comes first in a node's menu, and gets a button in the inspector.
 #[derive(Clone, Copy, Debug)]
 pub struct FeaturedAction {
-    /// The action's id.
     pub id: &'static str,
     /// The roles of the nodes that offer it. An action that takes a node needs none, because the nodes that it
     /// accepts offer it.
@@ -158,13 +157,11 @@ impl FeaturedAction {
         Self { id, offered_by: &[], only_as_remedy: false }
     }
 
-    /// Sets [`Self::offered_by`].
     #[must_use]
     pub const fn offered_by(self, offered_by: &'static [&'static str]) -> Self {
         Self { offered_by, ..self }
     }
 
-    /// Sets [`Self::only_as_remedy`].
     #[must_use]
     pub const fn only_as_remedy(self) -> Self {
         Self { only_as_remedy: true, ..self }

@@ -25,7 +25,7 @@ pub struct Deadlines {
 
 impl Deadlines {
     /// Estimates the heap bytes that a clone allocates.
-    pub fn heap(&self) -> usize {
+    pub fn heap_bytes(&self) -> usize {
         self.queue.len() * size_of::<Deadline>()
     }
 

@@ -25,7 +25,7 @@ pub const LIVE: Promise = Promise {
     id: "live",
     aspect: Aspect::Liveness,
     promised: true,
-    assuming: &[Condition::MajorityConnected, Condition::QuickBesideElection],
+    assuming: &[Condition::MajorityConnected, Condition::DelaysBelowElectionTimeout],
     sentence: "",
 };
 

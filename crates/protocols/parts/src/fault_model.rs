@@ -36,7 +36,7 @@ pub struct FaultModel {
     /// trip takes less.
     pub reply_timeout: Option<&'static str>,
     /// The id of the parameter that holds the time from which a backend returns errors, or 0 for never. That breaks
-    /// [`Condition::BackendsWork`] and [`Condition::OthersCarry`].
+    /// [`Condition::BackendsWork`] and [`Condition::OthersHaveCapacity`].
     pub errors_from: Option<&'static str>,
     /// The id of the parameter that holds the difference between clock rates (ppm) that [`Condition::DriftBounded`] allows.
     pub drift_bound: Option<&'static str>,
@@ -111,7 +111,6 @@ impl Dependency {
         Self { tolerated, ..self }
     }
 
-    /// Sets [`Self::extra_recovery`].
     #[must_use]
     pub const fn with_extra_recovery(self, extra_recovery: fn(&Settings) -> Nanos) -> Self {
         Self { extra_recovery, ..self }
@@ -126,7 +125,6 @@ pub fn minority(_: &Settings, nodes: u32) -> u32 {
 /// An operator action that does the same harm as a fault.
 #[derive(Clone, Copy, Debug)]
 pub struct HarmfulAction {
-    /// The action's id.
     pub id: &'static str,
     /// Its effect on the node that it names.
     pub harm: Harm,

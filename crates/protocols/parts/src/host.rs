@@ -135,11 +135,11 @@ pub trait Overview: Sized {
     }
 
     /// Locates a key by name in a sharded system; see [`crate::shard_map`].
-    fn find(_servers: &[(usize, &Self)], _up: &[bool], _key: &str) -> Option<KeyLocation> {
+    fn locate_key(_servers: &[(usize, &Self)], _up: &[bool], _key: &str) -> Option<KeyLocation> {
         None
     }
 
-    /// Returns the message with which a client asks a server for the owners of all slots, for [`Route::Map`].
+    /// Returns the message with which a client asks a server for the owners of all slots, for [`Route::SlotMap`].
     /// Without one, clients learn one slot from each redirect.
     fn slot_map_request() -> Option<Self::Message>
     where
@@ -396,11 +396,11 @@ where
             }
         }
     }
-    fn environment(&mut self, ctx: &mut Ctx<'_, Self>) {
+    fn traffic_changed(&mut self, ctx: &mut Ctx<'_, Self>) {
         match self {
-            Self::Server(server) => in_server_context::<S, _>(ctx, |ctx| server.environment(ctx)),
-            Self::Client(client) => in_client_context(ctx, |ctx| client.environment(ctx)),
-            Self::Library(pair) => in_client_context(ctx, |ctx| pair.0.environment(ctx)),
+            Self::Server(server) => in_server_context::<S, _>(ctx, |ctx| server.traffic_changed(ctx)),
+            Self::Client(client) => in_client_context(ctx, |ctx| client.traffic_changed(ctx)),
+            Self::Library(pair) => in_client_context(ctx, |ctx| pair.0.traffic_changed(ctx)),
         }
     }
     fn act(&mut self, action: &Action, ctx: &mut Ctx<'_, Self>) -> bool {
@@ -417,11 +417,11 @@ where
             Self::Library(pair) => digest::of(&[pair.0.digest(), pair.1.digest()]),
         }
     }
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         match self {
-            Self::Server(server) => server.heap(),
-            Self::Client(client) => client.heap(),
-            Self::Library(pair) => size_of::<(Client, S)>() + pair.0.heap() + pair.1.heap(),
+            Self::Server(server) => server.heap_bytes(),
+            Self::Client(client) => client.heap_bytes(),
+            Self::Library(pair) => size_of::<(Client, S)>() + pair.0.heap_bytes() + pair.1.heap_bytes(),
         }
     }
     fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
@@ -455,11 +455,11 @@ where
     fn data(nodes: &[Self], up: &[bool]) -> StoredData {
         <S as Overview>::data(&servers(nodes), up)
     }
-    fn find(nodes: &[Self], up: &[bool], key: &str) -> Option<KeyLocation> {
-        <S as Overview>::find(&servers(nodes), up, key)
+    fn locate_key(nodes: &[Self], up: &[bool], key: &str) -> Option<KeyLocation> {
+        <S as Overview>::locate_key(&servers(nodes), up, key)
     }
-    fn keeps(&self, key: u64) -> bool {
-        self.server().is_some_and(|server| server.keeps(key))
+    fn owns_key(&self, key: u64) -> bool {
+        self.server().is_some_and(|server| server.owns_key(key))
     }
     fn buffered_writes(&self) -> u64 {
         self.server().map_or(0, Node::buffered_writes)
@@ -485,7 +485,7 @@ where
     cluster_with_clients(setup, servers, config, client_role, &Hosted::Client)
 }
 
-/// Like [`hosted_cluster`], but each client also gets its own `library()`. With [`Route::Own`], the client
+/// Like [`hosted_cluster`], but each client also gets its own `library()`. With [`Route::Library`], the client
 /// sends its requests to that library.
 pub fn library_cluster<S>(
     setup: &Setup,

@@ -79,13 +79,17 @@ pub struct Object {
     /// Whether the system's own nodes invoke these functions, instead of the workload's clients. Such
     /// operations are checked, but do not count toward latency. Their numbers start at
     /// [`netsplit_sim::history::Operation::FIRST_BACKGROUND`].
-    pub aside: bool,
+    pub is_background: bool,
 }
 
 impl Object {
     /// Calls that involve no data, as in load balancing.
-    pub const WORK: Self =
-        Self { model: Model::Work, functions: &[(Function::Call, 1)], promise: "linearizable", aside: false };
+    pub const WORK: Self = Self {
+        model: Model::Work,
+        functions: &[(Function::Call, 1)],
+        promise: "linearizable",
+        is_background: false,
+    };
     /// Registers with read and write. [`Store`](crate::store::Store) implements these and the next two.
     pub const REGISTERS: Self = Self {
         model: Model::Registers,
@@ -146,19 +150,27 @@ impl Object {
     };
 
     /// A topic to which clients publish.
-    pub const TOPIC: Self =
-        Self { model: Model::Topic, functions: &[(Function::Publish, 1)], promise: "durable", aside: false };
+    pub const TOPIC: Self = Self {
+        model: Model::Topic,
+        functions: &[(Function::Publish, 1)],
+        promise: "durable",
+        is_background: false,
+    };
     /// The deliveries and offset commits of the system's own consumers of a [topic](Self::TOPIC).
     pub const CONSUMERS: Self = Self {
         functions: &[(Function::Deliver, 1), (Function::Commit, 1)],
         promise: "reads_stay",
-        aside: true,
+        is_background: true,
         ..Self::TOPIC
     };
 
     /// An index that clients search.
-    pub const SEARCH: Self =
-        Self { model: Model::Index, functions: &[(Function::Search, 1)], promise: "complete", aside: false };
+    pub const SEARCH: Self = Self {
+        model: Model::Index,
+        functions: &[(Function::Search, 1)],
+        promise: "complete",
+        is_background: false,
+    };
 
     /// Returns whether the object holds any data other than registers.
     pub fn is_special(&self) -> bool {
@@ -167,7 +179,7 @@ impl Object {
 
     /// Returns whether a client can invoke `function`, either in the workload or manually.
     pub fn offers(&self, function: Function) -> bool {
-        !self.aside && self.functions.iter().any(|(listed, _)| *listed == function)
+        !self.is_background && self.functions.iter().any(|(listed, _)| *listed == function)
     }
 }
 

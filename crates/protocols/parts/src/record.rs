@@ -31,12 +31,12 @@ pub struct Algorithm {
     /// The pattern under which documents name this algorithm, such as [`SHARDING`].
     pub pattern: &'static Pattern,
     /// Other patterns that it illustrates.
-    pub also: &'static [&'static Pattern],
+    pub other_patterns: &'static [&'static Pattern],
     /// The prefix of its Fluent ids, if several records share their texts. Empty to use `id`.
-    pub words: &'static str,
+    pub message_prefix: &'static str,
     /// The id of the algorithm that supersedes this one within the same pattern, or empty if none does. A
     /// superseded algorithm is no longer offered, but documents and links that name it still open.
-    pub instead: &'static str,
+    pub superseded_by: &'static str,
     /// The version of its behavior. Increase it whenever the same scenario produces a different run.
     pub semantics: u32,
     /// The number of servers, as `(min, max, default)`.
@@ -82,7 +82,7 @@ pub struct Algorithm {
     /// `overview().bands`.
     pub lanes: &'static [(&'static str, &'static str)],
     /// The ids of series that are also drawn on the timeline.
-    pub amounts: &'static [&'static str],
+    pub timeline_series: &'static [&'static str],
     /// Plots of one series against another.
     pub plots: &'static [Plot],
     /// The actions that the user can trigger.
@@ -122,9 +122,9 @@ pub struct Plot {
     /// The suffix of its Fluent id, `plot-…`, which has the attributes `.along` and `.theory`.
     pub id: &'static str,
     /// The id of the series on the x-axis.
-    pub along: &'static str,
+    pub x_series: &'static str,
     /// The id of the series on the y-axis, and a function that maps its value to a fraction from 0 to 1.
-    pub up: (&'static str, fn(f64) -> f64),
+    pub y_series: (&'static str, fn(f64) -> f64),
     /// Returns the fraction that theory predicts for a value on the x-axis.
     pub theory: fn(f64) -> f64,
 }
@@ -155,9 +155,9 @@ impl Algorithm {
     pub const DEFAULTS: Self = Self {
         id: "",
         pattern: REPLICATION,
-        also: &[],
-        words: "",
-        instead: "",
+        other_patterns: &[],
+        message_prefix: "",
+        superseded_by: "",
         semantics: 1,
         nodes: (1, 15, 5),
         spares: 0,
@@ -177,7 +177,7 @@ impl Algorithm {
         start: Start { rate: 0.0, params: &[] },
         series: &[],
         lanes: &[],
-        amounts: &[],
+        timeline_series: &[],
         plots: &[],
         actions: &[],
         promises: |_| Vec::new(),
@@ -258,8 +258,10 @@ pub struct Start {
 impl Start {
     /// Makes each client in the workbench wait a few seconds between requests, so that a person can follow a write until it
     /// has reached every replica. Use it with [`Self::HALF_SPEED`].
-    pub const SLOW_CLIENTS: (&str, Value) =
-        ("/workload/think", Value::Law(Distribution::Uniform { min: 1_500 * MILLISECOND, max: 4 * SECOND }));
+    pub const SLOW_CLIENTS: (&str, Value) = (
+        "/workload/think",
+        Value::Distribution(Distribution::Uniform { min: 1_500 * MILLISECOND, max: 4 * SECOND }),
+    );
     /// Plays the workbench's run at half of real time. The automatic speed follows single messages, which is too slow if
     /// requests are seconds apart.
     pub const HALF_SPEED: (&str, Value) = ("/view/speed", Value::Real(0.5));
@@ -272,18 +274,18 @@ pub struct Invariant {
     /// The promise's id.
     pub promise: &'static str,
     /// Whether the invariant is the entire promise, so that checking it decides the promise.
-    pub whole: bool,
+    pub is_whole_promise: bool,
 }
 
 impl Invariant {
     /// Declares that the invariant `id` follows from `promise`.
     pub const fn implied_by(promise: &'static str, id: &'static str) -> Self {
-        Self { id, promise, whole: false }
+        Self { id, promise, is_whole_promise: false }
     }
 
     /// Declares that `promise` holds exactly if the invariant `id` does.
     pub const fn equivalent_to(promise: &'static str, id: &'static str) -> Self {
-        Self { id, promise, whole: true }
+        Self { id, promise, is_whole_promise: true }
     }
 }
 

@@ -3,14 +3,14 @@
 //! A sharded system reports these things in [`Overview::overview`](crate::host::Overview::overview):
 //!
 //! - **The global shard map.** Use [`ClusterView::ring`] for a hash ring, which `Layout::Ring` draws around
-//!   the nodes, or [`Partitioning::map`] for ranges or slots in a row. A migrating shard has `moving_from` set on a
+//!   the nodes, or [`Partitioning::ranges`] for ranges or slots in a row. A migrating shard has `moving_from` set on a
 //!   ring, and is not `solid` in a row. A server's own, possibly stale, copy of the map belongs in its node
 //!   view, as an `Item::Ring` or `Item::Strip`.
 //! - **The load.** Add a [`ServerShare`] for each server that owns keys. Count requests from the server's last
 //!   start. Frontends derive the recent load from that count and compare it with an even distribution.
 //! - **The cost of rebalancing,** in [`KeyMovement`] and [`Partitioning::misrouted`].
 //!
-//! It also implements [`Overview::find`](crate::host::Overview::find), or `Node::locate_key` if it has no clients.
+//! It also implements [`Overview::locate_key`](crate::host::Overview::locate_key), or `Node::locate_key` if it has no clients.
 //! Given the text that the user typed, it explains how the key is hashed, which server owns it and how a
 //! request gets there. [`parse_key`] turns that text into the number that servers use. A system that hashes
 //! key names hashes the result of [`raw_key`].
@@ -33,7 +33,7 @@
 //! ```
 //!
 //! [`ClusterView::ring`]: netsplit_sim::view::ClusterView::ring
-//! [`Partitioning::map`]: netsplit_sim::view::Partitioning::map
+//! [`Partitioning::ranges`]: netsplit_sim::view::Partitioning::ranges
 //! [`Partitioning::misrouted`]: netsplit_sim::view::Partitioning::misrouted
 //! [`ServerShare`]: netsplit_sim::view::ServerShare
 //! [`KeyMovement`]: netsplit_sim::view::KeyMovement

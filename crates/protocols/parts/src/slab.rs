@@ -78,7 +78,7 @@ impl<V> Slab<V> {
     }
 
     /// Estimates the heap bytes that a clone allocates.
-    pub fn heap(&self) -> usize {
+    pub fn heap_bytes(&self) -> usize {
         size_of_val(&self.slots[..]) + size_of_val(&self.free_indices[..])
     }
 

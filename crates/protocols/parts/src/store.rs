@@ -58,7 +58,7 @@ pub enum Applied {
     /// The command was applied and produced this answer.
     Fresh(Option<u64>),
     /// The command is a duplicate, and this is its original answer.
-    Known(Option<u64>),
+    Duplicate(Option<u64>),
     /// The command was ignored, because it is too old to tell whether it is a duplicate.
     Expired,
 }
@@ -67,7 +67,7 @@ impl Applied {
     /// Converts the result to the answer for the client.
     pub fn answer(self) -> Answer {
         match self {
-            Self::Fresh(answer) | Self::Known(answer) => Answer::Ok(answer),
+            Self::Fresh(answer) | Self::Duplicate(answer) => Answer::Ok(answer),
             Self::Expired => Answer::Refused(Cause::Error),
         }
     }
@@ -97,7 +97,7 @@ impl Store {
         let number = operation.number;
         let session = self.sessions.get_or_insert_with(session_id(client, number), Session::default);
         if let Some(answer) = session.answers.get(number) {
-            return Applied::Known(*answer);
+            return Applied::Duplicate(*answer);
         }
         if session.is_expired(number) {
             return Applied::Expired;
@@ -157,7 +157,6 @@ impl Store {
         self.values.iter().map(|(key, value)| (*key, *value))
     }
 
-    /// Returns the number of sessions.
     pub fn session_count(&self) -> usize {
         self.sessions.len()
     }
@@ -169,7 +168,7 @@ impl Store {
     }
 
     /// Estimates the heap bytes that a clone allocates.
-    pub fn heap(&self) -> usize {
+    pub fn heap_bytes(&self) -> usize {
         // About 24 bytes per cached answer, 64 per session and 16 per key or bitmap.
         let size = |session: &Session| 24 * session.answers.len() + 16 * session.evicted.len() + 64;
         16 * self.values.len() + self.sessions.values().map(size).sum::<usize>()

@@ -42,13 +42,13 @@ impl Interval {
 #[derive(Clone, Copy, Debug)]
 pub struct TrueTime {
     /// The interval between polls of the time masters.
-    pub poll: Nanos,
+    pub poll_interval: Nanos,
     /// The worst-case drift rate, in parts per million.
     pub drift: u64,
     /// The uncertainty right after a poll.
-    pub master: Nanos,
+    pub uncertainty_at_poll: Nanos,
     /// A planted bug: report only half of the real uncertainty.
-    pub halved: bool,
+    pub halves_uncertainty: bool,
 }
 
 /// A machine's time daemon, which corrects the clock each time it polls the masters.
@@ -63,7 +63,8 @@ impl Daemon {
     pub fn now<M: Message, T: Copy, W>(&mut self, time: &TrueTime, ctx: &Context<'_, M, T, W>) -> Interval {
         let corrected = |error: i64| ctx.clock().saturating_add_signed(-error);
         // The random phase keeps nodes from polling at the same time.
-        let poll_number = (corrected(ctx.clock_error()) + ctx.draw(POLL_PHASE, 0) % time.poll) / time.poll;
+        let poll_number = (corrected(ctx.clock_error()) + ctx.draw(POLL_PHASE, 0) % time.poll_interval)
+            / time.poll_interval;
         let error = match self.last_poll {
             Some((number, error)) if number == poll_number => error,
             _ => ctx.clock_error(),
@@ -82,7 +83,7 @@ fn signed_error(random: u64, bound: Nanos) -> i64 {
 impl TrueTime {
     /// Returns the paper's ε, which is half the width of the interval.
     fn uncertainty(&self, since_poll: Nanos) -> Nanos {
-        self.master + self.max_drift(since_poll)
+        self.uncertainty_at_poll + self.max_drift(since_poll)
     }
 
     fn max_drift(&self, duration: Nanos) -> Nanos {
@@ -91,7 +92,7 @@ impl TrueTime {
 
     /// Returns the uncertainty at its peak, just before a poll.
     pub fn max_uncertainty(&self) -> Nanos {
-        self.uncertainty(self.poll)
+        self.uncertainty(self.poll_interval)
     }
 
     /// Reads this node's clock without correcting faults. Random draws depend on the context's scope, so a
@@ -102,14 +103,14 @@ impl TrueTime {
 
     fn interval_around<M: Message, T: Copy, W>(&self, clock: Nanos, ctx: &Context<'_, M, T, W>) -> Interval {
         // The random phase keeps nodes from polling at the same time.
-        let shifted = clock + ctx.draw(POLL_PHASE, 0) % self.poll;
-        let poll_number = shifted / self.poll;
-        let since_poll = shifted % self.poll;
-        let residual_error = signed_error(ctx.draw(RESIDUAL_ERROR, poll_number), self.master);
+        let shifted = clock + ctx.draw(POLL_PHASE, 0) % self.poll_interval;
+        let poll_number = shifted / self.poll_interval;
+        let since_poll = shifted % self.poll_interval;
+        let residual_error = signed_error(ctx.draw(RESIDUAL_ERROR, poll_number), self.uncertainty_at_poll);
         let drift_error = signed_error(ctx.draw(DRIFT_ERROR, poll_number), self.max_drift(since_poll));
         let reading = clock.saturating_add_signed(residual_error + drift_error);
         let real_uncertainty = self.uncertainty(since_poll);
-        let uncertainty = if self.halved { real_uncertainty / 2 } else { real_uncertainty };
+        let uncertainty = if self.halves_uncertainty { real_uncertainty / 2 } else { real_uncertainty };
         Interval { earliest: reading.saturating_sub(uncertainty), latest: reading + uncertainty }
     }
 
@@ -132,7 +133,12 @@ mod tests {
 
     #[test]
     fn uncertainty_and_waits_grow_with_drift() {
-        let time = TrueTime { poll: 30_000_000_000, drift: 200, master: 1_000_000, halved: false };
+        let time = TrueTime {
+            poll_interval: 30_000_000_000,
+            drift: 200,
+            uncertainty_at_poll: 1_000_000,
+            halves_uncertainty: false,
+        };
         assert_eq!((time.uncertainty(0), time.max_uncertainty()), (1_000_000, 7_000_000));
         assert_eq!((time.wait_time(0), time.wait_time(5_000_000)), (1, 5_002_001));
     }

@@ -30,7 +30,7 @@ fn run_and_observe(setup: &Setup, algorithm: &Algorithm) -> Vec<Observation> {
 fn count_invocations(observations: &[Observation]) -> BTreeMap<Function, u64> {
     let mut counts = BTreeMap::new();
     for observation in observations {
-        if let ObservationKind::Invoke(operation, _) = observation.what {
+        if let ObservationKind::Invoke(operation, _) = observation.kind {
             *counts.entry(operation.function).or_default() += 1;
         }
     }
@@ -72,7 +72,7 @@ fn a_client_remembers_the_server_for_each_key() {
     // The latencies of operations on a key that the same client has accessed before.
     let mut repeat_latencies = Vec::new();
     for observation in &observations {
-        match observation.what {
+        match observation.kind {
             ObservationKind::Invoke(operation, _) => {
                 operations.insert((observation.node, operation.number), operation);
                 start_times.insert((observation.node, operation.number), observation.time);
@@ -99,8 +99,9 @@ fn a_manual_operation_is_rejected_unless_clients_may_invoke_it() {
     let setup = baseline(&toy_system::LOCK).nodes(1).build();
     // Clients may use only the queues: `aside` reserves the locks for the system's own nodes, and no object
     // offers `Write`.
-    let mut sim = toy_system::cluster(&setup, &[Object { aside: true, ..Object::LOCKS }, Object::QUEUES]);
-    sim.listen(true);
+    let mut sim =
+        toy_system::cluster(&setup, &[Object { is_background: true, ..Object::LOCKS }, Object::QUEUES]);
+    sim.record_details(true);
     let client = Some(NodeId(1));
     for (index, function) in [Function::Acquire, Function::Enqueue, Function::Write].into_iter().enumerate() {
         let args = vec![function as u64, 1, 7, 0, 0];
@@ -111,11 +112,11 @@ fn a_manual_operation_is_rejected_unless_clients_may_invoke_it() {
     let observations = engine::observations(&mut sim);
     let rejected = observations
         .iter()
-        .filter(|observation| matches!(observation.what, ObservationKind::NoEffect(_)))
+        .filter(|observation| matches!(observation.kind, ObservationKind::NoEffect(_)))
         .count();
     let enqueued = observations.iter().filter(|observation| {
         matches!(
-            observation.what,
+            observation.kind,
             ObservationKind::Invoke(Operation { function: Function::Enqueue, value: 7, .. }, _)
         )
     });
@@ -136,7 +137,7 @@ fn a_transaction_returns_one_list_for_each_read_step() {
     let mut step_list_ids = BTreeMap::new();
     let mut nonempty_reads = 0;
     for observation in observations {
-        match observation.what {
+        match observation.kind {
             ObservationKind::Invoke(operation, _) => {
                 step_list_ids.insert((observation.node, operation.number), operation.value);
             }

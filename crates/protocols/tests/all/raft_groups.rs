@@ -121,19 +121,19 @@ fn raft_config() -> RaftConfig {
         heartbeat: 50 * MILLISECOND,
         pre_vote: false,
         check_quorum: false,
-        refuse: false,
+        has_sticky_leader: false,
         lease: 0,
-        joint: false,
+        joint_consensus: false,
         max_entries: 64,
-        inflight: 64,
-        batch: 0,
-        announce: false,
-        in_turn: false,
-        compact: 0,
-        keep: 0,
-        chunk: 1024,
+        max_inflight: 64,
+        batch_delay: 0,
+        announces_commit: false,
+        persists_before_sending: false,
+        snapshot_interval: 0,
+        catch_up_entries: 0,
+        chunk_bytes: 1024,
         measure_from: 0,
-        broken: PlantedBug::Nothing,
+        planted_bug: PlantedBug::Nothing,
     }
 }
 
@@ -153,8 +153,8 @@ fn cluster(seed: u64) -> Cluster<Host> {
             (group, Replica::new(me, Arc::clone(&config), members).in_group(group, roster))
         });
         // Syncs are slow, so that those of a node's different groups overlap.
-        let sync = Distribution::Uniform { min: MILLISECOND, max: 30 * MILLISECOND };
-        (NodeMeta { sync, ..NodeMeta::new(format!("n{}", me.0 + 1), 0) }, Host(replicas.collect()))
+        let sync_time = Distribution::Uniform { min: MILLISECOND, max: 30 * MILLISECOND };
+        (NodeMeta { sync_time, ..NodeMeta::new(format!("n{}", me.0 + 1), 0) }, Host(replicas.collect()))
     };
     let network = Network::uniform(Profile::new(Distribution::Constant(MILLISECOND), Transport::Datagram));
     Cluster::new(seed, network, (0..NODES).map(|index| node(NodeId(index))).collect())
@@ -168,7 +168,12 @@ fn assert_stable_entries_are_on_disk(sim: &Cluster<Host>) {
         for (group, replica) in &host.0 {
             let disk = sim.disk(NodeId(index as u32)).0.get(group);
             let on_disk = disk.map_or(0, |disk| disk.log.last_index());
-            assert!(replica.stable <= on_disk, "n{} group {group}: {} {on_disk}", index + 1, replica.stable);
+            assert!(
+                replica.durable_index <= on_disk,
+                "n{} group {group}: {} {on_disk}",
+                index + 1,
+                replica.durable_index
+            );
         }
     }
 }

@@ -69,7 +69,7 @@ impl Tally {
         excused: impl Fn(&str) -> bool,
     ) -> Result<(), String> {
         for observation in observations.drain(..) {
-            match observation.what {
+            match observation.kind {
                 ObservationKind::Invoke(operation, _) => {
                     let before = self.open.insert((observation.node.0, operation.number), observation.time);
                     if before.is_some() {
@@ -91,8 +91,8 @@ impl Tally {
                     self.failed += u64::from(!ok);
                     self.answered_after_recovery += u64::from(ok && observation.time >= RECOVERED);
                 }
-                ObservationKind::Breach(breach) if excused(breach.invariant) => {}
-                ObservationKind::Breach(breach) => {
+                ObservationKind::Violation(breach) if excused(breach.invariant) => {}
+                ObservationKind::Violation(breach) => {
                     return Err(format!("at {} ns: {breach:?}", observation.time));
                 }
                 _ => {}
@@ -106,10 +106,12 @@ impl Tally {
 fn run_one(algorithm: &Algorithm, seed: u64) -> Result<Tally, String> {
     let setup = random_setup(algorithm, seed);
     let mut sim = (algorithm.build)(&setup);
-    sim.listen(true);
+    sim.record_details(true);
     // Random faults put no bound on delays, so invariants that assume one are tested elsewhere.
     let promises = (algorithm.promises)(&setup.settings);
-    sim.watch(!promises.iter().any(|promise| promise.assuming.contains(&Condition::DelaysBounded)));
+    sim.watch_invariants(
+        !promises.iter().any(|promise| promise.assuming.contains(&Condition::DelaysBounded)),
+    );
     let random_faults =
         RandomFaults { kinds: chaos::KINDS, rate: 1.5, max_at_once: 3, period: SECOND..FAULTS_END };
     for fault in random_faults.generate_bounded(seed, 0..setup.nodes) {

@@ -80,7 +80,7 @@ pub struct StepOutput<M, T> {
     /// The messages that it sent, each as `(receiver, message)`, in order.
     pub sent: Vec<(NodeId, M)>,
     /// The timers that it set and did not cancel, each as `(delay, timer)`.
-    pub set: Vec<(Nanos, T)>,
+    pub timers_set: Vec<(Nanos, T)>,
     /// The number of disk writes that it made.
     pub written: u64,
     /// The number of syncs that it requested.
@@ -92,7 +92,7 @@ pub struct StepOutput<M, T> {
 impl<M, T> StepOutput<M, T> {
     /// Returns the timers that the node set and did not cancel, each as `(delay, timer)`.
     pub fn timers(&self) -> &[(Nanos, T)] {
-        &self.set
+        &self.timers_set
     }
 }
 
@@ -128,7 +128,7 @@ impl<N: Node> Bench<N> {
         let (writes_after, _) = core.write_counts(self.me);
         let mut output = StepOutput {
             sent: Vec::new(),
-            set: Vec::new(),
+            timers_set: Vec::new(),
             written: writes_after - writes_before,
             syncs: 0,
             notes: Vec::new(),
@@ -143,7 +143,7 @@ impl<N: Node> Bench<N> {
             match payload {
                 _ if event.kind == EventKind::Canceled => {}
                 Payload::Message(message) => output.sent.push((NodeId(event.node), message)),
-                Payload::Timer(timer) => output.set.push((at - core.now, timer)),
+                Payload::Timer(timer) => output.timers_set.push((at - core.now, timer)),
                 Payload::None if event.kind == EventKind::Synced => {
                     output.syncs += 1;
                     // A sync event keeps its ticket in `aux` and its number of writes in `sent`.
@@ -152,7 +152,7 @@ impl<N: Node> Bench<N> {
                 Payload::None => {}
             }
         }
-        let notes = core.observations.drain(..).filter_map(|observation| match observation.what {
+        let notes = core.observations.drain(..).filter_map(|observation| match observation.kind {
             ObservationKind::Note(text, _) => Some(text),
             _ => None,
         });
@@ -192,7 +192,7 @@ impl<N: Node> Bench<N> {
         self.cluster.nodes.reset_state(&mut self.cluster.core, self.me.0);
         self.cluster.core.abandon_syncs(self.me);
         self.cluster.nodes.recover(&mut self.cluster.core, self.me.0);
-        self.cluster.core.nodes[self.me.index()].life += 1;
+        self.cluster.core.nodes[self.me.index()].incarnation += 1;
         self.step(|node, disk, ctx| node.start(disk, ctx))
     }
 

@@ -36,7 +36,7 @@ impl Engine<'_> {
                 self.act_on_input(node, "operation", &[function as u64, key, value, expected, server]);
                 self.core.port.query_time = 0;
                 let number =
-                    self.core.observations[earlier..].iter().find_map(|observation| match observation.what {
+                    self.core.observations[earlier..].iter().find_map(|observation| match observation.kind {
                         ObservationKind::Invoke(operation, _) => Some(operation.number),
                         _ => None,
                     });

@@ -78,7 +78,7 @@ impl Engine<'_> {
                 if event.on_stream && !self.core.expire_half_open(&event) {
                     return false;
                 }
-                self.core.record(Kind::Broken, &event);
+                self.core.record(Kind::ConnectionLost, &event);
                 self.nodes.connection_lost(self.core, event.node, self.core.identity(NodeId(event.peer)));
                 true
             }
@@ -118,7 +118,7 @@ impl Engine<'_> {
         if !self.core.check_runnable(slot) {
             return false;
         }
-        if self.core.nodes[event.node as usize].stalled {
+        if self.core.nodes[event.node as usize].is_disk_stalled {
             self.core.machines[event.node as usize].disk.stalled_syncs.push(slot);
             return false;
         }
@@ -143,7 +143,7 @@ impl Engine<'_> {
         } else if !self.core.nodes[index].up && self.core.machines[index].starts_at.is_none() {
             let slot = self.core.allocate();
             let starts_at = self.core.now.saturating_add(delay);
-            self.core.nodes[index].silent = false;
+            self.core.nodes[index].is_powered_off = false;
             self.core.machines[index].starts_at = Some(starts_at);
             self.core.enqueue(
                 slot,
@@ -173,11 +173,11 @@ impl Engine<'_> {
         state.absent = false;
         state.up = true;
         state.refresh_flags(&self.core.link_effects);
-        state.silent = false;
+        state.is_powered_off = false;
         state.incarnation_key = draw::join(state.node_key, u64::from(state.incarnation()) + 1);
         state.started_at = self.core.machines[index].clock.monotonic(self.core.now);
         self.core.record(Kind::Start, &Event { node, cause, ..Event::default() });
-        self.core.observe(NodeId(node), ObservationKind::Born);
+        self.core.observe(NodeId(node), ObservationKind::Started);
         if self.core.nodes[index].incarnation() > 0 {
             self.core.resolve_half_open(NodeId(node));
         }
@@ -199,7 +199,7 @@ impl Engine<'_> {
         self.core.machines[index].starts_at = None;
         self.core.machines[index].was_off |= loses_power;
         if !self.core.nodes[index].up {
-            self.core.nodes[index].silent |= loses_power;
+            self.core.nodes[index].is_powered_off |= loses_power;
             return;
         }
         self.core.reset_streams(NodeId(node), loses_power);
@@ -213,9 +213,9 @@ impl Engine<'_> {
         let state = &mut self.core.nodes[index];
         state.up = false;
         state.refresh_flags(&self.core.link_effects);
-        state.silent = loses_power;
+        state.is_powered_off = loses_power;
         // Begin the next incarnation, which makes the pending events of this one stale.
-        state.life += 1;
+        state.incarnation += 1;
         // Also clear any load that the node reported itself.
         (state.busy, state.queued) = (0, 0);
         let parked = std::mem::take(&mut self.core.machines[index].parked);
@@ -227,7 +227,7 @@ impl Engine<'_> {
         self.core.abandon_operations(NodeId(node));
         // Record this even if optional observations are off, because checkers need to know that the
         // process's locks may be released.
-        self.core.observe(NodeId(node), ObservationKind::Died(lost_writes));
+        self.core.observe(NodeId(node), ObservationKind::Exited(lost_writes));
         self.nodes.reset_state(self.core, node);
     }
 

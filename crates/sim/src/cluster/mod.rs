@@ -90,10 +90,10 @@ pub trait Simulation {
     fn set_restart_time(&mut self, _node: NodeId, _time: Nanos) {}
     /// Turns the recording of notes, lost messages and faults on or off. Operations, and the starts and ends
     /// of processes, are always recorded.
-    fn listen(&mut self, listening: bool);
+    fn record_details(&mut self, listening: bool);
     /// Turns invariant checking on or off. A [`Watch`] can depend on all earlier events,
-    /// so turn it on at the start of the run. It works independently of [`Simulation::listen`].
-    fn watch(&mut self, watching: bool);
+    /// so turn it on at the start of the run. It works independently of [`Simulation::record_details`].
+    fn watch_invariants(&mut self, watching: bool);
     /// Moves the observations recorded since the last call to the end of `into`.
     fn drain(&mut self, into: &mut Vec<Observation>);
     /// Describes a node for display. See [`Node::observe`].
@@ -110,10 +110,10 @@ pub trait Simulation {
     fn data_covers_disks(&self) -> bool {
         false
     }
-    /// Returns the node that is currently the sole owner of a key. See [`Node::keeps`].
-    fn keeper(&self, key: u64) -> Option<u32>;
-    /// Looks up where the named key is stored. See [`Node::find`].
-    fn find(&self, key: &str) -> Option<KeyLocation>;
+    /// Returns the node that is currently the sole owner of a key. See [`Node::owns_key`].
+    fn key_owner(&self, key: u64) -> Option<u32>;
+    /// Looks up where the named key is stored. See [`Node::locate_key`].
+    fn locate_key(&self, key: &str) -> Option<KeyLocation>;
     /// Takes a snapshot that can run independently. Its trace starts out empty.
     fn fork(&self) -> Box<dyn Simulation>;
     /// Estimates the bytes that a snapshot occupies, excluding the data that it shares with this simulation.
@@ -143,7 +143,7 @@ pub trait Simulation {
     fn next_nested_time(&mut self) -> Option<Nanos> {
         None
     }
-    /// Moves the observations that nested instances have made while [listening](Self::listen) to the end of `into`. Call
+    /// Moves the observations that nested instances have made while [listening](Self::record_details) to the end of `into`. Call
     /// it before [`Self::drain`], which discards them.
     fn drain_nested(&mut self, _into: &mut Vec<NestedObservation>) {}
     /// Appends a copy of a node's initial state, for [`crate::twins::reserve`].
@@ -437,11 +437,11 @@ impl<N: Node> Simulation for Cluster<N> {
         self.core.machines[node.index()].restart_time = time;
     }
 
-    fn listen(&mut self, listening: bool) {
+    fn record_details(&mut self, listening: bool) {
         self.core.listening = listening;
     }
 
-    fn watch(&mut self, watching: bool) {
+    fn watch_invariants(&mut self, watching: bool) {
         self.core.watching = watching;
     }
 
@@ -486,13 +486,13 @@ impl<N: Node> Simulation for Cluster<N> {
         <N::Disk as crate::node::Storage>::COUNTS_WHILE_DOWN
     }
 
-    fn keeper(&self, key: u64) -> Option<u32> {
-        self.nodes.states.iter().position(|node| node.keeps(key)).map(|index| index as u32)
+    fn key_owner(&self, key: u64) -> Option<u32> {
+        self.nodes.states.iter().position(|node| node.owns_key(key)).map(|index| index as u32)
     }
 
-    fn find(&self, key: &str) -> Option<KeyLocation> {
+    fn locate_key(&self, key: &str) -> Option<KeyLocation> {
         let up = self.up_flags();
-        N::find(&self.nodes.states, &up, key)
+        N::locate_key(&self.nodes.states, &up, key)
     }
 
     fn fork(&self) -> Box<dyn Simulation> {

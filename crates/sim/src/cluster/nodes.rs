@@ -247,7 +247,7 @@ impl<N: Node> Nodes<N> {
         self.watch.inspect_engine(core);
         let mut found = self.watch.after(&self.states, NodeId(node), &self.up);
         while let Some(violation) = found {
-            core.observe(NodeId(node), ObservationKind::Breach(violation));
+            core.observe(NodeId(node), ObservationKind::Violation(violation));
             found = self.watch.next_violation();
         }
     }
@@ -311,7 +311,7 @@ impl<N: Node> AnyNodes for Nodes<N> {
         if core.watching
             && let Some(violation) = self.watch.after_crash(&self.states, NodeId(node), &self.up)
         {
-            core.observe(NodeId(node), ObservationKind::Breach(violation));
+            core.observe(NodeId(node), ObservationKind::Violation(violation));
         }
     }
 
@@ -346,7 +346,7 @@ impl<N: Node> AnyNodes for Nodes<N> {
     }
 
     fn environment(&mut self, core: &mut Core, node: u32) {
-        self.run_handler(core, node, |state, ctx| state.environment(ctx));
+        self.run_handler(core, node, |state, ctx| state.traffic_changed(ctx));
     }
 
     fn act(&mut self, core: &mut Core, node: u32, action: &Action) -> bool {
@@ -391,11 +391,11 @@ impl<N: Node> AnyNodes for Nodes<N> {
     fn footprint(&self) -> usize {
         let disks =
             self.disks.iter().map(|disk| disk.pending.len() * size_of::<<N::Disk as Storage>::Write>());
-        let nodes = self.states.iter().map(|state| size_of::<N>() + state.heap());
+        let nodes = self.states.iter().map(|state| size_of::<N>() + state.heap_bytes());
         nodes.chain(disks).sum::<usize>()
             + self.payloads.len() * size_of::<Payload<N::Message, N::Timer>>()
             + self.disks.len() * size_of::<DiskState<N::Disk>>()
-            + self.watch.heap()
+            + self.watch.heap_bytes()
     }
 
     // If inlined into the event loop, the hash constants would occupy registers during every event.

@@ -101,7 +101,7 @@ impl Engine<'_> {
                 }
                 if !self.core.nodes[node.index()].up {
                     // A machine without power ignores connections instead of refusing them.
-                    self.core.nodes[node.index()].silent = self.is_powered_off(node);
+                    self.core.nodes[node.index()].is_powered_off = self.is_powered_off(node);
                 }
             }
             FaultKind::Restart => {
@@ -192,7 +192,7 @@ impl Engine<'_> {
         let event = self.core.slots[slot as usize];
         let (delay, keep_original) = match kind {
             // A stream retransmits a lost segment.
-            FaultKind::DropMessage if event.on_stream => (self.core.network.retransmit, false),
+            FaultKind::DropMessage if event.on_stream => (self.core.network.retransmit_timeout, false),
             FaultKind::DropMessage => {
                 self.core.slots[slot as usize].kind = EventKind::Canceled;
                 self.core.report_loss(&event);

@@ -240,7 +240,7 @@ impl Member {
             // Clients and delegates are part of their hosts, which measure their own requests.
             let Wiring { hosts, clients, delegates } = &*self.wiring;
             let is_hosted = clients.contains(&measurement.node) || delegates.contains(&measurement.node);
-            if !is_hosted || !matches!(measurement.what, crate::telemetry::Measured::Exchange(..)) {
+            if !is_hosted || !matches!(measurement.measured, crate::telemetry::Measured::Exchange(..)) {
                 measurement.node = hosts[measurement.node.index()];
                 front.port.measurements.push(measurement);
             }
@@ -299,7 +299,7 @@ impl Member {
 
     fn route_observation(&mut self, mut observation: Observation, front: &mut Core) {
         let node = observation.node;
-        match &mut observation.what {
+        match &mut observation.kind {
             &mut ObservationKind::Complete(number, outcome, _) => {
                 // If the client crashed, so did the caller.
                 if let Some(ticket) = self.tickets.remove(&(node.0, number))
@@ -350,8 +350,8 @@ impl Member {
 
     pub(super) fn footprint(&self) -> usize {
         self.simulation.footprint()
-            + self.inputs.as_ref().map_or(0, Chunked::heap)
-            + self.waits.as_ref().map_or(0, Waits::heap)
-            + self.bodies.iter().map(Chunked::heap).sum::<usize>()
+            + self.inputs.as_ref().map_or(0, Chunked::heap_bytes)
+            + self.waits.as_ref().map_or(0, Waits::heap_bytes)
+            + self.bodies.iter().map(Chunked::heap_bytes).sum::<usize>()
     }
 }

@@ -187,7 +187,7 @@ impl<N: Host> Composite<N> {
         core.port.outputs.clear();
         // If a fault's message belongs to a member, it is for that member to report that it found none.
         core.observations.pop_if(|last| {
-            let ObservationKind::NoEffect(entry) = last.what else { return false };
+            let ObservationKind::NoEffect(entry) = last.kind else { return false };
             let is_projected = |member: &Member| member.entries[entry as usize].is_some();
             last.event == core.events
                 && core.entries[entry as usize].targets_message()
@@ -195,7 +195,7 @@ impl<N: Host> Composite<N> {
         });
         for violation in N::record(&mut self.journal, nodes, core) {
             let node = violation.nodes.first().copied().unwrap_or_default();
-            core.observe(node, ObservationKind::Breach(violation));
+            core.observe(node, ObservationKind::Violation(violation));
         }
         N::after_event(self);
     }
@@ -278,14 +278,16 @@ impl<N: Host> Simulation for Composite<N> {
         self.front.set_restart_time(node, time);
     }
 
-    fn listen(&mut self, listening: bool) {
-        self.members.iter_mut().for_each(|member| member.modify(|simulation| simulation.listen(listening)));
-        self.front.listen(listening);
+    fn record_details(&mut self, listening: bool) {
+        self.members
+            .iter_mut()
+            .for_each(|member| member.modify(|simulation| simulation.record_details(listening)));
+        self.front.record_details(listening);
     }
 
     /// The members' invariants are checked in their [replays](Member::replay).
-    fn watch(&mut self, watching: bool) {
-        self.front.watch(watching);
+    fn watch_invariants(&mut self, watching: bool) {
+        self.front.watch_invariants(watching);
     }
 
     fn drain(&mut self, into: &mut Vec<Observation>) {
@@ -325,11 +327,11 @@ impl<N: Host> Simulation for Composite<N> {
         StoredData::default()
     }
 
-    fn keeper(&self, _key: u64) -> Option<u32> {
+    fn key_owner(&self, _key: u64) -> Option<u32> {
         None
     }
 
-    fn find(&self, _key: &str) -> Option<KeyLocation> {
+    fn locate_key(&self, _key: &str) -> Option<KeyLocation> {
         None
     }
 

@@ -68,11 +68,11 @@ impl Simulation for Replay {
     fn end_fault(&mut self, index: usize, at: Nanos) {
         self.simulation.end_fault(index, at);
     }
-    fn listen(&mut self, listening: bool) {
-        self.simulation.listen(listening);
+    fn record_details(&mut self, listening: bool) {
+        self.simulation.record_details(listening);
     }
-    fn watch(&mut self, watching: bool) {
-        self.simulation.watch(watching);
+    fn watch_invariants(&mut self, watching: bool) {
+        self.simulation.watch_invariants(watching);
     }
     fn drain(&mut self, into: &mut Vec<Observation>) {
         self.simulation.drain(into);
@@ -92,11 +92,11 @@ impl Simulation for Replay {
     fn data_covers_disks(&self) -> bool {
         self.simulation.data_covers_disks()
     }
-    fn keeper(&self, key: u64) -> Option<u32> {
-        self.simulation.keeper(key)
+    fn key_owner(&self, key: u64) -> Option<u32> {
+        self.simulation.key_owner(key)
     }
-    fn find(&self, key: &str) -> Option<KeyLocation> {
-        self.simulation.find(key)
+    fn locate_key(&self, key: &str) -> Option<KeyLocation> {
+        self.simulation.locate_key(key)
     }
     fn footprint(&self) -> usize {
         self.simulation.footprint()

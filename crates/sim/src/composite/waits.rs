@@ -92,8 +92,8 @@ impl Waits {
         served.copied().chain(self.queued.values().map(|call| call.wait))
     }
 
-    pub(super) fn heap(&self) -> usize {
+    pub(super) fn heap_bytes(&self) -> usize {
         let maps = self.in_flight.len() * size_of::<(u64, u64)>() + self.queued.len() * size_of::<Queued>();
-        maps + self.served.heap()
+        maps + self.served.heap_bytes()
     }
 }

@@ -56,12 +56,12 @@ impl Core {
     /// Counts a write to the page cache, and keeps the device busy for a randomly drawn time.
     pub(crate) fn disk_write(&mut self, node: NodeId) -> Result<(), DiskFull> {
         let key = self.draw_key(node);
-        if self.nodes[node.index()].full {
+        if self.nodes[node.index()].is_disk_full {
             return Err(DiskFull);
         }
         let disk = &mut self.machines[node.index()].disk;
         let bits = draw::keyed(draw::join(key, WRITE.0), disk.written);
-        let duration = self.meta[node.index()].write.sample(bits);
+        let duration = self.meta[node.index()].write_time.sample(bits);
         if disk.settled == disk.written {
             disk.dirty_since = self.now;
         }
@@ -80,7 +80,7 @@ impl Core {
         let key = self.draw_key(node);
         let disk = &mut self.machines[node.index()].disk;
         let bits = draw::keyed(draw::join(key, SYNC.0), disk.syncs);
-        let duration = self.meta[node.index()].sync.sample(bits);
+        let duration = self.meta[node.index()].sync_time.sample(bits);
         disk.syncs += 1;
         disk.last_sync_begins = disk.free_at.max(self.now);
         disk.free_at = disk.last_sync_begins.saturating_add(duration);
@@ -120,7 +120,7 @@ impl Core {
         let disk = &self.machines[node.index()].disk;
         let expires_at = disk.dirty_since.saturating_add(DIRTY_EXPIRE);
         disk.settled < disk.written
-            && !self.nodes[node.index()].stalled
+            && !self.nodes[node.index()].is_disk_stalled
             && self.now >= expires_at.next_multiple_of(WRITEBACK_INTERVAL)
     }
 
@@ -145,7 +145,10 @@ impl Core {
         let state = &self.nodes[node.index()];
         let is_pending_sync = |event: &&Event| {
             let upcoming = event.kind == EventKind::Synced && event.at >= self.now;
-            upcoming && event.node == node.0 && event.incarnation == state.incarnation() && !state.stalled
+            upcoming
+                && event.node == node.0
+                && event.incarnation == state.incarnation()
+                && !state.is_disk_stalled
         };
         self.slots.iter().filter(is_pending_sync).map(|event| event.at).min()
     }

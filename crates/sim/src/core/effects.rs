@@ -211,13 +211,13 @@ impl Core {
         let state = &mut self.nodes[node.index()];
         let machine = &mut self.machines[node.index()];
         state.refresh_flags(&self.link_effects);
-        state.full = effects.disk_full;
+        state.is_disk_full = effects.disk_full;
         machine.clock.offset = effects.clock_offset + machine.clock.total_jumps;
         let drift_ppb = (effects.drift_ppm * 1000.0) as i64;
         machine.clock.set_drift(self.now, drift_ppb);
         state.nominal = machine.clock.shows_true_time() && !machine.is_slowed();
-        state.stalled = effects.disk_stalled;
-        if !state.stalled {
+        state.is_disk_stalled = effects.disk_stalled;
+        if !state.is_disk_stalled {
             for slot in std::mem::take(&mut machine.disk.stalled_syncs) {
                 self.queue.push_first(self.now, slot);
             }

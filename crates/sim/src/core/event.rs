@@ -40,7 +40,6 @@ pub(crate) enum EventKind {
     ConnectionLost,
     /// A fault starts, or an action runs.
     EntryStart,
-    /// A fault ends.
     FaultEnd,
     /// An input arrives from another simulation. See [`super::port`].
     Input,

@@ -101,11 +101,11 @@ pub struct Core {
     /// The most recent events.
     pub trace: Ring,
     pub(crate) hash: Hash,
-    /// See [`Simulation::listen`](crate::Simulation::listen).
+    /// See [`Simulation::record_details`](crate::Simulation::record_details).
     pub(crate) listening: bool,
     /// The message id that wraps notes while [`Context::labeled`](crate::Context::labeled) runs.
     pub(crate) note_label: Option<&'static str>,
-    /// See [`Simulation::watch`](crate::Simulation::watch).
+    /// See [`Simulation::watch_invariants`](crate::Simulation::watch_invariants).
     pub(crate) watching: bool,
     /// See [`telemetry::enable`](crate::telemetry::enable).
     pub(crate) measuring: bool,
@@ -243,7 +243,7 @@ impl Core {
     }
 
     pub(crate) fn observe(&mut self, node: NodeId, kind: ObservationKind) {
-        self.observations.push(Observation { event: self.events, time: self.now, node, what: kind });
+        self.observations.push(Observation { event: self.events, time: self.now, node, kind });
     }
 
     /// Records an observation only if optional observations are on; see `Simulation::record_details`.

@@ -35,15 +35,15 @@ pub struct NodeMeta {
     /// Whether the node stays out of the run until an `add_node` action starts it.
     pub absent: bool,
     /// The time that one disk write takes.
-    pub write: Distribution,
+    pub write_time: Distribution,
     /// The time that one disk sync takes.
-    pub sync: Distribution,
+    pub sync_time: Distribution,
     /// Keepalive timeouts, as `(peer_role, timeout)`: the node closes a connection that has been silent for
     /// that long.
     ///
     /// If both ends have a timeout, the shorter one applies. Leave this empty for a system without
     /// keepalives, so that only the [network's timeouts](crate::network) apply.
-    pub patience: Vec<(u8, Nanos)>,
+    pub keepalive_timeouts: Vec<(u8, Nanos)>,
 }
 
 impl NodeMeta {
@@ -57,15 +57,15 @@ impl NodeMeta {
             queue_limit: 0,
             cores: 0,
             absent: false,
-            write: Distribution::Constant(0),
-            sync: Distribution::Constant(MILLISECOND),
-            patience: Vec::new(),
+            write_time: Distribution::Constant(0),
+            sync_time: Distribution::Constant(MILLISECOND),
+            keepalive_timeouts: Vec::new(),
         }
     }
 
     /// Returns this node's keepalive timeout for connections to peers with the given role.
     pub fn keepalive_timeout(&self, peer_role: u8) -> Option<Nanos> {
-        self.patience.iter().find(|(role, _)| *role == peer_role).map(|(_, timeout)| *timeout)
+        self.keepalive_timeouts.iter().find(|(role, _)| *role == peer_role).map(|(_, timeout)| *timeout)
     }
 }
 
@@ -78,11 +78,11 @@ pub struct NodeState {
     /// Whether the node has yet to join.
     pub absent: bool,
     /// Whether the machine is off, so that it ignores connections instead of refusing them.
-    pub silent: bool,
+    pub is_powered_off: bool,
     /// Whether the disk is stalled, so that syncs do not complete.
-    pub stalled: bool,
+    pub is_disk_stalled: bool,
     /// Whether the disk is full, so that writes fail.
-    pub full: bool,
+    pub is_disk_full: bool,
     /// Whether the clock shows true time and work runs at normal speed, so that [`Machine`] need not be read.
     pub(crate) nominal: bool,
     /// Whether the process is running and not paused.
@@ -90,7 +90,7 @@ pub struct NodeState {
     /// Whether the node is runnable and no link fault is active anywhere, so that datagrams need no checks.
     pub(crate) unobstructed: bool,
     /// The incarnation number: how many times the process has ended.
-    pub life: u32,
+    pub incarnation: u32,
     /// The number of active pause faults.
     pub(crate) pauses: u16,
     /// The number of active crash faults.
@@ -122,13 +122,13 @@ impl NodeState {
         Self {
             up: false,
             absent: meta.absent,
-            silent: true,
-            stalled: false,
-            full: false,
+            is_powered_off: true,
+            is_disk_stalled: false,
+            is_disk_full: false,
             nominal: true,
             runnable: false,
             unobstructed: false,
-            life: 0,
+            incarnation: 0,
             pauses: 0,
             crashes: 0,
             busy: 0,
@@ -150,7 +150,7 @@ impl NodeState {
     /// Returns the incarnation number: 0 at first, and one more each time the process ends.
     #[inline]
     pub fn incarnation(&self) -> u32 {
-        self.life
+        self.incarnation
     }
 
     /// Recomputes `runnable` and `unobstructed`. Call it whenever an incarnation or a fault starts or ends.

@@ -31,14 +31,12 @@ const MAX_SEGMENT_LOSSES: u64 = 10;
 /// A message that has been sent but not yet delivered.
 #[derive(Clone, Copy, Debug)]
 pub struct InFlight {
-    /// The sender.
     pub from: NodeId,
-    /// The receiver.
     pub to: NodeId,
     /// The time at which it was sent.
     pub sent: Nanos,
     /// The time at which it is due to arrive.
-    pub at: Nanos,
+    pub arrives: Nanos,
     /// The number of earlier messages with the same sender, receiver and send time.
     pub count: u32,
     /// 0 for the original, or a higher number for a duplicate.
@@ -46,9 +44,9 @@ pub struct InFlight {
     /// The message's [`kind`](crate::node::Message::kind).
     pub kind: u8,
     /// The departure time of the current transmission: `sent`, or the estimated time of a retransmission.
-    pub left: Nanos,
+    pub departed: Nanos,
     /// Whether a cut link or an unresponsive machine is blocking it, so that its stream has to retransmit it.
-    pub held: bool,
+    pub is_blocked: bool,
     pub(crate) slot: u32,
 }
 
@@ -86,12 +84,12 @@ impl Core {
                 from,
                 to,
                 sent: event.sent,
-                at: event.at,
+                arrives: event.at,
                 count: event.count,
                 copy: event.copy,
                 kind: event.message_kind,
-                left: departure.max(event.sent),
-                held: event.on_stream && (self.now < departure || self.is_cut(from, to)),
+                departed: departure.max(event.sent),
+                is_blocked: event.on_stream && (self.now < departure || self.is_cut(from, to)),
                 slot: slot as u32,
             }
         })
@@ -235,7 +233,7 @@ impl Core {
     /// Returns the `(count, latency)` of a message that a node sends to itself. Such a message arrives
     /// immediately, unless its kind has a latency override.
     fn loopback(&mut self, node: NodeId, kind: u8) -> (u32, Nanos) {
-        if self.network.profiles[0].own.iter().all(|entry| entry.kind != kind) {
+        if self.network.profiles[0].latency_overrides.iter().all(|entry| entry.kind != kind) {
             return (0, 0);
         }
         let count = self.count_send(node, node);
@@ -312,7 +310,7 @@ impl Core {
             // acknowledgments of later segments reveal the gap.
             let mut losses = 0;
             while losses < MAX_SEGMENT_LOSSES && happens(link.loss, FIRST_SEGMENT_LOSS_DRAW + losses) {
-                at = at.saturating_add(self.network.retransmit);
+                at = at.saturating_add(self.network.retransmit_timeout);
                 losses += 1;
             }
             if cut || losses > 0 {

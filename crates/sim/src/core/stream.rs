@@ -57,7 +57,7 @@ impl Core {
     #[inline(always)]
     pub(super) fn send_segment(&mut self, slot: u32, from: NodeId, to: NodeId, mut at: Nanos, cut: bool) {
         if cut {
-            at = at.saturating_add(self.network.retransmit);
+            at = at.saturating_add(self.network.retransmit_timeout);
         }
         let stream = self.streams[from.index()].get_or_insert_with(to.0, Stream::default);
         let event = &mut self.slots[slot as usize];
@@ -110,7 +110,7 @@ impl Core {
         let to = NodeId(event.node);
         let receiver = &self.nodes[to.index()];
         let receiver_alive = receiver.up && event.incarnation == receiver.incarnation();
-        let unreachable = cut || (!receiver.up && receiver.silent);
+        let unreachable = cut || (!receiver.up && receiver.is_powered_off);
         let paused = receiver.paused();
         let now = self.now;
         let stream = self.stream_mut(from, to);
@@ -170,16 +170,16 @@ impl Core {
         let stream = self.stream_mut(from, to);
         let established = stream.expected > 0;
         let per_request = stream.per_request;
-        let connect_timeout = if established { Nanos::MAX } else { self.network.connect };
+        let connect_timeout = if established { Nanos::MAX } else { self.network.connect_timeout };
         let keepalive_timeout = self.keepalive_timeout(from, to).unwrap_or(Nanos::MAX);
-        let timeout = connect_timeout.min(self.network.give_up).min(keepalive_timeout);
+        let timeout = connect_timeout.min(self.network.stall_timeout).min(keepalive_timeout);
         if self.now - event.sent >= timeout {
             self.drop_on_arrival(slot, event);
             self.break_stream(from, to, self.now);
             self.notify_connection_lost(to, from, self.now, None);
             return;
         }
-        let backoff = self.network.retransmit << event.retries.min(MAX_BACKOFF_DOUBLINGS);
+        let backoff = self.network.retransmit_timeout << event.retries.min(MAX_BACKOFF_DOUBLINGS);
         let closes_at = if event.aux == 0 { Nanos::MAX } else { event.aux };
         let retry_at = (self.now + backoff).min(event.sent.saturating_add(timeout)).min(closes_at);
         self.slots[slot as usize].retries = event.retries.saturating_add(1);
@@ -213,7 +213,7 @@ impl Core {
     /// down.
     pub(crate) fn refuses_connections(&self, from: NodeId, to: NodeId) -> bool {
         let state = &self.nodes[to.index()];
-        !state.up && !state.silent && !self.is_cut(from, to) && !self.is_cut(to, from)
+        !state.up && !state.is_powered_off && !self.is_cut(from, to) && !self.is_cut(to, from)
     }
 
     /// Returns the shorter of the two nodes' keepalive timeouts for each other, if either has one.
@@ -307,7 +307,7 @@ impl Core {
             let last_arrival =
                 self.streams[node.index()].get(&peer.0).map_or(0, |stream| stream.last_arrival);
             if is_powered_off || self.is_cut(node, peer) {
-                let timeout = self.keepalive_timeout(peer, node).unwrap_or(self.network.give_up);
+                let timeout = self.keepalive_timeout(peer, node).unwrap_or(self.network.stall_timeout);
                 let stream = self.stream_mut(peer, node);
                 stream.half_open = true;
                 let epoch = stream.epoch;
@@ -331,7 +331,7 @@ impl Core {
     /// Discards the kernel's send buffers after a power failure. Packets already in transit still arrive, but
     /// a stream that is waiting to retransmit delivers nothing more.
     pub(crate) fn drop_send_buffers(&mut self, node: NodeId) {
-        let blocked = self.in_flight().filter(|message| message.from == node && message.held);
+        let blocked = self.in_flight().filter(|message| message.from == node && message.is_blocked);
         let mut peers: Vec<u32> = blocked.map(|message| message.to.0).collect();
         crate::small::sort(&mut peers);
         peers.dedup();

@@ -81,7 +81,7 @@ impl Core {
         disk.stalled_syncs.clear();
         let machine = &mut self.machines[twin.index()];
         (machine.clock, machine.disk) = (clock, disk);
-        self.nodes[twin.index()].life = self.nodes[original.index()].life;
+        self.nodes[twin.index()].incarnation = self.nodes[original.index()].incarnation;
         // The faults that are active on the original do not apply to its twin.
         self.recompute_effects();
     }

@@ -6,8 +6,7 @@ use crate::time::{MILLISECOND, SECOND};
 
 /// The kind of target that a fault takes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Target {
-    /// A set of nodes.
+pub enum TargetKind {
     Node,
     /// The links between two sets of nodes, or all links of one set.
     Link,
@@ -52,12 +51,12 @@ macro_rules! fault_types {
             }
 
             /// Returns the kind of target that it takes.
-            pub const fn target(self) -> Target {
-                match self { $(Self::$name => Target::$target,)* }
+            pub const fn target(self) -> TargetKind {
+                match self { $(Self::$name => TargetKind::$target,)* }
             }
 
             /// Returns whether it has a duration, after which it heals.
-            pub fn lasts(self) -> bool {
+            pub fn has_duration(self) -> bool {
                 Timing::Lasting == match self { $(Self::$name => Timing::$timing,)* }
             }
 

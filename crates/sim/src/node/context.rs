@@ -195,7 +195,7 @@ impl<M: Message, T: Copy, W> Context<'_, M, T, W> {
 
     /// Returns the number of the current incarnation: 0 at first, and one more after each restart.
     pub fn incarnation(&self) -> u32 {
-        self.core.nodes[self.me.index()].life
+        self.core.nodes[self.me.index()].incarnation
     }
 
     /// Writes to this node's page cache, like `write(2)`.
@@ -218,7 +218,7 @@ impl<M: Message, T: Copy, W> Context<'_, M, T, W> {
 
     /// Returns true if the disk is full, so that writes fail.
     pub fn disk_is_full(&self) -> bool {
-        self.core.nodes[self.me.index()].full
+        self.core.nodes[self.me.index()].is_disk_full
     }
 
     /// Starts making all writes so far durable, like `fsync(2)`. Completion calls [`Node::synced`] with
@@ -303,7 +303,7 @@ impl<M: Message, T: Copy, W> Context<'_, M, T, W> {
     /// Records an explanation for the user, as in `ctx.note(|| Text::new("vote-granted").with("node",
     /// candidate))`.
     ///
-    /// The closure runs only while [listening](crate::Simulation::listen) is on, so it must not change the
+    /// The closure runs only while [listening](crate::Simulation::record_details) is on, so it must not change the
     /// node's state.
     pub fn note(&mut self, text: impl FnOnce() -> Text) {
         if self.core.listening {

@@ -261,7 +261,7 @@ pub trait Node: Clone + 'static {
     /// lost.
     fn connection_lost(&mut self, _peer: NodeId, _ctx: &mut Ctx<'_, Self>) {}
     /// Called when a traffic spike or hot key starts or ends. [`Context::traffic`] has the new values.
-    fn environment(&mut self, _ctx: &mut Ctx<'_, Self>) {}
+    fn traffic_changed(&mut self, _ctx: &mut Ctx<'_, Self>) {}
     /// Performs a scheduled action. Returns false if it does not apply, which is reported as having no
     /// effect.
     fn act(&mut self, _action: &Action, _ctx: &mut Ctx<'_, Self>) -> bool {
@@ -273,7 +273,7 @@ pub trait Node: Clone + 'static {
     ///
     /// The estimate determines how many snapshots are kept. The default suits a node with a few small
     /// collections.
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         2_048
     }
     /// Describes the node for display. A node that is down should show only what [`Node::recall`] restored.
@@ -294,11 +294,11 @@ pub trait Node: Clone + 'static {
         StoredData::default()
     }
     /// Looks up where the named key is stored, in a system that partitions its keys.
-    fn find(_nodes: &[Self], _up: &[bool], _key: &str) -> Option<KeyLocation> {
+    fn locate_key(_nodes: &[Self], _up: &[bool], _key: &str) -> Option<KeyLocation> {
         None
     }
     /// Returns true if this node is currently the sole owner of the key.
-    fn keeps(&self, _key: u64) -> bool {
+    fn owns_key(&self, _key: u64) -> bool {
         false
     }
     /// Returns the number of writes that wait in the process's own buffers, before the page cache. Any crash loses

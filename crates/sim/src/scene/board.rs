@@ -87,7 +87,6 @@ impl BoardKind {
 }
 
 impl Board {
-    /// Returns the board's kind.
     pub fn kind(&self) -> BoardKind {
         match self {
             Self::Logs(_) => BoardKind::Logs,
@@ -149,7 +148,6 @@ impl Header {
         Self { label: label.into(), ..Self::default() }
     }
 
-    /// Creates the header for a node.
     pub fn node(node: u32) -> Self {
         Self { node: Some(node), ..Self::default() }
     }

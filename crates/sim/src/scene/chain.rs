@@ -65,7 +65,6 @@ pub struct Reorganization {
     pub from: usize,
     /// The index of the adopted block.
     pub to: usize,
-    /// The label.
     pub label: String,
     /// A sentence that explains the label. It is dropped if space is short.
     pub explanation: String,

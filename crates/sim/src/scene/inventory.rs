@@ -41,7 +41,6 @@ pub struct InventoryRow {
 }
 
 impl InventoryRow {
-    /// Creates a row.
     pub fn new(header: Header, items: Vec<Option<Chip>>) -> Self {
         Self { header, items, ..Self::default() }
     }

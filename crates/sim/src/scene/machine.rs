@@ -10,7 +10,6 @@ use super::{Chip, Note};
 /// On a map with machines, all other nodes are cards and groups have no boxes.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Machine {
-    /// The node.
     pub node: u32,
     /// The processes, oldest first.
     pub processes: Vec<Process>,
@@ -38,7 +37,6 @@ pub struct Process {
 }
 
 impl Process {
-    /// Creates a process.
     pub fn new(chip: Chip, state: impl Into<Note>) -> Self {
         Self { chip, state: state.into() }
     }

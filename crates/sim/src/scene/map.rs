@@ -103,7 +103,6 @@ impl Group {
 /// A node's kind and state.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct NodeLabel {
-    /// The node.
     pub node: u32,
     /// The kind of node, such as "Broker". It should not change during a run. If it is too long for a circle,
     /// the node is drawn as a card.
@@ -161,7 +160,6 @@ pub struct Outline {
 }
 
 impl Outline {
-    /// Creates an outline.
     pub fn new(id: impl Into<String>, label: String, nodes: Vec<u32>) -> Self {
         Self { id: id.into(), label, hue: 0, tone: Tone::Normal, nodes }
     }
@@ -182,7 +180,6 @@ pub struct Stripe {
 }
 
 impl Stripe {
-    /// Creates a stripe.
     pub fn new(id: impl Into<String>, label: String, hue: u32, cells: Vec<StripeCell>) -> Self {
         Self { id: id.into(), label, hue, cells }
     }
@@ -191,7 +188,6 @@ impl Stripe {
 /// A node's part in a [`Stripe`].
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct StripeCell {
-    /// The node.
     pub node: u32,
     /// Whether the node leads the replica group.
     pub leads: bool,
@@ -229,16 +225,13 @@ pub enum FlowKind {
 pub struct Flow {
     /// The id for spotlights.
     pub id: String,
-    /// The sender.
     pub from: u32,
-    /// The receiver.
     pub to: u32,
     /// The style.
     pub kind: FlowKind,
     /// The label, such as "writes, acks=all". It is dropped if space is short.
     pub label: String,
     pub hue: u32,
-    /// Whether it is good or bad news.
     pub tone: Tone,
 }
 

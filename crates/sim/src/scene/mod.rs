@@ -154,7 +154,6 @@ pub struct Counter {
     pub value: String,
     /// A small suffix, such as "of 3".
     pub unit: String,
-    /// Whether the value is good or bad news.
     pub tone: Tone,
     /// The total of the whole run that it shows. The run may know that better than the system does, and replace the value.
     pub total: Option<RunTotal>,

@@ -47,7 +47,6 @@ pub struct Link {
     /// A hop's number.
     pub label: String,
     pub hue: u32,
-    /// Whether it is good or bad news.
     pub tone: Tone,
 }
 
@@ -87,7 +86,6 @@ pub struct Step {
 }
 
 impl Step {
-    /// Creates a step.
     pub fn new(badge: Chip, text: String, reason: String) -> Self {
         Self { badge, text, reason }
     }

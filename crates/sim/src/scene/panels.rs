@@ -10,7 +10,6 @@ pub struct Panel {
     pub id: String,
     /// The kind by which a story asks for a board that starts with this panel.
     pub kind: BoardKind,
-    /// The title.
     pub title: String,
     /// A remark after the title.
     pub subtitle: String,
@@ -65,7 +64,6 @@ pub struct EventTime {
     pub windows: Vec<TimeWindow>,
 }
 
-/// A window of event time.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct TimeWindow {
     /// The id, the state as the label, the contents as the detail, and the style.

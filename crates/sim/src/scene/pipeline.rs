@@ -33,7 +33,6 @@ pub struct Queue {
     pub subtitle: String,
     /// The id of a message that states the scale, such as "one square is { $count } messages".
     pub scale: &'static str,
-    /// The phases.
     pub phases: Vec<Phase<Tray>>,
 }
 
@@ -58,7 +57,6 @@ pub struct Tray {
 }
 
 impl Tray {
-    /// Creates an empty tray.
     pub fn new(header: Header) -> Self {
         Self { header, ..Self::default() }
     }
@@ -80,7 +78,6 @@ pub struct Dataflow {
     pub title: String,
     /// A remark after the title.
     pub subtitle: String,
-    /// The phases.
     pub phases: Vec<Phase<Chip>>,
     /// The dependencies.
     pub edges: Vec<Edge>,
@@ -107,7 +104,6 @@ pub struct Edge {
 }
 
 impl Edge {
-    /// Creates an edge.
     pub fn new(from: (usize, usize), to: (usize, usize), delivered: bool) -> Self {
         Self { from, to, delivered }
     }

@@ -7,7 +7,6 @@ use super::{Chip, Header, Note, Tone};
 /// A space-time diagram.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct SpaceTime {
-    /// The title.
     pub title: String,
     /// A remark after the title.
     pub subtitle: String,
@@ -66,7 +65,6 @@ pub struct Lane {
 }
 
 impl Lane {
-    /// Creates a lane.
     pub fn new(header: Header) -> Self {
         Self { header, ..Self::default() }
     }
@@ -110,7 +108,6 @@ pub enum Symbol {
     Square,
     /// A filled diamond.
     Diamond,
-    /// A cross.
     Cross,
     /// Only the label.
     None,
@@ -121,9 +118,7 @@ pub enum Symbol {
 pub struct Event {
     /// The id for spotlights and for selecting.
     pub id: String,
-    /// The lane.
     pub lane: usize,
-    /// The position.
     pub at: u64,
     /// The shape.
     pub symbol: Symbol,
@@ -134,7 +129,6 @@ pub struct Event {
     /// A text for screen readers, in place of the label and the detail.
     pub description: String,
     pub hue: u32,
-    /// Whether it is good or bad news.
     pub tone: Tone,
     /// Whether the user can select it. See [`SceneContext::selected`](super::SceneContext::selected).
     pub is_selectable: bool,
@@ -171,7 +165,6 @@ pub enum Line {
 /// The fate of the message that an [`Arrow`] stands for.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Delivery {
-    /// It has arrived.
     #[default]
     Arrived,
     /// It has come this percentage of the way. The rest of the arrow is dotted.
@@ -192,9 +185,7 @@ pub struct Arrow {
     /// The label. It is dropped if space is short.
     pub label: String,
     pub hue: u32,
-    /// Whether it is good or bad news.
     pub tone: Tone,
-    /// The line.
     pub line: Line,
     /// Whether it has arrived.
     pub delivery: Delivery,
@@ -214,16 +205,13 @@ impl Arrow {
 pub struct Wait {
     /// The id for spotlights.
     pub id: String,
-    /// The lane.
     pub lane: usize,
     /// The position of its start.
     pub from: u64,
     /// The position of its end.
     pub to: u64,
-    /// The label.
     pub label: String,
     pub hue: u32,
-    /// Whether it is good or bad news.
     pub tone: Tone,
 }
 
@@ -294,7 +282,6 @@ pub struct Outline {
 }
 
 impl Outline {
-    /// Creates an outline.
     pub fn new(first: usize, last: usize, tone: Tone) -> Self {
         Self { id: String::new(), first, last, tone }
     }
@@ -307,7 +294,6 @@ impl Outline {
 pub struct SideTable {
     /// The id for spotlights.
     pub id: String,
-    /// The title.
     pub title: String,
     /// The rows. One whose fill is not solid is faint.
     pub rows: Vec<Chip>,

@@ -34,7 +34,6 @@ pub struct Operator {
 }
 
 impl Operator {
-    /// Creates an operator.
     pub fn new(header: Header, tasks: Vec<StreamTask>) -> Self {
         Self { header, exchange: String::new(), tasks }
     }
@@ -45,7 +44,6 @@ impl Operator {
 /// A node that runs one task of an [`Operator`]. Its state comes from its [`NodeLabel`](super::NodeLabel).
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct StreamTask {
-    /// The node.
     pub node: u32,
     /// The name on its card, such as "Counter 2".
     pub title: String,
@@ -82,7 +80,6 @@ pub struct Channel {
 }
 
 impl Channel {
-    /// Creates an empty channel.
     pub fn new(id: String, from: u32, to: u32) -> Self {
         Self { id, from, to, ..Self::default() }
     }
@@ -97,7 +94,6 @@ pub enum ChannelItem {
     Behind(u64),
     /// This many records that a barrier has overtaken.
     Overtaken(u64),
-    /// A watermark.
     Watermark,
     /// The barrier of the checkpoint with this number.
     Barrier(u64),

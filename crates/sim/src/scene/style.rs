@@ -43,12 +43,10 @@ pub enum Fill {
 pub struct Note {
     /// The text. If space is short, only the part before its first comma is shown.
     pub text: String,
-    /// Whether it is good or bad news.
     pub tone: Tone,
 }
 
 impl Note {
-    /// Creates a note.
     pub fn new(text: String, tone: Tone) -> Self {
         Self { text, tone }
     }
@@ -70,9 +68,7 @@ pub struct Chip {
     /// A smaller text, such as a version vector or an author. It is dropped if space is short.
     pub detail: String,
     pub hue: u32,
-    /// The fill.
     pub fill: Fill,
-    /// Whether it is good or bad news.
     pub tone: Tone,
 }
 

@@ -70,7 +70,6 @@ pub struct Row {
 }
 
 impl Row {
-    /// Creates a row.
     pub fn new(header: Header, cells: Vec<Vec<Chip>>) -> Self {
         Self { header, cells, ..Self::default() }
     }

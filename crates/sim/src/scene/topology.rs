@@ -51,7 +51,6 @@ pub struct Annotation {
     pub title: String,
     /// An optional second line.
     pub detail: String,
-    /// Whether it is good or bad news.
     pub tone: Tone,
 }
 

@@ -22,7 +22,6 @@ pub struct Tracks {
     pub ticks: Vec<(u64, String)>,
     /// Line charts above the rows, from top to bottom. They share the rows' axis.
     pub graphs: Vec<Graph>,
-    /// The rows.
     pub rows: Vec<Track>,
     /// The number of lanes in each row, such as a machine's cores, or 0 for ordinary rows. Rows with lanes hold
     /// only [bars](SpanForm::Bar), and get as thin as necessary for all of them to be visible.
@@ -135,15 +134,12 @@ pub struct Span {
     pub lane: u32,
     /// The shape.
     pub form: SpanForm,
-    /// The text.
     pub label: String,
     /// In a [folded](Folding) log, the term, epoch or ballot of the entries, such as "term 3". A narrow cell shows only
     /// its last word.
     pub detail: String,
     pub hue: u32,
-    /// The fill.
     pub fill: Fill,
-    /// Whether it is good or bad news.
     pub tone: Tone,
 }
 
@@ -153,7 +149,6 @@ impl Span {
         Self { from, to, ..Self::default() }
     }
 
-    /// Creates a bar.
     pub fn bar(from: u64, to: u64) -> Self {
         Self { form: SpanForm::Bar, ..Self::cells(from, to) }
     }
@@ -176,14 +171,11 @@ impl Span {
 pub struct Marker {
     /// The id for spotlights.
     pub id: String,
-    /// The position.
     pub at: u64,
-    /// The text.
     pub label: String,
     /// Whether a line crosses all rows. Otherwise there is only a pointer above them.
     pub has_line: bool,
     pub hue: u32,
-    /// Whether it is good or bad news.
     pub tone: Tone,
 }
 

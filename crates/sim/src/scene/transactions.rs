@@ -16,7 +16,6 @@ pub struct Transactions {
 /// The statements of a few sessions, with one column for each session.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Transcript {
-    /// The title.
     pub title: String,
     /// The remark after the title, such as the rule that the transactions must keep.
     pub subtitle: String,
@@ -92,7 +91,6 @@ pub struct Step {
 /// The versions of some rows.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct VersionTable {
-    /// The title.
     pub title: String,
     /// The remark after the title.
     pub subtitle: String,
@@ -123,7 +121,6 @@ pub struct VersionRow {
 pub struct DependencyGraph {
     /// The id for spotlights.
     pub id: String,
-    /// The title.
     pub title: String,
     /// The remark after the title, which says what an arrow means.
     pub subtitle: String,

@@ -133,7 +133,7 @@ fn a_machine_is_silent_only_while_its_power_is_cut() {
     let mut sim = cluster::<SYNC_ON_RECOVERY>(&[fault(KILL, 1000, 9000), fault(POWER_CUT, 3000, 2000)]);
     let silent = [2, 4, 6].map(|seconds| {
         sim.run(seconds * SECOND, u64::MAX);
-        sim.core().nodes[0].silent
+        sim.core().nodes[0].is_powered_off
     });
     assert_eq!(silent, [false, true, false]);
 }
@@ -143,7 +143,7 @@ fn a_restart_takes_time_and_a_crash_interrupts_it() {
     let mut sim = cluster::<SYNC_ON_RECOVERY>(&[fault(POWER_CUT, 1000, 1000), fault(KILL, 3000, 500)]);
     sim.set_restart_time(NODE, 2 * SECOND);
     sim.run(2500 * MILLISECOND, u64::MAX);
-    assert_eq!((sim.core().starts_at(NODE), sim.core().nodes[0].silent), (Some(4 * SECOND), false));
+    assert_eq!((sim.core().starts_at(NODE), sim.core().nodes[0].is_powered_off), (Some(4 * SECOND), false));
     sim.run(5499 * MILLISECOND, u64::MAX);
     assert!(!sim.core().nodes[0].up);
     sim.run(5500 * MILLISECOND, u64::MAX);

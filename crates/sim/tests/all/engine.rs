@@ -92,7 +92,7 @@ fn the_constant_latency_fast_path_matches_the_general_path() {
             names.extend(
                 sim.core()
                     .in_flight()
-                    .map(|message| (message.from, message.to, message.sent, message.at, message.count)),
+                    .map(|message| (message.from, message.to, message.sent, message.arrives, message.count)),
             );
         }
         (sim.trace_hash(), names)
@@ -142,7 +142,7 @@ fn streams_break_when_the_process_dies_and_when_nothing_gets_through() {
 /// Builds two echoing nodes that have this keepalive timeout.
 fn keepalive_cluster(timeout: u64) -> netsplit_sim::Cluster<crate::common::TestNode> {
     crate::common::cluster_with(3, constant_link(10, Stream), &[Behavior::Echo, Behavior::Echo], |meta| {
-        meta.patience = vec![(0, timeout)];
+        meta.keepalive_timeouts = vec![(0, timeout)];
     })
 }
 
@@ -171,7 +171,7 @@ fn a_rebooted_machine_resets_its_old_connections() {
             constant_link(10, Stream),
             &[Behavior::SendSequence, Behavior::Collect],
             |meta| {
-                meta.patience.extend(keepalive.map(|timeout| (0, timeout)));
+                meta.keepalive_timeouts.extend(keepalive.map(|timeout| (0, timeout)));
             },
         );
         sim.schedule_fault(fault(500, Some(2_000), FaultKind::Crash { host: true }, 1));
@@ -243,15 +243,15 @@ fn a_power_cut_between_write_and_sync_loses_the_write() {
     sim.run(10 * MILLISECOND, u64::MAX);
     assert_eq!(sim.core().write_counts(NodeId(1)), (9, 1));
     assert_eq!(sim.core().next_sync(NodeId(1)), Some(11 * MILLISECOND));
-    sim.listen(true);
+    sim.record_details(true);
     sim.run(100 * MILLISECOND, u64::MAX);
     assert_eq!((sim.core().write_counts(NodeId(1)), sim.core().next_sync(NodeId(1))), ((9, 0), None));
     let mut observations = Vec::new();
     sim.drain(&mut observations);
     assert!(
-        observations
-            .iter()
-            .any(|observation| observation.node == NodeId(1) && observation.what == ObservationKind::Died(1))
+        observations.iter().any(
+            |observation| observation.node == NodeId(1) && observation.kind == ObservationKind::Exited(1)
+        )
     );
     let durable = sim.disk(NodeId(1)).0.clone();
     assert_eq!(durable, (0..=7).collect::<Vec<_>>());
@@ -354,7 +354,7 @@ fn single_messages_can_be_dropped_delayed_and_duplicated() {
         directed: false,
     };
     let mut sim = cluster(3, constant_link(10, Datagram), &[Behavior::SendSequence, Behavior::Collect]);
-    sim.listen(true);
+    sim.record_details(true);
     sim.schedule_fault(message_fault(FaultKind::DropMessage, 5));
     sim.schedule_fault(message_fault(FaultKind::DelayMessage(2 * MILLISECOND), 8));
     sim.schedule_fault(message_fault(FaultKind::DuplicateMessage(3 * MILLISECOND), 11));
@@ -368,7 +368,7 @@ fn single_messages_can_be_dropped_delayed_and_duplicated() {
     assert!(
         !observations
             .iter()
-            .any(|observation| observation.what == ObservationKind::NoEffect(last_drop as u32))
+            .any(|observation| observation.kind == ObservationKind::NoEffect(last_drop as u32))
     );
 }
 

@@ -85,7 +85,7 @@ fn forked() -> Cluster<Probe> {
     let mut cluster = Cluster::new(1, Network::uniform(link), nodes.into());
     assert_eq!(twins::reserve(&mut cluster, ORIGINAL, "n1'".to_owned()), Some(TWIN));
     assert_eq!(twins::reserve(&mut cluster, ORIGINAL, "again".to_owned()), None);
-    cluster.watch(true);
+    cluster.watch_invariants(true);
     cluster.schedule_fault(Fault {
         at: MILLISECOND / 2,
         duration: None,

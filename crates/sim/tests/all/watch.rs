@@ -103,8 +103,8 @@ struct Report {
 fn drain_violations(sim: &mut dyn Simulation) -> Vec<Report> {
     let mut observations = Vec::new();
     sim.drain(&mut observations);
-    let reports = observations.into_iter().filter_map(|observation| match observation.what {
-        ObservationKind::Breach(violation) => {
+    let reports = observations.into_iter().filter_map(|observation| match observation.kind {
+        ObservationKind::Violation(violation) => {
             Some(Report { time: observation.time, event: observation.event, violation })
         }
         _ => None,
@@ -115,8 +115,8 @@ fn drain_violations(sim: &mut dyn Simulation) -> Vec<Report> {
 #[test]
 fn violations_are_reported_without_changing_the_run() {
     let (mut unwatched, mut watched) = (cluster(), cluster());
-    watched.listen(true);
-    watched.watch(true);
+    watched.record_details(true);
+    watched.watch_invariants(true);
     unwatched.run(6 * SECOND, u64::MAX);
     watched.run(6 * SECOND, u64::MAX);
     assert_eq!(unwatched.trace_hash(), watched.trace_hash());
@@ -131,14 +131,14 @@ fn violations_are_reported_without_changing_the_run() {
 #[test]
 fn a_snapshot_includes_the_state_of_the_watch() {
     let mut sim = cluster();
-    sim.watch(true);
+    sim.watch_invariants(true);
     sim.run(SECOND + SECOND / 2, u64::MAX);
     let mut snapshot = sim.fork();
-    sim.listen(true);
+    sim.record_details(true);
     sim.run(4 * SECOND, u64::MAX);
     let reports = drain_violations(&mut sim);
     assert_eq!(reports.len(), 4);
-    snapshot.listen(true);
+    snapshot.record_details(true);
     snapshot.run(4 * SECOND, u64::MAX);
     assert_eq!(drain_violations(snapshot.as_mut()), reports);
     // A node was down for one second, which is about 1,000 events.
@@ -150,7 +150,7 @@ fn a_snapshot_includes_the_state_of_the_watch() {
 #[test]
 fn watching_does_not_allocate() {
     let mut sim = cluster();
-    sim.watch(true);
+    sim.watch_invariants(true);
     sim.run(10 * SECOND, u64::MAX);
     let counted = allocation_counter::measure(|| {
         // No violation occurs in this interval, so nothing needs to be reported.

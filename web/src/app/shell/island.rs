@@ -24,12 +24,14 @@ use crate::workbench::setup::view::SetupPanel;
 #[derive(Clone, PartialEq)]
 pub enum IslandKind {
     /// The content of the settings drawer. It has a workload tab only if the run has clients.
-    SettingsDrawer { has_clients: bool, workload_params: Option<&'static [&'static str]> },
+    SettingsDrawer {
+        has_clients: bool,
+        workload_params: Option<&'static [&'static str]>,
+    },
     /// The controls of a few settings, for a lesson's step or a chip's menu.
     Settings(Vec<Setting>),
     /// The dialog for injecting any kind of fault.
     FaultDialog(FaultTargets),
-    /// The share dialog.
     ShareDialog(Box<ShareInfo>),
     /// A wrapper that focuses its first button or input when it appears.
     AutoFocus(Html),

@@ -125,7 +125,7 @@ fn question_card(question: &Question, is_revealed: bool) -> Vec<Paragraph> {
 fn ending_card(session: &Session) -> Vec<Paragraph> {
     let headline = |text: &str| vec![Paragraph::new(text, bold(36.0), Color::INK).after(16.0)];
     let Some(ending) = session.ending() else {
-        let impact = session.lookahead.as_ref().and_then(|it| it.ending()).filter(|impact| impact.asked > 0);
+        let impact = session.lookahead.as_ref().and_then(|it| it.ending()).filter(|impact| impact.sent > 0);
         return headline(impact.map_or(raw_message("pace-end"), |impact| &impact.sentence));
     };
     let mut card = headline(&ending.headline);

@@ -102,8 +102,8 @@ impl Outcome {
 /// Adds the number of failed requests to an outage, which may be short even though many requests fail around it.
 fn describe_impact(experiment: &Experiment) -> String {
     let impact = impact_after_warm_up(experiment);
-    match impact.asked - impact.answered {
-        count if impact.outage.is_some() && count > impact.refused => {
+    match impact.sent - impact.succeeded {
+        count if impact.outage.is_some() && count > impact.failed_in_outage => {
             format!("{} {}", impact.sentence, translate_count("author-unanswered", count))
         }
         _ => impact.sentence,

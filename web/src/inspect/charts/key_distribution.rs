@@ -1,7 +1,7 @@
 //! Shows how a sharded system distributes its keys: the load on each server, the share of keys that had to
 //! move, and the location of a key that the user enters.
 //!
-//! In `Frame::split` and the `split-…` message ids, "split" means sharding, not a network partition.
+//! In `Frame::sharding` and the `split-…` message ids, "split" means sharding, not a network partition.
 
 use netsplit_lab::catalog::defaults::hues_are_shards;
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
@@ -31,14 +31,14 @@ const NEUTRAL_HUE: u32 = 0;
 
 /// Renders the sections above the charts, or returns `None` if the system does not shard its keys.
 pub fn key_distribution(run: &Run, settings: &ChartSettings, dispatch: &Callback<Intent>) -> Option<El> {
-    let sharding = run.frame.split.as_deref()?;
+    let sharding = run.frame.sharding.as_deref()?;
     let hues_are_shards = hues_are_shards(&run.scenario);
     let misrouted_row =
         sharding.misrouted.map(|count| property_row(raw_message("split-wrong"), format::count(count)));
     let load =
         (!sharding.shares.is_empty()).then(|| load_section(sharding, hues_are_shards).child(misrouted_row));
-    let shard_map = (!sharding.map.is_empty())
-        .then(|| structures::range_strip(raw_message("split-map"), &sharding.map, hues_are_shards));
+    let shard_map = (!sharding.ranges.is_empty())
+        .then(|| structures::range_strip(raw_message("split-map"), &sharding.ranges, hues_are_shards));
     let moved_keys = sharding.moved.map(|(measured, expected, with_modulo_hashing)| {
         let bars = [
             Bar::new(raw_message("split-moved"), measured, MEASURED_HUE),
@@ -136,7 +136,7 @@ fn lookup_section(settings: &ChartSettings, location: Option<&KeyFrame>, dispatc
         .attr("aria-label", raw_message("split-field"));
     let location_rows = |key: &KeyFrame| {
         let no_owner = || raw_message("split-nobody").to_owned();
-        let KeyFrame { hash: hashing_steps, heir: future_owner, way: routing_steps, .. } = key;
+        let KeyFrame { hash: hashing_steps, next_owner: future_owner, route: routing_steps, .. } = key;
         fragment()
             .children(hashing_steps.iter().map(|(label, value)| property_row(label, value)))
             .child(property_row(raw_message("split-owner"), key.owner.clone().unwrap_or_else(no_owner)))

@@ -27,10 +27,10 @@ pub(super) fn theory_plot(plot: &Plot) -> El {
     for x in (0..=4).map(|quarter| max_x * f64::from(quarter) / 4.0) {
         axes.draw_x_label(&mut drawing, x, Align::Center, &format::number(x));
     }
-    axes.draw_x_title(&mut drawing, &plot.along);
+    axes.draw_x_title(&mut drawing, &plot.x_label);
 
     let mut labels = Labels::new(AREA, Color::SURFACE);
-    for (samples, color) in [(&plot.expected, Color::FAINT), (&plot.run, Color::INK)] {
+    for (samples, color) in [(&plot.expected, Color::FAINT), (&plot.measured, Color::INK)] {
         // A logarithmic axis cannot show a share of zero.
         let visible = samples.iter().copied().filter(|(_, share)| *share >= MIN_SHARE).collect();
         labels.avoid(&axes.draw_curve(&mut drawing, &[visible], color.stroke(1.5)));
@@ -40,8 +40,8 @@ pub(super) fn theory_plot(plot: &Plot) -> El {
     labels.draw(&mut drawing, &places, (TICK_FONT, Color::MUTED), &plot.theory, true);
 
     let mut description = raw_message("label-no-values").to_owned();
-    if let Some(&(x, share)) = plot.run.last() {
-        description = format!("{}, {} {}", percent(share), format::number(x), plot.along);
+    if let Some(&(x, share)) = plot.measured.last() {
+        description = format!("{}, {} {}", percent(share), format::number(x), plot.x_label);
         drawing.text(point(328.0, 9.0), Align::Right, bold(12.0), Color::INK, &percent(share));
         drawing.dots((share >= MIN_SHARE).then(|| axes.point((x, share))).as_slice(), 4.0, Color::INK.into());
     }

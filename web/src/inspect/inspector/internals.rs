@@ -121,7 +121,7 @@ fn clock_offset_scale(offset_ns: f64, summary: String) -> El {
 
 /// Summarizes the latest incarnation. If the node has ever crashed, this also draws its history.
 pub fn incarnations(internals: &NodeInternals, now: u64) -> Option<El> {
-    let incarnations = &internals.lives;
+    let incarnations = &internals.incarnations;
     let latest = incarnations.last()?;
     // `to` is the time of the crash, so it is `None` while the node is running.
     let message_id = if latest.to.is_none() { "inside-since" } else { "inside-down" };

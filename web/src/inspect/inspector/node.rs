@@ -52,7 +52,7 @@ pub fn view(run: &Run, ui: &Ui, dispatch: &Callback<Intent>, node: &NodeFrame) -
             }))
             .children(node.facts.iter().map(|(label, value)| last_change::fact_row(diff, label, value)))
     };
-    let machine_sections = node.inside.as_deref().map(|machine| {
+    let machine_sections = node.internals.as_deref().map(|machine| {
         fragment()
             .child(internals::timers(machine))
             .child(internals::disk(machine))
@@ -172,7 +172,7 @@ fn log_section(node: &NodeFrame, hues_are_shards: bool) -> El {
     let first_visible = node.cells.len().saturating_sub(MAX_LOG_CELLS);
     let cells = el("div").class("cells").children(node.cells[first_visible..].iter().map(cell));
     // Some systems use the cells for something other than a log. The legend would not apply to those.
-    let custom_title = &node.cells_are;
+    let custom_title = &node.cells_title;
     if !custom_title.is_empty() {
         return el("section").child(section_title(&format::sentence_case(custom_title), count)).child(cells);
     }

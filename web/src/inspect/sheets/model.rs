@@ -185,7 +185,8 @@ mod tests {
         while sheets.cap_permille < 1000 {
             sheets.advance_cap_analysis(UNLIMITED_MS, || 0.0);
         }
-        let partition_counts: Vec<usize> = sheets.cap_results.iter().map(|run| run.cuts.len()).collect();
+        let partition_counts: Vec<usize> =
+            sheets.cap_results.iter().map(|run| run.partitions.len()).collect();
         assert_eq!(partition_counts, [1, 1, 1], "{}", sheets.cap_permille);
         sheets.invalidate();
         assert!(!sheets.advance_cap_analysis(0.0, || 0.0));

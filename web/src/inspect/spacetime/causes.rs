@@ -195,7 +195,7 @@ fn local_time(lane: &Lane, time: u64) -> Option<u64> {
 
 /// Renders a row with the leases, locks and waits that a node had at `time`, if any.
 fn active_intervals(lane: &Lane, time: u64) -> Option<El> {
-    let active = lane.spans.iter().filter(|interval| (interval.from..=interval.to).contains(&time));
+    let active = lane.intervals.iter().filter(|interval| (interval.from..=interval.to).contains(&time));
     let labels: Vec<&str> = active.map(|interval| interval.label.as_str()).collect();
     if labels.is_empty() {
         return None;
@@ -213,7 +213,7 @@ fn interval_legend(diagram: &Diagram) -> Option<El> {
     let lanes = &diagram.data.lanes;
     let mut items = Vec::new();
     for (style, svg_path) in INTERVAL_ICONS {
-        if lanes.iter().flat_map(|lane| &lane.spans).any(|interval| interval.form() == style) {
+        if lanes.iter().flat_map(|lane| &lane.intervals).any(|interval| interval.style() == style) {
             items.push(item(style.id(), svg_path));
         }
     }

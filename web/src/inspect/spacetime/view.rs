@@ -37,10 +37,10 @@ pub fn diagram_view(diagram: &Diagram, refs: &Refs, dispatch: &Callback<Intent>)
     };
     let handlers = pointer_handlers(diagram, refs, dispatch);
     let event_count = diagram.data.events.len() as u64;
-    let interval_count: u64 = diagram.data.lanes.iter().map(|lane| lane.spans.len() as u64).sum();
+    let interval_count: u64 = diagram.data.lanes.iter().map(|lane| lane.intervals.len() as u64).sum();
     let label_args = [("events", event_count.to_string()), ("time", format::time(diagram.window_start))];
     // The window has more events than the diagram can hold. The class `slow` styles any notice on a canvas.
-    let is_truncated = diagram.data.cut;
+    let is_truncated = diagram.data.is_truncated;
     el("div")
         .class("spacetime")
         .attr("role", "application")

@@ -29,17 +29,18 @@ pub fn encode_result(variant: usize, result: &SeedResult) -> String {
         ],
         result.values.iter().map(|(name, value)| format!("{name}={}", value.to_bits())).collect(),
         result.verdicts.iter().map(|(promise, grade)| format!("{promise}={}", Grade::id(*grade))).collect(),
-        result.against.clone(),
+        result.violated.clone(),
     ])
 }
 
 /// Decodes the output of [`encode_result`]. Returns `None` if the text is malformed.
 pub fn decode_result(text: &str) -> Option<(usize, SeedResult)> {
-    let [run, values, verdicts, against]: [Vec<String>; 4] =
+    let [run, values, verdicts, violated]: [Vec<String>; 4] =
         decode::<Vec<Vec<String>>>(text)?.try_into().ok()?;
     let [variant, seed, trace_hash, events]: [String; 4] = run.try_into().ok()?;
     let (seed, events) = (seed.parse().ok()?, events.parse().ok()?);
-    let mut result = SeedResult { seed, trace_hash, events, values: [].into(), verdicts: [].into(), against };
+    let mut result =
+        SeedResult { seed, trace_hash, events, values: [].into(), verdicts: [].into(), violated };
     // An endpoint's name can contain "=".
     for item in values {
         let (name, bits) = item.rsplit_once('=')?;

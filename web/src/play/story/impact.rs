@@ -26,7 +26,7 @@ pub fn impact_summary(run: &Run, lookahead: &Lookahead, impact: &ClientImpact) -
         |value: String, label_id: &str| el("div").child(el("b").child(value)).child(translate(label_id, &[]));
     let answered_ratio = translate(
         "ending-of",
-        &[("answered", format_count(impact.answered)), ("asked", format_count(impact.asked))],
+        &[("answered", format_count(impact.succeeded)), ("asked", format_count(impact.sent))],
     );
     let facts = el("div")
         .class("facts")
@@ -36,7 +36,7 @@ pub fn impact_summary(run: &Run, lookahead: &Lookahead, impact: &ClientImpact) -
             (impact.acknowledged > 0).then(|| fact(format_count(impact.acknowledged), "ending-acknowledged")),
         )
         .child(impact.lost.map(|lost| fact(format_count(lost), "ending-gone")));
-    let has_unanswered = impact.waits.iter().any(|wait| !wait.answered);
+    let has_unanswered = impact.waits.iter().any(|wait| !wait.succeeded);
     fragment()
         .child(el("h2").children(
             impact.sentence.split_inclusive(". ").map(|sentence| el("span").child(sentence.to_owned())),
@@ -55,7 +55,7 @@ pub fn impact_summary(run: &Run, lookahead: &Lookahead, impact: &ClientImpact) -
 fn latency_chart(run: &Run, lookahead: &Lookahead, impact: &ClientImpact) -> Option<El> {
     let start_time = impact.waits.first()?.at;
     let end_time = impact.waits.last()?.at.max(impact.outage.map_or(0, |(_, to)| to));
-    let max_wait = impact.waits.iter().map(|wait| wait.lasted).max().unwrap_or(0).max(1);
+    let max_wait = impact.waits.iter().map(|wait| wait.duration).max().unwrap_or(0).max(1);
     let x = |time: u64| {
         let share = (time.max(start_time) - start_time) as f64 / (end_time - start_time).max(1) as f64;
         PLOT_LEFT + 8.0 + (WIDTH - PLOT_LEFT - 16.0) * share.min(1.0)
@@ -95,15 +95,18 @@ fn latency_chart(run: &Run, lookahead: &Lookahead, impact: &ClientImpact) -> Opt
     });
     let request_marker = |wait: &RequestWait| {
         let overlaps_outage =
-            impact.outage.is_some_and(|(from, to)| wait.at <= to && wait.at + wait.lasted >= from);
-        let (x, y) = (x(wait.at), y(wait.lasted));
-        if !wait.answered {
+            impact.outage.is_some_and(|(from, to)| wait.at <= to && wait.at + wait.duration >= from);
+        let (x, y) = (x(wait.at), y(wait.duration));
+        if !wait.succeeded {
             return path("dot none", format!("M{:.1} {:.1}l7 7m0-7l-7 7", x - 3.5, y - 3.5));
         }
         let class = if overlaps_outage { "dot on" } else { "dot" };
         el("circle").class(class).attr("cx", px(x)).attr("cy", px(y)).attr("r", "3.5")
     };
-    let args = [("waited", format_count(impact.waited)), ("refused", impact.refused.to_string())];
+    let args = [
+        ("waited", format_count(impact.pending_in_outage)),
+        ("refused", impact.failed_in_outage.to_string()),
+    ];
     let chart = el("svg")
         .class("waits")
         .attr("viewBox", format!("0 0 {WIDTH} {HEIGHT}"))

@@ -39,9 +39,9 @@ pub fn pace_label(run: &Run) -> El {
         _ if session.finished() => translate("pace-end", &[]),
         _ if session.is_resting() => translate("pace-reading", &[]),
         _ if !session.playback.auto_speed => translate("pace-by-hand", &[]),
-        Some(segment) if segment.why.is_empty() => String::new(),
-        Some(segment) if segment.slow => translate("pace-slow", &[("why", segment.why.clone())]),
-        Some(segment) => format::sentence_case(&segment.why),
+        Some(segment) if segment.reason.is_empty() => String::new(),
+        Some(segment) if segment.slow => translate("pace-slow", &[("why", segment.reason.clone())]),
+        Some(segment) => format::sentence_case(&segment.reason),
         None => String::new(),
     };
     el("span").class("pacing").child(el("b").child(reason)).child(" ").child(el("span").child(speed))

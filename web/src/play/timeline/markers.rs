@@ -34,7 +34,8 @@ pub fn breakpoint_markers(run: &Run, axis: &Axis, bottom: f64) -> El {
     let mut unmarked_hit = run.breakpoints.hit;
     for (index, breakpoint) in run.breakpoints.list.iter().enumerate() {
         if let StopCondition::At(time) = breakpoint.at {
-            markers = markers.child(marker(index, time, if breakpoint.on { "brk" } else { "brk off" }));
+            markers =
+                markers.child(marker(index, time, if breakpoint.is_enabled { "brk" } else { "brk off" }));
             unmarked_hit = unmarked_hit.filter(|hit| hit.index != index);
         }
     }

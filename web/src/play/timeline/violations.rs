@@ -240,9 +240,9 @@ pub(super) fn buttons(
         && let Some(Sheet::Witness(index)) = ui.sheet
         && let Some(finding) = run.session.as_ref().and_then(|session| session.finding(index))
     {
-        let witness = finding.shown.iter().zip(1usize..);
+        let witness = finding.operations.iter().zip(1usize..);
         // `odd` flags the violating operation, which already has a marker.
-        for (operation, number) in witness.filter(|(operation, _)| !operation.odd) {
+        for (operation, number) in witness.filter(|(operation, _)| !operation.is_culprit) {
             // An operation that never completed is shown at its start.
             let time = operation.to.unwrap_or(operation.from);
             let button = el("button")

@@ -249,7 +249,8 @@ impl<'a> Marks<'a> {
         for result in results.iter().filter(|it| lost.is_none() || it.id != DURABLE).chain(&lost) {
             let declared = promises.iter().find(|it| it.id == result.id);
             // An invariant that is a whole promise is listed as that promise.
-            let mut ties = algorithm.invariants.iter().filter(|tie| tie.whole && tie.id == result.id);
+            let mut ties =
+                algorithm.invariants.iter().filter(|tie| tie.is_whole_promise && tie.id == result.id);
             if declared.is_none() && ties.any(|tie| is_violated(tie.promise)) {
                 continue;
             }

@@ -88,7 +88,8 @@ fn draw_curves(drawing: &mut Drawing, curves: [&LatencyCurve; 2]) -> Axes {
 
 /// Draws a double-headed arrow between the p99 markers, labeled with their ratio.
 fn draw_ratio(drawing: &mut Drawing, results: &ComparisonResults, (left, right): (f64, f64), y: f64) {
-    let ratio = results.rows.iter().find(|row| row.id == "latency_ms.p99").map_or("", |row| &row.words);
+    let ratio =
+        results.rows.iter().find(|row| row.id == "latency_ms.p99").map_or("", |row| &row.relative_change);
     let head =
         |x: f64, length: f64| vec![point(x + length, y - 4.0), point(x, y), point(x + length, y + 4.0)];
     let shaft = vec![point(left, y), point(right, y)];

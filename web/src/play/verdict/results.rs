@@ -108,7 +108,7 @@ fn results_table(run: &Run, results: &ComparisonResults) -> El {
     };
     let metric_row = |row: &MetricComparison| {
         let cell = |value| el("td").child(format_value(value, row.unit));
-        table_row(metric_label(run, row), cell(row.a), cell(row.b), &row.words)
+        table_row(metric_label(run, row), cell(row.a), cell(row.b), &row.relative_change)
     };
     let promise_row = |(verdict, [outcome_a, outcome_b]): &(VerdictComparison, [Option<Grade>; 2])| {
         let is_same = verdict.a == verdict.b && outcome_a == outcome_b;
@@ -136,7 +136,7 @@ fn results_table(run: &Run, results: &ComparisonResults) -> El {
 /// Returns the unit of a metric that has its value at the playhead, or `None` if the metric covers the whole run.
 fn gauge_unit(run: &Run, row: &MetricComparison) -> Option<String> {
     let algorithm = run.session.as_ref()?.experiment().instance().algorithm();
-    let gauge = algorithm.series.iter().find(|series| series.id == row.id && !series.counts)?;
+    let gauge = algorithm.series.iter().find(|series| series.id == row.id && !series.is_counter)?;
     Some(labels::series_unit(algorithm, gauge))
 }
 

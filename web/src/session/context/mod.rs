@@ -67,7 +67,6 @@ pub enum Command {
 /// The purpose of a timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
-    /// Hides the toast.
     HideToast,
     /// Enables a menu's items shortly after the finger that opened it is lifted.
     UnlockMenu,

@@ -212,7 +212,7 @@ impl Breakpoints {
             }
             BreakpointMsg::ToggleEnabled(index) => {
                 if let Some(breakpoint) = self.list.get_mut(index) {
-                    breakpoint.on = !breakpoint.on;
+                    breakpoint.is_enabled = !breakpoint.is_enabled;
                 }
             }
             BreakpointMsg::Remove(index) => {
@@ -506,7 +506,7 @@ mod tests {
             expected
         );
         breakpoints.update(BreakpointMsg::ToggleEnabled(1));
-        assert!(!breakpoints.list[1].on);
+        assert!(!breakpoints.list[1].is_enabled);
         breakpoints.update(BreakpointMsg::Remove(1));
         assert_eq!(breakpoints.list.len(), 7);
     }

@@ -200,7 +200,7 @@ impl Session {
     pub(super) fn sync_breakpoints(&mut self, is_playing: bool) {
         let wanted = if is_playing { self.breakpoints.as_slice() } else { &[] };
         // Compare only the condition (`at`) and whether it is enabled (`on`), not the last evaluation.
-        let key = |breakpoint: &Breakpoint| (breakpoint.at.clone(), breakpoint.on);
+        let key = |breakpoint: &Breakpoint| (breakpoint.at.clone(), breakpoint.is_enabled);
         if !self.branches.current().stop_conditions().breakpoints().iter().map(key).eq(wanted.iter().map(key))
         {
             let wanted = wanted.to_vec();

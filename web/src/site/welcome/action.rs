@@ -44,7 +44,7 @@ pub fn suggested_action(run: &Run, screen: &FirstScreen, dispatch: &Callback<Int
     let explanation = match (outcome, applied_fix) {
         (Some(_), Some(fix)) => paragraph("first-fixed", &fix.text),
         (Some(outcome), None) => paragraph("first-happened", &outcome.text),
-        (None, _) => paragraph("first-look", &screen.look),
+        (None, _) => paragraph("first-look", &screen.hint),
     };
     let lesson_link = outcome.map(|outcome| {
         scenario_link(&outcome.lesson, dispatch).class("link").child(translate("first-lesson", &[]))

@@ -15,7 +15,7 @@ use crate::ui::widgets::icons::icon;
 /// Renders the collapsible section with the list and the form.
 pub fn breakpoint_list(run: &Run, dispatch: &Callback<Intent>) -> El {
     let breakpoints = &run.breakpoints;
-    let enabled = breakpoints.list.iter().filter(|breakpoint| breakpoint.on).count();
+    let enabled = breakpoints.list.iter().filter(|breakpoint| breakpoint.is_enabled).count();
     let count = match (breakpoints.list.len(), enabled) {
         (0, _) => raw_message("breaks-none").to_owned(),
         (total, enabled) if total == enabled => total.to_string(),
@@ -61,7 +61,7 @@ fn row(run: &Run, dispatch: &Callback<Intent>, index: usize, breakpoint: &Breakp
         "hit"
     } else if run.breakpoints.editing == Some(index) {
         "edited"
-    } else if breakpoint.on {
+    } else if breakpoint.is_enabled {
         ""
     } else {
         "off"
@@ -80,7 +80,7 @@ fn row(run: &Run, dispatch: &Callback<Intent>, index: usize, breakpoint: &Breakp
     el("li")
         .class(class)
         .child(
-            switch(&translate("breaks-one", &args), breakpoint.on)
+            switch(&translate("breaks-one", &args), breakpoint.is_enabled)
                 .emit_on_click(dispatch, BreakpointMsg::ToggleEnabled(index)),
         )
         .child(edit_button)

@@ -87,6 +87,6 @@ fn the_editor_marks_the_field_with_an_unknown_name() {
 #[test]
 fn a_lesson_sees_only_the_added_statement() {
     let edits = learner_edits(&typed(&[("s1", "BEGIN")]).1, &typed(&[("s1", "BEGIN"), ("s2", "BEGIN")]).1);
-    assert_eq!(edits.made, ["sql"]);
-    assert!(!edits.scenery && !edits.removed);
+    assert_eq!(edits.added, ["sql"]);
+    assert!(!edits.changes_environment && !edits.removed);
 }

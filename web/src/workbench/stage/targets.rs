@@ -39,8 +39,10 @@ pub fn apply_selection(stage: &mut StageState, cx: &Context, spotlight: &mut Spo
 pub fn deliver_new_messages(cx: &mut Context) {
     let Some(session) = cx.run.session.as_mut().filter(|session| !session.playback.playing) else { return };
     let frame = session.frame();
-    let new =
-        frame.messages.iter().filter(|message| message.sent == frame.time && !message.lost && !message.held);
+    let new = frame
+        .messages
+        .iter()
+        .filter(|message| message.sent == frame.time && !message.lost && !message.is_blocked);
     if let Some(arrival) = new.map(|message| message.due).max() {
         session.seek(arrival);
     }

@@ -91,7 +91,7 @@ fn match_elements(
     for (call, PrefixCall { begin, end, action, .. }) in calls.iter().enumerate() {
         match *action {
             Action::Enqueue(value) => enqueues.push(Access { value, position: *begin, call }),
-            Action::Took(value) | Action::Drained(value) => {
+            Action::Dequeued(value) | Action::Drained(value) => {
                 dequeues.push(Access { value, position: *end, call })
             }
             _ => {}
@@ -189,7 +189,7 @@ fn order_drains(calls: &[PrefixCall<Action>], elements: &mut [Element]) -> Vec<E
 fn pending_dequeues(calls: &[PrefixCall<Action>]) -> (Vec<u32>, u32) {
     let begun =
         |wanted: Action| calls.iter().filter(move |call| call.action == wanted).map(|call| call.begin);
-    (begun(Action::Take).collect(), begun(Action::Drain).min().unwrap_or(OPEN))
+    (begun(Action::PendingDequeue).collect(), begun(Action::PendingDrain).min().unwrap_or(OPEN))
 }
 
 /// For each empty result, finds the first position just after which the queue can have been empty, and

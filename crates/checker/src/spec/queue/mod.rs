@@ -19,25 +19,25 @@ pub struct Queue {
 pub enum Action {
     Enqueue(u32),
     /// A dequeue that returned this element.
-    Took(u32),
+    Dequeued(u32),
     /// A dequeue that found the queue empty.
     Empty,
     /// A pending dequeue, which may have removed an element.
-    Take,
+    PendingDequeue,
     /// One element returned by a drain. A drain dequeues repeatedly until the queue is empty.
     Drained(u32),
     /// The last step of a drain, which found the queue empty.
     Exhausted,
     /// A pending drain, which may have removed any number of elements.
-    Drain,
+    PendingDrain,
 }
 
 impl Action {
     /// The element that is enqueued or dequeued, if it is known.
     pub fn element(self) -> Option<u32> {
         match self {
-            Self::Enqueue(element) | Self::Took(element) | Self::Drained(element) => Some(element),
-            Self::Empty | Self::Take | Self::Exhausted | Self::Drain => None,
+            Self::Enqueue(element) | Self::Dequeued(element) | Self::Drained(element) => Some(element),
+            Self::Empty | Self::PendingDequeue | Self::Exhausted | Self::PendingDrain => None,
         }
     }
 }
@@ -65,7 +65,7 @@ impl Specification for Queue {
                 enqueued.insert(index, *element);
                 next.push(enqueued);
             }
-            Action::Took(element) | Action::Drained(element) => {
+            Action::Dequeued(element) | Action::Drained(element) => {
                 let index = if self.ordered {
                     (state.first() == Some(element)).then_some(0)
                 } else {
@@ -75,7 +75,7 @@ impl Specification for Queue {
             }
             Action::Empty | Action::Exhausted if state.is_empty() => next.push(Vec::new()),
             Action::Empty | Action::Exhausted => {}
-            Action::Take | Action::Drain => {
+            Action::PendingDequeue | Action::PendingDrain => {
                 let last = if self.ordered { state.len().min(1) } else { state.len() };
                 let is_distinct = |index: &usize| *index == 0 || state[index - 1] != state[*index];
                 next.extend((0..last).filter(is_distinct).map(without));
@@ -83,27 +83,27 @@ impl Specification for Queue {
         }
     }
 
-    fn unanswered(&self, action: &Action) -> Option<Action> {
+    fn pending_form(&self, action: &Action) -> Option<Action> {
         match action {
             Action::Enqueue(_) => Some(*action),
-            Action::Took(_) | Action::Empty | Action::Take => Some(Action::Take),
-            Action::Exhausted | Action::Drain => Some(Action::Drain),
+            Action::Dequeued(_) | Action::Empty | Action::PendingDequeue => Some(Action::PendingDequeue),
+            Action::Exhausted | Action::PendingDrain => Some(Action::PendingDrain),
             Action::Drained(_) => None,
         }
     }
 
-    fn observes(&self, action: &Action) -> bool {
+    fn is_read_only(&self, action: &Action) -> bool {
         matches!(action, Action::Empty | Action::Exhausted)
     }
 
-    fn repeats(&self, action: &Action) -> bool {
-        *action == Action::Drain
+    fn can_repeat(&self, action: &Action) -> bool {
+        *action == Action::PendingDrain
     }
 
     fn prune(&self, calls: &mut Vec<PrefixCall<Action>>) {
         // A pending enqueue whose element is never dequeued can be assumed not to have happened.
         let dequeued_element = |call: &PrefixCall<Action>| match call.action {
-            Action::Took(element) | Action::Drained(element) => Some(element),
+            Action::Dequeued(element) | Action::Drained(element) => Some(element),
             _ => None,
         };
         let mut dequeued: Vec<u32> = calls.iter().filter_map(dequeued_element).collect();
@@ -119,11 +119,11 @@ impl Specification for Queue {
     }
 
     /// Groups the calls by element, so that shrinking a witness removes an enqueue with its dequeue.
-    fn parts(&self, calls: &[PrefixCall<Action>]) -> Vec<RemovalGroup> {
+    fn removal_groups(&self, calls: &[PrefixCall<Action>]) -> Vec<RemovalGroup> {
         let group_of = |call: &PrefixCall<Action>| match call.action.element() {
-            Some(element) => RemovalGroup::Of(u64::from(element)),
-            None if self.observes(&call.action) => RemovalGroup::Alone,
-            None => RemovalGroup::Helps,
+            Some(element) => RemovalGroup::Shared(u64::from(element)),
+            None if self.is_read_only(&call.action) => RemovalGroup::Single,
+            None => RemovalGroup::Supporting,
         };
         calls.iter().map(group_of).collect()
     }

@@ -75,13 +75,13 @@ impl Object {
                 self.value = new;
                 action
             }
-            Action::Cas(old, _) => Action::Differs(old),
+            Action::Cas(old, _) => Action::CasMismatch(old),
             Action::Append(suffix) => {
                 let text = format!("{}{}", interner.text(self.value), interner.text(suffix));
                 self.value = interner.string(&text);
                 action
             }
-            Action::Differs(_) => action,
+            Action::CasMismatch(_) => action,
         }
     }
 }
@@ -148,8 +148,8 @@ pub fn history(rng: &mut Rng, params: Params, interner: &mut Interner) -> Ops {
                     Action::Read(_) if corrupt => {
                         Action::Read(random_value(rng, params, unique_value, interner))
                     }
-                    Action::Cas(old, _) if corrupt => Action::Differs(old),
-                    Action::Differs(old) if corrupt => match running.action {
+                    Action::Cas(old, _) if corrupt => Action::CasMismatch(old),
+                    Action::CasMismatch(old) if corrupt => match running.action {
                         Action::Cas(_, new) => Action::Cas(old, new),
                         other => other,
                     },

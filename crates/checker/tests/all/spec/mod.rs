@@ -29,23 +29,27 @@ impl<S: Specification> Specification for SearchOnly<S> {
     fn apply(&self, state: &S::State, action: &S::Action, next: &mut Vec<S::State>) {
         self.0.apply(state, action, next);
     }
-    fn unanswered(&self, action: &S::Action) -> Option<S::Action> {
-        self.0.unanswered(action)
+    fn pending_form(&self, action: &S::Action) -> Option<S::Action> {
+        self.0.pending_form(action)
     }
-    fn observes(&self, action: &S::Action) -> bool {
-        self.0.observes(action)
+    fn is_read_only(&self, action: &S::Action) -> bool {
+        self.0.is_read_only(action)
     }
-    fn repeats(&self, action: &S::Action) -> bool {
-        self.0.repeats(action)
+    fn can_repeat(&self, action: &S::Action) -> bool {
+        self.0.can_repeat(action)
     }
     fn prune(&self, calls: &mut Vec<PrefixCall<S::Action>>) {
         self.0.prune(calls);
     }
-    fn parts(&self, calls: &[PrefixCall<S::Action>]) -> Vec<RemovalGroup> {
-        self.0.parts(calls)
+    fn removal_groups(&self, calls: &[PrefixCall<S::Action>]) -> Vec<RemovalGroup> {
+        self.0.removal_groups(calls)
     }
-    fn alone(&self, calls: &[PrefixCall<S::Action>], conflict: &Conflict) -> Vec<PrefixCall<S::Action>> {
-        self.0.alone(calls, conflict)
+    fn isolate_conflict(
+        &self,
+        calls: &[PrefixCall<S::Action>],
+        conflict: &Conflict,
+    ) -> Vec<PrefixCall<S::Action>> {
+        self.0.isolate_conflict(calls, conflict)
     }
 }
 
@@ -79,7 +83,7 @@ fn assert_agreement<W: Workload>(workload: &W, seed: u64) {
             let witness =
                 witness.unwrap_or_else(|| panic!("{round}: no witness: {}", format_history(&calls)));
             assert!(
-                (witness.certain || witness.calls.len() > 10)
+                (witness.is_confirmed || witness.calls.len() > 10)
                     && calls[witness.calls[witness.last]].end.position() <= calls[op].end.position()
             );
             sizes[witness.calls.len().min(11)] += 1;
@@ -165,7 +169,7 @@ fn assert_incremental_agreement<W: Workload>(workload: &W, seed: u64) {
             let Call { process, end, action, .. } = &calls[call];
             if is_completion && let Some(id) = ids[call] {
                 live.end(id, *end, action.clone());
-            } else if let Some(request) = spec.unanswered(action) {
+            } else if let Some(request) = spec.pending_form(action) {
                 ids[call] = Some(live.begin(7, *process, position, request));
             } else {
                 // A read has no pending form, so its action is ignored until it completes.

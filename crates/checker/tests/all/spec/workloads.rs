@@ -26,17 +26,17 @@ impl Workload for Queues {
     fn request(&self, rng: &mut Rng, _: u64, unique_value: u32) -> queue::Action {
         match rng.below(9) {
             0..4 => queue::Action::Enqueue(value(rng, self.values, unique_value)),
-            4..8 => queue::Action::Take,
-            _ => queue::Action::Drain,
+            4..8 => queue::Action::PendingDequeue,
+            _ => queue::Action::PendingDrain,
         }
     }
 
     fn respond(&self, state: &Vec<u32>, request: &queue::Action) -> Option<queue::Action> {
         Some(match (request, state.last()) {
             (queue::Action::Enqueue(_), _) => *request,
-            (queue::Action::Take, None) => queue::Action::Empty,
-            (queue::Action::Take, Some(last)) => {
-                queue::Action::Took(if self.ordered { state[0] } else { *last })
+            (queue::Action::PendingDequeue, None) => queue::Action::Empty,
+            (queue::Action::PendingDequeue, Some(last)) => {
+                queue::Action::Dequeued(if self.ordered { state[0] } else { *last })
             }
             (_, None) => queue::Action::Exhausted,
             (_, Some(last)) => queue::Action::Drained(if self.ordered { state[0] } else { *last }),
@@ -50,8 +50,8 @@ impl Workload for Queues {
     fn corrupt(&self, rng: &mut Rng, action: &queue::Action, unique_value: u32) -> queue::Action {
         let element = 1 + rng.below(if self.values == 0 { unique_value } else { self.values });
         match action {
-            queue::Action::Took(_) if rng.one_in(3) => queue::Action::Empty,
-            queue::Action::Took(_) | queue::Action::Empty => queue::Action::Took(element),
+            queue::Action::Dequeued(_) if rng.one_in(3) => queue::Action::Empty,
+            queue::Action::Dequeued(_) | queue::Action::Empty => queue::Action::Dequeued(element),
             queue::Action::Drained(_) => queue::Action::Drained(element),
             other => *other,
         }
@@ -224,7 +224,7 @@ pub struct Banks;
 
 impl Banks {
     fn balance(state: &[(u64, i64)], account: u64) -> i64 {
-        state.iter().find(|entry| entry.0 == account).map_or(Self.spec().each, |entry| entry.1)
+        state.iter().find(|entry| entry.0 == account).map_or(Self.spec().initial_balance, |entry| entry.1)
     }
 }
 
@@ -232,7 +232,7 @@ impl Workload for Banks {
     type Spec = accounts::Accounts;
 
     fn spec(&self) -> accounts::Accounts {
-        accounts::Accounts { each: 5 }
+        accounts::Accounts { initial_balance: 5 }
     }
 
     fn request(&self, rng: &mut Rng, _: u64, _: u32) -> accounts::Action {
@@ -241,14 +241,14 @@ impl Workload for Banks {
         }
         let (from, amount) = (u64::from(rng.below(3)), i64::from(1 + rng.below(6)));
         let to = (from + 1 + u64::from(rng.below(2))) % 3;
-        accounts::Action::Transfer { from, to, amount, done: None }
+        accounts::Action::Transfer { from, to, amount, had_funds: None }
     }
 
     fn respond(&self, state: &Vec<(u64, i64)>, request: &accounts::Action) -> Option<accounts::Action> {
         Some(match *request {
             accounts::Action::Transfer { from, to, amount, .. } => {
-                let done = Some(Self::balance(state, from) >= amount);
-                accounts::Action::Transfer { from, to, amount, done }
+                let had_funds = Some(Self::balance(state, from) >= amount);
+                accounts::Action::Transfer { from, to, amount, had_funds }
             }
             accounts::Action::Read(_) => accounts::Action::Read(
                 (0..3).map(|account| (account, Self::balance(state, account))).collect(),
@@ -258,11 +258,11 @@ impl Workload for Banks {
 
     fn corrupt(&self, rng: &mut Rng, action: &accounts::Action, _: u32) -> accounts::Action {
         match action {
-            accounts::Action::Transfer { from, to, amount, done } => accounts::Action::Transfer {
+            accounts::Action::Transfer { from, to, amount, had_funds } => accounts::Action::Transfer {
                 from: *from,
                 to: *to,
                 amount: *amount,
-                done: done.map(|done| !done),
+                had_funds: had_funds.map(|had_funds| !had_funds),
             },
             accounts::Action::Read(result) => {
                 let mut result = result.to_vec();

@@ -22,7 +22,7 @@ fn run(txn: &Txn, store: &Store, object: Object) -> Option<Store> {
                     Object::Register => list.last() == seen.last(),
                 };
                 // Only the reads of committed transactions have to match.
-                if !matches && txn.outcome == Outcome::Done {
+                if !matches && txn.outcome == Outcome::Committed {
                     return None;
                 }
             }
@@ -35,7 +35,8 @@ fn run(txn: &Txn, store: &Store, object: Object) -> Option<Store> {
 pub fn serial(txns: &[Txn], object: Object, must_precede: MustPrecede) -> bool {
     // `ran` has one bit for each transaction that is already in the order.
     fn extend(txns: &[Txn], object: Object, must_precede: MustPrecede, ran: u32, store: &Store) -> bool {
-        let is_outstanding = |index: usize| ran >> index & 1 == 0 && txns[index].outcome == Outcome::Done;
+        let is_outstanding =
+            |index: usize| ran >> index & 1 == 0 && txns[index].outcome == Outcome::Committed;
         if !(0..txns.len()).any(is_outstanding) {
             return true;
         }
@@ -69,7 +70,8 @@ pub fn snapshot_isolated(txns: &[Txn], must_precede: MustPrecede) -> bool {
         commits: &mut Vec<usize>,
         store: &Store,
     ) -> bool {
-        let open = |index: usize| phases[index] != Phase::Committed && txns[index].outcome == Outcome::Done;
+        let open =
+            |index: usize| phases[index] != Phase::Committed && txns[index].outcome == Outcome::Committed;
         if !(0..txns.len()).any(open) {
             return true;
         }
@@ -79,7 +81,7 @@ pub fn snapshot_isolated(txns: &[Txn], must_precede: MustPrecede) -> bool {
                 Phase::NotStarted if txn.outcome != Outcome::Failed => {
                     let is_blocked = (0..txns.len()).any(|index| {
                         phases[index] != Phase::Committed
-                            && txns[index].outcome == Outcome::Done
+                            && txns[index].outcome == Outcome::Committed
                             && must_precede(&txns[index], txn)
                     });
                     if is_blocked || run(txn, store, Object::List).is_none() {

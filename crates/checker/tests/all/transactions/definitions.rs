@@ -90,7 +90,7 @@ fn permutations(list: &[(u32, usize)]) -> Vec<Vec<(u32, usize)>> {
 /// order.
 pub fn allowed(txns: &[Txn]) -> impl Fn(Level) -> bool + use<> {
     let reads = |key: u32| {
-        let done = txns.iter().enumerate().filter(|(_, txn)| txn.outcome == Outcome::Done);
+        let done = txns.iter().enumerate().filter(|(_, txn)| txn.outcome == Outcome::Committed);
         done.flat_map(|(reader, txn)| txn.steps.iter().map(move |step| (reader, step))).filter_map(
             move |(reader, step)| match step {
                 Step::Read(other, list) if *other == key => Some((reader, list.clone())),
@@ -109,7 +109,7 @@ pub fn allowed(txns: &[Txn]) -> impl Fn(Level) -> bool + use<> {
         let longest = reads(key).map(|(_, list)| list).max_by_key(Vec::len).unwrap_or_default();
         // A transaction with an unknown outcome counts only if one of its writes was read.
         let took_effect = |txn: &Txn| match txn.outcome {
-            Outcome::Done => true,
+            Outcome::Committed => true,
             Outcome::Unknown => txn.writes().any(|(_, value)| was_read(value)),
             Outcome::Failed => false,
         };

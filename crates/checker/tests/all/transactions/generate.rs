@@ -38,7 +38,7 @@ pub struct Txn {
 impl Txn {
     /// Returns whether this transaction committed before `other` was invoked.
     pub fn precedes(&self, other: &Self) -> bool {
-        self.outcome == Outcome::Done && self.end < other.begin
+        self.outcome == Outcome::Committed && self.end < other.begin
     }
 
     pub fn writes(&self) -> impl Iterator<Item = (u32, u32)> {
@@ -106,8 +106,13 @@ pub fn random_history(rng: &mut Rng, params: Params) -> Vec<Txn> {
                 // After an unknown outcome, a client continues as a new process.
                 let unknown_count = txns.iter().filter(|txn| txn.outcome == Outcome::Unknown).count();
                 let process = (client + clients * unknown_count) as u64;
-                let txn =
-                    Txn { process, steps: Vec::new(), begin: time, end: u32::MAX, outcome: Outcome::Done };
+                let txn = Txn {
+                    process,
+                    steps: Vec::new(),
+                    begin: time,
+                    end: u32::MAX,
+                    outcome: Outcome::Committed,
+                };
                 running[client] =
                     Some(Running { txn: txns.len(), plan, snapshot, buffered_writes: Vec::new() });
                 txns.push(txn);
@@ -118,9 +123,9 @@ pub fn random_history(rng: &mut Rng, params: Params) -> Vec<Txn> {
             let outcome = match rng.below(16) {
                 0 | 1 if params.unknown_outcomes => Outcome::Unknown,
                 2 => Outcome::Failed,
-                _ => Outcome::Done,
+                _ => Outcome::Committed,
             };
-            if outcome == Outcome::Done || outcome == Outcome::Unknown && rng.one_in(2) {
+            if outcome == Outcome::Committed || outcome == Outcome::Unknown && rng.one_in(2) {
                 current.buffered_writes.iter().for_each(|(key, value)| store[*key as usize].push(*value));
                 past.push(store.clone());
             }
@@ -224,7 +229,7 @@ pub fn max_unread_appends(txns: &[Txn]) -> usize {
     let seen = |key: u32, value: u32| {
         let reads =
             |step: &Step| matches!(step, Step::Read(other, list) if *other == key && list.contains(&value));
-        txns.iter().any(|txn| txn.outcome == Outcome::Done && txn.steps.iter().any(reads))
+        txns.iter().any(|txn| txn.outcome == Outcome::Committed && txn.steps.iter().any(reads))
     };
     let unread_count = |key: u32| {
         let written = txns.iter().filter(|txn| txn.outcome != Outcome::Failed).flat_map(Txn::writes);

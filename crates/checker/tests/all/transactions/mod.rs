@@ -45,7 +45,7 @@ fn lists_agree_with_brute_force_serializability() {
         let report = check_and_validate(&txns, Object::List, KeyAssumption::Unknown);
         for (index, (level, expected)) in serial(&txns, Object::List).into_iter().enumerate() {
             assert_eq!(
-                report.ruled.allows(level),
+                report.ruled_out.allows(level),
                 expected,
                 "{round} {level:?}: {}\n{report:#?}",
                 format_history(&txns)
@@ -74,7 +74,7 @@ fn lists_agree_with_brute_force_snapshot_isolation() {
             (Level::StrongSessionSnapshotIsolation, brute_force::snapshot_isolated(&txns, &session)),
             (Level::StrongSnapshotIsolation, brute_force::snapshot_isolated(&txns, &Txn::precedes)),
         ] {
-            let allows = report.ruled.allows(level);
+            let allows = report.ruled_out.allows(level);
             // The checker does not try all orders of unread appends, so it can miss a violation if there are
             // several.
             let agrees = if generate::max_unread_appends(&txns) > 1 {
@@ -114,7 +114,7 @@ fn each_level_agrees_with_its_definition() {
         compared += 1;
         let allowed = definitions::allowed(&txns);
         for level in Level::all() {
-            let (allows, expected) = (report.ruled.allows(level), allowed(level));
+            let (allows, expected) = (report.ruled_out.allows(level), allowed(level));
             let agrees = if generate::max_unread_appends(&txns) > 1 {
                 allows || !expected
             } else {
@@ -138,12 +138,12 @@ fn registers_have_no_false_positives() {
         let expected = serial(&txns, Object::Register);
         for (level, expected) in expected {
             assert!(
-                report.ruled.allows(level) || !expected,
+                report.ruled_out.allows(level) || !expected,
                 "{round} {level:?}: {}\n{report:#?}",
                 format_history(&txns)
             );
             allowed += u32::from(expected);
-            detected += u32::from(!report.ruled.allows(level));
+            detected += u32::from(!report.ruled_out.allows(level));
         }
         // A key assumption must not cause false positives for a level that implies it.
         for (level, keys) in [
@@ -153,7 +153,7 @@ fn registers_have_no_false_positives() {
             let expected = expected.iter().any(|(other, holds)| *other == level && *holds);
             let report = check_and_validate(&txns, Object::Register, keys);
             assert!(
-                report.ruled.allows(level) || !expected,
+                report.ruled_out.allows(level) || !expected,
                 "{round} {keys:?}: {}\n{report:#?}",
                 format_history(&txns)
             );
@@ -176,7 +176,7 @@ fn registers_without_blind_writes_agree_with_brute_force() {
         let report = check_and_validate(&txns, Object::Register, KeyAssumption::Unknown);
         for (level, expected) in serial(&txns, Object::Register) {
             assert_eq!(
-                report.ruled.allows(level),
+                report.ruled_out.allows(level),
                 expected,
                 "{round} {level:?}: {}\n{report:#?}",
                 format_history(&txns)
@@ -209,7 +209,7 @@ fn the_incremental_checker_agrees_with_the_full_check() {
                     format_history(so_far)
                 );
             }
-            let is_allowed = report.ruled.allows(Level::StrictSerializable);
+            let is_allowed = report.ruled_out.allows(Level::StrictSerializable);
             assert!(was_allowed || !is_allowed, "{round}: {}", format_history(so_far));
             was_allowed = is_allowed;
         });
@@ -233,14 +233,14 @@ fn a_long_history_is_checked_incrementally() {
             steps.clear();
             steps.write(key, element);
             steps.read(key, 0..=element);
-            live.end(transaction, Outcome::Done, Some(&steps), 1).expect("values are new");
+            live.end(transaction, Outcome::Committed, Some(&steps), 1).expect("values are new");
         }
-        assert!(live.report().ruled.allows(Level::StrictSerializable));
+        assert!(live.report().ruled_out.allows(Level::StrictSerializable));
     }
     // Add a stale read.
     steps.clear();
     steps.read(0, 0..9);
     let stale = live.begin(None, &Steps::default(), 1).expect("nothing is written");
-    live.end(stale, Outcome::Done, Some(&steps), 1).expect("nothing is written");
-    assert_eq!(live.report().ruled.weakest(), [Level::StrongSnapshotIsolation]);
+    live.end(stale, Outcome::Committed, Some(&steps), 1).expect("nothing is written");
+    assert_eq!(live.report().ruled_out.weakest(), [Level::StrongSnapshotIsolation]);
 }

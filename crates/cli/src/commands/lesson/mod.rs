@@ -110,7 +110,7 @@ fn test_steps(args: &LessonArgs, scenario: &Scenario, lesson: &Lesson) -> Result
             result.reached.map_or_else(String::new, |time| format!(", reached at {}", format_time(time)));
         let start_time = format_time(result.opens);
         let _ = writeln!(out, "  {number:>2}  {start_time:>10}  {goal}{reached}");
-        for problem in &result.troubles {
+        for problem in &result.problems {
             let _ = writeln!(out, "                  ! {problem}");
         }
         for warning in lesson::step_warnings(scenario, lesson, index) {
@@ -125,7 +125,7 @@ fn test_steps(args: &LessonArgs, scenario: &Scenario, lesson: &Lesson) -> Result
     }
     output::print_line(out.trim_end())?;
 
-    let problem_count: usize = step_results.iter().map(|result| result.troubles.len()).sum();
+    let problem_count: usize = step_results.iter().map(|result| result.problems.len()).sum();
     if problem_count > 0 {
         let noun = if problem_count == 1 { "problem" } else { "problems" };
         return Err(Failure::CheckFailed(Some(format!("this lesson has {problem_count} {noun}"))));

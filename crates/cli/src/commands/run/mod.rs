@@ -384,10 +384,10 @@ fn write_metrics(run_report: &RunReport, out: &mut String) {
 }
 
 fn write_own_metrics(experiment: &Experiment, metrics: &Metrics, out: &mut String) {
-    if !metrics.own.is_empty() {
+    if !metrics.system_series.is_empty() {
         let _ = writeln!(out, "  metrics of this system, by id:");
     }
-    for (id, value) in &metrics.own {
+    for (id, value) in &metrics.system_series {
         let name = labels::metric(experiment.instance().algorithm(), id);
         let note = if spells_out(&name, id) { String::new() } else { format!(" ({name})") };
         let _ = writeln!(out, "    {id}: {}{note}", format_metric(*value));

@@ -178,14 +178,14 @@ fn parse_result(line: &str) -> Result<SeedResult, String> {
         against: Vec<String>,
     }
 
-    let Line { seed, trace_hash, events, values: raw_values, verdicts, against } =
+    let Line { seed, trace_hash, events, values: raw_values, verdicts, against: violated } =
         serde_json::from_str(line).map_err(|error| error.to_string())?;
     let mut values = BTreeMap::new();
     for (metric, raw_value) in raw_values {
         let value = raw_value.get().parse().ok().filter(|value: &f64| value.is_finite());
         values.insert(metric, value.ok_or("a metric is not a finite number")?);
     }
-    Ok(SeedResult { seed, trace_hash, events, values, verdicts, against })
+    Ok(SeedResult { seed, trace_hash, events, values, verdicts, violated })
 }
 
 #[cfg(test)]
@@ -205,7 +205,7 @@ mod tests {
                 events: u64::MAX,
                 values: [("x".to_owned(), value)].into(),
                 verdicts: BTreeMap::new(),
-                against: Vec::new(),
+                violated: Vec::new(),
             };
             let line = serde_json::to_string(&original).expect("a result can be serialized");
             let parsed = parse_result(&line).expect("the line is valid");

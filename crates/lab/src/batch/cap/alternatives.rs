@@ -169,7 +169,7 @@ fn other_systems(base_algorithm: &Algorithm, base: &Scenario) -> Vec<Candidate> 
     let mut candidates = Vec::new();
     for pattern in PATTERNS.iter().filter(is_base_pattern).chain(other_patterns) {
         for algorithm in registry::algorithms_of(pattern) {
-            let is_superseded = !algorithm.instead.is_empty();
+            let is_superseded = !algorithm.superseded_by.is_empty();
             if algorithm.id == base.system.algorithm
                 || is_superseded
                 || !is_compatible(algorithm, base_algorithm)
@@ -195,7 +195,7 @@ fn is_compatible(a: &Algorithm, b: &Algorithm) -> bool {
     let prefixes = |algorithm: &Algorithm| algorithm.roles.iter().map(|role| role.prefix).collect::<Vec<_>>();
     let models = |algorithm: &Algorithm| {
         // A background object is used by the system's own nodes, not by the clients.
-        let workload_objects = algorithm.operations.iter().filter(|object| !object.aside);
+        let workload_objects = algorithm.operations.iter().filter(|object| !object.is_background);
         workload_objects.map(|object| object.model).collect::<Vec<_>>()
     };
     prefixes(a) == prefixes(b) && models(a) == models(b)

@@ -105,8 +105,8 @@ impl MeasuredRun {
             title: self.title.clone(),
             promise: promise
                 .map_or_else(String::new, |promise| labels::promise(instance.algorithm(), promise)),
-            cuts: self.partitions.clone(),
-            calm: self.fault_free.clone().unwrap_or_default(),
+            partitions: self.partitions.clone(),
+            without_faults: self.fault_free.clone().unwrap_or_default(),
             impact: self.impact.clone(),
         }
     }
@@ -162,8 +162,8 @@ impl MeasuredRun {
         }
         partition.live = partition.live.max(result.probed_count);
         for server in result.failed_servers {
-            if !partition.silent.contains(&server) {
-                partition.silent.push(server);
+            if !partition.unavailable_servers.contains(&server) {
+                partition.unavailable_servers.push(server);
             }
         }
     }
@@ -211,7 +211,7 @@ impl MeasuredRun {
         for partition in &mut self.partitions {
             // Only probes decide availability. A request that reached no server is the network's failure.
             let is_consistent = partition.violations == 0;
-            let is_available = partition.silent.is_empty();
+            let is_available = partition.unavailable_servers.is_empty();
             partition.given_up = match (is_consistent, is_available) {
                 (true, true) => GivenUp::Neither,
                 (false, true) => GivenUp::Consistency,
@@ -239,9 +239,9 @@ impl MeasuredRun {
                 if (partition.from..partition.to).contains(&request.sent_at)
                     && let Some(side) = sides.iter().position(|members| members.contains(&request.client))
                 {
-                    partition.sides[side].asked += 1;
+                    partition.sides[side].sent += 1;
                     if request.succeeded_at.is_some() {
-                        partition.sides[side].answered += 1;
+                        partition.sides[side].succeeded += 1;
                     }
                 }
             }
@@ -255,7 +255,7 @@ impl MeasuredRun {
             let from = default_opening_time(document).max(document.workload.warm_up.0);
             let impact = client_impact(&self.experiment, from);
             let outage = impact.outage.map(|(from, to)| to - from);
-            Impact { until: self.until, asked: impact.asked, answered: impact.answered, outage }
+            Impact { until: self.until, sent: impact.sent, succeeded: impact.succeeded, outage }
         })
     }
 }
@@ -275,15 +275,15 @@ fn workload_requests(experiment: &Experiment) -> Vec<Request> {
     // Indexed by invocation.
     let mut completions: Vec<Option<&Record>> = vec![None; history.records().len()];
     for record in history.records() {
-        if let Event::Complete { invoke, .. } = &record.what {
+        if let Event::Complete { invoke, .. } = &record.entry {
             completions[*invoke] = Some(record);
         }
     }
     let is_success =
-        |record: &&Record| matches!(record.what, Event::Complete { outcome: Outcome::Ok(_), .. });
+        |record: &&Record| matches!(record.entry, Event::Complete { outcome: Outcome::Ok(_), .. });
     let mut requests = Vec::new();
     for (record, completion) in history.records().iter().zip(completions) {
-        if let Event::Invoke(call) = &record.what
+        if let Event::Invoke(call) = &record.entry
             && history.is_workload(record)
         {
             requests.push(Request {

@@ -47,9 +47,11 @@ pub struct Side {
     /// The names of the servers on this side.
     pub servers: Vec<String>,
     /// The number of requests that clients on this side sent during the partition.
-    pub asked: u64,
+    #[serde(rename = "asked")]
+    pub sent: u64,
     /// The number of those requests that succeeded.
-    pub answered: u64,
+    #[serde(rename = "answered")]
+    pub succeeded: u64,
 }
 
 /// The effects of one partition in one run.
@@ -66,7 +68,8 @@ pub struct PartitionCost {
     /// The number of live servers that were probed. A server is probed only if a client is on its side.
     pub live: u64,
     /// The names of the servers that failed at least one probe.
-    pub silent: Vec<String>,
+    #[serde(rename = "silent")]
+    pub unavailable_servers: Vec<String>,
     /// The number of operations that succeeded between the start of this partition and the start of the next.
     pub operations: u64,
     /// The number of those operations that violate consistency.
@@ -81,7 +84,7 @@ pub struct PartitionCost {
 impl PartitionCost {
     /// The totals over all sides, as `(requests sent, requests that succeeded)`.
     pub fn request_counts(&self) -> (u64, u64) {
-        (self.sides.iter().map(|side| side.asked).sum(), self.sides.iter().map(|side| side.answered).sum())
+        (self.sides.iter().map(|side| side.sent).sum(), self.sides.iter().map(|side| side.succeeded).sum())
     }
 }
 
@@ -103,9 +106,11 @@ pub struct Impact {
     /// The time up to which the run was measured (ns).
     pub until: u64,
     /// The number of requests.
-    pub asked: u64,
+    #[serde(rename = "asked")]
+    pub sent: u64,
     /// The number of requests that succeeded.
-    pub answered: u64,
+    #[serde(rename = "answered")]
+    pub succeeded: u64,
     /// The length of the longest outage (ns), if there was one.
     pub outage: Option<u64>,
 }
@@ -118,9 +123,11 @@ pub struct Measurement {
     /// A sentence that describes its consistency promise.
     pub promise: String,
     /// The cost of each partition, in time order.
-    pub cuts: Vec<PartitionCost>,
+    #[serde(rename = "cuts")]
+    pub partitions: Vec<PartitionCost>,
     /// The behavior outside of faults.
-    pub calm: FaultFreeStats,
+    #[serde(rename = "calm")]
+    pub without_faults: FaultFreeStats,
     /// The impact on clients, or `None` if no fault starts before the measurement ends.
     pub impact: Option<Impact>,
 }

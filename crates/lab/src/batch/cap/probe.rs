@@ -112,10 +112,10 @@ fn send_probes(mut fork: Experiment, targets: &[Target<'_>]) -> Vec<String> {
 
     let records = fork.instance().history().records();
     let key = names::pack(PROBE_KEY);
-    let is_probe = |index: &usize| matches!(&records[*index].what, Event::Invoke(call) if call.key() == key);
+    let is_probe = |index: &usize| matches!(&records[*index].entry, Event::Invoke(call) if call.key() == key);
     let succeeded = |probe: usize| {
         records[probe..].iter().any(
-            |record| matches!(&record.what, Event::Complete { invoke, outcome: Outcome::Ok(_) } if *invoke == probe),
+            |record| matches!(&record.entry, Event::Complete { invoke, outcome: Outcome::Ok(_) } if *invoke == probe),
         )
     };
     // The history has two probes for each target, in the order in which they were scheduled.

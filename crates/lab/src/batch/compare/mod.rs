@@ -64,7 +64,8 @@ pub struct MetricComparison {
     /// The value in the second run.
     pub b: Option<f64>,
     /// The second value relative to the first, such as "16.2× lower" or "same".
-    pub words: String,
+    #[serde(rename = "words")]
+    pub relative_change: String,
 }
 
 /// The grades of one promise in both runs.
@@ -227,7 +228,7 @@ impl Comparison<'_> {
         let by_outcome = [self.a, self.b].map(latency_by_outcome);
         let mut rows = compare_metrics(self.a.instance().algorithm(), &a, &b, by_outcome);
         if !self.a.instance().has_clients() {
-            rows.retain(|row| a.metrics.own.contains_key(&row.id));
+            rows.retain(|row| a.metrics.system_series.contains_key(&row.id));
         }
         rows.extend(compare_endpoints(self.a, self.b));
         rows
@@ -257,8 +258,8 @@ fn compare_metrics(
     let mut add_row = |id: &str, unit: &'static str, [a, b]: [Option<f64>; 2]| {
         if a.is_some() || b.is_some() {
             let label = translate(&format!("compare-{}", id.replace(['.', '_'], "-")), &[]);
-            let words = a.zip(b).map_or_else(String::new, |(a, b)| describe_ratio(a, b));
-            rows.push(MetricComparison { id: id.to_owned(), label, unit, a, b, words });
+            let relative_change = a.zip(b).map_or_else(String::new, |(a, b)| describe_ratio(a, b));
+            rows.push(MetricComparison { id: id.to_owned(), label, unit, a, b, relative_change });
         }
     };
     let both = |value: &dyn Fn(&Metrics) -> Option<f64>| [value(&a_report.metrics), value(&b_report.metrics)];
@@ -278,14 +279,21 @@ fn compare_metrics(
     add_row("operations.timed_out", "", both(&|metrics| Some(metrics.operations.timed_out as f64)));
     add_row("operations.unanswered", "", both(&|metrics| Some(metrics.latency_ms?.unanswered as f64)));
     let longest_queue =
-        |metrics: &Metrics| metrics.queues.values().map(|queue| f64::from(queue.most)).reduce(f64::max);
+        |metrics: &Metrics| metrics.queues.values().map(|queue| f64::from(queue.max)).reduce(f64::max);
     add_row("longest_queue", "", both(&longest_queue));
     // Add the system-specific metrics that both runs have.
-    for (id, &a) in &a_report.metrics.own {
-        let Some(&b) = b_report.metrics.own.get(id) else { continue };
+    for (id, &a) in &a_report.metrics.system_series {
+        let Some(&b) = b_report.metrics.system_series.get(id) else { continue };
         let label = labels::metric(a_algorithm, id);
-        let words = describe_difference(a, b);
-        rows.push(MetricComparison { id: id.clone(), label, unit: "", a: Some(a), b: Some(b), words });
+        let relative_change = describe_difference(a, b);
+        rows.push(MetricComparison {
+            id: id.clone(),
+            label,
+            unit: "",
+            a: Some(a),
+            b: Some(b),
+            relative_change,
+        });
     }
     rows
 }
@@ -298,8 +306,15 @@ fn compare_endpoints(a: &Experiment, b: &Experiment) -> Vec<MetricComparison> {
         let id = metric.id();
         let [a, b] = runs.each_ref().map(|run| run.iter().find(|(other, _)| other == metric)?.1);
         if a.or(b).is_some() && rows.iter().all(|row| row.id != id) {
-            let words = a.zip(b).map_or_else(String::new, |(a, b)| describe_ratio(a, b));
-            rows.push(MetricComparison { id, label: metric.label(), unit: metric.unit(), a, b, words });
+            let relative_change = a.zip(b).map_or_else(String::new, |(a, b)| describe_ratio(a, b));
+            rows.push(MetricComparison {
+                id,
+                label: metric.label(),
+                unit: metric.unit(),
+                a,
+                b,
+                relative_change,
+            });
         }
     }
     rows

@@ -78,7 +78,7 @@ pub(super) fn table<'a>(
     (failures, headline)
 }
 
-fn cell_without_run(kind: FailureKind, outcome: Outcome, id: &str, why: String) -> FailureCell {
+fn cell_without_run(kind: FailureKind, outcome: Outcome, id: &str, explanation: String) -> FailureCell {
     FailureCell {
         kind,
         outcome,
@@ -88,8 +88,8 @@ fn cell_without_run(kind: FailureKind, outcome: Outcome, id: &str, why: String) 
         failed_percent: None,
         failed_text: String::new(),
         endpoints: Vec::new(),
-        reason: why.clone(),
-        why,
+        reason: explanation.clone(),
+        explanation,
         run: None,
         reason_run: None,
         violated_guarantees: Vec::new(),
@@ -160,8 +160,8 @@ impl Table<'_, '_> {
     fn cell(&mut self, kind: FailureKind, target: &str) -> FailureCell {
         let runs = self.lookup.runs(&Case::Failure(kind, target.to_owned()), &mut self.seeds.iter().copied());
         if let Some(reason) = runs.refusal {
-            let why = translate("review-refused", &[("why", reason.to_owned())]);
-            return cell_without_run(kind, Outcome::Skipped, "review-not-run", why);
+            let explanation = translate("review-refused", &[("why", reason.to_owned())]);
+            return cell_without_run(kind, Outcome::Skipped, "review-not-run", explanation);
         }
         let Self { subject, baseline, .. } = *self;
         let finished = runs.finished.iter().map(|&result| FailureRun {
@@ -213,7 +213,8 @@ impl Table<'_, '_> {
         if count > 0 {
             text = translate("review-with-warnings", &[("result", text), ("count", count.to_string())]);
         }
-        let (why, reason_run) = (worst.explain(), worst.reason.as_ref().map(|reason| reason.replay.clone()));
+        let (explanation, reason_run) =
+            (worst.explain(), worst.reason.as_ref().map(|reason| reason.replay.clone()));
         let (needs_operator, run) = (worst.remedy().is_some(), Some(worst.result.run.clone()));
         let (reason, impact) = (worst.summarize(), &worst.result.impact);
         let failed_percent = impact.failed_percent.map(Fixed::get);
@@ -233,7 +234,7 @@ impl Table<'_, '_> {
             failed_text: failed_text.unwrap_or_default(),
             endpoints: impact.endpoints(),
             reason,
-            why,
+            explanation,
             run,
             reason_run,
             violated_guarantees,

@@ -47,7 +47,6 @@ pub struct Report {
 /// A main finding.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Headline {
-    /// Whether it is good news.
     pub tone: Tone,
     /// The finding.
     pub text: Sentence,
@@ -90,7 +89,6 @@ pub struct Capacity {
 /// The users' requests to one endpoint at one load. Each figure is the median over the seeds.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct EndpointPoint {
-    /// The endpoint's name.
     pub name: String,
     /// The offered load of all endpoints together.
     pub load: f64,
@@ -130,7 +128,6 @@ pub struct LoadPoint {
 pub struct Spread {
     /// The lowest value.
     pub min: f64,
-    /// The median.
     pub median: f64,
     /// The highest value.
     pub max: f64,
@@ -156,7 +153,6 @@ pub struct Saturation {
 /// The fewest instances for a target load.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct Sizing {
-    /// The target load.
     pub target_load: f64,
     /// The highest mean utilization that a service may have, from 0 to 1.
     pub max_utilization: f64,
@@ -249,7 +245,6 @@ pub struct FailureRow {
 /// The result of one failure, with its worst seed.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct FailureCell {
-    /// The failure.
     pub kind: FailureKind,
     /// Its effect on the objectives.
     pub outcome: Outcome,
@@ -267,11 +262,11 @@ pub struct FailureCell {
     pub endpoints: Vec<EndpointImpact>,
     /// The main point of the explanation, in one line.
     pub reason: String,
-    /// The explanation.
-    pub why: String,
+    #[serde(rename = "why")]
+    pub explanation: String,
     /// The run, once it has finished.
     pub run: Option<RunId>,
-    /// The run with a changed design that confirmed the reason in `why`, if that has one.
+    /// The run with a changed design that confirmed the reason in `explanation`, if that has one.
     pub reason_run: Option<RunId>,
     /// The guarantees that it violated with any seed, even if the objectives held.
     pub violated_guarantees: Vec<ViolatedGuarantee>,
@@ -302,7 +297,6 @@ impl FailureCell {
 /// The effect of a failure on the users' requests to one endpoint.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct EndpointImpact {
-    /// The endpoint's name.
     pub name: String,
     /// Its part of [`FailureCell::failed_percent`], as a share of its own requests.
     pub failed_percent: Option<f64>,
@@ -321,7 +315,6 @@ pub struct ViolatedGuarantee {
     pub count: u64,
     /// For example, "30 orders are charged more than once".
     pub text: String,
-    /// The run that violated it.
     pub run: RunId,
     /// Whether it belongs to a part that does not promise it, such as a queue that may deliver a message twice.
     #[serde(default)]

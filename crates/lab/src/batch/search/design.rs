@@ -38,6 +38,6 @@ pub(super) fn hits_users(experiment: &Experiment, fault: &Fault) -> bool {
 /// Whether this is a network fault that names nodes instead of one link, and so affects all of their links.
 fn affects_all_links(fault: &Fault) -> bool {
     let is_on_network = FaultType::from_id(&fault.kind)
-        .is_some_and(|kind| matches!(kind.target(), fault::Target::Groups | fault::Target::Link));
+        .is_some_and(|kind| matches!(kind.target(), fault::TargetKind::Groups | fault::TargetKind::Link));
     is_on_network && !matches!(fault.target, Target::Link(_))
 }

@@ -69,7 +69,7 @@ pub(super) fn set_deadline(scenario: &mut Scenario, time: u64) {
 
 /// Shortens a fault that starts before `time`, so that it has healed by then.
 pub(super) fn heal_by(fault: &mut Fault, time: u64) {
-    if fault.at.0 < time && FaultType::from_id(&fault.kind).is_some_and(FaultType::lasts) {
+    if fault.at.0 < time && FaultType::from_id(&fault.kind).is_some_and(FaultType::has_duration) {
         let limit = Duration(time - fault.at.0);
         fault.lasts = Some(fault.lasts.map_or(limit, |lasts| lasts.min(limit)));
     }

@@ -121,8 +121,8 @@ impl<'a> FaultMaker<'a> {
         let leader =
             self.focus.as_ref().map_or_else(|| experiment.leader(), |part| part_leader(experiment, part));
         fault.target = match kind.target() {
-            fault::Target::Traffic => Target::None,
-            fault::Target::Message => {
+            fault::TargetKind::Traffic => Target::None,
+            fault::TargetKind::Message => {
                 let (_, sent) = event?.message?;
                 fault.at = Duration(sent + 1);
                 Target::Message(MessageName { from: sender?, to: node?, at: sent, nth: 0, copy: 0 })
@@ -138,7 +138,7 @@ impl<'a> FaultMaker<'a> {
         } else {
             dice.chance(HEALING_PERCENT)
         };
-        fault.lasts = (kind.lasts() && heals).then(|| self.pick_duration(kind, dice));
+        fault.lasts = (kind.has_duration() && heals).then(|| self.pick_duration(kind, dice));
         for (name, value) in self.pick_params(kind, dice) {
             // Only `true` is worth writing, because every flag defaults to false.
             if value != false {
@@ -182,7 +182,7 @@ impl<'a> FaultMaker<'a> {
         // A percentage that selects the form of the target, such as one node or several.
         let roll = dice.below(100);
         Some(match kind.target() {
-            fault::Target::Groups => {
+            fault::TargetKind::Groups => {
                 // At least one server stays on the other side.
                 let count = if roll < 50 { 0 } else { dice.index(others.len()) };
                 let mut side = sample(&others, count, dice);
@@ -191,7 +191,7 @@ impl<'a> FaultMaker<'a> {
                 side.extend(sample(&clients, dice.index(clients.len() + 1), dice));
                 Target::Groups(vec![list(side)])
             }
-            fault::Target::Link if roll < 55 && !others.is_empty() => {
+            fault::TargetKind::Link if roll < 55 && !others.is_empty() => {
                 let partner = [node, sender].into_iter().flatten().find(|name| *name != victim);
                 let partner =
                     partner.filter(|_| dice.chance(50)).unwrap_or_else(|| dice.pick(&others).clone());
@@ -199,10 +199,10 @@ impl<'a> FaultMaker<'a> {
                 let both = kind != FaultType::OneWay && (kind == FaultType::Cut || dice.chance(50));
                 Target::Link(LinkName { from: to_placeholder(from), to: to_placeholder(to), both })
             }
-            fault::Target::Link if roll < 70 && !matches!(kind, FaultType::Cut | FaultType::OneWay) => {
+            fault::TargetKind::Link if roll < 70 && !matches!(kind, FaultType::Cut | FaultType::OneWay) => {
                 Target::All
             }
-            fault::Target::Node if roll < 25 && !others.is_empty() => {
+            fault::TargetKind::Node if roll < 25 && !others.is_empty() => {
                 let count = if roll < 10 { others.len() } else { 1 + dice.index(others.len()) };
                 Target::Nodes(list(sample(&others, count, dice)))
             }

@@ -13,7 +13,7 @@
 //! A run that attacks liveness goes on after its faults, as [`recovery`] describes.
 
 use netsplit_scenario::{Scenario, Seed};
-use netsplit_sim::fault::{FaultType, Target};
+use netsplit_sim::fault::{FaultType, TargetKind};
 use netsplit_sim::time::{MILLISECOND, SECOND};
 
 use super::dice::Dice;
@@ -202,7 +202,7 @@ pub(super) fn run(search: &Search, seed: u64, options: Options) -> Experiment {
     }
     for index in 0..fault_count {
         let kind = *dice.pick(&plan.kinds);
-        let needs_message = kind.target() == Target::Message;
+        let needs_message = kind.target() == TargetKind::Message;
         let is_aimed = needs_message || dice.chance(plan.aimed_percent);
         let mut event: Option<Event> = None;
         if index == 0 && is_aimed && plan.keeps_seed && !needs_message {

@@ -57,7 +57,8 @@ pub struct SeedResult {
     /// Each promise's grade, by promise id.
     pub verdicts: BTreeMap<String, Grade>,
     /// The ids of the properties that the run violated, whether or not the system promises them.
-    pub against: Vec<String>,
+    #[serde(rename = "against")]
+    pub violated: Vec<String>,
 }
 
 impl SeedResult {
@@ -65,7 +66,7 @@ impl SeedResult {
     /// or if the result only says that it is not promised and that no violation was found.
     pub fn outcome(&self, id: &str) -> Option<Grade> {
         let grade = *self.verdicts.get(id)?;
-        (grade != Grade::NeverPromised || self.against.iter().any(|other| other == id)).then_some(grade)
+        (grade != Grade::NeverPromised || self.violated.iter().any(|other| other == id)).then_some(grade)
     }
 
     /// Whether the run violated a property. Unlike `violated`, this includes violations after an assumption broke.
@@ -154,7 +155,7 @@ fn seed_result(experiment: &Experiment, seed: u64) -> SeedResult {
             }
         }
     }
-    for (name, value) in &metrics.own {
+    for (name, value) in &metrics.system_series {
         record(name, *value);
     }
     for (metric, value) in measure_endpoints(experiment) {
@@ -162,11 +163,11 @@ fn seed_result(experiment: &Experiment, seed: u64) -> SeedResult {
             record(&metric.id(), value);
         }
     }
-    let (mut verdicts, mut against) = (BTreeMap::new(), Vec::new());
+    let (mut verdicts, mut violated) = (BTreeMap::new(), Vec::new());
     let mut record_grade = |id: &String, outcome: Grade, reported: Grade| {
         verdicts.insert(id.clone(), reported);
         if matches!(outcome, Grade::Broken | Grade::NeverPromised) {
-            against.push(id.clone());
+            violated.push(id.clone());
         }
     };
     let expected = &experiment.document().expect;
@@ -186,7 +187,7 @@ fn seed_result(experiment: &Experiment, seed: u64) -> SeedResult {
             record_grade(id, result.grade, result.grade);
         }
     }
-    SeedResult { seed, trace_hash: report.trace_hash, events: report.events, values, verdicts, against }
+    SeedResult { seed, trace_hash: report.trace_hash, events: report.events, values, verdicts, violated }
 }
 
 fn record_request_metrics(report: &Report, record: &mut dyn FnMut(&str, f64)) {

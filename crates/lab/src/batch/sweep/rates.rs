@@ -53,7 +53,7 @@ mod tests {
             events: 0,
             values: [("wins".to_owned(), rate), ("wins_samples".to_owned(), samples)].into(),
             verdicts: [].into(),
-            against: Vec::new(),
+            violated: Vec::new(),
         };
         rates_and_samples.iter().map(run).collect()
     }

@@ -206,7 +206,7 @@ mod tests {
             events: seed,
             values: [("x".to_owned(), value)].into(),
             verdicts: [("linearizable".to_owned(), Grade::Kept)].into(),
-            against: Vec::new(),
+            violated: Vec::new(),
         }
     }
 

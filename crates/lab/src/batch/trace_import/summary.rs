@@ -15,7 +15,6 @@ use crate::i18n::text::{translate, translate_count};
 pub struct Figure {
     /// `services`, `endpoints`, `requests`, `skipped`, or the period's unit: `seconds`, `minutes` or `hours`.
     pub id: String,
-    /// The number.
     pub count: u64,
     /// The noun that follows it.
     pub label: String,

@@ -49,7 +49,6 @@ pub(crate) const MAX_LISTED: usize = 20;
 
 /// An error or a remark about one line of a manifest.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Note {
     /// The line, counted from 1.
     pub line: usize,
@@ -73,7 +72,6 @@ impl std::error::Error for Note {}
 
 /// The contents of a manifest.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Manifest {
     /// The simulated objects, in the order of the text.
     pub objects: Vec<Object>,

@@ -120,9 +120,9 @@ fn witness_operation(
         from: operation.start.time,
         to,
         write: operation.request.may_write(),
-        words: format!("{server}: {}{detail}", operation.request.message_type(workload)),
+        label: format!("{server}: {}{detail}", operation.request.message_type(workload)),
         sentence: translate(message, &operation_args(experiment, workload, operation, event)),
-        odd: false,
+        is_culprit: false,
     }
 }
 
@@ -171,7 +171,7 @@ pub(super) fn explain(experiment: &Experiment, checker: &CodeChecker, found: &Oc
         ("all", format_count(checked_count as u64)),
     ]);
     let show = |index: &usize| WitnessOperation {
-        odd: *index == violation.culprit,
+        is_culprit: *index == violation.culprit,
         ..witness_operation(experiment, *workload, &operations[*index], moment.event)
     };
     let attribute = |name: &str| translate(&format!("{}.{name}", message_id(violation.kind)), &args);
@@ -183,9 +183,9 @@ pub(super) fn explain(experiment: &Experiment, checker: &CodeChecker, found: &Oc
         kind: violation.kind.id(),
         title: title(violation.kind),
         sentence,
-        shown: violation.witness.iter().map(show).collect(),
+        operations: violation.witness.iter().map(show).collect(),
         links: violation.links.clone(),
-        because: reasons.into_iter().flatten().collect::<Vec<_>>().join(" "),
+        reason: reasons.into_iter().flatten().collect::<Vec<_>>().join(" "),
         proof: translate("code-operations-checked", &args),
         ..Finding::default()
     }
@@ -214,7 +214,7 @@ pub(crate) fn finding(experiment: &Experiment, mark: &ViolationMark) -> Option<F
             .caches
             .finding(mark.record, || register_finding(experiment, online.registers(), violation));
         let members = Testbed::of(experiment.simulation.as_ref())?.members();
-        for operation in &mut finding.shown {
+        for operation in &mut finding.operations {
             let client = experiment.node_names.iter().position(|name| *name == operation.client)?;
             let server = experiment.node_name(members[client].client()?.server().0);
             let args = [("operation", operation.sentence.clone()), ("node", server)];

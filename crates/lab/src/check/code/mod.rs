@@ -35,7 +35,6 @@ pub enum Validity {
 
 /// The results up to the cursor.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct CodeResults {
     /// The workload's name, such as `g-set`.
     pub workload: &'static str,
@@ -70,7 +69,6 @@ pub struct CodeResults {
 
 /// A reason why a run is invalid.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct Failure {
     /// One of [`FAILURE_IDS`].
     pub id: &'static str,
@@ -97,7 +95,6 @@ pub struct Failure {
 
 /// The numbers of requests by outcome.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct OperationCounts {
     /// All requests, which is the sum of the other fields.
     pub invoked: u64,
@@ -113,7 +110,6 @@ pub struct OperationCounts {
 
 /// A distribution of durations (ns).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct Quantiles {
     pub min: u64,
     pub median: u64,

@@ -175,7 +175,7 @@ impl Judgment {
         let first = summary.first?;
         let finding =
             experiment.caches.finding(first.record, || register_finding(experiment, &registers, &first));
-        let Event::Complete { invoke, .. } = history.records()[first.record].what else { return None };
+        let Event::Complete { invoke, .. } = history.records()[first.record].entry else { return None };
         let operation = &self.checker.operations[self.checker.operation_at(invoke)?];
         let (server, maelstrom_note) = (operation.server, strictness::of_register_operation(operation));
 

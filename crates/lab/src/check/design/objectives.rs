@@ -22,7 +22,6 @@ const MIN_ALLOWANCE: f64 = 3.0;
 
 /// An objective's result at the cursor.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Measurement {
     pub objective: Objective,
     /// [`Grade::Kept`], [`Grade::Broken`], or [`Grade::Undecided`] if there are too few requests.

@@ -29,7 +29,7 @@ const MAX_MARGIN: u64 = 2_000_000_000;
 /// The operations surrounding a violation, laid out for a diagram. All times are in ns.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct WitnessContext {
-    /// The key's name. Empty if the object is not a register, as are `order` and `held`.
+    /// The key's name. Empty if the object is not a register, as are `order` and `value_changes`.
     pub key: String,
     /// The names of the clients that have a bar, in lane order.
     pub clients: Vec<String>,
@@ -38,9 +38,11 @@ pub struct WitnessContext {
     /// A valid order of the operations without the culprit, as `(index in bars, linearization point)`.
     pub order: Vec<(usize, u64)>,
     /// The changes to the key's value along that order, as `(time, new value)`.
-    pub held: Vec<(u64, String)>,
+    #[serde(rename = "held")]
+    pub value_changes: Vec<(u64, String)>,
     /// The operation counts for this key, as `(explained by the order, total)`.
-    pub fits: (usize, usize),
+    #[serde(rename = "fits")]
+    pub explained_counts: (usize, usize),
     /// The visible spans of time in order, as `(from, to, operations hidden in the gap that follows)`.
     pub spans: Vec<(u64, u64, usize)>,
 }
@@ -54,14 +56,14 @@ pub struct OperationBar {
     pub from: u64,
     /// The time of the response (ns), or `None` if there was none before the violation.
     pub to: Option<u64>,
-    /// Whether the operation is a write.
     pub write: bool,
     /// The value that was read or written.
     pub label: String,
     /// The operation's position in the witness, counting from 1, or 0 if it is not part of the witness.
     pub number: usize,
     /// Whether this is the culprit, the operation that no valid order explains.
-    pub odd: bool,
+    #[serde(rename = "odd")]
+    pub is_culprit: bool,
 }
 
 /// Lays out the operations surrounding a violation.
@@ -105,7 +107,7 @@ pub(crate) fn witness_context(
             client_nodes.push(client_node);
         }
         bar_of_op[index] = Some(bars.len());
-        let is_read_only = op.action.observes();
+        let is_read_only = op.action.is_read_only();
         bars.push(OperationBar {
             // Replaced by the lane's index below, once all clients are known.
             client: client_node as usize,
@@ -114,7 +116,7 @@ pub(crate) fn witness_context(
             write: !is_read_only,
             label: key_history.label(op.action),
             number: witness_position.map_or(0, |position| position + 1),
-            odd: index == key_history.culprit,
+            is_culprit: index == key_history.culprit,
         });
     }
     small::sort(&mut client_nodes);
@@ -148,16 +150,16 @@ pub(crate) fn witness_context(
         clients: client_nodes.iter().map(|node| experiment.node_name(*node)).collect(),
         bars,
         order,
-        held: value_changes,
+        value_changes,
         // The linearization may include the culprit, which never counts as explained.
-        fits: (linearization.len().min(total_ops - 1), total_ops),
+        explained_counts: (linearization.len().min(total_ops - 1), total_ops),
         spans: with_hidden_counts(records, ops, &spans),
     })
 }
 
 /// The context of a violation on an object other than a register. It contains only the witness itself.
 fn object_context(experiment: &Experiment, mark: &ViolationMark) -> WitnessContext {
-    let witness_ops = grader(experiment).finding(experiment, mark).shown;
+    let witness_ops = grader(experiment).finding(experiment, mark).operations;
     let mut clients: Vec<String> = Vec::new();
     let mut bars = Vec::new();
     for (index, op) in witness_ops.iter().enumerate() {
@@ -170,16 +172,16 @@ fn object_context(experiment: &Experiment, mark: &ViolationMark) -> WitnessConte
             from: op.from,
             to: op.to,
             write: op.write,
-            label: op.words.clone(),
+            label: op.label.clone(),
             number: index + 1,
-            odd: op.odd,
+            is_culprit: op.is_culprit,
         });
     }
     let periods: Vec<Period> =
         witness_ops.iter().map(|op| Period { from: op.from, to: op.to.unwrap_or(op.from) }).collect();
     WitnessContext {
         clients,
-        fits: (witness_ops.len().saturating_sub(1), witness_ops.len()),
+        explained_counts: (witness_ops.len().saturating_sub(1), witness_ops.len()),
         spans: visible_spans(&periods, mark.time).into_iter().map(|span| (span.from, span.to, 0)).collect(),
         bars,
         ..WitnessContext::default()

@@ -27,7 +27,7 @@ pub(super) fn describe_operation(experiment: &Experiment, invoke: usize) -> Stri
     let history = experiment.instance().history();
     let Some(record) = history.records().get(invoke) else { return String::new() };
     let Some(call) = history.call(record) else { return String::new() };
-    let completion = history.records()[invoke..].iter().find_map(|later| match &later.what {
+    let completion = history.records()[invoke..].iter().find_map(|later| match &later.entry {
         Event::Complete { invoke: completed, outcome } if *completed == invoke => {
             Some((later.time, *outcome))
         }

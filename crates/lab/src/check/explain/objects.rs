@@ -2,7 +2,7 @@
 //! transactions.
 //!
 //! The *culprit* is the operation whose response completes a violation. The public types have fixed field
-//! names: in a `WitnessOperation`, `odd` marks the culprit and `words` is a short label, and `Finding::shown`
+//! names: in a `WitnessOperation`, `odd` marks the culprit and `words` is a short label, and `Finding::operations`
 //! lists the operations.
 
 use netsplit_checker::{Call, Event, History, Outcome};
@@ -53,7 +53,7 @@ struct Response {
 }
 
 fn find_response(history: &History, invoke: usize) -> Option<Response> {
-    history.records()[invoke..].iter().enumerate().find_map(|(offset, later)| match &later.what {
+    history.records()[invoke..].iter().enumerate().find_map(|(offset, later)| match &later.entry {
         Event::Complete { invoke: completed, outcome: Outcome::Ok(value) } if *completed == invoke => {
             Some(Response { record: invoke + offset, time: later.time, value: *value })
         }
@@ -138,7 +138,7 @@ pub(crate) fn describe_result(history: &History, invoke: usize, prefix: &str) ->
     };
     // The message's second argument: the shards that responded to a search, or else the call's second key.
     let other =
-        if function == Function::Search { search.partial_shards } else { names::format_key(call.other) };
+        if function == Function::Search { search.partial_shards } else { names::format_key(call.second_key) };
     let args = [
         ("key", labels::operation_target(function, names::format_key(call.key))),
         ("value", value),
@@ -156,9 +156,9 @@ fn witness_operation(experiment: &Experiment, invoke: usize) -> WitnessOperation
         from: record.time,
         to: None,
         write: false,
-        words: String::new(),
+        label: String::new(),
         sentence: String::new(),
-        odd: false,
+        is_culprit: false,
     };
     let Some(Call::Other(call)) = history.call(record) else { return undescribed };
     let summary = describe_result(history, invoke, "did")
@@ -174,7 +174,7 @@ fn witness_operation(experiment: &Experiment, invoke: usize) -> WitnessOperation
         to,
         write: function_of(call).may_write(),
         sentence: translate(if to.is_some() { "shown-object" } else { "shown-object-open" }, &args),
-        words: summary,
+        label: summary,
         ..undescribed
     }
 }
@@ -191,10 +191,10 @@ fn object_finding(
     let mut operations: Vec<WitnessOperation> =
         counterexample.operations.iter().map(|invoke| witness_operation(experiment, *invoke)).collect();
     if let Some(culprit) = operations.get_mut(counterexample.culprit) {
-        culprit.odd = true;
+        culprit.is_culprit = true;
     }
     let culprit = operations.get(counterexample.culprit);
-    let conflicting = operations.iter().find(|op| !op.odd && op.to.is_some());
+    let conflicting = operations.iter().find(|op| !op.is_culprit && op.to.is_some());
     let culprit_invoke = counterexample.operations.get(counterexample.culprit);
     let key = match culprit_invoke.and_then(|invoke| history.call(&history.records()[*invoke])) {
         Some(Call::Other(call)) => labels::operation_target(function_of(call), names::format_key(call.key)),
@@ -202,7 +202,7 @@ fn object_finding(
     };
     let args = [
         ("client", culprit.map_or_else(String::new, |op| op.client.clone())),
-        ("what", culprit.map_or_else(String::new, |op| op.words.clone())),
+        ("what", culprit.map_or_else(String::new, |op| op.label.clone())),
         // The client of the conflicting operation.
         ("newer", conflicting.map_or_else(String::new, |op| op.client.clone())),
         ("time", format_time(mark.time)),
@@ -232,7 +232,7 @@ fn object_finding(
         _ if counterexample.redundant.is_some() => "finding-beside",
         _ => "finding-proof",
     };
-    let because = if counterexample.reason.is_empty() {
+    let reason = if counterexample.reason.is_empty() {
         translate(&format!("{title_id}-because"), &args)
     } else {
         counterexample.reason.clone()
@@ -244,10 +244,10 @@ fn object_finding(
         title: translate(&title_id, &args),
         sentence: translate(&sentence_id, &args),
         order: (String::new(), String::new()),
-        because,
+        reason,
         proof: translate(proof_id, &args),
-        clash: None,
-        shown: operations,
+        conflicting: None,
+        operations,
         links: counterexample.dependencies.clone(),
     }
 }

@@ -27,15 +27,15 @@ pub(crate) const WITNESS_STEP_BUDGET: u64 = 100_000;
 /// it is cheap enough to call for every violation.
 pub(crate) fn finding_kind(records: &[Record], violation: &Violation) -> &'static str {
     let Some(Event::Complete { invoke, outcome: Outcome::Ok(read_value) }) =
-        records.get(violation.record).map(|record| &record.what)
+        records.get(violation.record).map(|record| &record.entry)
     else {
         return FindingKind::NoOrder.id();
     };
-    let Some(Event::Invoke(Call::Read { key: read_key })) = records.get(*invoke).map(|record| &record.what)
+    let Some(Event::Invoke(Call::Read { key: read_key })) = records.get(*invoke).map(|record| &record.entry)
     else {
         return FindingKind::NoOrder.id();
     };
-    let writes_read_value = |record: &Record| match &record.what {
+    let writes_read_value = |record: &Record| match &record.entry {
         Event::Invoke(Call::Write { key, value } | Call::Cas { key, new: value, .. }) => {
             key == read_key && Some(*value) == *read_value
         }
@@ -68,7 +68,7 @@ impl KeyHistory {
             values[index] = value;
         };
         for op in ops.list() {
-            match (op.action, &records[op.begin as usize].what) {
+            match (op.action, &records[op.begin as usize].entry) {
                 (Action::Write(value_id), Event::Invoke(Call::Write { value, .. })) => {
                     set_value(value_id, *value)
                 }
@@ -77,7 +77,7 @@ impl KeyHistory {
                     set_value(new_id, *new);
                 }
                 (Action::Read(value_id), _) => {
-                    let completion = op.end.position().map(|record| &records[record as usize].what);
+                    let completion = op.end.position().map(|record| &records[record as usize].entry);
                     if let Some(Event::Complete { outcome: Outcome::Ok(Some(value)), .. }) = completion {
                         set_value(value_id, *value);
                     }
@@ -109,7 +109,7 @@ impl KeyHistory {
         match action {
             Action::Read(value) | Action::Write(value) | Action::Append(value) => self.format_value(value),
             Action::Cas(old, new) => format!("{} → {}", self.format_value(old), self.format_value(new)),
-            Action::Differs(value) => format!("≠ {}", self.format_value(value)),
+            Action::CasMismatch(value) => format!("≠ {}", self.format_value(value)),
         }
     }
 
@@ -133,7 +133,7 @@ impl KeyHistory {
             let to = op.end.position().map(time_of);
             let client = experiment.process_name(op.process);
             let summary = match op.action {
-                Action::Differs(_) => format!("{} {}", self.key, self.label(op.action)),
+                Action::CasMismatch(_) => format!("{} {}", self.key, self.label(op.action)),
                 _ => format!("{} = {}", self.key, self.label(op.action)),
             };
             let args = [
@@ -143,7 +143,7 @@ impl KeyHistory {
                 ("to", to.map(format_time).unwrap_or_default()),
                 ("other", conflict.map_or_else(String::new, |conflict| (conflict + 1).to_string())),
             ];
-            let is_read_only = op.action.observes();
+            let is_read_only = op.action.is_read_only();
             let is_write = !is_read_only;
             let is_culprit = index == culprit;
             let message_id = match to {
@@ -153,7 +153,7 @@ impl KeyHistory {
                 _ => "shown-read",
             };
             let sentence = translate(message_id, &args);
-            WitnessOperation { client, from, to, write: is_write, words: summary, sentence, odd: is_culprit }
+            WitnessOperation { client, from, to, write: is_write, label: summary, sentence, is_culprit }
         };
         ops.iter().enumerate().map(describe_op).collect()
     }
@@ -222,7 +222,7 @@ pub(crate) fn register_finding(
     let (operations, conflict_index) =
         operations_to_show(experiment, kind, key_history.as_ref(), witness.as_ref());
 
-    let culprit_index = operations.iter().position(|op| op.odd).unwrap_or(0);
+    let culprit_index = operations.iter().position(|op| op.is_culprit).unwrap_or(0);
     let culprit = operations.get(culprit_index);
     let conflict = conflict_index.and_then(|index| operations.get(index));
     let client = culprit
@@ -233,8 +233,8 @@ pub(crate) fn register_finding(
         (Some(conflict_end), Some(culprit)) => culprit.from.saturating_sub(conflict_end),
         _ => 0,
     };
-    let culprit_label = culprit.map_or_else(|| key.clone(), |op| op.words.clone());
-    let conflict_label = conflict.map_or_else(String::new, |op| op.words.clone());
+    let culprit_label = culprit.map_or_else(|| key.clone(), |op| op.label.clone());
+    let conflict_label = conflict.map_or_else(String::new, |op| op.label.clone());
     let culprit_number = (culprit_index + 1).to_string();
     let conflict_number = conflict_index.map_or_else(String::new, |index| (index + 1).to_string());
     let checked_in_total = format_count(checker.as_of(violation.event).operations as u64);
@@ -269,10 +269,10 @@ pub(crate) fn register_finding(
         title: translate(&title_id, &args),
         sentence: translate(&format!("{detail_id}-sentence"), &args),
         order: (translate_if_conflict("finding-real-time"), translate_if_conflict("finding-by-value")),
-        because: translate(&format!("{detail_id}-because"), &args),
+        reason: translate(&format!("{detail_id}-because"), &args),
         proof: translate(proof_id, &args),
-        clash: conflict_index,
-        shown: operations,
+        conflicting: conflict_index,
+        operations,
         links: Vec::new(),
     }
 }

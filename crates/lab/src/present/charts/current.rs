@@ -52,7 +52,7 @@ impl<'a> CurrentValues<'a> {
         let series = &experiment.instance().algorithm().series[index];
         if let Some(value) = presenter(experiment).current_value(experiment, series.id) {
             Some(value)
-        } else if series.counts {
+        } else if series.is_counter {
             self.counter_rate(index)
         } else if series.id == LOST_WRITES_SERIES {
             Some(values_for_picture(experiment).len() as f64)

@@ -83,7 +83,7 @@ pub(crate) fn amounts(experiment: &Experiment) -> Vec<AmountLane> {
     let failed = |bucket: &Bucket| bucket.failed + bucket.timed_out;
     let failures =
         common_lane(FAILURES_LANE, metrics.buckets.iter().map(|bucket| failed(bucket)).collect(), false);
-    algorithm.amounts.iter().filter_map(series_lane).chain(queues).chain([failures]).collect()
+    algorithm.timeline_series.iter().filter_map(series_lane).chain(queues).chain([failures]).collect()
 }
 
 impl Instance {

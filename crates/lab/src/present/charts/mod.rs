@@ -53,11 +53,13 @@ pub struct Plot {
     /// The label of the y-axis.
     pub label: String,
     /// The label of the x-axis.
-    pub along: String,
+    #[serde(rename = "along")]
+    pub x_label: String,
     /// The name of the theoretical curve.
     pub theory: String,
     /// The measured `(x, y)` points in time order. `y` is a fraction between 0 and 1.
-    pub run: Vec<(f64, f64)>,
+    #[serde(rename = "run")]
+    pub measured: Vec<(f64, f64)>,
     /// The `(x, y)` points of the theoretical curve, from 0 to the right edge.
     pub expected: Vec<(f64, f64)>,
 }

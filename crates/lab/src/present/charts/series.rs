@@ -166,7 +166,7 @@ fn algorithm_charts(experiment: &Experiment, bucket: u64, bucket_count: usize) -
     let mut charts: Vec<Chart> = Vec::new();
     for (index, series) in experiment.instance().algorithm().series.iter().enumerate() {
         let value = |sample: &Sample| sample.values.get(index).copied().flatten();
-        let values = if series.counts {
+        let values = if series.is_counter {
             let totals: Vec<Option<f64>> = experiment.recorder.samples.iter().map(value).collect();
             rate_per_bucket(&totals, experiment.recorder.sample_interval as f64 / 1e9, bucket_count)
         } else {
@@ -189,7 +189,7 @@ fn algorithm_charts(experiment: &Experiment, bucket: u64, bucket_count: usize) -
             unit: format!(
                 "{}{}",
                 labels::series_unit(experiment.instance().algorithm(), series),
-                if series.counts { "/s" } else { "" }
+                if series.is_counter { "/s" } else { "" }
             ),
             bucket,
             lines: vec![line],
@@ -238,20 +238,20 @@ pub(crate) fn plots(experiment: &Experiment) -> Vec<Plot> {
     let plot = |plot: &registry::Plot| {
         let series =
             |id: &str| experiment.instance().algorithm().series.iter().position(|series| series.id == id);
-        let x_id = plot.along;
-        let (y_id, transform_y) = plot.up;
+        let x_id = plot.x_series;
+        let (y_id, transform_y) = plot.y_series;
         let (x_series, y_series) = (series(x_id)?, series(y_id)?);
         let value = |sample: &Sample, index: usize| sample.values.get(index).copied().flatten();
         let point = |sample| Some((value(sample, x_series)?, transform_y(value(sample, y_series)?)));
-        let mut run: Vec<(f64, f64)> = samples.iter().filter_map(point).collect();
-        run.dedup();
+        let mut measured: Vec<(f64, f64)> = samples.iter().filter_map(point).collect();
+        measured.dedup();
         // Round the right edge up to an even number of at least 4, so that the axis rarely changes.
-        let right = (run.last().map_or(0.0, |(x, _)| *x) / 2.0).ceil().max(2.0) * 2.0;
+        let right = (measured.last().map_or(0.0, |(x, _)| *x) / 2.0).ceil().max(2.0) * 2.0;
         let x_values =
             (0..=THEORY_SEGMENTS).map(|index| right * f64::from(index) / f64::from(THEORY_SEGMENTS));
         let expected = x_values.map(|x| (x, (plot.theory)(x))).collect();
         let [label, x_label, theory] = labels::plot(experiment.instance().algorithm(), plot.id);
-        Some(Plot { id: plot.id.to_owned(), label, along: x_label, theory, run, expected })
+        Some(Plot { id: plot.id.to_owned(), label, x_label, theory, measured, expected })
     };
     experiment.instance().algorithm().plots.iter().filter_map(plot).collect()
 }
@@ -305,7 +305,7 @@ mod tests {
                     );
                     let same_chart = other.chart == series.chart;
                     let unit = |series| labels::series_unit(algorithm, series);
-                    let same_unit = (unit(other), other.counts) == (unit(series), series.counts);
+                    let same_unit = (unit(other), other.is_counter) == (unit(series), series.is_counter);
                     assert!(!same_chart || same_unit, "{}: {} and {}", algorithm.id, series.id, other.id);
                 }
             }

@@ -13,7 +13,6 @@ const MAX_LISTED_GUESSES: usize = 6;
 
 /// A period of trouble with one cause.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct IncidentReport {
     /// When its effects began, to the second.
     pub from_ns: u64,

@@ -8,9 +8,7 @@ use crate::run::recording::latency::{Latency, recent_p99};
 
 /// The calls to one endpoint of a part. For users, these are their requests for it.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct EndpointReport {
-    /// The endpoint's name.
     pub name: String,
     /// The calls that started in the last second.
     pub calls_per_s: f64,

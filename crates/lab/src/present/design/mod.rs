@@ -41,7 +41,6 @@ const MAX_LISTED_REQUESTS: usize = 100;
 
 /// A [`Report`] that also has the latency by outcome, and the results of a design and of monitoring.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct RunReport {
     /// The fields that every run's report has.
     #[serde(flatten)]
@@ -67,7 +66,6 @@ pub struct RunReport {
 
 /// The state of a design at the cursor.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct DesignReport {
     /// The parts, in the order of the document.
     pub parts: Vec<PartReport>,
@@ -96,9 +94,7 @@ pub struct DesignReport {
 
 /// The statistics of one part, as its callers see it. Each attempt counts as a call.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-#[non_exhaustive]
 pub struct PartReport {
-    /// The part's name.
     pub name: String,
     /// Its display name.
     pub title: String,

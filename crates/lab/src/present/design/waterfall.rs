@@ -7,7 +7,6 @@ use crate::run::experiment::Experiment;
 
 /// Everything that happened on behalf of one request. The four kinds of time add up to its latency.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct Waterfall {
     /// The request's number.
     pub request: u32,
@@ -27,7 +26,6 @@ pub struct Waterfall {
 
 /// One row of a [`Waterfall`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct WaterfallSpan {
     /// The number of its ancestors.
     pub depth: usize,

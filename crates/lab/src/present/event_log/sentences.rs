@@ -73,7 +73,7 @@ fn render_record(experiment: &Experiment, log_record: &LogRecord) -> LogEntry {
 
 /// Returns the log sentence for a note, fault or no-op fault, and `None` for other observations.
 pub(crate) fn observation_sentence(experiment: &Experiment, observation: &Observation) -> Option<String> {
-    let kind = match &observation.what {
+    let kind = match &observation.kind {
         ObservationKind::Note(text, notable) => LogEvent::Note(text.clone(), *notable),
         ObservationKind::Fault(index, begins) => LogEvent::Fault { entry: *index, started: *begins },
         ObservationKind::NoEffect(index) => LogEvent::NoOp(*index),
@@ -112,7 +112,7 @@ fn object_answer_sentence(experiment: &Experiment, log_record: &LogRecord) -> Op
         .iter()
         .take_while(|record| record.event == log_record.event);
     // Find the operation that this event completed for the log record's client.
-    event_records.find_map(|record| match (&record.what, experiment.instance().history().call(record)) {
+    event_records.find_map(|record| match (&record.entry, experiment.instance().history().call(record)) {
         (Event::Complete { invoke, .. }, Some(Call::Other(_)))
             if experiment.recorder.process_owners.get(record.process as usize) == Some(&log_record.node) =>
         {

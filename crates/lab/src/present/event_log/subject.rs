@@ -2,7 +2,6 @@
 
 /// A sentence in two parts. Concatenated, they form the whole sentence.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct SentenceParts {
     /// The name of the node that the sentence is about. May be empty.
     pub subject: String,

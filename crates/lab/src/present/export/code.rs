@@ -10,7 +10,7 @@ use crate::run::experiment::Experiment;
 pub(crate) fn history_line(experiment: &Experiment, record: &Record, kind: &str) -> Option<String> {
     let checker = checked(experiment, Pace::Live)?;
     let (workload, operations) = (checker.workload, &checker.operations);
-    let operation = operations.get(match record.what {
+    let operation = operations.get(match record.entry {
         Event::Complete { invoke, .. } => checker.operation_at(invoke)?,
         // An event starts at most one operation.
         Event::Invoke(_) => operations.partition_point(|operation| operation.start.event < record.event),

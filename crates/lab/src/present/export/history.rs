@@ -76,7 +76,7 @@ fn object_operation(experiment: &Experiment, record: &Record, call: &ObjectCall)
     let index = history.records().partition_point(|other| other.event < record.event);
     let index = index + history.records()[index..].iter().position(|other| other == record).unwrap_or(0);
     // `answer` is `None` unless the operation succeeded. It then holds the returned value, if any.
-    let (invoke, answer) = match &record.what {
+    let (invoke, answer) = match &record.entry {
         Event::Invoke(_) => (index, None),
         Event::Complete { invoke, outcome: Outcome::Ok(answer) } => (*invoke, Some(*answer)),
         Event::Complete { invoke, .. } => (*invoke, None),
@@ -88,13 +88,13 @@ fn object_operation(experiment: &Experiment, record: &Record, call: &ObjectCall)
     let is_counter = matches!(model, Some(Model::Counter | Model::Replicated(ReplicatedType::Counter)));
     let value = match function {
         Function::Read if is_counter => json!(answer.flatten().map(|sum| sum as i64)),
-        Function::Insert => json!([call.other, names::raw_value(call.value)]),
+        Function::Insert => json!([call.second_key, names::raw_value(call.value)]),
         Function::Dequeue | Function::Read => json!(answer.flatten().map(named)),
         Function::Poll | Function::Search => {
             answer.map_or(Value::Null, |_| list.iter().copied().map(named).collect())
         }
         Function::Add if is_counter => json!(call.value as i64),
-        Function::Transfer => json!({ "from": call.key, "to": call.other, "amount": call.value }),
+        Function::Transfer => json!({ "from": call.key, "to": call.second_key, "amount": call.value }),
         Function::Balances => {
             // The list alternates between an account and its balance.
             let balances = list.chunks_exact(2).map(|pair| (pair[0].to_string(), json!(pair[1] as i64)));
@@ -128,7 +128,7 @@ fn object_operation(experiment: &Experiment, record: &Record, call: &ObjectCall)
 /// Formats a history record as one line of JSON, following the conventions of Jepsen and Maelstrom.
 pub fn history_line(experiment: &Experiment, record: &Record) -> String {
     let Some(call) = experiment.instance().history().call(record) else { return String::new() };
-    let (mut kind, outcome) = match &record.what {
+    let (mut kind, outcome) = match &record.entry {
         Event::Invoke(_) => ("invoke", None),
         Event::Complete { outcome: Outcome::Ok(value), .. } => ("ok", Some(*value)),
         Event::Complete { outcome: Outcome::Fail(_), .. } => ("fail", None),
@@ -143,7 +143,7 @@ pub fn history_line(experiment: &Experiment, record: &Record) -> String {
     let (name, value) = match call {
         Call::Read { .. } => ("read", json!(outcome.flatten().map(named))),
         Call::Write { value, .. } => {
-            ("write", json!(Some(*value).filter(|value| *value != Call::NOTHING).map(named)))
+            ("write", json!(Some(*value).filter(|value| *value != Call::DELETED).map(named)))
         }
         Call::Cas { old, new, .. } => ("cas", json!([old.map(named), named(*new)])),
         Call::Work => ("call", Value::Null),
@@ -183,7 +183,7 @@ pub fn history_line(experiment: &Experiment, record: &Record) -> String {
     if let (Call::Cas { .. }, Some(result)) = (call, outcome) {
         line["result"] = json!(result != Some(0));
     }
-    if let Event::Complete { outcome: Outcome::Fail(cause) | Outcome::Unknown(cause), .. } = &record.what {
+    if let Event::Complete { outcome: Outcome::Fail(cause) | Outcome::Unknown(cause), .. } = &record.entry {
         line["error"] = json!(cause.id());
     }
     line.to_string()

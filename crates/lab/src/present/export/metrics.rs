@@ -156,13 +156,17 @@ pub fn prometheus(experiment: &Experiment) -> String {
         metrics.queues.iter().for_each(|(node, queue)| out.sample(name, &[("node", node)], queue.mean));
         let name = "netsplit_node_work_most";
         out.family(name, "gauge", "Peak number of tasks running or queued at a node during the run.");
-        let max = |queue: &Queue| f64::from(queue.most);
+        let max = |queue: &Queue| f64::from(queue.max);
         metrics.queues.iter().for_each(|(node, queue)| out.sample(name, &[("node", node)], max(queue)));
     }
     // The system's own metrics follow the common ones.
-    for (id, value) in &metrics.own {
-        let is_counter =
-            experiment.instance().algorithm().series.iter().any(|series| series.id == id && series.counts);
+    for (id, value) in &metrics.system_series {
+        let is_counter = experiment
+            .instance()
+            .algorithm()
+            .series
+            .iter()
+            .any(|series| series.id == id && series.is_counter);
         // Prometheus reserves these suffixes, so a gauge's name must not end in one.
         let reserved =
             ["_total", "_sum", "_count", "_bucket", "_info"].iter().any(|suffix| id.ends_with(suffix));

@@ -113,7 +113,7 @@ pub fn json_lines(experiment: &Experiment, from: u64, to: u64, write: &mut dyn F
             line.push_str(&json_string(&experiment.node_name(record.peer)));
         }
         // A connection reset (`Broken`) has a peer but no message.
-        if record.peer != NO_NODE && record.kind != Kind::Broken {
+        if record.peer != NO_NODE && record.kind != Kind::ConnectionLost {
             line.push_str(",\"message\":");
             line.push_str(&json_string(&message_label(experiment, record.label)));
             line.push_str(",\"sent\":");
@@ -127,7 +127,7 @@ pub fn json_lines(experiment: &Experiment, from: u64, to: u64, write: &mut dyn F
         write(&line);
         if record.is_nested() && record.kind != Kind::Lost {
             let observations = window.observations_of(record.event);
-            for note in observations.filter(|note| matches!(note.what, ObservationKind::Note(_, true))) {
+            for note in observations.filter(|note| matches!(note.kind, ObservationKind::Note(_, true))) {
                 let text = json_string(&observation_sentence(experiment, note).unwrap_or_default());
                 write(&format!("{},\"text\":{text}}}\n", start(main_event, note.time, "note", note.node.0)));
             }

@@ -3,7 +3,7 @@
 use netsplit_scenario::MessageName;
 use netsplit_sim::NodeId;
 use netsplit_sim::core::{Core, InFlight};
-use netsplit_sim::fault::{Entry, Fault, FaultKind, Target};
+use netsplit_sim::fault::{Entry, Fault, FaultKind, TargetKind};
 use netsplit_sim::small::{self, Set};
 use netsplit_sim::trace::Kind;
 use netsplit_sim::view::{Detail, Group, RingArc};
@@ -92,7 +92,7 @@ pub fn update_frame(experiment: &Experiment, frame: &mut Frame, update: FrameUpd
     frame.links = faulty_links(experiment);
     frame.partitions = partitions(experiment);
     frame.ring = overview.ring.iter().map(arc_frame).collect();
-    frame.split = sharding_frame(experiment, &overview.split, &frame.nodes);
+    frame.sharding = sharding_frame(experiment, &overview.partitioning, &frame.nodes);
     let group = |group: Group| GroupFrame {
         label: text::render_localized(group.label),
         hue: group.hue,
@@ -100,7 +100,8 @@ pub fn update_frame(experiment: &Experiment, frame: &mut Frame, update: FrameUpd
         awaited: group.awaited,
     };
     frame.groups = overview.groups.into_iter().map(group).collect();
-    frame.line = overview.line.map(|line| text::render_text(&line, |node| experiment.node_name(node)));
+    frame.line =
+        overview.latest_decision.map(|line| text::render_text(&line, |node| experiment.node_name(node)));
 }
 
 fn arc_frame(arc: &RingArc) -> ArcFrame {
@@ -131,11 +132,11 @@ fn add_messages(
             from,
             to,
             sent: message.sent,
-            due: message.at,
+            due: message.arrives,
             kind: numbering.kind(message.kind),
             lost: false,
-            held: message.held,
-            left: message.left,
+            is_blocked: message.is_blocked,
+            departed: message.departed,
             id: if with_ids { name().to_string() } else { String::new() },
         }
     };
@@ -144,14 +145,14 @@ fn add_messages(
     // Streams deliver in order, so a message that is due waits if an earlier one on its stream is held up.
     let blocked_streams: Set<(u32, u32)> = messages
         .iter()
-        .filter(|message| message.held)
+        .filter(|message| message.is_blocked)
         .map(|message| ((message.from, message.to), ()))
         .collect();
     if !blocked_streams.is_empty() {
         let due = messages
             .iter_mut()
             .filter(|message| message.due <= now && blocked_streams.contains(&(message.from, message.to)));
-        due.for_each(|message| message.held = true);
+        due.for_each(|message| message.is_blocked = true);
     }
     if with_ids {
         let mut messages = all.split_off(first);
@@ -169,8 +170,8 @@ fn add_messages(
         due: record.time,
         kind: numbering.kind(record.label),
         lost: true,
-        held: false,
-        left: record.sent,
+        is_blocked: false,
+        departed: record.sent,
         id: String::new(),
     }));
 }
@@ -202,7 +203,7 @@ fn faulty_links(experiment: &Experiment) -> Vec<LinkFrame> {
     for (_, fault) in displayed_faults(experiment) {
         let fault_type = match fault.kind.fault_type() {
             FaultType::OneWay => FaultType::Cut,
-            fault_type if fault_type.target() == Target::Link => fault_type,
+            fault_type if fault_type.target() == TargetKind::Link => fault_type,
             _ => continue,
         };
         let directed = fault.directed || fault.kind == FaultKind::OneWay;

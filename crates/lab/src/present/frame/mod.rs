@@ -41,13 +41,15 @@ pub struct Frame {
     pub ring: Vec<ArcFrame>,
     /// How keys are sharded across servers, if they are.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub split: Option<Box<ShardingFrame>>,
+    #[serde(rename = "split")]
+    pub sharding: Option<Box<ShardingFrame>>,
     /// Groups of related nodes.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub groups: Vec<GroupFrame>,
     /// The ring position, from 0 to 1, of a key that the user is looking up. The frontend sets this.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub sought: Option<f64>,
+    #[serde(rename = "sought")]
+    pub lookup_position: Option<f64>,
     /// A line of text from the system, typically explaining its latest decision.
     pub line: Option<String>,
 }
@@ -57,7 +59,6 @@ pub struct Frame {
 pub struct GroupFrame {
     /// A short name, such as "shard 2".
     pub label: String,
-    /// The group's color.
     pub hue: u32,
     /// The members.
     pub nodes: Vec<u32>,
@@ -72,7 +73,8 @@ pub struct ShardingFrame {
     pub shares: Vec<ShareFrame>,
     /// The ranges or slots in key order, as `(label, relative width, hue, is stable)`. A range is not
     /// stable while it is in transition, such as being moved. Empty if the system uses a hash ring.
-    pub map: Vec<(String, u32, u32, bool)>,
+    #[serde(rename = "map")]
+    pub ranges: Vec<(String, u32, u32, bool)>,
     /// The fraction of keys that has moved so far, as `(actual, theory, modulo)`. For comparison, `theory` is
     /// the expected fraction, and `modulo` is the fraction that placing keys by `hash % N` would move.
     pub moved: Option<(f64, f64, f64)>,
@@ -107,9 +109,11 @@ pub struct KeyFrame {
     /// The other nodes that store a copy.
     pub replicas: Vec<String>,
     /// The future owner, while the key is being moved.
-    pub heir: Option<String>,
+    #[serde(rename = "heir")]
+    pub next_owner: Option<String>,
     /// Sentences that describe how a request reaches the owner.
-    pub way: Vec<String>,
+    #[serde(rename = "way")]
+    pub route: Vec<String>,
 }
 
 /// The displayed state of one node.
@@ -143,7 +147,6 @@ pub struct NodeFrame {
     pub mark: String,
     /// The progress of a joining node, from 0 to 1. It is 1 for a leader, and otherwise 0.
     pub progress: f32,
-    /// The node's color.
     pub hue: u32,
     /// The node's style in a large cluster, where nodes are dots: "" (filled), "faint", "fresh" or "ring".
     #[serde(default, skip_serializing_if = "String::is_empty")]
@@ -165,10 +168,12 @@ pub struct NodeFrame {
     /// The title of `cells` if they are not a log, such as "copies". Only
     /// [`inspect_node`](crate::present::frame::inspect_node) sets it.
     #[serde(default, skip_serializing_if = "String::is_empty")]
-    pub cells_are: String,
+    #[serde(rename = "cells_are")]
+    pub cells_title: String,
     /// Acknowledged writes that are unreplicated or lost, if there are any worth reporting.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub told: Option<Box<UnsafeWritesFrame>>,
+    #[serde(rename = "told")]
+    pub unsafe_writes: Option<Box<UnsafeWritesFrame>>,
     /// Labeled values from the node's state, as `(label, value)`. A plain line of text has an empty label.
     pub facts: Vec<(String, String)>,
     /// Tables for the inspector, as `(title, rows)`. A row is `(label, value, hue)`.
@@ -185,20 +190,24 @@ pub struct NodeFrame {
     pub name_in_words: String,
     /// Details that only the inspector requests.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub inside: Option<Box<NodeInternals>>,
+    #[serde(rename = "inside")]
+    pub internals: Option<Box<NodeInternals>>,
 }
 
 /// Writes that a node acknowledged to clients but that are unreplicated or lost.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct UnsafeWritesFrame {
     /// The number of acknowledged writes that exist only on this node.
-    pub alone: u64,
-    /// The number of log entries that follow the writes counted in `alone`.
-    pub after: u64,
+    #[serde(rename = "alone")]
+    pub unreplicated: u64,
+    /// The number of log entries that follow the writes counted in `unreplicated`.
+    #[serde(rename = "after")]
+    pub later_entries: u64,
     /// The number of acknowledged writes that this node has discarded.
     pub lost: u64,
     /// The most recently discarded writes, as `(label, hue)`. Empty unless the loss is recent.
-    pub gone: Vec<(String, u32)>,
+    #[serde(rename = "gone")]
+    pub recently_lost: Vec<(String, u32)>,
 }
 
 /// A node's timers, disk, clock and restart history.
@@ -213,7 +222,8 @@ pub struct NodeInternals {
     /// The reading of the node's own clock.
     pub clock: u64,
     /// The node's incarnations so far, oldest first.
-    pub lives: Vec<Incarnation>,
+    #[serde(rename = "lives")]
+    pub incarnations: Vec<Incarnation>,
 }
 
 /// One period during which a node ran, from a start to a crash.
@@ -230,9 +240,7 @@ pub struct Incarnation {
 /// A message that is in flight or was lost recently.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct MessageFrame {
-    /// The sender.
     pub from: u32,
-    /// The receiver.
     pub to: u32,
     /// When the message was first sent.
     pub sent: u64,
@@ -244,10 +252,12 @@ pub struct MessageFrame {
     pub lost: bool,
     /// Whether the message is blocked by a cut link or a dead machine. Its TCP stream will retransmit it.
     #[serde(default)]
-    pub held: bool,
+    #[serde(rename = "held")]
+    pub is_blocked: bool,
     /// When the message was last transmitted. This is later than `sent` after a retransmission.
     #[serde(default)]
-    pub left: u64,
+    #[serde(rename = "left")]
+    pub departed: u64,
     /// The name by which a fault can target this message, such as "n1>n2@12.480123456". It is filled in
     /// only if [`FrameUpdate::message_ids`] is set, and never for a lost message.
     pub id: String,
@@ -258,8 +268,8 @@ impl MessageFrame {
     pub fn is_same_message(&self, other: &Self) -> bool {
         let identity = |message: &Self| (message.from, message.to, message.sent, message.kind);
         // The due time tells apart messages that were sent together, but a loss or retransmission changes it.
-        let retransmitted = |message: &Self| message.left > message.sent;
-        let rescheduled = |message: &Self| message.lost || message.held || retransmitted(message);
+        let retransmitted = |message: &Self| message.departed > message.sent;
+        let rescheduled = |message: &Self| message.lost || message.is_blocked || retransmitted(message);
         identity(self) == identity(other)
             && (self.due == other.due || rescheduled(self) || rescheduled(other))
     }

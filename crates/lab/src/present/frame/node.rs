@@ -33,11 +33,11 @@ pub fn inspect_node(experiment: &Experiment, id: u32) -> NodeFrame {
     add_peer_badges(&mut badges, &experiment.simulation.overview());
     let mut frame = node_frame(experiment, id, Detail::Full, badges.remove(&id).unwrap_or_default());
     let node = NodeId(id);
-    let internals = frame.inside.get_or_insert_default();
+    let internals = frame.internals.get_or_insert_default();
     internals.writes = core.write_counts(node);
     internals.next_sync = core.next_sync(node);
     internals.clock = core.clock(node);
-    internals.lives = incarnations(experiment, id);
+    internals.incarnations = incarnations(experiment, id);
     frame
 }
 
@@ -76,7 +76,7 @@ pub(super) fn fault_badges(experiment: &Experiment) -> Map<u32, Vec<(String, Str
             FaultKind::ClockDrift(ppm) => format!("{ppm:+} ppm"),
             FaultKind::HotKey(key, share) => {
                 // A hot key affects the workload, so its badge goes on the node that owns the key.
-                if let Some(node) = experiment.simulation.keeper(*key) {
+                if let Some(node) = experiment.simulation.key_owner(*key) {
                     let amount = format!("{} {} %", names::format_key(*key), (share * 100.0) as u32);
                     badges.get_or_insert_with(node, Vec::new).push((kind.to_owned(), amount));
                 }
@@ -99,7 +99,7 @@ pub(super) fn fault_badges(experiment: &Experiment) -> Map<u32, Vec<(String, Str
 
 /// Adds the badges that show how other nodes regard a node, such as a backend that a balancer has excluded.
 pub(super) fn add_peer_badges(badges: &mut Map<u32, Vec<(String, String)>>, overview: &ClusterView) {
-    for (node, badge) in &overview.held {
+    for (node, badge) in &overview.badges {
         badges.get_or_insert_with(*node, Vec::new).push(((*badge).to_owned(), String::new()));
     }
 }
@@ -170,13 +170,13 @@ fn add_item(experiment: &Experiment, frame: &mut NodeFrame, item: Item, detail: 
         Item::Timer(label, remaining, total) => {
             frame.gauge = Some(remaining as f32 / total.max(1) as f32);
             if detail == Detail::Full {
-                let timers = &mut frame.inside.get_or_insert_default().timers;
+                let timers = &mut frame.internals.get_or_insert_default().timers;
                 timers.push((text::translate_label(label), remaining, total));
             }
         }
         Item::Queue(busy, waiting, limit) => frame.queue = Some((busy, waiting, limit)),
         // Only the space-time diagram shows these intervals.
-        Item::Lasting(_) => {}
+        Item::TimelineInterval(_) => {}
         Item::Interval(label, from, to) | Item::Clock(label, from, to) => {
             let span = format!("{} – {}", format_time(from), format_time(to));
             frame.facts.push((text::translate_label(label), span));
@@ -184,16 +184,18 @@ fn add_item(experiment: &Experiment, frame: &mut NodeFrame, item: Item, detail: 
         Item::Cells(title, cells) => {
             // Cells are assumed to be a log, so only other kinds of cells need a title.
             if detail == Detail::Full && !title.ends_with("log") {
-                frame.cells_are = text::translate_label(title);
+                frame.cells_title = text::translate_label(title);
             }
             frame.cells = cells.into_iter().map(|cell| (cell.label, cell.hue, cell.solid)).collect();
         }
-        Item::Told(UnsafeWrites { alone, after, lost, gone }) => {
+        Item::UnsafeWrites(UnsafeWrites { unreplicated, later_entries, lost, recently_lost }) => {
             // `alone` counts the writes that only this node has, and `gone` lists recently lost ones.
-            let alone = if alone > NORMAL_REPLICATION_LAG { alone } else { 0 };
-            let gone: Vec<_> = gone.into_iter().map(|cell| (cell.label, cell.hue)).collect();
-            let is_noteworthy = alone > 0 || !gone.is_empty();
-            frame.told = is_noteworthy.then(|| Box::new(UnsafeWritesFrame { alone, after, lost, gone }));
+            let unreplicated = if unreplicated > NORMAL_REPLICATION_LAG { unreplicated } else { 0 };
+            let recently_lost: Vec<_> =
+                recently_lost.into_iter().map(|cell| (cell.label, cell.hue)).collect();
+            let is_noteworthy = unreplicated > 0 || !recently_lost.is_empty();
+            frame.unsafe_writes = is_noteworthy
+                .then(|| Box::new(UnsafeWritesFrame { unreplicated, later_entries, lost, recently_lost }));
         }
         Item::Strip(title, ranges) => {
             let ranges = ranges
@@ -265,8 +267,8 @@ fn accessible_name(frame: &NodeFrame) -> String {
     for (kind, amount) in badges {
         parts.push(format!("{} {amount}", labels::fault(kind)).trim_end().to_owned());
     }
-    if let Some(unsafe_writes) = &frame.told {
-        let (unreplicated, lost) = (unsafe_writes.alone, unsafe_writes.lost);
+    if let Some(unsafe_writes) = &frame.unsafe_writes {
+        let (unreplicated, lost) = (unsafe_writes.unreplicated, unsafe_writes.lost);
         let (id, count) = if unreplicated > 0 { ("told-alone", unreplicated) } else { ("told-lost", lost) };
         parts.push(text::translate_count(id, count));
     }

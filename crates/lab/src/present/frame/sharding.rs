@@ -16,7 +16,7 @@ pub(super) fn sharding_frame(
     sharding: &Partitioning,
     nodes: &[NodeFrame],
 ) -> Option<Box<ShardingFrame>> {
-    if sharding.shares.is_empty() && sharding.map.is_empty() {
+    if sharding.shares.is_empty() && sharding.ranges.is_empty() {
         return None;
     }
     let recent = recent_requests(experiment, &sharding.shares);
@@ -29,12 +29,12 @@ pub(super) fn sharding_frame(
         load: *served as f64 / total,
     };
     let map = sharding
-        .map
+        .ranges
         .iter()
         .map(|range| (text::render_localized(range.label.clone()), range.width, range.hue, range.solid));
     Some(Box::new(ShardingFrame {
         shares: sharding.shares.iter().zip(&recent).map(share).collect(),
-        map: map.collect(),
+        ranges: map.collect(),
         moved: sharding.moved.map(|moved| (moved.share, moved.theory, moved.modulo)),
         misrouted: sharding.misrouted,
     }))
@@ -62,8 +62,8 @@ pub fn locate_key(experiment: &Experiment, key: &str) -> Option<KeyFrame> {
     if key.is_empty() {
         return None;
     }
-    let location = experiment.simulation.find(key)?;
-    let KeyLocation { hash, at: ring_position, owner, replicas, heir: next_owner, way: route } = location;
+    let location = experiment.simulation.locate_key(key)?;
+    let KeyLocation { hash, ring_position, owner, replicas, next_owner, route } = location;
     // The steps start from the name that the servers hash.
     let raw_name = names::key_named(key).map(|key| ("key-stored-as", names::raw_key(key)));
     Some(KeyFrame {
@@ -75,8 +75,8 @@ pub fn locate_key(experiment: &Experiment, key: &str) -> Option<KeyFrame> {
         at: ring_position.map(ring_fraction),
         owner: owner.map(|node| experiment.node_name(node)),
         replicas: replicas.into_iter().map(|node| experiment.node_name(node)).collect(),
-        heir: next_owner.map(|node| experiment.node_name(node)),
-        way: route.iter().map(|step| text::render_text(step, |node| experiment.node_name(node))).collect(),
+        next_owner: next_owner.map(|node| experiment.node_name(node)),
+        route: route.iter().map(|step| text::render_text(step, |node| experiment.node_name(node))).collect(),
     })
 }
 

@@ -13,7 +13,6 @@ use crate::run::monitoring::{Inspector, RuleWarning};
 
 /// A summary of Prometheus and Alertmanager activity up to the cursor.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct MonitoringReport {
     /// The number of stored scrapes.
     pub scrapes: usize,
@@ -29,9 +28,7 @@ pub struct MonitoringReport {
 
 /// A change in the state of an alert, or a notification.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct AlertEvent {
-    /// The true time.
     pub at_ns: u64,
     /// The alert's name and labels. A notification covers all alerts of a name.
     pub alert: String,

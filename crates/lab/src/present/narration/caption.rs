@@ -29,7 +29,6 @@ const MAX_RECORDS: usize = 2_000;
 
 /// The subject of a [`Caption`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum CaptionKind {
     /// A guarantee or an invariant has just been violated, or the system has given up its work.
     Violation,
@@ -45,7 +44,6 @@ pub enum CaptionKind {
 
 /// The two lines above the map.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Caption {
     /// Its subject.
     pub kind: CaptionKind,

@@ -24,7 +24,6 @@ const MAX_IDLE_TIME: u64 = 5 * SECOND;
 
 /// How well a system is doing its job.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum ServiceState {
     /// There are no requests to judge by, or the first leader is not ready yet.
     Idle,
@@ -38,9 +37,7 @@ pub enum ServiceState {
 
 /// The first part of the status line.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Service {
-    /// The state.
     pub state: ServiceState,
     /// The state in a word, such as "Serving" or "Stalled".
     pub label: String,

@@ -32,7 +32,6 @@ const TEXTS_WITHOUT_SUBJECT: [&str; 4] =
 
 /// A rule, a wait or a decision in words.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Statement {
     /// A sentence with the numbers.
     pub text: String,
@@ -48,7 +47,6 @@ pub struct Statement {
 
 /// A setting, as a sentence refers to it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct SettingName {
     /// The parameter's id, as in `system.params`.
     pub id: String,
@@ -62,7 +60,6 @@ pub struct SettingName {
 
 /// One node's part in a wait.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct NodeWait {
     /// The node's number.
     pub node: u32,
@@ -164,7 +161,6 @@ fn with_key_names(text: &Text) -> Text {
     text
 }
 
-/// Renders a system's text.
 fn render_system_text(experiment: &Experiment, text: &Text) -> String {
     render_text(&with_key_names(text), |node| experiment.node_name(node))
 }

@@ -186,14 +186,14 @@ impl SpaceTimeBuilder {
         }
         let mut tracks = self.intervals.finish(from, to).into_iter();
         let lanes = self.clocks.into_iter().zip(0..).map(|(clock, node)| {
-            let (spans, readings) = tracks.next().unwrap_or_default();
-            Lane { clock, spans, readings, ..lane(experiment, node, (from, to)) }
+            let (intervals, readings) = tracks.next().unwrap_or_default();
+            Lane { clock, intervals, readings, ..lane(experiment, node, (from, to)) }
         });
-        let mut lanes: Vec<Lane> = lanes.filter(|lane| lane.born.is_some()).collect();
+        let mut lanes: Vec<Lane> = lanes.filter(|lane| lane.started.is_some()).collect();
         netsplit_sim::small::sort_by_key(&mut lanes, |lane| {
             u64::from(experiment.simulation.core().identity(NodeId(lane.node)).0)
         });
-        SpaceTime { from, to, lanes, events, arrows, cut: is_truncated }
+        SpaceTime { from, to, lanes, events, arrows, is_truncated }
     }
 }
 
@@ -203,14 +203,14 @@ fn in_flight_arrows(numbering: &Numbering, core: &Core, window_end: u64) -> Vec<
     // A stream delivers in order, so an overdue message waits behind the last held message on its link.
     let blocker = |message: &InFlight| {
         let link = (message.from, message.to);
-        let is_overdue = !message.held && message.at <= core.now;
+        let is_overdue = !message.is_blocked && message.arrives <= core.now;
         if !is_overdue {
             return None;
         }
         in_flight
             .iter()
-            .filter(|other| other.held && (other.from, other.to) == link)
-            .max_by_key(|other| other.at)
+            .filter(|other| other.is_blocked && (other.from, other.to) == link)
+            .max_by_key(|other| other.arrives)
     };
     let to_arrow = |message: &InFlight| {
         // The message whose progress determines this one's: its blocker, or else the message itself.
@@ -218,14 +218,15 @@ fn in_flight_arrows(numbering: &Numbering, core: &Core, window_end: u64) -> Vec<
         // The message reaches the cut halfway along the link.
         let held_since = message.sent.saturating_add(core.median_latency(message.from, message.to) / 2);
         // The release time is unknown while the link is still blocked.
-        let still_held = head.held && (head.left <= core.now || is_blocked(core, message.from, message.to));
+        let still_held =
+            head.is_blocked && (head.departed <= core.now || is_blocked(core, message.from, message.to));
         MessageArrow {
             from: numbering.node(message.from.0),
             to: numbering.node(message.to.0),
             sent: message.sent,
-            at: if still_held { window_end.max(message.sent) } else { head.at },
+            at: if still_held { window_end.max(message.sent) } else { head.arrives },
             kind: numbering.kind(message.kind),
-            held: head.held.then(|| (held_since, (!still_held).then_some(head.left))),
+            held: head.is_blocked.then(|| (held_since, (!still_held).then_some(head.departed))),
             ..MessageArrow::default()
         }
     };
@@ -264,7 +265,7 @@ fn held_period(
     cuts: &[LinkCut],
     arrow: &MessageArrow,
 ) -> Option<(u64, Option<u64>)> {
-    if arrow.at - arrow.sent < core.network.retransmit {
+    if arrow.at - arrow.sent < core.network.retransmit_timeout {
         return None;
     }
     let (from, to) = (numbering.local_node(arrow.from), numbering.local_node(arrow.to));
@@ -316,7 +317,7 @@ fn lane(experiment: &Experiment, node: u32, window: (u64, u64)) -> Lane {
     }
     let (down, paused) =
         (clip(down), clip(fault_periods(experiment, node, |kind| *kind == FaultKind::Pause)));
-    Lane { node, name: experiment.node_name(node), born: first_start, down, paused, ..Lane::default() }
+    Lane { node, name: experiment.node_name(node), started: first_start, down, paused, ..Lane::default() }
 }
 
 /// Returns the periods in which faults of some kinds stopped `node`.

@@ -34,21 +34,20 @@ pub struct Viewport<'a> {
     pub x: &'a dyn Fn(u64) -> f64,
     /// Maps a node to the y coordinate of its line.
     pub y: &'a dyn Fn(u32) -> f64,
-    /// The height of a lane.
-    pub lane: f64,
+    pub lane_height: f64,
     /// The x coordinate of the left edge.
     pub left: f64,
     /// The x coordinate of the right edge.
     pub right: f64,
     /// Measures the width of a text.
-    pub wide: &'a dyn Fn(&str) -> f64,
+    pub text_width: &'a dyn Fn(&str) -> f64,
 }
 
 /// The bar for a lease, lock or wait.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct IntervalBar {
     /// The id of an [`IntervalStyle`]: "lease", "lock" or "wait".
-    pub form: &'static str,
+    pub style: &'static str,
     /// The hue class, which selects the bar's color.
     pub hue: u32,
     /// The `(left, right)` x coordinates.
@@ -57,16 +56,15 @@ pub struct IntervalBar {
     pub ends: (bool, bool),
     /// The y coordinate of the top edge.
     pub top: f64,
-    /// The bar's height.
-    pub tall: f64,
+    pub height: f64,
     /// The x coordinate at which the interval expired on the node's own clock.
-    pub over: Option<f64>,
+    pub expiry_x: Option<f64>,
 }
 
 impl IntervalBar {
     /// The bar's style as an enum.
-    pub fn form(&self) -> IntervalStyle {
-        IntervalStyle::from_id(self.form).unwrap_or(IntervalStyle::Lease)
+    pub fn style(&self) -> IntervalStyle {
+        IntervalStyle::from_id(self.style).unwrap_or(IntervalStyle::Lease)
     }
 }
 
@@ -78,11 +76,11 @@ pub struct UncertaintyBar {
     /// The bar's y coordinate.
     pub y: f64,
     /// The x coordinate of the true time.
-    pub at: f64,
+    pub true_time_x: f64,
     /// The x coordinate of the timestamp that the node is waiting for.
-    pub date: f64,
+    pub timestamp_x: f64,
     /// The y coordinate of the node's line.
-    pub line: f64,
+    pub line_y: f64,
 }
 
 /// A positioned, left-aligned text.
@@ -93,7 +91,7 @@ pub struct Label {
     /// The y coordinate of the baseline.
     pub y: f64,
     /// The text's width.
-    pub wide: f64,
+    pub width: f64,
     /// The text to draw.
     pub text: String,
     /// Whether the label is inside the hatched bar of a wait.
@@ -106,9 +104,9 @@ pub struct IntervalLayout {
     /// The interval bars, in drawing order.
     pub bars: Vec<IntervalBar>,
     /// The clock uncertainty bars.
-    pub doubts: Vec<UncertaintyBar>,
+    pub uncertainty_bars: Vec<UncertaintyBar>,
     /// The labels of both kinds of bars.
-    pub words: Vec<Label>,
+    pub labels: Vec<Label>,
 }
 
 /// An axis-aligned rectangle.
@@ -153,7 +151,7 @@ impl OccupiedAreas<'_> {
 
     /// Places `text` at the first free position. Each position is a `(left edge, baseline)` pair.
     fn place_label(&mut self, text: String, positions: impl Iterator<Item = (f64, f64)>) -> Option<Label> {
-        let width = (self.viewport.wide)(&text);
+        let width = (self.viewport.text_width)(&text);
         let mut areas = positions.map(|(x, y)| Area {
             left: x - 2.0,
             top: y + BASELINE_OFFSET - LINE_HEIGHT,
@@ -161,7 +159,7 @@ impl OccupiedAreas<'_> {
             bottom: y + BASELINE_OFFSET,
         });
         let area = areas.find(|area| self.reserve(*area))?;
-        Some(Label { x: area.left + 2.0, y: area.bottom - BASELINE_OFFSET, wide: width, text, inside: false })
+        Some(Label { x: area.left + 2.0, y: area.bottom - BASELINE_OFFSET, width, text, inside: false })
     }
 }
 
@@ -197,22 +195,22 @@ pub fn lay_out(lanes: &[Lane], viewport: &Viewport<'_>) -> IntervalLayout {
     let mut layout = IntervalLayout::default();
     let mut pending = Vec::new();
     let mut occupied = OccupiedAreas { viewport, areas: Vec::new() };
-    if viewport.lane < MIN_LANE_HEIGHT {
+    if viewport.lane_height < MIN_LANE_HEIGHT {
         return layout;
     }
     for lane in lanes {
         let y = (viewport.y)(lane.node);
-        let has_waits = lane.spans.iter().any(|interval| interval.form == "wait");
+        let has_waits = lane.intervals.iter().any(|interval| interval.style == "wait");
         for (priority, style) in (0..).zip(STYLES_BY_PRIORITY) {
             let mut intervals: Vec<&Interval> =
-                lane.spans.iter().filter(|interval| interval.form == style).collect();
+                lane.intervals.iter().filter(|interval| interval.style == style).collect();
             small::sort_by_key(&mut intervals, |interval| interval.from);
             for (bar, interval) in place_bars(&intervals, has_waits, y, viewport) {
                 // Labels must not cover a wait, or a lock whose middle is far from the node's line.
                 let is_distant_lock = style == "lock" && (bar.top + 2.0 - y).abs() > 8.0;
                 if style == "wait" || is_distant_lock {
                     let (left, right) = bar.x;
-                    occupied.areas.push(Area { left, top: bar.top, right, bottom: bar.top + bar.tall });
+                    occupied.areas.push(Area { left, top: bar.top, right, bottom: bar.top + bar.height });
                 }
                 pending.push(PendingBar { priority, line_y: y, bar, interval });
             }
@@ -229,18 +227,18 @@ pub fn lay_out(lanes: &[Lane], viewport: &Viewport<'_>) -> IntervalLayout {
 
     // Label the waits first, then the clock readings, then the locks and leases.
     for PendingBar { line_y, bar, interval, .. } in waits.iter().take(MAX_LABELED_BARS) {
-        layout.words.extend(bar_labels(bar, interval, *line_y, &mut occupied));
+        layout.labels.extend(bar_labels(bar, interval, *line_y, &mut occupied));
     }
     for lane in lanes {
         for reading in &lane.readings {
             if let Some((bar, label)) = place_uncertainty(reading, (viewport.y)(lane.node), &mut occupied) {
-                layout.doubts.push(bar);
-                layout.words.extend(label);
+                layout.uncertainty_bars.push(bar);
+                layout.labels.extend(label);
             }
         }
     }
     for PendingBar { line_y, bar, interval, .. } in locks_and_leases.iter().take(MAX_LABELED_BARS) {
-        layout.words.extend(bar_labels(bar, interval, *line_y, &mut occupied));
+        layout.labels.extend(bar_labels(bar, interval, *line_y, &mut occupied));
     }
     // Draw leases at the bottom, then locks, then waits on top.
     layout.bars = locks_and_leases.into_iter().rev().chain(waits).map(|pending| pending.bar).collect();
@@ -254,8 +252,8 @@ fn place_bars<'a>(
     y: f64,
     viewport: &Viewport<'_>,
 ) -> Vec<(IntervalBar, &'a Interval)> {
-    let lane_height = viewport.lane;
-    let style = intervals.first().map_or("", |interval| interval.form);
+    let lane_height = viewport.lane_height;
+    let style = intervals.first().map_or("", |interval| interval.style);
     let wait_clearance = if has_waits { wait_half_height(lane_height) + 3.0 } else { 0.0 };
     // Rows of locks are 5 px apart, so their number depends on the lane's height.
     let max_rows =
@@ -288,16 +286,8 @@ fn place_bars<'a>(
         let is_start_visible = !interval.before && from >= viewport.left;
         let is_end_visible = !interval.after && to <= viewport.right;
         let ends = (is_start_visible, is_end_visible);
-        let expiry_x = interval.over.map(|at| (viewport.x)(at).max(x.0)).filter(|at| *at < x.1);
-        let bar = IntervalBar {
-            form: interval.form,
-            hue: interval.hue,
-            x,
-            ends,
-            top,
-            tall: height,
-            over: expiry_x,
-        };
+        let expiry_x = interval.expired_at.map(|at| (viewport.x)(at).max(x.0)).filter(|at| *at < x.1);
+        let bar = IntervalBar { style: interval.style, hue: interval.hue, x, ends, top, height, expiry_x };
         (x.1 - x.0 >= 1.0).then_some((bar, *interval))
     };
     intervals.iter().zip(rows).filter_map(bar).collect()
@@ -328,28 +318,28 @@ fn bar_labels(
 ) -> Vec<Label> {
     let (from, to) = bar.x;
     // A wait's duration is known only if it starts and ends within the window.
-    let is_complete_wait = bar.form == "wait" && !interval.before && !interval.after;
+    let is_complete_wait = bar.style == "wait" && !interval.before && !interval.after;
     let text = if is_complete_wait {
         format!("{}, {}", interval.label, format_rounded_duration(interval.to - interval.from))
     } else {
         interval.label.clone()
     };
-    let width = (occupied.viewport.wide)(&text);
-    if bar.form == "wait" && bar.tall >= LINE_HEIGHT && to - from >= width + 10.0 {
-        let (x, y) = ((from + to - width) / 2.0, bar.top + bar.tall / 2.0 + BASELINE_OFFSET);
-        return vec![Label { x, y, wide: width, text, inside: true }];
+    let width = (occupied.viewport.text_width)(&text);
+    if bar.style == "wait" && bar.height >= LINE_HEIGHT && to - from >= width + 10.0 {
+        let (x, y) = ((from + to - width) / 2.0, bar.top + bar.height / 2.0 + BASELINE_OFFSET);
+        return vec![Label { x, y, width, text, inside: true }];
     }
     if to - from < MIN_LABELED_WIDTH {
         return Vec::new();
     }
-    let rows = label_baselines(y, occupied.viewport.lane);
+    let rows = label_baselines(y, occupied.viewport.lane_height);
     // Try the start of the bar, then positions further along it, without crossing the right edge.
     let max_x = occupied.viewport.right - width - 3.0;
     let slack = (to - from - width).max(0.0);
     let starts = [0.0, 0.35, 0.7, 1.0].map(|fraction| (from + 3.0 + slack * fraction).min(max_x));
     let positions = starts.into_iter().flat_map(|x| rows.clone().map(move |y| (x, y)));
     let mut labels: Vec<Label> = occupied.place_label(text, positions).into_iter().collect();
-    if let Some(expiry) = bar.over {
+    if let Some(expiry) = bar.expiry_x {
         let rows = rows.map(|y| (expiry + 3.0, y));
         labels.extend(occupied.place_label(translate("lasting-over", &[]), rows));
     }
@@ -364,28 +354,34 @@ fn place_uncertainty(
 ) -> Option<(UncertaintyBar, Option<Label>)> {
     let viewport = occupied.viewport;
     let x = ((viewport.x)(reading.earliest), (viewport.x)(reading.latest));
-    let at = (viewport.x)(reading.at);
-    if x.1 - x.0 < MIN_UNCERTAINTY_WIDTH || at < viewport.left || at > viewport.right {
+    let true_time_x = (viewport.x)(reading.at);
+    if x.1 - x.0 < MIN_UNCERTAINTY_WIDTH || true_time_x < viewport.left || true_time_x > viewport.right {
         return None;
     }
-    let is_end_of_wait = reading.ends;
+    let is_end_of_wait = reading.is_end;
     let text = match (is_end_of_wait, reading.is_surely_past()) {
-        (false, _) => translate("lasting-date", &[("date", format_time(reading.date))]),
+        (false, _) => translate("lasting-date", &[("date", format_time(reading.timestamp))]),
         (true, true) => translate("lasting-past", &[]),
         (true, false) => translate("lasting-not-past", &[]),
     };
     let visible = (x.0.max(viewport.left), x.1.min(viewport.right));
-    let width = (viewport.wide)(&text);
-    let rows = (0..4).map(|row| y + wait_half_height(viewport.lane) + 12.0 + LINE_HEIGHT * f64::from(row));
-    let rows: Vec<f64> = rows.filter(|row| row + 5.0 <= y + viewport.lane / 2.0 + 2.0).collect();
-    let bar_at =
-        |row: f64| UncertaintyBar { x: visible, y: row, at, date: (viewport.x)(reading.date), line: y };
+    let width = (viewport.text_width)(&text);
+    let rows =
+        (0..4).map(|row| y + wait_half_height(viewport.lane_height) + 12.0 + LINE_HEIGHT * f64::from(row));
+    let rows: Vec<f64> = rows.filter(|row| row + 5.0 <= y + viewport.lane_height / 2.0 + 2.0).collect();
+    let bar_at = |row: f64| UncertaintyBar {
+        x: visible,
+        y: row,
+        true_time_x,
+        timestamp_x: (viewport.x)(reading.timestamp),
+        line_y: y,
+    };
     let area = |row: f64, left: f64, right: f64| Area { left, top: row - 6.0, right, bottom: row + 6.0 };
     for row in &rows {
         // Try the label to the right of the bar, then to the left.
         for left in [visible.1 + 7.0, visible.0 - 7.0 - width] {
             if occupied.reserve(area(*row, left.min(visible.0), (left + width).max(visible.1))) {
-                let label = Label { x: left, y: row + BASELINE_OFFSET, wide: width, text, inside: false };
+                let label = Label { x: left, y: row + BASELINE_OFFSET, width, text, inside: false };
                 return Some((bar_at(*row), Some(label)));
             }
         }

@@ -1,6 +1,6 @@
 //! Tracks leases, locks and deliberate waits, such as commit wait, for the space-time diagram.
 //!
-//! A system only has to include [`Item::Interval`], [`Item::Lasting`] or [`Item::Clock`] in a node's view.
+//! A system only has to include [`Item::Interval`], [`Item::TimelineInterval`] or [`Item::Clock`] in a node's view.
 //! During replay, the tracker reads a node's view after each of its events, and again whenever an interval
 //! expires on the node's own clock. [`interval_layout`](crate::present::spacetime::interval_layout) positions
 //! the results.
@@ -21,7 +21,8 @@ const MAX_TRACKED_NODES: usize = 40;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Interval {
     /// The id of an [`IntervalStyle`]: "lease", "lock" or "wait".
-    pub form: &'static str,
+    #[serde(rename = "form")]
+    pub style: &'static str,
     /// A description of the interval.
     pub label: String,
     /// The hue class, which selects the bar's color.
@@ -36,13 +37,14 @@ pub struct Interval {
     pub after: bool,
     /// The time at which the interval expired on the node's own clock, if the node kept it beyond that (ns).
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub over: Option<u64>,
+    #[serde(rename = "over")]
+    pub expired_at: Option<u64>,
 }
 
 impl Interval {
     /// The interval's style as an enum.
-    pub fn form(&self) -> IntervalStyle {
-        IntervalStyle::from_id(self.form).unwrap_or(IntervalStyle::Lease)
+    pub fn style(&self) -> IntervalStyle {
+        IntervalStyle::from_id(self.style).unwrap_or(IntervalStyle::Lease)
     }
 }
 
@@ -56,15 +58,17 @@ pub struct ClockReading {
     /// The latest possible time according to the clock (ns).
     pub latest: u64,
     /// The timestamp that the node is waiting for (ns).
-    pub date: u64,
+    #[serde(rename = "date")]
+    pub timestamp: u64,
     /// True at the end of the wait, and false at its start.
-    pub ends: bool,
+    #[serde(rename = "ends")]
+    pub is_end: bool,
 }
 
 impl ClockReading {
     /// Returns true if the clock guarantees that the awaited timestamp has passed.
     pub fn is_surely_past(&self) -> bool {
-        self.earliest >= self.date
+        self.earliest >= self.timestamp
     }
 }
 
@@ -135,11 +139,11 @@ impl IntervalTracker {
         let (now, clock) = (core.now, core.clock(id));
         let (mut items, clock_bounds) =
             if core.nodes[node].up { observe_intervals(simulation, id) } else { (Vec::new(), None) };
-        // Only a wait has clock readings: one when it starts, and one when it `ends`.
-        let reading = |item: &TimelineInterval, ends: bool| {
-            let date = item.until.filter(|_| item.form == IntervalStyle::Wait)?;
+        // Only a wait has clock readings: one when it starts, and one when it `is_end`.
+        let reading = |item: &TimelineInterval, is_end: bool| {
+            let timestamp = item.until.filter(|_| item.style == IntervalStyle::Wait)?;
             let (earliest, latest) = clock_bounds?;
-            Some(ClockReading { at: now, earliest, latest, date, ends })
+            Some(ClockReading { at: now, earliest, latest, timestamp, is_end })
         };
         for mut open in std::mem::take(&mut track.open) {
             let Some(index) = items.iter().position(|item| is_same_interval(item, &open.item)) else {
@@ -151,10 +155,11 @@ impl IntervalTracker {
             open.expires_at = expiry_time(&open.item, now, clock);
             // Convert a deadline that has passed on the node's clock to true time, and keep the first result.
             let passed_deadline =
-                open.item.until.filter(|until| open.item.form != IntervalStyle::Wait && *until <= clock);
+                open.item.until.filter(|until| open.item.style != IntervalStyle::Wait && *until <= clock);
             let expired_at =
                 passed_deadline.map(|until| now.saturating_sub(clock - until).max(open.interval.from));
-            open.interval.over = expired_at.map(|expired_at| open.interval.over.unwrap_or(expired_at));
+            open.interval.expired_at =
+                expired_at.map(|expired_at| open.interval.expired_at.unwrap_or(expired_at));
             track.open.push(open);
         }
         // The remaining items are new.
@@ -162,10 +167,10 @@ impl IntervalTracker {
             if !at_window_start {
                 track.readings.extend(reading(&item, false));
             }
-            let form = item.form.id();
+            let style = item.style.id();
             let label = text::render_text(&item.text, |node| core.meta[node as usize].name.clone());
             let interval = Interval {
-                form,
+                style,
                 label,
                 hue: item.hue,
                 from: now,
@@ -194,16 +199,16 @@ impl IntervalTracker {
 /// Returns the true time at which `item` expires on the node's clock (ns), assuming that the clock does not
 /// drift. Returns `u64::MAX` for a wait, and for an interval that has expired or has no deadline.
 fn expiry_time(item: &TimelineInterval, now: u64, clock: u64) -> u64 {
-    let until = item.until.filter(|until| item.form != IntervalStyle::Wait && *until > clock);
+    let until = item.until.filter(|until| item.style != IntervalStyle::Wait && *until > clock);
     until.map_or(u64::MAX, |until| now.saturating_add(until - clock))
 }
 
 /// Returns true if both items describe the same interval. A lease or lock may be extended, but a wait with a
 /// different deadline is a new wait.
 fn is_same_interval(a: &TimelineInterval, b: &TimelineInterval) -> bool {
-    (a.form, a.hue) == (b.form, b.hue)
+    (a.style, a.hue) == (b.style, b.hue)
         && a.text == b.text
-        && (a.form != IntervalStyle::Wait || a.until == b.until)
+        && (a.style != IntervalStyle::Wait || a.until == b.until)
 }
 
 /// Returns the intervals in a node's view, and its clock's `(earliest, latest)` bounds if it shows them.
@@ -216,13 +221,13 @@ fn observe_intervals(simulation: &dyn Simulation, id: NodeId) -> (Vec<TimelineIn
             Item::Interval(label, _, to) => {
                 let text = Text::new(label);
                 items.push(TimelineInterval {
-                    form: IntervalStyle::Lease,
+                    style: IntervalStyle::Lease,
                     text,
                     hue: view.hue,
                     until: Some(to),
                 });
             }
-            Item::Lasting(item) => items.push(item),
+            Item::TimelineInterval(item) => items.push(item),
             _ => {}
         }
     }

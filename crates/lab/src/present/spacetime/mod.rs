@@ -35,7 +35,8 @@ pub struct SpaceTime {
     /// The messages that were in flight during the window.
     pub arrows: Vec<MessageArrow>,
     /// Whether the event limit truncated the window.
-    pub cut: bool,
+    #[serde(rename = "cut")]
+    pub is_truncated: bool,
 }
 
 /// One node's line in the diagram.
@@ -46,7 +47,8 @@ pub struct Lane {
     /// The node's name.
     pub name: String,
     /// The time at which the node first started (ns).
-    pub born: Option<u64>,
+    #[serde(rename = "born")]
+    pub started: Option<u64>,
     /// The `(start, end)` of each period in which the node was down (ns).
     pub down: Vec<(u64, u64)>,
     /// The `(start, end)` of each period in which the node was paused (ns).
@@ -54,7 +56,8 @@ pub struct Lane {
     /// Samples of the node's wall clock, as `(true time, clock reading)` in ns.
     pub clock: Vec<(u64, u64)>,
     /// The node's leases, locks and waits. Empty in large clusters, where they are not tracked.
-    pub spans: Vec<Interval>,
+    #[serde(rename = "spans")]
+    pub intervals: Vec<Interval>,
     /// The node's clock uncertainty at the start and end of each wait.
     pub readings: Vec<ClockReading>,
 }

@@ -57,7 +57,7 @@ pub(super) fn links(
             .messages
             .iter()
             .filter(|message| !hidden.contains(&message.kind))
-            .map(|message| (message.from, message.to, message.lost || message.held));
+            .map(|message| (message.from, message.to, message.lost || message.is_blocked));
         for (from, to, is_lost) in
             in_flight.chain(records.map(|record| (record.peer, record.node, record.kind == Kind::Lost)))
         {

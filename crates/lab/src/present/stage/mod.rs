@@ -149,12 +149,15 @@ fn snapshot(frame: &Frame, scene: Scene, zones: &[Zone], joining: &[u32], trace:
 }
 
 pub(crate) fn messages_in_flight(frame: &Frame, legend: &[LegendEntry]) -> Vec<InFlight> {
-    let moving =
-        frame.messages.iter().filter(|message| !message.lost && !message.held && message.due > frame.time);
+    let moving = frame
+        .messages
+        .iter()
+        .filter(|message| !message.lost && !message.is_blocked && message.due > frame.time);
     let in_flight = moving.filter_map(|message| {
         let entry = legend.get(usize::from(message.kind))?;
-        let elapsed = frame.time.saturating_sub(message.left) as f64;
-        let progress = (elapsed / message.due.saturating_sub(message.left).max(1) as f64).clamp(0.05, 0.95);
+        let elapsed = frame.time.saturating_sub(message.departed) as f64;
+        let progress =
+            (elapsed / message.due.saturating_sub(message.departed).max(1) as f64).clamp(0.05, 0.95);
         let kind = MessageKind { label: "", role: entry.role(), shape: entry.shape() };
         Some(InFlight { ends: (message.from, message.to), progress, kind, name: entry.label.clone() })
     });

@@ -43,7 +43,6 @@ pub struct BranchFrame {
     pub from: u64,
     /// The furthest time that has been simulated (ns).
     pub reached: u64,
-    /// Whether this is the current branch.
     pub current: bool,
     /// A description of how the branch differs from its parent.
     pub differs: String,

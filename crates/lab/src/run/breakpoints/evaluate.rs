@@ -139,14 +139,14 @@ pub(crate) fn condition_holds(experiment: &Experiment, condition: &StopCondition
 
 /// Records which breakpoints already hold at the cursor, so that they do not fire immediately.
 pub(crate) fn arm(experiment: &Experiment, breakpoints: &mut [Breakpoint]) {
-    for breakpoint in breakpoints.iter_mut().filter(|breakpoint| breakpoint.on) {
+    for breakpoint in breakpoints.iter_mut().filter(|breakpoint| breakpoint.is_enabled) {
         breakpoint.was_true = condition_holds(experiment, &breakpoint.at);
     }
 }
 
 /// The earliest [`due_time`] of all enabled breakpoints.
 pub(crate) fn next_check_time(experiment: &Experiment, breakpoints: &[Breakpoint]) -> u64 {
-    let enabled = breakpoints.iter().filter(|breakpoint| breakpoint.on);
+    let enabled = breakpoints.iter().filter(|breakpoint| breakpoint.is_enabled);
     enabled.map(|breakpoint| due_time(experiment, &breakpoint.at)).min().unwrap_or(u64::MAX)
 }
 
@@ -191,7 +191,7 @@ pub(super) fn has_occurred(experiment: &Experiment, condition: &StopCondition, s
                 .observations
                 .iter()
                 .filter(|observation| matches_node(observation.node.0))
-                .map(|observation| &observation.what);
+                .map(|observation| &observation.kind);
             match kind.as_str() {
                 "notable" => observed.any(|kind| matches!(kind, ObservationKind::Note(_, true))),
                 "failed" => observed.any(|kind| {
@@ -227,7 +227,9 @@ pub(crate) fn find_hit(
     step: &Step<'_>,
 ) -> Option<usize> {
     let mut first_hit = None;
-    for (index, breakpoint) in breakpoints.iter_mut().enumerate().filter(|(_, breakpoint)| breakpoint.on) {
+    for (index, breakpoint) in
+        breakpoints.iter_mut().enumerate().filter(|(_, breakpoint)| breakpoint.is_enabled)
+    {
         let mut fires = has_occurred(experiment, &breakpoint.at, step);
         if may_have_changed(experiment, &breakpoint.at, step) {
             let is_true = condition_holds(experiment, &breakpoint.at);

@@ -76,8 +76,7 @@ string_id_enum! {
 pub struct Breakpoint {
     /// The condition.
     pub at: StopCondition,
-    /// Whether the breakpoint is enabled.
-    pub on: bool,
+    pub is_enabled: bool,
     /// Whether the condition held when it was last evaluated.
     was_true: bool,
 }
@@ -85,7 +84,7 @@ pub struct Breakpoint {
 impl Breakpoint {
     /// Creates an enabled breakpoint.
     pub fn new(at: StopCondition) -> Self {
-        Self { at, on: true, was_true: false }
+        Self { at, is_enabled: true, was_true: false }
     }
 }
 
@@ -139,7 +138,7 @@ impl StopConditions {
 
     /// Whether anything could stop the run.
     pub(super) fn is_active(&self) -> bool {
-        self.breakpoints.iter().any(|breakpoint| breakpoint.on)
+        self.breakpoints.iter().any(|breakpoint| breakpoint.is_enabled)
             || self.goal.as_ref().is_some_and(GoalTracker::is_pending)
     }
 

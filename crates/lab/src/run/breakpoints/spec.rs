@@ -22,7 +22,7 @@ pub fn to_spec(experiment: &Experiment, breakpoint: &Breakpoint) -> Option<Break
     };
     let checked_name = |name: &String| checked_text(name, limits::NAME_CHARS);
     let node_name = |node: u32| experiment.node_names.get(node as usize).cloned();
-    let mut spec = BreakpointSpec { off: !breakpoint.on, ..BreakpointSpec::default() };
+    let mut spec = BreakpointSpec { off: !breakpoint.is_enabled, ..BreakpointSpec::default() };
     match &breakpoint.at {
         StopCondition::At(time) => {
             if *time == 0 || *time > capabilities_of(&experiment.scenario).max_duration {
@@ -97,5 +97,5 @@ fn from_spec(experiment: &Experiment, spec: &BreakpointSpec) -> Option<Breakpoin
     } else {
         StopCondition::Fact(node_index(spec.node.as_ref()?)?, spec.fact.clone()?, spec.becomes.clone()?)
     };
-    Some(Breakpoint { on: !spec.off, ..Breakpoint::new(condition) })
+    Some(Breakpoint { is_enabled: !spec.off, ..Breakpoint::new(condition) })
 }

@@ -1,8 +1,8 @@
 //! The explanation of a consistency violation, as plain data. The `check` layer builds it, and the experiment
 //! caches it.
 //!
-//! The field names are JSON keys, so they cannot change. Elsewhere, `shown` is called the *witness*, the
-//! `odd` operation the *culprit*, and `clash` the *conflicting* operation.
+//! The field names are JSON keys, so they cannot change. Elsewhere, `operations` is called the *witness*, the
+//! `is_culprit` operation the *culprit*, and `conflicting` the *conflicting* operation.
 
 use crate::catalog::ids::StringId;
 use crate::catalog::ids::string_id_enum;
@@ -22,16 +22,19 @@ pub struct Finding {
     /// A one-sentence description.
     pub sentence: String,
     /// The witness operations, ordered by start time, or along the cycle for transactions.
-    pub shown: Vec<WitnessOperation>,
-    /// The index in `shown` of the operation that directly contradicts the violating one, if any.
-    pub clash: Option<usize>,
+    #[serde(rename = "shown")]
+    pub operations: Vec<WitnessOperation>,
+    /// The index in `operations` of the operation that directly contradicts the violating one, if any.
+    #[serde(rename = "clash")]
+    pub conflicting: Option<usize>,
     /// Descriptions of `(real-time order, value order)` for those two operations. Both are empty if there is
     /// no such pair.
     pub order: (String, String),
     /// The edges of the dependency cycle, if the witness is a cycle of transactions.
     pub links: Vec<Dependency>,
     /// Why no order of the operations is valid.
-    pub because: String,
+    #[serde(rename = "because")]
+    pub reason: String,
     /// A note that the witness is minimal, with the number of operations checked.
     pub proof: String,
 }
@@ -46,7 +49,7 @@ impl Finding {
 /// An ordering constraint between two transactions of a witness.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Dependency {
-    /// The index in [`Finding::shown`] of the transaction that must come first.
+    /// The index in [`Finding::operations`] of the transaction that must come first.
     pub from: usize,
     /// The index of the transaction that must come second.
     pub to: usize,
@@ -72,14 +75,15 @@ pub struct WitnessOperation {
     pub from: u64,
     /// The time of the response (ns), or `None` if there was none.
     pub to: Option<u64>,
-    /// Whether the operation is a write.
     pub write: bool,
     /// A short label with the key and value, such as "x = 7".
-    pub words: String,
+    #[serde(rename = "words")]
+    pub label: String,
     /// A one-sentence description.
     pub sentence: String,
     /// Whether this is the violating operation.
-    pub odd: bool,
+    #[serde(rename = "odd")]
+    pub is_culprit: bool,
 }
 
 string_id_enum! {

@@ -181,7 +181,7 @@ impl ObjectCheckers {
             return;
         };
         let checker = &mut self.objects[object_index].checker;
-        match &record.what {
+        match &record.entry {
             Event::Invoke(_) => checker.invoke(history, index),
             Event::Complete { invoke, outcome } => {
                 checker.complete(history, index, *invoke, *outcome);

@@ -90,7 +90,7 @@ pub(super) fn checker_for(object: &Object) -> Option<Box<dyn ObjectChecker>> {
         }
         Model::Lock if const { is_compiled_in(Model::Lock) } => new_checker(mutex::Mutex, mutex_action),
         Model::Accounts(initial_balance) if const { is_compiled_in(Model::Accounts(0)) } => {
-            new_checker(accounts::Accounts { each: initial_balance }, accounts_action)
+            new_checker(accounts::Accounts { initial_balance }, accounts_action)
         }
         _ => return None,
     })
@@ -118,9 +118,9 @@ fn queue_action(
         (Function::Enqueue, _) => queue::Action::Enqueue(elements.intern(call.value)),
         // A dequeue whose result is unknown, one that found the queue empty, and one that returned an
         // element.
-        (_, None) => queue::Action::Take,
+        (_, None) => queue::Action::PendingDequeue,
         (_, Some(None)) => queue::Action::Empty,
-        (_, Some(Some(element))) => queue::Action::Took(elements.intern(element)),
+        (_, Some(Some(element))) => queue::Action::Dequeued(elements.intern(element)),
     }
 }
 
@@ -181,9 +181,9 @@ fn accounts_action(
 ) -> accounts::Action {
     if function_of(call) == Function::Transfer {
         // A transfer returns 1 if it moved the money.
-        let done = response.map(|response| response.value == Some(1));
+        let had_funds = response.map(|response| response.value == Some(1));
         let amount = i64::try_from(call.value).unwrap_or(i64::MAX);
-        return accounts::Action::Transfer { from: call.key, to: call.other, amount, done };
+        return accounts::Action::Transfer { from: call.key, to: call.second_key, amount, had_funds };
     }
     // The response alternates between an account and its balance.
     let pairs = response.unwrap_or_default().list.chunks_exact(2);
@@ -202,7 +202,7 @@ fn to_record(position: u32) -> usize {
 
 /// The call that is invoked at history index `record`.
 fn call_at(history: &History, record: usize) -> Option<&ObjectCall> {
-    match &history.records().get(record)?.what {
+    match &history.records().get(record)?.entry {
         Event::Invoke(Call::Other(call)) => Some(call),
         _ => None,
     }

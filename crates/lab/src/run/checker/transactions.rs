@@ -69,7 +69,7 @@ impl TransactionHistory {
         let record = &history.records()[index];
         // The checker's positions start at 1.
         let position = index as u64 + 1;
-        match &record.what {
+        match &record.entry {
             Event::Invoke(_) => {
                 let steps = self.steps(history, index, None);
                 match self.checker.begin(Some(record.process), &steps, position) {
@@ -82,7 +82,7 @@ impl TransactionHistory {
                 let (outcome, steps) = match outcome {
                     Outcome::Ok(_) => {
                         let steps = self.steps(history, *invoke, Some(history.list(index)));
-                        (transactions::Outcome::Done, Some(steps))
+                        (transactions::Outcome::Committed, Some(steps))
                     }
                     Outcome::Fail(_) => (transactions::Outcome::Failed, None),
                     Outcome::Unknown(_) => (transactions::Outcome::Unknown, None),
@@ -124,17 +124,17 @@ impl TransactionHistory {
         let to = index_of(link.to)?;
         let key_arg = |key: u32| ("key", names::format_key(self.keys.value(key)));
         let element_arg = |name, element: u32| (name, names::format_value(self.elements.value(element)));
-        let (kind, mut args) = match &link.why {
-            LinkReason::Read { key, value } => {
+        let (kind, mut args) = match &link.dependency {
+            LinkReason::WriteRead { key, value } => {
                 (DependencyKind::WriteRead, vec![key_arg(*key), element_arg("value", *value)])
             }
             // The second transaction appended `after` on top of the first one's `before`.
-            LinkReason::Over { key, before, after } => (
+            LinkReason::WriteWrite { key, before, after } => (
                 DependencyKind::WriteWrite,
                 vec![key_arg(*key), element_arg("before", *before), element_arg("after", *after)],
             ),
-            LinkReason::Missed { key, saw, after } => {
-                let list: Vec<u64> = saw.iter().map(|element| self.elements.value(*element)).collect();
+            LinkReason::ReadWrite { key, result, after } => {
+                let list: Vec<u64> = result.iter().map(|element| self.elements.value(*element)).collect();
                 let args = vec![key_arg(*key), ("saw", value_list(&list)), element_arg("after", *after)];
                 (DependencyKind::ReadWrite, args)
             }
@@ -152,7 +152,7 @@ impl TransactionHistory {
     /// "It saw B but missed the earlier A" is more convincing than timing alone. The new cycle leads from the
     /// missed write through the later write to the reader.
     fn extend_with_later_write(&self, cycle: &[Link], history: &History) -> Option<Vec<Link>> {
-        let missed = cycle.iter().find(|link| matches!(link.why, LinkReason::Missed { .. }))?;
+        let missed = cycle.iter().find(|link| matches!(link.dependency, LinkReason::ReadWrite { .. }))?;
         if cycle.len() != 2 || !has_real_time_link(cycle) {
             return None;
         }
@@ -171,17 +171,17 @@ impl TransactionHistory {
             Step::decode(history.list(*invoke)).find(is_observed_append).map(|step| (*id, step))
         })?;
         let read =
-            LinkReason::Read { key: self.keys.id(append.key)?, value: self.elements.id(append.append)? };
+            LinkReason::WriteRead { key: self.keys.id(append.key)?, value: self.elements.id(append.append)? };
         Some(vec![
-            Link { from: writer, to: later_writer, why: LinkReason::RealTime },
-            Link { from: later_writer, to: reader, why: read },
+            Link { from: writer, to: later_writer, dependency: LinkReason::RealTime },
+            Link { from: later_writer, to: reader, dependency: read },
             missed.clone(),
         ])
     }
 }
 
 fn is_completion_of(record: &Record, invocation: usize) -> bool {
-    matches!(record.what, Event::Complete { invoke, .. } if invoke == invocation)
+    matches!(record.entry, Event::Complete { invoke, .. } if invoke == invocation)
 }
 
 /// The history index of the completion that belongs to the invocation at `invocation`.
@@ -191,7 +191,7 @@ fn completion_of(history: &History, invocation: usize) -> Option<usize> {
 }
 
 fn has_real_time_link(cycle: &[Link]) -> bool {
-    cycle.iter().any(|link| link.why == LinkReason::RealTime)
+    cycle.iter().any(|link| link.dependency == LinkReason::RealTime)
 }
 
 pub(super) fn forbids(level: Level, anomaly: Anomaly) -> bool {
@@ -228,8 +228,8 @@ pub(super) fn check_weaker_levels(experiment: &Experiment) -> Vec<IsolationResul
             report.anomalies.iter().filter(|(anomaly, _)| forbids(level, **anomaly)).collect();
         let witness = forbidden.iter().find_map(|(_, cases)| cases.witnesses.first());
         let invocations = witness.map(|witness| transactions.invocations(witness)).unwrap_or_default();
-        let is_budget_spent = report.spent;
-        let ran_out_of_steps = is_budget_spent && report.ruled.allows(level);
+        let is_budget_spent = report.is_budget_spent;
+        let ran_out_of_steps = is_budget_spent && report.ruled_out.allows(level);
         IsolationResult {
             model: level.id(),
             count: forbidden.iter().map(|(_, cases)| cases.count).sum(),
@@ -285,7 +285,7 @@ impl TransactionChecker {
         let mut violating_len = self.records.len();
         while valid_len + 1 < violating_len {
             let middle = usize::midpoint(valid_len, violating_len);
-            if self.prefix(history, middle).checker.report().ruled.allows(self.level) {
+            if self.prefix(history, middle).checker.report().ruled_out.allows(self.level) {
                 valid_len = middle;
             } else {
                 violating_len = middle;
@@ -320,7 +320,7 @@ impl ObjectChecker for TransactionChecker {
         }
         self.saved_steps -= cost;
         self.needs_check = false;
-        if !self.transactions.checker.report().ruled.allows(self.level) {
+        if !self.transactions.checker.report().ruled_out.allows(self.level) {
             let len = self.shortest_violating_prefix(history);
             self.first_violation = len.checked_sub(1).map(|last| self.records[last]);
         }

@@ -64,7 +64,6 @@ named_enum! {
         Constant = "constant",
         /// Between 0 and twice the mean.
         Uniform = "uniform",
-        /// Exponential.
         Exponential = "exponential",
     }
 }

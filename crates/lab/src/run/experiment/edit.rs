@@ -205,7 +205,7 @@ impl Editor<'_> {
         }
         let new_duration = self.time + 1 - start;
         let has_duration =
-            FaultType::from_id(&fault.kind).is_some_and(FaultType::lasts) || fault.chaos().is_some();
+            FaultType::from_id(&fault.kind).is_some_and(FaultType::has_duration) || fault.chaos().is_some();
         if has_duration && fault.lasts.is_none_or(|duration| duration.0 > new_duration) {
             let mut changed = self.experiment.document().clone();
             changed.faults[index].lasts = Some(Duration(new_duration));

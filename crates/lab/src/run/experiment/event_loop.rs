@@ -118,8 +118,8 @@ impl Experiment {
             let is_recording = self.is_at_frontier();
             // `listen` turns on the optional observations, such as notes, and `watch` the invariant checks.
             let wants_notes = is_recording && self.options.record_details;
-            self.simulation.listen(wants_notes || self.stop_conditions.is_collecting);
-            self.simulation.watch(self.options.watch_invariants);
+            self.simulation.record_details(wants_notes || self.stop_conditions.is_collecting);
+            self.simulation.watch_invariants(self.options.watch_invariants);
 
             let limits = if is_recording { self.recording_limits() } else { self.replay_limits() };
             // Stop just before the next entry, so that the next pass can schedule it.
@@ -207,7 +207,7 @@ impl Experiment {
         if self.has_nested_instances() {
             nested = drain_nested(self.simulation.as_mut(), &self.instances);
             nested.retain(|entry| {
-                matches!(entry.observation.what, ObservationKind::Note(..) | ObservationKind::Lost(..))
+                matches!(entry.observation.kind, ObservationKind::Note(..) | ObservationKind::Lost(..))
             });
             self.stop_conditions.collect(nested.iter().map(|entry| &entry.observation));
         }
@@ -215,7 +215,7 @@ impl Experiment {
         // A partition that must not cut off any client takes several entries. Report only the first, as they are one fault.
         if self.capabilities.has_immune_clients {
             self.observation_buffer.retain(|observation| {
-                !matches!(observation.what, ObservationKind::Fault(entry, _) if self.timeline.continues_fault(entry))
+                !matches!(observation.kind, ObservationKind::Fault(entry, _) if self.timeline.continues_fault(entry))
             });
         }
         self.stop_conditions.collect(self.observation_buffer.iter());

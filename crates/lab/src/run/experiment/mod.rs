@@ -138,7 +138,7 @@ impl Experiment {
     /// Starts a scenario whose simulation has been built.
     pub(super) fn start(scenario: Scenario, run: Assembly, options: Options) -> Self {
         let Assembly { mut simulation, mut instances, groups } = run;
-        simulation.listen(options.record_details);
+        simulation.record_details(options.record_details);
         if !options.trace_requests {
             // The members are numbered from 0, but their instances follow the main one.
             let members = 0..simulation.members().len();

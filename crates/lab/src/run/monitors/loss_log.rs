@@ -74,7 +74,7 @@ pub(crate) fn filter_by_access(
     access: Access,
     records: &[Record],
 ) -> Vec<MissingValue> {
-    let is_read = |invoke: usize| matches!(records[invoke].what, Event::Invoke(Call::Read { .. }));
+    let is_read = |invoke: usize| matches!(records[invoke].entry, Event::Invoke(Call::Read { .. }));
     values.retain(|value| is_read(value.invoke) == (access == Access::Read));
     values
 }
@@ -109,7 +109,7 @@ fn missing_operations(
     let requests = simulation
         .core()
         .in_flight()
-        .filter(|it| !it.held && is_client(simulation, algorithm, it.from.index()));
+        .filter(|it| !it.is_blocked && is_client(simulation, algorithm, it.from.index()));
     let send_times: Vec<u64> = requests.map(|request| request.sent).collect();
     let oldest = send_times.iter().copied().fold(u64::MAX, u64::min);
     for record in records.iter().rev().take_while(|record| record.time >= oldest) {

@@ -150,7 +150,7 @@ impl LostWriteMonitor {
             event: simulation.events(),
             time: simulation.now(),
             node: cause.unwrap_or_default(),
-            what: ObservationKind::Breach(violation),
+            kind: ObservationKind::Violation(violation),
         })
     }
 }
@@ -175,7 +175,6 @@ pub(crate) fn series_values(experiment: &Experiment) -> Vec<(&'static str, f64)>
     values
 }
 
-/// The number of lost writes at the cursor.
 fn count_at_cursor(experiment: &Experiment) -> Option<u64> {
     Some(losses_at_cursor(experiment, experiment.simulation.data().versions, Access::Write)?.len() as u64)
 }

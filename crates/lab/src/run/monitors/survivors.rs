@@ -63,7 +63,7 @@ impl Survivors {
             missing.retain(|version| !self.versions.contains(version.key, version.value));
         }
         for record in &records[self.records_seen..] {
-            if let Event::Invoke(Call::Write { key, value: Call::NOTHING }) = record.what {
+            if let Event::Invoke(Call::Write { key, value: Call::DELETED }) = record.entry {
                 self.deleted_keys.add(key);
             } else if let Some(write) = acknowledged_write(records, record)
                 && !self.versions.contains(write.key, write.value)
@@ -104,8 +104,8 @@ pub(crate) fn written_version(call: &Call) -> Option<(u64, u64)> {
 
 /// The write that `record` acknowledges, if any.
 pub(crate) fn acknowledged_write(records: &[Record], record: &Record) -> Option<Version> {
-    let Event::Complete { invoke, outcome: Outcome::Ok(answer) } = record.what else { return None };
-    let Event::Invoke(call) = &records.get(invoke)?.what else { return None };
+    let Event::Complete { invoke, outcome: Outcome::Ok(answer) } = record.entry else { return None };
+    let Event::Invoke(call) = &records.get(invoke)?.entry else { return None };
     // A compare-and-set that returned 0 did not match, so it wrote nothing.
     let is_failed_cas = matches!(call, Call::Cas { .. }) && answer == Some(0);
     let (key, value) = written_version(call)?;
@@ -114,8 +114,8 @@ pub(crate) fn acknowledged_write(records: &[Record], record: &Record) -> Option<
 
 /// The read that `record` completes with a value, if any.
 fn completed_read(records: &[Record], record: &Record) -> Option<Version> {
-    let Event::Complete { invoke, outcome: Outcome::Ok(Some(value)) } = record.what else { return None };
-    let Event::Invoke(Call::Read { key }) = records.get(invoke)?.what else { return None };
+    let Event::Complete { invoke, outcome: Outcome::Ok(Some(value)) } = record.entry else { return None };
+    let Event::Invoke(Call::Read { key }) = records.get(invoke)?.entry else { return None };
     Some(Version { invoke, key, value })
 }
 
@@ -167,7 +167,7 @@ mod tests {
             // The order changes, and another key loses everything.
             ((0, 5), [&[], &[2, 3, 5]], &[0, 6]),
             // A deletion exempts its key.
-            ((0, Call::NOTHING), [&[], &[]], &[6]),
+            ((0, Call::DELETED), [&[], &[]], &[6]),
             ((1, 6), [&[4, 6], &[]], &[]),
         ];
         let mut history = History::new();

@@ -59,7 +59,7 @@ fn unreachable_keys(history: &History, since: u64) -> Vec<(u64, u64)> {
     let start = records.partition_point(|record| record.time < since);
     let mut by_key: Map<u64, RequestCounts> = Map::new();
     for record in &records[start..] {
-        let Event::Complete { invoke, outcome } = &record.what else { continue };
+        let Event::Complete { invoke, outcome } = &record.entry else { continue };
         if *invoke < start {
             continue;
         }
@@ -127,7 +127,7 @@ impl UnreachableKeyMonitor {
             event,
             time: now,
             node: NodeId::default(),
-            what: ObservationKind::Breach(violation),
+            kind: ObservationKind::Violation(violation),
         })
     }
 }

@@ -28,7 +28,7 @@ pub(crate) fn to_call(operation: &Operation, objects: &'static [Object]) -> Call
         Function::Read if model == Model::Registers => Call::Read { key },
         // Treat a published record as a version of its key, so that losing it counts as a lost write.
         Function::Write | Function::Publish => Call::Write { key, value },
-        Function::Delete => Call::Write { key, value: Call::NOTHING },
+        Function::Delete => Call::Write { key, value: Call::DELETED },
         Function::Cas if expected == EXPECTS_ZERO => Call::Cas { key, old: Some(0), new: value },
         // An expected value of 0 means that the key has no value.
         Function::Cas => Call::Cas { key, old: Some(expected).filter(|old| *old != 0), new: value },
@@ -36,7 +36,7 @@ pub(crate) fn to_call(operation: &Operation, objects: &'static [Object]) -> Call
         _ => {
             let is_background = number >= Operation::FIRST_BACKGROUND;
             let function = function as u8;
-            Call::Other(ObjectCall { function, key, value, other: expected, aside: is_background })
+            Call::Other(ObjectCall { function, key, value, second_key: expected, is_background })
         }
     }
 }
@@ -83,7 +83,7 @@ impl Processes {
             }
             let function = Function::Release as u8;
             // `aside` marks a call that is not part of the workload.
-            let release = ObjectCall { function, key, value: 0, other: 0, aside: true };
+            let release = ObjectCall { function, key, value: 0, second_key: 0, is_background: true };
             history.invoke(process, Call::Other(release), time, event);
         }
     }

@@ -163,7 +163,7 @@ impl OperationCounter {
     }
 
     pub(crate) fn observe(&mut self, observation: &Observation, lists: &Lists) {
-        match observation.what {
+        match observation.kind {
             ObservationKind::Invoke(operation, intended) => {
                 self.state.begin(
                     observation.node.0,
@@ -316,7 +316,7 @@ impl Recorder {
         {
             self.state.leaderless_samples += 1;
         }
-        let partitioning = &view.split;
+        let partitioning = &view.partitioning;
         self.samples.push(Sample {
             waiting,
             endpoints,
@@ -332,7 +332,7 @@ impl Recorder {
 
     /// Records one observation. `lists` holds the lists that operations and their results refer to by id.
     pub(crate) fn observe(&mut self, observation: Observation, lists: &Lists, history: &mut History) {
-        let Observation { event, time, node, what } = observation;
+        let Observation { event, time, node, kind: what } = observation;
         let node = node.0;
         let log_event = match what {
             ObservationKind::Invoke(operation, intended) => {
@@ -350,11 +350,11 @@ impl Recorder {
                 self.no_op_entries.push((event, entry));
                 Some(LogEvent::NoOp(entry))
             }
-            ObservationKind::Born => {
+            ObservationKind::Started => {
                 self.lifecycle.push(LifecycleEvent { event, time, node, crash_lost_writes: None });
                 None
             }
-            ObservationKind::Died(lost_writes) => {
+            ObservationKind::Exited(lost_writes) => {
                 self.state.processes.client_crashed(node, history, time, event);
                 self.lifecycle.push(LifecycleEvent {
                     event,
@@ -365,7 +365,7 @@ impl Recorder {
                 None
             }
             ObservationKind::Lost(receiver, kind) => Some(LogEvent::Lost { to: receiver.0, kind }),
-            ObservationKind::Breach(violation) => {
+            ObservationKind::Violation(violation) => {
                 let text = violation.text.clone();
                 if self.invariant_violations.len() < MAX_INVARIANT_VIOLATIONS
                     || violation.invariant == ACKED_WRITES_SURVIVE
@@ -382,7 +382,7 @@ impl Recorder {
 
     /// Adds a note or a lost message of a nested instance to the event log.
     pub(crate) fn log_nested(&mut self, NestedEntry { after, observation }: NestedEntry) {
-        let Observation { event, time, node, what } = observation;
+        let Observation { event, time, node, kind: what } = observation;
         let kind = match what {
             ObservationKind::Note(text, notable) => LogEvent::Note(text, notable),
             ObservationKind::Lost(receiver, kind) => LogEvent::Lost { to: receiver.0, kind },

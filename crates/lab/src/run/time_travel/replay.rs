@@ -83,7 +83,7 @@ impl Replay {
         // Discard the snapshot's pending observations, which its checkpoint already counts.
         self.simulation.drain(&mut observations);
         // Turn off the optional observations, such as notes. Operations are always observed.
-        self.simulation.listen(false);
+        self.simulation.record_details(false);
         let mut done = false;
         while self.simulation.events() < event && !done {
             observations.clear();
@@ -124,7 +124,7 @@ impl Replay {
         observations: Option<&mut Vec<Observation>>,
     ) -> bool {
         // The optional observations, such as notes, are needed only if the caller collects them.
-        self.simulation.listen(observations.is_some());
+        self.simulation.record_details(observations.is_some());
         let counts = event_counts(experiment, self.simulation.as_ref());
         let slice_end = instant_end(self.simulation.as_mut(), until);
         let budget = if experiment.has_nested_instances() { 1 } else { budget.min(EVENTS_PER_SLICE) };

@@ -3,7 +3,7 @@
 //! A snapshot is taken after every few milliseconds of computation. When there are too many, or they
 //! exceed their memory budget, the one whose neighbors are closest together is dropped, so the rest stay
 //! evenly spread over the run. Sizes are estimated by `Simulation::footprint`, which relies on each system's
-//! `Node::heap`.
+//! `Node::heap_bytes`.
 //!
 //! *Work* is the JavaScript interpreter's estimate of its own time (µs). It is 0 without the user's code.
 

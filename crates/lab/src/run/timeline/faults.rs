@@ -76,7 +76,7 @@ fn fault_blocks(experiment: &Experiment, spans: &[FaultSpan]) -> Vec<FaultBlock>
         let to = match (stopping_span, FaultType::from_id(&fault.kind)) {
             (Some(span), _) => span.end,
             (None, Some(FaultType::Byzantine)) => NEVER,
-            (None, Some(fault_type)) if !fault_type.lasts() => from,
+            (None, Some(fault_type)) if !fault_type.has_duration() => from,
             (None, _) => fault.lasts.map_or(NEVER, |duration| from.saturating_add(duration.0)),
         };
         // Generated faults are numbered after the scenario's own.

@@ -41,7 +41,7 @@ pub(crate) fn current_leader(simulation: &dyn Simulation, algorithm: &Algorithm)
     match algorithm.leader {
         Leader::None => None,
         // Each key has its own leader.
-        Leader::OfKey => simulation.find(LEADER_KEY)?.owner.map(NodeId).filter(is_up),
+        Leader::OfKey => simulation.locate_key(LEADER_KEY)?.owner.map(NodeId).filter(is_up),
         Leader::Marked(_) | Leader::InState(_) => {
             let nodes = (0..core.nodes.len() as u32).map(NodeId).filter(is_up);
             nodes.filter_map(leader_rank).min().map(|(.., node)| NodeId(node))

@@ -195,7 +195,7 @@ impl Resolver<'_> {
         let mut fault = fault::Fault {
             at: spec.at.0,
             // An instantaneous kind of fault, such as a restart, ignores the document's duration.
-            duration: if fault_type.lasts() { spec.lasts.map(|duration| duration.0) } else { None },
+            duration: if fault_type.has_duration() { spec.lasts.map(|duration| duration.0) } else { None },
             kind: fault_type.with_settings(&resolve_settings(fault_type.params(), &[&spec.params])),
             from: match spec.byzantine_server() {
                 Some(server) => vec![Selector::Node(self.node(&twin_name(server))?)],

@@ -60,7 +60,6 @@ pub struct Step {
     pub lead: String,
     /// The remaining text, which follows `lead` after a space. May be empty.
     pub rest: String,
-    /// Whether this step is the violation.
     pub is_violation: bool,
 }
 
@@ -100,7 +99,6 @@ pub enum BarStyle {
     Leader,
     /// A client operation.
     Operation,
-    /// The violation.
     Violation,
 }
 

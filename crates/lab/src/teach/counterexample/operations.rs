@@ -68,7 +68,7 @@ impl Operation {
             failure: None,
         };
         for (index, record) in history.records().iter().enumerate().skip(invoke) {
-            let Event::Complete { invoke: completed, outcome } = record.what else { continue };
+            let Event::Complete { invoke: completed, outcome } = record.entry else { continue };
             match outcome {
                 _ if completed != invoke => continue,
                 Outcome::Ok(value) => {
@@ -94,7 +94,7 @@ impl Operation {
     pub(super) fn value(&self) -> Option<u64> {
         match self.call {
             Call::Write { value, .. } | Call::Cas { new: value, .. } => {
-                Some(value).filter(|value| *value != Call::NOTHING)
+                Some(value).filter(|value| *value != Call::DELETED)
             }
             _ => self.response?.value,
         }
@@ -211,7 +211,7 @@ pub(super) fn other_scripted_steps(
     let history = experiment.instance().history();
     let is_request = |index: &usize| {
         let record = &history.records()[*index];
-        matches!(record.what, Event::Invoke(_)) && history.is_workload(record) && record.time <= violation.at
+        matches!(record.entry, Event::Invoke(_)) && history.is_workload(record) && record.time <= violation.at
     };
     let mut invokes: Vec<usize> = (0..history.records().len()).filter(is_request).collect();
     if invokes.len() > experiment.document().operations.len() {
@@ -241,7 +241,7 @@ fn final_reply(experiment: &Experiment, event: u64) -> Option<(TraceRecord, Vec<
     let record = *window.event(event)?;
     let mut repliers = Vec::new();
     for observation in window.observations_of(event) {
-        let ObservationKind::Note(text, _) = &observation.what else { continue };
+        let ObservationKind::Note(text, _) = &observation.kind else { continue };
         for arg in &text.args {
             if let (REPLIER_ARG, Arg::Node(node)) = arg {
                 repliers.push(*node);

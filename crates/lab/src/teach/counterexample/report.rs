@@ -93,7 +93,6 @@ impl Seeds {
         Self { from: self.from.min(limit), to: self.to.min(limit) }
     }
 
-    /// The number of seeds.
     pub fn count(self) -> u64 {
         self.to.saturating_sub(self.from)
     }
@@ -104,7 +103,6 @@ impl Seeds {
 pub struct Example {
     /// The id of the violated guarantee or invariant.
     pub promise: Option<String>,
-    /// Its grade.
     pub grade: Option<Grade>,
     /// The shrunk scenario, as a story.
     pub scenario: Option<Scenario>,

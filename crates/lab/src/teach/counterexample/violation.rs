@@ -125,11 +125,11 @@ impl Violation {
             let invocation = |shown: &WitnessOperation| {
                 records.iter().position(|record| {
                     record.time == shown.from
-                        && matches!(record.what, Event::Invoke(_))
+                        && matches!(record.entry, Event::Invoke(_))
                         && experiment.process_name(record.process) == shown.client
                 })
             };
-            result.operations = finding.shown.iter().map(invocation).collect::<Option<_>>()?;
+            result.operations = finding.operations.iter().map(invocation).collect::<Option<_>>()?;
         }
         result.first = Some(mark);
         Some(Self::describe(experiment, id, result))
@@ -272,7 +272,7 @@ fn workload_failure(experiment: &Experiment, result: &CheckResult) -> Account {
             on_demand!(part::MAELSTROM, crate::check::code::explain::describe_step(experiment, *invoke))?;
         let at = operation.to.unwrap_or(operation.from);
         let mut draft =
-            Draft::new(at, Topic::Operation, operation.sentence, operation.words, vec![operation.client]);
+            Draft::new(at, Topic::Operation, operation.sentence, operation.label, vec![operation.client]);
         draft.period.from = operation.from;
         Some(Draft { invoke: Some(*invoke), ..draft })
     };
@@ -289,7 +289,7 @@ fn violated_invariant(experiment: &Experiment, result: &CheckResult) -> Option<A
     let is_match = |record: &&ViolationRecord| {
         let id = record.violation.invariant;
         let mut equivalents =
-            declarations.iter().filter(|declared| declared.whole && declared.promise == result.id);
+            declarations.iter().filter(|declared| declared.is_whole_promise && declared.promise == result.id);
         (id == result.id || equivalents.any(|declared| declared.id == id))
             && Some((record.event, record.time)) == result.first
     };
@@ -416,7 +416,7 @@ fn contradiction(experiment: &Experiment, result: &CheckResult, witness: &[Opera
     }
     if let Some(finding) = finding.filter(|finding| finding.kind() == FindingKind::Anomaly) {
         let links = finding.links.iter().map(|link| link.sentence.as_str());
-        step.detail = join_sentences(&links.chain([finding.because.as_str()]).collect::<Vec<_>>());
+        step.detail = join_sentences(&links.chain([finding.reason.as_str()]).collect::<Vec<_>>());
     }
     Some(Account { kind: kind.to_owned(), step, operations })
 }

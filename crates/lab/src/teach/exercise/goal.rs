@@ -116,7 +116,6 @@ impl Measure {
         format_decimal(tenths as f64 / 10.0, u32::from(tenths % 10 != 0))
     }
 
-    /// Formats a value with its unit.
     pub fn format_with_unit(self, value: f64) -> String {
         match self {
             Self::Availability => translate("exercise-percent", &[("value", self.format(value))]),

@@ -188,7 +188,6 @@ pub struct WhatIf {
 /// One setting of a [`WhatIf`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SettingChange {
-    /// The setting.
     pub setting: SettingName,
     /// Its value in the run, in words.
     pub from: String,

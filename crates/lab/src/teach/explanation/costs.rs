@@ -144,7 +144,7 @@ fn series_figure(Observed { run, window, .. }: &Observed, cost: SeriesCost) -> O
         }
     };
     let series = &algorithm.series[index];
-    let unit = if series.counts { String::new() } else { labels::series_unit(algorithm, series) };
+    let unit = if series.is_counter { String::new() } else { labels::series_unit(algorithm, series) };
     let number = format_decimal(value, u32::from(value.fract() != 0.0 && value.abs() < 100.0));
     Some(Figure {
         id: id.to_owned(),

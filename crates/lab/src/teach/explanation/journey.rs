@@ -154,7 +154,7 @@ impl Tracker {
         };
         let begins_another = |it: &Observation| {
             (it.event, it.node.0) == (record.event, self.client)
-                && matches!(it.what, ObservationKind::Invoke(..))
+                && matches!(it.kind, ObservationKind::Invoke(..))
         };
         if belongs && (record.event == self.first || !observations.iter().any(begins_another)) {
             // A scripted request begins in an event without a node.

@@ -73,7 +73,7 @@ impl FailedRequest {
     /// This replays the run, because the event log has a limited size and the history lacks requests without data.
     pub(super) fn search(run: &Experiment, is_wanted: &dyn Fn(&Self) -> bool) -> FailureSearch {
         let mut replay = Replay::before_event(run, 1);
-        replay.simulation.listen(false);
+        replay.simulation.record_details(false);
         // The open requests by client and operation number, each with the event and the time at which it began.
         let mut open: Map<(u32, u64), (Operation, u64, u64)> = Map::new();
         let (mut observations, mut count, mut found, mut is_done) = (Vec::new(), 0, None, false);
@@ -82,9 +82,9 @@ impl FailedRequest {
             replay.simulation.drain(&mut observations);
             for observation in observations.drain(..) {
                 let (client, event, time) = (observation.node.0, observation.event, observation.time);
-                if let ObservationKind::Invoke(operation, _) = observation.what {
+                if let ObservationKind::Invoke(operation, _) = observation.kind {
                     open.insert((client, operation.number), (operation, event, time));
-                } else if let ObservationKind::Complete(number, outcome, attempts) = observation.what
+                } else if let ObservationKind::Complete(number, outcome, attempts) = observation.kind
                     && let Some((operation, first, sent)) = open.remove(&(client, number))
                     && let Outcome::Fail(cause) | Outcome::Unknown(cause) = outcome
                 {
@@ -217,7 +217,7 @@ impl FailedRequest {
             "replies"
         } else if runs_user_code(run) {
             "handler"
-        } else if state.stalled {
+        } else if state.is_disk_stalled {
             "disk"
         } else if state.queued > 0 {
             "queue"

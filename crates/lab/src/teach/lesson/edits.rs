@@ -23,7 +23,7 @@ use crate::teach::lesson::design;
 pub struct LearnerEdits {
     /// The kind of each fault and action that the learner added, and the dotted name of each setting of a
     /// design that the learner changed.
-    pub made: Vec<String>,
+    pub added: Vec<String>,
     /// Whether the learner changed the duration of an existing fault, as healing it does.
     pub healed: bool,
     /// Whether the learner removed or otherwise changed an existing fault or action.
@@ -31,7 +31,7 @@ pub struct LearnerEdits {
     /// Whether the learner changed the system or its settings.
     pub system: bool,
     /// Whether the learner changed the workload, network, topology, seed or duration.
-    pub scenery: bool,
+    pub changes_environment: bool,
 }
 
 /// Compares the scenario at the start of a step with the current one.
@@ -51,7 +51,7 @@ pub fn learner_edits(initial: &Scenario, current: &Scenario) -> LearnerEdits {
             None => edits.removed = true,
         }
     }
-    edits.made.extend(added_faults.into_iter().map(|fault| fault.kind.clone()));
+    edits.added.extend(added_faults.into_iter().map(|fault| fault.kind.clone()));
 
     let mut added_actions: Vec<&Action> = current.actions.iter().collect();
     for action in &initial.actions {
@@ -60,13 +60,13 @@ pub fn learner_edits(initial: &Scenario, current: &Scenario) -> LearnerEdits {
             None => edits.removed = true,
         }
     }
-    edits.made.extend(added_actions.into_iter().map(|action| action.kind.clone()));
+    edits.added.extend(added_actions.into_iter().map(|action| action.kind.clone()));
 
     edits.system = !initial.has_same_system(current);
     if edits.system && initial.is_design() {
-        edits.made.extend(on_demand!(part::DESIGN, design::changed_settings(initial, current)));
+        edits.added.extend(on_demand!(part::DESIGN, design::changed_settings(initial, current)));
     }
-    edits.scenery = initial.workload != current.workload
+    edits.changes_environment = initial.workload != current.workload
         || initial.network != current.network
         || initial.topology != current.topology
         || initial.seed != current.seed
@@ -79,7 +79,7 @@ impl LearnerEdits {
     /// The number of faults that the learner injected, not counting restarts.
     pub fn fault_count(&self) -> usize {
         let is_fault = |kind: &&String| FaultType::from_id(kind).is_some_and(|it| it != FaultType::Restart);
-        self.made.iter().filter(is_fault).count()
+        self.added.iter().filter(is_fault).count()
     }
 
     /// Explains to the learner why these edits break the rules, given the unlocked `tools` and the goal's
@@ -89,7 +89,7 @@ impl LearnerEdits {
         if self.removed {
             return Some(translate("lesson-removed", &[]));
         }
-        if self.scenery {
+        if self.changes_environment {
             return Some(translate("lesson-scenery", &[]));
         }
         if self.system && !is_unlocked("settings") {
@@ -98,10 +98,10 @@ impl LearnerEdits {
         if self.healed && !is_unlocked("heal") {
             return Some(translate("lesson-healed", &[]));
         }
-        if let Some(name) = self.made.iter().find(|name| is_setting(name) && !offers_setting(goal, name)) {
+        if let Some(name) = self.added.iter().find(|name| is_setting(name) && !offers_setting(goal, name)) {
             return Some(translate("lesson-setting", &[("setting", name.clone())]));
         }
-        if let Some(kind) = self.made.iter().find(|kind| !is_setting(kind) && !is_unlocked(kind)) {
+        if let Some(kind) = self.added.iter().find(|kind| !is_setting(kind) && !is_unlocked(kind)) {
             let name =
                 catalog().fault(kind).map_or_else(|| kind.replace('_', " "), |fault| fault.label.clone());
             return Some(translate("lesson-tool", &[("tool", name)]));

@@ -26,7 +26,7 @@ pub struct StepReport {
     /// The simulated time at which the solution reaches the goal (ns), if it does.
     pub reached: Option<u64>,
     /// One sentence for each problem with the step. Empty if the step is valid.
-    pub troubles: Vec<String>,
+    pub problems: Vec<String>,
 }
 
 /// Plays every step with its reference solution, and returns one report for each.
@@ -74,14 +74,14 @@ fn validate_step(document: &Scenario, lesson: &Lesson, step_index: usize) -> Ste
     let word_count = lesson.steps[step_index].text.split_whitespace().count();
     if word_count > MAX_WORDS_PER_STEP {
         let args = [("count", word_count.to_string()), ("most", MAX_WORDS_PER_STEP.to_string())];
-        report.troubles.push(translate("lesson-check-long", &args));
+        report.problems.push(translate("lesson-check-long", &args));
     }
     let Some(scenario) = scenario_at_step(document, lesson, step_index) else {
-        report.troubles.push(translate("lesson-check-before", &[]));
+        report.problems.push(translate("lesson-check-before", &[]));
         return report;
     };
     if let Err(problems) = play_step(&mut report, &scenario, lesson, step_index) {
-        report.troubles.extend(problems.list.iter().map(ToString::to_string));
+        report.problems.extend(problems.list.iter().map(ToString::to_string));
     }
     report
 }
@@ -106,20 +106,20 @@ fn play_step(
     let (solved, met_at) = solve(experiment, goal, &goal.solution)?;
     report.reached = met_at;
     if met_at.is_none() {
-        report.troubles.push(translate("lesson-check-never", &[]));
+        report.problems.push(translate("lesson-check-never", &[]));
     }
     let (unlocked_tools, _) = tools(lesson, step_index);
-    report.troubles.extend(learner_edits(&initial, solved.document()).rule_violation(&unlocked_tools, goal));
+    report.problems.extend(learner_edits(&initial, solved.document()).rule_violation(&unlocked_tools, goal));
 
     let no_intervention = Solution::default();
     if goal.solution != no_intervention {
         // A goal that is met without the learner's help teaches nothing.
         if let (_, Some(time)) = solve(open_at_start()?, goal, &no_intervention)? {
-            report.troubles.push(translate("lesson-check-alone", &[("time", format_time(time))]));
+            report.problems.push(translate("lesson-check-alone", &[("time", format_time(time))]));
         }
     } else if met_at == Some(report.opens) {
         // The learner only has to watch, but there is nothing left to wait for.
-        report.troubles.push(translate("lesson-check-already", &[]));
+        report.problems.push(translate("lesson-check-already", &[]));
     }
     Ok(())
 }

@@ -150,7 +150,7 @@ impl PlanInput<'_> {
                     to: self.end,
                     speed: self.speed_for_flight(NORMAL_FLIGHT_SECONDS).max(self.step_speed()),
                     slow: false,
-                    why: translate("pace-usual", &[]),
+                    reason: translate("pace-usual", &[]),
                 }
             });
         }
@@ -212,7 +212,7 @@ impl PlanInput<'_> {
                 from = from.max(previous.to);
             }
             if from < to {
-                segments.push(Segment { from, to, speed, slow: true, why: highlight.reason });
+                segments.push(Segment { from, to, speed, slow: true, reason: highlight.reason });
             }
         }
         segments
@@ -231,8 +231,8 @@ impl PlanInput<'_> {
         }
         let normal_speed = self.speed_for_flight(NORMAL_FLIGHT_SECONDS);
         // A speed close to normal needs no explanation.
-        let why = if speed > 2.0 * normal_speed { translate(reason_id, &[]) } else { String::new() };
-        Segment { from, to, speed: speed.max(normal_speed), slow: false, why }
+        let reason = if speed > 2.0 * normal_speed { translate(reason_id, &[]) } else { String::new() };
+        Segment { from, to, speed: speed.max(normal_speed), slow: false, reason }
     }
 
     /// Applies the budgets for a learner who is waiting for a goal.
@@ -298,7 +298,7 @@ impl PlanInput<'_> {
             split_at(segments, outage.to);
             for segment in segments.iter_mut() {
                 if !segment.slow && outage.from <= segment.from && segment.to <= outage.to {
-                    segment.why = translate("pace-outage", &[]);
+                    segment.reason = translate("pace-outage", &[]);
                 }
             }
         }

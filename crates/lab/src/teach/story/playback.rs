@@ -33,7 +33,8 @@ pub struct Segment {
     /// fast-forward.
     pub slow: bool,
     /// A short reason for the speed, such as "an election".
-    pub why: String,
+    #[serde(rename = "why")]
+    pub reason: String,
 }
 
 /// The playback speed at every point of a run. Times are simulated nanoseconds, and durations are real
@@ -156,9 +157,10 @@ impl PlaybackPlan {
     pub(super) fn merge_segments(mut self) -> Self {
         let mut merged: Vec<Segment> = Vec::new();
         for segment in std::mem::take(&mut self.segments) {
-            let is_unreadable = segment.why.is_empty()
+            let is_unreadable = segment.reason.is_empty()
                 || (!segment.slow && self.viewing_seconds(segment.from, segment.to) < MIN_READING_SECONDS);
-            let has_same_label = |other: &Segment| other.slow == segment.slow && other.why == segment.why;
+            let has_same_label =
+                |other: &Segment| other.slow == segment.slow && other.reason == segment.reason;
             match merged.last_mut() {
                 Some(previous) if is_unreadable || has_same_label(previous) => {
                     previous.to = segment.to;

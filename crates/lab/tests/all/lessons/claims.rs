@@ -18,21 +18,24 @@ fn a_lost_write_is_visible() {
     let (document, lesson) = &load("lesson-write-vanishes");
     let unsafe_writes = |step: usize| {
         let node = open_step(document, lesson, step).frame().nodes[0].clone();
-        (node.name_in_words, node.told.map(|writes| *writes))
+        (node.name_in_words, node.unsafe_writes.map(|writes| *writes))
     };
     assert_eq!(unsafe_writes(1).1, None, "every write is replicated");
     let (description, unreplicated) = unsafe_writes(3);
     let unreplicated = unreplicated.expect("n1 has unreplicated writes");
     assert!(
-        unreplicated.alone > 10 && unreplicated.lost == 0 && description.contains("only on this node"),
+        unreplicated.unreplicated > 10 && unreplicated.lost == 0 && description.contains("only on this node"),
         "{description}: {unreplicated:?}"
     );
     let goal = lesson.steps[3].goal.as_ref().expect("a goal");
     let experiment = open_step(document, lesson, 3);
     let (experiment, _) = solve(experiment, goal, &goal.solution).expect("the edits are valid");
     let after = experiment.frame().nodes[0].clone();
-    let lost = after.told.expect("the writes are lost");
-    assert!(lost.alone == 0 && lost.lost >= unreplicated.alone && lost.gone.len() == 4, "{lost:?}");
+    let lost = after.unsafe_writes.expect("the writes are lost");
+    assert!(
+        lost.unreplicated == 0 && lost.lost >= unreplicated.unreplicated && lost.recently_lost.len() == 4,
+        "{lost:?}"
+    );
     assert!(after.name_in_words.contains("acknowledged writes lost"), "{}", after.name_in_words);
 }
 

@@ -18,7 +18,7 @@ fn every_step_is_completed_by_its_solution() {
         for (index, step) in validate_lesson(&document, &lesson).into_iter().enumerate() {
             println!("{id} {}: {step:?}", index + 1);
             problems
-                .extend(step.troubles.into_iter().map(|problem| format!("{id} {}: {problem}", index + 1)));
+                .extend(step.problems.into_iter().map(|problem| format!("{id} {}: {problem}", index + 1)));
             let declared = &lesson.steps[index];
             let is_passive = declared.goal.is_none() && declared.question.is_none();
             problems.extend(is_passive.then(|| format!("{id} {}: there is nothing to do", index + 1)));

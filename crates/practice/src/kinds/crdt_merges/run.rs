@@ -67,7 +67,7 @@ pub(super) fn document(
 
 fn state(run: &Experiment, node: usize) -> Option<State> {
     let cluster: &Cluster<Hosted<Replica>> = run.simulation().as_cluster()?.downcast_ref()?;
-    let seen = cluster.nodes()[node].server()?.kept.state.seen.vector().to_vec();
+    let seen = cluster.nodes()[node].server()?.durable.state.seen.vector().to_vec();
     // The data types are private to their crate, but a replica's view lists their parts without any translated text.
     let items = run.simulation().observe(NodeId(node as u32), Detail::Full).items;
     let cells = items.into_iter().find_map(|item| match item {

@@ -85,7 +85,7 @@ fn random_ring(dice: &mut Dice, all_nodes: &[Node], is_join: bool) -> Option<Rin
 fn key_name(probe: &Experiment, position: u32) -> Option<String> {
     let mut names = ('a'..='z').flat_map(|a| ('a'..='z').map(move |b| format!("{position}-{a}{b}")));
     names.find(|name| {
-        probe.simulation().find(name).and_then(|it| it.ring_position()).map(scale) == Some(position)
+        probe.simulation().locate_key(name).and_then(|it| it.ring_position()).map(scale) == Some(position)
     })
 }
 
@@ -124,7 +124,7 @@ fn observe(ring: Ring, key_names: &[String]) -> Option<Handover> {
     let mut owners_at = |time_ms: u32| {
         run.seek(Nanos::from(time_ms) * MILLISECOND);
         let owner = |name: &String| {
-            let index = run.simulation().find(name)?.owner?;
+            let index = run.simulation().locate_key(name)?.owner?;
             ring.nodes.iter().copied().find(|node| node.number == index + 1)
         };
         key_names.iter().map(owner).collect::<Option<Vec<Node>>>()

@@ -89,7 +89,7 @@ fn document(replication: Replication, times: &[u32], lengths: &[u32], crash: u32
 /// Returns the key of each write, in the order of [`WRITES`].
 fn keys(run: &Experiment) -> Vec<u64> {
     let records = run.instance().history().records().iter();
-    Vec::from_iter(records.filter_map(|record| match &record.what {
+    Vec::from_iter(records.filter_map(|record| match &record.entry {
         Event::Invoke(call) => call.key(),
         Event::Complete { .. } => None,
     }))

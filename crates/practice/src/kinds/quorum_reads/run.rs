@@ -82,7 +82,7 @@ fn observe(mut run: Experiment, quorums: Quorums) -> Option<Read> {
                 name: registers::replica_name(index),
                 value: held.value as u32,
                 version: held.tag.time,
-                response_ms: (flight.at / MILLISECOND) as u32 - READ_MS,
+                response_ms: (flight.arrives / MILLISECOND) as u32 - READ_MS,
             })
         })
     };

@@ -99,7 +99,7 @@ fn server(run: &Experiment, node: NodeId) -> Option<Server> {
 /// Returns the messages between servers that are on their way, each with its ends and its arrival time.
 fn in_flight(run: &Experiment) -> impl Iterator<Item = ([NodeId; 2], Nanos, &Raft)> {
     run.simulation().core().in_flight().filter_map(|flight| match cluster(run)?.message(&flight)? {
-        Envelope::Server(message) => Some(([flight.from, flight.to], flight.at, message)),
+        Envelope::Server(message) => Some(([flight.from, flight.to], flight.arrives, message)),
         Envelope::Client(_) => None,
     })
 }

@@ -121,12 +121,12 @@ fn simulate(writes: &[Write], dice: &mut Dice) -> Option<Siblings> {
     let describe = |version: &dynamo::Version| {
         let mut clock = [0; COORDINATORS.len()];
         for entry in version.clock() {
-            *clock.get_mut(entry.name.node as usize)? = entry.counter;
+            *clock.get_mut(entry.writer.node as usize)? = entry.counter;
         }
         let replaces =
             |other: &dynamo::Version| after.contains(other) && other.covers(version, Versioning::Clocks);
         let successor = if after.contains(version) { None } else { Some(before.iter().position(replaces)?) };
-        Some(Version { clock, coordinator: version.own.name.node as usize, successor })
+        Some(Version { clock, coordinator: version.dot.writer.node as usize, successor })
     };
     let versions = before.iter().map(describe).collect::<Option<_>>()?;
     Some(Siblings { scenario: paused_at(run.document(), pause), versions })

@@ -7,7 +7,6 @@ use netsplit_sim::time::Nanos;
 /// violation of that guarantee adds the action.
 #[derive(Clone, Copy, Debug)]
 pub struct OneTimeAction {
-    /// The action's id.
     pub id: &'static str,
     /// The message id of the warning about a repetition.
     pub repeat_warning: &'static str,
@@ -36,7 +35,6 @@ impl OneTimeAction {
 #[derive(Clone, Copy, Debug)]
 pub struct StartAction {
     pub at: Nanos,
-    /// The action's id.
     pub id: &'static str,
     /// The name of its node.
     pub node: &'static str,

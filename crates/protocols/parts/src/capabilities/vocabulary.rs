@@ -44,19 +44,16 @@ impl Vocabulary {
         Self { included, ..self }
     }
 
-    /// Sets [`Self::states`].
     #[must_use]
     pub const fn with_states(self, states: &'static str) -> Self {
         Self { states, ..self }
     }
 
-    /// Sets [`Self::facts`].
     #[must_use]
     pub const fn with_facts(self, facts: &'static str) -> Self {
         Self { facts, ..self }
     }
 
-    /// Sets [`Self::values`].
     #[must_use]
     pub const fn with_values(self, values: &'static str) -> Self {
         Self { values, ..self }

@@ -23,14 +23,14 @@ pub enum Route {
     /// Use `Sticky` or `Any`, depending on [`Workload::sticky`].
     Session,
     /// Use the library in the client's own process ([`crate::host::Hosted::Library`]).
-    Own,
+    Library,
     /// Stay with one server until it redirects, resets the connection or times out. Then switch to the server
     /// that it named, or to the next one.
     Leader,
     /// Like `Leader`, but separately for each [slot](ClientConfig::slot) of keys. The client learns the
     /// owners of slots from redirects, or [asks for the whole map](crate::host::Overview::slot_map_request).
     /// Either way, its map can be stale.
-    Map,
+    SlotMap,
 }
 
 /// The settings that all clients of a run share.
@@ -48,38 +48,38 @@ pub struct ClientConfig {
     pub objects: &'static [Object],
     /// Whether every operation is a [`Function::Call`], as in load balancing.
     pub(super) calls_only: bool,
-    /// Maps a key to its slot, for [`Route::Map`]. By default, each key is its own slot.
+    /// Maps a key to its slot, for [`Route::SlotMap`]. By default, each key is its own slot.
     pub slot: fn(u64) -> u64,
     /// Whether the servers hand out the whole slot map.
     pub(crate) fetches_slot_map: bool,
     /// Whether messages arrive at most once, so that a refused write definitely had no effect. With
     /// datagrams, a duplicate of the refused request may still arrive and be accepted.
-    pub exact: bool,
+    pub is_at_most_once: bool,
     /// Whether a client sends [`super::ClientMessage::Cancel`] when an attempt times out.
-    pub cancels: bool,
-    /// Whether requests carry the client's timeout, in [`super::Request::patience`].
-    pub tells_patience: bool,
+    pub sends_cancel: bool,
+    /// Whether requests carry the client's timeout, in [`super::Request::timeout`].
+    pub sends_timeout: bool,
     /// Whether the reply may come from a different node than the one that received the request.
-    pub relayed: bool,
+    pub accepts_relayed_reply: bool,
     /// Whether to give up on a write whose outcome is unknown, instead of retrying it. Set this if servers do
     /// not deduplicate requests.
-    pub careful: bool,
+    pub gives_up_on_unknown_write: bool,
     /// Whether to skip servers that refuse connections, and to keep trying until the timeout if all of them
     /// do (gRPC's wait-for-ready).
     pub waits_for_ready: bool,
     /// Whether a client stays with its server after a failed attempt, if that server has completed another request in the
     /// meantime. Set this if servers forward requests, so that the failure may lie with another server.
     pub keeps_working_server: bool,
-    /// Whether a request that follows [`super::Answer::Once`] is marked with [`super::ASKING`].
-    pub says_once: bool,
+    /// Whether a request that follows [`super::Answer::RedirectOnce`] is marked with [`super::ASKING`].
+    pub marks_asking: bool,
     /// Whether the client gives each operation a timestamp from its own clock, and sends it as
     /// [`super::Request::session`].
-    pub timestamps: bool,
+    pub sends_timestamps: bool,
     /// Whether keys increase with time, like timestamps. Writes move to a new key every 100 ms, and reads go
     /// to recent keys.
-    pub rising: bool,
+    pub has_rising_keys: bool,
     /// Whether the session token is meaningless to people, so that the client's view hides it.
-    pub opaque: bool,
+    pub has_opaque_session: bool,
     /// The servers that serve reads, or `None` to route reads like writes.
     pub readers: Option<Readers>,
     /// How long an attempt keeps looking for a server that can serve it, within the workload's timeout. With
@@ -116,17 +116,17 @@ impl ClientConfig {
             calls_only: false,
             slot: |key| key,
             fetches_slot_map: false,
-            exact: true,
-            cancels: false,
-            tells_patience: false,
-            relayed: false,
-            careful: false,
+            is_at_most_once: true,
+            sends_cancel: false,
+            sends_timeout: false,
+            accepts_relayed_reply: false,
+            gives_up_on_unknown_write: false,
             waits_for_ready: false,
             keeps_working_server: false,
-            says_once: false,
-            timestamps: false,
-            rising: false,
-            opaque: false,
+            marks_asking: false,
+            sends_timestamps: false,
+            has_rising_keys: false,
+            has_opaque_session: false,
             readers: None,
             selection_timeout: 0,
             first_target: None,
@@ -149,10 +149,10 @@ impl ClientConfig {
         self
     }
 
-    /// Sets [`Self::exact`] according to whether all of the network's links are streams.
+    /// Sets [`Self::is_at_most_once`] according to whether all of the network's links are streams.
     #[must_use]
     pub fn with_network(mut self, network: &Network) -> Self {
-        self.exact = network.profiles.iter().all(|profile| profile.transport == Transport::Stream);
+        self.is_at_most_once = network.profiles.iter().all(|profile| profile.transport == Transport::Stream);
         self
     }
 

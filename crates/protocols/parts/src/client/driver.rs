@@ -36,7 +36,6 @@ use slot_map::SlotMap;
 /// A client's context, which has no disk.
 pub type ClientCtx<'a> = Context<'a, ClientMessage, ClientTimer, Infallible>;
 
-/// A client's timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ClientTimer {
     /// The workload's next operation is due.
@@ -49,7 +48,7 @@ pub enum ClientTimer {
     /// The backoff before a retry has ended: `(operation number, attempt)`.
     Retry(u64, u32),
     /// The pause after a round of redirects has ended: `(operation number, attempt, redirects so far)`.
-    Again(u64, u32, u32),
+    RedirectPause(u64, u32, u32),
 }
 
 /// The tokens that one retry takes from the retry budget. Each new operation adds `Workload::retry_permille`
@@ -114,7 +113,7 @@ struct Pending {
 /// State that only some systems' clients need. It is boxed to keep the other clients small.
 #[derive(Clone, Debug, Default)]
 struct OptionalState {
-    /// The owners of single slots, for [`Route::Map`]. They take precedence over `slot_map`, which is older.
+    /// The owners of single slots, for [`Route::SlotMap`]. They take precedence over `slot_map`, which is older.
     slot_owners: Map<u64, NodeId>,
     slot_map: SlotMap,
     /// The key of the lock that the client holds or is acquiring.
@@ -236,7 +235,7 @@ impl Client {
         self.stop_time = to_elapsed(self.config.workload.stop);
         self.refresh_slot_map(self.server, ctx);
         self.schedule_arrival(ctx);
-        self.environment(ctx);
+        self.traffic_changed(ctx);
     }
 
     fn schedule_arrival(&mut self, ctx: &mut ClientCtx<'_>) {
@@ -266,7 +265,7 @@ impl Client {
 
     /// Handles the start or end of a traffic fault. A spike adds arrivals and leaves the workload's own
     /// unchanged.
-    pub fn environment(&mut self, ctx: &mut ClientCtx<'_>) {
+    pub fn traffic_changed(&mut self, ctx: &mut ClientCtx<'_>) {
         let spike_permille = ctx.traffic().extra_permille;
         if spike_permille != self.spike_permille && self.config.workload.arrivals == Arrivals::Open {
             self.spike_permille = spike_permille;
@@ -299,7 +298,7 @@ impl Client {
                     self.start_attempt(number, ctx);
                 }
             }
-            ClientTimer::Again(number, attempt, redirects) => {
+            ClientTimer::RedirectPause(number, attempt, redirects) => {
                 let same_pause =
                     self.pending.get(number).is_some_and(|pending| pending.redirects == redirects);
                 if same_pause && self.is_in_phase(number, attempt, Phase::Pausing) {
@@ -341,7 +340,7 @@ impl Client {
         // The cap is at least `earned`, so that one operation's tokens always fit.
         let earned = u64::from(self.config.workload.retry_permille);
         self.retry_budget = (self.retry_budget + earned).min(RETRY_RESERVE.max(earned));
-        if self.config.timestamps {
+        if self.config.sends_timestamps {
             self.last_timestamp = (ctx.clock() / MICROSECOND).max(self.last_timestamp + 1);
         }
         let manual_target = manual.and_then(|manual| manual.target);
@@ -448,14 +447,16 @@ impl Client {
             client: ctx.me(),
             operation: pending.operation,
             attempt: pending.attempt,
-            work: pending.query_time.unwrap_or_else(|| generator::work_draw(number, pending.attempt, ctx)),
+            work_draw: pending
+                .query_time
+                .unwrap_or_else(|| generator::work_draw(number, pending.attempt, ctx)),
             // The meaning of this field depends on the system; see `Request::session`.
             session: match pending.timestamp {
                 0 if pending.asking => ASKING,
                 0 => session,
                 timestamp => timestamp,
             },
-            patience: if self.config.tells_patience { timeout } else { 0 },
+            timeout: if self.config.sends_timeout { timeout } else { 0 },
         };
         // A call has its own connection, which the client closes when the attempt times out.
         if self.config.calls_only && timeout > 0 {
@@ -467,7 +468,7 @@ impl Client {
 
     /// Tells the server that the client has abandoned the current attempt, if the system supports that.
     fn send_cancel(&mut self, number: u64, ctx: &mut ClientCtx<'_>) {
-        if self.config.cancels
+        if self.config.sends_cancel
             && let Some(pending) = self.pending.get(number)
         {
             ctx.send(pending.target, ClientMessage::Cancel(ctx.me(), number, pending.attempt));
@@ -492,7 +493,7 @@ impl Client {
         self.mark_responsive(from);
         let number = reply.number;
         let Some(pending) = self.pending.get(number) else { return };
-        let from_target = pending.target == from || self.config.relayed;
+        let from_target = pending.target == from || self.config.accepts_relayed_reply;
         let is_current =
             pending.attempt == reply.attempt && pending.phase == Phase::AwaitingReply && from_target;
         if is_current && self.waits_for_server() && self.continue_selection(&reply, ctx) {
@@ -505,8 +506,8 @@ impl Client {
             _ if !is_current => {}
             Answer::Refused(cause) => self.attempt_failed(number, cause, Execution::NotExecuted, ctx),
             Answer::Redirect(hint) => self.redirect(number, hint, Redirect::Permanent, ctx),
-            Answer::Once(node) => self.redirect(number, Some(node), Redirect::Temporary, ctx),
-            Answer::Unsure(cause) => {
+            Answer::RedirectOnce(node) => self.redirect(number, Some(node), Redirect::Temporary, ctx),
+            Answer::Unknown(cause) => {
                 if let Some(pending) = self.pending.get_mut(number) {
                     pending.maybe_executed = true;
                 }
@@ -553,7 +554,7 @@ impl Client {
         if !keeps_server && (execution == Execution::Unknown || cause == Cause::Unavailable) {
             if self.config.fetches_slot_map {
                 self.refresh_slot_map_avoiding(target, ctx);
-            } else if self.server == target || self.config.route == Route::Map {
+            } else if self.server == target || self.config.route == Route::SlotMap {
                 self.update_route(key, self.config.next_target(target));
             } else if matches!(self.config.readers, Some(Readers::Others)) && !is_update {
                 self.optional_state.get_or_insert_default().read_failovers += 1;
@@ -563,12 +564,12 @@ impl Client {
         let Some(pending) = self.pending.get_mut(number) else { return };
         let workload = &self.config.workload;
         let uses_budget = workload.retry_permille > 0;
-        let could_duplicate = self.config.careful && is_update && pending.maybe_executed;
+        let could_duplicate = self.config.gives_up_on_unknown_write && is_update && pending.maybe_executed;
         let out_of_retries =
             pending.attempt >= workload.retries || (uses_budget && self.retry_budget < RETRY_COST);
         if could_duplicate || out_of_retries {
             // Even a refused write may take effect if the network delivers a second copy of it.
-            let network_may_duplicate = !self.config.exact;
+            let network_may_duplicate = !self.config.is_at_most_once;
             let is_unknown = is_update && (pending.maybe_executed || network_may_duplicate);
             let outcome = if is_unknown { Outcome::Unknown(cause) } else { Outcome::Fail(cause) };
             self.finish(number, outcome, ctx);

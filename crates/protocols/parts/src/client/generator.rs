@@ -26,9 +26,9 @@ const HOT_KEY: Purpose = Purpose::named("client.hot");
 const WORK: Purpose = Purpose::named("client.work");
 const ROUTE: Purpose = Purpose::named("client.route");
 
-/// With [`ClientConfig::rising`], the time after which writes move on to the next key.
+/// With [`ClientConfig::has_rising_keys`], the time after which writes move on to the next key.
 const RISING_KEY_PERIOD: Nanos = 100 * MILLISECOND;
-/// With [`ClientConfig::rising`], the number of most recent keys that reads choose from.
+/// With [`ClientConfig::has_rising_keys`], the number of most recent keys that reads choose from.
 const RECENT_KEYS: u32 = 20;
 
 /// The origin of an operation. Each source numbers its operations separately, so a spike or a manual
@@ -112,7 +112,7 @@ pub(super) fn spike_gap(mean_gap: f64, sequence: u64, spike_permille: u32, ctx: 
     exponential(mean_gap * 1000.0 / f64::from(spike_permille), ctx.draw(SPIKE, sequence))
 }
 
-/// Draws [`Request::work`](super::Request::work) for an attempt.
+/// Draws [`Request::work_draw`](super::Request::work_draw) for an attempt.
 pub(super) fn work_draw(number: u64, attempt: u32, ctx: &ClientCtx<'_>) -> u64 {
     ctx.draw(WORK, attempt_key(number, attempt))
 }
@@ -146,7 +146,7 @@ impl ClientConfig {
         let random = ctx.draw(KEY, number);
         let key = if is_hot {
             traffic.hot_key
-        } else if self.rising {
+        } else if self.has_rising_keys {
             // Keys increase with time. Writes use the newest key, and reads use a recent one.
             let age = if function.may_write() { 0 } else { u64::from(draw::below(random, RECENT_KEYS)) };
             (ctx.clock() / RISING_KEY_PERIOD).saturating_sub(age)
@@ -163,7 +163,7 @@ impl ClientConfig {
     fn sample_function(&self, is_read: bool, random: u64) -> Function {
         let offered = || {
             // Background objects are for the system's own nodes, not for clients.
-            let objects = self.objects.iter().filter(|object| !object.aside);
+            let objects = self.objects.iter().filter(|object| !object.is_background);
             objects.flat_map(|object| object.functions).copied().filter(|(_, weight)| *weight > 0)
         };
         // A dequeue counts as a read, because it is how clients observe a queue.

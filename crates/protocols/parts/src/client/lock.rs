@@ -1,7 +1,7 @@
 //! Records in the history how one of the system's own nodes acquires and releases a lock.
 //!
 //! The lock checker can then verify mutual exclusion among servers. The system must list a
-//! [background](crate::operations::Object::aside) lock object.
+//! [background](crate::operations::Object::is_background) lock object.
 
 use netsplit_sim::history::{Cause, Function, Operation, Outcome};
 use netsplit_sim::node::{Context, Message};
@@ -15,11 +15,11 @@ pub enum LockState {
     #[default]
     Free,
     /// The node is acquiring the lock.
-    Wants,
+    Acquiring,
     /// The node holds the lock.
-    Has,
+    Held,
     /// The node is releasing the lock and no longer relies on it.
-    Returns,
+    Releasing,
 }
 
 /// Translates changes of a node's [`LockState`] into acquire and release operations in the history.
@@ -42,14 +42,13 @@ impl Lock {
         let success = Outcome::Ok(None);
         // Complete the operation that was in flight.
         match (previous, state) {
-            (LockState::Wants, LockState::Has) | (LockState::Returns, LockState::Free | LockState::Wants) => {
-                self.complete(success, ctx)
-            }
+            (LockState::Acquiring, LockState::Held)
+            | (LockState::Releasing, LockState::Free | LockState::Acquiring) => self.complete(success, ctx),
             // The release failed, so the node still holds the lock.
-            (LockState::Returns, LockState::Has) => self.complete(Outcome::Fail(Cause::Refused), ctx),
+            (LockState::Releasing, LockState::Held) => self.complete(Outcome::Fail(Cause::Refused), ctx),
             // The node stopped waiting, but its request may still be granted.
-            (LockState::Wants, LockState::Free) => self.complete(Outcome::Unknown(Cause::Refused), ctx),
-            (LockState::Has, LockState::Free | LockState::Wants) => {
+            (LockState::Acquiring, LockState::Free) => self.complete(Outcome::Unknown(Cause::Refused), ctx),
+            (LockState::Held, LockState::Free | LockState::Acquiring) => {
                 self.invoke(Function::Release, ctx);
                 self.complete(success, ctx);
             }
@@ -57,10 +56,10 @@ impl Lock {
         }
         // Start the operation that the new state waits for.
         match (previous, state) {
-            (LockState::Free | LockState::Has | LockState::Returns, LockState::Wants) => {
+            (LockState::Free | LockState::Held | LockState::Releasing, LockState::Acquiring) => {
                 self.invoke(Function::Acquire, ctx)
             }
-            (LockState::Has, LockState::Returns) => self.invoke(Function::Release, ctx),
+            (LockState::Held, LockState::Releasing) => self.invoke(Function::Release, ctx),
             _ => {}
         }
     }

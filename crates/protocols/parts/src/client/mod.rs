@@ -49,13 +49,13 @@ pub struct Request {
     /// expensive request is expensive on any server.
     ///
     /// If the servers have [cores](netsplit_sim::composite::set_cores), it is the query time (ns) instead.
-    pub work: u64,
+    pub work_draw: u64,
     /// The highest [`Reply::session`] that the client has received, or 0. It may instead be [`ASKING`], or,
-    /// with [`ClientConfig::timestamps`], the operation's timestamp (µs). With
+    /// with [`ClientConfig::sends_timestamps`], the operation's timestamp (µs). With
     /// [`NearestServers::with_fallback`], it holds the servers that the client cannot reach.
     pub session: u64,
-    /// The client's timeout, or 0 unless [`ClientConfig::tells_patience`] is set.
-    pub patience: Nanos,
+    /// The client's timeout, or 0 unless [`ClientConfig::sends_timeout`] is set.
+    pub timeout: Nanos,
 }
 
 impl Request {
@@ -73,7 +73,7 @@ impl Request {
 /// A value of [`Request::session`] that marks a request as deliberately sent to this server, like Redis
 /// Cluster's `ASKING` command.
 ///
-/// With [`ClientConfig::says_once`], the client sets it when following [`Answer::Once`]. With a
+/// With [`ClientConfig::marks_asking`], the client sets it when following [`Answer::RedirectOnce`]. With a
 /// [`ClientConfig::selection_timeout`], it sets it on a manual operation that names its server.
 pub const ASKING: u64 = u64::MAX;
 
@@ -104,9 +104,9 @@ pub enum Answer {
     /// none.
     Redirect(Option<NodeId>),
     /// The client should send only this request to the given node, because the key is migrating there.
-    Once(NodeId),
+    RedirectOnce(NodeId),
     /// The server stopped waiting for the result. The operation may have taken effect, or may still do so.
-    Unsure(Cause),
+    Unknown(Cause),
 }
 
 impl Answer {
@@ -114,8 +114,8 @@ impl Answer {
     pub fn status(self) -> u16 {
         match self {
             Self::Ok(_) => 200,
-            Self::Redirect(_) | Self::Once(_) => 307,
-            Self::Refused(cause) | Self::Unsure(cause) => status_of(cause),
+            Self::Redirect(_) | Self::RedirectOnce(_) => 307,
+            Self::Refused(cause) | Self::Unknown(cause) => status_of(cause),
         }
     }
 }
@@ -138,7 +138,6 @@ pub struct Reply {
 pub enum ClientMessage {
     /// A request to a server.
     Request(Request),
-    /// A reply to a client.
     Reply(Reply),
     /// Tells a server that the client has stopped waiting: `(client, operation number, attempt)`.
     Cancel(NodeId, u64, u32),
@@ -189,11 +188,9 @@ impl Message for ClientMessage {
                 digest::of(&[3, u64::from(client.0), *number, u64::from(*attempt)])
             }
             // The timeout is hashed only if the request carries one.
-            Self::Request(request) if request.patience > 0 => digest::of(&[
-                4,
-                request.patience,
-                Self::Request(Request { patience: 0, ..*request }).digest(),
-            ]),
+            Self::Request(request) if request.timeout > 0 => {
+                digest::of(&[4, request.timeout, Self::Request(Request { timeout: 0, ..*request }).digest()])
+            }
             Self::Request(request) => digest::of(&[
                 1,
                 u64::from(request.client.0),
@@ -211,8 +208,8 @@ impl Message for ClientMessage {
                     Answer::Ok(Some(value)) => (2, value),
                     Answer::Refused(cause) => (3, cause as u64),
                     Answer::Redirect(node) => (4, node.map_or(0, |node| u64::from(node.0) + 1)),
-                    Answer::Once(node) => (5, u64::from(node.0)),
-                    Answer::Unsure(cause) => (6, cause as u64),
+                    Answer::RedirectOnce(node) => (5, u64::from(node.0)),
+                    Answer::Unknown(cause) => (6, cause as u64),
                 };
                 digest::of(&[2, reply.number, u64::from(reply.attempt), tag, value, reply.session])
             }

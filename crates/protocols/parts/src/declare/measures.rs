@@ -4,12 +4,12 @@ use netsplit_sim::declare::Series;
 
 /// Declares a series whose current value is charted.
 pub const fn gauge() -> Series {
-    Series { id: "", chart: "", counts: false }
+    Series { id: "", chart: "", is_counter: false }
 }
 
 /// Declares a running total since the start of the run, which is charted as a rate per second.
 pub const fn total() -> Series {
-    Series { counts: true, ..gauge() }
+    Series { is_counter: true, ..gauge() }
 }
 
 /// Declares a system's metrics as a struct with one `f64` field per series, in chart order.

@@ -59,7 +59,7 @@ impl Setting for bool {
 
 impl Setting for Distribution {
     fn read(value: &Value) -> Option<Self> {
-        if let Value::Law(distribution) = value { Some(distribution.clone()) } else { None }
+        if let Value::Distribution(distribution) = value { Some(distribution.clone()) } else { None }
     }
 }
 
@@ -132,7 +132,7 @@ pub const fn switch(default: bool) -> Parameter<bool> {
 
 /// Declares a distribution of durations. `max` limits each of the distribution's own parameters.
 pub const fn distribution(default: DefaultDistribution, max: Nanos) -> Parameter<Distribution> {
-    Parameter::new(Kind::Law(default, max))
+    Parameter::new(Kind::Distribution(default, max))
 }
 
 /// Declares a choice among `(id, label)` options of a [`choices!`](crate::choices) enum. The first is the

@@ -49,8 +49,8 @@ pub trait Role<N: Node> {
     fn act(&mut self, _action: &Action, _ctx: &mut Ctx<'_, N>) -> bool {
         false
     }
-    /// Estimates the heap bytes that a clone allocates; see [`Node::heap`].
-    fn heap(&self) -> usize {
+    /// Estimates the heap bytes that a clone allocates; see [`Node::heap_bytes`].
+    fn heap_bytes(&self) -> usize {
         // The same default as `Node::heap_bytes`.
         2_048
     }
@@ -96,8 +96,8 @@ impl<N: Node, R: Role<N> + ?Sized> Role<N> for Box<R> {
     fn act(&mut self, action: &Action, ctx: &mut Ctx<'_, N>) -> bool {
         (**self).act(action, ctx)
     }
-    fn heap(&self) -> usize {
-        (**self).heap()
+    fn heap_bytes(&self) -> usize {
+        (**self).heap_bytes()
     }
 }
 
@@ -212,8 +212,8 @@ macro_rules! roles {
             fn digest(&self) -> u64 {
                 match self { $(Self::$role(node) => $crate::declare::Role::<Self>::digest(node),)* }
             }
-            fn heap(&self) -> usize {
-                match self { $(Self::$role(node) => $crate::declare::Role::<Self>::heap(node),)* }
+            fn heap_bytes(&self) -> usize {
+                match self { $(Self::$role(node) => $crate::declare::Role::<Self>::heap_bytes(node),)* }
             }
             fn observe(
                 &self,

@@ -18,12 +18,12 @@ impl Server {
     /// Starts or restarts the member.
     pub fn start(&mut self, disk: &Disk, ctx: &mut EtcdCtx<'_>) {
         self.begin_event();
-        self.life = ctx.incarnation();
+        self.incarnation = ctx.incarnation();
         // Start a new number range, so that a ReadIndex reply from before the restart cannot match a new
         // request.
-        self.reads.number_from(u64::from(self.life) << 32);
+        self.reads.number_from(u64::from(self.incarnation) << 32);
         with_raft_ctx(ctx, |ctx| self.replica.start(disk, ctx));
-        if self.life > 0 {
+        if self.incarnation > 0 {
             self.dial_peers(ctx);
         }
         self.apply_committed(ctx);
@@ -118,10 +118,10 @@ impl Server {
     }
 
     /// Estimates the heap bytes that a clone allocates.
-    pub fn heap(&self) -> usize {
+    pub fn heap_bytes(&self) -> usize {
         // The log is in memory and on disk.
         let maps = 120 * (self.waiting.len() + self.watchers.len());
-        size_of::<Self>() + 2 * self.replica.log.heap() + self.store.heap() + maps
+        size_of::<Self>() + 2 * self.replica.log.heap_bytes() + self.store.heap_bytes() + maps
     }
 
     pub fn digest(&self) -> u64 {

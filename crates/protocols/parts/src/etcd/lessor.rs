@@ -18,9 +18,9 @@ use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::view::Text;
 
 use super::message::{Etcd, Talk};
-use super::params::Broken;
+use super::params::PlantedBug;
 use super::serve::Confirmation;
-use super::server::{Deed, EtcdCtx, Server, say};
+use super::server::{EtcdCtx, MemberAction, Server, say};
 use super::store::Kind;
 
 /// The interval after which a revocation is proposed again (`defaultExpiredleaseRetryInterval`).
@@ -29,7 +29,6 @@ const REVOKE_RETRY_INTERVAL: Nanos = 3 * SECOND;
 /// A leader counts as active if it has sent heartbeats within this many heartbeat intervals (`isActive`).
 const ACTIVE_HEARTBEATS: Nanos = 3;
 
-/// A keep-alive request.
 #[derive(Clone, Copy, Debug)]
 pub struct KeepAliveRequest {
     /// The client that sent it.
@@ -71,14 +70,14 @@ impl Server {
     /// Stops tracking lease time after the member loses its leadership.
     pub(super) fn demote(&mut self) {
         self.lessor.term = None;
-        if !matches!(self.config.broken, Broken::LocalExpiry | Broken::RevokesForwarded) {
+        if !matches!(self.config.broken, PlantedBug::LocalExpiry | PlantedBug::RevokesForwarded) {
             self.lessor.expiry.clear();
         }
         self.lessor.revoking.clear();
     }
 
     pub(super) fn track_lease(&mut self, lease: u64, ctx: &EtcdCtx<'_>) {
-        if self.lessor.term.is_some() || self.config.broken == Broken::LocalExpiry {
+        if self.lessor.term.is_some() || self.config.broken == PlantedBug::LocalExpiry {
             let ttl = self.store.leases.get(&lease).copied().unwrap_or(0);
             self.lessor.expiry.insert(lease, ctx.elapsed() + ttl);
         }
@@ -90,7 +89,7 @@ impl Server {
         self.lessor.revoking.remove(&lease);
         if self.lessor.term.is_some() && kind == Kind::Expire {
             if until > ctx.elapsed() {
-                self.deeds.push(Deed::Early(lease));
+                self.recent_actions.push(MemberAction::RevokedEarly(lease));
             }
             ctx.note(|| Text::new("etcd-expired").with("lease", lease));
         }
@@ -107,7 +106,7 @@ impl Server {
 
     /// Whether the leader has sent heartbeats recently enough to assume that it is still the leader.
     fn is_active(&self, ctx: &EtcdCtx<'_>) -> bool {
-        ctx.elapsed().saturating_sub(self.replica.beat_at) <= ACTIVE_HEARTBEATS * self.config.heartbeat
+        ctx.elapsed().saturating_sub(self.replica.last_heartbeat) <= ACTIVE_HEARTBEATS * self.config.heartbeat
     }
 
     /// Renews a lease and sends the reply.
@@ -133,18 +132,17 @@ impl Server {
         Some(*ttl)
     }
 
-    /// Revokes expired leases.
     pub(super) fn revoke_expired_leases(&mut self, ctx: &mut EtcdCtx<'_>) {
         let now = ctx.elapsed();
         let expired = self.lessor.expiry.iter().filter(|(_, until)| **until <= now);
         let expired: Vec<u64> = expired.map(|(lease, _)| *lease).collect();
-        if self.config.broken == Broken::LocalExpiry {
+        if self.config.broken == PlantedBug::LocalExpiry {
             // The planted bug: every member revokes by its own clock, without the log.
             for lease in expired {
                 let before = self.store.revision;
                 self.store.revoke(lease);
                 self.lessor.expiry.remove(&lease);
-                self.fresh.extend(self.store.since(before + 1));
+                self.recent_changes.extend(self.store.since(before + 1));
             }
             return;
         }
@@ -160,7 +158,7 @@ impl Server {
         }
         // During a leadership transfer or after a stall, a revocation could reach a successor that has reset
         // the lease (`revokeExpiredLeases` in `server.go`).
-        let is_stalled = !self.is_active(ctx) && self.config.broken != Broken::RevokesForwarded;
+        let is_stalled = !self.is_active(ctx) && self.config.broken != PlantedBug::RevokesForwarded;
         if self.leader() != Some(self.replica.me()) || is_stalled {
             return;
         }

@@ -7,7 +7,7 @@ use netsplit_sim::digest::{self, Digest};
 use netsplit_sim::node::{Message, NodeId};
 use netsplit_sim::time::Nanos;
 
-use super::store::{Done, Event, Kind};
+use super::store::{CommandResult, Event, Kind};
 use crate::messages;
 use crate::raft::{Command, Entry, Payload, Raft};
 
@@ -17,7 +17,7 @@ pub enum Talk {
     /// A client's request: (request number, kind, lease id or the TTL to grant).
     Ask(u64, Kind, u64),
     /// The reply to a request: (request number, result, store revision).
-    Answer(u64, Done, u64),
+    Answer(u64, CommandResult, u64),
     /// A client's keep-alive for a lease.
     KeepAlive(u64),
     /// The reply to a keep-alive: (lease, TTL in ns). A TTL of 0 means that the lease no longer exists.
@@ -59,10 +59,10 @@ impl Talk {
         kind.place()
     }
 
-    fn word(&self) -> u64 {
+    fn digest(&self) -> u64 {
         match self {
             Self::Ask(number, kind, lease) => digest::of(&[1, *number, *kind as u64, *lease]),
-            Self::Answer(number, done, revision) => digest::of(&[2, *number, done.word(), *revision]),
+            Self::Answer(number, done, revision) => digest::of(&[2, *number, done.digest(), *revision]),
             Self::KeepAlive(lease) => digest::of(&[3, *lease]),
             Self::Alive(lease, ttl) => digest::of(&[4, *lease, *ttl]),
             Self::Watch(watch_id, key, from) => {
@@ -71,7 +71,7 @@ impl Talk {
             Self::Progress(watch_id) => digest::of(&[6, u64::from(*watch_id)]),
             Self::Events(watch_id, after, until, events) => Digest::new()
                 .all([7, u64::from(*watch_id), *after, *until])
-                .all(events.iter().map(Event::word))
+                .all(events.iter().map(Event::digest))
                 .end(),
             Self::Compacted(watch_id, revision) => digest::of(&[8, u64::from(*watch_id), *revision]),
         }
@@ -115,7 +115,7 @@ impl Message for Etcd {
             Self::Renew(client, lease, ttl) => {
                 digest::of(&[14, u64::from(client.0), *lease, ttl.map_or(0, |ttl| 1 + ttl)])
             }
-            Self::Talk(talk) => digest::of(&[15, talk.word()]),
+            Self::Talk(talk) => digest::of(&[15, talk.digest()]),
             Self::Dial(is_reply) => digest::of(&[16, u64::from(*is_reply)]),
         }
     }

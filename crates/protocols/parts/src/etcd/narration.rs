@@ -23,7 +23,7 @@ pub fn decide(note: &Text, settings: &RaftSettings) -> Option<Reason> {
 
 /// Returns whether a member's Raft loop is waiting for a stalled disk.
 pub fn is_stuck_in_fsync(member: &Server, context: &NarrationContext<'_>) -> bool {
-    context.core.nodes[member.replica.me().index()].stalled && member.replica.is_syncing()
+    context.core.nodes[member.replica.me().index()].is_disk_stalled && member.replica.is_syncing()
 }
 
 /// Returns whether a wait says that too few members work, so that not even an election can end it.

@@ -28,7 +28,7 @@ parameters! {
         hold: Nanos = duration(3 * SECOND, 0, 3600 * SECOND).in_group("clients"),
         sync: Distribution = SYNC_TIME.in_group("machine"),
         service: Nanos = SERVICE_TIME.in_group("machine"),
-        broken: Broken = Broken::OPTION.in_group("broken"),
+        broken: PlantedBug = PlantedBug::OPTION.in_group("broken"),
     }
 }
 
@@ -43,8 +43,7 @@ choices! {
 }
 
 choices! {
-    /// A planted bug.
-    pub enum Broken {
+    pub enum PlantedBug {
         /// etcd as documented.
         Nothing = "none",
         /// Linearizable reads are answered without asking the leader.
@@ -62,28 +61,28 @@ choices! {
 
 impl Config {
     /// Builds the consensus module's configuration.
-    pub(super) fn rules(&self) -> RaftConfig {
+    pub(super) fn raft_config(&self) -> RaftConfig {
         RaftConfig {
             election_min: self.election,
             election_max: 2 * self.election,
             heartbeat: self.heartbeat,
             pre_vote: self.pre_vote,
             check_quorum: true,
-            refuse: true,
+            has_sticky_leader: true,
             lease: 0,
-            joint: false,
+            joint_consensus: false,
             max_entries: 64,
-            inflight: 512,
-            batch: 0,
+            max_inflight: 512,
+            batch_delay: 0,
             // `stepLeader` broadcasts the commit index as soon as `maybeCommit` advances it.
-            announce: true,
-            in_turn: true,
-            compact: self.snapshot_count.min(COMPACTION_INTERVAL),
-            keep: self.snapshot_count / 2,
+            announces_commit: true,
+            persists_before_sending: true,
+            snapshot_interval: self.snapshot_count.min(COMPACTION_INTERVAL),
+            catch_up_entries: self.snapshot_count / 2,
             // etcd sends a snapshot as one stream (`snap.Message`).
-            chunk: u32::MAX,
+            chunk_bytes: u32::MAX,
             measure_from: 0,
-            broken: raft::PlantedBug::Nothing,
+            planted_bug: raft::PlantedBug::Nothing,
         }
     }
 

@@ -19,8 +19,8 @@ use netsplit_sim::time::Nanos;
 
 use super::lessor::KeepAliveRequest;
 use super::message::{Etcd, Talk};
-use super::params::{Broken, Consistency};
-use super::server::{Deed, EtcdCtx, Server, TICK, say, with_raft_ctx};
+use super::params::{Consistency, PlantedBug};
+use super::server::{EtcdCtx, MemberAction, Server, TICK, say, with_raft_ctx};
 use super::store::Event;
 use super::turns::Input;
 use crate::client::{Answer, Request};
@@ -101,8 +101,8 @@ impl Server {
             self.answer(&request, ctx);
             return;
         }
-        self.deeds.push(Deed::Asked(request.client, request.operation.number));
-        if self.config.broken == Broken::NoReadIndex {
+        self.recent_actions.push(MemberAction::ReadArrived(request.client, request.operation.number));
+        if self.config.broken == PlantedBug::NoReadIndex {
             self.answer(&request, ctx);
             return;
         }
@@ -113,7 +113,7 @@ impl Server {
     fn answer(&mut self, request: &Request, ctx: &mut EtcdCtx<'_>) {
         if self.config.reads == Consistency::Linearizable {
             let (client, number) = (request.client, request.operation.number);
-            self.deeds.push(Deed::Answered(client, number, self.store.revision));
+            self.recent_actions.push(MemberAction::ReadAnswered(client, number, self.store.revision));
         }
         self.accesses.record_read(request, self.applied, ctx.clock());
         request.reply(Answer::Ok(self.store.get(request.operation.key)), ctx);
@@ -165,7 +165,7 @@ impl Server {
         if !self.is_leader() {
             self.reads.confirmations.clear();
         }
-        for read in std::mem::take(&mut self.replica.ready) {
+        for read in std::mem::take(&mut self.replica.ready_reads) {
             match self.reads.confirmations.remove(&read) {
                 Some(Confirmation::ReadIndex(member, number)) if member == self.replica.me() => {
                     self.reads.indexed(number, self.replica.commit);
@@ -226,7 +226,7 @@ impl Server {
         self.watchers.retain(|watcher| watcher.client != client);
         self.watch_stalled_since.remove(&client.0);
         let now = self.store.revision;
-        let forgets = self.config.broken == Broken::WatchForgets;
+        let forgets = self.config.broken == PlantedBug::WatchForgets;
         let next = if start == 0 || forgets { now + 1 } else { start };
         let sent_up_to = if start == 0 { now } else { start - 1 };
         self.watchers.push(Watcher { client, watch_id, key, next, sent_up_to });

@@ -23,7 +23,7 @@ use netsplit_sim::view::Text;
 
 use super::lessor::{KeepAliveRequest, Lessor};
 use super::message::{Etcd, Talk};
-use super::params::{Broken, Config};
+use super::params::{Config, PlantedBug};
 use super::serve::{Reads, Watcher};
 use super::startup::ActivePeers;
 use super::store::{Event, Kind, LOCK, Store};
@@ -43,7 +43,6 @@ const RESTART_DELAY: Nanos = 10 * SECOND;
 /// The timers of members and of watch and lock clients.
 #[derive(Clone, Copy, Debug)]
 pub enum Timer {
-    /// A Raft timer.
     Raft(raft::Timer),
     /// A member's periodic housekeeping.
     Tick,
@@ -72,15 +71,15 @@ pub enum SessionTimer {
 
 /// Something that a member did during the current event, recorded for the invariant checker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Deed {
+pub enum MemberAction {
     /// A linearizable read arrived: (client, number).
-    Asked(NodeId, u64),
+    ReadArrived(NodeId, u64),
     /// A linearizable read was answered: (client, number, revision).
-    Answered(NodeId, u64, u64),
+    ReadAnswered(NodeId, u64, u64),
     /// A write was acknowledged at this revision.
     Acknowledged(u64),
     /// This lease was revoked as expired, although it was still valid on this leader's clock.
-    Early(u64),
+    RevokedEarly(u64),
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -125,11 +124,11 @@ pub struct Server {
     /// The number of events handled.
     pub events: u64,
     /// The member's incarnation number.
-    pub life: u32,
+    pub incarnation: u32,
     /// The member's actions during the current event.
-    pub deeds: Vec<Deed>,
+    pub recent_actions: Vec<MemberAction>,
     /// The changes applied during the current event.
-    pub fresh: Vec<Event>,
+    pub recent_changes: Vec<Event>,
 }
 
 /// Runs `run` in a context that wraps the consensus module's messages and timers.
@@ -146,7 +145,7 @@ impl Server {
     /// Creates a member with the initial cluster configuration.
     pub fn new(me: NodeId, config: Arc<Config>, initial: Members) -> Self {
         Self {
-            replica: Replica::new(me, Arc::new(config.rules()), initial),
+            replica: Replica::new(me, Arc::new(config.raft_config()), initial),
             config,
             store: Store::default(),
             applied: 0,
@@ -163,18 +162,18 @@ impl Server {
             notified: 0,
             lessor: Lessor::default(),
             events: 0,
-            life: 0,
-            deeds: Vec::new(),
-            fresh: Vec::new(),
+            incarnation: 0,
+            recent_actions: Vec::new(),
+            recent_changes: Vec::new(),
         }
     }
 
     /// Configures the member's machine. `role` is the index of the members' node role.
     pub fn configure(&self, meta: &mut NodeMeta, role: u8) {
         meta.workers = 1;
-        meta.sync = self.config.sync.clone();
+        meta.sync_time = self.config.sync.clone();
         // `ConnReadTimeout` and `ConnWriteTimeout` (server/etcdserver/api/rafthttp/peer.go, v3.5).
-        meta.patience = vec![(role, 5 * SECOND)];
+        meta.keepalive_timeouts = vec![(role, 5 * SECOND)];
     }
 
     /// Remembers the progress of the `crashed` incarnation for [`Self::displayed_revision`].
@@ -301,8 +300,8 @@ impl Server {
 
     pub(super) fn begin_event(&mut self) {
         self.events += 1;
-        self.deeds.clear();
-        self.fresh.clear();
+        self.recent_actions.clear();
+        self.recent_changes.clear();
         self.replica.begin_event();
     }
 
@@ -312,7 +311,7 @@ impl Server {
         if self.lessor.term.is_some() && self.lessor.term != leader_term {
             self.demote();
         }
-        if let Some(snapshot) = self.replica.restored.take()
+        if let Some(snapshot) = self.replica.snapshot_to_load.take()
             && let Some(store) = snapshot.state.downcast_ref::<Store>()
         {
             self.store = store.clone();
@@ -349,9 +348,9 @@ impl Server {
 
     fn apply(&mut self, command: &Command, ctx: &mut EtcdCtx<'_>) {
         let before = self.store.revision;
-        let unchecked = self.config.broken == Broken::Unchecked && !self.is_leader();
+        let unchecked = self.config.broken == PlantedBug::Unchecked && !self.is_leader();
         let done = self.store.apply(self.applied, command, unchecked);
-        self.fresh.extend(self.store.since(before + 1));
+        self.recent_changes.extend(self.store.since(before + 1));
         let kind = Kind::of(command);
         if kind == Kind::Client && self.store.revision > before {
             self.accesses.record_write(command.operation.key, self.applied, ctx.clock());
@@ -368,7 +367,7 @@ impl Server {
         let Some((_, requester)) = self.waiting.remove(&(command.tag >> 8)) else { return };
         match requester {
             Requester::Client(request) => {
-                self.deeds.push(Deed::Acknowledged(self.store.revision));
+                self.recent_actions.push(MemberAction::Acknowledged(self.store.revision));
                 let compared = request.operation.function == Function::Cas;
                 request.reply(Answer::Ok(compared.then_some(u64::from(done.ok))), ctx);
             }
@@ -407,7 +406,7 @@ impl Server {
             let Requester::Client(request) = requester else { continue };
             ctx.note(|| Text::new("etcd-request-timed-out").with("client", request.client));
             let answer =
-                if self.held_proposals.len() < held_before { Answer::Refused } else { Answer::Unsure };
+                if self.held_proposals.len() < held_before { Answer::Refused } else { Answer::Unknown };
             request.reply(answer(Cause::Unavailable), ctx);
         }
     }

@@ -18,7 +18,7 @@ use crate::raft::Command;
 pub const LOCK: u64 = 1 << 51;
 
 /// Whether `key` has the `lock/` prefix.
-pub const fn locks(key: u64) -> bool {
+pub const fn is_lock_key(key: u64) -> bool {
     key >> 51 == 1
 }
 
@@ -53,8 +53,7 @@ pub struct Event {
 }
 
 impl Event {
-    /// Returns the event's digest.
-    pub fn word(&self) -> u64 {
+    pub fn digest(&self) -> u64 {
         let position_and_kind = u64::from(self.sub) << 1 | u64::from(self.put);
         digest::of(&[self.revision, position_and_kind, self.key, self.value, self.lease])
     }
@@ -91,9 +90,8 @@ impl Kind {
     }
 }
 
-/// The result of a command.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Done {
+pub struct CommandResult {
     /// Whether the command succeeded: its comparison held, or its lease existed.
     pub ok: bool,
     /// The id of a granted lease, or the preceding lock key. `None` for the first key in the lock's queue.
@@ -102,9 +100,8 @@ pub struct Done {
     pub ttl: Nanos,
 }
 
-impl Done {
-    /// Returns the result's digest.
-    pub fn word(&self) -> u64 {
+impl CommandResult {
+    pub fn digest(&self) -> u64 {
         digest::of(&[u64::from(self.ok), self.found.map_or(0, |found| 1 + found), self.ttl])
     }
 }
@@ -121,7 +118,7 @@ pub struct Store {
     /// The leases, with their time to live (ns).
     pub leases: Map<u64, Nanos>,
     /// Digest of all events so far.
-    pub chain: u64,
+    pub events_digest: u64,
     history: Chunked<Event>,
 }
 
@@ -132,7 +129,7 @@ impl Default for Store {
             compacted: 0,
             keys: Map::new(),
             leases: Map::new(),
-            chain: 0,
+            events_digest: 0,
             history: Chunked::default(),
         }
     }
@@ -140,7 +137,7 @@ impl Default for Store {
 
 impl Store {
     fn event(&mut self, event: Event) {
-        self.chain = digest::of(&[self.chain, event.word()]);
+        self.events_digest = digest::of(&[self.events_digest, event.digest()]);
         self.history.push(event);
     }
 
@@ -178,7 +175,7 @@ impl Store {
     }
 
     /// Applies the command at log index `index`. With `unchecked`, a Txn skips its comparison.
-    pub fn apply(&mut self, index: u64, command: &Command, unchecked: bool) -> Done {
+    pub fn apply(&mut self, index: u64, command: &Command, unchecked: bool) -> CommandResult {
         let (operation, kind) = (command.operation, Kind::of(command));
         let (key, value, expected) = (operation.key, operation.value, operation.expected);
         let entry = self.keys.get(&key).copied().unwrap_or_default();
@@ -198,7 +195,7 @@ impl Store {
                 if (unchecked || entry.create_revision == 0) && self.leases.contains_key(&expected) {
                     self.put(key, value, expected);
                 }
-                return Done {
+                return CommandResult {
                     ok: self.keys.contains_key(&key),
                     found: self.preceding_lock_key(key),
                     ttl: 0,
@@ -213,7 +210,7 @@ impl Store {
             }
             Kind::Grant => {
                 self.leases.insert(index, value);
-                return Done { ok: true, found: Some(index), ttl: value };
+                return CommandResult { ok: true, found: Some(index), ttl: value };
             }
             Kind::Revoke | Kind::Expire => self.revoke(key),
             Kind::Compact => {
@@ -227,12 +224,12 @@ impl Store {
                 ok
             }
         };
-        Done { ok, ..Done::default() }
+        CommandResult { ok, ..CommandResult::default() }
     }
 
     /// Returns the number of retained events before `revision`.
     fn place(&self, revision: u64) -> usize {
-        place(&self.history, |event| event.revision < revision)
+        partition_point(&self.history, |event| event.revision < revision)
     }
 
     /// Returns the retained events from `revision` on.
@@ -243,7 +240,8 @@ impl Store {
     /// Returns the lock key that was created immediately before `key`.
     fn preceding_lock_key(&self, key: u64) -> Option<u64> {
         let created = self.keys.get(&key)?.create_revision;
-        let earlier = self.keys.iter().filter(|(key, entry)| locks(**key) && entry.create_revision < created);
+        let earlier =
+            self.keys.iter().filter(|(key, entry)| is_lock_key(**key) && entry.create_revision < created);
         earlier.max_by_key(|(_, entry)| entry.create_revision).map(|(key, _)| *key)
     }
 
@@ -258,19 +256,19 @@ impl Store {
     }
 
     /// Returns the heap bytes that a clone does not share.
-    pub fn heap(&self) -> usize {
-        self.history.heap() + 56 * self.keys.len() + 16 * self.leases.len()
+    pub fn heap_bytes(&self) -> usize {
+        self.history.heap_bytes() + 56 * self.keys.len() + 16 * self.leases.len()
     }
 
     /// Digest of the whole state.
     pub fn digest(&self) -> u64 {
         let leases = self.leases.iter().flat_map(|(lease, ttl)| [*lease, *ttl]);
-        Digest::new().add(self.revision).add(self.compacted).add(self.chain).all(leases).end()
+        Digest::new().add(self.revision).add(self.compacted).add(self.events_digest).all(leases).end()
     }
 }
 
 /// Returns the length of the prefix of `list` that satisfies `predicate`, by binary search.
-pub fn place(list: &Chunked<Event>, predicate: impl Fn(&Event) -> bool) -> usize {
+pub fn partition_point(list: &Chunked<Event>, predicate: impl Fn(&Event) -> bool) -> usize {
     let (mut from, mut until) = (0, list.len());
     while from < until {
         let middle = usize::midpoint(from, until);

@@ -9,7 +9,7 @@
 use netsplit_sim::NodeId;
 use netsplit_sim::time::Nanos;
 
-use super::params::Broken;
+use super::params::PlantedBug;
 use super::serve::Confirmation;
 use super::server::{EtcdCtx, Server, with_raft_ctx};
 use super::store::Kind;
@@ -60,7 +60,7 @@ impl Server {
             Input::Propose(command)
                 if Kind::of(&command) == Kind::Expire
                     && !self.is_leader()
-                    && self.config.broken != Broken::RevokesForwarded => {}
+                    && self.config.broken != PlantedBug::RevokesForwarded => {}
             Input::Propose(command) => self.step(command, ctx),
             Input::Confirm(confirmation) => self.start_confirmation_round(confirmation, ctx),
             Input::ReadIndex => self.request_read_index(ctx),

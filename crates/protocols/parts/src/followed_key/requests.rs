@@ -43,7 +43,6 @@ pub struct TrackedRequest {
     pub senders: Vec<u32>,
     /// The node that coordinates it.
     pub coordinator: u32,
-    /// The kind of request.
     pub kind: RequestKind,
     /// How far it has come.
     pub status: RequestStatus,

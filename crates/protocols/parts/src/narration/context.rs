@@ -83,13 +83,13 @@ impl<'a> NarrationContext<'a> {
     /// Returns whether a node's machine refuses connections at once, because only its process is down.
     pub fn refuses_connections(&self, node: u32) -> bool {
         let state = &self.core.nodes[node as usize];
-        !state.up && !state.silent
+        !state.up && !state.is_powered_off
     }
 
     /// Returns whether a node's disk is neither stalled nor full.
     pub fn can_sync(&self, node: u32) -> bool {
         let state = &self.core.nodes[node as usize];
-        !state.stalled && !state.full
+        !state.is_disk_stalled && !state.is_disk_full
     }
 
     /// Returns whether a fault slows down a node's work.

@@ -78,7 +78,6 @@ impl Narrator {
         Self { narrate, decide, costs: &[] }
     }
 
-    /// Sets [`Self::costs`].
     #[must_use]
     pub const fn with_costs(self, costs: &'static [Cost]) -> Self {
         Self { costs, ..self }

@@ -25,7 +25,6 @@ pub enum ReasonKind {
     Progress(Progress),
 }
 
-/// The kinds of decision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Decision {
     /// A node notices a failure, for example because a timeout expires.

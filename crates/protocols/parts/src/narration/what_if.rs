@@ -5,7 +5,6 @@ use netsplit_sim::declare::Value;
 /// A new value for a parameter.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Change {
-    /// This value.
     To(Value),
     /// A multiple of the current number or duration, within the parameter's range.
     Times(f64),

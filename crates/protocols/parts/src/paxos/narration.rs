@@ -217,7 +217,7 @@ impl<'a> Log<'a> {
         }
         let id = if old_leader.is_some() { "why-paxos-log-silent-leader" } else { "why-paxos-log-no-leader" };
         let wait = timed.fold(Reason::blocking(Text::new(id)), |wait, (node, replica)| {
-            let (started, timeout) = replica.armed;
+            let (started, timeout) = replica.armed_election_timer;
             wait.timer(*node, self.context.since(*node, started), timeout)
         });
         about_timeout(wait.awaiting(old_leader), settings)

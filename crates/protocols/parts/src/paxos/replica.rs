@@ -39,7 +39,7 @@ pub struct Config {
     /// The maximum number of undecided slots that a leader may have in flight.
     pub window: u64,
     /// The planted bug, if any.
-    pub broken: PlantedBug,
+    pub planted_bug: PlantedBug,
 }
 
 /// A replica's timers.
@@ -89,7 +89,7 @@ pub struct Replica {
     pub promised: Ballot,
     /// The highest ballot for which this acceptor has sent a promise or a vote. The watch checks that no
     /// restart takes `promised` below it.
-    pub answered: Ballot,
+    pub highest_answered: Ballot,
     /// For each undecided slot, the ballot of the last vote that this acceptor sent.
     pub voted: Map<u64, Ballot>,
     /// The gap-free prefix of decided values. Index `i` holds slot `i + 1`.
@@ -122,15 +122,15 @@ pub struct Replica {
     last_applied_serial: Map<Ballot, u64>,
     /// The number of commands that were skipped, because later commands from the same ballot were decided
     /// without them.
-    pub order_lost: u64,
+    pub skipped_commands: u64,
     election_timer: Option<TimerId>,
     /// The number of election timeouts drawn, which keys the next draw.
     election_timer_count: u64,
     /// The election timer, as `(elapsed time when it was set, timeout)`.
-    pub armed: (Nanos, Nanos),
+    pub armed_election_timer: (Nanos, Nanos),
     /// The first slot whose decision the leader withholds from other nodes, or `u64::MAX` for none. The host
     /// sets it, for example during a commit wait.
-    pub hushed: u64,
+    pub first_withheld_slot: u64,
     /// Non-voting nodes to which the leader also announces decisions.
     pub learners: Vec<NodeId>,
     is_member: bool,
@@ -147,7 +147,7 @@ impl Replica {
             me,
             peers,
             promised: 0,
-            answered: 0,
+            highest_answered: 0,
             voted: Map::new(),
             chosen: Chunked::default(),
             accepted: Map::new(),
@@ -164,11 +164,11 @@ impl Replica {
             queue: VecDeque::new(),
             applied_slots: 0,
             last_applied_serial: Map::new(),
-            order_lost: 0,
+            skipped_commands: 0,
             election_timer: None,
             election_timer_count: 0,
-            armed: (0, 0),
-            hushed: u64::MAX,
+            armed_election_timer: (0, 0),
+            first_withheld_slot: u64::MAX,
             learners: Vec::new(),
             is_member: true,
             change_pending: false,
@@ -193,9 +193,9 @@ impl Replica {
         self.next_slot - 1
     }
 
-    /// Returns the last slot that a leader reports as decided; see [`Self::hushed`].
+    /// Returns the last slot that a leader reports as decided; see [`Self::first_withheld_slot`].
     pub fn announced(&self) -> u64 {
-        self.decided().min(self.hushed - 1)
+        self.decided().min(self.first_withheld_slot - 1)
     }
 
     /// Returns the number of voting members.
@@ -219,7 +219,7 @@ impl Replica {
     // Persistence
 
     fn write(&mut self, write: Write, ctx: &mut PaxosCtx<'_>) {
-        if self.config.broken != PlantedBug::AcceptorForgets {
+        if self.config.planted_bug != PlantedBug::AcceptorForgets {
             self.durable.write(write, ctx);
         }
     }
@@ -234,7 +234,7 @@ impl Replica {
         match effect {
             Effect::Send(to, message) => {
                 if let Paxos::Promise { ballot, .. } | Paxos::Accepted { ballot, .. } = message {
-                    self.answered = self.answered.max(ballot);
+                    self.highest_answered = self.highest_answered.max(ballot);
                 }
                 if let Paxos::Accepted { ballot, slot } = message {
                     self.voted.insert(slot, ballot);
@@ -244,7 +244,7 @@ impl Replica {
             // Prepare waits until the ballot is durable. Otherwise a restarted proposer could reuse it for
             // other values.
             Effect::OwnPromise(ballot) if ballot == self.ballot && self.role == Role::Preparing => {
-                self.answered = self.answered.max(ballot);
+                self.highest_answered = self.highest_answered.max(ballot);
                 // Start with the values that this node has accepted itself.
                 self.reported = self.accepted.clone();
                 self.broadcast(&Paxos::Prepare { ballot, from: self.decided() + 1 }, ctx);
@@ -252,7 +252,7 @@ impl Replica {
             }
             Effect::OwnPromise(_) => {}
             Effect::OwnAccept { ballot, slot } => {
-                self.answered = self.answered.max(ballot);
+                self.highest_answered = self.highest_answered.max(ballot);
                 self.voted.insert(slot, ballot);
                 self.count_vote(self.me, ballot, slot, ctx);
             }
@@ -293,7 +293,7 @@ impl Replica {
         self.election_timer_count += 1;
         let timeout =
             Distribution::Uniform { min, max }.sample(ctx.draw(ELECTION, self.election_timer_count));
-        self.armed = (ctx.elapsed(), timeout);
+        self.armed_election_timer = (ctx.elapsed(), timeout);
         self.election_timer = Some(ctx.set_timer(timeout, Timer::Election));
     }
 
@@ -372,7 +372,7 @@ impl Replica {
         for (slot, ballot, value) in accepted {
             let highest_reported = self.reported.get(slot).map(|(reported, _)| *reported);
             // Adopt the value that was accepted in the highest ballot (P2c in "Paxos Made Simple").
-            let keeps_first = self.config.broken == PlantedBug::AdoptsAny;
+            let keeps_first = self.config.planted_bug == PlantedBug::AdoptsAny;
             if highest_reported.is_none_or(|reported| reported < *ballot && !keeps_first) {
                 self.reported.insert(*slot, (*ballot, *value));
             }
@@ -543,7 +543,7 @@ impl Replica {
         // Count the commands of this ballot that were skipped. A no-op has no serial number.
         if value.serial > 0 {
             let last_serial = self.last_applied_serial.get_or_insert_with(value.origin, || 0);
-            self.order_lost += value.serial.saturating_sub(*last_serial + 1);
+            self.skipped_commands += value.serial.saturating_sub(*last_serial + 1);
             *last_serial = value.serial;
         }
         Some(value)

@@ -41,7 +41,7 @@ pub fn log_view(replica: &Replica, status: &NodeStatus, detail: Detail) -> NodeV
         0 => localized("phrase-no-ballot", &[]),
         ballot => localized("phrase-ballot", &[("ballot", &ballot_name(ballot))]),
     };
-    let (timer_started, timeout) = replica.armed;
+    let (timer_started, timeout) = replica.armed_election_timer;
     if status.up && replica.role != Role::Leading && timeout > 0 {
         let remaining = timeout.saturating_sub(status.elapsed.saturating_sub(timer_started));
         view.items.push(Item::Timer("paxos-timer", remaining, timeout));
@@ -64,7 +64,7 @@ pub fn log_view(replica: &Replica, status: &NodeStatus, detail: Detail) -> NodeV
     if detail == Detail::Full {
         view.items.push(Item::Fact("paxos-promised", ballot_label(replica.promised)));
         if status.up {
-            view.items.push(Item::Fact("paxos-order-lost", replica.order_lost.to_string()));
+            view.items.push(Item::Fact("paxos-order-lost", replica.skipped_commands.to_string()));
             view.items.extend(refused_writes_fact(replica.refused_writes()));
         }
         let rows = visible_slots.filter_map(|slot| {

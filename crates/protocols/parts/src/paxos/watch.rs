@@ -170,7 +170,7 @@ impl Watch {
     fn check_promises(&mut self, node: NodeId, replica: &Replica) -> Option<Violation> {
         let progress = &mut self.nodes[node.index()];
         let highest_answered = progress.highest_answered;
-        progress.highest_answered = highest_answered.max(replica.answered);
+        progress.highest_answered = highest_answered.max(replica.highest_answered);
         (replica.promised < highest_answered).then(|| {
             let text = Text::new("breach-paxos-promise").with("node", node);
             let text =
@@ -234,7 +234,7 @@ impl Watch {
     }
 
     /// Estimates the heap bytes that a clone allocates.
-    pub fn heap(&self) -> usize {
+    pub fn heap_bytes(&self) -> usize {
         let value_size = size_of::<Value>();
         // Each decided value also has a node number, and each slot has a proposal, a chosen value and bookkeeping.
         (value_size + 4) * self.decided.len() + (2 * value_size + 56) * self.chosen.slots.len()

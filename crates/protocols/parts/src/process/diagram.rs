@@ -84,8 +84,8 @@ pub fn pending_arrow(from: NodeId, to: NodeId, sent: Nanos, kind: u8, context: &
     let arrow = |end| Arrow::new((from.index(), sent), (to.index(), end));
     match context.core.in_flight().find(|it| (it.from, it.to, it.sent, it.kind) == (from, to, sent, kind)) {
         Some(message) => {
-            let percent = 100 * (context.now() - sent) / (message.at - sent).max(1);
-            arrow(message.at.max(context.now()))
+            let percent = 100 * (context.now() - sent) / (message.arrives - sent).max(1);
+            arrow(message.arrives.max(context.now()))
                 .delivery(Delivery::InFlight(percent.min(ALMOST_THERE.into()) as u8))
         }
         None => arrow(sent + context.core.median_latency(from, to)).delivery(Delivery::Lost),

@@ -149,7 +149,10 @@ impl<P: Process> Host<P> {
             for (&sequence, &message) in
                 overdue.take(if interval.has_heard_peer { RETRANSMIT_BATCH } else { 1 })
             {
-                ctx.send(NodeId(peer), Packet::Data(Segment { sequence, message, sent_at: ctx.time_for_scene() }));
+                ctx.send(
+                    NodeId(peer),
+                    Packet::Data(Segment { sequence, message, sent_at: ctx.time_for_scene() }),
+                );
             }
             *interval = Interval { first_sequence: link.sent_count, has_heard_peer: false };
         }
@@ -246,9 +249,9 @@ impl<P: Process> Node for Host<P> {
         digest::hashed(&(&state.process, &state.outbox.links, &self.intervals, self.next_ticket))
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         // The log holds a second copy of the state.
-        2 * (self.state.heap() + self.unsynced.len() * size_of::<Input<P>>())
+        2 * (self.state.heap_bytes() + self.unsynced.len() * size_of::<Input<P>>())
     }
 
     fn observe(&self, _: &NodeStatus, detail: Detail) -> NodeView {

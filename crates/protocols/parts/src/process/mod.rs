@@ -69,8 +69,8 @@ pub trait Process: Clone + Hash + 'static {
     /// Describes an event for the log.
     fn describe(event: Self::Event) -> Text;
 
-    /// See [`Node::heap`](netsplit_sim::Node::heap).
-    fn heap(&self) -> usize;
+    /// See [`Node::heap_bytes`](netsplit_sim::Node::heap_bytes).
+    fn heap_bytes(&self) -> usize;
 
     /// See [`Node::observe`](netsplit_sim::Node::observe).
     fn observe(host: &Host<Self>, detail: Detail) -> NodeView;
@@ -97,17 +97,17 @@ pub fn cluster<P: Process>(
     if jitter > 0 {
         for profile in &mut network.profiles {
             // The first override for a kind counts.
-            profile.own.extend((0..kinds.len()).map(|kind| LatencyOverride {
+            profile.latency_overrides.extend((0..kinds.len()).map(|kind| LatencyOverride {
                 kind: (LINK_KINDS.len() + kind) as u8,
                 latency: Distribution::Uniform { min: 0, max: jitter },
-                adds: true,
+                is_added: true,
             }));
         }
     }
     let round_length = (rate > 0.0).then(|| (SECOND as f64 / rate) as Nanos);
     let nodes = (0..setup.nodes).map(NodeId).map(|me| {
         let mut meta = setup.meta(format!("n{}", me.0 + 1), 0);
-        meta.sync = Distribution::Constant(0);
+        meta.sync_time = Distribution::Constant(0);
         (meta, Host::new(state::State::new(process(me), me, setup.nodes), round_length))
     });
     Cluster::new(setup.seed, network, nodes.collect())

@@ -130,8 +130,8 @@ impl<'a> Group<'a> {
             (!state.up && self.has_lost_disk(node), "why-process-gone"),
             (!state.up, "why-process-down"),
             (!self.0.is_running(node), "why-process-paused"),
-            (state.full, "why-process-full"),
-            (state.stalled, "why-process-stalled"),
+            (state.is_disk_full, "why-process-full"),
+            (state.is_disk_stalled, "why-process-stalled"),
         ];
         // At time 0, the nodes have yet to start.
         outages.into_iter().find(|(applies, _)| *applies && self.0.now() > 0).map(|(_, id)| id)

@@ -93,11 +93,11 @@ impl<P: Process> State<P> {
         }
     }
 
-    pub fn heap(&self) -> usize {
+    pub fn heap_bytes(&self) -> usize {
         let Outbox { links, sent, events, .. } = &self.outbox;
         let buffered: usize = links.iter().map(|link| link.unacked.len() + link.early.len()).sum();
-        let journal = sent.heap() + events.heap() + self.received.heap();
-        self.process.heap() + journal + buffered * size_of::<Traffic<P::Message>>()
+        let journal = sent.heap_bytes() + events.heap_bytes() + self.received.heap_bytes();
+        self.process.heap_bytes() + journal + buffered * size_of::<Traffic<P::Message>>()
     }
 }
 

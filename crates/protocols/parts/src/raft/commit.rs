@@ -54,7 +54,7 @@ impl Replica {
             }
         });
         let can_commit =
-            self.log.term_at(index) == self.term || self.config.broken == PlantedBug::CommitByCounting;
+            self.log.term_at(index) == self.term || self.config.planted_bug == PlantedBug::CommitByCounting;
         if index > self.commit && can_commit {
             let had_committed_in_term = self.has_committed_in_term();
             self.commit_to(index, ctx);
@@ -62,7 +62,7 @@ impl Replica {
                 self.start_deferred_reads(ctx);
             }
             self.advance_membership_changes(ctx);
-            if self.config.announce {
+            if self.config.announces_commit {
                 if self.uses_detector {
                     // Heartbeats continue to any follower that has not acknowledged the new round.
                     self.start_heartbeat_round(ctx);

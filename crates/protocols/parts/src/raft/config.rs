@@ -22,38 +22,38 @@ pub struct RaftConfig {
     pub check_quorum: bool,
     /// Whether to reject candidates within the minimum election timeout of hearing from a leader (section
     /// 4.2.3).
-    pub refuse: bool,
+    pub has_sticky_leader: bool,
     /// The duration of a read lease, or 0 to disable leases (section 6.4.1). It starts when the leader sends
     /// a heartbeat that a majority then acknowledges.
     pub lease: Nanos,
     /// Whether membership changes use joint consensus (paper, section 6) instead of changing one server at a
     /// time (section 4.1).
-    pub joint: bool,
+    pub joint_consensus: bool,
     /// The maximum number of entries in one AppendEntries.
     pub max_entries: usize,
     /// The maximum number of nonempty AppendEntries in flight to one follower. 1 disables pipelining (section
     /// 10.2.1).
-    pub inflight: u32,
+    pub max_inflight: u32,
     /// How long a leader collects entries before writing and sending them (section 10.2.2).
-    pub batch: Nanos,
+    pub batch_delay: Nanos,
     /// Whether a leader broadcasts a new commit index immediately, instead of with the next heartbeat or
     /// entry.
-    pub announce: bool,
+    pub announces_commit: bool,
     /// Whether candidates persist their state before requesting votes. This models a host with a single loop
     /// in which every role except the leader writes first and sends afterward.
-    pub in_turn: bool,
+    pub persists_before_sending: bool,
     /// The number of entries between snapshots, or 0 to never take one.
-    pub compact: u64,
+    pub snapshot_interval: u64,
     /// The number of entries before a snapshot that stay in the log for lagging followers.
-    pub keep: u64,
+    pub catch_up_entries: u64,
     /// The maximum number of bytes in one InstallSnapshot chunk.
-    pub chunk: u32,
+    pub chunk_bytes: u32,
     /// The earliest wall-clock time that counts toward
-    /// [`Replica::without_leader`](super::Replica::without_leader). With 0, it counts from the last heartbeat
+    /// [`Replica::leaderless_time`](super::Replica::leaderless_time). With 0, it counts from the last heartbeat
     /// that a voter received.
     pub measure_from: Nanos,
     /// The planted bug, if any.
-    pub broken: PlantedBug,
+    pub planted_bug: PlantedBug,
 }
 
 choices! {

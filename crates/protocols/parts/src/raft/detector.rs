@@ -46,7 +46,7 @@ impl Replica {
             ctx.cancel(timer);
         }
         // A timeout of 0 tells views that no timer is running.
-        self.election_span = 0;
+        self.election_timeout = 0;
     }
 
     /// Returns whether a follower may lack an entry or the latest commit index.

@@ -52,7 +52,7 @@ impl Replica {
         self.election_timer_count += 1;
         let timeout = distribution.sample(ctx.draw(ELECTION, self.election_timer_count));
         self.election_started = ctx.elapsed();
-        self.election_span = timeout;
+        self.election_timeout = timeout;
         self.election_timer = Some(ctx.set_timer(timeout, Timer::Election));
     }
 
@@ -99,15 +99,15 @@ impl Replica {
     }
 
     fn request_votes(&mut self, term: u64, campaign: Campaign, ctx: &mut RaftCtx<'_>) {
-        let pre = campaign == Campaign::PreVote;
+        let is_pre_vote = campaign == Campaign::PreVote;
         let transfer = campaign == Campaign::Transfer;
         let (last, last_term) = (self.log.last_index(), self.log.last_term());
-        let request = Raft::RequestVote { term, last, last_term, pre, transfer };
+        let request = Raft::RequestVote { term, last, last_term, is_pre_vote, transfer };
         // The requests may go out before the candidate's own vote is durable, because figure 2 only requires
         // that before replies. Its log must be durable, though, or it could win votes with entries that a
         // crash then erases.
-        let log_is_durable = self.log_dirty_after == LOG_CLEAN && self.stable >= last;
-        let send_now = pre || (!self.config.in_turn && log_is_durable);
+        let log_is_durable = self.log_dirty_after == LOG_CLEAN && self.durable_index >= last;
+        let send_now = is_pre_vote || (!self.config.persists_before_sending && log_is_durable);
         for peer in self.roster.nodes(self.members.voters() & !self.roster.bit(self.me)) {
             if send_now {
                 ctx.send(peer, request.clone());
@@ -190,11 +190,11 @@ impl Replica {
         let previous = self.voters_last_leader;
         let measure_from = self.config.measure_from;
         let has_start = previous.term > 0 || measure_from > 0;
-        self.without_leader =
+        self.leaderless_time =
             if has_start { clock.saturating_sub(previous.until.max(measure_from)) } else { 0 };
         // The terms in between ended without a leader, for example because of a split vote.
         self.split_terms = if previous.term > 0 { (self.term - previous.term).saturating_sub(1) } else { 0 };
-        self.elected = self.term;
+        self.elected_term = self.term;
         self.last_leader = LastLeader { term: self.term, until: clock };
     }
 
@@ -219,8 +219,8 @@ impl Replica {
     pub fn advance_election(&mut self, by: Nanos, ctx: &mut RaftCtx<'_>) {
         let Some(timer) = self.election_timer.take() else { return };
         ctx.cancel(timer);
-        self.election_span = self.election_span.saturating_sub(by);
-        let remaining = (self.election_started + self.election_span).saturating_sub(ctx.elapsed());
+        self.election_timeout = self.election_timeout.saturating_sub(by);
+        let remaining = (self.election_started + self.election_timeout).saturating_sub(ctx.elapsed());
         self.election_timer = Some(ctx.set_timer(remaining, Timer::Election));
     }
 
@@ -245,19 +245,20 @@ impl Replica {
         request: VoteRequest,
         ctx: &mut RaftCtx<'_>,
     ) {
-        let VoteRequest { term, last_index, last_term, pre, transfer } = request;
+        let VoteRequest { term, last_index, last_term, pre: is_pre_vote, transfer } = request;
         // A lease is safe only if voters protect the leader. A transfer is the leader's own request.
-        let protects_leader = (pre || self.config.refuse || self.config.lease > 0) && !transfer;
+        let protects_leader =
+            (is_pre_vote || self.config.has_sticky_leader || self.config.lease > 0) && !transfer;
         if protects_leader && term > self.term && self.has_recent_leader(ctx) {
             self.reject_disruptive_candidate(candidate, request, ctx);
             return;
         }
-        if term > self.term && !pre {
+        if term > self.term && !is_pre_vote {
             self.adopt_term(term, ctx);
         }
         let log_is_up_to_date = (last_term, last_index) >= (self.log.last_term(), self.log.last_index())
-            || self.config.broken == PlantedBug::NoLogCheck;
-        let can_vote = if pre {
+            || self.config.planted_bug == PlantedBug::NoLogCheck;
+        let can_vote = if is_pre_vote {
             term > self.term
         } else {
             term == self.term && self.vote.is_none_or(|vote| vote == candidate) && self.role != Role::Leader
@@ -267,10 +268,10 @@ impl Replica {
             ctx.note(|| self.rejection_text(candidate, request));
             self.notify_if_removed(candidate, ctx);
         }
-        if pre {
+        if is_pre_vote {
             // A pre-vote changes no state, so the reply does not wait for the disk.
             let term = if granted { term } else { self.term };
-            ctx.send(candidate, Raft::Vote { term, granted, pre, led: self.last_leader });
+            ctx.send(candidate, Raft::Vote { term, granted, is_pre_vote, last_leader: self.last_leader });
             return;
         }
         if granted {
@@ -281,7 +282,7 @@ impl Replica {
             }
             self.reset_election_timer(ctx);
         }
-        let reply = Raft::Vote { term: self.term, granted, pre, led: self.last_leader };
+        let reply = Raft::Vote { term: self.term, granted, is_pre_vote, last_leader: self.last_leader };
         self.when_durable(Effect::Send(candidate, reply), ctx);
     }
 
@@ -303,7 +304,12 @@ impl Replica {
         if request.pre {
             ctx.send(
                 candidate,
-                Raft::Vote { term: self.term, granted: false, pre: true, led: self.last_leader },
+                Raft::Vote {
+                    term: self.term,
+                    granted: false,
+                    is_pre_vote: true,
+                    last_leader: self.last_leader,
+                },
             );
         }
         if self.uses_detector {
@@ -357,7 +363,7 @@ impl Replica {
         } else if self.progress.get(&to.0).is_some_and(|progress| progress.matched == self.log.last_index()) {
             // The target can now be elected at any moment, so the lease is no longer safe.
             self.timeout_now_sent = true;
-            if self.config.broken != PlantedBug::LeaseKept {
+            if self.config.planted_bug != PlantedBug::LeaseKept {
                 self.lease_until = 0;
             }
             ctx.send(to, Raft::TimeoutNow { term: self.term });

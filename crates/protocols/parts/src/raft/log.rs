@@ -50,8 +50,8 @@ impl Log {
     }
 
     /// Estimates the heap bytes that a clone allocates.
-    pub fn heap(&self) -> usize {
-        self.entries.heap()
+    pub fn heap_bytes(&self) -> usize {
+        self.entries.heap_bytes()
     }
 
     pub fn push(&mut self, entry: Entry) {

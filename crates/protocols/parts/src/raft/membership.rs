@@ -131,9 +131,9 @@ impl Replica {
     pub fn remove_silent(&mut self, ctx: &mut RaftCtx<'_>) -> bool {
         let now = ctx.elapsed();
         let voters = self.progress.iter().filter(|(node, _)| self.is_voter(NodeId(**node)));
-        let least_recent = voters.min_by_key(|(_, progress)| progress.heard);
+        let least_recent = voters.min_by_key(|(_, progress)| progress.heard_at);
         let is_silent =
-            |progress: &Progress| now.saturating_sub(progress.heard) > 2 * self.config.election_max;
+            |progress: &Progress| now.saturating_sub(progress.heard_at) > 2 * self.config.election_max;
         match least_recent.filter(|(_, progress)| is_silent(progress)).map(|(node, _)| NodeId(*node)) {
             Some(node) if self.role == Role::Leader => {
                 let add = false;
@@ -213,14 +213,14 @@ impl Replica {
         }
         self.reject_slow_servers(ctx.elapsed());
         let mut ready = self.advance_catch_up(ctx.elapsed());
-        let bug = self.config.broken;
+        let bug = self.config.planted_bug;
         let committed_in_term = self.has_committed_in_term() || bug == PlantedBug::EarlyChange;
         let previous_change_committed = self.members_index <= self.commit || bug == PlantedBug::TwoAtOnce;
         let is_safe_to_start = committed_in_term && previous_change_committed && !self.members.is_joint();
         if ready.is_empty() || !is_safe_to_start {
             return;
         }
-        if !self.config.joint {
+        if !self.config.joint_consensus {
             ready.truncate(1);
         }
         let mut new = self.members.new;
@@ -233,7 +233,7 @@ impl Replica {
         if new == 0 {
             return;
         }
-        let old = if self.config.joint { self.members.new } else { 0 };
+        let old = if self.config.joint_consensus { self.members.new } else { 0 };
         let Change { node, add, .. } = ready[0];
         ctx.notable(|| Text::new(if add { "raft-adds" } else { "raft-removes" }).with("server", node));
         self.propose(Payload::Members(Members { new, old }), ctx);

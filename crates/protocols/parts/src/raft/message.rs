@@ -102,7 +102,6 @@ pub struct Append {
     pub previous: u64,
     /// The term of that entry (`prevLogTerm`).
     pub previous_term: u64,
-    /// The entries to append.
     pub entries: Arc<[Entry]>,
     /// The leader's commit index (`leaderCommit`).
     pub commit: u64,
@@ -148,7 +147,6 @@ pub enum Raft {
         /// The request's [`Append::previous`].
         previous: u64,
     },
-    /// A RequestVote request.
     RequestVote {
         /// The term of the election. In a pre-vote, this is the candidate's term plus one.
         term: u64,
@@ -157,7 +155,7 @@ pub enum Raft {
         /// The term of the candidate's last entry.
         last_term: u64,
         /// Whether this is a pre-vote, which changes no state.
-        pre: bool,
+        is_pre_vote: bool,
         /// Whether the leader asked for this election, so that voters must not reject it as disruptive.
         transfer: bool,
     },
@@ -168,9 +166,9 @@ pub enum Raft {
         /// Whether the vote is granted.
         granted: bool,
         /// Whether this answers a pre-vote.
-        pre: bool,
+        is_pre_vote: bool,
         /// The voter's most recent contact with a leader.
-        led: LastLeader,
+        last_leader: LastLeader,
     },
     /// Tells the target of a leadership transfer to start an election immediately.
     TimeoutNow {
@@ -243,7 +241,7 @@ impl Raft {
             Self::Append(append) if append.entries.is_empty() => Kind::Heartbeat,
             Self::Append(_) => Kind::AppendEntries,
             Self::Appended { .. } | Self::Received { .. } => Kind::Ack,
-            Self::RequestVote { pre: false, .. } => Kind::RequestVote,
+            Self::RequestVote { is_pre_vote: false, .. } => Kind::RequestVote,
             Self::RequestVote { .. } => Kind::PreVote,
             Self::Vote { granted: true, .. } => Kind::Vote,
             Self::Vote { .. } => Kind::Denied,
@@ -270,11 +268,11 @@ impl Message for Raft {
             Self::Appended { term, success, index, round, previous } => {
                 digest::of(&[1, *term, u64::from(*success), *index, *round, *previous])
             }
-            Self::RequestVote { term, last, last_term, pre, transfer } => {
-                digest::of(&[2, *term, *last, *last_term, u64::from(*pre), u64::from(*transfer)])
+            Self::RequestVote { term, last, last_term, is_pre_vote, transfer } => {
+                digest::of(&[2, *term, *last, *last_term, u64::from(*is_pre_vote), u64::from(*transfer)])
             }
-            Self::Vote { term, granted, pre, .. } => {
-                digest::of(&[3, *term, u64::from(*granted), u64::from(*pre)])
+            Self::Vote { term, granted, is_pre_vote, .. } => {
+                digest::of(&[3, *term, u64::from(*granted), u64::from(*is_pre_vote)])
             }
             Self::TimeoutNow { term } => digest::of(&[4, *term]),
             Self::Install { term, snapshot, offset, length, round } => {

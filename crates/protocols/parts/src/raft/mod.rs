@@ -7,8 +7,8 @@
 //! 1. Call [`Replica::begin_event`].
 //! 2. Forward the message, timer or completed sync, or call [`Replica::propose`] or [`Replica::read`] for a
 //!    client.
-//! 3. Restore the snapshot in [`Replica::restored`], if there is one.
-//! 4. Apply the entries up to [`Replica::commit`], and answer the reads in [`Replica::ready`].
+//! 3. Restore the snapshot in [`Replica::snapshot_to_load`], if there is one.
+//! 4. Apply the entries up to [`Replica::commit`], and answer the reads in [`Replica::ready_reads`].
 //!
 //! The `raft` system is the simplest host. `etcd` adds messages of its own, and queues messages while the
 //! replica [is syncing](Replica::is_syncing).

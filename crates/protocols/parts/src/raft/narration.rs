@@ -154,7 +154,7 @@ impl<'a> Group<'a, '_> {
             None => "why-raft-no-leader",
         };
         let add_timer = |wait: Reason, it: &&Replica| {
-            wait.timer(it.me.0, self.context.since(it.me.0, it.election_started), it.election_span)
+            wait.timer(it.me.0, self.context.since(it.me.0, it.election_started), it.election_timeout)
         };
         let wait = Reason::blocking(Text::new(id)).awaiting(old_leader.map(|leader| leader.0));
         self.settings.about_timeout(timed.iter().fold(wait, add_timer))

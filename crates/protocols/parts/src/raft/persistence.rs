@@ -66,7 +66,7 @@ impl Replica {
         let mut wrote_term = false;
         let mut wrote_log = false;
         let mut wrote_as_leader = false;
-        let skip_log = self.config.broken == PlantedBug::LogNotPersisted;
+        let skip_log = self.config.planted_bug == PlantedBug::LogNotPersisted;
         if let (Some((index, term)), Some(snapshot)) = (self.unwritten_snapshot, &self.snapshot) {
             if ctx.write(Write::Snapshot(snapshot.clone(), index, term)).is_err() {
                 return false;
@@ -86,7 +86,7 @@ impl Replica {
             wrote_as_leader = self.role == Role::Leader;
         }
         if self.term_dirty {
-            let skip_term = self.config.broken == PlantedBug::VoteNotPersisted;
+            let skip_term = self.config.planted_bug == PlantedBug::VoteNotPersisted;
             if !skip_term && ctx.write(Write::Term(self.term, self.vote, self.leaving)).is_err() {
                 return false;
             }
@@ -115,9 +115,9 @@ impl Replica {
     pub(super) fn mark_log_changed(&mut self, keep: u64) {
         self.log_dirty_after = self.log_dirty_after.min(keep);
         // `stable` is the index of the last durable entry.
-        self.stable = self.stable.min(keep);
+        self.durable_index = self.durable_index.min(keep);
         // Invariant checks look at the entries from this index on again.
-        self.edited = self.edited.min(keep + 1);
+        self.lowest_changed_index = self.lowest_changed_index.min(keep + 1);
         // Syncs in progress cover the old entries, so they must not mark the new ones as durable.
         for (_, effect) in &mut self.deferred_effects {
             if let Effect::Stable(index) = effect {
@@ -135,7 +135,8 @@ impl Replica {
         if !self.persist(ctx) {
             return;
         }
-        if self.synced_ticket >= self.requested_ticket || self.config.broken == PlantedBug::AckBeforeSync {
+        if self.synced_ticket >= self.requested_ticket || self.config.planted_bug == PlantedBug::AckBeforeSync
+        {
             self.run_effect(effect, ctx);
         } else {
             self.deferred_effects.push((self.requested_ticket, effect));
@@ -156,7 +157,7 @@ impl Replica {
                     self.advance_commit(ctx);
                 }
             }
-            Effect::Stable(index) => self.stable = self.stable.max(index),
+            Effect::Stable(index) => self.durable_index = self.durable_index.max(index),
         }
     }
 }

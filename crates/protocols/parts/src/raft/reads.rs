@@ -33,11 +33,11 @@ pub struct PendingRead {
 impl Replica {
     /// Starts a read on the leader. `id` appears in [`Self::ready`] once the host can safely answer it.
     pub fn read(&mut self, id: u64, ctx: &mut RaftCtx<'_>) {
-        let skips_term_check = self.config.broken == PlantedBug::EarlyReadIndex;
+        let skips_term_check = self.config.planted_bug == PlantedBug::EarlyReadIndex;
         if !self.has_committed_in_term() && !skips_term_check {
             self.pending_reads.push(PendingRead { id, round: None, index: 0 });
         } else if self.has_lease(ctx) {
-            self.ready.push(id);
+            self.ready_reads.push(id);
         } else {
             // Wait for the round that the next flush starts.
             self.pending_reads.push(PendingRead { id, round: Some(self.round + 1), index: self.commit });
@@ -96,18 +96,18 @@ impl Replica {
         {
             self.unconfirmed_rounds.pop_front();
             let lease_start =
-                if self.config.broken == PlantedBug::LeaseFromAck { ctx.elapsed() } else { sent_at };
-            let lease_duration = match self.config.broken {
+                if self.config.planted_bug == PlantedBug::LeaseFromAck { ctx.elapsed() } else { sent_at };
+            let lease_duration = match self.config.planted_bug {
                 PlantedBug::LeaseTooLong => self.config.election_max,
                 _ => self.config.lease,
             };
             // Once a leadership transfer has sent TimeoutNow, its target can be elected at any moment.
-            if !self.timeout_now_sent || self.config.broken == PlantedBug::LeaseKept {
+            if !self.timeout_now_sent || self.config.planted_bug == PlantedBug::LeaseKept {
                 self.lease_until = self.lease_until.max(lease_start.saturating_add(lease_duration));
             }
         }
         let commit = self.commit;
-        let ready = &mut self.ready;
+        let ready = &mut self.ready_reads;
         self.pending_reads.retain(|read| {
             let is_ready = read.round.is_some_and(|needed| needed <= confirmed_round) && read.index <= commit;
             if is_ready {

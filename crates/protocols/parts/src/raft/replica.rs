@@ -63,17 +63,17 @@ pub struct Progress {
     /// The highest index known to match the leader's log (`matchIndex`).
     pub matched: u64,
     /// The leader's heartbeat round when `matched` last increased.
-    pub known: u64,
+    pub matched_in_round: u64,
     /// The value of `next` at the previous heartbeat. Earlier entries are resent if the follower has stalled.
-    pub sent: u64,
+    pub next_at_heartbeat: u64,
     /// When the follower last replied, in the leader's elapsed time.
-    pub heard: Nanos,
+    pub heard_at: Nanos,
     /// The start of the pipelining window. Entries after this index and before `next` are in flight.
-    pub base: u64,
+    pub window_start: u64,
     /// The value of `matched` at the previous heartbeat.
-    pub before: u64,
+    pub matched_at_heartbeat: u64,
     /// The value of `matched` when a gap was last resent, so that each gap is resent only once.
-    pub again: u64,
+    pub matched_at_resend: u64,
     /// The latest heartbeat round that the follower has acknowledged.
     pub round: u64,
     /// The index of the snapshot in flight, or 0.
@@ -81,9 +81,9 @@ pub struct Progress {
     /// The latest snapshot transfer, as `(snapshot index, bytes acknowledged)`.
     pub chunk: (u64, u32),
     /// The value of `chunk` at the previous heartbeat.
-    pub chunk_before: (u64, u32),
+    pub chunk_at_heartbeat: (u64, u32),
     /// Whether the leader is still searching for the point at which the logs match. It then sends one
-    /// AppendEntries at a time, starting after `base`.
+    /// AppendEntries at a time, starting after `window_start`.
     pub probing: bool,
 }
 
@@ -119,19 +119,19 @@ pub struct Replica {
     /// The index and the term of the last entry that an earlier incarnation knew to be committed.
     commit_before_crash: DisplayOnly<(u64, u64)>,
     /// A snapshot that the host must take and load into its state machine.
-    pub restored: Option<Arc<Snapshot>>,
+    pub snapshot_to_load: Option<Arc<Snapshot>>,
     /// The ids of the reads that the host can now answer from its state machine.
-    pub ready: Vec<u64>,
+    pub ready_reads: Vec<u64>,
     /// On a leader, the progress of every other replica, including non-voters, by node number.
     pub progress: Map<u32, Progress>,
     /// The index of the last durable entry.
-    pub stable: u64,
+    pub durable_index: u64,
     /// The number of conflicting entries discarded since the node started.
     pub truncated: u64,
     pub(super) last_truncation: DisplayOnly<Option<Truncation>>,
     pub(super) incoming_snapshot: Option<PartialSnapshot>,
     /// The number of snapshots installed from leaders since the node started.
-    pub installed: u64,
+    pub snapshots_installed: u64,
     /// Whether this leader has not heard from a quorum within an election timeout.
     pub in_doubt: bool,
     /// Whether the replica has been told to leave the cluster.
@@ -141,18 +141,18 @@ pub struct Replica {
     /// When the election timer was last set.
     pub election_started: Nanos,
     /// The current election timeout, or 0 if a failure detector has suspended it.
-    pub election_span: Nanos,
+    pub election_timeout: Nanos,
     /// When the leader's lease expires.
     pub lease_until: Nanos,
     /// The latest term in which this replica was elected since the node started, or 0.
-    pub elected: u64,
+    pub elected_term: u64,
     /// How long its voters had been without a leader before that election, by the wall clock.
-    pub without_leader: Nanos,
+    pub leaderless_time: Nanos,
     /// The number of terms just before that election in which none of its voters heard from a leader.
     pub split_terms: u64,
     /// The lowest log index changed during the current event, or `u64::MAX` if none was. Invariant checks use
     /// it to skip unchanged entries.
-    pub edited: u64,
+    pub lowest_changed_index: u64,
     /// Whether the host's failure detector replaces periodic heartbeats.
     pub(super) uses_detector: bool,
     /// The set of votes or pre-votes received.
@@ -162,7 +162,7 @@ pub struct Replica {
     pub(super) election_timer: Option<TimerId>,
     pub(super) heartbeat_timer: Option<TimerId>,
     /// When the leader's heartbeat timer last fired.
-    pub beat_at: Nanos,
+    pub last_heartbeat: Nanos,
     /// The number of election timeouts drawn, which keys the next draw.
     pub(super) election_timer_count: u64,
     /// When a leader last made contact, or may have.
@@ -221,30 +221,30 @@ impl Replica {
             leader: None,
             commit: 0,
             commit_before_crash: DisplayOnly::default(),
-            restored: None,
-            ready: Vec::new(),
+            snapshot_to_load: None,
+            ready_reads: Vec::new(),
             progress: Map::new(),
-            stable: 0,
+            durable_index: 0,
             truncated: 0,
             last_truncation: DisplayOnly::default(),
             incoming_snapshot: None,
-            installed: 0,
+            snapshots_installed: 0,
             in_doubt: false,
             leaving: false,
             removed: false,
             election_started: 0,
-            election_span: 0,
+            election_timeout: 0,
             lease_until: 0,
-            elected: 0,
-            without_leader: 0,
+            elected_term: 0,
+            leaderless_time: 0,
             split_terms: 0,
-            edited: u64::MAX,
+            lowest_changed_index: u64::MAX,
             uses_detector: false,
             votes: 0,
             own_match_index: 0,
             election_timer: None,
             heartbeat_timer: None,
-            beat_at: 0,
+            last_heartbeat: 0,
             election_timer_count: 0,
             leader_heard_at: None,
             last_leader: LastLeader::default(),
@@ -293,9 +293,9 @@ impl Replica {
         self.leaving = disk.leaving;
         self.log = disk.log.clone();
         self.snapshot = disk.snapshot.clone();
-        self.stable = self.log.last_index();
+        self.durable_index = self.log.last_index();
         self.commit = self.snapshot.as_ref().map_or(0, |snapshot| snapshot.index);
-        self.restored = self.snapshot.clone();
+        self.snapshot_to_load = self.snapshot.clone();
         self.reload_members();
     }
 
@@ -317,7 +317,7 @@ impl Replica {
     pub fn start(&mut self, disk: &Disk, ctx: &mut RaftCtx<'_>) {
         self.recall(disk);
         // The whole log was just loaded, so all of it counts as changed.
-        self.edited = 0;
+        self.lowest_changed_index = 0;
         // The replica may have acknowledged a lease just before it crashed, so assume that it has just heard
         // a leader.
         self.leader_heard_at = (ctx.incarnation() > 0).then(|| ctx.elapsed());
@@ -327,13 +327,13 @@ impl Replica {
         }
     }
 
-    /// Resets [`Self::edited`]. The host calls this before each event.
+    /// Resets [`Self::lowest_changed_index`]. The host calls this before each event.
     pub fn begin_event(&mut self) {
-        self.edited = u64::MAX;
+        self.lowest_changed_index = u64::MAX;
     }
 
     pub fn receive(&mut self, from: NodeId, message: Raft, ctx: &mut RaftCtx<'_>) {
-        let accepts_stale_replies = self.config.broken == PlantedBug::StaleReplies;
+        let accepts_stale_replies = self.config.planted_bug == PlantedBug::StaleReplies;
         match message {
             Raft::Append(append) => {
                 if self.accept_leader(from, append.term, ctx) {
@@ -352,16 +352,16 @@ impl Replica {
                     self.handle_chunk_ack(from, index, offset, round, ctx);
                 }
             }
-            Raft::RequestVote { term, last, last_term, pre, transfer } => {
+            Raft::RequestVote { term, last, last_term, is_pre_vote, transfer } => {
                 self.handle_request_vote(
                     from,
-                    VoteRequest { term, last_index: last, last_term, pre, transfer },
+                    VoteRequest { term, last_index: last, last_term, pre: is_pre_vote, transfer },
                     ctx,
                 );
             }
-            Raft::Vote { term, granted, pre, led: last_leader } => {
+            Raft::Vote { term, granted, is_pre_vote, last_leader } => {
                 // A granted pre-vote carries the term that was asked about, which must not be adopted.
-                if pre && granted {
+                if is_pre_vote && granted {
                     if self.role == Role::PreCandidate && term == self.term + 1 {
                         self.count_vote(from, ctx);
                     }
@@ -429,7 +429,9 @@ impl Replica {
     pub fn resume(&mut self, paused_for: Nanos, timer_fired: bool, ctx: &mut RaftCtx<'_>) {
         let now = ctx.elapsed();
         if self.role == Role::Leader {
-            self.progress.iter_mut().for_each(|(_, peer)| peer.heard = now.min(peer.heard + paused_for));
+            self.progress
+                .iter_mut()
+                .for_each(|(_, peer)| peer.heard_at = now.min(peer.heard_at + paused_for));
             if timer_fired {
                 self.heartbeat_timer = Some(ctx.set_timer(0, Timer::Heartbeat));
             }
@@ -439,7 +441,7 @@ impl Replica {
             if let Some(timer) = self.election_timer.take() {
                 ctx.cancel(timer);
             }
-            let remaining = (self.election_started + self.election_span).saturating_sub(now);
+            let remaining = (self.election_started + self.election_timeout).saturating_sub(now);
             self.election_timer = Some(ctx.set_timer(remaining, Timer::Election));
         }
     }

@@ -27,31 +27,31 @@ pub(super) enum AppendResult {
 
 impl Progress {
     /// Creates the progress of a follower whose log is assumed to match up to `assumed_match`.
-    pub(super) fn new(assumed_match: u64, heard: Nanos) -> Self {
+    pub(super) fn new(assumed_match: u64, heard_at: Nanos) -> Self {
         let next = assumed_match + 1;
-        Self { next, sent: next, base: assumed_match, heard, ..Self::default() }
+        Self { next, next_at_heartbeat: next, window_start: assumed_match, heard_at, ..Self::default() }
     }
 
     /// Continues replication after `index`, and forgets about entries in flight.
     pub(super) fn resume_after(&mut self, index: u64) {
         self.next = index + 1;
-        self.base = index;
+        self.window_start = index;
     }
 
     /// Runs on each heartbeat. If entries sent before the previous heartbeat are still unacknowledged and the
     /// follower has made no progress since, arranges for them to be sent again.
     fn rewind_if_stalled(&mut self) {
         let (_, snapshot_bytes) = self.chunk;
-        let snapshot_advanced = snapshot_bytes > 0 && self.chunk != self.chunk_before;
-        let is_stalled = self.matched == self.before && !snapshot_advanced;
-        let has_old_unacked_entries = self.matched + 1 < self.sent;
+        let snapshot_advanced = snapshot_bytes > 0 && self.chunk != self.chunk_at_heartbeat;
+        let is_stalled = self.matched == self.matched_at_heartbeat && !snapshot_advanced;
+        let has_old_unacked_entries = self.matched + 1 < self.next_at_heartbeat;
         if has_old_unacked_entries && is_stalled {
             self.resume_after(self.matched);
             self.snapshot = 0;
         }
-        self.sent = self.next;
-        self.before = self.matched;
-        self.chunk_before = self.chunk;
+        self.next_at_heartbeat = self.next;
+        self.matched_at_heartbeat = self.matched;
+        self.chunk_at_heartbeat = self.chunk;
     }
 }
 
@@ -65,11 +65,11 @@ impl Replica {
 
     /// Flushes now, or after the batching delay if there is one.
     pub(super) fn schedule_flush(&mut self, ctx: &mut RaftCtx<'_>) {
-        if self.config.batch == 0 {
+        if self.config.batch_delay == 0 {
             self.flush(ctx);
         } else if !self.flush_scheduled {
             self.flush_scheduled = true;
-            ctx.set_timer(self.config.batch, Timer::Flush);
+            ctx.set_timer(self.config.batch_delay, Timer::Flush);
         }
     }
 
@@ -116,9 +116,9 @@ impl Replica {
         let last = self.log.last_index();
         while let Some(progress) = self.progress.get_mut(&to.0) {
             // The window fits `max_in_flight - 1` full messages and the first entry of one more.
-            let max_in_flight = if progress.probing { 1 } else { u64::from(self.config.inflight) };
+            let max_in_flight = if progress.probing { 1 } else { u64::from(self.config.max_inflight) };
             let window = (max_in_flight - 1) * self.config.max_entries as u64 + 1;
-            let can_send_entries = progress.next <= last && progress.next <= progress.base + window;
+            let can_send_entries = progress.next <= last && progress.next <= progress.window_start + window;
             if !can_send_entries && !must_send {
                 return;
             }
@@ -159,7 +159,8 @@ impl Replica {
             return;
         }
         let now = ctx.elapsed();
-        let is_active = |progress: &Progress| now.saturating_sub(progress.heard) <= self.config.election_max;
+        let is_active =
+            |progress: &Progress| now.saturating_sub(progress.heard_at) <= self.config.election_max;
         let active_peers = self.progress.iter().filter(|(_, progress)| is_active(progress));
         let active = active_peers
             .fold(self.roster.bit(self.me), |set, (peer, _)| set | self.roster.bit(NodeId(*peer)));
@@ -175,7 +176,7 @@ impl Replica {
             // Retry a write that a full disk refused, because no other event may trigger it.
             self.when_durable(Effect::OwnLog { term: self.term, index: self.log.last_index() }, ctx);
         }
-        self.beat_at = now;
+        self.last_heartbeat = now;
         if !self.uses_detector {
             self.start_heartbeat_round(ctx);
         }
@@ -226,15 +227,18 @@ impl Replica {
             index += 1;
             entries = &entries[1..];
         }
-        if self.config.broken == PlantedBug::TruncateAlways && previous >= base {
+        if self.config.planted_bug == PlantedBug::TruncateAlways && previous >= base {
             index = previous;
             entries = &append.entries[append.entries.len() - (verified - previous) as usize..];
             self.replace_entries(from, index, entries, ctx);
         } else if !entries.is_empty() {
             self.replace_entries(from, index, entries, ctx);
         }
-        let commit_limit =
-            if self.config.broken == PlantedBug::LeaderCommit { self.log.last_index() } else { verified };
+        let commit_limit = if self.config.planted_bug == PlantedBug::LeaderCommit {
+            self.log.last_index()
+        } else {
+            verified
+        };
         self.commit_to(append.commit.min(commit_limit), ctx);
         let reply = Raft::Appended {
             term: self.term,
@@ -291,28 +295,28 @@ impl Replica {
             return;
         }
         let Some(progress) = self.progress.get_mut(&from.0) else { return };
-        progress.heard = now;
+        progress.heard_at = now;
         progress.round = progress.round.max(round);
         match result {
             AppendResult::Matched(index) => {
                 if index > progress.matched {
                     progress.matched = index;
                     // Remember the round, to tell later rejections from earlier ones.
-                    progress.known = self.round;
+                    progress.matched_in_round = self.round;
                 }
                 progress.next = progress.next.max(progress.matched + 1);
                 // Probing ends once the follower confirms the position that was probed.
-                if index >= progress.base {
+                if index >= progress.window_start {
                     progress.probing = false;
                 }
-                progress.base = progress.base.max(progress.matched);
+                progress.window_start = progress.window_start.max(progress.matched);
                 if progress.matched >= progress.snapshot {
                     progress.snapshot = 0;
                 }
                 self.advance_commit(ctx);
             }
             AppendResult::Rejected { hint, previous }
-                if previous <= progress.matched && round > progress.known =>
+                if previous <= progress.matched && round > progress.matched_in_round =>
             {
                 // The follower acknowledged this entry before the rejected message was sent, so it has lost
                 // part of its log. Probe it from scratch.
@@ -322,11 +326,14 @@ impl Replica {
             }
             AppendResult::Rejected { hint, previous } => {
                 // Rejections of messages sent before the leader last backed up carry no new information.
-                let is_stale =
-                    if progress.probing { previous != progress.base } else { previous <= progress.matched };
+                let is_stale = if progress.probing {
+                    previous != progress.window_start
+                } else {
+                    previous <= progress.matched
+                };
                 let matched = progress.matched;
                 let is_fresh = !is_stale && progress.snapshot == 0;
-                let gap_already_resent = progress.again == matched;
+                let gap_already_resent = progress.matched_at_resend == matched;
                 if is_fresh && (matched == 0 || progress.probing) {
                     // The point at which the logs match is still unknown, so probe further back.
                     progress.resume_after(hint.max(matched).min(previous.saturating_sub(1)));
@@ -334,7 +341,7 @@ impl Replica {
                 } else if is_fresh && !gap_already_resent && matched >= self.log.base_index() {
                     // The log matches up to `matched`, so a message was lost or reordered. Resend the gap
                     // once.
-                    progress.again = matched;
+                    progress.matched_at_resend = matched;
                     let until = self.log.last_index().min(matched + self.config.max_entries as u64);
                     self.send_entries(from, matched, until, ctx);
                 }

@@ -31,11 +31,11 @@ impl Replica {
     /// [`Self::compact`].
     pub fn wants_snapshot(&self, applied: u64) -> bool {
         let snapshot_index = self.snapshot.as_ref().map_or(0, |snapshot| snapshot.index);
-        let interval = self.config.compact;
+        let interval = self.config.snapshot_interval;
         // An interval of 0 disables snapshots. The last condition ensures that an entry would be discarded.
         interval > 0
             && applied >= snapshot_index + interval
-            && applied > self.log.base_index() + self.config.keep
+            && applied > self.log.base_index() + self.config.catch_up_entries
     }
 
     /// Stores the host's `state` as a snapshot at `index`, and discards the entries that are no longer
@@ -54,7 +54,7 @@ impl Replica {
         let term = self.log.term_at(index);
         let members = self.members_at(index);
         // Some entries stay in the log, so that a slightly lagging follower needs no snapshot.
-        let new_base = index.saturating_sub(self.config.keep).max(self.log.base_index());
+        let new_base = index.saturating_sub(self.config.catch_up_entries).max(self.log.base_index());
         let new_base_term = self.log.term_at(new_base);
         self.snapshot = Some(Arc::new(Snapshot { index, term, members, digest, bytes, state }));
         self.log.compact(new_base, new_base_term);
@@ -72,7 +72,7 @@ impl Replica {
         let (transfer_index, acked_bytes) = progress.chunk;
         let offset = if transfer_index == snapshot.index { acked_bytes } else { 0 };
         progress.chunk = (snapshot.index, offset);
-        let length = snapshot.bytes.saturating_sub(offset).min(self.config.chunk);
+        let length = snapshot.bytes.saturating_sub(offset).min(self.config.chunk_bytes);
         let (term, round) = (self.term, self.round);
         ctx.send(to, Raft::Install { term, snapshot: snapshot.clone(), offset, length, round });
     }
@@ -92,7 +92,7 @@ impl Replica {
             return;
         }
         let Some(progress) = self.progress.get_mut(&from.0) else { return };
-        progress.heard = now;
+        progress.heard_at = now;
         progress.round = progress.round.max(round);
         let is_in_flight = progress.snapshot == index;
         let is_duplicate_ack = progress.chunk == (index, offset);
@@ -144,10 +144,10 @@ impl Replica {
                 self.log_dirty_after = LOG_CLEAN;
             }
             self.snapshot = Some(snapshot.clone());
-            self.restored = Some(snapshot);
+            self.snapshot_to_load = Some(snapshot);
             self.unwritten_snapshot = Some((index, term));
             self.reload_members();
-            self.installed += 1; // Counts snapshots for metrics.
+            self.snapshots_installed += 1; // Counts snapshots for metrics.
             ctx.note(|| Text::new("raft-installs").with("index", index).with("leader", from));
             self.commit_to(index, ctx);
         }

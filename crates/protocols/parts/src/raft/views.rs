@@ -67,7 +67,7 @@ pub fn node_view(replica: &Replica, status: &NodeStatus, detail: Detail) -> Node
         return view;
     }
     view.caption = localized("phrase-term", &[("term", &replica.term)]);
-    let election_timeout = replica.election_span;
+    let election_timeout = replica.election_timeout;
     if status.up && replica.role != Role::Leader && election_timeout > 0 && is_member {
         let waited = status.elapsed.saturating_sub(replica.election_started);
         let remaining = election_timeout.saturating_sub(waited);
@@ -79,8 +79,8 @@ pub fn node_view(replica: &Replica, status: &NodeStatus, detail: Detail) -> Node
         let text = Text::new("lease");
         let until = Some(status.clock + remaining);
         // The space-time diagram draws the lease along the node's line.
-        view.items.push(Item::Lasting(TimelineInterval {
-            form: IntervalStyle::Lease,
+        view.items.push(Item::TimelineInterval(TimelineInterval {
+            style: IntervalStyle::Lease,
             text,
             hue: view.hue,
             until,
@@ -117,7 +117,7 @@ pub fn node_view(replica: &Replica, status: &NodeStatus, detail: Detail) -> Node
         let snapshot = replica.snapshot.as_ref().map_or(0, |snapshot| snapshot.index);
         view.items.push(Item::Fact("snapshot-up-to", snapshot.to_string()));
         if status.up {
-            view.items.push(Item::Fact("on-disk-up-to", replica.stable.to_string()));
+            view.items.push(Item::Fact("on-disk-up-to", replica.durable_index.to_string()));
             view.items.push(Item::Fact("entries-given-up", replica.truncated.to_string()));
         }
     }
@@ -173,7 +173,7 @@ pub fn cluster_view(replicas: &[(usize, &Replica)], up: &[bool]) -> (ClusterView
         leaders: view.bands.len() as f64,
         term: max_of(&|replica| replica.term),
         committed: max_of(&|replica| replica.displayed_commit(&group)),
-        snapshots: replicas.iter().map(|(_, replica)| replica.installed).sum::<u64>() as f64,
+        snapshots: replicas.iter().map(|(_, replica)| replica.snapshots_installed).sum::<u64>() as f64,
     };
     (view, metrics)
 }

@@ -43,14 +43,14 @@ pub static ANTI_ENTROPY: Algorithm = Algorithm {
     id: "anti_entropy_lww",
     semantics: 2,
     pattern: EVENTUAL_CONSISTENCY,
-    also: &[REPLICATION],
+    other_patterns: &[REPLICATION],
     nodes: (2, 100, 5),
     params: Config::TABLE,
     messages: &concat_kinds::<{ REQUESTS.len() + Gossip::KINDS.len() }>(&[REQUESTS, Gossip::KINDS]),
     layout: Layout::Graph,
     series: view::Measured::SERIES,
     lanes: &[("agreement", "")],
-    amounts: &["divergent_keys"],
+    timeline_series: &["divergent_keys"],
     transport: Transport::Datagram,
     uses: |_| Uses { clock: true, ..Uses::DATA },
     // The replicas agree between writes, so a partition makes a visible difference.
@@ -100,7 +100,7 @@ fn build(setup: &Setup) -> Box<dyn Simulation> {
         let config = Config::of(setup.settings_of(&name));
         let mut meta = setup.meta(name, 0);
         meta.workers = 1;
-        meta.sync = config.sync.clone();
+        meta.sync_time = config.sync.clone();
         let peers: Arc<[NodeId]> = nodes.iter().copied().filter(|peer| peer != me).collect();
         (meta, Replica::new(config, peers))
     });

@@ -77,9 +77,9 @@ fn cut_link(context: &NarrationContext<'_>, running: &[u32]) -> Option<Reason> {
 fn local_fault(context: &NarrationContext<'_>, node: u32) -> Option<Reason> {
     let state = &context.core.nodes[node as usize];
     let clock_error = context.status(node).clock.abs_diff(context.now());
-    let wait = if state.full {
+    let wait = if state.is_disk_full {
         Reason::degrading(Text::new("why-anti-entropy-disk-full"))
-    } else if state.stalled {
+    } else if state.is_disk_stalled {
         Reason::degrading(Text::new("why-anti-entropy-disk-stalled"))
     } else if clock_error >= MILLISECOND {
         Reason::degrading(Text::new("why-anti-entropy-clock")).with("error", Arg::Time(clock_error))

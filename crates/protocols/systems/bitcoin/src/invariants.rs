@@ -143,7 +143,7 @@ impl Watch<FullNode> for Invariants {
         self.pending.pop_front()
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         size_of::<Previous>() * self.previous.len()
     }
 }

@@ -173,16 +173,16 @@ fn own_wait(context: &NarrationContext<'_>, node: &FullNode, best: &Block) -> Op
         node.incarnation > 0 && context.status(node.id.0).elapsed < node.config.block_interval;
     let state = &context.core.nodes[node.id.index()];
     let clock_error = context.status(node.id.0).clock.abs_diff(context.now());
-    let wait = if state.full {
+    let wait = if state.is_disk_full {
         Reason::degrading(Text::new("why-bitcoin-full")).with("delay", Arg::Time(RESTART_DELAY))
     } else if !context.is_running(node.id.0) {
         let id = if node.is_shop() { "why-bitcoin-no-shop" } else { "why-bitcoin-no-relay" };
         return (node.share() <= 0.0).then(|| Reason::tolerated(Text::new(id)).by([node.id.0]));
     } else if has_restarted && node.tip().height + 1 < best.height {
         Reason::tolerated(Text::new("why-bitcoin-behind")).with("count", best.height - node.tip().height)
-    } else if state.stalled && node.is_shop() {
+    } else if state.is_disk_stalled && node.is_shop() {
         Reason::tolerated(Text::new("why-bitcoin-shop-stalled"))
-    } else if state.stalled {
+    } else if state.is_disk_stalled {
         Reason::tolerated(Text::new("why-bitcoin-stalled"))
     } else if clock_error >= MILLISECOND {
         Reason::tolerated(Text::new("why-bitcoin-clock")).with("error", Arg::Time(clock_error))

@@ -245,7 +245,7 @@ impl Node for FullNode {
         digest::hashed(&(&self.saved, &self.announced, &self.branches, &self.mempool, self.draws))
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         let transactions = self.mempool.len() + self.requested.len();
         256 + size_of::<Peer>() * self.peers.len() + size_of::<Transaction>() * transactions
     }

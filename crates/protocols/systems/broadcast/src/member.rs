@@ -36,7 +36,6 @@ impl MessageSet {
         id.sequence < self.first_missing[id.sender.index()] || self.after_gaps.contains(&id)
     }
 
-    /// Returns whether the message is new.
     pub fn add(&mut self, id: MessageId) -> bool {
         let is_new = !self.contains(id) && self.after_gaps.add(id);
         let next = &mut self.first_missing[id.sender.index()];
@@ -221,7 +220,7 @@ impl Process for Member {
         view::describe(event)
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         self.held_count() * size_of::<(MessageId, Envelope)>()
             + self.received.after_gaps.len() * size_of::<MessageId>()
     }

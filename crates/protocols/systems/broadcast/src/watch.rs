@@ -168,7 +168,7 @@ impl watch::Watch<Host<Member>> for Watch {
         self.unreported.pop()
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         self.messages.iter().map(Vec::len).sum::<usize>() * size_of::<MessageRecord>()
     }
 }

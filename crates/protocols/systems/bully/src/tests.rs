@@ -16,7 +16,7 @@ fn a_node_becomes_coordinator_if_no_higher_node_answers() {
     let (mut bench, started) = Bench::new(&third_of_five(), NodeId(2), 5);
     let election = Envelope::Server(Bully::Election);
     assert_eq!(started.sent, [(NodeId(3), election.clone()), (NodeId(4), election)]);
-    assert_eq!(started.set, [(200 * MILLISECOND, ())]);
+    assert_eq!(started.timers_set, [(200 * MILLISECOND, ())]);
 
     let announced = bench.fire(200 * MILLISECOND, ());
     let coordinator = Envelope::Server(Bully::Coordinator);
@@ -29,7 +29,7 @@ fn an_answered_node_waits_for_the_announcement_and_follows() {
     let (mut bench, _) = Bench::new(&third_of_five(), NodeId(2), 5);
     let answered = bench.receive(NodeId(4), Envelope::Server(Bully::Answer));
     assert!(answered.sent.is_empty());
-    assert_eq!(answered.set, [(400 * MILLISECOND, ())]);
+    assert_eq!(answered.timers_set, [(400 * MILLISECOND, ())]);
     bench.receive(NodeId(4), Envelope::Server(Bully::Coordinator));
     assert_eq!(bench.node().coordinator, Some(NodeId(4)));
     // The coordinator goes silent, so a new election starts.

@@ -149,7 +149,7 @@ impl Role<Member> for Cache {
         Digest::new().all(counts).end()
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         1_024 + 32 * self.items.len() + 16 * (self.deleted.len() + self.leases.len())
     }
 

@@ -138,7 +138,7 @@ impl Role<Member> for Database {
         Digest::new().all([self.log.len() as u64, self.query_count, self.unsynced.len() as u64]).end()
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         2_048 + 56 * self.log.len()
     }
 

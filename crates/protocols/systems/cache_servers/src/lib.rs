@@ -149,7 +149,6 @@ roles! {
     pub enum Member(message: Envelope<Cached>, timer: Timer, disk: Disk, watch: Watch) {
         /// A cache server.
         cache: Cache(Cache),
-        /// The database.
         database: Database(Database),
         /// The caching library inside a client.
         library: Library(Library),
@@ -193,7 +192,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     });
     let meta = |name: String, role: u8| {
         let mut meta = setup.meta(name, role);
-        (meta.workers, meta.sync) = (1, shared.config.sync.clone());
+        (meta.workers, meta.sync_time) = (1, shared.config.sync.clone());
         meta
     };
     let mut database = meta("d1".to_owned(), 1);
@@ -204,8 +203,8 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
         meta.absent = index >= shared.initial_count;
         nodes.push((meta, Member::Cache(Cache::new(Arc::clone(&shared), *cache))));
     }
-    let mut clients = ClientConfig::new(setup.workload.clone(), shared.caches.clone(), Route::Own);
-    (clients.careful, clients.tells_patience) = (true, true);
+    let mut clients = ClientConfig::new(setup.workload.clone(), shared.caches.clone(), Route::Library);
+    (clients.gives_up_on_unknown_write, clients.sends_timeout) = (true, true);
     library_cluster(setup, nodes, clients, 2, || Member::Library(Library::new(Arc::clone(&shared))))
 }
 

@@ -124,7 +124,7 @@ impl Library {
     fn begin(&mut self, request: Request, ctx: &mut Ctx<'_, Member>) {
         let now = ctx.elapsed();
         self.pending.retain(|_, op| op.deadline > now);
-        let deadline = if request.patience == 0 { Nanos::MAX } else { now.saturating_add(request.patience) };
+        let deadline = if request.timeout == 0 { Nanos::MAX } else { now.saturating_add(request.timeout) };
         self.last_id += 1;
         let id = self.last_id;
         let op = PendingOperation {
@@ -315,7 +315,7 @@ impl Role<Member> for Library {
             self.pending.iter().filter(|(_, op)| is_waiting(op)).map(|(id, _)| *id).collect();
         for id in lost {
             if is_database {
-                self.finish(id, Answer::Unsure(Cause::Refused), ctx);
+                self.finish(id, Answer::Unknown(Cause::Refused), ctx);
             } else {
                 self.skip_servers(id, &[peer.0], ctx);
             }

@@ -10,7 +10,6 @@ messages! {
     pub enum Cached {
         /// Reads from a cache server: `(operation, key)`.
         Get(u64, u64): Client Circle,
-        /// The cached value.
         Hit(u64, Row): Client HollowCircle,
         /// A cache miss: `(operation, lease for filling the key)`.
         Miss(u64, u64): Vote HollowTriangle,

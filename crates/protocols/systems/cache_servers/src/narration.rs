@@ -51,9 +51,9 @@ fn database_wait(
     let state = &context.core.nodes[database as usize];
     let id = if clients.iter().any(|(client, _)| !context.are_connected(*client, database)) {
         "why-cache-servers-no-database"
-    } else if state.full {
+    } else if state.is_disk_full {
         "why-cache-servers-database-full"
-    } else if state.stalled {
+    } else if state.is_disk_stalled {
         "why-cache-servers-database-stalled"
     } else {
         let wait = Reason::degrading(Text::new("why-cache-servers-database-slow")).awaiting([database]);

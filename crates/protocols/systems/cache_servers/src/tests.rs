@@ -39,7 +39,7 @@ fn no_write_is_lost_when_servers_join_leave_and_crash() {
         let latency = Distribution::Uniform { min: MILLISECOND, max: 9 * MILLISECOND };
         let mut sim =
             cluster(&baseline().seed(seed).latency(latency).params(&params).workload(workload).build());
-        sim.watch(true);
+        sim.watch_invariants(true);
         sim.schedule_action(2 * SECOND, add(5));
         sim.schedule_action(4 * SECOND, add(6));
         let decommission = Action { id: "decommission".to_owned(), ..add(1 + (random(4) % 4) as u32) };
@@ -53,7 +53,7 @@ fn no_write_is_lost_when_servers_join_leave_and_crash() {
         let written = &sim.nodes()[0].server().and_then(Member::database).expect("the first").log;
         let mut open = Vec::new();
         for observation in engine::observations(&mut sim.clone()) {
-            match observation.what {
+            match observation.kind {
                 ObservationKind::Invoke(operation, _) => open.push((observation.node, operation)),
                 ObservationKind::Complete(number, Outcome::Ok(_), _) => {
                     let invoked =
@@ -65,7 +65,7 @@ fn no_write_is_lost_when_servers_join_leave_and_crash() {
                     after += u64::from(observation.time > 11 * SECOND);
                 }
                 // Warm-up can copy a stale value from the previous server.
-                ObservationKind::Breach(violation) if random(2) & 1 == 1 => {
+                ObservationKind::Violation(violation) if random(2) & 1 == 1 => {
                     panic!("seed {seed}: {violation:?}")
                 }
                 _ => {}

@@ -96,7 +96,7 @@ impl Overview for Member {
             moved_share: 0.0,
         };
         let serving = caches().filter(|(index, cache)| up[*index] && !cache.is_removed);
-        view.split = Partitioning {
+        view.partitioning = Partitioning {
             shares: serving
                 .map(|(index, cache)| ServerShare {
                     node: index as u32,
@@ -109,25 +109,25 @@ impl Overview for Member {
         if let Some(library) = library(nodes) {
             measured.moved_share = library.moved.share;
             view.ring = ring(library);
-            view.split.moved = (library.moved.theory > 0.0).then_some(library.moved);
+            view.partitioning.moved = (library.moved.theory > 0.0).then_some(library.moved);
         }
         view.values = measured.values();
         view
     }
 
-    fn find(nodes: &[(usize, &Self)], _: &[bool], key: &str) -> Option<KeyLocation> {
+    fn locate_key(nodes: &[(usize, &Self)], _: &[bool], key: &str) -> Option<KeyLocation> {
         let library = library(nodes)?;
         let position = hash(names::parse_key(key));
         let mut copies = library.placement.servers(position, library.replica_count()).into_iter();
         let owner = copies.next();
-        let mut way = vec![Text::new("cache-way-computes")];
-        way.extend(owner.map(|owner| Text::new("cache-way-asks").with("server", NodeId(owner))));
+        let mut route = vec![Text::new("cache-way-computes")];
+        route.extend(owner.map(|owner| Text::new("cache-way-asks").with("server", NodeId(owner))));
         Some(KeyLocation {
             hash: vec![("cache-hash", format!("{position:016x}"))],
-            at: Some((position >> 32) as u32),
+            ring_position: Some((position >> 32) as u32),
             owner,
             replicas: copies.collect(),
-            way,
+            route,
             ..KeyLocation::default()
         })
     }

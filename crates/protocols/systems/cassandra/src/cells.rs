@@ -127,10 +127,10 @@ impl Store {
     }
 
     /// The approximate size of a clone, in bytes.
-    pub fn heap(&self) -> usize {
+    pub fn heap_bytes(&self) -> usize {
         self.cells.len() * size_of::<(u64, Cell)>()
             + self.hint_count() * size_of::<(u64, Hint)>()
             + self.paxos.len() * size_of::<(u64, Paxos)>()
-            + self.cell_history.heap()
+            + self.cell_history.heap_bytes()
     }
 }

@@ -31,7 +31,7 @@ impl Buffers {
     }
 
     /// The approximate size of a clone, in bytes.
-    pub(super) fn heap(&self) -> usize {
+    pub(super) fn heap_bytes(&self) -> usize {
         self.len() * size_of::<Change>()
     }
 }

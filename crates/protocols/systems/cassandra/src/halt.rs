@@ -41,7 +41,7 @@ impl Server {
         for (_, in_flight) in std::mem::take(&mut self.in_flight) {
             if !matches!(&in_flight.state, RequestState::Write(write) if write.answered) {
                 let failure = if in_flight.request.operation.function.may_write() {
-                    Answer::Unsure
+                    Answer::Unknown
                 } else {
                     Answer::Refused
                 };

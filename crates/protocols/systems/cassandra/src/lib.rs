@@ -98,7 +98,7 @@ pub static CASSANDRA: Algorithm = Algorithm {
     id: "cassandra",
     semantics: 3,
     pattern: SHARDING,
-    also: &[REPLICATION, EVENTUAL_CONSISTENCY],
+    other_patterns: &[REPLICATION, EVENTUAL_CONSISTENCY],
     nodes: netsplit_parts::ranges::CASSANDRA_NODES,
     spares: 2,
     params: Config::TABLE,
@@ -188,7 +188,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
     let nodes = node_ids.map(|node| {
         let node_config = Config::of(setup.settings_of(&name(node)));
         let mut meta = setup.meta(name(node), 0);
-        (meta.workers, meta.sync, meta.absent) = (1, node_config.sync.clone(), node >= setup.nodes);
+        (meta.workers, meta.sync_time, meta.absent) = (1, node_config.sync.clone(), node >= setup.nodes);
         let mut server =
             Server::new(Arc::clone(&plan), Arc::new(node_config), Arc::clone(&ring), NodeId(node));
         if !meta.absent {
@@ -202,8 +202,8 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
     let mut clients =
         ClientConfig::new(setup.workload.clone(), targets, route).with_objects(CASSANDRA.operations);
     // Drivers don't retry a write whose outcome is unknown, unless the application marks it as idempotent.
-    clients.careful = true;
-    clients.timestamps = plan.config.timestamps == Timestamps::Client;
+    clients.gives_up_on_unknown_write = true;
+    clients.sends_timestamps = plan.config.timestamps == Timestamps::Client;
     hosted_cluster(setup, nodes.collect(), clients, 1)
 }
 

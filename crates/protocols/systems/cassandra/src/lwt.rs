@@ -387,5 +387,5 @@ impl Server {
 
 /// The answer for a transaction that timed out. A read had no effect, but the outcome of a write is unknown.
 pub(super) fn timeout_answer(function: Function) -> Answer {
-    if function == Function::Read { Answer::Refused(Cause::Timeout) } else { Answer::Unsure(Cause::Timeout) }
+    if function == Function::Read { Answer::Refused(Cause::Timeout) } else { Answer::Unknown(Cause::Timeout) }
 }

@@ -49,7 +49,6 @@ messages! {
     pub enum Row {
         /// Asks a replica to apply a write, acknowledge it to `home`, and forward it within its datacenter.
         Mutation {
-            /// The row's key.
             key: u64,
             /// The cell to write.
             cell: Cell,
@@ -66,7 +65,6 @@ messages! {
         Data(Option<Cell>): Vote Triangle "Read response",
         /// Requests a digest of a row.
         ReadDigest(u64): VoteRequest HollowSquare "Digest request",
-        /// The row's digest.
         Digest(u64): Vote HollowTriangle "Digest response",
         /// A read repair: the newest cell, for a stale replica.
         Repair(u64, Cell): Data Square "Read repair",

@@ -133,7 +133,6 @@ choices! {
 }
 
 choices! {
-    /// A planted bug.
     pub enum PlantedBug {
         /// No bug.
         Nothing = "none",

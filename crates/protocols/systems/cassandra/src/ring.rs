@@ -178,7 +178,6 @@ impl Tokens {
         })
     }
 
-    /// The number of tokens.
     pub fn len(&self) -> usize {
         self.points.len()
     }

@@ -421,7 +421,7 @@ impl Node for Server {
 
     /// The coordinator bears the whole query time, because its messages to the replicas do not carry it.
     fn query_time(&self, message: &Envelope<Cassandra>) -> Option<Nanos> {
-        message.request().map(|request| request.work)
+        message.request().map(|request| request.work_draw)
     }
 
     fn digest(&self) -> u64 {
@@ -444,10 +444,14 @@ impl Node for Server {
         self.buffers.len() as u64
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         let request_size = size_of::<(u64, PendingRequest)>() + 96;
         let peers = self.peers.len() * size_of::<(u32, Peer)>();
-        self.store.heap() + self.buffers.heap() + self.in_flight.len() * request_size + peers + 4_096
+        self.store.heap_bytes()
+            + self.buffers.heap_bytes()
+            + self.in_flight.len() * request_size
+            + peers
+            + 4_096
     }
 
     fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {

@@ -42,7 +42,7 @@ measures! {
 /// The number of rows that fit on a node's card.
 const MAX_VISIBLE_ROWS: usize = 12;
 
-/// The value that the checkers use for a deleted row: `Call::NOTHING`.
+/// The value that the checkers use for a deleted row: `Call::DELETED`.
 const NOTHING: u64 = u64::MAX;
 
 /// A cell's color, which is the same for equal values on all nodes.
@@ -279,7 +279,7 @@ impl Overview for Server {
             bands: vec![("members", localized("phrase-nodes", &[("number", &members)]), 0)],
             values: measured.values(),
             ring: arcs(ring),
-            split: partitioning(nodes, ring),
+            partitioning: partitioning(nodes, ring),
             remedy,
             ..ClusterView::default()
         }
@@ -313,7 +313,7 @@ impl Overview for Server {
         StoredData { replicas, ..StoredData::from_writes(writes.iter().map(write).collect()) }
     }
 
-    fn find(nodes: &[(usize, &Self)], up: &[bool], key: &str) -> Option<KeyLocation> {
+    fn locate_key(nodes: &[(usize, &Self)], up: &[bool], key: &str) -> Option<KeyLocation> {
         let position = ring_position(names::parse_key(key));
         let ring = current_ring(nodes, up)?;
         let mut replicas = ring.current.replicas(position).map(|node| node.0);
@@ -321,11 +321,11 @@ impl Overview for Server {
         let token = (position ^ 1 << 63) as i64;
         Some(KeyLocation {
             hash: vec![("cassandra-token", token.to_string())],
-            at: Some((position >> 32) as u32),
+            ring_position: Some((position >> 32) as u32),
             owner,
             replicas: replicas.collect(),
-            heir: ring.pending(position).first().map(|node| node.0),
-            way: vec![Text::new("cassandra-way-any"), Text::new("cassandra-way-copies")],
+            next_owner: ring.pending(position).first().map(|node| node.0),
+            route: vec![Text::new("cassandra-way-any"), Text::new("cassandra-way-copies")],
         })
     }
 }

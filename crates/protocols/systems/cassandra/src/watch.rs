@@ -152,7 +152,7 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
         self.pending.pop_front()
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         (self.newest.len() + self.tombstones.len()) * size_of::<(u64, NewestCells)>()
             + self.newest_at_start.len() * size_of::<((u32, u64), NewestCells)>()
     }

@@ -188,7 +188,7 @@ impl Server {
             let text = text.with("silent", silent);
             text.with("acks", write.acks as u64).with("needs", write.required as u64)
         });
-        request.reply(Answer::Unsure(Cause::Timeout), ctx);
+        request.reply(Answer::Unknown(Cause::Timeout), ctx);
     }
 
     /// Rejects a request up front because too few replicas are up.

@@ -99,7 +99,7 @@ pub static CEPH: Algorithm = Algorithm {
     id: "ceph",
     semantics: 4,
     pattern: SHARDING,
-    also: &[REPLICATION],
+    other_patterns: &[REPLICATION],
     nodes: (3, 30, 12),
     params: Config::TABLE,
     aliases: aliases::ALIASES,
@@ -274,16 +274,16 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let mut nodes = Vec::new();
     for osd in 0..plan.osds {
         let mut meta = setup.meta(format!("n{}", osd + 1), 0);
-        (meta.workers, meta.sync) = (1, plan.config.sync.clone());
+        (meta.workers, meta.sync_time) = (1, plan.config.sync.clone());
         nodes.push((meta, Member::Osd(Box::new(Osd::new(Arc::clone(&plan), osd)))));
     }
     let mut meta = setup.meta("mon1".to_owned(), 1);
-    (meta.workers, meta.sync) = (1, plan.config.sync.clone());
+    (meta.workers, meta.sync_time) = (1, plan.config.sync.clone());
     nodes.push((meta, Member::Monitor(Box::new(Monitor::new(Arc::clone(&plan))))));
     let targets = (0..plan.osds).map(NodeId).collect();
     let mut clients =
-        ClientConfig::new(setup.workload.clone(), targets, Route::Own).with_objects(CEPH.operations);
-    clients.tells_patience = true;
+        ClientConfig::new(setup.workload.clone(), targets, Route::Library).with_objects(CEPH.operations);
+    clients.sends_timeout = true;
     library_cluster(setup, nodes, clients, 2, || Member::Objecter(Objecter::new(Arc::clone(&plan))))
 }
 

@@ -476,7 +476,7 @@ impl Role<Member> for Monitor {
         Digest::new().all(osds).all(counts).add(u64::from(map.epoch)).add(map.temp.len() as u64).end()
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         4_096 + 100 * self.plan.osds as usize
     }
 

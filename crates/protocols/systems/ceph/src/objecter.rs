@@ -59,7 +59,7 @@ impl Objecter {
         }
         let now = ctx.elapsed();
         self.pending.retain(|_, pending| pending.deadline > now);
-        let deadline = if request.patience == 0 { Nanos::MAX } else { now.saturating_add(request.patience) };
+        let deadline = if request.timeout == 0 { Nanos::MAX } else { now.saturating_add(request.timeout) };
         let pending =
             PendingOp { request, deadline, target: None, sent_at: 0, is_retry: request.attempt > 0 };
         self.pending.insert(operation.number, pending);

@@ -409,8 +409,8 @@ impl Role<Member> for Osd {
         Digest::new().all(groups).all(counts).add(u64::from(self.booting)).end()
     }
 
-    fn heap(&self) -> usize {
-        let group = |pg: &Pg| 600 + 2 * (pg.copy.log.heap() + 32 * pg.copy.objects.len());
+    fn heap_bytes(&self) -> usize {
+        let group = |pg: &Pg| 600 + 2 * (pg.copy.log.heap_bytes() + 32 * pg.copy.objects.len());
         self.groups.values().map(group).sum::<usize>() + 40 * self.heartbeats.len() + 1_024
     }
 

@@ -51,15 +51,12 @@ choices! {
     pub enum FailureDomain {
         /// A machine: osd_crush_chooseleaf_type.
         Host = "host",
-        /// A rack.
         Rack = "rack",
-        /// A disk.
         Disk = "osd",
     }
 }
 
 choices! {
-    /// A planted bug.
     pub enum PlantedBug {
         /// No bug.
         Nothing = "none",

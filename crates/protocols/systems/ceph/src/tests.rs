@@ -60,9 +60,9 @@ struct Completed {
 
 fn operations(observations: &[Observation]) -> Vec<Completed> {
     let mut all = Vec::new();
-    for Observation { time, node, what, .. } in observations {
-        let ObservationKind::Complete(number, outcome, _) = what else { continue };
-        let invocation = observations.iter().find_map(|other| match &other.what {
+    for Observation { time, node, kind, .. } in observations {
+        let ObservationKind::Complete(number, outcome, _) = kind else { continue };
+        let invocation = observations.iter().find_map(|other| match &other.kind {
             ObservationKind::Invoke(operation, _) if other.node == *node && operation.number == *number => {
                 Some((operation, other.time))
             }
@@ -84,13 +84,13 @@ fn operations(observations: &[Observation]) -> Vec<Completed> {
 fn note_times(observations: &[Observation], id: &str) -> Vec<Nanos> {
     let params = observations
         .iter()
-        .filter(|observation| matches!(&observation.what, ObservationKind::Note(text, _) if text.id == id));
+        .filter(|observation| matches!(&observation.kind, ObservationKind::Note(text, _) if text.id == id));
     params.map(|observation| observation.time).collect()
 }
 
 fn violated_invariants(observations: &[Observation]) -> Vec<&'static str> {
     let violation = |observation: &Observation| {
-        if let ObservationKind::Breach(violation) = &observation.what {
+        if let ObservationKind::Violation(violation) = &observation.kind {
             Some(violation.invariant)
         } else {
             None
@@ -243,7 +243,7 @@ fn one_full_disk_stops_all_writes_and_no_read() {
     let full = note_times(&observations, "ceph-pool-full")[0];
     let late = operations(&observations).into_iter().filter(|operation| operation.start_time > full + SECOND);
     let (writes, reads): (Vec<_>, Vec<_>) = late.partition(|operation| operation.is_write);
-    let shares = sim.overview().split.shares;
+    let shares = sim.overview().partitioning.shares;
     let mean = shares.iter().map(|share| share.keys).sum::<u64>() as f64 / 12.0 / 60.0 * 100.0;
     println!("full at {} ms, when disks are full at {mean:.0} % on average", full / MILLISECOND);
     assert!(writes.len() > 100 && writes.iter().all(|operation| !operation.is_ok));
@@ -269,7 +269,7 @@ fn an_osd_that_is_marked_out_serves_until_backfill_completes() {
     let longest_wait_ms =
         operations(&observations).iter().map(|operation| operation.latency).max().expect("some")
             / MILLISECOND;
-    let moved = sim.overview().split.moved.expect("one is out");
+    let moved = sim.overview().partitioning.moved.expect("one is out");
     println!("nobody waited for more than {longest_wait_ms} ms; {moved:?}");
     assert!(
         (0.05..0.16).contains(&moved.share) && (moved.theory - 1.0 / 12.0).abs() < 1e-9 && moved.modulo > 0.9
@@ -289,7 +289,7 @@ fn nothing_is_copied_to_a_disk_that_is_nearly_full() {
         .workload(one_request_per_second(1.0))
         .build();
     let mut sim = cluster(&setup);
-    sim.listen(true);
+    sim.record_details(true);
     let out = Action { id: "mark_out".to_owned(), node: Some(NodeId(3)), args: Vec::new() };
     sim.schedule_action(2 * SECOND, out);
     sim.run(20 * SECOND, u64::MAX);

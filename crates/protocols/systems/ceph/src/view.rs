@@ -295,13 +295,17 @@ impl Overview for Member {
             }
             let hue = primary.filter(|_| active).map_or(0, |(osd, _)| osd.me + 1);
             let solid = active && degraded + misplaced == 0;
-            view.split.map.push(KeyRange { label: format!("{id:x}"), width: 1, hue, solid });
+            view.partitioning.ranges.push(KeyRange { label: format!("{id:x}"), width: 1, hue, solid });
         }
         for osd in &cluster.osds {
             let objects = osd.object_count();
             let percent_full = objects as f64 * 100.0 / osd.plan.capacities[osd.me as usize].max(1) as f64;
             measured.fullest = measured.fullest.max(percent_full);
-            view.split.shares.push(ServerShare { node: osd.me, keys: objects as u64, requests: osd.served });
+            view.partitioning.shares.push(ServerShare {
+                node: osd.me,
+                keys: objects as u64,
+                requests: osd.served,
+            });
         }
         for (osd, state) in (0..).zip(&map.osds) {
             let lanes = [("down", !state.up), ("out", !state.is_in())];
@@ -313,12 +317,12 @@ impl Overview for Member {
         let misrouted = cluster.osds.iter().map(|osd| osd.misrouted).sum::<u64>();
         measured.old_map = misrouted as f64;
         let moved = Some(data_movement(cluster.maps, &first.plan)).filter(|moved| moved.theory > 0.0);
-        view.split = Partitioning { misrouted: Some(misrouted), moved, ..view.split };
+        view.partitioning = Partitioning { misrouted: Some(misrouted), moved, ..view.partitioning };
         view.values = measured.values();
         view
     }
 
-    fn find(nodes: &[(usize, &Self)], up: &[bool], key: &str) -> Option<KeyLocation> {
+    fn locate_key(nodes: &[(usize, &Self)], up: &[bool], key: &str) -> Option<KeyLocation> {
         let cluster = cluster_state(nodes, up)?;
         let plan = &cluster.osds.first()?.plan;
         let (key, map) = (names::parse_key(key), cluster.maps.last());
@@ -334,9 +338,9 @@ impl Overview for Member {
             Some(owner) => Text::new("ceph-way").with("epoch", map.epoch).with("owner", NodeId(owner)),
             None => Text::new("ceph-way-nobody"),
         };
-        let heir = up_set.iter().copied().find(|osd| !acting.contains(osd));
+        let next_owner = up_set.iter().copied().find(|osd| !acting.contains(osd));
         let replicas = acting.into_iter().skip(1).collect();
-        Some(KeyLocation { hash, at: None, owner, replicas, heir, way: vec![way] })
+        Some(KeyLocation { hash, ring_position: None, owner, replicas, next_owner, route: vec![way] })
     }
 
     /// The order of writes in the primaries' logs. It is unknown while any PG is inactive.

@@ -162,20 +162,20 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
             let name = format!("n{}", me.0 + 1);
             let config = Config::of(setup.settings_of(&name));
             let mut meta = setup.meta(name, 0);
-            (meta.workers, meta.sync) = (1, config.sync.clone());
+            (meta.workers, meta.sync_time) = (1, config.sync.clone());
             let server = Server::new(Arc::new(config), *me, master, Arc::clone(&plan));
             (meta, Member::Replica(Box::new(server)))
         })
         .collect();
     let config = Config::of(setup.settings_of("m1"));
     let mut meta = setup.meta("m1".to_owned(), 1);
-    meta.sync = config.sync.clone();
+    meta.sync_time = config.sync.clone();
     nodes.push((meta, Member::Master(Master::new(config, plan))));
     // Clients can contact any server, because it forwards the request to the head or the tail.
     let route = if setup.workload.sticky { Route::Leader } else { Route::Any };
     let mut clients =
         ClientConfig::new(setup.workload.clone(), servers, route).with_objects(CHAIN.operations);
-    clients.relayed = true;
+    clients.accepts_relayed_reply = true;
     hosted_cluster(setup, nodes, clients, 2)
 }
 

@@ -79,7 +79,7 @@ impl<'a> Chain<'a> {
         let blocking = |id| Reason::blocking(Text::new(id));
         let is_stopped = |member: &&Membership| {
             !context.is_running(member.node.0)
-                || context.core.nodes[member.node.index()].life > member.incarnation
+                || context.core.nodes[member.node.index()].incarnation > member.incarnation
         };
         let has_data =
             |node: &u32| self.servers.get(*node as usize).is_some_and(|server| server.has_full_state);

@@ -185,13 +185,13 @@ impl Server {
         let answer = match self.apply(&Update { number: state.last + 1, request: *request }, ctx) {
             Applied::Fresh(_) => return,
             // The tail will answer.
-            Applied::Known(_)
+            Applied::Duplicate(_)
                 if self.sent.iter().any(|sent| is_same_operation(&sent.update.request, request)) =>
             {
                 return;
             }
             // The write predates this server's restart, so it is unknown whether the tail has it.
-            Applied::Known(_) if !self.can_read => Answer::Redirect(None),
+            Applied::Duplicate(_) if !self.can_read => Answer::Redirect(None),
             applied => applied.answer(),
         };
         request.reply(answer, ctx);
@@ -327,8 +327,8 @@ impl Role<Member> for Server {
         digest.add(flags).add(self.asked).add(self.lease_expiry).add(self.link.next.unwrap_or(0)).end()
     }
 
-    fn heap(&self) -> usize {
-        let state = self.state.as_ref().map_or(0, |state| state.store.heap());
+    fn heap_bytes(&self) -> usize {
+        let state = self.state.as_ref().map_or(0, |state| state.store.heap_bytes());
         2_048 + state + self.sent.len() * size_of::<PendingWrite>()
     }
 

@@ -14,7 +14,7 @@ const MASTER_NODE: NodeId = NodeId(4);
 
 fn request(number: u64, function: Function) -> Request {
     let operation = Operation { number, function, key: 1, value: 100 + number, expected: 0 };
-    Request { client: CLIENT, operation, attempt: 0, work: 0, session: 0, patience: 0 }
+    Request { client: CLIENT, operation, attempt: 0, work_draw: 0, session: 0, timeout: 0 }
 }
 
 fn update(number: u64) -> Update {

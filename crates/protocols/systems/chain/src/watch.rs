@@ -78,7 +78,7 @@ impl<N: AsServer<Member>> watch::Watch<N> for Watch {
         Some(Violation::new("chain_kept", &[me, lagging.node.index()], text))
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         self.recent_commits.len() * size_of::<Commit>()
     }
 }

@@ -209,7 +209,7 @@ impl watch::Watch<Peer> for Watch {
         self.check_ring(peers, up, node.index(), true).map(|found| self.assign_blame(found))
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         self.nodes.iter().map(|state| size_of::<NodeState>() + size_of_val(&state.successors[..])).sum()
     }
 }

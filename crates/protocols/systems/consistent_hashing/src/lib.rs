@@ -132,7 +132,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Shard>> {
         let mut meta = setup.meta(name(me), 0);
         meta.workers = 1;
         meta.absent = me >= setup.nodes;
-        meta.sync = overrides.sync.clone();
+        meta.sync_time = overrides.sync.clone();
         // All servers must agree on the ring and the preloaded keys.
         let config = Config { virtual_nodes: shared.virtual_nodes, stock: shared.stock, ..overrides };
         (meta, Shard::new(Arc::clone(&rings), me, config))
@@ -143,6 +143,6 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Shard>> {
     (clients.waits_for_ready, clients.keeps_working_server) =
         (shared.client_failover, shared.client_failover);
     // The owner answers a forwarded request, and it would apply a repeated write twice.
-    (clients.relayed, clients.careful) = (true, true);
+    (clients.accepts_relayed_reply, clients.gives_up_on_unknown_write) = (true, true);
     hosted_cluster(setup, servers.collect(), clients, 1)
 }

@@ -122,9 +122,9 @@ impl<'a> Ring<'a> {
             let state = &context.core.nodes[*node as usize];
             let id = if self.is_unreachable(*node) {
                 "why-hash-ring-owner"
-            } else if state.full {
+            } else if state.is_disk_full {
                 "why-hash-ring-full"
-            } else if state.stalled {
+            } else if state.is_disk_stalled {
                 "why-hash-ring-stalled"
             } else if wiped.contains(node) && lacks_keys(*node, server) {
                 "why-hash-ring-wiped"

@@ -335,7 +335,7 @@ impl Node for Shard {
         self.config.service
     }
 
-    fn keeps(&self, key: u64) -> bool {
+    fn owns_key(&self, key: u64) -> bool {
         self.owns_key(key)
     }
 

@@ -165,7 +165,7 @@ impl Overview for Shard {
             keys: (server.items.len() - server.orphaned_keys) as u64,
             requests: server.requests,
         };
-        view.split = Partitioning {
+        view.partitioning = Partitioning {
             shares: present.map(share).collect(),
             moved: (theory > 0.0).then_some(KeyMovement { share: moved, theory, modulo }),
             misrouted: Some(servers.iter().map(|(_, server)| server.forwarded).sum()),
@@ -174,7 +174,7 @@ impl Overview for Shard {
         view
     }
 
-    fn find(servers: &[(usize, &Self)], up: &[bool], key: &str) -> Option<KeyLocation> {
+    fn locate_key(servers: &[(usize, &Self)], up: &[bool], key: &str) -> Option<KeyLocation> {
         let number = names::parse_key(key);
         let position = Rings::position(number);
         let (_, first) = servers.first()?;
@@ -185,14 +185,14 @@ impl Overview for Shard {
         let believed_owner = owner.or_else(|| present.clone().next().map(|ownership| ownership.owner(arc)));
         let successor =
             present.clone().find(|ownership| Some(ownership.me) == believed_owner)?.successor(arc);
-        let mut way = vec![Text::new("ring-way-any")];
-        way.extend(believed_owner.map(|owner| Text::new("ring-way-owner").with("owner", NodeId(owner))));
+        let mut route = vec![Text::new("ring-way-any")];
+        route.extend(believed_owner.map(|owner| Text::new("ring-way-owner").with("owner", NodeId(owner))));
         Some(KeyLocation {
             hash: vec![("ring-token", format!("{position:016x}"))],
-            at: Some((position >> 32) as u32),
+            ring_position: Some((position >> 32) as u32),
             owner,
-            heir: successor.filter(|successor| Some(*successor) != believed_owner),
-            way,
+            next_owner: successor.filter(|successor| Some(*successor) != believed_owner),
+            route,
             ..KeyLocation::default()
         })
     }

@@ -70,7 +70,7 @@ pub static RECORDS: &[&Algorithm] = &[&TEXT, &COUNTER, &SET, &REGISTER];
 pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT;
 
 const fn replicated_object(data: ReplicatedType, functions: &'static [(Function, u32)]) -> Object {
-    Object { model: Model::Replicated(data), functions, promise: "linearizable", aside: false }
+    Object { model: Model::Replicated(data), functions, promise: "linearizable", is_background: false }
 }
 
 static COUNTER_OPERATIONS: &[Object] = &[replicated_object(
@@ -88,8 +88,8 @@ const LINEARIZABLE: Invariant = Invariant::equivalent_to("linearizable", "latest
 /// The declarations that all four data types share.
 const REPLICAS: Algorithm = Algorithm {
     pattern: EVENTUAL_CONSISTENCY,
-    also: &[REPLICATION],
-    words: "crdt",
+    other_patterns: &[REPLICATION],
+    message_prefix: "crdt",
     nodes: (2, clock::SITES as u32, 3),
     messages: &concat_kinds::<{ REQUESTS.len() + Gossip::KINDS.len() }>(&[REQUESTS, Gossip::KINDS]),
     hues: Hues::Shards,
@@ -228,7 +228,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Replica>> {
         let settings = setup.settings_of(&name);
         let config = Config::of(settings);
         let mut meta = setup.meta(name, 0);
-        (meta.workers, meta.sync) = (1, config.sync.clone());
+        (meta.workers, meta.sync_time) = (1, config.sync.clone());
         (meta, Replica::new(config, Rules::of(settings), settings.bool("check"), *me, setup.nodes))
     });
     let replicas = replicas.collect();
@@ -242,6 +242,6 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Replica>> {
         },
     };
     let mut clients = ClientConfig::new(setup.workload.clone(), nodes, Route::Session);
-    clients.careful = true;
+    clients.gives_up_on_unknown_write = true;
     hosted_cluster(setup, replicas, clients.with_objects(operations), 1)
 }

@@ -68,7 +68,7 @@ pub struct Replica {
     pub(super) me: u32,
     pub(super) sites: u32,
     /// The in-memory copy of the durable state.
-    pub kept: DurableState,
+    pub durable: DurableState,
     disk: Durable<AfterSync, Write>,
     rounds: u64,
     pub(super) deltas: Deltas,
@@ -91,7 +91,7 @@ impl Replica {
             checks_decrements,
             me: me.0,
             sites,
-            kept: DurableState::default(),
+            durable: DurableState::default(),
             disk: Durable::default(),
             rounds: 0,
             deltas: Deltas::default(),
@@ -106,12 +106,12 @@ impl Replica {
 
     /// The value that clients see for a key.
     pub fn value(&self, key: u64) -> Value {
-        self.kept.state.value(key, self.rules.kind)
+        self.durable.state.value(key, self.rules.kind)
     }
 
     /// Whether clients see the same value for a key at both replicas.
     pub(super) fn agrees_with(&self, other: &Self, key: u64) -> bool {
-        self.kept.state.agrees_with(&other.kept.state, key, self.rules.kind)
+        self.durable.state.agrees_with(&other.durable.state, key, self.rules.kind)
     }
 
     /// All sites but this one.
@@ -122,11 +122,11 @@ impl Replica {
 
     /// The number of local updates so far.
     fn local_update_count(&self) -> u64 {
-        self.kept.state.seen.vector()[self.me as usize]
+        self.durable.state.seen.vector()[self.me as usize]
     }
 
     fn write(&mut self, write: Write, ctx: &mut Ctx<'_, Self>) -> bool {
-        let has_new_updates = self.kept.execute(&write, &mut self.latest_event.changed);
+        let has_new_updates = self.durable.execute(&write, &mut self.latest_event.changed);
         self.disk.write(write, ctx);
         self.latest_event.has_new_updates |= has_new_updates;
         has_new_updates
@@ -166,16 +166,20 @@ impl Replica {
     fn update(&mut self, op: &Operation, edits: Vec<Edit>, ctx: &mut Ctx<'_, Self>) -> bool {
         let is_operation_based = self.config.by == ReplicationMode::Operations;
         // Discard fully acknowledged updates now, because a disk write is needed anyway.
-        if self.kept.unacked_updates.first().is_some_and(|first| first.dot.number <= self.cast.acked_by_all())
+        if self
+            .durable
+            .unacked_updates
+            .first()
+            .is_some_and(|first| first.dot.number <= self.cast.acked_by_all())
         {
             self.write(Write::Forget(self.cast.acked_by_all()), ctx);
         }
         let mut has_effect = false;
         for edit in edits {
             let kind = self.rules.kind;
-            let Some(update) = self.kept.state.prepare(self.me, op.key, edit, kind) else { continue };
+            let Some(update) = self.durable.state.prepare(self.me, op.key, edit, kind) else { continue };
             if self.config.by == ReplicationMode::Delta {
-                self.deltas.push(Arc::new(self.kept.state.delta(&update, kind)));
+                self.deltas.push(Arc::new(self.durable.state.delta(&update, kind)));
             }
             let update = Arc::new(update);
             self.latest_event.created.push(Arc::clone(&update));
@@ -231,13 +235,13 @@ impl Replica {
     /// Whether merging this state would change anything.
     fn would_change(&self, state: &State) -> bool {
         let mut changed = Vec::new();
-        State::clone(&self.kept.state).join(state, self.rules, &mut changed) || !changed.is_empty()
+        State::clone(&self.durable.state).join(state, self.rules, &mut changed) || !changed.is_empty()
     }
 
     /// Merges a peer's state or delta, and returns whether it contained new updates.
     fn join(&mut self, from: NodeId, state: &Arc<State>, ctx: &mut Ctx<'_, Self>) -> bool {
-        let before = *self.kept.state.seen.vector();
-        let is_covered = self.kept.state.seen.covers(&state.seen);
+        let before = *self.durable.state.seen.vector();
+        let is_covered = self.durable.state.seen.covers(&state.seen);
         // With a naive type or a planted bug, merging a state can change the value even if it has no new updates.
         if is_covered
             && (self.rules.is_sound()
@@ -248,22 +252,23 @@ impl Replica {
         }
         let has_new_updates = self.write(Write::Join(self.rules, Arc::clone(state)), ctx);
         if has_new_updates {
-            let new_updates = self.kept.state.seen.vector().iter().sum::<u64>() - before.iter().sum::<u64>();
+            let new_updates =
+                self.durable.state.seen.vector().iter().sum::<u64>() - before.iter().sum::<u64>();
             ctx.note(|| Text::new("crdt-joined").with("peer", from).with("count", new_updates));
         }
         has_new_updates
     }
 
     fn handle_operations(&mut self, from: NodeId, updates: &[Arc<Update>], ctx: &mut Ctx<'_, Self>) {
-        let before = *self.kept.state.seen.vector();
+        let before = *self.durable.state.seen.vector();
         for update in updates {
-            if !self.kept.state.seen.has(&update.dot) {
+            if !self.durable.state.seen.has(&update.dot) {
                 self.cast.buffer(update);
             } else if self.rules.broken == PlantedBug::Twice {
                 self.write(Write::Apply(self.rules, Arc::clone(update), false), ctx);
             }
         }
-        while let Some(update) = self.cast.pop_deliverable(self.kept.state.seen.vector()) {
+        while let Some(update) = self.cast.pop_deliverable(self.durable.state.seen.vector()) {
             self.write(Write::Apply(self.rules, update, false), ctx);
         }
         if let Some(buffered) = self.cast.buffered().iter().find(|buffered| buffered.dot.site == from.0) {
@@ -271,7 +276,7 @@ impl Replica {
             ctx.note(|| Text::new("crdt-holds-back").with("peer", from).with("number", number));
         }
         // Buffered updates from other sites may have been applied too, so acknowledge those as well.
-        let seen = *self.kept.state.seen.vector();
+        let seen = *self.durable.state.seen.vector();
         for site in
             self.others().filter(|site| *site == from.0 || seen[*site as usize] > before[*site as usize])
         {
@@ -343,13 +348,13 @@ impl Replica {
 
     /// Adds the current state to the history that the stage shows.
     fn record(&mut self, source: Source, ctx: &Ctx<'_, Self>) {
-        self.history.0.record(&self.kept.state, source, ctx.elapsed());
+        self.history.0.record(&self.durable.state, source, ctx.elapsed());
     }
 
     /// Sends each peer the local updates that are due.
     fn send_pending_updates(&mut self, ctx: &mut Ctx<'_, Self>) {
         for site in self.others() {
-            let batch = self.cast.next_batch(site, &self.kept.unacked_updates);
+            let batch = self.cast.next_batch(site, &self.durable.unacked_updates);
             if !batch.is_empty() {
                 self.send(NodeId(site), Gossip::Operations(batch), ctx);
             }
@@ -366,7 +371,7 @@ impl Node for Replica {
     fn start(&mut self, disk: &DurableState, ctx: &mut Ctx<'_, Self>) {
         self.recall(disk);
         self.record(Source::Disk, ctx);
-        self.deltas = Deltas::after_restart(self.kept.count);
+        self.deltas = Deltas::after_restart(self.durable.count);
         self.cast = Broadcast::after_restart(self.local_update_count());
         self.send_pending_updates(ctx);
         // Start at a random phase, so that replicas do not gossip in lockstep.
@@ -374,7 +379,7 @@ impl Node for Replica {
     }
 
     fn recall(&mut self, disk: &DurableState) -> bool {
-        self.kept = disk.clone();
+        self.durable = disk.clone();
         self.acknowledged = self.local_update_count();
         true
     }
@@ -405,12 +410,12 @@ impl Node for Replica {
         let to = NodeId(partner + u32::from(partner >= self.me));
         match self.config.by {
             ReplicationMode::State => {
-                self.after_sync(AfterSync::Send(to, Gossip::State(Arc::clone(&self.kept.state))), ctx)
+                self.after_sync(AfterSync::Send(to, Gossip::State(Arc::clone(&self.durable.state))), ctx)
             }
             ReplicationMode::Delta => {
                 self.deltas.trim(self.others());
-                if let Some(delta) = self.deltas.missing_deltas(to.0, &self.kept, self.rules) {
-                    self.after_sync(AfterSync::Send(to, Gossip::Delta(delta, self.kept.count)), ctx);
+                if let Some(delta) = self.deltas.missing_deltas(to.0, &self.durable, self.rules) {
+                    self.after_sync(AfterSync::Send(to, Gossip::Delta(delta, self.durable.count)), ctx);
                 }
             }
             ReplicationMode::Operations => {
@@ -432,16 +437,20 @@ impl Node for Replica {
         self.config.service
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         // Memory, disk and snapshots share the state by copy-on-write.
-        let updates = self.kept.unacked_updates.len() + self.cast.buffered().len();
-        self.kept.state.bytes() + 200 * updates + 1_024
+        let updates = self.durable.unacked_updates.len() + self.cast.buffered().len();
+        self.durable.state.bytes() + 200 * updates + 1_024
     }
 
     fn digest(&self) -> u64 {
-        let counts =
-            [self.kept.count, self.rounds, self.kept.unacked_updates.len() as u64, self.deltas.len() as u64];
-        Digest::new().add(digest::hashed(&*self.kept.state)).all(counts).end()
+        let counts = [
+            self.durable.count,
+            self.rounds,
+            self.durable.unacked_updates.len() as u64,
+            self.deltas.len() as u64,
+        ];
+        Digest::new().add(digest::hashed(&*self.durable.state)).all(counts).end()
     }
 
     fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {

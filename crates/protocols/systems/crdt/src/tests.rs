@@ -21,8 +21,15 @@ fn replica(algorithm: &Algorithm, me: u32, choices: &[Choice]) -> Replica {
 
 fn request(function: Function, value: u64) -> Envelope<Gossip> {
     let operation = Operation { number: 0, function, key: 0, value, expected: 0 };
-    let (client, attempt, work, session, patience) = (NodeId(2), 0, 0, 0, 0);
-    Envelope::Client(ClientMessage::Request(Request { client, operation, attempt, work, session, patience }))
+    let (client, attempt, work_draw, session, timeout) = (NodeId(2), 0, 0, 0, 0);
+    Envelope::Client(ClientMessage::Request(Request {
+        client,
+        operation,
+        attempt,
+        work_draw,
+        session,
+        timeout,
+    }))
 }
 
 #[test]
@@ -46,7 +53,7 @@ fn after_a_crash_a_peer_gets_the_full_state() {
     assert_eq!(rest.value(0, Kind::AddWins), Value::Elements(vec![6]));
     bench.restart();
     let (_, all, number) = sent(&mut bench);
-    assert_eq!((number, &*all), (2, &*bench.node().kept.state));
+    assert_eq!((number, &*all), (2, &*bench.node().durable.state));
 }
 
 #[test]

@@ -143,7 +143,7 @@ fn truncated_label(value: &Value) -> String {
 }
 
 pub(super) fn replica(replica: &Replica, status: &NodeStatus, detail: Detail) -> NodeView {
-    let objects = &replica.kept.state.objects;
+    let objects = &replica.durable.state.objects;
     let is_text = replica.rules.kind.data() == Data::Text;
     let mut view = NodeView::new(Body::Ring, if is_text { "role-editor" } else { "role-replica" });
     let first = objects.iter().next().map(|(key, object)| (*key, object, replica.value(*key)));
@@ -164,7 +164,7 @@ pub(super) fn replica(replica: &Replica, status: &NodeStatus, detail: Detail) ->
             view.items.push(Item::Cells("crdt-parts", parts));
         }
     }
-    let vector = replica.kept.state.seen.vector();
+    let vector = replica.durable.state.seen.vector();
     view.items.push(Item::Fact("crdt-seen", vector.iter().sum::<u64>().to_string()));
     if status.up {
         match replica.config.by {
@@ -185,11 +185,11 @@ pub(super) fn replica(replica: &Replica, status: &NodeStatus, detail: Detail) ->
 }
 
 fn add_full_detail(replica: &Replica, status: &NodeStatus, view: &mut NodeView) {
-    let vector = replica.kept.state.seen.vector();
+    let vector = replica.durable.state.seen.vector();
     let seen = (0..replica.sites).map(|site| (site, vector[site as usize].to_string(), site + 1));
     view.items.push(Item::Matrix("crdt-vector", seen.collect()));
     let acked_and_total = |site: u32| match replica.config.by {
-        ReplicationMode::Delta => (replica.deltas.acked_by(site), replica.kept.count),
+        ReplicationMode::Delta => (replica.deltas.acked_by(site), replica.durable.count),
         _ => (replica.cast.acked_by(site), vector[replica.me as usize]),
     };
     if status.up && replica.config.by != ReplicationMode::State {
@@ -205,7 +205,7 @@ fn add_full_detail(replica: &Replica, status: &NodeStatus, view: &mut NodeView) 
         };
         view.items.push(Item::Matrix("crdt-acks", replica.others().map(row).collect()));
     }
-    let objects = &replica.kept.state.objects;
+    let objects = &replica.durable.state.objects;
     let rows = objects.keys().map(|key| {
         let value = replica.value(*key);
         (names::format_key(*key), value_label(&value), value.hue())
@@ -226,8 +226,8 @@ impl Overview for Replica {
     fn overview(replicas: &[(usize, &Self)], _: &[bool], _: ClientTotals) -> ClusterView {
         let (mut keys, mut union) = (Set::new(), [0; SITES]);
         for (_, replica) in replicas {
-            keys.extend(replica.kept.state.objects.keys().map(|key| (*key, ())));
-            let seen = replica.kept.state.seen.vector();
+            keys.extend(replica.durable.state.objects.keys().map(|key| (*key, ())));
+            let seen = replica.durable.state.seen.vector();
             union.iter_mut().zip(seen).for_each(|(highest, seen)| *highest = (*highest).max(*seen));
         }
         let differs = |key: &&u64| replicas.windows(2).any(|pair| !pair[0].1.agrees_with(pair[1].1, **key));
@@ -235,7 +235,7 @@ impl Overview for Replica {
         let total_updates: u64 = union.iter().sum();
         let missing = replicas
             .iter()
-            .map(|(_, replica)| total_updates - replica.kept.state.seen.vector().iter().sum::<u64>());
+            .map(|(_, replica)| total_updates - replica.durable.state.seen.vector().iter().sum::<u64>());
         let sent: u64 = replicas.iter().map(|(_, replica)| replica.sent).sum();
         let label = if divergent_keys == 0 { "phrase-all-agree" } else { "phrase-replicas-differ" };
         let measured = Measured {
@@ -252,7 +252,13 @@ impl Overview for Replica {
 
     fn data(replicas: &[(usize, &Self)], up: &[bool]) -> Held {
         let stored_values = |(_, replica): &(usize, &Self)| {
-            replica.kept.state.objects.keys().map(|key| (*key, replica.value(*key).fingerprint())).collect()
+            replica
+                .durable
+                .state
+                .objects
+                .keys()
+                .map(|key| (*key, replica.value(*key).fingerprint()))
+                .collect()
         };
         Held {
             versions: None,

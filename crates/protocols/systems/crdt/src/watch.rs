@@ -57,7 +57,7 @@ impl Watch {
 
     /// Finds a changed key whose value violates the specification, and returns it with the expected value.
     fn find_spec_violation(&self, replica: &Replica) -> Option<(u64, Value)> {
-        let seen = replica.kept.state.seen.vector();
+        let seen = replica.durable.state.seen.vector();
         replica.latest_event.changed.iter().find_map(|key| {
             let updates = self.updates.get(key).filter(|updates| updates.len() <= MAX_CHECKED_UPDATES)?;
             let seen_updates: Vec<&Update> =
@@ -74,7 +74,7 @@ impl Watch {
 
     /// Counts the acknowledged updates to the key just read that this replica has not seen.
     fn missed(&self, replica: &Replica) -> usize {
-        let (seen, key) = (replica.kept.state.seen.vector(), replica.latest_event.read);
+        let (seen, key) = (replica.durable.state.seen.vector(), replica.latest_event.read);
         let updates = key.and_then(|key| self.updates.get(&key));
         let missed = |update: &&Arc<Update>| update.dot.is_in(&self.acknowledged) && !update.dot.is_in(seen);
         updates.map_or(0, |updates| updates.iter().filter(missed).count())
@@ -91,12 +91,12 @@ fn find_divergent_peer<N: AsServer<Replica>>(
     let is_live_peer = |peer: &usize| up[*peer] && *peer != replica.me as usize;
     (0..replica.sites as usize).filter(is_live_peer).find_map(|peer| {
         let other = nodes[peer].server()?;
-        if other.kept.state.seen.vector() != replica.kept.state.seen.vector() {
+        if other.durable.state.seen.vector() != replica.durable.state.seen.vector() {
             return None;
         }
         let differs = |key: &&u64| !replica.agrees_with(other, **key);
         replica
-            .kept
+            .durable
             .state
             .objects
             .keys()
@@ -110,7 +110,7 @@ impl<N: AsServer<Replica>> watch::Watch<N> for Watch {
         self.pending.pop_front()
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         self.updates.values().map(|updates| 40 + 8 * updates.len()).sum()
     }
 

@@ -119,7 +119,7 @@ fn lay_out(design: &Design, setup: &Setup, members: &[BuiltMember]) -> (Layout, 
     for (index, part) in design.parts.iter().enumerate() {
         let first = metas.len() as u32;
         let meta = |name: String| NodeMeta {
-            sync: Distribution::Constant(0),
+            sync_time: Distribution::Constant(0),
             ..setup.meta(name, part.category as u8)
         };
         if part.kind().is_some() {

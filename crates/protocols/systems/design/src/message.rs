@@ -194,7 +194,6 @@ pub(crate) enum Wire {
 netsplit_parts::messages! {
     /// The appearance of each message, which depends on its content.
     pub enum Kind {
-        /// A request.
         Request: Client Circle,
         /// A successful response.
         Response: Client HollowCircle,

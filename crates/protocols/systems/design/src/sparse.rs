@@ -24,7 +24,7 @@ impl<T: Copy + Default> Sparse<T> {
     }
 
     /// Estimates the heap bytes that a clone allocates.
-    pub(crate) fn heap(&self) -> usize {
+    pub(crate) fn heap_bytes(&self) -> usize {
         self.pages.len() * size_of::<(u64, usize)>()
     }
 }

@@ -125,7 +125,7 @@ impl Host {
         // The process that accepted the request is gone if the container has restarted since.
         let process = if web.run == run { web.process } else { None };
         match process {
-            None => request.reply(Answer::Unsure(Cause::Refused), ctx),
+            None => request.reply(Answer::Unknown(Cause::Refused), ctx),
             Some(Process::Hung) => {}
             Some(_) => {
                 let has_db = self.containers[Service::Db].is_serving();

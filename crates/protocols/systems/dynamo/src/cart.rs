@@ -44,7 +44,7 @@ impl Server {
     ) {
         let (now, operation) = (ctx.elapsed(), request.operation);
         self.cart_operations.retain(|_, pending| pending.deadline > now);
-        let deadline = if request.patience == 0 { Nanos::MAX } else { now.saturating_add(request.patience) };
+        let deadline = if request.timeout == 0 { Nanos::MAX } else { now.saturating_add(request.timeout) };
         if operation.function == Function::Remove {
             self.effects.removed_item = Some((operation.key, operation.value));
         }
@@ -154,7 +154,7 @@ impl Server {
         let GetResult { versions, context, fastest } = result.unwrap_or_default();
         let mut cart = match self.config.broken {
             PlantedBug::OneSibling => {
-                let latest = versions.iter().max_by_key(|version| version.own.time);
+                let latest = versions.iter().max_by_key(|version| version.dot.time);
                 latest.map_or_else(Vec::new, |latest: &Version| latest.items.to_vec())
             }
             _ => union(&versions),
@@ -208,7 +208,7 @@ impl Server {
         let answer = match outcome {
             PutOutcome::Done => Answer::Ok(is_removal.then_some(u64::from(pending.was_in_cart))),
             PutOutcome::Refused => Answer::Refused(Cause::Unavailable),
-            PutOutcome::Unsure => Answer::Unsure(Cause::Timeout),
+            PutOutcome::Unsure => Answer::Unknown(Cause::Timeout),
         };
         self.finish_cart_operation(tag, answer, ctx);
     }

@@ -293,8 +293,8 @@ impl Server {
         let forgetful_start = if durable { self.store.born.unwrap_or(0) } else { ctx.incarnation() };
         let min_birth = forgetful_start << 12;
         let entry_with = |birth, counter| {
-            let name = WriterId { node: self.me.0, birth };
-            ClockEntry { name, counter, time: ctx.clock() }
+            let writer = WriterId { node: self.me.0, birth };
+            ClockEntry { writer, counter, time: ctx.clock() }
         };
         let last_assigned =
             self.store.last_assigned.get(&key).copied().filter(|(birth, _)| *birth >= min_birth);
@@ -302,7 +302,7 @@ impl Server {
             None => entry_with(min_birth, 1),
             Some((birth, counter)) => {
                 let last = entry_with(birth, counter);
-                let is_last_known = counter_of(context, last.name) >= counter
+                let is_last_known = counter_of(context, last.writer) >= counter
                     || local_versions.iter().any(|it| it.knows(&last));
                 let uses_dots = self.plan.config.versioning == Versioning::Dots;
                 if uses_dots && !is_last_known {
@@ -312,7 +312,7 @@ impl Server {
                 }
             }
         };
-        self.write(StoreWrite::LastAssigned(key, entry.name.birth, entry.counter), ctx);
+        self.write(StoreWrite::LastAssigned(key, entry.writer.birth, entry.counter), ctx);
         entry
     }
 
@@ -341,9 +341,9 @@ impl Server {
         let dot = self.next_clock_entry(key, &local_versions, context, ctx);
         let past = match versioning {
             Versioning::Timestamps => Arc::new([]),
-            _ => version::truncate_clock(context, dot.name, self.plan.config.clock_limit),
+            _ => version::truncate_clock(context, dot.writer, self.plan.config.clock_limit),
         };
-        let version = Version { own: dot, context: past, items: Arc::clone(items) };
+        let version = Version { dot, context: past, items: Arc::clone(items) };
         let new: Versions = Arc::new([version.clone()]);
         let versions = merged(&local_versions, &new, versioning);
         if !versions.contains(&version) {

@@ -85,7 +85,7 @@ pub static DYNAMO: Algorithm = Algorithm {
     id: "dynamo",
     semantics: 2,
     pattern: EVENTUAL_CONSISTENCY,
-    also: &[REPLICATION, SHARDING],
+    other_patterns: &[REPLICATION, SHARDING],
     nodes: (1, 30, 6),
     spares: 2,
     params: Config::TABLE,
@@ -131,14 +131,14 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
     let nodes = node_ids.map(|node| {
         let node_config = Config::of(setup.settings_of(&name(node)));
         let mut meta = setup.meta(name(node), 0);
-        (meta.workers, meta.sync, meta.absent) = (1, node_config.sync.clone(), node >= setup.nodes);
+        (meta.workers, meta.sync_time, meta.absent) = (1, node_config.sync.clone(), node >= setup.nodes);
         (meta, Server::new(Arc::clone(&plan), Arc::new(node_config), Arc::clone(&ring), NodeId(node), None))
     });
     let targets = (0..setup.nodes).map(NodeId).collect();
     let mut clients =
-        ClientConfig::new(setup.workload.clone(), targets, Route::Own).with_objects(DYNAMO.operations);
+        ClientConfig::new(setup.workload.clone(), targets, Route::Library).with_objects(DYNAMO.operations);
     // A node that receives a scripted request passes it back to the client library.
-    (clients.tells_patience, clients.relayed) = (true, true);
+    (clients.sends_timeout, clients.accepts_relayed_reply) = (true, true);
     library_cluster(setup, nodes.collect(), clients, 1, || {
         Server::new(Arc::clone(&plan), Arc::clone(&config), Arc::clone(&ring), NodeId(0), Some(0))
     })

@@ -500,10 +500,10 @@ impl Node for Server {
         self.buffer.len() as u64
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         let open = self.in_flight.len() * (size_of::<(u64, PendingRequest)>() + 128);
         let buffer = self.buffer.len() * size_of::<StoreWrite>();
-        self.store.heap()
+        self.store.heap_bytes()
             + buffer
             + open
             + self.cart_operations.len() * size_of::<(u64, CartOperation)>()

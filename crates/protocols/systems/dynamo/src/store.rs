@@ -95,7 +95,7 @@ impl Store {
     }
 
     /// The approximate size of a clone, in bytes. Versions are shared, so they don't count.
-    pub fn heap(&self) -> usize {
+    pub fn heap_bytes(&self) -> usize {
         self.objects.len() * size_of::<(u64, StoredObject)>()
             + self.hints.len() * size_of::<((u32, u64), Versions)>()
             + self.last_assigned.len() * size_of::<(u64, (u32, u32))>()

@@ -26,7 +26,7 @@ pub struct WriterId {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct ClockEntry {
     /// The node.
-    pub name: WriterId,
+    pub writer: WriterId,
     /// Its counter for this object.
     pub counter: u32,
     /// The time of the update (ns).
@@ -40,7 +40,7 @@ pub type Clock = Arc<[ClockEntry]>;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Version {
     /// The pair that its coordinator assigned: the dot of a dotted version vector.
-    pub own: ClockEntry,
+    pub dot: ClockEntry,
     /// The context of its put, which summarizes its ancestors.
     pub context: Clock,
     /// The cart's items, sorted.
@@ -51,32 +51,32 @@ pub struct Version {
 pub type Versions = Arc<[Version]>;
 
 pub fn counter_of(clock: &[ClockEntry], writer: WriterId) -> u32 {
-    clock.iter().find(|entry| entry.name == writer).map_or(0, |entry| entry.counter)
+    clock.iter().find(|entry| entry.writer == writer).map_or(0, |entry| entry.counter)
 }
 
 impl Version {
     /// Whether `entry` identifies this version or one of its ancestors.
     pub fn knows(&self, entry: &ClockEntry) -> bool {
-        let is_own_dot = self.own.name == entry.name && self.own.counter == entry.counter;
-        is_own_dot || counter_of(&self.context, entry.name) >= entry.counter
+        let is_own_dot = self.dot.writer == entry.writer && self.dot.counter == entry.counter;
+        is_own_dot || counter_of(&self.context, entry.writer) >= entry.counter
     }
 
     /// Its whole clock, as the paper prints it.
     pub fn clock(&self) -> impl Iterator<Item = ClockEntry> + '_ {
-        let others = self.context.iter().filter(|entry| entry.name != self.own.name);
-        others.copied().chain([self.own])
+        let others = self.context.iter().filter(|entry| entry.writer != self.dot.writer);
+        others.copied().chain([self.dot])
     }
 
     /// Whether this version equals or supersedes `old`.
     pub fn covers(&self, old: &Self, versioning: Versioning) -> bool {
         match versioning {
-            Versioning::Dots => self.knows(&old.own),
+            Versioning::Dots => self.knows(&old.dot),
             Versioning::Clocks => old.clock().all(|entry| {
-                let own_counter = if entry.name == self.own.name { self.own.counter } else { 0 };
-                own_counter.max(counter_of(&self.context, entry.name)) >= entry.counter
+                let own_counter = if entry.writer == self.dot.writer { self.dot.counter } else { 0 };
+                own_counter.max(counter_of(&self.context, entry.writer)) >= entry.counter
             }),
             Versioning::Timestamps => {
-                let order = |version: &Self| (version.own.time, version.own.name, version.own.counter);
+                let order = |version: &Self| (version.dot.time, version.dot.writer, version.dot.counter);
                 order(self) >= order(old)
             }
         }
@@ -105,8 +105,8 @@ pub fn merged(a: &Versions, b: &Versions, versioning: Versioning) -> Versions {
     let orphans: Vec<Version> =
         a.iter().filter(|version| !covered(version, &survivors, versioning)).cloned().collect();
     survivors.extend(orphans);
-    sort_by_key(&mut survivors, |version| u64::from(version.own.counter));
-    sort_by_key(&mut survivors, |version| sort_key([version.own.name.node, version.own.name.birth]));
+    sort_by_key(&mut survivors, |version| u64::from(version.dot.counter));
+    sort_by_key(&mut survivors, |version| sort_key([version.dot.writer.node, version.dot.writer.birth]));
     survivors.into()
 }
 
@@ -114,26 +114,26 @@ pub fn merged(a: &Versions, b: &Versions, versioning: Versioning) -> Versions {
 pub fn context(versions: &[Version]) -> Clock {
     let mut all: Vec<ClockEntry> = Vec::new();
     for entry in versions.iter().flat_map(Version::clock) {
-        match all.iter_mut().find(|existing| existing.name == entry.name) {
+        match all.iter_mut().find(|existing| existing.writer == entry.writer) {
             Some(existing) if existing.counter < entry.counter => *existing = entry,
             Some(_) => {}
             None => all.push(entry),
         }
     }
-    sort_by_key(&mut all, |entry| sort_key([entry.name.node, entry.name.birth]));
+    sort_by_key(&mut all, |entry| sort_key([entry.writer.node, entry.writer.birth]));
     all.into()
 }
 
 /// Truncates a context by dropping its oldest pairs, so that it has at most `limit` pairs including this
 /// node's.
 pub fn truncate_clock(context: &Clock, writer: WriterId, limit: u32) -> Clock {
-    let others = |all: &[ClockEntry]| all.iter().filter(|entry| entry.name != writer).count();
+    let others = |all: &[ClockEntry]| all.iter().filter(|entry| entry.writer != writer).count();
     if others(context) < limit as usize {
         return Arc::clone(context);
     }
     let mut truncated = context.to_vec();
     while others(&truncated) >= limit as usize {
-        let oldest = truncated.iter().enumerate().filter(|(_, entry)| entry.name != writer);
+        let oldest = truncated.iter().enumerate().filter(|(_, entry)| entry.writer != writer);
         let Some((index, _)) = oldest.min_by_key(|(_, entry)| entry.time) else { break };
         truncated.remove(index);
     }
@@ -145,7 +145,7 @@ pub fn digest_of(versions: &[Version]) -> u64 {
     if versions.is_empty() {
         return 0;
     }
-    let entries = versions.iter().map(|version| digest::hashed(&(version.own.name, version.own.counter)));
+    let entries = versions.iter().map(|version| digest::hashed(&(version.dot.writer, version.dot.counter)));
     digest::Digest::new().all(entries).end()
 }
 
@@ -189,10 +189,10 @@ pub(crate) fn tombstones(cart: &[u64]) -> Vec<u64> {
 /// Formats a version's clock, such as "n1:2 n3:1".
 pub fn format_clock(version: &Version) -> String {
     let mut entries: Vec<ClockEntry> = version.clock().collect();
-    sort_by_key(&mut entries, |entry| sort_key([entry.name.node, entry.name.birth]));
-    let format_entry = |entry: &ClockEntry| match entry.name.birth {
-        0 => format!("n{}:{}", entry.name.node + 1, entry.counter),
-        birth => format!("n{}/{birth}:{}", entry.name.node + 1, entry.counter),
+    sort_by_key(&mut entries, |entry| sort_key([entry.writer.node, entry.writer.birth]));
+    let format_entry = |entry: &ClockEntry| match entry.writer.birth {
+        0 => format!("n{}:{}", entry.writer.node + 1, entry.counter),
+        birth => format!("n{}/{birth}:{}", entry.writer.node + 1, entry.counter),
     };
     entries.iter().map(format_entry).collect::<Vec<_>>().join(" ")
 }

@@ -126,7 +126,7 @@ pub(super) fn node_view(server: &Server, status: &NodeStatus, detail: Detail) ->
     }
     let rows = objects.iter().flat_map(|(key, object)| {
         object.versions.iter().map(|version| {
-            let written_ms = version.own.time / 1_000_000;
+            let written_ms = version.dot.time / 1_000_000;
             let clock = format_clock(version);
             let time = format!("{}.{:03}", written_ms / 1_000, written_ms % 1_000);
             let text = if visible_items(&version.items).is_empty() {
@@ -215,7 +215,7 @@ impl Overview for Server {
             bands: vec![("agreement", localized(label, &[]), hue)],
             values: measured.values(),
             ring: shard_map::arcs(&owners),
-            split: Partitioning { shares: members.map(share).collect(), ..Partitioning::default() },
+            partitioning: Partitioning { shares: members.map(share).collect(), ..Partitioning::default() },
             ..ClusterView::default()
         }
     }
@@ -249,7 +249,7 @@ impl Overview for Server {
         StoredData { versions: None, replicas }
     }
 
-    fn find(nodes: &[(usize, &Self)], up: &[bool], key: &str) -> Option<KeyLocation> {
+    fn locate_key(nodes: &[(usize, &Self)], up: &[bool], key: &str) -> Option<KeyLocation> {
         let position = ring_position(names::parse_key(key));
         let ring = newest_ring(nodes, up)?;
         let partition = ring.partition(position);
@@ -259,11 +259,11 @@ impl Overview for Server {
                 ("dynamo-md5", format!("{position:016x}…")),
                 ("dynamo-partition", format!("{} of {}", partition + 1, ring.owners.len())),
             ],
-            at: Some((position >> 32) as u32),
+            ring_position: Some((position >> 32) as u32),
             owner: homes.next(),
             replicas: homes.collect(),
-            heir: None,
-            way: vec![Text::new("dynamo-way-any"), Text::new("dynamo-way-list")],
+            next_owner: None,
+            route: vec![Text::new("dynamo-way-any"), Text::new("dynamo-way-list")],
         })
     }
 }

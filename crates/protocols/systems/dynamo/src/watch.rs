@@ -49,7 +49,7 @@ enum Check {
 
 /// The items that are lost if `new` supersedes `old`, excluding those that a client deleted.
 fn lost_items(old: &Version, new: &Version, deleted: &[u64], versioning: Versioning) -> Vec<u64> {
-    if old.own == new.own || !new.covers(old, versioning) {
+    if old.dot == new.dot || !new.covers(old, versioning) {
         return Vec::new();
     }
     let is_lost = |item: &&u64| !new.items.contains(item) && !deleted.contains(item);
@@ -211,7 +211,7 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
         self.check_acknowledged_there(nodes, node_id, up, versioning)
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         let carts = self.carts.values().map(|cart| {
             size_of::<(u64, Cart)>()
                 + cart.acknowledged.len() * size_of::<(Version, bool)>()

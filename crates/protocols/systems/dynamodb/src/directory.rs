@@ -107,7 +107,7 @@ impl Role<Member> for Directory {
         Digest::new().all(map).all(self.level).end()
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         64 * self.map.len() + 32 * self.router_demand.len() + 256
     }
 

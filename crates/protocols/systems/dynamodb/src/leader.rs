@@ -67,7 +67,7 @@ impl LeaderState {
             .end()
     }
 
-    pub(super) fn heap(&self) -> usize {
+    pub(super) fn heap_bytes(&self) -> usize {
         128 * self.pending_writes.len() + 96 * self.peers.len() + 64 * self.links.len() + 256
     }
 }
@@ -82,7 +82,7 @@ impl Replica {
             self.recent.0.stepped_down(event.now);
             for (_, request) in leader_state.pending_writes.iter() {
                 // The next leader may still find the write in a log and commit it.
-                event.reply(request, Answer::Unsure(Cause::Unavailable));
+                event.reply(request, Answer::Unknown(Cause::Unavailable));
             }
             let (layout, partition) = (event.layout, self.partition);
             event.ctx.notable(|| Text::new("dynamodb-falls").with("partition", layout.name(partition)));

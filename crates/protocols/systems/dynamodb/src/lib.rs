@@ -97,7 +97,7 @@ pub static DYNAMODB: Algorithm = Algorithm {
     id: "dynamodb",
     semantics: 5,
     pattern: EVENTUAL_CONSISTENCY,
-    also: &[REPLICATION, SHARDING],
+    other_patterns: &[REPLICATION, SHARDING],
     nodes: netsplit_parts::ranges::DYNAMODB_NODES,
     params: Config::TABLE,
     aliases: aliases::ALIASES,
@@ -146,7 +146,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
         let (role, role_index) = layout.role(NodeId(index));
         let name = format!("{}{}", DYNAMODB.roles[usize::from(role)].prefix, role_index + 1);
         let mut meta = setup.meta(name, role);
-        (meta.workers, meta.sync) = (1, layout.config.sync.clone());
+        (meta.workers, meta.sync_time) = (1, layout.config.sync.clone());
         let node_id = NodeId(index);
         let node = match role {
             params::STORAGE_ROLE | params::LOG_ROLE => {
@@ -160,7 +160,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     // An application uses its own region, whose routers are interchangeable.
     let route = if layout.regions.len() == 1 { Route::Leader } else { Route::Sticky };
     let mut clients = ClientConfig::new(setup.workload.clone(), layout.routers(), route);
-    (clients.careful, clients.tells_patience) = (true, true);
+    (clients.gives_up_on_unknown_write, clients.sends_timeout) = (true, true);
     clients.selection_timeout = RETRY_PERIOD;
     hosted_cluster(setup, nodes, clients.with_objects(DYNAMODB.operations), params::CLIENT_ROLE)
 }

@@ -56,7 +56,6 @@ choices! {
 }
 
 choices! {
-    /// A planted bug.
     pub enum PlantedBug {
         /// None.
         Nothing = "none",

@@ -91,7 +91,7 @@ impl Replica {
             election: (0, 0),
             heartbeat: layout.config.heartbeat,
             window: u64::MAX >> 1,
-            broken: paxos::PlantedBug::Nothing,
+            planted_bug: paxos::PlantedBug::Nothing,
         };
         let peers = home_nodes.iter().copied().filter(|peer| *peer != me).collect();
         let core = Core::new(Arc::new(paxos_config), me, peers).in_group(partition);
@@ -426,10 +426,10 @@ impl Replica {
             .end()
     }
 
-    pub(super) fn heap(&self) -> usize {
-        2 * self.core.chosen.heap()
-            + self.table.heap()
-            + self.leader_state.as_ref().map_or(0, LeaderState::heap)
+    pub(super) fn heap_bytes(&self) -> usize {
+        2 * self.core.chosen.heap_bytes()
+            + self.table.heap_bytes()
+            + self.leader_state.as_ref().map_or(0, LeaderState::heap_bytes)
             + 1_200
     }
 }

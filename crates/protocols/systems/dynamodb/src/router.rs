@@ -129,7 +129,7 @@ impl Router {
             _ => layout.partition(request.operation.key),
         };
         self.last_number = next_number(self.last_number, ctx.incarnation());
-        let deadline = if request.patience == 0 { Nanos::MAX } else { now.saturating_add(request.patience) };
+        let deadline = if request.timeout == 0 { Nanos::MAX } else { now.saturating_add(request.timeout) };
         self.pending.insert(
             self.last_number,
             PendingRequest {
@@ -296,7 +296,7 @@ impl Role<Member> for Router {
         let writes = lost.filter(|(_, pending)| pending.request.operation.function.may_write());
         let writes: Vec<u64> = writes.map(|(number, _)| *number).collect();
         for number in writes {
-            self.reply(number, Answer::Unsure(Cause::Unavailable), ctx);
+            self.reply(number, Answer::Unknown(Cause::Unavailable), ctx);
         }
     }
 
@@ -312,7 +312,7 @@ impl Role<Member> for Router {
         Digest::new().all(requests).all(map).all(self.tokens).add(self.last_number).add(self.throttled).end()
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         256 * self.pending.len() + 64 * self.map.len() + 256
     }
 

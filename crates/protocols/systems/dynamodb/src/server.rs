@@ -274,15 +274,15 @@ impl Role<Member> for Server {
         } else {
             !replica.log_only
         };
-        executes.then_some(request.work)
+        executes.then_some(request.work_draw)
     }
 
     fn digest(&self) -> u64 {
         Digest::new().all(self.replicas.iter().map(Replica::digest)).add(self.answered).end()
     }
 
-    fn heap(&self) -> usize {
-        self.replicas.iter().map(|replica| size_of::<Replica>() + replica.heap()).sum::<usize>() + 512
+    fn heap_bytes(&self) -> usize {
+        self.replicas.iter().map(|replica| size_of::<Replica>() + replica.heap_bytes()).sum::<usize>() + 512
     }
 
     fn observe(&self, node_status: &NodeStatus, detail: Detail) -> NodeView {
@@ -320,7 +320,7 @@ impl Overview for Member {
         data::data(nodes, up)
     }
 
-    fn find(nodes: &[(usize, &Self)], up: &[bool], key: &str) -> Option<KeyLocation> {
+    fn locate_key(nodes: &[(usize, &Self)], up: &[bool], key: &str) -> Option<KeyLocation> {
         view::find(nodes, up, key)
     }
 }

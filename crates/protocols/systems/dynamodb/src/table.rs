@@ -176,8 +176,8 @@ impl Table {
     }
 
     /// The approximate size of a clone, in bytes.
-    pub fn heap(&self) -> usize {
-        32 * self.items.len() + self.stream.heap()
+    pub fn heap_bytes(&self) -> usize {
+        32 * self.items.len() + self.stream.heap_bytes()
     }
 
     pub fn digest(&self) -> u64 {

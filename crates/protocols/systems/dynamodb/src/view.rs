@@ -375,9 +375,9 @@ pub(super) fn overview(nodes: &[(usize, &Member)], up: &[bool]) -> ClusterView {
     let mut first_region: Vec<_> =
         leaders.iter().filter(|leader| leader.server.region == 0 && is_table(leader.replica)).collect();
     netsplit_sim::small::sort_by_key(&mut first_region, |leader| u64::from(leader.replica.partition));
-    view.split = Partitioning {
+    view.partitioning = Partitioning {
         shares: nodes.iter().filter_map(share).collect(),
-        map: first_region.into_iter().map(range).collect(),
+        ranges: first_region.into_iter().map(range).collect(),
         moved: None,
         misrouted: Some(routers().map(|router| router.misrouted).sum()),
     };
@@ -399,7 +399,7 @@ pub(super) fn find(nodes: &[(usize, &Member)], up: &[bool], key: &str) -> Option
             ("dynamodb-hash", format!("{:016x}", Layout::hash(number))),
             ("dynamodb-partition", layout.name(partition)),
         ],
-        at: None,
+        ring_position: None,
         owner,
         replicas: layout
             .home(0, partition)
@@ -407,7 +407,7 @@ pub(super) fn find(nodes: &[(usize, &Member)], up: &[bool], key: &str) -> Option
             .map(|node| node.0)
             .filter(|node| Some(*node) != owner)
             .collect(),
-        heir: None,
-        way: route,
+        next_owner: None,
+        route,
     })
 }

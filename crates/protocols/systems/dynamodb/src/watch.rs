@@ -141,8 +141,9 @@ impl<N: AsServer<Member>> watch::Watch<N> for Watch {
         self.pending.pop_front()
     }
 
-    fn heap(&self) -> usize {
-        let size = |partition: &PartitionWatch| partition.log.heap() + 16 * partition.newest.len() + 256;
+    fn heap_bytes(&self) -> usize {
+        let size =
+            |partition: &PartitionWatch| partition.log.heap_bytes() + 16 * partition.newest.len() + 256;
         self.partitions.values().map(size).sum()
     }
 }

@@ -60,14 +60,14 @@ pub static EPIDEMICS: Algorithm = Algorithm {
     id: "epidemics",
     semantics: 3,
     pattern: EVENTUAL_CONSISTENCY,
-    also: &[REPLICATION],
+    other_patterns: &[REPLICATION],
     nodes: (2, 10_000, 40),
     params: Config::TABLE,
     operations: &[Object::DELETABLE_REGISTERS],
     messages: &concat_kinds::<{ REQUESTS.len() + Epidemic::KINDS.len() }>(&[REQUESTS, Epidemic::KINDS]),
     layout: Layout::Graph,
     series: view::Measured::SERIES,
-    amounts: &["told", "spreading"],
+    timeline_series: &["told", "spreading"],
     plots: &[RESIDUE_PLOT],
     transport: Transport::Datagram,
     uses: |_| Uses { clock: true, ..Uses::DATA },
@@ -94,8 +94,8 @@ pub static EPIDEMICS: Algorithm = Algorithm {
 /// the sites gets none (section 1.4). Pull does better, and preferring nearby peers does worse.
 const RESIDUE_PLOT: Plot = Plot {
     id: "missed",
-    along: "copies",
-    up: ("told", |percent_reached| 1.0 - percent_reached / 100.0),
+    x_series: "copies",
+    y_series: ("told", |percent_reached| 1.0 - percent_reached / 100.0),
     theory: |copies| math::exp(-copies),
 };
 
@@ -186,7 +186,7 @@ fn promises(settings: &Settings) -> Vec<Promise> {
             aspect: Aspect::Consistency,
             promised: config.certificates,
             assuming: match config.certificates {
-                true => &[Condition::AllReachable, Condition::NoDiskLost, Condition::ClocksLeftAlone],
+                true => &[Condition::AllReachable, Condition::NoDiskLost, Condition::ClocksNotSet],
                 false => &[],
             },
             sentence: if config.certificates { "" } else { "deletes-never" },
@@ -213,7 +213,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Site>> {
         };
         let mut meta = setup.meta(name, 0);
         meta.workers = 1;
-        meta.sync = config.sync.clone();
+        meta.sync_time = config.sync.clone();
         (meta, Site::new(config, peer_selector.clone(), setup.nodes, has_limits))
     });
     let config = ClientConfig::new(setup.workload.clone(), nodes.clone(), Route::Session);

@@ -554,7 +554,7 @@ impl Node for Site {
         ])
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         self.items.len() * (size_of::<Item>() + 8)
             + self.awaiting_sync.len() * size_of::<Request>()
             + self.offered_copies.as_ref().map_or(0, Map::len) * size_of::<(NodeId, u64)>()

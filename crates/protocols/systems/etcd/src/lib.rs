@@ -31,7 +31,8 @@ use netsplit_sim::time::SECOND;
 pub use capabilities::{CAPABILITIES, VOCABULARY};
 pub use member::Member;
 pub use netsplit_parts::etcd::{
-    Broken, Config, Deed, Etcd, Event, KeyValue, Kind, LOCK, Server, Store, Talk, Timer, locks,
+    Config, Etcd, Event, KeyValue, Kind, LOCK, MemberAction, PlantedBug, Server, Store, Talk, Timer,
+    is_lock_key,
 };
 pub use session::{Session, Step};
 pub use watch::Watch;
@@ -62,7 +63,7 @@ pub static FAULT_MODEL: FaultModel = FaultModel {
 pub static ETCD: Algorithm = Algorithm {
     id: "etcd",
     pattern: LEADER_ELECTION,
-    also: &[REPLICATION],
+    other_patterns: &[REPLICATION],
     semantics: 7,
     nodes: netsplit_parts::ranges::ETCD_NODES,
     params: &concat::<Param, { Config::TABLE.len() + Keepalive::TABLE.len() }>(&[
@@ -77,7 +78,7 @@ pub static ETCD: Algorithm = Algorithm {
         NodeRole { id: "contender", prefix: "p", tier: 0, client: false },
         CLIENT,
     ],
-    operations: &[Object::CAS_REGISTERS, Object { aside: true, ..Object::LOCKS }],
+    operations: &[Object::CAS_REGISTERS, Object { is_background: true, ..Object::LOCKS }],
     messages: &concat_kinds::<{ REQUESTS.len() + Etcd::KINDS.len() }>(&[REQUESTS, Etcd::KINDS]),
     series: view::Measured::SERIES,
     lanes: &[("leaders", ""), ("holders", "")],
@@ -118,14 +119,14 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     for (role, prefix, count) in [(1, "w", shared.watchers), (2, "p", shared.contenders)] {
         for index in 0..count as usize {
             let mut meta = setup.meta(format!("{prefix}{}", index + 1), role);
-            meta.patience = Vec::from_iter(max_silence.map(|silence| (0, silence)));
+            meta.keepalive_timeouts = Vec::from_iter(max_silence.map(|silence| (0, silence)));
             let session = Session::new(index, role == 2, Arc::clone(&config));
             nodes.push((meta, Member::Session(Box::new(session))));
         }
     }
     let mut clients =
         ClientConfig::new(setup.workload.clone(), servers, Route::Leader).with_objects(ETCD.operations);
-    clients.careful = true;
+    clients.gives_up_on_unknown_write = true;
     // `defaultWaitForReady` in client/v3/options.go.
     clients.waits_for_ready = true;
     hosted_cluster(setup, nodes, clients, 3)

@@ -60,11 +60,11 @@ impl Role<Member> for Server {
 
     /// The member that the client contacts bears the query time, even if it forwards a write to the leader.
     fn query_time(&self, message: &Envelope<Etcd>) -> Option<Nanos> {
-        message.request().map(|request| request.work)
+        message.request().map(|request| request.work_draw)
     }
 
-    fn heap(&self) -> usize {
-        self.heap()
+    fn heap_bytes(&self) -> usize {
+        self.heap_bytes()
     }
 
     fn digest(&self) -> u64 {
@@ -104,7 +104,7 @@ impl Role<Member> for Session {
         self.digest()
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         size_of::<Self>()
     }
 

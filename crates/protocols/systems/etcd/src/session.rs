@@ -24,7 +24,7 @@ use netsplit_sim::view::Text;
 
 use netsplit_parts::client::lock::{Lock, LockState};
 use netsplit_parts::etcd::{
-    Done, Etcd, EtcdCtx, Event, Kind, LOCK, SessionTimer as Timer, Talk, Timer as NodeTimer, say,
+    CommandResult, Etcd, EtcdCtx, Event, Kind, LOCK, SessionTimer as Timer, Talk, Timer as NodeTimer, say,
 };
 
 /// The interval between progress requests.
@@ -190,9 +190,9 @@ impl Session {
     pub(super) fn record_lock_state(&mut self, ctx: &mut EtcdCtx<'_>) {
         let state = match self.step {
             Step::Watching | Step::Resting => LockState::Free,
-            Step::Granting | Step::Acquiring | Step::Waiting => LockState::Wants,
-            Step::Holding => LockState::Has,
-            Step::Releasing => LockState::Returns,
+            Step::Granting | Step::Acquiring | Step::Waiting => LockState::Acquiring,
+            Step::Holding => LockState::Held,
+            Step::Releasing => LockState::Releasing,
         };
         self.lock.transition(state, ctx);
         if !self.holds
@@ -389,7 +389,7 @@ impl Session {
         }
     }
 
-    fn handle_response(&mut self, kind: Kind, result: Done, revision: u64, ctx: &mut EtcdCtx<'_>) {
+    fn handle_response(&mut self, kind: Kind, result: CommandResult, revision: u64, ctx: &mut EtcdCtx<'_>) {
         match (kind, self.step) {
             (Kind::Grant, Step::Granting) => {
                 self.lease = result.found.unwrap_or(0);

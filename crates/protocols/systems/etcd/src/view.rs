@@ -8,7 +8,7 @@ use netsplit_sim::view::{Body, ClusterView, Detail, Item, Mark, NodeView, Stored
 use super::Member;
 use super::session::{Session, Step};
 use netsplit_parts::declare::{gauge, total};
-use netsplit_parts::etcd::{Kind, LOCK, Server, locks};
+use netsplit_parts::etcd::{Kind, LOCK, Server, is_lock_key};
 use netsplit_parts::measures;
 use netsplit_parts::names;
 use netsplit_parts::raft::{Entry, Payload, Replica, views};
@@ -46,7 +46,7 @@ fn add_fact(view: &mut NodeView, label: &'static str, value: String) {
 }
 
 fn key_name(key: u64) -> String {
-    if locks(key) { format!("lock/{:x}", key ^ LOCK) } else { names::format_key(key) }
+    if is_lock_key(key) { format!("lock/{:x}", key ^ LOCK) } else { names::format_key(key) }
 }
 
 fn format_pair(key: u64, value: u64) -> String {

@@ -19,7 +19,7 @@ use netsplit_sim::watch::Violation;
 use super::Member;
 use super::session::Session;
 use netsplit_parts::chunked::Chunked;
-use netsplit_parts::etcd::{Deed, Event, KeyValue, Server, place};
+use netsplit_parts::etcd::{Event, KeyValue, MemberAction, Server, partition_point};
 use netsplit_parts::host::AsServer;
 
 /// How many recent reads are remembered per client.
@@ -67,8 +67,11 @@ fn violation_at(
 
 impl Watch {
     fn check_server(&mut self, node_id: NodeId, server: &Server) -> Option<Violation> {
-        let current =
-            MemberState { events: server.events, incarnation: server.life, revision: server.store.revision };
+        let current = MemberState {
+            events: server.events,
+            incarnation: server.incarnation,
+            revision: server.store.revision,
+        };
         let previous = self.last_states.insert(node_id.0, current).unwrap_or_default();
         if (previous.events, previous.incarnation) == (current.events, current.incarnation) {
             return None;
@@ -82,7 +85,7 @@ impl Watch {
         wrong_change.or(wrong_read_or_lease).or_else(|| {
             let store = &server.store;
             let is_orphan = |entry: &&KeyValue| entry.lease > 0 && !store.leases.contains_key(&entry.lease);
-            if server.fresh.is_empty() {
+            if server.recent_changes.is_empty() {
                 return None;
             }
             let entry = store.keys.values().find(is_orphan)?;
@@ -91,8 +94,8 @@ impl Watch {
     }
 
     fn check_changes(&mut self, node_id: NodeId, server: &Server) -> Option<Violation> {
-        for event in &server.fresh {
-            let at = place(&self.history, |recorded| {
+        for event in &server.recent_changes {
+            let at = partition_point(&self.history, |recorded| {
                 (recorded.revision, recorded.sub) < (event.revision, event.sub)
             });
             match self.history.get(at) {
@@ -112,9 +115,9 @@ impl Watch {
     }
 
     fn check_reads_and_leases(&mut self, node_id: NodeId, server: &Server) -> Option<Violation> {
-        for activity in &server.deeds {
+        for activity in &server.recent_actions {
             match *activity {
-                Deed::Asked(client, number) => {
+                MemberAction::ReadArrived(client, number) => {
                     // A retried read counts from its first attempt.
                     let min_revisions = self.min_revisions.get_or_insert_with(client.0, Window::default);
                     min_revisions.add(number, self.acknowledged);
@@ -122,7 +125,7 @@ impl Watch {
                         min_revisions.pop_first();
                     }
                 }
-                Deed::Answered(client, number, revision) => {
+                MemberAction::ReadAnswered(client, number, revision) => {
                     self.reads += 1;
                     let min_revision =
                         self.min_revisions.get(&client.0).and_then(|min_revisions| min_revisions.get(number));
@@ -130,8 +133,10 @@ impl Watch {
                         return violation_at(node_id, "fresh_reads", "etcd-breach-stale", revision);
                     }
                 }
-                Deed::Acknowledged(revision) => self.acknowledged = self.acknowledged.max(revision),
-                Deed::Early(lease) => return violation_at(node_id, "lease_kept", "etcd-breach-early", lease),
+                MemberAction::Acknowledged(revision) => self.acknowledged = self.acknowledged.max(revision),
+                MemberAction::RevokedEarly(lease) => {
+                    return violation_at(node_id, "lease_kept", "etcd-breach-early", lease);
+                }
             }
         }
         None
@@ -148,8 +153,8 @@ impl Watch {
         if !batch.first && batch.after != before {
             return violation_at(node_id, "watch_gapless", "etcd-breach-watch", before + 1);
         }
-        let from = place(&self.history, |event| event.revision <= batch.after);
-        let until = place(&self.history, |event| event.revision <= batch.until);
+        let from = partition_point(&self.history, |event| event.revision <= batch.after);
+        let until = partition_point(&self.history, |event| event.revision <= batch.until);
         let expected = (from..until).filter_map(|at| self.history.get(at));
         let mut expected = expected.filter(|event| session.key.is_none_or(|key| key == event.key));
         for event in batch.events.iter() {
@@ -171,8 +176,8 @@ impl<N: AsServer<Member>> watch::Watch<N> for Watch {
         self.reported.add((node_id.0, violation.invariant)).then_some(violation)
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         let reads_size: usize = self.min_revisions.values().map(|reads| 16 * reads.len()).sum();
-        self.history.heap() + reads_size
+        self.history.heap_bytes() + reads_size
     }
 }

@@ -102,7 +102,6 @@ messages! {
 }
 
 impl Message {
-    /// Returns the attempt of the task that a message is for.
     pub fn task_attempt(&self) -> Option<Attempt> {
         match self {
             Self::TriggerCheckpoint { attempt, .. }

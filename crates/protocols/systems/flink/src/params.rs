@@ -120,7 +120,6 @@ choices! {
 }
 
 choices! {
-    /// A planted bug.
     pub(crate) enum PlantedBug {
         /// No bug.
         None = "none",

@@ -215,13 +215,13 @@ impl Node for Process {
         }
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         let growing = match self {
-            Self::JobManager(manager) => manager.checkpoints.heap(),
-            Self::TaskManager(manager) => manager.task.as_ref().map_or(0, |task| task.heap()),
+            Self::JobManager(manager) => manager.checkpoints.heap_bytes(),
+            Self::TaskManager(manager) => manager.task.as_ref().map_or(0, |task| task.heap_bytes()),
             Self::Log(_) => 0,
             // The disk has a second copy.
-            Self::Store(store) => 2 * store.ledger.heap(),
+            Self::Store(store) => 2 * store.ledger.heap_bytes(),
         };
         1024 + growing
     }

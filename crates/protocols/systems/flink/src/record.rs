@@ -68,7 +68,7 @@ impl Buffer {
     }
 
     /// Estimates the bytes that a snapshot of the simulation keeps alive.
-    pub fn heap(&self) -> usize {
+    pub fn heap_bytes(&self) -> usize {
         self.elements.len() * size_of::<Element>() + self.size as usize * size_of::<Record>()
     }
 }

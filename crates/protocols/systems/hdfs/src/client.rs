@@ -90,7 +90,7 @@ impl Writer {
         let now = ctx.elapsed();
         self.pending.retain(|_, op| op.deadline > now);
         self.last_number += 1;
-        let deadline = if request.patience == 0 { Nanos::MAX } else { now.saturating_add(request.patience) };
+        let deadline = if request.timeout == 0 { Nanos::MAX } else { now.saturating_add(request.timeout) };
         let op = Op {
             request,
             deadline,

@@ -53,7 +53,6 @@ enum AfterSync {
     Nothing,
 }
 
-/// A DataNode.
 #[derive(Clone, Debug)]
 pub struct DataNode {
     plan: Arc<Plan>,
@@ -465,7 +464,7 @@ impl Role<Member> for DataNode {
         Digest::new().all(replicas).all(receivers).add(self.transfers.len() as u64).add(self.epoch).end()
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         2 * 48 * self.storage.replicas.len() + 96 * self.receivers.len() + 1_024
     }
 

@@ -15,7 +15,6 @@ use netsplit_parts::declare::Role;
 use netsplit_parts::durable::Durable;
 use netsplit_parts::host::Envelope;
 
-/// A JournalNode.
 #[derive(Clone, Debug)]
 pub struct JournalNode {
     plan: Arc<Plan>,
@@ -146,8 +145,8 @@ impl Role<Member> for JournalNode {
             .end()
     }
 
-    fn heap(&self) -> usize {
-        2 * self.storage.journal.edits.heap() + 1_024
+    fn heap_bytes(&self) -> usize {
+        2 * self.storage.journal.edits.heap_bytes() + 1_024
     }
 
     fn observe(&self, _: &NodeStatus, detail: Detail) -> NodeView {

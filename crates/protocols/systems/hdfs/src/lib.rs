@@ -77,7 +77,7 @@ pub static RECORDS: &[&Algorithm] = &[&HDFS];
 pub static FAULT_MODEL: FaultModel = FaultModel {
     dependencies: &[
         Dependency::of(
-            &[Condition::NoMessageLost, Condition::NobodyPauses],
+            &[Condition::NoMessageLost, Condition::NoPauses],
             &["datanode", "namenode", "journalnode", "client"],
         ),
         Dependency::liveness(&["datanode", "namenode", "journalnode"])
@@ -86,7 +86,6 @@ pub static FAULT_MODEL: FaultModel = FaultModel {
     ..FaultModel::DEFAULT
 };
 
-/// HDFS.
 pub static HDFS: Algorithm = Algorithm {
     id: "hdfs",
     semantics: 4,
@@ -145,7 +144,6 @@ parameters! {
 }
 
 choices! {
-    /// A planted bug.
     pub enum PlantedBug {
         /// No bug.
         Nothing = "none",
@@ -222,7 +220,6 @@ impl Plan {
     }
 }
 
-/// Timers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
     Heartbeat,
@@ -263,7 +260,7 @@ roles! {
 
 fn promises(settings: &Settings) -> Vec<Promise> {
     let config = Config::of(settings);
-    let no_faults = &[Condition::NoMessageLost, Condition::NobodyPauses, Condition::NoDiskLost];
+    let no_faults = &[Condition::NoMessageLost, Condition::NoPauses, Condition::NoDiskLost];
     vec![
         Promise::new("linearizable", Aspect::Consistency, no_faults),
         Promise::new("pipeline", Aspect::Durability, &[]),
@@ -290,7 +287,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
         (allocate_ids(counts[0]), allocate_ids(counts[1]), allocate_ids(counts[2]));
     let meta = |prefix: &str, index: usize, role: u8| {
         let mut meta = setup.meta(format!("{prefix}{}", index + 1), role);
-        (meta.workers, meta.sync) = (1, sync.clone());
+        (meta.workers, meta.sync_time) = (1, sync.clone());
         meta
     };
     let racks = (0..datanodes.len()).map(|position| meta("n", position, 0).zone).collect();
@@ -306,9 +303,9 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     for position in 0..plan.journals.len() {
         nodes.push((meta("jn", position, 2), Member::JournalNode(JournalNode::new(Arc::clone(&plan)))));
     }
-    let mut clients = ClientConfig::new(setup.workload.clone(), plan.datanodes.clone(), Route::Own)
+    let mut clients = ClientConfig::new(setup.workload.clone(), plan.datanodes.clone(), Route::Library)
         .with_objects(HDFS.operations);
-    (clients.careful, clients.tells_patience) = (true, true);
+    (clients.gives_up_on_unknown_write, clients.sends_timeout) = (true, true);
     library_cluster(setup, nodes, clients, 3, || Member::Writer(Writer::new(Arc::clone(&plan))))
 }
 

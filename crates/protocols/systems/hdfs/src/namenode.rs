@@ -46,7 +46,6 @@ pub(super) struct PendingCall {
     restamped_block: Option<u64>,
 }
 
-/// A NameNode.
 #[derive(Clone, Debug)]
 pub struct NameNode {
     pub(super) plan: Arc<Plan>,
@@ -367,11 +366,11 @@ impl Role<Member> for NameNode {
             .end()
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         let holders: usize = self.holders.values().map(|locations| 32 + 16 * locations.len()).sum();
-        let space =
-            40 * (self.namespace.files.len() + self.namespace.blocks.len()) + self.namespace.history.heap();
-        self.log.heap() + holders + space + 96 * (self.nodes.len() + self.pending_calls.len()) + 2_048
+        let space = 40 * (self.namespace.files.len() + self.namespace.blocks.len())
+            + self.namespace.history.heap_bytes();
+        self.log.heap_bytes() + holders + space + 96 * (self.nodes.len() + self.pending_calls.len()) + 2_048
     }
 
     fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {

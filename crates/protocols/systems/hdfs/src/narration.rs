@@ -82,7 +82,8 @@ fn without_active(context: &NarrationContext<'_>, running: &[(u32, &NameNode)]) 
     if let Some((node, namenode)) = taking_over {
         count_journals(blocking("why-hdfs-takeover").by([*node]), context, *node, namenode)
     } else if let Some((node, _)) = standby {
-        let has_restarted = running.iter().any(|(node, _)| context.core.nodes[*node as usize].life > 0);
+        let has_restarted =
+            running.iter().any(|(node, _)| context.core.nodes[*node as usize].incarnation > 0);
         blocking("why-hdfs-standby")
             .by([*node])
             .with("case", if has_restarted { "restarted" } else { "other" })
@@ -139,9 +140,9 @@ impl Cluster<'_> {
         } else if active.in_safe_mode {
             blocking("why-hdfs-safe-mode")
                 .with("extension", Arg::Time(self.plan.config.safe_mode_extension()))
-        } else if disk.stalled {
+        } else if disk.is_disk_stalled {
             blocking("why-hdfs-namenode-stalled")
-        } else if disk.full {
+        } else if disk.is_disk_full {
             let interval = Arg::Time(self.plan.config.resource_check_interval());
             Reason::tolerated(Text::new("why-hdfs-namenode-full")).with("interval", interval)
         } else if context.is_slow(node) {
@@ -187,10 +188,10 @@ impl Cluster<'_> {
                 waits.push(wait);
             }
         };
-        if heard.iter().all(|node| disk(*node).full) {
+        if heard.iter().all(|node| disk(*node).is_disk_full) {
             add(Reason::blocking(Text::new("why-hdfs-all-full")), &|_| true);
         } else {
-            add(Reason::tolerated(Text::new("why-hdfs-datanode-full")), &|node| disk(node).full);
+            add(Reason::tolerated(Text::new("why-hdfs-datanode-full")), &|node| disk(node).is_disk_full);
         }
         let stalled = if config.hsync {
             let no_sync = WhatIf::new("why-hdfs-if-no-hsync").set("hsync", Value::Bool(false));
@@ -198,7 +199,7 @@ impl Cluster<'_> {
         } else {
             Reason::tolerated(Text::new("why-hdfs-datanode-stalled"))
         };
-        add(stalled.setting("hsync"), &|node| disk(node).stalled);
+        add(stalled.setting("hsync"), &|node| disk(node).is_disk_stalled);
         let cut = with_intervals(Reason::degrading(Text::new("why-hdfs-datanode-link")), config);
         add(cut.what_if(shorter_timeouts()), &|node| {
             heard.iter().any(|other| !context.are_connected(node, *other))

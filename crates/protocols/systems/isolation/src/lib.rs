@@ -73,7 +73,7 @@ const SESSION_ROLE: u8 = 1;
 fn cluster(setup: &Setup) -> Cluster<Member> {
     let config = Config::of(&setup.settings);
     let mut meta = setup.meta("db1".to_owned(), DATABASE_ROLE);
-    meta.patience = vec![(SESSION_ROLE, config.keepalive)];
+    meta.keepalive_timeouts = vec![(SESSION_ROLE, config.keepalive)];
     let mut nodes = vec![(meta, Member::Server(Box::new(server::Server::new(config.clone()))))];
     for id in 0..config.sessions as usize {
         let meta = setup.meta(format!("s{}", id + 1), SESSION_ROLE);

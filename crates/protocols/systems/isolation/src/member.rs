@@ -93,7 +93,7 @@ impl Node for Member {
         }
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         const BYTES_PER_ENTRY: usize = 160;
         let entries = match self {
             Self::Server(server) => server.database.history().len() + server.database.versions().len(),

@@ -119,8 +119,9 @@ pub(crate) fn session(session: &Session) -> NodeView {
     if let Some(value) = session.last_value_read() {
         view.items.push(Item::Fact("isolation-last-read", naming::name(&value.to_string())));
     }
-    let interval =
-        |form, text| Item::Lasting(TimelineInterval { form, text, hue: HUES[session.id], until: None });
+    let interval = |style, text| {
+        Item::TimelineInterval(TimelineInterval { style, text, hue: HUES[session.id], until: None })
+    };
     if session.in_transaction {
         view.items.push(interval(IntervalStyle::Lease, Text::new("isolation-interval-transaction")));
     }

@@ -46,7 +46,6 @@ pub struct Replica {
     pub(super) history: DisplayOnly<ReplicaHistory>,
 }
 
-/// A broker.
 #[derive(Clone, Debug)]
 pub struct Broker {
     pub(super) plan: Arc<Plan>,
@@ -435,9 +434,9 @@ impl Role<Member> for Broker {
             .end()
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         // Each log is stored twice: in memory and on disk.
-        let replicas: usize = self.replicas.values().map(|replica| 256 + 2 * replica.log.heap()).sum();
+        let replicas: usize = self.replicas.values().map(|replica| 256 + 2 * replica.log.heap_bytes()).sum();
         replicas
             + 8 * self.image.partitions.len()
             + 96 * self.delayed_fetches.len()

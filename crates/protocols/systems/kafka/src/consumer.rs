@@ -59,7 +59,6 @@ struct ConsumerSettings {
     join_delay: Nanos,
 }
 
-/// A consumer.
 #[derive(Clone, Debug)]
 pub struct Consumer {
     pub(super) plan: Arc<Plan>,

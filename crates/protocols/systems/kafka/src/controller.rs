@@ -64,7 +64,6 @@ pub(super) struct PendingResponse {
     message: Kafka,
 }
 
-/// A controller.
 #[derive(Clone, Debug)]
 pub struct Controller {
     pub(super) plan: Arc<Plan>,
@@ -382,7 +381,7 @@ impl Role<Member> for Controller {
         Digest::new().all(counts).all(voter_progress).add(u64::from(self.epoch)).add(voted).end()
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         let images = 24 * (self.image.partitions.len() + self.image.brokers.len()) * 2;
         32 * self.log.len() + images + 64 * (self.delayed_fetches.len() + self.thread.backlog.len()) + 1_024
     }

@@ -45,10 +45,12 @@ pub enum TransactionState {
 pub enum TransactionChange {
     /// The producer starts this epoch, with no open transaction.
     InitProducer(u32),
-    /// The transaction adds this partition.
     AddPartition(u32),
     /// The transaction commits or aborts, and the producer moves to this epoch.
-    End { epoch: u32, commit: bool },
+    End {
+        epoch: u32,
+        commit: bool,
+    },
     /// All partitions have the marker.
     Complete,
 }
@@ -84,7 +86,6 @@ pub struct Transaction {
     pub partitions: Vec<u32>,
     /// When the transaction added its first partition (ns of elapsed time).
     pub(crate) started_at: Nanos,
-    /// Whether the previous transaction committed.
     previous_committed: Option<bool>,
     /// Whether a change is waiting to be committed in the transaction log.
     has_pending_change: bool,

@@ -104,7 +104,6 @@ impl Broker {
         }
     }
 
-    /// Handles a consumer's fetch.
     pub(super) fn handle_consumer_fetch(
         &mut self,
         from: NodeId,

@@ -42,7 +42,6 @@ pub enum Stage {
 pub struct GroupMember {
     /// The partitions that the member owns.
     pub owned_partitions: Arc<[u32]>,
-    /// The partitions assigned to the member.
     pub(super) assigned_partitions: Arc<[u32]>,
     /// Whether the member is waiting for a `JoinGroup` or `SyncGroup` response.
     pub is_waiting: bool,
@@ -268,7 +267,6 @@ impl Broker {
         }
     }
 
-    /// Handles the rebalance timeout.
     pub(super) fn handle_rebalance_timeout(&mut self, timer_id: u64, ctx: &mut Ctx<'_, Member>) {
         for id in self.plan.group_ids() {
             if self.group(id).stage == Stage::PreparingRebalance

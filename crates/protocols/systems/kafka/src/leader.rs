@@ -28,7 +28,6 @@ pub struct FollowerState {
     pub(crate) last_caught_up: Option<Nanos>,
     /// The time of its last fetch, and the leader's log end offset at that time.
     last_fetch: (Nanos, u64),
-    /// Its broker epoch.
     broker_epoch: u64,
 }
 

@@ -126,7 +126,7 @@ pub static FAULT_MODEL: FaultModel = FaultModel {
 pub static KAFKA: Algorithm = Algorithm {
     id: "kafka",
     semantics: 8,
-    also: &[SHARDING, LEADER_ELECTION],
+    other_patterns: &[SHARDING, LEADER_ELECTION],
     nodes: netsplit_parts::ranges::KAFKA_NODES,
     params: params::PARAMS,
     aliases: aliases::ALIASES,
@@ -401,7 +401,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let meta = |prefix: &str, index: u32, role: u8, sync: &Distribution| {
         let meta = setup.meta(format!("{prefix}{}", index + 1), role);
         let timeouts = (0..=3).map(|other| (other, REQUEST_TIMEOUT)).collect();
-        NodeMeta { workers: 1, sync: sync.clone(), patience: timeouts, ..meta }
+        NodeMeta { workers: 1, sync_time: sync.clone(), keepalive_timeouts: timeouts, ..meta }
     };
     let (sync, instant_sync) = (&plan.config.sync, &Distribution::Constant(0));
     let mut nodes = Vec::new();
@@ -432,7 +432,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     }
     let broker_ids = (0..brokers).map(NodeId).collect();
     let mut clients =
-        ClientConfig::new(setup.workload.clone(), broker_ids, Route::Own).with_objects(KAFKA.operations);
-    (clients.careful, clients.tells_patience) = (true, true);
+        ClientConfig::new(setup.workload.clone(), broker_ids, Route::Library).with_objects(KAFKA.operations);
+    (clients.gives_up_on_unknown_write, clients.sends_timeout) = (true, true);
     library_cluster(setup, nodes, clients, 3, || Member::Producer(Box::new(Producer::new(Arc::clone(&plan)))))
 }

@@ -263,8 +263,11 @@ impl Log {
     }
 
     /// The approximate size of a clone, in bytes.
-    pub fn heap(&self) -> usize {
-        self.batches.heap() + 16 * self.epochs.len() + 32 * self.producers.len() + self.transactions.heap()
+    pub fn heap_bytes(&self) -> usize {
+        self.batches.heap_bytes()
+            + 16 * self.epochs.len()
+            + 32 * self.producers.len()
+            + self.transactions.heap_bytes()
     }
 }
 

@@ -63,7 +63,6 @@ choices! {
 }
 
 choices! {
-    /// A planted bug.
     pub enum PlantedBug {
         /// No bug.
         Nothing = "none",
@@ -223,7 +222,7 @@ pub fn promises(settings: &Settings) -> Vec<Promise> {
     // in Kafka's `server.properties`).
     let no_power_loss = &[Condition::NoPowerLoss];
     // A restarted broker is refused until its old session expires (`ClusterControlManager.registerBroker`).
-    let reachable = &[Condition::AllReachable, Condition::QuickBesideSession];
+    let reachable = &[Condition::AllReachable, Condition::DelaysBelowSessionTimeout];
     let promise = |id, aspect, promised, assuming| Promise { id, aspect, promised, assuming, sentence: "" };
     let mut promises = vec![
         promise("durable", Aspect::Durability, config.acks == Acks::All && !config.unclean, no_power_loss),

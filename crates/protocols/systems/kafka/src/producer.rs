@@ -79,7 +79,6 @@ struct InFlightRequest {
     deadline: Nanos,
 }
 
-/// A producer.
 #[derive(Clone, Debug)]
 pub struct Producer {
     plan: Arc<Plan>,
@@ -151,7 +150,7 @@ impl Producer {
 
     fn enqueue(&mut self, request: &Request, ctx: &mut Ctx<'_, Member>) {
         let operation = request.operation;
-        let timeout = if request.patience == 0 { DELIVERY_TIMEOUT } else { request.patience };
+        let timeout = if request.timeout == 0 { DELIVERY_TIMEOUT } else { request.timeout };
         let now = ctx.elapsed();
         let (number, attempt) = (operation.number, request.attempt);
         let call =
@@ -352,7 +351,7 @@ impl Producer {
                 Some(Code::NotEnoughReplicas) if !producer_batch.may_be_written => {
                     Answer::Refused(Cause::Unavailable)
                 }
-                _ => Answer::Unsure(if is_sequence_lost { Cause::Error } else { Cause::Timeout }),
+                _ => Answer::Unknown(if is_sequence_lost { Cause::Error } else { Cause::Timeout }),
             };
             producer_batch.calls.iter().for_each(|call| reply(call, answer, ctx));
             partition_queue.has_unresolved_sequence = true;
@@ -477,7 +476,7 @@ impl Role<Member> for Producer {
         digest.add(self.metadata.digest()).add(self.acknowledged).end()
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         size_of::<PartitionQueue>() * self.partitions.len() + 256 * self.in_flight_requests.len() + 1_024
     }
 

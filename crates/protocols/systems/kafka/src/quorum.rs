@@ -60,7 +60,6 @@ impl Controller {
         self.reset_election_timer(ELECTION_TIMEOUT + u64::from(jitter), ctx);
     }
 
-    /// Starts a pre-vote.
     pub(super) fn start_pre_vote(&mut self, ctx: &mut Ctx<'_, Member>) {
         self.leader = None;
         if self.plan.controllers.len() == 1 {

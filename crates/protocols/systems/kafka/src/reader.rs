@@ -34,7 +34,6 @@ struct PartitionPosition {
     input_end: Option<u64>,
 }
 
-/// A reader.
 #[derive(Clone, Debug)]
 pub struct Reader {
     plan: Arc<Plan>,
@@ -260,8 +259,8 @@ impl Role<Member> for Reader {
             .end()
     }
 
-    fn heap(&self) -> usize {
-        96 * self.positions.len() + 1_024 + self.connector.as_ref().map_or(0, Role::heap)
+    fn heap_bytes(&self) -> usize {
+        96 * self.positions.len() + 1_024 + self.connector.as_ref().map_or(0, Role::heap_bytes)
     }
 
     fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {

@@ -71,8 +71,8 @@ impl Transactions {
     }
 
     /// The approximate size of a clone, in bytes.
-    pub(super) fn heap(&self) -> usize {
-        self.ended.heap() + 32 * self.open.len()
+    pub(super) fn heap_bytes(&self) -> usize {
+        self.ended.heap_bytes() + 32 * self.open.len()
     }
 }
 

@@ -38,7 +38,6 @@ measures! {
         lag: gauge(),
         /// Records above the high watermarks.
         uncommitted: gauge(),
-        /// The smallest ISR.
         smallest_isr: gauge(),
         /// Partitions without a leader.
         offline: gauge(),
@@ -211,8 +210,8 @@ pub(super) fn consumer(consumer: &Consumer, status: &NodeStatus, detail: Detail)
         consumer.writer.as_ref().filter(|writer| writer.open && consumer.plan.config.transactional())
     {
         let (text, hue) = (Text::new("kafka-open"), writer.epoch);
-        view.items.push(Item::Lasting(TimelineInterval {
-            form: IntervalStyle::Lock,
+        view.items.push(Item::TimelineInterval(TimelineInterval {
+            style: IntervalStyle::Lock,
             text,
             hue,
             until: None,
@@ -390,7 +389,7 @@ impl<'a> ClusterState<'a> {
                     .collect::<Vec<_>>()
                     .join(" ")
             };
-            view.line =
+            view.latest_decision =
                 Some(Text::new("kafka-waits").with("ready", names(true)).with("others", names(false)));
         }
     }
@@ -469,7 +468,7 @@ impl Overview for Member {
                 };
                 view.bands.push(("partitions", label, metadata.leader_epoch));
             }
-            view.split.map.push(KeyRange {
+            view.partitioning.ranges.push(KeyRange {
                 label: format!("p{number}"),
                 width: 1,
                 hue: metadata.leader.map_or(0, |leader| leader + 1),
@@ -480,7 +479,7 @@ impl Overview for Member {
         let producers = nodes.iter().filter_map(|(_, member)| member.producer());
         measured.acknowledged = producers.map(|producer| producer.acknowledged as f64).sum();
         view.values = measured.values();
-        view.split.shares = cluster
+        view.partitioning.shares = cluster
             .brokers()
             .map(|broker| {
                 let partitions = cluster.image.partitions.iter().zip(&cluster.plan.keys_per_partition);
@@ -498,7 +497,7 @@ impl Overview for Member {
         scene::build(nodes, clients, context)
     }
 
-    fn find(nodes: &[(usize, &Self)], up: &[bool], key: &str) -> Option<KeyLocation> {
+    fn locate_key(nodes: &[(usize, &Self)], up: &[bool], key: &str) -> Option<KeyLocation> {
         let cluster = ClusterState::new(nodes, up)?;
         let plan = cluster.plan;
         let key = parse_key(key);
@@ -518,7 +517,7 @@ impl Overview for Member {
                 .copied()
                 .filter(|node| Some(*node) != metadata.leader)
                 .collect(),
-            way: vec![route.with("partition", plan.name(partition))],
+            route: vec![route.with("partition", plan.name(partition))],
             ..KeyLocation::default()
         })
     }

@@ -335,7 +335,7 @@ impl<N: AsServer<Member>> watch::Watch<N> for Watch {
         self.pending.pop_front()
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         32 * (self.expected_sequences.len() + self.leaders.len())
     }
 }

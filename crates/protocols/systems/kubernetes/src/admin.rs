@@ -319,7 +319,7 @@ impl Component for Admin {
         self.client.digest()
     }
 
-    fn heap(&self) -> usize {
-        self.client.heap()
+    fn heap_bytes(&self) -> usize {
+        self.client.heap_bytes()
     }
 }

@@ -213,8 +213,8 @@ impl<T: Copy + PartialEq> ApiClient<T> {
         digest::of(&[self.cache.revision, self.watch, self.next_sequence, self.last_request])
     }
 
-    pub fn heap(&self) -> usize {
-        self.cache.heap()
+    pub fn heap_bytes(&self) -> usize {
+        self.cache.heap_bytes()
             + self.delayed.len() * size_of::<Update>()
             + self.pending.len() * size_of::<PendingWrite<T>>()
     }

@@ -108,7 +108,7 @@ impl Component for Database {
         digest::hashed(&(&self.highest_tokens, self.queries, self.stale_writes, self.rejected_writes))
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         self.recent.len() * size_of::<RecordedWrite>() + self.highest_tokens.len() * size_of::<(Key, u64)>()
     }
 }

@@ -174,8 +174,8 @@ impl Role<Member> for EtcdMember {
         self.server.digest()
     }
 
-    fn heap(&self) -> usize {
-        self.server.heap()
+    fn heap_bytes(&self) -> usize {
+        self.server.heap_bytes()
     }
 
     fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {

@@ -74,7 +74,7 @@ roles! {
 pub(crate) trait Component {
     fn receive(&mut self, from: NodeId, message: Message, ctx: &mut Context<'_>);
     fn digest(&self) -> u64;
-    fn heap(&self) -> usize;
+    fn heap_bytes(&self) -> usize;
     fn start(&mut self, _ctx: &mut Context<'_>) {}
     fn request(&mut self, _request: Request, _ctx: &mut Context<'_>) {}
     fn timer(&mut self, _timer: Timer, _ctx: &mut Context<'_>) {}
@@ -122,8 +122,8 @@ macro_rules! component_roles {
             fn digest(&self) -> u64 {
                 Component::digest(self)
             }
-            fn heap(&self) -> usize {
-                size_of::<Self>() + Component::heap(self)
+            fn heap_bytes(&self) -> usize {
+                size_of::<Self>() + Component::heap_bytes(self)
             }
             fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
                 $view(self, status, detail)

@@ -108,7 +108,7 @@ impl Component for Scheduler {
         self.client.digest()
     }
 
-    fn heap(&self) -> usize {
-        self.client.heap()
+    fn heap_bytes(&self) -> usize {
+        self.client.heap_bytes()
     }
 }

@@ -173,7 +173,7 @@ impl Component for ServiceEntry {
                 self.proxy.sync();
                 ctx.note(|| Text::new("kubernetes-routes").with("count", self.proxy.endpoints.len() as u64));
             }
-            Timer::CallTimeout(call) => self.finish(call, Answer::Unsure(Cause::Timeout), false, ctx),
+            Timer::CallTimeout(call) => self.finish(call, Answer::Unknown(Cause::Timeout), false, ctx),
             Timer::HealthCheck => self.check_workers(ctx),
             _ => {}
         }
@@ -188,7 +188,7 @@ impl Component for ServiceEntry {
         let calls: Vec<u64> =
             self.open.iter().filter(|(_, open)| open.worker == peer).map(|(call, _)| *call).collect();
         for call in calls {
-            self.finish(call, Answer::Unsure(Cause::Refused), was_refused, ctx);
+            self.finish(call, Answer::Unknown(Cause::Refused), was_refused, ctx);
         }
     }
 
@@ -196,7 +196,7 @@ impl Component for ServiceEntry {
         digest::of(&[self.client.digest(), self.succeeded, self.failed, self.last_call])
     }
 
-    fn heap(&self) -> usize {
-        self.client.heap() + self.open.len() * size_of::<OpenRequest>()
+    fn heap_bytes(&self) -> usize {
+        self.client.heap_bytes() + self.open.len() * size_of::<OpenRequest>()
     }
 }

@@ -88,7 +88,7 @@ impl Topology {
 
 fn node_meta(setup: &Setup, role: u8, number: u32) -> NodeMeta {
     let mut meta = setup.meta(format!("{}{number}", ROLES[usize::from(role)].prefix), role);
-    meta.patience = vec![(API_SERVER, CONNECTION_TIMEOUT), (ETCD, ETCD_KEEPALIVE)];
+    meta.keepalive_timeouts = vec![(API_SERVER, CONNECTION_TIMEOUT), (ETCD, ETCD_KEEPALIVE)];
     // One thread keeps a stream's messages in order when the node's speed changes.
     meta.workers = if role == DATABASE { 0 } else { 1 };
     meta

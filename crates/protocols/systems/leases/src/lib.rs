@@ -60,7 +60,7 @@ pub static FAULT_MODEL: FaultModel = FaultModel {
     dependencies: &[
         Dependency::disks(&["lock", "store"]),
         Dependency::of(
-            &[Condition::SameRate, Condition::ClocksLeftAlone, Condition::NobodyPauses],
+            &[Condition::SameRate, Condition::ClocksNotSet, Condition::NoPauses],
             &["worker", "lock"],
         ),
         Dependency::liveness(&["worker"]).tolerating(|_, nodes| nodes - 1),
@@ -170,17 +170,21 @@ fn promises(settings: &Settings) -> Vec<Promise> {
             assuming: match clock {
                 Clock::Wall => &[
                     Condition::SameRate,
-                    Condition::ClocksLeftAlone,
-                    Condition::NobodyPauses,
+                    Condition::ClocksNotSet,
+                    Condition::NoPauses,
                     Condition::NoDiskLost,
                 ],
-                Clock::Monotonic => &[Condition::SameRate, Condition::NobodyPauses, Condition::NoDiskLost],
+                Clock::Monotonic => &[Condition::SameRate, Condition::NoPauses, Condition::NoDiskLost],
             },
             sentence: "",
         },
         // Progress needs a leader, and electing one takes randomness or real time (Lamport, "Paxos Made Simple",
         // section 2.4). The lock service uses timeouts. The paper gives no bound on delays.
-        Promise::new("live", Aspect::Liveness, &[Condition::LocksConnected, Condition::QuickBesideTimeout]),
+        Promise::new(
+            "live",
+            Aspect::Liveness,
+            &[Condition::LocksConnected, Condition::DelaysBelowFailureTimeout],
+        ),
     ]
 }
 
@@ -195,7 +199,7 @@ const LOG: paxos::Config = paxos::Config {
     election: (300 * MILLISECOND, 600 * MILLISECOND),
     heartbeat: 100 * MILLISECOND,
     window: 16,
-    broken: paxos::PlantedBug::Nothing,
+    planted_bug: paxos::PlantedBug::Nothing,
 };
 
 /// Builds the concrete cluster, so that tests can inspect its nodes. Their order is workers, lock servers,
@@ -217,13 +221,13 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Node>> {
     }
     for (index, me) in locks.iter().enumerate() {
         let mut meta = setup.meta(format!("l{}", index + 1), 2);
-        meta.sync = shared.sync.clone();
+        meta.sync_time = shared.sync.clone();
         let peers = locks.iter().copied().filter(|peer| peer != me).collect();
         let replica = paxos::Replica::new(Arc::new(LOG), *me, peers);
         nodes.push((meta, Node::Lock(Box::new(Lock::new(replica, Arc::clone(&shared))))));
     }
     let mut meta = setup.meta("s1".to_owned(), 3);
-    meta.sync = shared.sync.clone();
+    meta.sync_time = shared.sync.clone();
     nodes.push((meta, Node::Store(Store::new(Arc::clone(&shared)))));
     let clients = ClientConfig::new(setup.workload.clone(), workers, Route::Leader);
     hosted_cluster(setup, nodes, clients, 1)

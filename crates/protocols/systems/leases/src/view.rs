@@ -55,8 +55,8 @@ pub(super) fn worker(worker: &Worker, status: &NodeStatus, detail: Detail) -> No
         ));
         view.items.push(Item::Fact("lease-token", token.to_string()));
         view.items.push(Item::Fact("lease-jobs", worker.jobs.len().to_string()));
-        view.items.push(Item::Lasting(TimelineInterval {
-            form: IntervalStyle::Lease,
+        view.items.push(Item::TimelineInterval(TimelineInterval {
+            style: IntervalStyle::Lease,
             text: Text::new("lease-with-token").with("token", token),
             hue: token as u32,
             // Convert to wall clock time, even if the worker uses the monotonic clock.

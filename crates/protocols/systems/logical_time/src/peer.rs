@@ -109,7 +109,7 @@ impl Process for Peer {
         view::describe(&event)
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         0
     }
 

@@ -58,7 +58,7 @@ impl watch::Watch<Host<Peer>> for Watch {
         violation
     }
 
-    fn heap(&self) -> usize {
-        self.events.iter().map(Chunked::heap).sum()
+    fn heap_bytes(&self) -> usize {
+        self.events.iter().map(Chunked::heap_bytes).sum()
     }
 }

@@ -47,7 +47,7 @@ impl Backlog {
         self.measured_bytes > MAX_BYTES
     }
 
-    pub(crate) fn heap(&self) -> usize {
+    pub(crate) fn heap_bytes(&self) -> usize {
         self.measured_bytes
     }
 }

@@ -79,7 +79,6 @@ impl Failure {
 /// A failure, with its node and moment.
 #[derive(Clone, Debug)]
 pub struct NodeCrash {
-    /// The true time.
     pub time: Nanos,
     pub event: u64,
     pub node: NodeId,
@@ -89,7 +88,6 @@ pub struct NodeCrash {
 /// One entry of the console.
 #[derive(Clone, Debug)]
 pub struct LogLine {
-    /// The true time.
     pub time: Nanos,
     pub event: u64,
     pub node: NodeId,
@@ -267,7 +265,7 @@ impl Journal {
     }
 
     /// Estimates the bytes that a snapshot keeps alive. Its lines count once the console has begun to drop some.
-    pub(crate) fn heap(&self) -> usize {
+    pub(crate) fn heap_bytes(&self) -> usize {
         let has_dropped_lines = self.lines_printed > (self.console.len() * CHUNK_LINES) as u64;
         let lines = if has_dropped_lines { self.console_bytes } else { CHUNK_LINES * LINE_BYTES };
         lines + (self.console.len() + self.crashes.len() + self.sent_by_kind.len()) * size_of::<u64>()

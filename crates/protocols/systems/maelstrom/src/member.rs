@@ -96,11 +96,11 @@ impl Node for Member {
         }
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         match self {
-            Self::Server(server) => server.heap(),
-            Self::Service(service) => service.heap(),
-            Self::Client(client) => client.heap(),
+            Self::Server(server) => server.heap_bytes(),
+            Self::Service(service) => service.heap_bytes(),
+            Self::Client(client) => client.heap_bytes(),
         }
     }
 

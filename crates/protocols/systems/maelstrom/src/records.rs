@@ -64,7 +64,7 @@ const fn record<const INDEX: usize>() -> Algorithm {
     Algorithm {
         id: workload.algorithm_id(),
         pattern: &CODE,
-        words: "code",
+        message_prefix: "code",
         semantics: SEMANTICS,
         nodes: (1, MAX_NODES, DEFAULT_NODES),
         params: if matches!(workload, Workload::Broadcast) { BROADCAST_PARAMS } else { workload.params() },

@@ -55,7 +55,7 @@ impl Testbed {
             members.map(|(node, (role, member))| (setup.meta(directory.name(node).to_owned(), role), member));
         let network = network::with_reliable_links(setup.network.clone(), &directory);
         let mut cluster = Cluster::new(setup.seed, network, members.collect());
-        cluster.watch(true);
+        cluster.watch_invariants(true);
         Self {
             cluster,
             observer: Observer::new(&directory),
@@ -171,12 +171,12 @@ impl Simulation for Testbed {
         self.cluster.set_restart_time(node, time);
     }
 
-    fn listen(&mut self, listening: bool) {
-        self.cluster.listen(listening);
+    fn record_details(&mut self, listening: bool) {
+        self.cluster.record_details(listening);
     }
 
     /// The watch stays on, because no result is valid if a program has failed.
-    fn watch(&mut self, _watching: bool) {}
+    fn watch_invariants(&mut self, _watching: bool) {}
 
     fn drain(&mut self, into: &mut Vec<Observation>) {
         self.cluster.drain(into);
@@ -206,11 +206,11 @@ impl Simulation for Testbed {
         StoredData::default()
     }
 
-    fn keeper(&self, _key: u64) -> Option<u32> {
+    fn key_owner(&self, _key: u64) -> Option<u32> {
         None
     }
 
-    fn find(&self, _key: &str) -> Option<KeyLocation> {
+    fn locate_key(&self, _key: &str) -> Option<KeyLocation> {
         None
     }
 
@@ -219,7 +219,10 @@ impl Simulation for Testbed {
     }
 
     fn footprint(&self) -> usize {
-        self.cluster.footprint() + self.journal.heap() + self.backlog.heap() + self.observer.heap()
+        self.cluster.footprint()
+            + self.journal.heap_bytes()
+            + self.backlog.heap_bytes()
+            + self.observer.heap_bytes()
     }
 
     fn as_cluster(&self) -> Option<&dyn Any> {

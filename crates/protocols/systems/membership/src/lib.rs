@@ -56,7 +56,7 @@ pub static FAULT_MODEL: FaultModel = FaultModel { reply_timeout: Some("timeout")
 pub static MEMBERSHIP: Algorithm = Algorithm {
     id: "membership",
     pattern: EVENTUAL_CONSISTENCY,
-    also: &[LEADER_ELECTION],
+    other_patterns: &[LEADER_ELECTION],
     nodes: (2, 500, 8),
     params: Config::TABLE,
     aliases: aliases::ALIASES,

@@ -536,7 +536,7 @@ impl Node for Member {
         digest::of(&[Digest::new().all(words).end(), self.sequence, self.sent])
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         let opinions = self.opinions.len() * (size_of::<Opinion>() + 4);
         opinions
             + self.arrivals.len() * (size_of::<Arrivals>() + 800)

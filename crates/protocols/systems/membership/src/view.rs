@@ -111,7 +111,7 @@ pub(super) fn overview(nodes: &[Member], up: &[bool]) -> ClusterView {
     ClusterView {
         bands: vec![("opinions", localized(label, &[]), hue)],
         values: measured.values(),
-        held: (0..)
+        badges: (0..)
             .zip(&worst)
             .filter(|(peer, state)| up[*peer as usize] && **state == State::Dead)
             .map(|(peer, _)| (peer, "left_out"))

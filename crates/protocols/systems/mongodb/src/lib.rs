@@ -102,7 +102,7 @@ const INITIATE: ActionKind = ActionKind::on_roles("initiate", &["server", "mongo
 pub static MONGODB: Algorithm = Algorithm {
     id: "mongodb",
     semantics: 4,
-    also: &[LEADER_ELECTION],
+    other_patterns: &[LEADER_ELECTION],
     nodes: netsplit_parts::ranges::MONGODB_NODES,
     params: Config::TABLE,
     aliases: aliases::ALIASES,
@@ -147,9 +147,9 @@ fn members(setup: &Setup) -> Vec<(NodeMeta, Server)> {
         let name = member_name(node);
         let config = Config::of(setup.settings_of(&name));
         let mut meta = setup.meta(name, 0);
-        (meta.workers, meta.sync) = (1, config.sync.clone());
+        (meta.workers, meta.sync_time) = (1, config.sync.clone());
         // A connection times out together with its heartbeat.
-        meta.patience = vec![(0, config.silence)];
+        meta.keepalive_timeouts = vec![(0, config.silence)];
         let mut server = Server::new(node, Arc::new(config), Arc::clone(&set));
         server.preferred = Preferred::of(&setup.settings);
         (meta, server)

@@ -128,7 +128,7 @@ impl Oplog {
     }
 
     /// The approximate size of a clone in bytes, excluding shared chunks.
-    pub fn heap(&self) -> usize {
-        self.entries.heap()
+    pub fn heap_bytes(&self) -> usize {
+        self.entries.heap_bytes()
     }
 }

@@ -50,7 +50,6 @@ parameters! {
 choices! {
     /// How many members must have a write before it is acknowledged.
     pub enum WriteConcern {
-        /// A majority.
         Majority = "majority",
         /// The primary.
         One = "1",
@@ -88,9 +87,7 @@ choices! {
 choices! {
     /// The read preference: which members receive reads.
     pub enum Preference {
-        /// The primary.
         Primary = "primary",
-        /// A secondary.
         Secondary = "secondary",
         /// One of the nearest members.
         Nearest = "nearest",
@@ -136,7 +133,6 @@ choices! {
 }
 
 choices! {
-    /// A planted bug.
     pub enum PlantedBug {
         /// No bug.
         Nothing = "none",

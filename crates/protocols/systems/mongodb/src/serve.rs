@@ -97,7 +97,7 @@ impl Server {
         let required_members = self.config.write_concern.number();
         // `UnsatisfiableWriteConcern`: the write stays, and the client gets an error.
         if required_members.is_some_and(|required_members| required_members > self.set.data_members()) {
-            return request.reply(Answer::Unsure(Cause::Error), ctx);
+            return request.reply(Answer::Unknown(Cause::Error), ctx);
         }
         let timeout = self.config.wtimeout;
         let deadline = if timeout > 0 { ctx.elapsed() + timeout } else { Nanos::MAX };
@@ -160,7 +160,7 @@ impl Server {
         }
         let now = ctx.elapsed();
         for waiter in self.waiters.extract_if(.., |waiter| waiter.deadline <= now) {
-            waiter.request.reply(Answer::Unsure(Cause::Timeout), ctx);
+            waiter.request.reply(Answer::Unknown(Cause::Timeout), ctx);
         }
         if let Some(next) =
             self.waiters.iter().map(|waiter| waiter.deadline).min().filter(|until| *until < Nanos::MAX)
@@ -173,7 +173,7 @@ impl Server {
     pub(super) fn fail_waiters(&mut self, ctx: &mut ServerCtx<'_>) {
         for waiter in std::mem::take(&mut self.waiters) {
             let is_write = waiter.request.operation.function != Function::Read;
-            let answer = if is_write { Answer::Unsure(Cause::Unavailable) } else { Answer::Redirect(None) };
+            let answer = if is_write { Answer::Unknown(Cause::Unavailable) } else { Answer::Redirect(None) };
             waiter.request.reply(answer, ctx);
         }
     }

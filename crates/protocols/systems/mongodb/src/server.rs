@@ -473,7 +473,7 @@ impl Node for Server {
     }
 
     fn query_time(&self, message: &Envelope<Mongo>) -> Option<Nanos> {
-        message.request().filter(|request| self.executes(request)).map(|request| request.work)
+        message.request().filter(|request| self.executes(request)).map(|request| request.work_draw)
     }
 
     fn act(&mut self, action: &Action, ctx: &mut Ctx<'_, Self>) -> bool {
@@ -488,10 +488,10 @@ impl Node for Server {
         was_handled
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         // The oplog is held both in memory and on disk.
-        2 * self.oplog.heap()
-            + 3 * self.newest.heap()
+        2 * self.oplog.heap_bytes()
+            + 3 * self.newest.heap_bytes()
             + self.peers.len() * size_of::<Peer>()
             + self.journal_buffer.len() * (size_of::<Write>() + size_of::<Entry>())
             + self.waiters.len() * size_of::<Waiter>()

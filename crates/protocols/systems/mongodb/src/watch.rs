@@ -168,7 +168,7 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
             .or_else(|| self.reads_survive_restart(nodes, node_id, server))
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         16 * self.committed_terms.len() + 40 * self.uncommitted_reads.len()
     }
 }

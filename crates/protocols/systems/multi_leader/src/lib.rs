@@ -60,7 +60,7 @@ pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT;
 pub static MULTI_LEADER: Algorithm = Algorithm {
     id: "multi_leader",
     semantics: 3,
-    also: &[EVENTUAL_CONSISTENCY],
+    other_patterns: &[EVENTUAL_CONSISTENCY],
     nodes: (2, state::MAX_SITES as u32, 3),
     params: Config::TABLE,
     aliases: aliases::ALIASES,
@@ -168,7 +168,7 @@ fn promises(settings: &Settings) -> Vec<Promise> {
     let uses_timestamps = Config::of(settings).conflicts == Conflicts::LastWriter;
     let keeps_conflicts = Config::of(settings).conflicts == Conflicts::Merge;
     let convergence_conditions: &[Condition] = if uses_timestamps {
-        &[Condition::WritesStop, Condition::AllReachable, Condition::ClocksLeftAlone, Condition::SameRate]
+        &[Condition::WritesStop, Condition::AllReachable, Condition::ClocksNotSet, Condition::SameRate]
     } else {
         &[Condition::WritesStop, Condition::AllReachable]
     };
@@ -194,11 +194,11 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Site>> {
         let name = format!("n{}", me.0 + 1);
         let config = Config::of(setup.settings_of(&name));
         let mut meta = setup.meta(name, 0);
-        (meta.workers, meta.sync) = (1, config.sync.clone());
+        (meta.workers, meta.sync_time) = (1, config.sync.clone());
         (meta, Site::new(config, *me, setup.nodes, setup.workload.timeout))
     });
     let sites = sites.collect();
     let mut clients = ClientConfig::new(setup.workload.clone(), nodes, Route::Session);
-    clients.careful = true;
+    clients.gives_up_on_unknown_write = true;
     hosted_cluster(setup, sites, clients.with_objects(MULTI_LEADER.operations), 1)
 }

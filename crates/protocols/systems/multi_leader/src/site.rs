@@ -364,11 +364,11 @@ impl Node for Site {
         self.config.service
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         let versions: usize =
             self.state.items.values().map(|stored| 48 + stored.len() * size_of::<Change>()).sum();
         // The state exists both in memory and on disk.
-        2 * (self.state.log.heap() + versions) + 1_024
+        2 * (self.state.log.heap_bytes() + versions) + 1_024
     }
 
     fn digest(&self) -> u64 {

@@ -55,7 +55,7 @@ pub static FAULT_MODEL: FaultModel = FaultModel {
 pub static MULTI_PAXOS: Algorithm = Algorithm {
     id: "multi_paxos",
     pattern: LEADER_ELECTION,
-    also: &[REPLICATION],
+    other_patterns: &[REPLICATION],
     semantics: 3,
     params: Config::TABLE,
     leader: netsplit_parts::record::Leader::Marked("server"),
@@ -94,7 +94,7 @@ impl Config {
             election: (self.election_min, self.election_max.max(self.election_min)),
             heartbeat: self.heartbeat,
             window: self.window,
-            broken: self.broken,
+            planted_bug: self.broken,
         }
     }
 }
@@ -107,7 +107,7 @@ fn promises(settings: &Settings) -> Vec<Promise> {
             ..Promise::new("primary_order", Aspect::Consistency, &[])
         },
         Promise { assuming: &[Condition::NoDiskLost], ..DURABLE },
-        Promise { assuming: &[Condition::MajorityConnected, Condition::QuickBesideTimeout], ..LIVE },
+        Promise { assuming: &[Condition::MajorityConnected, Condition::DelaysBelowFailureTimeout], ..LIVE },
     ]
 }
 
@@ -121,7 +121,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
         let replica = Replica::new(Arc::new(config.log()), *me, peers);
         let mut meta = setup.meta(name, 0);
         meta.workers = 1;
-        meta.sync = config.sync;
+        meta.sync_time = config.sync;
         (meta, Server::new(replica, config.service))
     });
     let clients = ClientConfig::new(setup.workload.clone(), servers.clone(), Route::Leader);

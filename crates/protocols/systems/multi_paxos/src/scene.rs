@@ -128,7 +128,7 @@ impl Observer<'_> {
     fn counters(&self) -> Vec<Counter> {
         let ballot = self.replicas.iter().map(|(_, replica)| replica.promised).max().unwrap_or(0);
         let ballot = if ballot == 0 { "–".to_owned() } else { ballot_name(ballot) };
-        let skipped = self.replicas.iter().map(|(_, replica)| replica.order_lost).max().unwrap_or(0);
+        let skipped = self.replicas.iter().map(|(_, replica)| replica.skipped_commands).max().unwrap_or(0);
         let mut counters = vec![
             Counter::new(text!("scene-multi-paxos-ballot"), ballot),
             Counter::count(text!("scene-multi-paxos-slots-decided"), self.newest.decided()),

@@ -124,8 +124,8 @@ impl Node for Server {
         self.service
     }
 
-    fn heap(&self) -> usize {
-        self.store.heap() + 2 * self.core.chosen.heap()
+    fn heap_bytes(&self) -> usize {
+        self.store.heap_bytes() + 2 * self.core.chosen.heap_bytes()
     }
 
     fn digest(&self) -> u64 {
@@ -150,7 +150,7 @@ impl Overview for Server {
         for (index, server) in servers {
             let replica = &server.core;
             decided = decided.max(replica.decided());
-            lost = lost.max(replica.order_lost);
+            lost = lost.max(replica.skipped_commands);
             round = round.max(replica.promised >> 8);
             if replica.role == Role::Leading && up[*index] {
                 let label = localized(

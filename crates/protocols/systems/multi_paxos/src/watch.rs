@@ -23,7 +23,7 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
         violation.or(order_violation)
     }
 
-    fn heap(&self) -> usize {
-        self.log.heap()
+    fn heap_bytes(&self) -> usize {
+        self.log.heap_bytes()
     }
 }

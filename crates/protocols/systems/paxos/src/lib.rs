@@ -60,7 +60,10 @@ pub static PAXOS: Algorithm = Algorithm {
     // Busier clients make proposers duel until requests time out.
     start: Start {
         rate: 0.0,
-        params: &[("/workload/think", Value::Law(Distribution::Exponential { mean: 200 * MILLISECOND }))],
+        params: &[(
+            "/workload/think",
+            Value::Distribution(Distribution::Exponential { mean: 200 * MILLISECOND }),
+        )],
     },
     promises,
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
@@ -93,7 +96,7 @@ choices! {
 fn promises(settings: &Settings) -> Vec<Promise> {
     let promised = Config::of(settings).backoff == Backoff::Random;
     let sentence = if promised { "" } else { "live-duel" };
-    let assuming = &[Condition::MajorityConnected, Condition::QuickBesideTimeout];
+    let assuming = &[Condition::MajorityConnected, Condition::DelaysBelowFailureTimeout];
     vec![
         LINEARIZABLE,
         Promise { assuming: &[Condition::NoDiskLost], ..DURABLE },
@@ -109,12 +112,12 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
         let config = Config::of(setup.settings_of(&name));
         let mut meta = setup.meta(name, 0);
         meta.workers = 1;
-        meta.sync = config.sync.clone();
+        meta.sync_time = config.sync.clone();
         let peers = servers.iter().copied().filter(|peer| peer != me).collect();
         let server = Server::new(Arc::new(config), *me, peers);
         (meta, server)
     });
     let mut clients = ClientConfig::new(setup.workload.clone(), servers.clone(), Route::Sticky);
-    clients.tells_patience = true;
+    clients.sends_timeout = true;
     hosted_cluster(setup, nodes.collect(), clients, 1)
 }

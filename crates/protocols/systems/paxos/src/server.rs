@@ -392,7 +392,7 @@ impl Node for Server {
         match message {
             Envelope::Client(ClientMessage::Request(request)) => {
                 self.latest_request = Some((request.client, request.operation));
-                let timeout = if request.patience == 0 { Nanos::MAX } else { request.patience };
+                let timeout = if request.timeout == 0 { Nanos::MAX } else { request.timeout };
                 self.queue.push_back((ctx.elapsed().saturating_add(timeout), request));
                 if self.attempt.is_none() && self.timer.is_none() {
                     self.propose(ctx);
@@ -427,8 +427,8 @@ impl Node for Server {
         self.config.service
     }
 
-    fn heap(&self) -> usize {
-        self.store.heap() + 2 * self.decided.heap()
+    fn heap_bytes(&self) -> usize {
+        self.store.heap_bytes() + 2 * self.decided.heap_bytes()
     }
 
     fn digest(&self) -> u64 {

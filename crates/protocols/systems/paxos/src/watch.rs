@@ -129,7 +129,7 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
         self.pending.pop_front()
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         let requested: usize = self.requested.values().map(Map::len).sum();
         size_of::<(Value, u32)>() * self.decided.len() + size_of::<(u64, Operation)>() * requested
     }

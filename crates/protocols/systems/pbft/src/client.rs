@@ -124,8 +124,11 @@ impl Client {
         digest::hashed(&(self.driver.digest(), self.view, &self.calls))
     }
 
-    pub fn heap(&self) -> usize {
+    pub fn heap_bytes(&self) -> usize {
         let call = size_of::<Call>() + self.quorums.replicas as usize * size_of::<(u32, ReceivedReply)>();
-        size_of::<Self>() + self.driver.heap() + self.calls.len() * call + self.transcript.0.heap()
+        size_of::<Self>()
+            + self.driver.heap_bytes()
+            + self.calls.len() * call
+            + self.transcript.0.heap_bytes()
     }
 }

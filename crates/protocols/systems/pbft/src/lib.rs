@@ -61,7 +61,7 @@ pub static FAULT_MODEL: FaultModel = FaultModel {
 pub static PBFT: Algorithm = Algorithm {
     id: "pbft",
     pattern: LEADER_ELECTION,
-    also: &[REPLICATION],
+    other_patterns: &[REPLICATION],
     nodes: (1, 13, 4),
     params: Config::TABLE,
     leader: Leader::Marked("server"),
@@ -87,7 +87,7 @@ fn build(setup: &Setup) -> Box<dyn Simulation> {
         let mut meta = setup.meta(replica_name(me), SERVER_ROLE);
         let config = Config::of_node(setup, &meta.name);
         meta.workers = 1;
-        meta.sync = config.sync.clone();
+        meta.sync_time = config.sync.clone();
         nodes.push((meta, Member::Replica(Box::new(Replica::new(me, config, quorums)))));
     }
     let config = ClientConfig::new(setup.workload.clone(), quorums.all().collect(), Route::Leader);

@@ -111,9 +111,9 @@ impl Node for Member {
         self.replica().map_or(0, |replica| replica.config.service)
     }
 
-    fn environment(&mut self, ctx: &mut Ctx<'_>) {
+    fn traffic_changed(&mut self, ctx: &mut Ctx<'_>) {
         if let Self::Client(client) = self {
-            client.drive(ctx, |driver, ctx| driver.environment(ctx));
+            client.drive(ctx, |driver, ctx| driver.traffic_changed(ctx));
         }
     }
 
@@ -129,10 +129,10 @@ impl Node for Member {
         }
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         match self {
-            Self::Replica(replica) => replica.heap(),
-            Self::Client(client) => client.heap(),
+            Self::Replica(replica) => replica.heap_bytes(),
+            Self::Client(client) => client.heap_bytes(),
         }
     }
 

@@ -55,7 +55,8 @@ impl Config {
 }
 
 pub fn promises(_: &Settings) -> Vec<Promise> {
-    let live = Promise { assuming: &[Condition::EnoughReachable, Condition::QuickBesideTimeout], ..LIVE };
+    let live =
+        Promise { assuming: &[Condition::EnoughReachable, Condition::DelaysBelowFailureTimeout], ..LIVE };
     vec![Promise { id: "execution_order", ..LINEARIZABLE }, LINEARIZABLE, DURABLE, live]
 }
 

@@ -105,7 +105,7 @@ impl Transcript {
         );
     }
 
-    pub fn heap(&self) -> usize {
+    pub fn heap_bytes(&self) -> usize {
         let in_rounds: usize = self.rounds.values().map(|round| round.receipts.len()).sum();
         (in_rounds + self.requests.len() + self.view_changes.len()) * size_of::<Receipt>()
             + self.rounds.len() * (size_of::<Round>() + size_of::<Proposal>())

@@ -106,7 +106,7 @@ impl watch::Watch<Member> for Watch {
         self.unreported.pop()
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         32 * self.prepared.len() + 24 * self.executed.len() + 16 * self.applied.len()
     }
 }

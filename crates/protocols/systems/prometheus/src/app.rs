@@ -30,7 +30,7 @@ impl App {
 
     pub(crate) fn accept(&self, request: Request, ctx: &mut Ctx<'_, Process>) {
         ctx.start_work(
-            self.params.latency.sample(request.work),
+            self.params.latency.sample(request.work_draw),
             Timer::Served { request, arrived: ctx.elapsed() },
         );
     }
@@ -59,7 +59,7 @@ impl App {
         percentile(&mut Vec::from(self.recent_latencies.clone()), 99)
     }
 
-    pub(crate) fn heap(&self) -> usize {
+    pub(crate) fn heap_bytes(&self) -> usize {
         self.recent_latencies.len() * size_of::<Nanos>()
     }
 }

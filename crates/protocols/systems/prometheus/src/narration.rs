@@ -91,9 +91,9 @@ impl Deployment<'_> {
         let state = &self.context.core.nodes[self.prometheus as usize];
         let text = if !self.context.is_running(self.prometheus) {
             Text::new("why-prometheus-stopped")
-        } else if state.stalled {
+        } else if state.is_disk_stalled {
             Text::new("why-prometheus-stalled")
-        } else if state.full {
+        } else if state.is_disk_full {
             Text::new("why-prometheus-full")
         } else {
             Text::new("why-prometheus-clock").with("error", Arg::Time(self.clock_error(self.prometheus)?))

@@ -120,7 +120,7 @@ impl Reality {
     fn record_requests(&mut self, core: &Core) {
         for observation in core.observations_after(self.last_event) {
             let client = observation.node.0;
-            match observation.what {
+            match observation.kind {
                 ObservationKind::Invoke(operation, _) => {
                     self.start_times.insert((client, operation.number), core.now);
                 }
@@ -190,7 +190,7 @@ impl Reality {
         times.map(|elapsed| (elapsed * width, sum(elapsed).unwrap_or(0.0))).collect()
     }
 
-    pub(crate) fn heap(&self) -> usize {
-        self.slots.heap() + (self.latencies.len() + 3 * self.start_times.len()) * size_of::<Nanos>()
+    pub(crate) fn heap_bytes(&self) -> usize {
+        self.slots.heap_bytes() + (self.latencies.len() + 3 * self.start_times.len()) * size_of::<Nanos>()
     }
 }

@@ -77,7 +77,7 @@ impl PendingOperation {
         }
     }
 
-    pub(super) fn heap(&self) -> usize {
+    pub(super) fn heap_bytes(&self) -> usize {
         size_of::<(u64, Self)>() + (self.contacted.len() + self.responders.len()) * size_of::<NodeId>()
     }
 }
@@ -119,7 +119,7 @@ impl Server {
         }
         let now = ctx.elapsed();
         self.open.retain(|_, open| open.deadline > now);
-        let deadline = if request.patience == 0 { Nanos::MAX } else { now.saturating_add(request.patience) };
+        let deadline = if request.timeout == 0 { Nanos::MAX } else { now.saturating_add(request.timeout) };
         let step = self.next_step_id(ctx);
         self.just_begun = Some((step, operation.key));
         let open = PendingOperation {

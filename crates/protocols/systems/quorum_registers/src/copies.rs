@@ -60,9 +60,9 @@ impl Copies {
     }
 
     /// The approximate size of a clone, in bytes.
-    pub fn heap(&self) -> usize {
+    pub fn heap_bytes(&self) -> usize {
         self.versions.len() * size_of::<(u64, TaggedValue)>()
             + self.hints.len() * size_of::<(u64, NodeId)>()
-            + self.history.heap()
+            + self.history.heap_bytes()
     }
 }

@@ -54,7 +54,7 @@ pub static FAULT_MODEL: FaultModel = FaultModel {
     dependencies: &[
         Dependency::disks(&["server"])
             .tolerating(|settings, nodes| Config::of(settings).quorums(nodes).1 - 1),
-        Dependency::of(&[Condition::ClocksLeftAlone, Condition::SameRate], &["server", "client"]),
+        Dependency::of(&[Condition::ClocksNotSet, Condition::SameRate], &["server", "client"]),
         Dependency::liveness(&["server"]).tolerating(spare_replicas),
     ],
     timers: &["patience"],
@@ -158,7 +158,7 @@ fn promises(settings: &Settings) -> Vec<Promise> {
     let (r, w) = config.quorums(config.copies);
     let quorums_overlap = r + w > config.copies && !config.sloppy;
     let majority = config.copies / 2 + 1;
-    let clocks = &[Condition::NoDiskLost, Condition::ClocksLeftAlone, Condition::SameRate];
+    let clocks = &[Condition::NoDiskLost, Condition::ClocksNotSet, Condition::SameRate];
     let (fresh, queries_tags) = match config.tags {
         Tags::Query => (&[Condition::NoDiskLost][..], true),
         Tags::Clock => (&clocks[..], false),
@@ -212,22 +212,22 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
         let name = format!("n{}", me.0 + 1);
         let node_config = Arc::new(Config::of(setup.settings_of(&name)));
         let mut meta = setup.meta(name, 0);
-        (meta.workers, meta.sync) = (1, node_config.sync.clone());
+        (meta.workers, meta.sync_time) = (1, node_config.sync.clone());
         let is_replica = me.0 < node_config.copies;
         (meta, Server::new(node_config, Arc::clone(&servers), is_replica))
     });
     let nodes = nodes.collect();
     let (targets, route) = match config.coordinator {
-        CoordinatorPlacement::Client => (servers.to_vec(), Route::Own),
+        CoordinatorPlacement::Client => (servers.to_vec(), Route::Library),
         CoordinatorPlacement::Asked => (servers.to_vec(), Route::Any),
         CoordinatorPlacement::First => (vec![NodeId(0)], Route::Sticky),
     };
     let mut clients =
         ClientConfig::new(setup.workload.clone(), targets, route).with_objects(QUORUM_REGISTERS.operations);
     // A retried write would get a second tag, and could overwrite writes made in between.
-    clients.careful = true;
-    clients.tells_patience = true;
-    clients.opaque = true;
+    clients.gives_up_on_unknown_write = true;
+    clients.sends_timeout = true;
+    clients.has_opaque_session = true;
     if config.coordinator == CoordinatorPlacement::Client {
         return library_cluster(setup, nodes, clients, 1, || {
             Server::new(Arc::clone(&config), Arc::clone(&servers), false)

@@ -95,7 +95,6 @@ impl Server {
         }
     }
 
-    /// The servers that are replicas.
     pub fn replicas(&self) -> &[NodeId] {
         &self.servers[..self.servers.len().min(self.config.copies as usize)]
     }
@@ -243,9 +242,9 @@ impl Node for Server {
         Digest::new().add(self.copies.digest()).all(open).all(counts).end()
     }
 
-    fn heap(&self) -> usize {
-        let open: usize = self.open.values().map(PendingOperation::heap).sum();
-        self.copies.heap() + open + self.recent_requests.len() * size_of::<RequestId>() + 1_024
+    fn heap_bytes(&self) -> usize {
+        let open: usize = self.open.values().map(PendingOperation::heap_bytes).sum();
+        self.copies.heap_bytes() + open + self.recent_requests.len() * size_of::<RequestId>() + 1_024
     }
 
     fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {

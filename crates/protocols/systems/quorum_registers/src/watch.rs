@@ -53,7 +53,7 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
         ))
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         self.highest_completed.len() * size_of::<(u64, Tag)>()
             + self.tag_at_start.len() * size_of::<((usize, u64), Tag)>()
     }

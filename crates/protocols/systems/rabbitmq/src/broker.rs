@@ -498,16 +498,16 @@ impl Role<Member> for Broker {
             .end()
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         // The log is in memory and on disk.
         let queue_size = |local_queue: &Queue| {
-            size_of::<Queue>() + 2 * local_queue.replica.log.heap() + local_queue.fifo.heap()
+            size_of::<Queue>() + 2 * local_queue.replica.log.heap_bytes() + local_queue.fifo.heap_bytes()
         };
-        let pending_size = self.fifo_clients.iter().map(FifoClient::heap).sum::<usize>();
+        let pending_size = self.fifo_clients.iter().map(FifoClient::heap_bytes).sum::<usize>();
         size_of::<Self>()
             + self.queues.iter().map(queue_size).sum::<usize>()
             + pending_size
-            + self.peers.heap()
+            + self.peers.heap_bytes()
     }
 
     fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {

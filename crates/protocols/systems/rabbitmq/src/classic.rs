@@ -48,12 +48,12 @@ impl Broker {
     ) -> Result<(), DiskFull> {
         let replica = &mut self.queues[MAIN as usize].replica;
         let entry = Entry { term: 0, payload: Payload::Command(command) };
-        let mut unwritten = replica.log.slice(replica.stable, replica.log.last_index());
+        let mut unwritten = replica.log.slice(replica.durable_index, replica.log.last_index());
         unwritten.push(entry);
         let needs_space = matches!(CommandKind::decode(&command).0, CommandKind::Enqueue { .. })
             && self.plan.config.delivery_mode == Delivery::Persistent;
-        match ctx.write(Write::Log(MAIN, raft::Write::Log(replica.stable, unwritten))) {
-            Ok(()) => replica.stable = replica.log.last_index() + 1,
+        match ctx.write(Write::Log(MAIN, raft::Write::Log(replica.durable_index, unwritten))) {
+            Ok(()) => replica.durable_index = replica.log.last_index() + 1,
             Err(error) if needs_space => {
                 ctx.notable(|| Text::new("rabbitmq-write-failed"));
                 ctx.exit(RESTART_DELAY);

@@ -270,9 +270,9 @@ impl Role<Member> for Consumer {
         Digest::new().all(held).add(self.session.unwrap_or(0)).add(self.processed).end()
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         let messages = self.held.len() + self.canceled_prefetch.len();
-        size_of::<Self>() + messages * size_of::<Message>() + self.processed_messages.heap()
+        size_of::<Self>() + messages * size_of::<Message>() + self.processed_messages.heap_bytes()
     }
 
     fn observe(&self, _: &NodeStatus, detail: Detail) -> NodeView {

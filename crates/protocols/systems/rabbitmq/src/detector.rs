@@ -94,7 +94,7 @@ impl Detector {
     }
 
     /// The approximate heap size of a clone, in bytes.
-    pub fn heap(&self) -> usize {
+    pub fn heap_bytes(&self) -> usize {
         self.0.values().map(|peer| size_of::<Peer>() + 2 * peer.intervals.capacity()).sum()
     }
 }

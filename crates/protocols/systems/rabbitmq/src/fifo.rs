@@ -444,7 +444,7 @@ impl Fifo {
     }
 
     /// The approximate heap size of a clone, in bytes.
-    pub fn heap(&self) -> usize {
+    pub fn heap_bytes(&self) -> usize {
         let message = size_of::<Message>();
         let consumers = self.consumers.len() * size_of::<(u64, Consumer)>();
         let held = self.unacknowledged() * (message + 16);

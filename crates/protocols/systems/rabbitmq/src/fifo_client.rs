@@ -58,7 +58,7 @@ impl FifoClient {
         digest::of(&[self.last_number, self.pending.len() as u64])
     }
 
-    pub(super) fn heap(&self) -> usize {
+    pub(super) fn heap_bytes(&self) -> usize {
         self.pending.len() * size_of::<PendingCommand>()
     }
 
@@ -140,7 +140,7 @@ impl Broker {
             self.fifo_clients[queue as usize].last_progress = ctx.elapsed();
             match origin {
                 Origin::Publisher(request) if reports_each && number < last_applied => {
-                    request.reply(Answer::Unsure(Cause::Error), ctx);
+                    request.reply(Answer::Unknown(Cause::Error), ctx);
                 }
                 Origin::Publisher(request) => request.reply(Answer::Ok(None), ctx),
                 Origin::DeadLetter(message_id) => self.send_command(

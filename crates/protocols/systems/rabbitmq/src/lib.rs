@@ -94,14 +94,18 @@ pub static FAULT_MODEL: FaultModel = FaultModel {
 
 /// The consumers' operations in the history. A delivery completes when the consumer has processed the
 /// message.
-const CONSUMERS: Object =
-    Object { functions: &[(Function::Deliver, 1)], promise: "delivered_once", aside: true, ..Object::TOPIC };
+const CONSUMERS: Object = Object {
+    functions: &[(Function::Deliver, 1)],
+    promise: "delivered_once",
+    is_background: true,
+    ..Object::TOPIC
+};
 
 /// RabbitMQ's parameters, roles, messages and promises.
 pub static RABBITMQ: Algorithm = Algorithm {
     id: "rabbitmq",
     semantics: 5,
-    also: &[LEADER_ELECTION],
+    other_patterns: &[LEADER_ELECTION],
     nodes: netsplit_parts::ranges::RABBITMQ_NODES,
     params: Config::TABLE,
     aliases: aliases::ALIASES,
@@ -112,7 +116,7 @@ pub static RABBITMQ: Algorithm = Algorithm {
     former: &[("Memory alarm", "Resource alarm")],
     series: view::Measured::SERIES,
     lanes: &[("leaders", "")],
-    amounts: &["ready"],
+    timeline_series: &["ready"],
     actions: &[
         ActionKind::on_system("transfer_leadership"),
         ActionKind::on_roles(remedy::RESTART, &["server"]),
@@ -239,7 +243,12 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     });
     let meta = |name: String, role: u8, sync: &Distribution| {
         let timeouts = (0..=2).map(|other| (other, NET_TICK_TIME)).collect();
-        NodeMeta { workers: 1, sync: sync.clone(), patience: timeouts, ..setup.meta(name, role) }
+        NodeMeta {
+            workers: 1,
+            sync_time: sync.clone(),
+            keepalive_timeouts: timeouts,
+            ..setup.meta(name, role)
+        }
     };
     let mut nodes = Vec::new();
     for broker in &brokers {

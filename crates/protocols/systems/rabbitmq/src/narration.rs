@@ -110,7 +110,7 @@ impl<'a> Cluster<'a> {
     }
 
     fn is_full(&self, broker: &Broker) -> bool {
-        self.context.core.nodes[broker.me as usize].full
+        self.context.core.nodes[broker.me as usize].is_disk_full
     }
 
     /// Explains an alarm that blocks publishers, or one that the next disk check will raise.
@@ -186,7 +186,7 @@ impl<'a> Cluster<'a> {
             Reason::blocking(Text::new("why-rabbitmq-host-down")).setting("kind").what_if(replicated())
         } else if self.context.is_slow(host.me) {
             Reason::degrading(Text::new("why-rabbitmq-host-slow"))
-        } else if self.context.core.nodes[host.me as usize].stalled {
+        } else if self.context.core.nodes[host.me as usize].is_disk_stalled {
             Reason::tolerated(Text::new("why-rabbitmq-host-stalled"))
         } else {
             return None;
@@ -199,7 +199,7 @@ impl<'a> Cluster<'a> {
         let wait = if !context.is_running(host.me) {
             return None;
         } else if !context.is_running(node)
-            || context.core.nodes[node as usize].stalled
+            || context.core.nodes[node as usize].is_disk_stalled
             || context.is_slow(node)
         {
             Reason::tolerated(Text::new("why-rabbitmq-forwarder"))

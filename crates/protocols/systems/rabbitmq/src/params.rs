@@ -169,20 +169,20 @@ pub(super) fn raft_config() -> RaftConfig {
         heartbeat: SECOND,
         pre_vote: true,
         check_quorum: false,
-        refuse: false,
+        has_sticky_leader: false,
         lease: 0,
-        joint: false,
+        joint_consensus: false,
         // `AER_CHUNK_SIZE`.
         max_entries: 128,
-        inflight: 32,
-        batch: 0,
-        announce: true,
-        in_turn: false,
-        compact: 0,
-        keep: 0,
-        chunk: u32::MAX,
+        max_inflight: 32,
+        batch_delay: 0,
+        announces_commit: true,
+        persists_before_sending: false,
+        snapshot_interval: 0,
+        catch_up_entries: 0,
+        chunk_bytes: u32::MAX,
         measure_from: 0,
-        broken: raft::PlantedBug::Nothing,
+        planted_bug: raft::PlantedBug::Nothing,
     }
 }
 
@@ -217,7 +217,7 @@ pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
     let (live_sentence, assuming): (_, &[Condition]) = if is_classic {
         ("live-classic", &[Condition::AllReachable])
     } else {
-        ("", &[Condition::MajorityConnected, Condition::QuickBesideTimeout])
+        ("", &[Condition::MajorityConnected, Condition::DelaysBelowFailureTimeout])
     };
     vec![
         durable,

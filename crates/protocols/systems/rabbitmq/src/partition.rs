@@ -132,7 +132,7 @@ impl Broker {
         self.credit.reset_all();
         for origin in self.fifo_clients[MAIN as usize].abandon() {
             if let Origin::Publisher(request) = origin {
-                request.reply(Answer::Unsure(cause), ctx);
+                request.reply(Answer::Unknown(cause), ctx);
             }
         }
         for session in self.sessions.keys().copied().collect::<Vec<_>>() {

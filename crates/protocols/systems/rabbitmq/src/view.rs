@@ -143,10 +143,10 @@ pub(super) fn broker(broker: &Broker, status: &NodeStatus, detail: Detail) -> No
         add_node_list(&mut view, broker, "rabbitmq-shut", blocked.keys().copied());
         add_fact(&mut view, "rabbitmq-unread", broker.gate.unread());
     }
-    if replica.election_span > 0 {
+    if replica.election_timeout > 0 {
         let waited = status.elapsed.saturating_sub(replica.election_started);
-        let remaining = replica.election_span.saturating_sub(waited);
-        view.items.push(Item::Timer("election", remaining, replica.election_span));
+        let remaining = replica.election_timeout.saturating_sub(waited);
+        view.items.push(Item::Timer("election", remaining, replica.election_timeout));
     }
     view.items.push(Item::Cells("rabbitmq-next", cells(fifo)));
     add_fact(&mut view, "rabbitmq-unacknowledged", fifo.unacknowledged());

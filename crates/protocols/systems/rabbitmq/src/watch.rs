@@ -180,7 +180,7 @@ impl<N: AsServer<Member>> watch::Watch<N> for Watch {
         self.pending.pop_front()
     }
 
-    fn heap(&self) -> usize {
-        self.effect_digests.iter().map(Chunked::heap).sum::<usize>() + 16 * self.dead_letters.len()
+    fn heap_bytes(&self) -> usize {
+        self.effect_digests.iter().map(Chunked::heap_bytes).sum::<usize>() + 16 * self.dead_letters.len()
     }
 }

@@ -51,7 +51,7 @@ pub static FAULT_MODEL: FaultModel = FaultModel {
 pub static RAFT: Algorithm = Algorithm {
     id: "raft",
     pattern: LEADER_ELECTION,
-    also: &[REPLICATION],
+    other_patterns: &[REPLICATION],
     semantics: 6,
     nodes: (1, 100, 5),
     spares: 4,
@@ -92,7 +92,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
         let mut meta = setup.meta(name, 0);
         meta.workers = 1;
         meta.absent = me.0 >= setup.nodes;
-        meta.sync = config.sync.clone();
+        meta.sync_time = config.sync.clone();
         let rules = Arc::new(config.rules(shortest_timeout));
         (meta, Server::new(me, Arc::new(config), rules, initial))
     });

@@ -94,7 +94,7 @@ impl Server {
 
     /// Applies committed entries, answers the clients waiting for them, and takes a snapshot if one is due.
     fn apply_committed(&mut self, ctx: &mut ServerCtx<'_>) {
-        if let Some(snapshot) = self.replica.restored.take()
+        if let Some(snapshot) = self.replica.snapshot_to_load.take()
             && let Some(store) = snapshot.state.downcast_ref::<Store>()
         {
             self.store = store.clone();
@@ -122,7 +122,7 @@ impl Server {
                 self.apply(entry.term, &command, ctx);
             }
         }
-        for read in std::mem::take(&mut self.replica.ready) {
+        for read in std::mem::take(&mut self.replica.ready_reads) {
             if let Some(request) = self.pending_reads.remove(&read) {
                 self.answer_read(&request, ctx);
             }
@@ -282,9 +282,9 @@ impl Node for Server {
         accepted
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         // The log exists both in memory and on disk.
-        2 * self.replica.log.heap()
+        2 * self.replica.log.heap_bytes()
     }
 
     fn digest(&self) -> u64 {

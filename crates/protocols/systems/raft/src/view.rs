@@ -69,14 +69,14 @@ pub(super) fn cluster(servers: &[(usize, &Server)], up: &[bool]) -> ClusterView 
     // The election metrics come from the running server that was elected last, which collected them from its
     // voters.
     let running = replicas.iter().filter(|(index, _)| up[*index]).map(|(_, replica)| *replica);
-    let last_elected = running.max_by_key(|replica| replica.elected);
+    let last_elected = running.max_by_key(|replica| replica.elected_term);
     let metric = |value: fn(&Replica) -> u64| last_elected.map_or(0, value) as f64;
     let measured = Measured {
         leaders: log.leaders,
         term: log.term,
         committed: log.committed,
         snapshots: log.snapshots,
-        without_leader: metric(|replica| replica.without_leader) / 1e6,
+        without_leader: metric(|replica| replica.leaderless_time) / 1e6,
         split_terms: metric(|replica| replica.split_terms),
     };
     view.values = measured.values();

@@ -59,7 +59,7 @@ impl ServerState {
     }
 
     fn record_terms(&mut self, replica: &Replica) {
-        let from = replica.edited.max(1);
+        let from = replica.lowest_changed_index.max(1);
         while self.terms.last().is_some_and(|(_, first)| *first >= from) {
             self.terms.pop();
         }
@@ -156,7 +156,7 @@ impl Watch {
         let replica = &server.replica;
         let state = &mut self.servers[node];
         self.truncated += replica.truncated.saturating_sub(before.truncated);
-        self.installed += replica.installed.saturating_sub(before.installed);
+        self.installed += replica.snapshots_installed.saturating_sub(before.installed);
         state.record_terms(replica);
         state.events = server.events;
         state.is_observed = true;
@@ -166,8 +166,8 @@ impl Watch {
         state.base_index = replica.log.base_index();
         state.last_digest = replica.log.get(state.last_index).map_or(0, |entry| entry.digest());
         state.truncated = replica.truncated;
-        state.installed = replica.installed;
-        state.stable = replica.stable;
+        state.installed = replica.snapshots_installed;
+        state.stable = replica.durable_index;
         state.members = replica.members;
         state.members_index = replica.members_index;
         state.commit = replica.commit;
@@ -177,7 +177,7 @@ impl Watch {
     /// induction, it is enough to compare each entry and the term of its predecessor.
     fn check_log_matching(&mut self, replica: &Replica) -> Option<Violation> {
         let log = &replica.log;
-        for index in replica.edited.max(log.base_index() + 1)..=log.last_index() {
+        for index in replica.lowest_changed_index.max(log.base_index() + 1)..=log.last_index() {
             let Some(entry) = log.get(index) else { continue };
             let fingerprint = (entry.digest(), log.term_at(index - 1));
             self.entries.add(index, Map::new());
@@ -327,7 +327,7 @@ impl Watch {
 
     /// Durability: an acknowledged entry stays on the disks of a majority.
     fn check_durability(&self, replica: &Replica, before: &ServerState) -> Option<Violation> {
-        let shrank = replica.stable < before.stable || replica.truncated != before.truncated;
+        let shrank = replica.durable_index < before.stable || replica.truncated != before.truncated;
         if !shrank || self.last_acked.index == 0 {
             return None;
         }
@@ -385,13 +385,13 @@ impl<N: AsServer<Server>> watch::Watch<N> for Watch {
         self.look(nodes.get(node_id.index())?.server()?)
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         let window_bytes = |windows: &Map<u32, Window<u64>>| -> usize {
             windows.values().map(|window| 24 * window.len()).sum()
         };
         // Each index has a map of its own.
         144 * self.entries.len()
-            + self.committed.heap()
+            + self.committed.heap_bytes()
             + window_bytes(&self.applied_at)
             + window_bytes(&self.min_read_indexes)
     }

@@ -41,7 +41,7 @@ impl Backlog {
     }
 
     /// Estimates the heap bytes that a clone allocates.
-    pub(super) fn heap(&self) -> usize {
+    pub(super) fn heap_bytes(&self) -> usize {
         self.full_blocks.len() * size_of::<Arc<[Change]>>() + self.tail.len() * size_of::<Change>()
     }
 }

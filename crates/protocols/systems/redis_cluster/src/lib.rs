@@ -78,7 +78,7 @@ pub static REDIS_CLUSTER: Algorithm = Algorithm {
     id: "redis_cluster",
     semantics: 3,
     pattern: SHARDING,
-    also: &[REPLICATION, LEADER_ELECTION],
+    other_patterns: &[REPLICATION, LEADER_ELECTION],
     nodes: (3, 30, 6),
     spares: 2,
     params: Config::TABLE,
@@ -181,12 +181,12 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
         let name = format!("n{}", server + 1);
         let node_config = Config::of(setup.settings_of(&name));
         let mut meta = setup.meta(name, 0);
-        (meta.workers, meta.absent, meta.sync) = (1, server >= plan.first, node_config.sync);
+        (meta.workers, meta.absent, meta.sync_time) = (1, server >= plan.first, node_config.sync);
         nodes.push((meta, Server::new(Arc::clone(&plan), server)));
     }
     let targets = (0..plan.first).map(NodeId).collect();
-    let mut clients = ClientConfig::new(setup.workload.clone(), targets, Route::Map);
-    (clients.slot, clients.says_once) = (if plan.config.tags { tagged_slot } else { plain_slot }, true);
+    let mut clients = ClientConfig::new(setup.workload.clone(), targets, Route::SlotMap);
+    (clients.slot, clients.marks_asking) = (if plan.config.tags { tagged_slot } else { plain_slot }, true);
     hosted_cluster(setup, nodes, clients, 1)
 }
 

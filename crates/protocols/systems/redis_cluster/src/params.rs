@@ -70,8 +70,7 @@ pub(super) fn warnings(setup: &Setup) -> Vec<Text> {
 }
 
 /// The conditions for a slot migration without faults.
-const QUIET_MOVE: &[Condition] =
-    &[Condition::NoCrashInMove, Condition::NoMessageLost, Condition::NobodyPauses];
+const QUIET_MOVE: &[Condition] = &[Condition::NoCrashInMove, Condition::NoMessageLost, Condition::NoPauses];
 
 /// Redis Cluster promises no more than its documentation: no strong consistency, and acknowledged writes may be lost.
 pub(super) fn promises(_: &Settings) -> Vec<Promise> {

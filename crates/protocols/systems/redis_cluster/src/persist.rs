@@ -56,7 +56,7 @@ impl Persistence {
     }
 
     /// The approximate heap size, in bytes.
-    pub(super) fn heap(&self) -> usize {
+    pub(super) fn heap_bytes(&self) -> usize {
         self.inbox.len() * size_of::<Event>() + self.aof_buffer.len() * size_of::<Write>()
     }
 }

@@ -281,7 +281,7 @@ impl Server {
     pub(super) fn expire_waits(&mut self, expire_all: bool, ctx: &mut ServerCtx<'_>) {
         let now = ctx.elapsed();
         for write in self.waiting_writes.extract_if(.., |write| expire_all || write.deadline <= now) {
-            write.request.reply(Answer::Unsure(Cause::Timeout), ctx);
+            write.request.reply(Answer::Unknown(Cause::Timeout), ctx);
         }
     }
 }

@@ -52,7 +52,7 @@ impl Server {
                 return self.serve(request, ctx);
             }
             Route::Moved(owner) => Answer::Redirect(Some(NodeId(owner))),
-            Route::Ask(target) => Answer::Once(NodeId(target)),
+            Route::Ask(target) => Answer::RedirectOnce(NodeId(target)),
             Route::ClusterDown => {
                 self.refused += 1;
                 return request.reply(Answer::Refused(Cause::Unavailable), ctx);

@@ -416,7 +416,9 @@ impl Node for Server {
 
     /// One thread handles all messages, so a slow command also holds up replication and the cluster bus.
     fn query_time(&self, message: &Envelope<Redis>) -> Option<Nanos> {
-        Some(message.request().filter(|request| self.executes(request)).map_or(0, |request| request.work))
+        Some(
+            message.request().filter(|request| self.executes(request)).map_or(0, |request| request.work_draw),
+        )
     }
 
     fn digest(&self) -> u64 {
@@ -444,9 +446,9 @@ impl Node for Server {
             .end()
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         let items: usize = self.data.items.values().map(|values| 40 + 8 * values.len()).sum();
-        2_048 + self.peers.len() * 200 + 2 * items + self.data.backlog.heap() + self.disk.heap()
+        2_048 + self.peers.len() * 200 + 2 * items + self.data.backlog.heap_bytes() + self.disk.heap_bytes()
     }
 
     fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {

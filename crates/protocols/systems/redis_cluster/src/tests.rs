@@ -60,7 +60,7 @@ fn notes_with_id(observations: &[Observation], id: &str) -> Vec<(Nanos, u32)> {
     let has_id = |kind: &ObservationKind| matches!(kind, ObservationKind::Note(text, _) if text.id == id);
     observations
         .iter()
-        .filter(|observation| has_id(&observation.what))
+        .filter(|observation| has_id(&observation.kind))
         .map(|observation| (observation.time, observation.node.0))
         .collect()
 }
@@ -76,7 +76,7 @@ fn acknowledged(observations: &[Observation]) -> Vec<AckedWrite> {
     let mut open = Vec::new();
     let mut acked = Vec::new();
     for observation in observations {
-        match &observation.what {
+        match &observation.kind {
             ObservationKind::Invoke(operation, _) => open.push((observation.node, *operation)),
             ObservationKind::Complete(number, Outcome::Ok(_), _) => {
                 let invocation = open
@@ -101,7 +101,7 @@ fn a_command_takes_one_round_trip_once_the_client_knows_the_slot() {
     let mut started = 0;
     let mut latencies = Vec::new();
     for observation in &observations {
-        match observation.what {
+        match observation.kind {
             ObservationKind::Invoke(..) => started = observation.time,
             ObservationKind::Complete(..) => latencies.push(observation.time - started),
             _ => {}
@@ -176,7 +176,9 @@ fn slots_move_in_the_order_of_redis_cli() {
         !is_stored_on(1) && !is_stored_on(2)
     });
     assert_eq!(lost.count(), 0);
-    assert!(!observations.iter().any(|observation| matches!(observation.what, ObservationKind::Breach(_))));
+    assert!(
+        !observations.iter().any(|observation| matches!(observation.kind, ObservationKind::Violation(_)))
+    );
 }
 
 #[test]
@@ -304,7 +306,7 @@ fn slots_have_one_owner_per_epoch_and_servers_converge() {
         let faults = chaos.generate_bounded(seed, 0..setup.nodes);
         let (sim, observations) = run(&setup, &faults, &[], 50 * SECOND);
         if let Some(violation) =
-            observations.iter().find(|observation| matches!(observation.what, ObservationKind::Breach(_)))
+            observations.iter().find(|observation| matches!(observation.kind, ObservationKind::Violation(_)))
         {
             panic!("seed {seed}: {violation:?}");
         }

@@ -210,14 +210,15 @@ impl Overview for Server {
             }
             let (keys, requests) = (server.data.items.len() as u64, server.served);
             if count > 0 {
-                view.split.shares.push(ServerShare { node: *node, keys, requests });
+                view.partitioning.shares.push(ServerShare { node: *node, keys, requests });
             }
         }
-        view.split = Partitioning { misrouted: Some(sum(|server| server.redirected)), ..view.split };
+        view.partitioning =
+            Partitioning { misrouted: Some(sum(|server| server.redirected)), ..view.partitioning };
         view
     }
 
-    fn find(nodes: &[(usize, &Self)], up: &[bool], key: &str) -> Option<KeyLocation> {
+    fn locate_key(nodes: &[(usize, &Self)], up: &[bool], key: &str) -> Option<KeyLocation> {
         let servers = servers(nodes);
         let (_, first) = servers.first()?;
         let text = if key.contains('{') {
@@ -248,8 +249,8 @@ impl Overview for Server {
                 .map(|migration_target| Text::new("redis-way-ask").with("heir", NodeId(migration_target))),
         );
         let replicas = replica_servers.map(|(node, _)| *node).collect();
-        let at = Some(shard_map::slot_start(usize::from(slot), usize::from(SLOTS)));
-        Some(KeyLocation { hash, at, owner, replicas, heir: migration_target, way: route })
+        let ring_position = Some(shard_map::slot_start(usize::from(slot), usize::from(SLOTS)));
+        Some(KeyLocation { hash, ring_position, owner, replicas, next_owner: migration_target, route })
     }
 
     /// Each key's history of values on its owner. The result is unknown while an owner is down, because a

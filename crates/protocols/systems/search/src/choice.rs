@@ -125,7 +125,7 @@ impl ReplicaSelector {
         Self { rule, stats: vec![initial; leaves as usize], turns: (0..shards).collect() }
     }
 
-    pub(super) fn heap(&self) -> usize {
+    pub(super) fn heap_bytes(&self) -> usize {
         self.stats.len() * size_of::<LeafStats>() + self.turns.len() * size_of::<u32>()
     }
 

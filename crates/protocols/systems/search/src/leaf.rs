@@ -157,7 +157,7 @@ impl Role<Member> for Leaf {
         Digest::new().all(queued).all(running).all([self.served, self.canceled]).end()
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         let lists =
             self.queue.len() * size_of::<(NodeId, Ask)>() + self.running.len() * size_of::<RunningQuery>();
         lists + self.early_cancels.len() * size_of::<u64>()

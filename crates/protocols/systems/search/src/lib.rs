@@ -65,7 +65,7 @@ pub static FAULT_MODEL: FaultModel =
 pub static SEARCH: Algorithm = Algorithm {
     id: "search",
     pattern: SHARDING,
-    also: &[LOAD_BALANCING],
+    other_patterns: &[LOAD_BALANCING],
     nodes: (1, 2000, 8),
     params: Config::TABLE,
     roles: &[
@@ -203,7 +203,7 @@ fn promises(settings: &Settings) -> Vec<Promise> {
         },
         Promise {
             aspect: Aspect::Liveness,
-            assuming: &[Condition::LoadCarried, Condition::AllReachable],
+            assuming: &[Condition::LoadWithinCapacity, Condition::AllReachable],
             ..row("live", true)
         },
     ]
@@ -224,7 +224,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     }));
     let clients = ClientConfig::new(setup.workload.clone(), vec![Plan::ROOT], Route::Session);
     let mut clients = clients.with_objects(SEARCH.operations);
-    clients.cancels = true;
+    clients.sends_cancel = true;
     hosted_cluster(setup, servers, clients, 2)
 }
 

@@ -200,7 +200,7 @@ impl Root {
         let query = Ask {
             search: id,
             query: search.request.operation.key,
-            work: search.request.work,
+            work: search.request.work_draw,
             sent: ctx.elapsed(),
             twin: twin.filter(|twin| *twin != leaf).map(Plan::node),
         };
@@ -441,13 +441,13 @@ impl Role<Member> for Root {
             .end()
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         let search = |search: &Search| {
             size_of::<Search>()
                 + search.shards.len() * size_of::<ShardProgress>()
                 + search.hits.len() * size_of::<Hit>()
         };
-        1_024 + self.selector.heap() + self.searches.values().map(search).sum::<usize>()
+        1_024 + self.selector.heap_bytes() + self.searches.values().map(search).sum::<usize>()
     }
 
     fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {

@@ -26,7 +26,7 @@ fn baseline() -> SetupBuilder {
 /// A service time of 1 s for one query in `one_in`, and 10 ms for the rest.
 fn slow(one_in: f64) -> Value {
     let (usual, long) = (Distribution::Constant(10 * MILLISECOND), Distribution::Constant(SECOND));
-    Value::Law(Distribution::Mixture(vec![(1.0 - 1.0 / one_in, usual), (1.0 / one_in, long)]))
+    Value::Distribution(Distribution::Mixture(vec![(1.0 - 1.0 / one_in, usual), (1.0 / one_in, long)]))
 }
 
 fn crash(leaves: &[u32], host: bool) -> Fault {
@@ -40,7 +40,7 @@ fn completions(observations: Vec<Observation>) -> Vec<(Nanos, Outcome)> {
     let mut open = Map::new();
     let mut results = Vec::new();
     for observation in observations {
-        match observation.what {
+        match observation.kind {
             ObservationKind::Invoke(operation, _) => {
                 open.insert((observation.node, operation.number), observation.time);
             }
@@ -58,7 +58,7 @@ fn completions(observations: Vec<Observation>) -> Vec<(Nanos, Outcome)> {
 
 fn run(setup: &Setup, faults: Vec<Fault>, until: Nanos) -> (Cluster<Hosted<Member>>, Vec<Observation>) {
     let mut sim = cluster(setup);
-    sim.watch(true);
+    sim.watch_invariants(true);
     for fault in faults {
         sim.schedule_fault(fault);
     }
@@ -73,7 +73,7 @@ fn root(sim: &Cluster<Hosted<Member>>) -> &Root {
 
 #[test]
 fn a_search_takes_four_hops_and_two_messages_per_shard() {
-    let work = Value::Law(Distribution::Constant(7 * MILLISECOND));
+    let work = Value::Distribution(Distribution::Constant(7 * MILLISECOND));
     let mut setup = baseline().nodes(8).rate(0.0).params(&[("service", work)]).build();
     let think = Distribution::Constant(100 * MILLISECOND);
     setup.workload = Workload { clients: 1, arrivals: Arrivals::Closed, think, ..setup.workload };
@@ -162,7 +162,8 @@ fn hedged_and_tied_requests_cut_the_tail() {
     assert!(off > SECOND && hedged < 60 * MILLISECOND && work < 1.1, "{off} {hedged} {work}");
     // With queueing, only the leaf that is free first does the work.
     let [short, long] = [10, 200].map(|ms| Distribution::Constant(ms * MILLISECOND));
-    let busy = || Value::Law(Distribution::Mixture(vec![(0.95, short.clone()), (0.05, long.clone())]));
+    let busy =
+        || Value::Distribution(Distribution::Mixture(vec![(0.95, short.clone()), (0.05, long.clone())]));
     let (off, _) = tail("off", busy(), 1);
     let (tied, work) = tail("tied", busy(), 1);
     assert!((tied as f64) < 0.9 * off as f64 && work < 1.1, "{off} {tied} {work}");
@@ -176,11 +177,11 @@ fn a_refusing_leaf_fails_over_and_a_silent_shard_causes_timeouts_partial_results
         let (_, observations) = run(&setup, vec![crash(leaves, host)], 10 * SECOND);
         let missing_hits = observations
             .iter()
-            .filter(|observation| matches!(&observation.what, ObservationKind::Breach(it) if it.invariant == "all_hits"));
+            .filter(|observation| matches!(&observation.kind, ObservationKind::Violation(it) if it.invariant == "all_hits"));
         let missing_hits = missing_hits.count();
         let has_wrong_hits = observations
             .iter()
-            .any(|observation| matches!(&observation.what, ObservationKind::Breach(it) if it.invariant == "best_hits"));
+            .any(|observation| matches!(&observation.kind, ObservationKind::Violation(it) if it.invariant == "best_hits"));
         assert!(!has_wrong_hits);
         let results = completions(observations);
         let count_outcomes =
@@ -247,13 +248,13 @@ fn run_with_faults(seed: u64, bug: &'static str) -> (usize, Option<Violation>) {
     let faults = chaos.generate_bounded(seed, 0..=setup.nodes);
     let (_, mut observations) = run(&setup, faults, 12 * SECOND);
     let allows_partial = Config::of(&setup.settings).enough < 100;
-    let violation = observations.iter().find_map(|observation| match &observation.what {
-        ObservationKind::Breach(violation) if violation.invariant != "all_hits" || !allows_partial => {
+    let violation = observations.iter().find_map(|observation| match &observation.kind {
+        ObservationKind::Violation(violation) if violation.invariant != "all_hits" || !allows_partial => {
             Some(violation.clone())
         }
         _ => None,
     });
-    observations.retain(|observation| !matches!(observation.what, ObservationKind::Breach(_)));
+    observations.retain(|observation| !matches!(observation.kind, ObservationKind::Violation(_)));
     (completions(observations).iter().filter(|(_, end)| matches!(end, Outcome::Ok(_))).count(), violation)
 }
 

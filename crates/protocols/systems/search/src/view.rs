@@ -147,23 +147,23 @@ impl Overview for Member {
                 .map(|(index, leaf)| ("probation", format!("n{index}"), leaf.shard + 1))
                 .collect(),
             values: measured.values(),
-            split: Partitioning {
+            partitioning: Partitioning {
                 shares: leaves().filter(|(index, _)| up[*index as usize]).map(share).collect(),
-                map: (0..).zip(&root.plan.shards).map(range).collect(),
+                ranges: (0..).zip(&root.plan.shards).map(range).collect(),
                 ..Partitioning::default()
             },
             groups: (0..root.plan.shards.len() as u32)
                 .filter(|_| root.plan.shards.len() <= MAX_SHARD_GROUPS)
                 .map(group)
                 .collect(),
-            held: on_probation().map(|(index, _)| (index, "left_out")).collect(),
-            line: straggler_text(root),
+            badges: on_probation().map(|(index, _)| (index, "left_out")).collect(),
+            latest_decision: straggler_text(root),
             ..ClusterView::default()
         }
     }
 
     /// Locates the document with this id.
-    fn find(nodes: &[(usize, &Self)], _: &[bool], key: &str) -> Option<KeyLocation> {
+    fn locate_key(nodes: &[(usize, &Self)], _: &[bool], key: &str) -> Option<KeyLocation> {
         let plan = &nodes.iter().find_map(|(_, node)| node.root())?.plan;
         let document =
             u32::try_from(names::parse_key(key)).ok().filter(|document| *document < plan.config.documents)?;
@@ -176,7 +176,7 @@ impl Overview for Member {
             hash: vec![("search-shard", (shard + 1).to_string()), ("search-text", text.join(" "))],
             owner: leaves.next(),
             replicas: leaves.collect(),
-            way: vec![Text::new("search-way")],
+            route: vec![Text::new("search-way")],
             ..KeyLocation::default()
         })
     }

@@ -44,7 +44,7 @@ impl Watch {
 }
 
 impl<N: AsServer<Member>> watch::Watch<N> for Watch {
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         self.best.values().map(|hits| size_of::<(u64, Vec<Hit>)>() + hits.len() * size_of::<Hit>()).sum()
     }
 

@@ -34,8 +34,8 @@ pub static ASYNCHRONOUS: Algorithm = Algorithm {
 pub static SYNCHRONOUS: Algorithm = Algorithm {
     id: "sync_primary_backup",
     semantics: 2,
-    words: "primary_backup",
-    instead: SINGLE_LEADER.id,
+    message_prefix: "primary_backup",
+    superseded_by: SINGLE_LEADER.id,
     nodes: (1, 15, 3),
     params: Config::TABLE,
     leader: netsplit_parts::record::Leader::Marked("server"),
@@ -99,7 +99,7 @@ fn build(setup: &Setup, synchronous: bool) -> Box<dyn Simulation> {
         let config = Config::of(setup.settings_of(&name));
         let mut meta = setup.meta(name, 0);
         meta.workers = 1;
-        meta.sync = config.sync.clone();
+        meta.sync_time = config.sync.clone();
         (meta, Server::new(Rules::classic(&config, synchronous), *me, setup.nodes))
     });
     build_hosted(setup, servers.collect(), nodes.clone(), Route::Leader, 1)

@@ -143,7 +143,7 @@ impl Server {
         let (_, index) = parse_session_token(request.session);
         if self.rules.reads == Reads::Position && self.applied < index {
             ctx.note(|| Text::new("sl-read-waits").with("client", request.client).with("number", index));
-            let deadline = if request.patience == 0 { Nanos::MAX } else { ctx.elapsed() + request.patience };
+            let deadline = if request.timeout == 0 { Nanos::MAX } else { ctx.elapsed() + request.timeout };
             return self.waiting_reads.push((request, deadline));
         }
         if self.applied < index {

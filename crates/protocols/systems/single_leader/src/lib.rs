@@ -203,7 +203,6 @@ choices! {
 choices! {
     /// Which nodes reject a leader with an outdated epoch.
     pub enum Fencing {
-        /// The followers.
         Followers = "followers",
         /// The followers, and clients that have written to a newer leader.
         Clients = "clients",
@@ -215,7 +214,6 @@ choices! {
 choices! {
     /// Which servers answer reads.
     pub enum Reads {
-        /// The leader.
         Leader = "leader",
         /// Followers, from possibly stale data.
         Followers = "followers",
@@ -354,16 +352,16 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
         let name = format!("n{}", me.0 + 1);
         let config = Config::of(setup.settings_of(&name));
         let mut meta = setup.meta(name, 0);
-        (meta.workers, meta.sync) = (1, config.sync.clone());
+        (meta.workers, meta.sync_time) = (1, config.sync.clone());
         (meta, Server::new(Rules::new(&config), *me, setup.nodes))
     });
     let servers = servers.collect();
     let Config { reads, cancel_on_timeout, .. } = Config::of(&setup.settings);
     let mut clients = ClientConfig::new(setup.workload.clone(), nodes, Route::Leader);
-    clients.careful = true;
-    clients.cancels = cancel_on_timeout;
+    clients.gives_up_on_unknown_write = true;
+    clients.sends_cancel = cancel_on_timeout;
     clients.readers = (reads != Reads::Leader).then_some(Readers::Others);
-    clients.tells_patience = reads == Reads::Position;
+    clients.sends_timeout = reads == Reads::Position;
     hosted_cluster(setup, servers, clients, 1)
 }
 

@@ -440,13 +440,13 @@ impl Node for Server {
     }
 
     fn query_time(&self, message: &Envelope<ReplicationMessage>) -> Option<Nanos> {
-        message.request().filter(|request| self.executes(request)).map(|request| request.work)
+        message.request().filter(|request| self.executes(request)).map(|request| request.work_draw)
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         let entries = self.acknowledged.len() + self.unconfirmed_reads.len();
         // The log is held both in memory and on disk.
-        2 * self.log.heap() + 16 * self.values.len() + entries * size_of::<(u64, Entry)>()
+        2 * self.log.heap_bytes() + 16 * self.values.len() + entries * size_of::<(u64, Entry)>()
     }
 
     fn digest(&self) -> u64 {

@@ -66,7 +66,7 @@ pub(super) fn server(server: &Server, status: &NodeStatus, detail: Detail) -> No
     });
     view.items.push(Item::Cells("log", cells.collect()));
     if status.up {
-        view.items.push(Item::Told(unsafe_writes(server, status, solid_entries)));
+        view.items.push(Item::UnsafeWrites(unsafe_writes(server, status, solid_entries)));
     }
     view.items.push(Item::Fact("sl-writes", length.to_string()));
     if status.up && !is_classic {
@@ -108,7 +108,7 @@ pub(super) fn server(server: &Server, status: &NodeStatus, detail: Detail) -> No
 fn unsafe_writes(server: &Server, status: &NodeStatus, acknowledged: u64) -> UnsafeWrites {
     let replicated =
         server.followers.values().map(|follower| follower.confirmed).fold(server.inherited, u64::max);
-    let alone =
+    let unreplicated =
         if server.leads() && !server.peers.is_empty() { acknowledged.saturating_sub(replicated) } else { 0 };
     let recent_loss =
         server.last_loss.filter(|loss| status.elapsed.saturating_sub(loss.at) < LOSS_VISIBLE_FOR);
@@ -116,8 +116,13 @@ fn unsafe_writes(server: &Server, status: &NodeStatus, acknowledged: u64) -> Uns
         let cell = Cell { label: epoch.to_string(), hue: epoch as u32, solid: true };
         vec![cell; count.min(MAX_VISIBLE_LOST) as usize]
     };
-    let after = (server.log.len() as u64).saturating_sub(acknowledged);
-    UnsafeWrites { alone, after, lost: server.lost, gone: recent_loss.map_or_else(Vec::new, lost_cells) }
+    let later_entries = (server.log.len() as u64).saturating_sub(acknowledged);
+    UnsafeWrites {
+        unreplicated,
+        later_entries,
+        lost: server.lost,
+        recently_lost: recent_loss.map_or_else(Vec::new, lost_cells),
+    }
 }
 
 impl Overview for Server {

@@ -245,7 +245,7 @@ impl Process for Account {
         view::describe(event)
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         size_of_val(&self.recordings[..])
     }
 

@@ -62,7 +62,7 @@ pub static FAULT_MODEL: FaultModel = FaultModel {
         Dependency::liveness(&["server"]).tolerating(|_, _| 1),
         Dependency::liveness(&["client"]).tolerating(|_, nodes| nodes),
         // The client library takes the timestamp of a read-only transaction from its own TrueTime.
-        Dependency::of(&[Condition::ClocksHonest], &["server", "client"])
+        Dependency::of(&[Condition::ClocksWithinUncertainty], &["server", "client"])
             .with_extra_recovery(|settings| Config::of(settings).poll),
     ],
     timers: &["lease", "timeout", "patience"],
@@ -75,7 +75,7 @@ pub static SPANNER: Algorithm = Algorithm {
     id: "spanner",
     semantics: 5,
     pattern: REPLICATION,
-    also: &[SHARDING, TRANSACTIONS],
+    other_patterns: &[SHARDING, TRANSACTIONS],
     nodes: (3, 9, 3),
     params: Config::TABLE,
     leader: Leader::Marked("server"),
@@ -118,7 +118,6 @@ parameters! {
 }
 
 choices! {
-    /// A planted bug.
     pub enum PlantedBug {
         /// None.
         Nothing = "none",
@@ -132,8 +131,13 @@ choices! {
 impl Config {
     /// A node's TrueTime settings. The `Halved` bug affects only n1.
     fn time(&self, node: NodeId) -> TrueTime {
-        let halved = self.broken == PlantedBug::Halved && node == NodeId(0);
-        TrueTime { poll: self.poll, drift: self.drift, master: self.master, halved }
+        let halves_uncertainty = self.broken == PlantedBug::Halved && node == NodeId(0);
+        TrueTime {
+            poll_interval: self.poll,
+            drift: self.drift,
+            uncertainty_at_poll: self.master,
+            halves_uncertainty,
+        }
     }
 }
 
@@ -145,11 +149,16 @@ fn promises(settings: &Settings) -> Vec<Promise> {
             "strict_serializable",
             Aspect::Consistency,
             reads_latest,
-            &[Condition::ClocksHonest, Condition::NoDiskLost],
+            &[Condition::ClocksWithinUncertainty, Condition::NoDiskLost],
         ),
         promise("durable", Aspect::Durability, true, &[Condition::NoDiskLost]),
         // Commit wait lasts until the timestamp is in the past, so a wrong clock delays commits by its error.
-        promise("live", Aspect::Liveness, true, &[Condition::MajorityConnected, Condition::ClocksHonest]),
+        promise(
+            "live",
+            Aspect::Liveness,
+            true,
+            &[Condition::MajorityConnected, Condition::ClocksWithinUncertainty],
+        ),
         promise("available", Aspect::Liveness, false, &[]),
     ]
 }
@@ -161,7 +170,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
         let name = format!("n{}", server.0 + 1);
         let config = Arc::new(Config::of(setup.settings_of(&name)));
         let mut meta = setup.meta(name, 0);
-        (meta.workers, meta.sync) = (1, config.sync.clone());
+        (meta.workers, meta.sync_time) = (1, config.sync.clone());
         (meta, Member::Server(Server::new(config, *server, setup.nodes)))
     });
     // A client reads from a server in its own zone, if there is one.
@@ -174,9 +183,9 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
         local_server.copied().unwrap_or(NodeId(client % setup.nodes))
     };
     let homes: Arc<[NodeId]> = (0..setup.workload.clients).map(home).collect();
-    let clients = ClientConfig::new(setup.workload.clone(), servers.clone(), Route::Own);
+    let clients = ClientConfig::new(setup.workload.clone(), servers.clone(), Route::Library);
     let mut clients = clients.with_objects(SPANNER.operations);
-    (clients.tells_patience, clients.careful) = (true, true);
+    (clients.sends_timeout, clients.gives_up_on_unknown_write) = (true, true);
     let config = Arc::new(Config::of(&setup.settings));
     library_cluster(setup, nodes.collect(), clients, 1, || {
         Member::Library(Library::new(Arc::clone(&config), setup.nodes, Arc::clone(&homes)))

@@ -186,8 +186,8 @@ impl Library {
             started: DisplayOnly(ctx.elapsed()),
         };
         self.pending.insert(number, pending);
-        if request.patience > 0 {
-            ctx.set_timer(request.patience, Timer::OperationTimeout(number));
+        if request.timeout > 0 {
+            ctx.set_timer(request.timeout, Timer::OperationTimeout(number));
         }
         self.start_attempt(number, ctx);
     }
@@ -437,7 +437,7 @@ impl Role<Member> for Library {
         Digest::new().all(transactions).end()
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         400 * self.pending.len() + 200
     }
 

@@ -78,7 +78,7 @@ impl Replica {
             election: (0, 0),
             heartbeat: config.heartbeat,
             window: u64::MAX >> 1,
-            broken: paxos::PlantedBug::Nothing,
+            planted_bug: paxos::PlantedBug::Nothing,
         };
         let peers = (0..nodes).map(NodeId).filter(|peer| *peer != me).collect();
         Self {
@@ -412,8 +412,8 @@ impl Replica {
             {
                 // No replica may expose the commit until its timestamp has passed, so Paxos withholds the decision.
                 let slot = self.store.slot + 1;
-                if self.core.hushed != slot {
-                    self.core.hushed = slot;
+                if self.core.first_withheld_slot != slot {
+                    self.core.first_withheld_slot = slot;
                     let (txn, time) = (record.txn.name(), Arg::Time(record.at));
                     event.ctx.note(|| Text::new("spanner-waits").with("txn", txn).with("time", time));
                 }
@@ -427,7 +427,7 @@ impl Replica {
             }
         }
         // Nothing is in commit wait, so no decision is withheld.
-        self.core.hushed = u64::MAX;
+        self.core.first_withheld_slot = u64::MAX;
         None
     }
 
@@ -457,11 +457,11 @@ impl Replica {
             .end()
     }
 
-    pub(super) fn heap(&self) -> usize {
+    pub(super) fn heap_bytes(&self) -> usize {
         let leader_state = self
             .leader_state
             .as_ref()
             .map_or(0, |leader_state| 48 * leader_state.locks.all.len() + 160 * leader_state.active.len());
-        2 * self.core.chosen.heap() + self.store.heap() + leader_state + 1_600
+        2 * self.core.chosen.heap_bytes() + self.store.heap_bytes() + leader_state + 1_600
     }
 }

@@ -238,8 +238,8 @@ impl Role<Member> for Server {
         Digest::new().all(self.replicas.iter().map(Replica::digest)).end()
     }
 
-    fn heap(&self) -> usize {
-        self.replicas.iter().map(|replica| size_of::<Replica>() + replica.heap()).sum()
+    fn heap_bytes(&self) -> usize {
+        self.replicas.iter().map(|replica| size_of::<Replica>() + replica.heap_bytes()).sum()
     }
 
     fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
@@ -295,7 +295,7 @@ impl Overview for Member {
                             ),
                             hue,
                         ));
-                        view.held.push((lock.txn.node(replica.nodes).0, "waits_for_a_lock"));
+                        view.badges.push((lock.txn.node(replica.nodes).0, "waits_for_a_lock"));
                     }
                     let prepared = |active: &&super::leader::ActiveTxn| active.stage == Stage::Prepared;
                     measured.prepared += leader_state.active.values().filter(prepared).count() as f64;

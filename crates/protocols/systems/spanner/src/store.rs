@@ -256,8 +256,8 @@ impl Store {
     }
 
     /// The approximate size of a clone, in bytes.
-    pub fn heap(&self) -> usize {
-        let lists: usize = self.lists.values().map(|list| 64 + list.heap()).sum();
+    pub fn heap_bytes(&self) -> usize {
+        let lists: usize = self.lists.values().map(|list| 64 + list.heap_bytes()).sum();
         lists + 48 * self.outcomes.len() + 128 * self.prepared.len()
     }
 }

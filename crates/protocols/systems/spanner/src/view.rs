@@ -90,8 +90,9 @@ fn add_clock_items(server: &Server, status: &NodeStatus, view: &mut NodeView) {
 fn add_timeline_intervals(replica: &Replica, view: &mut NodeView) {
     let Some(leader_state) = &replica.leader_state else { return };
     let hue = replica.group + 1;
-    let mut push =
-        |form, text, until| view.items.push(Item::Lasting(TimelineInterval { form, text, hue, until }));
+    let mut push = |style, text, until| {
+        view.items.push(Item::TimelineInterval(TimelineInterval { style, text, hue, until }))
+    };
     let label = Text::new("spanner-leads-group").with("group", group_name(replica.group));
     push(IntervalStyle::Lease, label, Some(replica.lease.end(replica.nodes)));
     for lock in leader_state.locks.all.iter().filter(|lock| lock.held) {

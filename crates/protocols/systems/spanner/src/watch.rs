@@ -140,7 +140,7 @@ impl<N: AsServer<Member>> watch::Watch<N> for Watch {
         is_first_report.then_some(violation)
     }
 
-    fn heap(&self) -> usize {
-        self.groups.iter().map(|group| group.log.heap()).sum::<usize>() + 24 * self.outcomes.len()
+    fn heap_bytes(&self) -> usize {
+        self.groups.iter().map(|group| group.log.heap_bytes()).sum::<usize>() + 24 * self.outcomes.len()
     }
 }

@@ -197,7 +197,7 @@ impl History {
         }
     }
 
-    pub fn heap(&self) -> usize {
+    pub fn heap_bytes(&self) -> usize {
         self.attempts.len() * size_of::<(TaskId, Period<(Attempt, AttemptState)>)>()
             + self.redone.len() * size_of::<(StageId, u32)>()
             + size_of_val(&*self.stages)

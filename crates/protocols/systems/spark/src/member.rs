@@ -194,8 +194,8 @@ impl Node for Member {
         self.role().digest()
     }
 
-    fn heap(&self) -> usize {
-        self.role().heap()
+    fn heap_bytes(&self) -> usize {
+        self.role().heap_bytes()
     }
 
     fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {

@@ -170,7 +170,7 @@ impl Role<Member> for Store {
         ])
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         let count = self.files.temporary.len() + self.files.committed.len() + self.files.published.len();
         // The disk has a second list.
         2 * count * size_of::<(FileName, Arc<[Row]>)>()

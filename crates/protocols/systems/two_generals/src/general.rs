@@ -191,8 +191,8 @@ impl Node for General {
         digest::hashed(&(self.round, self.phase, self.sent, self.received, self.messenger_count))
     }
 
-    fn heap(&self) -> usize {
-        self.journal.0.heap()
+    fn heap_bytes(&self) -> usize {
+        self.journal.0.heap_bytes()
     }
 
     fn observe(&self, _: &NodeStatus, detail: Detail) -> NodeView {

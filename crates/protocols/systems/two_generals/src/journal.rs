@@ -46,7 +46,7 @@ impl Journal {
         self.decisions.get_or_insert_with(round, || attacks);
     }
 
-    pub fn heap(&self) -> usize {
+    pub fn heap_bytes(&self) -> usize {
         self.entries.len() * size_of::<(Nanos, Entry)>() + self.decisions.len() * size_of::<(u64, bool)>()
     }
 }

@@ -64,7 +64,7 @@ impl watch::Watch<General> for Watch {
         self.find_lone_attack(generals, up)
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         self.rounds.len() * size_of::<(u64, Round)>()
     }
 }

@@ -303,8 +303,8 @@ impl Role<Server> for Coordinator {
             .end()
     }
 
-    fn heap(&self) -> usize {
-        256 * self.active.len() + 48 * self.unacked.len() + self.ledger.heap()
+    fn heap_bytes(&self) -> usize {
+        256 * self.active.len() + 48 * self.unacked.len() + self.ledger.heap_bytes()
     }
 
     fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {

@@ -92,7 +92,7 @@ impl Ledger {
     }
 
     /// The approximate size of a clone, in bytes.
-    pub fn heap(&self) -> usize {
+    pub fn heap_bytes(&self) -> usize {
         16 * (self.balances.len() + self.ended.len()) + 96 * (self.prepared.len() + self.committed.len())
     }
 }

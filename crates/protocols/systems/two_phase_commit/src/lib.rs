@@ -53,7 +53,7 @@ pub static FAULT_MODEL: FaultModel =
 pub static TWO_PHASE_COMMIT: Algorithm = Algorithm {
     id: "two_phase_commit",
     pattern: REPLICATION,
-    also: &[TRANSACTIONS],
+    other_patterns: &[TRANSACTIONS],
     nodes: (3, 15, 4),
     params: Config::TABLE,
     leader: Leader::Marked("server"),
@@ -107,7 +107,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
         let name = server::name(me);
         let config = Arc::new(Config::of(setup.settings_of(&name)));
         let mut meta = setup.meta(name, 0);
-        (meta.workers, meta.sync) = (1, config.sync.clone());
+        (meta.workers, meta.sync_time) = (1, config.sync.clone());
         let server = if me == COORDINATOR {
             Server::Coordinator(Coordinator::new(config, participants))
         } else {
@@ -118,7 +118,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
     let clients = ClientConfig::new(setup.workload.clone(), vec![COORDINATOR], Route::Sticky);
     let mut clients = clients.with_objects(TWO_PHASE_COMMIT.operations);
     // The coordinator does not deduplicate, so clients never retry a request whose outcome is unknown.
-    clients.careful = true;
+    clients.gives_up_on_unknown_write = true;
     hosted_cluster(setup, nodes.collect(), clients, 1)
 }
 

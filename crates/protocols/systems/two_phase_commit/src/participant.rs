@@ -296,8 +296,8 @@ impl Role<Server> for Participant {
             .end()
     }
 
-    fn heap(&self) -> usize {
-        256 + self.ledger.heap() + 48 * self.waiting.len()
+    fn heap_bytes(&self) -> usize {
+        256 + self.ledger.heap_bytes() + 48 * self.waiting.len()
     }
 
     fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {

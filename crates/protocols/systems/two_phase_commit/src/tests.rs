@@ -104,7 +104,7 @@ fn the_decision_is_on_disk_before_it_is_sent() {
     let config = Arc::new(Config::of(&settings(false)));
     let (mut bench, _) = Bench::new(&Server::Coordinator(Coordinator::new(config, 2)), COORDINATOR, 4);
     let operation = Operation { number: 0, function: Function::Transfer, key: 0, value: 30, expected: 1 };
-    let request = Request { client: CLIENT, operation, attempt: 0, work: 0, session: 0, patience: 0 };
+    let request = Request { client: CLIENT, operation, attempt: 0, work_draw: 0, session: 0, timeout: 0 };
     let output = bench.receive(CLIENT, Envelope::Client(ClientMessage::Request(request)));
     assert_eq!(
         server_messages(output.sent),

@@ -151,12 +151,12 @@ impl Contender {
     pub(super) fn record_lock_state(&mut self, ctx: &mut Ctx<'_>) {
         self.recent.0.record_belief(self.holds, self.session, ctx.elapsed());
         let state = match self.step {
-            _ if self.holds => LockState::Has,
-            Step::Releasing => LockState::Returns,
+            _ if self.holds => LockState::Held,
+            Step::Releasing => LockState::Releasing,
             // The outcome of a pending acquire or release stays unknown until the client reconnects.
-            Step::Disconnected if self.lock.state() != LockState::Has => return,
+            Step::Disconnected if self.lock.state() != LockState::Held => return,
             Step::Disconnected => LockState::Free,
-            _ => LockState::Wants,
+            _ => LockState::Acquiring,
         };
         self.lock.transition(state, ctx);
     }

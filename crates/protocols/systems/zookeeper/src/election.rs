@@ -17,7 +17,6 @@ use netsplit_parts::host::Envelope;
 
 /// finalizeWait, and minNotificationInterval.
 pub(super) const FINALIZE_WAIT: Nanos = 200 * MILLISECOND;
-/// maxNotificationInterval.
 pub(super) const MAX_NOTIFICATION_INTERVAL: Nanos = 60 * SECOND;
 
 /// The last election notification from a peer.

@@ -77,13 +77,13 @@ pub static FAULT_MODEL: FaultModel = FaultModel {
 pub static ZOOKEEPER: Algorithm = Algorithm {
     id: "zookeeper",
     pattern: LEADER_ELECTION,
-    also: &[REPLICATION],
+    other_patterns: &[REPLICATION],
     semantics: 5,
     params: Config::TABLE,
     aliases: aliases::ALIASES,
     leader: netsplit_parts::record::Leader::Marked("server"),
     roles: &[SERVER, NodeRole { id: "contender", prefix: "p", tier: 0, client: false }, CLIENT],
-    operations: &[Object::CAS_REGISTERS, Object { aside: true, ..Object::LOCKS }],
+    operations: &[Object::CAS_REGISTERS, Object { is_background: true, ..Object::LOCKS }],
     messages: &concat_kinds::<{ REQUESTS.len() + Zk::KINDS.len() }>(&[REQUESTS, Zk::KINDS]),
     series: view::Measured::SERIES,
     lanes: &[("leaders", ""), ("holders", "")],
@@ -105,10 +105,10 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
         let config = Config::of(setup.settings_of(&name));
         let mut meta = setup.meta(name, 0);
         meta.workers = 1;
-        meta.sync = config.sync.clone();
+        meta.sync_time = config.sync.clone();
         // The socket read timeout after synchronization (`setSoTimeout` in Learner.java and
         // LearnerHandler.java).
-        meta.patience = vec![(0, config.sync_limit * config.tick)];
+        meta.keepalive_timeouts = vec![(0, config.sync_limit * config.tick)];
         let peers = servers.iter().copied().filter(|peer| peer != server).collect();
         nodes.push((meta, Member::Server(Box::new(Server::new(Arc::new(config), *server, peers)))));
     }

@@ -62,7 +62,6 @@ choices! {
 }
 
 choices! {
-    /// A planted bug.
     pub enum PlantedBug {
         /// The correct protocol.
         Nothing = "none",
@@ -94,6 +93,6 @@ pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
         Promise::new("sequential", Aspect::Consistency, &[Condition::NoDiskLost]),
         Promise::not_promised("one_holder", Aspect::Consistency),
         DURABLE,
-        Promise { assuming: &[Condition::MajorityConnected, Condition::QuickBesideTick], ..LIVE },
+        Promise { assuming: &[Condition::MajorityConnected, Condition::DelaysBelowTick], ..LIVE },
     ]
 }

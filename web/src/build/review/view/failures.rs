@@ -62,10 +62,10 @@ fn endpoint_table(failures: &Failures) -> Option<El> {
 
 /// Renders the reason in one line, which expands to the whole explanation.
 fn reason(cell: &FailureCell) -> El {
-    if cell.why == cell.reason {
+    if cell.explanation == cell.reason {
         el("p").child(&cell.reason)
     } else {
-        el("details").child(el("summary").child(&cell.reason)).child(el("p").child(&cell.why))
+        el("details").child(el("summary").child(&cell.reason)).child(el("p").child(&cell.explanation))
     }
 }
 
@@ -118,7 +118,7 @@ fn result(view: &View<'_>, row: &FailureRow, index: usize, column: usize) -> Opt
             .child(tone_icon(cell.tone()))
             .child(el(if column == row.featured { "b" } else { "span" }).child(&cell.text)),
     };
-    Some(element.attr("data-outcome", outcome_id(cell.tone())).attr("title", &cell.why))
+    Some(element.attr("data-outcome", outcome_id(cell.tone())).attr("title", &cell.explanation))
 }
 
 fn outcome_id(tone: Tone) -> &'static str {

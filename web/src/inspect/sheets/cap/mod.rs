@@ -32,7 +32,7 @@ const MAX_PARTITION_CHIPS: usize = 6;
 pub fn main_view(sheets: &SheetData, dispatch: &Callback<Intent>, partition: usize) -> El {
     let runs = &sheets.cap_results;
     let partition = clamp_partition(runs, partition);
-    let partitions = runs.first().map_or(&[][..], |run| &run.cuts);
+    let partitions = runs.first().map_or(&[][..], |run| &run.partitions);
     let chip = |(index, cost): (usize, &PartitionCost)| {
         el("button")
             .class("chip")
@@ -109,12 +109,12 @@ pub fn side_view(run: &Run, sheets: &SheetData, dispatch: &Callback<Intent>, par
 
 /// Falls back to the last partition if an edit has removed the selected one.
 fn clamp_partition(runs: &[Measurement], partition: usize) -> usize {
-    partition.min(runs.first().map_or(0, |run| run.cuts.len().saturating_sub(1)))
+    partition.min(runs.first().map_or(0, |run| run.partitions.len().saturating_sub(1)))
 }
 
 /// Collects the cost of one partition from each run that has measured it.
 fn partition_costs(runs: &[Measurement], partition: usize) -> Vec<&PartitionCost> {
-    runs.iter().filter_map(|run| run.cuts.get(partition)).collect()
+    runs.iter().filter_map(|run| run.partitions.get(partition)).collect()
 }
 
 /// Renders the quadrant chart next to the summary, or nothing if there is no partition.
@@ -132,7 +132,7 @@ fn conclusion(runs: &[Measurement], partition: usize) -> Option<El> {
 /// Describes what each run gave up during a partition.
 fn summarize(runs: &[Measurement], partition: usize) -> String {
     let sentences = runs.iter().filter_map(|run| {
-        let cost = run.cuts.get(partition)?;
+        let cost = run.partitions.get(partition)?;
         let (requests, answered) = cost.request_counts();
         // `lost` counts unanswered requests, `odd` counts violations, and `silent` lists the servers that
         // failed a probe.
@@ -140,7 +140,7 @@ fn summarize(runs: &[Measurement], partition: usize) -> String {
             ("run", quoted(run.title.clone())),
             ("lost", format::count(requests - answered)),
             ("asked", format::count(requests)),
-            ("silent", server_list(&cost.silent)),
+            ("silent", server_list(&cost.unavailable_servers)),
             ("odd", format::count(cost.violations)),
             ("all", format::count(cost.operations)),
         ];

@@ -64,8 +64,8 @@ fn partition_rows(costs: &[&PartitionCost]) -> El {
             _ => translate("cap-answered-at", &[("nodes", server_list(&side.servers))]),
         };
         let answered_requests =
-            |cost: &PartitionCost| match cost.sides.get(index).filter(|side| side.asked > 0) {
-                Some(side) => availability_cell(side.answered, side.asked),
+            |cost: &PartitionCost| match cost.sides.get(index).filter(|side| side.sent > 0) {
+                Some(side) => availability_cell(side.succeeded, side.sent),
                 None => note_cell("cap-unasked"),
             };
         rows = rows.child(row(&label, &answered_requests));
@@ -73,7 +73,7 @@ fn partition_rows(costs: &[&PartitionCost]) -> El {
 
     let responsive_servers = |cost: &PartitionCost| {
         let probed_servers = cost.live;
-        let unresponsive_servers = cost.silent.len() as u64;
+        let unresponsive_servers = cost.unavailable_servers.len() as u64;
         availability_cell(probed_servers - unresponsive_servers, probed_servers)
     };
     let violations = |cost: &PartitionCost| violations_cell(cost.violations, cost.operations);
@@ -106,8 +106,8 @@ fn fault_impact_rows(runs: &[Measurement]) -> El {
         None => note_cell("cap-no-time"),
     };
     let answered_requests = |run: &Measurement| {
-        let Impact { asked: requests, answered, .. } = impact(run);
-        availability_cell(answered, requests)
+        let Impact { sent: requests, succeeded, .. } = impact(run);
+        availability_cell(succeeded, requests)
     };
     fragment().child(run_row(raw_message("cap-outage"), runs, &outage)).child(run_row(
         raw_message("cap-answered"),
@@ -116,7 +116,7 @@ fn fault_impact_rows(runs: &[Measurement]) -> El {
     ))
 }
 
-/// Renders the rows about latency and consistency when nothing fails, from [`Measurement::calm`].
+/// Renders the rows about latency and consistency when nothing fails, from [`Measurement::without_faults`].
 fn fault_free_rows(runs: &[Measurement]) -> El {
     // Latencies are rounded down to 0.01 ms.
     let latency_cell = |latency: Option<u64>| match latency {
@@ -124,12 +124,12 @@ fn fault_free_rows(runs: &[Measurement]) -> El {
         None => note_cell("cap-no-time"),
     };
     let violations = |run: &Measurement| {
-        let (violations, operations) = run.calm.violations;
+        let (violations, operations) = run.without_faults.violations;
         violations_cell(violations, operations)
     };
     fragment()
-        .child(run_row(raw_message("cap-read"), runs, &|run| latency_cell(run.calm.read)))
-        .child(run_row(raw_message("cap-write"), runs, &|run| latency_cell(run.calm.write)))
+        .child(run_row(raw_message("cap-read"), runs, &|run| latency_cell(run.without_faults.read)))
+        .child(run_row(raw_message("cap-write"), runs, &|run| latency_cell(run.without_faults.write)))
         .child(run_row(raw_message("cap-odd"), runs, &violations))
 }
 

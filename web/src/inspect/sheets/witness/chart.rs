@@ -4,7 +4,7 @@
 //! mark the pair of operations that contradict each other, and a strip below the lanes shows the key's value
 //! under that order.
 //!
-//! The *witness* is the set of operations that proves the violation (`Finding::shown`). Their bars are
+//! The *witness* is the set of operations that proves the violation (`Finding::operations`). Their bars are
 //! numbered. In `lab`'s types, the `odd` flag marks the violating operation.
 
 use netsplit_lab::Finding;
@@ -73,7 +73,8 @@ pub fn witness_chart(
     let (width, available_height) = sheets.drawing_size;
     let layout = ChartLayout::new(&witness.context, width, available_height);
     let height = layout.min_height().max(available_height);
-    let sentences: Vec<&str> = finding.shown.iter().map(|operation| operation.sentence.as_str()).collect();
+    let sentences: Vec<&str> =
+        finding.operations.iter().map(|operation| operation.sentence.as_str()).collect();
     let drawing = el("svg")
         .attr("viewBox", format!("0 0 {width:.0} {height:.0}"))
         .attr("data-css", format!("width:{width:.0}px;height:{height:.0}px"))
@@ -108,7 +109,7 @@ fn seek_button(dispatch: &Callback<Intent>, bar: &PlacedBar, sentence: &str) -> 
 
 fn operation_bar(bar: &PlacedBar, key: &str) -> El {
     let operation = bar.operation;
-    let (bar_class, label_class) = if operation.odd {
+    let (bar_class, label_class) = if operation.is_culprit {
         ("wop odd", "wlab odd")
     } else if operation.to.is_none() {
         ("wop open", "wlab")
@@ -171,8 +172,8 @@ fn order_line(layout: &ChartLayout) -> El {
 /// real time, and the other shows the order that their values imply.
 fn contradiction_arrows(layout: &ChartLayout, finding: &Finding) -> El {
     let bar = |witness_index: Option<usize>| layout.witness_bar(witness_index?);
-    let violating_index = finding.shown.iter().position(|operation| operation.odd);
-    let contradicted_index = finding.clash;
+    let violating_index = finding.operations.iter().position(|operation| operation.is_culprit);
+    let contradicted_index = finding.conflicting;
     let (Some(earlier), Some(violating)) = (bar(contradicted_index), bar(violating_index)) else {
         return fragment();
     };
@@ -238,7 +239,7 @@ fn value_strip(layout: &ChartLayout) -> El {
     let values_end = violating_bar.map_or(axis_end, |bar| bar.operation.from);
 
     let mut layer = fragment();
-    let value_changes = &context.held;
+    let value_changes = &context.value_changes;
     for (index, (from, value)) in value_changes.iter().enumerate() {
         let to =
             value_changes.get(index + 1).map_or(values_end, |&(next_change, _)| next_change.min(values_end));
@@ -253,7 +254,7 @@ fn value_strip(layout: &ChartLayout) -> El {
         }
     }
 
-    let (explained, total) = context.fits;
+    let (explained, total) = context.explained_counts;
     let args = [("key", context.key.clone()), ("fit", explained.to_string()), ("count", total.to_string())];
     let caption = if explained == 0 {
         raw_message("lanes-no-order").to_owned()
@@ -274,7 +275,7 @@ fn value_gap(layout: &ChartLayout, violating_bar: &PlacedBar, top: f64) -> El {
     let operation = violating_bar.operation;
     let left = violating_bar.x;
     let width = layout.right - left;
-    let value_changes = &layout.context.held;
+    let value_changes = &layout.context.value_changes;
     let last_change = value_changes.iter().rev().find(|(time, _)| *time <= operation.from);
     let stored_value = last_change.map_or("", |(_, value)| value);
     let args = [

@@ -41,10 +41,10 @@ pub fn witness_steps(dispatch: &Callback<Intent>, finding: &Finding) -> El {
             .child(el("p").child(&dependency.sentence))
     };
     let cross = el("span").class("k x").child(icon("i-bad", "i20"));
-    let conclusion = el("li").child(cross).child(el("p").class("strong").child(&finding.because));
+    let conclusion = el("li").child(cross).child(el("p").class("strong").child(&finding.reason));
     el("ol")
         .class("chain")
-        .children(finding.shown.iter().enumerate().map(operation_step))
+        .children(finding.operations.iter().enumerate().map(operation_step))
         .children(finding.links.iter().enumerate().map(dependency_step))
         .child(conclusion)
 }
@@ -115,7 +115,7 @@ pub fn explanation_panel(run: &Run, sheets: &SheetData, dispatch: &Callback<Inte
         return fragment();
     };
     // `odd` marks the operation that no valid order explains.
-    let violating_operation = finding.shown.iter().find(|operation| operation.odd);
+    let violating_operation = finding.operations.iter().find(|operation| operation.is_culprit);
     let time_before_violation =
         violating_operation.map_or(finding.time, |operation| operation.from).saturating_sub(1);
     let body = el("div")

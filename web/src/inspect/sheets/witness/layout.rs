@@ -132,7 +132,7 @@ impl<'a> ChartLayout<'a> {
 
     /// Finds the bar of the operation that no valid order can explain.
     pub fn violating_bar(&self) -> Option<&PlacedBar<'a>> {
-        self.bars.iter().find(|bar| bar.operation.odd)
+        self.bars.iter().find(|bar| bar.operation.is_culprit)
     }
 }
 

@@ -48,7 +48,7 @@ impl Foreground {
     /// Returns the opacity of a message that is not lost.
     pub fn opacity(&self, message: &MessageFrame) -> f64 {
         let is_spotlit = self.spotlit_nodes.iter().any(|id| [message.from, message.to].contains(id));
-        match (self.spotlit_nodes.is_empty(), message.held, is_spotlit) {
+        match (self.spotlit_nodes.is_empty(), message.is_blocked, is_spotlit) {
             (true, ..) | (_, false, true) => 1.0,
             (_, true, _) => HELD_OPACITY,
             _ => DIMMED_OPACITY,

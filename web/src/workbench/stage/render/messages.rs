@@ -80,7 +80,7 @@ impl Renderer {
             || frame.nodes.iter().any(|node| node.id == message.to && node.status() == NodeStatus::Crashed);
         let obstacle = match crossing {
             Some(crossing) => (crossing - PARTITION_GAP / route.length).max(0.04),
-            None if message.held && receiver_crashed() => AT_RECEIVER,
+            None if message.is_blocked && receiver_crashed() => AT_RECEIVER,
             None => MIDWAY,
         };
         blocked_progress(message, frame.time, obstacle)
@@ -320,8 +320,8 @@ fn is_blocked(message: &MessageFrame) -> bool {
         // The network drops a message at the time it is sent. Any later loss happens at the receiver.
         return message.due == message.sent;
     }
-    let was_retransmitted = message.left > message.sent;
-    message.held || was_retransmitted
+    let was_retransmitted = message.departed > message.sent;
+    message.is_blocked || was_retransmitted
 }
 
 /// Returns the progress of a message that is not blocked. One that was lost on arrival stays at the receiver.
@@ -339,11 +339,11 @@ fn unblocked_progress(message: &MessageFrame, now: u64) -> f64 {
 /// Returns the progress of a blocked message. It stops at `obstacle`, and continues from there once it is
 /// retransmitted.
 fn blocked_progress(message: &MessageFrame, now: u64, obstacle: f64) -> f64 {
-    if message.lost || message.held {
+    if message.lost || message.is_blocked {
         return approach_fraction(message, now) * obstacle;
     }
-    let latency = message.due.saturating_sub(message.left).max(1) as f64;
-    obstacle + (1.0 - obstacle) * (now.saturating_sub(message.left) as f64 / latency).min(1.0)
+    let latency = message.due.saturating_sub(message.departed).max(1) as f64;
+    obstacle + (1.0 - obstacle) * (now.saturating_sub(message.departed) as f64 / latency).min(1.0)
 }
 
 /// Returns the fraction of the distance to its obstacle that a blocked message has covered. It starts above
@@ -359,11 +359,15 @@ mod tests {
     #[test]
     fn a_held_message_waits_at_the_obstacle_until_it_is_retransmitted() {
         // Sent at 0, retransmitted at 200 ms, due at 210 ms.
-        let held =
-            MessageFrame { due: 210_000_000, left: 200_000_000, held: true, ..MessageFrame::default() };
+        let held = MessageFrame {
+            due: 210_000_000,
+            departed: 200_000_000,
+            is_blocked: true,
+            ..MessageFrame::default()
+        };
         let progress = [0, 4_000_000, 100_000_000, 209_000_000].map(|now| blocked_progress(&held, now, 0.4));
         assert!(is_blocked(&held) && progress.is_sorted() && progress[3] <= 0.4, "{progress:?}");
-        let resent = MessageFrame { held: false, ..held };
+        let resent = MessageFrame { is_blocked: false, ..held };
         let progress = [200_000_000, 205_000_000, 210_000_000].map(|now| blocked_progress(&resent, now, 0.4));
         assert!(is_blocked(&resent) && (progress[1] - 0.7).abs() < 1e-9, "{progress:?}");
         assert_eq!((progress[0], progress[2]), (0.4, 1.0));

@@ -122,10 +122,12 @@ impl<'a> Outline<'a> {
     /// Explains the highlighted results whose one line leaves something out.
     fn explanations(&mut self, failures: &'a Failures) {
         let mut rows = Vec::new();
-        for ([part, failure], cell) in failures.labeled_cells().filter(|(_, cell)| cell.why != cell.reason) {
+        for ([part, failure], cell) in
+            failures.labeled_cells().filter(|(_, cell)| cell.explanation != cell.reason)
+        {
             let mut all = failures.parts.iter().chain(&failures.system);
             if all.any(|row| row.cells[row.featured] == *cell) {
-                rows.push(plain_row(&[part, failure, cell.why.clone()]));
+                rows.push(plain_row(&[part, failure, cell.explanation.clone()]));
             }
         }
         if !rows.is_empty() {

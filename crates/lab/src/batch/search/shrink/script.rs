@@ -32,7 +32,7 @@ pub(super) fn sent_operations(scenario: &Scenario, pins_nodes: bool) -> Option<V
     };
     let mut operations = Vec::new();
     for (index, record) in history.records().iter().enumerate() {
-        let Event::Invoke(call) = &record.what else { continue };
+        let Event::Invoke(call) = &record.entry else { continue };
         let client = experiment.process_name(record.process);
         // Servers also appear in the history, for example when a broker delivers a message.
         if !history.is_workload(record) || experiment.timeline.servers.contains(&client) {
@@ -84,10 +84,10 @@ fn decode(
     Some(match *call {
         Call::Work => return None,
         Call::Read { key } => (Function::Read, key, None),
-        Call::Write { key, value: Call::NOTHING } => (Function::Delete, key, None),
+        Call::Write { key, value: Call::DELETED } => (Function::Delete, key, None),
         Call::Write { key, value } => (write, key, Some(scalar(value))),
         Call::Cas { key, old, new } => (Function::Cas, key, Some(json!([old.map(scalar), scalar(new)]))),
-        Call::Other(ObjectCall { function, key, value, other, .. }) => {
+        Call::Other(ObjectCall { function, key, value, second_key, .. }) => {
             let function = Function::ALL.into_iter().find(|candidate| *candidate as u8 == function)?;
             let step = |step: Step| match step.append {
                 0 => json!(["r", names::raw_key(step.key)]),
@@ -95,8 +95,8 @@ fn decode(
             };
             let value = match function {
                 Function::Transact => Some(Step::decode(history.list(record)).map(step).collect()),
-                Function::Transfer => Some(json!([names::raw_key(other), value])),
-                Function::Insert => Some(json!([other, scalar(value)])),
+                Function::Transfer => Some(json!([names::raw_key(second_key), value])),
+                Function::Insert => Some(json!([second_key, scalar(value)])),
                 _ => (value != 0).then(|| scalar(value)),
             };
             (function, key, value)

@@ -17,20 +17,20 @@ fn layout(plot: &Plot<'_>) -> IntervalLayout {
     let viewport = Viewport {
         x: &|time| plot.x(time),
         y: &|node| plot.y(node),
-        lane: plot.lane_height(),
+        lane_height: plot.lane_height(),
         left: plot.area.x,
         right: plot.area.right(),
-        wide: &|text| SMALL_FONT.width(text),
+        text_width: &|text| SMALL_FONT.width(text),
     };
     lay_out(&plot.diagram.lanes, &viewport)
 }
 
 pub(super) fn draw_bars(plot: &Plot<'_>, drawing: &mut Drawing, hues_are_shards: bool) {
-    let IntervalLayout { bars, doubts: uncertainty_bars, .. } = layout(plot);
+    let IntervalLayout { bars, uncertainty_bars, .. } = layout(plot);
     for bar in &bars {
         let (color, area) =
-            (Color::of_hue(bar.hue, hues_are_shards), rect(bar.x.0, bar.top, bar.x.1 - bar.x.0, bar.tall));
-        match bar.form() {
+            (Color::of_hue(bar.hue, hues_are_shards), rect(bar.x.0, bar.top, bar.x.1 - bar.x.0, bar.height));
+        match bar.style() {
             IntervalStyle::Lease => draw_lease(drawing, color, bar, area),
             IntervalStyle::Lock => drawing.rects(vec![area], color.into()),
             IntervalStyle::Wait => draw_wait(drawing, bar, area),
@@ -40,7 +40,7 @@ pub(super) fn draw_bars(plot: &Plot<'_>, drawing: &mut Drawing, hues_are_shards:
 }
 
 pub(super) fn draw_labels(plot: &Plot<'_>, drawing: &mut Drawing) {
-    for label in layout(plot).words {
+    for label in layout(plot).labels {
         let color = if label.inside { Color::INK } else { Color::MUTED };
         let at = point(label.x, label.y - BASELINE_OFFSET);
         drawing.backed_text(at, Align::Left, SMALL_FONT, color, &label.text);
@@ -50,14 +50,15 @@ pub(super) fn draw_labels(plot: &Plot<'_>, drawing: &mut Drawing) {
 /// Returns a vertical line at each end of a bar that is inside the window, and one at its expiry.
 fn edges(bar: &IntervalBar, area: Rect) -> Vec<Vec<Point>> {
     let (starts_in_view, ends_in_view) = bar.ends;
-    let positions = [starts_in_view.then_some(area.x), ends_in_view.then_some(area.right()), bar.over];
+    let positions = [starts_in_view.then_some(area.x), ends_in_view.then_some(area.right()), bar.expiry_x];
     positions.into_iter().flatten().map(|x| vec![point(x, area.y), point(x, area.bottom())]).collect()
 }
 
 /// Draws a lease as a translucent band. Any part after it expired by the node's own clock is only outlined.
 fn draw_lease(drawing: &mut Drawing, color: Color, bar: &IntervalBar, area: Rect) {
-    drawing.rects(vec![Rect { width: bar.over.unwrap_or(area.right()) - area.x, ..area }], color.at(0.28));
-    if let Some(expiry) = bar.over {
+    drawing
+        .rects(vec![Rect { width: bar.expiry_x.unwrap_or(area.right()) - area.x, ..area }], color.at(0.28));
+    if let Some(expiry) = bar.expiry_x {
         let expired = rect(expiry, area.y + 0.75, area.right() - expiry, area.height - 1.5);
         drawing.outline(expired, color.stroke(1.5).dashed());
     }
@@ -85,7 +86,7 @@ fn draw_wait(drawing: &mut Drawing, bar: &IntervalBar, area: Rect) {
 /// Draws a clock reading as an error bar from the earliest to the latest possible time, with a hollow dot at
 /// the true time. A dotted line marks the timestamp that the node is waiting for, if it is in that range.
 fn draw_uncertainty(drawing: &mut Drawing, bar: &UncertaintyBar) {
-    let UncertaintyBar { x: (left, right), y, at: true_time_x, date: timestamp_x, line: lane_y } = *bar;
+    let UncertaintyBar { x: (left, right), y, true_time_x, timestamp_x, line_y: lane_y } = *bar;
     if (left - 0.5..=right + 0.5).contains(&timestamp_x) {
         drawing.line(point(timestamp_x, lane_y), point(timestamp_x, y), Color::INK.stroke(1.0).dotted());
     }

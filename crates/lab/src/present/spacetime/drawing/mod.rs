@@ -122,7 +122,7 @@ impl<'a> Plot<'a> {
 
     /// Returns when a lane's node first started, or `None` if it has not by the end of the window.
     fn join_time(&self, lane: &Lane) -> Option<u64> {
-        lane.born.filter(|time| *time < self.start + self.length)
+        lane.started.filter(|time| *time < self.start + self.length)
     }
 
     /// Returns n such that naming every n-th lane keeps the names from overlapping.

@@ -15,7 +15,6 @@ const ARROWHEAD_HALF_WIDTH: f64 = 3.0;
 
 /// How strongly messages and events are drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Emphasis {
     /// Nothing is selected.
     Normal,

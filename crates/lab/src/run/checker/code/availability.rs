@@ -28,7 +28,7 @@ pub(crate) fn unready_server(experiment: &Experiment) -> Option<(u32, &'static s
     let testbed = Testbed::of(experiment.simulation.as_ref())?;
     let server =
         testbed.members().iter().zip(&experiment.simulation.core().nodes).position(|(member, node)| {
-            let has_restarted = node.life > 0;
+            let has_restarted = node.incarnation > 0;
             node.up && !has_restarted && member.server().is_some_and(|server| !server.is_ready())
         })?;
     let case = if testbed.directory().workload == Workload::Broadcast { "topology" } else { "sentence" };

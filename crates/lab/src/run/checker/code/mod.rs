@@ -197,7 +197,7 @@ impl CodeChecker {
         let client = testbed.members().get(node as usize)?.client()?;
         let ended_count = self.ended_counts.entry(node).or_default();
         let exchange = client.exchange(*ended_count);
-        if let Event::Complete { invoke, .. } = record.what {
+        if let Event::Complete { invoke, .. } = record.entry {
             *ended_count += 1;
             let index = self.operation_at(invoke)?;
             self.operations[index].end = Some((moment, exchange?.clone()));

@@ -113,7 +113,7 @@ impl Isolation {
     pub(super) fn end(&mut self, index: usize, operation: &Operation) {
         self.endpoints.push(Endpoint::End(index));
         let outcome = match operation.reply() {
-            Some(_) => Outcome::Done,
+            Some(_) => Outcome::Committed,
             None if operation.has_failed() => Outcome::Failed,
             None => Outcome::Unknown,
         };
@@ -207,13 +207,13 @@ impl Isolation {
     fn describe_link(&self, cycle: &[Link], from: usize) -> Dependency {
         let to = (from + 1) % cycle.len();
         let number = |id: &u32| self.values.value(*id) as i64;
-        let (kind, key, before, after) = match &cycle[from].why {
-            Reason::Read { key, value } => (DependencyKind::WriteRead, *key, json!(null), number(value)),
-            Reason::Over { key, before, after } => {
+        let (kind, key, before, after) = match &cycle[from].dependency {
+            Reason::WriteRead { key, value } => (DependencyKind::WriteRead, *key, json!(null), number(value)),
+            Reason::WriteWrite { key, before, after } => {
                 (DependencyKind::WriteWrite, *key, json!(number(before)), number(after))
             }
-            Reason::Missed { key, saw, after } => {
-                let list: Vec<i64> = saw.iter().map(number).collect();
+            Reason::ReadWrite { key, result, after } => {
+                let list: Vec<i64> = result.iter().map(number).collect();
                 let read = if self.object == Object::List { json!(list) } else { json!(list.first()) };
                 (DependencyKind::ReadWrite, *key, read, number(after))
             }

@@ -11,7 +11,7 @@ use netsplit_checker::transactions::{
 
 /// Each write that followed a read of another transaction's value, as `(that transaction, the writer, why)`.
 fn overwrites(history: &Transactions) -> Vec<(u32, u32, Dependency)> {
-    let committed = || (0..history.len() as u32).filter(|id| history.info(*id).outcome == Outcome::Done);
+    let committed = || (0..history.len() as u32).filter(|id| history.info(*id).outcome == Outcome::Committed);
     let mut writers = BTreeMap::new();
     for id in committed() {
         for step in history.steps(id) {
@@ -30,7 +30,7 @@ fn overwrites(history: &Transactions) -> Vec<(u32, u32, Dependency)> {
                     if let Some(before) = last_read.remove(&key)
                         && let Some(writer) = writers.get(&(key, before)).filter(|writer| **writer != id)
                     {
-                        found.push((*writer, id, Dependency::Over { key, before, after }));
+                        found.push((*writer, id, Dependency::WriteWrite { key, before, after }));
                     }
                 }
             }
@@ -54,15 +54,15 @@ pub(super) fn find(history: &Transactions, budget: u64) -> Option<Witness> {
     }
     let mut separated = Transactions::new(Object::Register);
     for (line, steps) in (1..).zip(&all_steps) {
-        separated.add_completed(None, Outcome::Done, steps, line).ok()?;
+        separated.add_completed(None, Outcome::Committed, steps, line).ok()?;
     }
     let report = transactions::check(&separated, KeyAssumption::Unknown, budget);
     let (_, cases) = report.anomalies.into_iter().find(|(anomaly, _)| anomaly.kind == Kind::G0)?;
     let Witness::Cycle(mut cycle) = cases.witnesses.into_iter().next()? else { return None };
     for link in &mut cycle {
-        if let Dependency::Over { key: register, .. } = link.why {
+        if let Dependency::WriteWrite { key: register, .. } = link.dependency {
             let (.., why) = &overwrites[register as usize];
-            link.why = why.clone();
+            link.dependency = why.clone();
         }
     }
     Some(Witness::Cycle(cycle))

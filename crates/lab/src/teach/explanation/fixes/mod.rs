@@ -340,7 +340,7 @@ fn replay_unharmed(case: &mut Case, changes: &Params, source: Source) -> Option<
 fn has_writes(run: &Experiment) -> bool {
     let history = run.instance().history();
     history.records().iter().any(|record| {
-        matches!(record.what, Event::Complete { outcome: checker::Outcome::Ok(_), .. })
+        matches!(record.entry, Event::Complete { outcome: checker::Outcome::Ok(_), .. })
             && matches!(history.call(record), Some(Call::Write { .. }))
     })
 }

@@ -1,7 +1,7 @@
 //! Random faults over random settings. The faults come from `chaos` entries, as in a user's document.
 
 use netsplit_protocols::registry::Algorithm;
-use netsplit_sim::fault::{FaultType, Target};
+use netsplit_sim::fault::{FaultType, TargetKind};
 use netsplit_testkit::documents;
 use serde_json::{Value, json};
 
@@ -27,8 +27,8 @@ fn document(algorithm: &Algorithm, seed: u64) -> Value {
         speed_up(&mut document["system"]);
     }
     // A lost disk excuses nearly every promise, so it would hide what the other faults break.
-    let drawn =
-        FaultType::universal().filter(|fault| fault.target() != Target::Message && fault.id() != "disk_lost");
+    let drawn = FaultType::universal()
+        .filter(|fault| fault.target() != TargetKind::Message && fault.id() != "disk_lost");
     // Each run has only some of the kinds, for the same reason.
     let kinds: Vec<&str> =
         drawn.map(FaultType::id).filter(|id| *id == "crash" || bits(id) % 4 == 0).collect();

@@ -53,7 +53,7 @@ impl Service {
 /// a system that runs no such job.
 fn batch_job_has_recovered(experiment: &Experiment, document: &Value) -> Option<bool> {
     let finished_jobs =
-        |experiment: &Experiment| experiment.report().metrics.own.get("jobs_finished").copied();
+        |experiment: &Experiment| experiment.report().metrics.system_series.get("jobs_finished").copied();
     let system = &experiment.document().system;
     let series = netsplit_protocols::registry::find(&system.pattern, &system.algorithm)?.series;
     series.iter().find(|series| series.id == "jobs_finished")?;
@@ -71,7 +71,7 @@ fn batch_job_has_recovered(experiment: &Experiment, document: &Value) -> Option<
 
 /// Whether a blockchain has grown and all of its nodes are on one tip. Returns `None` for any other system.
 fn chain_has_converged(experiment: &Experiment) -> Option<bool> {
-    let metrics = experiment.report().metrics.own;
+    let metrics = experiment.report().metrics.system_series;
     // An eclipsed shop may be on the attacker's chain.
     let is_eclipsed =
         experiment.document().system.params.get("attack").is_some_and(|attack| attack == "eclipse");
@@ -94,7 +94,7 @@ impl Progress {
     /// Returns `None` for a system that runs no streaming job.
     fn of(experiment: &Experiment) -> Option<Self> {
         experiment.instance().algorithm().series.iter().find(|series| series.id == "input_lag")?;
-        let metrics = experiment.report().metrics.own;
+        let metrics = experiment.report().metrics.system_series;
         let lag = metrics["input_lag"];
         Some(Self { results: metrics["results"] - metrics["duplicates"] + metrics["lost_results"], lag })
     }

@@ -3,7 +3,7 @@
 use netsplit_lab::Experiment;
 use netsplit_protocols::registry::Algorithm;
 use netsplit_sim::draw;
-use netsplit_sim::fault::{FaultType, Target};
+use netsplit_sim::fault::{FaultType, TargetKind};
 use netsplit_sim::time::SECOND;
 use netsplit_testkit::documents;
 use serde_json::{Value, json};
@@ -25,7 +25,7 @@ pub(super) fn cells(algorithm: &Algorithm) -> Vec<Cell> {
             let seed = draw::hash_bytes(name.as_bytes()) % 100;
             let mut document = default_document(algorithm, seed);
             fault["at"] = json!(format!("{FAULT_START_SECONDS}s"));
-            if declared.target() == Target::Message && !aim_at_message(&mut fault, &document) {
+            if declared.target() == TargetKind::Message && !aim_at_message(&mut fault, &document) {
                 continue;
             }
             document["faults"] = json!([fault]);
@@ -39,7 +39,7 @@ pub(super) fn cells(algorithm: &Algorithm) -> Vec<Cell> {
 fn variants(declared: FaultType, algorithm: &Algorithm, probe: &Experiment) -> Vec<(String, Value)> {
     let mut variants = Vec::new();
     for (field, target) in targets(declared, algorithm, probe) {
-        for duration in if declared.lasts() { &DURATIONS[..] } else { &[""] } {
+        for duration in if declared.has_duration() { &DURATIONS[..] } else { &[""] } {
             for host in if declared.id() == "crash" { &[false, true][..] } else { &[false] } {
                 let mut fault = json!({"kind": declared.id()});
                 for (field, value) in [(field, target.as_str()), ("for", duration)] {
@@ -60,7 +60,7 @@ fn variants(declared: FaultType, algorithm: &Algorithm, probe: &Experiment) -> V
 
 /// For each role: its first node (often the leader), its last node, and all of its nodes at once.
 fn targets(declared: FaultType, algorithm: &Algorithm, probe: &Experiment) -> Vec<(&'static str, String)> {
-    if declared.target() == Target::Traffic {
+    if declared.target() == TargetKind::Traffic {
         return vec![("node", String::new())];
     }
     let frame = probe.frame();
@@ -73,7 +73,7 @@ fn targets(declared: FaultType, algorithm: &Algorithm, probe: &Experiment) -> Ve
         if let [_, .., last] = names[..] {
             targets.push(("node", last.to_owned()));
             // Only a backup helps when every disk is lost.
-            if declared.id() != "disk_lost" && declared.target() != Target::Message {
+            if declared.id() != "disk_lost" && declared.target() != TargetKind::Message {
                 targets.push(("role", role.id.to_owned()));
             }
         }

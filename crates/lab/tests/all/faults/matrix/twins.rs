@@ -3,7 +3,7 @@
 use netsplit_lab::scenario::twins::twin_name;
 use netsplit_protocols::registry::{self, Algorithm};
 use netsplit_sim::draw;
-use netsplit_sim::fault::{FaultType, Target};
+use netsplit_sim::fault::{FaultType, TargetKind};
 use netsplit_testkit::documents;
 use serde_json::{Value, json};
 
@@ -35,11 +35,11 @@ fn further_faults(twin: &str, half: &[&str]) -> Vec<(&'static str, Option<Value>
     let side = [&[twin, "c1"], half].concat();
     let separation = json!({"at": "2s", "for": "3s", "kind": "partition", "nodes": side});
     let mut faults = vec![("alone", None), ("separated", Some(separation))];
-    for declared in
-        FaultType::universal().filter(|fault| !matches!(fault.target(), Target::Message | Target::Traffic))
+    for declared in FaultType::universal()
+        .filter(|fault| !matches!(fault.target(), TargetKind::Message | TargetKind::Traffic))
     {
         let mut fault = json!({"at": "3s", "kind": declared.id(), "node": twin});
-        if declared.lasts() {
+        if declared.has_duration() {
             fault["for"] = json!("3s");
         }
         faults.push((declared.id(), Some(fault)));

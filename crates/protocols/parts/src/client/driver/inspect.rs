@@ -9,14 +9,14 @@ use crate::client::function_code;
 
 impl Client {
     /// Estimates the heap bytes that a clone allocates.
-    pub fn heap(&self) -> usize {
+    pub fn heap_bytes(&self) -> usize {
         let state_size = |state: &OptionalState| {
             size_of::<OptionalState>()
                 + state.slot_owners.len() * size_of::<(u64, NodeId)>()
                 + size_of_val(&state.slot_map.ranges[..])
         };
         let optional_bytes = self.optional_state.as_deref().map_or(0, state_size);
-        self.pending.len() * size_of::<(u64, Pending)>() + optional_bytes + self.deadlines.heap()
+        self.pending.len() * size_of::<(u64, Pending)>() + optional_bytes + self.deadlines.heap_bytes()
     }
 
     pub fn digest(&self) -> u64 {
@@ -64,7 +64,7 @@ impl Client {
         }
         if detail == Detail::Full {
             view.items.push(Item::Fact("client-unknown", self.unknown_count.to_string()));
-            if self.session > 0 && !self.config.opaque {
+            if self.session > 0 && !self.config.has_opaque_session {
                 view.items.push(Item::Fact("client-session", self.session.to_string()));
             }
         }

@@ -2,7 +2,7 @@
 //!
 //! An *operation* is one entry in the history, and the client makes one or more *attempts* at it. `number`
 //! identifies the operation. `self.server` is the client's default server, which is the presumed leader with
-//! [`Route::Leader`]. With [`Route::Map`], the client instead remembers an owner for each *slot*, a group of
+//! [`Route::Leader`]. With [`Route::SlotMap`], the client instead remembers an owner for each *slot*, a group of
 //! keys that are stored together.
 
 use netsplit_sim::NodeId;
@@ -37,7 +37,7 @@ impl Client {
         ctx: &ClientCtx<'_>,
     ) -> NodeId {
         // Requests go to a library in the client's own process.
-        if self.config.route == Route::Own {
+        if self.config.route == Route::Library {
             return ctx.me();
         }
         let number = operation.number;
@@ -76,15 +76,15 @@ impl Client {
     }
 
     /// Sends later requests to `node`: all of them with [`Route::Leader`], and those in `key`'s slot with
-    /// [`Route::Map`].
+    /// [`Route::SlotMap`].
     pub(super) fn update_route(&mut self, key: u64, node: NodeId) {
         match self.config.route {
             Route::Leader => self.server = node,
-            Route::Map => {
+            Route::SlotMap => {
                 let slot = (self.config.slot)(key);
                 self.optional_state.get_or_insert_default().slot_owners.insert(slot, node);
             }
-            Route::Sticky | Route::Any | Route::Session | Route::Own => {}
+            Route::Sticky | Route::Any | Route::Session | Route::Library => {}
         }
     }
 
@@ -105,7 +105,7 @@ impl Client {
         // server only if that server just turned the request away. A slot's owner is always replaced, because
         // each slot is routed separately from the default server.
         let tried_default_server = self.server == target;
-        let routes_by_slot = self.config.route == Route::Map;
+        let routes_by_slot = self.config.route == Route::SlotMap;
         let affects_route = hint.is_some() || tried_default_server || routes_by_slot;
         if kind == Redirect::Permanent && affects_route {
             self.update_route(key, next);
@@ -114,7 +114,7 @@ impl Client {
         let Some(pending) = self.pending.get_mut(number) else { return };
         pending.target = next;
         // Like Redis Cluster's `ASKING`, the marker tells `next` that the request was sent there on purpose.
-        pending.asking = self.config.says_once && kind == Redirect::Temporary;
+        pending.asking = self.config.marks_asking && kind == Redirect::Temporary;
         pending.redirects += 1;
         let server_count = self.config.targets.len().max(1) as u32;
         if pending.redirects.is_multiple_of(server_count) {
@@ -122,7 +122,7 @@ impl Client {
             let workload = &self.config.workload;
             let pause = (workload.timeout / PAUSES_PER_TIMEOUT).max(workload.backoff).max(MIN_PAUSE);
             // The timer resends the attempt when the pause ends.
-            ctx.set_timer(pause, ClientTimer::Again(number, pending.attempt, pending.redirects));
+            ctx.set_timer(pause, ClientTimer::RedirectPause(number, pending.attempt, pending.redirects));
         } else {
             self.send(number, ctx);
         }

@@ -25,7 +25,7 @@ impl Client {
 
     /// Returns whether it is safe for servers to receive this operation twice.
     pub(super) fn can_repeat(&self, number: u64) -> bool {
-        let servers_deduplicate = !self.config.careful;
+        let servers_deduplicate = !self.config.gives_up_on_unknown_write;
         servers_deduplicate
             || self.pending.get(number).is_some_and(|pending| !pending.operation.function.may_write())
     }
@@ -50,7 +50,7 @@ impl Client {
             Answer::Refused(Cause::Unavailable) => {
                 self.select_next(reply.number, None, Execution::NotExecuted, ctx)
             }
-            Answer::Unsure(Cause::Unavailable) if self.can_repeat(reply.number) => {
+            Answer::Unknown(Cause::Unavailable) if self.can_repeat(reply.number) => {
                 self.select_next(reply.number, None, Execution::Unknown, ctx);
             }
             _ => return false,
@@ -90,7 +90,7 @@ impl Client {
         // Hints can form a cycle, so every round ends with a pause.
         if next == target || pending.redirects.is_multiple_of(server_count) {
             pending.phase = Phase::Pausing;
-            ctx.set_timer(PAUSE, ClientTimer::Again(number, pending.attempt, pending.redirects));
+            ctx.set_timer(PAUSE, ClientTimer::RedirectPause(number, pending.attempt, pending.redirects));
         } else {
             self.send(number, ctx);
         }

@@ -73,7 +73,7 @@ impl RaftScene<'_> {
         let name = |replica: &Replica| self.context.name(self.node(replica));
         if let Some(candidate) = self.supported_candidate(follower) {
             text!("scene-raft-voted", node = name(candidate)).into()
-        } else if follower.elected > 0 && follower.last_leader.term == follower.elected {
+        } else if follower.elected_term > 0 && follower.last_leader.term == follower.elected_term {
             Note::new(text!("scene-raft-stepped-down", term = follower.term), Tone::Warning)
         } else if let Some(candidate) = self.rejected_candidate(follower) {
             Note::new(text!("scene-raft-rejects", node = name(candidate)), Tone::Warning)

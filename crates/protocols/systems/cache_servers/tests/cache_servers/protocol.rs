@@ -36,7 +36,7 @@ fn a_hit_takes_one_round_trip_a_miss_two_and_a_query_and_a_write_deletes_all_cop
         sim.run(60 * SECOND + 500 * MILLISECOND, u64::MAX);
         let (mut open, mut cold, mut messages, mut kinds) = (None, copies > 1, 0, [0u64; 3]);
         for observation in engine::observations(&mut sim) {
-            match observation.what {
+            match observation.kind {
                 ObservationKind::Invoke(operation, _) => open = Some((operation.function, observation.time)),
                 ObservationKind::Complete(_, outcome, _) => {
                     assert!(matches!(outcome, Outcome::Ok(_)));
@@ -89,11 +89,11 @@ fn first_stale_seed(leases: bool, seeds: u64) -> Option<u64> {
                 .workload(workload.clone())
                 .build(),
         );
-        sim.watch(true);
+        sim.watch_invariants(true);
         sim.run(4 * SECOND, u64::MAX);
         engine::observations(&mut sim)
             .iter()
-            .any(|observation| matches!(observation.what, ObservationKind::Breach(_)))
+            .any(|observation| matches!(observation.kind, ObservationKind::Violation(_)))
     })
 }
 

@@ -37,7 +37,7 @@ fn a_hot_key_stays_on_one_server_of_sixteen() {
     let id = "twice-the-shards";
     let scenario = story(id);
     let busiest = |x: &Experiment| {
-        let shares = x.frame().split.expect("keys are split").shares;
+        let shares = x.frame().sharding.expect("keys are split").shares;
         let most = shares.iter().max_by(|a, b| a.load.total_cmp(&b.load)).expect("there are servers");
         (most.name.clone(), most.load, shares.len())
     };

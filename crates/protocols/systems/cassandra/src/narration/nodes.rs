@@ -36,7 +36,7 @@ pub(super) fn accepts_clients(context: &NarrationContext<'_>, server: &Server) -
 pub(super) fn waits_for_disk(context: &NarrationContext<'_>, server: &Server) -> bool {
     let config = &server.config;
     let lags = context.since(server.me.0, server.buffers.synced_at) > config.max_sync_lag();
-    context.core.nodes[server.me.index()].stalled
+    context.core.nodes[server.me.index()].is_disk_stalled
         && (config.commitlog_sync == CommitLog::Batch || config.lwt || lags)
 }
 
@@ -47,11 +47,11 @@ fn own_wait(context: &NarrationContext<'_>, server: &Server) -> Option<Reason> {
     Some(match (server.halted, server.own.status) {
         (Some(HaltReason::DiskFull | HaltReason::DiskFreed), _) => wait("why-cassandra-stopped").by([node]),
         (Some(HaltReason::JoinRefused(_)), _) | (_, Status::Left) => return None,
-        _ if state.full => wait("why-cassandra-disk-full").by([node]),
+        _ if state.is_disk_full => wait("why-cassandra-disk-full").by([node]),
         _ if waits_for_disk(context, server) => {
             wait("why-cassandra-disk-blocks").by([node]).setting("commitlog_sync")
         }
-        _ if state.stalled => wait("why-cassandra-disk-lags")
+        _ if state.is_disk_stalled => wait("why-cassandra-disk-lags")
             .timer(node, context.since(node, server.buffers.synced_at), config.max_sync_lag())
             .setting("commitlog_sync"),
         (_, Status::Rebuilding) if server.stage() == Stage::LearningRing => {

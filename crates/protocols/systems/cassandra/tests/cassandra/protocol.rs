@@ -341,9 +341,9 @@ fn run_with_random_faults(seed: u64, params: &[(&str, Value)], kinds: &[&str]) -
     let (mut observed, mut open, mut written, mut violations, mut answers) =
         (Vec::new(), Vec::new(), Vec::new(), Vec::new(), 0);
     sim.drain(&mut observed);
-    for Observation { node, what, .. } in observed {
-        match what {
-            ObservationKind::Breach(violation) => violations.push(violation.invariant),
+    for Observation { node, kind, .. } in observed {
+        match kind {
+            ObservationKind::Violation(violation) => violations.push(violation.invariant),
             ObservationKind::Invoke(operation, _) => open.push((node, operation)),
             ObservationKind::Complete(number, Outcome::Ok(_), _) => {
                 answers += 1;
@@ -427,7 +427,7 @@ fn reads_go_back_only_if_they_answer_before_their_repair() {
         sim.run(10 * SECOND, u64::MAX);
         let observed = engine::observations(&mut sim);
         observed.iter().any(
-            |event| matches!(&event.what, ObservationKind::Breach(violation) if violation.invariant == "reads_go_on"),
+            |event| matches!(&event.kind, ObservationKind::Violation(violation) if violation.invariant == "reads_go_on"),
         )
     };
     let seed = (0..200).find(|seed| goes_back("early_read", *seed)).expect("a seed that shows the mistake");

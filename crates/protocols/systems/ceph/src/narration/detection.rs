@@ -96,7 +96,7 @@ impl Snapshot<'_, '_> {
     fn disks(&self, silent: &[u32]) -> Option<Reason> {
         let faulty = self.up_osds(|osd| !self.context.can_sync(osd) && !silent.contains(&osd));
         let (full, stalled): (Vec<u32>, Vec<u32>) =
-            faulty.into_iter().partition(|osd| self.context.core.nodes[*osd as usize].full);
+            faulty.into_iter().partition(|osd| self.context.core.nodes[*osd as usize].is_disk_full);
         if stalled.is_empty() {
             return (!full.is_empty())
                 .then(|| self.holding_up("why-ceph-full-disk", self.groups_on(&full)).by(full));

@@ -31,7 +31,7 @@ fn racks(cluster: &Cluster<'_>) -> Vec<Group> {
         let group = Group::boxed(format!("rack-{number}"), text!("scene-ceph-rack", number = number))
             .groups(hosts.iter().map(host));
         let has_no_power =
-            group.all_nodes().iter().all(|osd| cluster.context.core.nodes[*osd as usize].silent);
+            group.all_nodes().iter().all(|osd| cluster.context.core.nodes[*osd as usize].is_powered_off);
         if has_no_power { group.note(Note::new(text!("scene-ceph-no-power"), Tone::Bad)) } else { group }
     };
     racks.iter().map(rack).collect()

@@ -30,7 +30,7 @@ fn two_replicas_serve_again_after_a_silent_osd_is_marked_down() {
 #[test]
 fn one_disk_is_full_long_before_all_are() {
     let (full, even) = (run_until(&story("ceph-full"), 40), run_until(&alternative("ceph-full"), 40));
-    let split = full.frame().split.expect("objects are split over disks");
+    let split = full.frame().sharding.expect("objects are split over disks");
     let objects: Vec<u64> = split.shares.iter().map(|share| share.keys).collect();
     let mean = objects.iter().sum::<u64>() as f64 / objects.len() as f64;
     println!("{objects:?}: {mean:.1} % on average");

@@ -32,12 +32,12 @@ fn single_client(read_share: f64) -> Workload {
 /// Returns each operation's latency and message count, excluding heartbeats and their replies.
 fn costs(setup: &Setup) -> Vec<(Nanos, usize)> {
     let mut sim = cluster(setup);
-    sim.listen(true);
+    sim.record_details(true);
     sim.run(10 * SECOND + SECOND / 2, u64::MAX);
     let (mut observations, mut began, mut spans) = (Vec::new(), 0, Vec::new());
     sim.drain(&mut observations);
-    for Observation { time, what, .. } in observations {
-        match what {
+    for Observation { time, kind, .. } in observations {
+        match kind {
             ObservationKind::Invoke(..) => began = time,
             ObservationKind::Complete(_, outcome, _) => {
                 assert!(matches!(outcome, Outcome::Ok(_)), "{outcome:?}");
@@ -106,9 +106,9 @@ fn run_with_faults(seed: u64) -> Result<(usize, usize), String> {
     sim.run(18 * SECOND, u64::MAX);
     let (mut observations, mut notes, mut answered) = (Vec::new(), Vec::new(), 0);
     sim.drain(&mut observations);
-    for Observation { time, node, what, .. } in observations {
-        match what {
-            ObservationKind::Breach(violation) => {
+    for Observation { time, node, kind, .. } in observations {
+        match kind {
+            ObservationKind::Violation(violation) => {
                 return Err(format!("seed {seed}: {notes:#?}, at {time} ns {violation:?}"));
             }
             ObservationKind::Complete(_, Outcome::Ok(_), _) => answered += usize::from(time > 15 * SECOND),

@@ -64,7 +64,7 @@ pub(crate) fn build(
         request.as_ref(),
     );
     followed.offer_choices(&mut scene);
-    scene.counters = counters(&servers, overview.split.moved, total_requests, context);
+    scene.counters = counters(&servers, overview.partitioning.moved, total_requests, context);
     Some(scene)
 }
 

@@ -44,8 +44,8 @@ impl Observer<Hosted<Shard>> for Run {
     fn observe(&mut self, observations: &[Observation]) -> Result<(), String> {
         self.clients.record(observations);
         for observation in observations {
-            match &observation.what {
-                ObservationKind::Breach(violation) => return Err(format!("{violation:?}")),
+            match &observation.kind {
+                ObservationKind::Violation(violation) => return Err(format!("{violation:?}")),
                 ObservationKind::Note(text, _) => {
                     self.left += usize::from(text.id == "ring-left");
                     self.handovers += usize::from(text.id == "ring-takes-over");
@@ -104,8 +104,8 @@ fn run_schedule(seed: u64, crashes: bool) -> Result<Run, String> {
         setup.workload.stop = 2 * SECOND + random(6) % (9 * SECOND);
     }
     let mut sim = consistent_hashing::cluster(&setup);
-    sim.watch(true);
-    sim.listen(true);
+    sim.watch_invariants(true);
+    sim.record_details(true);
     let act =
         |id: &str, node: Option<u32>| Action { id: id.to_owned(), node: node.map(NodeId), args: Vec::new() };
     if !random(2).is_multiple_of(3) {
@@ -137,7 +137,7 @@ fn run_schedule(seed: u64, crashes: bool) -> Result<Run, String> {
         return Err(format!("n{} never gets away", node + 1));
     }
     for key in 0..KEYS {
-        let owners: Vec<u32> = servers().filter(|node| sim.nodes()[*node as usize].keeps(key)).collect();
+        let owners: Vec<u32> = servers().filter(|node| sim.nodes()[*node as usize].owns_key(key)).collect();
         let [owner] = owners[..] else { return Err(format!("owners of {key}: {owners:?}")) };
         let stored = values(&sim, owner).get(&names::format_key(key)).cloned();
         let writes = || run.writes.values().filter(|written| written.key == key);

@@ -72,14 +72,14 @@ fn only_a_member_that_has_a_range_for_the_joiner_is_said_to_hand_one_over() {
     let algorithm = &CONSISTENT_HASHING;
     let setup = mixed::baseline(algorithm).spares(algorithm.spares).nodes(5).build();
     let mut sim = (algorithm.build)(&with_param(setup, "virtual_nodes", Value::Int(1)));
-    sim.listen(true);
+    sim.record_details(true);
     sim.schedule_action(SECOND, Action { id: "add_node".to_owned(), node: None, args: Vec::new() });
     sim.run(14 * SECOND, u64::MAX);
     let observations = engine::observations(&mut *sim);
     for id in ["ring-hands-over", "ring-takes-over"] {
         let notes = observations
             .iter()
-            .filter(|it| matches!(&it.what, ObservationKind::Note(text, _) if text.id == id));
+            .filter(|it| matches!(&it.kind, ObservationKind::Note(text, _) if text.id == id));
         assert_eq!(notes.count(), 1, "{id}");
     }
 }

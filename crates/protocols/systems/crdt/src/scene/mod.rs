@@ -87,7 +87,7 @@ impl<'a> Sites<'a> {
         let replicas: Vec<&Replica> = servers.iter().map(|(_, replica)| *replica).collect();
         let mut all_keys = Set::new();
         for replica in &replicas {
-            all_keys.extend(replica.kept.state.objects.keys().map(|key| (*key, ())));
+            all_keys.extend(replica.durable.state.objects.keys().map(|key| (*key, ())));
         }
         let (mut keys, numbered): (Vec<u64>, Vec<u64>) = all_keys.keys().partition(|key| is_name(**key));
         keys.extend(numbered);
@@ -120,20 +120,21 @@ impl<'a> Sites<'a> {
 
     /// Returns the number of one site's updates that each replica has seen.
     fn seen_from(&self, site: usize) -> impl Iterator<Item = u64> {
-        self.replicas.iter().map(move |replica| replica.kept.state.seen.vector()[site])
+        self.replicas.iter().map(move |replica| replica.durable.state.seen.vector()[site])
     }
 
     fn agree(&self, a: &Replica, b: &Replica) -> bool {
         let same = |key: &u64| {
-            a.kept.state.objects.get(key) == b.kept.state.objects.get(key) || a.value(*key) == b.value(*key)
+            a.durable.state.objects.get(key) == b.durable.state.objects.get(key)
+                || a.value(*key) == b.value(*key)
         };
         self.keys.iter().all(same)
     }
 
     fn state(&self, replica: &Replica) -> Note {
-        let seen = replica.kept.state.seen.vector();
+        let seen = replica.durable.state.seen.vector();
         let contradicts =
-            |other: &&Replica| other.kept.state.seen.vector() == seen && !self.agree(replica, other);
+            |other: &&Replica| other.durable.state.seen.vector() == seen && !self.agree(replica, other);
         let missing = self.updates().saturating_sub(seen.iter().sum());
         if self.replicas.iter().any(contradicts) {
             Note::new(text!("scene-crdt-diverged"), Tone::Bad)
@@ -157,7 +158,7 @@ impl<'a> Sites<'a> {
         if !is_editor || self.keys.len() != 1 {
             return label.state(state);
         }
-        let letters = pieces::of(home.kept.state.objects.values().next(), home);
+        let letters = pieces::of(home.durable.state.objects.values().next(), home);
         if letters.is_empty() || letters.len() > MAX_CARD_LETTERS {
             return label.state(state);
         }
@@ -175,7 +176,7 @@ impl<'a> Sites<'a> {
         for replica in &self.replicas {
             let id = format!("now-{}", self.context.name(replica.me));
             let cell = |key: &u64| {
-                let pieces = pieces::of(replica.kept.state.objects.get(key), replica);
+                let pieces = pieces::of(replica.durable.state.objects.get(key), replica);
                 pieces.iter().map(|piece| piece.chip().id(id.clone())).collect()
             };
             let row = Row::new(Header::node(replica.me), keys.iter().map(cell).collect());

@@ -83,10 +83,10 @@ fn steps<'a>(replicas: &[&'a Replica], histories: &'a [History]) -> Vec<Step<'a>
         .map(|run| Step { revisions: run.to_vec(), objects: Vec::new() })
         .collect();
     let mut last = steps.pop().unwrap_or(Step { revisions: Vec::new(), objects: Vec::new() });
-    last.objects = replicas.iter().map(|replica| replica.kept.state.objects.values().next()).collect();
+    last.objects = replicas.iter().map(|replica| replica.durable.state.objects.values().next()).collect();
 
     let starts =
-        histories.iter().zip(replicas).map(|(history, replica)| history.known_since(&replica.kept.state));
+        histories.iter().zip(replicas).map(|(history, replica)| history.known_since(&replica.durable.state));
     let known_since = starts.max().unwrap_or(0);
     steps.retain(|step| step.end() >= known_since);
     steps.drain(..steps.len().saturating_sub(COLUMNS - 1));

@@ -39,7 +39,8 @@ pub(super) fn add(scene: &mut Scene, replicas: &[&Replica]) {
     scene.board = Some(Board::Logs(tracks));
 
     let sent: u64 = replicas.iter().map(|replica| replica.sent).sum();
-    let updates = replicas.iter().map(|replica| replica.kept.state.seen.vector()[replica.me as usize]).sum();
+    let updates =
+        replicas.iter().map(|replica| replica.durable.state.seen.vector()[replica.me as usize]).sum();
     scene.counters = vec![
         Counter::count(text!("scene-crdt-updates"), updates),
         Counter::count(text!("scene-crdt-traffic"), (sent + 500) / 1000).unit("KB"),

@@ -41,7 +41,7 @@ fn replicas(sim: &Cluster<Hosted<Replica>>) -> impl Iterator<Item = &Replica> {
 }
 
 fn replicas_with_data(sim: &Cluster<Hosted<Replica>>) -> usize {
-    replicas(sim).filter(|replica| !replica.kept.state.objects.is_empty()).count()
+    replicas(sim).filter(|replica| !replica.durable.state.objects.is_empty()).count()
 }
 
 #[test]
@@ -54,12 +54,12 @@ fn an_update_waits_only_for_the_local_site() {
                 .workload(single_update())
                 .build(),
         );
-        sim.listen(true);
+        sim.record_details(true);
         sim.run(2 * SECOND, u64::MAX);
         let observations = engine::observations(&mut sim);
         let output = observations
             .iter()
-            .find(|observations| matches!(observations.what, ObservationKind::Complete(..)))
+            .find(|observations| matches!(observations.kind, ObservationKind::Complete(..)))
             .expect("answered");
         assert_eq!(output.time, SECOND + 2 * LATENCY + SYNC, "{by}");
     }
@@ -75,7 +75,7 @@ fn an_operation_goes_to_each_other_site_once() {
                 .workload(single_update())
                 .build(),
         );
-        sim.listen(true);
+        sim.record_details(true);
         let arrival_time = SECOND + LATENCY + SYNC + LATENCY;
         sim.run(arrival_time - 1, u64::MAX);
         assert_eq!(replicas_with_data(&sim), 1);
@@ -98,7 +98,7 @@ fn each_site_sends_its_state_once_a_round() {
                 .workload(single_update())
                 .build(),
         );
-        sim.listen(true);
+        sim.record_details(true);
         // Each replica starts at a random phase within the first interval.
         sim.run(40 * GOSSIP_INTERVAL + LATENCY - 1, u64::MAX);
         let sent = delivered_messages(&sim) - 2;
@@ -118,7 +118,7 @@ fn a_delta_crosses_each_link_once_and_then_traffic_stops() {
                 .workload(single_update())
                 .build(),
         );
-        sim.listen(true);
+        sim.record_details(true);
         sim.run(100 * SECOND, u64::MAX);
         let pairs = (sites * (sites - 1)) as usize;
         assert_eq!((delivered_messages(&sim), replicas_with_data(&sim)), (2 + 2 * pairs, sites as usize));
@@ -166,18 +166,18 @@ fn run_with_faults(algorithm: &Algorithm, seed: u64, choices: &[Choice]) -> Chao
     sim.run(45 * SECOND, u64::MAX);
     let observations = engine::observations(&mut sim);
     let violation = |kind: ObservationKind| {
-        if let ObservationKind::Breach(violation) = kind { Some(violation.invariant) } else { None }
+        if let ObservationKind::Violation(violation) = kind { Some(violation.invariant) } else { None }
     };
     let all_replicas: Vec<&Replica> = replicas(&sim).collect();
     let values = |replica: &Replica| -> Vec<(u64, Value)> {
-        replica.kept.state.objects.keys().map(|key| (*key, replica.value(*key))).collect()
+        replica.durable.state.objects.keys().map(|key| (*key, replica.value(*key))).collect()
     };
     ChaosRun {
-        updates: all_replicas[0].kept.state.seen.vector().iter().sum(),
+        updates: all_replicas[0].durable.state.seen.vector().iter().sum(),
         has_converged: all_replicas.iter().all(|replica| values(replica) == values(all_replicas[0])),
         violations: observations
             .into_iter()
-            .filter_map(|observations| violation(observations.what))
+            .filter_map(|observations| violation(observations.kind))
             .collect(),
     }
 }

@@ -243,7 +243,7 @@ impl Activity {
         change
     }
 
-    pub(crate) fn heap(&self) -> usize {
+    pub(crate) fn heap_bytes(&self) -> usize {
         let waits: usize = self.parts.iter().map(|part| size_of_val(&part.waits[..])).sum();
         size_of_val(&self.parts[..]) + 2 * size_of_val(&self.work[..]) + waits
     }

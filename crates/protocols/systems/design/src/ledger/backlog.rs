@@ -221,9 +221,9 @@ impl Backlog {
         self.taken(message);
     }
 
-    fn heap(&self) -> usize {
-        let waits: usize = self.partitions.values().map(|partition| partition.waits.heap()).sum();
-        size_of::<Self>() + self.messages.heap() + waits
+    fn heap_bytes(&self) -> usize {
+        let waits: usize = self.partitions.values().map(|partition| partition.waits.heap_bytes()).sum();
+        size_of::<Self>() + self.messages.heap_bytes() + waits
     }
 }
 
@@ -316,8 +316,8 @@ impl Backlogs {
         }
     }
 
-    pub(super) fn heap(&self) -> usize {
-        let uncommitted: usize = self.uncommitted.values().map(|(_, messages)| messages.heap()).sum();
-        self.backlogs.iter().map(Backlog::heap).sum::<usize>() + uncommitted
+    pub(super) fn heap_bytes(&self) -> usize {
+        let uncommitted: usize = self.uncommitted.values().map(|(_, messages)| messages.heap_bytes()).sum();
+        self.backlogs.iter().map(Backlog::heap_bytes).sum::<usize>() + uncommitted
     }
 }

@@ -218,9 +218,9 @@ impl Delivery {
         self.grace + MAX_DELAY
     }
 
-    pub(super) fn heap(&self) -> usize {
-        self.records.heap()
-            + self.handovers.heap()
+    pub(super) fn heap_bytes(&self) -> usize {
+        self.records.heap_bytes()
+            + self.handovers.heap_bytes()
             + self.pending.len() * size_of::<((u64, Nanos, u64), Pending)>()
     }
 }

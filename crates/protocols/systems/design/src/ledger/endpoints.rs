@@ -50,7 +50,10 @@ impl EndpointMeters {
         }
     }
 
-    pub(super) fn heap(&self) -> usize {
-        self.0.values().map(|it| it.meter.heap() + it.latencies.heap() + it.failure_latencies.heap()).sum()
+    pub(super) fn heap_bytes(&self) -> usize {
+        self.0
+            .values()
+            .map(|it| it.meter.heap_bytes() + it.latencies.heap_bytes() + it.failure_latencies.heap_bytes())
+            .sum()
     }
 }

@@ -209,9 +209,9 @@ impl Findings {
             .filter(move |case| finding != Finding::Unshipped || self.accounts.get(case.order).is_unshipped())
     }
 
-    pub(super) fn heap(&self) -> usize {
-        let cases: usize = self.cases.iter().map(Chunked::heap).sum();
-        let tables = self.accounts.heap() + self.writes.heap() + self.overwritten.heap();
+    pub(super) fn heap_bytes(&self) -> usize {
+        let cases: usize = self.cases.iter().map(Chunked::heap_bytes).sum();
+        let tables = self.accounts.heap_bytes() + self.writes.heap_bytes() + self.overwritten.heap_bytes();
         cases + tables + self.deadlines.len() * size_of::<Case>()
     }
 }

@@ -109,7 +109,7 @@ impl Meter {
         self.ends.range(self.ends.partition_point(|sample| sample.end + WINDOW <= now)..)
     }
 
-    pub(super) fn heap(&self) -> usize {
+    pub(super) fn heap_bytes(&self) -> usize {
         self.starts.len() * size_of::<Nanos>() + self.ends.len() * size_of::<Sample>()
     }
 }

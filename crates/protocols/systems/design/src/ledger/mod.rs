@@ -381,23 +381,23 @@ impl Ledger {
         }
     }
 
-    pub(crate) fn heap(&self) -> usize {
-        let meters: usize = self.meters.iter().map(Meter::heap).sum();
-        let lists = self.closed.heap()
-            + self.ids.heap()
-            + self.lags.heap()
-            + self.requests.heap()
-            + self.histories.heap()
-            + self.single_key_writes.as_ref().map_or(0, Chunked::heap);
-        self.open.iter().map(SpanMap::heap).sum::<usize>()
+    pub(crate) fn heap_bytes(&self) -> usize {
+        let meters: usize = self.meters.iter().map(Meter::heap_bytes).sum();
+        let lists = self.closed.heap_bytes()
+            + self.ids.heap_bytes()
+            + self.lags.heap_bytes()
+            + self.requests.heap_bytes()
+            + self.histories.heap_bytes()
+            + self.single_key_writes.as_ref().map_or(0, Chunked::heap_bytes);
+        self.open.iter().map(SpanMap::heap_bytes).sum::<usize>()
             + lists
             + meters
-            + self.endpoints.heap()
-            + self.activity.heap()
-            + self.backlogs.heap()
-            + self.observer.heap()
-            + self.findings.heap()
-            + self.streams.heap()
+            + self.endpoints.heap_bytes()
+            + self.activity.heap_bytes()
+            + self.backlogs.heap_bytes()
+            + self.observer.heap_bytes()
+            + self.findings.heap_bytes()
+            + self.streams.heap_bytes()
     }
 }
 

@@ -6,7 +6,6 @@ use netsplit_sim::time::Nanos;
 use crate::endpoint::EndpointId;
 use crate::message::{Answer, Ask, Refusal};
 
-/// The type of a span.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SpanKind {
     /// A user's request, from its start to its final answer, including the user's retries.

@@ -60,7 +60,7 @@ impl<V> SpanMap<V> {
     }
 
     /// Estimates the heap bytes that a clone allocates.
-    pub(crate) fn heap(&self) -> usize {
+    pub(crate) fn heap_bytes(&self) -> usize {
         size_of_val(&self.ids[..]) + size_of_val(&self.values[..])
     }
 }

@@ -132,11 +132,11 @@ impl Streams {
         }
     }
 
-    pub(super) fn heap(&self) -> usize {
+    pub(super) fn heap_bytes(&self) -> usize {
         let unread: usize = self.jobs.iter().map(|job| job.unread.len() * size_of::<Nanos>()).sum();
-        self.inputs.heap()
-            + self.outputs.heap()
+        self.inputs.heap_bytes()
+            + self.outputs.heap_bytes()
             + unread
-            + self.deliveries.iter().map(Delivery::heap).sum::<usize>()
+            + self.deliveries.iter().map(Delivery::heap_bytes).sum::<usize>()
     }
 }

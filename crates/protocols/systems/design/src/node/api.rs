@@ -111,8 +111,8 @@ impl Api {
         ending
     }
 
-    pub(crate) fn heap(&self) -> usize {
+    pub(crate) fn heap_bytes(&self) -> usize {
         // The disk has a second copy.
-        2 * self.state.heap()
+        2 * self.state.heap_bytes()
     }
 }

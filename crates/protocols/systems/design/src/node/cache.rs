@@ -162,7 +162,7 @@ impl Cache {
         }
     }
 
-    pub(crate) fn heap(&self) -> usize {
-        self.entries.heap() + self.leases.len() * size_of::<(u64, Lease)>()
+    pub(crate) fn heap_bytes(&self) -> usize {
+        self.entries.heap_bytes() + self.leases.len() * size_of::<(u64, Lease)>()
     }
 }

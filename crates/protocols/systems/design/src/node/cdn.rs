@@ -88,7 +88,7 @@ impl Edge {
         }
     }
 
-    pub(crate) fn heap(&self) -> usize {
-        self.objects.heap() + self.caller.heap()
+    pub(crate) fn heap_bytes(&self) -> usize {
+        self.objects.heap_bytes() + self.caller.heap_bytes()
     }
 }

@@ -67,7 +67,9 @@ impl Disk {
         is_written
     }
 
-    pub(crate) fn heap(&self) -> usize {
-        self.accounts.heap() + self.decided.heap() + self.transactions.len() * size_of::<Transaction>()
+    pub(crate) fn heap_bytes(&self) -> usize {
+        self.accounts.heap_bytes()
+            + self.decided.heap_bytes()
+            + self.transactions.len() * size_of::<Transaction>()
     }
 }

@@ -171,7 +171,7 @@ impl ErrorHandler {
         }
     }
 
-    pub(super) fn heap(&self) -> usize {
+    pub(super) fn heap_bytes(&self) -> usize {
         self.deliveries.len() * size_of::<(DeliveryId, Delivery)>()
     }
 }

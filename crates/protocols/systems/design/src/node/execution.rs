@@ -258,7 +258,7 @@ impl Execution {
         }
     }
 
-    pub(super) fn heap(&self) -> usize {
+    pub(super) fn heap_bytes(&self) -> usize {
         self.frames.len() * size_of::<(FrameId, Frame)>()
     }
 }

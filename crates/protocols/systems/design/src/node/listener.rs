@@ -70,7 +70,7 @@ impl Listener {
         }
     }
 
-    pub(super) fn heap(&self) -> usize {
+    pub(super) fn heap_bytes(&self) -> usize {
         self.clients.len() * size_of::<(u64, NodeId)>()
     }
 }

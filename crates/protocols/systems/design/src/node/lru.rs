@@ -96,7 +96,7 @@ impl Lru {
         self.by_use.clear();
     }
 
-    pub(crate) fn heap(&self) -> usize {
+    pub(crate) fn heap_bytes(&self) -> usize {
         // B-tree nodes are about half full.
         2 * self.entries.len() * (size_of::<(u64, Entry)>() + size_of::<(u64, u64)>())
     }

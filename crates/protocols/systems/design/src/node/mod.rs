@@ -350,7 +350,7 @@ impl Node for Process {
         });
     }
 
-    fn environment(&mut self, ctx: &mut Ctx<'_, Self>) {
+    fn traffic_changed(&mut self, ctx: &mut Ctx<'_, Self>) {
         self.handle(ctx, &mut |role, io| {
             if let Role::Users(users) = role {
                 users.schedule(io);
@@ -375,18 +375,18 @@ impl Node for Process {
         digest::of(&[self.spans, u64::from(load.0), u64::from(load.1)])
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         let own = match &self.role {
-            Role::Users(users) => users.caller.heap(),
-            Role::Service(service) => service.heap(),
-            Role::Cache(cache) => cache.heap(),
-            Role::Cdn(edge) => edge.heap(),
-            Role::GlobalBalancer(edge) => edge.caller.heap(),
-            Role::Api(api) => api.heap(),
-            Role::StandIn(listener) => listener.heap(),
+            Role::Users(users) => users.caller.heap_bytes(),
+            Role::Service(service) => service.heap_bytes(),
+            Role::Cache(cache) => cache.heap_bytes(),
+            Role::Cdn(edge) => edge.heap_bytes(),
+            Role::GlobalBalancer(edge) => edge.caller.heap_bytes(),
+            Role::Api(api) => api.heap_bytes(),
+            Role::StandIn(listener) => listener.heap_bytes(),
             Role::Bridge(_) => 0,
         };
-        own + self.role.pool().map_or(0, Pool::heap)
+        own + self.role.pool().map_or(0, Pool::heap_bytes)
     }
 
     fn observe(&self, _status: &NodeStatus, detail: Detail) -> NodeView {
@@ -474,7 +474,7 @@ impl Host for Process {
     }
 
     fn journal_heap(ledger: &Ledger) -> usize {
-        ledger.heap()
+        ledger.heap_bytes()
     }
 
     fn overview_of(composite: &Composite<Self>) -> ClusterView {

@@ -344,7 +344,7 @@ impl Pool {
         }
     }
 
-    pub(crate) fn heap(&self) -> usize {
+    pub(crate) fn heap_bytes(&self) -> usize {
         (self.busy() + self.queued()) as usize * size_of::<Task>()
             + self.instances.len() * size_of::<Instance>()
     }

@@ -348,9 +348,12 @@ impl Service {
         self.caller.start(call, io);
     }
 
-    pub(crate) fn heap(&self) -> usize {
-        let requests = self.requests.values().map(|request| size_of::<Request>() + request.execution.heap());
-        self.caller.heap() + requests.sum::<usize>() + self.error_handler.as_ref().map_or(0, |it| it.heap())
+    pub(crate) fn heap_bytes(&self) -> usize {
+        let requests =
+            self.requests.values().map(|request| size_of::<Request>() + request.execution.heap_bytes());
+        self.caller.heap_bytes()
+            + requests.sum::<usize>()
+            + self.error_handler.as_ref().map_or(0, |it| it.heap_bytes())
     }
 }
 

@@ -118,7 +118,7 @@ impl Sessions {
         }
     }
 
-    pub(super) fn heap(&self) -> usize {
+    pub(super) fn heap_bytes(&self) -> usize {
         self.open.len() * size_of::<(u64, Connection)>()
     }
 }

@@ -110,9 +110,10 @@ impl Run<'_> {
     pub(super) fn disk_times(&self, part: usize, node: u32) -> Option<DiskTimes> {
         let member = self.member(part)?;
         let (core, server) = (member.simulation().core(), server_of(member, node)?);
-        let (sync, queued) = (&core.meta[server.index()].sync, core.disk_backlog(server));
+        let (sync, queued) = (&core.meta[server.index()].sync_time, core.disk_backlog(server));
         let backlog = if queued / 2 > rare_sample(sync) { queued } else { 0 };
-        (!core.nodes[server.index()].stalled).then(|| DiskTimes { sync: sync.mean() as Nanos, backlog })
+        (!core.nodes[server.index()].is_disk_stalled)
+            .then(|| DiskTimes { sync: sync.mean() as Nanos, backlog })
     }
 
     /// Returns the usage of each limited resource on a part's running nodes.

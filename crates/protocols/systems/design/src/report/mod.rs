@@ -69,7 +69,6 @@ impl<'a> Run<'a> {
         self.composite.now()
     }
 
-    /// Returns the design.
     pub fn design(&self) -> &'a Design {
         &self.ledger().layout.design
     }

@@ -23,7 +23,6 @@ pub struct PartStats {
     /// The fraction of the time for which the busiest resource of its busiest running node was busy. It is `None` if
     /// the part has no limited resource, like users and load balancers, or no running node.
     pub load: Option<f64>,
-    /// That resource.
     pub resource: Option<Resource>,
     /// The 99th percentile of the latency, including failed calls, or `None` if no call ended.
     pub p99: Option<Nanos>,

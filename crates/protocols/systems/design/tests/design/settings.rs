@@ -122,7 +122,7 @@ fn outcome(scenario: &Scenario) -> Outcome {
         && let Some(part) = experiment.part("it").filter(|part| is_store(part))
     {
         let records = part.instance().history().records().iter();
-        facts.extend(records.map(|record| format!("{:?}", record.what)));
+        facts.extend(records.map(|record| format!("{:?}", record.entry)));
     }
     let run = run_of(&experiment);
     facts.extend(run.findings(Finding::Unshipped).map(|finding| format!("{finding:?}")));

@@ -53,7 +53,7 @@ impl<'a> Cluster<'a> {
     /// Returns whether a node's responses wait for a disk that is stalled or full.
     fn waits_for_disk(&self, node: u32) -> bool {
         let state = &self.context.core.nodes[node as usize];
-        state.full || state.stalled && self.config.storage == Storage::Durable
+        state.is_disk_full || state.is_disk_stalled && self.config.storage == Storage::Durable
     }
 
     fn answers(&self, coordinator: &Server, node: u32) -> bool {
@@ -124,10 +124,10 @@ impl<'a> Cluster<'a> {
     fn own_wait(&self, server: &Server) -> Option<Reason> {
         let (context, config, node) = (self.context, self.config, server.me.0);
         let state = &context.core.nodes[node as usize];
-        let started_empty = state.life > 0 && server.store.born == Some(state.life);
+        let started_empty = state.incarnation > 0 && server.store.born == Some(state.incarnation);
         let wait = if self.waits_for_disk(node) {
             about_timeout(Reason::degrading(Text::new("why-dynamo-no-disk")))
-        } else if state.stalled {
+        } else if state.is_disk_stalled {
             Reason::tolerated(Text::new("why-dynamo-stalled-buffer")).setting("storage")
         } else if started_empty && context.status(node).elapsed < config.interval {
             Reason::tolerated(Text::new("why-dynamo-empty-disk")).setting("copies")

@@ -18,7 +18,7 @@ pub(super) fn latest<'a>(cart: &Cart<'a>) -> Option<(u32, &'a Rewrite)> {
         is_settled
             && rewrite.read.len() > 1
             && *rewrite.written == *current.items
-            && rewrite.read.iter().all(|sibling| current.knows(&sibling.own))
+            && rewrite.read.iter().all(|sibling| current.knows(&sibling.dot))
     })
 }
 
@@ -50,7 +50,7 @@ pub(super) fn add_board(scene: &mut Scene, cart: &Cart<'_>, (client, merge): (u3
     table.rows.push(Row::new(Header::node(client), vec![Vec::new(), vec![result]]).note(note));
     scene.board = Some(Board::Versions(table));
     let legend = |sibling: &Version| {
-        let node = sibling.own.name.node;
+        let node = sibling.dot.writer.node;
         let label = text!("scene-dynamo-legend-sibling", node = cart.context.name(node));
         Chip::new(label).hue(node + 1).fill(Fill::Tinted)
     };
@@ -76,7 +76,7 @@ fn sibling_row(cart: &Cart<'_>, merger: u32, sibling: &Version) -> Row {
 }
 
 fn sibling_chip(sibling: &Version) -> Chip {
-    chip(&sibling.items).hue(sibling.own.name.node + 1)
+    chip(&sibling.items).hue(sibling.dot.writer.node + 1)
 }
 
 fn chip(items: &[u64]) -> Chip {

@@ -51,7 +51,7 @@ pub(super) fn add_board(scene: &mut Scene, cart: &Cart<'_>) {
         ];
     }
     scene.board = Some(Board::Versions(table.subtitle(subtitle)));
-    let hue = cart.latest.first().map_or(1, |version| version.own.name.node + 1);
+    let hue = cart.latest.first().map_or(1, |version| version.dot.writer.node + 1);
     scene.legend = vec![
         Chip::new(text!("scene-dynamo-legend-version")).hue(hue).fill(Fill::Tinted),
         Chip::new(text!("scene-dynamo-legend-stale")).fill(Fill::Tinted),
@@ -144,11 +144,11 @@ fn merkle_root(cart: &Cart<'_>, server: &Server) -> Option<Chip> {
 /// Creates a version's chip, in the color of the node that coordinated it.
 fn chip(cart: &Cart<'_>, version: &Version) -> Chip {
     let detail = match cart.config.versioning {
-        Versioning::Timestamps => text!("scene-dynamo-timestamp", time = duration(version.own.time)),
+        Versioning::Timestamps => text!("scene-dynamo-timestamp", time = duration(version.dot.time)),
         Versioning::Dots | Versioning::Clocks => format!("[{}]", format_clock(version)),
     };
     Chip::new(describe_stored(&version.items))
         .detail(detail)
-        .hue(version.own.name.node + 1)
+        .hue(version.dot.writer.node + 1)
         .fill(Fill::Tinted)
 }

@@ -8,7 +8,7 @@ fn final_outcome(scenario: &Scenario) -> (String, f64) {
     let x = run_until(scenario, 60);
     let last =
         x.event_log().page(Some("answer"), 100, 0).rows.pop().map(|row| row.sentence).unwrap_or_default();
-    let diverged = x.report().metrics.own["differ"];
+    let diverged = x.report().metrics.system_series["differ"];
     (last.split(" (request at").next().unwrap_or_default().to_owned(), diverged)
 }
 

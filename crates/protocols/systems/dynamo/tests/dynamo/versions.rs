@@ -10,10 +10,10 @@ use netsplit_system_dynamo::{
 
 /// A version made by this node with this context.
 fn new_version(node: u32, context: &Clock) -> Version {
-    let name = WriterId { node, birth: 0 };
-    let counter = context.iter().find(|entry| entry.name == name).map_or(1, |entry| entry.counter + 1);
-    let own = ClockEntry { name, counter, time: 0 };
-    Version { own, context: Arc::clone(context), items: Arc::new([]) }
+    let writer = WriterId { node, birth: 0 };
+    let counter = context.iter().find(|entry| entry.writer == writer).map_or(1, |entry| entry.counter + 1);
+    let dot = ClockEntry { writer, counter, time: 0 };
+    Version { dot, context: Arc::clone(context), items: Arc::new([]) }
 }
 
 #[test]
@@ -36,7 +36,7 @@ fn versions_evolve_as_in_the_papers_third_figure() {
         assert_eq!(merged(&both, &versions_of(&[&d5]), versioning), versions_of(&[&d5]));
         // Two clients both update D1, through the same coordinator.
         let mut other = new_version(x, &context(from_ref(&d1)));
-        other.own.counter = 3;
+        other.dot.counter = 3;
         let left = merged(&versions_of(&[&d2]), &versions_of(&[&other]), versioning).len();
         assert_eq!(left, if versioning == Versioning::Dots { 2 } else { 1 });
     }
@@ -44,9 +44,9 @@ fn versions_evolve_as_in_the_papers_third_figure() {
 
 #[test]
 fn merging_truncated_clocks_is_commutative() {
-    let entry = |node| ClockEntry { name: WriterId { node, birth: 0 }, counter: 1, time: 0 };
+    let entry = |node| ClockEntry { writer: WriterId { node, birth: 0 }, counter: 1, time: 0 };
     let version =
-        |node, past: &[ClockEntry]| Version { own: entry(node), context: past.into(), items: [].into() };
+        |node, past: &[ClockEntry]| Version { dot: entry(node), context: past.into(), items: [].into() };
     // The third descends from the second, and its clock has lost the first.
     let siblings: Versions = [version(0, &[]), version(2, &[entry(1)])].into();
     let second: Versions = [version(1, &[entry(0)])].into();
@@ -57,12 +57,12 @@ fn merging_truncated_clocks_is_commutative() {
 #[test]
 fn truncation_drops_the_oldest_clock_entry() {
     let entry = |node: u32| ClockEntry {
-        name: WriterId { node, birth: 0 },
+        writer: WriterId { node, birth: 0 },
         counter: 1,
         time: Nanos::from(node * 7 % 10),
     };
     let ten: Clock = (0..10).map(entry).collect();
     let left = truncate_clock(&ten, WriterId { node: 20, birth: 0 }, 10);
     assert_eq!(left[..], ten[1..]);
-    assert_eq!(truncate_clock(&ten, entry(3).name, 10).len(), 10);
+    assert_eq!(truncate_clock(&ten, entry(3).writer, 10).len(), 10);
 }

@@ -70,7 +70,7 @@ fn cost(setup: &Setup, function: Function, warm: bool) -> (Nanos, String) {
     let observations = engine::observations(&mut sim);
     let completion = observations
         .iter()
-        .rfind(|event| matches!(event.what, ObservationKind::Complete(_, Outcome::Ok(_), _)));
+        .rfind(|event| matches!(event.kind, ObservationKind::Complete(_, Outcome::Ok(_), _)));
     let mut messages = BTreeMap::new();
     for record in sim.core().trace.iter().skip(before).filter(|record| record.kind == Kind::Arrive) {
         let label = DYNAMODB.messages[record.label as usize].label;
@@ -123,9 +123,9 @@ const HOST_CRASH: FaultKind = FaultKind::Crash { host: true };
 /// The event notes and their times.
 fn notes(sim: &mut Cluster<Hosted<Member>>) -> Vec<(&'static str, Nanos)> {
     let observations = engine::observations(sim);
-    let note = |observation: Observation| match observation.what {
+    let note = |observation: Observation| match observation.kind {
         ObservationKind::Note(text, _) => Some((text.id, observation.time)),
-        ObservationKind::Breach(violation) => panic!("{violation:?}"),
+        ObservationKind::Violation(violation) => panic!("{violation:?}"),
         _ => None,
     };
     observations.into_iter().filter_map(note).collect()
@@ -157,7 +157,7 @@ fn a_new_leader_waits_for_the_earlier_lease() {
 #[test]
 fn one_follower_that_cannot_reach_the_leader_starts_no_election() {
     let mut sim = cluster(&idle_setup(&[]));
-    sim.listen(true);
+    sim.record_details(true);
     sim.schedule_fault(faults::on_link(3 * SECOND, 10 * SECOND, FaultKind::Cut, 0, 1));
     sim.run(12 * SECOND, u64::MAX);
     let notes = notes(&mut sim);
@@ -179,10 +179,10 @@ fn a_log_replica_restores_the_quorum_until_a_full_copy_is_back() {
         let observations = engine::observations(&mut sim);
         let completion = observations
             .iter()
-            .any(|event| matches!(event.what, ObservationKind::Complete(_, Outcome::Ok(_), _)));
+            .any(|event| matches!(event.kind, ObservationKind::Complete(_, Outcome::Ok(_), _)));
         assert_eq!(completion, writes, "{logs} log nodes");
         let joined = observations.iter().find(
-            |event| matches!(&event.what, ObservationKind::Note(text, _) if text.id == "dynamodb-log-replica"),
+            |event| matches!(&event.kind, ObservationKind::Note(text, _) if text.id == "dynamodb-log-replica"),
         );
         if let Some(joined) = joined {
             println!("n3 is silent from 3 s on, and a log replica votes after {} ns", joined.time);
@@ -218,7 +218,7 @@ fn another_node_in_the_zone_replaces_one_that_stays_down() {
 fn a_replica_that_lost_its_disk_votes_again_after_a_full_copy() {
     let mut sim =
         cluster(&idle_setup(&[("full_copy", Value::Duration(5 * SECOND)), ("log_nodes", Value::Int(0))]));
-    sim.listen(true);
+    sim.record_details(true);
     sim.schedule_action(2 * SECOND, operation(&sim, Function::Write));
     sim.schedule_fault(faults::on_nodes(3 * SECOND, None, FaultKind::LoseDisk, &[2]));
     sim.run(7 * SECOND, u64::MAX);
@@ -270,7 +270,7 @@ fn client_history(observations: &[Observation]) -> History {
     let mut open: BTreeMap<(u32, u64), usize> = BTreeMap::new();
     let mut history: History = Vec::new();
     for observation in observations {
-        match &observation.what {
+        match &observation.kind {
             ObservationKind::Invoke(operation, _) => {
                 open.insert((observation.node.0, operation.number), history.len());
                 history.push((*operation, observation.time, None));
@@ -325,7 +325,7 @@ fn weaker_settings_break_stronger_promises() {
             setup.workload =
                 Workload { clients: 4, rate: 60.0, keys: 2, stop: 6 * SECOND, ..Workload::default() };
             let mut sim = cluster(&setup);
-            sim.listen(true);
+            sim.record_details(true);
             sim.run(8 * SECOND, u64::MAX);
             let observations = engine::observations(&mut sim);
             stale_reads(&client_history(&observations)) > 0
@@ -361,12 +361,12 @@ fn guarantees_hold_under_random_faults() {
         }
         sim.run(30 * SECOND, u64::MAX);
         let observations = engine::observations(&mut sim);
-        for Observation { time, what, .. } in observations {
-            match what {
-                ObservationKind::Breach(violation) if violation.invariant == "no_write_dropped" => {
+        for Observation { time, kind, .. } in observations {
+            match kind {
+                ObservationKind::Violation(violation) if violation.invariant == "no_write_dropped" => {
                     dropped += 1
                 }
-                ObservationKind::Breach(violation) => panic!("seed {seed}, at {time} ns: {violation:?}"),
+                ObservationKind::Violation(violation) => panic!("seed {seed}, at {time} ns: {violation:?}"),
                 ObservationKind::Complete(_, Outcome::Ok(_), _) => {
                     answered += 1;
                     late_answers += u64::from(time > 16 * SECOND);

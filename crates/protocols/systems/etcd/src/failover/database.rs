@@ -110,7 +110,8 @@ impl Database {
         self.requests += 1;
         let number = self.requests * KEY_SLOTS + if function == Function::Read { key } else { NO_KEY };
         let operation = Operation { number, function, key, value, expected: self.assignment };
-        let request = Request { client: ctx.me(), operation, attempt: 0, work: 0, session: 0, patience: 0 };
+        let request =
+            Request { client: ctx.me(), operation, attempt: 0, work_draw: 0, session: 0, timeout: 0 };
         let member = NodeId((self.polls % u64::from(self.etcd_members)) as u32);
         ctx.send(member, ClientMessage::Request(request).into());
     }
@@ -177,7 +178,7 @@ impl Role<Node> for Database {
     fn receive(&mut self, _: NodeId, message: Envelope<Etcd>, ctx: &mut EtcdCtx<'_>) {
         match message {
             Envelope::Client(ClientMessage::Request(query)) if self.is_rebuilding => {
-                query.reply(Answer::Once(self.primary()), ctx);
+                query.reply(Answer::RedirectOnce(self.primary()), ctx);
             }
             Envelope::Client(ClientMessage::Request(query)) => query.reply(Answer::Ok(None), ctx),
             Envelope::Client(ClientMessage::Reply(reply)) => self.handle_reply(reply, ctx),

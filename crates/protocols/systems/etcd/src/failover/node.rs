@@ -41,8 +41,8 @@ impl Role<Node> for Server {
         self.synced(ticket, ctx);
     }
 
-    fn heap(&self) -> usize {
-        self.heap()
+    fn heap_bytes(&self) -> usize {
+        self.heap_bytes()
     }
 
     fn digest(&self) -> u64 {

@@ -8,7 +8,7 @@ use netsplit_sim::text;
 use netsplit_sim::time::SECOND;
 
 use super::Nodes;
-use crate::{Session, locks};
+use crate::{Session, is_lock_key};
 
 const MAX_CONTENDER_ROWS: usize = 5;
 /// The hue of the first contender. Lower ones would look like the first terms.
@@ -74,7 +74,7 @@ fn contender_row(node: u32, session: &Session, hue: u32, context: &SceneContext<
 /// Returns the lease of the oldest lock key, from its last renewal until it expires on the leader's clock.
 fn owner_lease(nodes: &Nodes<'_>, context: &SceneContext<'_>) -> Option<Span> {
     let (leader, server) = nodes.servers.iter().max_by_key(|(_, server)| server.lessor.term)?;
-    let lock_keys = server.store.keys.range_from(&crate::LOCK).take_while(|(key, _)| locks(**key));
+    let lock_keys = server.store.keys.range_from(&crate::LOCK).take_while(|(key, _)| is_lock_key(**key));
     let key = lock_keys.map(|(_, key)| key).min_by_key(|key| key.create_revision)?;
     let (owner, session) = nodes.contenders.iter().find(|(node, _)| u64::from(*node) == key.value)?;
     let expiry = context.true_time(*leader, *server.lessor.expiry.get(&key.lease)?);

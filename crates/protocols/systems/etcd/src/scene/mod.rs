@@ -86,7 +86,7 @@ fn mark_stalled_disks(scene: &mut Scene, nodes: &Nodes<'_>, context: &SceneConte
 }
 
 fn is_blocked(node: u32, server: &Server, context: &SceneContext<'_>) -> bool {
-    context.core.nodes[node as usize].stalled && server.replica.is_syncing()
+    context.core.nodes[node as usize].is_disk_stalled && server.replica.is_syncing()
 }
 
 fn add_sessions(scene: &mut Scene, nodes: &Nodes<'_>, context: &SceneContext<'_>) {

@@ -15,7 +15,7 @@ use netsplit_sim::history::{Function, ObservationKind, Operation, Outcome};
 use netsplit_sim::node::Action;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{Cluster, NodeId, Simulation};
-use netsplit_system_etcd::{self as etcd, ETCD, Member, Server, Session, locks};
+use netsplit_system_etcd::{self as etcd, ETCD, Member, Server, Session, is_lock_key};
 use netsplit_testkit::{SetupBuilder, engine, faults};
 
 pub type Etcd = Cluster<Hosted<Member>>;
@@ -112,7 +112,7 @@ impl Recorder {
     fn record(&mut self, sim: &mut Etcd) {
         let observations = engine::observations(sim);
         for observation in observations {
-            match observation.what {
+            match observation.kind {
                 // Lock operations are checked by the lab.
                 ObservationKind::Invoke(op, _) if op.number >= Operation::FIRST_BACKGROUND => {}
                 ObservationKind::Invoke(op, _) => {
@@ -158,7 +158,7 @@ impl Recorder {
                     };
                     self.history.complete(record, outcome, observation.time, observation.event);
                 }
-                ObservationKind::Breach(violation) => self.stats.violations.push(violation.invariant),
+                ObservationKind::Violation(violation) => self.stats.violations.push(violation.invariant),
                 _ => {}
             }
         }
@@ -218,7 +218,7 @@ fn schedule(seed: u64, bug: &'static str, check_history: bool) -> Result<Stats, 
     set("contenders", Value::Int((random(23, 0) % 4) as i64));
     set("pre_vote", Value::Bool(random(24, 0) & 1 == 0));
     let sync = Distribution::Constant(if random(25, 0) & 1 == 0 { MILLISECOND } else { 12 * MILLISECOND });
-    set("sync", Value::Law(sync));
+    set("sync", Value::Distribution(sync));
     let mut sim = engine::monitored(etcd::cluster(&setup));
     let members = sim.nodes().len() as u32;
     let first_client = members - setup.workload.clients;
@@ -298,10 +298,11 @@ fn schedule(seed: u64, bug: &'static str, check_history: bool) -> Result<Stats, 
         sim.run((sim.now() + STEP).min(RUN_TIME), 64);
         for server in servers(&sim) {
             let (replica, index) = (&server.replica, server.replica.me().0);
-            let before =
-                previous_counts.insert(index, [replica.truncated, replica.installed]).unwrap_or_default();
+            let before = previous_counts
+                .insert(index, [replica.truncated, replica.snapshots_installed])
+                .unwrap_or_default();
             recorder.stats.truncated += replica.truncated.saturating_sub(before[0]);
-            recorder.stats.snapshots += replica.installed.saturating_sub(before[1]);
+            recorder.stats.snapshots += replica.snapshots_installed.saturating_sub(before[1]);
         }
         recorder.record(&mut sim);
     }
@@ -350,7 +351,7 @@ fn check_recovery(sim: &mut Etcd, recorder: &mut Recorder) -> Result<(), String>
         sim.run(sim.now() + STEP, u64::MAX);
     }
     recorder.record(sim);
-    match servers(sim).iter().any(|server| server.store.keys.keys().any(|key| locks(*key))) {
+    match servers(sim).iter().any(|server| server.store.keys.keys().any(|key| is_lock_key(*key))) {
         true => Err("the lock's key outlived all leases".to_owned()),
         false => Ok(()),
     }

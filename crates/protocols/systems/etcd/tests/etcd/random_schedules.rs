@@ -5,7 +5,7 @@ use netsplit_sim::declare::Value;
 use netsplit_sim::history::{Observation, ObservationKind};
 use netsplit_sim::time::{MILLISECOND, SECOND};
 use netsplit_sim::{NodeId, Simulation};
-use netsplit_system_etcd::{self as etcd, Member, locks};
+use netsplit_system_etcd::{self as etcd, Member, is_lock_key};
 use netsplit_testkit::{engine, requested_seed, seeds, soak_seeds};
 
 use crate::etcd::harness::{Etcd, Stats, baseline, run_and_check_schedule, watched_violations};
@@ -74,10 +74,10 @@ fn a_key_that_outlives_its_lease_is_reported() {
     let mut setup = baseline().nodes(3).build();
     setup.settings.set("contenders", Value::Int(2)).expect("declared");
     let mut sim = etcd::cluster(&setup);
-    sim.watch(true);
+    sim.watch_invariants(true);
     let lease_of_lock = |sim: &Etcd| {
         let server = sim.nodes()[1].server().and_then(Member::server).expect("a member");
-        server.store.keys.iter().find(|(key, _)| locks(**key)).map(|(_, entry)| entry.lease)
+        server.store.keys.iter().find(|(key, _)| is_lock_key(**key)).map(|(_, entry)| entry.lease)
     };
     while lease_of_lock(&sim).is_none() {
         sim.run(5 * SECOND, 1);
@@ -85,7 +85,7 @@ fn a_key_that_outlives_its_lease_is_reported() {
     let new_violations = |sim: &mut Etcd| -> Vec<&'static str> {
         let observations = engine::observations(sim);
         let violated_invariant = |observation: Observation| {
-            if let ObservationKind::Breach(violation) = observation.what {
+            if let ObservationKind::Violation(violation) = observation.kind {
                 Some(violation.invariant)
             } else {
                 None

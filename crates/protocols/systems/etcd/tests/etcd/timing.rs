@@ -35,7 +35,7 @@ fn idle_cluster_with_timeout(
         Network::uniform(Profile::new(Distribution::Constant(5 * MILLISECOND), Transport::Stream));
     let mut set = |id: &str, value: Value| setup.settings.set(id, value).expect("declared");
     set("service", Value::Duration(0));
-    set("sync", Value::Law(Distribution::Constant(2 * MILLISECOND)));
+    set("sync", Value::Distribution(Distribution::Constant(2 * MILLISECOND)));
     set("heartbeat", Value::Duration(50 * MILLISECOND));
     set("election", Value::Duration(election));
     set("reads", Value::Choice(reads));
@@ -48,7 +48,7 @@ fn idle_cluster_with_timeout(
     first.set("election", Value::Duration(150 * MILLISECOND)).expect("declared");
     setup.overrides.push(("n1".to_owned(), first));
     let mut sim = etcd::cluster(&setup);
-    sim.watch(true);
+    sim.watch_invariants(true);
     sim.run(2 * SECOND, u64::MAX);
     assert!(servers(&sim)[0].replica.has_committed_in_term());
     sim
@@ -79,7 +79,7 @@ fn run_operation(
     let count = |sim: &dyn Simulation| sim.core().trace.iter().filter(between).count();
     let messages = count(sim) - count(control.as_ref());
     let observations = engine::observations(sim);
-    let found = observations.iter().find_map(|observation| match observation.what {
+    let found = observations.iter().find_map(|observation| match observation.kind {
         ObservationKind::Complete(_, Outcome::Ok(answer), _) if observation.time >= start => {
             Some((observation.time - start, answer))
         }
@@ -268,7 +268,7 @@ fn without_a_majority_only_serializable_reads_are_answered() {
             sim.run(at + 5 * SECOND, u64::MAX);
             let observations = engine::observations(&mut sim);
             let answered = observations.iter().any(|observation| {
-                matches!(observation.what, ObservationKind::Complete(_, Outcome::Ok(_), _))
+                matches!(observation.kind, ObservationKind::Complete(_, Outcome::Ok(_), _))
             });
             let expected = if reads == "serializable" { up > 0 } else { up.count_ones() * 2 > nodes };
             assert_eq!(answered, expected, "{reads}, function {function}, up {up:b} of {nodes}");
@@ -457,7 +457,7 @@ fn members_close_a_silent_connection_after_five_seconds() {
         .core()
         .trace
         .iter()
-        .find(|record| record.kind == Kind::Broken && record.time > start)
+        .find(|record| record.kind == Kind::ConnectionLost && record.time > start)
         .map(|record| record.time);
     assert!(broken.is_some_and(|at| (5 * SECOND..6 * SECOND).contains(&(at - start))), "{broken:?}");
 }

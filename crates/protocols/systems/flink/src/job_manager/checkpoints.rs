@@ -87,11 +87,11 @@ impl Checkpoints {
         }
     }
 
-    pub fn heap(&self) -> usize {
+    pub fn heap_bytes(&self) -> usize {
         let checkpoints = self.pending().into_iter().chain(self.last_completed.as_deref());
         checkpoints
             .flat_map(|checkpoint| checkpoint.acks.iter().flatten())
-            .map(|(_, snapshot)| snapshot.heap())
+            .map(|(_, snapshot)| snapshot.heap_bytes())
             .sum()
     }
 }

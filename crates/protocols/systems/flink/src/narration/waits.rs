@@ -227,7 +227,7 @@ impl<'a> Waits<'a> {
         if !is_needed || !self.context.is_running(MANAGER) || self.context.can_sync(MANAGER) {
             return None;
         }
-        let wait = if self.context.core.nodes[MANAGER as usize].full {
+        let wait = if self.context.core.nodes[MANAGER as usize].is_disk_full {
             about_failed_checkpoints(self.wait("why-flink-storage-full"))
         } else {
             self.wait("why-flink-storage-stalled")

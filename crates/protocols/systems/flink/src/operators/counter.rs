@@ -32,9 +32,9 @@ pub(crate) struct CounterState {
 }
 
 impl CounterState {
-    pub(super) fn heap(&self) -> usize {
+    pub(super) fn heap_bytes(&self) -> usize {
         // Only the latest windows change.
-        let copied: usize = self.windows.values().rev().take(2).map(|window| window.heap()).sum();
+        let copied: usize = self.windows.values().rev().take(2).map(|window| window.heap_bytes()).sum();
         copied + (self.results.len() + self.windows.len()) * size_of::<(u64, u64)>()
     }
 

@@ -43,8 +43,8 @@ pub(crate) enum OperatorState {
 }
 
 impl OperatorState {
-    pub fn heap(&self) -> usize {
-        if let Self::Counter(state) = self { state.heap() } else { 0 }
+    pub fn heap_bytes(&self) -> usize {
+        if let Self::Counter(state) = self { state.heap_bytes() } else { 0 }
     }
 }
 
@@ -129,10 +129,10 @@ impl Operator {
         }
     }
 
-    pub fn heap(&self) -> usize {
+    pub fn heap_bytes(&self) -> usize {
         match self {
-            Self::Source(source) => source.splits.iter().map(source::Split::heap).sum(),
-            Self::Counter(counter) => counter.state.heap(),
+            Self::Source(source) => source.splits.iter().map(source::Split::heap_bytes).sum(),
+            Self::Counter(counter) => counter.state.heap_bytes(),
             Self::Sink(_) => 0,
         }
     }

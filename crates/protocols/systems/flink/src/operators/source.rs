@@ -50,7 +50,7 @@ impl Split {
         self.fetched.len() - self.emitted
     }
 
-    pub(super) fn heap(&self) -> usize {
+    pub(super) fn heap_bytes(&self) -> usize {
         self.fetched.len() * size_of::<Record>()
     }
 }

@@ -85,7 +85,7 @@ impl Window {
             .filter_map(|(key, pane)| std::mem::take(&mut pane.is_due).then_some((*key, *pane)))
     }
 
-    pub(super) fn heap(&self) -> usize {
+    pub(super) fn heap_bytes(&self) -> usize {
         self.panes.len() * size_of::<(u64, Pane)>() + self.summary.0.samples.len() * size_of::<Nanos>()
     }
 }

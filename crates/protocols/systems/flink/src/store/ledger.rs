@@ -217,7 +217,7 @@ impl Ledger {
         self.sinks.iter().fold(0, |sum, sink| sum.wrapping_add(sink.checksum))
     }
 
-    pub fn heap(&self) -> usize {
+    pub fn heap_bytes(&self) -> usize {
         let runs =
             |sink: &SinkLedger| sink.transactions.iter().map(|other| other.results.runs.len()).sum::<usize>();
         self.sinks.iter().map(|sink| (runs(sink) + sink.latest.len()) * size_of::<(u64, Run)>()).sum()

@@ -39,8 +39,8 @@ impl TaskSnapshot {
         self.inputs.iter().chain(&self.outputs).map(|channel| channel.in_flight.len()).sum()
     }
 
-    pub fn heap(&self) -> usize {
-        self.in_flight() * size_of::<Record>() + self.operator.heap()
+    pub fn heap_bytes(&self) -> usize {
+        self.in_flight() * size_of::<Record>() + self.operator.heap_bytes()
     }
 }
 

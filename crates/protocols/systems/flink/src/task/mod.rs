@@ -231,9 +231,9 @@ impl Task {
         digest::hashed(&(&self.inputs, &self.outputs.channels, self.operator.snapshot(), &self.barriers))
     }
 
-    pub fn heap(&self) -> usize {
+    pub fn heap_bytes(&self) -> usize {
         let inputs = self.inputs.iter().flat_map(InputChannel::buffers);
         let outputs = self.outputs.channels.iter().flat_map(OutputChannel::unsent);
-        inputs.chain(outputs).map(Buffer::heap).sum::<usize>() + self.operator.heap()
+        inputs.chain(outputs).map(Buffer::heap_bytes).sum::<usize>() + self.operator.heap_bytes()
     }
 }

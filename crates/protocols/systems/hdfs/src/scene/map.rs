@@ -72,7 +72,7 @@ fn rack(cluster: &Cluster<'_>, number: u32, nodes: Vec<u32>) -> Group {
     let is_dead =
         |node: &u32| cluster.namenode.nodes.get(&NodeId(*node)).is_some_and(|descriptor| !descriptor.is_live);
     let down: Vec<u32> = nodes.iter().copied().filter(|node| !cluster.context.is_up(*node)).collect();
-    let has_no_power = nodes.iter().all(|node| cluster.context.core.nodes[*node as usize].silent);
+    let has_no_power = nodes.iter().all(|node| cluster.context.core.nodes[*node as usize].is_powered_off);
     let note = match (down.len() == nodes.len(), down.iter().all(is_dead)) {
         (true, true) => Note::new(text!("scene-hdfs-marked-dead"), Tone::Bad),
         (true, false) if has_no_power => Note::new(text!("scene-hdfs-no-power"), Tone::Bad),

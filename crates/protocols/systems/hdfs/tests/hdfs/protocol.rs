@@ -37,15 +37,15 @@ fn summarize(
     let (mut all, mut began, mut latencies) = (Vec::new(), Vec::new(), Vec::new());
     let (mut notes, mut violations) = (Vec::new(), Vec::new());
     sim.drain(&mut all);
-    for Observation { time, node, what, .. } in all {
-        match what {
+    for Observation { time, node, kind, .. } in all {
+        match kind {
             ObservationKind::Invoke(operation, _) => began.push((node, operation.number, time)),
             ObservationKind::Complete(number, outcome, _) => {
                 let invocation = began.iter().find(|(client, other, _)| (*client, *other) == (node, number));
                 latencies.push((time - invocation.expect("begun").2, matches!(outcome, Outcome::Ok(_))));
             }
             ObservationKind::Note(text, true) => notes.push(text.id),
-            ObservationKind::Breach(violation) => violations.push(violation.invariant),
+            ObservationKind::Violation(violation) => violations.push(violation.invariant),
             _ => {}
         }
     }
@@ -162,8 +162,8 @@ fn power_cut(hsync: bool) -> (usize, usize) {
     );
     let all = engine::observations(&mut sim);
     let (mut open, mut done) = (Vec::new(), Vec::new());
-    for Observation { node, what, .. } in all {
-        match what {
+    for Observation { node, kind, .. } in all {
+        match kind {
             ObservationKind::Invoke(operation, _) if operation.function == Function::Write => {
                 open.push((node, operation))
             }
@@ -219,7 +219,7 @@ fn a_failover_waits_until_the_old_namenode_is_a_standby() {
     let nn2 = NodeId(7);
     let workload = Workload { clients: 4, rate: 20.0, ..Workload::default() };
     let mut sim = cluster(&two_racks(6).workload(workload).build());
-    sim.listen(true);
+    sim.record_details(true);
     sim.schedule_action(4 * SECOND, Action { id: "failover".to_owned(), node: Some(nn2), args: Vec::new() });
     sim.run(10 * SECOND, u64::MAX);
     let (latencies, notes, _) = summarize(&mut sim);

@@ -173,8 +173,10 @@ impl Role<Member> for Connector {
         digest.all([self.network.last_request_id, self.records, self.network.metadata.digest()]).end()
     }
 
-    fn heap(&self) -> usize {
-        1_024 + self.cursors.len() * size_of::<Cursor>() + self.sinks.values().map(Sink::heap).sum::<usize>()
+    fn heap_bytes(&self) -> usize {
+        1_024
+            + self.cursors.len() * size_of::<Cursor>()
+            + self.sinks.values().map(Sink::heap_bytes).sum::<usize>()
     }
 
     fn observe(&self, _: &NodeStatus, detail: Detail) -> NodeView {

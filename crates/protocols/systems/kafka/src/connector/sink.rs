@@ -237,7 +237,7 @@ impl Sink {
         ])
     }
 
-    pub(super) fn heap(&self) -> usize {
+    pub(super) fn heap_bytes(&self) -> usize {
         let outbox = |outbox: &Outbox| size_of::<Outbox>() + outbox.queued_batches.len() * size_of::<Batch>();
         size_of::<Self>()
             + self.steps.len() * size_of::<Request>()

@@ -86,7 +86,7 @@ impl Cluster<'_> {
                 wait.what_ifs.push(group);
             }
             Some(wait)
-        } else if self.context.core.nodes[node as usize].full {
+        } else if self.context.core.nodes[node as usize].is_disk_full {
             degrading("why-kafka-consumer-full")
         } else if self.context.is_slow(node) {
             degrading("why-kafka-slow-consumer")

@@ -160,8 +160,9 @@ impl Cluster<'_> {
         };
         let silent = self.active.zip(brokers().find(|broker| self.is_silent(*broker)));
         let slow = brokers().filter(|broker| self.context.is_slow(*broker)).filter(in_isr);
-        let stalled =
-            brokers().filter(|broker| self.context.core.nodes[*broker as usize].stalled).filter(in_isr);
+        let stalled = brokers()
+            .filter(|broker| self.context.core.nodes[*broker as usize].is_disk_stalled)
+            .filter(in_isr);
         let waits = [
             silent.map(|(active, broker)| self.session_wait(Reason::tolerated, active, broker, "other")),
             (0..self.plan.config.partitions).find_map(|number| self.reduced_isr(number)),

@@ -137,7 +137,8 @@ impl ApiServer {
         let expected = self.stored.get(&key).map_or(0, |stored| stored.value);
         let value = self.topology.contents.encode(expected, change.object.as_ref());
         let operation = Operation { number: id.1, function: Function::Cas, key: key.0, value, expected };
-        let request = Request { client: ctx.me(), operation, attempt: 0, work: 0, session: 0, patience: 0 };
+        let request =
+            Request { client: ctx.me(), operation, attempt: 0, work_draw: 0, session: 0, timeout: 0 };
         send(self.etcd_member(), Message::Txn(request), ctx);
         if let Some(pending) = self.pending.get_mut(&id) {
             pending.transaction = Some(Transaction { key, value, sent_at: ctx.elapsed() });
@@ -253,8 +254,8 @@ impl Component for ApiServer {
         digest::of(&[self.cache.revision, self.conflicts, self.pending.len() as u64, self.failovers.into()])
     }
 
-    fn heap(&self) -> usize {
-        self.cache.heap()
+    fn heap_bytes(&self) -> usize {
+        self.cache.heap_bytes()
             + self.stored.len() * size_of::<(Key, Stored)>()
             + self.endpoints_replaced_at.0.len() * size_of::<(u64, Nanos)>()
             + self.pending.len() * size_of::<(RequestId, PendingWrite)>()

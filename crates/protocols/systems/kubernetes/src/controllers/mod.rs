@@ -258,8 +258,8 @@ impl Component for ControllerManager {
         self.client.digest()
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         let per_pod = (self.ready_since.len() + self.autoscaling.usage.len()) * size_of::<(u64, Nanos)>();
-        self.client.heap() + per_pod + self.monitor.health.len() * size_of::<nodes::NodeHealth>()
+        self.client.heap_bytes() + per_pod + self.monitor.health.len() * size_of::<nodes::NodeHealth>()
     }
 }

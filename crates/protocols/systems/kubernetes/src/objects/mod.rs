@@ -190,7 +190,7 @@ macro_rules! objects {
                 all
             }
 
-            pub fn heap(&self) -> usize {
+            pub fn heap_bytes(&self) -> usize {
                 0 $(+ self.$field.len() * size_of::<(Key, Arc<$kind>)>())*
             }
         }

@@ -135,7 +135,7 @@ impl<N: AsServer<Member>> Watch<N> for Invariants {
         self.unreported.pop()
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         self.started.len() * size_of::<(Key, u64, NodeId)>()
     }
 }

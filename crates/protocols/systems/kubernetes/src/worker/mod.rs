@@ -237,8 +237,8 @@ impl Component for Worker {
         digest::Digest::new().add(self.client.digest()).all(containers).end()
     }
 
-    fn heap(&self) -> usize {
-        let container = |container: &Container| size_of::<Container>() + container.requests.heap();
-        self.client.heap() + self.containers.values().map(container).sum::<usize>()
+    fn heap_bytes(&self) -> usize {
+        let container = |container: &Container| size_of::<Container>() + container.requests.heap_bytes();
+        self.client.heap_bytes() + self.containers.values().map(container).sum::<usize>()
     }
 }

@@ -37,7 +37,7 @@ impl Requests {
         Self { sampled_at: now, ..Self::default() }
     }
 
-    pub fn heap(&self) -> usize {
+    pub fn heap_bytes(&self) -> usize {
         self.open.len() * size_of::<(u64, Nanos)>()
     }
 }
@@ -112,7 +112,7 @@ impl Container {
     pub(super) fn drop_requests(&mut self, ctx: &mut Context<'_>) {
         self.requests.probes.clear();
         for (call, _) in std::mem::take(&mut self.requests.open) {
-            self.send_answer(call, Answer::Unsure(Cause::Refused), ctx);
+            self.send_answer(call, Answer::Unknown(Cause::Refused), ctx);
         }
     }
 

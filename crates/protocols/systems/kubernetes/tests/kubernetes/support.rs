@@ -35,7 +35,7 @@ impl Run {
     }
 
     pub fn metrics<const N: usize>(&self, ids: [&str; N]) -> [u64; N] {
-        let metrics = self.0.report().metrics.own;
+        let metrics = self.0.report().metrics.system_series;
         ids.map(|id| metrics[id] as u64)
     }
 

@@ -279,7 +279,7 @@ struct ScriptedRun {
 impl ScriptedRun {
     fn new(setup: &Setup) -> Self {
         let mut sim = leases::cluster(setup);
-        sim.listen(true);
+        sim.record_details(true);
         Self { sim, clients: ClientHistory::default(), notes: Vec::new() }
     }
     /// Schedules a read (0) or write (1) by client 1 or 2 at this worker.
@@ -312,7 +312,7 @@ impl ScriptedRun {
         let mut observations = Vec::new();
         self.sim.drain(&mut observations);
         self.clients.record(&observations);
-        self.notes.extend(observations.into_iter().filter_map(|observation| match observation.what {
+        self.notes.extend(observations.into_iter().filter_map(|observation| match observation.kind {
             ObservationKind::Note(text, _) => Some((observation.time, observation.node, text)),
             _ => None,
         }));

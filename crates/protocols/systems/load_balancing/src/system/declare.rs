@@ -40,7 +40,7 @@ pub fn build_with_idle_reports(setup: &Setup, rule: Make) -> Box<dyn Simulation>
 /// What all algorithms here have in common.
 pub const BASE: Algorithm = Algorithm {
     pattern: LOAD_BALANCING,
-    words: "load_balancing",
+    message_prefix: "load_balancing",
     semantics: 5,
     nodes: (1, 10_000, 4),
     spares: 4,
@@ -71,7 +71,8 @@ pub const BASE: Algorithm = Algorithm {
     ..Algorithm::DEFAULTS
 };
 
-const SERVICE: (&str, Value) = ("service", Value::Law(Distribution::Exponential { mean: 20 * MILLISECOND }));
+const SERVICE: (&str, Value) =
+    ("service", Value::Distribution(Distribution::Exponential { mean: 20 * MILLISECOND }));
 
 /// The workbench's settings for rules that hash. They spread the load unevenly, so they need less of it, and many clients and
 /// keys. A health check removes a failed backend, which shows how many clients have to move. The last entry is only for the
@@ -148,14 +149,14 @@ fn promises(settings: &Settings) -> Vec<Promise> {
             id: "answers",
             aspect: Aspect::Liveness,
             promised: !ejects_all,
-            assuming: &[Condition::LoadCarried, Condition::BackendsWork, Condition::BalancerUp],
+            assuming: &[Condition::LoadWithinCapacity, Condition::BackendsWork, Condition::BalancerUp],
             sentence: if ejects_all { "ejects-all" } else { "" },
         },
         Promise {
             id: SURVIVES_BACKEND_FAILURE,
             aspect: Aspect::Liveness,
             promised: ejects,
-            assuming: &[Condition::OthersCarry, Condition::ChecksSee],
+            assuming: &[Condition::OthersHaveCapacity, Condition::HealthChecksDetect],
             sentence: match ejects {
                 _ if ejects_all => "survives-ejects-all",
                 true => "survives-with-checks",
@@ -166,7 +167,7 @@ fn promises(settings: &Settings) -> Vec<Promise> {
             id: "no_request_lost",
             aspect: Aspect::Durability,
             promised: retries,
-            assuming: &[Condition::AnotherAnswers, Condition::Repeatable, Condition::RetryLeft],
+            assuming: &[Condition::AnotherBackendAnswers, Condition::Repeatable, Condition::RetryLeft],
             sentence: if retries { "tried-again" } else { "tried-once" },
         },
     ]

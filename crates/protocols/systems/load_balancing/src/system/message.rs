@@ -37,7 +37,7 @@ impl Work {
     pub fn probe(number: u64, random: u64) -> Self {
         let operation = Operation { number, function: Function::Call, key: 0, value: 0, expected: 0 };
         let client = NodeId(u32::MAX);
-        let request = Request { client, operation, attempt: 0, work: random, session: 0, patience: 0 };
+        let request = Request { client, operation, attempt: 0, work_draw: random, session: 0, timeout: 0 };
         Self { ticket: number, request, timeout: 0, twin: None }
     }
 }
@@ -105,7 +105,7 @@ impl Message for Hop {
                 let answer = match answer {
                     Some(Answer::Ok(_)) => 0,
                     Some(Answer::Refused(cause)) => *cause as u64 + 1,
-                    Some(Answer::Redirect(_) | Answer::Once(_) | Answer::Unsure(_)) => u64::MAX,
+                    Some(Answer::Redirect(_) | Answer::RedirectOnce(_) | Answer::Unknown(_)) => u64::MAX,
                     None => u64::MAX - 1,
                 };
                 digest::of(&[tag, *ticket, answer])

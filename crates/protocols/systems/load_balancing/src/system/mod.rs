@@ -137,9 +137,9 @@ pub fn cluster_with(setup: &Setup, rule: Make, reports_idle: bool) -> Cluster<Ho
     };
     let clients = ClientConfig::new(setup.workload.clone(), entry_points, Route::Session);
     let mut clients = clients.with_objects(declare::BASE.operations);
-    clients.cancels = abandoned == Abandoned::Cancel;
-    clients.tells_patience = abandoned == Abandoned::Deadline;
-    clients.relayed = routers > 0;
+    clients.sends_cancel = abandoned == Abandoned::Cancel;
+    clients.sends_timeout = abandoned == Abandoned::Deadline;
+    clients.accepts_relayed_reply = routers > 0;
     hosted_cluster(setup, servers, clients, declare::CLIENT)
 }
 
@@ -149,7 +149,7 @@ fn worker(setup: &Setup, name: String, role: u8, config: BackendConfig) -> (Node
     meta.cores = if config.sharing() { config.settings.workers } else { 0 };
     meta.absent = config.registers;
     if config.database.is_some() {
-        meta.patience.push((declare::DATABASE, DATABASE_KEEPALIVE));
+        meta.keepalive_timeouts.push((declare::DATABASE, DATABASE_KEEPALIVE));
     }
     (meta, Tier::Backend(Backend::new(Arc::new(config))))
 }

@@ -169,7 +169,7 @@ impl Role<Tier> for Router {
         let digest = Digest::new().add(self.probes).add(self.forwarded).add(self.moved);
         digest.all(self.missed.iter().map(|missed| u64::from(*missed))).end()
     }
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         size_of_val(&self.missed[..]) + size_of_val(&self.live[..])
     }
     fn observe(&self, _: &NodeStatus, detail: Detail) -> NodeView {

@@ -29,7 +29,7 @@ fn run(sim: &mut dyn Simulation, until: Nanos) -> Vec<Observation> {
 }
 
 fn invocations(observations: &[Observation]) -> Vec<(NodeId, Operation, Nanos)> {
-    let invoked = observations.iter().filter_map(|observation| match observation.what {
+    let invoked = observations.iter().filter_map(|observation| match observation.kind {
         ObservationKind::Invoke(operation, intended) => Some((observation.node, operation, intended)),
         _ => None,
     });
@@ -49,7 +49,7 @@ impl Outcomes {
         for observation in
             observations.iter().filter(|observation| observation.time >= from && observation.time < to)
         {
-            match observation.what {
+            match observation.kind {
                 ObservationKind::Complete(_, Outcome::Ok(_), _) => outcomes.ok += 1,
                 ObservationKind::Complete(_, Outcome::Fail(cause) | Outcome::Unknown(cause), _) => {
                     *outcomes.failed.entry(cause).or_default() += 1;
@@ -155,7 +155,7 @@ fn every_operation_ends_once_or_is_open() {
         let mut open: BTreeMap<(u32, u64), Nanos> = BTreeMap::new();
         let mut names: BTreeMap<(u32, u64), u32> = BTreeMap::new();
         for observation in &observations {
-            match observation.what {
+            match observation.kind {
                 ObservationKind::Invoke(operation, intended) => {
                     assert_eq!(operation.function, Function::Call);
                     assert!(intended <= observation.time);
@@ -189,7 +189,7 @@ fn closed_loop_clients_send_one_request_at_a_time() {
     let mut open: BTreeMap<u32, u64> = BTreeMap::new();
     let mut ended = 0;
     for observation in run(&mut sim, 20 * SECOND) {
-        match observation.what {
+        match observation.kind {
             ObservationKind::Invoke(operation, _) => {
                 assert!(open.insert(observation.node.0, operation.number).is_none())
             }
@@ -209,7 +209,8 @@ fn round_robin_takes_turns() {
         &SetupBuilder::new(algorithm("round_robin")).seed(7).nodes(5).workload(load(30.0)).build(),
         round_robin::make,
     );
-    let line = |sim: &dyn Simulation| sim.overview().line.map(|line| (line.id, line.args[0].1.clone()));
+    let line =
+        |sim: &dyn Simulation| sim.overview().latest_decision.map(|line| (line.id, line.args[0].1.clone()));
     let mut turns = Vec::new();
     while turns.len() < 20 {
         sim.run(Nanos::MAX, 1);
@@ -231,7 +232,7 @@ fn the_explanation_names_the_compared_backends() {
         two_choices::make,
     );
     sim.run(5 * SECOND, u64::MAX);
-    let line = sim.overview().line.expect("a choice was made");
+    let line = sim.overview().latest_decision.expect("a choice was made");
     assert_eq!(line.id, "lb-choice-two");
     let of = |name: &str| line.args.iter().find(|(n, _)| *n == name).map(|(_, value)| value.clone()).unwrap();
     let (Arg::Number(qa), Arg::Number(qb), Arg::Word(sign)) = (of("qa"), of("qb"), of("cmp")) else {
@@ -277,7 +278,7 @@ fn outage(budget_permille: u32) -> Vec<Observation> {
     let workload =
         Workload { clients: 20, retries: 3, retry_permille: budget_permille, timeout: SECOND, ..load(280.0) };
     let values = [
-        ("service", Value::Law(Distribution::Exponential { mean: 10 * MILLISECOND })),
+        ("service", Value::Distribution(Distribution::Exponential { mean: 10 * MILLISECOND })),
         ("queue_limit", Value::Int(400)),
     ];
     let mut sim = cluster(
@@ -315,7 +316,7 @@ fn an_outage_outlives_its_cause() {
 fn black_hole(id: &str, rule: Make, outlier_errors: i64) -> (f64, f64) {
     let values = [
         ("workers", Value::Int(20)),
-        ("service", Value::Law(Distribution::Constant(100 * MILLISECOND))),
+        ("service", Value::Distribution(Distribution::Constant(100 * MILLISECOND))),
         ("outlier_errors", Value::Int(outlier_errors)),
         ("outlier_max_percent", Value::Int(50)),
     ];

@@ -77,7 +77,7 @@ fn no_backend_gets_more_than_its_bound() {
         let values = [
             ("load_bound", Value::Int(percent)),
             ("queue_limit", Value::Int(0)),
-            ("service", Value::Law(Distribution::Exponential { mean: 50 * MILLISECOND })),
+            ("service", Value::Distribution(Distribution::Exponential { mean: 50 * MILLISECOND })),
         ];
         let setup =
             weighted(baseline("bounded_hash").nodes(10).workload(workload).params(&values).build(), &weights);
@@ -117,7 +117,7 @@ fn hedging_adds_requests_for_the_share_above_the_quantile() {
             ("hedge", Value::Choice("hedged")),
             ("hedge_after", Value::Duration(after)),
             ("workers", Value::Int(1000)),
-            ("service", Value::Law(Distribution::Exponential { mean: 10 * MILLISECOND })),
+            ("service", Value::Distribution(Distribution::Exponential { mean: 10 * MILLISECOND })),
         ];
         let setup = baseline("two_choices").nodes(10).workload(load(500.0)).params(&values).build();
         let ledger = ledger_after(&mut cluster(&setup, two_choices::make), 200);
@@ -134,7 +134,7 @@ fn latencies(sim: &mut Cluster<Hosted<Tier>>, seconds: u64) -> Vec<Nanos> {
     sim.drain(&mut observations);
     let mut spans = Vec::new();
     for observation in observations {
-        match observation.what {
+        match observation.kind {
             ObservationKind::Invoke(operation, _) => {
                 open.insert((observation.node, operation.number), observation.time);
             }
@@ -151,7 +151,7 @@ fn latencies(sim: &mut Cluster<Hosted<Tier>>, seconds: u64) -> Vec<Nanos> {
 fn slow_tail(values: &[(&'static str, Value)]) -> Vec<(&'static str, Value)> {
     let fast = Distribution::Uniform { min: 5 * MILLISECOND, max: 10 * MILLISECOND };
     let distribution = Distribution::Mixture(vec![(0.99, fast), (0.01, Distribution::Constant(SECOND))]);
-    let mut all = vec![("service", Value::Law(distribution)), ("workers", Value::Int(10_000))];
+    let mut all = vec![("service", Value::Distribution(distribution)), ("workers", Value::Int(10_000))];
     all.extend(values.iter().cloned());
     all
 }
@@ -191,7 +191,7 @@ fn tied_requests_shorten_the_wait_in_queues() {
         let values = [
             ("hedge", Value::Choice(hedge)),
             ("hedge_after", Value::Duration(MILLISECOND)),
-            ("service", Value::Law(Distribution::Exponential { mean: 10 * MILLISECOND })),
+            ("service", Value::Distribution(Distribution::Exponential { mean: 10 * MILLISECOND })),
         ];
         let mut setup = baseline("random").nodes(10).workload(load(500.0)).params(&values).build();
         setup.network =
@@ -250,7 +250,7 @@ fn a_budget_limits_retries() {
 fn connections_beyond_the_limit_wait_in_the_balancer() {
     let values = [
         ("maxconn", Value::Int(2)),
-        ("service", Value::Law(Distribution::Constant(10 * MILLISECOND))),
+        ("service", Value::Distribution(Distribution::Constant(10 * MILLISECOND))),
         ("workers", Value::Int(2)),
     ];
     let setup = baseline("least_connections").nodes(2).workload(load(380.0)).params(&values).build();
@@ -275,7 +275,7 @@ fn several_balancers_do_worse_and_sharing_views_helps() {
             ("balancers", Value::Int(balancers)),
             ("view_sync", Value::Duration(sync)),
             ("queue_limit", Value::Int(0)),
-            ("service", Value::Law(Distribution::Exponential { mean: 10 * MILLISECOND })),
+            ("service", Value::Distribution(Distribution::Exponential { mean: 10 * MILLISECOND })),
         ];
         let workload = Workload { clients: 40, ..load(1800.0) };
         let mut setup = baseline("least_connections").nodes(20).workload(workload).params(&values).build();
@@ -295,7 +295,7 @@ fn moved(spread: &'static str) -> u32 {
         ("balancers", Value::Int(10)),
         ("routers", Value::Int(1)),
         ("spread", Value::Choice(spread)),
-        ("service", Value::Law(Distribution::Constant(MILLISECOND))),
+        ("service", Value::Distribution(Distribution::Constant(MILLISECOND))),
     ];
     let workload = Workload { clients: 400, ..load(2000.0) };
     let mut sim = cluster(

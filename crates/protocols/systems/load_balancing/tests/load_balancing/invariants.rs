@@ -77,8 +77,8 @@ fn value(param: &Param, rng: &mut Rng) -> Value {
         ("retries", _) => Value::Int(rng.choose(&[1, 2, 3])),
         ("workers" | "database_workers", _) => Value::Int(rng.choose(&[1, 2, 4])),
         ("error_from", _) => Value::Duration(rng.choose(&[0, SECOND])),
-        ("service", _) => Value::Law(Distribution::Exponential { mean: 20 * ms }),
-        ("database_service", _) => Value::Law(Distribution::Exponential { mean: 4 * ms }),
+        ("service", _) => Value::Distribution(Distribution::Exponential { mean: 20 * ms }),
+        ("database_service", _) => Value::Distribution(Distribution::Exponential { mean: 4 * ms }),
         (_, Kind::Bool(_)) => Value::Bool(rng.chance(50)),
         (_, Kind::Choice(options)) => Value::Choice(rng.choose(options).0),
         (_, Kind::Int(_, least, most)) => {
@@ -86,7 +86,7 @@ fn value(param: &Param, rng: &mut Rng) -> Value {
         }
         (_, Kind::Duration(..)) => Value::Duration(rng.choose(&[5 * ms, 30 * ms, 100 * ms, 500 * ms])),
         (_, Kind::Real(_, least, _)) => Value::Real(least + f64::from(rng.below(5))),
-        (_, Kind::Law(distribution, _)) => Value::Law(distribution.distribution()),
+        (_, Kind::Distribution(distribution, _)) => Value::Distribution(distribution.distribution()),
     }
 }
 
@@ -220,7 +220,7 @@ fn check(seed: u64) -> Result<[u64; 4], String> {
     let mut open = BTreeSet::new();
     let [mut ok, mut timed_out, mut shed, mut failed] = [0u64; 4];
     for observation in &observations {
-        match observation.what {
+        match observation.kind {
             ObservationKind::Invoke(operation, _) => {
                 let new = open.insert((observation.node.0, operation.number));
                 new.then_some(()).ok_or_else(|| format!("{id}: an operation began twice"))?;
@@ -267,7 +267,7 @@ fn steady(values: &[(&str, Value)], nodes: u32, rate: f64, timeout: Nanos) -> Se
     SetupBuilder::new(algorithm("two_choices"))
         .seed(11)
         .nodes(nodes)
-        .param("service", Value::Law(Distribution::Exponential { mean: 20 * MILLISECOND }))
+        .param("service", Value::Distribution(Distribution::Exponential { mean: 20 * MILLISECOND }))
         .params(values)
         .workload(Workload { rate, timeout, ..Workload::default() })
         .build()

@@ -30,7 +30,7 @@ fn preset(product: &str) -> SetupBuilder {
     };
     let builder = SetupBuilder::new(algorithm)
         .seed(3)
-        .param("service", Value::Law(Distribution::Constant(10 * MILLISECOND)))
+        .param("service", Value::Distribution(Distribution::Constant(10 * MILLISECOND)))
         .workload(workload);
     preset.values.iter().fold(builder, |builder, entry| builder.param(entry.param, entry.value.clone()))
 }
@@ -71,7 +71,10 @@ fn a_silent_backend_costs_the_products_own_timeouts() {
     sim.run(64 * SECOND, u64::MAX);
     assert!(balancer(&sim).ledger().retries > 0);
 
-    let slow = [("service", Value::Law(Distribution::Constant(SECOND / 2))), ("check_interval", seconds(0))];
+    let slow = [
+        ("service", Value::Distribution(Distribution::Constant(SECOND / 2))),
+        ("check_interval", seconds(0)),
+    ];
     let mut sim = cluster(&preset("haproxy").nodes(1).params(&slow).build(), round_robin::make);
     sim.run(SECOND / 2, u64::MAX);
     while balancer(&sim).tries().count() == 0 {
@@ -261,7 +264,10 @@ fn products_weigh_busy_backends_differently() {
             .params(&[("workers", Value::Int(100)), ("request_timeout", seconds(0))])
             .build();
         all = with_node_param(all, "b1", "weight", Value::Int(weight));
-        all.overrides[0].1.set("service", Value::Law(Distribution::Constant(3000 * SECOND))).unwrap();
+        all.overrides[0]
+            .1
+            .set("service", Value::Distribution(Distribution::Constant(3000 * SECOND)))
+            .unwrap();
         all.settings.set("response_timeout", seconds(3600)).unwrap();
         all.workload.arrivals = Arrivals::Open;
         let all = tries(&mut cluster(&all, least_connections::make), 400 * SECOND);

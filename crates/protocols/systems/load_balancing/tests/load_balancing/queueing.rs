@@ -60,7 +60,7 @@ impl Case {
             .nodes(self.servers)
             .param("workers", Value::Int(i64::from(self.workers)))
             .param("queue_limit", Value::Int(0))
-            .param("service", Value::Law(self.service.clone()))
+            .param("service", Value::Distribution(self.service.clone()))
             .duration("response_timeout", 3600 * SECOND)
             .param("choices", Value::Int(self.choices))
             .choice("discipline", discipline)
@@ -90,7 +90,7 @@ fn times_of(sim: &mut dyn Simulation, jobs: usize) -> Vec<f64> {
         assert_eq!(sim.run(Nanos::MAX, 100_000), Stop::Events, "arrivals must not end");
         sim.drain(&mut observations);
         for observation in observations.drain(..) {
-            match observation.what {
+            match observation.kind {
                 ObservationKind::Invoke(operation, intended) => {
                     open.insert(operation.number, intended);
                 }

@@ -132,7 +132,7 @@ fn stale_views_are_worse_than_none() {
 #[test]
 fn hedging_cuts_the_tail_for_five_percent_more_requests() {
     compare("hedging", |hedged, plain| {
-        let more = hedged.metrics.own["tries_per_request"] - 1.0;
+        let more = hedged.metrics.system_series["tries_per_request"] - 1.0;
         assert!((0.04..0.06).contains(&more), "{more}");
         assert!(p99(plain) > 450.0 && p99(hedged) < 120.0);
     });
@@ -192,12 +192,12 @@ fn a_slow_database_stops_the_whole_site() {
 #[test]
 fn work_is_wasted_unless_it_is_dropped_or_cancelled() {
     compare("wasted-work", |wasted, dropped| {
-        let share = |report: &Report| report.metrics.own["wasted_share"];
+        let share = |report: &Report| report.metrics.system_series["wasted_share"];
         assert!(share(wasted) > 0.85 && share(dropped) < 0.1);
     });
     let mut cancelled = story("wasted-work");
     cancelled.system.params.insert("abandoned".into(), "cancel".into());
-    assert!(run_to_end(&cancelled).report().metrics.own["wasted_share"] < 0.1);
+    assert!(run_to_end(&cancelled).report().metrics.system_series["wasted_share"] < 0.1);
 }
 
 #[test]

@@ -224,7 +224,7 @@ impl Client {
 
     fn record(&mut self, exchange: Exchange) {
         self.answered += u64::from(exchange.reply().is_some());
-        self.reply_bytes += exchange.reply().map_or(0, Reply::heap);
+        self.reply_bytes += exchange.reply().map_or(0, Reply::heap_bytes);
         match self.log.last_mut().filter(|chunk| chunk.len() < CHUNK_LEN) {
             Some(chunk) => Arc::make_mut(chunk).push(Arc::new(exchange)),
             None => self.log.push(Arc::new(vec![Arc::new(exchange)])),
@@ -235,8 +235,8 @@ impl Client {
         Digest::new().add(self.sent).add(self.answered).add(u64::from(self.open.is_some())).end()
     }
 
-    pub(crate) fn heap(&self) -> usize {
-        size_of::<Self>() + self.generator.heap() + (self.log.len() + CHUNK_LEN) * size_of::<usize>()
+    pub(crate) fn heap_bytes(&self) -> usize {
+        size_of::<Self>() + self.generator.heap_bytes() + (self.log.len() + CHUNK_LEN) * size_of::<usize>()
     }
 
     pub(crate) fn observe(&self, detail: Detail) -> NodeView {

@@ -107,10 +107,10 @@ impl Observer {
     }
 
     /// Estimates the bytes that a snapshot does not share with others.
-    pub(crate) fn heap(&self) -> usize {
+    pub(crate) fn heap_bytes(&self) -> usize {
         size_of_val(&self.exchange_counts[..])
             + size_of_val(&self.latest[..])
-            + self.spread.heap()
-            + self.ids.heap()
+            + self.spread.heap_bytes()
+            + self.ids.heap_bytes()
     }
 }

@@ -287,7 +287,7 @@ impl Spread {
         oldest.filter(|oldest| is_final || oldest.started_at + OVERDUE_AFTER <= front).or(Some(sample))
     }
 
-    pub fn heap(&self) -> usize {
+    pub fn heap_bytes(&self) -> usize {
         let per_server = size_of::<Replica>() + 2 * size_of_val(&self.acknowledged.0[..]);
         let open_chunk = CHUNK_LEN * (size_of::<Journey>() + self.replicas.len() * size_of::<(u32, u32)>());
         self.replicas.len() * per_server + size_of_val(&self.journeys[..]) + open_chunk

@@ -49,7 +49,7 @@ impl SeenIds {
         false
     }
 
-    pub fn heap(&self) -> usize {
+    pub fn heap_bytes(&self) -> usize {
         self.chunks.last().map_or(0, |chunk| chunk.len() * BYTES_PER_ID)
     }
 }

@@ -13,7 +13,7 @@ pub struct Disk {
 
 impl Disk {
     /// Counts the text too, because a snapshot keeps overwritten values alive.
-    pub(super) fn heap(&self) -> usize {
+    pub(super) fn heap_bytes(&self) -> usize {
         const ENTRY_BYTES: usize = 128;
         self.entries.values().map(|value| ENTRY_BYTES + value.len()).sum()
     }

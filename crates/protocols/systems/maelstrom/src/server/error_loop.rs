@@ -38,7 +38,7 @@ impl ErrorExchanges {
         answers_error
     }
 
-    pub(super) fn heap(&self) -> usize {
+    pub(super) fn heap_bytes(&self) -> usize {
         self.0.len() * 2 * size_of::<(NodeId, Received)>()
     }
 }

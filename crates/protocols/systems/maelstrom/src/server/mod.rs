@@ -283,9 +283,10 @@ impl Server {
         digest::of(&[self.messages_received, self.messages_sent, self.timers.len() as u64])
     }
 
-    pub(crate) fn heap(&self) -> usize {
-        let timers = self.timers.len() * 2 * size_of::<(u32, PendingTimer)>() + self.unanswered.heap();
-        let buffers = self.disk.heap() + self.error_exchanges.heap() + size_of_val(&self.held_messages[..]);
-        size_of::<Self>() + timers + buffers + self.process.as_ref().map_or(0, Process::heap)
+    pub(crate) fn heap_bytes(&self) -> usize {
+        let timers = self.timers.len() * 2 * size_of::<(u32, PendingTimer)>() + self.unanswered.heap_bytes();
+        let buffers =
+            self.disk.heap_bytes() + self.error_exchanges.heap_bytes() + size_of_val(&self.held_messages[..]);
+        size_of::<Self>() + timers + buffers + self.process.as_ref().map_or(0, Process::heap_bytes)
     }
 }

@@ -62,7 +62,7 @@ impl Process {
         }
     }
 
-    pub(super) fn heap(&self) -> usize {
+    pub(super) fn heap_bytes(&self) -> usize {
         match self {
             Self::Script(runtime) => runtime.heap_bytes(),
             Self::External(_) => 0,

@@ -42,7 +42,7 @@ impl Unanswered {
         }
     }
 
-    pub(super) fn heap(&self) -> usize {
+    pub(super) fn heap_bytes(&self) -> usize {
         self.0.len() * size_of::<(NodeId, u64)>()
     }
 }

@@ -98,8 +98,8 @@ impl Service {
         Digest::new().add(self.request_count).add(self.store().map_or(0, Store::digest)).end()
     }
 
-    pub(crate) fn heap(&self) -> usize {
-        self.store().map_or(0, Store::heap)
+    pub(crate) fn heap_bytes(&self) -> usize {
+        self.store().map_or(0, Store::heap_bytes)
     }
 
     pub(crate) fn observe(&self, detail: Detail) -> NodeView {

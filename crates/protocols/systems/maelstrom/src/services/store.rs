@@ -22,7 +22,6 @@ const MAX_STALE_WRITES: usize = 31;
 /// The longest time for which the replicas of `lww-kv` disagree about a write.
 const MAX_MERGE_DELAY: Nanos = SECOND;
 
-/// The text of a JSON value.
 type JsonText = Arc<str>;
 
 /// A write that has been applied.
@@ -112,7 +111,7 @@ impl Store {
     }
 
     /// Includes the shared values, because a snapshot keeps them alive after they are overwritten.
-    pub(super) fn heap(&self) -> usize {
+    pub(super) fn heap_bytes(&self) -> usize {
         self.bytes
     }
 }

@@ -215,7 +215,7 @@ impl Request {
 
 impl Reply {
     /// Estimates the heap bytes of the parts whose size the node controls.
-    pub(crate) fn heap(&self) -> usize {
+    pub(crate) fn heap_bytes(&self) -> usize {
         match self {
             Self::Set { values, .. } => 8 * values.len(),
             Self::Records(logs) => logs.iter().map(|(_, records)| 32 + 16 * records.len()).sum(),

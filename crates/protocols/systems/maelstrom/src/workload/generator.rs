@@ -101,7 +101,7 @@ impl Generator {
         self.next_key
     }
 
-    pub(crate) fn heap(&self) -> usize {
+    pub(crate) fn heap_bytes(&self) -> usize {
         size_of_val(&self.active_keys[..])
     }
 

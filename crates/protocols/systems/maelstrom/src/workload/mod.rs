@@ -55,7 +55,7 @@ pub enum Workload {
 
 /// Declares a workload's object. It is `aside`, because only the workload's generator can invoke it.
 const fn object(model: Model, functions: &'static [(Function, u32)], promise: &'static str) -> [Object; 1] {
-    [Object { model, functions, promise, aside: true }]
+    [Object { model, functions, promise, is_background: true }]
 }
 
 impl Workload {

@@ -373,8 +373,8 @@ impl Role<Member> for ConfigServer {
             .end()
     }
 
-    fn heap(&self) -> usize {
-        netsplit_sim::Node::heap(&self.server) + 64 * self.pending_responses.len() + 1_024
+    fn heap_bytes(&self) -> usize {
+        netsplit_sim::Node::heap_bytes(&self.server) + 64 * self.pending_responses.len() + 1_024
     }
 
     fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {

@@ -41,7 +41,6 @@ messages! {
 }
 
 messages! {
-    /// The response to a command.
     pub enum Response {
         /// The receiver is not the primary. Names the primary if it is known.
         NotPrimary(Option<NodeId>): Vote HollowTriangle "Not the primary",

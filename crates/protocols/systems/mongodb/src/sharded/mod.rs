@@ -136,7 +136,6 @@ choices! {
 }
 
 choices! {
-    /// A planted bug.
     pub enum PlantedBug {
         /// No bug.
         Nothing = "none",
@@ -304,15 +303,16 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     }
     let mut clients = ClientConfig::new(setup.workload.clone(), plan.routers.clone(), Route::Leader)
         .with_objects(SHARDED.operations);
-    (clients.careful, clients.tells_patience, clients.rising) = (true, true, plan.config.rising);
+    (clients.gives_up_on_unknown_write, clients.sends_timeout, clients.has_rising_keys) =
+        (true, true, plan.config.rising);
     clients.selection_timeout = super::SELECTION_TIMEOUT;
     hosted_cluster(setup, nodes, clients, 3)
 }
 
 fn meta(setup: &Setup, plan: &Plan, name: String, role: u8) -> NodeMeta {
     let mut meta = setup.meta(name, role);
-    (meta.workers, meta.sync) = (1, plan.config.sync.clone());
+    (meta.workers, meta.sync_time) = (1, plan.config.sync.clone());
     // A connection times out together with its heartbeat.
-    meta.patience = [0, 1, 2].map(|role| (role, plan.config.silence)).to_vec();
+    meta.keepalive_timeouts = [0, 1, 2].map(|role| (role, plan.config.silence)).to_vec();
     meta
 }

@@ -79,7 +79,7 @@ impl Router {
         };
         // Session records do not migrate with a range here, so another shard could not tell a duplicate.
         if pending.in_doubt.is_some_and(|first| first != shard) {
-            return self.reply(number, Answer::Unsure(Cause::Unavailable), ctx);
+            return self.reply(number, Answer::Unknown(Cause::Unavailable), ctx);
         }
         let to = self.calls.primary(shard);
         pending.sent_to = Some(to);
@@ -91,7 +91,7 @@ impl Router {
     fn reply(&mut self, number: u64, answer: Answer, ctx: &mut Ctx<'_, Member>) {
         if let Some(PendingRequest { request, in_doubt, .. }) = self.pending.remove(&number) {
             let answer = match answer {
-                Answer::Refused(cause) if in_doubt.is_some() => Answer::Unsure(cause),
+                Answer::Refused(cause) if in_doubt.is_some() => Answer::Unknown(cause),
                 answer => answer,
             };
             request.reply(answer, ctx);
@@ -117,7 +117,7 @@ impl Router {
     }
 
     fn handle_reply(&mut self, from: NodeId, number: u64, answer: Answer, ctx: &mut Ctx<'_, Member>) {
-        if answer == Answer::Unsure(Cause::Unavailable) {
+        if answer == Answer::Unknown(Cause::Unavailable) {
             return self.resend_in_doubt(number, ctx);
         }
         let Answer::Redirect(hint) = answer else { return self.reply(number, answer, ctx) };
@@ -136,7 +136,7 @@ impl Role<Member> for Router {
                 self.pending.retain(|_, pending| pending.deadline > now);
                 self.last_number = next_number(self.last_number, ctx.incarnation());
                 let deadline =
-                    if request.patience == 0 { Nanos::MAX } else { now.saturating_add(request.patience) };
+                    if request.timeout == 0 { Nanos::MAX } else { now.saturating_add(request.timeout) };
                 self.pending.insert(
                     self.last_number,
                     PendingRequest { request, deadline, sent_to: None, paused: false, in_doubt: None },

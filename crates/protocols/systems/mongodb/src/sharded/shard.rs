@@ -398,7 +398,7 @@ impl Role<Member> for Shard {
             Envelope::Server(Sharded::Routed(request, _)) => request,
             _ => message.request()?,
         };
-        self.server.executes(request).then_some(request.work)
+        self.server.executes(request).then_some(request.work_draw)
     }
 
     fn digest(&self) -> u64 {
@@ -415,9 +415,9 @@ impl Role<Member> for Shard {
         Digest::new().add(inner).add(self.calls.digest()).all(donations).all(counts).end()
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         let changes_size: usize = self.donations.iter().map(|donation| 8 * donation.changes.len()).sum();
-        netsplit_sim::Node::heap(&self.server)
+        netsplit_sim::Node::heap_bytes(&self.server)
             + changes_size
             + 128 * (self.blocked_requests.len() + self.after_commit.len())
             + 1_024

@@ -192,9 +192,9 @@ impl Overview for Member {
             let owner = primaries.iter().find(|(_, shard)| Some(shard.set) == table.owner(from));
             owner.map_or(1, |(_, shard)| 1 + shard.documents(from, to).len() as u32)
         };
-        view.split = Partitioning {
+        view.partitioning = Partitioning {
             shares: primaries.iter().map(share).collect(),
-            map: ranges(&table, plan, moving, width),
+            ranges: ranges(&table, plan, moving, width),
             moved: None,
             misrouted: Some(stale),
         };
@@ -208,7 +208,7 @@ impl Overview for Member {
         super::scene::build(nodes, clients, context)
     }
 
-    fn find(nodes: &[(usize, &Self)], up: &[bool], key: &str) -> Option<KeyLocation> {
+    fn locate_key(nodes: &[(usize, &Self)], up: &[bool], key: &str) -> Option<KeyLocation> {
         let table = committed_table(nodes.iter().filter_map(|(_, node)| node.config_server()))?;
         let plan = &nodes.iter().find_map(|(_, node)| node.router())?.plan;
         let number = names::parse_key(key);
@@ -237,11 +237,11 @@ impl Overview for Member {
         route.extend(owner.map(|owner| Text::new("sharded-way-shard").with("owner", NodeId(owner))));
         Some(KeyLocation {
             hash,
-            at: None,
+            ring_position: None,
             owner,
             replicas: members.filter(|node| Some(*node) != owner).collect(),
-            heir: donations.and_then(|donation| primary(donation.migration.recipient)),
-            way: route,
+            next_owner: donations.and_then(|donation| primary(donation.migration.recipient)),
+            route,
         })
     }
 

@@ -134,7 +134,7 @@ impl<N: AsServer<Member>> watch::Watch<N> for Watch {
         }
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         16 * self.table.0.len() + 8 * self.ownership_changes.len()
     }
 }

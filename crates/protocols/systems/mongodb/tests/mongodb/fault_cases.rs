@@ -77,7 +77,7 @@ fn a_read_by_hand_follows_the_read_preference() {
     document["workload"]["start"] = json!("60s");
     document["operations"] = json!([{"at": "10s", "client": "c1", "f": "read", "key": "k0"}]);
     let experiment = documents::run(&document);
-    let outcomes = experiment.instance().history().records().iter().filter_map(|record| match record.what {
+    let outcomes = experiment.instance().history().records().iter().filter_map(|record| match record.entry {
         Event::Complete { outcome, .. } => Some(matches!(outcome, Outcome::Ok(_))),
         Event::Invoke(_) => None,
     });
@@ -137,7 +137,7 @@ fn a_primary_with_a_full_disk_aborts_and_is_replaced() {
     assert_eq!(results::successes_and_failures(&experiment, 4..10).0, 0);
     assert!(matches!(results::successes_and_failures(&experiment, 20..28), (100.., 0)));
     assert_eq!(results::verdict(&experiment, "durable").verdict, Grade::Kept);
-    assert!(experiment.report().metrics.own["behind"] < 5.0, "n1 has caught up");
+    assert!(experiment.report().metrics.system_series["behind"] < 5.0, "n1 has caught up");
 }
 
 #[test]

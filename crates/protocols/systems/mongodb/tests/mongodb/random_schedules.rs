@@ -63,7 +63,7 @@ impl Observer<Hosted<Server>> for Run {
     }
     fn observe(&mut self, observations: &[Observation]) -> Result<(), String> {
         for observation in observations {
-            let ObservationKind::Note(text, true) = &observation.what else { continue };
+            let ObservationKind::Note(text, true) = &observation.kind else { continue };
             self.rollback_id += u64::from(text.id == "mongodb-rolled-back");
             self.lost_writes +=
                 u64::from(["mongodb-undoes-acknowledged", "mongodb-undoes-both"].contains(&text.id));
@@ -93,7 +93,7 @@ fn strict(seed: u64) -> Setup {
 
 fn run_schedule(seed: u64, setup: &Setup) -> Result<Run, String> {
     let mut sim = mongodb::cluster(setup);
-    sim.listen(true);
+    sim.record_details(true);
     let mut run = Run::default();
     let find_primary = |nodes: &[Hosted<Server>]| servers(nodes).position(|server| server.writable);
     let schedule = Schedule { seed, servers: setup.nodes, duration: FAULTS_END, max_gap: 900 * MILLISECOND };
@@ -169,7 +169,7 @@ fn first_failure(
 #[test]
 fn each_weaker_concern_shows_its_anomaly() {
     let choice = |id, value| (id, Value::Choice(value));
-    let slow = ("sync", Value::Law(Distribution::Constant(80 * MILLISECOND)));
+    let slow = ("sync", Value::Distribution(Distribution::Constant(80 * MILLISECOND)));
     let weaker = [
         ("an acknowledged write", vec![choice("write_concern", "1")], "acknowledged writes are gone"),
         (

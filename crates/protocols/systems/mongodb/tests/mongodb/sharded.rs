@@ -41,8 +41,8 @@ struct Summary {
 fn summarize(sim: &mut Cluster<Hosted<Member>>) -> Summary {
     let (mut observations, mut open, mut summary) = (Vec::new(), Vec::new(), Summary::default());
     sim.drain(&mut observations);
-    for Observation { time, node, what, .. } in observations {
-        match what {
+    for Observation { time, node, kind, .. } in observations {
+        match kind {
             ObservationKind::Invoke(operation, _) => open.push((node, operation, time)),
             ObservationKind::Complete(number, outcome, _) => {
                 let invocation =
@@ -54,7 +54,7 @@ fn summarize(sim: &mut Cluster<Hosted<Member>>) -> Summary {
                 }
             }
             ObservationKind::Note(text, true) => summary.notes.push(text.id),
-            ObservationKind::Breach(violation) => summary.violations.push(violation.invariant),
+            ObservationKind::Violation(violation) => summary.violations.push(violation.invariant),
             _ => {}
         }
     }
@@ -98,15 +98,15 @@ fn ranges_move_until_shards_differ_by_less_than_three_range_sizes() {
     let mut sim = engine::run_with_faults(cluster(&filled(&[], 6, 1)), &[], 40 * SECOND);
     let summary = summarize(&mut sim);
     let overview = sim.overview();
-    println!("{:?} {:?} {:?}", overview.split.shares, overview.values, summary.notes);
-    let [one, other] = overview.split.shares[..] else { panic!("two shards") };
+    println!("{:?} {:?} {:?}", overview.partitioning.shares, overview.values, summary.notes);
+    let [one, other] = overview.partitioning.shares[..] else { panic!("two shards") };
     assert_eq!(one.keys + other.keys, 64);
     assert!(one.keys.abs_diff(other.keys) < 24 && one.keys.min(other.keys) > 0);
     assert_eq!(summary.violations, Vec::<&str>::new());
     let ok =
         summary.completions.iter().filter(|completion| matches!(completion.outcome, Outcome::Ok(_))).count();
     assert!(ok + 5 > summary.completions.len(), "{ok} of {}", summary.completions.len());
-    assert!(overview.split.misrouted.is_some_and(|stale| stale > 0));
+    assert!(overview.partitioning.misrouted.is_some_and(|stale| stale > 0));
 }
 
 /// If all documents share a shard key, their range cannot be split. It is marked as jumbo, and the balancer
@@ -123,7 +123,7 @@ fn a_jumbo_range_does_not_move() {
         assert!(tables.map(|table| jumbo(&table)).all(|count| count == jumbo_count));
         assert_eq!(summary.notes.iter().filter(|note| **note == "sharded-jumbo").count(), jumbo_count);
         let moves = summary.notes.iter().filter(|note| **note == "sharded-moved").count();
-        let [one, other] = sim.overview().split.shares[..] else { panic!("two shards") };
+        let [one, other] = sim.overview().partitioning.shares[..] else { panic!("two shards") };
         println!(
             "{same} documents with a shard key: {moves} moves, {} and {} documents",
             one.keys, other.keys
@@ -172,9 +172,9 @@ fn a_migration_commits_or_aborts_when_the_donor_crashes() {
             aborted += u32::from(*end == "sharded-stays");
         }
         assert!(
-            sim.overview().split.shares.iter().all(|share| share.keys > 0),
+            sim.overview().partitioning.shares.iter().all(|share| share.keys > 0),
             "{seed}: {:?}",
-            sim.overview().split
+            sim.overview().partitioning
         );
     }
     println!("of the moves whose donor died {moved} were done, {aborted} were not");

@@ -91,7 +91,7 @@ fn the_strictest_concerns_are_linearizable() {
 #[test]
 fn new_keys_all_go_to_one_shard_unless_they_are_hashed() {
     let load = |scenario: &Scenario| -> Vec<f64> {
-        let split = run_and_check(scenario, 100).frame().split.expect("keys are split");
+        let split = run_and_check(scenario, 100).frame().sharding.expect("keys are split");
         split.shares.iter().map(|share| share.load).collect()
     };
     let (rising, hashed) =

@@ -46,7 +46,7 @@ fn the_cost_of_a_write_follows_the_topology() {
             let mut sim = cluster(
                 &baseline().nodes(sites).choices(&[("topology", topology)]).workload(workload).build(),
             );
-            sim.listen(true);
+            sim.record_details(true);
             sim.run(SECOND + 1, u64::MAX);
             let sites_with_write = |sim: &Cluster<Hosted<Site>>| {
                 sim.nodes()
@@ -67,7 +67,7 @@ fn the_cost_of_a_write_follows_the_topology() {
             let observations = engine::observations(&mut sim);
             let done = observations
                 .iter()
-                .find(|o| matches!(o.what, ObservationKind::Complete(..)))
+                .find(|o| matches!(o.kind, ObservationKind::Complete(..)))
                 .expect("answered");
             assert_eq!(done.time, SECOND + 2 * HOP + SYNC);
         }
@@ -91,8 +91,8 @@ fn run_with_random_faults(seed: u64, topology: &'static str, conflicts: &'static
     }
     sim.run(30 * SECOND, u64::MAX);
     let observations = engine::observations(&mut sim);
-    for Observation { what, .. } in observations {
-        if let ObservationKind::Breach(violation) = what {
+    for Observation { kind, .. } in observations {
+        if let ObservationKind::Violation(violation) = kind {
             assert!(
                 violation.invariant == "no_write_dropped" && conflicts != "merge",
                 "seed {seed}: {violation:?}"
@@ -157,7 +157,7 @@ fn a_dropped_write_counts_as_lost_only_if_its_client_got_the_acknowledgment() {
             engine::run_with_faults(cluster(&setup), &[faults::full_disks(0, full_for, [0])], 15 * SECOND);
         assert!(sim.nodes().iter().filter_map(Hosted::server).any(|site| site.dropped > 0));
         assert_eq!(engine::metric(&sim, "dropped") > 0.0, is_lost, "full for {full_for} ns");
-        let is_breach = |observation: &Observation| matches!(observation.what, ObservationKind::Breach(_));
+        let is_breach = |observation: &Observation| matches!(observation.kind, ObservationKind::Violation(_));
         assert_eq!(engine::observations(&mut sim).iter().any(is_breach), is_lost, "full for {full_for} ns");
     }
 }

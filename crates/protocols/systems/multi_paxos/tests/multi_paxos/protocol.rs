@@ -95,8 +95,13 @@ fn run_with_window(seed: u64, bug: &'static str, window: i64) -> Result<Run, Str
             return Err(format!("durability: acknowledged value {value:x} is on {copies} of {nodes} disks"));
         }
     }
-    run.order_lost =
-        sim.nodes().iter().filter_map(Hosted::server).map(|server| server.core.order_lost).max().unwrap_or(0);
+    run.order_lost = sim
+        .nodes()
+        .iter()
+        .filter_map(Hosted::server)
+        .map(|server| server.core.skipped_commands)
+        .max()
+        .unwrap_or(0);
     Ok(run)
 }
 
@@ -253,7 +258,7 @@ fn idle_cluster(slowest: u64) -> Cluster<Hosted<Server>> {
             let (min, max) = if n == 1 { (100, 100) } else { (3_000, 4_000) };
             overrides.set("election_min", Value::Duration(min * MILLISECOND)).unwrap();
             overrides.set("election_max", Value::Duration(max * MILLISECOND)).unwrap();
-            overrides.set("sync", Value::Law(Distribution::Constant(n * MILLISECOND))).unwrap();
+            overrides.set("sync", Value::Distribution(Distribution::Constant(n * MILLISECOND))).unwrap();
             (format!("n{n}"), overrides)
         })
         .collect();
@@ -284,7 +289,7 @@ fn write_latency_and_message_count_match_the_formula() {
         sim.run(start + SECOND, u64::MAX);
         let observations = engine::observations(&mut sim);
         let end = observations.iter().find(|observation| {
-            matches!(observation.what, ObservationKind::Complete(_, Outcome::Ok(_), _))
+            matches!(observation.kind, ObservationKind::Complete(_, Outcome::Ok(_), _))
                 && observation.time > start
         });
         assert_eq!(end.map(|observation| observation.time - start - 1), Some((5 + 17 + 5) * MILLISECOND));
@@ -354,7 +359,7 @@ fn first_lost(window: i64) -> (u64, Vec<u64>) {
         Command::Client(_, operation) => Some(operation.key),
         Command::Noop | Command::Members(_) => None,
     });
-    (server.core.order_lost, keys.collect())
+    (server.core.skipped_commands, keys.collect())
 }
 
 #[test]

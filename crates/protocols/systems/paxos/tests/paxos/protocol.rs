@@ -40,7 +40,7 @@ impl Observer<Hosted<Server>> for Run {
         self.clients.record(observations);
         self.refused += observations
             .iter()
-            .filter(|observation| matches!(&observation.what, ObservationKind::Note(text, _) if text.id == "decree-refused"))
+            .filter(|observation| matches!(&observation.kind, ObservationKind::Note(text, _) if text.id == "decree-refused"))
             .count() as u64;
         Ok(())
     }
@@ -53,7 +53,7 @@ fn run_schedule(seed: u64, bug: &'static str) -> Result<Run, String> {
     let backoff = ["random", "fixed", "random", "random", "random", "none", "random", "random"];
     setup = with_param(setup, "backoff", Value::Choice(backoff[seed as usize / 2 % 8]));
     let mut sim = paxos::cluster(&setup);
-    sim.listen(true);
+    sim.record_details(true);
     let mut run = Run::default();
     // Target the server that has promised the highest ballot for an open decree.
     let pick_target = |nodes: &[Hosted<Server>]| {
@@ -197,7 +197,7 @@ fn a_server_that_was_cut_off_soon_serves_again() {
             let observations = engine::observations(&mut sim);
             let ok = |observation: &&Observation| {
                 observation.node == NodeId(3)
-                    && matches!(observation.what, ObservationKind::Complete(_, Outcome::Ok(_), _))
+                    && matches!(observation.kind, ObservationKind::Complete(_, Outcome::Ok(_), _))
             };
             observations.iter().filter(ok).count()
         };
@@ -231,7 +231,7 @@ fn recovery(seed: u64) -> u64 {
             let ok = |client: &NodeId| {
                 let is_success = |observation: &Observation| {
                     observation.node == *client
-                        && matches!(observation.what, ObservationKind::Complete(_, Outcome::Ok(_), _))
+                        && matches!(observation.kind, ObservationKind::Complete(_, Outcome::Ok(_), _))
                 };
                 observations.iter().any(is_success)
             };
@@ -269,7 +269,7 @@ fn answered(sim: &mut Cluster<Hosted<Server>>) -> Vec<Nanos> {
     let observations = engine::observations(sim);
     let ok = observations
         .iter()
-        .filter(|observation| matches!(observation.what, ObservationKind::Complete(_, Outcome::Ok(_), _)));
+        .filter(|observation| matches!(observation.kind, ObservationKind::Complete(_, Outcome::Ok(_), _)));
     ok.map(|observation| observation.time).collect()
 }
 
@@ -302,7 +302,7 @@ fn decree_latency_and_message_count_match_the_formula() {
         setup = with_param(setup, "timeout", Value::Duration(5 * SECOND));
         setup.overrides = (1..=5)
             .map(|n| {
-                let sync = Value::Law(Distribution::Constant(n * MILLISECOND));
+                let sync = Value::Distribution(Distribution::Constant(n * MILLISECOND));
                 (format!("n{n}"), with_param(setup.clone(), "sync", sync).settings)
             })
             .collect();

@@ -208,14 +208,14 @@ impl Replica {
         digest::hashed(&(&self.log, &self.waiting, &self.outbox, votes, progress))
     }
 
-    pub fn heap(&self) -> usize {
+    pub fn heap_bytes(&self) -> usize {
         // The disk has a second copy of the slots.
         size_of::<Self>()
             + 2 * self.log.slots.len() * size_of::<(u64, Slot)>()
             + self.tallies.len() * size_of::<(Vote, Tally)>()
             + size_of_val(&self.waiting[..])
-            + self.store.heap()
-            + self.transcript.0.heap()
+            + self.store.heap_bytes()
+            + self.transcript.0.heap_bytes()
     }
 }
 

@@ -26,7 +26,7 @@ fn one_request(replicas: u32, checkpoint_interval: i64, crashed: &[u32]) -> Box<
         .param("checkpoint_interval", Value::Int(checkpoint_interval))
         .workload(Workload { clients: 1, stop: 0, timeout: 5 * SECOND, ..Workload::default() });
     let mut sim = (PBFT.build)(&setup.build());
-    sim.listen(true);
+    sim.record_details(true);
     for node in crashed {
         sim.schedule_fault(faults::on_nodes(MILLISECOND, None, FaultKind::Crash { host: true }, &[*node]));
     }

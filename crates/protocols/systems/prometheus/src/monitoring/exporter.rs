@@ -56,7 +56,7 @@ impl Exporter {
         }
     }
 
-    pub(super) fn heap(&self) -> usize {
+    pub(super) fn heap_bytes(&self) -> usize {
         1_024 + 256 * self.endpoints.len() + 40 * self.arrival_times.len()
     }
 }

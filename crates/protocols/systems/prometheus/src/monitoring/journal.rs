@@ -98,7 +98,6 @@ impl AlertPeriod {
 /// A message from Alertmanager to the person on call.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Notification {
-    /// The true time.
     pub at: Nanos,
     pub name: String,
     pub firing: u32,
@@ -324,7 +323,8 @@ impl Journal {
         (self.open.len() - firing, firing)
     }
 
-    pub(super) fn heap(&self) -> usize {
-        128 * (self.alerts.len() + self.notifications.len()) + self.reality.as_ref().map_or(0, Reality::heap)
+    pub(super) fn heap_bytes(&self) -> usize {
+        128 * (self.alerts.len() + self.notifications.len())
+            + self.reality.as_ref().map_or(0, Reality::heap_bytes)
     }
 }

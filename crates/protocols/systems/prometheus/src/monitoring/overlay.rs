@@ -60,17 +60,18 @@ pub fn attach(
     // report a rate of zero.
     let metrics = if system.members().is_empty() { Metrics::new } else { Metrics::lazy };
     let exporter = Process::Exporter(Exporter::new(metrics(&config.buckets)));
-    let stand_in = |meta: &NodeMeta| (NodeMeta { patience: Vec::new(), ..meta.clone() }, exporter.clone());
+    let stand_in =
+        |meta: &NodeMeta| (NodeMeta { keepalive_timeouts: Vec::new(), ..meta.clone() }, exporter.clone());
     let mut nodes = core.meta.iter().map(stand_in).collect();
     let journal = add_servers(&mut nodes, setup, config, algorithm.roles.len() as u8);
     let mut network = setup.network.clone();
     for profile in &mut network.profiles {
         // Scrapes use TCP, and the latencies of the system's own kinds of message do not apply to them.
         profile.transport = Transport::Stream;
-        profile.own.clear();
+        profile.latency_overrides.clear();
     }
     let mut overlay = Composite::new(Cluster::new(setup.seed, network, nodes), Vec::new(), journal);
-    overlay.listen(true);
+    overlay.record_details(true);
     let node_ids = (0..core.nodes.len() as u32).map(NodeId);
     node_ids.clone().for_each(|node| overlay.set_restart_time(node, core.restart_time(node)));
     let mut monitored = Monitored {
@@ -171,8 +172,8 @@ impl Monitored {
         while self.overlay.run(until, 1) == Stop::Events {
             self.overlay.drain(&mut observations);
             for observation in observations.drain(..) {
-                match observation.what {
-                    ObservationKind::Born => {
+                match observation.kind {
+                    ObservationKind::Started => {
                         self.forget_containers(observation.node);
                         self.discover_server(observation.node);
                     }
@@ -188,20 +189,20 @@ impl Monitored {
         }
     }
 
-    fn apply(&mut self, Measurement { time, node, what, .. }: Measurement) {
+    fn apply(&mut self, Measurement { time, node, measured, .. }: Measurement) {
         self.advance_overlay(time);
-        self.runs_containers |= matches!(what, Measured::Exposed(..)) && self.members().is_empty();
-        if self.runs_containers && matches!(what, Measured::Exchange(..)) {
+        self.runs_containers |= matches!(measured, Measured::Exposed(..)) && self.members().is_empty();
+        if self.runs_containers && matches!(measured, Measured::Exchange(..)) {
             return;
         }
         // A client whose library answers its requests is a target too.
-        if matches!(what, Measured::Exchange(caller, _) if caller == node) {
+        if matches!(measured, Measured::Exchange(caller, _) if caller == node) {
             self.discover(node);
         }
-        let changes_targets = matches!(what, Measured::Exposed(..) | Measured::Unexposed(..));
+        let changes_targets = matches!(measured, Measured::Exposed(..) | Measured::Unexposed(..));
         self.overlay.run_handler(node, |process, journal, ctx| {
             let Process::Exporter(exporter) = process else { return };
-            match what {
+            match measured {
                 Measured::Exchange(caller, exchange) => {
                     exporter.count_exchange(caller, exchange, ctx.elapsed())
                 }
@@ -276,7 +277,7 @@ impl Simulation for Monitored {
                 && !self.no_op_entries.contains(&index)
         };
         into.retain(
-            |observation| !matches!(observation.what, ObservationKind::NoEffect(index) if hit_overlay(index)),
+            |observation| !matches!(observation.kind, ObservationKind::NoEffect(index) if hit_overlay(index)),
         );
     }
 
@@ -341,15 +342,15 @@ impl Simulation for Monitored {
     fn trace_hash(&self) -> u128 {
         self.system.trace_hash()
     }
-    fn listen(&mut self, listening: bool) {
+    fn record_details(&mut self, listening: bool) {
         self.observations = listening.then(|| self.observations.take().unwrap_or_default());
-        self.system.listen(listening);
+        self.system.record_details(listening);
     }
     fn disable_tracing(&mut self, replayed: &[usize]) {
         self.system.disable_tracing(replayed);
     }
-    fn watch(&mut self, watching: bool) {
-        self.system.watch(watching);
+    fn watch_invariants(&mut self, watching: bool) {
+        self.system.watch_invariants(watching);
     }
     fn overview(&self) -> ClusterView {
         self.system.overview()
@@ -360,11 +361,11 @@ impl Simulation for Monitored {
     fn data_covers_disks(&self) -> bool {
         self.system.data_covers_disks()
     }
-    fn keeper(&self, key: u64) -> Option<u32> {
-        self.system.keeper(key)
+    fn key_owner(&self, key: u64) -> Option<u32> {
+        self.system.key_owner(key)
     }
-    fn find(&self, key: &str) -> Option<KeyLocation> {
-        self.system.find(key)
+    fn locate_key(&self, key: &str) -> Option<KeyLocation> {
+        self.system.locate_key(key)
     }
     fn members(&self) -> &[Member] {
         self.system.members()

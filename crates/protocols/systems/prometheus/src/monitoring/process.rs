@@ -150,9 +150,9 @@ impl Node for Process {
         }
     }
 
-    fn environment(&mut self, ctx: &mut Ctx<'_, Self>) {
+    fn traffic_changed(&mut self, ctx: &mut Ctx<'_, Self>) {
         if let Self::Client(client) = self {
-            as_client(ctx, |ctx| client.environment(ctx));
+            as_client(ctx, |ctx| client.traffic_changed(ctx));
         }
     }
 
@@ -171,12 +171,12 @@ impl Node for Process {
         }
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         match self {
-            Self::App(app) => app.heap(),
-            Self::Client(client) => size_of::<Client>() + client.heap(),
-            Self::Exporter(exporter) => exporter.heap(),
-            Self::Server(server) => server.heap(),
+            Self::App(app) => app.heap_bytes(),
+            Self::Client(client) => size_of::<Client>() + client.heap_bytes(),
+            Self::Exporter(exporter) => exporter.heap_bytes(),
+            Self::Server(server) => server.heap_bytes(),
             Self::Alertmanager(manager) => 1_024 + 128 * manager.alert_count(),
         }
     }
@@ -197,7 +197,7 @@ impl Host for Process {
     }
 
     fn journal_heap(journal: &Journal) -> usize {
-        journal.heap()
+        journal.heap_bytes()
     }
 
     fn overview_of(composite: &Composite<Self>) -> ClusterView {

@@ -236,8 +236,8 @@ impl Server {
     }
 
     /// The store counts twice, because the disk has a copy.
-    pub(super) fn heap(&self) -> usize {
+    pub(super) fn heap_bytes(&self) -> usize {
         let samples: usize = self.latest_batches.values().map(|batch| batch.samples.len()).sum();
-        2 * self.store.heap() + 256 * (samples + self.alerts.values().map(BTreeMap::len).sum::<usize>())
+        2 * self.store.heap_bytes() + 256 * (samples + self.alerts.values().map(BTreeMap::len).sum::<usize>())
     }
 }

@@ -53,19 +53,22 @@ fn costs(setup: &mut Setup) -> (Vec<Nanos>, f64) {
             let latency_override = |kind: usize| LatencyOverride {
                 kind: KINDS[kind],
                 latency: Distribution::Constant(one_way_delay(kind, copy)),
-                adds: false,
+                is_added: false,
             };
             let profile = Profile::new(Distribution::Constant(0), Transport::Datagram);
-            setup.network.profiles.push(Profile { own: kinds.map(latency_override).to_vec(), ..profile });
+            setup
+                .network
+                .profiles
+                .push(Profile { latency_overrides: kinds.map(latency_override).to_vec(), ..profile });
             setup.network.by_link.insert((from, to), setup.network.profiles.len() as u16 - 1);
         }
     }
     let mut sim = cluster(setup);
-    sim.listen(true);
+    sim.record_details(true);
     sim.run(9 * SECOND + SECOND / 2, u64::MAX);
     let (mut observations, mut began, mut latencies) = (Vec::new(), 0, Vec::new());
     sim.drain(&mut observations);
-    for Observation { time, what, .. } in observations {
+    for Observation { time, kind: what, .. } in observations {
         match what {
             ObservationKind::Invoke(..) => began = time,
             ObservationKind::Complete(_, Outcome::Ok(_), _) => latencies.push(time - began),
@@ -99,7 +102,7 @@ fn latency_is_that_of_the_slowest_response_in_the_quorum() {
                     ("w", Value::Int(i64::from(w))),
                     ("write_back", Value::Bool(write_back)),
                     ("tags", Value::Choice(tags)),
-                    ("sync", Value::Law(Distribution::Constant(disk))),
+                    ("sync", Value::Distribution(Distribution::Constant(disk))),
                 ]
             };
             let (read, write) =
@@ -165,12 +168,12 @@ fn staleness_of_random_quorums_matches_the_formula() {
                 .workload(workload)
                 .build(),
         );
-        sim.listen(true);
+        sim.record_details(true);
         sim.run(150 * SECOND, u64::MAX);
         let observations = engine::observations(&mut sim);
         let (mut written, mut reads, mut missed) = (Vec::new(), 0_u32, [0_u32; 4]);
-        for Observation { what, .. } in observations {
-            match what {
+        for Observation { kind, .. } in observations {
+            match kind {
                 ObservationKind::Invoke(operation, _) if operation.function == Function::Write => {
                     written.push(operation.value)
                 }
@@ -221,9 +224,9 @@ fn run_with_faults(seed: u64, params: &[(&str, Value)], kinds: &[&str]) -> (bool
     let (mut observations, mut open, mut tags_fell, mut answered, mut acked_writes) =
         (Vec::new(), Vec::new(), false, 0, Vec::new());
     sim.drain(&mut observations);
-    for Observation { node, what, .. } in observations {
+    for Observation { node, kind: what, .. } in observations {
         match what {
-            ObservationKind::Breach(violation) => tags_fell |= violation.invariant == "tags_rise",
+            ObservationKind::Violation(violation) => tags_fell |= violation.invariant == "tags_rise",
             ObservationKind::Invoke(operation, _) => open.push((node, operation)),
             ObservationKind::Complete(number, Outcome::Ok(_), _) => {
                 answered += 1;
@@ -257,7 +260,7 @@ fn abd_is_safe_under_random_faults_and_weaker_settings_are_not() {
         for coordinator in ["client", "asked"] {
             let params = [
                 ("coordinator", choice(coordinator)),
-                ("sync", Value::Law(Distribution::Constant(MILLISECOND))),
+                ("sync", Value::Distribution(Distribution::Constant(MILLISECOND))),
             ];
             let (tags_fell, lost, answered) = run_with_faults(seed, &params, all);
             assert!(!tags_fell && lost == 0, "seed {seed}, {coordinator}: {lost} lost");

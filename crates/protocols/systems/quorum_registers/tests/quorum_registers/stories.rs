@@ -58,7 +58,7 @@ fn reads_after_writes_are_as_stale_as_in_the_paper() {
         let mut scenario = story(id);
         scenario.workload.think = Distribution::Constant(Duration::from_millis(after));
         let report = measured(scenario, seconds, &[]);
-        let share = report.metrics.own["sees_own_write"];
+        let share = report.metrics.system_series["sees_own_write"];
         println!(
             "{id}, {after} ms after the write: {share:.2} %, published {published}, {} operations",
             report.metrics.operations.ok
@@ -72,7 +72,7 @@ fn reads_after_writes_are_as_stale_as_in_the_paper() {
     assert!(mismatches.is_empty(), "{mismatches:?}");
     for id in ["pbs-lnkd-ssd", "pbs-lnkd-disk", "pbs-ymmr", "pbs-wan"] {
         for quorums in [[("r", 2), ("w", 2)], [("r", 3), ("w", 1)], [("r", 1), ("w", 3)]] {
-            let share = measured(story(id), 10, &quorums).metrics.own["sees_own_write"];
+            let share = measured(story(id), 10, &quorums).metrics.system_series["sees_own_write"];
             assert!(share > 99.999_999, "{id} {quorums:?}: {share}");
         }
     }

@@ -27,7 +27,7 @@ pub(super) fn board(servers: &[(usize, &Server)], context: &SceneContext<'_>) ->
         if let Some((start, expiry)) = timer {
             let id = if Some(expiry) == first_expiry { "first-timeout" } else { "timers" };
             let bar = Span::bar(start, expiry).id(id).hue(replica.term as u32).fill(Fill::Tinted);
-            track.push(bar.label(text!("scene-raft-timeout", duration = duration(replica.election_span))));
+            track.push(bar.label(text!("scene-raft-timeout", duration = duration(replica.election_timeout))));
         }
         track.spans.extend(lease(node, replica, context));
         board.rows.push(track);
@@ -47,7 +47,7 @@ pub(super) fn legend() -> Vec<Chip> {
 fn election_timer(node: u32, replica: &Replica, context: &SceneContext<'_>) -> Option<(Nanos, Nanos)> {
     let is_waiting = context.is_up(node) && replica.role != Role::Leader && !replica.is_excluded();
     let start = context.true_time(node, replica.election_started);
-    is_waiting.then_some((start, start + replica.election_span))
+    is_waiting.then_some((start, start + replica.election_timeout))
 }
 
 fn lease(node: u32, replica: &Replica, context: &SceneContext<'_>) -> Option<Span> {

@@ -56,7 +56,7 @@ fn crashing_cluster(row: &Row, seed: u64, has_uneven_logs: bool) -> Raft {
     for (id, value) in settings {
         set(&mut setup.settings, id, value);
     }
-    setup.settings.set("sync", Value::Law(Distribution::Constant(row.sync))).expect("declared");
+    setup.settings.set("sync", Value::Distribution(Distribution::Constant(row.sync))).expect("declared");
     let mut overrides = setup.settings.clone();
     set(&mut overrides, "election_min", Duration(row.first));
     set(&mut overrides, "election_max", Duration(row.first + heartbeat));

@@ -161,7 +161,7 @@ fn a_leader_that_rewrites_its_log_is_reported() {
             1 => replica.log.replace(last - 1, &[other]),
             _ => {
                 replica.truncated += 1;
-                replica.edited = last;
+                replica.lowest_changed_index = last;
             }
         }
         observer.run(&mut sim, 6 * SECOND, |_| false);

@@ -150,7 +150,7 @@ impl Case {
         let span =
             |name: &str, or: u64| words.value(name).map_or(or, |ms| ms.parse().expect("ms")) * MILLISECOND;
         let lease = words.has("lease");
-        let broken =
+        let planted_bug =
             words.value("broken").map_or(PlantedBug::Nothing, |id| PlantedBug::named(id).expect("a mistake"));
         let rules = RaftConfig {
             election_min: span("election", 100),
@@ -158,19 +158,19 @@ impl Case {
             heartbeat: span("heartbeat", 30),
             pre_vote: words.has("pre_vote"),
             check_quorum: words.has("check_quorum"),
-            refuse: words.has("refuse_votes"),
+            has_sticky_leader: words.has("refuse_votes"),
             lease: if lease { span("election", 100) } else { 0 },
-            joint: words.has("joint"),
+            joint_consensus: words.has("joint"),
             max_entries: words.value("max_entries").map_or(64, |text| text.parse().expect("entries")),
-            inflight: words.value("inflight").map_or(64, |text| text.parse().expect("messages")),
-            batch: span("batch", 0),
-            announce: words.has("announce"),
-            in_turn: false,
-            compact: words.number("snapshot_every"),
-            keep: words.number("snapshot_every") / 2,
-            chunk: words.value("snapshot_chunk").map_or(u32::MAX, |text| text.parse().expect("bytes")),
+            max_inflight: words.value("inflight").map_or(64, |text| text.parse().expect("messages")),
+            batch_delay: span("batch", 0),
+            announces_commit: words.has("announce"),
+            persists_before_sending: false,
+            snapshot_interval: words.number("snapshot_every"),
+            catch_up_entries: words.number("snapshot_every") / 2,
+            chunk_bytes: words.value("snapshot_chunk").map_or(u32::MAX, |text| text.parse().expect("bytes")),
             measure_from: 0,
-            broken,
+            planted_bug,
         };
         let reads = if words.has("local") {
             Reads::LeaderLocal
@@ -179,7 +179,7 @@ impl Case {
         } else {
             Reads::Log
         };
-        let config = Config { reads, broken, service: 0, ..Config::of(&Settings::default()) };
+        let config = Config { reads, broken: planted_bug, service: 0, ..Config::of(&Settings::default()) };
         let initial = Members::of((0..servers).map(NodeId).filter(|_| !words.has("empty")));
         let initial = words.value("members").map_or(initial, members);
         let server = Server::new(NodeId(0), Arc::new(config), Arc::new(rules), initial);
@@ -233,7 +233,7 @@ impl Case {
                 let operation =
                     operation(number, words.has("read"), words.number("key"), words.number("value"));
                 let (client, attempt) = (self.client(), words.number("attempt") as u32);
-                let request = Request { client, operation, attempt, work: 0, session: 0, patience: 0 };
+                let request = Request { client, operation, attempt, work_draw: 0, session: 0, timeout: 0 };
                 self.send_from(client, Envelope::Client(ClientMessage::Request(request)));
             }
             name => {
@@ -268,14 +268,14 @@ impl Case {
                         term,
                         last,
                         last_term,
-                        pre: words.has("pre"),
+                        is_pre_vote: words.has("pre"),
                         transfer: words.has("transfer"),
                     },
                     "vote" => Raft::Vote {
                         term,
                         granted: !words.has("denied"),
-                        pre: words.has("pre"),
-                        led: LastLeader::default(),
+                        is_pre_vote: words.has("pre"),
+                        last_leader: LastLeader::default(),
                     },
                     "timeout_now" => Raft::TimeoutNow { term },
                     "snapshot" => {
@@ -345,7 +345,7 @@ impl Case {
             r.term,
             terms.join(" "),
             r.commit,
-            r.stable,
+            r.durable_index,
             config(&r.members)
         );
     }
@@ -383,15 +383,15 @@ fn text(wire_message: &WireMessage) -> String {
             let round = if *round > 0 { format!(", round {round}") } else { String::new() };
             format!("{} {index} of term {term}{round}", if *success { "ack" } else { "nack: try after" })
         }
-        Envelope::Server(Raft::RequestVote { term, last, last_term, pre, transfer }) => {
-            let kind = if *pre { "would you vote" } else { "vote for me" };
+        Envelope::Server(Raft::RequestVote { term, last, last_term, is_pre_vote, transfer }) => {
+            let kind = if *is_pre_vote { "would you vote" } else { "vote for me" };
             format!(
                 "{kind} in term {term}, last {last}/{last_term}{}",
                 if *transfer { ", handed over" } else { "" }
             )
         }
-        Envelope::Server(Raft::Vote { term, granted, pre, .. }) => {
-            let summary = match (granted, pre) {
+        Envelope::Server(Raft::Vote { term, granted, is_pre_vote, .. }) => {
+            let summary = match (granted, is_pre_vote) {
                 (true, false) => "vote granted",
                 (true, true) => "vote would be granted",
                 (false, false) => "vote denied",
@@ -422,8 +422,8 @@ fn text(wire_message: &WireMessage) -> String {
             Answer::Redirect(to) => {
                 format!("answer {}: ask n{}", reply.number, to.map_or(0, |node| node.0 + 1))
             }
-            Answer::Once(to) => format!("answer {}: ask n{} this once", reply.number, to.0 + 1),
-            Answer::Unsure(cause) => format!("answer {}: unsure, {cause:?}", reply.number),
+            Answer::RedirectOnce(to) => format!("answer {}: ask n{} this once", reply.number, to.0 + 1),
+            Answer::Unknown(cause) => format!("answer {}: unsure, {cause:?}", reply.number),
         },
         Envelope::Client(_) => "?".into(),
     }

@@ -54,8 +54,8 @@ fn each_storys_fix_works() {
     // With the fix, the term rises only as much as one leader change requires.
     for id in ["cut-off-returns", "two-cut-apart"] {
         let (before, after) = (
-            run_to_end(&story(id)).report().metrics.own["term"],
-            run_to_end(&alternative(id)).report().metrics.own["term"],
+            run_to_end(&story(id)).report().metrics.system_series["term"],
+            run_to_end(&alternative(id)).report().metrics.system_series["term"],
         );
         println!("{id}: term {before}, with the cure {after}");
         assert!(before > 10.0 && after < 5.0, "{id}: {before} {after}");
@@ -90,7 +90,7 @@ fn figure_16_can_be_swept() {
         let mut times: Vec<f64> = (0..150)
             .map(|seed| {
                 let scenario = Scenario { seed: Seed::Number(seed), ..scenario.clone() };
-                run_to_end(&scenario).report().metrics.own["without_leader"]
+                run_to_end(&scenario).report().metrics.system_series["without_leader"]
             })
             .collect();
         times.sort_by(f64::total_cmp);
@@ -121,7 +121,7 @@ fn an_isolated_follower_does_not_count_as_time_without_a_leader() {
         let scenario =
             netsplit_lab::scenario::read(&json, &netsplit_lab::catalog::declarations::owned_catalog())
                 .expect("valid");
-        let overrides = run_to_end(&scenario).report().metrics.own;
+        let overrides = run_to_end(&scenario).report().metrics.system_series;
         println!("{case}: {} ms, {} terms", overrides["without_leader"], overrides["split_terms"]);
         assert!(overrides["without_leader"] < 1000.0, "{case}");
     }

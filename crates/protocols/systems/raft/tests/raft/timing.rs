@@ -37,7 +37,7 @@ fn cluster_with_delays(syncs: &[u64], latencies: &[u64], settings: &[(&str, Sett
             set(&mut overrides, "election_min", Duration(min * MILLISECOND));
             set(&mut overrides, "election_max", Duration(max * MILLISECOND));
             let sync = Distribution::Constant(syncs[n as usize - 1] * MILLISECOND);
-            overrides.set("sync", Value::Law(sync)).expect("declared");
+            overrides.set("sync", Value::Distribution(sync)).expect("declared");
             (format!("n{n}"), overrides)
         })
         .collect();
@@ -81,7 +81,7 @@ fn measure_operation(sim: &mut Raft, function: u64) -> (Nanos, usize) {
     let done = |kind: &ObservationKind| matches!(kind, ObservationKind::Complete(_, Outcome::Ok(_), _));
     let end = observations
         .iter()
-        .find(|observation| done(&observation.what) && observation.time >= start)
+        .find(|observation| done(&observation.kind) && observation.time >= start)
         .expect("answered");
     (end.time - start, messages)
 }
@@ -186,7 +186,7 @@ fn a_snapshot_takes_a_round_trip_a_chunk() {
     }
     sim.run(healed + SECOND, u64::MAX);
     let all: Vec<&Replica> = replicas(&sim).take(3).collect();
-    assert!(all[2].installed == 1 && all[2].commit == all[0].commit && all[0].commit > 40);
+    assert!(all[2].snapshots_installed == 1 && all[2].commit == all[0].commit && all[0].commit > 40);
     let bytes = all[0].snapshot.as_ref().expect("it was taken").bytes;
     let label =
         raft::RAFT.messages.iter().position(|kind| kind.label == "InstallSnapshot").expect("declared");

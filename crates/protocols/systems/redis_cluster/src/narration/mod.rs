@@ -56,7 +56,8 @@ fn restart_risk(context: &NarrationContext<'_>, servers: &[&Server], aspect: Asp
     let master = servers.iter().find(|server| {
         let is_original =
             server.id < server.plan.masters && server.myself.config_epoch == u64::from(server.id) + 1;
-        let has_restarted = context.is_up(server.id) && context.core.nodes[server.id as usize].life > 0;
+        let has_restarted =
+            context.is_up(server.id) && context.core.nodes[server.id as usize].incarnation > 0;
         is_original && has_restarted && server.leads() && server.is_cluster_ok
     })?;
     let persist = WhatIf::new("why-redis-cluster-if-aof").choose("appendonly", "always");
@@ -66,7 +67,8 @@ fn restart_risk(context: &NarrationContext<'_>, servers: &[&Server], aspect: Asp
 
 /// Returns whether a server handles messages. One that waits for a stalled disk does not.
 fn is_responsive(context: &NarrationContext<'_>, server: &Server) -> bool {
-    context.is_running(server.id) && !(server.disk.blocked && context.core.nodes[server.id as usize].stalled)
+    context.is_running(server.id)
+        && !(server.disk.blocked && context.core.nodes[server.id as usize].is_disk_stalled)
 }
 
 /// Returns the masters with slots, as far as this server knows.

@@ -16,7 +16,7 @@ impl Survey<'_> {
 
     fn disk_wait(&self, server: &Server) -> Option<Reason> {
         let (state, policy) = (&self.context.core.nodes[server.id as usize], server.plan.config.appendonly);
-        let id = if state.full && policy == Append::Always {
+        let id = if state.is_disk_full && policy == Append::Always {
             "why-redis-cluster-disk-full"
         } else if !self.context.is_running(server.id) {
             return None;
@@ -77,7 +77,8 @@ impl Survey<'_> {
             None => ("why-redis-cluster-starting", uptime, WRITABLE_DELAY),
         };
         let is_waiting = elapsed < limit
-            && (master.last_in_minority.is_some() || self.context.core.nodes[master.id as usize].life > 0);
+            && (master.last_in_minority.is_some()
+                || self.context.core.nodes[master.id as usize].incarnation > 0);
         is_waiting.then(|| Reason::degrading(Text::new(id)).timer(master.id, elapsed, limit))
     }
 

@@ -63,7 +63,7 @@ fn run_schedule(seed: u64, bug: &'static str) -> Result<Run, String> {
     let observations = engine::observations(&mut sim);
     run.jobs = observations
         .iter()
-        .filter(|observation| matches!(observation.what, ObservationKind::Complete(_, Outcome::Ok(_), _)))
+        .filter(|observation| matches!(observation.kind, ObservationKind::Complete(_, Outcome::Ok(_), _)))
         .count() as u64;
     Ok(run)
 }
@@ -119,7 +119,7 @@ fn all_agree_after_many_crashes_at_once() {
         let latency = Distribution::Uniform { min: MILLISECOND, max: 97 * MILLISECOND };
         setup.network = Network::uniform(Profile::new(latency, Transport::Datagram));
         let mut sim = ring::cluster(&setup);
-        sim.watch(true);
+        sim.watch_invariants(true);
         for k in 0..12 {
             for crash in 0..=random(1, k) % u64::from(nodes) {
                 let at = sim.now() + 1 + random(2 + crash, k) % (700 * MILLISECOND);
@@ -138,7 +138,7 @@ fn all_agree_after_many_crashes_at_once() {
         }
         let observations = engine::observations(&mut sim);
         let violation =
-            observations.iter().find(|observation| matches!(observation.what, ObservationKind::Breach(_)));
+            observations.iter().find(|observation| matches!(observation.kind, ObservationKind::Violation(_)));
         assert!(violation.is_none(), "seed {seed}: {violation:?}");
     }
     println!("ring: {agreed} times a node followed the highest");
@@ -149,11 +149,11 @@ fn all_agree_after_many_crashes_at_once() {
 #[test]
 fn a_wrong_coordinator_is_reported_once() {
     let mut sim = ring::cluster(&crashes::baseline(&RING).seed(5).nodes(5).rate(4.0).build());
-    sim.watch(true);
+    sim.watch_invariants(true);
     let violations = |sim: &mut netsplit_sim::Cluster<Hosted<Server>>| -> Vec<&'static str> {
         let observations = engine::observations(sim);
         let violation = |observation: Observation| {
-            if let ObservationKind::Breach(violation) = observation.what {
+            if let ObservationKind::Violation(violation) = observation.kind {
                 Some(violation.invariant)
             } else {
                 None

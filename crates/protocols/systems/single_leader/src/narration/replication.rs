@@ -27,7 +27,8 @@ impl Snapshot<'_, '_> {
     /// Returns whether a follower can confirm the leader's writes.
     fn confirms(&self, follower: &Server, leader: &Server) -> bool {
         let disk = &self.context.core.nodes[follower.me.index()];
-        let stores = !disk.full && (!disk.stalled || follower.rules.confirm == Confirm::Received);
+        let stores =
+            !disk.is_disk_full && (!disk.is_disk_stalled || follower.rules.confirm == Confirm::Received);
         stores && self.hears(follower, leader) && self.are_connected(follower, leader)
     }
 
@@ -42,7 +43,7 @@ impl Snapshot<'_, '_> {
         if self.context.can_sync(leader.me.0) {
             return None;
         }
-        Some(if self.context.core.nodes[leader.me.index()].full {
+        Some(if self.context.core.nodes[leader.me.index()].is_disk_full {
             let reaction = match rules.full_disk {
                 FullDisk::Reject => "reject",
                 FullDisk::Panic => "panic",

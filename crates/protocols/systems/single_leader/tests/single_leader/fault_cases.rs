@@ -19,7 +19,7 @@ fn writing(params: &Value, faults: &Value, seconds: u64) -> Value {
 /// The number of lost writes, which the verdict and the series must agree on.
 fn lost_writes(experiment: &Experiment) -> u64 {
     let lost = results::verdict(experiment, "durable").number;
-    assert_eq!(experiment.report().metrics.own["lost_writes"] as u64, lost);
+    assert_eq!(experiment.report().metrics.system_series["lost_writes"] as u64, lost);
     lost
 }
 

@@ -31,14 +31,14 @@ fn cut_off_primary(id: &str, seed: u64) -> (f64, usize) {
         .build();
     setup.workload.stop = 20 * SECOND;
     let mut sim = (algorithm.build)(&setup);
-    sim.listen(true);
+    sim.record_details(true);
     let groups = vec![vec![Selector::Node(NodeId(0)), Selector::Node(NodeId(3))]];
     sim.schedule_fault(faults::on_nodes(5 * SECOND, 10 * SECOND, FaultKind::Partition(groups), &[]));
     sim.run(25 * SECOND, u64::MAX);
     let observations = engine::observations(&mut *sim);
     let loss_notes = observations
         .iter()
-        .filter(|o| matches!(&o.what, ObservationKind::Note(text, true) if text.id == "sl-lost-write"));
+        .filter(|o| matches!(&o.kind, ObservationKind::Note(text, true) if text.id == "sl-lost-write"));
     (engine::metric(&*sim, "lost_writes"), loss_notes.count())
 }
 
@@ -89,6 +89,6 @@ fn a_synchronous_write_takes_exactly_the_predicted_time() {
     sim.schedule_action(2 * SECOND + 1, operation);
     sim.run(3 * SECOND, u64::MAX);
     let observations = engine::observations(&mut *sim);
-    let end = observations.iter().find(|o| matches!(o.what, ObservationKind::Complete(_, Outcome::Ok(_), _)));
+    let end = observations.iter().find(|o| matches!(o.kind, ObservationKind::Complete(_, Outcome::Ok(_), _)));
     assert_eq!(end.map(|o| o.time - 2 * SECOND - 1), Some((5 + 2 * 11 + 1 + 5) * MILLISECOND));
 }

@@ -41,12 +41,12 @@ fn costs(mut setup: Setup) -> Vec<(Nanos, usize)> {
     setup.workload =
         Workload { clients: 1, arrivals: Arrivals::Closed, think, read_share: 0.0, ..Workload::default() };
     let mut sim = cluster(&setup);
-    sim.listen(true);
+    sim.record_details(true);
     sim.run(10 * SECOND + SECOND / 2, u64::MAX);
     let (mut observations, mut began, mut all) = (Vec::new(), 0, Vec::new());
     sim.drain(&mut observations);
-    for Observation { time, what, .. } in observations {
-        match what {
+    for Observation { time, kind, .. } in observations {
+        match kind {
             ObservationKind::Invoke(..) => began = time,
             ObservationKind::Complete(_, outcome, _) => {
                 assert!(matches!(outcome, Outcome::Ok(_)), "{outcome:?}");
@@ -170,8 +170,8 @@ fn run_with_random_faults(seed: u64, kinds: &[&str], params: Params<'_>) -> RunS
     let (mut summary, mut open, mut done) = (RunSummary::default(), Set::new(), Vec::new());
     let mut writes: Vec<((u32, u64), u64)> = Vec::new();
     let mut last = None;
-    for Observation { time, node, what, .. } in observations {
-        match what {
+    for Observation { time, node, kind, .. } in observations {
+        match kind {
             ObservationKind::Invoke(operation, _) if operation.function == Function::Write => {
                 writes.push(((node.0, operation.number), operation.value));
                 open.add((node.0, operation.number));
@@ -186,7 +186,7 @@ fn run_with_random_faults(seed: u64, kinds: &[&str], params: Params<'_>) -> RunS
                 summary.failovers += usize::from(last != Some(node));
                 last = Some(node);
             }
-            ObservationKind::Breach(violation) => summary.breaches.push(violation.invariant),
+            ObservationKind::Violation(violation) => summary.breaches.push(violation.invariant),
             _ => {}
         }
     }
@@ -208,7 +208,7 @@ fn crashes_lose_no_confirmed_write_but_each_weaker_setting_loses_some() {
     let runs = seeds.count;
     let mut sum = RunSummary::default();
     // Every second seed uses slow disks.
-    let slow = ("sync", Value::Law(Distribution::Constant(200 * MILLISECOND)));
+    let slow = ("sync", Value::Distribution(Distribution::Constant(200 * MILLISECOND)));
     let slow_disks = [SAFE[0].clone(), slow.clone()];
     for seed in seeds {
         let summary =
@@ -264,7 +264,7 @@ fn a_client_reads_its_own_write_at_a_follower_if_that_waits_for_it() {
         sim.schedule_action(SECOND + 2 * HOP + SYNC + 1, ask(Function::Read, 0));
         sim.run(2 * SECOND, u64::MAX);
         let observations = engine::observations(&mut sim);
-        let answers = observations.iter().filter_map(|o| match &o.what {
+        let answers = observations.iter().filter_map(|o| match &o.kind {
             ObservationKind::Complete(_, Outcome::Ok(value), _) => Some(*value),
             _ => None,
         });

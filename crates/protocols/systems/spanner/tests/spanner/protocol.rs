@@ -50,7 +50,7 @@ fn cost(setup: &Setup, steps: &[(u64, u64)]) -> (Nanos, BTreeMap<&'static str, u
     let observations = engine::observations(&mut sim);
     let completion = observations
         .iter()
-        .find(|event| matches!(event.what, ObservationKind::Complete(_, Outcome::Ok(_), _)));
+        .find(|event| matches!(event.kind, ObservationKind::Complete(_, Outcome::Ok(_), _)));
     let latency = completion.expect("answered").time - 2 * SECOND;
     let mut messages = BTreeMap::new();
     for record in sim.core().trace.iter().skip(before).filter(|record| record.kind == Kind::Arrive) {
@@ -126,7 +126,7 @@ fn safe_time_of_an_idle_group_lags_up_to_eight_seconds_without_requests() {
     let observations = engine::observations(&mut sim);
     let completion = observations
         .iter()
-        .find(|event| matches!(event.what, ObservationKind::Complete(_, Outcome::Ok(_), _)));
+        .find(|event| matches!(event.kind, ObservationKind::Complete(_, Outcome::Ok(_), _)));
     let latency = completion.expect("answered").time - 9 * SECOND;
     println!("it waited for {latency} ns");
     assert!((6 * SECOND..8 * SECOND).contains(&latency), "{latency}");
@@ -172,7 +172,7 @@ fn a_leader_that_is_cut_off_is_replaced_once_its_lease_has_ended() {
     let observations = engine::observations(&mut sim);
     let completion = observations
         .iter()
-        .filter(|event| matches!(event.what, ObservationKind::Complete(_, Outcome::Ok(_), _)));
+        .filter(|event| matches!(event.kind, ObservationKind::Complete(_, Outcome::Ok(_), _)));
     assert_eq!(completion.count(), 2, "the client is cut off from n1 alone, and is answered by n2");
 }
 
@@ -180,8 +180,8 @@ fn a_leader_that_is_cut_off_is_replaced_once_its_lease_has_ended() {
 fn replies_and_notes(sim: &mut Cluster<Hosted<Member>>) -> (Vec<Nanos>, Vec<&'static str>) {
     let (mut observations, mut answers, mut notes) = (Vec::new(), Vec::new(), Vec::new());
     sim.drain(&mut observations);
-    for Observation { time, what, .. } in observations {
-        match what {
+    for Observation { time, kind, .. } in observations {
+        match kind {
             ObservationKind::Complete(_, Outcome::Ok(_), _) => answers.push(time),
             ObservationKind::Note(text, _) => notes.push(text.id),
             _ => {}
@@ -195,7 +195,7 @@ fn an_older_transaction_waits_for_one_that_is_about_to_end() {
     let mut setup = idle_setup(MS, 3);
     setup.workload.clients = 2;
     let mut sim = cluster(&setup);
-    sim.listen(true);
+    sim.record_details(true);
     // c1 reads k2 first, and meanwhile c2 has told both groups to commit.
     sim.schedule_action(2 * SECOND, transaction(3, &[(2, 0), (1, 7)]));
     sim.schedule_action(2 * SECOND + 5 * MS, transaction(4, &[(0, 8), (1, 9)]));
@@ -209,7 +209,7 @@ fn a_client_that_times_out_releases_its_locks() {
     let mut setup = idle_setup(MS, 3);
     setup.workload.timeout = SECOND;
     let mut sim = cluster(&setup);
-    sim.listen(true);
+    sim.record_details(true);
     // n2 coordinates, and never hears from n1.
     sim.schedule_fault(faults::on_nodes(2 * SECOND, 30 * SECOND, FaultKind::Cut, &[0]));
     sim.schedule_action(3 * SECOND, transaction(3, &[(1, 5), (0, 5)]));
@@ -244,9 +244,9 @@ fn transactions_survive_random_faults() {
         }
         sim.run(28 * SECOND, u64::MAX);
         let observations = engine::observations(&mut sim);
-        for Observation { time, what, .. } in observations {
+        for Observation { time, kind: what, .. } in observations {
             match what {
-                ObservationKind::Breach(violation) => panic!("seed {seed}, at {time} ns: {violation:?}"),
+                ObservationKind::Violation(violation) => panic!("seed {seed}, at {time} ns: {violation:?}"),
                 ObservationKind::Complete(_, Outcome::Ok(_), _) => {
                     answered += 1;
                     late_answers += u64::from(time > 16 * SECOND);

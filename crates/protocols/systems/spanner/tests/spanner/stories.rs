@@ -65,9 +65,9 @@ fn a_clock_outside_its_uncertainty_is_reported_as_a_cycle() {
     println!("{} {}", result.title, result.sentence);
     assert_eq!((result.grade, result.violations), (Grade::AssumptionBroken, 1));
     let finding = experiment.checks().finding(0).expect("it is explained");
-    println!("{}. {} {}", finding.title, finding.sentence, finding.because);
+    println!("{}. {} {}", finding.title, finding.sentence, finding.reason);
     // c1's write, c2's later write, and the reader that saw only the later one.
-    let clients: Vec<&str> = finding.shown.iter().map(|op| op.client.as_str()).collect();
+    let clients: Vec<&str> = finding.operations.iter().map(|op| op.client.as_str()).collect();
     let reasons: Vec<&str> = finding.links.iter().map(|link| link.kind).collect();
     assert_eq!((clients, reasons), (vec!["c1", "c2", "c3"], vec!["realtime", "wr", "rw"]), "{finding:?}");
     let rows = experiment.checks().results(u64::MAX);

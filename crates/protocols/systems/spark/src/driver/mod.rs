@@ -224,10 +224,10 @@ impl Role<Member> for Driver {
         digest::hashed(&(self.last_id, self.last_accepted, job.state, job.epoch, &job.committers))
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         // The disk has a second copy of the history.
-        2 * self.history.heap()
-            + self.job.stages.iter().map(Stage::heap).sum::<usize>()
+        2 * self.history.heap_bytes()
+            + self.job.stages.iter().map(Stage::heap_bytes).sum::<usize>()
             + self.running.len() * size_of::<(TaskId, RunningTask)>()
             + size_of_val(&*self.executors)
             + size_of::<Self>()

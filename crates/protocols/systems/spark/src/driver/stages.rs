@@ -45,8 +45,8 @@ impl Stage {
         Self { partitions: vec![Partition::default(); tasks as usize], missing: tasks, ..Self::default() }
     }
 
-    pub fn heap(&self) -> usize {
-        size_of_val(&*self.partitions) + self.task_set.as_ref().map_or(0, TaskSet::heap)
+    pub fn heap_bytes(&self) -> usize {
+        size_of_val(&*self.partitions) + self.task_set.as_ref().map_or(0, TaskSet::heap_bytes)
     }
 }
 

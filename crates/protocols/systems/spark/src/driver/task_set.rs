@@ -148,7 +148,7 @@ impl TaskSet {
         Some(threshold)
     }
 
-    pub fn heap(&self) -> usize {
+    pub fn heap_bytes(&self) -> usize {
         self.tasks.len() * (size_of::<(u32, TaskState)>() + size_of::<Nanos>())
     }
 }

@@ -229,9 +229,9 @@ impl Role<Member> for Host {
         digest::hashed(&(self.executor, self.is_registered, self.files.len() as u64, tasks))
     }
 
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         // The disk has a second list of the files.
-        2 * self.files.len() * size_of::<MapFile>() + self.tasks.values().map(Task::heap).sum::<usize>()
+        2 * self.files.len() * size_of::<MapFile>() + self.tasks.values().map(Task::heap_bytes).sum::<usize>()
     }
 
     fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {

@@ -229,7 +229,7 @@ impl Task {
         (100.0 * processed * self.fetcher.share_fetched()) as u8
     }
 
-    pub(super) fn heap(&self) -> usize {
+    pub(super) fn heap_bytes(&self) -> usize {
         size_of::<Self>() + self.input.iter().map(|rows| size_of_val(&**rows)).sum::<usize>()
     }
 }

@@ -68,7 +68,7 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     let text = Text::new(id).with("job", members.driver.history.totals.jobs_started);
     reasons.push(Reason::progress(progress, text));
     reasons.push(Reason::standing_rule(Text::new("why-spark-rule")));
-    let has_driver_died = context.core.nodes[driver as usize].life > 0;
+    let has_driver_died = context.core.nodes[driver as usize].incarnation > 0;
     let risk = if has_driver_died { "why-spark-risk-driver" } else { "why-spark-risk-store" };
     reasons.push(Reason::risk(Aspect::Consistency, Text::new(risk)));
 }
@@ -94,7 +94,7 @@ fn without_job(
             reasons.push(Reason::tolerated(Text::new("why-spark-no-job")));
         }
         (Progress::Finished, "why-spark-finished")
-    } else if context.core.nodes[node as usize].life == 0 {
+    } else if context.core.nodes[node as usize].incarnation == 0 {
         (Progress::Running, "why-spark-starting")
     } else {
         let id = if context.is_up(node) { "why-spark-driver-restarted" } else { "why-spark-driver-down" };

@@ -73,7 +73,7 @@ impl<'a> RunningJob<'a> {
 
     /// Returns whether a host has contact with the driver, and has not rebooted since its executor registered.
     fn answers(&self, host: u32) -> bool {
-        let incarnation = self.context.core.nodes[host as usize].life;
+        let incarnation = self.context.core.nodes[host as usize].incarnation;
         self.context.are_connected(host, self.driver_node)
             && self.driver.executors[host as usize].is_none_or(|it| it.id.incarnation == incarnation)
     }
@@ -157,15 +157,15 @@ impl<'a> RunningJob<'a> {
     }
 
     fn stalled_disks(&self, wait: NewWait) -> Option<Reason> {
-        let hosts =
-            self.executors(|host| self.answers(host) && self.context.core.nodes[host as usize].stalled)?;
+        let hosts = self
+            .executors(|host| self.answers(host) && self.context.core.nodes[host as usize].is_disk_stalled)?;
         self.writes_shuffle_files()
             .then(|| self.about_speculation(wait(Text::new("why-spark-stalled-disk")).by(hosts)))
     }
 
     fn full_disks(&self) -> Option<Reason> {
         let hosts =
-            self.executors(|host| self.answers(host) && self.context.core.nodes[host as usize].full)?;
+            self.executors(|host| self.answers(host) && self.context.core.nodes[host as usize].is_disk_full)?;
         let wait = Reason::degrading(Text::new("why-spark-full-disk")).by(hosts).setting("task_failures");
         self.writes_shuffle_files().then_some(wait)
     }

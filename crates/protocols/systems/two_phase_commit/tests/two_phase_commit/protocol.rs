@@ -43,7 +43,7 @@ fn cost(read_share: f64) -> (Vec<Nanos>, usize, u64, usize) {
     cluster.run(10 * SECOND, u64::MAX);
     let observations = engine::observations(&mut cluster);
     let times = |is_match: fn(&ObservationKind) -> bool| {
-        observations.iter().filter(move |event: &&Observation| is_match(&event.what)).map(|event| event.time)
+        observations.iter().filter(move |event: &&Observation| is_match(&event.kind)).map(|event| event.time)
     };
     let start_times = times(|kind| matches!(kind, ObservationKind::Invoke(..)));
     let end_times = times(|kind| matches!(kind, ObservationKind::Complete(_, Outcome::Ok(_), _)));
@@ -101,9 +101,9 @@ fn no_money_is_lost_under_random_faults() {
         }
         cluster.run(20 * SECOND, u64::MAX);
         let observations = engine::observations(&mut cluster);
-        for Observation { time, what, .. } in observations {
+        for Observation { time, kind: what, .. } in observations {
             match what {
-                ObservationKind::Breach(violation) => panic!("seed {seed}, at {time} ns: {violation:?}"),
+                ObservationKind::Violation(violation) => panic!("seed {seed}, at {time} ns: {violation:?}"),
                 ObservationKind::Complete(_, Outcome::Ok(_), _) => answered += 1,
                 _ => {}
             }

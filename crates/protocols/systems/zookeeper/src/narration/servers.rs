@@ -160,7 +160,7 @@ impl Servers<'_> {
     /// Describes a server that has restarted with no data, and is about to get the leader's.
     fn empty_server(&self, leader: &Server) -> Option<Reason> {
         let is_empty =
-            |it: &&&Server| it.current_epoch == 0 && self.context.core.nodes[it.id.index()].life > 0;
+            |it: &&&Server| it.current_epoch == 0 && self.context.core.nodes[it.id.index()].incarnation > 0;
         let mut empty = self.running.iter().filter(is_empty).map(|it| it.id.0);
         let node = empty.find(|node| self.context.are_connected(*node, leader.id.0))?;
         Some(Reason::degrading(Text::new("why-zookeeper-empty-server")).by([node]).awaiting([leader.id.0]))

@@ -79,7 +79,7 @@ struct Recorder {
 impl Recorder {
     fn record(&mut self, observations: &[Observation]) {
         for observation in observations {
-            match &observation.what {
+            match &observation.kind {
                 // Lock operations are checked by the lab.
                 ObservationKind::Invoke(op, _) if op.number >= Operation::FIRST_BACKGROUND => {}
                 ObservationKind::Invoke(op, _) => {
@@ -133,7 +133,7 @@ impl Recorder {
                     };
                     self.history.complete(record, outcome, observation.time, observation.event);
                 }
-                ObservationKind::Breach(violation) => self.stats.violations.push(violation.invariant),
+                ObservationKind::Violation(violation) => self.stats.violations.push(violation.invariant),
                 _ => {}
             }
         }
@@ -212,7 +212,7 @@ fn writes_only(history: &History) -> History {
     let records = history.records();
     let mut dropped = vec![false; records.len()];
     for (index, record) in records.iter().enumerate() {
-        match &record.what {
+        match &record.entry {
             Event::Invoke(Call::Read { .. }) => dropped[index] = true,
             Event::Complete { invoke, outcome: checker::Outcome::Ok(Some(0)) } => dropped[*invoke] = true,
             _ => {}
@@ -220,7 +220,7 @@ fn writes_only(history: &History) -> History {
     }
     let (mut kept, mut new_indexes) = (History::default(), BTreeMap::new());
     for (index, record) in records.iter().enumerate() {
-        match &record.what {
+        match &record.entry {
             Event::Invoke(call) if !dropped[index] => {
                 new_indexes
                     .insert(index, kept.invoke(record.process, call.clone(), record.time, record.event));
@@ -266,7 +266,7 @@ fn schedule(seed: u64, bug: &'static str, check_history: bool) -> Result<Stats, 
     let reads = ["local", "sync", "write"][(random(23, 0) % 3) as usize];
     setup.settings.set("reads", Value::Choice(reads)).unwrap();
     let sync = Distribution::Constant(if random(24, 0) & 1 == 0 { MILLISECOND } else { 12 * MILLISECOND });
-    setup.settings.set("sync", Value::Law(sync)).unwrap();
+    setup.settings.set("sync", Value::Distribution(sync)).unwrap();
     // In a quarter of the runs, clients have many requests in flight and retry them.
     let is_open_workload = random(25, 0) & 3 == 0;
     if is_open_workload {
@@ -282,8 +282,8 @@ fn schedule(seed: u64, bug: &'static str, check_history: bool) -> Result<Stats, 
     }
     let mut sim = zookeeper::cluster(&setup);
     let first_client = sim.nodes().len() as u32 - setup.workload.clients;
-    sim.listen(true);
-    sim.watch(true);
+    sim.record_details(true);
+    sim.watch_invariants(true);
     let mut recorder = Recorder::default();
     let mut observations = Vec::new();
     let length: Nanos = 7 * SECOND;

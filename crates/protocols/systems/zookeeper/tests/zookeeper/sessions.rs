@@ -54,7 +54,7 @@ fn build_ensemble(
     set("hold", Value::Duration(hold));
     setup.network =
         Network::uniform(Profile::new(Distribution::Constant(5 * MILLISECOND), Transport::Stream));
-    setup.network.give_up = stream_timeout;
+    setup.network.stall_timeout = stream_timeout;
     zookeeper::cluster(&setup)
 }
 

@@ -33,7 +33,7 @@ fn idle_setup(one_way: &[u64]) -> Setup {
     setup.overrides = (1..=u64::from(nodes))
         .map(|n| {
             let mut settings = setup.settings.clone();
-            settings.set("sync", Value::Law(Distribution::Constant(n * MILLISECOND))).unwrap();
+            settings.set("sync", Value::Distribution(Distribution::Constant(n * MILLISECOND))).unwrap();
             (format!("n{n}"), settings)
         })
         .collect();
@@ -57,7 +57,7 @@ fn write(sim: &mut Ensemble, at: Nanos, server: u32, value: u64) -> Nanos {
     sim.run(at + SECOND, u64::MAX);
     let observations = engine::observations(sim);
     let done = observations.iter().find(|observation| {
-        matches!(observation.what, ObservationKind::Complete(_, Outcome::Ok(_), _)) && observation.time > at
+        matches!(observation.kind, ObservationKind::Complete(_, Outcome::Ok(_), _)) && observation.time > at
     });
     done.expect("it is answered").time - at
 }
@@ -101,7 +101,7 @@ fn run_concurrent_cas(broken: &'static str, all: &[(u64, u64, u32)]) -> (Vec<Opt
     }
     sim.run(WARM_UP + 4 * SECOND, u64::MAX);
     let observations = engine::observations(&mut sim);
-    let answers = observations.iter().filter_map(|observation| match observation.what {
+    let answers = observations.iter().filter_map(|observation| match observation.kind {
         ObservationKind::Complete(number, Outcome::Ok(answer), _) => Some((number, answer)),
         _ => None,
     });
@@ -273,7 +273,7 @@ fn a_silent_connection_is_closed_after_the_sync_limit() {
         .core()
         .trace
         .iter()
-        .find(|record| record.kind == Kind::Broken && record.node == 2)
+        .find(|record| record.kind == Kind::ConnectionLost && record.node == 2)
         .map(|record| record.time);
     assert!(broken.is_some_and(|at| (3 * SECOND..5 * SECOND).contains(&(at - WARM_UP))), "{broken:?}");
 }

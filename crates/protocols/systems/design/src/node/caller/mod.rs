@@ -115,7 +115,6 @@ impl Call {
     }
 }
 
-/// A call that has ended.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Ended {
     pub call: Call,
@@ -386,10 +385,10 @@ impl Caller {
         self.pausing.insert(span, call);
     }
 
-    pub(crate) fn heap(&self) -> usize {
+    pub(crate) fn heap_bytes(&self) -> usize {
         (self.attempts.len() + self.pausing.len() + self.waiting.len()) * size_of::<Attempt>()
             + self.routes.len() * size_of::<Route>()
-            + self.sessions.heap()
+            + self.sessions.heap_bytes()
     }
 }
 

@@ -43,7 +43,7 @@ impl Run<'_> {
                 peer,
                 node,
                 peer_node: other,
-                duration: message.at - message.sent,
+                duration: message.arrives - message.sent,
                 latency: core.median_latency(message.from, message.to),
             })
         });

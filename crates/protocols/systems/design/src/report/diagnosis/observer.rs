@@ -110,8 +110,8 @@ impl Observer {
         &self.marks[first_recent.min(self.marks.len() - 1)]
     }
 
-    pub(crate) fn heap(&self) -> usize {
-        self.marks.len() * self.diagnosed.activity.heap() + size_of_val(&self.parts[..])
+    pub(crate) fn heap_bytes(&self) -> usize {
+        self.marks.len() * self.diagnosed.activity.heap_bytes() + size_of_val(&self.parts[..])
     }
 }
 

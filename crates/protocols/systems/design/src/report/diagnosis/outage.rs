@@ -136,7 +136,7 @@ impl Run<'_> {
         let why_stopped = |node: u32| match state(node) {
             _ if !stopped.contains(&node) => None,
             state if state.paused() => Some(OutageKind::Paused),
-            state if state.up && (state.full || filled & self.set_of(part, node) != 0) => {
+            state if state.up && (state.is_disk_full || filled & self.set_of(part, node) != 0) => {
                 Some(OutageKind::ShutDown)
             }
             _ => Some(OutageKind::Crashed),
@@ -152,9 +152,10 @@ impl Run<'_> {
         let cut = self.network_outage(part);
         let is_member = self.member(part).is_some();
         let has_disk = is_member || parts[part].category == Category::Api;
-        let stalled = outage(OutageKind::DiskStalled, &|node| is_member && state(node).stalled);
-        let full =
-            outage(OutageKind::DiskFull, &|node| has_disk && state(node).full && !stopped.contains(&node));
+        let stalled = outage(OutageKind::DiskStalled, &|node| is_member && state(node).is_disk_stalled);
+        let full = outage(OutageKind::DiskFull, &|node| {
+            has_disk && state(node).is_disk_full && !stopped.contains(&node)
+        });
         outages.extend([cut, stalled, full].into_iter().flatten());
         outages
     }

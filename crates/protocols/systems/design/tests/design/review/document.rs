@@ -28,7 +28,7 @@ fn an_outage_and_a_slowdown_differ_in_their_share_of_failed_requests() {
     assert!((17.0..33.0).contains(&killed.failed_percent.unwrap()), "{killed:?}");
     assert!(slow.violated_seconds >= 15 && slow.failed_text == "0% failed", "{slow:?}");
     assert_eq!([&killed.reason, &slow.reason], ["pay has only one instance.", "pay is too slow."]);
-    assert!(killed.why.starts_with(&killed.reason) && killed.why.contains("a replay"));
+    assert!(killed.explanation.starts_with(&killed.reason) && killed.explanation.contains("a replay"));
 
     let [browse, buy] = &killed.endpoints[..] else { panic!("{killed:?}") };
     assert!(browse.failed_percent == Some(0.0) && buy.failed_percent > Some(95.0), "{killed:?}");

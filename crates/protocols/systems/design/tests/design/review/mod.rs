@@ -283,7 +283,7 @@ fn errors_count_even_without_an_objective_for_them() {
     document["systems"][1]["nodes"] = json!(2);
     let (_, report) = complete(&document, 1);
     let killed = &report.failures.parts[0].cells[0];
-    assert!(killed.outcome == Outcome::Recovered && killed.why.contains("in turn"), "{killed:?}");
+    assert!(killed.outcome == Outcome::Recovered && killed.explanation.contains("in turn"), "{killed:?}");
     let headline = report.headlines[1].text.to_string();
     assert!(headline.contains("default") && headline.contains(&report.objectives[1]), "{headline}");
 }

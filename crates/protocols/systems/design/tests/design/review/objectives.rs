@@ -36,7 +36,7 @@ fn a_lost_consumer_violates_an_objective_for_lag_until_it_has_caught_up() {
     assert_eq!(killed.failed_text, "0% failed");
     assert!(killed.reason.contains("mailer"), "{killed:?}");
     assert!(killed.reason.ends_with("(limit 100)."), "{killed:?}");
-    assert!(killed.why.contains("which violates “lag of jobs < 100”."), "{killed:?}");
+    assert!(killed.explanation.contains("which violates “lag of jobs < 100”."), "{killed:?}");
 
     let listed = report.failures.cells_by_endpoint();
     let is_listed = |name: &str| listed.iter().any(|([part, _], _)| part == name);

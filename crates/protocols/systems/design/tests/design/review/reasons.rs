@@ -18,7 +18,7 @@ fn cells(document: &Value, part: &str) -> [FailureCell; 4] {
 
 #[track_caller]
 fn assert_reason(cell: &FailureCell, seconds: std::ops::RangeInclusive<u64>, reason: &str) {
-    assert!(seconds.contains(&cell.violated_seconds) && cell.why.contains(reason), "{cell:?}");
+    assert!(seconds.contains(&cell.violated_seconds) && cell.explanation.contains(reason), "{cell:?}");
 }
 
 /// Two instances behind HAProxy, which get 30 requests a second.
@@ -36,7 +36,7 @@ fn health_checks_take_longer_if_they_time_out() {
     let [killed, power_cut, _, all_down] = cells(&document, "shop");
     assert_reason(&killed, 4..=6, "up to 6 s to remove");
     assert_reason(&power_cut, 10..=12, "up to 12 s to remove");
-    assert!(!all_down.why.contains("health checks") && !killed.why.contains("rate limit"));
+    assert!(!all_down.explanation.contains("health checks") && !killed.explanation.contains("rate limit"));
     document["systems"][2]["params"] = json!({"check_interval": "0s"});
     assert_reason(&cells(&document, "shop")[1], 20..=22, "no active health checks");
 }
@@ -93,7 +93,7 @@ fn a_database_is_down_until_its_failover_or_its_repair() {
         );
         let [killed, ..] = cells(&document, "db");
         assert_reason(&killed, seconds, reason);
-        assert!(killed.why.contains("Endpoints that need db: save."), "{killed:?}");
+        assert!(killed.explanation.contains("Endpoints that need db: save."), "{killed:?}");
     }
 }
 
@@ -146,7 +146,7 @@ fn background_calls_that_keep_failing_are_no_recovery() {
     let failed = totals(&replay, "mail").failed;
     // The run's totals leave out a call whose request began during the warm-up.
     let sentence = |count| format!("Requests succeed without mail, but {count} calls to it failed.");
-    assert!([failed, failed + 1].map(sentence).contains(&killed.why), "{failed}: {killed:?}");
+    assert!([failed, failed + 1].map(sentence).contains(&killed.explanation), "{failed}: {killed:?}");
 }
 
 #[test]
@@ -240,14 +240,14 @@ fn a_reason_is_given_only_if_a_replay_without_it_does_better() {
     assert_reason(power_cut, 19..=25, "their timeout of 1 s");
     for cell in [killed, power_cut] {
         assert_reason(cell, 19..=25, "If an invalidation in cache fails");
-        assert!(!cell.why.contains("one instance"), "{cell:?}");
+        assert!(!cell.explanation.contains("one instance"), "{cell:?}");
         assert!(holds_when_replayed(&review, cell.reason_run.as_ref().unwrap()));
     }
-    assert_eq!(row(&report, "pay").cells[0].why, "pay was the root cause: it was down.");
+    assert_eq!(row(&report, "pay").cells[0].explanation, "pay was the root cause: it was down.");
 }
 
 #[test]
 fn health_checks_are_not_blamed_if_the_remaining_instance_is_too_small() {
     let [killed, ..] = cells(&balanced(json!({"rate_limit": 20})), "shop");
-    assert!(killed.reason_run.is_none() && !killed.why.contains("health checks"), "{killed:?}");
+    assert!(killed.reason_run.is_none() && !killed.explanation.contains("health checks"), "{killed:?}");
 }

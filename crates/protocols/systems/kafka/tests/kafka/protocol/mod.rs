@@ -53,8 +53,8 @@ fn summarize(sim: &mut Cluster<Hosted<Member>>) -> Summary {
     let (mut observations, mut started, mut writes) = (Vec::new(), Vec::new(), Vec::new());
     let (mut notes, mut violations) = (Vec::new(), Vec::new());
     sim.drain(&mut observations);
-    for Observation { time, node, what, .. } in observations {
-        match what {
+    for Observation { time, node, kind, .. } in observations {
+        match kind {
             ObservationKind::Invoke(operation, _) if operation.function == Function::Publish => {
                 started.push((node, operation.number, time));
             }
@@ -64,7 +64,7 @@ fn summarize(sim: &mut Cluster<Hosted<Member>>) -> Summary {
                 writes.push((time - invocation.expect("begun").2, matches!(outcome, Outcome::Ok(_))));
             }
             ObservationKind::Note(text, true) => notes.push(text.id),
-            ObservationKind::Breach(violation) => violations.push(violation.invariant),
+            ObservationKind::Violation(violation) => violations.push(violation.invariant),
             _ => {}
         }
     }

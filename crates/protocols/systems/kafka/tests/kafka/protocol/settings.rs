@@ -40,8 +40,8 @@ fn count_lost(seed: u64, params: &[(&'static str, Value)]) -> (usize, usize) {
     let mut sim = engine::run_with_faults(cluster(&setup), &faults(seed), 45 * SECOND);
     let observations = engine::observations(&mut sim);
     let (mut invocations, mut acknowledged) = (Vec::new(), Vec::new());
-    for Observation { node, what, .. } in observations {
-        match what {
+    for Observation { node, kind, .. } in observations {
+        match kind {
             ObservationKind::Invoke(operation, _) if operation.function == Function::Publish => {
                 invocations.push((node, operation));
             }

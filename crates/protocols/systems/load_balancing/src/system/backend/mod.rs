@@ -273,9 +273,9 @@ impl Backend {
             self.config.settings.error_latency
         } else {
             let random = if self.config.is_database {
-                draw::join(job.work.request.work, DATABASE_SALT)
+                draw::join(job.work.request.work_draw, DATABASE_SALT)
             } else {
-                job.work.request.work
+                job.work.request.work_draw
             };
             let service_time = self.config.settings.service.sample(random);
             let cold = self.cold_cache_factor(ctx.elapsed(), ctx.incarnation());
@@ -513,10 +513,10 @@ impl Role<Tier> for Backend {
         let queued = self.queue.iter().map(|job| job.work.ticket);
         digest.all(queued).all(self.running.iter().map(|(_, running)| running.job.work.ticket)).end()
     }
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         let lists =
             self.queue.len() * size_of::<Job>() + self.early_cancels.len() * size_of::<(NodeId, u64)>();
-        lists + self.running.heap()
+        lists + self.running.heap_bytes()
     }
     fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {
         view::backend(self, status, detail)

@@ -83,9 +83,12 @@ impl Balancer {
         let deadline = self.config.abandoned == Abandoned::Deadline;
         let timeout = if deadline { expires.min(limit).saturating_sub(now).max(1) } else { 0 };
         // The service demand depends on the operation and the attempt number, not on the backend.
-        let demand =
-            if attempt_number == 0 { request.work } else { draw::join(request.work, attempt_number) };
-        let request = Request { work: demand, ..*request };
+        let demand = if attempt_number == 0 {
+            request.work_draw
+        } else {
+            draw::join(request.work_draw, attempt_number)
+        };
+        let request = Request { work_draw: demand, ..*request };
         let work = Work { ticket: attempt.ticket, request, timeout, twin };
         let hop = Envelope::Server(Hop::Forward(work));
         ctx.send_within(self.node(attempt.backend), hop, self.config.settings.response_timeout);
@@ -232,7 +235,8 @@ impl Balancer {
     /// (ngx_http_upstream_next in src/http/ngx_http_upstream.c), whereas HAProxy and Envoy ignore the method.
     pub(super) fn may_resend(&self, request: &Request, ctx: &Ctx<'_, Tier>) -> bool {
         let is_idempotent = !Header::of(&request.operation).is_write
-            && draw::below(ctx.draw(REPEATABLE, request.work), 100) >= self.config.settings.non_idempotent;
+            && draw::below(ctx.draw(REPEATABLE, request.work_draw), 100)
+                >= self.config.settings.non_idempotent;
         is_idempotent || self.config.retries_non_idempotent
     }
 
@@ -282,7 +286,7 @@ impl Balancer {
         // Envoy's jittered backoff: uniform up to twice the mean. The limit doubles with each retry, up to
         // ten times its initial value.
         let max_backoff = mean.saturating_mul(2 << (call.retries - 1).min(10)).min(mean.saturating_mul(20));
-        let random = ctx.draw(BACKOFF, draw::join(call.request.work, u64::from(call.retries)));
+        let random = ctx.draw(BACKOFF, draw::join(call.request.work_draw, u64::from(call.retries)));
         let mut backoff = nanos_from_f64(draw::unit(random) * max_backoff as f64);
         // HAProxy pauses only before retrying a backend that refused the connection (back_handle_st_cer in
         // src/stream.c).

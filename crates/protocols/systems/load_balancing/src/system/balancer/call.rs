@@ -188,8 +188,8 @@ impl Balancer {
             return;
         };
         for part in 0..parts {
-            let work = draw::join(request.work, u64::from(part));
-            self.admit(Request { work, ..request }, Some(fan_out), ctx);
+            let work_draw = draw::join(request.work_draw, u64::from(part));
+            self.admit(Request { work_draw, ..request }, Some(fan_out), ctx);
         }
     }
 
@@ -203,7 +203,7 @@ impl Balancer {
         let now = ctx.elapsed();
         self.ledger.requests += 1;
         let (max_open, limit) = (self.config.settings.max_open, self.config.settings.request_timeout);
-        let client_timeout = if self.config.abandoned == Abandoned::Deadline { request.patience } else { 0 };
+        let client_timeout = if self.config.abandoned == Abandoned::Deadline { request.timeout } else { 0 };
         let limit = [limit, client_timeout].into_iter().filter(|span| *span > 0).min();
         let call = Call {
             request,
@@ -261,7 +261,7 @@ impl Balancer {
         let now = ctx.elapsed();
         self.peers.refresh(now, &self.config);
         // The draw is keyed by the operation, so the same operation gets the same draw in every run.
-        let work = call.request.work;
+        let work = call.request.work_draw;
         let occasion = if call.tries == 0 { work } else { draw::join(work, u64::from(call.tries)) };
         let client = call.request.client.0.wrapping_sub(self.config.first_client) as usize;
         let request_info = RequestInfo {

@@ -405,7 +405,7 @@ impl Role<Tier> for Balancer {
         let digest = digest.all(self.calls.iter().map(|(number, call)| number ^ call.digest()));
         digest.all(self.sticky_backends.iter().map(|backend| u64::from(*backend))).end()
     }
-    fn heap(&self) -> usize {
+    fn heap_bytes(&self) -> usize {
         let deadlines = [
             &self.connect_deadlines,
             &self.response_deadlines,
@@ -425,9 +425,9 @@ impl Role<Tier> for Balancer {
             + 1
             + RULE_BYTES_PER_BACKEND;
         self.peers.all.len() * bytes_per_backend
-            + self.calls.heap()
-            + self.fan_outs.heap()
-            + deadlines.into_iter().map(Deadlines::heap).sum::<usize>()
+            + self.calls.heap_bytes()
+            + self.fan_outs.heap_bytes()
+            + deadlines.into_iter().map(Deadlines::heap_bytes).sum::<usize>()
             + words * size_of::<u32>()
     }
     fn observe(&self, status: &NodeStatus, detail: Detail) -> NodeView {

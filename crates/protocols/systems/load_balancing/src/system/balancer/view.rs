@@ -115,7 +115,7 @@ pub(in super::super) fn overview(
         if balancers.iter().any(excludes) {
             ejected += 1;
             view.bands.push(("ejected", format!("b{}", index + 1), index as u32 + 1));
-            view.held.push((first.node(index as u32).0, "left_out"));
+            view.badges.push((first.node(index as u32).0, "left_out"));
         }
     }
     if balancers.iter().any(|balancer| balancer.peers.panic) {
@@ -151,6 +151,6 @@ pub(in super::super) fn overview(
     }
     // Show the most recent pick by any balancer.
     let latest = balancers.iter().filter_map(|balancer| Some((balancer.last_pick?.clock, balancer)));
-    view.line = latest.max_by_key(|(index, _)| *index).and_then(|(_, balancer)| balancer.why());
+    view.latest_decision = latest.max_by_key(|(index, _)| *index).and_then(|(_, balancer)| balancer.why());
     view
 }

@@ -83,7 +83,7 @@ fn load(pool: &Pool<'_>, member: &Member<'_>) -> Note {
     let settings = &server.config.settings;
     let queued = count(jobs.queued);
     let is_long = jobs.queued >= LONG_QUEUE.max(u64::from(settings.workers));
-    let incarnation = pool.context.core.nodes[member.node as usize].life;
+    let incarnation = pool.context.core.nodes[member.node as usize].incarnation;
     let is_cold = server.cold_cache_factor(pool.context.status(member.node).elapsed, incarnation) > 1.0;
     let is_slow =
         server.config.database.is_none() && jobs.oldest as f64 > settings.service.mean() * SLOW_FACTOR;

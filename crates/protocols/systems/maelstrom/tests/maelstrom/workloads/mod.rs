@@ -87,11 +87,11 @@ fn assert_fails(experiment: &Experiment, id: &str) -> Failure {
     let index = failure.violation.unwrap();
     let finding = experiment.checks().finding(index).unwrap();
     assert_eq!(finding.sentence, failure.sentence);
-    assert!(experiment.checks().witness_context(index).unwrap().bars.iter().any(|bar| bar.odd));
-    let steps = finding.shown.iter().map(|operation| &operation.sentence);
+    assert!(experiment.checks().witness_context(index).unwrap().bars.iter().any(|bar| bar.is_culprit));
+    let steps = finding.operations.iter().map(|operation| &operation.sentence);
     let links = finding.links.iter().map(|link| &link.sentence);
     for text in
-        [&finding.sentence].into_iter().chain(steps).chain(links).chain([&finding.because, &finding.proof])
+        [&finding.sentence].into_iter().chain(steps).chain(links).chain([&finding.reason, &finding.proof])
     {
         println!("{id}: {text}");
         assert!(text.ends_with('.') && !text.contains("code-") && !text.contains('$'), "{text}");

@@ -90,7 +90,7 @@ fn a_node_that_is_still_starting_at_the_end_has_a_witness() {
 #[test]
 fn sweeps_get_the_verdicts_and_the_metrics() {
     let result = run_seed(&lossy_broadcast(), 7).unwrap();
-    assert_eq!(result.against, ["no_lost_values"]);
+    assert_eq!(result.violated, ["no_lost_values"]);
     assert!(result.values["messages_per_operation"] > 1.0);
     assert!(result.values["stable_latency_max_ms"] <= 100.0, "the nodes gossip every 100 ms");
 }

@@ -24,7 +24,7 @@ struct Completion {
 
 fn run(setup: &Setup, faults: Vec<Fault>, until: Nanos) -> Run {
     let mut sim = cluster(setup);
-    sim.listen(true);
+    sim.record_details(true);
     for fault in faults {
         sim.schedule_fault(fault);
     }
@@ -32,8 +32,8 @@ fn run(setup: &Setup, faults: Vec<Fault>, until: Nanos) -> Run {
     let (mut observations, mut notes, mut open, mut completions) =
         (Vec::new(), Vec::new(), Vec::new(), Vec::new());
     sim.drain(&mut observations);
-    for Observation { time, node, what, .. } in observations {
-        match what {
+    for Observation { time, node, kind, .. } in observations {
+        match kind {
             ObservationKind::Note(text, _) => notes.push((time, node.0, text.id)),
             ObservationKind::Invoke(operation, _) => open.push((node, operation, time)),
             ObservationKind::Complete(number, outcome, _) => {

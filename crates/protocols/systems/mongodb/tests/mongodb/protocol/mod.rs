@@ -38,12 +38,12 @@ fn baseline([write_concern, read_concern]: [&'static str; 2], read_share: f64) -
 /// Returns each operation's latency and message count, excluding heartbeats and their responses.
 fn costs(setup: &Setup) -> Vec<(Nanos, usize)> {
     let mut sim = cluster(setup);
-    sim.listen(true);
+    sim.record_details(true);
     sim.run(9 * SECOND, u64::MAX);
     let (mut observations, mut started, mut spans) = (Vec::new(), 0, Vec::new());
     sim.drain(&mut observations);
-    for Observation { time, what, .. } in observations {
-        match what {
+    for Observation { time, kind, .. } in observations {
+        match kind {
             ObservationKind::Invoke(..) => started = time,
             ObservationKind::Complete(_, outcome, _) => {
                 assert!(matches!(outcome, Outcome::Ok(_)), "{outcome:?}");

@@ -75,9 +75,9 @@ fn a_publisher_is_400_messages_ahead_of_a_classic_queue_at_most() {
     let mut sim = engine::run_with_faults(cluster(&setup), &[], 7 * SECOND);
     let (mut observations, mut answers) = (Vec::new(), [0, 0]);
     sim.drain(&mut observations);
-    for Observation { time, node, what, .. } in observations {
+    for Observation { time, node, kind, .. } in observations {
         if time >= 3 * SECOND
-            && let ObservationKind::Complete(_, Outcome::Ok(_), _) = what
+            && let ObservationKind::Complete(_, Outcome::Ok(_), _) = kind
         {
             answers[node.index() - 3] += 1;
         }
@@ -163,14 +163,14 @@ fn publishers_to_a_classic_queue_are_served_after_random_faults() {
         let mut sim = engine::run_with_faults(cluster(&setup), &chaos.generate(seed, 0..8), 110 * SECOND);
         let (mut observations, mut answers) = (Vec::new(), [0; 3]);
         sim.drain(&mut observations);
-        for Observation { time, node, what, .. } in observations {
+        for Observation { time, node, kind: what, .. } in observations {
             match what {
                 ObservationKind::Complete(number, Outcome::Ok(_), _)
                     if number < Operation::FIRST_BACKGROUND && time > 100 * SECOND =>
                 {
                     answers[node.index() - 5] += 1;
                 }
-                ObservationKind::Breach(violation) => {
+                ObservationKind::Violation(violation) => {
                     assert_eq!(safety_violations(&[violation.invariant]), [""; 0], "{seed}")
                 }
                 _ => {}

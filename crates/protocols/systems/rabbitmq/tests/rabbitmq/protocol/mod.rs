@@ -38,15 +38,15 @@ fn summarize(sim: &mut Cluster<Hosted<Member>>) -> (Vec<Nanos>, Vec<&'static str
     let (mut observations, mut started, mut latencies, mut violations) =
         (Vec::new(), Vec::new(), Vec::new(), Vec::new());
     sim.drain(&mut observations);
-    for Observation { time, node, what, .. } in observations {
-        match what {
+    for Observation { time, node, kind, .. } in observations {
+        match kind {
             ObservationKind::Invoke(operation, _) => started.push((node, operation.number, time)),
             ObservationKind::Complete(number, Outcome::Ok(_), _) if number < Operation::FIRST_BACKGROUND => {
                 let invocation =
                     started.iter().rev().find(|(client, other, _)| (*client, *other) == (node, number));
                 latencies.push(time - invocation.expect("begun").2);
             }
-            ObservationKind::Breach(violation) => violations.push(violation.invariant),
+            ObservationKind::Violation(violation) => violations.push(violation.invariant),
             _ => {}
         }
     }
@@ -116,7 +116,7 @@ fn an_acknowledgement_goes_through_the_log_before_the_next_delivery() {
 fn a_confirm_takes_the_client_round_trip_plus_that_to_a_majority() {
     let think = Distribution::Constant(700 * MILLISECOND);
     let workload = Workload { clients: 1, arrivals: Arrivals::Closed, think, ..Workload::default() };
-    let sync = Value::Law(Distribution::Constant(3 * MILLISECOND));
+    let sync = Value::Distribution(Distribution::Constant(3 * MILLISECOND));
     let mut sim = engine::run_with_faults(
         cluster(&baseline().nodes(3).params(&[("sync", sync)]).workload(workload).build()),
         &[],
@@ -343,8 +343,8 @@ fn publishers_served_around_partition(partitions: &'static str) -> [usize; 4] {
     let (mut observations, mut answered) = (Vec::new(), [0; 4]);
     sim.drain(&mut observations);
     let mut served = [(); 4].map(|()| Vec::new());
-    for Observation { time, node, what, .. } in observations {
-        match what {
+    for Observation { time, node, kind, .. } in observations {
+        match kind {
             ObservationKind::Complete(number, Outcome::Ok(_), _) if number < Operation::FIRST_BACKGROUND => {
                 let spans = [(0, 10), (75, 85), (110, 120), (145, 155)];
                 for (span, served) in spans.into_iter().zip(&mut served) {
@@ -353,7 +353,7 @@ fn publishers_served_around_partition(partitions: &'static str) -> [usize; 4] {
                     }
                 }
             }
-            ObservationKind::Breach(violation) => {
+            ObservationKind::Violation(violation) => {
                 assert!(safety_violations(&[violation.invariant]).is_empty(), "{violation:?}")
             }
             _ => {}

@@ -231,7 +231,7 @@ impl Observer {
 
     fn record_observations(&mut self) {
         for observation in self.observations.drain(..) {
-            match observation.what {
+            match observation.kind {
                 ObservationKind::Invoke(op, _) => {
                     let call = match op.function {
                         Function::Read => Call::Read { key: op.key },
@@ -310,7 +310,7 @@ fn build_cluster_with(
     setup.workload.timeout = timeout;
     set(&mut setup.settings, "service", Duration(0));
     let sync = Distribution::Uniform { min: MILLISECOND, max: 10 * MILLISECOND };
-    setup.settings.set("sync", Value::Law(sync)).expect("declared");
+    setup.settings.set("sync", Value::Distribution(sync)).expect("declared");
     for (id, value) in variant.settings.iter().chain(all) {
         set(&mut setup.settings, id, *value);
     }
