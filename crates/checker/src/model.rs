@@ -149,7 +149,7 @@ pub(crate) struct Transitions {
 impl Transitions {
     /// For a register, a state is a value ID. `optional` selects the operations that need not have taken
     /// effect.
-    pub fn register(mut actions: Vec<Action>, optional: impl Fn(usize) -> bool) -> Self {
+    fn register(mut actions: Vec<Action>, optional: impl Fn(usize) -> bool) -> Self {
         let observed =
             observed_values(actions.iter().enumerate().map(|(op, action)| (*action, optional(op))));
         for action in &mut actions {
@@ -163,7 +163,7 @@ impl Transitions {
     }
 
     /// For a string, a state is a node in the trie of all strings that were read.
-    pub fn kv(mut actions: Vec<Action>, interner: &Interner) -> Self {
+    fn kv(mut actions: Vec<Action>, interner: &Interner) -> Self {
         let mut trie = PrefixTrie::default();
         for action in &mut actions {
             if let Action::Read(value) | Action::CasMismatch(value) = action {
@@ -183,7 +183,7 @@ impl Transitions {
         Self { actions, trie: Some(trie) }
     }
 
-    pub fn new(actions: Vec<Action>, model: Model, optional: impl Fn(usize) -> bool) -> Self {
+    pub(crate) fn new(actions: Vec<Action>, model: Model, optional: impl Fn(usize) -> bool) -> Self {
         match model {
             Model::Register => Self::register(actions, optional),
             Model::Kv(interner) => Self::kv(actions, interner),
@@ -191,7 +191,7 @@ impl Transitions {
     }
 
     /// Returns the state after `op`, or `None` if the operation's result is impossible in `state`.
-    pub fn apply(&self, op: u32, state: u32) -> Option<u32> {
+    pub(crate) fn apply(&self, op: u32, state: u32) -> Option<u32> {
         match self.actions[op as usize] {
             Action::Read(value) => (state == value).then_some(state),
             Action::CasMismatch(value) => (state != value).then_some(state),

@@ -20,14 +20,14 @@ pub(crate) enum Effect {
 
 impl Effect {
     /// The value that the operation read, or `None` if it read no particular value.
-    pub fn value_read(self) -> Option<Option<u64>> {
+    pub(crate) fn value_read(self) -> Option<Option<u64>> {
         match self {
             Self::Read(value) | Self::Cas { old: value, .. } => Some(value),
             Self::Write(_) | Self::Differs(_) => None,
         }
     }
 
-    pub fn value_written(self) -> Option<u64> {
+    pub(crate) fn value_written(self) -> Option<u64> {
         match self {
             Self::Write(value) | Self::Cas { new: value, .. } => Some(value),
             Self::Read(_) | Self::Differs(_) => None,
@@ -203,7 +203,7 @@ impl Operations {
 pub(crate) struct Writers(IntMap<IntTable>);
 
 impl Writers {
-    pub fn get(&self, key: u64, value: u64) -> Option<usize> {
+    pub(crate) fn get(&self, key: u64, value: u64) -> Option<usize> {
         self.0.get(key)?.get(value).map(|index| index as usize)
     }
 }

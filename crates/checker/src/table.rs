@@ -19,7 +19,7 @@ pub(crate) struct IntTable {
 }
 
 impl IntTable {
-    pub fn get(&self, key: u64) -> Option<u32> {
+    pub(crate) fn get(&self, key: u64) -> Option<u32> {
         if self.slots.is_empty() {
             return None;
         }
@@ -27,12 +27,12 @@ impl IntTable {
         value_plus_one.checked_sub(1)
     }
 
-    pub fn len(&self) -> u32 {
+    pub(crate) fn len(&self) -> u32 {
         self.len as u32
     }
 
     /// Returns the value of `key`, first inserting `value` if the key is absent.
-    pub fn get_or_insert(&mut self, key: u64, value: u32) -> u32 {
+    pub(crate) fn get_or_insert(&mut self, key: u64, value: u32) -> u32 {
         // Grow when half full. The capacity stays a power of two, so that a mask can wrap indexes.
         if self.len * 2 >= self.slots.len() {
             let capacity = (self.slots.len() * 2).max(8);
@@ -80,12 +80,12 @@ impl<V> Default for IntMap<V> {
 }
 
 impl<V> IntMap<V> {
-    pub fn get(&self, key: u64) -> Option<&V> {
+    pub(crate) fn get(&self, key: u64) -> Option<&V> {
         self.values.get(self.indexes.get(key)? as usize)
     }
 
     /// Returns the value of `key`, first inserting `default` if the key is absent.
-    pub fn get_or_insert(&mut self, key: u64, default: V) -> &mut V {
+    pub(crate) fn get_or_insert(&mut self, key: u64, default: V) -> &mut V {
         let index = self.indexes.get_or_insert(key, self.values.len() as u32) as usize;
         if index == self.values.len() {
             self.values.push(default);
@@ -94,7 +94,7 @@ impl<V> IntMap<V> {
     }
 
     /// All values, in insertion order.
-    pub fn values_mut(&mut self) -> impl Iterator<Item = &mut V> {
+    pub(crate) fn values_mut(&mut self) -> impl Iterator<Item = &mut V> {
         self.values.iter_mut()
     }
 }
@@ -108,7 +108,7 @@ pub(crate) struct FingerprintSet {
 
 impl FingerprintSet {
     /// Inserts a fingerprint and returns whether it was new.
-    pub fn insert(&mut self, fingerprint: (u64, u64)) -> bool {
+    pub(crate) fn insert(&mut self, fingerprint: (u64, u64)) -> bool {
         // Grow when half full. The capacity stays a power of two, so that a mask can wrap indexes.
         if self.len * 2 >= self.slots.len() {
             let capacity = (self.slots.len() * 2).max(16);

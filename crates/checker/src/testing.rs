@@ -17,7 +17,7 @@ pub type TestOp = (u64, Call, Outcome);
 
 /// Builds a history without concurrency. Operation `i` is invoked at time `2 * i` and completes at
 /// `2 * i + 1`.
-pub fn sequential_history(ops: &[TestOp]) -> History {
+pub(crate) fn sequential_history(ops: &[TestOp]) -> History {
     let mut history = History::new();
     for (index, (process, call, outcome)) in ops.iter().enumerate() {
         let time = index as u64 * 2;

@@ -37,7 +37,7 @@ impl Order {
 
     /// The position of a version in its key's order, where the initial value (`None`) has rank 0. Returns
     /// `None` if the value is not a version of the key.
-    pub fn rank(&self, key: u64, value: Option<u64>) -> Option<u32> {
+    pub(crate) fn rank(&self, key: u64, value: Option<u64>) -> Option<u32> {
         match value {
             None => Some(0),
             Some(value) => self.keys.get(key).and_then(|(_, ranks)| ranks.get(value)),

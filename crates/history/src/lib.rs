@@ -62,7 +62,8 @@ use netsplit_checker::transactions::Object;
 
 pub use bank::{Amount, ParseAmountError};
 pub use error::Error;
-pub use options::{Consistency, InitialValue, KeyOrder, Model, Options};
+use options::InitialValue;
+pub use options::{Consistency, KeyOrder, Model, Options};
 pub use parse::Format;
 pub use report::{Report, Verdict};
 

@@ -93,11 +93,6 @@ impl Runtime {
         self.is_disk_full = is_full;
     }
 
-    /// The computation that this process has done so far. It is the same on every platform.
-    pub fn fuel_used(&self) -> u64 {
-        self.fuel_used
-    }
-
     /// Estimates the memory that a clone occupies.
     pub fn heap_bytes(&self) -> usize {
         self.process.as_ref().map_or(0, |process| process.vm.heap_bytes() + process.limits.heap_bytes())

@@ -29,9 +29,9 @@ pub enum Phase {
 #[derive(Clone, Copy, Debug)]
 pub struct View<'a> {
     /// The width in CSS pixels, from [`Self::MIN_WIDTH`] to [`Self::MAX_WIDTH`].
-    pub width: f64,
-    pub answer: &'a Answer,
-    pub phase: Phase,
+    pub(crate) width: f64,
+    pub(crate) answer: &'a Answer,
+    pub(crate) phase: Phase,
     /// Whether the picture is for paper, where it has no colors and at most [`Self::PRINT_SIZE`].
     pub is_print: bool,
 }
@@ -112,27 +112,27 @@ pub(crate) struct Canvas {
 }
 
 impl Canvas {
-    pub fn new(view: &View<'_>) -> Self {
+    pub(crate) fn new(view: &View<'_>) -> Self {
         let (taken, lines, targets) = Default::default();
         Self { drawing: Drawing::default(), width: view.width, taken, lines, targets }
     }
 
-    pub fn finish(self, height: f64) -> Illustration {
+    pub(crate) fn finish(self, height: f64) -> Illustration {
         let bounds = rect(0.0, 0.0, self.width, height);
         Illustration { bounds, shapes: self.drawing.shapes().to_vec(), targets: self.targets }
     }
 
-    pub fn target(&mut self, field: &str, choice: &str, area: Rect) {
+    pub(crate) fn target(&mut self, field: &str, choice: &str, area: Rect) {
         self.targets.push(Target { field: field.to_owned(), choice: choice.to_owned(), area });
     }
 
     /// Keeps labels out of an area.
-    pub fn reserve(&mut self, area: Rect) {
+    pub(crate) fn reserve(&mut self, area: Rect) {
         self.taken.push(area);
     }
 
     /// Returns the first of the `candidates` that is free, or else the one that covers the least.
-    pub fn best_place(&self, candidates: &[Rect]) -> Rect {
+    pub(crate) fn best_place(&self, candidates: &[Rect]) -> Rect {
         let inside =
             |area: &Rect| Rect { x: area.x.clamp(1.0, (self.width - area.width - 1.0).max(1.0)), ..*area };
         let cost = |area: &Rect| {
@@ -144,7 +144,7 @@ impl Canvas {
     }
 
     /// Draws one line of text whose middle is at the height of `at`, and returns its bounds.
-    pub fn text(&mut self, at: Point, align: Align, font: Font, color: Color, text: &str) -> Rect {
+    pub(crate) fn text(&mut self, at: Point, align: Align, font: Font, color: Color, text: &str) -> Rect {
         let width = font.width(text);
         let shift = match align {
             Align::Left => width / 2.0,
@@ -159,20 +159,20 @@ impl Canvas {
         bounds
     }
 
-    pub fn centered(&mut self, at: Point, font: Font, color: Color, text: &str) -> Rect {
+    pub(crate) fn centered(&mut self, at: Point, font: Font, color: Color, text: &str) -> Rect {
         self.text(at, Align::Center, font, color, text)
     }
 
-    pub fn fill(&mut self, area: Rect, radius: f64, paint: impl Into<Paint>) {
+    pub(crate) fn fill(&mut self, area: Rect, radius: f64, paint: impl Into<Paint>) {
         self.drawing.boxes(&[area], radius, Some(paint.into()), None);
     }
 
-    pub fn outline(&mut self, area: Rect, radius: f64, stroke: Stroke) {
+    pub(crate) fn outline(&mut self, area: Rect, radius: f64, stroke: Stroke) {
         self.drawing.boxes(&[area], radius, None, Some(stroke));
     }
 
     /// Draws a box, and returns the color for text on it.
-    pub fn frame(&mut self, area: Rect, emphasis: Emphasis) -> Color {
+    pub(crate) fn frame(&mut self, area: Rect, emphasis: Emphasis) -> Color {
         let (fill, stroke) = match emphasis {
             Emphasis::Quiet => (Color::RAISED, None),
             Emphasis::Plain => (Color::STAGE, Some(Color::STRONG_LINE.stroke(1.0))),
@@ -187,18 +187,18 @@ impl Canvas {
     }
 
     /// Returns the bounds of a [pill](Self::pill) with this text.
-    pub fn pill_around(center: Point, text: &str) -> Rect {
+    pub(crate) fn pill_around(center: Point, text: &str) -> Rect {
         Rect::around(center, STRONG.width(text) + 16.0, PILL_HEIGHT)
     }
 
     /// Draws a short text in a box.
-    pub fn pill(&mut self, area: Rect, emphasis: Emphasis, text: &str) {
+    pub(crate) fn pill(&mut self, area: Rect, emphasis: Emphasis, text: &str) {
         let ink = self.frame(area, emphasis);
         self.centered(area.center(), STRONG, ink, text);
     }
 
     /// Draws a panel with a title, and with a remark if that fits.
-    pub fn panel(&mut self, area: Rect, title: &str, remark: &str) {
+    pub(crate) fn panel(&mut self, area: Rect, title: &str, remark: &str) {
         self.drawing.boxes(&[area], 12.0, Some(Color::SURFACE.into()), Some(Color::LINE.stroke(1.0)));
         let title = self.text(point(area.x + 14.0, area.y + 19.0), Align::Left, STRONG, Color::INK, title);
         if title.right() + SMALL.width(remark) + 20.0 <= area.right() {
@@ -207,20 +207,20 @@ impl Canvas {
     }
 
     /// Draws the letter of a check.
-    pub fn badge(&mut self, center: Point, letter: char, is_decisive: bool) {
+    pub(crate) fn badge(&mut self, center: Point, letter: char, is_decisive: bool) {
         let (fill, ink) = if is_decisive { (Color::INK, Color::INVERSE) } else { (Color::STAGE, Color::INK) };
         self.drawing.circle(center, BADGE_RADIUS, fill, Color::INK.stroke(1.2));
         self.centered(center, bold(11.0), ink, &letter.to_string());
     }
 
     /// Draws a line that labels avoid.
-    pub fn line(&mut self, from: Point, to: Point, stroke: Stroke) {
+    pub(crate) fn line(&mut self, from: Point, to: Point, stroke: Stroke) {
         self.drawing.line(from, to, stroke);
         self.lines.push([from, to]);
     }
 
     /// Draws an arrow that stops `gap` short of `to`.
-    pub fn arrow(&mut self, from: Point, to: Point, gap: f64, stroke: Stroke) {
+    pub(crate) fn arrow(&mut self, from: Point, to: Point, gap: f64, stroke: Stroke) {
         let direction = from.direction(to);
         let tip = to.step(direction, -gap, 0.0);
         let [left, base, right] =
@@ -229,12 +229,12 @@ impl Canvas {
         self.drawing.polygons(vec![vec![tip, left, right, tip]], stroke.paint);
     }
 
-    pub fn diamond(&mut self, center: Point, radius: f64, color: Color) {
+    pub(crate) fn diamond(&mut self, center: Point, radius: f64, color: Color) {
         self.drawing.symbol(center, &[(0.0, -radius), (radius, 0.0), (0.0, radius), (-radius, 0.0)], color);
     }
 
     /// Draws the picture's one callout below `tip`, and returns its bounds.
-    pub fn callout(&mut self, tip: Point, text: &str) -> Rect {
+    pub(crate) fn callout(&mut self, tip: Point, text: &str) -> Rect {
         let area = self.best_place(&[Self::pill_around(tip.offset(0.0, 21.0), text).inset(-4.0, -2.0)]);
         self.drawing.symbol(tip, &[(0.0, 0.0), (7.0, 8.0), (-7.0, 8.0)], Color::INK);
         self.pill(area, Emphasis::Solid, text);
@@ -242,7 +242,7 @@ impl Canvas {
     }
 
     /// Draws a legend from `top` on, in as many lines as it needs, and returns its bottom.
-    pub fn legend(&mut self, top: f64, items: &[(Swatch<'_>, String)]) -> f64 {
+    pub(crate) fn legend(&mut self, top: f64, items: &[(Swatch<'_>, String)]) -> f64 {
         let mut at = point(8.0, top + 11.0);
         for (swatch, label) in items {
             if at.x + 26.0 + SMALL.width(label) > self.width {

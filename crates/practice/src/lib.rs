@@ -35,11 +35,11 @@ mod set;
 mod sheet;
 
 pub use attempt::{Attempt, Submission};
-pub use canvas::{Illustration, Phase, Target, View};
+pub use canvas::{Phase, Target, View};
 pub use explanation::{Check, Explanation, Mark};
 pub use kinds::{KINDS, Kind};
 pub use problem::{Error, Problem};
-pub use progress::{MASTERY_STREAK, Progress, REVIEW_LENGTH, Record};
+pub use progress::{MASTERY_STREAK, Progress};
 pub use question::{Answer, Choice, Field, Input, Question, Table};
-pub use set::{MAX_SET_LENGTH, ProblemSet};
+pub use set::ProblemSet;
 pub use sheet::{Class, Sheets};

@@ -8,7 +8,7 @@ use crate::kinds::{KINDS, Kind};
 /// The number of correct problems in a row that means mastery.
 pub const MASTERY_STREAK: u32 = 3;
 /// The number of problems in a review.
-pub const REVIEW_LENGTH: usize = 6;
+pub(crate) const REVIEW_LENGTH: usize = 6;
 /// The number of answered seeds that a kind remembers, so that opening a problem again does not count.
 const REMEMBERED_SEEDS: usize = 50;
 

@@ -199,13 +199,13 @@ impl Answer {
     }
 
     /// Replaces a field's values.
-    pub fn set(&mut self, field: &str, values: Vec<String>) {
+    pub(crate) fn set(&mut self, field: &str, values: Vec<String>) {
         self.clear(field);
         self.0.push((field.to_owned(), values));
     }
 
     /// Makes a field unanswered.
-    pub fn clear(&mut self, field: &str) {
+    pub(crate) fn clear(&mut self, field: &str) {
         self.0.retain(|(id, _)| id != field);
     }
 
@@ -217,12 +217,12 @@ impl Answer {
     }
 
     /// Returns an object with a list of strings for each field.
-    pub fn to_json(&self) -> Value {
+    pub(crate) fn to_json(&self) -> Value {
         self.0.iter().map(|(id, values)| (id.clone(), values.clone().into())).collect::<Map<_, _>>().into()
     }
 
     /// The inverse of [`Self::to_json`]. Anything of another shape is left out.
-    pub fn from_json(value: &Value) -> Self {
+    pub(crate) fn from_json(value: &Value) -> Self {
         let field = |(id, values): (&String, &Value)| {
             let texts = values.as_array()?.iter().map(|value| value.as_str().map(str::to_owned));
             Some((id.clone(), texts.collect::<Option<_>>()?))

@@ -18,7 +18,7 @@ use crate::kinds::{KINDS, Kind};
 use crate::problem::{Error, Problem};
 
 /// The largest number of problems in a set.
-pub const MAX_SET_LENGTH: usize = 16;
+pub(crate) const MAX_SET_LENGTH: usize = 16;
 const SEED_BITS: u32 = 22;
 const ALPHABET: &[u8; 32] = b"0123456789ABCDEFGHJKMNPQRSTVWXYZ";
 const CODE_LENGTH: usize = 12;

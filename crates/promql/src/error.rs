@@ -112,7 +112,7 @@ impl Error {
     }
 
     /// Returns whether Prometheus may accept the query, because it exceeds only this crate's features or limits.
-    pub fn is_limitation(&self) -> bool {
+    fn is_limitation(&self) -> bool {
         self.is_unsupported()
             || matches!(self.kind, ErrorKind::TooLong | ErrorKind::TooDeep | ErrorKind::RegexTooLarge)
     }

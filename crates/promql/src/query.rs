@@ -8,7 +8,7 @@ use crate::eval::Evaluator;
 use crate::{Error, ErrorKind, Labels, Sample, Series, Store, Value, ValueType, parse};
 
 /// The most steps in a range query, as in Prometheus's HTTP API.
-pub const MAX_STEPS: i64 = 11_000;
+pub(crate) const MAX_STEPS: i64 = 11_000;
 
 /// The largest supported time, which leaves room to add durations without overflow.
 pub(crate) const MAX_TIME: i64 = 1 << 60;
@@ -68,7 +68,7 @@ impl Query {
     ///
     /// # Errors
     /// If series collide or match ambiguously, a parameter is out of range, or the query is too expensive.
-    pub fn instant(&self, store: &Store, time: i64, options: &Options) -> Result<Value, Error> {
+    pub(crate) fn instant(&self, store: &Store, time: i64, options: &Options) -> Result<Value, Error> {
         let mut evaluator = Evaluator::new(store, options, time, time)?;
         Ok(match self.value_type() {
             ValueType::Scalar => Value::Scalar(evaluator.samples(&self.0, time)?[0].value),

@@ -19,7 +19,7 @@ pub struct Series {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub enum Value {
+pub(crate) enum Value {
     Scalar(f64),
     /// An instant vector.
     Vector(Vec<Sample>),
@@ -39,7 +39,7 @@ pub enum ValueType {
 }
 
 /// Formats a value as Prometheus does: with the fewest digits that identify it, or as `+Inf`, `-Inf` or `NaN`.
-pub fn format_value(value: f64) -> String {
+pub(crate) fn format_value(value: f64) -> String {
     match value {
         f64::INFINITY => "+Inf".to_owned(),
         f64::NEG_INFINITY => "-Inf".to_owned(),

@@ -9,4 +9,4 @@ pub mod registry;
 pub mod systems;
 
 pub use netsplit_parts as parts;
-pub use netsplit_parts::{aliases, choices, declare, measures, messages, parameters, roles};
+pub use netsplit_parts::{aliases, choices, declare, measures, messages, parameters};

@@ -3,9 +3,8 @@
 use netsplit_parts::capabilities::{Capabilities, Vocabulary};
 use netsplit_parts::fault_model::FaultModel;
 pub use netsplit_parts::record::*;
-use netsplit_sim::declare::{Promise, Settings};
 
-use crate::systems::{DECLARATIONS, Declarations, FOLDERS, SYSTEMS, design, maelstrom};
+use crate::systems::{DECLARATIONS, FOLDERS, SYSTEMS, design, maelstrom};
 
 /// An algorithm's entry in the [`index`].
 #[derive(Clone, Copy, Debug)]
@@ -30,7 +29,7 @@ impl IndexEntry {
         FOLDERS[self.system]
     }
 
-    fn declarations(&self) -> Declarations {
+    fn declarations(&self) -> System {
         DECLARATIONS[self.system]()
     }
 }
@@ -109,18 +108,4 @@ static INDEX: [IndexEntry; ALGORITHM_COUNT] = {
         system += 1;
     }
     entries
-};
-
-/// The type of [`Algorithm::promises`].
-type PromisesFn = fn(&Settings) -> Vec<Promise>;
-
-/// The [`Algorithm::promises`] function of every algorithm, terminated by `None`.
-pub static PROMISE_FUNCTIONS: [Option<PromisesFn>; ALGORITHM_COUNT + 1] = {
-    let mut functions: [Option<PromisesFn>; ALGORITHM_COUNT + 1] = [None; ALGORITHM_COUNT + 1];
-    let mut index = 0;
-    while index < ALGORITHM_COUNT {
-        functions[index] = Some(SYSTEMS[INDEX[index].system][INDEX[index].record].promises);
-        index += 1;
-    }
-    functions
 };

@@ -1,39 +1,23 @@
 //! The table of systems.
 //!
-//! Each system is a crate in `crates/protocols/systems/` that exports its [`Algorithm`] records as `RECORDS`, its
-//! [`FaultModel`] as `FAULT_MODEL`, its [`Capabilities`] as `CAPABILITIES`, and its [`Vocabulary`] as `VOCABULARY`. This
-//! table and this crate's `Cargo.toml` register it. Shared code reads those declarations instead of naming a system;
+//! Each system is a crate in `crates/protocols/systems/` that exports one [`System`] as `SYSTEM`. This table
+//! and this crate's `Cargo.toml` register it. Shared code reads those declarations instead of naming a system;
 //! `crates/xtask/tests/special_cases.rs` lists the exceptions, such as the modules for Kubernetes and for designs.
 //!
 //! Systems never depend on each other. What they share belongs in [`crate::parts`].
 
 use netsplit_on_demand::on_demand;
-use netsplit_parts::capabilities::{Capabilities, Vocabulary};
-use netsplit_parts::fault_model::FaultModel;
-use netsplit_parts::record::Algorithm;
-
-/// Everything that one system declares.
-pub(crate) struct Declarations {
-    pub records: &'static [&'static Algorithm],
-    pub fault_model: &'static FaultModel,
-    pub capabilities: &'static Capabilities,
-    pub vocabulary: &'static Vocabulary,
-}
+use netsplit_parts::record::{Algorithm, System};
 
 macro_rules! systems {
     ($($folder:ident: $krate:ident,)*) => {
         $(pub use $krate as $folder;)*
         /// The records of every system. The first algorithm of a pattern is that pattern's default.
-        pub static SYSTEMS: &[&[&Algorithm]] = &[$($folder::RECORDS),*];
+        pub static SYSTEMS: &[&[&Algorithm]] = &[$($folder::SYSTEM.records),*];
         /// The declarations of every system, in the same order as [`SYSTEMS`]. The page reads them only through these
         /// functions, so that it downloads them with their system, or all together as one part.
-        pub(crate) static DECLARATIONS: &[fn() -> Declarations] = &[$(|| {
-            on_demand!(concat!(stringify!($folder), " declarations"), Declarations {
-                records: $folder::RECORDS,
-                fault_model: &$folder::FAULT_MODEL,
-                capabilities: &$folder::CAPABILITIES,
-                vocabulary: &$folder::VOCABULARY,
-            })
+        pub(crate) static DECLARATIONS: &[fn() -> System] = &[$(|| {
+            on_demand!(concat!(stringify!($folder), " declarations"), $folder::SYSTEM)
         }),*];
         /// The folder name of every system, in the same order as [`SYSTEMS`].
         pub static FOLDERS: &[&str] = &[$(stringify!($folder)),*];

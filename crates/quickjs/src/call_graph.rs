@@ -11,7 +11,7 @@ enum Visit {
 
 /// Returns the back edges of a depth-first search, as pairs of caller and callee. Every cycle contains at least
 /// one of them. `callees` lists the functions that each function calls.
-pub fn back_edges(callees: &[BTreeSet<u32>]) -> BTreeSet<(u32, u32)> {
+pub(crate) fn back_edges(callees: &[BTreeSet<u32>]) -> BTreeSet<(u32, u32)> {
     let mut visits = vec![Visit::NotStarted; callees.len()];
     let mut edges = BTreeSet::new();
     for function in 0..callees.len() as u32 {

@@ -40,7 +40,7 @@ const HASH_FACTOR: i32 = 3163;
 const FUNCTION_TYPE: u8 = 0x60;
 
 /// Returns the instrumented module.
-pub fn instrument(engine: &[u8]) -> Result<Module> {
+pub(crate) fn instrument(engine: &[u8]) -> Result<Module> {
     let payloads = Parser::new(0).parse_all(engine).collect::<Result<Vec<_>>>()?;
     let functions = Functions::read(&payloads)?;
     let mut module = Module::new();

@@ -7,13 +7,13 @@ use wasm_encoder::ValType::{F32, F64, I32};
 use wasm_encoder::{BlockType, Function, InstructionSink, MemArg, ValType};
 
 /// The export names of the added globals, which follow the module's stack pointer. The host initializes them.
-pub const GLOBALS: [&str; 5] = ["fuel", "depth", "pages", "max_pages", "rejections"];
+pub(crate) const GLOBALS: [&str; 5] = ["fuel", "depth", "pages", "max_pages", "rejections"];
 /// The remaining fuel. Negative after running out.
 const FUEL: u32 = 1;
 /// The remaining call depth, in estimated bytes of the host's stack. Negative after a stack overflow.
 const DEPTH: u32 = 2;
 /// The memory size that QuickJS sees. The real memory of a reused instance can be larger.
-pub const PAGES: u32 = 3;
+pub(crate) const PAGES: u32 = 3;
 /// The limit for [`PAGES`]. Negative after an attempt to exceed it.
 const MAX_PAGES: u32 = 4;
 /// The address of the newest record of [`record_rejection`], or 0.
@@ -24,13 +24,13 @@ const BYTES_PER_FUEL: i32 = 32;
 const PAGE_BYTES: i32 = 1 << 16;
 
 /// Emits code that consumes fuel.
-pub fn charge(code: &mut InstructionSink, fuel: i32) {
+pub(crate) fn charge(code: &mut InstructionSink, fuel: i32) {
     code.global_get(FUEL).i32_const(fuel).i32_sub().global_set(FUEL);
     trap_if_negative(code, FUEL);
 }
 
 /// Emits the code before a call that counts toward the depth limit.
-pub fn enter_call(code: &mut InstructionSink, stack_bytes: i32) {
+pub(crate) fn enter_call(code: &mut InstructionSink, stack_bytes: i32) {
     // Recursion can take exponential time without any loop.
     charge(code, 1);
     code.global_get(DEPTH).i32_const(stack_bytes).i32_sub().global_set(DEPTH);
@@ -38,7 +38,7 @@ pub fn enter_call(code: &mut InstructionSink, stack_bytes: i32) {
 }
 
 /// Emits the code after a call that counts toward the depth limit.
-pub fn leave_call(code: &mut InstructionSink, stack_bytes: i32) {
+pub(crate) fn leave_call(code: &mut InstructionSink, stack_bytes: i32) {
     code.global_get(DEPTH).i32_const(stack_bytes).i32_add().global_set(DEPTH);
 }
 
@@ -48,7 +48,7 @@ fn trap_if_negative(code: &mut InstructionSink, global: u32) {
 
 /// An added function. Each takes one value and returns one of the same type.
 #[derive(Clone, Copy)]
-pub enum Helper {
+pub(crate) enum Helper {
     /// Consumes the fuel for a number of bytes, and returns that number.
     ChargeBytes,
     /// Replaces `memory.grow`.
@@ -59,9 +59,9 @@ pub enum Helper {
 }
 
 impl Helper {
-    pub const ALL: [Self; 4] = [Self::ChargeBytes, Self::Grow, Self::CanonicalF32, Self::CanonicalF64];
+    pub(crate) const ALL: [Self; 4] = [Self::ChargeBytes, Self::Grow, Self::CanonicalF32, Self::CanonicalF64];
 
-    pub fn value_type(self) -> ValType {
+    pub(crate) fn value_type(self) -> ValType {
         match self {
             Self::ChargeBytes | Self::Grow => I32,
             Self::CanonicalF32 => F32,
@@ -69,7 +69,7 @@ impl Helper {
         }
     }
 
-    pub fn body(self) -> Function {
+    pub(crate) fn body(self) -> Function {
         let mut function = Function::new([]);
         let code = &mut function.instructions();
         match self {
@@ -110,7 +110,7 @@ fn grow(code: &mut InstructionSink) {
 }
 
 /// Returns the function that replaces an import. `malloc` is the index of the module's allocator.
-pub fn import_replacement(name: &str, malloc: u32) -> Function {
+pub(crate) fn import_replacement(name: &str, malloc: u32) -> Function {
     let mut function = Function::new([(1, I32)]);
     let code = &mut function.instructions();
     match name {

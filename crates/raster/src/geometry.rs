@@ -18,10 +18,6 @@ pub struct Route {
     pub from: (f64, f64),
     /// The end, as `(x, y)`.
     pub to: (f64, f64),
-    /// The direction, as a unit vector.
-    pub along: (f64, f64),
-    /// The length, which is at least 1.
-    pub length: f64,
 }
 
 impl Route {
@@ -49,13 +45,11 @@ impl Route {
         Some(Self {
             from: (source.x + unit_x * start_inset + shift_x, source.y + unit_y * start_inset + shift_y),
             to: (target.x - unit_x * end_inset + shift_x, target.y - unit_y * end_inset + shift_y),
-            along: (unit_x, unit_y),
-            length: (distance - start_inset - end_inset).abs().max(1.0),
         })
     }
 
     /// Returns the point at `fraction` of the route, where 0 is the start and 1 is the end.
-    pub fn point_at(&self, fraction: f64) -> (f64, f64) {
+    pub(crate) fn point_at(&self, fraction: f64) -> (f64, f64) {
         let lerp = |start: f64, end: f64| start + (end - start) * fraction;
         (lerp(self.from.0, self.to.0), lerp(self.from.1, self.to.1))
     }

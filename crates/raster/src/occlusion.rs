@@ -40,7 +40,7 @@ impl OcclusionMask {
     }
 
     /// Returns whether the point is covered. Points outside the mask are not.
-    pub fn covers(&self, x: f64, y: f64) -> bool {
+    pub(crate) fn covers(&self, x: f64, y: f64) -> bool {
         let index = (y / CELL_SIZE) as usize * self.columns + (x / CELL_SIZE) as usize;
         x >= 0.0
             && y >= 0.0

@@ -8,7 +8,7 @@ fn routes_run_from_edge_to_edge_with_a_side_offset() {
     let disc = |x: f64, y: f64, r: f64| Disc { x, y, r };
     let route = Route::new(disc(0.0, 0.0, 10.0), disc(100.0, 0.0, 20.0), 6.0, 5.0);
     let route = route.expect("the discs do not coincide");
-    assert_eq!((route.from, route.to, route.length), ((16.0, 5.0), (74.0, 5.0), 58.0));
+    assert_eq!((route.from, route.to), ((16.0, 5.0), (74.0, 5.0)));
     assert_eq!(route.point_at(0.5), (45.0, 5.0));
     assert!(Route::new(disc(3.0, 3.0, 1.0), disc(3.0, 3.0, 1.0), 6.0, 5.0).is_none());
 }

@@ -4,7 +4,7 @@ use crate::Duration;
 use crate::record::{FieldVisitor, Record, impl_serde};
 
 /// The fields that select a breakpoint's type. A breakpoint has exactly one of them.
-pub const TRIGGERS: [&str; 7] = ["at", "event", "message", "metric", "fact", "promise", "answered"];
+pub(crate) const TRIGGERS: [&str; 7] = ["at", "event", "message", "metric", "fact", "promise", "answered"];
 
 /// The values of [`BreakpointSpec::event`].
 pub const EVENTS: [&str; 10] =
@@ -12,7 +12,7 @@ pub const EVENTS: [&str; 10] =
 
 /// The values of [`BreakpointSpec::is`]: the four grades that a report gives a promise, and `violated`, which
 /// matches every grade except `kept`.
-pub const GRADES: [&str; 5] = ["kept", "broken", "assumption_broken", "never_promised", "violated"];
+pub(crate) const GRADES: [&str; 5] = ["kept", "broken", "assumption_broken", "never_promised", "violated"];
 
 /// A field that is only allowed together with a particular trigger.
 pub(crate) struct Companion {

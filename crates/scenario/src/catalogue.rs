@@ -355,7 +355,7 @@ impl TargetKind {
     }
 
     /// Returns whether a fault must specify a target.
-    pub fn required(self) -> bool {
+    pub(crate) fn required(self) -> bool {
         !matches!(self, Self::Any | Self::None)
     }
 }
@@ -474,7 +474,7 @@ impl AlgorithmDecl {
 
     /// Returns `(name prefix, initial node count)` for each role, excluding clients. `nodes` is
     /// `system.nodes`.
-    pub fn node_ranges(&self, nodes: Option<u32>, params: &Params) -> Vec<(String, u32)> {
+    pub(crate) fn node_ranges(&self, nodes: Option<u32>, params: &Params) -> Vec<(String, u32)> {
         let count = |role: &RoleDecl| match &role.count {
             RoleCount::Nodes => nodes.unwrap_or(self.nodes.default),
             RoleCount::Fixed(count) => *count,

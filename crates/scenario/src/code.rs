@@ -15,7 +15,7 @@ use crate::{AlgorithmDecl, NodeNames, System, Workload};
 /// The id of the pattern. Its algorithms are the workloads, such as `code_broadcast`.
 pub const PATTERN: &str = "code";
 /// The name of the field in `system`.
-pub const FIELD: &str = "code";
+pub(crate) const FIELD: &str = "code";
 /// The default number of requests per second, as in Maelstrom.
 pub const DEFAULT_RATE: f64 = 5.0;
 const ALGORITHM_PREFIX: &str = "code_";

@@ -15,7 +15,7 @@ pub(crate) const TAILS: [(&str, f64); 5] =
     [("p75", 0.674_490), ("p90", 1.281_552), ("p95", 1.644_854), ("p99", 2.326_348), ("p99.9", 3.090_232)];
 
 /// Describes the accepted syntax in error messages.
-pub const ACCEPTED: &str = "a duration such as \"5ms\", or an object such as {\"kind\":\"uniform\",\"min\":\"5ms\",\"max\":\"15ms\"}";
+pub(crate) const ACCEPTED: &str = "a duration such as \"5ms\", or an object such as {\"kind\":\"uniform\",\"min\":\"5ms\",\"max\":\"15ms\"}";
 
 /// A probability distribution of durations. Negative samples are clamped to zero.
 ///

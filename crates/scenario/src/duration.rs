@@ -5,7 +5,8 @@ use std::fmt;
 use std::str::FromStr;
 
 /// Describes the accepted syntax in error messages.
-pub const ACCEPTED: &str = "a duration with a unit, such as \"150ms\", \"2s\", \"1.5s\", \"1m\" or \"250us\"";
+pub(crate) const ACCEPTED: &str =
+    "a duration with a unit, such as \"150ms\", \"2s\", \"1.5s\", \"1m\" or \"250us\"";
 
 /// A duration in nanoseconds, written with a unit: `"10ns"`, `"250us"`, `"150ms"`, `"2s"`, `"1m"`, `"24h"`.
 ///

@@ -7,7 +7,7 @@ use crate::{AlgorithmDecl, Scenario, System};
 /// The name of the field, both in `system` and in an action.
 pub const FIELD: &str = "manifest";
 /// The name of the field in `system` that chooses the Service that users call.
-pub const SERVICE_FIELD: &str = "service";
+pub(crate) const SERVICE_FIELD: &str = "service";
 
 impl System {
     /// Removes the manifest, and the choice of its Service.

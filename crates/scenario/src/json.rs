@@ -77,7 +77,7 @@ fn string_length(rest: &[u8]) -> usize {
 }
 
 /// Returns whether parsing failed because the input is nested too deeply.
-pub fn is_too_deep(error: &serde_json::Error) -> bool {
+pub(crate) fn is_too_deep(error: &serde_json::Error) -> bool {
     error.to_string().starts_with("recursion limit exceeded")
 }
 
@@ -111,7 +111,7 @@ pub fn to_integer(value: &Value) -> Option<i64> {
 }
 
 /// Reads a Boolean in any of the spellings that configuration files use, such as `"true"`, `"off"` and `1`.
-pub fn to_bool(value: &Value) -> Option<bool> {
+pub(crate) fn to_bool(value: &Value) -> Option<bool> {
     let text = value.as_str().map_or_else(|| compact(value), |text| text.trim().to_ascii_lowercase());
     match text.as_str() {
         "true" | "on" | "yes" | "1" => Some(true),

@@ -12,10 +12,10 @@ use serde_json::{Map, Value};
 
 /// The tools that a step can unlock besides fault and action kinds: healing all faults, changing the system's
 /// settings, and the panels (charts, inspector, event log and space-time diagram).
-pub const BUILTIN_TOOLS: [&str; 3] = ["heal", "settings", "panels"];
+pub(crate) const BUILTIN_TOOLS: [&str; 3] = ["heal", "settings", "panels"];
 
 /// The tools that look for failures: "Try to break it" and "Simplify this run".
-pub const SEARCH_TOOLS: [&str; 2] = ["search", "simplify"];
+pub(crate) const SEARCH_TOOLS: [&str; 2] = ["search", "simplify"];
 
 /// The prefix that makes an entry of [`Step::tools`] lock a tool again, as in `-heal`.
 pub const LOCK_PREFIX: &str = "-";
@@ -199,7 +199,7 @@ impl Record for Solution {
 /// Returns whether a scenario's `lesson` field holds an interactive lesson, meaning that some step has a
 /// field of [`Step`] other than `text`. Older documents have plain lines of text as steps, or no steps at
 /// all.
-pub fn is_interactive(lesson: &Value) -> bool {
+pub(crate) fn is_interactive(lesson: &Value) -> bool {
     let step_fields = field_names::<Step>();
     let is_interactive_field = |name: &String| name != "text" && step_fields.contains(&name.as_str());
     let is_interactive_step =

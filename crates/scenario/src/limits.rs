@@ -7,19 +7,19 @@ pub const DOCUMENT_BYTES: usize = 8 << 20;
 /// The length of a link in characters. The page also saves runs as links, so a large manifest must fit.
 pub const LINK_CHARS: usize = 1 << 20;
 /// The nesting depth of a document.
-pub const DEPTH: usize = 64;
+pub(crate) const DEPTH: usize = 64;
 /// The length of a string in characters, unless a more specific limit applies.
 pub const TEXT_CHARS: usize = 4096;
 /// The length of `notes`, and of any string inside `lesson`, in characters.
-pub const NOTES_CHARS: usize = 16 * 1024;
+pub(crate) const NOTES_CHARS: usize = 16 * 1024;
 /// The length of a Kubernetes manifest, in characters.
 pub const MANIFEST_CHARS: usize = 8_000_000;
 /// The size of all source files in `system.code` together: 256 KiB.
 pub const CODE_BYTES: usize = 256 * 1024;
 /// The number of files in `system.code`.
-pub const CODE_FILES: usize = 64;
+pub(crate) const CODE_FILES: usize = 64;
 /// The length of the path of one of those files, in bytes.
-pub const CODE_PATH_BYTES: usize = 255;
+pub(crate) const CODE_PATH_BYTES: usize = 255;
 /// The length of a name, such as that of a zone, branch or key, in characters.
 pub const NAME_CHARS: usize = 128;
 /// The number of nodes in a system.
@@ -48,31 +48,31 @@ pub const PART_NAME_CHARS: usize = 32;
 /// The number of clients in a workload.
 pub const CLIENTS: u32 = 1_000;
 /// The number of faults in one timeline.
-pub const FAULTS: usize = 10_000;
+pub(crate) const FAULTS: usize = 10_000;
 /// The number of actions in one timeline.
-pub const ACTIONS: usize = 10_000;
+pub(crate) const ACTIONS: usize = 10_000;
 /// The number of scripted operations in one timeline.
 pub const OPERATIONS: usize = 10_000;
 /// The number of steps in a transaction.
-pub const TRANSACTION_STEPS: usize = 100;
+pub(crate) const TRANSACTION_STEPS: usize = 100;
 /// The number of branches in a scenario.
 pub const BRANCHES: usize = 64;
 /// The number of zones in a topology.
-pub const ZONES: usize = 256;
+pub(crate) const ZONES: usize = 256;
 /// The number of per-link overrides in a topology.
-pub const LINKS: usize = 10_000;
+pub(crate) const LINKS: usize = 10_000;
 /// The number of groups in a partition.
-pub const GROUPS: usize = 256;
+pub(crate) const GROUPS: usize = 256;
 /// The number of components in a mixture distribution.
-pub const MIXTURE_PARTS: usize = 16;
+pub(crate) const MIXTURE_PARTS: usize = 16;
 /// The number of quantiles in an empirical distribution.
-pub const QUANTILES: usize = 1024;
+pub(crate) const QUANTILES: usize = 1024;
 /// The number of promises in `expect`, and of a design's objectives.
-pub const EXPECTATIONS: usize = 64;
+pub(crate) const EXPECTATIONS: usize = 64;
 /// The number of fault kinds in a chaos entry.
-pub const CHAOS_KINDS: usize = 64;
+pub(crate) const CHAOS_KINDS: usize = 64;
 /// The rate of a chaos entry, in incidents per second.
-pub const CHAOS_RATE: f64 = 1_000.0;
+pub(crate) const CHAOS_RATE: f64 = 1_000.0;
 /// The length of a run, and therefore any time within it, unless [`RunLimits`] says otherwise: 24 hours.
 pub const DURATION: Duration = Duration(24 * 3_600 * 1_000_000_000);
 /// The number of moments in a story.
@@ -88,13 +88,13 @@ pub const LESSON_STEPS: usize = 50;
 /// The number of answers to a lesson's question.
 pub const ANSWERS: usize = 8;
 /// The number of hints in a lesson step.
-pub const HINTS: usize = 8;
+pub(crate) const HINTS: usize = 8;
 /// The number of conditions in a goal.
-pub const CONDITIONS: usize = 8;
+pub(crate) const CONDITIONS: usize = 8;
 /// The length of a lesson's one-line texts (heading, question, answer, goal, hint, takeaway), in characters.
 pub const LINE_CHARS: usize = 240;
 /// The number of topics in a scenario.
-pub const TOPICS: usize = 16;
+pub(crate) const TOPICS: usize = 16;
 /// The number of breakpoints in a view.
 pub const BREAKPOINTS: usize = 64;
 /// The absolute value of a metric breakpoint's threshold.
@@ -102,15 +102,15 @@ pub const BREAKPOINT_THRESHOLD: f64 = 1e15;
 /// The number of problems that validation lists. Further problems are only counted.
 pub const PROBLEMS: usize = 500;
 /// The maximum number of scrapes of one target, and of rule evaluations, in a run.
-pub const SCRAPES: u64 = 10_000;
+pub(crate) const SCRAPES: u64 = 10_000;
 /// The maximum number of alerting and recording rules that are evaluated, in all groups together.
 pub const RULES: usize = 2_000;
 /// The maximum number of rules in a document. Those beyond [`RULES`] cause a warning.
-pub const LISTED_RULES: usize = 20_000;
+pub(crate) const LISTED_RULES: usize = 20_000;
 /// The length of a rule's expression, or of one of its labels or annotations, in characters.
-pub const RULE_CHARS: usize = 1 << 20;
+pub(crate) const RULE_CHARS: usize = 1 << 20;
 /// The maximum number of buckets in a latency histogram.
-pub const BUCKETS: usize = 30;
+pub(crate) const BUCKETS: usize = 30;
 
 /// The limits that depend on a scenario's system.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

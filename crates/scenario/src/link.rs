@@ -19,7 +19,7 @@ use miniz_oxide::inflate::core::{DecompressorOxide, decompress, inflate_flags};
 use std::fmt;
 
 /// The version of the wire format.
-pub const WIRE_VERSION: u32 = 1;
+const WIRE_VERSION: u32 = 1;
 
 /// The highest compression level of `miniz_oxide`.
 const BEST_COMPRESSION: u8 = 10;

@@ -43,20 +43,20 @@ pub fn migrate(mut document: Value) -> Result<Value, Problem> {
 
 /// The defaults of version 1, which must never change. A new field needs a default that leaves the behavior
 /// of existing documents unchanged.
-pub mod v1 {
+pub(crate) mod v1 {
     use crate::document::{MessageLatencies, Mode, Network, Transport, Workload};
     use crate::{Distribution, Duration, Seed};
 
     pub const SEED: Seed = Seed::Number(1);
     /// The default length of a run.
-    pub const DURATION: Duration = Duration::from_secs(60);
+    pub(crate) const DURATION: Duration = Duration::from_secs(60);
     /// The algorithms that have another default duration, so that a document must state this one. They are listed here
     /// because documents are written without a catalog.
     pub(crate) const ALWAYS_WITH_DURATION: [&str; 1] = ["bitcoin"];
     pub const LATENCY: Distribution =
         Distribution::Uniform { min: Duration::from_millis(5), max: Duration::from_millis(15) };
     /// The default client think time.
-    pub const THINK: Distribution = Distribution::Exponential { mean: Duration::from_millis(100) };
+    const THINK: Distribution = Distribution::Exponential { mean: Duration::from_millis(100) };
 
     impl Default for Network {
         fn default() -> Self {

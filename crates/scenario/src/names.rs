@@ -7,9 +7,10 @@ use std::fmt;
 use std::str::FromStr;
 
 /// Describes the syntax of a link name in error messages.
-pub const LINK_ACCEPTED: &str = "a link such as \"n1>n2\" (one direction) or \"n1<>n2\" (both directions)";
+pub(crate) const LINK_ACCEPTED: &str =
+    "a link such as \"n1>n2\" (one direction) or \"n1<>n2\" (both directions)";
 /// Describes the syntax of a message name in error messages.
-pub const MESSAGE_ACCEPTED: &str = "a message such as \"n1>n2@12.480123456\" (sender, receiver, time in seconds); add \"/1\" for the second message sent at that \
+pub(crate) const MESSAGE_ACCEPTED: &str = "a message such as \"n1>n2@12.480123456\" (sender, receiver, time in seconds); add \"/1\" for the second message sent at that \
      time, or \"+1\" for a duplicate";
 
 /// The number of added nodes that an error message lists.
@@ -43,14 +44,14 @@ impl NodeNames {
     }
 
     /// Returns whether the node exists at the start of the run.
-    pub fn is_initial(&self, name: &str) -> bool {
+    pub(crate) fn is_initial(&self, name: &str) -> bool {
         split_node(name).is_some_and(|(prefix, index)| {
             self.ranges.iter().any(|(range_prefix, count)| range_prefix == prefix && index <= *count)
         })
     }
 
     /// Suggests an existing name for a mistyped one. Only capitalization and a twin's prime are corrected.
-    pub fn nearest(&self, name: &str) -> Option<String> {
+    pub(crate) fn nearest(&self, name: &str) -> Option<String> {
         let lower = name.to_ascii_lowercase();
         let lower = lower.strip_suffix('′').map(crate::twins::twin_name).unwrap_or(lower);
         self.contains(&lower).then_some(lower)

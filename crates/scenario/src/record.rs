@@ -45,7 +45,7 @@ pub struct ReadError {
 
 impl ReadError {
     /// A value has the wrong type.
-    pub const TYPE: Self = Self { field: "", missing: false };
+    pub(crate) const TYPE: Self = Self { field: "", missing: false };
 }
 
 impl fmt::Display for ReadError {
@@ -123,7 +123,7 @@ impl<'v> FieldVisitor<'v> {
     }
 
     /// Records that a field could not be read. Only the first error is kept.
-    pub fn fail(&mut self, name: &'static str, error: ReadError) {
+    pub(crate) fn fail(&mut self, name: &'static str, error: ReadError) {
         let field = if error.field.is_empty() { name } else { error.field };
         self.error.get_or_insert(ReadError { field, ..error });
     }
@@ -137,7 +137,12 @@ impl<'v> FieldVisitor<'v> {
     }
 
     /// Visits a field that takes `default` when absent, and is omitted when it equals `default`.
-    pub fn with_default(&mut self, name: &'static str, field: &mut dyn Field, default: &mut dyn Field) {
+    pub(crate) fn with_default(
+        &mut self,
+        name: &'static str,
+        field: &mut dyn Field,
+        default: &mut dyn Field,
+    ) {
         match &self.mode {
             // `dyn Field` cannot be cloned, so copy the default by way of JSON.
             Mode::Read(map) if !map.contains_key(name) => drop(field.read(&default.write())),
@@ -163,7 +168,7 @@ impl<'v> FieldVisitor<'v> {
 
     /// Registers a field name, and returns the field's JSON if the visitor is reading and the field is
     /// present.
-    pub fn input(&mut self, name: &'static str) -> Option<&'v Value> {
+    pub(crate) fn input(&mut self, name: &'static str) -> Option<&'v Value> {
         self.names.push(name);
         if let Mode::Read(map) = self.mode { map.get(name) } else { None }
     }

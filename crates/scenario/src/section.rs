@@ -31,7 +31,7 @@ struct Shared {
 }
 
 /// A type that a [`Section`] can hold.
-pub trait Contents: Field + Default + Send + Sync + 'static {
+pub(crate) trait Contents: Field + Default + Send + Sync + 'static {
     /// Whether the section is an object whose keys are written in alphabetical order, instead of the author's.
     const SORTS_KEYS: bool = false;
 }

@@ -5,7 +5,7 @@ use serde_json::Value;
 use std::fmt;
 
 /// The exclusive upper bound on numeric seeds. JavaScript cannot represent all larger integers exactly.
-pub const NUMBER_LIMIT: u64 = 1 << 53;
+pub(crate) const NUMBER_LIMIT: u64 = 1 << 53;
 
 /// A seed in the form that the document's author wrote it.
 #[derive(Clone, Debug, PartialEq, Eq)]

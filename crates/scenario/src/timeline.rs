@@ -7,7 +7,7 @@ use crate::{Duration, LinkName, MessageName};
 use serde_json::Value;
 
 /// The fields common to all faults. Any other field is a parameter of the fault's kind.
-pub const FAULT_FIELDS: [&str; 11] =
+pub(crate) const FAULT_FIELDS: [&str; 11] =
     ["at", "for", "kind", "node", "nodes", "link", "message", "groups", "zone", "role", "all"];
 
 /// The fields that specify a fault's target.
@@ -162,7 +162,7 @@ impl Target {
 }
 
 /// The fault kind that generates random faults; see [`crate::expand`].
-pub const CHAOS: &str = "chaos";
+pub(crate) const CHAOS: &str = "chaos";
 
 /// The parameters of a `chaos` fault.
 #[derive(Clone, Debug, Default, PartialEq)]

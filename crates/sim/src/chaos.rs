@@ -48,7 +48,7 @@ pub const KINDS: &[&str] = &[
 ];
 
 /// The maximum number of faults that [`expand`] returns.
-pub const MAX_FAULTS: usize = 10_000;
+const MAX_FAULTS: usize = 10_000;
 
 /// How long a fault lasts on average.
 const MEAN_DURATION: Nanos = 1500 * MILLISECOND;

@@ -9,7 +9,7 @@ pub fn ln(x: f64) -> f64 {
 }
 
 /// An upper bound on the absolute difference between [`quick_ln`] and [`ln`].
-pub const QUICK_LN_ERROR: f64 = 1.0 / (1u64 << 44) as f64;
+pub(crate) const QUICK_LN_ERROR: f64 = 1.0 / (1u64 << 44) as f64;
 
 /// Holds `(1 / m, ln m)` for the midpoint `m` of each of 128 equal subintervals of [1, 2).
 static MIDPOINTS: [(f64, f64); 128] = {
@@ -77,7 +77,7 @@ pub fn cos(x: f64) -> f64 {
 /// Returns the `p`-quantile of the standard normal distribution (Wichura 1988, algorithm AS 241, PPND16).
 ///
 /// `p` must be in the open interval (0, 1). The relative error is about 1e-16.
-pub fn normal_quantile(p: f64) -> f64 {
+pub(crate) fn normal_quantile(p: f64) -> f64 {
     // The paper gives one rational approximation for the center and two for the tails. The names follow it.
     let q = p - 0.5;
     if q.abs() <= 0.425 {

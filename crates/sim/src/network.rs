@@ -112,7 +112,7 @@ pub struct Network {
     pub retransmit_timeout: Nanos,
     /// The timeout for establishing a connection, capped by the stall timeout. Both ends are notified when it
     /// expires.
-    pub connect_timeout: Nanos,
+    pub(crate) connect_timeout: Nanos,
     /// The timeout for a stream that makes no progress. Both ends are notified when it expires.
     pub stall_timeout: Nanos,
 }

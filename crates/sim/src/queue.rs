@@ -24,7 +24,7 @@ use heap::Heap;
 /// The number of low bits of a key that hold the slot.
 pub(crate) const SLOT_BITS: u32 = 24;
 /// The maximum number of pending events.
-pub const MAX_PENDING: usize = (1 << SLOT_BITS) - 1;
+pub(crate) const MAX_PENDING: usize = (1 << SLOT_BITS) - 1;
 /// The queue switches to the calendar when it has more keys than this.
 const CALENDAR_THRESHOLD: usize = 64;
 /// Marks the absence of a key. It sorts after every real key.
@@ -34,7 +34,7 @@ const DISABLED: u128 = NO_KEY - 1;
 
 /// The priority of an event among those at the same time. The lower class runs first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Class {
+enum Class {
     /// Faults and actions in schedule order, followed by the events added with [`Queue::push_first`].
     Schedule = 0,
     /// All other events.
@@ -126,7 +126,7 @@ impl Queue {
     /// Like [`Queue::push`], but faster for an event that will probably run before most others, such as a
     /// message among timeouts.
     #[inline(always)]
-    pub fn push_soon(&mut self, time: Nanos, slot: u32) {
+    pub(crate) fn push_soon(&mut self, time: Nanos, slot: u32) {
         let key = self.next_key(time, slot);
         if is_no_key(self.fast_slot) {
             self.fast_slot = key;
@@ -149,13 +149,13 @@ impl Queue {
     }
 
     /// Schedules a fault or an action. These run before other events at the same time, in ascending `order`.
-    pub fn push_schedule(&mut self, time: Nanos, order: u64, slot: u32) {
+    pub(crate) fn push_schedule(&mut self, time: Nanos, order: u64, slot: u32) {
         self.insert_into_heap(make_key(time, Class::Schedule, order, slot));
     }
 
     /// Schedules an event after the faults and actions at the same time, but before ordinary events. Events
     /// added this way keep their order, so blocked events resume in the order in which they were blocked.
-    pub fn push_first(&mut self, time: Nanos, slot: u32) {
+    pub(crate) fn push_first(&mut self, time: Nanos, slot: u32) {
         /// The top sequence bit, which sorts these keys after those of `push_schedule`.
         const AFTER_SCHEDULE: u64 = 1 << 38;
         self.last_sequence += 1 << SLOT_BITS;
@@ -284,7 +284,7 @@ impl Queue {
 
     /// Returns the time of the next event, or `None` if the queue is empty.
     #[must_use]
-    pub fn next_time(&mut self) -> Option<Nanos> {
+    pub(crate) fn next_time(&mut self) -> Option<Nanos> {
         self.remove_stale_root();
         let key = self.heap.top().min(self.calendar.first).min(self.fast_slot);
         (key < DISABLED).then(|| time_of(key))

@@ -134,7 +134,7 @@ impl Ring {
     }
 
     /// Returns the first buffered record with this event number.
-    pub fn find_event(&self, event: u64) -> Option<&Record> {
+    pub(crate) fn find_event(&self, event: u64) -> Option<&Record> {
         let (newer, older) = self.as_slices();
         let records = if older.last().is_some_and(|last| last.event >= event) { older } else { newer };
         let index = records.partition_point(|record| record.event < event);
@@ -176,7 +176,7 @@ impl Default for Hash {
 impl Hash {
     /// Adds an event to the hash. `digest` is the digest of its message, or 0.
     #[inline]
-    pub fn add_event(&mut self, time: Nanos, kind: Kind, node: u32, peer: u32, digest: u64) {
+    pub(crate) fn add_event(&mut self, time: Nanos, kind: Kind, node: u32, peer: u32, digest: u64) {
         // `x` and `y` do not depend on the hash so far, so each lane waits for only one multiplication per
         // event.
         let nodes = (u64::from(node) << 32) | u64::from(peer);
@@ -187,7 +187,7 @@ impl Hash {
     }
 
     /// Adds a value, such as the digest of a node's state, to the hash.
-    pub fn add_u64(&mut self, value: u64) {
+    pub(crate) fn add_u64(&mut self, value: u64) {
         self.add_event(value, Kind::Start, 0, 0, value.rotate_left(32));
     }
 

@@ -163,18 +163,6 @@ pub struct UnsafeWrites {
     pub recently_lost: Vec<Cell>,
 }
 
-impl UnsafeWrites {
-    /// Returns the number of acknowledged writes that exist only on this node.
-    pub fn unreplicated(&self) -> u64 {
-        self.unreplicated
-    }
-
-    /// Returns the most recently discarded writes.
-    pub fn recently_lost(&self) -> &[Cell] {
-        &self.recently_lost
-    }
-}
-
 /// A section of a hash ring and its owner. A full circle is 2^32 positions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RingArc {
@@ -376,22 +364,7 @@ pub struct KeyLocation {
     pub route: Vec<Text>,
 }
 
-impl KeyLocation {
-    /// Returns the key's position on [`ClusterView::ring`], out of 2^32.
-    pub fn ring_position(&self) -> Option<u32> {
-        self.ring_position
-    }
-
-    /// Returns the future owner, while the key is being moved.
-    pub fn next_owner(&self) -> Option<u32> {
-        self.next_owner
-    }
-
-    /// Returns the steps by which a request reaches the owner.
-    pub fn route(&self) -> &[Text] {
-        &self.route
-    }
-}
+impl KeyLocation {}
 
 /// A set of related nodes, such as the replicas of a shard.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -9,20 +9,20 @@ use crate::{Error, IndexId, MAX_TABLES, Product, Table, TableId, Value, VersionI
 
 /// The values of an index record, and the id that stands for them in locks and versions.
 #[derive(Debug)]
-pub struct Key {
+pub(crate) struct Key {
     pub id: i32,
     pub values: Vec<Value>,
     pub ranks: Vec<Rank>,
 }
 
 #[derive(Clone, Debug)]
-pub struct StoredRow {
+pub(crate) struct StoredRow {
     pub key: Arc<Key>,
     pub newest: VersionId,
 }
 
 #[derive(Clone, Debug)]
-pub struct StoredTable {
+pub(crate) struct StoredTable {
     pub definition: Arc<Table>,
     pub is_dropped: bool,
     is_used: bool,
@@ -38,7 +38,7 @@ pub struct StoredTable {
 }
 
 impl StoredTable {
-    pub fn new(definition: Arc<Table>, next_id: i64) -> Self {
+    pub(crate) fn new(definition: Arc<Table>, next_id: i64) -> Self {
         Self {
             keys: vec![Vec::new(); definition.indexes.len()],
             definition,
@@ -51,11 +51,11 @@ impl StoredTable {
         }
     }
 
-    pub fn key(&self, index: usize, id: i32) -> Option<&Arc<Key>> {
+    pub(crate) fn key(&self, index: usize, id: i32) -> Option<&Arc<Key>> {
         self.keys[index].iter().find(|key| key.id == id)
     }
 
-    pub fn set_newest(&mut self, id: i32, version: Option<VersionId>) {
+    pub(crate) fn set_newest(&mut self, id: i32, version: Option<VersionId>) {
         self.rows.retain(|row| row.key.id != id);
         if let Some((key, newest)) = self.key(0, id).cloned().zip(version) {
             let position = self.rows.partition_point(|row| row.key.ranks < key.ranks);
@@ -64,7 +64,7 @@ impl StoredTable {
     }
 
     /// Completes the cells of a new row with its hidden number, if it needs one.
-    pub fn number_row(&mut self, cells: &mut Vec<Value>) {
+    pub(crate) fn number_row(&mut self, cells: &mut Vec<Value>) {
         if self.definition.has_row_numbers() {
             cells.push(Value::Integer(self.next_row_number));
             self.next_row_number += 1;
@@ -73,7 +73,7 @@ impl StoredTable {
 }
 
 #[derive(Clone, Debug)]
-pub struct Catalog {
+pub(crate) struct Catalog {
     pub product: Product,
     /// A table keeps its place when it is dropped.
     pub tables: Vec<StoredTable>,
@@ -88,7 +88,7 @@ impl Catalog {
     }
 
     /// The tables that exist. Beside other tables, the example table is listed only once a query has used it.
-    pub fn listed(&self) -> Vec<TableId> {
+    pub(crate) fn listed(&self) -> Vec<TableId> {
         let is_shown = |&table: &TableId| {
             !self.tables[table].definition.is_example
                 || self.tables[table].is_used
@@ -98,19 +98,19 @@ impl Catalog {
     }
 
     /// A table's own name comes before the example table's second name.
-    pub fn find(&self, name: &str) -> Option<TableId> {
+    pub(crate) fn find(&self, name: &str) -> Option<TableId> {
         self.existing().rfind(|&table| {
             let definition = &self.tables[table].definition;
             definition.name.eq_ignore_ascii_case(name) || definition.has_alias(name)
         })
     }
 
-    pub fn bind(&self, query: &syntax::Query) -> Result<Query, Error> {
+    pub(crate) fn bind(&self, query: &syntax::Query) -> Result<Query, Error> {
         let table = self.find(&query.table).ok_or_else(|| Error::UnknownTable(query.table.clone()))?;
         bind::query(query, table, &self.tables[table].definition, self.product, self.clock)
     }
 
-    pub fn note_use(&mut self, query: &Query) {
+    pub(crate) fn note_use(&mut self, query: &Query) {
         self.tables[query.table_id].is_used = true;
         let has_timestamp = query.table.columns.iter().any(|column| column.kind == Type::Timestamp);
         if has_timestamp && !query.is_select() {
@@ -118,13 +118,13 @@ impl Catalog {
         }
     }
 
-    pub fn save_counters(&mut self) {
+    pub(crate) fn save_counters(&mut self) {
         self.saved_clock = self.clock;
         self.tables.iter_mut().for_each(|table| table.saved_next_id = table.next_id);
     }
 
     /// The key that a row has in an index. Keys that the product considers equal share one id.
-    pub fn key_of(&mut self, index: IndexId, row: &[Value]) -> Arc<Key> {
+    pub(crate) fn key_of(&mut self, index: IndexId, row: &[Value]) -> Arc<Key> {
         let table = &mut self.tables[index.table];
         let values: Vec<_> =
             table.definition.record_columns(index.number).iter().map(|&it| row[it].clone()).collect();
@@ -143,7 +143,7 @@ impl Catalog {
     }
 
     /// After an error, the catalog may be partly changed. A table with new constraints is a new one, without its rows.
-    pub fn change(&mut self, change: &SchemaChange) -> Result<(), Error> {
+    pub(crate) fn change(&mut self, change: &SchemaChange) -> Result<(), Error> {
         match change {
             SchemaChange::Create(definition) => {
                 let table = Arc::new(bind::table(definition, self.product)?);

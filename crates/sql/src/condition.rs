@@ -8,19 +8,19 @@ use crate::{Error, Product, Value};
 
 /// A comparison operator, as the orderings that satisfy it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Comparison {
+pub(crate) struct Comparison {
     pub less: bool,
     pub equal: bool,
     pub greater: bool,
 }
 
 impl Comparison {
-    pub const EQUAL: Self = Self { less: false, equal: true, greater: false };
-    pub const AT_MOST: Self = Self { less: true, ..Self::EQUAL };
-    pub const AT_LEAST: Self = Self { greater: true, ..Self::EQUAL };
-    pub const NOT_EQUAL: Self = Self::EQUAL.negated();
+    pub(crate) const EQUAL: Self = Self { less: false, equal: true, greater: false };
+    pub(crate) const AT_MOST: Self = Self { less: true, ..Self::EQUAL };
+    pub(crate) const AT_LEAST: Self = Self { greater: true, ..Self::EQUAL };
+    pub(crate) const NOT_EQUAL: Self = Self::EQUAL.negated();
 
-    pub const fn negated(self) -> Self {
+    pub(crate) const fn negated(self) -> Self {
         Self { less: !self.less, equal: !self.equal, greater: !self.greater }
     }
 
@@ -35,7 +35,7 @@ impl Comparison {
 
 /// A condition in negation normal form. Without `NOT`, a comparison with NULL can count as false.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Condition {
+pub(crate) enum Condition {
     Compare(Comparison, [Expr; 2]),
     /// `IS NULL`, or `IS NOT NULL` if the flag is false.
     IsNull(Expr, bool),
@@ -46,18 +46,18 @@ pub enum Condition {
 }
 
 impl Condition {
-    pub const TRUE: Self = Self::And(Vec::new());
+    pub(crate) const TRUE: Self = Self::And(Vec::new());
 
-    pub fn and(terms: &[Self]) -> Self {
+    pub(crate) fn and(terms: &[Self]) -> Self {
         Self::join(terms.iter().flat_map(Self::conjuncts).cloned().collect(), Self::And)
     }
 
     /// Combines the terms, unless there is exactly one.
-    pub fn join(mut terms: Vec<Self>, combine: fn(Vec<Self>) -> Self) -> Self {
+    pub(crate) fn join(mut terms: Vec<Self>, combine: fn(Vec<Self>) -> Self) -> Self {
         if terms.len() == 1 { terms.remove(0) } else { combine(terms) }
     }
 
-    pub fn negated(&self) -> Self {
+    pub(crate) fn negated(&self) -> Self {
         let negate = |terms: &[Self]| terms.iter().map(Self::negated).collect::<Vec<_>>();
         match self {
             Self::Compare(comparison, operands) => Self::Compare(comparison.negated(), operands.clone()),
@@ -67,11 +67,11 @@ impl Condition {
         }
     }
 
-    pub fn conjuncts(&self) -> &[Self] {
+    pub(crate) fn conjuncts(&self) -> &[Self] {
         if let Self::And(terms) = self { terms } else { slice::from_ref(self) }
     }
 
-    pub fn expressions(&self) -> Vec<&Expr> {
+    pub(crate) fn expressions(&self) -> Vec<&Expr> {
         match self {
             Self::Compare(_, operands) => operands.iter().collect(),
             Self::IsNull(operand, _) => vec![operand],
@@ -82,17 +82,17 @@ impl Condition {
     }
 
     /// The columns that it uses, as one bit each.
-    pub fn columns(&self) -> u64 {
+    pub(crate) fn columns(&self) -> u64 {
         self.expressions().iter().fold(0, |all, expr| all | expr.columns())
     }
 
     /// The truth of a condition that uses no column.
-    pub fn constant(&self, product: Product) -> Option<bool> {
+    pub(crate) fn constant(&self, product: Product) -> Option<bool> {
         if self.columns() == 0 { self.matches(&[], Arithmetic::for_reads(product)).ok() } else { None }
     }
 
     /// The column, the operator and the constant, if the condition can be written as `column OPERATOR constant`.
-    pub fn bound(&self, product: Product) -> Option<(usize, Comparison, Value)> {
+    pub(crate) fn bound(&self, product: Product) -> Option<(usize, Comparison, Value)> {
         match *self {
             Self::Compare(comparison, [Expr::Column(column, _), ref right]) => {
                 Some((column, comparison, right.constant(product)?))
@@ -105,23 +105,23 @@ impl Condition {
     }
 
     /// The operator and the constant, if the condition compares this column with one.
-    pub fn bound_of(&self, column: usize, product: Product) -> Option<(Comparison, Value)> {
+    pub(crate) fn bound_of(&self, column: usize, product: Product) -> Option<(Comparison, Value)> {
         let (bound_column, comparison, value) = self.bound(product)?;
         (bound_column == column).then_some((comparison, value))
     }
 
-    pub fn equality(&self, column: usize, product: Product) -> Option<Value> {
+    pub(crate) fn equality(&self, column: usize, product: Product) -> Option<Value> {
         let (comparison, value) = self.bound_of(column, product)?;
         (comparison == Comparison::EQUAL).then_some(value)
     }
 
     /// The constant that the first of the conjuncts `column = constant` requires.
-    pub fn required(&self, column: usize, product: Product) -> Option<Value> {
+    pub(crate) fn required(&self, column: usize, product: Product) -> Option<Value> {
         self.conjuncts().iter().find_map(|term| term.equality(column, product))
     }
 
     /// Whether substituting the constants from `column = constant` makes another conjunct false.
-    pub fn is_contradictory(&self, product: Product) -> bool {
+    pub(crate) fn is_contradictory(&self, product: Product) -> bool {
         let columns = 0..(u64::BITS - self.columns().leading_zeros()) as usize;
         let required: Vec<_> = columns.map(|column| self.required(column, product)).collect();
         let known = (0..required.len()).filter(|&it| required[it].is_some()).fold(0, |all, it| all | 1 << it);
@@ -131,7 +131,7 @@ impl Condition {
         })
     }
 
-    pub fn matches(&self, row: &[Value], arithmetic: Arithmetic) -> Result<bool, Error> {
+    pub(crate) fn matches(&self, row: &[Value], arithmetic: Arithmetic) -> Result<bool, Error> {
         // One false term decides an `AND`, and one true term decides an `OR`.
         let (terms, decisive) = match self {
             Self::Compare(comparison, [left, right]) => {

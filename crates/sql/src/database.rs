@@ -15,7 +15,7 @@ use crate::{
 };
 
 #[derive(Clone, Debug, Default)]
-pub struct Session {
+pub(crate) struct Session {
     pub txn: Option<TxnId>,
     /// Whether PostgreSQL has rolled the transaction back, but the client has not ended it yet.
     pub is_failed: bool,
@@ -29,7 +29,7 @@ pub struct Session {
 
 /// The part of a session that outlasts its transactions.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Settings {
+pub(crate) struct Settings {
     /// The session's own default level.
     pub level: Option<Level>,
     /// Whether autocommit is off, so that any query begins a transaction.
@@ -37,20 +37,20 @@ pub struct Settings {
 }
 
 #[derive(Clone, Debug)]
-pub enum Server {
+pub(crate) enum Server {
     Postgres(Box<Postgres>),
     MySql(Box<MySql>),
 }
 
 impl Server {
-    pub fn engine(&self) -> &dyn Engine {
+    pub(crate) fn engine(&self) -> &dyn Engine {
         match self {
             Self::Postgres(engine) => &**engine,
             Self::MySql(engine) => &**engine,
         }
     }
 
-    pub fn engine_mut(&mut self) -> &mut dyn Engine {
+    pub(crate) fn engine_mut(&mut self) -> &mut dyn Engine {
         match self {
             Self::Postgres(engine) => &mut **engine,
             Self::MySql(engine) => &mut **engine,
@@ -276,7 +276,7 @@ impl Database {
     }
 
     /// Whether a query outside a transaction commits by itself.
-    pub fn autocommits(&self, session: SessionId) -> bool {
+    fn autocommits(&self, session: SessionId) -> bool {
         self.sessions.get(session).is_none_or(|session| !session.settings.begins_implicitly)
     }
 

@@ -9,7 +9,7 @@ use crate::query::{Action, Order, Query, compare};
 use crate::store::Store;
 use crate::{Error, Lock, Product, Reply, Row, SessionId, TxnId, Value, VersionId, Wait, reads};
 
-pub trait Engine {
+pub(crate) trait Engine {
     /// Takes in the versions from `first` on, which are rows that no transaction has written.
     fn load(&mut self, store: &mut Store, first: VersionId);
     /// Refuses a query that is supported only on the other product.
@@ -32,7 +32,7 @@ pub trait Engine {
 }
 
 /// Why a query did not run to its end.
-pub enum Stop {
+pub(crate) enum Stop {
     Blocked,
     Failed(Error),
 }
@@ -45,7 +45,7 @@ impl From<Error> for Stop {
 
 /// A query that has started, and its results so far.
 #[derive(Clone, Debug)]
-pub struct Execution {
+pub(crate) struct Execution {
     pub query: Arc<Query>,
     /// The query's condition, in the order in which the product evaluates it.
     pub filter: Arc<Condition>,
@@ -68,7 +68,7 @@ pub struct Execution {
 }
 
 impl Execution {
-    pub fn new(store: &mut Store, txn: TxnId, query: Arc<Query>) -> Self {
+    pub(crate) fn new(store: &mut Store, txn: TxnId, query: Arc<Query>) -> Self {
         store.txn_mut(txn).has_queried = true;
         Self {
             filter: query.condition.clone(),
@@ -86,23 +86,23 @@ impl Execution {
     }
 
     /// The row in a version, if it satisfies the query's condition.
-    pub fn matching_row(&self, store: &Store, version: VersionId) -> Result<Option<Row>, Error> {
+    pub(crate) fn matching_row(&self, store: &Store, version: VersionId) -> Result<Option<Row>, Error> {
         let Some(row) = store.row(version) else { return Ok(None) };
         Ok(self.filter.matches(row, self.query.arithmetic())?.then(|| row.clone()))
     }
 
-    pub fn has_reached_limit(&self) -> bool {
+    pub(crate) fn has_reached_limit(&self) -> bool {
         !self.query.is_aggregate() && self.query.limit.is_some_and(|limit| self.matched.len() >= limit)
     }
 
     /// Applies the query's `SET` list to a row, without checking the constraints.
-    pub fn updated_row(&self, old: &[Value]) -> Result<Row, Error> {
+    pub(crate) fn updated_row(&self, old: &[Value]) -> Result<Row, Error> {
         let proposed = self.new_row.as_deref().unwrap_or_default();
         self.query.table.assign(self.query.assignments(), old, proposed, self.query.arithmetic())
     }
 
     /// The row that an upsert makes of the one that it conflicts with, unless its condition is false.
-    pub fn upserted_row(&self, old: &[Value]) -> Result<Option<Row>, Error> {
+    pub(crate) fn upserted_row(&self, old: &[Value]) -> Result<Option<Row>, Error> {
         let Some((_, condition)) = self.query.conflict().and_then(|it| it.update.as_ref()) else {
             return Ok(None);
         };
@@ -111,7 +111,7 @@ impl Execution {
     }
 
     /// The row that an `INSERT` has to write next. It stays the same until [`finish_new_row`](Self::finish_new_row).
-    pub fn new_row(&mut self, store: &mut Store) -> Result<Option<Row>, Error> {
+    pub(crate) fn new_row(&mut self, store: &mut Store) -> Result<Option<Row>, Error> {
         let query = self.query.clone();
         if let (None, Some(exprs)) = (&self.new_row, query.new_rows().get(self.finished_rows)) {
             let mut cells = query.given_cells(exprs)?;
@@ -137,7 +137,7 @@ impl Execution {
     }
 
     /// On MySQL, an inserted id moves the counter past it, and the id of a row that was not inserted goes to the next row.
-    pub fn finish_new_row(&mut self, store: &mut Store, is_inserted: bool) {
+    pub(crate) fn finish_new_row(&mut self, store: &mut Store, is_inserted: bool) {
         let (row, columns) = (self.new_row.take().unwrap_or_default(), &self.query.table.columns);
         let generated = columns.iter().zip(&*row).find(|(column, _)| column.generation.is_some());
         let id = generated.and_then(|(_, value)| value.as_integer());
@@ -156,7 +156,7 @@ impl Execution {
     }
 
     /// Computes the reply, and adds the query's read to the history.
-    pub fn finish(&self, store: &mut Store) -> Result<Reply, Error> {
+    pub(crate) fn finish(&self, store: &mut Store) -> Result<Reply, Error> {
         let query = &self.query;
         let rows: Vec<&[Value]> = self.results.iter().map(|row| &row[..]).collect();
         let project =
@@ -183,12 +183,12 @@ impl Execution {
 }
 
 /// Sorts the versions of rows by `ORDER BY`, and keeps the order of equal ones.
-pub fn sort(store: &Store, versions: &mut [VersionId], query: &Query) {
+pub(crate) fn sort(store: &Store, versions: &mut [VersionId], query: &Query) {
     sort_by(store, versions, &query.order, query.product);
 }
 
 /// Sorts the versions of rows into the order of one of the table's indexes.
-pub fn sort_by_index(store: &Store, versions: &mut [VersionId], query: &Query, index: usize) {
+pub(crate) fn sort_by_index(store: &Store, versions: &mut [VersionId], query: &Query, index: usize) {
     let ascending = |&column: &usize| Order { expr: query.table.column_expr(column), descending: false };
     let order: Vec<_> = query.table.indexes[index].iter().map(ascending).collect();
     sort_by(store, versions, &order, query.product);
@@ -200,7 +200,7 @@ fn sort_by(store: &Store, versions: &mut [VersionId], order: &[Order], product: 
 }
 
 /// A stable sort for short lists. Each use of the standard library's would add kilobytes to the page.
-pub fn insertion_sort<T>(items: &mut [T], compare: impl Fn(&T, &T) -> Ordering) {
+pub(crate) fn insertion_sort<T>(items: &mut [T], compare: impl Fn(&T, &T) -> Ordering) {
     for mut index in 1..items.len() {
         while index > 0 && compare(&items[index - 1], &items[index]).is_gt() {
             items.swap(index - 1, index);

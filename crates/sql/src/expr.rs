@@ -6,7 +6,7 @@ use crate::{Decimal, Error, Product, Value};
 
 /// The rules for overflow, division and the order of values.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Arithmetic {
+pub(crate) enum Arithmetic {
     /// 32 bits, unless an operand is a `bigint`.
     Postgres,
     /// 64 bits. Division by zero gives NULL.
@@ -16,21 +16,21 @@ pub enum Arithmetic {
 }
 
 impl Arithmetic {
-    pub fn for_reads(product: Product) -> Self {
+    pub(crate) fn for_reads(product: Product) -> Self {
         if product == Product::Postgres { Self::Postgres } else { Self::MySqlRead }
     }
 
-    pub fn for_writes(product: Product) -> Self {
+    pub(crate) fn for_writes(product: Product) -> Self {
         if product == Product::Postgres { Self::Postgres } else { Self::MySqlWrite }
     }
 
-    pub fn product(self) -> Product {
+    pub(crate) fn product(self) -> Product {
         if self == Self::Postgres { Product::Postgres } else { Product::MySql }
     }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Operator {
+pub(crate) enum Operator {
     Add,
     Subtract,
     Multiply,
@@ -43,7 +43,7 @@ pub enum Operator {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Aggregate {
+pub(crate) enum Aggregate {
     Count,
     Sum,
     Average,
@@ -53,7 +53,7 @@ pub enum Aggregate {
 
 /// A column as a statement names it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Name {
+pub(crate) struct Name {
     pub table: Option<String>,
     pub column: String,
     /// The text in double quotes, which is a string on MySQL.
@@ -62,7 +62,7 @@ pub struct Name {
 
 /// The parser writes `Name`, `Now` and `Default`, and [`bind`](crate::bind) replaces the first two.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Expr {
+pub(crate) enum Expr {
     Literal(Value),
     Name(Name),
     /// `now()`, or `current_date` if the type is a date, or `current_time` if it is text.
@@ -78,13 +78,13 @@ pub enum Expr {
 }
 
 impl Expr {
-    pub const NULL: Self = Self::Literal(Value::Null);
+    pub(crate) const NULL: Self = Self::Literal(Value::Null);
 
-    pub fn integer(number: i64) -> Self {
+    pub(crate) fn integer(number: i64) -> Self {
         Self::Literal(Value::Integer(number))
     }
 
-    pub fn operands(&self) -> Vec<&Expr> {
+    pub(crate) fn operands(&self) -> Vec<&Expr> {
         match self {
             Self::Binary(_, operands) => operands.iter().collect(),
             Self::Aggregate(_, operand) => vec![operand],
@@ -94,35 +94,35 @@ impl Expr {
     }
 
     /// Whether the test holds for this expression or any part of it.
-    pub fn contains(&self, test: &dyn Fn(&Expr) -> bool) -> bool {
+    pub(crate) fn contains(&self, test: &dyn Fn(&Expr) -> bool) -> bool {
         test(self) || self.operands().iter().any(|operand| operand.contains(test))
     }
 
     /// The column, if the expression is nothing else.
-    pub fn column(&self) -> Option<usize> {
+    pub(crate) fn column(&self) -> Option<usize> {
         if let Self::Column(column, _) = *self { Some(column) } else { None }
     }
 
     /// The columns that it uses, as one bit each.
-    pub fn columns(&self) -> u64 {
+    pub(crate) fn columns(&self) -> u64 {
         let own = self.column().map_or(0, |column| 1 << column);
         self.operands().iter().fold(own, |all, operand| all | operand.columns())
     }
 
-    pub fn has_aggregate(&self) -> bool {
+    pub(crate) fn has_aggregate(&self) -> bool {
         self.contains(&|expr| matches!(expr, Self::Aggregate(..)))
     }
 
-    pub fn is_constant(&self) -> bool {
+    pub(crate) fn is_constant(&self) -> bool {
         !self.contains(&|expr| matches!(expr, Self::Column(..) | Self::Aggregate(..) | Self::Default))
     }
 
-    pub fn constant(&self, product: Product) -> Option<Value> {
+    pub(crate) fn constant(&self, product: Product) -> Option<Value> {
         if self.is_constant() { self.evaluate(&[], Arithmetic::for_reads(product)).ok() } else { None }
     }
 
     /// The type of the result, which `NULL` does not have.
-    pub fn kind(&self, product: Product) -> Option<Type> {
+    pub(crate) fn kind(&self, product: Product) -> Option<Type> {
         match self {
             Self::Literal(value) => value.kind(),
             Self::Column(_, kind) | Self::Now(kind) => Some(*kind),
@@ -134,12 +134,12 @@ impl Expr {
         }
     }
 
-    pub fn evaluate(&self, row: &[Value], arithmetic: Arithmetic) -> Result<Value, Error> {
+    pub(crate) fn evaluate(&self, row: &[Value], arithmetic: Arithmetic) -> Result<Value, Error> {
         self.evaluate_over(&[row], arithmetic)
     }
 
     /// The value for a result. Aggregates use all the rows, and everything else uses the first.
-    pub fn output(&self, rows: &[&[Value]], arithmetic: Arithmetic) -> Result<Value, Error> {
+    pub(crate) fn output(&self, rows: &[&[Value]], arithmetic: Arithmetic) -> Result<Value, Error> {
         let is_float = self.contains(&|expr| matches!(expr, Self::Column(_, Type::Float)));
         Ok(match self.evaluate_over(rows, arithmetic)? {
             Value::Decimal(number) if is_float => Value::Decimal(number.without_trailing_zeros()),

@@ -40,7 +40,7 @@ pub enum Op {
 /// The version on which a statement decided whether a row matches.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RowRead {
-    pub id: i32,
+    pub(crate) id: i32,
     /// The version, which may be a tombstone.
     pub version: VersionId,
     /// Whether it matched, which makes this an item read.
@@ -55,18 +55,13 @@ pub struct Predicate {
 }
 
 impl Predicate {
-    pub fn table(&self) -> TableId {
+    pub(crate) fn table(&self) -> TableId {
         self.query.table_id
     }
 
     /// Whether a version of a row of the example table satisfies the condition. A tombstone never does.
     pub fn matches(&self, id: i32, value: Option<i32>) -> bool {
         self.holds(value.map(|value| Row::from([id, value].map(|it| Value::Integer(it.into())))).as_ref())
-    }
-
-    /// `k`, if the condition is exactly `id = k`.
-    pub fn key(&self) -> Option<i32> {
-        self.condition.equality(0, self.query.product)?.as_int()
     }
 
     pub(crate) fn holds(&self, row: Option<&Row>) -> bool {

@@ -67,7 +67,7 @@ pub const MAX_UNIQUE_CONSTRAINTS: usize = 4;
 pub const MAX_ROWS: usize = 64;
 pub const MAX_STATEMENT_CHARS: usize = 8000;
 /// The transaction that wrote the initial rows.
-pub const INITIAL_TXN: TxnId = 100;
+const INITIAL_TXN: TxnId = 100;
 
 /// A session's number, below [`MAX_SESSIONS`].
 pub type SessionId = usize;

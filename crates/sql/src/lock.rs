@@ -48,7 +48,7 @@ pub enum LockTarget {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Lock {
     /// The owner. A SIREAD lock can outlive its transaction.
-    pub txn: TxnId,
+    pub(crate) txn: TxnId,
     pub session: SessionId,
     /// The table and the index that the target belongs to.
     pub index: IndexId,

@@ -8,7 +8,7 @@ use crate::expr::{Aggregate, Arithmetic, Expr};
 use crate::{Error, LockMode, Product, StatementKind, Table, TableId, Value};
 
 #[derive(Debug, PartialEq, Eq)]
-pub struct Query {
+pub(crate) struct Query {
     pub product: Product,
     pub table_id: TableId,
     pub table: Arc<Table>,
@@ -23,10 +23,10 @@ pub struct Query {
     pub on_locked: OnLocked,
 }
 
-pub type Assignments = Vec<(usize, Expr)>;
+pub(crate) type Assignments = Vec<(usize, Expr)>;
 
 #[derive(Debug, PartialEq, Eq)]
-pub enum Action {
+pub(crate) enum Action {
     Select,
     /// Each row has an expression for every column. [`Expr::Default`] remains where the column has no default value.
     Insert(Vec<Vec<Expr>>, Option<Conflict>),
@@ -36,7 +36,7 @@ pub enum Action {
 
 /// An `INSERT`'s handling of a duplicate key.
 #[derive(Debug, PartialEq, Eq)]
-pub struct Conflict {
+pub(crate) struct Conflict {
     /// The indexes that it applies to.
     pub indexes: Vec<usize>,
     /// The change to the existing row, and the condition for it. Without one, the new row is skipped.
@@ -45,7 +45,7 @@ pub struct Conflict {
 
 /// A locking read's handling of a row that another transaction has locked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum OnLocked {
+pub(crate) enum OnLocked {
     Wait,
     /// `NOWAIT`.
     Fail,
@@ -54,25 +54,25 @@ pub enum OnLocked {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Output {
+pub(crate) struct Output {
     pub heading: String,
     pub expr: Expr,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Order {
+pub(crate) struct Order {
     pub expr: Expr,
     pub descending: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Direction {
+pub(crate) enum Direction {
     Forward,
     Backward,
 }
 
 /// Compares two rows by `ORDER BY`.
-pub fn compare(order: &[Order], rows: [&[Value]; 2], product: Product) -> Ordering {
+pub(crate) fn compare(order: &[Order], rows: [&[Value]; 2], product: Product) -> Ordering {
     let compare = |Order { expr, descending }: &Order| {
         let rank = |row| expr.evaluate(row, Arithmetic::for_reads(product)).ok().map(|it| it.rank(product));
         let ordering = rank(rows[0]).cmp(&rank(rows[1]));
@@ -82,12 +82,12 @@ pub fn compare(order: &[Order], rows: [&[Value]; 2], product: Product) -> Orderi
 }
 
 /// A set of columns, as one bit each.
-pub fn bits(columns: impl IntoIterator<Item = usize>) -> u64 {
+pub(crate) fn bits(columns: impl IntoIterator<Item = usize>) -> u64 {
     columns.into_iter().fold(0, |all, column| all | 1 << column)
 }
 
 impl Query {
-    pub fn kind(&self) -> StatementKind {
+    pub(crate) fn kind(&self) -> StatementKind {
         match self.action {
             Action::Select => StatementKind::Select,
             Action::Insert(..) => StatementKind::Insert,
@@ -96,7 +96,7 @@ impl Query {
         }
     }
 
-    pub fn arithmetic(&self) -> Arithmetic {
+    pub(crate) fn arithmetic(&self) -> Arithmetic {
         if self.is_select() {
             Arithmetic::for_reads(self.product)
         } else {
@@ -104,12 +104,12 @@ impl Query {
         }
     }
 
-    pub fn new_rows(&self) -> &[Vec<Expr>] {
+    pub(crate) fn new_rows(&self) -> &[Vec<Expr>] {
         if let Action::Insert(rows, _) = &self.action { rows } else { &[] }
     }
 
     /// The cells of a new row, with NULL in place of a generated id.
-    pub fn given_cells(&self, exprs: &[Expr]) -> Result<Vec<Value>, Error> {
+    pub(crate) fn given_cells(&self, exprs: &[Expr]) -> Result<Vec<Value>, Error> {
         let mut cells = Vec::new();
         for (column, expr) in self.table.columns.iter().zip(exprs) {
             let is_missing = *expr == Expr::Default && !column.is_nullable && column.generation.is_none();
@@ -122,29 +122,29 @@ impl Query {
     }
 
     /// The column for which a new row needs a generated id. MySQL also generates one for NULL and 0.
-    pub fn generated_column(&self, exprs: &[Expr], cells: &[Value]) -> Option<usize> {
+    pub(crate) fn generated_column(&self, exprs: &[Expr], cells: &[Value]) -> Option<usize> {
         let column = self.table.columns.iter().position(|column| column.generation.is_some())?;
         let is_blank =
             self.product == Product::MySql && matches!(cells[column], Value::Null | Value::Integer(0));
         (is_blank || exprs[column] == Expr::Default).then_some(column)
     }
 
-    pub fn conflict(&self) -> Option<&Conflict> {
+    pub(crate) fn conflict(&self) -> Option<&Conflict> {
         if let Action::Insert(_, conflict) = &self.action { conflict.as_ref() } else { None }
     }
 
     /// Whether it is an `INSERT` that updates the rows that it conflicts with.
-    pub fn is_upsert(&self) -> bool {
+    pub(crate) fn is_upsert(&self) -> bool {
         self.conflict().is_some_and(|conflict| conflict.update.is_some())
     }
 
     /// Whether it is an `INSERT IGNORE`, or has `ON CONFLICT DO NOTHING`.
-    pub fn skips_conflicts(&self) -> bool {
+    pub(crate) fn skips_conflicts(&self) -> bool {
         self.conflict().is_some_and(|conflict| conflict.update.is_none())
     }
 
     /// The `SET` list of an `UPDATE` or an upsert.
-    pub fn assignments(&self) -> &[(usize, Expr)] {
+    pub(crate) fn assignments(&self) -> &[(usize, Expr)] {
         match &self.action {
             Action::Update(assignments) => assignments,
             Action::Insert(_, Some(Conflict { update: Some((assignments, _)), .. })) => assignments,
@@ -152,22 +152,22 @@ impl Query {
         }
     }
 
-    pub fn is_select(&self) -> bool {
+    pub(crate) fn is_select(&self) -> bool {
         self.action == Action::Select
     }
 
-    pub fn is_aggregate(&self) -> bool {
+    pub(crate) fn is_aggregate(&self) -> bool {
         self.outputs.iter().any(|output| output.expr.has_aggregate())
     }
 
     /// The columns that the result and its order depend on.
-    pub fn result_columns(&self) -> u64 {
+    pub(crate) fn result_columns(&self) -> u64 {
         let order = self.order.iter().map(|order| &order.expr);
         self.outputs.iter().map(|output| &output.expr).chain(order).fold(0, |all, expr| all | expr.columns())
     }
 
     /// If all aggregates are `min` or `max` of a column, the order in which the first row answers each.
-    pub fn extremes(&self) -> Option<Vec<Order>> {
+    pub(crate) fn extremes(&self) -> Option<Vec<Order>> {
         fn collect(expr: &Expr, orders: &mut Vec<Order>) -> Option<()> {
             match expr {
                 Expr::Aggregate(function @ (Aggregate::Min | Aggregate::Max), operand) => {
@@ -186,7 +186,7 @@ impl Query {
 
     /// The direction in which an index on these columns has to be read to give the order, if it can. Columns that the
     /// condition fixes do not count.
-    pub fn direction(&self, columns: &[usize], order: &[Order]) -> Option<Direction> {
+    pub(crate) fn direction(&self, columns: &[usize], order: &[Order]) -> Option<Direction> {
         let is_free = |column: usize| self.condition.required(column, self.product).is_none();
         let order: Vec<_> = order.iter().filter(|order| order.expr.column().is_none_or(is_free)).collect();
         let descending = order.first().is_some_and(|order| order.descending);

@@ -9,14 +9,14 @@ use crate::value::Rank;
 ///
 /// This keeps `id > 3` apart from `id >= 4`, which lock different gaps.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Position(Vec<Rank>);
+pub(crate) struct Position(Vec<Rank>);
 
 impl Position {
-    pub fn below(key: &[Rank]) -> Self {
+    pub(crate) fn below(key: &[Rank]) -> Self {
         Self([key, &[Rank::Lowest]].concat())
     }
 
-    pub fn above(key: &[Rank]) -> Self {
+    pub(crate) fn above(key: &[Rank]) -> Self {
         Self([key, &[Rank::Highest]].concat())
     }
 
@@ -25,44 +25,44 @@ impl Position {
     }
 
     /// Whether a whole key comes after this place.
-    pub fn is_below(&self, key: &[Rank]) -> bool {
+    pub(crate) fn is_below(&self, key: &[Rank]) -> bool {
         *self <= Self::below(key)
     }
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub struct Range {
+pub(crate) struct Range {
     pub low: Position,
     pub high: Position,
 }
 
 impl Range {
     /// All keys that start with these values.
-    pub fn around(prefix: &[Rank]) -> Self {
+    pub(crate) fn around(prefix: &[Rank]) -> Self {
         Self { low: Position::below(prefix), high: Position::above(prefix) }
     }
 
-    pub fn all() -> Self {
+    pub(crate) fn all() -> Self {
         Self::around(&[])
     }
 
-    pub fn contains(&self, key: &[Rank]) -> bool {
+    pub(crate) fn contains(&self, key: &[Rank]) -> bool {
         self.low.is_below(key) && !self.high.is_below(key)
     }
 
     /// The values that all of its keys start with, if it is no more than an equality on them.
-    pub fn prefix(&self) -> Option<&[Rank]> {
+    pub(crate) fn prefix(&self) -> Option<&[Rank]> {
         Some(self.low.values()).filter(|&values| !values.is_empty() && *self == Self::around(values))
     }
 
     /// Whether it is one value of a unique key with this many columns.
-    pub fn is_point(&self, columns: usize) -> bool {
+    pub(crate) fn is_point(&self, columns: usize) -> bool {
         self.prefix().is_some_and(|values| values.len() == columns && !values.contains(&Rank::NullFirst))
     }
 }
 
 /// Disjoint ascending ranges that cover every row that can match.
-pub fn of(condition: &Condition, columns: &[usize], product: Product) -> Vec<Range> {
+pub(crate) fn of(condition: &Condition, columns: &[usize], product: Product) -> Vec<Range> {
     Analysis { columns, product }.ranges(condition, &[])
 }
 

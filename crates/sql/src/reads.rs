@@ -9,7 +9,7 @@ use crate::query::{Action, OnLocked, Order, Query, bits, compare};
 use crate::store::Store;
 use crate::{Op, Predicate, Row, RowRead, StatementKind, ranges};
 
-pub fn describe(store: &Store, execution: &Execution) -> Op {
+pub(crate) fn describe(store: &Store, execution: &Execution) -> Op {
     let query = &execution.query;
     let matched: Vec<&Row> = execution.matched.iter().filter_map(|&version| store.row(version)).collect();
     let condition = match narrowing(execution, &matched) {

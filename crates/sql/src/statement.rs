@@ -75,15 +75,6 @@ impl Statement {
         }
     }
 
-    /// A copy that names another isolation level, if this statement names one.
-    pub fn with_level(&self, level: Level) -> Self {
-        match self.0 {
-            Command::Begin(Some(_), takes_snapshot) => Self(Command::Begin(Some(level), takes_snapshot)),
-            Command::Set(scope, _) => Self(Command::Set(scope, level)),
-            _ => self.clone(),
-        }
-    }
-
     /// Whether it is a `SET` that has no effect outside a transaction.
     pub fn needs_transaction(&self, product: Product) -> bool {
         product == Product::Postgres
@@ -98,13 +89,6 @@ impl Statement {
     /// The length of a `sleep` or `pg_sleep` (ms). The database has no clock, so the statement returns at once.
     pub fn sleep_millis(&self) -> Option<u64> {
         if let Command::Sleep(millis) = self.0 { Some(millis) } else { None }
-    }
-
-    /// The column headings of a query on the example table. [`Database::columns`](crate::Database::columns) knows the
-    /// other tables too.
-    pub fn columns(&self) -> Vec<String> {
-        let outputs = self.on_example().map(|query| query.outputs).unwrap_or_default();
-        outputs.into_iter().map(|output| output.heading).collect()
     }
 
     fn on_example(&self) -> Option<Query> {

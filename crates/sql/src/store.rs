@@ -23,7 +23,7 @@ pub struct Version {
     /// The transaction that replaced it, unless that change was rolled back.
     pub xmax: Option<TxnId>,
     /// The version that it replaced.
-    pub previous: Option<VersionId>,
+    pub(crate) previous: Option<VersionId>,
     pub undone: bool,
 }
 
@@ -53,17 +53,17 @@ pub struct Transaction {
 
 /// The changes that a reader sees.
 #[derive(Clone, Copy)]
-pub struct View {
+pub(crate) struct View {
     pub reader: Option<TxnId>,
     pub commits: u32,
 }
 
 impl View {
-    pub const COMMITTED: Self = Self { reader: None, commits: u32::MAX };
+    pub(crate) const COMMITTED: Self = Self { reader: None, commits: u32::MAX };
 }
 
 #[derive(Clone, Debug)]
-pub struct Store {
+pub(crate) struct Store {
     pub catalog: Catalog,
     pub versions: Vec<Version>,
     /// The cells of each version. A tombstone has none.
@@ -77,7 +77,7 @@ pub struct Store {
 }
 
 impl Store {
-    pub fn new(catalog: Catalog) -> Self {
+    pub(crate) fn new(catalog: Catalog) -> Self {
         Self {
             catalog,
             versions: Vec::new(),
@@ -90,33 +90,33 @@ impl Store {
         }
     }
 
-    pub fn index(txn: TxnId) -> usize {
+    pub(crate) fn index(txn: TxnId) -> usize {
         txn.wrapping_sub(INITIAL_TXN + 1) as usize
     }
 
-    pub fn txn(&self, txn: TxnId) -> &Transaction {
+    pub(crate) fn txn(&self, txn: TxnId) -> &Transaction {
         &self.transactions[Self::index(txn)]
     }
 
-    pub fn txn_mut(&mut self, txn: TxnId) -> &mut Transaction {
+    pub(crate) fn txn_mut(&mut self, txn: TxnId) -> &mut Transaction {
         &mut self.transactions[Self::index(txn)]
     }
 
-    pub fn is_active(&self, txn: TxnId) -> bool {
+    pub(crate) fn is_active(&self, txn: TxnId) -> bool {
         txn != INITIAL_TXN && self.txn(txn).status == Status::Active
     }
 
     /// Whether a transaction runs at Repeatable Read or above.
-    pub fn is_repeatable(&self, txn: TxnId) -> bool {
+    pub(crate) fn is_repeatable(&self, txn: TxnId) -> bool {
         self.txn(txn).level >= Level::RepeatableRead
     }
 
-    pub fn log(&mut self, txn: TxnId, op: Op) {
+    pub(crate) fn log(&mut self, txn: TxnId, op: Op) {
         let session = self.txn(txn).session;
         self.history.push(Entry { txn, session, statement: self.statements[session], op });
     }
 
-    pub fn begin(&mut self, session: SessionId, level: Level, autocommit: bool) -> TxnId {
+    pub(crate) fn begin(&mut self, session: SessionId, level: Level, autocommit: bool) -> TxnId {
         let id = self.transactions.last().map_or(INITIAL_TXN, |last| last.id) + 1;
         self.transactions.push(Transaction {
             id,
@@ -133,7 +133,7 @@ impl Store {
         id
     }
 
-    pub fn commit(&mut self, txn: TxnId) {
+    pub(crate) fn commit(&mut self, txn: TxnId) {
         self.commits += 1;
         self.catalog.save_counters();
         self.txn_mut(txn).commit = Some(self.commits);
@@ -141,65 +141,65 @@ impl Store {
         self.log(txn, Op::Commit);
     }
 
-    pub fn abort(&mut self, txn: TxnId) {
+    pub(crate) fn abort(&mut self, txn: TxnId) {
         while self.undo_last(txn, 0).is_some() {}
         self.txn_mut(txn).status = Status::Aborted;
         self.log(txn, Op::Abort);
     }
 
     /// Takes a snapshot for a statement, unless the transaction keeps its first one.
-    pub fn take_snapshot(&mut self, txn: TxnId) {
+    pub(crate) fn take_snapshot(&mut self, txn: TxnId) {
         if self.txn(txn).snapshot.is_none() || !self.is_repeatable(txn) {
             self.txn_mut(txn).snapshot = Some(self.commits);
             self.log(txn, Op::Snapshot);
         }
     }
 
-    pub fn view(&self, txn: TxnId) -> View {
+    pub(crate) fn view(&self, txn: TxnId) -> View {
         View { reader: Some(txn), commits: self.txn(txn).snapshot.unwrap_or(self.commits) }
     }
 
-    pub fn sees(&self, view: View, writer: TxnId) -> bool {
+    pub(crate) fn sees(&self, view: View, writer: TxnId) -> bool {
         writer == INITIAL_TXN
             || view.reader == Some(writer)
             || self.txn(writer).commit.is_some_and(|commit| commit <= view.commits)
     }
 
     /// A version and its predecessors, newest first.
-    pub fn lineage(&self, version: VersionId) -> impl Iterator<Item = VersionId> {
+    pub(crate) fn lineage(&self, version: VersionId) -> impl Iterator<Item = VersionId> {
         iter::successors(Some(version), |&version| self.versions[version].previous)
     }
 
     /// The newest version that a view sees, among `version` and its predecessors.
-    pub fn visible_version(&self, view: View, version: VersionId) -> Option<VersionId> {
+    pub(crate) fn visible_version(&self, view: View, version: VersionId) -> Option<VersionId> {
         self.lineage(version).find(|&version| self.sees(view, self.versions[version].xmin))
     }
 
-    pub fn visible(&self, view: View, table: TableId) -> Vec<VersionId> {
+    pub(crate) fn visible(&self, view: View, table: TableId) -> Vec<VersionId> {
         self.newest_versions(table).filter_map(|newest| self.visible_version(view, newest)).collect()
     }
 
     /// The newest version of each row, in the order of their keys.
-    pub fn newest_versions(&self, table: TableId) -> impl Iterator<Item = VersionId> {
+    pub(crate) fn newest_versions(&self, table: TableId) -> impl Iterator<Item = VersionId> {
         self.catalog.tables[table].rows.iter().map(|row| row.newest)
     }
 
-    pub fn newest(&self, table: TableId, id: i32) -> Option<VersionId> {
+    pub(crate) fn newest(&self, table: TableId, id: i32) -> Option<VersionId> {
         self.catalog.tables[table].rows.iter().find(|row| row.key.id == id).map(|row| row.newest)
     }
 
     /// The row in a version, unless it is a tombstone.
-    pub fn row(&self, version: VersionId) -> Option<&Row> {
+    pub(crate) fn row(&self, version: VersionId) -> Option<&Row> {
         self.cells[version].as_ref()
     }
 
     /// The row that a version replaced, unless it is an insert.
-    pub fn previous_row(&self, version: VersionId) -> Option<&Row> {
+    pub(crate) fn previous_row(&self, version: VersionId) -> Option<&Row> {
         self.row(self.versions[version].previous?)
     }
 
     /// A table's committed rows without their hidden numbers, in the order of a scan. The example's are ordered by id.
-    pub fn committed_cells(&self, table: TableId) -> Vec<Row> {
+    pub(crate) fn committed_cells(&self, table: TableId) -> Vec<Row> {
         let (definition, mut versions) =
             (&self.catalog.tables[table].definition, self.visible(View::COMMITTED, table));
         if self.catalog.product == Product::Postgres && !definition.is_example {
@@ -209,7 +209,7 @@ impl Store {
     }
 
     /// Adds rows that every transaction sees.
-    pub fn load(&mut self, table: TableId, rows: &[Row]) {
+    pub(crate) fn load(&mut self, table: TableId, rows: &[Row]) {
         for row in rows {
             let mut cells = row.to_vec();
             self.catalog.tables[table].number_row(&mut cells);
@@ -218,12 +218,12 @@ impl Store {
     }
 
     /// Writes a new or changed row.
-    pub fn write(&mut self, txn: TxnId, table: TableId, row: Row) -> VersionId {
+    pub(crate) fn write(&mut self, txn: TxnId, table: TableId, row: Row) -> VersionId {
         let id = self.catalog.key_of(IndexId::primary(table), &row).id;
         self.add_version(txn, table, id, Some(row))
     }
 
-    pub fn delete(&mut self, txn: TxnId, version: VersionId) -> VersionId {
+    pub(crate) fn delete(&mut self, txn: TxnId, version: VersionId) -> VersionId {
         let Version { table, id, .. } = self.versions[version];
         self.add_version(txn, table, id, None)
     }
@@ -248,7 +248,7 @@ impl Store {
     }
 
     /// Undoes and returns a transaction's last write, unless it is older than the version `since`.
-    pub fn undo_last(&mut self, txn: TxnId, since: VersionId) -> Option<VersionId> {
+    pub(crate) fn undo_last(&mut self, txn: TxnId, since: VersionId) -> Option<VersionId> {
         let index = self.txn_mut(txn).writes.pop_if(|version| *version >= since)?;
         self.versions[index].undone = true;
         let version = self.versions[index];
@@ -259,12 +259,18 @@ impl Store {
         Some(index)
     }
 
-    pub fn granted_lock(&self, txn: TxnId, index: IndexId, target: LockTarget, mode: LockMode) -> Lock {
+    pub(crate) fn granted_lock(
+        &self,
+        txn: TxnId,
+        index: IndexId,
+        target: LockTarget,
+        mode: LockMode,
+    ) -> Lock {
         Lock { txn, session: self.txn(txn).session, index, target, mode, granted: true }
     }
 
     /// A lock on the row that a version belongs to.
-    pub fn row_lock(&self, txn: TxnId, version: VersionId, mode: LockMode) -> Lock {
+    pub(crate) fn row_lock(&self, txn: TxnId, version: VersionId, mode: LockMode) -> Lock {
         let Version { table, id, .. } = self.versions[version];
         self.granted_lock(txn, IndexId::primary(table), LockTarget::Row(id), mode)
     }

@@ -9,7 +9,7 @@ use crate::table::Column;
 use crate::{Level, LockMode};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Command {
+pub(crate) enum Command {
     /// The flag is MySQL's `WITH CONSISTENT SNAPSHOT`.
     Begin(Option<Level>, bool),
     Commit,
@@ -27,14 +27,14 @@ pub enum Command {
 
 /// The words after `SET`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Scope {
+pub(crate) enum Scope {
     Transaction,
     SessionTransaction,
     SessionCharacteristics,
 }
 
 #[derive(Debug, PartialEq, Eq)]
-pub enum SchemaChange {
+pub(crate) enum SchemaChange {
     Create(Definition),
     /// `CREATE UNIQUE INDEX` or `ALTER TABLE … ADD`, as a definition without columns.
     Constrain(Definition),
@@ -50,7 +50,7 @@ pub enum SchemaChange {
 
 /// The content of `CREATE TABLE`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Definition {
+pub(crate) struct Definition {
     pub name: String,
     pub if_not_exists: bool,
     pub columns: Vec<Column>,
@@ -62,7 +62,7 @@ pub struct Definition {
 }
 
 #[derive(Debug, PartialEq, Eq)]
-pub struct Query {
+pub(crate) struct Query {
     pub table: String,
     pub alias: Option<String>,
     pub action: Action,
@@ -75,10 +75,10 @@ pub struct Query {
     pub on_locked: OnLocked,
 }
 
-pub type Assignments = Vec<(Name, Expr)>;
+pub(crate) type Assignments = Vec<(Name, Expr)>;
 
 #[derive(Debug, PartialEq, Eq)]
-pub enum Action {
+pub(crate) enum Action {
     Select,
     Insert { columns: Option<Vec<String>>, rows: Vec<Vec<Expr>>, conflict: Option<Conflict> },
     Update(Assignments),
@@ -87,7 +87,7 @@ pub enum Action {
 
 /// `ON CONFLICT`, `ON DUPLICATE KEY UPDATE` or `IGNORE`.
 #[derive(Debug, Default, PartialEq, Eq)]
-pub struct Conflict {
+pub(crate) struct Conflict {
     /// The columns of one unique index, or none for all indexes.
     pub target: Vec<String>,
     /// MySQL's name for the proposed row, as in `VALUES (…) AS new`.
@@ -97,4 +97,4 @@ pub struct Conflict {
 }
 
 /// The name of the proposed row in an upsert.
-pub const PROPOSED_ROW: &str = "excluded";
+pub(crate) const PROPOSED_ROW: &str = "excluded";

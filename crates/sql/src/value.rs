@@ -23,7 +23,7 @@ pub enum Value {
 pub type Row = Arc<[Value]>;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Type {
+pub(crate) enum Type {
     Integer {
         bits: u32,
         is_unsigned: bool,
@@ -40,20 +40,20 @@ pub enum Type {
 }
 
 impl Type {
-    pub const INT: Self = Self::signed(32);
-    pub const BIGINT: Self = Self::signed(64);
-    pub const TEXT: Self = Self::Text(None, false);
+    pub(crate) const INT: Self = Self::signed(32);
+    pub(crate) const BIGINT: Self = Self::signed(64);
+    pub(crate) const TEXT: Self = Self::Text(None, false);
 
-    pub const fn signed(bits: u32) -> Self {
+    pub(crate) const fn signed(bits: u32) -> Self {
         Self::Integer { bits, is_unsigned: false }
     }
 
-    pub fn is_number(self) -> bool {
+    pub(crate) fn is_number(self) -> bool {
         matches!(self, Self::Integer { .. } | Self::Decimal(_) | Self::Float)
     }
 
     /// The type's name in SQL, which is the same for all types whose values can be compared.
-    pub fn family(self) -> &'static str {
+    pub(crate) fn family(self) -> &'static str {
         match self {
             Self::Integer { .. } | Self::Decimal(_) | Self::Float => "numeric",
             Self::Text(..) => "text",
@@ -65,7 +65,7 @@ impl Type {
 
 /// A value's place in a product's order. `Lowest` and `Highest` stand for the ends of a range.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Rank {
+pub(crate) enum Rank {
     Lowest,
     NullFirst,
     Number(i128, i128),

@@ -10,7 +10,7 @@ const RIGHT_TO_LEFT_ISOLATE: char = '\u{2067}';
 const END_OF_ISOLATE: char = '\u{2069}';
 
 /// Returns whether a character starts or ends an isolate.
-pub fn is_isolate_mark(character: char) -> bool {
+pub(crate) fn is_isolate_mark(character: char) -> bool {
     (LEFT_TO_RIGHT_ISOLATE..=END_OF_ISOLATE).contains(&character)
 }
 
@@ -54,7 +54,7 @@ pub fn is_right_to_left(text: &str) -> bool {
 }
 
 /// Returns the mark that starts an isolate in the text's direction, if the text needs one.
-pub fn opening_mark(text: &str) -> Option<char> {
+fn opening_mark(text: &str) -> Option<char> {
     let mark = || if is_right_to_left(text) { RIGHT_TO_LEFT_ISOLATE } else { LEFT_TO_RIGHT_ISOLATE };
     text.contains(is_rtl_character).then(mark)
 }
@@ -65,7 +65,7 @@ pub fn isolate(text: &str) -> Cow<'_, str> {
 }
 
 /// Reopens the isolates that a line break has interrupted, because each line of a picture is drawn separately.
-pub fn continue_isolates<'a>(lines: impl IntoIterator<Item = &'a mut String>) {
+pub(crate) fn continue_isolates<'a>(lines: impl IntoIterator<Item = &'a mut String>) {
     let mut open = String::new();
     for line in lines {
         line.insert_str(0, &std::mem::take(&mut open));

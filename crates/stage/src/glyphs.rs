@@ -32,23 +32,23 @@ pub(crate) fn text_color(color: Color, fill: Fill) -> Color {
 }
 
 impl Painter<'_> {
-    pub fn cross(&mut self, center: Point, half: f64, color: Color) {
+    pub(crate) fn cross(&mut self, center: Point, half: f64, color: Color) {
         let strokes = [-1.0, 1.0].map(|side| offsets(center, half, &[(-1.0, side), (1.0, -side)]));
         self.draw(Figure::Paths(strokes.into()), None, Some(color.stroke(1.6)));
     }
 
-    pub fn crown(&mut self, center: Point, scale: f64, color: Color, is_hollow: bool) {
+    pub(crate) fn crown(&mut self, center: Point, scale: f64, color: Color, is_hollow: bool) {
         let fill = if is_hollow { Color::STAGE } else { color };
         self.polygon(offsets(center, scale, &CROWN), Some(fill.into()), Some(color.stroke(1.3)));
     }
 
-    pub fn pause_bars(&mut self, center: Point, half: f64, color: Color) {
+    pub(crate) fn pause_bars(&mut self, center: Point, half: f64, color: Color) {
         let bars =
             [-0.55, 0.55].map(|side| Rect::around(center.offset(side * half, 0.0), half * 0.6, half * 2.0));
         self.draw(Figure::Rects(bars.into(), 0.5), Some(color.into()), None);
     }
 
-    pub fn arrowhead(&mut self, from: Point, tip: Point, size: f64, color: Color) {
+    pub(crate) fn arrowhead(&mut self, from: Point, tip: Point, size: f64, color: Color) {
         let direction = from.direction(tip);
         let corners =
             vec![tip, tip.step(direction, -size, size * 0.5), tip.step(direction, -size, size * -0.5)];
@@ -56,7 +56,7 @@ impl Painter<'_> {
     }
 
     /// Draws a polyline that ends in an arrowhead.
-    pub fn arrow(&mut self, mut points: Vec<Point>, width: f64, color: Color) {
+    pub(crate) fn arrow(&mut self, mut points: Vec<Point>, width: f64, color: Color) {
         let [.., before, tip] = points[..] else { return };
         let size = 4.0 + width * 2.0;
         let last = points.len() - 1;
@@ -66,7 +66,7 @@ impl Painter<'_> {
     }
 
     /// Draws a tone's icon, which is about 11 px wide.
-    pub fn tone_icon(&mut self, center: Point, tone: Tone) {
+    pub(crate) fn tone_icon(&mut self, center: Point, tone: Tone) {
         let color = tone_color(tone, Color::MUTED);
         let stroke = color.stroke(1.4);
         match tone {
@@ -86,7 +86,7 @@ impl Painter<'_> {
     }
 
     /// Draws a translated note after its tone's icon, starting at `at`. Returns the area that it covers.
-    pub fn note(&mut self, at: Point, width: f64, font: Font, note: &Note) -> Rect {
+    pub(crate) fn note(&mut self, at: Point, width: f64, font: Font, note: &Note) -> Rect {
         let indent = if note.tone == Tone::Normal || width < ICON_WIDTH { 0.0 } else { ICON_WIDTH };
         let icon = rect(at.x, at.y - 6.0, indent, 12.0);
         if indent > 0.0 {
@@ -99,7 +99,7 @@ impl Painter<'_> {
     }
 
     /// Covers a rectangle, or the circle inside it, with diagonal lines.
-    pub fn hatch(&mut self, area: Rect, is_round: bool, color: Color) {
+    pub(crate) fn hatch(&mut self, area: Rect, is_round: bool, color: Color) {
         let (center, reach) = (area.center(), area.width + area.height);
         let diagonal = point(0.0, 0.0).direction(point(1.0, -1.0));
         let count = (reach / 2.0 / HATCH_SPACING) as i32 + 1;
@@ -118,7 +118,7 @@ impl Painter<'_> {
     }
 
     /// Fills rectangles in one style, and returns the color for text on them.
-    pub fn cells(&mut self, cells: Vec<Rect>, color: Color, fill: Fill) -> Color {
+    pub(crate) fn cells(&mut self, cells: Vec<Rect>, color: Color, fill: Fill) -> Color {
         let side = cells.iter().map(|cell| cell.width.min(cell.height)).fold(0.0, f64::max);
         let figure = Figure::Rects(cells.clone(), (side / 4.0).min(4.0));
         match fill {
@@ -143,7 +143,7 @@ impl Painter<'_> {
     }
 
     /// Draws translated text on a cell that [`Self::cells`] has filled.
-    pub fn cell_text(&mut self, at: Point, font: Font, color: Color, fill: Fill, text: &str) {
+    pub(crate) fn cell_text(&mut self, at: Point, font: Font, color: Color, fill: Fill, text: &str) {
         // A dimmed solid fill is halfway between its color and the background, where only ink is readable.
         let on_dimmed_solid = self.dimmed && fill == Fill::Solid;
         let dimmed = self.dimmed;
@@ -153,7 +153,7 @@ impl Painter<'_> {
     }
 
     /// Returns the width that a chip needs for its label and its detail.
-    pub fn chip_width(&self, chip: &Chip, font: Font) -> f64 {
+    pub(crate) fn chip_width(&self, chip: &Chip, font: Font) -> f64 {
         let detail = CHIP_DETAIL_FONT.width(&self.translate(&chip.detail));
         font.width(&self.translate(&chip.label))
             + CHIP_PADDING * if detail > 0.0 { 3.0 } else { 2.0 }
@@ -161,7 +161,7 @@ impl Painter<'_> {
     }
 
     /// Draws a chip. Its detail goes beside the label, below it, or nowhere, depending on the space.
-    pub fn chip(&mut self, area: Rect, font: Font, chip: &Chip) {
+    pub(crate) fn chip(&mut self, area: Rect, font: Font, chip: &Chip) {
         let (label, detail) = (self.translate(&chip.label), self.translate(&chip.detail));
         let color = self.cells(vec![area], self.color(chip.hue, chip.tone), chip.fill);
         let is_on_background = color == Color::INK && !matches!(chip.fill, Fill::Partial(_));
@@ -199,7 +199,7 @@ impl Painter<'_> {
     }
 
     /// Draws a chip whose warning or bad tone is a ring around it, unless the chip is solid.
-    pub fn ringed_chip(&mut self, area: Rect, font: Font, chip: &Chip) {
+    pub(crate) fn ringed_chip(&mut self, area: Rect, font: Font, chip: &Chip) {
         if chip.fill == Fill::Solid || !is_alarming(chip.tone) {
             return self.chip(area, font, chip);
         }
@@ -209,7 +209,7 @@ impl Painter<'_> {
     }
 
     /// Draws the symbol for a kind of message.
-    pub fn message(&mut self, center: Point, kind: &MessageKind) {
+    pub(crate) fn message(&mut self, center: Point, kind: &MessageKind) {
         let color = Color::of_message(kind.role);
         let is_hollow = matches!(
             kind.shape,

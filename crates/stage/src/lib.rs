@@ -47,6 +47,5 @@ pub use geometry::{Point, Rect, point, rect};
 pub use legend::{LegendItem, MAX_LEGEND_ITEMS, SWATCH_SIZE, legend};
 pub use metrics::{Font, bold, regular};
 pub use picture::{BoxPlace, NodePlace, Options, Picture, Spotlight, Target};
-pub use route::Route;
 pub use shape::{Align, Color, Figure, Paint, Shape, Stroke};
 pub use snapshot::{Actor, InFlight, Link, LinkState, Partition, Snapshot, Status};

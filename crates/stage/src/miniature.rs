@@ -20,7 +20,7 @@ use netsplit_sim::scene::{Board, Layout};
 
 use self::crop::Projection;
 use self::marks::{Kind, Mark};
-pub use self::simplify::simplify;
+use self::simplify::simplify;
 use crate::geometry::{Rect, point};
 use crate::painter::Painter;
 use crate::picture::{Options, Picture, Spotlight};

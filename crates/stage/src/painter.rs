@@ -75,7 +75,7 @@ pub(crate) fn tone_color(tone: Tone, normal: Color) -> Color {
 }
 
 impl<'a> Painter<'a> {
-    pub fn new(snapshot: &'a Snapshot, spotlight: &'a Spotlight) -> Self {
+    pub(crate) fn new(snapshot: &'a Snapshot, spotlight: &'a Spotlight) -> Self {
         Self {
             snapshot,
             spotlight,
@@ -96,41 +96,41 @@ impl<'a> Painter<'a> {
         }
     }
 
-    pub fn translate(&self, text: &str) -> String {
+    pub(crate) fn translate(&self, text: &str) -> String {
         self.snapshot.text(text)
     }
 
     /// Returns the color of an element. Its tone takes precedence over its hue.
-    pub fn color(&self, hue: u32, tone: Tone) -> Color {
+    pub(crate) fn color(&self, hue: u32, tone: Tone) -> Color {
         tone_color(tone, Color::of_hue(hue, self.snapshot.hues_are_shards))
     }
 
-    pub fn is_subject(&self, id: &str) -> bool {
+    pub(crate) fn is_subject(&self, id: &str) -> bool {
         !id.is_empty() && self.spotlight.subjects.iter().any(|subject| subject == id)
     }
 
-    pub fn is_node_subject(&self, node: u32) -> bool {
+    pub(crate) fn is_node_subject(&self, node: u32) -> bool {
         self.snapshot.actor(node).is_some_and(|actor| self.is_subject(&actor.name))
     }
 
     /// Dims the shapes that follow, unless they are `bright`.
-    pub fn focus(&mut self, bright: bool) {
+    pub(crate) fn focus(&mut self, bright: bool) {
         self.dimmed = self.may_dim && !bright;
     }
 
-    pub fn anchor(&mut self, id: &str, area: Rect) {
+    pub(crate) fn anchor(&mut self, id: &str, area: Rect) {
         if !id.is_empty() {
             self.anchors.push((id.to_owned(), area));
         }
     }
 
     /// Lets the user select an element of the board. `name` is already translated.
-    pub fn selectable(&mut self, id: &str, area: Rect, name: String) {
+    pub(crate) fn selectable(&mut self, id: &str, area: Rect, name: String) {
         self.targets.push(Target { id: id.to_owned(), name, area, button: None });
     }
 
     /// Makes an element stand for a node, on a board that takes the place of the map.
-    pub fn place_node(&mut self, id: u32, body: Rect) {
+    pub(crate) fn place_node(&mut self, id: u32, body: Rect) {
         if let Some(actor) = self.snapshot.actor(id)
             && self.nodes.iter().all(|node| node.id != id)
         {
@@ -140,23 +140,23 @@ impl<'a> Painter<'a> {
     }
 
     /// Records the course of a line between two nodes, unless the map is too large for lines to avoid anything.
-    pub fn record_link(&mut self, picture: &Picture, nodes: [u32; 2], points: &[Point]) {
+    pub(crate) fn record_link(&mut self, picture: &Picture, nodes: [u32; 2], points: &[Point]) {
         if has_detours(&picture.nodes) {
             self.segments.extend(points.windows(2).map(|pair| Segment { nodes, from: pair[0], to: pair[1] }));
         }
     }
 
-    pub fn is_free(&self, area: Rect) -> bool {
+    pub(crate) fn is_free(&self, area: Rect) -> bool {
         !self.taken.iter().any(|taken| taken.overlaps(area))
     }
 
     /// Returns whether a line between nodes passes through an area, or almost does.
-    pub fn is_crossed(&self, area: Rect) -> bool {
+    fn is_crossed(&self, area: Rect) -> bool {
         let area = area.grow(1.5);
         self.segments.iter().any(|segment| area.is_crossed_by(segment.from, segment.to))
     }
 
-    pub fn draw(&mut self, figure: Figure, fill: Option<Paint>, stroke: Option<Stroke>) {
+    pub(crate) fn draw(&mut self, figure: Figure, fill: Option<Paint>, stroke: Option<Stroke>) {
         let dim = |paint: Paint| {
             // Backgrounds stay opaque, because they hide the lines behind a node.
             let is_background = [Color::STAGE, Color::SURFACE, Color::RAISED].contains(&paint.color);
@@ -166,34 +166,34 @@ impl<'a> Painter<'a> {
         self.shapes.push(Shape { is_dimmed: self.dimmed, ..Shape::new(figure, fill.map(dim), stroke) });
     }
 
-    pub fn fill(&mut self, area: Rect, radius: f64, paint: impl Into<Paint>) {
+    pub(crate) fn fill(&mut self, area: Rect, radius: f64, paint: impl Into<Paint>) {
         self.draw(Figure::Rects(vec![area], radius), Some(paint.into()), None);
     }
 
-    pub fn outline(&mut self, area: Rect, radius: f64, stroke: Stroke) {
+    pub(crate) fn outline(&mut self, area: Rect, radius: f64, stroke: Stroke) {
         self.draw(Figure::Rects(vec![area], radius), None, Some(stroke));
     }
 
-    pub fn panel(&mut self, area: Rect, radius: f64, paint: impl Into<Paint>, stroke: Stroke) {
+    pub(crate) fn panel(&mut self, area: Rect, radius: f64, paint: impl Into<Paint>, stroke: Stroke) {
         self.draw(Figure::Rects(vec![area], radius), Some(paint.into()), Some(stroke));
     }
 
-    pub fn circle(&mut self, center: Point, radius: f64, fill: Option<Paint>, stroke: Option<Stroke>) {
+    pub(crate) fn circle(&mut self, center: Point, radius: f64, fill: Option<Paint>, stroke: Option<Stroke>) {
         let square = Rect::around(center, radius * 2.0, radius * 2.0);
         self.draw(Figure::Rects(vec![square], radius), fill, stroke);
     }
 
-    pub fn line(&mut self, points: Vec<Point>, stroke: Stroke) {
+    pub(crate) fn line(&mut self, points: Vec<Point>, stroke: Stroke) {
         self.draw(Figure::Paths(vec![points]), None, Some(stroke));
     }
 
-    pub fn polygon(&mut self, mut points: Vec<Point>, fill: Option<Paint>, stroke: Option<Stroke>) {
+    pub(crate) fn polygon(&mut self, mut points: Vec<Point>, fill: Option<Paint>, stroke: Option<Stroke>) {
         points.extend(points.first().copied());
         self.draw(Figure::Paths(vec![points]), fill, stroke);
     }
 
     /// Draws translated text, whether or not there is space for it, and returns its bounds.
-    pub fn text(&mut self, at: Point, align: Align, font: Font, color: Color, text: &str) -> Rect {
+    pub(crate) fn text(&mut self, at: Point, align: Align, font: Font, color: Color, text: &str) -> Rect {
         let bounds = text_bounds(at, align, font, text);
         if !text.is_empty() {
             if self.hatched.iter().any(|area| area.contains(bounds.center())) {
@@ -210,7 +210,7 @@ impl<'a> Painter<'a> {
     }
 
     /// Draws as many clauses of a translated text as fit into `width`.
-    pub fn fitted(
+    pub(crate) fn fitted(
         &mut self,
         at: Point,
         align: Align,
@@ -227,7 +227,7 @@ impl<'a> Painter<'a> {
     }
 
     /// Finds the first of the `places` that is free and inside `bounds`, shortening the text if necessary.
-    pub fn find_place<'t>(
+    pub(crate) fn find_place<'t>(
         &self,
         bounds: Rect,
         places: &[(Point, Align)],
@@ -248,7 +248,7 @@ impl<'a> Painter<'a> {
     }
 
     /// Draws translated text at the first of the `places` that is free and inside `bounds`.
-    pub fn placed(
+    pub(crate) fn placed(
         &mut self,
         bounds: Rect,
         places: &[(Point, Align)],
@@ -267,7 +267,7 @@ impl<'a> Painter<'a> {
 
     /// Puts an opaque backing under each text, from shape number `first` on, that one of the `lines` crosses.
     /// Lines pass behind the `covers`, so text on those needs none.
-    pub fn back_crossed_text(&mut self, first: usize, lines: &[Vec<Point>], covers: &[Rect]) {
+    pub(crate) fn back_crossed_text(&mut self, first: usize, lines: &[Vec<Point>], covers: &[Rect]) {
         for shape in self.shapes.split_off(first) {
             if let Figure::Text(bounds, ..) = shape.figure {
                 let area = bounds.grow(1.5);

@@ -80,7 +80,7 @@ impl Route {
     }
 
     /// Returns the unit vector in the direction of travel at a `fraction` of the route.
-    pub fn direction_at(&self, fraction: f64) -> Point {
+    pub(crate) fn direction_at(&self, fraction: f64) -> Point {
         self.point_at(fraction - 0.01).direction(self.point_at(fraction + 0.01))
     }
 
@@ -95,7 +95,7 @@ impl Route {
         self.count > 2 && picture.nodes.iter().any(|node| Obstacle::node(node).is_crossed_by(start, end, 0.0))
     }
 
-    pub fn length(&self) -> f64 {
+    pub(crate) fn length(&self) -> f64 {
         self.length
     }
 }

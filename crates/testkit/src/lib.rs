@@ -57,7 +57,7 @@ pub mod toy_system;
 pub use figure::Figure;
 pub use history::ClientHistory;
 pub use parallel::for_each_in_parallel;
-pub use seeds::{Seeds, quick_or_soak, requested_seed, sample, sample_size, seeds, soak_seeds};
+pub use seeds::{quick_or_soak, requested_seed, sample, sample_size, seeds, soak_seeds};
 pub use setup::{SetupBuilder, with_node_param, with_param};
 
 /// Runs the examples of the manual's page on the Rust libraries as doctests.

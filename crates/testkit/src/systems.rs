@@ -89,7 +89,7 @@ pub fn monitored_system() -> Scenario {
 }
 
 /// Returns three JavaScript nodes under the `broadcast` workload.
-pub fn user_code() -> Scenario {
+fn user_code() -> Scenario {
     validate(&json!({
         "version": 1, "duration": "4s", "network": {"latency": "2ms"}, "workload": {"rate": 20, "stop": "2500ms"},
         "system": {"pattern": "code", "algorithm": "code_broadcast", "nodes": 3, "code": GOSSIP},

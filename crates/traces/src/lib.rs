@@ -36,7 +36,7 @@ mod read;
 mod span;
 mod summary;
 
-pub use design::{Answers, Import, MeasuredEndpoint, MeasuredPart, Question, Setting, Source};
+pub use design::{Answers, Import, MeasuredEndpoint, Question, Setting, Source};
 pub use error::Error;
 pub use infer::Model;
 pub use read::Reader;

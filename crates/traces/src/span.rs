@@ -34,7 +34,7 @@ pub(crate) struct Span {
 }
 
 impl Span {
-    pub fn is_overhead(&self) -> bool {
+    pub(crate) fn is_overhead(&self) -> bool {
         self.messaging == Some(Messaging::Overhead)
     }
 }
@@ -108,7 +108,7 @@ pub(crate) enum Action {
 pub(crate) struct Name(u32);
 
 impl Name {
-    pub const NONE: Self = Self(0);
+    pub(crate) const NONE: Self = Self(0);
 }
 
 #[derive(Debug, Default)]
@@ -123,7 +123,7 @@ impl Names {
     /// The length of a name, which leaves room for a suffix within a design's limit.
     const MAX_CHARS: usize = 120;
 
-    pub fn intern(&mut self, text: &str) -> Name {
+    pub(crate) fn intern(&mut self, text: &str) -> Name {
         // Directional overrides would reorder the text around a name.
         let is_hidden =
             |c: char| c.is_control() || matches!(c, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
@@ -137,7 +137,7 @@ impl Names {
         })
     }
 
-    pub fn text(&self, name: Name) -> &str {
+    pub(crate) fn text(&self, name: Name) -> &str {
         name.0.checked_sub(1).map_or("", |index| &self.texts[index as usize])
     }
 }

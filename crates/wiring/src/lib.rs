@@ -84,16 +84,6 @@ impl Category {
         }
     }
 
-    /// Looks up a category by its id.
-    pub fn from_id(id: &str) -> Option<Self> {
-        use Category::{
-            Api, Balancer, Cache, Cdn, Cluster, GlobalBalancer, Processor, Queue, Service, Store, Users,
-        };
-        [Users, Service, Cache, Cdn, Api, Balancer, Store, Queue, Cluster, Processor, GlobalBalancer]
-            .into_iter()
-            .find(|category| category.id() == id)
-    }
-
     /// Returns the categories that a part's `calls` may name. The list is empty if the part has no `calls`.
     pub fn callees(self) -> &'static [Self] {
         match self {

@@ -12,7 +12,7 @@ use crate::read;
 /// The string fields: the system's name, and the product or paper that it follows.
 const STRING_FIELDS: [&str; 2] = ["name", "follows"];
 /// The fields that hold a list of strings.
-pub const LIST_FIELDS: [&str; 3] = ["sources", "assumptions", "omissions"];
+const LIST_FIELDS: [&str; 3] = ["sources", "assumptions", "omissions"];
 
 /// Returns every system's declaration, keyed by directory name. `root` is the repository root.
 ///

@@ -14,9 +14,9 @@ pub const LANGUAGE_ID: &str = "language";
 /// The id suffix under which a translated bundle keeps the English text of a node label.
 ///
 /// Documents refer to labels such as "Leader" in English, whatever the page's language is.
-pub const ENGLISH_SUFFIX: &str = ".en";
+const ENGLISH_SUFFIX: &str = ".en";
 /// The id suffix under which every bundle keeps a node label's earlier English text, from `former.ftl`.
-pub const FORMER_SUFFIX: &str = ".former";
+const FORMER_SUFFIX: &str = ".former";
 /// The id prefix of message kinds. These have no English Fluent message, because systems declare their
 /// English names in code.
 pub const KIND_PREFIX: &str = "kind-";
@@ -115,7 +115,7 @@ fn may_be_node_label(id: &str, english: &str) -> bool {
 /// is replaced by the attribute's text. No other references are supported.
 ///
 /// A table of parsed pieces would be three times as large, because of its pointers.
-pub fn compile(table: &BTreeMap<String, String>) -> String {
+fn compile(table: &BTreeMap<String, String>) -> String {
     table.iter().map(|(id, text)| format!("{id}\0{text}\n")).collect()
 }
 

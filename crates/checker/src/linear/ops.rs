@@ -53,7 +53,7 @@ pub(crate) struct Endpoint(u32);
 
 impl Endpoint {
     /// A completion that belongs to no operation.
-    pub const SENTINEL: Self = Self(u32::MAX);
+    pub(crate) const SENTINEL: Self = Self(u32::MAX);
 
     fn invocation(op: usize) -> Self {
         Self(op as u32 * 2)
@@ -63,11 +63,11 @@ impl Endpoint {
         Self(op as u32 * 2 + 1)
     }
 
-    pub fn op(self) -> usize {
+    pub(crate) fn op(self) -> usize {
         (self.0 / 2) as usize
     }
 
-    pub fn is_completion(self) -> bool {
+    pub(crate) fn is_completion(self) -> bool {
         self.0 & 1 == 1
     }
 }

@@ -103,7 +103,7 @@ pub(crate) struct Search {
 }
 
 impl Search {
-    pub fn new(ops: &Ops, model: Model) -> Self {
+    pub(crate) fn new(ops: &Ops, model: Model) -> Self {
         // The placeholder result of a pending read must not mark a value as observed.
         let actions = ops.list().iter().map(|op| if op.is_relevant() { op.action } else { Action::Read(0) });
         let optional = |op: usize| !matches!(ops.list()[op].end, End::Done(_));
@@ -195,12 +195,12 @@ impl Search {
     }
 
     /// The number of steps taken so far.
-    pub fn spent(&self) -> u64 {
+    pub(crate) fn spent(&self) -> u64 {
         self.spent
     }
 
     /// The operations on the current path. After [`Verdict::Linearizable`], this is a valid linearization.
-    pub fn linearization(&self) -> Vec<usize> {
+    pub(crate) fn linearization(&self) -> Vec<usize> {
         let mut order = Vec::with_capacity(self.path.len());
         let mut last_choice = 0;
         for step in &self.path {
@@ -224,7 +224,7 @@ impl Search {
 
     /// Continues the search. Returns `None` if the total number of steps reaches `step_limit` without a
     /// verdict.
-    pub fn run(&mut self, step_limit: u64) -> Option<Verdict> {
+    pub(crate) fn run(&mut self, step_limit: u64) -> Option<Verdict> {
         loop {
             if self.completions_left == 0 {
                 return Some(Verdict::Linearizable);

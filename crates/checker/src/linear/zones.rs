@@ -49,7 +49,7 @@ impl Default for Zones {
 impl Zones {
     /// Records the invocation of a write. Returns false if the value was written before, in which case zones
     /// no longer apply. Positions must be distinct and greater than 0.
-    pub fn write_begins(&mut self, value: u64, position: u32) -> bool {
+    pub(crate) fn write_begins(&mut self, value: u64, position: u32) -> bool {
         let index = self.cluster_indexes.get_or_insert(value, self.clusters.len() as u32) as usize;
         let new_cluster =
             Cluster { value, write_begin: position, first_end: NEVER, last_begin: 0, max_begin: NEVER };
@@ -63,7 +63,7 @@ impl Zones {
     }
 
     /// Records that a write succeeded.
-    pub fn write_ends(&mut self, value: u64, position: u32) {
+    pub(crate) fn write_ends(&mut self, value: u64, position: u32) {
         if let Some(index) = self.cluster_indexes.get(value) {
             // A write's completion cannot cause a conflict, so the result is ignored. The cluster already
             // knows the write's invocation, so `begin` can be 0.
@@ -72,7 +72,7 @@ impl Zones {
     }
 
     /// Records that a write failed. Returns false if its value has already been read.
-    pub fn write_fails(&mut self, value: u64) -> bool {
+    pub(crate) fn write_fails(&mut self, value: u64) -> bool {
         self.cluster_indexes.get(value).is_none_or(|index| {
             let cluster = &mut self.clusters[index as usize];
             let unread = cluster.first_end == NEVER;
@@ -85,7 +85,7 @@ impl Zones {
 
     /// Records a read that was invoked at `begin` and completed at `position`. Returns false, and changes
     /// nothing, if the read violates linearizability.
-    pub fn read(&mut self, value: Option<u64>, begin: u32, position: u32) -> bool {
+    pub(crate) fn read(&mut self, value: Option<u64>, begin: u32, position: u32) -> bool {
         let index = match value {
             None => Some(0),
             Some(value) => self.cluster_indexes.get(value),
@@ -97,7 +97,7 @@ impl Zones {
 
     /// Drops the clusters that no operation invoked at or after `oldest_open` can legally read, because a
     /// newer cluster definitely replaced them by then. A dropped value is treated as never written.
-    pub fn prune(&mut self, oldest_open: u32) {
+    pub(crate) fn prune(&mut self, oldest_open: u32) {
         // Walking backward, `newest` is the latest invocation among the clusters that had a completion before
         // `oldest_open`. A cluster that completed before that invocation has been replaced.
         let mut newest = 0;
@@ -133,7 +133,7 @@ impl Zones {
         *self = pruned;
     }
 
-    pub fn len(&self) -> usize {
+    pub(crate) fn len(&self) -> usize {
         self.clusters.len()
     }
 

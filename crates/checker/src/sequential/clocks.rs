@@ -52,7 +52,7 @@ impl VectorClocks {
     /// Infers the clocks. Returns `None` if a value was written twice or the history is too large.
     ///
     /// If the budget runs out, the result is incomplete but still sound.
-    pub fn infer(problem: &Problem, budget: &mut u64) -> Result<Option<Self>, Cycle> {
+    pub(crate) fn infer(problem: &Problem, budget: &mut u64) -> Result<Option<Self>, Cycle> {
         let processes = problem.processes.len();
         let Some(writers) = &problem.writers else { return Ok(None) };
         if problem.steps.len() * processes > MAX_CLOCK_ENTRIES {
@@ -158,7 +158,7 @@ impl VectorClocks {
     }
 
     /// The vector clock of `step`.
-    pub fn before(&self, step: u32) -> &[u32] {
+    pub(crate) fn before(&self, step: u32) -> &[u32] {
         &self.before[step as usize * self.processes..(step as usize + 1) * self.processes]
     }
 

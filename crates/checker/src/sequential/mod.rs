@@ -224,7 +224,7 @@ impl ValueIds {
 }
 
 impl Problem {
-    pub fn new(ops: &[Operation]) -> Self {
+    fn new(ops: &[Operation]) -> Self {
         let mut problem = Self::default();
         // Assign dense IDs to the keys and values.
         let mut keys = IntTable::default();
@@ -348,11 +348,11 @@ impl Problem {
     }
 
     /// Returns whether the sequence must include `step`.
-    pub fn is_required(&self, step: &Step) -> bool {
+    fn is_required(&self, step: &Step) -> bool {
         step.program_index < self.required[step.process as usize]
     }
 
-    pub fn solve(&self, budget: &mut u64) -> Verdict {
+    fn solve(&self, budget: &mut u64) -> Verdict {
         if self.reads_unwritten_value {
             return Verdict::Violated;
         }

@@ -61,7 +61,7 @@ struct TakenStep {
 }
 
 impl<'a> Search<'a> {
-    pub fn new(problem: &'a Problem, clocks: Option<VectorClocks>) -> Self {
+    pub(crate) fn new(problem: &'a Problem, clocks: Option<VectorClocks>) -> Self {
         Self {
             problem,
             clocks,
@@ -76,7 +76,7 @@ impl<'a> Search<'a> {
         }
     }
 
-    pub fn run(&mut self, budget: &mut u64) -> Verdict {
+    pub(crate) fn run(&mut self, budget: &mut u64) -> Verdict {
         let mut frames: Vec<Frame> = Vec::new();
         loop {
             // A read changes nothing, so taking it as early as possible never rules out a sequence.

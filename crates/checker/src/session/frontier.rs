@@ -11,15 +11,15 @@ pub(super) struct Frontier {
 
 impl Frontier {
     /// The number of keys.
-    pub fn len(&self) -> usize {
+    pub(crate) fn len(&self) -> usize {
         self.bounds.len()
     }
 
-    pub fn get(&self, key: u64) -> Option<u32> {
+    pub(crate) fn get(&self, key: u64) -> Option<u32> {
         self.search(key).ok().map(|index| self.bounds[index].1)
     }
 
-    pub fn set(&mut self, key: u64, bound: u32) {
+    pub(crate) fn set(&mut self, key: u64, bound: u32) {
         match self.search(key) {
             Ok(index) => self.bounds[index].1 = bound,
             Err(index) => self.bounds.insert(index, (key, bound)),
@@ -33,7 +33,7 @@ impl Frontier {
     /// Merges `source` into this frontier. If they differ, adds a node that bounds both, unless one is known
     /// to be newer. With `explain`, it also adds a node for a key that this frontier lacks, so that an edge
     /// records the `cause`.
-    pub fn join(&mut self, source: &Self, graph: &mut OrderGraph, cause: Option<u32>, explain: bool) {
+    pub(crate) fn join(&mut self, source: &Self, graph: &mut OrderGraph, cause: Option<u32>, explain: bool) {
         if self.bounds.is_empty() && !explain {
             return self.bounds.extend_from_slice(&source.bounds);
         }

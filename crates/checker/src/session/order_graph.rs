@@ -40,29 +40,29 @@ pub(super) struct Adjacency {
 
 impl Adjacency {
     /// One more than the highest node that has an edge.
-    pub fn node_count(&self) -> usize {
+    pub(crate) fn node_count(&self) -> usize {
         self.starts.len() - 1
     }
 
-    pub fn of(&self, node: u32) -> &[u32] {
+    pub(crate) fn of(&self, node: u32) -> &[u32] {
         &self.entries[self.starts[node as usize] as usize..self.starts[node as usize + 1] as usize]
     }
 }
 
 impl OrderGraph {
     /// Adds a version that the operation `writer` created. All versions must be added before any bound.
-    pub fn add_version(&mut self, key: u64, writer: Option<u32>) -> u32 {
+    pub(crate) fn add_version(&mut self, key: u64, writer: Option<u32>) -> u32 {
         self.writers.push(writer);
         self.ranks.push(None);
         self.add_node(Node { key, is_version: true })
     }
 
-    pub fn add_bound(&mut self, key: u64) -> u32 {
+    pub(crate) fn add_bound(&mut self, key: u64) -> u32 {
         self.add_node(Node { key, is_version: false })
     }
 
     /// Records the order of a key's versions, given oldest first.
-    pub fn add_chain(&mut self, versions: impl Iterator<Item = u32>) {
+    pub(crate) fn add_chain(&mut self, versions: impl Iterator<Item = u32>) {
         let mut previous = None;
         for (rank, version) in (0..).zip(versions) {
             self.ranks[version as usize] = Some(rank);
@@ -73,7 +73,7 @@ impl OrderGraph {
     }
 
     /// The newer of two nodes of the same key, if both are versions with a known rank.
-    pub fn newer_version(&self, one: u32, other: u32) -> Option<u32> {
+    pub(crate) fn newer_version(&self, one: u32, other: u32) -> Option<u32> {
         let rank = |node: u32| self.ranks.get(node as usize).copied().flatten();
         Some(if rank(one)? > rank(other)? { one } else { other })
     }
@@ -83,17 +83,17 @@ impl OrderGraph {
         self.nodes.len() as u32 - 1
     }
 
-    pub fn add_edge(&mut self, from: u32, to: u32, cause: Option<u32>) {
+    pub(crate) fn add_edge(&mut self, from: u32, to: u32, cause: Option<u32>) {
         self.edges.push(Edge { from, to, cause });
     }
 
     /// Lists the indexes of each node's outgoing edges, among the first `edge_count` edges.
-    pub fn outgoing_edges(&self, edge_count: usize) -> Adjacency {
+    pub(crate) fn outgoing_edges(&self, edge_count: usize) -> Adjacency {
         self.adjacency(edge_count, |index, edge| (edge.from, index))
     }
 
     /// Lists the sources of each node's incoming edges, among the first `edge_count` edges.
-    pub fn predecessors(&self, edge_count: usize) -> Adjacency {
+    pub(crate) fn predecessors(&self, edge_count: usize) -> Adjacency {
         self.adjacency(edge_count, |_, edge| (edge.to, edge.from))
     }
 
@@ -119,7 +119,7 @@ impl OrderGraph {
         Adjacency { starts, entries }
     }
 
-    pub fn for_key(&self, key: u64) -> Self {
+    pub(crate) fn for_key(&self, key: u64) -> Self {
         let mut subgraph = Self::default();
         let mut new_ids = vec![0_u32; self.nodes.len()];
         for (index, node) in self.nodes.iter().enumerate() {

@@ -46,7 +46,7 @@ pub(super) struct Propagation<'a> {
 }
 
 impl<'a> Propagation<'a> {
-    pub fn new(operations: &'a Operations, order: Versions) -> Result<Self, Undecidable> {
+    pub(crate) fn new(operations: &'a Operations, order: Versions) -> Result<Self, Undecidable> {
         if operations.has_overlapping_process {
             return Err(Undecidable::NoSession);
         }
@@ -109,7 +109,7 @@ impl<'a> Propagation<'a> {
     ///
     /// With an `explained_key`, only that key is tracked, and extra nodes record every operation that passes
     /// a dependency on, so that a cycle names all operations involved.
-    pub fn constraints(
+    pub(crate) fn constraints(
         &self,
         guarantees: GuaranteeSet,
         explained_key: Option<u64>,

@@ -6,7 +6,10 @@
 use super::{Call, OPEN, PrefixCall, Specification, prefix};
 
 /// Returns a linearization as indexes into `calls`, if one exists. It may omit pending operations.
-pub fn linearization<S: Specification>(spec: &S, calls: &[PrefixCall<S::Action>]) -> Option<Vec<usize>> {
+pub(crate) fn linearization<S: Specification>(
+    spec: &S,
+    calls: &[PrefixCall<S::Action>],
+) -> Option<Vec<usize>> {
     let mut order = Vec::new();
     let all: Vec<usize> = (0..calls.len()).collect();
     extend(spec, calls, &all, &spec.initial(), &mut order).then_some(order)

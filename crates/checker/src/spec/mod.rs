@@ -129,11 +129,11 @@ pub enum DirectVerdict {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Conflict {
     /// The indexes of the conflicting calls.
-    pub calls: Vec<usize>,
+    pub(crate) calls: Vec<usize>,
     /// Whether `calls` alone proves the violation. If not, they are where shrinking starts.
-    pub is_sufficient: bool,
+    pub(crate) is_sufficient: bool,
     /// For reads that return many elements, the elements that matter.
-    pub elements: Vec<u32>,
+    pub(crate) elements: Vec<u32>,
     /// A read among `calls` that summarizes the earlier history: the object held what it returned.
     pub start: Option<usize>,
 }
@@ -166,7 +166,7 @@ pub enum RemovalGroup {
 
 /// Returns the history up to and including `position`. Failed calls are dropped, and calls that complete
 /// later become pending.
-pub fn prefix<S: Specification>(
+fn prefix<S: Specification>(
     spec: &S,
     calls: &[Call<S::Action>],
     position: u32,

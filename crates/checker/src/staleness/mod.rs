@@ -20,7 +20,7 @@ pub struct StaleRead {
     pub read: usize,
     pub key: u64,
     /// The number of newer versions that had been acknowledged when the read was invoked.
-    pub versions: u32,
+    pub(crate) versions: u32,
     /// The time from the first of those acknowledgments to the read's invocation, in nanoseconds.
     pub time: u64,
 }
@@ -40,11 +40,6 @@ impl Staleness {
     /// The largest number of versions that any read was behind.
     pub fn max_versions(&self) -> u32 {
         self.stale.iter().map(|read| read.versions).max().unwrap_or(0)
-    }
-
-    /// The longest time that any read was behind, in nanoseconds.
-    pub fn max_time(&self) -> u64 {
-        self.stale.iter().map(|read| read.time).max().unwrap_or(0)
     }
 }
 

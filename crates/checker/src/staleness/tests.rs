@@ -40,7 +40,7 @@ fn staleness_is_counted_in_versions_and_time() {
     assert_eq!((result.reads, result.unknown), (5, 1));
     let stale = |index: usize, versions, time| StaleRead { read: index * 2, key: 0, versions, time };
     assert_eq!(result.stale, [stale(4, 2, 8 - 3), stale(5, 3, 10 - 1)]);
-    assert_eq!((result.max_versions(), result.max_time()), (3, 9));
+    assert_eq!((result.max_versions(), result.stale.iter().map(|read| read.time).max().unwrap()), (3, 9));
     // The version order decides which value is newer, not real time.
     let result =
         staleness(&Operations::from_records(sequential_history(&ops).records()), &order(&[3, 2, 1, 4]))

@@ -20,7 +20,7 @@ use crate::model::{Action, Interner, Model};
 use crate::witness::{Witness, witness};
 use online::{OnlineChecker, OpenOp};
 
-pub use hints::Hints;
+use hints::Hints;
 
 /// The maximum number of pending operations that are tested one by one for whether they are required.
 const MAX_PENDING_TESTED: usize = 64;

@@ -51,7 +51,7 @@ fn value_hash(text: &str) -> u64 {
 impl OnlineChecker {
     /// Replays the operations so far. Returns `None` unless they are linearizable and consist only of reads
     /// and writes of distinct values.
-    pub fn from_ops(
+    pub(crate) fn from_ops(
         ops: &Ops,
         interner: &Interner,
         invocation_line: impl Fn(usize) -> u64,
@@ -111,7 +111,7 @@ impl OnlineChecker {
 
     /// Records the invocation of a write, or of a read if `write` is `None`, and returns its handle. Returns
     /// `None` if the value was written before, in which case this checker no longer applies.
-    pub fn begin(&mut self, process: u64, write: Option<&str>, line: u64) -> Option<u32> {
+    pub(crate) fn begin(&mut self, process: u64, write: Option<&str>, line: u64) -> Option<u32> {
         self.position += 1;
         let write = write.map(value_hash);
         if let Some(value) = write
@@ -125,7 +125,7 @@ impl OnlineChecker {
     }
 
     /// Records a successful completion. Returns the operation if it violates linearizability.
-    pub fn done(&mut self, op: u32, read_result: Option<&str>) -> Option<OpenOp> {
+    pub(crate) fn done(&mut self, op: u32, read_result: Option<&str>) -> Option<OpenOp> {
         self.position += 1;
         let open = self.open.remove(&op)?;
         let consistent = match open.write {
@@ -144,19 +144,19 @@ impl OnlineChecker {
     }
 
     /// Records a failure. Returns the operation if it is a write whose value has already been read.
-    pub fn fail(&mut self, op: u32) -> Option<OpenOp> {
+    pub(crate) fn fail(&mut self, op: u32) -> Option<OpenOp> {
         self.position += 1;
         let open = self.open.remove(&op)?;
         (!self.zones.write_fails(open.write?)).then_some(open)
     }
 
     /// Records a completion with an unknown outcome.
-    pub fn abandon(&mut self, op: u32) {
+    pub(crate) fn abandon(&mut self, op: u32) {
         self.position += 1;
         self.open.remove(&op);
     }
 
-    pub fn value_count(&self) -> usize {
+    pub(crate) fn value_count(&self) -> usize {
         self.zones.len()
     }
 }

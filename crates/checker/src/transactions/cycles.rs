@@ -24,7 +24,7 @@ pub(super) struct Path {
 }
 
 impl Path {
-    pub fn contains(&self, transaction: u32) -> bool {
+    pub(crate) fn contains(&self, transaction: u32) -> bool {
         self.end == transaction || self.hops.iter().any(|hop| hop.transaction == transaction)
     }
 }
@@ -63,7 +63,7 @@ pub(super) struct Search<'a> {
 
 impl<'a> Search<'a> {
     /// `graph` must be the [`Graph::product`] for `shape`.
-    pub fn new(graph: &'a Graph, shape: CycleShape, transaction_count: usize) -> Self {
+    pub(crate) fn new(graph: &'a Graph, shape: CycleShape, transaction_count: usize) -> Self {
         Self {
             graph,
             layers: shape.layers(),
@@ -80,7 +80,7 @@ impl<'a> Search<'a> {
     ///
     /// If the budget runs out, returns the shortest one found so far. If there is none yet and `must_find` is
     /// set, ignores the budget and returns the first path that it finds.
-    pub fn shortest(
+    pub(crate) fn shortest(
         &mut self,
         starts: &[u32],
         rules: &PathRules,

@@ -34,11 +34,11 @@ impl Edge {
         Self(u64::from(to) << 8 | u64::from(kind))
     }
 
-    pub fn to(self) -> u32 {
+    pub(crate) fn to(self) -> u32 {
         (self.0 >> 8) as u32
     }
 
-    pub fn kind(self) -> u8 {
+    pub(crate) fn kind(self) -> u8 {
         self.0 as u8
     }
 }
@@ -51,24 +51,24 @@ pub(super) struct GraphBuilder {
 }
 
 impl GraphBuilder {
-    pub fn new(nodes: usize) -> Self {
+    pub(crate) fn new(nodes: usize) -> Self {
         Self { nodes: nodes as u32, edges: Vec::new() }
     }
 
     /// Adds an edge, unless it is a self-loop or one end is [`NONE`].
-    pub fn add(&mut self, from: u32, to: u32, kind: u8) {
+    pub(crate) fn add(&mut self, from: u32, to: u32, kind: u8) {
         if from != to && from != NONE && to != NONE {
             self.edges.push((from, Edge::new(to, kind)));
         }
     }
 
-    pub fn add_helper(&mut self) -> u32 {
+    pub(crate) fn add_helper(&mut self) -> u32 {
         self.nodes += 1;
         self.nodes - 1
     }
 
     /// Connects every source to every target except itself, using a linear number of edges.
-    pub fn add_all(&mut self, sources: &[u32], targets: &mut Vec<u32>, kind: u8) {
+    pub(crate) fn add_all(&mut self, sources: &[u32], targets: &mut Vec<u32>, kind: u8) {
         targets.sort_unstable();
         targets.dedup();
         let target_count = targets.len() as u32;
@@ -103,7 +103,7 @@ impl GraphBuilder {
     }
 
     /// Adds a helper that leads to `to` and, unless it is the chain's `first` node, to the previous helper.
-    pub fn add_chained_helper(&mut self, first: u32, to: u32) -> u32 {
+    fn add_chained_helper(&mut self, first: u32, to: u32) -> u32 {
         let helper = self.add_helper();
         self.add(helper, to, VIA_HELPER);
         if helper > first {
@@ -114,7 +114,7 @@ impl GraphBuilder {
 
     /// Builds the graph. Of several data dependencies between the same two nodes, only the most basic is
     /// kept: [`WW`], then [`WR`], then [`RW`].
-    pub fn build(self) -> Graph {
+    pub(crate) fn build(self) -> Graph {
         let nodes = self.nodes as usize;
         let mut starts = vec![0_u32; nodes + 1];
         for (from, _) in &self.edges {
@@ -163,25 +163,25 @@ pub(super) struct Graph {
 }
 
 impl Graph {
-    pub fn nodes(&self) -> usize {
+    pub(crate) fn nodes(&self) -> usize {
         self.starts.len() - 1
     }
 
-    pub fn edges(&self) -> usize {
+    pub(crate) fn edges(&self) -> usize {
         self.edges.len()
     }
 
-    pub fn outgoing(&self, node: u32) -> &[Edge] {
+    pub(crate) fn outgoing(&self, node: u32) -> &[Edge] {
         &self.edges[self.starts[node as usize] as usize..self.starts[node as usize + 1] as usize]
     }
 
     /// The strongly connected component of each node, in reverse topological order.
-    pub fn components(&self) -> Vec<u32> {
+    pub(crate) fn components(&self) -> Vec<u32> {
         strongly_connected(self.nodes(), |node, index| self.outgoing(node).get(index).map(|edge| edge.to()))
     }
 
     /// Returns a builder that already contains this graph's edges.
-    pub fn to_builder(&self) -> GraphBuilder {
+    pub(crate) fn to_builder(&self) -> GraphBuilder {
         let mut builder = GraphBuilder::new(self.nodes());
         for node in 0..self.nodes() as u32 {
             builder.edges.extend(self.outgoing(node).iter().map(|edge| (node, *edge)));
@@ -191,7 +191,7 @@ impl Graph {
 
     /// Returns the product of this graph and the automaton of `shape`, which contains only the paths that the
     /// shape allows. Its nodes are *states*, numbered `node * layers + layer`.
-    pub fn product(&self, shape: CycleShape) -> Self {
+    pub(crate) fn product(&self, shape: CycleShape) -> Self {
         let layers = shape.layers();
         let mut product = Self { starts: vec![0], edges: Vec::new() };
         for node in 0..self.nodes() as u32 {
@@ -228,7 +228,7 @@ pub(super) enum AntiDependencies {
 }
 
 impl CycleShape {
-    pub fn layers(self) -> u32 {
+    pub(crate) fn layers(self) -> u32 {
         if self.anti_dependencies == AntiDependencies::Any { 1 } else { 2 }
     }
 
@@ -247,12 +247,12 @@ impl CycleShape {
     }
 
     /// The layer in which a cycle that starts in layer 0 ends.
-    pub fn closing_layer(self) -> u32 {
+    pub(crate) fn closing_layer(self) -> u32 {
         u32::from(self.anti_dependencies == AntiDependencies::ExactlyOne)
     }
 
     /// Returns whether a path can end in `layer` when a real-time edge closes the cycle.
-    pub fn may_end_in(self, layer: u32) -> bool {
+    pub(crate) fn may_end_in(self, layer: u32) -> bool {
         self.anti_dependencies != AntiDependencies::ExactlyOne || layer == 1
     }
 }

@@ -29,7 +29,7 @@ pub(super) struct Lists<'a> {
 }
 
 impl<'a> Lists<'a> {
-    pub fn new(history: &'a Transactions) -> Self {
+    pub(crate) fn new(history: &'a Transactions) -> Self {
         let mut starts = vec![0];
         let mut writers = Vec::new();
         let mut version_of_write = vec![NONE; history.writes.len()];
@@ -76,7 +76,7 @@ impl<'a> Lists<'a> {
     }
 
     /// Returns each read of a transaction with the version that it saw.
-    pub fn versions_read(&self, transaction: u32) -> impl Iterator<Item = (StoredOp, u32)> {
+    fn versions_read(&self, transaction: u32) -> impl Iterator<Item = (StoredOp, u32)> {
         self.history.ops(transaction).iter().filter_map(|op| match op {
             StoredOp::List { branch, length } => Some((*op, self.version(*branch, *length)?)),
             _ => None,
@@ -84,7 +84,7 @@ impl<'a> Lists<'a> {
     }
 
     /// Adds all data dependencies to the graph.
-    pub fn add_edges(&self, builder: &mut GraphBuilder) {
+    pub(crate) fn add_edges(&self, builder: &mut GraphBuilder) {
         // Sort the readers by version with a counting sort. Afterward, `reader_ends[v]` is where those of `v`
         // end.
         let mut reader_ends = vec![0_u32; self.writers.len() + 1];
@@ -147,7 +147,7 @@ impl<'a> Lists<'a> {
     }
 
     /// Finds the operations behind an edge of the given kind.
-    pub fn explain_edge(&self, from: u32, to: u32, kind: u8) -> Option<Dependency> {
+    pub(crate) fn explain_edge(&self, from: u32, to: u32, kind: u8) -> Option<Dependency> {
         let appends = || self.history.ops(to).iter().filter(|op| matches!(op, StoredOp::Write(_)));
         match kind {
             WR => self.versions_read(to).find_map(|(op, version)| {

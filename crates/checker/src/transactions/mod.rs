@@ -42,8 +42,8 @@ mod topological;
 mod witness;
 
 pub use anomaly::{Anomaly, Kind, Order};
-pub use check::{Cases, Report, UnattributedReads, check};
-pub use history::{DuplicateAppend, MicroOp, Object, Outcome, Steps, TransactionInfo, Transactions};
+pub use check::{Cases, Report, check};
+pub use history::{DuplicateAppend, MicroOp, Object, Outcome, Steps, Transactions};
 pub use level::{Level, RuledOut};
 pub use live::LiveChecker;
 pub use registers::KeyAssumption;

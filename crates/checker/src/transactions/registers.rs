@@ -62,7 +62,7 @@ pub(super) struct Registers<'a> {
 }
 
 impl<'a> Registers<'a> {
-    pub fn new(history: &'a Transactions, assumption: KeyAssumption) -> Self {
+    pub(crate) fn new(history: &'a Transactions, assumption: KeyAssumption) -> Self {
         let mut builder = GraphBuilder::new(history.writes.len() + history.keys.len());
         let writers = vec![NONE; history.writes.len() + history.keys.len()];
         let mut registers =
@@ -220,7 +220,7 @@ impl<'a> Registers<'a> {
     }
 
     /// Adds all data dependencies to the graph.
-    pub fn add_edges(&self, builder: &mut GraphBuilder) {
+    pub(crate) fn add_edges(&self, builder: &mut GraphBuilder) {
         let mut readers: Vec<(u32, u32)> = Vec::new();
         for transaction in self.history.committed() {
             readers.extend(
@@ -245,7 +245,7 @@ impl<'a> Registers<'a> {
     }
 
     /// Finds the operations behind an edge of the given kind.
-    pub fn explain_edge(&self, from: u32, to: u32, kind: u8) -> Option<Dependency> {
+    pub(crate) fn explain_edge(&self, from: u32, to: u32, kind: u8) -> Option<Dependency> {
         let (from_accesses, to_accesses) = (self.accesses(from), self.accesses(to));
         let value = |version: u32| self.history.writes[version as usize].value;
         let follows =

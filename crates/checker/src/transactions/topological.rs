@@ -66,7 +66,7 @@ pub(super) struct TopologicalOrder {
 
 impl TopologicalOrder {
     /// Adds a node at the end of the order.
-    pub fn add_node(&mut self) -> u32 {
+    pub(crate) fn add_node(&mut self) -> u32 {
         let node = self.positions.len() as u32;
         self.positions.push(node);
         self.visited.push(false);
@@ -77,7 +77,7 @@ impl TopologicalOrder {
 
     /// Adds an edge. Returns false, and changes nothing, if the edge would close a cycle.
     #[must_use]
-    pub fn add(&mut self, from: u32, to: u32) -> bool {
+    pub(crate) fn add(&mut self, from: u32, to: u32) -> bool {
         let (first, last) = (self.positions[to as usize], self.positions[from as usize]);
         if first <= last {
             let after = self.outgoing.reachable(to, &mut self.visited, |node| self.positions[node] <= last);

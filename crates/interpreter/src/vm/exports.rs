@@ -1,9 +1,9 @@
 //! The exports and the memory layout of the interpreter's WebAssembly module.
 
 /// The size of a WebAssembly page.
-pub const PAGE_BYTES: usize = 1 << 16;
+pub(crate) const PAGE_BYTES: usize = 1 << 16;
 /// The size of the C stack, which starts the memory and grows down. It is empty between calls.
-pub const STACK_BYTES: usize = 1 << 20;
+pub(crate) const STACK_BYTES: usize = 1 << 20;
 
 macro_rules! exports {
     ($(#[$doc:meta])* $kind:ident { $($variant:ident = $name:literal,)* }) => {
@@ -13,7 +13,7 @@ macro_rules! exports {
 
         impl $kind {
             /// The export names, in the order of the variants.
-            pub const NAMES: &[&str] = &[$($name,)*];
+            pub(crate) const NAMES: &[&str] = &[$($name,)*];
         }
     };
 }

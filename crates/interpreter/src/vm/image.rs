@@ -12,7 +12,7 @@ type Block = [u8; BLOCK_BYTES];
 
 /// The state of a VM between two calls.
 #[derive(Clone, Default)]
-pub struct MemoryImage {
+pub(crate) struct MemoryImage {
     blocks: Rc<[Rc<Block>]>,
     /// The blocks of the first image that this one descends from. All nodes start from that image.
     base_blocks: Rc<[Rc<Block>]>,
@@ -22,7 +22,7 @@ pub struct MemoryImage {
 
 impl MemoryImage {
     /// Copies an instance's state, and keeps the blocks that have not changed.
-    pub fn update(&mut self, instance: &mut Instance) {
+    pub(crate) fn update(&mut self, instance: &mut Instance) {
         let end = instance.get(Global::Pages) as usize * PAGE_BYTES;
         let mut blocks: Vec<Rc<Block>> = Vec::with_capacity(self.blocks.len());
         let mut page = vec![0; PAGE_BYTES];
@@ -41,7 +41,7 @@ impl MemoryImage {
     }
 
     /// Replaces an instance's state. Returns `None` if its memory cannot grow enough.
-    pub fn restore(&self, instance: &mut Instance) -> Option<()> {
+    pub(crate) fn restore(&self, instance: &mut Instance) -> Option<()> {
         let end = STACK_BYTES + self.blocks.len() * BLOCK_BYTES;
         if end > instance.memory_bytes() {
             instance.grow((end - instance.memory_bytes()) / PAGE_BYTES)?;
@@ -59,7 +59,7 @@ impl MemoryImage {
     }
 
     /// The size of everything that is not shared with the first image.
-    pub fn unshared_bytes(&self) -> usize {
+    pub(crate) fn unshared_bytes(&self) -> usize {
         let pairs = self.blocks.iter().zip(&*self.base_blocks);
         let shared_count = pairs.filter(|(block, base)| Rc::ptr_eq(block, base)).count();
         (self.blocks.len() - shared_count) * BLOCK_BYTES + size_of_val(&*self.blocks)

@@ -13,11 +13,13 @@ mod image;
 mod pool;
 mod quickjs;
 
-pub use error::{Trap, Unavailable, VmError};
+use error::Unavailable;
+pub use error::{Trap, VmError};
 use exports::{Global, PAGE_BYTES, STACK_BYTES};
+pub use host::ensure_available;
+pub(crate) use host::guest_script;
 #[cfg(target_arch = "wasm32")]
 pub use host::install;
-pub use host::{ensure_available, guest_script};
 use pool::PooledMemory;
 use quickjs::{Handle, QuickJs};
 

@@ -64,7 +64,7 @@ pub fn ensure_available() -> Result<(), Unavailable> {
 }
 
 /// Returns the source of a file in the crate's `guest` folder.
-pub fn guest_script(name: &str) -> Result<&'static str, Unavailable> {
+pub(crate) fn guest_script(name: &str) -> Result<&'static str, Unavailable> {
     ensure_available()?;
     let section = Parser::new(0).parse_all(MODULE_BYTES).find_map(|payload| match payload {
         Ok(Payload::CustomSection(section)) if section.name() == name => Some(section),
@@ -78,7 +78,7 @@ pub fn max_instances() -> usize {
     128
 }
 
-pub struct Instance {
+pub(crate) struct Instance {
     store: Box<Store<()>>,
     memory: Memory,
     /// Each function with its numbers of parameters and results.
@@ -87,7 +87,7 @@ pub struct Instance {
 }
 
 impl Instance {
-    pub fn new() -> Result<Self, Unavailable> {
+    pub(crate) fn new() -> Result<Self, Unavailable> {
         let module = module()?;
         let mut store = Store::new(module.engine(), ());
         let instance =
@@ -110,7 +110,7 @@ impl Instance {
     }
 
     /// Calls a function, ignoring surplus arguments. Returns `None` if it traps.
-    pub fn call(&mut self, function: Function, arguments: [u32; 4]) -> Option<u32> {
+    pub(crate) fn call(&mut self, function: Function, arguments: [u32; 4]) -> Option<u32> {
         let (function, parameter_count, result_count) = self.functions[function as usize];
         let arguments = arguments.map(|argument| Val::I32(argument.cast_signed()));
         let mut results = [Val::I32(0)];
@@ -118,29 +118,29 @@ impl Instance {
         results[0].i32().map(i32::cast_unsigned)
     }
 
-    pub fn get(&mut self, global: Global) -> i32 {
+    pub(crate) fn get(&mut self, global: Global) -> i32 {
         self.globals[global as usize].get(&mut *self.store).i32().expect("all globals are integers")
     }
 
-    pub fn set(&mut self, global: Global, value: i32) {
+    pub(crate) fn set(&mut self, global: Global, value: i32) {
         self.globals[global as usize].set(&mut *self.store, value.into()).expect("all globals are mutable");
     }
 
-    pub fn memory_bytes(&self) -> usize {
+    pub(crate) fn memory_bytes(&self) -> usize {
         self.memory.data_size(&*self.store)
     }
 
-    pub fn grow(&mut self, pages: usize) -> Option<()> {
+    pub(crate) fn grow(&mut self, pages: usize) -> Option<()> {
         self.memory.grow(&mut *self.store, pages as u64).ok().map(drop)
     }
 
     /// Copies from the memory. Returns `None` if the range is out of bounds.
-    pub fn read(&self, address: usize, buffer: &mut [u8]) -> Option<()> {
+    pub(crate) fn read(&self, address: usize, buffer: &mut [u8]) -> Option<()> {
         self.memory.read(&*self.store, address, buffer).ok()
     }
 
     /// Copies to the memory. Returns `None` if the range is out of bounds.
-    pub fn write(&mut self, address: usize, bytes: &[u8]) -> Option<()> {
+    pub(crate) fn write(&mut self, address: usize, bytes: &[u8]) -> Option<()> {
         self.memory.write(&mut *self.store, address, bytes).ok()
     }
 }

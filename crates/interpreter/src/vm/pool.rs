@@ -22,7 +22,7 @@ thread_local! {
 }
 
 /// The memory of one VM, which is in an instance, in an image, or in both.
-pub struct PooledMemory(Rc<RefCell<State>>);
+pub(crate) struct PooledMemory(Rc<RefCell<State>>);
 
 struct State {
     image: MemoryImage,
@@ -61,7 +61,7 @@ impl Drop for State {
 
 impl PooledMemory {
     /// The module's initial memory.
-    pub fn new() -> Result<Self, Unavailable> {
+    pub(crate) fn new() -> Result<Self, Unavailable> {
         let mut instance = Instance::new()?;
         instance.set(Global::Pages, (instance.memory_bytes() / PAGE_BYTES) as i32);
         let memory = Self::from_image(MemoryImage::default());
@@ -82,7 +82,10 @@ impl PooledMemory {
     }
 
     /// Calls `operation` with an instance that holds this memory.
-    pub fn with_instance<T>(&self, operation: impl FnOnce(&mut Instance) -> T) -> Result<T, Unavailable> {
+    pub(crate) fn with_instance<T>(
+        &self,
+        operation: impl FnOnce(&mut Instance) -> T,
+    ) -> Result<T, Unavailable> {
         if self.0.borrow().instance.is_none() {
             let mut instance = acquire()?;
             self.0.borrow().image.restore(&mut instance).ok_or(Unavailable::OutOfMemory)?;
@@ -95,21 +98,21 @@ impl PooledMemory {
     }
 
     /// Stops saving this memory, because its VM has trapped.
-    pub fn discard_image(&self) {
+    pub(crate) fn discard_image(&self) {
         let mut state = self.0.borrow_mut();
         state.image = MemoryImage::default();
         state.is_dirty = false;
     }
 
     /// Calls `operation` with the current instance, if there is one, and then returns that to the pool.
-    pub fn finish_with<T>(&self, operation: impl FnOnce(&mut Instance) -> Option<T>) -> Option<T> {
+    pub(crate) fn finish_with<T>(&self, operation: impl FnOnce(&mut Instance) -> Option<T>) -> Option<T> {
         let mut state = self.0.borrow_mut();
         let result = operation(state.instance.as_mut()?);
         state.release_instance();
         result
     }
 
-    pub fn unshared_bytes(&self) -> usize {
+    pub(crate) fn unshared_bytes(&self) -> usize {
         self.0.borrow_mut().save().unshared_bytes()
     }
 }

@@ -15,13 +15,13 @@ const EVAL_TYPE_MODULE: u32 = 1;
 const EVAL_FLAG_COMPILE_ONLY: u32 = 1 << 5;
 
 /// A pointer to a JavaScript value.
-pub type Handle = u32;
+pub(crate) type Handle = u32;
 
 /// The QuickJS in one instance.
-pub struct QuickJs<'a>(pub &'a mut Instance);
+pub(crate) struct QuickJs<'a>(pub &'a mut Instance);
 
 impl QuickJs<'_> {
-    pub fn initialize(&mut self) -> Result<(), VmError> {
+    pub(crate) fn initialize(&mut self) -> Result<(), VmError> {
         self.invoke(Function::InitializeLibc, &[])?;
         self.invoke(Function::Init, &[])?;
         // Turn off QuickJS's own stack check, whose error could be caught.
@@ -30,11 +30,11 @@ impl QuickJs<'_> {
         Ok(())
     }
 
-    pub fn eval(&mut self, file_name: &str, source: &str) -> Result<Handle, VmError> {
+    pub(crate) fn eval(&mut self, file_name: &str, source: &str) -> Result<Handle, VmError> {
         self.eval_with_flags(file_name, source, 0)
     }
 
-    pub fn compile_module(&mut self, file_name: &str, source: &str) -> Result<Handle, VmError> {
+    pub(crate) fn compile_module(&mut self, file_name: &str, source: &str) -> Result<Handle, VmError> {
         self.eval_with_flags(file_name, source, EVAL_TYPE_MODULE | EVAL_FLAG_COMPILE_ONLY)
     }
 
@@ -46,7 +46,7 @@ impl QuickJs<'_> {
         self.check(result)
     }
 
-    pub fn call_with_text(&mut self, function: Handle, text: &str) -> Result<String, VmError> {
+    pub(crate) fn call_with_text(&mut self, function: Handle, text: &str) -> Result<String, VmError> {
         let bytes = self.copy_in(text)?;
         let argument = self.invoke(Function::NewString, &[bytes, text.len() as u32])?;
         self.invoke(Function::Free, &[bytes])?;
@@ -54,7 +54,7 @@ impl QuickJs<'_> {
     }
 
     /// Calls a function, with itself as `this`, and frees the argument.
-    pub fn call(&mut self, function: Handle, argument: Handle) -> Result<String, VmError> {
+    pub(crate) fn call(&mut self, function: Handle, argument: Handle) -> Result<String, VmError> {
         self.0.write(SCRATCH as usize, &argument.to_le_bytes()).ok_or(Trap::Internal)?;
         let result = self.invoke(Function::Call, &[function, function, 1, SCRATCH])?;
         self.invoke(Function::FreeValue, &[argument])?;
@@ -62,7 +62,7 @@ impl QuickJs<'_> {
         Ok(self.take_string(result)?)
     }
 
-    pub fn run_jobs(&mut self) -> Result<(), VmError> {
+    pub(crate) fn run_jobs(&mut self) -> Result<(), VmError> {
         loop {
             match self.invoke(Function::RunJob, &[])?.cast_signed() {
                 0 => return Ok(()),
@@ -73,7 +73,7 @@ impl QuickJs<'_> {
     }
 
     /// Empties the list of rejections, and returns the reason of the oldest one that has no handler.
-    pub fn take_rejection(&mut self) -> Result<Option<Handle>, Trap> {
+    pub(crate) fn take_rejection(&mut self) -> Result<Option<Handle>, Trap> {
         let mut handled = BTreeSet::new();
         let mut oldest = None;
         // The list starts with the newest record, so a handler comes before the rejection that it handles.
@@ -94,7 +94,7 @@ impl QuickJs<'_> {
     }
 
     /// Frees a value, and returns it if it is a string. Any other value gives an empty string.
-    pub fn take_string(&mut self, value: Handle) -> Result<String, Trap> {
+    pub(crate) fn take_string(&mut self, value: Handle) -> Result<String, Trap> {
         let is_string = self.invoke(Function::IsString, &[value])? != 0;
         let text = if is_string { self.stringify(value)? } else { String::new() };
         self.invoke(Function::FreeValue, &[value])?;

@@ -31,10 +31,10 @@ use crate::catalog::promises::promise_ids;
 use crate::i18n::{labels, text};
 
 // Re-exported for frontends, which do not depend on the registry.
-pub use netsplit_protocols::registry::{PROMISE_FUNCTIONS, folder, index as algorithm_index};
+pub use netsplit_protocols::registry::{folder, index as algorithm_index};
 
 /// The version of the simulator's behavior. Increment it whenever the trace of an unchanged scenario changes.
-pub const ENGINE_SEMANTICS: u32 = 7;
+pub(crate) const ENGINE_SEMANTICS: u32 = 7;
 
 /// Returns whether the engine with this semantics number runs a scenario as the current engine does.
 pub(crate) fn runs_as_current_engine(engine: u32, scenario: &Scenario) -> bool {

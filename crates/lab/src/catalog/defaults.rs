@@ -92,7 +92,7 @@ pub fn step_interval(scenario: &Scenario) -> u64 {
 }
 
 /// The transport that `auto` means for an algorithm.
-pub fn default_transport(algorithm: &Algorithm) -> Transport {
+pub(crate) fn default_transport(algorithm: &Algorithm) -> Transport {
     match algorithm.transport {
         network::Transport::Datagram => Transport::Datagram,
         network::Transport::Stream => Transport::Stream,

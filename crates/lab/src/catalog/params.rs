@@ -63,7 +63,7 @@ pub(crate) fn value_to_json(value: &Value) -> Json {
 
 /// The settings for `params`: their defaults, overridden by each of `layers` in turn. Ignores values that
 /// cannot be read.
-pub fn resolve_settings(params: &[Param], layers: &[&netsplit_scenario::Params]) -> Settings {
+pub(crate) fn resolve_settings(params: &[Param], layers: &[&netsplit_scenario::Params]) -> Settings {
     let mut settings = Settings::defaults(params);
     for param in params {
         let decl = declare_param(param);
@@ -114,7 +114,7 @@ fn distribution_to_json(distribution: &SimDistribution) -> Json {
 }
 
 /// Converts a document's distribution to the simulator's.
-pub fn to_sim_distribution(distribution: &Distribution) -> SimDistribution {
+pub(crate) fn to_sim_distribution(distribution: &Distribution) -> SimDistribution {
     match distribution {
         Distribution::Constant(duration) => SimDistribution::Constant(duration.0),
         Distribution::Uniform { min, max } => SimDistribution::Uniform { min: min.0, max: max.0 },

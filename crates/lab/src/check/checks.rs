@@ -10,7 +10,7 @@ use crate::check::explain::context::{WitnessContext, witness_context};
 use crate::check::explain::registers::finding_kind;
 use crate::check::grade::Grade;
 use crate::check::grader::grader;
-use crate::check::invariants::{self, InvariantViolation, ViolationText};
+use crate::check::invariants::{self, InvariantViolation};
 use crate::check::promises::{CheckRequest, CheckResult, Scope, check_all, run_checks};
 use crate::check::remedy::Remedy;
 use crate::check::warnings::Diagnostics;
@@ -185,11 +185,6 @@ impl Checks<'_> {
     /// Grades and describes one invariant violation.
     pub fn invariant_violation(&self, index: usize) -> Option<InvariantViolation> {
         self.invariant_records().get(index).map(|record| InvariantViolation::new(self.experiment, record))
-    }
-
-    /// The description of an invariant violation, as a headline and a detail.
-    pub fn invariant_violation_text(&self, index: usize) -> Option<ViolationText> {
-        self.invariant_records().get(index).map(|record| ViolationText::new(self.experiment, record))
     }
 
     fn invariant_records(&self) -> &[ViolationRecord] {

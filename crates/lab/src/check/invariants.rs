@@ -205,24 +205,3 @@ pub(crate) fn invariant_results(experiment: &Experiment) -> Vec<CheckResult> {
     }
     results
 }
-
-/// The sentence of an [`InvariantViolation`], in parts that a frontend can place separately.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ViolationText {
-    /// A summary, such as "2 acknowledged writes are gone". `None` if the sentence has only one part.
-    pub headline: Option<String>,
-    /// The specifics, or the whole sentence if there is no headline.
-    pub detail: String,
-}
-
-impl ViolationText {
-    /// Uses the message's `.headline` and `.detail` attributes. A message without them has no headline.
-    pub(super) fn new(experiment: &Experiment, record: &ViolationRecord) -> Self {
-        let _names = experiment.use_names();
-        let message = &record.violation.text;
-        let node_name = |node| experiment.node_name(node);
-        let attribute = |name| text::render_attribute(message, name, node_name);
-        let detail = attribute("detail").unwrap_or_else(|| text::render_text(message, node_name));
-        Self { headline: attribute("headline"), detail }
-    }
-}

@@ -28,7 +28,7 @@ mod delays;
 pub(crate) mod design;
 mod disruptions;
 pub(crate) mod excuses;
-pub mod explain;
+pub(crate) mod explain;
 pub mod failures;
 pub mod grade;
 pub(crate) mod grader;
@@ -41,7 +41,7 @@ pub(crate) mod period;
 pub mod promises;
 pub mod remedy;
 pub(crate) mod terms;
-pub mod warnings;
+pub(crate) mod warnings;
 pub(crate) mod watched;
 
 pub use design::objectives;

@@ -57,12 +57,12 @@ pub(crate) fn localize_common_param(section: &str, mut decl: ParamDecl) -> Param
 }
 
 /// Returns a system's name, or its message id if it has none.
-pub fn system_name(algorithm: &Algorithm) -> String {
+pub(crate) fn system_name(algorithm: &Algorithm) -> String {
     translate(&slug(algorithm.id), &[])
 }
 
 /// Returns a system's short description, or its message id if it has none.
-pub fn system_summary(algorithm: &Algorithm) -> String {
+pub(crate) fn system_summary(algorithm: &Algorithm) -> String {
     translate(&format!("{}.summary", slug(algorithm.id)), &[])
 }
 
@@ -71,26 +71,26 @@ pub fn param_zero(algorithm: &Algorithm, id: &str) -> Option<String> {
     find(algorithm, &format!("param-{}.zero", slug(id)))
 }
 
-pub fn param(algorithm: &Algorithm, param: &Param) -> String {
+pub(crate) fn param(algorithm: &Algorithm, param: &Param) -> String {
     literal_or_message(param.label, algorithm, &format!("param-{}", slug(param.id)))
 }
 
-pub fn param_help(algorithm: &Algorithm, param: &Param) -> String {
+pub(crate) fn param_help(algorithm: &Algorithm, param: &Param) -> String {
     literal_or_message(param.help, algorithm, &format!("param-{}.help", slug(param.id)))
 }
 
-pub fn param_unit(algorithm: &Algorithm, param: &Param) -> String {
+pub(crate) fn param_unit(algorithm: &Algorithm, param: &Param) -> String {
     literal_or_message(param.unit, algorithm, &format!("param-{}.unit", slug(param.id)))
 }
 
 /// Returns the heading of a parameter's group, or the group's id if it has none.
-pub fn param_group(algorithm: &Algorithm, param: &Param) -> String {
+pub(crate) fn param_group(algorithm: &Algorithm, param: &Param) -> String {
     let heading = find(algorithm, &format!("group-{}", slug(param.group)));
     heading.unwrap_or_else(|| param.group.to_owned())
 }
 
 /// Returns the name of an option of a choice parameter. An unlabeled numeric option is formatted as a number.
-pub fn param_option(algorithm: &Algorithm, param: &Param, (id, label): (&str, &str)) -> String {
+pub(crate) fn param_option(algorithm: &Algorithm, param: &Param, (id, label): (&str, &str)) -> String {
     if label.is_empty() && id.bytes().all(|digit| digit.is_ascii_digit()) {
         return group_digits(id);
     }
@@ -121,7 +121,7 @@ pub fn is_periodic(kind: &MessageKind) -> bool {
 
 /// Like [`message`], but replaces an identifier from the product's source, such as `GossipDigestAck2`, with the
 /// message's purpose.
-pub fn plain_message(algorithm: &Algorithm, kind: &MessageKind) -> String {
+pub(crate) fn plain_message(algorithm: &Algorithm, kind: &MessageKind) -> String {
     let is_plain = kind.label.starts_with(|first: char| first.is_ascii_uppercase())
         && kind.label.chars().skip(1).all(|next| next.is_ascii_lowercase() || " -?'".contains(next));
     if is_plain || registry::capabilities(algorithm.pattern.id, algorithm.id).has_verbatim_messages {
@@ -141,12 +141,6 @@ pub fn plain_message(algorithm: &Algorithm, kind: &MessageKind) -> String {
     translate(id, &[])
 }
 
-/// Like [`message`], but takes the kind's index. Returns "message" if that is out of range.
-pub fn message_by_index(algorithm: &Algorithm, kind: u8) -> String {
-    let declared = algorithm.messages.get(usize::from(kind));
-    declared.map_or_else(|| "message".to_owned(), |kind| message(algorithm, kind))
-}
-
 pub fn series(algorithm: &Algorithm, series: &Series) -> String {
     find(algorithm, &format!("series-{}", slug(series.id))).unwrap_or_default()
 }
@@ -156,13 +150,13 @@ pub fn series_unit(algorithm: &Algorithm, series: &Series) -> String {
 }
 
 /// Returns the name of a timeline lane, falling back to the name of the series with the same id.
-pub fn lane(algorithm: &Algorithm, (id, label): (&str, &str)) -> String {
+pub(crate) fn lane(algorithm: &Algorithm, (id, label): (&str, &str)) -> String {
     let name = literal_or_message(label, algorithm, &format!("lane-{}", slug(id)));
     if name.is_empty() { find(algorithm, &format!("series-{}", slug(id))).unwrap_or_default() } else { name }
 }
 
 /// Returns a plot's labels: the y axis, the x axis, and the theoretical curve.
-pub fn plot(algorithm: &Algorithm, id: &str) -> [String; 3] {
+pub(crate) fn plot(algorithm: &Algorithm, id: &str) -> [String; 3] {
     ["", ".along", ".theory"]
         .map(|attribute| find(algorithm, &format!("plot-{}{attribute}", slug(id))).unwrap_or_default())
 }
@@ -183,19 +177,12 @@ pub(crate) fn action_entry(algorithm: &Algorithm, action: &netsplit_scenario::Ac
     text::has_message(&id).then(|| translate(&id, &args))
 }
 
-/// Returns the one-word name of a system's operator action, for a small button. This is the message's
-/// `.short` attribute, which most actions do not have.
-pub fn short_action(algorithm_id: &str, action_id: &str) -> Option<String> {
-    let algorithm = registry::index().find(|entry| entry.id == algorithm_id)?.record();
-    find(algorithm, &format!("action-{}.short", slug(action_id)))
-}
-
-pub fn preset(algorithm: &Algorithm, preset: &Preset) -> String {
+pub(crate) fn preset(algorithm: &Algorithm, preset: &Preset) -> String {
     find(algorithm, &format!("preset-{}", slug(preset.id))).unwrap_or_default()
 }
 
 /// Returns a preset's one-sentence description.
-pub fn preset_summary(algorithm: &Algorithm, preset: &Preset) -> String {
+pub(crate) fn preset_summary(algorithm: &Algorithm, preset: &Preset) -> String {
     find(algorithm, &format!("preset-{}.summary", slug(preset.id))).unwrap_or_default()
 }
 

@@ -82,7 +82,7 @@ pub fn render_localized(text: String) -> String {
 }
 
 /// Like [`render_localized`], but always in English, which is how documents refer to captions and values.
-pub fn render_localized_in_english(text: String) -> String {
+pub(crate) fn render_localized_in_english(text: String) -> String {
     let Some(message) = Localized::parse(&text) else { return text };
     let english = find(&format!("{}.en", message.id())).or_else(|| find(message.id()));
     render_message(message, english, &numbers::ENGLISH)
@@ -128,7 +128,7 @@ pub fn language() -> String {
 }
 
 /// Like [`translate_label`], but always in English, which is how documents refer to states and facts.
-pub fn english_label(id: &str) -> String {
+pub(crate) fn english_label(id: &str) -> String {
     lookup(&format!("{id}.en")).unwrap_or_else(|| translate_label(id))
 }
 

@@ -12,7 +12,7 @@
 
 pub mod breakpoint_choices;
 pub mod causality;
-pub mod charts;
+pub(crate) mod charts;
 pub mod code;
 pub mod design;
 pub mod event_log;

@@ -17,7 +17,7 @@ const EVENT_BUDGET: u64 = 1 << 20;
 
 /// Returns the frame with the most messages in flight shortly after the first fault or action. Leaves the
 /// cursor at the end of the searched period.
-pub fn seek_to_thumbnail(experiment: &mut Experiment) -> Frame {
+pub(crate) fn seek_to_thumbnail(experiment: &mut Experiment) -> Frame {
     let from = first_scheduled_time(&experiment.scenario)
         .map_or(default_opening_time(&experiment.scenario), |first| first + SEARCH_DELAY);
     let from = from.min(experiment.duration().saturating_sub(SEARCH_DURATION));

@@ -14,7 +14,7 @@ pub mod code;
 pub mod design;
 pub mod experiment;
 pub mod import;
-pub mod instance;
+pub(crate) mod instance;
 pub(crate) mod kubernetes;
 pub(crate) mod monitoring;
 pub mod monitors;

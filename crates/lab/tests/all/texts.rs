@@ -1,28 +1,12 @@
 //! How messages, numbers and labels are rendered in English.
 
 use netsplit_lab::catalog::defaults::default_scenario;
+use netsplit_lab::i18n::labels;
 use netsplit_lab::i18n::numbers::{format_duration, format_time};
 use netsplit_lab::i18n::text::*;
-use netsplit_lab::i18n::{labels, text};
 use netsplit_lab::run::experiment::Experiment;
 use netsplit_protocols::registry;
 use netsplit_sim::view::{Text, localized};
-
-#[test]
-fn headline_and_detail_add_up_to_the_sentence() {
-    let lost_writes = |count: u64, more: u64| {
-        Text::new("lost-writes").with("count", count).with("which", "x = 1".to_owned()).with("more", more)
-    };
-    let unreachable = Text::new("unreached").with("key", "x".to_owned()).with("count", 7u64);
-    for message in [lost_writes(1, 0), lost_writes(5, 3), unreachable] {
-        let part =
-            |name| text::render_attribute(&message, name, |_| String::new()).expect("the attribute exists");
-        assert_eq!(
-            format!("{}: {}", part("headline"), part("detail")),
-            text::render_text(&message, |_| String::new())
-        );
-    }
-}
 
 #[test]
 fn only_localized_text_is_translated() {

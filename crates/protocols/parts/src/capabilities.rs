@@ -1,13 +1,13 @@
 //! Declares what a system can do, so that shared code never has to ask which system it is.
 //!
-//! Each system exports one [`Capabilities`] as `CAPABILITIES`, which covers all of its algorithms, and one
+//! Each system declares one [`Capabilities`] as `CAPABILITIES`, which covers all of its algorithms, and one
 //! [`Vocabulary`] as `VOCABULARY`.
 //!
 //! ```
 //! use netsplit_parts::capabilities::{Capabilities, FeaturedAction, FirstDifference};
 //!
 //! // A batch job has no clients, and its most instructive setting is the shuffle service.
-//! pub static CAPABILITIES: Capabilities = Capabilities {
+//! static CAPABILITIES: Capabilities = Capabilities {
 //!     accepts_clients: false,
 //!     accepts_operations: false,
 //!     featured_actions: &[FeaturedAction::new("kill_executor")],

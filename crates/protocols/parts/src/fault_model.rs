@@ -2,13 +2,13 @@
 //!
 //! A promise's [`Condition`]s say which kinds of fault can excuse a violation. The [`FaultModel`] says which nodes
 //! such a fault has to touch, and for how long it excuses unanswered requests after it has ended. Each system
-//! exports one as `FAULT_MODEL`, which covers all of its algorithms.
+//! declares one as `FAULT_MODEL`, which covers all of its algorithms.
 //!
 //! ```
 //! use netsplit_parts::fault_model::{Dependency, FaultModel, minority};
 //!
 //! // Only the servers store data, and requests are answered while a majority of them is up.
-//! pub static FAULT_MODEL: FaultModel = FaultModel {
+//! static FAULT_MODEL: FaultModel = FaultModel {
 //!     dependencies: &[Dependency::disks(&["server"]), Dependency::liveness(&["server"]).tolerating(minority)],
 //!     failure_timeout: &["election"],
 //!     ..FaultModel::DEFAULT

@@ -48,7 +48,7 @@ impl<M> Envelope<M> {
 }
 
 /// The offset that [`Envelope`] adds to the kind of a server message.
-pub const FIRST_SERVER_KIND: u8 = 2;
+const FIRST_SERVER_KIND: u8 = 2;
 
 impl<M: Message> Message for Envelope<M> {
     fn kind(&self) -> u8 {

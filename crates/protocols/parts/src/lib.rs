@@ -26,10 +26,10 @@
 //!    disk syncs, and reaches the outside world only through its [`Context`](netsplit_sim::node::Context).
 //!    Use [`roles!`] if the system has several kinds of node, and [`host`] to add clients.
 //! 3. **Describe the system in an [`Algorithm`](record::Algorithm) record,** and list the record in the
-//!    crate's `RECORDS`. The page, the command line and the shared tests learn everything from it.
+//!    crate's [`SYSTEM`](record::System). The page, the command line and the shared tests learn everything from it.
 //! 4. **State its [promises](record::Algorithm::promises),** and check its
 //!    [invariants](record::Invariant) in a [`Watch`](netsplit_sim::watch::Watch). Export a
-//!    [`FAULT_MODEL`](fault_model) that says which nodes they depend on, and how long recovery takes. Also export
+//!    [`FAULT_MODEL`](fault_model) that says which nodes they depend on, and how long recovery takes. Also declare
 //!    its [`CAPABILITIES` and `VOCABULARY`](capabilities).
 //! 5. **Write its [texts](#texts)** in `en.ftl`, and a [narrator](narration) that explains its waits and decisions.
 //! 6. **Add [planted bugs](#planted-bugs)** for learners to find.

@@ -17,9 +17,21 @@ use netsplit_sim::time::{MILLISECOND, SECOND};
 use netsplit_sim::view::Text;
 
 use crate::aliases::Alias;
+use crate::capabilities::{Capabilities, Vocabulary};
+use crate::fault_model::FaultModel;
 use crate::node_roles::{CLIENT, SERVER};
 use crate::operations::Object;
 use crate::workload::Workload;
+
+/// Everything that a system's crate declares. The crate exports it as `SYSTEM`, which must be a `const`, so that the
+/// page can list the records without downloading the rest.
+pub struct System {
+    /// The system's algorithms. The other fields cover all of them.
+    pub records: &'static [&'static Algorithm],
+    pub fault_model: &'static FaultModel,
+    pub capabilities: &'static Capabilities,
+    pub vocabulary: &'static Vocabulary,
+}
 
 /// A system's record: everything that frontends need in order to present, configure and run it.
 ///

@@ -54,7 +54,7 @@ impl StabilityTracker {
     }
 
     /// Returns true on the first call after each reset, so that a lasting violation is reported only once.
-    pub fn should_report(&mut self) -> bool {
+    fn should_report(&mut self) -> bool {
         !std::mem::replace(&mut self.reported, true)
     }
 

@@ -48,7 +48,7 @@ impl PartDecl {
     }
 
     /// Returns whether a stream processor can read from the system and write to it.
-    pub fn is_topic(&self) -> bool {
+    pub(crate) fn is_topic(&self) -> bool {
         self.has_connectors
     }
 

@@ -34,7 +34,7 @@ pub(crate) mod wiring;
 pub(crate) use catalog::leave_out_defaults;
 pub use catalog::{DesignCatalog, PartDecl};
 pub use netsplit_wiring::{Category, StepKind, is_write_endpoint, ranges};
-pub use nodes::{DesignNodes, PartNodes};
+pub use nodes::DesignNodes;
 pub use objectives::{Metric, Objective};
 pub use part::Part;
 pub use provenance::{Mark, Marks, Origin};

@@ -110,7 +110,7 @@ fn describe_fields(mut schema: Value) -> Value {
 }
 
 /// Returns the schema of a parameter's value.
-pub fn param_schema(decl: &ParamDecl) -> Value {
+fn param_schema(decl: &ParamDecl) -> Value {
     let mut schema = match &decl.kind {
         ParamKind::Bool => json!({"type": "boolean"}),
         ParamKind::Int { min, max } => json!({"type": "integer", "minimum": min, "maximum": max}),

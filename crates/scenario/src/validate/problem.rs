@@ -66,7 +66,7 @@ impl Problems {
     }
 
     /// Returns whether any problem is attributed to a newer version of netsplit.
-    pub fn newer(&self) -> bool {
+    pub(crate) fn newer(&self) -> bool {
         self.list.iter().any(|problem| problem.newer)
     }
 

@@ -81,19 +81,10 @@ pub struct StepOutput<M, T> {
     pub sent: Vec<(NodeId, M)>,
     /// The timers that it set and did not cancel, each as `(delay, timer)`.
     pub timers_set: Vec<(Nanos, T)>,
-    /// The number of disk writes that it made.
-    pub written: u64,
     /// The number of syncs that it requested.
     pub syncs: usize,
     /// The notes that it recorded.
     pub notes: Vec<Text>,
-}
-
-impl<M, T> StepOutput<M, T> {
-    /// Returns the timers that the node set and did not cancel, each as `(delay, timer)`.
-    pub fn timers(&self) -> &[(Nanos, T)] {
-        &self.timers_set
-    }
 }
 
 impl<N: Node> Bench<N> {
@@ -123,16 +114,8 @@ impl<N: Node> Bench<N> {
         handler: impl FnOnce(&mut N, &N::Disk, &mut Ctx<'_, N>),
     ) -> StepOutput<N::Message, N::Timer> {
         let Cluster { core, nodes } = &mut self.cluster;
-        let (writes_before, _) = core.write_counts(self.me);
         nodes.run_handler_with_disk(core, self.me.0, handler);
-        let (writes_after, _) = core.write_counts(self.me);
-        let mut output = StepOutput {
-            sent: Vec::new(),
-            timers_set: Vec::new(),
-            written: writes_after - writes_before,
-            syncs: 0,
-            notes: Vec::new(),
-        };
+        let mut output = StepOutput { sent: Vec::new(), timers_set: Vec::new(), syncs: 0, notes: Vec::new() };
         while let Some((at, slot)) = core.queue.pop(Nanos::MAX) {
             let event = core.slots[slot as usize];
             let payload = std::mem::replace(

@@ -174,11 +174,11 @@ impl Engine<'_> {
         state.up = true;
         state.refresh_flags(&self.core.link_effects);
         state.is_powered_off = false;
-        state.incarnation_key = draw::join(state.node_key, u64::from(state.incarnation()) + 1);
+        state.incarnation_key = draw::join(state.node_key, u64::from(state.incarnation) + 1);
         state.started_at = self.core.machines[index].clock.monotonic(self.core.now);
         self.core.record(Kind::Start, &Event { node, cause, ..Event::default() });
         self.core.observe(NodeId(node), ObservationKind::Started);
-        if self.core.nodes[index].incarnation() > 0 {
+        if self.core.nodes[index].incarnation > 0 {
             self.core.resolve_half_open(NodeId(node));
         }
         let was_off = std::mem::take(&mut self.core.machines[index].was_off);

@@ -199,7 +199,7 @@ impl Member {
         let node = self.wiring.hosts.iter().position(|other| *other == host);
         let node = node.expect("a node that signals a member hosts one of its nodes");
         let token = self.store(self.wiring.clients.len(), body, front.now);
-        let incarnation = self.simulation.core().nodes[node].incarnation();
+        let incarnation = self.simulation.core().nodes[node].incarnation;
         self.deliver(NodeId(node as u32), incarnation, Inbound::MemberSignal(Signal { words, token }), front);
     }
 
@@ -214,7 +214,7 @@ impl Member {
             if call.function == Function::Call { (token, call.key) } else { (call.key, token) };
         let Call { ticket, function, server, .. } = call;
         // The client has had the same faults as its host, so their incarnations are equal.
-        let incarnation = front.nodes[caller.index()].incarnation();
+        let incarnation = front.nodes[caller.index()].incarnation;
         let operation = Inbound::Operation { ticket, function, key, value, server, query_time };
         self.deliver(node, incarnation, operation, front);
     }
@@ -275,7 +275,7 @@ impl Member {
                 self.send_to_host(node, Input::Returned { ticket, outcome, value: None }, front);
             }
             Outbound::Delegate { job, token, container } => {
-                let incarnation = self.simulation.core().nodes[node.index()].incarnation();
+                let incarnation = self.simulation.core().nodes[node.index()].incarnation;
                 let id = JobId { member, node: node.0, incarnation, number: job, container };
                 self.send_to_host(node, Input::Job { id, body: self.body(token) }, front);
             }
@@ -288,7 +288,7 @@ impl Member {
                     at: self.simulation.now() + HANDOVER,
                     node: host,
                     // A server that has exited on its own is ahead of its stand-in in incarnations.
-                    incarnation: front.nodes[host.index()].incarnation(),
+                    incarnation: front.nodes[host.index()].incarnation,
                     input: Inbound::HostSignal { member, words, body: self.timed_body(token) },
                     source: self.latest_event(),
                 });
@@ -342,7 +342,7 @@ impl Member {
         front.deliver(Delivery {
             at: core.now + HANDOVER,
             node: self.wiring.hosts[node.index()],
-            incarnation: core.nodes[node.index()].incarnation(),
+            incarnation: core.nodes[node.index()].incarnation,
             input,
             source: self.latest_event(),
         });

@@ -35,13 +35,14 @@ use crate::time::{MICROSECOND, Nanos};
 use crate::view::{ClusterView, Detail, KeyLocation, NodeView, StoredData};
 use crate::watch::Violation;
 
-pub use exchange::{Body, Call, Finished, Input, JobId};
+pub(crate) use exchange::Finished;
+pub use exchange::{Body, Call, Input, JobId};
 pub use member::{Member, Wiring, set_cores};
 pub use replay::Feed;
 pub(crate) use signal::SIGNAL_ACTION;
 pub use signal::{Signal, Words};
-pub use utilization::Utilization;
-pub use waits::QueueWait;
+use utilization::Utilization;
+use waits::QueueWait;
 
 /// The time that a call or a result takes to pass between the front and a member, within one process.
 pub const HANDOVER: Nanos = MICROSECOND;

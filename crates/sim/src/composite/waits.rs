@@ -70,7 +70,7 @@ impl Waits {
                 let Some(message) = tail.filter(|message| message.cause == core.events) else { return };
                 let wait =
                     QueueWait { ticket, server, arrived: core.now, dequeued: Nanos::MAX, served: Nanos::MAX };
-                let incarnation = core.nodes[server.index()].incarnation();
+                let incarnation = core.nodes[server.index()].incarnation;
                 self.queued.insert(core.events, Queued { wait, demand: message.aux, incarnation });
             }
             Kind::Served => {
@@ -81,7 +81,7 @@ impl Waits {
             // A crash empties the queue.
             Kind::Schedule | Kind::Start => self
                 .queued
-                .retain(|_, call| call.incarnation == core.nodes[call.wait.server.index()].incarnation()),
+                .retain(|_, call| call.incarnation == core.nodes[call.wait.server.index()].incarnation),
             _ => {}
         }
     }

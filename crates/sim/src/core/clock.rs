@@ -12,7 +12,7 @@ use crate::time::Nanos;
 ///
 /// Changing the rate does not reschedule timers that are already set.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Clock {
+pub(crate) struct Clock {
     base_true: Nanos,
     base_local: Nanos,
     /// How fast the clock runs, in parts per billion. Negative if it runs slow.

@@ -147,7 +147,7 @@ impl Core {
             let upcoming = event.kind == EventKind::Synced && event.at >= self.now;
             upcoming
                 && event.node == node.0
-                && event.incarnation == state.incarnation()
+                && event.incarnation == state.incarnation
                 && !state.is_disk_stalled
         };
         self.slots.iter().filter(is_pending_sync).map(|event| event.at).min()

@@ -17,7 +17,7 @@ impl Core {
     pub(crate) fn check_runnable(&mut self, slot: u32) -> bool {
         let event = &self.slots[slot as usize];
         let state = &self.nodes[event.node as usize];
-        if event.incarnation == state.incarnation() && state.runnable {
+        if event.incarnation == state.incarnation && state.runnable {
             return true;
         }
         self.park_or_discard(slot);
@@ -30,7 +30,7 @@ impl Core {
     fn park_or_discard(&mut self, slot: u32) {
         let event = &self.slots[slot as usize];
         let state = &self.nodes[event.node as usize];
-        if event.incarnation == state.incarnation() && state.up {
+        if event.incarnation == state.incarnation && state.up {
             self.machines[event.node as usize].parked.push(slot);
         } else {
             self.release(slot);

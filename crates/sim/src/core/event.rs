@@ -230,7 +230,7 @@ impl Core {
         self.free_slot = event.next;
         event.kind = EventKind::Timer;
         event.node = node.0;
-        event.incarnation = state.incarnation();
+        event.incarnation = state.incarnation;
         event.cause = self.events;
         let id = TimerId { slot, generation: event.generation };
         self.queue.push(self.now.saturating_add(delay), slot);
@@ -268,7 +268,7 @@ impl Core {
     /// Builds an event for the node's current incarnation, caused by the event that is being handled.
     #[inline(always)]
     pub(super) fn local_event(&self, kind: EventKind, node: NodeId) -> Event {
-        let incarnation = self.nodes[node.index()].incarnation();
+        let incarnation = self.nodes[node.index()].incarnation;
         Event { kind, node: node.0, incarnation, cause: self.events, ..Event::BLANK }
     }
 }

@@ -43,7 +43,8 @@ use stream::Stream;
 
 pub use effects::LinkEffect;
 pub(crate) use event::{Event, EventKind};
-pub use node_state::{NodeMeta, NodeState};
+pub use node_state::NodeMeta;
+use node_state::NodeState;
 pub use send::InFlight;
 
 /// Marks the absence of a slot or node number.

@@ -64,7 +64,7 @@ impl NodeMeta {
     }
 
     /// Returns this node's keepalive timeout for connections to peers with the given role.
-    pub fn keepalive_timeout(&self, peer_role: u8) -> Option<Nanos> {
+    pub(crate) fn keepalive_timeout(&self, peer_role: u8) -> Option<Nanos> {
         self.keepalive_timeouts.iter().find(|(role, _)| *role == peer_role).map(|(_, timeout)| *timeout)
     }
 }
@@ -145,12 +145,6 @@ impl NodeState {
     /// Returns true if a pause fault is active on the node.
     pub fn paused(&self) -> bool {
         self.pauses > 0
-    }
-
-    /// Returns the incarnation number: 0 at first, and one more each time the process ends.
-    #[inline]
-    pub fn incarnation(&self) -> u32 {
-        self.incarnation
     }
 
     /// Recomputes `runnable` and `unobstructed`. Call it whenever an incarnation or a fault starts or ends.

@@ -73,7 +73,7 @@ impl Core {
         event.kind = EventKind::Served;
         event.cause = self.events;
         event.aux = demand;
-        event.incarnation = state.incarnation();
+        event.incarnation = state.incarnation;
         if query_time.is_some() {
             workers::enqueue(&mut self.slots, state, &mut self.machines[node.index()], slot);
         } else {

@@ -63,7 +63,7 @@ impl Core {
         let event = &mut self.slots[slot as usize];
         event.on_stream = true;
         event.retries = u8::from(cut);
-        event.incarnation = self.nodes[to.index()].incarnation();
+        event.incarnation = self.nodes[to.index()].incarnation;
         event.epoch = stream.epoch;
         event.position = stream.sent;
         event.aux = 0;
@@ -109,7 +109,7 @@ impl Core {
         let from = NodeId(event.peer);
         let to = NodeId(event.node);
         let receiver = &self.nodes[to.index()];
-        let receiver_alive = receiver.up && event.incarnation == receiver.incarnation();
+        let receiver_alive = receiver.up && event.incarnation == receiver.incarnation;
         let unreachable = cut || (!receiver.up && receiver.is_powered_off);
         let paused = receiver.paused();
         let now = self.now;

@@ -110,7 +110,7 @@ impl Core {
         let is_local = |(_, slot): &(Nanos, u32)| {
             let event = &self.slots[*slot as usize];
             matches!(event.kind, EventKind::Timer | EventKind::Synced)
-                && (event.node, event.incarnation) == (node.0, self.nodes[node.index()].incarnation())
+                && (event.node, event.incarnation) == (node.0, self.nodes[node.index()].incarnation)
         };
         overdue.chain(std::iter::from_fn(|| queue.pop(Nanos::MAX))).filter(is_local).collect()
     }

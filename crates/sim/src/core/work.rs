@@ -151,7 +151,7 @@ impl Core {
     pub(crate) fn stop_work(&mut self, node: NodeId, work: WorkId) -> bool {
         let machine = &mut self.machines[node.index()];
         let event = &mut self.slots[work.slot as usize];
-        let incarnation = self.nodes[node.index()].incarnation();
+        let incarnation = self.nodes[node.index()].incarnation;
         let is_current =
             event.generation == work.generation && event.node == node.0 && event.incarnation == incarnation;
         if !is_current || !matches!(event.kind, EventKind::JobDone | EventKind::SharedJob) {

@@ -59,7 +59,7 @@ impl Core {
 /// Starts processing a message, and returns the time at which the worker finishes.
 #[inline(always)]
 fn start_service(event: &mut Event, state: &NodeState, machine: &Machine, now: Nanos) -> Nanos {
-    event.incarnation = state.incarnation();
+    event.incarnation = state.incarnation;
     let demand = event.aux;
     now.saturating_add(apply_slowdown(state, machine, demand))
 }

@@ -15,7 +15,7 @@ use crate::view::Text;
 ///
 /// The [`Core`] is not generic, so it identifies an event only by its slot number. Protocols do not need this
 /// trait.
-pub trait Sink<M, T, W> {
+pub(crate) trait Sink<M, T, W> {
     /// Sends a message, stores it in the slot that the core assigns, and returns that slot.
     fn send(&mut self, core: &mut Core, from: NodeId, to: NodeId, message: M) -> u32;
     /// Stores a timer's value in a slot.
@@ -62,11 +62,6 @@ impl<M: Message, T: Copy, W> Context<'_, M, T, W> {
     #[expect(clippy::misnamed_getters, reason = "a protocol must not be able to tell twins apart")]
     pub fn me(&self) -> NodeId {
         self.identity
-    }
-
-    /// Like [`Context::me`], but tells [twins](crate::twins) apart. Use it only for display.
-    pub fn physical_node(&self) -> NodeId {
-        self.me
     }
 
     /// In [`Node::receive`], returns which of two [twins](crate::twins) sent the message. Use it only for display.

@@ -8,7 +8,7 @@ pub struct Chain {
     /// The title, such as "Block tree".
     pub title: String,
     /// A remark after the title.
-    pub subtitle: String,
+    pub(crate) subtitle: String,
     /// The blocks, in ascending order of height. Heights that no block has are drawn as a gap.
     pub blocks: Vec<Block>,
     /// A switch from one branch to another.

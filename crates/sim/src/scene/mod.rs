@@ -77,7 +77,7 @@ pub use machine::{Machine, Process};
 pub use map::{Arrangement, Flow, FlowKind, Group, NodeLabel, Outline, Stripe, StripeCell};
 pub use panels::{Bar, EventTime, Panel, TimeWindow};
 pub use pipeline::{Dataflow, Edge, Phase, Queue, Tray};
-pub use shared::Shared;
+use shared::Shared;
 pub use space_time::SpaceTime;
 pub use stream::{Channel, ChannelItem, Operator, StreamGraph, StreamTask};
 pub use style::{Chip, Fill, Note, Tone};

@@ -77,7 +77,7 @@ pub struct Dataflow {
     /// The title, such as "Query 17".
     pub title: String,
     /// A remark after the title.
-    pub subtitle: String,
+    pub(crate) subtitle: String,
     pub phases: Vec<Phase<Chip>>,
     /// The dependencies.
     pub edges: Vec<Edge>,

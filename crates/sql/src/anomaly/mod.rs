@@ -41,16 +41,6 @@ pub enum Kind {
 }
 
 impl Kind {
-    pub const ALL: &[Self] = &[
-        Self::DirtyRead,
-        Self::LostUpdate,
-        Self::NonRepeatableRead,
-        Self::Phantom,
-        Self::ReadSkew,
-        Self::WriteSkew,
-        Self::ReadOnly,
-    ];
-
     /// Returns the name in `snake_case`.
     pub const fn id(self) -> &'static str {
         match self {
@@ -132,7 +122,7 @@ impl Anomaly {
     }
 
     /// Returns whether a transaction takes part in it.
-    pub fn involves(&self, txn: TxnId) -> bool {
+    fn involves(&self, txn: TxnId) -> bool {
         self.cycle.iter().any(|edge| edge.from == txn || edge.to == txn)
     }
 

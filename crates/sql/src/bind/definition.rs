@@ -8,7 +8,7 @@ use crate::table::Generation;
 use crate::value::Type;
 use crate::{Error, MAX_COLUMNS, MAX_UNIQUE_CONSTRAINTS, Product, Table};
 
-pub fn table(definition: &Definition, product: Product) -> Result<Table, Error> {
+pub(crate) fn table(definition: &Definition, product: Product) -> Result<Table, Error> {
     if definition.columns.len() > MAX_COLUMNS || definition.unique.len() > MAX_UNIQUE_CONSTRAINTS {
         return Err(Error::TableTooWide);
     }
@@ -48,7 +48,7 @@ pub fn table(definition: &Definition, product: Product) -> Result<Table, Error> 
 }
 
 /// The table with further constraints.
-pub fn constrained(old: &Table, added: &Definition, product: Product) -> Result<Table, Error> {
+pub(crate) fn constrained(old: &Table, added: &Definition, product: Product) -> Result<Table, Error> {
     let mut definition = old.source.clone();
     if old.is_example {
         return Err(Error::unsupported("ALTER TABLE t"));

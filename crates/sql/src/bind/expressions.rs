@@ -10,7 +10,7 @@ use crate::{Error, Product, Table, Value};
 const TODAY: &str = "2025-01-01";
 
 #[derive(Clone, Copy)]
-pub struct Binder<'a> {
+pub(crate) struct Binder<'a> {
     pub table: &'a Table,
     pub alias: Option<&'a str>,
     /// The name of the proposed row, in an upsert's `SET` list.
@@ -21,7 +21,7 @@ pub struct Binder<'a> {
 }
 
 impl Binder<'_> {
-    pub fn condition(&self, condition: &Condition) -> Result<Condition, Error> {
+    pub(crate) fn condition(&self, condition: &Condition) -> Result<Condition, Error> {
         let all =
             |terms: &[Condition]| terms.iter().map(|term| self.condition(term)).collect::<Result<_, _>>();
         Ok(match condition {
@@ -33,7 +33,7 @@ impl Binder<'_> {
         })
     }
 
-    pub fn expression(&self, expr: &Expr) -> Result<Expr, Error> {
+    pub(crate) fn expression(&self, expr: &Expr) -> Result<Expr, Error> {
         let number = |operand| match self.expression(operand)? {
             date if matches!(date.kind(self.product), Some(Type::Date | Type::Timestamp)) => {
                 Err(Error::unsupported("date + …"))
@@ -69,7 +69,7 @@ impl Binder<'_> {
     }
 
     /// Binds a value for a column. A text column takes any value.
-    pub fn assignable(&self, expr: &Expr, column: &Column) -> Result<Expr, Error> {
+    pub(crate) fn assignable(&self, expr: &Expr, column: &Column) -> Result<Expr, Error> {
         let expr = self.expression(expr)?;
         if matches!(column.kind, Type::Text(..)) { Ok(expr) } else { self.coerce(expr, column.kind) }
     }

@@ -5,7 +5,7 @@ mod expressions;
 
 use std::sync::Arc;
 
-pub use definition::{constrained, table};
+pub(crate) use definition::{constrained, table};
 use expressions::Binder;
 
 use crate::condition::Condition;
@@ -18,7 +18,7 @@ use crate::{Error, Product, Table, TableId, Value, syntax};
 const MAX_COMBINATIONS: usize = 1000;
 
 /// `clock` is the number of seconds that `now()` has advanced.
-pub fn query(
+pub(crate) fn query(
     syntax: &syntax::Query,
     table_id: TableId,
     table: &Arc<Table>,
@@ -56,7 +56,7 @@ pub fn query(
 }
 
 /// The values of a `SELECT` without a table.
-pub fn constants(outputs: &[Output], product: Product, clock: u32) -> Result<Vec<Value>, Error> {
+pub(crate) fn constants(outputs: &[Output], product: Product, clock: u32) -> Result<Vec<Value>, Error> {
     let binder =
         Binder { table: &Table::example(), alias: None, proposed: None, product, clock: Some(clock) };
     let evaluate =

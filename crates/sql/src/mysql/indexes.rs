@@ -11,7 +11,7 @@ use crate::{IndexId, TxnId, VersionId};
 
 /// An index record in its present state.
 #[derive(Clone, Debug)]
-pub struct IndexRecord {
+pub(crate) struct IndexRecord {
     pub index: IndexId,
     pub key: Arc<Key>,
     /// False if it is marked as deleted.
@@ -21,30 +21,30 @@ pub struct IndexRecord {
 }
 
 impl IndexRecord {
-    pub fn record(&self) -> Record {
+    pub(crate) fn record(&self) -> Record {
         Record { index: self.index, id: Some(self.key.id) }
     }
 }
 
 #[derive(Clone, Debug, Default)]
-pub struct Indexes {
+pub(crate) struct Indexes {
     /// Each state that a secondary record has had and that was not undone, oldest first.
     changes: Vec<IndexRecord>,
 }
 
 impl Indexes {
-    pub fn change(&mut self, record: IndexRecord) {
+    pub(crate) fn change(&mut self, record: IndexRecord) {
         self.changes.push(record);
     }
 
     /// Undoes the last change that a version made to a secondary index, and returns it.
-    pub fn undo(&mut self, version: VersionId) -> Option<IndexRecord> {
+    pub(crate) fn undo(&mut self, version: VersionId) -> Option<IndexRecord> {
         let position = self.changes.iter().rposition(|change| change.version == version)?;
         Some(self.changes.remove(position))
     }
 
     /// All records of an index, in order.
-    pub fn records(&self, store: &Store, index: IndexId) -> Vec<IndexRecord> {
+    pub(crate) fn records(&self, store: &Store, index: IndexId) -> Vec<IndexRecord> {
         let table = &store.catalog.tables[index.table];
         if index.number == 0 {
             let record = |key: &Arc<Key>, version| IndexRecord {
@@ -60,21 +60,26 @@ impl Indexes {
         table.keys[index.number].iter().filter_map(latest).cloned().collect()
     }
 
-    pub fn get(&self, store: &Store, record: Record) -> Option<IndexRecord> {
+    pub(crate) fn get(&self, store: &Store, record: Record) -> Option<IndexRecord> {
         self.records(store, record.index).into_iter().find(|other| other.record() == record)
     }
 
-    pub fn first_above(&self, store: &Store, index: IndexId, position: &Position) -> Option<IndexRecord> {
+    pub(crate) fn first_above(
+        &self,
+        store: &Store,
+        index: IndexId,
+        position: &Position,
+    ) -> Option<IndexRecord> {
         self.records(store, index).into_iter().find(|record| position.is_below(&record.key.ranks))
     }
 
     /// The record that has the gap around a position below it.
-    pub fn successor(&self, store: &Store, index: IndexId, position: &Position) -> Record {
+    pub(crate) fn successor(&self, store: &Store, index: IndexId, position: &Position) -> Record {
         Record { index, id: self.first_above(store, index, position).map(|record| record.key.id) }
     }
 
     /// The open transaction that has changed a record, and therefore has an implicit lock on it.
-    pub fn writer(&self, store: &Store, record: Record) -> Option<TxnId> {
+    pub(crate) fn writer(&self, store: &Store, record: Record) -> Option<TxnId> {
         Some(store.versions[self.get(store, record)?.version].xmin).filter(|&txn| store.is_active(txn))
     }
 }

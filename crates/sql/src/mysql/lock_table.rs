@@ -11,28 +11,28 @@ use crate::store::Store;
 use crate::{IndexId, LockMode, MAX_SESSIONS, TableId, TxnId};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Record {
+pub(crate) struct Record {
     pub index: IndexId,
     /// `None` is the supremum, which stands for the gap after the last record.
     pub id: Option<i32>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Span {
+pub(crate) enum Span {
     Record,
     Gap,
     NextKey,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Request {
+pub(crate) struct Request {
     pub txn: TxnId,
     pub mode: LockMode,
     pub span: Span,
 }
 
 impl Request {
-    pub fn exclusive_record(txn: TxnId) -> Self {
+    pub(crate) fn exclusive_record(txn: TxnId) -> Self {
         Self { txn, mode: LockMode::Exclusive, span: Span::Record }
     }
 
@@ -62,7 +62,7 @@ struct Entry {
 }
 
 #[derive(Clone, Debug, Default)]
-pub struct LockTable {
+pub(crate) struct LockTable {
     /// The granted entries, newest first, and then the waiting ones, oldest first.
     entries: Vec<Entry>,
     /// The intention locks on tables. They never conflict, but they add to a transaction's weight.
@@ -73,7 +73,7 @@ pub struct LockTable {
 }
 
 impl LockTable {
-    pub fn lock_table(&mut self, txn: TxnId, table: TableId, mode: LockMode) {
+    pub(crate) fn lock_table(&mut self, txn: TxnId, table: TableId, mode: LockMode) {
         if ![mode, LockMode::Exclusive].iter().any(|&held| self.intentions.contains(&(txn, table, held))) {
             self.intentions.push((txn, table, mode));
         }
@@ -83,7 +83,7 @@ impl LockTable {
         self.entries.iter().filter(move |entry| entry.records.contains(&record))
     }
 
-    pub fn granted(&self, record: Record) -> impl DoubleEndedIterator<Item = Request> {
+    pub(crate) fn granted(&self, record: Record) -> impl DoubleEndedIterator<Item = Request> {
         self.queue(record).filter(|entry| entry.blocker.is_none()).map(|entry| entry.request)
     }
 
@@ -97,7 +97,7 @@ impl LockTable {
     }
 
     /// The owner of the first lock that a new request has to wait for.
-    pub fn blocker_of(&self, request: Request, record: Record) -> Option<TxnId> {
+    pub(crate) fn blocker_of(&self, request: Request, record: Record) -> Option<TxnId> {
         let holds_record =
             |mode| self.held(Request { mode, span: Span::Record, ..request }, record).is_some();
         if request.mode != LockMode::InsertIntention && holds_record(request.mode) {
@@ -115,14 +115,14 @@ impl LockTable {
     }
 
     /// Waits for conflicting locks, but takes no lock if there are none.
-    pub fn await_turn(&mut self, request: Request, record: Record) -> Result<(), Stop> {
+    pub(crate) fn await_turn(&mut self, request: Request, record: Record) -> Result<(), Stop> {
         let Some(blocker) = self.blocker_of(request, record) else { return Ok(()) };
         self.create(request, record, Some(blocker));
         Err(Stop::Blocked)
     }
 
     /// Locks a record for a write that leaves an implicit lock. It needs an entry only if it passes a waiter.
-    pub fn lock_implicitly(&mut self, txn: TxnId, record: Record) -> Result<(), Stop> {
+    pub(crate) fn lock_implicitly(&mut self, txn: TxnId, record: Record) -> Result<(), Stop> {
         let request = Request::exclusive_record(txn);
         if self.queue(record).any(|entry| request.conflicts_with(entry.request, record)) {
             self.lock(request, record)?;
@@ -131,7 +131,7 @@ impl LockTable {
     }
 
     /// `lock_rec_lock_slow`. Returns whether the lock is new.
-    pub fn lock(&mut self, mut request: Request, record: Record) -> Result<bool, Stop> {
+    pub(crate) fn lock(&mut self, mut request: Request, record: Record) -> Result<bool, Stop> {
         let record_lock = self.held(Request { span: Span::Record, ..request }, record);
         if request.span == Span::NextKey && record_lock.is_some() {
             request.span = Span::Gap;
@@ -145,7 +145,7 @@ impl LockTable {
     }
 
     /// Gives an entry to the implicit lock that a transaction has on a record that it wrote.
-    pub fn make_explicit(&mut self, writer: TxnId, record: Record) {
+    pub(crate) fn make_explicit(&mut self, writer: TxnId, record: Record) {
         let request = Request::exclusive_record(writer);
         if self.held(request, record).is_none() {
             self.add(request, record);
@@ -179,7 +179,7 @@ impl LockTable {
     }
 
     /// Copies the locks on `record` that pass the filter to the gap before `successor`.
-    pub fn inherit(&mut self, record: Record, successor: Record, filter: &dyn Fn(Request) -> bool) {
+    pub(crate) fn inherit(&mut self, record: Record, successor: Record, filter: &dyn Fn(Request) -> bool) {
         for request in self.queue(record).map(|entry| entry.request).collect::<Vec<_>>() {
             if request.mode != LockMode::InsertIntention && filter(request) {
                 self.add(Request { span: Span::Gap, ..request }, successor);
@@ -189,7 +189,7 @@ impl LockTable {
 
     /// Moves a record within its page. Its waiters are queued again on the way there and back (`lock_rec_move`), which
     /// leaves each of them two empty entries.
-    pub fn move_record(&mut self, record: Record) {
+    pub(crate) fn move_record(&mut self, record: Record) {
         let waiting: Vec<_> =
             self.queue(record).filter(|it| it.blocker.is_some()).map(|it| it.request).collect();
         for request in waiting.into_iter().flat_map(|request| [request; 2]) {
@@ -199,7 +199,7 @@ impl LockTable {
     }
 
     /// Drops the locks on a record that no longer exists. Its waiters try again.
-    pub fn remove_record(&mut self, record: Record) {
+    pub(crate) fn remove_record(&mut self, record: Record) {
         for entry in self.entries.iter_mut().filter(|entry| entry.records.contains(&record)) {
             entry.records.retain(|&other| other != record);
             if entry.blocker.is_some() {
@@ -209,21 +209,21 @@ impl LockTable {
         }
     }
 
-    pub fn unlock(&mut self, request: Request, record: Record) {
+    pub(crate) fn unlock(&mut self, request: Request, record: Record) {
         for entry in self.entries.iter_mut().filter(|entry| entry.request == request) {
             entry.records.retain(|&other| other != record);
         }
         self.grant(request.txn, record);
     }
 
-    pub fn cancel_wait(&mut self, txn: TxnId) {
+    pub(crate) fn cancel_wait(&mut self, txn: TxnId) {
         if let Some(entry) = self.waiting(txn) {
             self.release_entry(entry.id);
         }
     }
 
     /// Releases a transaction's entries, newest first.
-    pub fn release(&mut self, txn: TxnId) {
+    pub(crate) fn release(&mut self, txn: TxnId) {
         while let Some(id) = self.entries_of(txn).map(|entry| entry.id).max() {
             self.release_entry(id);
         }
@@ -260,7 +260,7 @@ impl LockTable {
         }
     }
 
-    pub fn wake(&mut self) -> Option<TxnId> {
+    pub(crate) fn wake(&mut self) -> Option<TxnId> {
         (!self.woken.is_empty()).then(|| self.woken.remove(0))
     }
 
@@ -283,7 +283,7 @@ impl LockTable {
 
     /// The lightest transaction in a cycle. The cycle is walked so that it ends at its latest waiter, and the later
     /// transaction loses a tie.
-    pub fn deadlock_victim(&self, store: &Store) -> Option<TxnId> {
+    pub(crate) fn deadlock_victim(&self, store: &Store) -> Option<TxnId> {
         self.entries.iter().rev().find_map(|latest| {
             let length = self.blockers(latest).position(|txn| txn == latest.request.txn)? + 1;
             self.blockers(latest).take(length).max_by_key(|&txn| Reverse(self.weight(store, txn)))
@@ -297,7 +297,7 @@ impl LockTable {
     }
 
     /// The number of a transaction's wait, its blocker, and what it has requested.
-    pub fn wait(&self, txn: TxnId) -> Option<(u32, TxnId, Request, Record)> {
+    pub(crate) fn wait(&self, txn: TxnId) -> Option<(u32, TxnId, Request, Record)> {
         let Entry { id, request, ref records, blocker, .. } = *self.waiting(txn)?;
         Some((id, blocker?, request, records[0]))
     }

@@ -35,7 +35,7 @@ struct Progress {
 }
 
 #[derive(Clone, Debug, Default)]
-pub struct MySql {
+pub(crate) struct MySql {
     locks: LockTable,
     indexes: Indexes,
     progress: [Progress; MAX_SESSIONS],
@@ -44,7 +44,7 @@ pub struct MySql {
 }
 
 /// The versions that a nonlocking read sees.
-pub fn visible(store: &Store, view: View, table: TableId, level: Level) -> Vec<VersionId> {
+pub(crate) fn visible(store: &Store, view: View, table: TableId, level: Level) -> Vec<VersionId> {
     if level == Level::ReadUncommitted {
         store.newest_versions(table).collect()
     } else {

@@ -16,7 +16,7 @@ const TABLE_SCAN_PENALTY: usize = 210;
 
 /// One pass over a range of an index.
 #[derive(Clone, Debug)]
-pub struct Scan {
+pub(crate) struct Scan {
     pub index: IndexId,
     pub range: Range,
     pub descending: bool,
@@ -28,7 +28,7 @@ pub struct Scan {
 }
 
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Plan {
+pub(crate) struct Plan {
     /// The number of the index that the scans read.
     pub index: usize,
     /// Whether the scans deliver the rows in the order of `ORDER BY`.
@@ -47,7 +47,7 @@ struct Access {
     rows: usize,
 }
 
-pub struct Planner<'a> {
+pub(crate) struct Planner<'a> {
     pub store: &'a Store,
     pub indexes: &'a Indexes,
     pub query: &'a Query,
@@ -56,7 +56,7 @@ pub struct Planner<'a> {
 
 impl Planner<'_> {
     /// The plan, and its scans in the order in which they run. There are none if the condition is known to be false.
-    pub fn plan(&self) -> (Plan, Vec<Scan>) {
+    pub(crate) fn plan(&self) -> (Plan, Vec<Scan>) {
         let query = self.query;
         if query.condition.is_contradictory(Product::MySql) || query.limit == Some(0) {
             return (Plan::default(), Vec::new());
@@ -231,7 +231,7 @@ impl Planner<'_> {
 }
 
 /// Whether the arms of an `OR` need different indexes, which MySQL may combine in an index merge.
-pub fn can_merge_indexes(query: &Query) -> bool {
+pub(crate) fn can_merge_indexes(query: &Query) -> bool {
     let bounds = |condition: &Condition, index: usize| {
         ranges::of(condition, &query.table.indexes[index], Product::MySql) != [Range::all()]
     };

@@ -19,7 +19,7 @@ enum Locked {
     Skipped,
 }
 
-pub struct Scanner<'a> {
+pub(crate) struct Scanner<'a> {
     pub engine: &'a mut MySql,
     pub store: &'a Store,
     pub execution: &'a mut Execution,
@@ -30,7 +30,7 @@ pub struct Scanner<'a> {
 
 impl Scanner<'_> {
     /// Visits one record, and returns its version if the row matches. After a wait, it visits the same one again.
-    pub fn step(&mut self) -> Result<Option<VersionId>, Stop> {
+    pub(crate) fn step(&mut self) -> Result<Option<VersionId>, Stop> {
         self.engine.locks.lock_table(self.execution.txn, self.scan.index.table, self.mode);
         if self.scan.descending { self.descend() } else { self.ascend() }
     }

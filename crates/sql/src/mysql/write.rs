@@ -16,7 +16,7 @@ use crate::{Error, IndexId, LockMode, Row, TxnId, Value, Version, VersionId};
 
 /// How far an `INSERT` has come with its current row.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub enum Insertion {
+pub(crate) enum Insertion {
     #[default]
     NotBegun,
     /// The row is in the clustered index, as this version.

@@ -39,7 +39,7 @@ const UNSUPPORTED_VERBS: &str = "with release prepare xa lock unlock create alte
 const RESERVED: &str = "select from where set values order for lock and or not limit returning on as null true false distinct \
     default case fetch join inner left right cross natural full using group having union offset force use ignore into";
 
-pub fn command(sql: &str) -> Result<Command, Error> {
+pub(crate) fn command(sql: &str) -> Result<Command, Error> {
     if sql.chars().nth(MAX_STATEMENT_CHARS).is_some() {
         return Err(Error::TooComplex);
     }
@@ -58,7 +58,7 @@ pub fn command(sql: &str) -> Result<Command, Error> {
     parser.command().map_err(|error| parser.unsupported_feature().map_or(error, Error::unsupported))
 }
 
-pub fn excerpt(text: &str) -> String {
+pub(crate) fn excerpt(text: &str) -> String {
     let start: String = text.chars().take(MAX_QUOTED_CHARS).collect();
     if start.len() < text.len() { start + "…" } else { start }
 }

@@ -4,19 +4,19 @@ use std::iter;
 
 /// A word, number, symbol or quoted text. Anything else is a token too, which the parser then rejects.
 #[derive(Clone, Copy)]
-pub struct Token<'a> {
+pub(crate) struct Token<'a> {
     pub text: &'a str,
     pub start: usize,
 }
 
 impl<'a> Token<'a> {
-    pub fn end(self) -> usize {
+    pub(crate) fn end(self) -> usize {
         self.start + self.text.len()
     }
 
     /// The first unquoted character of a kind that slides and word processors put into SQL: a smart quote, a dash, a
     /// mathematical sign, an invisible character or a full-width form.
-    pub fn typographic_character(self) -> Option<char> {
+    pub(crate) fn typographic_character(self) -> Option<char> {
         let mut word = self.text.chars().take_while(|&c| is_word(c));
         word.find(
             |c| matches!(c, '«'..='´' | '»' | '×' | '÷' | '\u{2000}'..='\u{22ff}' | '\u{ff01}'..='\u{ff5e}'),
@@ -24,7 +24,7 @@ impl<'a> Token<'a> {
     }
 
     /// The name without its quotes, if the token is a word or a quoted identifier.
-    pub fn identifier(self) -> Option<String> {
+    pub(crate) fn identifier(self) -> Option<String> {
         match self.text.chars().next()? {
             quote @ ('"' | '`') => self.unquoted(quote),
             first => (is_word(first) && !first.is_ascii_digit()).then(|| self.text.to_owned()),
@@ -32,7 +32,7 @@ impl<'a> Token<'a> {
     }
 
     /// The text between these quotes, in which two quotes stand for one.
-    pub fn unquoted(self, quote: char) -> Option<String> {
+    pub(crate) fn unquoted(self, quote: char) -> Option<String> {
         let text = self.text.strip_prefix(quote)?.strip_suffix(quote)?;
         let is_closed = text.matches(quote).count() % 2 == 0;
         is_closed.then(|| text.replace(&String::from_iter([quote, quote]), &quote.to_string()))
@@ -47,7 +47,7 @@ fn is_word(c: char) -> bool {
     c.is_ascii_alphanumeric() || c == '_' || !(c.is_ascii() || is_space(c))
 }
 
-pub fn tokens(sql: &str) -> impl Iterator<Item = Token<'_>> {
+pub(crate) fn tokens(sql: &str) -> impl Iterator<Item = Token<'_>> {
     let mut rest = sql;
     iter::from_fn(move || {
         rest = rest.trim_start_matches(is_space);

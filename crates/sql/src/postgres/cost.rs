@@ -29,20 +29,20 @@ const NARROW_SELECTIVITY: f64 = 0.005;
 
 /// The cost until the first row, and until the last.
 #[derive(Clone, Copy, Default)]
-pub struct Cost {
+pub(crate) struct Cost {
     startup: f64,
     pub total: f64,
 }
 
 impl Cost {
-    pub fn beats(self, other: Self) -> bool {
+    pub(crate) fn beats(self, other: Self) -> bool {
         let pairs = [(self.total, other.total), (self.startup, other.startup)];
         let decisive = pairs.into_iter().find(|(own, other)| own * FUZZ < *other || other * FUZZ < *own);
         decisive.map_or(self.total < other.total, |(own, other)| own < other)
     }
 }
 
-pub struct Estimator<'a> {
+pub(crate) struct Estimator<'a> {
     pub query: &'a Query,
     tuples: f64,
 }
@@ -63,7 +63,7 @@ fn width(kind: Type) -> u32 {
 }
 
 /// The number of operators that a condition evaluates for one row. A list stops halfway on average.
-pub fn operators(condition: &Condition) -> f64 {
+pub(crate) fn operators(condition: &Condition) -> f64 {
     fn count(expr: &Expr) -> f64 {
         let own = f64::from(matches!(expr, Expr::Binary(..)));
         if expr.is_constant() { 0.0 } else { own + expr.operands().into_iter().map(count).sum::<f64>() }
@@ -94,7 +94,7 @@ fn pages_fetched(reads: f64, pages: f64) -> f64 {
 }
 
 impl<'a> Estimator<'a> {
-    pub fn new(query: &'a Query) -> Self {
+    pub(crate) fn new(query: &'a Query) -> Self {
         let bytes = TUPLE_OVERHEAD_BYTES + query.table.columns.iter().map(|it| width(it.kind)).sum::<u32>();
         Self { query, tuples: PAGES * f64::from((USABLE_PAGE_BYTES / bytes).max(1)) }
     }
@@ -112,7 +112,7 @@ impl<'a> Estimator<'a> {
         CPU_TUPLE_COST + CPU_OPERATOR_COST * operators
     }
 
-    pub fn sequential_scan(&self) -> Cost {
+    pub(crate) fn sequential_scan(&self) -> Cost {
         Cost { startup: 0.0, total: PAGES + self.tuples * Self::tuple_cost(operators(&self.query.condition)) }
     }
 
@@ -144,7 +144,7 @@ impl<'a> Estimator<'a> {
         Cost { startup: descent, total: RANDOM_PAGE_COST * pages + scans * (tuples * per_tuple + descent) }
     }
 
-    pub fn index_scan(&self, lookup: &Lookup) -> Cost {
+    pub(crate) fn index_scan(&self, lookup: &Lookup) -> Cost {
         let (access, rows) = (self.index_access(lookup), self.rows(self.selectivity(&lookup.1)));
         let per_tuple = Self::tuple_cost(operators(&self.query.condition) - operators(&lookup.1));
         Cost {
@@ -153,7 +153,7 @@ impl<'a> Estimator<'a> {
         }
     }
 
-    pub fn bitmap_scan(&self, lookups: &[Lookup]) -> Cost {
+    pub(crate) fn bitmap_scan(&self, lookups: &[Lookup]) -> Cost {
         let bitmap_cost = 0.1 * CPU_OPERATOR_COST * self.result_rows();
         let startup: f64 = lookups.iter().map(|lookup| self.index_access(lookup).total + bitmap_cost).sum();
         let rows = self.rows(lookups.iter().map(|lookup| self.selectivity(&lookup.1)).sum::<f64>().min(1.0));
@@ -164,7 +164,7 @@ impl<'a> Estimator<'a> {
     }
 
     /// Adds the sort, the locks and `LIMIT` to a scan.
-    pub fn finish(&self, mut cost: Cost, is_sorted: bool, limit: Option<usize>) -> Cost {
+    pub(crate) fn finish(&self, mut cost: Cost, is_sorted: bool, limit: Option<usize>) -> Cost {
         let (rows, limit) = (self.result_rows(), limit.map_or(f64::MAX, |limit| limit as f64));
         if !is_sorted {
             let rows = rows.max(2.0);
@@ -178,7 +178,7 @@ impl<'a> Estimator<'a> {
     }
 
     /// The cost of computing some aggregates from all rows of a scan.
-    pub fn aggregate(&self, scan: Cost, count: usize) -> f64 {
+    pub(crate) fn aggregate(&self, scan: Cost, count: usize) -> f64 {
         scan.total + CPU_OPERATOR_COST * count as f64 * self.result_rows()
     }
 

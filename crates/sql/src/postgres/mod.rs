@@ -45,8 +45,8 @@ pub struct Postgres {
     heap: Vec<Slot>,
     unfinished: [Option<Unfinished>; MAX_SESSIONS],
     cursors: [Cursor; MAX_SESSIONS],
-    pub row_locks: RowLocks,
-    pub ssi: Ssi,
+    pub(crate) row_locks: RowLocks,
+    pub(crate) ssi: Ssi,
 }
 
 impl Postgres {

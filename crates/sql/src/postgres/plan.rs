@@ -9,10 +9,10 @@ use crate::query::{Direction, Order, Query};
 use crate::{Error, Product, ranges};
 
 /// The number of an index, and the condition that it answers.
-pub type Lookup = (usize, Condition);
+pub(crate) type Lookup = (usize, Condition);
 
 #[derive(Clone)]
-pub enum Plan {
+pub(crate) enum Plan {
     /// The condition is known to be false.
     Nothing,
     Sequential,
@@ -27,7 +27,7 @@ pub enum Plan {
     Extremes(Vec<Plan>),
 }
 
-pub fn plan(query: &Query) -> Result<Plan, Error> {
+pub(crate) fn plan(query: &Query) -> Result<Plan, Error> {
     fold_constants(query)?;
     if is_false(&query.condition) || query.limit == Some(0) {
         return Ok(Plan::Nothing);
@@ -111,7 +111,7 @@ fn index_keys(query: &Query, index: usize, condition: &Condition) -> Condition {
 }
 
 /// `_bt_preprocess_keys` ends a scan before it reads the index if an equality contradicts another key.
-pub fn is_impossible(query: &Query, (index, keys): &Lookup) -> bool {
+pub(crate) fn is_impossible(query: &Query, (index, keys): &Lookup) -> bool {
     query.table.indexes[*index].iter().any(|&column| {
         let is_list = |term: &Condition| matches!(term, Condition::In(_)) && term.columns() == 1 << column;
         (keys.required(column, Product::Postgres).is_some() || keys.conjuncts().iter().any(is_list))
@@ -120,7 +120,7 @@ pub fn is_impossible(query: &Query, (index, keys): &Lookup) -> bool {
 }
 
 /// Orders the conjuncts by their number of operators, which decides whether an error in one of them is reached.
-pub fn cheapest_first(condition: &Condition) -> Condition {
+pub(crate) fn cheapest_first(condition: &Condition) -> Condition {
     let mut terms = condition.conjuncts().to_vec();
     insertion_sort(&mut terms, |left, right| operators(left).total_cmp(&operators(right)));
     Condition::And(terms)

@@ -9,7 +9,7 @@ use crate::store::Store;
 use crate::{Error, IndexId, Lock, LockMode, LockTarget, MAX_SESSIONS, TxnId, VersionId, Wait};
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Request {
+pub(crate) struct Request {
     pub txn: TxnId,
     pub version: VersionId,
     pub mode: LockMode,
@@ -33,7 +33,7 @@ struct Waiter {
 }
 
 #[derive(Clone, Debug, Default)]
-pub struct RowLocks {
+pub(crate) struct RowLocks {
     marks: Vec<Request>,
     /// The holders of tuple locks and their waiters, in order of arrival.
     tuple_locks: Vec<Request>,
@@ -44,14 +44,14 @@ pub struct RowLocks {
 }
 
 impl RowLocks {
-    pub fn assign_xid(&mut self, txn: TxnId) {
+    pub(crate) fn assign_xid(&mut self, txn: TxnId) {
         if !self.xid_order.contains(&txn) {
             self.xid_order.push(txn);
         }
     }
 
     /// Waits until no open transaction has a conflicting mark on the tuple. With `NOWAIT` or `SKIP LOCKED`, it fails instead.
-    pub fn await_turn(&mut self, request: Request, on_locked: OnLocked) -> Result<(), Stop> {
+    pub(crate) fn await_turn(&mut self, request: Request, on_locked: OnLocked) -> Result<(), Stop> {
         let conflicts =
             |txn: &TxnId| self.marks.iter().any(|mark| mark.txn == *txn && mark.conflicts_with(request));
         let Some(holder) = self.xid_order.iter().copied().find(conflicts) else {
@@ -70,20 +70,20 @@ impl RowLocks {
         Err(self.block(request, is_first_in_line.then_some(holder)))
     }
 
-    pub fn mark(&mut self, request: Request) {
+    pub(crate) fn mark(&mut self, request: Request) {
         self.assign_xid(request.txn);
         if !self.marks.contains(&request) {
             self.marks.push(request);
         }
     }
 
-    pub fn block(&mut self, request: Request, holder: Option<TxnId>) -> Stop {
+    pub(crate) fn block(&mut self, request: Request, holder: Option<TxnId>) -> Stop {
         self.wait_count += 1;
         self.waiters.push(Waiter { id: self.wait_count, request, holder, is_checked: false, key: None });
         Stop::Blocked
     }
 
-    pub fn block_on_key(&mut self, request: Request, holder: TxnId, index: IndexId, id: i32) -> Stop {
+    pub(crate) fn block_on_key(&mut self, request: Request, holder: TxnId, index: IndexId, id: i32) -> Stop {
         let stop = self.block(request, Some(holder));
         if let Some(waiter) = self.waiters.last_mut() {
             waiter.key = Some((index, id));
@@ -105,7 +105,7 @@ impl RowLocks {
         waiter.holder.or_else(|| self.ahead_in_queue(waiter.request)).filter(|&txn| store.is_active(txn))
     }
 
-    pub fn wait(&self, store: &Store, txn: TxnId) -> Option<Wait> {
+    pub(crate) fn wait(&self, store: &Store, txn: TxnId) -> Option<Wait> {
         let Waiter { id, request, key, .. } = *self.waiter(txn)?;
         let blocker = store.txn(self.blocker(store, txn)?).session;
         let Lock { index, target, mode, .. } = store.row_lock(txn, request.version, request.mode);
@@ -113,18 +113,18 @@ impl RowLocks {
         Some(Wait { id, blocker, index, target, mode })
     }
 
-    pub fn wake(&mut self, store: &Store) -> Option<TxnId> {
+    pub(crate) fn wake(&mut self, store: &Store) -> Option<TxnId> {
         let index =
             self.waiters.iter().position(|waiter| self.blocker(store, waiter.request.txn).is_none())?;
         Some(self.waiters.remove(index).request.txn)
     }
 
-    pub fn oldest_unchecked_wait(&self) -> Option<(TxnId, u32)> {
+    pub(crate) fn oldest_unchecked_wait(&self) -> Option<(TxnId, u32)> {
         self.waiters.iter().find(|waiter| !waiter.is_checked).map(|waiter| (waiter.request.txn, waiter.id))
     }
 
     /// Runs a wait's only deadlock check, and returns whether it finds a cycle through the waiter.
-    pub fn check_deadlock(&mut self, store: &Store, txn: TxnId) -> bool {
+    pub(crate) fn check_deadlock(&mut self, store: &Store, txn: TxnId) -> bool {
         let unchecked =
             self.waiters.iter_mut().find(|waiter| waiter.request.txn == txn && !waiter.is_checked);
         let Some(waiter) = unchecked else { return false };
@@ -133,14 +133,14 @@ impl RowLocks {
         blockers.take(MAX_SESSIONS).any(|blocker| blocker == txn)
     }
 
-    pub fn release(&mut self, txn: TxnId) {
+    pub(crate) fn release(&mut self, txn: TxnId) {
         self.marks.retain(|mark| mark.txn != txn);
         self.tuple_locks.retain(|lock| lock.txn != txn);
         self.waiters.retain(|waiter| waiter.request.txn != txn);
         self.xid_order.retain(|&other| other != txn);
     }
 
-    pub fn locks(&self, store: &Store) -> impl Iterator<Item = Lock> {
+    pub(crate) fn locks(&self, store: &Store) -> impl Iterator<Item = Lock> {
         self.marks.iter().map(|mark| store.row_lock(mark.txn, mark.version, mark.mode))
     }
 }

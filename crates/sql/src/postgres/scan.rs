@@ -14,13 +14,13 @@ use crate::{Error, IndexId, PlantedBug, TableId, TxnId, Version, VersionId};
 
 /// A place on a table's page.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Slot {
+pub(crate) enum Slot {
     Tuple(VersionId),
     /// The tuple of an `INSERT` that has not passed the primary key's check for duplicates.
     Unindexed(TxnId, TableId),
 }
 
-pub fn is_root(store: &Store, version: VersionId) -> bool {
+pub(crate) fn is_root(store: &Store, version: VersionId) -> bool {
     let indexes = &store.catalog.tables[store.versions[version].table].definition.indexes;
     match store.previous_row(version).zip(store.row(version)) {
         Some((old, new)) => indexes.iter().flatten().any(|&column| old[column] != new[column]),
@@ -30,7 +30,7 @@ pub fn is_root(store: &Store, version: VersionId) -> bool {
 
 /// A version and the updates that followed it, oldest first. A tombstone ends the chain. With `is_hot_only`, so does
 /// an update that is not HOT.
-pub fn chain(store: &Store, first: VersionId, is_hot_only: bool) -> Vec<VersionId> {
+pub(crate) fn chain(store: &Store, first: VersionId, is_hot_only: bool) -> Vec<VersionId> {
     let Version { table, id, undone, .. } = store.versions[first];
     let newest = store.newest(table, id).filter(|_| !undone);
     let mut chain: Vec<_> =

@@ -12,7 +12,7 @@ use crate::{
 const MAX_TUPLE_LOCKS: usize = 2;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Target {
+pub(crate) enum Target {
     Tuple(VersionId),
     Page(TableId),
     Table(TableId),
@@ -34,7 +34,7 @@ impl Target {
 }
 
 #[derive(Clone, Debug, Default)]
-pub struct Ssi {
+pub(crate) struct Ssi {
     locks: Vec<(TxnId, Target)>,
     /// The read/write dependencies, as `(reader, writer)`.
     pub dependencies: Vec<(TxnId, TxnId)>,
@@ -46,7 +46,7 @@ fn is_serializable(store: &Store, txn: TxnId) -> bool {
 }
 
 impl Ssi {
-    pub fn is_doomed(&self, store: &Store, txn: TxnId) -> bool {
+    pub(crate) fn is_doomed(&self, store: &Store, txn: TxnId) -> bool {
         self.doomed.contains(&txn) || store.txn(txn).status == Status::Aborted
     }
 
@@ -55,7 +55,7 @@ impl Ssi {
     }
 
     /// Takes a SIREAD lock, and promotes too many tuple locks to a page lock.
-    pub fn lock(&mut self, store: &Store, txn: TxnId, target: Target) {
+    pub(crate) fn lock(&mut self, store: &Store, txn: TxnId, target: Target) {
         let is_own_tuple = matches!(target, Target::Tuple(version) if store.versions[version].xmin == txn);
         let is_covered = self.locks.iter().any(|&(owner, held)| owner == txn && held.covers(store, target));
         if !is_serializable(store, txn) || is_own_tuple || is_covered {
@@ -72,7 +72,7 @@ impl Ssi {
     }
 
     /// `CheckForSerializableConflictOut`: a scan passes a tuple, which `writer` may have changed unseen.
-    pub fn read(&mut self, store: &Store, reader: TxnId, writer: Option<TxnId>) -> Result<(), Error> {
+    pub(crate) fn read(&mut self, store: &Store, reader: TxnId, writer: Option<TxnId>) -> Result<(), Error> {
         self.check_doomed(reader)?;
         if let Some(writer) = writer
             && is_serializable(store, reader)
@@ -89,7 +89,7 @@ impl Ssi {
     }
 
     /// `CheckForSerializableConflictIn`: a write conflicts with the SIREAD locks that cover its target.
-    pub fn write(&mut self, store: &Store, writer: TxnId, target: Target) -> Result<(), Error> {
+    pub(crate) fn write(&mut self, store: &Store, writer: TxnId, target: Target) -> Result<(), Error> {
         if !is_serializable(store, writer) {
             return Ok(());
         }
@@ -136,7 +136,7 @@ impl Ssi {
     }
 
     /// `PreCommit_CheckForSerializationFailure`: dooms the pivots of the structures that this commit makes dangerous.
-    pub fn prepare_commit(&mut self, store: &Store, txn: TxnId) -> Result<(), Error> {
+    pub(crate) fn prepare_commit(&mut self, store: &Store, txn: TxnId) -> Result<(), Error> {
         self.check_doomed(txn)?;
         for &(pivot, _) in self.dependencies.iter().filter(|dependency| dependency.1 == txn) {
             let can_commit = |txn| store.is_active(txn) && !self.doomed.contains(&txn);
@@ -150,7 +150,7 @@ impl Ssi {
     }
 
     /// Drops the locks of finished transactions, except for committed ones that overlap an open transaction.
-    pub fn clean_up(&mut self, store: &Store) {
+    pub(crate) fn clean_up(&mut self, store: &Store) {
         let open = store
             .transactions
             .iter()
@@ -160,7 +160,7 @@ impl Ssi {
         self.doomed.retain(|&txn| store.is_active(txn));
     }
 
-    pub fn locks(&self, store: &Store) -> impl Iterator<Item = Lock> {
+    pub(crate) fn locks(&self, store: &Store) -> impl Iterator<Item = Lock> {
         self.locks.iter().map(|&(txn, target)| {
             let (index, target) = match target {
                 Target::Tuple(version) => return store.row_lock(txn, version, LockMode::Siread),

@@ -11,7 +11,7 @@ use crate::{Error, IndexId, LockMode, Row, TxnId, Value, VersionId};
 
 /// A tuple that has been written, and still has to be entered in the indexes from this one on.
 #[derive(Clone, Copy, Debug)]
-pub struct Unfinished {
+pub(crate) struct Unfinished {
     pub version: VersionId,
     pub index: usize,
 }

@@ -29,21 +29,21 @@ pub(super) struct Axis {
 }
 
 impl Axis {
-    pub fn x(&self, position: u64) -> f64 {
+    pub(crate) fn x(&self, position: u64) -> f64 {
         self.plot.x + (position.clamp(self.from, self.to) - self.from) as f64 * self.unit_width()
     }
 
     /// Returns the width of one position.
-    pub fn unit_width(&self) -> f64 {
+    pub(crate) fn unit_width(&self) -> f64 {
         self.plot.width / (self.to - self.from).max(1) as f64
     }
 
-    pub fn shows(&self, position: u64) -> bool {
+    pub(crate) fn shows(&self, position: u64) -> bool {
         (self.from..=self.to).contains(&position)
     }
 
     /// Draws the axis in `strip`, below the rows. Labels that collide with others are skipped.
-    pub fn draw_ticks(&self, painter: &mut Painter<'_>, tracks: &Tracks, strip: Rect) {
+    pub(crate) fn draw_ticks(&self, painter: &mut Painter<'_>, tracks: &Tracks, strip: Rect) {
         let (font, stroke, y) = (regular(11.0), Color::LINE.stroke(1.0), strip.y + 2.0);
         painter.dimmed = false;
         painter.line(vec![point(self.plot.x, y), point(self.plot.right(), y)], stroke);
@@ -83,7 +83,7 @@ impl Axis {
     }
 
     /// Draws a marker. Its label goes into the strip above the rows, or else into the one below.
-    pub fn draw_marker(&self, painter: &mut Painter<'_>, marker: &Marker, above: Rect, below: Rect) {
+    pub(crate) fn draw_marker(&self, painter: &mut Painter<'_>, marker: &Marker, above: Rect, below: Rect) {
         painter.dimmed = false;
         let is_neutral = marker.hue == 0;
         let normal = if marker.has_line { Color::INK } else { Color::MUTED };
@@ -106,7 +106,7 @@ impl Axis {
         painter.anchor(&marker.id, bounds);
     }
 
-    pub fn draw_bracket(&self, painter: &mut Painter<'_>, bracket: &Bracket, above: Rect) {
+    pub(crate) fn draw_bracket(&self, painter: &mut Painter<'_>, bracket: &Bracket, above: Rect) {
         let (left, right, y) = (self.x(bracket.from) + 1.0, self.x(bracket.to) - 1.0, self.plot.y - 5.0);
         painter.focus(painter.is_subject(&bracket.id));
         let stroke = tone_color(bracket.note.tone, Color::STRONG_LINE).stroke(1.5);

@@ -46,7 +46,7 @@ pub(crate) struct Needs {
 
 impl Needs {
     /// Adds the row in which the user chooses a key, if the board has one.
-    pub fn with_key_choices(self, has_choices: bool) -> Self {
+    pub(crate) fn with_key_choices(self, has_choices: bool) -> Self {
         let row = if has_choices { key::CHOICES_HEIGHT } else { 0.0 };
         Self { roomy_height: self.roomy_height + row, min_height: self.min_height + row, ..self }
     }

@@ -23,7 +23,7 @@ pub(super) enum CellStyle {
 }
 
 impl CellStyle {
-    pub fn of(board: &Board) -> Self {
+    pub(crate) fn of(board: &Board) -> Self {
         match board {
             Board::Placement(_) => Self::Square,
             Board::Views(_) => Self::Filled,
@@ -31,12 +31,12 @@ impl CellStyle {
         }
     }
 
-    pub fn max_row_height(self) -> f64 {
+    pub(crate) fn max_row_height(self) -> f64 {
         if self == Self::Filled { 46.0 } else { 56.0 }
     }
 
     /// Returns the smallest and the largest useful width of a cell.
-    pub fn width_range(self, painter: &Painter<'_>, chips: &[Chip]) -> (f64, f64) {
+    pub(crate) fn width_range(self, painter: &Painter<'_>, chips: &[Chip]) -> (f64, f64) {
         let ranges = chips.iter().map(|chip| chip_width_range(painter, chip));
         let (min, max) = ranges.fold((0.0, 0.0), |a, b| (a.0 + b.0 + CHIP_GAP, a.1 + b.1 + CHIP_GAP));
         match self {

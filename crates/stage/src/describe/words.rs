@@ -24,12 +24,12 @@ pub(crate) struct Words<'a> {
 }
 
 impl<'a> Words<'a> {
-    pub fn new(snapshot: &'a Snapshot) -> Self {
+    pub(crate) fn new(snapshot: &'a Snapshot) -> Self {
         Self { snapshot, topics: Vec::new() }
     }
 
     /// Adds topics that are more specific than the current ones.
-    pub fn about(&self, topics: &[&'a str]) -> Self {
+    pub(crate) fn about(&self, topics: &[&'a str]) -> Self {
         Self { snapshot: self.snapshot, topics: [topics, &self.topics].concat() }
     }
 
@@ -51,7 +51,7 @@ impl<'a> Words<'a> {
     }
 
     /// Renders a general message or a text of the scene.
-    pub fn text(&self, text: &str) -> String {
+    pub(crate) fn text(&self, text: &str) -> String {
         let replacement = self.topics.iter().find_map(|topic| self.replacement(topic, text));
         replacement
             .or_else(|| self.attribute(text, "spoken", Localized::parse(text)?))
@@ -59,7 +59,7 @@ impl<'a> Words<'a> {
     }
 
     /// Renders a text without a final period, followed in parentheses by those details that add something to it.
-    pub fn phrase(&self, text: &str, details: &[&str]) -> String {
+    pub(crate) fn phrase(&self, text: &str, details: &[&str]) -> String {
         let mut phrase = self.about(details).text(text).trim_end_matches('.').to_owned();
         let mut has_details = false;
         for detail in details.iter().filter(|detail| self.replacement(detail, text).is_none()) {
@@ -74,13 +74,13 @@ impl<'a> Words<'a> {
     }
 
     /// Renders a [phrase](Self::phrase) as a sentence. An empty text gives an empty one.
-    pub fn sentence(&self, text: &str, details: &[&str]) -> String {
+    pub(crate) fn sentence(&self, text: &str, details: &[&str]) -> String {
         let phrase = self.phrase(text, details);
         if phrase.is_empty() || phrase.ends_with(['?', '!']) { phrase } else { phrase + "." }
     }
 
     /// Renders a sentence whose only arguments are `who` and `what`, unless `what` is empty or a mere dash.
-    pub fn fact(&self, id: &'static str, who: &str, what: &str) -> String {
+    pub(crate) fn fact(&self, id: &'static str, who: &str, what: &str) -> String {
         if matches!(what, "" | "–") {
             String::new()
         } else {
@@ -89,12 +89,12 @@ impl<'a> Words<'a> {
     }
 
     /// Counts the rows beyond [`MAX_ROWS`], if there are any.
-    pub fn omitted_rows(&self, total: usize) -> Option<String> {
+    pub(crate) fn omitted_rows(&self, total: usize) -> Option<String> {
         (total > MAX_ROWS).then(|| self.text(&text!("speech-omitted", count = total - MAX_ROWS)))
     }
 
     /// Joins rendered items, as in "a, b and c".
-    pub fn list(&self, items: &[String]) -> String {
+    pub(crate) fn list(&self, items: &[String]) -> String {
         let (first, last) = match items {
             [] | [_] => return items.concat(),
             [first @ .., last] if first.len() < MAX_ITEMS => (first, last.clone()),
@@ -104,7 +104,7 @@ impl<'a> Words<'a> {
     }
 
     /// Joins rendered [phrases](Self::phrase). Three or more in a row that have the same details state them once.
-    pub fn list_phrases(&self, phrases: &[String]) -> String {
+    pub(crate) fn list_phrases(&self, phrases: &[String]) -> String {
         // Each phrase is split into its name and its details in parentheses.
         let split = Vec::from_iter(phrases.iter().map(|it| it.split_at(it.find(" (").unwrap_or(it.len()))));
         let mut parts = Vec::new();
@@ -121,7 +121,7 @@ impl<'a> Words<'a> {
     }
 
     /// Names a row or a column, with its remark and whether its node has crashed.
-    pub fn name(&self, header: &Header) -> String {
+    pub(crate) fn name(&self, header: &Header) -> String {
         let actor = header.node.and_then(|node| self.snapshot.actor(node));
         let crashed = actor.filter(|actor| actor.status == Status::Crashed).map(|_| text!("scene-crashed"));
         let name = headers::name(self.snapshot, header, true);
@@ -130,7 +130,7 @@ impl<'a> Words<'a> {
     }
 
     /// Joins the sentences about a row, and adds one for its remark. Only the first has the name in full.
-    pub fn row(&self, who: &str, mut sentences: Vec<String>, note: &Note) -> String {
+    pub(crate) fn row(&self, who: &str, mut sentences: Vec<String>, note: &Note) -> String {
         sentences.retain(|sentence| !sentence.is_empty());
         let what = self.phrase(&note.text, &[]);
         let last = match (sentences.is_empty(), what.is_empty()) {
@@ -153,7 +153,7 @@ impl<'a> Words<'a> {
     }
 
     /// Returns the legend's text for a chip's style. Otherwise a general term stands in, unless the label says enough.
-    pub fn meaning(&self, &Chip { hue, fill, tone, ref label, .. }: &Chip) -> String {
+    pub(crate) fn meaning(&self, &Chip { hue, fill, tone, ref label, .. }: &Chip) -> String {
         let same_style =
             || self.snapshot.scene.legend.iter().filter(|chip| (chip.fill, chip.tone) == (fill, tone));
         // Gray is never a variant of a colored sample.
@@ -180,7 +180,7 @@ impl<'a> Words<'a> {
     }
 
     /// Names something by the first of its texts that is not empty, with the others as details.
-    pub fn item(&self, texts: &[&str]) -> String {
+    pub(crate) fn item(&self, texts: &[&str]) -> String {
         match texts {
             [] => String::new(),
             ["", rest @ ..] => self.item(rest),
@@ -189,14 +189,14 @@ impl<'a> Words<'a> {
     }
 
     /// Lists chips, each with its detail and its meaning.
-    pub fn chips(&self, chips: &mut dyn Iterator<Item = &Chip>) -> String {
+    pub(crate) fn chips(&self, chips: &mut dyn Iterator<Item = &Chip>) -> String {
         let items =
             chips.map(|chip| self.or_present(self.item(&[&chip.label, &chip.detail, &self.meaning(chip)])));
         self.list_phrases(&Vec::from_iter(items))
     }
 
     /// Supplies a word for something that has neither a label nor a meaning.
-    pub fn or_present(&self, name: String) -> String {
+    pub(crate) fn or_present(&self, name: String) -> String {
         if name.is_empty() { self.text(&text!("scene-fill-present")) } else { name }
     }
 }

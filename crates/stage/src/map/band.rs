@@ -74,7 +74,7 @@ fn cells_with_each_kind_once<'a>(actors: &[&'a Actor], room: Rect) -> Option<Vec
 }
 
 impl<'a> Band<'a> {
-    pub fn new(snapshot: &'a Snapshot, area: Rect) -> Self {
+    pub(crate) fn new(snapshot: &'a Snapshot, area: Rect) -> Self {
         let actors: Vec<&Actor> =
             snapshot.scene.control.iter().filter_map(|id| snapshot.actor(*id)).collect();
         let count = actors.len().max(1) as f64;
@@ -100,20 +100,20 @@ impl<'a> Band<'a> {
         rect(cell.x, cell.center().y - size / 2.0, size, size)
     }
 
-    pub fn places(&self) -> impl Iterator<Item = NodePlace> {
+    pub(crate) fn places(&self) -> impl Iterator<Item = NodePlace> {
         self.nodes.iter().map(|BandNode { actor, cell, .. }| NodePlace {
             cell: *cell,
             ..NodePlace::circle(actor.id, Self::body(*cell))
         })
     }
 
-    pub fn draw_backdrop(&self, painter: &mut Painter<'_>) {
+    pub(crate) fn draw_backdrop(&self, painter: &mut Painter<'_>) {
         painter.focus(true);
         painter.fill(self.area, 8.0, Color::INK.at(0.045));
         painter.anchor("control-plane", self.area);
     }
 
-    pub fn draw_nodes(&self, painter: &mut Painter<'_>, bright_nodes: &[u32]) {
+    pub(crate) fn draw_nodes(&self, painter: &mut Painter<'_>, bright_nodes: &[u32]) {
         let y = self.area.center().y;
         painter.focus(true);
         painter.text(point(self.area.x + 12.0, y), Align::Left, NAME_FONT, Color::FAINT, &self.title);

@@ -47,7 +47,7 @@ pub(super) struct Circle {
 }
 
 impl Circle {
-    pub fn new(
+    pub(crate) fn new(
         count: usize,
         facing: Facing,
         is_flat: bool,
@@ -110,13 +110,13 @@ impl Circle {
     }
 
     /// Returns the smallest size, as `(width, height)`.
-    pub fn size(&self) -> (f64, f64) {
+    pub(crate) fn size(&self) -> (f64, f64) {
         let bounds = self.bounds(self.min_unit);
         (bounds.width, bounds.height)
     }
 
     /// Spreads the circle over `area`, and returns each node's center and cell.
-    pub fn place(&self, area: Rect) -> Vec<(Point, Rect)> {
+    pub(crate) fn place(&self, area: Rect) -> Vec<(Point, Rect)> {
         let ((width, height), extent, min_unit) = (self.size(), self.extent, self.min_unit);
         // The states get a part of the spare width.
         let x = min_unit.x + (area.width - width) * 0.7 / extent.width.max(0.1);

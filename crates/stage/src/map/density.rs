@@ -37,28 +37,28 @@ pub(super) const LEVELS: [Density; 5] = [
 
 impl Density {
     /// Returns the sizes for nodes that are dots of this radius, without any text.
-    pub fn dots(radius: f64) -> Self {
+    pub(crate) fn dots(radius: f64) -> Self {
         let (size, gap) = (radius * 2.0, radius * 0.3);
         Self { radius, cell_width: size, card: (size, size), gap, ..LEVELS[LEVELS.len() - 1] }
     }
 
     /// Returns whether circles are large enough to name their kind.
-    pub fn shows_kinds(&self) -> bool {
+    pub(crate) fn shows_kinds(&self) -> bool {
         self.radius >= LEVELS[1].radius
     }
 
     /// Returns whether a node is drawn as a circle. A kind that is too long for the largest one makes it a card.
-    pub fn is_round(actor: &Actor) -> bool {
+    pub(crate) fn is_round(actor: &Actor) -> bool {
         !actor.is_card && KIND_FONT.width(&actor.kind) <= LEVELS[0].radius * 1.85
     }
 
     /// Returns the radius of the largest node whose size stands for a quantity. It takes the crown's space.
-    pub fn full_radius(&self) -> f64 {
+    pub(crate) fn full_radius(&self) -> f64 {
         (self.radius + self.crown_height / 2.0).min(self.cell_width / 2.0)
     }
 
     /// Returns the radius for a percentage of the largest area. Small nodes keep enough room for their names.
-    pub fn sized_radius(&self, percent: u8) -> f64 {
+    pub(crate) fn sized_radius(&self, percent: u8) -> f64 {
         let smallest = LEVELS[LEVELS.len() - 1].radius;
         let radius =
             self.full_radius() * netsplit_sim::math::sqrt(f64::from(percent) / 100.0).clamp(0.58, 1.0);
@@ -66,12 +66,12 @@ impl Density {
     }
 
     /// Returns the smallest size of a tile, which has a client's name and, if it is high enough, a short state.
-    pub fn tile(&self) -> (f64, f64) {
+    pub(crate) fn tile(&self) -> (f64, f64) {
         ((self.card.0 * 0.29).max(self.card.0.min(32.0)), self.card.1 * 0.92)
     }
 
     /// Returns the smallest cell for a node.
-    pub fn cell(&self, actor: &Actor) -> (f64, f64) {
+    pub(crate) fn cell(&self, actor: &Actor) -> (f64, f64) {
         if Self::is_round(actor) {
             (self.cell_width, self.crown_height + self.radius * 2.0 + self.state_height)
         } else if actor.is_client {

@@ -28,7 +28,7 @@ pub(super) struct Axis {
 
 impl Axis {
     /// Creates an axis on which no gap between the occupied intervals is longer than `max_gap`.
-    pub fn new(mut occupied: Vec<(f64, f64)>, max_gap: f64) -> Self {
+    pub(crate) fn new(mut occupied: Vec<(f64, f64)>, max_gap: f64) -> Self {
         occupied.sort_by(|a, b| a.0.total_cmp(&b.0));
         let start = occupied.first().map_or(0.0, |first| first.0);
         let (mut gaps, mut end, mut lost) = (Vec::new(), start, 0.0);
@@ -43,11 +43,11 @@ impl Axis {
     }
 
     /// Scales the content, and puts its middle at `center`.
-    pub fn fit(self, scale: f64, center: f64) -> Self {
+    pub(crate) fn fit(self, scale: f64, center: f64) -> Self {
         Self { scale, offset: center - self.length * scale / 2.0, ..self }
     }
 
-    pub fn map(&self, at: f64) -> f64 {
+    pub(crate) fn map(&self, at: f64) -> f64 {
         let lost =
             self.gaps.iter().map(|(from, to, loss)| loss * ((at - from) / (to - from)).clamp(0.0, 1.0));
         self.offset + (at - self.start - lost.sum::<f64>()) * self.scale
@@ -63,13 +63,13 @@ pub(super) struct Projection {
 
 impl Projection {
     /// Creates a projection that only enlarges.
-    pub fn enlarging(zoom: f64) -> Self {
+    pub(crate) fn enlarging(zoom: f64) -> Self {
         let axis = || Axis::new(Vec::new(), 0.0).fit(zoom, 0.0);
         Self { x: axis(), y: axis(), symbol_boost: 1.0 }
     }
 
     /// Creates a projection with which the marks fill `room`. One axis gets at most `max_stretch` times the other's scale.
-    pub fn fitting(marks: &[Mark], room: Rect, max_stretch: f64) -> Self {
+    pub(crate) fn fitting(marks: &[Mark], room: Rect, max_stretch: f64) -> Self {
         let (mut columns, mut rows) = (Vec::new(), Vec::new());
         for Mark { bounds, kind, .. } in marks {
             let (column, row) = ((bounds.x, bounds.right()), (bounds.y, bounds.bottom()));
@@ -95,7 +95,7 @@ impl Projection {
     }
 
     /// Creates a projection that enlarges a ring beyond the top or the bottom of the card, as far as `focus` stays on it.
-    pub fn of_ring(marks: &[Mark], focus: Option<Rect>, room: Rect) -> Self {
+    pub(crate) fn of_ring(marks: &[Mark], focus: Option<Rect>, room: Rect) -> Self {
         let ring = marks.iter().map(|mark| mark.bounds).reduce(Rect::union).unwrap_or(room);
         let focus = focus.map_or(ring, |focus| focus.grow(6.0));
         let diameters = (ring.height / focus.height).max(RING_DIAMETERS.0).min(RING_DIAMETERS.1);
@@ -109,26 +109,26 @@ impl Projection {
         }
     }
 
-    pub fn point(&self, at: Point) -> Point {
+    pub(crate) fn point(&self, at: Point) -> Point {
         point(self.x.map(at.x), self.y.map(at.y))
     }
 
-    pub fn width(&self) -> f64 {
+    pub(crate) fn width(&self) -> f64 {
         self.x.length * self.x.scale
     }
 
     /// Returns the scale of whatever has to keep its proportions.
-    pub fn zoom(&self) -> f64 {
+    pub(crate) fn zoom(&self) -> f64 {
         self.x.scale.min(self.y.scale)
     }
 
-    pub fn symbol_zoom(&self, size: f64) -> f64 {
+    pub(crate) fn symbol_zoom(&self, size: f64) -> f64 {
         let boost = if size <= SMALL_SYMBOL_SIZE { self.symbol_boost } else { 1.0 };
         (self.zoom() * boost).min(MAX_BOOSTED_SIZE / size).max(self.zoom())
     }
 
     /// Returns the marks as bold shapes on the card.
-    pub fn apply(&self, marks: &[Mark]) -> Vec<Shape> {
+    pub(crate) fn apply(&self, marks: &[Mark]) -> Vec<Shape> {
         marks.iter().enumerate().map(|(index, mark)| mark.strengthen(self, &marks[..index])).collect()
     }
 }

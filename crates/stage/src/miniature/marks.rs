@@ -128,27 +128,27 @@ fn classify(shape: &Shape, bounds: Rect) -> Option<Kind> {
 }
 
 impl Mark {
-    pub fn color(&self) -> Color {
+    pub(crate) fn color(&self) -> Color {
         let fill = self.shape.fill.filter(|fill| !is_background(fill.color));
         fill.or(self.shape.stroke.map(|stroke| stroke.paint)).map_or(Color::STAGE, |paint| paint.color)
     }
 
     /// Returns whether the mark shows data, as opposed to a frame or an empty place.
-    pub fn is_content(&self) -> bool {
+    pub(crate) fn is_content(&self) -> bool {
         !matches!(self.kind, Kind::Frame | Kind::Backdrop) && self.color() != Color::LINE
     }
 
     /// Returns whether the mark is a line that is wide enough to be an area, such as a range on a ring.
-    pub fn is_band(&self) -> bool {
+    pub(crate) fn is_band(&self) -> bool {
         self.shape.stroke.is_some_and(|stroke| stroke.width > MAX_LINE_WIDTH)
     }
 
-    pub fn is_fault_symbol(&self) -> bool {
+    pub(crate) fn is_fault_symbol(&self) -> bool {
         self.kind == Kind::Symbol && self.color() == Color::BAD
     }
 
     /// Returns whether the mark is a neutral line or its arrowhead.
-    pub fn is_plain_connector(&self) -> bool {
+    pub(crate) fn is_plain_connector(&self) -> bool {
         matches!(self.shape.figure, Figure::Paths(_)) && is_neutral(self.color())
     }
 
@@ -164,7 +164,7 @@ impl Mark {
     }
 
     /// Returns the mark's bold shape on the card. `beneath` has the marks that are drawn before it.
-    pub fn strengthen(&self, projection: &Projection, beneath: &[Mark]) -> Shape {
+    pub(crate) fn strengthen(&self, projection: &Projection, beneath: &[Mark]) -> Shape {
         let figure = self.project(projection);
         if self.becomes_solid() {
             return Shape::new(figure, Some(self.color().into()), None);

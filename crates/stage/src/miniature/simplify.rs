@@ -9,7 +9,7 @@ const MAX_PLAIN_SIZE: f64 = 9.0;
 const MAX_DOT_SIZE: f64 = 5.0;
 
 /// Rounds coordinates to whole numbers, drops tiny corners, and merges shapes that have the same style.
-pub fn simplify(shapes: impl IntoIterator<Item = Shape>) -> Vec<Shape> {
+pub(crate) fn simplify(shapes: impl IntoIterator<Item = Shape>) -> Vec<Shape> {
     let mut merged: Vec<Shape> = Vec::new();
     for shape in shapes {
         let fill = shape.fill.filter(|fill| fill.opacity > 0.0);

@@ -18,7 +18,7 @@ pub(crate) struct Obstacle {
 }
 
 impl Obstacle {
-    pub fn node(node: &NodePlace) -> Self {
+    pub(crate) fn node(node: &NodePlace) -> Self {
         Self { area: node.body, is_round: node.is_round, owner: Some(node.id), is_reserved: false }
     }
 
@@ -27,7 +27,7 @@ impl Obstacle {
     }
 
     /// Returns whether a line segment comes closer than `margin`.
-    pub fn is_crossed_by(&self, from: Point, to: Point, margin: f64) -> bool {
+    pub(crate) fn is_crossed_by(&self, from: Point, to: Point, margin: f64) -> bool {
         let Rect { x, y, width, height } = self.area;
         // Most obstacles are far away, and this is the cheapest way to tell.
         if from.x.max(to.x) < x - margin

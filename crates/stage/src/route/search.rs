@@ -53,7 +53,7 @@ struct Step {
 }
 
 impl<'a> Search<'a> {
-    pub fn new(picture: &'a Picture, ends: [u32; 2]) -> Self {
+    pub(crate) fn new(picture: &'a Picture, ends: [u32; 2]) -> Self {
         let is_in_the_way = |obstacle: &&Obstacle| obstacle.owner.is_none_or(|owner| !ends.contains(&owner));
         // Cards may fill the map's width, so lines can use the margins beside it.
         let bounds = picture.map_area.inset(-5.0, 0.0);
@@ -61,7 +61,7 @@ impl<'a> Search<'a> {
     }
 
     /// Returns a curve between two points. It is straight if nothing is in its way, or if there is no way around.
-    pub fn curve(&self, from: Point, to: Point) -> Vec<Point> {
+    pub(crate) fn curve(&self, from: Point, to: Point) -> Vec<Point> {
         let attempt = |(clearance, stretch): (Clearance, f64)| {
             let path = self.shortest_path(from, to, clearance, from.distance(to) * stretch + SLACK)?;
             let clearance = Clearance { margin: clearance.margin.min(NORMAL.margin) * 0.8, ..clearance };
@@ -74,7 +74,7 @@ impl<'a> Search<'a> {
         ATTEMPTS.into_iter().find_map(attempt).unwrap_or_else(|| vec![from, to])
     }
 
-    pub fn is_clear(&self, points: &[Point], clearance: Clearance) -> bool {
+    pub(crate) fn is_clear(&self, points: &[Point], clearance: Clearance) -> bool {
         points.iter().all(|at| self.bounds.contains(*at))
             && points.windows(2).all(|pair| self.blocker(pair[0], pair[1], clearance).is_none())
     }

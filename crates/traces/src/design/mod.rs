@@ -7,7 +7,8 @@ mod objectives;
 mod question;
 mod resources;
 
-pub use measured::{MeasuredEndpoint, MeasuredPart};
+pub use measured::MeasuredEndpoint;
+pub(crate) use measured::MeasuredPart;
 pub use question::{Answers, Question, Setting, Source};
 
 use crate::infer::{PartModel, rounded, unique_name};

@@ -186,7 +186,7 @@ pub(super) struct Form<'a> {
 
 impl Form<'_> {
     /// Adds a question, and returns its answer or else the guess.
-    pub fn ask(&mut self, mut question: Question, guess: f64) -> Result<f64, Error> {
+    pub(crate) fn ask(&mut self, mut question: Question, guess: f64) -> Result<f64, Error> {
         let Question { setting, ref range, ref id, .. } = question;
         question.guess = setting.write(guess.max(*range.start()).min(*range.end()));
         let answer = self.answers.get(id);

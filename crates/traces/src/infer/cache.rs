@@ -13,7 +13,7 @@ pub(crate) struct Lookups {
 }
 
 impl Lookups {
-    pub fn hit_rate(self) -> Option<f64> {
+    pub(crate) fn hit_rate(self) -> Option<f64> {
         (self.count > 0).then(|| 1.0 - self.misses as f64 / self.count as f64)
     }
 }

@@ -51,7 +51,7 @@ pub(crate) struct PartModel {
 }
 
 impl PartModel {
-    pub fn user_requests(&self) -> usize {
+    pub(crate) fn user_requests(&self) -> usize {
         self.endpoints.iter().map(|endpoint| endpoint.user_requests).sum()
     }
 }

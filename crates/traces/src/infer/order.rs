@@ -53,19 +53,19 @@ fn relation(first: &Slot<'_>, second: &Slot<'_>) -> Relation {
 pub(super) struct Order(Vec<Vec<Relation>>);
 
 impl Order {
-    pub fn of(slots: &[Slot<'_>]) -> Self {
+    pub(crate) fn of(slots: &[Slot<'_>]) -> Self {
         Self(slots.iter().map(|first| slots.iter().map(|second| relation(first, second)).collect()).collect())
     }
 
     /// Returns whether two slots never met, although chance would have brought them together several times.
-    pub fn has_alternatives(&self, slots: &[Slot<'_>], requests: usize) -> bool {
+    pub(crate) fn has_alternatives(&self, slots: &[Slot<'_>], requests: usize) -> bool {
         let expected =
             |a: usize, b: usize| slots[a].runs.len() as f64 * slots[b].runs.len() as f64 / requests as f64;
         (0..slots.len())
             .any(|a| (0..a).any(|b| self.0[a][b] == Relation::NeverTogether && expected(a, b) >= 5.0))
     }
 
-    pub fn stages(&self) -> Vec<Stage> {
+    pub(crate) fn stages(&self) -> Vec<Stage> {
         // A topological sort that tolerates cycles, and that keeps slots of the same requests together.
         let (mut rest, mut sorted): (Vec<usize>, Vec<usize>) = ((0..self.0.len()).collect(), Vec::new());
         while let Some(next) = rest.iter().copied().min_by_key(|slot| {

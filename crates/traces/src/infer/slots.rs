@@ -23,7 +23,7 @@ pub(super) enum Detail {
 }
 
 impl Detail {
-    pub fn coarser(self) -> Option<Self> {
+    pub(crate) fn coarser(self) -> Option<Self> {
         match self {
             Self::Statements => Some(Self::Runs),
             Self::Runs => Some(Self::Targets),
@@ -31,7 +31,7 @@ impl Detail {
         }
     }
 
-    pub fn key(self, target: Target) -> Target {
+    pub(crate) fn key(self, target: Target) -> Target {
         if self == Self::Statements { target } else { Target { statement: 0, ..target } }
     }
 

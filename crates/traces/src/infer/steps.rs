@@ -32,7 +32,7 @@ struct Block {
 
 impl Builder<'_> {
     /// Takes the calls of each request, and the number of times that a step may repeat.
-    pub fn steps(&mut self, requests: &[&[Call]], repeats: usize) -> Vec<Step> {
+    pub(crate) fn steps(&mut self, requests: &[&[Call]], repeats: usize) -> Vec<Step> {
         let slots = slots::collect(requests, self.detail);
         if slots.len() > limits::SERVICE_STEPS {
             // The caller has to simplify the endpoint anyway, so only the number of steps matters.

@@ -12,7 +12,7 @@ type Entry = (Name, Name, Option<Identity>);
 pub(super) struct KnownEntries(BTreeMap<Entry, (NodeId, usize)>);
 
 impl KnownEntries {
-    pub fn of(graph: &Graph) -> Self {
+    pub(crate) fn of(graph: &Graph) -> Self {
         let mut entries = BTreeMap::new();
         for (id, node) in graph.nodes.iter().enumerate() {
             let queue = match node.identity {
@@ -29,7 +29,7 @@ impl KnownEntries {
     }
 
     /// Counts a root span as traffic. Returns false if no complete trace has its endpoint.
-    pub fn count(&self, tree: &Tree<'_>, root: usize, graph: &mut Graph) -> bool {
+    pub(crate) fn count(&self, tree: &Tree<'_>, root: usize, graph: &mut Graph) -> bool {
         let span = &tree.spans[root];
         let queue = (span.kind == Kind::Consumer).then_some(Identity::Peer(span.peer));
         // The root may be the user's side of a request, or the receipt of a batch of messages.

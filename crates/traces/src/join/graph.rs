@@ -19,14 +19,14 @@ pub(crate) enum Identity {
 }
 
 impl Identity {
-    pub fn role(self) -> Role {
+    pub(crate) fn role(self) -> Role {
         match self {
             Self::Peer(peer) => peer.product.map_or(Role::Api, |product| product.role),
             _ => Role::Service,
         }
     }
 
-    pub fn service(self) -> Name {
+    pub(crate) fn service(self) -> Name {
         match self {
             Self::Service(service) | Self::Consumer(service, _) | Self::Peer(Peer { service, .. }) => service,
         }
@@ -81,7 +81,7 @@ pub(crate) struct Call {
 }
 
 impl Call {
-    pub fn duration(&self) -> Micros {
+    pub(crate) fn duration(&self) -> Micros {
         self.end - self.start
     }
 }
@@ -126,7 +126,7 @@ impl Graph {
         visited.contains(&to)
     }
 
-    pub fn calls(&self) -> impl Iterator<Item = &Call> {
+    pub(crate) fn calls(&self) -> impl Iterator<Item = &Call> {
         self.nodes.iter().flat_map(|node| &node.requests).flat_map(|request| &request.calls)
     }
 

@@ -15,7 +15,7 @@ pub(super) struct Tree<'a> {
 
 impl<'a> Tree<'a> {
     /// The spans must be sorted by id and kind.
-    pub fn new(spans: &'a [Span]) -> Self {
+    pub(crate) fn new(spans: &'a [Span]) -> Self {
         let mut tree = Self { spans, roots: Vec::new(), children: vec![Vec::new(); spans.len()] };
         let mut order: Vec<usize> = (0..spans.len()).collect();
         order.sort_by_key(|index| spans[*index].start);
@@ -29,7 +29,7 @@ impl<'a> Tree<'a> {
     }
 
     /// Returns whether a span is far from every root, or in a cycle.
-    pub fn is_too_deep(&self) -> bool {
+    pub(crate) fn is_too_deep(&self) -> bool {
         let levels = std::iter::successors(Some(self.roots.clone()), |level| {
             (!level.is_empty())
                 .then(|| level.iter().flat_map(|span| &self.children[*span]).copied().collect())

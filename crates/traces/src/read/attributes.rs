@@ -80,7 +80,7 @@ pub(super) struct Attributes<'a>(Vec<(&'a str, &'a Value)>);
 
 impl<'a> Attributes<'a> {
     /// Reads an object, or a list of keys and values. OTLP wraps each value in an object that names its type.
-    pub fn of(attributes: &'a Value) -> Self {
+    pub(crate) fn of(attributes: &'a Value) -> Self {
         let listed = attributes.as_array().into_iter().flatten().map(|entry| {
             let value = &entry["value"];
             (text(&entry["key"]), value.as_object().and_then(|typed| typed.values().next()).unwrap_or(value))
@@ -89,7 +89,7 @@ impl<'a> Attributes<'a> {
         Self(listed.chain(fields).collect())
     }
 
-    pub fn with(mut self, key: &'a str, value: &'a Value) -> Self {
+    pub(crate) fn with(mut self, key: &'a str, value: &'a Value) -> Self {
         if !value.is_null() {
             self.0.push((key, value));
         }
@@ -97,23 +97,23 @@ impl<'a> Attributes<'a> {
     }
 
     /// Adds more attributes, which take precedence.
-    pub fn with_all(mut self, attributes: &'a Value) -> Self {
+    pub(crate) fn with_all(mut self, attributes: &'a Value) -> Self {
         self.0.extend(Self::of(attributes).0);
         self
     }
 
     /// Returns the value of the first of the keys that is present.
-    pub fn get(&self, keys: &[&str]) -> Option<&'a Value> {
+    pub(crate) fn get(&self, keys: &[&str]) -> Option<&'a Value> {
         keys.iter().find_map(|key| Some(self.0.iter().rfind(|(other, _)| other == key)?.1))
     }
 
-    pub fn text(&self, keys: &[&str]) -> &'a str {
+    pub(crate) fn text(&self, keys: &[&str]) -> &'a str {
         self.get(keys).map_or("", text)
     }
 
     /// Returns the span's kind and its messaging operation. The operation decides, because the conventions have changed
     /// the kind of each one.
-    pub fn classify(&self, name: &str) -> (Kind, Option<Messaging>) {
+    pub(crate) fn classify(&self, name: &str) -> (Kind, Option<Messaging>) {
         let kind = self.kind();
         let keys = ["messaging.operation.type", "messaging.operation", "messaging.operation.name"];
         let declared = keys.iter().find_map(|key| messaging_operation(self.text(&[key])));
@@ -154,7 +154,7 @@ impl<'a> Attributes<'a> {
     }
 
     /// Returns whether the operation failed. A status such as HTTP's 404 or gRPC's `NOT_FOUND` is an ordinary answer.
-    pub fn has_failed(&self) -> bool {
+    pub(crate) fn has_failed(&self) -> bool {
         let is_answer = |status: &Value| {
             GRPC_ANSWERS
                 .iter()
@@ -174,7 +174,7 @@ impl<'a> Attributes<'a> {
         }
     }
 
-    pub fn instance(&self) -> u32 {
+    pub(crate) fn instance(&self) -> u32 {
         hash(self.text(INSTANCE).bytes()) as u32
     }
 
@@ -226,7 +226,7 @@ impl<'a> Attributes<'a> {
         hash(name.bytes().chain(host.bytes())) as u32 ^ port.and_then(integer).unwrap_or(0) as u32
     }
 
-    pub fn peer(&self, kind: Kind, names: &mut Names) -> Peer {
+    pub(crate) fn peer(&self, kind: Kind, names: &mut Names) -> Peer {
         if matches!(kind, Kind::Server | Kind::Internal) {
             return Peer::default();
         }
@@ -252,7 +252,7 @@ impl<'a> Attributes<'a> {
     }
 
     /// Returns what the span asks of its peer, or `None` if the command is unknown.
-    pub fn action(&self, peer: Peer, name: &str) -> Option<Action> {
+    pub(crate) fn action(&self, peer: Peer, name: &str) -> Option<Action> {
         let Some(product) = peer.product else { return Some(Action::Call) };
         if product.role == Role::Queue {
             return Some(Action::Publish);
@@ -269,7 +269,7 @@ impl<'a> Attributes<'a> {
     }
 
     /// Returns the value for [`Span::statement`](crate::span::Span::statement).
-    pub fn statement(&self, peer: Peer, name: &str) -> u32 {
+    pub(crate) fn statement(&self, peer: Peer, name: &str) -> u32 {
         let statement = self.get(STATEMENT).map_or(name, text);
         match peer.product.map(|product| product.role) {
             Some(Role::Store) if is_cleanup(statement) => CLEANUP,

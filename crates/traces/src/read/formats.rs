@@ -103,12 +103,12 @@ fn id(value: &Value) -> u64 {
 }
 
 impl Collector {
-    pub fn span_count(&self) -> usize {
+    pub(crate) fn span_count(&self) -> usize {
         self.spans.len()
     }
 
     /// Reads a span, or a record that contained the spans from `first_span` on.
-    pub fn add_record(&mut self, json: &str, first_span: usize) {
+    pub(crate) fn add_record(&mut self, json: &str, first_span: usize) {
         let Ok(record) = serde_json::from_str::<Value>(json) else {
             return self.summary.count(Repair::Unreadable);
         };
@@ -211,7 +211,7 @@ impl Collector {
         }
     }
 
-    pub fn finish(mut self) -> (Vec<Span>, Names, Summary) {
+    pub(crate) fn finish(mut self) -> (Vec<Span>, Names, Summary) {
         for _ in self.spans.extract_if(.., |span| span.service == Name::NONE) {
             self.summary.count(Repair::Unreadable);
         }

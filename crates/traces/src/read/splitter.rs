@@ -63,7 +63,7 @@ impl Splitter {
         !self.has_ended_document && (self.open.is_empty() || self.buffer == [self.last_byte])
     }
 
-    pub fn push(&mut self, text: &[u8], collector: &mut Collector) -> Result<(), Error> {
+    pub(crate) fn push(&mut self, text: &[u8], collector: &mut Collector) -> Result<(), Error> {
         for &byte in text {
             if self.is_at_line_start && !b"\r\n".contains(&byte) {
                 self.begin_line(byte, collector);
@@ -98,7 +98,7 @@ impl Splitter {
     }
 
     /// Ends the file. `is_intact` is false if its compression shows that it broke off.
-    pub fn finish(mut self, is_intact: bool, collector: &mut Collector) -> Result<(), Error> {
+    pub(crate) fn finish(mut self, is_intact: bool, collector: &mut Collector) -> Result<(), Error> {
         if self.is_in_document() || !is_intact {
             self.break_off(collector);
         }

@@ -34,7 +34,7 @@ pub enum Action {
 
 impl Action {
     /// The element that is enqueued or dequeued, if it is known.
-    pub fn element(self) -> Option<u32> {
+    fn element(self) -> Option<u32> {
         match self {
             Self::Enqueue(element) | Self::Dequeued(element) | Self::Drained(element) => Some(element),
             Self::Empty | Self::PendingDequeue | Self::Exhausted | Self::PendingDrain => None,

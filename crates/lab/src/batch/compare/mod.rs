@@ -26,7 +26,7 @@ use crate::run::experiment::statistics::latency_by_outcome;
 use crate::run::experiment::stepping::Advance;
 use crate::run::recording::LatencyByOutcome;
 
-pub use divergence::{Divergence, describe_divergence};
+pub use divergence::describe_divergence;
 pub use documents::SettingDifference;
 
 /// Two runs that advance in lockstep.

@@ -22,17 +22,17 @@ pub(super) struct Calls {
 
 impl Calls {
     /// Whether more of them failed than in the `baseline`, which is a run without a fault.
-    pub fn have_failed(&self, baseline: &[Self]) -> bool {
+    pub(crate) fn have_failed(&self, baseline: &[Self]) -> bool {
         self.is_unusual(self.whole_run, baseline)
     }
 
     /// Returns the share of them that failed in the `baseline`.
-    pub fn usual_share(&self, baseline: &[Self]) -> f64 {
+    pub(crate) fn usual_share(&self, baseline: &[Self]) -> f64 {
         baseline.iter().find(|it| it.part == self.part).map_or(0.0, |it| it.whole_run.bad_share())
     }
 
     /// Like [`Self::have_failed`], for the run's last seconds.
-    pub fn still_fail(&self, baseline: &[Self]) -> bool {
+    pub(crate) fn still_fail(&self, baseline: &[Self]) -> bool {
         self.is_unusual(self.at_end, baseline)
     }
 
@@ -73,7 +73,7 @@ pub(super) fn failed_messages(run: Run<'_>, before: &[u64]) -> Vec<Calls> {
 pub(super) struct CallMeter(Vec<Vec<Count>>);
 
 impl CallMeter {
-    pub fn record_second(&mut self, run: Run<'_>) {
+    pub(crate) fn record_second(&mut self, run: Run<'_>) {
         let counts = self.0.push_mut(vec![Count::default(); run.design().parts.len()]);
         let spans = run.ended_spans().take_while(|span| span.end + SECOND > run.now());
         let spans = spans.filter(|span| span.start >= run.design().warm_up);
@@ -89,7 +89,7 @@ impl CallMeter {
     }
 
     /// Lists the parts to which any call has failed.
-    pub fn calls(&self, run: Run<'_>) -> Vec<Calls> {
+    pub(crate) fn calls(&self, run: Run<'_>) -> Vec<Calls> {
         let calls = run.design().parts.iter().enumerate().map(|(index, part)| {
             let last = |seconds| self.0.iter().rev().take(seconds).map(|counts| &counts[index]).sum();
             Calls {

@@ -34,7 +34,7 @@ pub(super) enum ChangeKind {
 }
 
 impl ChangeKind {
-    pub fn of(self, part: &Part) -> Change {
+    pub(crate) fn of(self, part: &Part) -> Change {
         Change { kind: self, part: part.name.clone() }
     }
 }
@@ -46,7 +46,7 @@ pub(super) struct Change {
 }
 
 impl Change {
-    pub fn label(&self, subject: &Subject) -> String {
+    pub(crate) fn label(&self, subject: &Subject) -> String {
         let (id, value) = match self.kind {
             ChangeKind::Replicas => ("review-change-replicas", REPLICAS.into()),
             ChangeKind::Balancer => ("review-change-balancer", 0),
@@ -62,7 +62,7 @@ impl Change {
         translate(id, &[("part", subject.label(&self.part)), ("value", value.to_string())])
     }
 
-    pub fn apply(&self, subject: &Subject, scenario: &mut Scenario) {
+    pub(crate) fn apply(&self, subject: &Subject, scenario: &mut Scenario) {
         let (name, mut design) = (self.part.as_str(), scenario.design().unwrap_or_default());
         let mut set = |id: &str, value: Value| {
             design.set(&format!("{name}.{id}"), &value);

@@ -22,7 +22,7 @@ pub(super) struct Impact {
 }
 
 impl Impact {
-    pub fn endpoints(&self) -> Vec<EndpointImpact> {
+    pub(crate) fn endpoints(&self) -> Vec<EndpointImpact> {
         let describe = |(name, failed, p99): &(String, Option<Fixed>, Option<Fixed>)| {
             let (failed_percent, p99_ms) = (failed.map(Fixed::get), p99.map(Fixed::get));
             let args = [("share", failed_percent.map(percent)), ("latency", p99_ms.map(millis))];
@@ -50,7 +50,7 @@ pub(super) fn covered_groups(objectives: &[Objective]) -> Vec<Option<String>> {
 pub(super) struct ImpactMeter(Vec<Tally>);
 
 impl ImpactMeter {
-    pub fn new(run: Run<'_>, objectives: &[Objective]) -> Self {
+    pub(crate) fn new(run: Run<'_>, objectives: &[Objective]) -> Self {
         let mut tallies = Vec::new();
         for group in covered_groups(objectives) {
             for endpoint in compared_endpoints(run).into_iter().map(Some).chain([None]) {
@@ -62,12 +62,12 @@ impl ImpactMeter {
         Self(tallies)
     }
 
-    pub fn record_second(&mut self, run: Run<'_>, requests: &[&Span]) {
+    pub(crate) fn record_second(&mut self, run: Run<'_>, requests: &[&Span]) {
         self.0.iter_mut().for_each(|tally| tally.record_second(run, requests));
     }
 
     /// Counts the requests that started in the `violated` seconds, or all requests if there are none.
-    pub fn impact(&self, experiment: &Experiment, run: Run<'_>, violated: &[usize]) -> Impact {
+    pub(crate) fn impact(&self, experiment: &Experiment, run: Run<'_>, violated: &[usize]) -> Impact {
         if self.0.is_empty() {
             return Impact::default();
         }

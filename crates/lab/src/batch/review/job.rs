@@ -17,11 +17,11 @@ use super::warm_ups::WarmUps;
 pub(super) struct Fixed(u64);
 
 impl Fixed {
-    pub fn new(value: f64) -> Self {
+    pub(crate) fn new(value: f64) -> Self {
         Self((value * 1e6).round() as u64)
     }
 
-    pub fn get(self) -> f64 {
+    pub(crate) fn get(self) -> f64 {
         self.0 as f64 / 1e6
     }
 }
@@ -31,16 +31,16 @@ impl Fixed {
 pub(super) struct Load(pub u64);
 
 impl Load {
-    pub fn new(per_second: f64) -> Self {
+    pub(crate) fn new(per_second: f64) -> Self {
         Self((per_second * 1e3).round() as u64)
     }
 
-    pub fn per_second(self) -> f64 {
+    pub(crate) fn per_second(self) -> f64 {
         self.0 as f64 / 1e3
     }
 
     /// Rounds to two significant digits.
-    pub fn rounded(self) -> Self {
+    pub(crate) fn rounded(self) -> Self {
         let unit = 10_u64.pow(self.0.max(1).ilog10().saturating_sub(1));
         Self((self.0 + unit / 2) / unit * unit)
     }
@@ -72,12 +72,12 @@ pub(super) struct Key {
 }
 
 impl Key {
-    pub fn new(case: Case, seed: u64) -> Self {
+    pub(crate) fn new(case: Case, seed: u64) -> Self {
         Self { case, seed, changes: Vec::new() }
     }
 
     /// Whether the run's guarantees are checked, which means replaying each database and queue.
-    pub fn checks_guarantees(&self) -> bool {
+    pub(crate) fn checks_guarantees(&self) -> bool {
         matches!(self.case, Case::Failure(..)) && self.changes.is_empty()
     }
 }
@@ -234,7 +234,7 @@ pub(super) struct Cause {
 }
 
 impl Cause {
-    pub fn is_like(&self, other: &Self) -> bool {
+    pub(crate) fn is_like(&self, other: &Self) -> bool {
         self.part == other.part && self.kind == other.kind
     }
 }

@@ -37,15 +37,15 @@ pub(super) struct FailureRun<'a> {
 }
 
 impl FailureRun<'_> {
-    pub fn outcome(&self) -> Outcome {
+    pub(crate) fn outcome(&self) -> Outcome {
         self.result.effect.map_or(Outcome::Inconclusive, |(outcome, _)| outcome)
     }
 
-    pub fn violated_seconds(&self) -> u64 {
+    pub(crate) fn violated_seconds(&self) -> u64 {
         self.result.effect.map_or(0, |(_, seconds)| seconds)
     }
 
-    pub fn explain(&self) -> String {
+    pub(crate) fn explain(&self) -> String {
         let mut sentences = match self.outcome() {
             Outcome::Held => self.why_held(),
             Outcome::Recovered | Outcome::NotRecovered => self.why_violated(),
@@ -65,7 +65,7 @@ impl FailureRun<'_> {
     }
 
     /// Returns the main point of [`Self::explain`], in one line.
-    pub fn summarize(&self) -> String {
+    pub(crate) fn summarize(&self) -> String {
         let reason = match (self.outcome(), &self.reason) {
             (Outcome::Held, _) => self.why_held().swap_remove(0),
             (_, Some(reason)) => reason.summary.clone(),
@@ -97,7 +97,7 @@ impl FailureRun<'_> {
     }
 
     /// Describes each consumer for which clearly more messages were dead-lettered or dropped than without the failure.
-    pub fn warnings(&self) -> Vec<String> {
+    pub(crate) fn warnings(&self) -> Vec<String> {
         let usual = &self.baseline.failed_messages;
         let consumers = self.result.failed_messages.iter().filter(|it| it.have_failed(usual));
         let warnings = consumers.map(|messages| {
@@ -147,30 +147,30 @@ impl FailureRun<'_> {
     }
 
     /// Returns the step that an operator has to take because of the failure.
-    pub fn remedy(&self) -> Option<&PartRemedy> {
+    pub(crate) fn remedy(&self) -> Option<&PartRemedy> {
         self.result.remedy.as_ref().filter(|_| self.result.remedy != self.baseline.remedy)
     }
 
     /// Returns the part that the diagnosis blames, if the cause is of this kind.
-    pub fn blamed_for(&self, kind: &str) -> Option<&Part> {
+    pub(crate) fn blamed_for(&self, kind: &str) -> Option<&Part> {
         let cause = self.cause().filter(|cause| cause.kind == kind)?;
         self.subject.design.part(cause.part.as_ref()?)
     }
 
-    pub fn crashed_part(&self) -> Option<&Part> {
+    pub(crate) fn crashed_part(&self) -> Option<&Part> {
         let is_crash =
             matches!(self.kind, FailureKind::Killed | FailureKind::PowerCut | FailureKind::AllDown);
         self.subject.design.part(self.target.split('.').next()?).filter(|_| is_crash)
     }
 
     /// Whether a replay has shown that removing the retries is enough to recover.
-    pub fn is_due_to_retries(&self) -> bool {
+    pub(crate) fn is_due_to_retries(&self) -> bool {
         let changes = self.reason.as_ref().map(|reason| reason.replay.key.changes.as_slice());
         matches!(changes, Some([change]) if change.kind == ChangeKind::NoRetries)
     }
 
     /// Describes the harm that the objectives do not measure.
-    pub fn hidden_effects(&self) -> Vec<String> {
+    pub(crate) fn hidden_effects(&self) -> Vec<String> {
         let Self { subject, result, baseline, .. } = self;
         let failed = result
             .calls
@@ -192,7 +192,7 @@ impl FailureRun<'_> {
     }
 
     /// Returns what was still wrong at the end although no objective was violated, as a label and a sentence.
-    pub fn aftereffect(&self) -> Option<(String, String)> {
+    pub(crate) fn aftereffect(&self) -> Option<(String, String)> {
         let Self { subject, result, baseline, .. } = self;
         let failing = result.calls.iter().filter(|calls| calls.still_fail(&baseline.calls));
         let (id, part, failed) = match (failing.max_by_key(|calls| calls.at_end.bad), &result.backlog) {

@@ -134,7 +134,7 @@ impl Review {
     }
 
     /// Returns the scenario's objectives, followed by the defaults that the review has added.
-    pub fn objectives(&self) -> &[Objective] {
+    fn objectives(&self) -> &[Objective] {
         &self.subject.objectives
     }
 

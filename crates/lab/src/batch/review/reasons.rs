@@ -65,7 +65,7 @@ pub(super) fn max_violated_seconds(key: &Key, results: &Results) -> Option<u64> 
 
 impl<'a> FailureRun<'a> {
     /// Asks for the replays that test this run's reasons, and keeps what they have confirmed so far.
-    pub fn test_reasons<'r: 'a>(&mut self, lookup: &mut Lookup<'r>) {
+    pub(crate) fn test_reasons<'r: 'a>(&mut self, lookup: &mut Lookup<'r>) {
         let key = &self.result.run.key;
         let mut replay = |changes| lookup.replay(Key { changes, ..key.clone() });
         let is_unfenced = |part: &&Part| setting(part, "fencing") == "none";

@@ -206,7 +206,7 @@ pub struct Failures {
 
 impl Failures {
     /// Iterates over all cells, each with the names of what failed and how.
-    pub fn labeled_cells(&self) -> impl Iterator<Item = ([String; 2], &FailureCell)> {
+    pub(crate) fn labeled_cells(&self) -> impl Iterator<Item = ([String; 2], &FailureCell)> {
         let parts = self.parts.iter().flat_map(|row| {
             row.cells.iter().zip(PART_FAILURES).map(|(cell, id)| ([row.label.clone(), message(id)], cell))
         });

@@ -16,7 +16,7 @@ pub(super) enum State {
 }
 
 impl State {
-    pub fn result(&self) -> Option<&JobResult> {
+    pub(crate) fn result(&self) -> Option<&JobResult> {
         if let Self::Finished(result) = self { Some(result) } else { None }
     }
 }
@@ -30,11 +30,11 @@ pub(super) struct Runs<'a> {
 }
 
 impl<'a> Runs<'a> {
-    pub fn first_violation(&self) -> Option<&'a JobResult> {
+    pub(crate) fn first_violation(&self) -> Option<&'a JobResult> {
         self.finished.iter().copied().find(|result| result.violation.is_some())
     }
 
-    pub fn spread(&self, figure: &dyn Fn(&JobResult) -> Option<f64>) -> Option<Spread> {
+    pub(crate) fn spread(&self, figure: &dyn Fn(&JobResult) -> Option<f64>) -> Option<Spread> {
         let mut values: Vec<f64> = self.finished.iter().filter_map(|result| figure(result)).collect();
         netsplit_sim::small::sort(&mut values);
         let (min, max) = (*values.first()?, *values.last()?);
@@ -58,7 +58,7 @@ pub(super) struct Lookup<'a> {
 }
 
 impl<'a> Lookup<'a> {
-    pub fn new(results: &'a Results, seeds: Range<u64>) -> Self {
+    pub(crate) fn new(results: &'a Results, seeds: Range<u64>) -> Self {
         Self {
             results,
             seeds,
@@ -71,27 +71,27 @@ impl<'a> Lookup<'a> {
         }
     }
 
-    pub fn seed_count(&self) -> u64 {
+    pub(crate) fn seed_count(&self) -> u64 {
         self.seeds.end - self.seeds.start
     }
 
-    pub fn all_seeds(&mut self, case: &Case) -> Runs<'a> {
+    pub(crate) fn all_seeds(&mut self, case: &Case) -> Runs<'a> {
         self.runs(case, &mut self.seeds.clone())
     }
 
     /// Like [`Self::all_seeds`], but the other seeds wait for the first, and are skipped if it has failed.
-    pub fn all_seeds_unless(&mut self, case: &Case, has_failed: fn(&JobResult) -> bool) -> Runs<'a> {
+    pub(crate) fn all_seeds_unless(&mut self, case: &Case, has_failed: fn(&JobResult) -> bool) -> Runs<'a> {
         let first = self.results.get(&Key::new(case.clone(), self.seeds.start)).and_then(State::result);
         let count = if first.is_some_and(|result| !has_failed(result)) { usize::MAX } else { 1 };
         self.runs(case, &mut self.seeds.clone().take(count))
     }
 
-    pub fn runs(&mut self, case: &Case, seeds: &mut dyn Iterator<Item = u64>) -> Runs<'a> {
+    pub(crate) fn runs(&mut self, case: &Case, seeds: &mut dyn Iterator<Item = u64>) -> Runs<'a> {
         self.look_up(&mut seeds.map(|seed| Key::new(case.clone(), seed)), self.is_deferring)
     }
 
     /// Looks up a run that tests a reason. It waits for the others, so that the table of failures fills first.
-    pub fn replay(&mut self, key: Key) -> Runs<'a> {
+    pub(crate) fn replay(&mut self, key: Key) -> Runs<'a> {
         self.look_up(&mut std::iter::once(key), true)
     }
 
@@ -119,7 +119,7 @@ impl<'a> Lookup<'a> {
         runs
     }
 
-    pub fn most_useful(self) -> Option<Key> {
+    pub(crate) fn most_useful(self) -> Option<Key> {
         self.first_urgent.or(self.first_deferred)
     }
 }

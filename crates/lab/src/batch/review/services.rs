@@ -17,7 +17,7 @@ pub(super) struct Service {
 }
 
 impl Service {
-    pub fn new(document: &Scenario, design: &Design, part: &Part) -> Self {
+    pub(crate) fn new(document: &Scenario, design: &Design, part: &Part) -> Self {
         let catalog = design_catalog();
         let cluster = design.cluster_of(catalog, &part.name);
         let (instances, autoscales_to) = match cluster {
@@ -52,7 +52,7 @@ impl Service {
     }
 
     /// Returns the overrides for exactly `count` instances.
-    pub fn pinned(&self, count: u32) -> Params {
+    pub(crate) fn pinned(&self, count: u32) -> Params {
         let mut overrides = Params::new();
         overrides.insert(self.size_key(), count.into());
         match self.autoscales_to {
@@ -64,7 +64,7 @@ impl Service {
     }
 
     /// Returns the overrides for at least `count` instances. An autoscaler stays if it has room above that.
-    pub fn resized(&self, count: u32) -> Params {
+    pub(crate) fn resized(&self, count: u32) -> Params {
         let mut overrides = Params::new();
         match self.autoscales_to {
             Some(max) if max <= count => return self.pinned(count),

@@ -96,7 +96,7 @@ pub(super) struct Subject {
 }
 
 impl Subject {
-    pub fn new(scenario: &Scenario) -> Result<Self, Problems> {
+    pub(crate) fn new(scenario: &Scenario) -> Result<Self, Problems> {
         if !scenario.is_design() {
             return Err(problem("review-needs-design"));
         }
@@ -151,12 +151,12 @@ impl Subject {
         Ok(subject)
     }
 
-    pub fn label(&self, part: &str) -> String {
+    pub(crate) fn label(&self, part: &str) -> String {
         self.design.part(part).map_or(part, Part::label).to_owned()
     }
 
     /// Returns a part's nodes or pods, as the design states them. Users have none.
-    pub fn instances(&self, part: &Part) -> Option<u32> {
+    pub(crate) fn instances(&self, part: &Part) -> Option<u32> {
         if is_any(part, &[Category::Users]) {
             return None;
         }
@@ -166,7 +166,7 @@ impl Subject {
     }
 
     /// Lists the users that the objectives cover, unless that is all of them.
-    pub fn covered_users(&self) -> Option<String> {
+    pub(crate) fn covered_users(&self) -> Option<String> {
         let groups: Vec<_> =
             covered_groups(&self.objectives).iter().flatten().map(|name| self.label(name)).collect();
         let covers_only_some = !groups.is_empty() && groups.len() < users(&self.design).count();
@@ -181,7 +181,7 @@ impl Subject {
     }
 
     /// Adds to a headline which of the violated objectives are only defaults.
-    pub fn mention_defaults(&self, headline: &mut Sentence, results: &[&JobResult]) {
+    pub(crate) fn mention_defaults(&self, headline: &mut Sentence, results: &[&JobResult]) {
         let names = self.violated_names(results, self.first_default);
         if !names.is_empty() {
             headline.append("review-violated-defaults", &[("objectives", names)]);
@@ -189,22 +189,22 @@ impl Subject {
     }
 
     /// Whether these undecided objectives leave no verdict. A default cannot stand in for the document's own.
-    pub fn is_undecided(&self, names: &[String]) -> bool {
+    pub(crate) fn is_undecided(&self, names: &[String]) -> bool {
         let count = if self.first_default > 0 { self.first_default } else { self.objectives.len() };
         self.objectives[..count].iter().all(|objective| names.contains(&label(objective)))
     }
 
-    pub fn flows_to<'a>(&'a self, part: &'a str) -> impl Iterator<Item = &'a Flow> {
+    pub(crate) fn flows_to<'a>(&'a self, part: &'a str) -> impl Iterator<Item = &'a Flow> {
         self.flows.iter().filter(move |flow| flow.to == part)
     }
 
     /// Whether some of the users' requests need a part to succeed.
-    pub fn is_required(&self, part: &str) -> bool {
+    pub(crate) fn is_required(&self, part: &str) -> bool {
         self.flows_to(part).any(|flow| !flow.is_optional)
     }
 
     /// Iterates over the caches that lookups fill, which excludes those that only hold markers.
-    pub fn caches(&self) -> impl Iterator<Item = &Part> {
+    pub(crate) fn caches(&self) -> impl Iterator<Item = &Part> {
         self.design.parts.iter().filter(|cache| {
             let mut steps = self.design.parts.iter().flat_map(Part::leaf_steps);
             is_any(cache, &[Category::Cache])
@@ -213,19 +213,19 @@ impl Subject {
     }
 
     /// Returns a cache whose steady state is neither known in advance nor reached during the warm-up.
-    pub fn unsettled_cache(&self) -> Option<&Part> {
+    pub(crate) fn unsettled_cache(&self) -> Option<&Part> {
         let warm_up = self.warm_up(&Case::Load(self.load)) as f64;
         self.caches().find(|cache| {
             number_setting(cache, "ttl") > warm_up && self.flows_to(&cache.name).any(|flow| flow.is_rough)
         })
     }
 
-    pub fn autoscales(&self) -> bool {
+    pub(crate) fn autoscales(&self) -> bool {
         self.services.iter().any(|service| service.autoscales_to.is_some())
     }
 
     /// Returns the processes in a zone, except for those of the users.
-    pub fn servers_in(&self, zone: &str) -> Vec<String> {
+    pub(crate) fn servers_in(&self, zone: &str) -> Vec<String> {
         let clients: Vec<String> =
             users(&self.design).flat_map(|part| self.nodes.expand(&part.name)).collect();
         let zones = self.document.topology.zones.iter().filter(|other| other.name == zone);
@@ -234,7 +234,7 @@ impl Subject {
     }
 
     /// Returns the time at which measuring begins, and at which a failure is injected.
-    pub fn warm_up(&self, case: &Case) -> u64 {
+    pub(crate) fn warm_up(&self, case: &Case) -> u64 {
         let starts_slowly = |part| is_any(part, &[Category::Queue, Category::Cdn]);
         let needed = match case {
             Case::Autoscaled | Case::Failure(..) if self.autoscales() => AUTOSCALER_WARM_UP,
@@ -268,7 +268,7 @@ impl Subject {
     }
 
     /// Returns the length of a run after its warm-up.
-    pub fn measured_seconds(&self, case: &Case) -> u64 {
+    pub(crate) fn measured_seconds(&self, case: &Case) -> u64 {
         if let Case::Failure(kind, _) = case {
             return self.fault_seconds(*kind) + RECOVERY_SECONDS;
         }
@@ -293,13 +293,13 @@ impl Subject {
         }
     }
 
-    pub fn job(&self, key: Key) -> Job {
+    pub(crate) fn job(&self, key: Key) -> Job {
         let scenario = self.scenario(&key, self.warm_up(&key.case) + self.measured_seconds(&key.case));
         Job { key, scenario, max_violated_seconds: None }
     }
 
     /// Builds a run's scenario, which has none of the document's faults, actions, story or monitoring.
-    pub fn scenario(&self, key: &Key, seconds: u64) -> Scenario {
+    pub(crate) fn scenario(&self, key: &Key, seconds: u64) -> Scenario {
         let Scenario { semantics, title, topology, network, workload, .. } = self.document.clone();
         let (seed, duration) = (Seed::from_value(key.seed), Duration::from_secs(seconds));
         let mut scenario =

@@ -39,7 +39,7 @@ pub(super) struct Takeover {
 }
 
 impl Takeover {
-    pub fn reaches(&self, part: &str) -> bool {
+    pub(crate) fn reaches(&self, part: &str) -> bool {
         self.flows.iter().any(|flow| flow.to == part)
     }
 }

@@ -26,16 +26,16 @@ pub(super) struct Usage {
 }
 
 impl Usage {
-    pub fn is_rate_limit(&self) -> bool {
+    pub(crate) fn is_rate_limit(&self) -> bool {
         self.resource == RATE_LIMIT
     }
 
     /// Identifies its row in the saturation table. A part's workers, cores and disk share one.
-    pub fn row(&self) -> (&str, Option<&str>, bool) {
+    pub(crate) fn row(&self) -> (&str, Option<&str>, bool) {
         (&self.part, self.store.as_deref().or(self.endpoint.as_deref()), self.is_rate_limit())
     }
 
-    pub fn is_same_resource(&self, other: &Self) -> bool {
+    pub(crate) fn is_same_resource(&self, other: &Self) -> bool {
         self.row() == other.row() && self.resource == other.resource
     }
 }
@@ -53,7 +53,7 @@ pub(super) struct UsageMeter {
 }
 
 impl UsageMeter {
-    pub fn record_second(&mut self, run: Run<'_>) {
+    pub(crate) fn record_second(&mut self, run: Run<'_>) {
         self.seconds += 1;
         for part in 0..run.design().parts.len() {
             for usage in run.resource_loads(part) {
@@ -94,7 +94,7 @@ impl UsageMeter {
     }
 
     /// Leaves out the disks that kept up most of the time. With group commit, a busy disk is no sign of a limit.
-    pub fn usages(&self, run: Run<'_>) -> Vec<Usage> {
+    pub(crate) fn usages(&self, run: Run<'_>) -> Vec<Usage> {
         let parts = &run.design().parts;
         let limited = self.busy.iter().filter(|((part, resource, _), _)| {
             *resource != Resource::Disk.id()

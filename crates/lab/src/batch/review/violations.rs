@@ -51,13 +51,13 @@ impl<'a> Sum<&'a Self> for Count {
 }
 
 impl Count {
-    pub fn bad_share(self) -> f64 {
+    pub(crate) fn bad_share(self) -> f64 {
         self.bad as f64 / (self.good + self.bad).max(1) as f64
     }
 
     /// Returns the log-likelihood ratio of the observed share of bad requests against `share`. It is negative if
     /// the observed one is lower.
-    pub fn evidence_above(self, share: f64) -> f64 {
+    pub(crate) fn evidence_above(self, share: f64) -> f64 {
         let term = |count: u64, ratio: f64| if count == 0 { 0.0 } else { count as f64 * math::ln(ratio) };
         let observed = self.bad_share();
         (term(self.bad, observed / share) + term(self.good, (1.0 - observed) / (1.0 - share)))
@@ -80,7 +80,7 @@ pub(super) struct Tally {
 }
 
 impl Tally {
-    pub fn new(objective: Objective) -> Self {
+    pub(crate) fn new(objective: Objective) -> Self {
         Self { objective, seconds: Vec::new(), fast_failures: Vec::new(), slowest_success: 0 }
     }
 
@@ -103,7 +103,7 @@ impl Tally {
     }
 
     /// Adds the requests that ended in the last second.
-    pub fn record_second(&mut self, run: Run<'_>, requests: &[&Span]) {
+    pub(crate) fn record_second(&mut self, run: Run<'_>, requests: &[&Span]) {
         self.seconds.push(Count::default());
         self.fast_failures.push(0);
         for span in requests {
@@ -120,7 +120,7 @@ impl Tally {
     }
 
     /// Whether the bad requests so far are well over what a run of this length allows in all.
-    pub fn is_surely_violated(&self, run_seconds: u64) -> bool {
+    pub(crate) fn is_surely_violated(&self, run_seconds: u64) -> bool {
         let Count { good, bad } = self.seconds.iter().sum();
         let expected = (good + bad) as f64 * run_seconds as f64 / self.seconds.len() as f64;
         bad >= MIN_REQUESTS && bad as f64 > 3.0 * expected * allowed_share(&self.objective)
@@ -128,7 +128,7 @@ impl Tally {
 
     /// Returns the counts including the open requests that are already bad, and the first second in which an open
     /// request may still turn out either way.
-    pub fn counts(&self, run: Run<'_>) -> (Vec<Count>, usize) {
+    pub(crate) fn counts(&self, run: Run<'_>) -> (Vec<Count>, usize) {
         let (mut seconds, mut decided) = (self.seconds.clone(), self.seconds.len());
         for span in run.open_spans() {
             match self.second_of(run, &span).filter(|second| *second < seconds.len()) {
@@ -141,7 +141,7 @@ impl Tally {
     }
 
     /// Judges the seconds that are decided. `returned_at` is the second from which the traffic has taken its usual route.
-    pub fn assess(&self, run: Run<'_>, repaired_at: usize, returned_at: usize) -> Assessment {
+    pub(crate) fn assess(&self, run: Run<'_>, repaired_at: usize, returned_at: usize) -> Assessment {
         if self.objective.metric == Metric::Lag {
             return self.assess_lag(run, repaired_at.max(returned_at));
         }

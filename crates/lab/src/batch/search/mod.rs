@@ -61,7 +61,7 @@ use events::Census;
 use goals::Attack;
 
 pub use coverage::Coverage;
-pub use error::SearchError;
+pub(crate) use error::SearchError;
 pub(crate) use goals::check_known;
 pub use goals::{Goal, fault_kinds, goals};
 pub(crate) use interleavings::Interleaver;

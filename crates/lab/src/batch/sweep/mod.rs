@@ -33,9 +33,7 @@ use crate::run::setup::part_name;
 pub use design::EndpointMetric;
 pub(crate) use design::measure_endpoints;
 pub use rates::{Rate, is_sample_count, rate_of};
-pub use statistics::{
-    Histogram, Spread, histogram, metric_names, round_histogram, seeds_by_outcome, spread_of,
-};
+pub use statistics::{Histogram, Spread, metric_names, round_histogram, seeds_by_outcome, spread_of};
 pub use variation::{parse_value, split_values, variant, with_settings};
 
 const EVENTS_PER_PROGRESS_REPORT: u64 = 1 << 20;
@@ -262,13 +260,6 @@ impl SweepRunner {
             }
         }
         self.current.is_none()
-    }
-
-    /// The progress, as `(seeds done, total seeds)`.
-    pub fn progress(&self) -> (u64, u64) {
-        let done = self.results.len() as u64;
-        let pending = self.pending_seeds.end.saturating_sub(self.pending_seeds.start);
-        (done, done + u64::from(self.current.is_some()) + pending)
     }
 
     /// The results so far, in seed order.

@@ -79,16 +79,8 @@ impl Samples {
     }
 }
 
-/// Divides the range of a metric into at most `max_bars` bars. The histogram is empty if no seed has the
-/// metric.
-pub fn histogram(results: &[SeedResult], metric: &str, max_bars: usize) -> Histogram {
-    let (Some(samples), 1..) = (Samples::collect(results, metric), max_bars) else {
-        return Histogram::default();
-    };
-    samples.to_histogram(samples.min, (samples.max - samples.min) / max_bars as f64, max_bars)
-}
-
-/// Like [`histogram`], but with the edges at round numbers, which can take one bar more than `max_bars`.
+/// Divides the range of a metric into bars whose edges are round numbers, which can take one bar more than `max_bars`.
+/// The histogram is empty if no seed has the metric.
 ///
 /// The width is 1, 2 or 5 times a power of ten, and at least 1 if all values are integers.
 pub fn round_histogram(results: &[SeedResult], metric: &str, max_bars: usize) -> Histogram {
@@ -251,18 +243,15 @@ mod tests {
         let expected: Vec<SeedResult> =
             (5..12).map(|seed| run_seed(&scenario, seed).expect("the scenario is valid")).collect();
         let mut runner = SweepRunner::new(&scenario, 5, 12).expect("the scenario is valid");
-        assert_eq!(runner.progress(), (0, 7));
         let mut calls = 0;
         while !runner.advance(700) {
             calls += 1;
-            let (done, total) = runner.progress();
-            assert!(done <= 7 && total == 7 && runner.results().len() as u64 == done);
         }
         assert!(calls > 7);
         assert_eq!(runner.results(), expected);
 
         // Opening a seed from a histogram reproduces its run.
-        let successes = histogram(&expected, "operations.ok", 4);
+        let successes = round_histogram(&expected, "operations.ok", 4);
         assert_eq!(seed_count(&successes), 7);
         let seed = successes.bars.iter().flatten().next().copied().expect("the histogram has seeds");
         let mut experiment = Experiment::open(&with_seed(&scenario, seed)).expect("the scenario is valid");
@@ -278,13 +267,10 @@ mod tests {
     #[test]
     fn every_seed_falls_into_exactly_one_bar() {
         let digits: Vec<SeedResult> = (0..100).map(|seed| result(seed, (seed % 10) as f64)).collect();
-        let exact = histogram(&digits, "x", 3);
-        assert_eq!(bar_heights(&exact), [30, 30, 40]);
-        assert!(exact.bars.iter().all(|bar| bar.is_sorted()));
         let rounded = round_histogram(&digits, "x", 20);
         assert_eq!((rounded.from, rounded.width), (0.0, 1.0));
         assert_eq!(bar_heights(&rounded), [10; 10]);
-        assert_eq!(histogram(&digits, "missing", 3), Histogram::default());
+        assert_eq!(round_histogram(&digits, "missing", 3), Histogram::default());
 
         let irregular: Vec<SeedResult> =
             (0..500).map(|seed| result(seed, 99.9 + (seed * seed % 437) as f64)).collect();
@@ -306,6 +292,5 @@ mod tests {
         let results = [result(4, 2.0), result(9, 2.0)];
         let one_bar = Histogram { from: 2.0, width: 0.0, bars: vec![vec![4, 9]] };
         assert_eq!(round_histogram(&results, "x", 9), one_bar);
-        assert_eq!(histogram(&results, "x", 20), one_bar);
     }
 }

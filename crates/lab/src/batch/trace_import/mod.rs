@@ -32,7 +32,8 @@ pub use comparison::{EndpointRow, Percentiles, Verdict};
 pub use failure::Failure;
 pub use netsplit_traces::{Answers, Error, Model, Reader};
 pub use questions::{Question, Source};
-pub use summary::{Figure, Note, PartRow};
+use summary::PartRow;
+pub use summary::{Figure, Note};
 
 /// The most bytes of traces, after decompression, that the page reads.
 pub const MAX_BYTES: u64 = 200 << 20;

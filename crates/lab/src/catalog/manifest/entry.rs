@@ -45,7 +45,7 @@ pub(super) struct Candidate {
 }
 
 impl Candidate {
-    pub fn of(service: &Field<'_>) -> Self {
+    pub(crate) fn of(service: &Field<'_>) -> Self {
         let exposure = match (service.peek_text("spec.type"), service.peek_text("spec.clusterIP")) {
             ("LoadBalancer", _) => Exposure::LoadBalancer,
             ("NodePort", _) => Exposure::NodePort,
@@ -62,7 +62,7 @@ impl Candidate {
     }
 
     /// Returns a rank that is higher for a more likely front end.
-    pub fn rank(&self, name: &str) -> (Exposure, [bool; 4]) {
+    pub(crate) fn rank(&self, name: &str) -> (Exposure, [bool; 4]) {
         let has_word = |word: &&str| {
             name.split('-').any(|part| part != "webhook" && (part.starts_with(word) || part.ends_with(word)))
         };

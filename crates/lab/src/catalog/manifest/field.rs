@@ -79,42 +79,42 @@ pub(super) struct Field<'a> {
 }
 
 impl<'a> Field<'a> {
-    pub fn root(node: &'a Node, rejections: &'a RefCell<Vec<Note>>) -> Self {
+    pub(crate) fn root(node: &'a Node, rejections: &'a RefCell<Vec<Note>>) -> Self {
         Self { node, path: String::new(), rejections }
     }
 
-    pub fn as_root(&self) -> Self {
+    pub(crate) fn as_root(&self) -> Self {
         Self::root(self.node, self.rejections)
     }
 
     /// Runs a check, and returns its errors instead of recording them.
-    pub fn errors_of(&self, check: impl FnOnce()) -> Vec<Note> {
+    pub(crate) fn errors_of(&self, check: impl FnOnce()) -> Vec<Note> {
         let recorded = self.rejections.borrow().len();
         check();
         self.rejections.borrow_mut().split_off(recorded)
     }
 
     /// Records an error that does not prevent a simulation.
-    pub fn record(&self, note: Note) {
+    pub(crate) fn record(&self, note: Note) {
         self.rejections.borrow_mut().push(note);
     }
 
     /// Like [`Self::record`], with an [error](Self::error) about this field.
-    pub fn record_invalid(&self, message_id: &str, args: &[(&str, String)]) {
+    pub(crate) fn record_invalid(&self, message_id: &str, args: &[(&str, String)]) {
         self.record(self.error(message_id, args));
     }
 
     /// Returns a result's value, or [records](Self::record) its error.
-    pub fn ok_or_record<T>(&self, result: Result<T, Note>) -> Option<T> {
+    pub(crate) fn ok_or_record<T>(&self, result: Result<T, Note>) -> Option<T> {
         result.map_err(|note| self.record(note)).ok()
     }
 
-    pub fn line(&self) -> usize {
+    pub(crate) fn line(&self) -> usize {
         self.node.line
     }
 
     /// Creates an error whose message can use `$field` and `$value`.
-    pub fn error(&self, message_id: &str, args: &[(&str, String)]) -> Note {
+    pub(crate) fn error(&self, message_id: &str, args: &[(&str, String)]) -> Note {
         let value = self.node.text.chars().take(MAX_EXCERPT_CHARS).collect();
         Note::new(
             self.line(),
@@ -128,7 +128,7 @@ impl<'a> Field<'a> {
     }
 
     /// Returns the children that are not null. Kubernetes treats a null like an absent field.
-    pub fn children(&self) -> Vec<Self> {
+    pub(crate) fn children(&self) -> Vec<Self> {
         let child = |(index, node): (usize, &'a Node)| match self.node.shape {
             Shape::List => Self { node, path: format!("{}[{index}]", self.path), ..*self },
             _ => Self { node, path: self.path_of(&node.key), ..*self },
@@ -147,7 +147,7 @@ impl<'a> Field<'a> {
     }
 
     /// Looks up a dotted path, and marks each field on it as read.
-    pub fn get(&self, path: &str) -> Result<Option<Self>, Note> {
+    pub(crate) fn get(&self, path: &str) -> Result<Option<Self>, Note> {
         let mut field = self.clone();
         for key in path.split('.') {
             field.expect(Shape::Map, "manifest-expected-map")?;
@@ -172,70 +172,74 @@ impl<'a> Field<'a> {
     }
 
     /// Like [`Self::get`], but marks nothing as read.
-    pub fn peek(&self, path: &str) -> Option<Self> {
+    pub(crate) fn peek(&self, path: &str) -> Option<Self> {
         self.peek_node(path).map(|node| Self { node, path: self.path_of(path), ..*self })
     }
 
     /// Returns the text at `path`, which is empty if there is none.
-    pub fn peek_text(&self, path: &str) -> &'a str {
+    pub(crate) fn peek_text(&self, path: &str) -> &'a str {
         self.peek_node(path).map_or("", |node| node.text.trim())
     }
 
     /// Returns the items or entries at `path`.
-    pub fn peek_list(&self, path: &str) -> Vec<Self> {
+    pub(crate) fn peek_list(&self, path: &str) -> Vec<Self> {
         self.peek(path).map_or_else(Vec::new, |field| field.children())
     }
 
     /// Like [`Self::text`], but marks nothing as read. It is empty for a list or a map.
-    pub fn value(&self) -> &'a str {
+    pub(crate) fn value(&self) -> &'a str {
         self.node.text.trim()
     }
 
-    pub fn is_quoted(&self) -> bool {
+    pub(crate) fn is_quoted(&self) -> bool {
         self.node.is_quoted
     }
 
     /// Returns the value as a number, and marks nothing as read.
-    pub fn number(&self) -> Option<f64> {
+    pub(crate) fn number(&self) -> Option<f64> {
         if self.is_quoted() { parse_number(self.value()) } else { parse_yaml_number(self.value()) }
     }
 
-    pub fn is_negative(&self) -> bool {
+    pub(crate) fn is_negative(&self) -> bool {
         self.number().is_some_and(|number| number < 0.0 && number.fract() == 0.0)
     }
 
-    pub fn is_number_or_boolean(&self) -> bool {
+    pub(crate) fn is_number_or_boolean(&self) -> bool {
         let text = self.value();
         !self.is_quoted() && (parse_number(text).is_some_and(f64::is_finite) || is_boolean(text))
     }
 
-    pub fn require(&self, path: &str) -> Result<Self, Note> {
+    pub(crate) fn require(&self, path: &str) -> Result<Self, Note> {
         self.get(path)?.ok_or_else(|| self.missing(path))
     }
 
-    pub fn missing(&self, path: &str) -> Note {
+    pub(crate) fn missing(&self, path: &str) -> Note {
         Note::new(self.line(), "manifest-missing", &[("field", self.path_of(path))])
     }
 
     /// Converts the field at `path`, if there is one.
-    pub fn read<T>(&self, path: &str, convert: fn(&Self) -> Result<T, Note>) -> Result<Option<T>, Note> {
+    pub(crate) fn read<T>(
+        &self,
+        path: &str,
+        convert: fn(&Self) -> Result<T, Note>,
+    ) -> Result<Option<T>, Note> {
         self.get(path)?.as_ref().map(convert).transpose()
     }
 
     /// Returns the items of the list at `path`, or none if it is absent.
-    pub fn list(&self, path: &str) -> Result<Vec<Self>, Note> {
+    pub(crate) fn list(&self, path: &str) -> Result<Vec<Self>, Note> {
         let Some(list) = self.get(path)? else { return Ok(Vec::new()) };
         list.expect(Shape::List, "manifest-expected-list")?;
         Ok(list.children())
     }
 
     /// Reports this field as not simulated, although it has been looked at.
-    pub fn mark_unread(&self) {
+    pub(crate) fn mark_unread(&self) {
         self.node.is_read.set(false);
     }
 
     /// Marks the field at `path` and everything in it as read.
-    pub fn mark_read(&self, path: &str) {
+    pub(crate) fn mark_read(&self, path: &str) {
         fn mark(node: &Node) {
             node.is_read.set(true);
             node.children.iter().for_each(mark);
@@ -246,7 +250,7 @@ impl<'a> Field<'a> {
     }
 
     /// Lists the outermost fields that were not read, and warns about keys that are repeated or look misspelled.
-    pub fn collect_unread(&self, unread: &mut Vec<Self>, warnings: &mut Vec<Note>) {
+    pub(crate) fn collect_unread(&self, unread: &mut Vec<Self>, warnings: &mut Vec<Note>) {
         for child in self.children() {
             if child.node.repeats_key && !self.path.is_empty() {
                 warnings.push(child.error("manifest-repeated", &[("name", child.path.clone())]));
@@ -264,23 +268,23 @@ impl<'a> Field<'a> {
         }
     }
 
-    pub fn text(&self) -> Result<&'a str, Note> {
+    pub(crate) fn text(&self) -> Result<&'a str, Note> {
         self.expect(Shape::Scalar, "manifest-expected-value")?;
         self.node.is_read.set(true);
         Ok(self.node.text.trim())
     }
 
-    pub fn one_of(&self, options: &[&str]) -> Result<&'a str, Note> {
+    pub(crate) fn one_of(&self, options: &[&str]) -> Result<&'a str, Note> {
         let text = Some(self.text()?).filter(|text| options.contains(text));
         text.ok_or_else(|| self.error("manifest-expected-option", &[("options", options.join(", "))]))
     }
 
-    pub fn name(&self) -> Result<String, Note> {
+    pub(crate) fn name(&self) -> Result<String, Note> {
         self.parse_name(self.text()?)
     }
 
     /// Reads a name of which the API requires only that it can be a segment of a URL's path.
-    pub fn path_segment(&self) -> Result<String, Note> {
+    pub(crate) fn path_segment(&self) -> Result<String, Note> {
         let name = self.text()?;
         let is_valid =
             name.len() <= MAX_NAME_CHARS && !["", ".", ".."].contains(&name) && !name.contains(['/', '%']);
@@ -288,20 +292,20 @@ impl<'a> Field<'a> {
     }
 
     /// Like [`Self::name`], for a part of this field's text.
-    pub fn parse_name(&self, name: &str) -> Result<String, Note> {
+    pub(crate) fn parse_name(&self, name: &str) -> Result<String, Note> {
         let is_valid = (1..=MAX_NAME_CHARS).contains(&name.len())
             && name.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-' | b'.'))
             && name.trim_matches(['-', '.']) == name;
         if is_valid { Ok(name.to_owned()) } else { Err(self.error("manifest-expected-name", &[])) }
     }
 
-    pub fn integer(&self, min: u32, max: u32) -> Result<u32, Note> {
+    pub(crate) fn integer(&self, min: u32, max: u32) -> Result<u32, Note> {
         self.text()?;
         self.parse_integer(min, max)
     }
 
     /// Like [`Self::integer`], but marks nothing as read.
-    pub fn parse_integer(&self, min: u32, max: u32) -> Result<u32, Note> {
+    pub(crate) fn parse_integer(&self, min: u32, max: u32) -> Result<u32, Note> {
         let is_valid =
             |number: &f64| number.fract() == 0.0 && (f64::from(min)..=f64::from(max)).contains(number);
         let number = self.number().filter(is_valid).map(|number| number as u32);
@@ -311,11 +315,11 @@ impl<'a> Field<'a> {
     }
 
     /// Reads any non-negative number that fits the API's `int32`.
-    pub fn count(&self) -> Result<u32, Note> {
+    pub(crate) fn count(&self) -> Result<u32, Note> {
         self.integer(0, i32::MAX as u32)
     }
 
-    pub fn seconds(&self) -> Result<Nanos, Note> {
+    pub(crate) fn seconds(&self) -> Result<Nanos, Note> {
         // Some durations are 64-bit numbers, and any of those beyond 68 years is as good as forever.
         let is_huge =
             self.number().is_some_and(|seconds| seconds.fract() == 0.0 && seconds > f64::from(i32::MAX));
@@ -323,7 +327,7 @@ impl<'a> Field<'a> {
     }
 
     /// Reads a number of pods, such as `2` or `25%`.
-    pub fn amount(&self) -> Result<Amount, Note> {
+    pub(crate) fn amount(&self) -> Result<Amount, Note> {
         let text = self.text()?;
         let amount = match text.strip_suffix('%') {
             Some(percent) => percent
@@ -336,7 +340,7 @@ impl<'a> Field<'a> {
     }
 
     /// Like [`Self::amount`], for a share of the pods that cannot exceed 100%.
-    pub fn share(&self) -> Result<Amount, Note> {
+    pub(crate) fn share(&self) -> Result<Amount, Note> {
         let amount = self.amount()?;
         if matches!(amount, Amount::Percent(101..)) {
             self.record_invalid("manifest-above-limit", &[("limit", "100%".to_owned())]);
@@ -344,13 +348,13 @@ impl<'a> Field<'a> {
         Ok(amount)
     }
 
-    pub fn quantity(&self) -> Result<f64, Note> {
+    pub(crate) fn quantity(&self) -> Result<f64, Note> {
         self.text()?;
         self.parse_quantity()
     }
 
     /// Like [`Self::quantity`], but marks nothing as read.
-    pub fn parse_quantity(&self) -> Result<f64, Note> {
+    pub(crate) fn parse_quantity(&self) -> Result<f64, Note> {
         let number = self.number().filter(|number| *number >= 0.0);
         number
             .or_else(|| parse_quantity(self.value()))
@@ -361,7 +365,7 @@ impl<'a> Field<'a> {
     /// Returns whether this is a quantity without a number, as a template leaves `{{ .size }}Mi` if the value is
     /// empty. `ParseQuantity` in Kubernetes' `apimachinery/pkg/api/resource/quantity.go` reads that as 0, except with
     /// the two largest binary suffixes.
-    pub fn lacks_digits(&self) -> bool {
+    pub(crate) fn lacks_digits(&self) -> bool {
         let text = self.value();
         let unsigned = text.strip_prefix(['+', '-']).unwrap_or(text);
         let suffix = unsigned.strip_prefix('.').unwrap_or(unsigned);
@@ -373,7 +377,7 @@ impl<'a> Field<'a> {
     }
 
     /// Reads labels and sorts them, so that reordering them does not start a rollout.
-    pub fn labels(&self) -> Result<Labels, Note> {
+    pub(crate) fn labels(&self) -> Result<Labels, Note> {
         self.expect(Shape::Map, "manifest-expected-map")?;
         let mut labels = Labels::new();
         for label in self.children() {

@@ -41,7 +41,7 @@ use crate::catalog::params::resolve_settings;
 use crate::i18n::text::translate;
 
 /// A comment line that turns the errors which only a real cluster would object to into warnings.
-pub const SKIP_VALIDATION: &str = "# netsplit: validate=false";
+pub(crate) const SKIP_VALIDATION: &str = "# netsplit: validate=false";
 const MAX_OBJECTS: usize = 2_000;
 const MAX_PODS: u32 = 5_000;
 /// The most fields or names that one message lists.
@@ -384,7 +384,7 @@ impl Manifest {
     }
 
     /// Returns how many workers the pods need with the settings of `system`. That is never fewer than it has.
-    pub fn capacity(&self, system: &System) -> Capacity {
+    fn capacity(&self, system: &System) -> Capacity {
         let objects = self.objects_for(system);
         let settings = resolve_settings(KUBERNETES.params, &[&system.params]);
         capacity(&objects, &settings, workers(system))

@@ -24,7 +24,7 @@ pub(super) struct Metadata {
 
 impl Metadata {
     /// Returns a Deployment with this metadata and the API's defaults.
-    pub fn into_deployment(self, template: PodTemplate) -> Workload {
+    pub(crate) fn into_deployment(self, template: PodTemplate) -> Workload {
         let Self { name, namespace, change_cause } = self;
         Workload { namespace, change_cause, ..Workload::deployment(&name, template) }
     }

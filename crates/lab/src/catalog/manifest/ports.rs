@@ -28,7 +28,7 @@ enum Target {
 
 impl TargetPort {
     /// Reads an item of a Service's `ports`. Without a `targetPort`, the target is the same as the `port`.
-    pub fn of(port: &Field<'_>) -> Option<Self> {
+    pub(crate) fn of(port: &Field<'_>) -> Option<Self> {
         let field = port.peek("targetPort").filter(|target| !matches!(target.value(), "" | "0"));
         let field = field.or_else(|| port.peek("port").filter(|port| !is_name(port)))?;
         let target = if is_name(&field) {
@@ -39,7 +39,7 @@ impl TargetPort {
         Some(Self { line: field.line(), path: field.path, target })
     }
 
-    pub fn into_name(self) -> Option<NamedPort> {
+    pub(crate) fn into_name(self) -> Option<NamedPort> {
         if let Target::Name(port) = self.target { Some(port) } else { None }
     }
 }

@@ -24,7 +24,7 @@ pub(super) struct IgnoredWorkload {
 }
 
 impl IgnoredWorkload {
-    pub fn of(kind: &str, title: &str, object: &Field<'_>) -> Option<Self> {
+    pub(crate) fn of(kind: &str, title: &str, object: &Field<'_>) -> Option<Self> {
         let paths = if kind == "Pod" { &["metadata.labels"][..] } else { &POD_LABELS };
         let labels = paths.iter().find_map(|path| object.peek(path))?.labels().ok()?;
         Some(Self {

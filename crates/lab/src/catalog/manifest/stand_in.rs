@@ -29,7 +29,7 @@ pub(super) enum StandIns {
 }
 
 impl StandIns {
-    pub fn include(self, kind: &str, document: &Field<'_>) -> bool {
+    pub(crate) fn include(self, kind: &str, document: &Field<'_>) -> bool {
         let is_owned = document.peek("metadata.ownerReferences").is_some();
         KINDS.iter().any(|(name, _)| *name == kind)
             && (self == Self::All || self == Self::Unowned && !is_owned)

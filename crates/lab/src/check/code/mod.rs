@@ -18,8 +18,6 @@ use crate::run::code::testbed;
 use crate::run::experiment::Experiment;
 use verdicts::Judgment;
 
-pub use crate::run::checker::code::violation::FAILURE_IDS;
-
 /// The overall outcome of a run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]

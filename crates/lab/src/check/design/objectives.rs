@@ -233,7 +233,7 @@ fn to_nanos(millis: f64) -> u64 {
 }
 
 /// Formats a limit or a measured value with its unit.
-pub fn format_value(metric: Metric, value: f64) -> String {
+pub(crate) fn format_value(metric: Metric, value: f64) -> String {
     match metric {
         Metric::Errors => {
             let digits = format_decimal(value, 4);

@@ -31,7 +31,8 @@ use crate::run::recording::LatencyByOutcome;
 use crate::run::script::{StatementReport, statement_reports};
 
 pub use diagnosis::IncidentReport;
-pub use endpoints::{EndpointReport, endpoint_stats};
+use endpoints::EndpointReport;
+pub use endpoints::endpoint_stats;
 pub use evidence::part_evidence;
 pub use stats::part_stats;
 pub use waterfall::{Waterfall, WaterfallSpan, waterfall};

@@ -16,7 +16,7 @@ use crate::run::checker::objects::function_of;
 use crate::run::experiment::Experiment;
 
 /// Returns the name of the `netsplit check-history` model for an object. "text" and "search" have no checker.
-pub fn model_name(model: Model) -> &'static str {
+fn model_name(model: Model) -> &'static str {
     match model {
         Model::Work | Model::Registers | Model::Topic | Model::UniqueIds | Model::Transactions => "register",
         Model::Index => "search",

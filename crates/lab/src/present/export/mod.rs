@@ -7,7 +7,7 @@
 //! - [`svg`]: the space-time diagram and the cluster as images.
 //! - [`mod@card`]: the thumbnail of a cluster for the gallery.
 
-pub mod card;
+pub(crate) mod card;
 pub(super) mod code;
 pub mod history;
 pub mod metrics;

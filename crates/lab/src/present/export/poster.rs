@@ -21,7 +21,7 @@ pub fn light_theme_value(name: &str) -> &'static str {
 }
 
 /// Renders the map and the board, with a caption and the counters above them and the legend below.
-pub fn svg(
+pub(crate) fn svg(
     snapshot: &Snapshot,
     options: &Options,
     messages: &[InFlight],

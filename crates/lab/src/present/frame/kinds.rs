@@ -57,12 +57,6 @@ impl NodeFrame {
 }
 
 impl LinkFrame {
-    /// The fault that affects the link. Each direction of a link has its own frame, so a one-way cut is a
-    /// [`FaultType::Cut`].
-    pub fn fault_type(&self) -> Option<FaultType> {
-        FaultType::from_id(&self.state)
-    }
-
     /// Whether the link delivers nothing in this direction.
     pub fn is_cut(&self) -> bool {
         self.state == FaultType::Cut.id()

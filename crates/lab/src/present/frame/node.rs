@@ -122,7 +122,7 @@ pub(super) fn node_frame(
     let view = experiment.simulation.observe(NodeId(id), detail);
     // If events are slow, starting all nodes can take several frames. A node that is waiting for its turn has not crashed.
     let awaits_start = core.now == 0
-        && state.incarnation() == 0
+        && state.incarnation == 0
         && badges.is_empty()
         && experiment.capabilities.has_slow_events;
     let status = match (state.absent, state.up || awaits_start, state.paused()) {

@@ -74,7 +74,7 @@ pub(super) fn resource(word: &str) -> Result<Resource, String> {
 }
 
 impl<'a> Arguments<'a> {
-    pub fn parse(line: &'a str) -> Result<Self, String> {
+    pub(crate) fn parse(line: &'a str) -> Result<Self, String> {
         let is_prefix = |word: &&str| {
             ["$", "sudo", "kubectl", "k"].iter().any(|prefix| prefix.eq_ignore_ascii_case(word))
         };
@@ -104,16 +104,16 @@ impl<'a> Arguments<'a> {
         Ok(args)
     }
 
-    pub fn next_word(&mut self) -> Option<&'a str> {
+    pub(crate) fn next_word(&mut self) -> Option<&'a str> {
         (!self.words.is_empty()).then(|| self.words.remove(0))
     }
 
     /// Consumes a flag. If it was repeated, the last value wins.
-    pub fn flag(&mut self, name: &str) -> Option<&'a str> {
+    pub(crate) fn flag(&mut self, name: &str) -> Option<&'a str> {
         self.flags.extract_if(.., |(flag, _)| *flag == name).last().map(|(_, value)| value)
     }
 
-    pub fn switch(&mut self, name: &str) -> Result<bool, String> {
+    pub(crate) fn switch(&mut self, name: &str) -> Result<bool, String> {
         match self.flag(name) {
             None | Some("false") => Ok(false),
             Some("" | "true") => Ok(true),
@@ -121,7 +121,7 @@ impl<'a> Arguments<'a> {
         }
     }
 
-    pub fn number(&mut self, name: &str, min: u32, max: u32) -> Result<Option<u32>, String> {
+    pub(crate) fn number(&mut self, name: &str, min: u32, max: u32) -> Result<Option<u32>, String> {
         let Some(value) = self.flag(name) else { return Ok(None) };
         let digits = if name == "cpu" { value.trim_end_matches('%') } else { value };
         let number = digits.parse().ok().filter(|number| (min..=max).contains(number));
@@ -137,7 +137,7 @@ impl<'a> Arguments<'a> {
     }
 
     /// Consumes `-l key=value,…`.
-    pub fn selector(&mut self) -> Result<Labels, String> {
+    pub(crate) fn selector(&mut self) -> Result<Labels, String> {
         let label = |text: &str| match text.split_once('=') {
             Some((key, value)) if !key.ends_with('!') => {
                 Ok((key.to_owned(), value.trim_start_matches('=').to_owned()))
@@ -148,7 +148,7 @@ impl<'a> Arguments<'a> {
     }
 
     /// Consumes the remaining words as `TYPE NAME…` or `TYPE/NAME…`. With a `default` type, `NAME…` is enough.
-    pub fn target(&mut self, verb: &str, default: Option<Resource>) -> Result<Target<'a>, String> {
+    pub(crate) fn target(&mut self, verb: &str, default: Option<Resource>) -> Result<Target<'a>, String> {
         let first = *self.words.first().ok_or_else(|| usage(verb))?;
         let selected = match (first.split_once('/'), resource(first)) {
             (Some((kind, _)), _) => resource(kind)?,
@@ -166,7 +166,7 @@ impl<'a> Arguments<'a> {
         Ok(Target { resource: selected, names: self.words.drain(..).map(name).collect::<Result<_, _>>()? })
     }
 
-    pub fn reject_unused_flags(&self) -> Result<(), String> {
+    pub(crate) fn reject_unused_flags(&self) -> Result<(), String> {
         let unused = self.flags.iter().find(|(name, _)| !NO_OP_FLAGS.contains(name));
         unused.map_or(Ok(()), |(name, value)| Err(unsupported_flag(name, value)))
     }

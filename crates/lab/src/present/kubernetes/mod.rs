@@ -9,7 +9,8 @@ mod events;
 mod queries;
 
 pub use netsplit_protocols::systems::kubernetes::command::ACTION_IDS;
-pub use netsplit_protocols::systems::kubernetes::status::{Resource, RevisionStatus, Status, WorkloadStatus};
+use netsplit_protocols::systems::kubernetes::status::RevisionStatus;
+pub use netsplit_protocols::systems::kubernetes::status::{Resource, Status, WorkloadStatus};
 pub use netsplit_protocols::systems::kubernetes::{REPLACED_BY_MANIFEST, spec};
 use netsplit_scenario::Action;
 use netsplit_scenario::validate::nearest;

@@ -6,16 +6,14 @@ mod truth;
 
 use std::ops::Deref;
 
-pub use netsplit_protocols::systems::prometheus::monitoring::promql::Error as QueryError;
-pub use netsplit_protocols::systems::prometheus::monitoring::{
-    AlertPeriod, Line, Monitor, Notification, Scrape,
-};
+use netsplit_protocols::systems::prometheus::monitoring::Monitor;
+pub use netsplit_protocols::systems::prometheus::monitoring::{AlertPeriod, Line};
 use netsplit_scenario::Duration;
 use netsplit_scenario::monitoring::Monitoring;
 use netsplit_sim::NodeId;
 pub use removal::remove_monitoring;
+pub use report::MonitoringReport;
 pub(crate) use report::report;
-pub use report::{AlertEvent, MonitoringReport};
 
 use crate::run::experiment::Experiment;
 pub use crate::run::monitoring::{RuleWarning, explain_query_error};

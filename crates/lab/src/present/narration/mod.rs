@@ -12,6 +12,6 @@ pub(crate) mod statement;
 
 pub(crate) use caption::caption_where;
 pub use caption::{Caption, CaptionKind, caption};
-pub use reasons::narrated_instances;
+use reasons::narrated_instances;
 pub use service::{Service, ServiceState, service};
-pub use statement::{NodeWait, SettingName, Statement};
+pub use statement::SettingName;

@@ -60,7 +60,7 @@ pub(crate) fn narrator(instance: &Instance) -> Option<&'static Narrator> {
 }
 
 /// The systems that the run is about. A Prometheus that only monitors them is not one.
-pub fn narrated_instances(experiment: &Experiment) -> &[Instance] {
+pub(crate) fn narrated_instances(experiment: &Experiment) -> &[Instance] {
     &experiment.instances()[..experiment.instances().len().min(1 + experiment.simulation.members().len())]
 }
 

@@ -47,30 +47,30 @@ pub struct Viewport<'a> {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct IntervalBar {
     /// The id of an [`IntervalStyle`]: "lease", "lock" or "wait".
-    pub style: &'static str,
+    pub(crate) style: &'static str,
     /// The hue class, which selects the bar's color.
-    pub hue: u32,
+    pub(crate) hue: u32,
     /// The `(left, right)` x coordinates.
     pub x: (f64, f64),
     /// Whether the interval's `(start, end)` are visible rather than clipped.
-    pub ends: (bool, bool),
+    pub(crate) ends: (bool, bool),
     /// The y coordinate of the top edge.
-    pub top: f64,
-    pub height: f64,
+    pub(crate) top: f64,
+    pub(crate) height: f64,
     /// The x coordinate at which the interval expired on the node's own clock.
-    pub expiry_x: Option<f64>,
+    pub(crate) expiry_x: Option<f64>,
 }
 
 impl IntervalBar {
     /// The bar's style as an enum.
-    pub fn style(&self) -> IntervalStyle {
+    pub(crate) fn style(&self) -> IntervalStyle {
         IntervalStyle::from_id(self.style).unwrap_or(IntervalStyle::Lease)
     }
 }
 
 /// An error bar below a node's line that shows the uncertainty of its clock.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct UncertaintyBar {
+pub(crate) struct UncertaintyBar {
     /// The x coordinates of the `(earliest, latest)` possible time.
     pub x: (f64, f64),
     /// The bar's y coordinate.
@@ -95,7 +95,7 @@ pub struct Label {
     /// The text to draw.
     pub text: String,
     /// Whether the label is inside the hatched bar of a wait.
-    pub inside: bool,
+    pub(crate) inside: bool,
 }
 
 /// The result of [`lay_out`].
@@ -104,7 +104,7 @@ pub struct IntervalLayout {
     /// The interval bars, in drawing order.
     pub bars: Vec<IntervalBar>,
     /// The clock uncertainty bars.
-    pub uncertainty_bars: Vec<UncertaintyBar>,
+    pub(crate) uncertainty_bars: Vec<UncertaintyBar>,
     /// The labels of both kinds of bars.
     pub labels: Vec<Label>,
 }

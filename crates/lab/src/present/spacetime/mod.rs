@@ -8,8 +8,6 @@ pub mod drawing;
 pub mod interval_layout;
 pub mod intervals;
 
-use crate::catalog::ids::EventKind;
-use crate::catalog::ids::StringId;
 use crate::run::numbering::EVENTS_PER_INSTANCE;
 use serde::Serialize;
 
@@ -75,13 +73,6 @@ pub struct EventDot {
     pub kind: &'static str,
     /// The number of the event that caused this one, or 0 if there is none.
     pub cause: u64,
-}
-
-impl EventDot {
-    /// The `kind` field as an enum.
-    pub fn event_kind(&self) -> Option<EventKind> {
-        EventKind::from_id(self.kind)
-    }
 }
 
 /// A message in the diagram.

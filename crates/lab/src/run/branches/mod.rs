@@ -440,7 +440,8 @@ impl Branches {
     }
 
     /// The approximate memory use of all branches, counting shared data once.
-    pub fn memory_bytes(&self) -> usize {
+    #[cfg(test)]
+    fn memory_bytes(&self) -> usize {
         (0..self.branches.len()).map(|index| self.unshared_bytes(index)).sum()
     }
 

@@ -28,7 +28,7 @@ pub use spec::{from_specs, to_spec};
 /// - `up`: the number of running servers.
 /// - `together`: the largest number of running servers that one of them can reach in both directions,
 ///   counting itself.
-pub const COMMON_METRICS: [&str; 5] = ["ok", "failed", "waiting", "up", "together"];
+pub(crate) const COMMON_METRICS: [&str; 5] = ["ok", "failed", "waiting", "up", "together"];
 
 /// The condition of a breakpoint, or one part of a goal.
 #[derive(Clone, Debug, PartialEq)]

@@ -27,7 +27,8 @@ use netsplit_protocols::registry::Algorithm;
 
 use objects::{ObjectCheckers, has_special_objects};
 
-pub use finding::{Dependency, DependencyKind, Finding, FindingKind, WitnessOperation};
+pub(crate) use finding::FindingKind;
+pub use finding::{Dependency, DependencyKind, Finding, WitnessOperation};
 pub use objects::needs_object_checkers;
 
 /// The position of a violation: the first completion that no valid order can explain.

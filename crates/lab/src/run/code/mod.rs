@@ -24,7 +24,7 @@ pub use netsplit_protocols::systems::maelstrom::interpreter::Program;
 pub use netsplit_protocols::systems::maelstrom::topology::Topology;
 pub use netsplit_protocols::systems::maelstrom::workload::Workload;
 pub use options::{Concurrency, LatencyDist, Nemesis};
-pub use plan::{PlanError, TestPlan};
+pub use plan::TestPlan;
 
 use crate::catalog::params::{resolve_settings, to_sim_distribution};
 use crate::run::experiment::Experiment;

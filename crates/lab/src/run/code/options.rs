@@ -124,11 +124,11 @@ pub(super) mod workload {
     use super::{Deserialize, Deserializer, Error, Serializer, unknown_name};
     use crate::run::code::Workload;
 
-    pub fn serialize<S: Serializer>(workload: &Workload, serializer: S) -> Result<S::Ok, S::Error> {
+    pub(crate) fn serialize<S: Serializer>(workload: &Workload, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.serialize_str(workload.name())
     }
 
-    pub fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Workload, D::Error> {
+    pub(crate) fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Workload, D::Error> {
         let name = String::deserialize(deserializer)?;
         Workload::named(&name)
             .ok_or_else(|| Error::custom(unknown_name(&name, &Workload::ALL.map(Workload::name))))
@@ -150,11 +150,11 @@ pub(super) mod topology {
         names()[topology as usize]
     }
 
-    pub fn serialize<S: Serializer>(topology: &Topology, serializer: S) -> Result<S::Ok, S::Error> {
+    pub(crate) fn serialize<S: Serializer>(topology: &Topology, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.serialize_str(name(*topology))
     }
 
-    pub fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Topology, D::Error> {
+    pub(crate) fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Topology, D::Error> {
         let name = String::deserialize(deserializer)?;
         Topology::named(&name).ok_or_else(|| Error::custom(unknown_name(&name, &names())))
     }

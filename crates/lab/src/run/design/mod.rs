@@ -31,9 +31,9 @@ use crate::run::timeline::leader::named_leader;
 
 pub(super) use build::build;
 pub use netsplit_protocols::systems::design::params::Effect;
+pub(crate) use netsplit_protocols::systems::design::report::{Incident, Segment};
 pub use netsplit_protocols::systems::design::report::{
-    Bottleneck, CallOrigins, Diagnosis, FailedMessages, Incident, Occupancy, PartStats, RequestOutcomes,
-    Resource, Segment, SegmentKind, Trace, Version, Workers,
+    Occupancy, PartStats, RequestOutcomes, Resource, SegmentKind, Trace, Workers,
 };
 pub use netsplit_protocols::systems::design::{
     ACKNOWLEDGED_KEPT, Action, CHARGED_ONCE, EXACTLY_ONCE, Ending, FRESH_CACHE, Finding, PAID_SHIPPED, Run,

@@ -41,7 +41,6 @@ use crate::run::{monitoring, numbering};
 use caches::Caches;
 pub use edit::Editor;
 pub use options::Options;
-pub use stepping::{Advance, MAX_EVENTS};
 
 /// The index of the scenario's own system among a run's instances.
 pub(super) const MAIN_INSTANCE: usize = 0;

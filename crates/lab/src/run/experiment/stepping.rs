@@ -12,7 +12,7 @@ use crate::run::numbering::{has_run, locate_event};
 use crate::run::trace::{TraceRecord, event_counts, instant_end, read_trace};
 
 /// The maximum number of events in a run. A run that reaches it ends early.
-pub const MAX_EVENTS: u64 = 200_000_000;
+pub(crate) const MAX_EVENTS: u64 = 200_000_000;
 /// How far [`Experiment::advance`] may exceed its event budget to finish the events at the current time.
 const MAX_BUDGET_OVERRUN: u64 = 1_000_000;
 /// The same for user-written code, as a budget for a [`WorkLimit`].

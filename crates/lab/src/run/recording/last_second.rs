@@ -17,7 +17,7 @@ const MAX_LOGGED_REQUESTS: usize = 1 << 16;
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct LastSecond {
     /// The length of the period (ns), which is less than a second at the start of a run.
-    pub length: u64,
+    pub(crate) length: u64,
     /// The number of requests that succeeded.
     pub ok: u64,
     /// The number that failed for a reason other than a timeout.
@@ -29,7 +29,7 @@ pub struct LastSecond {
     /// The 99th percentile of latency (ms), including the requests that are still waiting.
     pub p99: Option<f64>,
     /// The same, but measured from the intended start.
-    pub p99_from_intended: Option<f64>,
+    pub(crate) p99_from_intended: Option<f64>,
     /// The 99th percentile of the successes (ms).
     pub p99_ok: Option<f64>,
     /// The 99th percentile of the failures and timeouts (ms).

@@ -11,7 +11,8 @@ pub(crate) mod records;
 pub(crate) mod stalls;
 pub(crate) mod write_outage;
 
-pub use last_second::LastSecond;
-pub use latency::{Latency, LatencyByOutcome};
-pub use metrics::{Operations, bucket_width};
+pub(crate) use last_second::LastSecond;
+pub use latency::Latency;
+pub(crate) use latency::LatencyByOutcome;
+pub use metrics::bucket_width;
 pub use write_outage::WriteOutage;

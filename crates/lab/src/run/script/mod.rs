@@ -5,7 +5,9 @@
 mod report;
 mod whole;
 
-pub use netsplit_protocols::parts::capabilities::script::{Execution, Script, Session, Status};
+pub(crate) use netsplit_protocols::parts::capabilities::script::Session;
+pub use netsplit_protocols::parts::capabilities::script::Status;
+use netsplit_protocols::parts::capabilities::script::{Execution, Script};
 
 use netsplit_protocols::registry::{self, Algorithm};
 use netsplit_scenario::{Action, Duration, Params, Problem, ProblemMessage, Problems, Scenario, limits};

@@ -20,38 +20,38 @@ pub(super) struct Field<'a> {
 }
 
 impl<'a> Field<'a> {
-    pub fn root(value: &'a Value) -> Self {
+    pub(crate) fn root(value: &'a Value) -> Self {
         Self { path: String::new(), value }
     }
 
-    pub fn get(&self, name: &str) -> Self {
+    pub(crate) fn get(&self, name: &str) -> Self {
         let path = if self.path.is_empty() { name.to_owned() } else { format!("{}.{name}", self.path) };
         Self { path, value: &self.value[name] }
     }
 
-    pub fn is_present(&self) -> bool {
+    pub(crate) fn is_present(&self) -> bool {
         !self.value.is_null()
     }
 
     /// Calls `read` if the field is present.
-    pub fn optional<T>(
+    pub(crate) fn optional<T>(
         &self,
         read: impl FnOnce(&Self) -> Result<T, Problems>,
     ) -> Result<Option<T>, Problems> {
         self.is_present().then(|| read(self)).transpose()
     }
 
-    pub fn problem(&self, code: &str, message: ProblemMessage, expected: &str) -> Problems {
+    pub(crate) fn problem(&self, code: &str, message: ProblemMessage, expected: &str) -> Problems {
         Problems::one(Problem::new(code, &self.path, message, expected))
     }
 
     /// Returns a problem whose text is a message of `exercise.ftl`.
-    pub fn broken_rule(&self, code: &str, message_id: &str) -> Problems {
+    pub(crate) fn broken_rule(&self, code: &str, message_id: &str) -> Problems {
         self.problem(code, ProblemMessage::verbatim(&translate(message_id, &[])), "")
     }
 
     /// Returns the problem that the field is absent, or is not what was `expected`.
-    pub fn invalid(&self, expected: &str) -> Problems {
+    pub(crate) fn invalid(&self, expected: &str) -> Problems {
         if !self.is_present() {
             return self.problem("missing", "problem-missing".into(), expected);
         }
@@ -67,20 +67,20 @@ impl<'a> Field<'a> {
     }
 
     /// Checks that the value is an object with no fields other than the `known` ones.
-    pub fn expect_fields(&self, known: &[&str]) -> Result<(), Problems> {
+    pub(crate) fn expect_fields(&self, known: &[&str]) -> Result<(), Problems> {
         match self.entries()?.iter().find(|(name, _)| !known.contains(name)) {
             Some((name, field)) => Err(field.unknown("unknown_field", "problem-a-field", name, known)),
             None => Ok(()),
         }
     }
 
-    pub fn entries(&self) -> Result<Vec<(&'a str, Self)>, Problems> {
+    pub(crate) fn entries(&self) -> Result<Vec<(&'a str, Self)>, Problems> {
         let object = self.value.as_object().ok_or_else(|| self.invalid("an object"))?;
         Ok(object.keys().map(|name| (name.as_str(), self.get(name))).collect())
     }
 
     /// Returns the items of a list. The field may be absent if the list may be empty.
-    pub fn items(&self, length: RangeInclusive<usize>) -> Result<Vec<Self>, Problems> {
+    pub(crate) fn items(&self, length: RangeInclusive<usize>) -> Result<Vec<Self>, Problems> {
         if !self.is_present() && length.contains(&0) {
             return Ok(Vec::new());
         }
@@ -95,28 +95,28 @@ impl<'a> Field<'a> {
     }
 
     /// Reads a whole number that is not negative. It may be quoted, or have a fraction of zero.
-    pub fn whole_number(&self) -> Option<u64> {
+    pub(crate) fn whole_number(&self) -> Option<u64> {
         self.value.as_u64().or_else(|| json::to_integer(self.value)?.try_into().ok())
     }
 
     /// Reads a number, which may be quoted.
-    pub fn number(&self) -> Option<f64> {
+    pub(crate) fn number(&self) -> Option<f64> {
         json::to_number(self.value)
     }
 
-    pub fn string(&self) -> Result<String, Problems> {
+    pub(crate) fn string(&self) -> Result<String, Problems> {
         self.value.as_str().map(str::to_owned).ok_or_else(|| self.invalid("a string"))
     }
 
     /// Returns the index of the value among the `known` names.
-    pub fn choice(&self, known: &[&str]) -> Result<usize, Problems> {
+    pub(crate) fn choice(&self, known: &[&str]) -> Result<usize, Problems> {
         let name = self.value.as_str().ok_or_else(|| self.invalid(&known.join(", ")))?;
         let index = known.iter().position(|known| *known == name);
         index.ok_or_else(|| self.unknown("unknown_name", "problem-a-choice", name, known))
     }
 
     /// Reads a name that is safe as a file name and as the heading of a spreadsheet's column.
-    pub fn id(&self) -> Result<String, Problems> {
+    pub(crate) fn id(&self) -> Result<String, Problems> {
         let id = self.string()?;
         let is_valid = id.len() <= MAX_ID_BYTES
             && id.starts_with(|c: char| c.is_ascii_alphanumeric())
@@ -125,7 +125,7 @@ impl<'a> Field<'a> {
     }
 
     /// Reads a string, or picks one from an object of translations: the active language's, or else the first.
-    pub fn text(&self) -> Result<String, Problems> {
+    pub(crate) fn text(&self) -> Result<String, Problems> {
         let translations = self.entries().unwrap_or_default();
         let Some((_, first)) = translations.first() else { return self.string() };
         for (_, translation) in &translations {

@@ -14,7 +14,7 @@ pub struct Library {
     /// The exercises, in teaching order.
     pub exercises: Vec<Exercise>,
     /// A guide to each workload.
-    pub workloads: Vec<Guide>,
+    pub(crate) workloads: Vec<Guide>,
     /// A guide to each service.
     pub services: Vec<Guide>,
     /// The messages that all workloads share: `init` and errors.

@@ -20,7 +20,8 @@ use netsplit_scenario::{Code, Fault, Scenario};
 
 use crate::run::code::TestPlan;
 pub use evaluation::{Evaluation, RunFailure, RunResult, evaluate};
-pub use goal::{Goal, GoalResult, GoalStatus, Mark, Measure};
+use goal::Mark;
+pub use goal::{Goal, GoalResult, GoalStatus, Measure};
 pub use library::{Guide, Library, MessageFormat};
 pub use markup::{Span, SpanKind};
 pub use parse::is_exercise;

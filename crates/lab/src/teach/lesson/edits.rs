@@ -25,7 +25,7 @@ pub struct LearnerEdits {
     /// design that the learner changed.
     pub added: Vec<String>,
     /// Whether the learner changed the duration of an existing fault, as healing it does.
-    pub healed: bool,
+    pub(crate) healed: bool,
     /// Whether the learner removed or otherwise changed an existing fault or action.
     pub removed: bool,
     /// Whether the learner changed the system or its settings.

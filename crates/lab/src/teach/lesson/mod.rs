@@ -37,14 +37,12 @@ pub use conditions::absolute_conditions;
 pub use edits::{LearnerEdits, learner_edits};
 pub use grade::{StepGrade, grade};
 pub use identity::{built_in, built_in_id, content_hash, rules_hash, text_hash};
-pub use netsplit_scenario::lesson::{
-    Answer, Goal, Lesson, Question, Solution, Step, for_grading, from_scenario,
-};
+pub use netsplit_scenario::lesson::{Answer, Goal, Lesson, Solution, Step, for_grading, from_scenario};
 pub use saved_run::{SavedRun, earliest_goal_time};
 pub use scorm::{scorm_package, scorm_package_for_page};
 pub use solve::{scenario_at_step, solve};
 pub use submission::{RESULT_PARAMETER, Submission};
-pub use validate::{StepReport, step_warnings, validate_lesson};
+pub use validate::{step_warnings, validate_lesson};
 
 /// The scenario that a step opens. Returns `None` if the step continues the run of the previous step.
 pub fn opening_scenario(document: &Scenario, lesson: &Lesson, step_index: usize) -> Option<Scenario> {

@@ -15,7 +15,7 @@ pub(super) struct Grid {
 
 impl Grid {
     /// Draws the headings. A wide picture also gets a panel with the `title`.
-    pub fn draw(
+    pub(crate) fn draw(
         canvas: &mut Canvas,
         view: &View<'_>,
         title: &str,
@@ -51,7 +51,7 @@ impl Grid {
         grid
     }
 
-    pub fn cell(&self, row: usize, column: usize) -> Rect {
+    pub(crate) fn cell(&self, row: usize, column: usize) -> Rect {
         let cell = self.first_cell;
         Rect { x: cell.x + cell.width * column as f64, y: cell.y + cell.height * row as f64, ..cell }
     }

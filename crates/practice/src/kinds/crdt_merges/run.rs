@@ -79,7 +79,7 @@ fn state(run: &Experiment, node: usize) -> Option<State> {
 
 impl Exchange {
     /// Simulates a [`document`] up to its merge.
-    pub fn find(document: Value) -> Option<Self> {
+    pub(crate) fn find(document: Value) -> Option<Self> {
         Self::in_run(open(document)?)
     }
 
@@ -99,14 +99,14 @@ impl Exchange {
     }
 
     /// Repeats the run with a planted bug.
-    pub fn with_bug(&self, bug: &str) -> Option<Self> {
+    pub(crate) fn with_bug(&self, bug: &str) -> Option<Self> {
         let mut scenario = self.scenario.clone();
         scenario.system.params.insert("broken".to_owned(), bug.into());
         Self::in_run(Experiment::open_with(&scenario, Options::LIGHTWEIGHT).ok()?)
     }
 
     /// Returns the paused run, with notes that say what is about to happen.
-    pub fn run(&self) -> Scenario {
+    pub(crate) fn run(&self) -> Scenario {
         let mut scenario = self.scenario.clone();
         let (sender, receiver) = (NODES[1 - self.receiver], NODES[self.receiver]);
         scenario.notes = say!("practice-crdt-merges-run-notes", sender = sender, receiver = receiver);

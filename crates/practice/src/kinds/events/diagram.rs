@@ -26,7 +26,7 @@ pub(in crate::kinds) struct Diagram<'a> {
 }
 
 impl<'a> Diagram<'a> {
-    pub fn new(history: &'a History, view: &View<'_>) -> Self {
+    pub(crate) fn new(history: &'a History, view: &View<'_>) -> Self {
         let lane_gap = if view.is_print {
             70.0
         } else if view.is_wide() {
@@ -49,7 +49,7 @@ impl<'a> Diagram<'a> {
         self.lane_y(PROCESSES.len() - 1) + MARGIN
     }
 
-    pub fn position(&self, event: usize) -> Point {
+    pub(crate) fn position(&self, event: usize) -> Point {
         point(
             LEFT + self.column_width() * (event as f64 + 0.5),
             self.lane_y(self.history.events[event].process),
@@ -58,7 +58,7 @@ impl<'a> Diagram<'a> {
 
     /// Returns a curve from top to bottom that has the first `counts` events of each process to its left. It keeps close
     /// to the nearest events on the side `close_to`.
-    pub fn frontier(&self, counts: [usize; 3], close_to: Side) -> Vec<Point> {
+    pub(crate) fn frontier(&self, counts: [usize; 3], close_to: Side) -> Vec<Point> {
         let x = |process: usize| {
             let mut events = self.history.events_of(process);
             match (close_to, counts[process]) {
@@ -84,13 +84,13 @@ impl<'a> Diagram<'a> {
     }
 
     /// Shades the area between a [frontier](Self::frontier) and the left or the right edge.
-    pub fn shade(&mut self, frontier: &[Point], side: Side, color: Color) {
+    pub(crate) fn shade(&mut self, frontier: &[Point], side: Side, color: Color) {
         let x = if side == Side::Left { LEFT } else { self.canvas.width };
         let corners = [frontier, &[point(x, self.bottom() - 2.0), point(x, 2.0), frontier[0]]].concat();
         self.canvas.drawing.polygons(vec![corners], color.at(0.14));
     }
 
-    pub fn draw_lanes(&mut self) {
+    pub(crate) fn draw_lanes(&mut self) {
         for (process, name) in PROCESSES.iter().enumerate() {
             let y = self.lane_y(process);
             self.canvas.text(point(4.0, y), Align::Left, bold(15.0), Color::INK, name);
@@ -106,7 +106,7 @@ impl<'a> Diagram<'a> {
     }
 
     /// Draws the messages. `stroke` is given the index of a message's receive.
-    pub fn draw_messages(&mut self, stroke: &dyn Fn(usize) -> Stroke) {
+    pub(crate) fn draw_messages(&mut self, stroke: &dyn Fn(usize) -> Stroke) {
         for (send, receive) in self.history.messages() {
             self.canvas.arrow(
                 self.position(send),
@@ -117,7 +117,7 @@ impl<'a> Diagram<'a> {
         }
     }
 
-    pub fn draw_event(&mut self, event: usize, color: Color, ring: Option<Stroke>) {
+    pub(crate) fn draw_event(&mut self, event: usize, color: Color, ring: Option<Stroke>) {
         let at = self.position(event);
         if let Some(stroke) = ring {
             self.canvas.drawing.circle(at, RING_RADIUS, Color::STAGE, stroke);
@@ -126,7 +126,7 @@ impl<'a> Diagram<'a> {
     }
 
     /// Writes a text above or below an event, in a box if it has an emphasis. Label the largest texts first.
-    pub fn label(&mut self, event: usize, text: &str, emphasis: Option<Emphasis>) {
+    pub(crate) fn label(&mut self, event: usize, text: &str, emphasis: Option<Emphasis>) {
         let at = self.position(event);
         let size = match emphasis {
             Some(_) => Canvas::pill_around(at, text),
@@ -148,7 +148,7 @@ impl<'a> Diagram<'a> {
     }
 
     /// Writes a name beside the message with these ends, and returns its bounds.
-    pub fn label_message(
+    pub(crate) fn label_message(
         &mut self,
         (send, receive): (usize, usize),
         name: &str,
@@ -171,13 +171,13 @@ impl<'a> Diagram<'a> {
     }
 
     /// Lets the student click an event.
-    pub fn make_clickable(&mut self, event: usize, field: &str) {
+    pub(crate) fn make_clickable(&mut self, event: usize, field: &str) {
         let area = Rect::around(self.position(event), self.column_width().min(56.0), 56.0);
         self.canvas.target(field, &self.history.events[event].name, area);
     }
 
     /// Adds the legend, which starts with the `shades` that the picture has.
-    pub fn finish(mut self, shades: &[(Color, String)]) -> Illustration {
+    pub(crate) fn finish(mut self, shades: &[(Color, String)]) -> Illustration {
         let square = |color: Color| {
             move |canvas: &mut Canvas, at: Point| {
                 canvas.fill(Rect::around(at, 16.0, 14.0), 3.0, color.at(0.25))

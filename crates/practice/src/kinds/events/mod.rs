@@ -36,7 +36,10 @@ pub(super) struct History {
 
 impl History {
     /// Simulates runs until `choose` finds something to ask in one.
-    pub fn search<T>(dice: &mut Dice, choose: &dyn Fn(&Self, &mut Dice) -> Option<T>) -> Option<(Self, T)> {
+    pub(crate) fn search<T>(
+        dice: &mut Dice,
+        choose: &dyn Fn(&Self, &mut Dice) -> Option<T>,
+    ) -> Option<(Self, T)> {
         (0..MAX_RUNS).find_map(|_| {
             let history = Self::simulate(dice).filter(Self::is_clear)?;
             let chosen = choose(&history, dice)?;
@@ -105,12 +108,12 @@ impl History {
     }
 
     /// Iterates over the indices of a process's events.
-    pub fn events_of(&self, process: usize) -> impl Iterator<Item = usize> {
+    pub(crate) fn events_of(&self, process: usize) -> impl Iterator<Item = usize> {
         (0..self.events.len()).filter(move |index| self.events[*index].process == process)
     }
 
     /// Iterates over the send and the receive of each message, in the order of the sends.
-    pub fn messages(&self) -> impl Iterator<Item = (usize, usize)> {
+    pub(crate) fn messages(&self) -> impl Iterator<Item = (usize, usize)> {
         (0..self.events.len()).filter_map(|send| Some((send, self.receive_of(send)?)))
     }
 
@@ -119,18 +122,18 @@ impl History {
     }
 
     /// Returns the event before this one on its process.
-    pub fn previous(&self, event: usize) -> Option<usize> {
+    pub(crate) fn previous(&self, event: usize) -> Option<usize> {
         self.events_of(self.events[event].process).take_while(|other| *other < event).last()
     }
 
     /// Returns whether one event happened before another, according to their vectors.
-    pub fn precedes(&self, first: usize, second: usize) -> bool {
+    pub(crate) fn precedes(&self, first: usize, second: usize) -> bool {
         first != second
             && self.events[first].vector.iter().zip(self.events[second].vector).all(|(a, b)| *a <= b)
     }
 
     /// Returns a chain of steps and messages from an event to one that it [precedes](Self::precedes).
-    pub fn path(&self, first: usize, last: usize) -> Vec<usize> {
+    pub(crate) fn path(&self, first: usize, last: usize) -> Vec<usize> {
         let mut path = vec![last];
         let leads_back = |event: &usize| *event == first || self.precedes(first, *event);
         while let Some(event) =
@@ -141,17 +144,17 @@ impl History {
         path
     }
 
-    pub fn names(&self, events: impl IntoIterator<Item = usize>) -> Vec<&str> {
+    pub(crate) fn names(&self, events: impl IntoIterator<Item = usize>) -> Vec<&str> {
         events.into_iter().map(|event| self.events[event].name.as_str()).collect()
     }
 
-    pub fn givens(&self) -> Value {
+    pub(crate) fn givens(&self) -> Value {
         let event = |event: &Event| json!({"name": event.name, "receives": event.send.map(|it| &self.events[it].name)});
         self.events.iter().map(event).collect()
     }
 
     /// Lists the events of each process, and the messages between them.
-    pub fn tables(&self) -> Vec<Table> {
+    pub(crate) fn tables(&self) -> Vec<Table> {
         let process = |process: usize| {
             vec![PROCESSES[process].to_owned(), self.names(self.events_of(process)).join(", ")]
         };
@@ -175,7 +178,7 @@ impl History {
     }
 
     /// Returns the run, paused just before an event.
-    pub fn run_before(&self, event: usize) -> Scenario {
+    pub(crate) fn run_before(&self, event: usize) -> Scenario {
         paused_at(&self.scenario, self.events[event].time - 5_000_000)
     }
 }

@@ -85,7 +85,7 @@ fn random_ring(dice: &mut Dice, all_nodes: &[Node], is_join: bool) -> Option<Rin
 fn key_name(probe: &Experiment, position: u32) -> Option<String> {
     let mut names = ('a'..='z').flat_map(|a| ('a'..='z').map(move |b| format!("{position}-{a}{b}")));
     names.find(|name| {
-        probe.simulation().locate_key(name).and_then(|it| it.ring_position()).map(scale) == Some(position)
+        probe.simulation().locate_key(name).and_then(|it| it.ring_position).map(scale) == Some(position)
     })
 }
 

@@ -14,12 +14,12 @@ pub(super) const INITIAL_VALUE: u32 = 1;
 pub(super) struct History(pub Vec<Operation>);
 
 impl History {
-    pub fn all(&self) -> Vec<usize> {
+    pub(crate) fn all(&self) -> Vec<usize> {
         (0..self.0.len()).collect()
     }
 
     /// Returns whether one operation ends before another starts.
-    pub fn precedes(&self, first: usize, second: usize) -> bool {
+    fn precedes(&self, first: usize, second: usize) -> bool {
         self.0[first].end < self.0[second].start
     }
 
@@ -47,19 +47,19 @@ impl History {
         ops
     }
 
-    pub fn is_linearizable(&self, set: &[usize]) -> bool {
+    pub(crate) fn is_linearizable(&self, set: &[usize]) -> bool {
         linear::check(&self.restricted_to(set), Model::Register, BUDGET) == Verdict::Linearizable
     }
 
     /// Returns a valid order of a set, if it has one.
-    pub fn linearization(&self, set: &[usize]) -> Option<Vec<usize>> {
+    pub(crate) fn linearization(&self, set: &[usize]) -> Option<Vec<usize>> {
         // No operation has the index `set.len()`, so none is left out.
         let order = linearize_without(&self.restricted_to(set), Model::Register, set.len(), BUDGET)?;
         Some(order.iter().map(|step| set[step.op]).collect())
     }
 
     /// Returns the position of the first read that has the wrong value if the operations run one by one in this order.
-    pub fn first_wrong_read(&self, order: &[usize]) -> Option<usize> {
+    pub(crate) fn first_wrong_read(&self, order: &[usize]) -> Option<usize> {
         let mut ops = Ops::new();
         for (position, index) in (0..).step_by(2).zip(order) {
             let op = ops.begin(0, position, self.action(*index));
@@ -72,20 +72,20 @@ impl History {
     }
 
     /// Returns two operations of which the first precedes the second, although the order has them the other way around.
-    pub fn reversed_pair(&self, order: &[usize]) -> Option<(usize, usize)> {
+    pub(crate) fn reversed_pair(&self, order: &[usize]) -> Option<(usize, usize)> {
         pairs(order)
             .map(|(first, second)| (second, first))
             .find(|(first, second)| self.precedes(*first, *second))
     }
 
-    pub fn is_valid_order(&self, order: &[usize]) -> bool {
+    pub(crate) fn is_valid_order(&self, order: &[usize]) -> bool {
         order.len() == self.0.len()
             && self.reversed_pair(order).is_none()
             && self.first_wrong_read(order).is_none()
     }
 
     /// Returns a read in the set and the write of its value, if that write is not in the set.
-    pub fn missing_write(&self, set: &[usize]) -> Option<(usize, usize)> {
+    pub(crate) fn missing_write(&self, set: &[usize]) -> Option<(usize, usize)> {
         set.iter().find_map(|read| {
             let write = self.0.iter().position(|it| it.is_write && it.value == self.0[*read].value)?;
             (!set.contains(&write)).then_some((*read, write))
@@ -93,7 +93,7 @@ impl History {
     }
 
     /// Returns every minimal set that has the write of each of its reads and is not linearizable, smallest first.
-    pub fn conflicts(&self) -> Vec<Vec<usize>> {
+    pub(crate) fn conflicts(&self) -> Vec<Vec<usize>> {
         let members = |bits: u32| Vec::from_iter((0..self.0.len()).filter(|index| bits >> index & 1 == 1));
         let mut sets = Vec::from_iter((1..1 << self.0.len()).map(members));
         small::sort_by_key(&mut sets, |set| set.len() as u64);
@@ -111,7 +111,7 @@ impl History {
     /// value is the older one. Either two pairs contradict each other, or one pair makes the initial value the newer one.
     ///
     /// Gibbons and Korach, "Testing Shared Memories", show that there is no other kind of conflict if values are unique.
-    pub fn contradiction(&self, conflict: &[usize]) -> Vec<(usize, usize)> {
+    pub(crate) fn contradiction(&self, conflict: &[usize]) -> Vec<(usize, usize)> {
         let values = |(first, second): (usize, usize)| (self.0[first].value, self.0[second].value);
         let ordered = pairs(conflict).filter(|pair| self.precedes(pair.0, pair.1));
         let ordered = Vec::from_iter(ordered.filter(|pair| values(*pair).0 != values(*pair).1));

@@ -122,7 +122,7 @@ impl Fault {
 
 impl Schedule {
     /// Hides an attack's faults among random ones. Also returns where they are.
-    pub fn with_attack(attack: &Attack, dice: &mut Dice) -> (Self, Subset) {
+    pub(crate) fn with_attack(attack: &Attack, dice: &mut Dice) -> (Self, Subset) {
         let mut servers = ["n1", "n2", "n3"];
         dice.shuffle(&mut servers);
         let start = 1 + dice.index(3);
@@ -173,7 +173,7 @@ impl Schedule {
         entries
     }
 
-    pub fn scenario(&self, change: &Change, subset: &[usize]) -> Option<Scenario> {
+    pub(crate) fn scenario(&self, change: &Change, subset: &[usize]) -> Option<Scenario> {
         let mut overrides = json!({});
         for (server, timeout) in self.servers.into_iter().zip(TIMEOUTS_MS) {
             overrides[server] = json!({"election_min": ms(timeout), "election_max": ms(timeout)});
@@ -202,7 +202,7 @@ impl Schedule {
         validate(document, catalog()).ok()
     }
 
-    pub fn replay(&self, change: &Change, subset: &[usize]) -> Option<Replay> {
+    pub(crate) fn replay(&self, change: &Change, subset: &[usize]) -> Option<Replay> {
         // A lightweight run would not watch the invariants.
         let mut run = Experiment::open_with(&self.scenario(change, subset)?, Options::REPORT).ok()?;
         let mut replay = Replay::default();

@@ -45,7 +45,7 @@ pub struct ClientConfig {
     /// How a client chooses among the targets.
     pub route: Route,
     /// The objects that clients operate on. Set it with [`Self::with_objects`].
-    pub objects: &'static [Object],
+    pub(crate) objects: &'static [Object],
     /// Whether every operation is a [`Function::Call`], as in load balancing.
     pub(super) calls_only: bool,
     /// Maps a key to its slot, for [`Route::SlotMap`]. By default, each key is its own slot.
@@ -54,7 +54,7 @@ pub struct ClientConfig {
     pub(crate) fetches_slot_map: bool,
     /// Whether messages arrive at most once, so that a refused write definitely had no effect. With
     /// datagrams, a duplicate of the refused request may still arrive and be accepted.
-    pub is_at_most_once: bool,
+    pub(crate) is_at_most_once: bool,
     /// Whether a client sends [`super::ClientMessage::Cancel`] when an attempt times out.
     pub sends_cancel: bool,
     /// Whether requests carry the client's timeout, in [`super::Request::timeout`].

@@ -146,10 +146,10 @@ pub enum ClientMessage {
 /// The index of [`ClientMessage::Request`] in every system's table of message kinds.
 pub const REQUEST_KIND: u8 = 0;
 /// The index of [`ClientMessage::Reply`] in every system's table of message kinds.
-pub const REPLY_KIND: u8 = 1;
+pub(crate) const REPLY_KIND: u8 = 1;
 /// The index of [`ClientMessage::Cancel`] if a system's clients cancel. It takes the first of the servers'
 /// kinds.
-pub const CANCEL_KIND: u8 = 2;
+const CANCEL_KIND: u8 = 2;
 
 /// The request and reply kinds, which start the message table of a system that stores data.
 pub const REQUESTS: &[MessageKind] = &[
@@ -228,6 +228,6 @@ pub fn next_number(last: u64, incarnation: u32) -> u64 {
 }
 
 /// Returns the number that represents `function` in digests.
-pub fn function_code(function: Function) -> u64 {
+pub(crate) fn function_code(function: Function) -> u64 {
     function as u64
 }

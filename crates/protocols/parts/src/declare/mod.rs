@@ -16,9 +16,7 @@ mod roles;
 
 pub use measures::{gauge, total};
 pub use messages::{concat_kinds, kind_count, kind_offsets, message_kind};
-pub use parameters::{
-    Parameter, Setting, Unsigned, choice, count, distribution, duration, integer, real, switch,
-};
+pub use parameters::{Parameter, Setting, choice, count, distribution, duration, integer, real, switch};
 pub use roles::Role;
 
 /// Concatenates slices at compile time.

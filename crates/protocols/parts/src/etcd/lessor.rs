@@ -30,7 +30,7 @@ const REVOKE_RETRY_INTERVAL: Nanos = 3 * SECOND;
 const ACTIVE_HEARTBEATS: Nanos = 3;
 
 #[derive(Clone, Copy, Debug)]
-pub struct KeepAliveRequest {
+pub(crate) struct KeepAliveRequest {
     /// The client that sent it.
     pub client: NodeId,
     /// The member that received it from the client.

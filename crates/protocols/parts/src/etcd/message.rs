@@ -48,7 +48,7 @@ impl Talk {
     pub const KINDS: &'static [MessageKind] = TalkKind::KINDS;
 
     /// Returns the message's index in [`Self::KINDS`].
-    pub fn place(&self) -> u8 {
+    fn place(&self) -> u8 {
         let kind = match self {
             Self::Ask(..) => TalkKind::Ask,
             Self::Answer(..) => TalkKind::Answer,

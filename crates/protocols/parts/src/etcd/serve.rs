@@ -31,7 +31,7 @@ const LEADERLESS_TIMEOUTS: u64 = 3;
 
 /// A request that is waiting for the leader to confirm its leadership.
 #[derive(Clone, Copy, Debug)]
-pub enum Confirmation {
+pub(crate) enum Confirmation {
     /// A ReadIndex request: (member, request number).
     ReadIndex(NodeId, u64),
     /// A lease keep-alive.
@@ -84,7 +84,7 @@ impl Reads {
 
 /// A client's watch.
 #[derive(Clone, Debug)]
-pub struct Watcher {
+pub(crate) struct Watcher {
     client: NodeId,
     watch_id: u32,
     key: Option<u64>,

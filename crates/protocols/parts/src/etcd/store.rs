@@ -49,7 +49,7 @@ pub struct Event {
     /// The value written.
     pub value: u64,
     /// The attached lease, or 0 for none.
-    pub lease: u64,
+    pub(crate) lease: u64,
 }
 
 impl Event {
@@ -118,7 +118,7 @@ pub struct Store {
     /// The leases, with their time to live (ns).
     pub leases: Map<u64, Nanos>,
     /// Digest of all events so far.
-    pub events_digest: u64,
+    pub(crate) events_digest: u64,
     history: Chunked<Event>,
 }
 
@@ -166,7 +166,7 @@ impl Store {
     }
 
     /// Revokes a lease and deletes its keys in key order. Returns whether the lease existed.
-    pub fn revoke(&mut self, lease: u64) -> bool {
+    pub(crate) fn revoke(&mut self, lease: u64) -> bool {
         let existed = self.leases.remove(&lease).is_some();
         let attached = self.keys.iter().filter(|(_, entry)| existed && entry.lease == lease);
         let keys: Vec<u64> = attached.map(|(key, _)| *key).collect();
@@ -256,7 +256,7 @@ impl Store {
     }
 
     /// Returns the heap bytes that a clone does not share.
-    pub fn heap_bytes(&self) -> usize {
+    pub(crate) fn heap_bytes(&self) -> usize {
         self.history.heap_bytes() + 56 * self.keys.len() + 16 * self.leases.len()
     }
 

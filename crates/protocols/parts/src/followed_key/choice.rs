@@ -27,7 +27,11 @@ pub(super) struct Choice {
 }
 
 impl Choice {
-    pub fn new(context: &SceneContext<'_>, key_count: u64, holders_of: &dyn Fn(u64) -> Vec<u32>) -> Self {
+    pub(crate) fn new(
+        context: &SceneContext<'_>,
+        key_count: u64,
+        holders_of: &dyn Fn(u64) -> Vec<u32>,
+    ) -> Self {
         let (mut faults, mut manual_keys) = (Vec::new(), Vec::new());
         for entry in &context.core.entries {
             match entry {
@@ -54,7 +58,7 @@ impl Choice {
 
     /// Returns the id by which the user selects a key. It includes the number of manual operations, so that a later
     /// operation overrides the selection.
-    pub fn target_id(&self, key: u64) -> String {
+    pub(crate) fn target_id(&self, key: u64) -> String {
         format!("follow-{key}={}", self.operation_count)
     }
 }

@@ -40,14 +40,14 @@ pub enum RequestStatus {
 #[derive(Clone, Debug)]
 pub struct TrackedRequest {
     /// The nodes through which it reached the coordinator, starting with the client.
-    pub senders: Vec<u32>,
+    pub(crate) senders: Vec<u32>,
     /// The node that coordinates it.
     pub coordinator: u32,
     pub kind: RequestKind,
     /// How far it has come.
     pub status: RequestStatus,
     /// The nodes to which the coordinator has sent it.
-    pub contacted: Vec<u32>,
+    pub(crate) contacted: Vec<u32>,
     /// The nodes that have responded.
     responded: Vec<u32>,
     /// The number of responses that count toward the quorum.

@@ -89,7 +89,7 @@ pub struct Replica {
     pub promised: Ballot,
     /// The highest ballot for which this acceptor has sent a promise or a vote. The watch checks that no
     /// restart takes `promised` below it.
-    pub highest_answered: Ballot,
+    pub(crate) highest_answered: Ballot,
     /// For each undecided slot, the ballot of the last vote that this acceptor sent.
     pub voted: Map<u64, Ballot>,
     /// The gap-free prefix of decided values. Index `i` holds slot `i + 1`.
@@ -127,7 +127,7 @@ pub struct Replica {
     /// The number of election timeouts drawn, which keys the next draw.
     election_timer_count: u64,
     /// The election timer, as `(elapsed time when it was set, timeout)`.
-    pub armed_election_timer: (Nanos, Nanos),
+    pub(crate) armed_election_timer: (Nanos, Nanos),
     /// The first slot whose decision the leader withholds from other nodes, or `u64::MAX` for none. The host
     /// sets it, for example during a commit wait.
     pub first_withheld_slot: u64,
@@ -194,7 +194,7 @@ impl Replica {
     }
 
     /// Returns the last slot that a leader reports as decided; see [`Self::first_withheld_slot`].
-    pub fn announced(&self) -> u64 {
+    fn announced(&self) -> u64 {
         self.decided().min(self.first_withheld_slot - 1)
     }
 

@@ -53,23 +53,23 @@ pub(super) struct Link<M> {
 }
 
 impl<M: Copy> Link<M> {
-    pub fn new() -> Self {
+    pub(crate) fn new() -> Self {
         Self { sent_count: 0, unacked: Map::new(), next_expected: 0, early: Map::new() }
     }
 
     /// Keeps a message for retransmission, and returns its sequence number.
-    pub fn send(&mut self, message: M) -> u64 {
+    pub(crate) fn send(&mut self, message: M) -> u64 {
         self.unacked.insert(self.sent_count, message);
         self.sent_count += 1;
         self.sent_count - 1
     }
 
-    pub fn has_received(&self, sequence: u64) -> bool {
+    pub(crate) fn has_received(&self, sequence: u64) -> bool {
         sequence < self.next_expected || self.early.contains_key(&sequence)
     }
 
     /// Returns the segments that the process may see now that this one has arrived.
-    pub fn receive(&mut self, segment: Segment<M>, is_fifo: bool) -> Vec<Segment<M>> {
+    pub(crate) fn receive(&mut self, segment: Segment<M>, is_fifo: bool) -> Vec<Segment<M>> {
         if self.has_received(segment.sequence) {
             return Vec::new();
         }

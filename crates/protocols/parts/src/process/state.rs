@@ -69,13 +69,13 @@ pub(super) struct State<P: Process> {
 }
 
 impl<P: Process> State<P> {
-    pub fn new(process: P, me: NodeId, node_count: u32) -> Self {
+    pub(crate) fn new(process: P, me: NodeId, node_count: u32) -> Self {
         let links = vec![Link::new(); node_count as usize];
         let outbox = Outbox { me, now: 0, links, sent: Chunked::default(), events: Chunked::default() };
         Self { process, outbox, received: Chunked::default() }
     }
 
-    pub fn apply(&mut self, input: Input<P>, DisplayOnly(now): DisplayOnly<Nanos>) {
+    pub(crate) fn apply(&mut self, input: Input<P>, DisplayOnly(now): DisplayOnly<Nanos>) {
         self.outbox.now = now;
         match input {
             Input::Start => {}
@@ -93,7 +93,7 @@ impl<P: Process> State<P> {
         }
     }
 
-    pub fn heap_bytes(&self) -> usize {
+    pub(crate) fn heap_bytes(&self) -> usize {
         let Outbox { links, sent, events, .. } = &self.outbox;
         let buffered: usize = links.iter().map(|link| link.unacked.len() + link.early.len()).sum();
         let journal = sent.heap_bytes() + events.heap_bytes() + self.received.heap_bytes();

@@ -66,7 +66,7 @@ impl Log {
 
     /// Discards the entries up to `index`, which a snapshot covers. If the entry at `index` does not have
     /// this `term`, discards the whole log.
-    pub fn compact(&mut self, index: u64, term: u64) {
+    pub(crate) fn compact(&mut self, index: u64, term: u64) {
         let kept = if self.last_index() > index && self.term_at(index) == term {
             self.slice(index, self.last_index())
         } else {

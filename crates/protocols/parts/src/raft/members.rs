@@ -33,7 +33,7 @@ impl Roster {
     }
 
     /// Returns the set that contains only `node`, or the empty set if `node` is not on the roster.
-    pub fn bit(&self, node: NodeId) -> u128 {
+    pub(crate) fn bit(&self, node: NodeId) -> u128 {
         // Position 128 is out of range, so the shift below turns it into the empty set.
         let position = match &self.0 {
             Some(nodes) => nodes.iter().position(|member| *member == node).map_or(128, |index| index as u32),
@@ -73,7 +73,7 @@ impl Members {
     }
 
     /// Returns the set of all old and new voters.
-    pub fn voters(&self) -> u128 {
+    pub(crate) fn voters(&self) -> u128 {
         self.new | self.old
     }
 

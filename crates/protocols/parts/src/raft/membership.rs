@@ -22,7 +22,7 @@ const MAX_CATCH_UP_ROUNDS: u32 = 10;
 
 /// A membership change that the leader has been asked for but has not started.
 #[derive(Clone, Copy, Debug)]
-pub struct Change {
+pub(crate) struct Change {
     node: NodeId,
     /// True to add the node, false to remove it.
     add: bool,

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use netsplit_sim::declare::MessageKind;
 use netsplit_sim::digest;
-use netsplit_sim::history::{Function, Operation};
+use netsplit_sim::history::Operation;
 use netsplit_sim::node::{Message, NodeId, Storage};
 use netsplit_sim::time::Nanos;
 
@@ -62,11 +62,6 @@ impl Entry {
             Payload::Members(members) => digest::of(&[self.term, members.digest()]),
         }
     }
-
-    /// Returns whether the entry is a read command.
-    pub fn is_read(&self) -> bool {
-        matches!(&self.payload, Payload::Command(command) if command.operation.function == Function::Read)
-    }
 }
 
 impl Members {
@@ -116,7 +111,7 @@ pub struct Append {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct LastLeader {
     /// The latest term whose leader the replica heard from, or 0.
-    pub term: u64,
+    pub(crate) term: u64,
     /// The wall-clock time of that contact.
     pub until: Nanos,
 }
@@ -308,12 +303,12 @@ pub struct Disk {
     /// The latest term seen (`currentTerm`).
     pub term: u64,
     /// The candidate voted for in that term (`votedFor`).
-    pub vote: Option<NodeId>,
+    pub(crate) vote: Option<NodeId>,
     /// Whether the replica has been told to leave the cluster.
-    pub leaving: bool,
+    pub(crate) leaving: bool,
     pub log: Log,
     /// The latest snapshot.
-    pub snapshot: Option<Arc<Snapshot>>,
+    pub(crate) snapshot: Option<Arc<Snapshot>>,
 }
 
 /// A write to the [`Disk`].

@@ -14,7 +14,7 @@ use super::replica::{LOG_CLEAN, RaftCtx, Replica, Role};
 
 /// An action that must wait until earlier writes are durable.
 #[derive(Clone, Debug)]
-pub enum Effect {
+pub(crate) enum Effect {
     /// Send a message.
     Send(NodeId, Raft),
     /// Count the candidate's vote for itself in this term.
@@ -32,12 +32,12 @@ impl Replica {
     }
 
     /// Returns whether the term, the vote, entries or a snapshot still have to be written.
-    pub fn has_unwritten_state(&self) -> bool {
+    pub(crate) fn has_unwritten_state(&self) -> bool {
         self.term_dirty || self.log_dirty_after != LOG_CLEAN || self.unwritten_snapshot.is_some()
     }
 
     /// Returns whether `ticket` belongs to the most recently requested sync.
-    pub fn is_latest_sync(&self, ticket: u64) -> bool {
+    pub(crate) fn is_latest_sync(&self, ticket: u64) -> bool {
         ticket == self.requested_ticket
     }
 

@@ -20,7 +20,7 @@ use super::replica::{RaftCtx, Replica, Role};
 
 /// A read that is waiting for the leader to confirm its leadership.
 #[derive(Clone, Copy, Debug)]
-pub struct PendingRead {
+pub(crate) struct PendingRead {
     /// The host's id for the read.
     id: u64,
     /// The heartbeat round that a quorum must acknowledge. `None` until the leader has committed an entry in
@@ -47,7 +47,7 @@ impl Replica {
     }
 
     /// Returns whether the leader holds a lease, so that no other leader can have been elected.
-    pub fn has_lease(&self, ctx: &RaftCtx<'_>) -> bool {
+    fn has_lease(&self, ctx: &RaftCtx<'_>) -> bool {
         self.config.lease > 0 && self.has_committed_in_term() && ctx.elapsed() < self.lease_until
     }
 

@@ -57,7 +57,7 @@ pub enum Role {
 
 /// A leader's replication state for one follower.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Progress {
+pub(crate) struct Progress {
     /// The index of the next entry to send (the paper's `nextIndex`).
     pub next: u64,
     /// The highest index known to match the leader's log (`matchIndex`).
@@ -123,7 +123,7 @@ pub struct Replica {
     /// The ids of the reads that the host can now answer from its state machine.
     pub ready_reads: Vec<u64>,
     /// On a leader, the progress of every other replica, including non-voters, by node number.
-    pub progress: Map<u32, Progress>,
+    pub(crate) progress: Map<u32, Progress>,
     /// The index of the last durable entry.
     pub durable_index: u64,
     /// The number of conflicting entries discarded since the node started.
@@ -133,9 +133,9 @@ pub struct Replica {
     /// The number of snapshots installed from leaders since the node started.
     pub snapshots_installed: u64,
     /// Whether this leader has not heard from a quorum within an election timeout.
-    pub in_doubt: bool,
+    pub(crate) in_doubt: bool,
     /// Whether the replica has been told to leave the cluster.
-    pub leaving: bool,
+    pub(crate) leaving: bool,
     /// Whether a voter has reported this replica as removed, and no leader has contacted it since.
     pub(super) removed: bool,
     /// When the election timer was last set.
@@ -162,7 +162,7 @@ pub struct Replica {
     pub(super) election_timer: Option<TimerId>,
     pub(super) heartbeat_timer: Option<TimerId>,
     /// When the leader's heartbeat timer last fired.
-    pub last_heartbeat: Nanos,
+    pub(crate) last_heartbeat: Nanos,
     /// The number of election timeouts drawn, which keys the next draw.
     pub(super) election_timer_count: u64,
     /// When a leader last made contact, or may have.
@@ -282,7 +282,7 @@ impl Replica {
     }
 
     /// Returns whether `node` is a voter in the current configuration.
-    pub fn is_voter(&self, node: NodeId) -> bool {
+    pub(crate) fn is_voter(&self, node: NodeId) -> bool {
         self.members.voters() & self.roster.bit(node) != 0
     }
 
@@ -426,7 +426,7 @@ impl Replica {
     /// Resumes after the host was too busy to drive the replica. The last `paused_for` nanoseconds do not
     /// count toward timeouts. Pass `timer_fired` if the host dropped a timer in the meantime, so that it is
     /// set again.
-    pub fn resume(&mut self, paused_for: Nanos, timer_fired: bool, ctx: &mut RaftCtx<'_>) {
+    pub(crate) fn resume(&mut self, paused_for: Nanos, timer_fired: bool, ctx: &mut RaftCtx<'_>) {
         let now = ctx.elapsed();
         if self.role == Role::Leader {
             self.progress
@@ -512,7 +512,7 @@ impl Replica {
     }
 
     /// Iterates over the nodes that voted for this replica.
-    pub fn votes_received(&self) -> impl Iterator<Item = NodeId> {
+    pub(crate) fn votes_received(&self) -> impl Iterator<Item = NodeId> {
         self.roster.nodes(self.votes)
     }
 

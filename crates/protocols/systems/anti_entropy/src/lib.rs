@@ -23,21 +23,27 @@ use netsplit_sim::network::Transport;
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
-pub use capabilities::{CAPABILITIES, VOCABULARY};
-pub use protocol::{Gossip, Replica, Version, VersionedValue};
+use capabilities::{CAPABILITIES, VOCABULARY};
+use protocol::{Gossip, Replica};
 
 use netsplit_parts::client::{REQUESTS, Route};
 use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
 use netsplit_parts::declare::{concat_kinds, duration};
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::build_hosted;
-use netsplit_parts::record::{Algorithm, EVENTUAL_CONSISTENCY, REPLICATION, Setup, Start, Uses};
+use netsplit_parts::record::{Algorithm, EVENTUAL_CONSISTENCY, REPLICATION, Setup, Start, System, Uses};
 use netsplit_parts::{build_on_demand, choices, parameters};
 
-pub static RECORDS: &[&Algorithm] = &[&ANTI_ENTROPY];
+/// Everything that this crate registers.
+pub const SYSTEM: System = System {
+    records: &[&ANTI_ENTROPY],
+    fault_model: &FAULT_MODEL,
+    capabilities: &CAPABILITIES,
+    vocabulary: &VOCABULARY,
+};
 
 /// Every promise depends on every server.
-pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT;
+static FAULT_MODEL: FaultModel = FaultModel::DEFAULT;
 
 pub static ANTI_ENTROPY: Algorithm = Algorithm {
     id: "anti_entropy_lww",
@@ -69,7 +75,7 @@ pub static ANTI_ENTROPY: Algorithm = Algorithm {
 };
 
 parameters! {
-    pub struct Config {
+    pub(crate) struct Config {
         interval: Nanos = duration(500 * MILLISECOND, MILLISECOND, 3600 * SECOND),
         sync: Distribution = SYNC_TIME,
         service: Nanos = SERVICE_TIME,
@@ -78,7 +84,7 @@ parameters! {
 }
 
 choices! {
-    pub enum PlantedBug {
+    pub(crate) enum PlantedBug {
         Nothing = "none",
         /// The last version to arrive wins, regardless of its timestamp.
         LastArrival = "last_arrival",

@@ -23,19 +23,19 @@ const PARTNER: Purpose = Purpose::named("anti_entropy.partner");
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Version {
     /// The timestamp from the accepting node's wall clock.
-    pub time: Nanos,
+    pub(crate) time: Nanos,
     /// The accepting node, which breaks ties.
-    pub node: u32,
+    pub(crate) node: u32,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct VersionedValue {
-    pub version: Version,
-    pub value: u64,
+    pub(crate) version: Version,
+    pub(crate) value: u64,
 }
 
 messages! {
-    pub enum Gossip {
+    pub(crate) enum Gossip {
         /// The versions of all the sender's keys.
         Digest(Arc<[(u64, Version)]>): Gossip Hexagon,
         /// Items that are newer than the receiver's, and keys for which the sender requests the receiver's
@@ -74,7 +74,7 @@ impl Message for Gossip {
 
 /// The items on a replica's disk.
 #[derive(Clone, Debug, Default)]
-pub struct Disk(Map<u64, VersionedValue>);
+pub(crate) struct Disk(Map<u64, VersionedValue>);
 
 impl Storage for Disk {
     type Write = (u64, VersionedValue);
@@ -85,10 +85,10 @@ impl Storage for Disk {
 
 /// The timer for the next anti-entropy round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Reconcile;
+pub(crate) struct Reconcile;
 
 #[derive(Clone, Debug)]
-pub struct Replica {
+pub(crate) struct Replica {
     config: Arc<Config>,
     peers: Arc<[NodeId]>,
     pub(super) items: Map<u64, VersionedValue>,
@@ -116,10 +116,6 @@ impl Replica {
             replaced: Vec::new(),
             trail: DisplayOnly::default(),
         }
-    }
-
-    pub fn items(&self) -> &Map<u64, VersionedValue> {
-        &self.items
     }
 
     /// Stores an item if its version is higher and the disk has room, and returns whether it did.

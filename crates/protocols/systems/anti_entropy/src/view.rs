@@ -14,7 +14,7 @@ use netsplit_parts::measures;
 use netsplit_parts::names;
 
 measures! {
-    pub struct Measured {
+    pub(crate) struct Measured {
         /// Keys whose version differs between replicas.
         divergent_keys: gauge(),
         /// Client writes discarded on arrival because the stored timestamp was higher.

@@ -10,7 +10,7 @@ use netsplit_parts::host::AsServer;
 
 /// Checks every version that a replica overwrites.
 #[derive(Clone, Debug, Default)]
-pub struct Watch {
+pub(crate) struct Watch {
     reported: bool,
 }
 

@@ -14,17 +14,17 @@ use crate::params::Attack;
 use crate::transaction::{CONFLICT, PAYMENT, Transaction};
 
 impl FullNode {
-    pub fn is_cheating_shop(&self) -> bool {
+    pub(crate) fn is_cheating_shop(&self) -> bool {
         self.config.attack.targets_shop() && self.saved.private_tip.is_some()
     }
 
     /// Returns whether this node hides the public chain from a peer.
-    pub fn is_eclipsing(&self, peer: NodeId) -> bool {
+    pub(crate) fn is_eclipsing(&self, peer: NodeId) -> bool {
         self.config.attack == Attack::Eclipse && self.is_cheating_shop() && peer == self.topology.shop
     }
 
     /// Returns the transaction that belongs in the private chain.
-    pub fn secret_transaction(&self) -> Option<Transaction> {
+    pub(crate) fn secret_transaction(&self) -> Option<Transaction> {
         self.is_cheating_shop().then_some(if self.config.attack == Attack::Eclipse {
             PAYMENT
         } else {
@@ -33,7 +33,7 @@ impl FullNode {
     }
 
     /// Gives Alice the blocks that she has mined before the run, and lets her pay the shop.
-    pub fn begin_attack(&mut self, ctx: &mut Context<'_>) {
+    pub(crate) fn begin_attack(&mut self, ctx: &mut Context<'_>) {
         if !self.is_alice() || !self.config.attack.targets_shop() {
             return;
         }
@@ -53,7 +53,7 @@ impl FullNode {
     }
 
     /// Adds a new block to the private chain. Returns false if the node is mining honestly.
-    pub fn withhold(&mut self, block: &Block, ctx: &mut Context<'_>) -> bool {
+    pub(crate) fn withhold(&mut self, block: &Block, ctx: &mut Context<'_>) -> bool {
         let is_selfish = self.is_alice() && self.config.attack == Attack::SelfishMining;
         if !is_selfish && !self.is_cheating_shop() {
             return false;
@@ -74,7 +74,7 @@ impl FullNode {
         true
     }
 
-    pub fn on_goods(&mut self, ctx: &mut Context<'_>) {
+    pub(crate) fn on_goods(&mut self, ctx: &mut Context<'_>) {
         self.saved.wallet.is_delivered = true;
         self.save(ctx);
         self.pursue_attack(ctx);
@@ -82,7 +82,7 @@ impl FullNode {
     }
 
     /// Decides the next move after the public chain, the private chain or the purchase has advanced.
-    pub fn pursue_attack(&mut self, ctx: &mut Context<'_>) {
+    pub(crate) fn pursue_attack(&mut self, ctx: &mut Context<'_>) {
         let Some(private_tip) = self.saved.private_tip.clone() else { return };
         let standing = self.compare(&private_tip, self.tip());
         let has_goods = self.saved.wallet.is_delivered;

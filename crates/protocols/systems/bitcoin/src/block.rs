@@ -55,13 +55,13 @@ pub(crate) struct Contents {
 }
 
 impl Block {
-    pub fn start() -> Self {
+    pub(crate) fn start() -> Self {
         let mut contents = Contents::default();
         (contents.height, contents.difficulty) = (START_HEIGHT, INITIAL_DIFFICULTY);
         Self(Rc::new(contents))
     }
 
-    pub fn child(&self, template: Template) -> Self {
+    pub(crate) fn child(&self, template: Template) -> Self {
         let height = self.height + 1;
         let spend = template.transactions.iter().find(|transaction| transaction.coin == Coin::Alice);
         // Two skips of equal length combine into one, as in a skew binary number.
@@ -88,12 +88,12 @@ impl Block {
     }
 
     /// Returns the parent. The block at the start of the run is its own.
-    pub fn previous(&self) -> &Self {
+    pub(crate) fn previous(&self) -> &Self {
         self.parent.as_ref().unwrap_or(self)
     }
 
     /// Returns the block of this chain at a height, or the nearest one if the chain has no such height.
-    pub fn at(&self, height: u64) -> &Self {
+    pub(crate) fn at(&self, height: u64) -> &Self {
         let mut block = self;
         while block.height > height.max(START_HEIGHT) {
             block = if block.skip().height >= height { block.skip() } else { block.previous() };
@@ -102,12 +102,12 @@ impl Block {
     }
 
     /// Returns whether `other` is this block or one of its ancestors.
-    pub fn contains(&self, other: &Self) -> bool {
+    pub(crate) fn contains(&self, other: &Self) -> bool {
         self.at(other.height) == other
     }
 
     /// Returns the last block that both chains contain.
-    pub fn fork_point<'a>(&'a self, other: &'a Self) -> &'a Self {
+    pub(crate) fn fork_point<'a>(&'a self, other: &'a Self) -> &'a Self {
         let (mut ours, mut theirs) = (self.at(other.height), other.at(self.height));
         while ours != theirs {
             (ours, theirs) = if ours.skip() == theirs.skip() {
@@ -120,20 +120,20 @@ impl Block {
     }
 
     /// Iterates over the blocks of this chain above a height, newest first.
-    pub fn above(&self, height: u64) -> impl Iterator<Item = &Self> {
+    pub(crate) fn above(&self, height: u64) -> impl Iterator<Item = &Self> {
         std::iter::successors(Some(self), |block| block.parent.as_ref())
             .take_while(move |block| block.height > height)
     }
 
     /// Returns up to `limit` blocks of this chain that follow a height, oldest first.
-    pub fn following(&self, height: u64, limit: u64) -> Vec<Self> {
+    pub(crate) fn following(&self, height: u64, limit: u64) -> Vec<Self> {
         let mut blocks: Vec<Self> = self.at(height.saturating_add(limit)).above(height).cloned().collect();
         blocks.reverse();
         blocks
     }
 
     /// Returns a sample of this chain, newest first, from which a peer can tell where its own chain differs.
-    pub fn locator(&self) -> Vec<Self> {
+    pub(crate) fn locator(&self) -> Vec<Self> {
         let (mut entries, mut block, mut step) = (vec![self.clone()], self, 1);
         while block.height > START_HEIGHT {
             if entries.len() > DENSE_LOCATOR_ENTRIES {

@@ -8,7 +8,7 @@ use netsplit_sim::time::{Nanos, SECOND};
 
 use crate::narration::NARRATOR;
 
-pub static CAPABILITIES: Capabilities = Capabilities {
+pub(crate) static CAPABILITIES: Capabilities = Capabilities {
     narrator: Some(narrator_on_demand!(NARRATOR)),
     key_settings: "confirmations attack attacker_share propagation_delay",
     accepts_clients: false,
@@ -28,7 +28,7 @@ pub static CAPABILITIES: Capabilities = Capabilities {
 };
 
 /// The message ids of its nodes' states, facts and values.
-pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
+pub(crate) static VOCABULARY: Vocabulary = Vocabulary::EMPTY
     .with_states("role-bitcoin-attacker role-bitcoin-customer role-bitcoin-miner role-bitcoin-shop")
     .with_facts(
         "bitcoin-confirmations bitcoin-difficulty bitcoin-height bitcoin-immature-rewards \

@@ -31,16 +31,16 @@ impl FullNode {
     }
 
     /// Returns whether the node has received a block, or has mined and published it.
-    pub fn has(&self, block: &Block) -> bool {
+    pub(crate) fn has(&self, block: &Block) -> bool {
         self.known_tips().any(|tip| tip.contains(block))
     }
 
     /// Returns the height up to which the node has the chain that ends in `block`.
-    pub fn received_height(&self, block: &Block) -> u64 {
+    pub(crate) fn received_height(&self, block: &Block) -> u64 {
         self.known_tips().map(|tip| tip.fork_point(block).height).max().unwrap_or_default()
     }
 
-    pub fn compare(&self, a: &Block, b: &Block) -> Ordering {
+    pub(crate) fn compare(&self, a: &Block, b: &Block) -> Ordering {
         if self.config.broken == PlantedBug::LongestChain {
             a.height.cmp(&b.height)
         } else {
@@ -55,7 +55,7 @@ impl FullNode {
     }
 
     /// Takes in a block from a peer. The node must have its parent.
-    pub fn accept_block(&mut self, from: NodeId, block: &Block, ctx: &mut Context<'_>) {
+    pub(crate) fn accept_block(&mut self, from: NodeId, block: &Block, ctx: &mut Context<'_>) {
         if self.has(block) {
             return;
         }
@@ -71,7 +71,7 @@ impl FullNode {
         }
     }
 
-    pub fn on_verified(&mut self, ctx: &mut Context<'_>) {
+    pub(crate) fn on_verified(&mut self, ctx: &mut Context<'_>) {
         let Some(block) = self.verifying.pop_front() else { return };
         self.last_verified = block.clone();
         if self.compare(&block, &self.announced).is_gt() {
@@ -88,7 +88,7 @@ impl FullNode {
     }
 
     /// Returns whether a block that has arrived second is a selfish miner's, and so may have won the race after all.
-    pub fn may_have_won_race(&self, block: &Block) -> bool {
+    pub(crate) fn may_have_won_race(&self, block: &Block) -> bool {
         self.config.attack == Attack::SelfishMining && block.miner == Some(self.topology.alice)
     }
 
@@ -98,7 +98,7 @@ impl FullNode {
     }
 
     /// Makes a block public that this node has mined.
-    pub fn publish(&mut self, block: &Block, ctx: &mut Context<'_>) {
+    pub(crate) fn publish(&mut self, block: &Block, ctx: &mut Context<'_>) {
         self.remember(block);
         self.announce(block, None, ctx);
         if self.compare(block, self.tip()).is_gt() {
@@ -115,7 +115,7 @@ impl FullNode {
         ctx.send_all(receivers.map(|peer| peer.id), &self.announcement(block));
     }
 
-    pub fn announcement(&self, block: &Block) -> Message {
+    pub(crate) fn announcement(&self, block: &Block) -> Message {
         match self.config.relay {
             Relay::Compact => Message::CompactBlock(block.clone()),
             Relay::Headers => Message::Headers(vec![block.clone()]),

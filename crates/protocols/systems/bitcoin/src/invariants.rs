@@ -18,7 +18,7 @@ const MOST_WORK: &str = "most_work";
 const FIRST_SEEN: &str = "first_seen";
 const SPENT_ONCE: &str = "spent_once";
 /// The guarantee that no accepted payment is undone, which Bitcoin does not make.
-pub const PAYMENT_FINAL: &str = "payment_final";
+pub(crate) const PAYMENT_FINAL: &str = "payment_final";
 
 pub(crate) const INVARIANTS: &[Invariant] = &[
     Invariant::equivalent_to(MOST_WORK, MOST_WORK),

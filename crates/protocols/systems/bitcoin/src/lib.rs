@@ -32,23 +32,29 @@ use std::rc::Rc;
 
 use netsplit_parts::build_on_demand;
 use netsplit_parts::fault_model::FaultModel;
-use netsplit_parts::record::{Algorithm, EVENTUAL_CONSISTENCY, Hues, Setup, Start, Uses};
+use netsplit_parts::record::{Algorithm, EVENTUAL_CONSISTENCY, Hues, Setup, Start, System, Uses};
 use netsplit_sim::declare::{Layout, NodeRole, Settings, Value};
 use netsplit_sim::time::SECOND;
 use netsplit_sim::{Cluster, NodeId, Simulation};
 
-pub use capabilities::{CAPABILITIES, VOCABULARY};
-pub use invariants::PAYMENT_FINAL;
+use capabilities::{CAPABILITIES, VOCABULARY};
+use invariants::PAYMENT_FINAL;
 use message::Message;
 use node::FullNode;
-pub use node::{PAY, START_MINING, STOP_MINING};
+use node::{PAY, START_MINING, STOP_MINING};
 use params::Config;
 use topology::Topology;
 
-pub static RECORDS: &[&Algorithm] = &[&BITCOIN];
+/// Everything that this crate registers.
+pub const SYSTEM: System = System {
+    records: &[&BITCOIN],
+    fault_model: &FAULT_MODEL,
+    capabilities: &CAPABILITIES,
+    vocabulary: &VOCABULARY,
+};
 
 /// Every promise depends on every node.
-pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT;
+static FAULT_MODEL: FaultModel = FaultModel::DEFAULT;
 
 /// The roles, in the order of the nodes.
 const ROLES: &[NodeRole] = &[
@@ -58,7 +64,7 @@ const ROLES: &[NodeRole] = &[
 ];
 
 /// A Bitcoin network with a shop and its customer.
-pub static BITCOIN: Algorithm = Algorithm {
+static BITCOIN: Algorithm = Algorithm {
     id: "bitcoin",
     pattern: EVENTUAL_CONSISTENCY,
     nodes: (1, 1000, 6),
@@ -88,7 +94,7 @@ pub static BITCOIN: Algorithm = Algorithm {
 };
 
 /// Returns whether Alice's strategy makes her pay the shop at the start of the run.
-pub fn pays_at_start(settings: &Settings) -> bool {
+fn pays_at_start(settings: &Settings) -> bool {
     Config::of(settings).attack.targets_shop()
 }
 

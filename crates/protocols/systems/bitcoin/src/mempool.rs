@@ -22,7 +22,7 @@ impl FullNode {
     }
 
     /// Adds a transaction to the mempool, and returns whether it was new and valid.
-    pub fn add_to_mempool(&mut self, transaction: Transaction) -> bool {
+    pub(crate) fn add_to_mempool(&mut self, transaction: Transaction) -> bool {
         let is_admitted = self.can_admit(transaction.coin);
         if is_admitted {
             self.mempool.push(transaction);
@@ -31,7 +31,12 @@ impl FullNode {
     }
 
     /// Admits a transaction and announces it to every peer but its source.
-    pub fn broadcast(&mut self, transaction: Transaction, source: Option<NodeId>, ctx: &mut Context<'_>) {
+    pub(crate) fn broadcast(
+        &mut self,
+        transaction: Transaction,
+        source: Option<NodeId>,
+        ctx: &mut Context<'_>,
+    ) {
         if self.add_to_mempool(transaction) {
             let receivers = self.relay_peers().map(|peer| peer.id).filter(|peer| Some(*peer) != source);
             ctx.send_all(receivers, &Message::Inventory(transaction));
@@ -40,7 +45,7 @@ impl FullNode {
         }
     }
 
-    pub fn on_inventory(&mut self, from: NodeId, transaction: Transaction, ctx: &mut Context<'_>) {
+    pub(crate) fn on_inventory(&mut self, from: NodeId, transaction: Transaction, ctx: &mut Context<'_>) {
         let is_known = self.requested.contains(&transaction) || self.mempool.contains(&transaction);
         if !is_known && transaction.coin.is_spendable(self.tip(), &self.config) {
             self.requested.push(transaction);
@@ -48,13 +53,18 @@ impl FullNode {
         }
     }
 
-    pub fn on_transaction_request(&self, from: NodeId, transaction: Transaction, ctx: &mut Context<'_>) {
+    pub(crate) fn on_transaction_request(
+        &self,
+        from: NodeId,
+        transaction: Transaction,
+        ctx: &mut Context<'_>,
+    ) {
         if self.mempool.contains(&transaction) {
             ctx.send(from, Message::Transaction(transaction));
         }
     }
 
-    pub fn on_transaction(&mut self, from: NodeId, transaction: Transaction, ctx: &mut Context<'_>) {
+    pub(crate) fn on_transaction(&mut self, from: NodeId, transaction: Transaction, ctx: &mut Context<'_>) {
         if self.is_shop() && transaction == PAYMENT {
             self.receive_payment(ctx);
         } else {
@@ -63,7 +73,7 @@ impl FullNode {
     }
 
     /// Adjusts the mempool to a new tip. Returns how many transactions have come back from abandoned blocks.
-    pub fn update_mempool(&mut self, old_tip: &Block, fork_height: u64) -> u64 {
+    pub(crate) fn update_mempool(&mut self, old_tip: &Block, fork_height: u64) -> u64 {
         self.requested.clear();
         if old_tip.height == fork_height {
             let tip = &self.saved.tip;
@@ -86,7 +96,7 @@ impl FullNode {
     }
 
     /// Sets the timer for the next transaction that a user submits to this node. Users pick a miner at random.
-    pub fn schedule_transaction(&mut self, ctx: &mut Context<'_>) {
+    pub(crate) fn schedule_transaction(&mut self, ctx: &mut Context<'_>) {
         if self.config.transactions > 0.0 && self.id < self.topology.shop {
             let miners = f64::from(self.topology.shop.0);
             let wait = self.random_wait(ARRIVAL, miners / self.config.transactions, ctx);
@@ -95,7 +105,7 @@ impl FullNode {
     }
 
     /// Broadcasts a transaction that spends this miner's latest mature reward, or else a user's coin.
-    pub fn create_transaction(&mut self, ctx: &mut Context<'_>) {
+    pub(crate) fn create_transaction(&mut self, ctx: &mut Context<'_>) {
         let height = self.tip().height;
         let reward = self.mined_blocks().find(|block| block.height + self.config.coinbase_maturity <= height);
         let reward =

@@ -18,33 +18,33 @@ const MAX_WAIT: Nanos = 1 << 60;
 
 impl FullNode {
     /// Returns the node's fraction of the initial hash rate, whether or not it is mining.
-    pub fn share(&self) -> f64 {
+    pub(crate) fn share(&self) -> f64 {
         self.topology.shares[self.id.index()]
     }
 
     /// Returns the block that the node is trying to extend.
-    pub fn mining_parent(&self) -> &Block {
+    pub(crate) fn mining_parent(&self) -> &Block {
         self.saved.private_tip.as_ref().unwrap_or(self.tip())
     }
 
     /// Iterates over the blocks that the node has mined, newest first.
-    pub fn mined_blocks(&self) -> impl Iterator<Item = &Block> {
+    pub(crate) fn mined_blocks(&self) -> impl Iterator<Item = &Block> {
         std::iter::successors(self.saved.last_mined.as_ref(), |block| block.previous_mined.as_ref())
     }
 
-    pub fn draw(&mut self, purpose: Purpose, ctx: &Context<'_>) -> u64 {
+    pub(crate) fn draw(&mut self, purpose: Purpose, ctx: &Context<'_>) -> u64 {
         self.draws += 1;
         ctx.draw(purpose, self.draws)
     }
 
     /// Draws an exponentially distributed wait whose mean is this many block intervals.
-    pub fn random_wait(&mut self, purpose: Purpose, intervals: f64, ctx: &Context<'_>) -> Nanos {
+    pub(crate) fn random_wait(&mut self, purpose: Purpose, intervals: f64, ctx: &Context<'_>) -> Nanos {
         let mean = intervals * self.config.block_interval as f64;
         nanos_from_f64(-mean * ln(draw::unit(self.draw(purpose, ctx)))).min(MAX_WAIT)
     }
 
     /// Starts, stops or restarts the timer for the next block, as the current difficulty requires.
-    pub fn update_mining(&mut self, ctx: &mut Context<'_>) {
+    pub(crate) fn update_mining(&mut self, ctx: &mut Context<'_>) {
         let is_mining = self.share() > 0.0 && self.saved.stopped_at.is_none();
         let difficulty = is_mining.then(|| next_difficulty(self.mining_parent(), &self.config));
         if difficulty == self.mining.map(|(current, _)| current) {
@@ -60,7 +60,7 @@ impl FullNode {
     }
 
     /// Turns the mining hardware on or off, and returns whether that changed anything.
-    pub fn switch_mining(&mut self, is_on: bool, ctx: &mut Context<'_>) -> bool {
+    pub(crate) fn switch_mining(&mut self, is_on: bool, ctx: &mut Context<'_>) -> bool {
         if self.is_alice() || self.share() <= 0.0 || is_on == self.saved.stopped_at.is_none() {
             return false;
         }
@@ -71,7 +71,7 @@ impl FullNode {
     }
 
     /// Builds the next block from the mempool, and records it as this node's latest find.
-    pub fn mine(&mut self, id: u64, time: Nanos) -> Block {
+    pub(crate) fn mine(&mut self, id: u64, time: Nanos) -> Block {
         let parent = self.mining_parent();
         let secret = self.secret_transaction();
         let waiting = self
@@ -95,7 +95,7 @@ impl FullNode {
         block
     }
 
-    pub fn on_found_block(&mut self, ctx: &mut Context<'_>) {
+    pub(crate) fn on_found_block(&mut self, ctx: &mut Context<'_>) {
         self.mining = None;
         let id = self.draw(BLOCK_ID, ctx);
         let block = self.mine(id, ctx.clock());

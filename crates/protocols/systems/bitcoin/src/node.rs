@@ -25,12 +25,12 @@ use crate::wallet::Wallet;
 pub(crate) const RESTART_DELAY: Nanos = MINUTE;
 
 /// The action in which Alice hands her payment to the shop.
-pub const PAY: &str = "pay";
+pub(crate) const PAY: &str = "pay";
 const SPEND_AGAIN: &str = "spend_again";
 /// The action that turns off an honest miner's hardware. Its node keeps relaying.
-pub const STOP_MINING: &str = "stop_mining";
+pub(crate) const STOP_MINING: &str = "stop_mining";
 /// The action that turns the hardware on again.
-pub const START_MINING: &str = "start_mining";
+pub(crate) const START_MINING: &str = "start_mining";
 
 pub(crate) const ACTIONS: &[ActionKind] = &[
     ActionKind::on_system(PAY),
@@ -107,7 +107,7 @@ pub(crate) struct FullNode {
 }
 
 impl FullNode {
-    pub fn new(id: NodeId, config: Rc<Config>, topology: Rc<Topology>) -> Self {
+    pub(crate) fn new(id: NodeId, config: Rc<Config>, topology: Rc<Topology>) -> Self {
         let start = Block::start();
         let saved = Saved {
             tip: start.clone(),
@@ -139,20 +139,20 @@ impl FullNode {
         }
     }
 
-    pub fn tip(&self) -> &Block {
+    pub(crate) fn tip(&self) -> &Block {
         &self.saved.tip
     }
 
-    pub fn is_shop(&self) -> bool {
+    pub(crate) fn is_shop(&self) -> bool {
         self.id == self.topology.shop
     }
 
-    pub fn is_alice(&self) -> bool {
+    pub(crate) fn is_alice(&self) -> bool {
         self.id == self.topology.alice
     }
 
     /// Writes the saved state to the page cache. Like Bitcoin Core, the node shuts down if its disk is full.
-    pub fn save(&self, ctx: &mut Context<'_>) {
+    pub(crate) fn save(&self, ctx: &mut Context<'_>) {
         if ctx.write(self.saved.clone()).is_err() {
             ctx.note(|| Text::new("bitcoin-disk-full"));
             ctx.exit(RESTART_DELAY);

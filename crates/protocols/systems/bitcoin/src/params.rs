@@ -77,11 +77,11 @@ choices! {
 
 impl Attack {
     /// Whether Alice pays the shop at the start of the run in order to cheat it.
-    pub fn targets_shop(self) -> bool {
+    pub(crate) fn targets_shop(self) -> bool {
         matches!(self, Self::DoubleSpend | Self::Eclipse)
     }
 
-    pub fn withholds_blocks(self) -> bool {
+    pub(crate) fn withholds_blocks(self) -> bool {
         self.targets_shop() || self == Self::SelfishMining
     }
 }

@@ -28,29 +28,29 @@ pub(crate) struct Peer {
 }
 
 impl Peer {
-    pub fn new(id: NodeId) -> Self {
+    pub(crate) fn new(id: NodeId) -> Self {
         Self { id, is_connected: false, best: None, needs_download: false, asked_at: None }
     }
 
-    pub fn has(&self, block: &Block) -> bool {
+    pub(crate) fn has(&self, block: &Block) -> bool {
         self.best.as_ref().is_some_and(|best| best.contains(block))
     }
 }
 
 impl FullNode {
     /// Returns the state of the peer that has sent a message.
-    pub fn peer(&mut self, id: NodeId) -> &mut Peer {
+    pub(crate) fn peer(&mut self, id: NodeId) -> &mut Peer {
         let index = self.peers.partition_point(|peer| peer.id < id);
         &mut self.peers[index]
     }
 
     /// Iterates over the peers to which the node relays what it learns.
-    pub fn relay_peers(&self) -> impl Iterator<Item = &Peer> {
+    pub(crate) fn relay_peers(&self) -> impl Iterator<Item = &Peer> {
         self.peers.iter().filter(|peer| peer.is_connected && !self.is_eclipsing(peer.id))
     }
 
     /// Tries to open each missing connection, and to do so again later.
-    pub fn dial(&mut self, ctx: &mut Context<'_>) {
+    pub(crate) fn dial(&mut self, ctx: &mut Context<'_>) {
         for peer in self.peers.iter().filter(|peer| !peer.is_connected) {
             ctx.send_within(peer.id, Message::Version { is_reply: false }, CONNECT_TIMEOUT);
         }
@@ -64,7 +64,7 @@ impl FullNode {
         }
     }
 
-    pub fn on_version(&mut self, from: NodeId, is_reply: bool, ctx: &mut Context<'_>) {
+    pub(crate) fn on_version(&mut self, from: NodeId, is_reply: bool, ctx: &mut Context<'_>) {
         if !is_reply {
             // The peer may have restarted without this node noticing.
             self.forget(from, ctx);
@@ -73,7 +73,7 @@ impl FullNode {
         ctx.send(from, Message::VersionAck);
     }
 
-    pub fn on_connected(&mut self, from: NodeId, ctx: &mut Context<'_>) {
+    pub(crate) fn on_connected(&mut self, from: NodeId, ctx: &mut Context<'_>) {
         if !self.peer(from).is_connected {
             self.peer(from).is_connected = true;
             ctx.note(|| Text::new("bitcoin-connected").with("peer", from));
@@ -82,7 +82,7 @@ impl FullNode {
         self.resend_purchase(from, ctx);
     }
 
-    pub fn disconnect(&mut self, id: NodeId, ctx: &mut Context<'_>) {
+    pub(crate) fn disconnect(&mut self, id: NodeId, ctx: &mut Context<'_>) {
         if self.peer(id).is_connected {
             self.peer(id).is_connected = false;
             ctx.note(|| Text::new("bitcoin-disconnected").with("peer", id));

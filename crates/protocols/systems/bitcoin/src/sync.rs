@@ -30,7 +30,7 @@ pub(crate) struct Download {
 }
 
 impl FullNode {
-    pub fn on_compact_block(&mut self, from: NodeId, block: Block, ctx: &mut Context<'_>) {
+    pub(crate) fn on_compact_block(&mut self, from: NodeId, block: Block, ctx: &mut Context<'_>) {
         if !self.has(block.previous()) {
             return self.on_headers(from, &[block], ctx);
         }
@@ -39,7 +39,7 @@ impl FullNode {
     }
 
     /// Asks a peer for the headers after `known`, unless an answer is still due.
-    pub fn request_headers(&mut self, id: NodeId, known: &Block, ctx: &mut Context<'_>) {
+    pub(crate) fn request_headers(&mut self, id: NodeId, known: &Block, ctx: &mut Context<'_>) {
         let peer = self.peer(id);
         if peer.asked_at.is_none_or(|at| ctx.elapsed() - at > HEADERS_TIMEOUT) {
             peer.asked_at = Some(ctx.elapsed());
@@ -47,14 +47,14 @@ impl FullNode {
         }
     }
 
-    pub fn on_get_headers(&self, from: NodeId, locator: &[Block], ctx: &mut Context<'_>) {
+    pub(crate) fn on_get_headers(&self, from: NodeId, locator: &[Block], ctx: &mut Context<'_>) {
         let chain = if self.is_eclipsing(from) { self.mining_parent() } else { &self.announced };
         let common_height =
             locator.iter().find(|block| chain.contains(block)).map_or(START_HEIGHT, |block| block.height);
         ctx.send(from, Message::Headers(chain.following(common_height, MAX_HEADERS)));
     }
 
-    pub fn on_headers(&mut self, from: NodeId, headers: &[Block], ctx: &mut Context<'_>) {
+    pub(crate) fn on_headers(&mut self, from: NodeId, headers: &[Block], ctx: &mut Context<'_>) {
         let (Some(first), Some(last)) = (headers.first(), headers.last()) else {
             self.peer(from).asked_at = None;
             return;
@@ -92,7 +92,7 @@ impl FullNode {
         }
     }
 
-    pub fn on_block(&mut self, from: NodeId, block: &Block, ctx: &mut Context<'_>) {
+    pub(crate) fn on_block(&mut self, from: NodeId, block: &Block, ctx: &mut Context<'_>) {
         if self.has(block.previous()) {
             self.accept_block(from, block, ctx);
         }
@@ -101,14 +101,14 @@ impl FullNode {
         }
     }
 
-    pub fn end_download(&mut self, ctx: &mut Context<'_>) {
+    pub(crate) fn end_download(&mut self, ctx: &mut Context<'_>) {
         if let Some(download) = self.download.take() {
             ctx.cancel(download.timeout);
         }
         self.start_download(ctx);
     }
 
-    pub fn on_download_timeout(&mut self, ctx: &mut Context<'_>) {
+    pub(crate) fn on_download_timeout(&mut self, ctx: &mut Context<'_>) {
         if let Some(download) = &self.download {
             self.disconnect(download.peer, ctx);
         }

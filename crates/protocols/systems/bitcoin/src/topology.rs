@@ -28,7 +28,7 @@ pub(crate) fn miner_weights(setup: &Setup, config: &Config) -> Vec<f64> {
 }
 
 impl Topology {
-    pub fn new(setup: &Setup, config: &Config) -> Self {
+    pub(crate) fn new(setup: &Setup, config: &Config) -> Self {
         let attacker_share = if config.attack == Attack::None { 0.0 } else { config.attacker_share };
         let weights = miner_weights(setup, config);
         let total = weights.iter().sum::<f64>().max(f64::MIN_POSITIVE);

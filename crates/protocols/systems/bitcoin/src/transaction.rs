@@ -34,7 +34,7 @@ pub(crate) const CONFLICT: Transaction = Transaction { coin: Coin::Alice, payee:
 
 impl Coin {
     /// Returns whether the block after `tip` may spend the coin: it exists in that chain, and is mature and unspent.
-    pub fn is_spendable(self, tip: &Block, config: &Config) -> bool {
+    pub(crate) fn is_spendable(self, tip: &Block, config: &Config) -> bool {
         let first_height = match self {
             Self::Alice => return tip.purchase.is_none(),
             Self::User { height, .. } => height + 1,
@@ -46,12 +46,12 @@ impl Coin {
 }
 
 impl Block {
-    pub fn spends(&self, coin: Coin) -> bool {
+    pub(crate) fn spends(&self, coin: Coin) -> bool {
         self.transactions.iter().any(|transaction| transaction.coin == coin)
     }
 
     /// Returns the number of confirmations of a transaction to this payee that spends Alice's coin.
-    pub fn confirmations(&self, payee: Payee) -> u64 {
+    pub(crate) fn confirmations(&self, payee: Payee) -> u64 {
         self.purchase
             .filter(|(receiver, _)| *receiver == payee)
             .map_or(0, |(_, height)| self.height - height + 1)

@@ -30,7 +30,7 @@ pub(crate) enum Payment {
 }
 
 impl FullNode {
-    pub fn payment(&self) -> Payment {
+    pub(crate) fn payment(&self) -> Payment {
         match self.tip().purchase {
             Some((Payee::Shop, _)) => Payment::Confirmed(self.tip().confirmations(Payee::Shop)),
             _ if self.saved.wallet.transaction.is_none() => Payment::None,
@@ -40,12 +40,12 @@ impl FullNode {
     }
 
     /// Returns whether the shop has shipped the goods and can no longer get its money.
-    pub fn is_defrauded(&self) -> bool {
+    pub(crate) fn is_defrauded(&self) -> bool {
         self.saved.wallet.is_delivered && self.payment() == Payment::Conflicted
     }
 
     /// Puts the wallet's transaction back into the mempool, unless it is confirmed or conflicted.
-    pub fn reload_wallet(&mut self) {
+    pub(crate) fn reload_wallet(&mut self) {
         if let Some(transaction) = self.saved.wallet.transaction {
             self.add_to_mempool(transaction);
         }
@@ -63,18 +63,18 @@ impl FullNode {
         true
     }
 
-    pub fn receive_payment(&mut self, ctx: &mut Context<'_>) -> bool {
+    pub(crate) fn receive_payment(&mut self, ctx: &mut Context<'_>) -> bool {
         let is_new = self.submit(PAYMENT, "bitcoin-receives-payment", ctx);
         self.record_sale_if_paid(ctx);
         is_new
     }
 
-    pub fn spend_again(&mut self, ctx: &mut Context<'_>) -> bool {
+    pub(crate) fn spend_again(&mut self, ctx: &mut Context<'_>) -> bool {
         self.submit(CONFLICT, "bitcoin-spends-again", ctx)
     }
 
     /// Lets the shop react to a new tip.
-    pub fn check_payment(&mut self, old_tip: &Block, ctx: &mut Context<'_>) {
+    pub(crate) fn check_payment(&mut self, old_tip: &Block, ctx: &mut Context<'_>) {
         if !self.is_shop() {
             return;
         }
@@ -102,7 +102,7 @@ impl FullNode {
         }
     }
 
-    pub fn ship_goods(&self, ctx: &mut Context<'_>) {
+    pub(crate) fn ship_goods(&self, ctx: &mut Context<'_>) {
         ctx.notable(|| Text::new("bitcoin-ships").with("count", self.tip().confirmations(Payee::Shop)));
         if self.config.attack.targets_shop() {
             ctx.send(self.topology.alice, Message::Goods);
@@ -110,7 +110,7 @@ impl FullNode {
     }
 
     /// Repeats what a peer may have missed about the purchase while it was disconnected.
-    pub fn resend_purchase(&self, peer: NodeId, ctx: &mut Context<'_>) {
+    pub(crate) fn resend_purchase(&self, peer: NodeId, ctx: &mut Context<'_>) {
         if let Some(transaction) = self.saved.wallet.transaction
             && self.mempool.contains(&transaction)
             && !self.is_eclipsing(peer)

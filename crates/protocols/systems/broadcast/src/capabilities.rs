@@ -6,7 +6,7 @@ use netsplit_sim::time::SECOND;
 
 use crate::narration::NARRATOR;
 
-pub static CAPABILITIES: Capabilities = Capabilities {
+pub(crate) static CAPABILITIES: Capabilities = Capabilities {
     narrator: Some(narrator_on_demand!(NARRATOR)),
     key_settings: "mode nodes rate jitter",
     accepts_clients: false,
@@ -20,6 +20,6 @@ pub static CAPABILITIES: Capabilities = Capabilities {
 };
 
 /// The message ids of its nodes' states, facts and values.
-pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
+pub(crate) static VOCABULARY: Vocabulary = Vocabulary::EMPTY
     .with_states("role-leader role-member")
     .with_facts("broadcast-delivered broadcast-held broadcast-vector broadcast-clock");

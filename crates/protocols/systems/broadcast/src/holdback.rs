@@ -8,7 +8,7 @@ use crate::{Config, Mode, PlantedBug};
 
 /// The reason why a message is held back.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Obstacle {
+pub(crate) enum Obstacle {
     /// The delivery of another message.
     Message(MessageId),
     /// The message to which the leader gave this sequence number.
@@ -19,7 +19,7 @@ pub enum Obstacle {
 
 /// The messages that a node has received but not delivered.
 #[derive(Clone, Hash)]
-pub struct Holdback {
+pub(crate) struct Holdback {
     mode: Mode,
     bug: PlantedBug,
     /// For each sender, the held messages by sequence number. Only the first can be next.
@@ -30,7 +30,7 @@ pub struct Holdback {
 }
 
 impl Holdback {
-    pub fn new(config: &Config, node_count: u32) -> Self {
+    pub(crate) fn new(config: &Config, node_count: u32) -> Self {
         Self {
             mode: config.mode,
             bug: config.broken,
@@ -40,19 +40,19 @@ impl Holdback {
         }
     }
 
-    pub fn insert(&mut self, envelope: Envelope) {
+    pub(crate) fn insert(&mut self, envelope: Envelope) {
         self.queues[envelope.id.sender.index()].insert(envelope.id.sequence, envelope);
     }
 
-    pub fn messages(&self) -> impl Iterator<Item = &Envelope> {
+    pub(crate) fn messages(&self) -> impl Iterator<Item = &Envelope> {
         self.queues.iter().flat_map(Map::values)
     }
 
-    pub fn held_count(&self) -> usize {
+    pub(crate) fn held_count(&self) -> usize {
         self.queues.iter().map(Map::len).sum()
     }
 
-    pub fn delivered_count(&self) -> u32 {
+    pub(crate) fn delivered_count(&self) -> u32 {
         self.delivered.iter().sum()
     }
 
@@ -61,19 +61,19 @@ impl Holdback {
     }
 
     /// Returns the held message with the lowest rank. The sender breaks ties.
-    pub fn first(&self) -> Option<&Envelope> {
+    pub(crate) fn first(&self) -> Option<&Envelope> {
         self.heads().min_by_key(|envelope| (envelope.rank, envelope.id))
     }
 
     /// Removes a message that may be delivered now.
-    pub fn pop_deliverable(&mut self) -> Option<Envelope> {
+    pub(crate) fn pop_deliverable(&mut self) -> Option<Envelope> {
         let id = self.heads().find(|envelope| self.obstacle(envelope).is_none())?.id;
         self.delivered[id.sender.index()] += 1;
         self.queues[id.sender.index()].remove(&id.sequence)
     }
 
     /// Returns why a message in the buffer cannot be delivered yet.
-    pub fn obstacle(&self, envelope: &Envelope) -> Option<Obstacle> {
+    pub(crate) fn obstacle(&self, envelope: &Envelope) -> Option<Obstacle> {
         let mut nodes = 0..self.queues.len();
         let missing_from = |node: usize| {
             let next = self.delivered[node];

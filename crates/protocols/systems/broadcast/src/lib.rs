@@ -19,14 +19,14 @@ mod watch;
 use netsplit_parts::declare::{concat_kinds, duration, real};
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::process::{self, LINK_KINDS, invariant, promise, promise_if};
-use netsplit_parts::record::{Algorithm, Hues, Setup, Start};
+use netsplit_parts::record::{Algorithm, Hues, Setup, Start, System};
 use netsplit_parts::{build_on_demand, choices, parameters};
 use netsplit_sim::Simulation;
 use netsplit_sim::declare::{ActionKind, Promise, Settings, Value};
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::Text;
 
-pub use capabilities::{CAPABILITIES, VOCABULARY};
+use capabilities::{CAPABILITIES, VOCABULARY};
 use member::Member;
 use message::Message;
 
@@ -43,13 +43,19 @@ const FIFO_ORDER: &str = "fifo_delivery";
 const CAUSAL_ORDER: &str = "causal_delivery";
 const TOTAL_ORDER: &str = "total_order_delivery";
 
-pub static RECORDS: &[&Algorithm] = &[&BROADCAST];
+/// Everything that this crate registers.
+pub const SYSTEM: System = System {
+    records: &[&BROADCAST],
+    fault_model: &FAULT_MODEL,
+    capabilities: &CAPABILITIES,
+    vocabulary: &VOCABULARY,
+};
 
 /// Every node takes part in every broadcast.
-pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT;
+static FAULT_MODEL: FaultModel = FaultModel::DEFAULT;
 
 /// Broadcast in a fixed group. The parameter `mode` selects the algorithm.
-pub static BROADCAST: Algorithm = Algorithm {
+static BROADCAST: Algorithm = Algorithm {
     id: "broadcast",
     nodes: (2, MAX_NODES as u32, 3),
     params: Config::TABLE,

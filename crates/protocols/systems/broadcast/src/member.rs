@@ -12,12 +12,12 @@ use crate::holdback::{Holdback, Obstacle};
 use crate::message::{Content, Envelope, Message, MessageId, Vector};
 use crate::{ASK_ACTION, Config, Mode, scene, view, watch};
 
-pub const LEADER: NodeId = NodeId(0);
+pub(crate) const LEADER: NodeId = NodeId(0);
 /// The time between the workload's question and the same node's next message.
 const FOLLOW_UP_DELAY: Nanos = 20 * MILLISECOND;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Event {
+pub(crate) enum Event {
     Broadcast(MessageId, Content),
     Hold(MessageId, Obstacle),
     Deliver(MessageId),
@@ -25,18 +25,18 @@ pub enum Event {
 
 /// A set of messages that stays small while it has few gaps.
 #[derive(Clone, Default, Hash)]
-pub struct MessageSet {
+pub(crate) struct MessageSet {
     /// Each sender's lowest sequence number that is not in the set.
     pub first_missing: Vector,
     after_gaps: Set<MessageId>,
 }
 
 impl MessageSet {
-    pub fn contains(&self, id: MessageId) -> bool {
+    pub(crate) fn contains(&self, id: MessageId) -> bool {
         id.sequence < self.first_missing[id.sender.index()] || self.after_gaps.contains(&id)
     }
 
-    pub fn add(&mut self, id: MessageId) -> bool {
+    pub(crate) fn add(&mut self, id: MessageId) -> bool {
         let is_new = !self.contains(id) && self.after_gaps.add(id);
         let next = &mut self.first_missing[id.sender.index()];
         while self.after_gaps.remove(&MessageId { sequence: *next, ..id }).is_some() {
@@ -47,7 +47,7 @@ impl MessageSet {
 }
 
 #[derive(Clone, Hash)]
-pub struct Member {
+pub(crate) struct Member {
     pub me: NodeId,
     pub node_count: u32,
     pub mode: Mode,
@@ -59,7 +59,7 @@ pub struct Member {
 }
 
 impl Member {
-    pub fn new(config: &Config, me: NodeId, node_count: u32) -> Self {
+    pub(crate) fn new(config: &Config, me: NodeId, node_count: u32) -> Self {
         Self {
             me,
             node_count,
@@ -71,21 +71,21 @@ impl Member {
         }
     }
 
-    pub fn is_leader(&self) -> bool {
+    pub(crate) fn is_leader(&self) -> bool {
         self.mode == Mode::TotalLeader && self.me == LEADER
     }
 
     /// Returns the messages that this node has received but not delivered.
-    pub fn held_messages(&self) -> impl Iterator<Item = MessageId> {
+    pub(crate) fn held_messages(&self) -> impl Iterator<Item = MessageId> {
         self.holdback.messages().chain(self.submissions.values()).map(|envelope| envelope.id)
     }
 
-    pub fn held_count(&self) -> usize {
+    pub(crate) fn held_count(&self) -> usize {
         self.holdback.held_count() + self.submissions.len()
     }
 
     /// Returns the first held message, and what it waits for.
-    pub fn first_obstacle(&self) -> Option<(MessageId, Obstacle)> {
+    pub(crate) fn first_obstacle(&self) -> Option<(MessageId, Obstacle)> {
         if let Some(id) = self.submissions.keys().next() {
             return Some((*id, Obstacle::Message(self.next_from(id.sender))));
         }
@@ -94,7 +94,7 @@ impl Member {
     }
 
     /// Returns a sender's first message that has not entered the holdback buffer.
-    pub fn next_from(&self, sender: NodeId) -> MessageId {
+    pub(crate) fn next_from(&self, sender: NodeId) -> MessageId {
         MessageId { sender, sequence: self.received.first_missing[sender.index()] }
     }
 

@@ -9,28 +9,28 @@ use netsplit_sim::view::Arg;
 use crate::MAX_NODES;
 
 /// A number of messages for each sender.
-pub type Vector = [u32; MAX_NODES];
+pub(crate) type Vector = [u32; MAX_NODES];
 
 /// Formats the entries of a vector, as in "[1, 0, 0]".
-pub fn format_vector(entries: &[u32]) -> String {
+pub(crate) fn format_vector(entries: &[u32]) -> String {
     format!("[{}]", Vec::from_iter(entries.iter().map(u32::to_string)).join(", "))
 }
 
 /// The identity of a broadcast message. Those of n1 are displayed as a1, a2 and so on, and those of n2 as b1, b2.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct MessageId {
-    pub sender: NodeId,
+    pub(crate) sender: NodeId,
     /// The number of the sender's earlier broadcasts.
-    pub sequence: u32,
+    pub(crate) sequence: u32,
 }
 
 impl MessageId {
-    pub fn new(sender: usize, sequence: u32) -> Self {
+    pub(crate) fn new(sender: usize, sequence: u32) -> Self {
         Self { sender: NodeId(sender as u32), sequence }
     }
 
     /// Returns the sender's color.
-    pub fn hue(self) -> u32 {
+    pub(crate) fn hue(self) -> u32 {
         self.sender.0 + 1
     }
 }
@@ -49,7 +49,7 @@ impl From<MessageId> for Arg {
 
 /// The application's content in a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Content {
+pub(crate) enum Content {
     Statement,
     /// The node after the sender answers this as soon as it delivers it.
     Question,
@@ -59,17 +59,17 @@ pub enum Content {
 /// A broadcast message with the metadata that orders it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Envelope {
-    pub id: MessageId,
-    pub content: Content,
+    pub(crate) id: MessageId,
+    pub(crate) content: Content,
     /// In FIFO and causal broadcast, the messages that must be delivered first.
-    pub dependencies: Vector,
+    pub(crate) dependencies: Vector,
     /// In total order broadcast, the leader's sequence number or the Lamport timestamp.
-    pub rank: u32,
+    pub(crate) rank: u32,
 }
 
 messages! {
     #[derive(Copy)]
-    pub enum Message {
+    pub(crate) enum Message {
         /// A message from its sender, or from the leader.
         Broadcast(Envelope): Data Square,
         /// A copy from a node that has received the message for the first time.
@@ -83,7 +83,7 @@ messages! {
 
 impl Message {
     /// Returns the broadcast that this message is about.
-    pub fn id(&self) -> MessageId {
+    pub(crate) fn id(&self) -> MessageId {
         match self {
             Self::Broadcast(envelope) | Self::Relay(envelope) | Self::Submit(envelope) => envelope.id,
             Self::Timestamp(id, _) => *id,

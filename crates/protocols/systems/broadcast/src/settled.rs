@@ -12,7 +12,7 @@ use crate::message::Vector;
 const ROUNDS_TO_SETTLE: usize = 3;
 
 #[derive(Clone, Default)]
-pub struct Rounds {
+pub(crate) struct Rounds {
     /// Each node's backlog when the current round began, or `None` if it was down.
     backlogs: Vec<Option<Backlog>>,
     /// The nodes' broadcast counts at the start of each recent round, oldest first.
@@ -21,7 +21,7 @@ pub struct Rounds {
 
 impl Rounds {
     /// Returns each sender's number of settled broadcasts, if the group is idle or a round has just settled some.
-    pub fn advance(&mut self, hosts: &[Host<Member>], broadcast_counts: Vector) -> Option<Vector> {
+    pub(crate) fn advance(&mut self, hosts: &[Host<Member>], broadcast_counts: Vector) -> Option<Vector> {
         if Host::are_idle(hosts) {
             *self = Self::default();
             return Some(broadcast_counts);

@@ -14,7 +14,7 @@ const MAX_CELLS: usize = 12;
 
 measures! {
     /// Sums over all nodes.
-    pub struct Metrics {
+    pub(crate) struct Metrics {
         held_back: gauge(),
         broadcasts: total(),
         deliveries: total(),
@@ -23,7 +23,7 @@ measures! {
 }
 
 impl Metrics {
-    pub fn of(hosts: &[Host<Member>]) -> Self {
+    pub(crate) fn of(hosts: &[Host<Member>]) -> Self {
         let sum = |value: fn(&Host<Member>) -> u64| hosts.iter().map(value).sum::<u64>() as f64;
         Self {
             held_back: sum(|host| host.process().held_count() as u64),
@@ -35,7 +35,7 @@ impl Metrics {
 }
 
 /// Returns a node's last `count` deliveries, in order.
-pub fn last_deliveries(host: &Host<Member>, count: usize) -> Vec<MessageId> {
+pub(crate) fn last_deliveries(host: &Host<Member>, count: usize) -> Vec<MessageId> {
     let events = host.events().iter().rev();
     let ids = events.filter_map(|(_, event)| if let Event::Deliver(id) = event { Some(*id) } else { None });
     let mut ids: Vec<_> = ids.take(count).collect();
@@ -43,7 +43,7 @@ pub fn last_deliveries(host: &Host<Member>, count: usize) -> Vec<MessageId> {
     ids
 }
 
-pub fn node(host: &Host<Member>, detail: Detail) -> NodeView {
+pub(crate) fn node(host: &Host<Member>, detail: Detail) -> NodeView {
     let member = host.process();
     let (role, mark) =
         if member.is_leader() { ("role-leader", Mark::Leader) } else { ("role-member", Mark::None) };
@@ -71,7 +71,7 @@ pub fn node(host: &Host<Member>, detail: Detail) -> NodeView {
     view
 }
 
-pub fn describe(event: Event) -> Text {
+pub(crate) fn describe(event: Event) -> Text {
     let (id, text) = match event {
         Event::Broadcast(id, Content::Statement) => (id, Text::new("broadcast-broadcasts")),
         Event::Broadcast(id, Content::Question) => (id, Text::new("broadcast-asks")),

@@ -39,7 +39,7 @@ struct NodeRecord {
 }
 
 #[derive(Clone, Default)]
-pub struct Watch {
+pub(crate) struct Watch {
     /// Indexed by sender and sequence number.
     messages: [Vec<MessageRecord>; MAX_NODES],
     nodes: [NodeRecord; MAX_NODES],

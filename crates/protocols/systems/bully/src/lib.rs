@@ -22,9 +22,10 @@ use netsplit_sim::network::Transport;
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
-pub use capabilities::{CAPABILITIES, VOCABULARY};
-pub use message::Bully;
-pub use server::{Phase, Server};
+use capabilities::{CAPABILITIES, VOCABULARY};
+use message::Bully;
+use server::Phase;
+pub use server::Server;
 pub use watch::Watch;
 
 use netsplit_parts::client::{ClientConfig, JOBS, Route};
@@ -34,13 +35,19 @@ use netsplit_parts::elections::synchronous_promises;
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Setup, Uses};
+use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Setup, System, Uses};
 use netsplit_parts::{build_on_demand, choices, parameters};
 
-pub static RECORDS: &[&Algorithm] = &[&BULLY];
+/// Everything that this crate registers.
+pub const SYSTEM: System = System {
+    records: &[&BULLY],
+    fault_model: &FAULT_MODEL,
+    capabilities: &CAPABILITIES,
+    vocabulary: &VOCABULARY,
+};
 
 /// An election involves every server.
-pub static FAULT_MODEL: FaultModel = FaultModel {
+static FAULT_MODEL: FaultModel = FaultModel {
     timers: &["patience", "timeout", "check"],
     reply_timeout: Some("timeout"),
     ..FaultModel::DEFAULT
@@ -68,7 +75,7 @@ pub static BULLY: Algorithm = Algorithm {
 };
 
 parameters! {
-    pub struct Config {
+    pub(crate) struct Config {
         check: Nanos = duration(300 * MILLISECOND, MILLISECOND, 60 * SECOND),
         patience: Nanos = duration(SECOND, MILLISECOND, 3600 * SECOND),
         timeout: Nanos = duration(200 * MILLISECOND, MILLISECOND, 60 * SECOND),
@@ -78,7 +85,7 @@ parameters! {
 }
 
 choices! {
-    pub enum PlantedBug {
+    pub(crate) enum PlantedBug {
         /// The correct algorithm.
         Nothing = "none",
         /// A node that starts an election announces itself without waiting for answers.

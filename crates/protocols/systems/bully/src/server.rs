@@ -18,7 +18,7 @@ use netsplit_parts::host::{ClientTotals, Envelope, Overview};
 use netsplit_parts::measures;
 
 measures! {
-    pub struct Measured {
+    pub(crate) struct Measured {
         /// The number of nodes that believe they are the coordinator.
         coordinators: gauge(),
         /// The number of nodes in an election.
@@ -30,7 +30,7 @@ measures! {
 
 /// A node's phase in the election protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Phase {
+pub(crate) enum Phase {
     /// No election is in progress: the node is a follower or the coordinator.
     Normal,
     /// The node has sent `Election` to the higher nodes and is waiting for answers.
@@ -47,16 +47,16 @@ pub struct Server {
     node_count: u32,
     /// The node that this one regards as coordinator, which may be itself.
     pub coordinator: Option<NodeId>,
-    pub phase: Phase,
+    pub(crate) phase: Phase,
     /// The number of elections started in this incarnation.
     pub elections: u64,
     /// The number of `Election`, `Answer` and `Coordinator` messages sent in this incarnation.
     pub sent: [u64; 3],
     /// When the node last heard from its coordinator or started an election (local elapsed time, ns). Its
     /// next decision rests on the silence since then.
-    pub silence_start: Nanos,
+    pub(crate) silence_start: Nanos,
     /// The time of the node's last event (local elapsed time, ns).
-    pub now: Nanos,
+    pub(crate) now: Nanos,
     jobs: u64,
     timer: Option<TimerId>,
     /// When the timer was set (local elapsed time, ns).

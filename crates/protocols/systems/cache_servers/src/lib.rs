@@ -34,7 +34,7 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
 pub use cache::Cache;
-pub use capabilities::{CAPABILITIES, VOCABULARY};
+use capabilities::{CAPABILITIES, VOCABULARY};
 pub use database::{Database, Disk, Written};
 pub use library::Library;
 pub use message::Cached;
@@ -49,13 +49,19 @@ use netsplit_parts::host::{Envelope, Hosted, library_cluster};
 use netsplit_parts::names;
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::placement::{Placement, Strategy};
-use netsplit_parts::record::{Algorithm, Hues, Invariant, SHARDING, Setup};
+use netsplit_parts::record::{Algorithm, Hues, Invariant, SHARDING, Setup, System};
 use netsplit_parts::{build_on_demand, parameters, roles};
 
-pub static RECORDS: &[&Algorithm] = &[&CACHE_SERVERS];
+/// Everything that this crate registers.
+pub const SYSTEM: System = System {
+    records: &[&CACHE_SERVERS],
+    fault_model: &FAULT_MODEL,
+    capabilities: &CAPABILITIES,
+    vocabulary: &VOCABULARY,
+};
 
 /// Only the database stores anything that must survive.
-pub static FAULT_MODEL: FaultModel =
+static FAULT_MODEL: FaultModel =
     FaultModel { dependencies: &[Dependency::disks(&["database"])], ..FaultModel::DEFAULT };
 
 /// Client-sharded cache servers in front of a database.
@@ -83,7 +89,7 @@ pub static CACHE_SERVERS: Algorithm = Algorithm {
 };
 
 parameters! {
-    pub struct Config {
+    pub(crate) struct Config {
         placement: Strategy = Strategy::OPTION,
         virtual_nodes: u32 = count(32, 1, 1000),
         copies: u32 = count(1, 1, 5),
@@ -100,7 +106,7 @@ parameters! {
 
 /// The static configuration that all nodes share.
 #[derive(Debug)]
-pub struct SharedConfig {
+pub(crate) struct SharedConfig {
     pub config: Config,
     pub database: NodeId,
     /// All cache servers: the initial ones, followed by the spares.

@@ -18,7 +18,7 @@ use netsplit_parts::names;
 const MAX_RING_POINTS: usize = 512;
 
 measures! {
-    pub struct Measured {
+    pub(crate) struct Measured {
         /// Cache hits.
         hits: total().in_chart("cache"),
         /// Cache misses.

@@ -8,7 +8,7 @@ use netsplit_parts::narrator_on_demand;
 use crate::narration::NARRATOR;
 
 /// The capabilities of all algorithms of this system.
-pub static CAPABILITIES: Capabilities = Capabilities {
+pub(crate) static CAPABILITIES: Capabilities = Capabilities {
     narrator: Some(narrator_on_demand!(NARRATOR)),
     key_settings: "write read replication hinted_handoff",
     as_part: &PartRules { ignored: IGNORED_PARAMS, ..PartRules::DEFAULT },
@@ -16,7 +16,7 @@ pub static CAPABILITIES: Capabilities = Capabilities {
 };
 
 /// The message ids of its nodes' states, facts and values.
-pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
+pub(crate) static VOCABULARY: Vocabulary = Vocabulary::EMPTY
     .including(&[&Vocabulary::CLIENT])
     .with_states("role-cassandra")
     .with_facts("cassandra-hints cassandra-mismatches cassandra-rows")

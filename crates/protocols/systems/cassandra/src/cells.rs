@@ -14,10 +14,10 @@ use netsplit_parts::chunked::Chunked;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Cell {
     /// The write timestamp, from the client's or the coordinator's clock (µs).
-    pub time: u64,
-    pub deleted: bool,
+    pub(crate) time: u64,
+    pub(crate) deleted: bool,
     /// The value, or 0 in a tombstone.
-    pub value: u64,
+    pub(crate) value: u64,
 }
 
 impl Cell {
@@ -30,10 +30,10 @@ impl Cell {
 /// A write that is stored for later delivery to a replica that missed it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Hint {
-    pub key: u64,
-    pub cell: Cell,
+    pub(crate) key: u64,
+    pub(crate) cell: Cell,
     /// When the hint was created, by the clock of the node that created it (ns).
-    pub created_at: Nanos,
+    pub(crate) created_at: Nanos,
 }
 
 /// One write to the disk.
@@ -60,16 +60,16 @@ pub struct Store {
     /// The rows, by key.
     pub cells: Map<u64, Cell>,
     /// Hints, by target node and hint number.
-    pub hints: Map<u32, Map<u64, Hint>>,
+    pub(crate) hints: Map<u32, Map<u64, Hint>>,
     /// Paxos state, by key.
-    pub paxos: Map<u64, Paxos>,
+    pub(crate) paxos: Map<u64, Paxos>,
     /// The node whose tokens this one owns. `Some(None)` means that it has left, and `None` that it was never
     /// a member.
-    pub token_owner: Option<Option<u32>>,
+    pub(crate) token_owner: Option<Option<u32>>,
     /// Token ownership of the peers that have joined or left since the run began (`system.peers`).
-    pub peers: Map<u32, Option<u32>>,
+    pub(crate) peers: Map<u32, Option<u32>>,
     /// Every cell ever stored in a row or a hint, for the checkers.
-    pub cell_history: Chunked<(u64, Cell)>,
+    pub(crate) cell_history: Chunked<(u64, Cell)>,
 }
 
 impl Storage for Store {
@@ -110,7 +110,7 @@ impl Storage for Store {
 
 impl Store {
     /// The hints for a node, oldest first.
-    pub fn hints_for(&self, node: u32) -> impl Iterator<Item = (u64, &Hint)> {
+    pub(crate) fn hints_for(&self, node: u32) -> impl Iterator<Item = (u64, &Hint)> {
         let hints = self.hints.get(&node).into_iter().flat_map(Map::iter);
         hints.map(|(number, hint)| (*number, hint))
     }
@@ -119,7 +119,7 @@ impl Store {
         self.hints.values().map(Map::len).sum()
     }
 
-    pub fn digest(&self) -> u64 {
+    pub(crate) fn digest(&self) -> u64 {
         let cells = self.cells.iter().map(|row| digest::hashed(&row));
         let hints = self.hints.values().flat_map(Map::iter).map(|hint| digest::hashed(&hint));
         let paxos = self.paxos.iter().map(|row| digest::hashed(&row));
@@ -127,7 +127,7 @@ impl Store {
     }
 
     /// The approximate size of a clone, in bytes.
-    pub fn heap_bytes(&self) -> usize {
+    pub(crate) fn heap_bytes(&self) -> usize {
         self.cells.len() * size_of::<(u64, Cell)>()
             + self.hint_count() * size_of::<(u64, Hint)>()
             + self.paxos.len() * size_of::<(u64, Paxos)>()

@@ -43,9 +43,9 @@ pub enum Status {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct State {
     /// Increases at every start.
-    pub generation: u32,
+    pub(crate) generation: u32,
     /// The heartbeat, which increases in every gossip round.
-    pub heartbeat: u32,
+    pub(crate) heartbeat: u32,
     pub status: Status,
     /// The node whose tokens it holds: itself, or the node that it replaces.
     pub tokens: u32,
@@ -53,7 +53,7 @@ pub struct State {
 
 /// A node's view of one peer.
 #[derive(Clone, Debug)]
-pub struct Peer {
+pub(crate) struct Peer {
     /// The peer's latest gossiped state.
     pub state: State,
     pub alive: bool,
@@ -119,7 +119,7 @@ impl Peer {
 }
 
 impl Server {
-    pub fn is_up(&self, node: NodeId) -> bool {
+    pub(crate) fn is_up(&self, node: NodeId) -> bool {
         node == self.me || self.peers.get(&node.0).is_some_and(|peer| peer.alive)
     }
 
@@ -132,7 +132,7 @@ impl Server {
     }
 
     /// The known states of all nodes, including this one.
-    pub fn states(&self) -> Vec<(u32, State)> {
+    fn states(&self) -> Vec<(u32, State)> {
         let peers = self.peers.iter().map(|(node, peer)| (*node, peer.state));
         peers.chain([(self.me.0, self.own)]).collect()
     }

@@ -19,7 +19,7 @@ const HINT_SIZE: u64 = 1;
 
 /// A page of hints in flight to a node.
 #[derive(Clone, Debug)]
-pub struct Page {
+pub(crate) struct Page {
     /// The numbers of the hints that are still unacknowledged.
     pub unacked: Vec<u64>,
     count: u64,

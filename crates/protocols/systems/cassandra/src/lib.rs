@@ -54,15 +54,16 @@ use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::Text;
 
-pub use capabilities::{CAPABILITIES, VOCABULARY};
+use capabilities::{CAPABILITIES, VOCABULARY};
 pub use cells::{Cell, Change, Hint, Store};
-pub use gossip::{Peer, State, Status};
-pub use lwt::{Ballot, Paxos, Round};
+pub use gossip::{State, Status};
+pub use lwt::{Ballot, Paxos};
 pub use message::{Cassandra, Gossip, Lwt, Repair, Row, Stream};
-pub use moves::{Moves, Stage};
-pub use params::{CommitLog, Config, Level, PlantedBug, ReadRepair, Strategy, Timestamps, Zones};
-pub use ring::{Plan, Ring, Tokens, ring_position};
-pub use server::{PendingRequest, RequestState, Server, Timer};
+pub use moves::Moves;
+pub(crate) use params::{Config, Level, Strategy, Timestamps, Zones};
+pub(crate) use ring::Plan;
+pub use ring::{Ring, Tokens, ring_position};
+pub use server::{Server, Timer};
 pub use watch::Watch;
 
 use netsplit_parts::build_on_demand;
@@ -72,14 +73,19 @@ use netsplit_parts::fault_model::{Dependency, FaultModel, Harm, HarmfulAction};
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{
-    Algorithm, EVENTUAL_CONSISTENCY, Hues, Invariant, REPLICATION, SHARDING, Setup, Start, Uses,
+    Algorithm, EVENTUAL_CONSISTENCY, Hues, Invariant, REPLICATION, SHARDING, Setup, Start, System, Uses,
 };
 
-/// The algorithms that this crate registers.
-pub static RECORDS: &[&Algorithm] = &[&CASSANDRA];
+/// Everything that this crate registers.
+pub const SYSTEM: System = System {
+    records: &[&CASSANDRA],
+    fault_model: &FAULT_MODEL,
+    capabilities: &CAPABILITIES,
+    vocabulary: &VOCABULARY,
+};
 
 /// A replacement node streams from the other replicas, so whatever only the dead node had is lost.
-pub static FAULT_MODEL: FaultModel = FaultModel {
+static FAULT_MODEL: FaultModel = FaultModel {
     dependencies: &[
         Dependency::disks(&["server"]).tolerating(params::spare_copies),
         Dependency::liveness(&["server"])

@@ -28,9 +28,9 @@ const CONTENTION_TIMEOUT: Nanos = SECOND;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Ballot {
     /// The coordinator's clock (µs), raised above every ballot that the transaction has seen.
-    pub time: u64,
+    pub(crate) time: u64,
     /// The coordinator, which breaks ties.
-    pub node: u32,
+    pub(crate) node: u32,
 }
 
 /// The write that a transaction proposes. Its timestamp comes from the ballot.
@@ -48,11 +48,11 @@ pub type Update = Option<ProposedWrite>;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Paxos {
     /// The highest ballot promised. Lower ballots are rejected.
-    pub promised: Ballot,
+    pub(crate) promised: Ballot,
     /// The last accepted proposal that is not known to be committed.
-    pub accepted: Option<(Ballot, Update)>,
+    pub(crate) accepted: Option<(Ballot, Update)>,
     /// The most recent commit.
-    pub committed: Option<(Ballot, Cell)>,
+    pub(crate) committed: Option<(Ballot, Cell)>,
 }
 
 impl Paxos {
@@ -65,7 +65,7 @@ impl Paxos {
 
 /// The coordinator's state for one transaction.
 #[derive(Clone, Debug)]
-pub struct Round {
+pub(crate) struct Round {
     participants: Vec<NodeId>,
     quorum: usize,
     pub ballot: Ballot,

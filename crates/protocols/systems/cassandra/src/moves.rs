@@ -22,7 +22,7 @@ const ROWS_PER_CHUNK: usize = 64;
 
 /// The stage of a bootstrap or decommission.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Stage {
+pub(crate) enum Stage {
     /// No move is in progress.
     #[default]
     Settled,
@@ -45,7 +45,7 @@ struct IncomingStream {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum StreamReason {
+pub(crate) enum StreamReason {
     Requested,
     /// This node is leaving the ring.
     Decommission,
@@ -74,7 +74,7 @@ impl OutgoingStream {
 #[derive(Clone, Debug, Default)]
 pub struct Moves {
     /// The stage of its own bootstrap or decommission.
-    pub stage: Stage,
+    pub(crate) stage: Stage,
     incoming: Map<u32, IncomingStream>,
     /// The total number of nodes that it streams from.
     source_count: usize,
@@ -89,7 +89,7 @@ pub struct Moves {
 
 impl Moves {
     /// The share of source nodes whose streams are complete, in thousandths.
-    pub fn progress(&self) -> u16 {
+    pub(crate) fn progress(&self) -> u16 {
         ((self.source_count - self.incoming.len()) * 1_000 / self.source_count.max(1)) as u16
     }
 

@@ -12,7 +12,7 @@ const HOUR: Nanos = 3600 * SECOND;
 
 parameters! {
     /// Settings of a node, and of the clients' operations.
-    pub struct Config {
+    pub(crate) struct Config {
         write: Level = Level::OPTION.in_group("levels"),
         read: Level = READ_LEVELS.in_group("levels"),
         /// The clock that stamps a plain write: the driver's `timestamp-generator`.
@@ -51,7 +51,7 @@ parameters! {
 
 choices! {
     /// A consistency level: how many replicas must respond.
-    pub enum Level {
+    pub(crate) enum Level {
         /// One replica.
         One = "one",
         /// A majority of all replicas.
@@ -67,7 +67,7 @@ choices! {
 
 choices! {
     /// The clock that gives a plain write its timestamp. A lightweight transaction always takes its ballot's.
-    pub enum Timestamps {
+    pub(crate) enum Timestamps {
         /// The client's, as with the Java driver's default, `AtomicTimestampGenerator`.
         Client = "client",
         /// The coordinator's, which applies when a request carries no timestamp.
@@ -94,7 +94,7 @@ const READ_LEVELS: Parameter<Level> =
 
 choices! {
     /// The read repair mode, which applies when replicas disagree.
-    pub enum ReadRepair {
+    pub(crate) enum ReadRepair {
         /// Updates the stale replicas that it contacted before it responds.
         Blocking = "blocking",
         /// Returns the newest version without repairing.
@@ -104,7 +104,7 @@ choices! {
 
 choices! {
     /// The replication strategy, which places the replicas of a range.
-    pub enum Strategy {
+    pub(crate) enum Strategy {
         /// `NetworkTopologyStrategy`: a full set of replicas in each datacenter, spread over racks.
         Network = "network_topology",
         /// `SimpleStrategy`: on the next nodes of the ring.
@@ -114,7 +114,7 @@ choices! {
 
 choices! {
     /// The meaning of the scenario's zones.
-    pub enum Zones {
+    pub(crate) enum Zones {
         /// Racks in a single datacenter.
         Racks = "racks",
         /// Datacenters with one rack each.
@@ -124,7 +124,7 @@ choices! {
 
 choices! {
     /// When the commit log is synced.
-    pub enum CommitLog {
+    pub(crate) enum CommitLog {
         /// Every 10 s. Writes are acknowledged without waiting for the sync.
         Periodic = "periodic",
         /// Before a write is acknowledged.
@@ -133,7 +133,7 @@ choices! {
 }
 
 choices! {
-    pub enum PlantedBug {
+    pub(crate) enum PlantedBug {
         /// No bug.
         Nothing = "none",
         /// A read responds before its read repair is acknowledged.
@@ -168,7 +168,7 @@ impl Config {
     }
 
     /// Whether every read quorum overlaps every write quorum.
-    pub fn reads_overlap_writes(&self) -> bool {
+    pub(crate) fn reads_overlap_writes(&self) -> bool {
         self.promised_responses(self.read) + self.promised_responses(self.write) > self.promised_replicas()
     }
 

@@ -23,7 +23,7 @@ use netsplit_parts::names;
 pub(super) const TIMEOUT: Nanos = 5 * SECOND;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Phase {
+pub(crate) enum Phase {
     /// One replica sends data, the others digests.
     Digests,
     /// After a digest mismatch, all contacted replicas send data.
@@ -44,7 +44,7 @@ pub(super) struct Unavailable {
 }
 
 #[derive(Clone, Debug)]
-pub struct PendingRead {
+pub(crate) struct PendingRead {
     /// The candidate replicas, nearest first.
     pub candidates: Vec<NodeId>,
     /// How many of them have been contacted.

@@ -51,7 +51,7 @@ impl RepairJob {
 /// An exchange of rows between two replicas: its open streams, and the coordinator to notify if that is
 /// another node.
 #[derive(Clone, Debug)]
-pub struct SyncTask {
+pub(crate) struct SyncTask {
     streams: u32,
     coordinator: Option<(NodeId, u64)>,
 }

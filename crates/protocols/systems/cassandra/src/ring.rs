@@ -10,7 +10,7 @@ use netsplit_sim::small::{sort, sort_by_key};
 use super::gossip::{State, Status};
 use super::params::{Config, Level, Strategy, Zones};
 use netsplit_parts::hashing;
-pub use netsplit_parts::merkle::{RingRange, contains};
+pub(crate) use netsplit_parts::merkle::{RingRange, contains};
 use netsplit_parts::names;
 
 const TOKEN: Purpose = Purpose::named("cassandra.token");
@@ -22,7 +22,7 @@ pub fn ring_position(key: u64) -> u64 {
 
 /// The static cluster layout, which all nodes share.
 #[derive(Clone, Debug)]
-pub struct Plan {
+pub(crate) struct Plan {
     pub config: Config,
     /// The number of initial members.
     pub members: u32,
@@ -34,7 +34,7 @@ pub struct Plan {
 
 impl Plan {
     /// Assigns tokens to nodes in the given zones. The first `members` nodes form the initial ring.
-    pub fn new(config: Config, members: u32, zones: Vec<u16>, seed: u64) -> Self {
+    pub(crate) fn new(config: Config, members: u32, zones: Vec<u16>, seed: u64) -> Self {
         let count = config.num_tokens as usize;
         let mut points: Vec<(u64, u32)> = Vec::new();
         for node in 0..zones.len() as u32 {
@@ -63,17 +63,17 @@ impl Plan {
     }
 
     /// A node's datacenter and rack.
-    pub fn location(&self, node: NodeId) -> (u16, u16) {
+    pub(crate) fn location(&self, node: NodeId) -> (u16, u16) {
         let zone = self.zones.get(node.index()).copied().unwrap_or_default();
         if self.config.zones == Zones::Racks { (0, zone) } else { (zone, 0) }
     }
 
-    pub fn datacenter(&self, node: NodeId) -> u16 {
+    pub(crate) fn datacenter(&self, node: NodeId) -> u16 {
         self.location(node).0
     }
 
     /// The total number of replicas of a row.
-    pub fn copies(&self) -> u32 {
+    pub(crate) fn copies(&self) -> u32 {
         match self.config.strategy {
             Strategy::Network => self.config.replication * self.datacenters,
             Strategy::Simple => self.config.replication,
@@ -81,7 +81,7 @@ impl Plan {
     }
 
     /// The number of responses that a consistency level requires.
-    pub fn block_for(&self, level: Level) -> usize {
+    pub(crate) fn block_for(&self, level: Level) -> usize {
         let required = match level {
             Level::Any | Level::One => 1,
             Level::Quorum => self.copies() / 2 + 1,
@@ -139,7 +139,7 @@ const NO_NODE: u32 = u32::MAX;
 
 impl Tokens {
     /// Builds the ring from pairs of a node and the node whose tokens it holds.
-    pub fn of(plan: &Plan, owners: &[(u32, u32)]) -> Self {
+    fn of(plan: &Plan, owners: &[(u32, u32)]) -> Self {
         let points = owners.iter().flat_map(|(node, token_owner)| {
             plan.tokens.get(*token_owner as usize).into_iter().flatten().map(|position| (*position, *node))
         });
@@ -164,7 +164,7 @@ impl Tokens {
     }
 
     /// The replicas of the range that ends at the token with this index.
-    pub fn replicas_at(&self, index: usize) -> impl Iterator<Item = NodeId> + Clone + '_ {
+    pub(crate) fn replicas_at(&self, index: usize) -> impl Iterator<Item = NodeId> + Clone + '_ {
         let first = index * self.replica_count;
         let all = self.replicas.get(first..first + self.replica_count).unwrap_or_default();
         all.iter().take_while(|node| **node != NO_NODE).map(|node| NodeId(*node))
@@ -182,7 +182,7 @@ impl Tokens {
         self.points.len()
     }
 
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.points.is_empty()
     }
 }
@@ -263,14 +263,14 @@ pub struct Ring {
     /// The ring of the current members.
     pub current: Tokens,
     /// The ring without the leaving nodes, if there are any.
-    pub after_leaves: Option<Tokens>,
+    pub(crate) after_leaves: Option<Tokens>,
     /// For each joining node, the ring after its join.
-    pub joins: Vec<(u32, Tokens)>,
+    pub(crate) joins: Vec<(u32, Tokens)>,
 }
 
 impl Ring {
     /// Builds the rings from the gossiped states.
-    pub fn of(plan: &Plan, states: &[(u32, State)]) -> Self {
+    pub(crate) fn of(plan: &Plan, states: &[(u32, State)]) -> Self {
         let owners = |includes_leaving: bool| -> Vec<(u32, u32)> {
             let is_owner = |state: &State| match state.status {
                 Status::Normal | Status::Rebuilding => true,
@@ -304,7 +304,7 @@ impl Ring {
     }
 
     /// The pending replicas of a position: nodes that will become replicas, and already receive writes.
-    pub fn pending(&self, position: u64) -> Vec<NodeId> {
+    pub(crate) fn pending(&self, position: u64) -> Vec<NodeId> {
         let mut pending: Vec<NodeId> = Vec::new();
         let is_replica = |node: &NodeId| self.current.replicas(position).any(|other| other == *node);
         if let Some(after) = &self.after_leaves {
@@ -321,7 +321,7 @@ impl Ring {
 }
 
 /// The ranges whose replicas differ between two rings, with the old and the new replicas.
-pub fn changed_ranges<'a>(
+pub(crate) fn changed_ranges<'a>(
     before: &'a Tokens,
     after: &'a Tokens,
 ) -> impl Iterator<Item = (RingRange, Vec<NodeId>, Vec<NodeId>)> + 'a {

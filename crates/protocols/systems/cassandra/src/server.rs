@@ -59,7 +59,7 @@ pub enum Timer {
 
 /// A client request that this node is coordinating.
 #[derive(Clone, Debug)]
-pub struct PendingRequest {
+pub(crate) struct PendingRequest {
     pub request: Request,
     /// When it began (ns of elapsed time).
     pub began: Nanos,
@@ -72,7 +72,7 @@ pub struct PendingRequest {
 
 /// The current phase of a request.
 #[derive(Clone, Debug)]
-pub enum RequestState {
+pub(crate) enum RequestState {
     /// A write, or a transaction's commit phase.
     Write(PendingWrite),
     /// A read, or a transaction's read phase.
@@ -115,7 +115,7 @@ impl PendingRequest {
 
 /// A successful operation, for the invariant checker.
 #[derive(Clone, Copy, Debug)]
-pub struct CompletedOperation {
+pub(crate) struct CompletedOperation {
     pub id: u64,
     pub key: u64,
     /// The cell that it wrote or read.
@@ -127,7 +127,7 @@ pub struct CompletedOperation {
 pub struct Server {
     pub(super) plan: Arc<Plan>,
     pub(super) config: Arc<Config>,
-    pub me: NodeId,
+    pub(crate) me: NodeId,
     /// The in-memory state, including writes that have not reached the disk.
     pub store: Store,
     pub(super) disk: Durable<(NodeId, Cassandra), Change>,
@@ -137,7 +137,7 @@ pub struct Server {
     /// The state that it gossips about itself.
     pub own: State,
     /// Its view of the other nodes.
-    pub peers: Map<u32, Peer>,
+    pub(crate) peers: Map<u32, Peer>,
     /// The ring according to gossip.
     pub ring: Arc<Ring>,
     pub(super) initial_ring: Arc<Ring>,
@@ -146,7 +146,7 @@ pub struct Server {
     /// When the failure detector last noticed that this process had been paused (ns of elapsed time).
     pub(super) last_local_pause: Nanos,
     /// The requests that it is coordinating, by id.
-    pub in_flight: Map<u64, PendingRequest>,
+    pub(crate) in_flight: Map<u64, PendingRequest>,
     last_operation_number: u64,
     pub(super) write_deadlines: Deadlines,
     pub(super) read_deadlines: Deadlines,
@@ -167,7 +167,7 @@ pub struct Server {
     pub(super) replica_requests: u64,
     /// Whether the latest event was the periodic hint replay.
     pub(super) has_replayed_hints: bool,
-    pub mismatches: u64,
+    pub(crate) mismatches: u64,
     pub(super) read_repairs: u64,
     /// The number of writes that lost to a newer cell.
     pub(super) shadowed_writes: u64,
@@ -182,7 +182,7 @@ pub struct Server {
 }
 
 impl Server {
-    pub fn new(plan: Arc<Plan>, config: Arc<Config>, ring: Arc<Ring>, me: NodeId) -> Self {
+    pub(crate) fn new(plan: Arc<Plan>, config: Arc<Config>, ring: Arc<Ring>, me: NodeId) -> Self {
         Self {
             plan,
             config,
@@ -479,7 +479,7 @@ impl Server {
     }
 
     /// The stage of its bootstrap or decommission.
-    pub fn stage(&self) -> Stage {
+    pub(crate) fn stage(&self) -> Stage {
         self.moves.stage
     }
 }

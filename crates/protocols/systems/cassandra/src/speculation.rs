@@ -37,7 +37,7 @@ impl Default for ReadLatencies {
 
 impl ReadLatencies {
     /// Samples the reads that a node would have coordinated in a healthy, idle cluster.
-    pub fn of_earlier_reads(server: &Server, network: &Network, seed: u64) -> Self {
+    pub(crate) fn of_earlier_reads(server: &Server, network: &Network, seed: u64) -> Self {
         let level = if server.config.lwt { Level::Quorum } else { server.config.read };
         let (me, zones) = (server.me, &server.plan.zones);
         let node_key = draw::join(draw::join(draw::mix(seed), EARLIER_READS.0), me.0.into());
@@ -56,7 +56,7 @@ impl ReadLatencies {
     }
 
     /// Records a read that has succeeded or timed out.
-    pub fn add(&mut self, latency: Nanos, now: Nanos) {
+    pub(crate) fn add(&mut self, latency: Nanos, now: Nanos) {
         self.update(now);
         if self.latencies.len() < SAMPLES {
             self.latencies.push(latency);
@@ -67,7 +67,7 @@ impl ReadLatencies {
     }
 
     /// Returns how long a read waits before its speculative retry.
-    pub fn threshold(&mut self, now: Nanos) -> Nanos {
+    pub(crate) fn threshold(&mut self, now: Nanos) -> Nanos {
         self.update(now);
         self.threshold
     }

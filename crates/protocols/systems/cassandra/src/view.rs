@@ -23,7 +23,7 @@ use netsplit_parts::names;
 
 measures! {
     /// Cluster-wide metrics.
-    pub struct Measured {
+    pub(crate) struct Measured {
         /// The share of the ring with fewer than a quorum of live replicas (%).
         no_quorum: gauge(),
         /// Replicas that lack the newest cell of their row.

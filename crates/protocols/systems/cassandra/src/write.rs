@@ -23,7 +23,7 @@ pub(super) const TIMEOUT: Nanos = 2 * SECOND;
 
 /// The next step once a write has enough acknowledgments.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum AfterWrite {
+pub(crate) enum AfterWrite {
     /// Return this result to the client.
     Answer(Option<u64>),
     /// Restart the transaction, because this commit completed an earlier, unfinished proposal.
@@ -32,7 +32,7 @@ pub enum AfterWrite {
 
 /// A write in progress, which is tracked until all replicas respond or it times out.
 #[derive(Clone, Debug)]
-pub struct PendingWrite {
+pub(crate) struct PendingWrite {
     pub cell: Cell,
     pub required: usize,
     pub acks: usize,

@@ -7,14 +7,14 @@
 use super::hash;
 
 /// A weight of 1 in CRUSH's 16.16 fixed-point format.
-pub const ONE: u32 = 0x1_0000;
+pub(crate) const ONE: u32 = 0x1_0000;
 
 /// The maximum number of attempts to place a replica (`choose_total_tries`).
 const CHOOSE_TOTAL_TRIES: u32 = 51;
 
 /// A level of the CRUSH hierarchy, used as a bucket type and as a failure domain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Level {
+pub(crate) enum Level {
     Disk,
     /// A machine.
     Host,
@@ -25,7 +25,7 @@ pub enum Level {
 
 /// An inner node of the tree. Disks have IDs from 0 up, and buckets have negative IDs.
 #[derive(Clone, Debug)]
-pub struct Bucket {
+pub(crate) struct Bucket {
     pub level: Level,
     /// Its items, each with its weight.
     pub items: Vec<(i32, u32)>,
@@ -33,7 +33,7 @@ pub struct Bucket {
 
 /// The tree. Bucket -1 is the first in the list; the root is the last one.
 #[derive(Clone, Debug)]
-pub struct Crush {
+pub(crate) struct Crush {
     /// All buckets: hosts, racks, and the root.
     pub buckets: Vec<Bucket>,
 }
@@ -41,7 +41,7 @@ pub struct Crush {
 impl Crush {
     /// Builds the tree from each disk's host, rack and weight. Hosts and racks must be numbered consecutively
     /// from 0.
-    pub fn new(disks: &[(u32, u32, u32)]) -> Self {
+    pub(crate) fn new(disks: &[(u32, u32, u32)]) -> Self {
         let hosts = disks.iter().map(|(host, ..)| *host).max().map_or(0, |last| last + 1);
         let racks = disks.iter().map(|(_, rack, _)| *rack).max().map_or(0, |last| last + 1);
         let mut buckets: Vec<Bucket> = Vec::new();
@@ -104,7 +104,7 @@ impl Crush {
     /// Chooses up to `copies` disks, each in a different bucket at the level `failure_domain`
     /// (`chooseleaf firstn`). `reweights` holds each disk's probability of being accepted: 0 if it is out, and
     /// otherwise `ONE`.
-    pub fn place(&self, x: u32, copies: u32, failure_domain: Level, reweights: &[u32]) -> Vec<u32> {
+    pub(crate) fn place(&self, x: u32, copies: u32, failure_domain: Level, reweights: &[u32]) -> Vec<u32> {
         let root = -(self.buckets.len() as i32);
         let (mut items, mut disks) = (Vec::new(), Vec::new());
         for copy in 0..copies {

@@ -6,7 +6,7 @@ use super::pg::{Info, PgCopy};
 use super::primary::PrimaryState;
 
 #[derive(Clone, Debug)]
-pub enum PgRole {
+pub(crate) enum PgRole {
     /// No role, until a primary activates it.
     Stray,
     /// A replica that follows the primary.
@@ -16,7 +16,7 @@ pub enum PgRole {
 
 /// A placement group on an OSD.
 #[derive(Clone, Debug)]
-pub struct Pg {
+pub(crate) struct Pg {
     pub copy: PgCopy,
     /// The first epoch of the current interval (`same_interval_since`).
     pub interval_start: u32,
@@ -45,12 +45,12 @@ impl Pg {
     }
 
     /// The primary's state, if this OSD is the primary.
-    pub fn primary(&self) -> Option<&PrimaryState> {
+    pub(crate) fn primary(&self) -> Option<&PrimaryState> {
         if let PgRole::Primary(primary) = &self.role { Some(primary) } else { None }
     }
 
     /// Whether it follows a primary.
-    pub fn is_replica(&self) -> bool {
+    pub(crate) fn is_replica(&self) -> bool {
         matches!(self.role, PgRole::Replica)
     }
 

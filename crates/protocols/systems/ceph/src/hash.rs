@@ -15,14 +15,14 @@ const X: u32 = 231_232;
 const Y: u32 = 1_232;
 
 /// `crush_hash32_2`.
-pub fn hash32_2(a: u32, b: u32) -> u32 {
+pub(crate) fn hash32_2(a: u32, b: u32) -> u32 {
     let (a, b, hash) = mix(a, b, SEED ^ a ^ b);
     let (_, _, hash) = mix(X, a, hash);
     mix(b, Y, hash).2
 }
 
 /// `crush_hash32_3`.
-pub fn hash32_3(a: u32, b: u32, c: u32) -> u32 {
+pub(crate) fn hash32_3(a: u32, b: u32, c: u32) -> u32 {
     let (a, b, hash) = mix(a, b, SEED ^ a ^ b ^ c);
     let (c, x, hash) = mix(c, X, hash);
     let (y, _, hash) = mix(Y, a, hash);
@@ -31,7 +31,7 @@ pub fn hash32_3(a: u32, b: u32, c: u32) -> u32 {
 }
 
 /// `ceph_str_hash_rjenkins`: the hash of an object's name.
-pub fn object_hash(text: &[u8]) -> u32 {
+pub(crate) fn object_hash(text: &[u8]) -> u32 {
     let word = |bytes: &[u8]| bytes.iter().rev().fold(0, |word, byte| word << 8 | u32::from(*byte));
     let (mut a, mut b, mut c) = (0x9e37_79b9_u32, 0x9e37_79b9_u32, 0_u32);
     let mut chunks = text.chunks_exact(12);
@@ -48,7 +48,7 @@ pub fn object_hash(text: &[u8]) -> u32 {
 
 /// `ceph_stable_mod`: maps a hash to one of `groups` placement groups. Raising the count splits existing
 /// groups.
-pub fn stable_mod(hash: u32, groups: u32) -> u32 {
+pub(crate) fn stable_mod(hash: u32, groups: u32) -> u32 {
     let mask = groups.next_power_of_two() - 1;
     if hash & mask < groups { hash & mask } else { hash & (mask >> 1) }
 }
@@ -135,7 +135,7 @@ static FINE: [u64; 256] = {
 };
 
 /// `crush_ln`: approximates 2^44 log2(x + 1) with two lookup tables.
-pub fn crush_ln(x: u16) -> i64 {
+pub(crate) fn crush_ln(x: u16) -> i64 {
     let x = u64::from(x) + 1;
     let exponent = x.ilog2().min(15);
     let x = x << (15 - exponent);

@@ -16,7 +16,7 @@ const JITTER: Purpose = Purpose::named("ceph.beat");
 const MIN_PEERS: usize = 10;
 
 #[derive(Clone, Debug, Default)]
-pub struct HeartbeatInfo {
+pub(crate) struct HeartbeatInfo {
     /// The send times of the unanswered pings.
     pub(crate) unanswered_pings: Vec<Nanos>,
     last_reply: Option<Nanos>,

@@ -55,18 +55,18 @@ use netsplit_sim::small::Map;
 use netsplit_sim::time::SECOND;
 use netsplit_sim::view::Text;
 
-pub use capabilities::{CAPABILITIES, VOCABULARY};
-pub use crush::{Bucket, Crush, Level};
-pub use group::{Pg, PgRole};
-pub use map::{Fullness, Interval, Maps, OsdMap, OsdState};
-pub use message::{Ceph, Log, Op, PgMessage, Progress, Reserve};
-pub use monitor::Monitor;
-pub use objecter::Objecter;
-pub use osd::Osd;
-pub use params::{Config, FailureDomain, PlantedBug};
-pub use pg::{Entry, History, Info, PgCopy, Version};
-pub use store::{Disk, Write};
-pub use watch::Watch;
+use capabilities::{CAPABILITIES, VOCABULARY};
+use crush::Crush;
+use group::Pg;
+use map::{Fullness, Maps, OsdMap, OsdState};
+use message::Ceph;
+use monitor::Monitor;
+use objecter::Objecter;
+use osd::Osd;
+use params::Config;
+use pg::Version;
+use store::Disk;
+use watch::Watch;
 
 use netsplit_parts::build_on_demand;
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
@@ -75,16 +75,21 @@ use netsplit_parts::fault_model::{Dependency, FaultModel, Harm, HarmfulAction};
 use netsplit_parts::host::{Envelope, Hosted, library_cluster};
 use netsplit_parts::names;
 use netsplit_parts::node_roles::CLIENT;
-use netsplit_parts::record::{Algorithm, Hues, Invariant, Leader, REPLICATION, SHARDING, Setup};
+use netsplit_parts::record::{Algorithm, Hues, Invariant, Leader, REPLICATION, SHARDING, Setup, System};
 use netsplit_parts::roles;
 
-/// The algorithms that this crate exports.
-pub static RECORDS: &[&Algorithm] = &[&CEPH];
+/// Everything that this crate registers.
+pub const SYSTEM: System = System {
+    records: &[&CEPH],
+    fault_model: &FAULT_MODEL,
+    capabilities: &CAPABILITIES,
+    vocabulary: &VOCABULARY,
+};
 
 /// A power failure closes no connections, so an OSD learns only from its next keepalive that the monitor has
 /// restarted and has forgotten the OSD's requests. That takes up to 10 s (`mon_client_ping_interval`; see
 /// `MonClient::tick` in Ceph's source).
-pub static FAULT_MODEL: FaultModel = FaultModel {
+static FAULT_MODEL: FaultModel = FaultModel {
     dependencies: &[
         Dependency::disks(&["osd"]).tolerating(|settings, _| Config::of(settings).required_copies() - 1),
         Dependency::disks(&["monitor"]),
@@ -95,7 +100,7 @@ pub static FAULT_MODEL: FaultModel = FaultModel {
     ..FaultModel::DEFAULT
 };
 
-pub static CEPH: Algorithm = Algorithm {
+static CEPH: Algorithm = Algorithm {
     id: "ceph",
     semantics: 4,
     pattern: SHARDING,
@@ -137,7 +142,7 @@ fn pg_name(group: u32) -> String {
 
 /// The settings and cluster layout, shared by all nodes.
 #[derive(Debug)]
-pub struct Plan {
+pub(crate) struct Plan {
     pub config: Config,
     pub osds: u32,
     pub hosts: Vec<u32>,
@@ -210,7 +215,7 @@ impl Plan {
         plan
     }
 
-    pub fn group(&self, key: u64) -> u32 {
+    fn group(&self, key: u64) -> u32 {
         hash::stable_mod(hash::object_hash(names::raw_key(key).as_bytes()), self.config.pgs)
     }
 
@@ -227,7 +232,7 @@ impl Plan {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Timer {
+pub(crate) enum Timer {
     /// An OSD pings the others.
     Heartbeat,
     Tick,
@@ -247,7 +252,7 @@ pub enum Timer {
 
 roles! {
     /// A node of Ceph.
-    pub enum Member(message: Envelope<Ceph>, timer: Timer, disk: Disk, watch: Watch) {
+    pub(crate) enum Member(message: Envelope<Ceph>, timer: Timer, disk: Disk, watch: Watch) {
         /// An object storage daemon, which manages one disk.
         osd: Osd(Osd) boxed,
         /// The monitors, which maintain the OSD map.
@@ -269,7 +274,7 @@ fn warnings(setup: &Setup) -> Vec<Text> {
 }
 
 /// Builds the cluster with its concrete type, so that tests can inspect the nodes.
-pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
+fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let plan = Arc::new(Plan::new(setup));
     let mut nodes = Vec::new();
     for osd in 0..plan.osds {

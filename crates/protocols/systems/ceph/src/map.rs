@@ -25,7 +25,7 @@ pub enum Fullness {
 
 impl Fullness {
     /// The level of a disk that holds `objects` out of `capacity`.
-    pub fn of(objects: u64, capacity: u64) -> Self {
+    pub(crate) fn of(objects: u64, capacity: u64) -> Self {
         match objects * 100 / capacity.max(1) {
             95.. => Self::Full,
             90.. => Self::Backfill,
@@ -36,7 +36,7 @@ impl Fullness {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct OsdState {
+pub(crate) struct OsdState {
     pub up: bool,
     /// Its reweight value: `ONE` if it is in, or 0 if it is out.
     pub reweight: u32,
@@ -54,14 +54,14 @@ pub struct OsdState {
 
 impl OsdState {
     /// Whether CRUSH may assign data to it.
-    pub fn is_in(&self) -> bool {
+    pub(crate) fn is_in(&self) -> bool {
         self.reweight > 0
     }
 }
 
 /// One epoch of the map.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct OsdMap {
+pub(crate) struct OsdMap {
     pub epoch: u32,
     pub osds: Vec<OsdState>,
     /// `pg_temp`: temporary acting sets for PGs whose up set is still catching up.
@@ -120,7 +120,7 @@ impl OsdMap {
         moved as f64 / total.max(1) as f64
     }
 
-    pub fn is_up(&self, osd: u32) -> bool {
+    pub(crate) fn is_up(&self, osd: u32) -> bool {
         self.osds.get(osd as usize).is_some_and(|osd| osd.up)
     }
 
@@ -129,12 +129,12 @@ impl OsdMap {
     }
 
     /// The up set: the running OSDs that CRUSH assigns to a PG, primary first.
-    pub fn up(&self, pg: u32) -> Vec<u32> {
+    pub(crate) fn up(&self, pg: u32) -> Vec<u32> {
         self.crush_result.get(pg as usize).map_or_else(Vec::new, |placed| self.running(placed))
     }
 
     /// The acting set: the OSDs that serve a PG, primary first.
-    pub fn acting(&self, pg: u32) -> Vec<u32> {
+    pub(crate) fn acting(&self, pg: u32) -> Vec<u32> {
         let temp = self.temp.get(&pg).map_or_else(Vec::new, |temp| self.running(temp));
         if temp.is_empty() { self.up(pg) } else { temp }
     }
@@ -142,7 +142,7 @@ impl OsdMap {
 
 /// A range of epochs in which a PG's up and acting sets did not change.
 #[derive(Clone, Debug)]
-pub struct Interval {
+pub(crate) struct Interval {
     pub first: u32,
     pub last: u32,
     pub acting: Vec<u32>,
@@ -171,11 +171,11 @@ impl Maps {
         Self(self.0.iter().cloned().chain([Arc::new(next)]).collect())
     }
 
-    pub fn last(&self) -> &OsdMap {
+    pub(crate) fn last(&self) -> &OsdMap {
         &self.0[self.0.len() - 1]
     }
 
-    pub fn epoch(&self) -> u32 {
+    pub(crate) fn epoch(&self) -> u32 {
         self.last().epoch
     }
 

@@ -12,27 +12,27 @@ use netsplit_parts::messages;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Op {
     /// The client's operation number.
-    pub number: u64,
+    pub(crate) number: u64,
     /// The epoch of the client's map.
-    pub epoch: u32,
-    pub key: u64,
+    pub(crate) epoch: u32,
+    pub(crate) key: u64,
     /// The value to write, or `None` for a read.
-    pub value: Option<u64>,
+    pub(crate) value: Option<u64>,
     /// Whether this may be a retry.
-    pub is_retry: bool,
+    pub(crate) is_retry: bool,
 }
 
 /// A part of a log.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Log {
     /// The sender's summary of its copy.
-    pub info: Info,
+    pub(crate) info: Info,
     /// The write before the first entry.
-    pub common: Version,
+    pub(crate) common: Version,
     /// The entries after `common`.
-    pub entries: Vec<Entry>,
+    pub(crate) entries: Vec<Entry>,
     /// The sender's missing objects, if this is the reply to a query.
-    pub missing: Vec<(u64, Version)>,
+    pub(crate) missing: Vec<(u64, Version)>,
 }
 
 /// A step in reserving one of an OSD's slots for recovery or backfill.
@@ -100,7 +100,7 @@ messages! {
 
 messages! {
     /// A message between Ceph nodes.
-    pub enum Ceph {
+    pub(crate) enum Ceph {
         /// From a client to a primary.
         Op(Op): Client Circle "osd_op",
         /// The reply: the operation number and, for a read, the value.

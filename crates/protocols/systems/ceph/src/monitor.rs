@@ -45,7 +45,7 @@ enum StoreState {
 pub struct Monitor {
     pub(super) plan: Arc<Plan>,
     /// All committed maps.
-    pub maps: Maps,
+    pub(crate) maps: Maps,
     /// The next map, while it collects changes.
     pending_map: Option<Box<OsdMap>>,
     /// The maps including the new epoch, while that epoch is being committed.

@@ -19,7 +19,7 @@ use netsplit_parts::host::Envelope;
 
 /// An operation that is waiting for a reply.
 #[derive(Clone, Debug)]
-pub struct PendingOp {
+pub(crate) struct PendingOp {
     request: Request,
     /// The time at which the client gives up.
     deadline: Nanos,
@@ -34,9 +34,9 @@ pub struct PendingOp {
 #[derive(Clone, Debug)]
 pub struct Objecter {
     pub(super) plan: Arc<Plan>,
-    pub maps: Option<Maps>,
+    pub(crate) maps: Option<Maps>,
     /// The pending operations, by number.
-    pub pending: Map<u64, PendingOp>,
+    pub(crate) pending: Map<u64, PendingOp>,
 }
 
 impl Objecter {

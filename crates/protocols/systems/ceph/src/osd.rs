@@ -23,7 +23,7 @@ use netsplit_parts::host::Envelope;
 
 /// The step to take when a disk write is durable. `interval_start` is the first epoch of the PG's interval.
 #[derive(Clone, Copy, Debug)]
-pub enum AfterSync {
+pub(crate) enum AfterSync {
     Nothing,
     /// The primary has stored a client's write.
     PrimaryWrite {
@@ -76,12 +76,12 @@ pub(super) struct RemoteReservation {
 pub struct Osd {
     pub(super) plan: Arc<Plan>,
     pub(super) me: u32,
-    pub maps: Maps,
+    pub(crate) maps: Maps,
     /// The placement groups that it stores or is assigned to.
-    pub groups: Map<u32, Pg>,
+    pub(crate) groups: Map<u32, Pg>,
     pub(super) disk: Durable<AfterSync, Write>,
     /// Whether this incarnation is waiting to be marked up. It serves no requests until then.
-    pub booting: bool,
+    pub(crate) booting: bool,
     pub(super) was_wrongly_marked_down: bool,
     pub(super) heartbeats: Map<u32, HeartbeatInfo>,
     /// Messages that are waiting for a newer map.
@@ -104,11 +104,11 @@ pub struct Osd {
     pub(super) local_reservations: Vec<u32>,
     /// The reservations of other primaries, with the granted ones first.
     pub(super) remote_reservations: Vec<RemoteReservation>,
-    pub served: u64,
+    pub(crate) served: u64,
     /// The number of requests received for PGs that it is not the primary of.
-    pub misrouted: u64,
+    pub(crate) misrouted: u64,
     /// Writes that the latest event acknowledged.
-    pub acknowledged: Vec<(u32, Version)>,
+    pub(crate) acknowledged: Vec<(u32, Version)>,
 }
 
 impl Osd {
@@ -268,7 +268,7 @@ impl Osd {
         self.groups.values().map(|pg| pg.copy.objects.len()).sum()
     }
 
-    pub fn fullness(&self) -> Fullness {
+    pub(crate) fn fullness(&self) -> Fullness {
         let objects = self.object_count();
         let full = Fullness::of(objects as u64, self.plan.capacities[self.me as usize]);
         if self.disk.refused_writes() > 0 { Fullness::Full } else { full }

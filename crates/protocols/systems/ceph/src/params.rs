@@ -11,7 +11,7 @@ use netsplit_parts::{choices, parameters};
 
 parameters! {
     /// Settings of the pool, of its OSDs and of the monitors.
-    pub struct Config {
+    pub(crate) struct Config {
         /// osd_pool_default_pg_num.
         pgs: u32 = count(32, 1, 1_024),
         /// osd_pool_default_size.
@@ -48,7 +48,7 @@ parameters! {
 
 choices! {
     /// The failure domain, which no two replicas of an object share.
-    pub enum FailureDomain {
+    pub(crate) enum FailureDomain {
         /// A machine: osd_crush_chooseleaf_type.
         Host = "host",
         Rack = "rack",
@@ -57,7 +57,7 @@ choices! {
 }
 
 choices! {
-    pub enum PlantedBug {
+    pub(crate) enum PlantedBug {
         /// No bug.
         Nothing = "none",
         /// The primary acknowledges a write without waiting for the replicas.
@@ -71,7 +71,7 @@ choices! {
 
 impl Config {
     /// The pool's `min_size`, as in `md_config_t::get_osd_pool_default_min_size`.
-    pub fn required_copies(&self) -> u32 {
+    pub(crate) fn required_copies(&self) -> u32 {
         if self.min_size == 0 { self.size - self.size / 2 } else { self.min_size.min(self.size) }
     }
 }
@@ -79,7 +79,7 @@ impl Config {
 /// Ceph's default intervals and timeouts, divided by `scale`.
 impl Config {
     /// Divides a duration (ns) by `scale`.
-    pub fn scaled(&self, duration: Nanos) -> Nanos {
+    pub(crate) fn scaled(&self, duration: Nanos) -> Nanos {
         (duration / self.scale.max(1)).max(1)
     }
     /// osd_heartbeat_grace.

@@ -10,31 +10,31 @@ use netsplit_parts::chunked::Chunked;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Version {
     /// The primary's map epoch at the time of the write.
-    pub epoch: u32,
+    pub(crate) epoch: u32,
     /// The sequence number within the PG, which continues across epochs.
-    pub number: u64,
+    pub(crate) number: u64,
 }
 
 /// A write in the log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Entry {
     /// The version of this write.
-    pub at: Version,
+    pub(crate) at: Version,
     /// The object's previous version, or zero if the write created it.
-    pub prior_version: Version,
-    pub key: u64,
-    pub value: u64,
+    pub(crate) prior_version: Version,
+    pub(crate) key: u64,
+    pub(crate) value: u64,
     /// The request ID: the client and its operation number.
-    pub request_id: (u32, u64),
+    pub(crate) request_id: (u32, u64),
 }
 
 /// The PG's history, which its OSDs share with each other.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct History {
     /// The last epoch in which it became active (`last_epoch_started`).
-    pub started: u32,
+    pub(crate) started: u32,
     /// The last epoch in which the PG was clean (`last_epoch_clean`).
-    pub clean: u32,
+    pub(crate) clean: u32,
 }
 
 impl History {
@@ -51,24 +51,24 @@ impl History {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Info {
     /// Whether the OSD has a copy.
-    pub exists: bool,
+    pub(crate) exists: bool,
     /// Its newest write.
-    pub last: Version,
+    pub(crate) last: Version,
     /// The version just before its oldest log entry.
-    pub tail: Version,
+    pub(crate) tail: Version,
     /// Whether the copy needs no backfill.
-    pub complete: bool,
-    pub missing_count: u32,
+    pub(crate) complete: bool,
+    pub(crate) missing_count: u32,
     /// The epoch in which this copy was last activated.
-    pub started: u32,
+    pub(crate) started: u32,
     /// The PG's history, as far as this OSD knows it.
-    pub history: History,
+    pub(crate) history: History,
     /// The remaining time for which a lease from an earlier interval may be valid (ns).
-    pub readable: Nanos,
+    pub(crate) readable: Nanos,
 }
 
 #[derive(Clone, Debug, Default)]
-pub struct PgCopy {
+pub(crate) struct PgCopy {
     /// Whether the copy has been created.
     pub exists: bool,
     /// The version just before the first log entry.
@@ -89,7 +89,7 @@ pub struct PgCopy {
 
 impl PgCopy {
     /// The newest write.
-    pub fn last(&self) -> Version {
+    pub(crate) fn last(&self) -> Version {
         self.log
             .len()
             .checked_sub(1)
@@ -98,7 +98,7 @@ impl PgCopy {
     }
 
     /// The version just before the oldest entry, if the log were trimmed to `limit` entries.
-    pub fn tail(&self, limit: u32) -> Version {
+    fn tail(&self, limit: u32) -> Version {
         let before = self.log.len().checked_sub(limit as usize + 1);
         before.and_then(|index| self.log.get(index)).map_or(self.base, |entry| entry.at)
     }
@@ -118,12 +118,12 @@ impl PgCopy {
     }
 
     /// Whether its log has this write, or began after it.
-    pub fn has(&self, version: Version) -> bool {
+    pub(crate) fn has(&self, version: Version) -> bool {
         version <= self.base || self.floor(version) == version
     }
 
     /// The newest write that is no newer than this.
-    pub fn floor(&self, version: Version) -> Version {
+    pub(crate) fn floor(&self, version: Version) -> Version {
         self.count_up_to(version)
             .checked_sub(1)
             .and_then(|index| self.log.get(index))
@@ -131,19 +131,19 @@ impl PgCopy {
     }
 
     /// Writes after this one.
-    pub fn after(&self, version: Version) -> Vec<Entry> {
+    pub(crate) fn after(&self, version: Version) -> Vec<Entry> {
         self.log.slice(self.count_up_to(version), self.log.len())
     }
 
     /// Appends a write to the log, and also stores the object if `stores_object` is set.
-    pub fn record(&mut self, entry: Entry, stores_object: bool) {
+    pub(crate) fn record(&mut self, entry: Entry, stores_object: bool) {
         self.log.push(entry);
         if stores_object {
             self.store(entry.key, entry.at, entry.value);
         }
     }
 
-    pub fn store(&mut self, key: u64, version: Version, value: u64) {
+    pub(crate) fn store(&mut self, key: u64, version: Version, value: u64) {
         self.objects.insert(key, (version, value));
         if self.missing.get(&key).is_some_and(|needed| *needed <= version) {
             self.missing.remove(&key);
@@ -165,7 +165,7 @@ impl PgCopy {
 
     /// Adopts the authoritative log, given the last version in common and the entries after it. Divergent
     /// local writes, which were never acknowledged, are rolled back (`merge_log`, `rewind_divergent_log`).
-    pub fn merge(&mut self, common: Version, entries: &[Entry]) {
+    pub(crate) fn merge(&mut self, common: Version, entries: &[Entry]) {
         let index = self.count_up_to(common);
         let divergent = self.log.slice(index, self.log.len());
         self.log.truncate(index);
@@ -176,7 +176,7 @@ impl PgCopy {
 
     /// Computes the objects that a replica will be missing once it adopts this log, from the end of its own
     /// log and its current missing set (`proc_replica_log`).
-    pub fn lacking(
+    pub(crate) fn lacking(
         &self,
         last: Version,
         peer_entries: &[Entry],
@@ -199,7 +199,7 @@ impl PgCopy {
     }
 
     /// Summarizes this copy for peering.
-    pub fn info(&self, limit: u32, readable: Nanos) -> Info {
+    pub(crate) fn info(&self, limit: u32, readable: Nanos) -> Info {
         Info {
             exists: self.exists,
             last: self.last(),

@@ -9,7 +9,7 @@ use super::pg::{Entry, Info, PgCopy, Version};
 
 /// The primary's peering state, named after Ceph's states.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum PeeringState {
+pub(crate) enum PeeringState {
     /// GetInfo: querying every OSD that may have accepted writes since the PG was last clean.
     Info,
     /// Down: no OSD is up from some past interval that may have accepted writes.
@@ -34,7 +34,7 @@ pub enum PeeringState {
 
 /// A write that is not yet on every replica's disk.
 #[derive(Clone, Debug)]
-pub struct PendingWrite {
+pub(crate) struct PendingWrite {
     pub entry: Entry,
     /// The OSDs that have not yet confirmed it.
     pub awaited: Set<u32>,
@@ -44,7 +44,7 @@ pub struct PendingWrite {
 
 /// A recovery or backfill in progress.
 #[derive(Clone, Debug, Default)]
-pub struct Repair {
+pub(crate) struct Repair {
     /// Whether this is a backfill rather than a log-based recovery.
     pub is_backfill: bool,
     /// The OSDs that have yet to grant a reservation, asked from last to first.
@@ -57,7 +57,7 @@ pub struct Repair {
 
 /// The primary's state for one interval.
 #[derive(Clone, Debug)]
-pub struct PrimaryState {
+pub(crate) struct PrimaryState {
     pub step: PeeringState,
     /// The other OSDs' summaries of their copies.
     pub infos: Map<u32, Info>,
@@ -97,7 +97,7 @@ pub struct PrimaryState {
 
 impl PrimaryState {
     /// Creates the state for the start of an interval.
-    pub fn new(prior_lease_end: Nanos) -> Self {
+    pub(crate) fn new(prior_lease_end: Nanos) -> Self {
         Self {
             step: PeeringState::Info,
             infos: Map::new(),
@@ -121,7 +121,7 @@ impl PrimaryState {
     }
 
     /// Creates the state of an active, healthy PG that holds a lease.
-    pub fn created(copy: &PgCopy, others: &[u32], log: u32, lease: Nanos) -> Self {
+    pub(crate) fn created(copy: &PgCopy, others: &[u32], log: u32, lease: Nanos) -> Self {
         let infos = others.iter().map(|osd| (*osd, copy.info(log, 0))).collect();
         Self {
             step: PeeringState::Active,
@@ -134,23 +134,23 @@ impl PrimaryState {
     }
 
     /// Returns the unanswered requests in order, so that the next interval can retry them.
-    pub fn unanswered(self) -> Vec<(NodeId, Op)> {
+    pub(crate) fn unanswered(self) -> Vec<(NodeId, Op)> {
         let in_flight =
             self.writes.into_iter().map(|write| (write.client, Op { is_retry: true, ..write.op }));
         in_flight.chain(self.waiting_ops).collect()
     }
 
     /// Whether clients are served.
-    pub fn is_active(&self) -> bool {
+    pub(crate) fn is_active(&self) -> bool {
         self.step == PeeringState::Active
     }
 
-    pub fn has_peered(&self) -> bool {
+    pub(crate) fn has_peered(&self) -> bool {
         matches!(self.step, PeeringState::Active | PeeringState::Peered)
     }
 
     /// Whether this object is missing on a replica or is being copied.
-    pub fn is_degraded(&self, key: u64) -> bool {
+    pub(crate) fn is_degraded(&self, key: u64) -> bool {
         self.in_flight.contains_key(&key)
             || self.peer_missing.values().any(|missing| missing.contains_key(&key))
     }

@@ -7,7 +7,7 @@ use super::pg::{History, Info};
 
 /// The OSDs that peering has to query (`PriorSet`).
 #[derive(Default)]
-pub struct PriorSet {
+pub(crate) struct PriorSet {
     /// The running OSDs to query.
     pub probe: Set<u32>,
     /// Whether no OSD is up from some interval that may have accepted writes.

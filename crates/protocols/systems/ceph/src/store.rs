@@ -9,13 +9,13 @@ use super::map::Maps;
 use super::pg::{Entry, PgCopy, Version};
 
 #[derive(Clone, Debug, Default)]
-pub struct Disk {
+pub(crate) struct Disk {
     pub maps: Option<Maps>,
     pub groups: Map<u32, PgCopy>,
 }
 
 #[derive(Clone, Debug)]
-pub enum Write {
+pub(crate) enum Write {
     Maps(Maps),
     /// A whole placement group.
     Group(u32, Arc<PgCopy>),

@@ -22,7 +22,7 @@ use netsplit_parts::placement::modulo_moved_fraction;
 
 measures! {
     /// Cluster-wide metrics.
-    pub struct Measured {
+    pub(crate) struct Measured {
         /// Object replicas that are missing.
         degraded: gauge().in_chart("copies"),
         /// Object replicas that are stored outside their up set.

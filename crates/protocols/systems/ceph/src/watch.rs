@@ -14,7 +14,7 @@ use netsplit_parts::host::AsServer;
 
 /// Checks the invariants after each event, and reports each one at most once.
 #[derive(Clone, Debug, Default)]
-pub struct Watch {
+pub(crate) struct Watch {
     /// Each PG's latest acknowledged write, and the first epoch of that write's interval.
     last_acked: Map<u32, (Version, u32)>,
     has_reported_all_copies: bool,

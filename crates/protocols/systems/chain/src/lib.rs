@@ -35,11 +35,12 @@ use netsplit_sim::distribution::Distribution;
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
-pub use capabilities::{CAPABILITIES, VOCABULARY};
+use capabilities::{CAPABILITIES, VOCABULARY};
 pub use master::Master;
 pub use message::Chain;
 pub use server::Server;
-pub use state::{Disk, Membership, Plan, State};
+pub(crate) use state::Membership;
+pub use state::{Disk, Plan, State};
 pub use watch::Watch;
 
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
@@ -49,13 +50,19 @@ use netsplit_parts::elections::{DURABLE, LINEARIZABLE, LIVE};
 use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::host::{Envelope, Hosted, hosted_cluster};
 use netsplit_parts::node_roles::{CLIENT, SERVER};
-use netsplit_parts::record::{Algorithm, Invariant, Setup};
+use netsplit_parts::record::{Algorithm, Invariant, Setup, System};
 use netsplit_parts::{build_on_demand, choices, parameters, roles};
 
-pub static RECORDS: &[&Algorithm] = &[&CHAIN];
+/// Everything that this crate registers.
+pub const SYSTEM: System = System {
+    records: &[&CHAIN],
+    fault_model: &FAULT_MODEL,
+    capabilities: &CAPABILITIES,
+    vocabulary: &VOCABULARY,
+};
 
 /// The master shortens the chain around servers that have crashed.
-pub static FAULT_MODEL: FaultModel = FaultModel {
+static FAULT_MODEL: FaultModel = FaultModel {
     dependencies: &[
         Dependency::liveness(&["server"]).tolerating(|_, nodes| nodes - 1),
         Dependency::liveness(&["master"]),
@@ -90,7 +97,7 @@ pub static CHAIN: Algorithm = Algorithm {
 const MASTER: NodeRole = NodeRole { id: "master", prefix: "m", tier: 0, client: false };
 
 parameters! {
-    pub struct Config {
+    pub(crate) struct Config {
         reads: Reads = Reads::OPTION,
         heartbeat: Nanos = duration(100 * MILLISECOND, MILLISECOND, 60 * SECOND),
         patience: Nanos = duration(500 * MILLISECOND, MILLISECOND, 3600 * SECOND),
@@ -110,7 +117,7 @@ impl Config {
 
 choices! {
     /// Which servers answer reads.
-    pub enum Reads {
+    pub(crate) enum Reads {
         /// Only the tail.
         Tail = "tail",
         /// Every server (CRAQ).
@@ -119,7 +126,7 @@ choices! {
 }
 
 choices! {
-    pub enum PlantedBug {
+    pub(crate) enum PlantedBug {
         Nothing = "none",
         /// After a server is removed, its predecessor does not resend the writes that its successor missed.
         NoResend = "no_resend",

@@ -19,7 +19,7 @@ use netsplit_parts::host::Envelope;
 pub struct Master {
     pub(crate) config: Arc<Config>,
     /// The latest chain configuration. It is empty until the master starts.
-    pub plan: Arc<Plan>,
+    pub(crate) plan: Arc<Plan>,
     /// The latest configuration on disk. Only this one is announced to the servers.
     pub(crate) durable_plan: Arc<Plan>,
     /// When each server's last heartbeat arrived (elapsed ns).

@@ -15,23 +15,23 @@ use netsplit_parts::messages;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Alive {
     /// The epoch of the newest configuration that the server knows.
-    pub epoch: u64,
-    pub incarnation: u32,
+    pub(crate) epoch: u64,
+    pub(crate) incarnation: u32,
     /// Whether the server has the full state on disk.
-    pub has_full_state: bool,
+    pub(crate) has_full_state: bool,
     /// When the heartbeat was sent, by the server's clock (ns).
-    pub sent: Nanos,
+    pub(crate) sent: Nanos,
 }
 
 /// A server's position, which it reports to its predecessor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Resume {
     /// The epoch in which the two servers are neighbors.
-    pub epoch: u64,
+    pub(crate) epoch: u64,
     /// The number of the server's last write, or `None` if it has no state.
-    pub last: Option<u64>,
+    pub(crate) last: Option<u64>,
     /// The last write that is known to be committed.
-    pub clean: u64,
+    pub(crate) clean: u64,
 }
 
 messages! {

@@ -28,24 +28,24 @@ pub struct Server {
     pub(super) master: NodeId,
     incarnation: u32,
     /// The newest chain configuration that this server knows.
-    pub plan: Arc<Plan>,
+    pub(crate) plan: Arc<Plan>,
     /// The state with all writes applied, including uncommitted ones. `None` while the server is out of the
     /// chain or waiting for a snapshot.
-    pub state: Option<State>,
+    pub(crate) state: Option<State>,
     /// The epoch in which the server received `state`.
     pub(super) state_epoch: u64,
     /// Whether the full state is on disk, up to write `durable`.
-    pub has_full_state: bool,
+    pub(crate) has_full_state: bool,
     /// Whether every write outside `sent` is known to be committed, so that the server can answer reads.
     pub(super) can_read: bool,
     /// The writes after `clean`, in order.
     pub(super) sent: VecDeque<PendingWrite>,
     /// The last write that is known to have reached the tail.
-    pub clean: u64,
+    pub(crate) clean: u64,
     /// The last write that is synced to this server's disk.
-    pub durable: u64,
+    pub(crate) durable: u64,
     /// The last write that this server saw committed, and the digest of the history up to it.
-    pub committed: (u64, u64),
+    pub(crate) committed: (u64, u64),
     /// The last write that the successor has acknowledged as committed.
     pub(super) acked: u64,
     /// The last write in the snapshot for the successor. A snapshot does not say which clients are waiting,
@@ -54,7 +54,7 @@ pub struct Server {
     pub(super) link: Link,
     pub(super) waiting_reads: Vec<WaitingRead>,
     /// The number of version queries sent to the tail.
-    pub asked: u64,
+    pub(crate) asked: u64,
     /// When the read lease expires (elapsed ns).
     pub(super) lease_expiry: Nanos,
     /// Each sync carries the `(state epoch, write number)` that it makes durable.
@@ -96,7 +96,7 @@ impl Server {
     }
 
     /// The server's position in the chain, where 0 is the head.
-    pub fn position(&self) -> Option<usize> {
+    pub(crate) fn position(&self) -> Option<usize> {
         self.plan
             .members
             .iter()
@@ -104,7 +104,7 @@ impl Server {
     }
 
     /// Whether the server believes that it is the tail.
-    pub fn is_tail(&self) -> bool {
+    pub(crate) fn is_tail(&self) -> bool {
         self.position().is_some_and(|index| index + 1 == self.plan.members.len())
     }
 

@@ -13,23 +13,23 @@ use netsplit_parts::store::{Applied, Store};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Update {
     /// The sequence number, starting at 1.
-    pub number: u64,
-    pub request: Request,
+    pub(crate) number: u64,
+    pub(crate) request: Request,
 }
 
 /// The result of applying all writes up to `last` (the paper's `Hist`).
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct State {
-    pub store: Store,
+    pub(crate) store: Store,
     /// The sequence number of the last write.
-    pub last: u64,
+    pub(crate) last: u64,
     /// Digest of all writes, in order.
-    pub history: u64,
+    pub(crate) history: u64,
 }
 
 impl State {
     /// Applies a write, unless it is a duplicate.
-    pub fn apply(&mut self, update: &Update) -> Applied {
+    pub(crate) fn apply(&mut self, update: &Update) -> Applied {
         let (client, operation) = (update.request.client.0, &update.request.operation);
         let applied = self.store.apply(client, operation);
         if let Applied::Fresh(_) = applied {
@@ -50,7 +50,7 @@ impl Hash for State {
 
 /// A server's membership in the chain. A restarted server counts as a different member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Membership {
+pub(crate) struct Membership {
     pub node: NodeId,
     pub incarnation: u32,
     /// The epoch in which this incarnation became a member.
@@ -63,14 +63,14 @@ pub struct Membership {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Plan {
     /// Increases with every membership change.
-    pub epoch: u64,
+    pub(crate) epoch: u64,
     /// The members, head first.
-    pub members: Vec<Membership>,
+    pub(crate) members: Vec<Membership>,
 }
 
 impl Plan {
     /// The initial configuration, which contains all servers.
-    pub fn first(servers: &[NodeId]) -> Self {
+    pub(crate) fn first(servers: &[NodeId]) -> Self {
         let member =
             |node: &NodeId| Membership { node: *node, incarnation: 0, since: 1, has_full_state: true };
         Self { epoch: 1, members: servers.iter().map(member).collect() }
@@ -81,9 +81,9 @@ impl Plan {
 #[derive(Clone, Debug, Default)]
 pub struct Disk {
     /// A server's data.
-    pub state: State,
+    pub(crate) state: State,
     /// The master's latest configuration, if it has saved one.
-    pub plan: Option<Arc<Plan>>,
+    pub(crate) plan: Option<Arc<Plan>>,
 }
 
 #[derive(Clone, Debug)]

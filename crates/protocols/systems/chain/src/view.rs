@@ -12,7 +12,7 @@ use netsplit_parts::measures;
 use netsplit_parts::names;
 
 measures! {
-    pub struct Measured {
+    pub(crate) struct Measured {
         /// Servers in the chain.
         length: gauge(),
         /// The largest number of unacknowledged writes at any server.

@@ -21,7 +21,7 @@ pub(crate) const ACTIONS: &[ActionKind] = &[
 const KEY: ActionParam =
     ActionParam::new("key", "chord-key", ActionParamKind::Count((1 << identifiers::MAX_BITS) - 1));
 
-pub static CAPABILITIES: Capabilities = Capabilities {
+pub(crate) static CAPABILITIES: Capabilities = Capabilities {
     narrator: Some(narrator_on_demand!(NARRATOR)),
     key_settings: "nodes successors stabilize timeout",
     accepts_clients: false,
@@ -39,6 +39,6 @@ pub static CAPABILITIES: Capabilities = Capabilities {
 };
 
 /// The message ids of its nodes' states and facts.
-pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
+pub(crate) static VOCABULARY: Vocabulary = Vocabulary::EMPTY
     .with_states("role-chord-joining role-member")
     .with_facts("chord-predecessor chord-successors");

@@ -84,7 +84,7 @@ pub(crate) struct Directory {
 }
 
 impl Directory {
-    pub fn new(config: &Config, nodes: u32) -> Self {
+    pub(crate) fn new(config: &Config, nodes: u32) -> Self {
         let ids = assign(config, nodes);
         let mut addresses = Map::new();
         for (address, id) in (0..).zip(&ids) {
@@ -94,16 +94,16 @@ impl Directory {
     }
 
     /// The number of identifiers.
-    pub fn size(&self) -> u32 {
+    pub(crate) fn size(&self) -> u32 {
         1 << self.bits
     }
 
-    pub fn address(&self, id: Id) -> NodeId {
+    pub(crate) fn address(&self, id: Id) -> NodeId {
         NodeId(*self.addresses.get(&id).expect("pointers hold only the identifiers of nodes"))
     }
 
     /// Iterates over all nodes in the order of their identifiers.
-    pub fn in_order(&self) -> impl Iterator<Item = (Id, u32)> {
+    pub(crate) fn in_order(&self) -> impl Iterator<Item = (Id, u32)> {
         self.addresses.iter().map(|(id, address)| (*id, *address))
     }
 }

@@ -25,24 +25,30 @@ use std::rc::Rc;
 use netsplit_parts::declare::{count, duration};
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::node_roles::SERVER;
-use netsplit_parts::record::{Algorithm, Hues, SHARDING, Setup, Uses};
+use netsplit_parts::record::{Algorithm, Hues, SHARDING, Setup, System, Uses};
 use netsplit_parts::{build_on_demand, choices, parameters};
 use netsplit_sim::Cluster;
 use netsplit_sim::network::Transport;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::Text;
 
-pub use capabilities::{CAPABILITIES, VOCABULARY};
+use capabilities::{CAPABILITIES, VOCABULARY};
 use identifiers::{Directory, MAX_BITS, MIN_BITS, SPARES};
 use peer::Peer;
 
-pub static RECORDS: &[&Algorithm] = &[&CHORD];
+/// Everything that this crate registers.
+pub const SYSTEM: System = System {
+    records: &[&CHORD],
+    fault_model: &FAULT_MODEL,
+    capabilities: &CAPABILITIES,
+    vocabulary: &VOCABULARY,
+};
 
 /// Which crashes the ring survives depends on the successor lists at that moment, so the watch decides.
-pub static FAULT_MODEL: FaultModel =
+static FAULT_MODEL: FaultModel =
     FaultModel { timers: &["stabilize", "timeout"], reply_timeout: Some("timeout"), ..FaultModel::DEFAULT };
 
-pub static CHORD: Algorithm = Algorithm {
+static CHORD: Algorithm = Algorithm {
     id: "chord",
     semantics: 2,
     pattern: SHARDING,

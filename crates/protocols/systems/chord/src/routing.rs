@@ -15,12 +15,12 @@ pub(crate) struct Table {
 }
 
 impl Table {
-    pub fn empty(id: Id, bits: u32) -> Self {
+    pub(crate) fn empty(id: Id, bits: u32) -> Self {
         Self { id, predecessor: None, successors: Vec::new(), fingers: vec![None; bits as usize] }
     }
 
     /// Returns the correct table for a member of a sorted ring.
-    pub fn ideal(id: Id, ring: &[Id], bits: u32, successors: u32) -> Self {
+    pub(crate) fn ideal(id: Id, ring: &[Id], bits: u32, successors: u32) -> Self {
         let finger = |index| clockwise(ring, finger_start(id, index, bits)).next();
         Self {
             id,
@@ -31,7 +31,7 @@ impl Table {
     }
 
     /// Answers a question about a key.
-    pub fn refer(&self, key: Id) -> Referral {
+    pub(crate) fn refer(&self, key: Id) -> Referral {
         let precedes_key = |id: &Id| is_between(self.id, *id, key);
         let mut closer = Vec::new();
         if self.successors.first().is_some_and(precedes_key) {
@@ -74,12 +74,12 @@ pub(crate) struct Lookup {
 }
 
 impl Lookup {
-    pub fn new(key: Id, origin: Id, referral: Referral) -> Self {
+    pub(crate) fn new(key: Id, origin: Id, referral: Referral) -> Self {
         Self { key, hops: Vec::new(), referrals: vec![(origin, referral)] }
     }
 
     /// Chooses the best node that has not been tried. Returns `None` if the lookup has failed.
-    pub fn next_hop(&mut self) -> Option<Hop> {
+    pub(crate) fn next_hop(&mut self) -> Option<Hop> {
         let hop = self.referrals.iter().rev().find_map(|(referrer, referral)| {
             let untried = |targets: &[Id], is_final: bool| {
                 // The owner can be a node that has already answered, if it is the only one left.
@@ -94,25 +94,25 @@ impl Lookup {
     }
 
     /// Records the answer to the latest hop, or that there was none.
-    pub fn record(&mut self, answer: Option<Referral>) {
+    pub(crate) fn record(&mut self, answer: Option<Referral>) {
         let Some(hop) = self.hops.last_mut() else { return };
         hop.has_failed = answer.is_none();
         self.referrals.extend(answer.map(|referral| (hop.target, referral)));
     }
 
     /// Returns whether a hop goes to the best node that its referrer named.
-    pub fn is_first_choice(&self, hop: Hop) -> bool {
+    pub(crate) fn is_first_choice(&self, hop: Hop) -> bool {
         self.referrals
             .iter()
             .any(|(id, referral)| *id == hop.referrer && referral.closer.first() == Some(&hop.target))
     }
 
     /// The number of live nodes visited, up to the key's predecessor.
-    pub fn path_length(&self) -> u64 {
+    pub(crate) fn path_length(&self) -> u64 {
         self.referrals.len() as u64 - 1
     }
 
-    pub fn timeouts(&self) -> u64 {
+    pub(crate) fn timeouts(&self) -> u64 {
         self.hops.iter().filter(|hop| hop.has_failed).count() as u64
     }
 }

@@ -25,7 +25,7 @@ pub(crate) enum Defect {
 
 impl Defect {
     /// Returns the description, and the nodes that it names.
-    pub fn describe(self) -> (Text, Vec<Id>) {
+    pub(crate) fn describe(self) -> (Text, Vec<Id>) {
         let (message, nodes) = match self {
             Self::NoMembers => ("breach-chord-empty", vec![]),
             Self::Broken(node) => ("breach-chord-broken", vec![node]),
@@ -48,13 +48,13 @@ pub(crate) struct Survey<'a> {
 }
 
 impl<'a> Survey<'a> {
-    pub fn new(peers: &'a [Peer], up: &[bool]) -> Self {
+    pub(crate) fn new(peers: &'a [Peer], up: &[bool]) -> Self {
         let running = peers[0].directory.in_order().map(|(_, node)| node as usize).filter(|node| up[*node]);
         let members = running.map(|node| &peers[node]).filter(|peer| peer.is_member());
         Self::of_tables(members.map(|peer| &peer.table).collect(), peers[0].config.successors as usize)
     }
 
-    pub fn of_tables(tables: Vec<&'a Table>, list_length: usize) -> Self {
+    pub(crate) fn of_tables(tables: Vec<&'a Table>, list_length: usize) -> Self {
         let ids = tables.iter().map(|table| table.id).collect();
         let survey = Self { ids, tables, rings: Vec::new(), list_length };
         Self { rings: survey.find_rings(), ..survey }
@@ -64,12 +64,12 @@ impl<'a> Survey<'a> {
         self.ids.binary_search(&id).ok()
     }
 
-    pub fn is_member(&self, id: Id) -> bool {
+    pub(crate) fn is_member(&self, id: Id) -> bool {
         self.index(id).is_some()
     }
 
     /// The first live node in a successor list.
-    pub fn best_successor(&self, table: &Table) -> Option<Id> {
+    pub(crate) fn best_successor(&self, table: &Table) -> Option<Id> {
         table.successors.iter().copied().find(|id| self.is_member(*id))
     }
 
@@ -89,11 +89,11 @@ impl<'a> Survey<'a> {
     }
 
     /// The members without a live successor.
-    pub fn stranded(&self) -> impl Iterator<Item = Id> {
+    pub(crate) fn stranded(&self) -> impl Iterator<Item = Id> {
         self.tables.iter().filter(|table| self.best_successor(table).is_none()).map(|table| table.id)
     }
 
-    pub fn defect(&self) -> Option<Defect> {
+    pub(crate) fn defect(&self) -> Option<Defect> {
         match (&self.rings[..], self.stranded().next()) {
             ([], None) => Some(Defect::NoMembers),
             ([], Some(node)) => Some(Defect::Broken(node)),
@@ -108,7 +108,7 @@ impl<'a> Survey<'a> {
     }
 
     /// The number of members that no successor list skips.
-    pub fn principals(&self) -> u32 {
+    pub(crate) fn principals(&self) -> u32 {
         let mut is_skipped = vec![false; self.ids.len()];
         for table in &self.tables {
             for (from, to) in [&table.id].into_iter().chain(&table.successors).zip(&table.successors) {
@@ -123,23 +123,23 @@ impl<'a> Survey<'a> {
     }
 
     /// The member before an identifier.
-    pub fn predecessor(&self, id: Id) -> Option<Id> {
+    pub(crate) fn predecessor(&self, id: Id) -> Option<Id> {
         self.ids[..self.ids.partition_point(|other| *other < id)].last().or(self.ids.last()).copied()
     }
 
-    pub fn has_correct_list(&self, table: &Table) -> bool {
+    pub(crate) fn has_correct_list(&self, table: &Table) -> bool {
         clockwise(&self.ids, table.id + 1).take(self.list_length).eq(table.successors.iter().copied())
     }
 
     /// The members whose successor list or predecessor is not correct.
-    pub fn outdated(&self) -> impl Iterator<Item = Id> {
+    pub(crate) fn outdated(&self) -> impl Iterator<Item = Id> {
         let is_correct =
             |table: &Table| self.has_correct_list(table) && table.predecessor == self.predecessor(table.id);
         self.tables.iter().filter(move |table| !is_correct(table)).map(|table| table.id)
     }
 
     /// The key's true owner, if a lookup that returned `answer` has passed over it.
-    pub fn missed_owner(&self, key: Id, answer: Id) -> Option<Id> {
+    pub(crate) fn missed_owner(&self, key: Id, answer: Id) -> Option<Id> {
         clockwise(&self.ids, key).next().filter(|owner| owner.wrapping_sub(key) < answer.wrapping_sub(key))
     }
 }

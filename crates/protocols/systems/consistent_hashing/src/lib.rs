@@ -37,8 +37,8 @@ use netsplit_sim::distribution::Distribution;
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
-pub use capabilities::{CAPABILITIES, VOCABULARY};
-pub use message::Move;
+use capabilities::{CAPABILITIES, VOCABULARY};
+use message::Move;
 pub use server::Shard;
 
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
@@ -46,14 +46,20 @@ use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
 use netsplit_parts::declare::{concat_kinds, count, duration, switch};
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Hosted, hosted_cluster};
-use netsplit_parts::record::{Algorithm, Hues, Invariant, SHARDING, Setup, Start};
+use netsplit_parts::record::{Algorithm, Hues, Invariant, SHARDING, Setup, Start, System};
 use netsplit_parts::{build_on_demand, choices, parameters};
 use ownership::Rings;
 
-pub static RECORDS: &[&Algorithm] = &[&CONSISTENT_HASHING];
+/// Everything that this crate registers.
+pub const SYSTEM: System = System {
+    records: &[&CONSISTENT_HASHING],
+    fault_model: &FAULT_MODEL,
+    capabilities: &CAPABILITIES,
+    vocabulary: &VOCABULARY,
+};
 
 /// Every promise depends on every server.
-pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT;
+static FAULT_MODEL: FaultModel = FaultModel::DEFAULT;
 
 pub static CONSISTENT_HASHING: Algorithm = Algorithm {
     id: "consistent_hashing",
@@ -98,7 +104,7 @@ pub static CONSISTENT_HASHING: Algorithm = Algorithm {
 };
 
 parameters! {
-    pub struct Config {
+    pub(crate) struct Config {
         virtual_nodes: u64 = count(8, 1, 256),
         stock: u64 = count(2_000, 0, 100_000),
         batch: u64 = count(20, 1, 10_000),
@@ -111,7 +117,7 @@ parameters! {
 }
 
 choices! {
-    pub enum PlantedBug {
+    pub(crate) enum PlantedBug {
         Nothing = "none",
         /// The joiner serves keys as soon as it has copied them, before the old owner has stopped.
         Early = "early",

@@ -17,7 +17,7 @@ use netsplit_parts::measures;
 use netsplit_parts::names;
 
 measures! {
-    pub struct Measured {
+    pub(crate) struct Measured {
         /// The number of keys copied to new owners.
         keys_moved: gauge(),
         /// The share of preloaded keys that had to move.

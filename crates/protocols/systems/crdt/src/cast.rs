@@ -22,7 +22,7 @@ struct Link {
 
 /// The volatile state of the broadcast.
 #[derive(Clone, Debug, Default)]
-pub struct Broadcast {
+pub(crate) struct Broadcast {
     links: [Link; SITES],
     /// Received updates whose dependencies are missing.
     buffered: Vec<Arc<Update>>,
@@ -34,18 +34,18 @@ pub struct Broadcast {
 
 impl Broadcast {
     /// Creates the state after a restart, with `update_count` local updates on disk.
-    pub fn after_restart(update_count: u64) -> Self {
+    pub(crate) fn after_restart(update_count: u64) -> Self {
         Self { last_durable: update_count, ..Self::default() }
     }
 
     /// Marks the local updates up to `number` as durable.
-    pub fn mark_durable(&mut self, number: u64) {
+    pub(crate) fn mark_durable(&mut self, number: u64) {
         self.last_durable = number.max(self.last_durable);
     }
 
     /// Returns the next batch for a site, and marks it as sent.
     #[must_use]
-    pub fn next_batch(&mut self, site: u32, local_updates: &[Arc<Update>]) -> Arc<[Arc<Update>]> {
+    pub(crate) fn next_batch(&mut self, site: u32, local_updates: &[Arc<Update>]) -> Arc<[Arc<Update>]> {
         let link = &mut self.links[site as usize];
         let unsent = local_updates
             .iter()
@@ -56,7 +56,7 @@ impl Broadcast {
     }
 
     /// Schedules the retransmission of updates that have been unacknowledged for a full interval.
-    pub fn schedule_retransmission(&mut self) {
+    pub(crate) fn schedule_retransmission(&mut self) {
         for link in &mut self.links {
             if link.acked < link.sent_at_last_tick {
                 link.sent = link.acked;
@@ -66,7 +66,7 @@ impl Broadcast {
     }
 
     /// Records that a site has acknowledged up to `number`. `peers` lists all peers.
-    pub fn record_ack(&mut self, site: u32, number: u64, peers: impl Iterator<Item = u32>) {
+    pub(crate) fn record_ack(&mut self, site: u32, number: u64, peers: impl Iterator<Item = u32>) {
         let link = &mut self.links[site as usize];
         link.acked = number.max(link.acked);
         link.sent = link.sent.max(link.acked);
@@ -74,29 +74,29 @@ impl Broadcast {
     }
 
     /// The last local update that a site has acknowledged.
-    pub fn acked_by(&self, site: u32) -> u64 {
+    pub(crate) fn acked_by(&self, site: u32) -> u64 {
         self.links[site as usize].acked
     }
 
     /// The last local update that all peers have acknowledged.
-    pub fn acked_by_all(&self) -> u64 {
+    pub(crate) fn acked_by_all(&self) -> u64 {
         self.acked_by_all
     }
 
     /// Buffers an update that has not been applied yet.
-    pub fn buffer(&mut self, update: &Arc<Update>) {
+    pub(crate) fn buffer(&mut self, update: &Arc<Update>) {
         if !self.buffered.iter().any(|buffered| buffered.dot == update.dot) {
             self.buffered.push(Arc::clone(update));
         }
     }
 
     /// Removes and returns a buffered update whose dependencies are all in `seen`.
-    pub fn pop_deliverable(&mut self, seen: &Vector) -> Option<Arc<Update>> {
+    pub(crate) fn pop_deliverable(&mut self, seen: &Vector) -> Option<Arc<Update>> {
         let index = self.buffered.iter().position(|update| update.is_deliverable_after(seen))?;
         Some(self.buffered.remove(index))
     }
 
-    pub fn buffered(&self) -> &[Arc<Update>] {
+    pub(crate) fn buffered(&self) -> &[Arc<Update>] {
         &self.buffered
     }
 }

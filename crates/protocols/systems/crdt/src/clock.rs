@@ -3,7 +3,7 @@
 use netsplit_sim::small::Set;
 
 /// The maximum number of sites.
-pub const SITES: usize = 6;
+pub(crate) const SITES: usize = 6;
 
 /// A version vector: the number of consecutive updates seen from each site.
 pub type Vector = [u64; SITES];
@@ -11,7 +11,7 @@ pub type Vector = [u64; SITES];
 /// The unique identifier of an update. Dots are totally ordered like Roh's S4Vector, by the sum of the
 /// version vector and then by site. This order is consistent with causality.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Dot {
+pub(crate) struct Dot {
     /// The number of updates that its site had seen, including this one.
     pub sum: u64,
     pub site: u32,
@@ -21,17 +21,17 @@ pub struct Dot {
 
 impl Dot {
     /// The dot for the next update of a site with the version vector `seen`.
-    pub fn next(site: u32, seen: &Vector) -> Self {
+    pub(crate) fn next(site: u32, seen: &Vector) -> Self {
         Self { sum: seen.iter().sum::<u64>() + 1, site, number: seen[site as usize] + 1 }
     }
 
     /// Whether the version vector includes this update.
-    pub fn is_in(&self, seen: &Vector) -> bool {
+    pub(crate) fn is_in(&self, seen: &Vector) -> bool {
         self.number <= seen[self.site as usize]
     }
 
     /// An integer sort key with the same order as the dots.
-    pub fn place(&self) -> u64 {
+    pub(crate) fn place(&self) -> u64 {
         netsplit_sim::small::sort_key([self.sum as u32, self.site])
     }
 }
@@ -52,12 +52,12 @@ impl Context {
     }
 
     /// Whether the context includes an update.
-    pub fn has(&self, dot: &Dot) -> bool {
+    pub(crate) fn has(&self, dot: &Dot) -> bool {
         dot.is_in(&self.vector) || self.dot_cloud.contains(&(dot.site, dot.number))
     }
 
     /// Whether this context is a superset of `other`.
-    pub fn covers(&self, other: &Self) -> bool {
+    pub(crate) fn covers(&self, other: &Self) -> bool {
         let has = |site: u32, number: u64| {
             number <= self.vector[site as usize] || self.dot_cloud.contains(&(site, number))
         };
@@ -67,7 +67,7 @@ impl Context {
         }) && other.dot_cloud.keys().all(|(site, number)| has(*site, *number))
     }
 
-    pub fn add(&mut self, dot: &Dot) {
+    pub(crate) fn add(&mut self, dot: &Dot) {
         if !self.has(dot) {
             self.dot_cloud.add((dot.site, dot.number));
             self.compact();
@@ -75,7 +75,7 @@ impl Context {
     }
 
     /// Merges `other` into this context, and returns whether it added any updates.
-    pub fn join(&mut self, other: &Self) -> bool {
+    pub(crate) fn join(&mut self, other: &Self) -> bool {
         let mut has_new_updates = false;
         for (site, (our_count, their_count)) in (0u32..).zip(self.vector.iter_mut().zip(other.vector)) {
             has_new_updates |=
@@ -105,7 +105,7 @@ impl Context {
     }
 
     /// The number of dots beyond the vector.
-    pub fn dot_cloud_len(&self) -> usize {
+    pub(crate) fn dot_cloud_len(&self) -> usize {
         self.dot_cloud.len()
     }
 }

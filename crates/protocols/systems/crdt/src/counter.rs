@@ -13,7 +13,7 @@ fn to_signed(sum: u64) -> i64 {
 
 impl Counter {
     /// One site's net contribution.
-    pub fn of(&self, site: u32) -> i64 {
+    pub(crate) fn of(&self, site: u32) -> i64 {
         let (increments, decrements) = self.0[site as usize];
         to_signed(increments).saturating_sub(to_signed(decrements))
     }
@@ -23,12 +23,12 @@ impl Counter {
         self.0[site as usize]
     }
 
-    pub fn value(&self) -> i64 {
+    pub(crate) fn value(&self) -> i64 {
         (0..SITES as u32).fold(0, |sum, site| sum.saturating_add(self.of(site)))
     }
 
     /// Adds a positive or negative amount at a site.
-    pub fn add(&mut self, site: u32, amount: i64) {
+    pub(crate) fn add(&mut self, site: u32, amount: i64) {
         let (increments, decrements) = &mut self.0[site as usize];
         let total = if amount < 0 { decrements } else { increments };
         *total = total.saturating_add(amount.unsigned_abs());
@@ -36,7 +36,7 @@ impl Counter {
 
     /// The delta for adding `amount`: only this site's new totals.
     #[must_use]
-    pub fn delta(&self, site: u32, amount: i64) -> Self {
+    pub(crate) fn delta(&self, site: u32, amount: i64) -> Self {
         let mut delta = Self::default();
         delta.0[site as usize] = self.0[site as usize];
         delta.add(site, amount);
@@ -44,7 +44,7 @@ impl Counter {
     }
 
     /// Merges by taking the maximum of each total. Totals only grow, so the larger one includes the smaller.
-    pub fn join(&mut self, other: &Self, bug: PlantedBug) {
+    pub(crate) fn join(&mut self, other: &Self, bug: PlantedBug) {
         let joined = |ours: u64, theirs: u64| match bug {
             PlantedBug::Adds => ours.saturating_add(theirs),
             _ => ours.max(theirs),

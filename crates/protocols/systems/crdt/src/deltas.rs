@@ -12,7 +12,7 @@ use super::state::State;
 
 /// The buffered deltas and each peer's acknowledgment.
 #[derive(Clone, Debug, Default)]
-pub struct Deltas {
+pub(crate) struct Deltas {
     /// The sequence number of the first buffered delta.
     first: u64,
     buffer: Vec<Arc<State>>,
@@ -22,31 +22,36 @@ pub struct Deltas {
 
 impl Deltas {
     /// Creates an empty buffer after a restart. The next delta has the number `count`.
-    pub fn after_restart(count: u64) -> Self {
+    pub(crate) fn after_restart(count: u64) -> Self {
         Self { first: count, ..Self::default() }
     }
 
-    pub fn push(&mut self, delta: Arc<State>) {
+    pub(crate) fn push(&mut self, delta: Arc<State>) {
         self.buffer.push(delta);
     }
 
-    pub fn len(&self) -> usize {
+    pub(crate) fn len(&self) -> usize {
         self.buffer.len()
     }
 
     /// The first delta that a site has not acknowledged.
-    pub fn acked_by(&self, site: u32) -> u64 {
+    pub(crate) fn acked_by(&self, site: u32) -> u64 {
         self.acks[site as usize]
     }
 
     /// Records that a site has all deltas before `number`.
-    pub fn ack(&mut self, site: u32, number: u64) {
+    pub(crate) fn ack(&mut self, site: u32, number: u64) {
         let acked = &mut self.acks[site as usize];
         *acked = number.max(*acked);
     }
 
     /// The joined deltas or full state that a site needs, or `None` if it is up to date.
-    pub fn missing_deltas(&self, site: u32, durable: &DurableState, rules: Rules) -> Option<Arc<State>> {
+    pub(crate) fn missing_deltas(
+        &self,
+        site: u32,
+        durable: &DurableState,
+        rules: Rules,
+    ) -> Option<Arc<State>> {
         let from = self.acks[site as usize];
         if from >= durable.count {
             return None;
@@ -63,7 +68,7 @@ impl Deltas {
     }
 
     /// Discards the deltas that all these sites have acknowledged.
-    pub fn trim(&mut self, peers: impl Iterator<Item = u32>) {
+    pub(crate) fn trim(&mut self, peers: impl Iterator<Item = u32>) {
         let acked_by_all = peers.map(|site| self.acks[site as usize]).min().unwrap_or(0);
         let discarded = acked_by_all.saturating_sub(self.first).min(self.buffer.len() as u64);
         self.buffer.drain(..discarded as usize);

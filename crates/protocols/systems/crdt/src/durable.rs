@@ -14,9 +14,9 @@ pub struct DurableState {
     /// The replicated data.
     pub state: Arc<State>,
     /// The number of updates and deltas applied, which is also the number of the next delta.
-    pub count: u64,
+    pub(crate) count: u64,
     /// Local updates that some peer may lack, in operation-based mode.
-    pub unacked_updates: Vec<Arc<Update>>,
+    pub(crate) unacked_updates: Vec<Arc<Update>>,
 }
 
 #[derive(Clone, Debug)]
@@ -31,7 +31,7 @@ pub enum Write {
 
 impl DurableState {
     /// Applies a write and appends the affected keys to `changed`. Returns whether it contained new updates.
-    pub fn execute(&mut self, write: &Write, changed: &mut Vec<u64>) -> bool {
+    pub(crate) fn execute(&mut self, write: &Write, changed: &mut Vec<u64>) -> bool {
         match write {
             Write::Apply(rules, update, keep_until_acked) => {
                 let has_new_updates = !self.state.seen.has(&update.dot);

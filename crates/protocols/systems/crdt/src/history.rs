@@ -42,7 +42,7 @@ pub(crate) struct History {
 
 impl History {
     /// Records the state after a change, unless it has several objects.
-    pub fn record(&mut self, state: &State, source: Source, at: Nanos) {
+    pub(crate) fn record(&mut self, state: &State, source: Source, at: Nanos) {
         let mut objects = state.objects.values();
         let (Some(object), None) = (objects.next(), objects.next()) else {
             return self.revisions.clear();
@@ -55,13 +55,13 @@ impl History {
     }
 
     /// Converts the history to true time, given the time at which the replica started.
-    pub fn in_true_time(&self, started: Nanos) -> Self {
+    pub(crate) fn in_true_time(&self, started: Nanos) -> Self {
         let shift = |revision: &Revision| Revision { at: started + revision.at, ..revision.clone() };
         Self { revisions: self.revisions.iter().map(shift).collect() }
     }
 
     /// Returns the time from which the history is complete, given the replica's current state.
-    pub fn known_since(&self, state: &State) -> Nanos {
+    pub(crate) fn known_since(&self, state: &State) -> Nanos {
         match self.revisions.front() {
             Some(first) if first.source == Source::Disk || self.revisions.len() == CAPACITY => first.at,
             // A crash has erased the history.
@@ -71,7 +71,7 @@ impl History {
     }
 
     /// Returns the object as it was at this time.
-    pub fn object_at(&self, time: Nanos) -> Option<&Object> {
+    pub(crate) fn object_at(&self, time: Nanos) -> Option<&Object> {
         self.revisions.iter().rfind(|revision| revision.at <= time).map(|revision| &*revision.object)
     }
 }

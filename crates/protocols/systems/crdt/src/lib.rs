@@ -48,10 +48,11 @@ use netsplit_sim::network::Transport;
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::MILLISECOND;
 
-pub use capabilities::{CAPABILITIES, VOCABULARY};
+use capabilities::{CAPABILITIES, VOCABULARY};
 pub use message::Gossip;
 pub use replica::Replica;
-pub use settings::{Config, Kind, PlantedBug, ReplicationMode, Rules};
+pub(crate) use settings::{Config, ReplicationMode};
+pub use settings::{Kind, Rules};
 pub use value::Value;
 
 use netsplit_parts::build_on_demand;
@@ -61,13 +62,19 @@ use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::operations::{Model, Object, ReplicatedType};
 use netsplit_parts::record::{
-    Algorithm, EVENTUAL_CONSISTENCY, Hues, Invariant, REPLICATION, Setup, Start, Uses,
+    Algorithm, EVENTUAL_CONSISTENCY, Hues, Invariant, REPLICATION, Setup, Start, System, Uses,
 };
 
-pub static RECORDS: &[&Algorithm] = &[&TEXT, &COUNTER, &SET, &REGISTER];
+/// Everything that this crate registers.
+pub const SYSTEM: System = System {
+    records: &[&TEXT, &COUNTER, &SET, &REGISTER],
+    fault_model: &FAULT_MODEL,
+    capabilities: &CAPABILITIES,
+    vocabulary: &VOCABULARY,
+};
 
 /// Every promise depends on every server.
-pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT;
+static FAULT_MODEL: FaultModel = FaultModel::DEFAULT;
 
 const fn replicated_object(data: ReplicatedType, functions: &'static [(Function, u32)]) -> Object {
     Object { model: Model::Replicated(data), functions, promise: "linearizable", is_background: false }
@@ -116,7 +123,7 @@ const START: Start = Start {
     params: &[Start::SLOW_CLIENTS, Start::HALF_SPEED, CLOSED_LOOP, ONE_KEY, ONLY_UPDATES, SHORT_INTERVAL],
 };
 
-pub static TEXT: Algorithm = Algorithm {
+static TEXT: Algorithm = Algorithm {
     id: "crdt_text",
     params: settings::TEXT,
     operations: &[replicated_object(
@@ -152,7 +159,7 @@ pub static COUNTER: Algorithm = Algorithm {
     ..REPLICAS
 };
 
-pub static SET: Algorithm = Algorithm {
+static SET: Algorithm = Algorithm {
     id: "crdt_set",
     params: settings::SET,
     operations: &[replicated_object(
@@ -163,7 +170,7 @@ pub static SET: Algorithm = Algorithm {
     ..REPLICAS
 };
 
-pub static REGISTER: Algorithm = Algorithm {
+static REGISTER: Algorithm = Algorithm {
     id: "crdt_register",
     params: settings::REGISTER,
     operations: &[Object::REGISTERS, replicated_object(ReplicatedType::Register, &[(Function::Poll, 0)])],

@@ -19,7 +19,7 @@ pub enum Plain {
 
 impl Plain {
     /// Creates the initial value of a type.
-    pub fn new(kind: Kind) -> Self {
+    pub(crate) fn new(kind: Kind) -> Self {
         match kind {
             Kind::Arrival => Self::One(None),
             Kind::PlainSet => Self::Elements(Set::new()),
@@ -29,7 +29,7 @@ impl Plain {
     }
 
     /// Applies an update as is, without accounting for concurrent updates.
-    pub fn apply(&mut self, update: &Update) {
+    pub(crate) fn apply(&mut self, update: &Update) {
         match (self, &update.effect) {
             (Self::Number(sum), Effect::Add(amount)) => *sum = sum.saturating_add(*amount),
             (Self::One(value), Effect::Put(new, _)) => *value = Some(*new),
@@ -46,7 +46,7 @@ impl Plain {
     }
 
     /// Merges two values naively.
-    pub fn join(&mut self, other: &Self, kind: Kind) {
+    pub(crate) fn join(&mut self, other: &Self, kind: Kind) {
         match (self, other) {
             (Self::Number(ours), Self::Number(theirs)) if kind == Kind::Added => {
                 // Repeated merges grow exponentially and soon overflow.

@@ -49,7 +49,7 @@ enum AfterSync {
 
 /// The effects of the latest event, for the invariant checks.
 #[derive(Clone, Debug, Default)]
-pub struct EventEffects {
+pub(crate) struct EventEffects {
     /// The updates created for clients.
     pub created: Vec<Arc<Update>>,
     pub changed: Vec<u64>,
@@ -62,7 +62,7 @@ pub struct EventEffects {
 pub struct Replica {
     pub(super) config: Arc<Config>,
     /// The data type and planted bug.
-    pub rules: Rules,
+    pub(crate) rules: Rules,
     /// Whether the replica rejects decrements that exceed its local value.
     pub(super) checks_decrements: bool,
     pub(super) me: u32,
@@ -76,8 +76,8 @@ pub struct Replica {
     /// The bytes sent to peers since the last restart.
     pub(super) sent: u64,
     /// The last local update acknowledged to a client.
-    pub acknowledged: u64,
-    pub latest_event: EventEffects,
+    pub(crate) acknowledged: u64,
+    pub(crate) latest_event: EventEffects,
     pub(super) history: DisplayOnly<History>,
     /// The size of the latest message that carried a state, a delta or operations.
     pub(super) last_message_bytes: DisplayOnly<u32>,

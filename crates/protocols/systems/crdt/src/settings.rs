@@ -10,7 +10,7 @@ use netsplit_parts::{choices, parameters};
 
 parameters! {
     /// The replica settings that all data types share.
-    pub struct Config {
+    pub(crate) struct Config {
         by: ReplicationMode = ReplicationMode::OPTION,
         interval: Nanos = duration(500 * MILLISECOND, MILLISECOND, 3600 * SECOND),
         sync: Distribution = SYNC_TIME,
@@ -20,7 +20,7 @@ parameters! {
 
 choices! {
     /// How updates reach the other replicas.
-    pub enum ReplicationMode {
+    pub(crate) enum ReplicationMode {
         /// Each replica periodically sends its full state to a random peer.
         State = "state",
         /// Each replica sends the deltas that a peer has not acknowledged.
@@ -59,7 +59,7 @@ choices! {
 }
 
 choices! {
-    pub enum PlantedBug {
+    pub(crate) enum PlantedBug {
         Nothing = "none",
         /// A merge adds the per-site counts instead of taking the maximum.
         Adds = "adds",
@@ -76,7 +76,7 @@ choices! {
 
 /// The abstract data type that clients see.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Data {
+pub(crate) enum Data {
     Counter,
     Register,
     Set,
@@ -85,7 +85,7 @@ pub enum Data {
 
 impl Kind {
     /// The abstract data type that this type implements.
-    pub const fn data(self) -> Data {
+    pub(crate) const fn data(self) -> Data {
         match self {
             Self::PnCounter | Self::GCounter | Self::Largest | Self::Added => Data::Counter,
             Self::LastWriter | Self::MultiValue | Self::Arrival => Data::Register,
@@ -103,20 +103,20 @@ impl Kind {
 /// The settings that determine how states are merged and updates applied.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Rules {
-    pub kind: Kind,
+    pub(crate) kind: Kind,
     /// The planted bug, if any.
-    pub broken: PlantedBug,
+    pub(crate) broken: PlantedBug,
 }
 
 impl Rules {
-    pub fn of(settings: &Settings) -> Self {
+    pub(crate) fn of(settings: &Settings) -> Self {
         let kind = settings.get("type").and_then(Kind::read).unwrap_or(Kind::PnCounter);
         let bug = settings.get("broken").and_then(PlantedBug::read).unwrap_or(PlantedBug::Nothing);
         Self { kind, broken: bug }
     }
 
     /// Whether merging a state with no new updates is guaranteed to be a no-op.
-    pub fn is_sound(self) -> bool {
+    pub(crate) fn is_sound(self) -> bool {
         !self.kind.is_plain() && self.broken == PlantedBug::Nothing
     }
 }
@@ -134,10 +134,10 @@ const fn table(kind: Parameter<Kind>, bug: Parameter<PlantedBug>) -> [Param; SHA
 }
 
 /// Parameters of counters. With `check`, a site rejects decrements that exceed its local value.
-pub const COUNTER: &[Param] = &concat::<Param, { SHARED_PARAM_COUNT + 1 }>(&[
+pub(crate) const COUNTER: &[Param] = &concat::<Param, { SHARED_PARAM_COUNT + 1 }>(&[
     &table(COUNTERS, choice(&[("none", ""), ("adds", ""), ("twice", "")])),
     &[switch(false).param("check")],
 ]);
-pub const REGISTER: &[Param] = &table(REGISTERS, choice(&[("none", ""), ("one_value", "")]));
-pub const SET: &[Param] = &table(SETS, choice(&[("none", ""), ("no_context", "")]));
-pub const TEXT: &[Param] = &table(TEXTS, choice(&[("none", ""), ("no_order", "")]));
+pub(crate) const REGISTER: &[Param] = &table(REGISTERS, choice(&[("none", ""), ("one_value", "")]));
+pub(crate) const SET: &[Param] = &table(SETS, choice(&[("none", ""), ("no_context", "")]));
+pub(crate) const TEXT: &[Param] = &table(TEXTS, choice(&[("none", ""), ("no_order", "")]));

@@ -9,7 +9,7 @@ use super::update::{Effect, Update};
 use super::value::Value;
 
 /// The expected value after these updates to one object, or `None` if the type has no specification.
-pub fn value(kind: Kind, updates: &[&Update]) -> Option<Value> {
+pub(crate) fn value(kind: Kind, updates: &[&Update]) -> Option<Value> {
     Some(match kind.data() {
         Data::Counter => Value::Number(updates.iter().fold(0, |sum: i64, update| match update.effect {
             Effect::Add(amount) => sum.saturating_add(amount),

@@ -23,7 +23,7 @@ pub enum Object {
 }
 
 impl Object {
-    pub fn new(kind: Kind) -> Self {
+    fn new(kind: Kind) -> Self {
         match kind.data() {
             _ if kind.is_plain() => Self::Plain(Plain::new(kind)),
             Data::Counter => Self::Counter(Counter::default()),
@@ -33,7 +33,7 @@ impl Object {
     }
 
     /// The value that clients see.
-    pub fn value(&self, kind: Kind) -> Value {
+    pub(crate) fn value(&self, kind: Kind) -> Value {
         match self {
             Self::Counter(counter) => Value::Number(counter.value()),
             Self::Tagged(tagged) if kind.data() == Data::Set => Value::Elements(tagged.values()),
@@ -50,7 +50,7 @@ impl Object {
 
     /// Turns a client's edit into an effect (the prepare phase). Returns `None` if there is nothing to
     /// remove.
-    pub fn prepare(&self, edit: Edit, kind: Kind) -> Option<Effect> {
+    fn prepare(&self, edit: Edit, kind: Kind) -> Option<Effect> {
         Some(match (self, edit) {
             (_, Edit::Add(amount)) => Effect::Add(amount),
             // A write replaces all values of a register, but only the same element of a set.
@@ -153,7 +153,7 @@ impl Object {
         *self != before
     }
 
-    pub fn bytes(&self) -> usize {
+    fn bytes(&self) -> usize {
         match self {
             Self::Counter(_) => 16 * SITES,
             Self::Tagged(elements) => 24 * elements.iter().count(),
@@ -176,12 +176,12 @@ pub struct State {
 
 impl State {
     /// The value that clients see for a key.
-    pub fn value(&self, key: u64, kind: Kind) -> Value {
+    pub(crate) fn value(&self, key: u64, kind: Kind) -> Value {
         self.objects.get(&key).map_or_else(|| Object::new(kind).value(kind), |object| object.value(kind))
     }
 
     /// Whether clients see the same value for a key in both states.
-    pub fn agrees_with(&self, other: &Self, key: u64, kind: Kind) -> bool {
+    pub(crate) fn agrees_with(&self, other: &Self, key: u64, kind: Kind) -> bool {
         match (self.objects.get(&key), other.objects.get(&key)) {
             (Some(Object::Text(ours)), Some(Object::Text(theirs))) => ours.reads_like(theirs),
             _ => self.value(key, kind) == other.value(key, kind),
@@ -189,7 +189,7 @@ impl State {
     }
 
     /// Turns a client's edit into an update. Returns `None` if there is nothing to remove.
-    pub fn prepare(&self, site: u32, key: u64, edit: Edit, kind: Kind) -> Option<Update> {
+    pub(crate) fn prepare(&self, site: u32, key: u64, edit: Edit, kind: Kind) -> Option<Update> {
         let empty = Object::new(kind);
         let effect = self.objects.get(&key).unwrap_or(&empty).prepare(edit, kind)?;
         let after = *self.seen.vector();
@@ -197,14 +197,14 @@ impl State {
     }
 
     /// Applies an update as an operation.
-    pub fn apply(&mut self, update: &Update, rules: Rules) {
+    pub(crate) fn apply(&mut self, update: &Update, rules: Rules) {
         self.objects.get_or_insert_with(update.key, || Object::new(rules.kind)).apply(update, rules);
         self.seen.add(&update.dot);
     }
 
     /// The delta for an update. Joining it into this state is equivalent to [`State::apply`].
     #[must_use]
-    pub fn delta(&self, update: &Update, kind: Kind) -> Self {
+    pub(crate) fn delta(&self, update: &Update, kind: Kind) -> Self {
         let mut seen = Context::default();
         seen.add(&update.dot);
         if let Effect::Put(_, removed_dots) | Effect::Take(_, removed_dots) = &update.effect {
@@ -216,7 +216,7 @@ impl State {
     }
 
     /// Merges `other` and appends the changed keys to `changed`. Returns whether it contained new updates.
-    pub fn join(&mut self, other: &Self, rules: Rules, changed: &mut Vec<u64>) -> bool {
+    pub(crate) fn join(&mut self, other: &Self, rules: Rules, changed: &mut Vec<u64>) -> bool {
         for (key, theirs) in other.objects.iter() {
             let ours = self.objects.get_or_insert_with(*key, || Object::new(rules.kind));
             let has_changed = ours.join(&self.seen, theirs, &other.seen, rules);
@@ -227,7 +227,7 @@ impl State {
         self.seen.join(&other.seen)
     }
 
-    pub fn bytes(&self) -> usize {
+    pub(crate) fn bytes(&self) -> usize {
         let objects: usize = self.objects.values().map(|object| 8 + object.bytes()).sum();
         8 * SITES + 12 * self.seen.dot_cloud_len() + objects
     }

@@ -16,29 +16,29 @@ pub struct Tagged(Map<Dot, u64>);
 
 impl Tagged {
     /// Creates a map with a single value.
-    pub fn one(dot: Dot, value: u64) -> Self {
+    pub(crate) fn one(dot: Dot, value: u64) -> Self {
         Self(std::iter::once((dot, value)).collect())
     }
 
     /// Iterates over the entries in dot order.
-    pub fn iter(&self) -> impl Iterator<Item = (&Dot, &u64)> {
+    pub(crate) fn iter(&self) -> impl Iterator<Item = (&Dot, &u64)> {
         self.0.iter()
     }
 
     /// The distinct values, sorted.
-    pub fn values(&self) -> Vec<u64> {
+    pub(crate) fn values(&self) -> Vec<u64> {
         let values: Set<u64> = self.0.values().map(|value| (*value, ())).collect();
         values.keys().copied().collect()
     }
 
     /// The dots of the value `wanted`, or of all values if it is `None`.
-    pub fn dots_of(&self, wanted: Option<u64>) -> Vec<Dot> {
+    pub(crate) fn dots_of(&self, wanted: Option<u64>) -> Vec<Dot> {
         let matching = self.0.iter().filter(|(_, value)| wanted.is_none_or(|wanted| wanted == **value));
         matching.map(|(dot, _)| *dot).collect()
     }
 
     /// Applies an update by removing the dots in `removed_dots` and inserting `new`.
-    pub fn replace(&mut self, removed_dots: &[Dot], new: Option<(Dot, u64)>, kind: Kind) {
+    pub(crate) fn replace(&mut self, removed_dots: &[Dot], new: Option<(Dot, u64)>, kind: Kind) {
         self.0.retain(|dot, _| !removed_dots.contains(dot));
         self.0.extend(new);
         if kind == Kind::LastWriter {
@@ -47,7 +47,13 @@ impl Tagged {
     }
 
     /// Keeps the entries that both sides have, and those that one side has and the other has not seen.
-    pub fn join(&mut self, our_context: &Context, other: &Self, their_context: &Context, rules: Rules) {
+    pub(crate) fn join(
+        &mut self,
+        our_context: &Context,
+        other: &Self,
+        their_context: &Context,
+        rules: Rules,
+    ) {
         let ignores_contexts = rules.broken == PlantedBug::NoContext;
         self.0.retain(|dot, _| ignores_contexts || other.0.contains_key(dot) || !their_context.has(dot));
         for (dot, value) in other.0.iter() {

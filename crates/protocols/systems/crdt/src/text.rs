@@ -13,7 +13,7 @@ use super::settings::PlantedBug;
 
 /// One character of a text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Letter {
+pub(crate) struct Letter {
     /// The update that inserted it.
     pub dot: Dot,
     /// The character it was inserted after, or `None` at the start of the text.
@@ -38,7 +38,7 @@ impl Hash for Text {
 
 impl Text {
     /// Creates a delta with one character.
-    pub fn part(letter: Letter) -> Self {
+    pub(crate) fn part(letter: Letter) -> Self {
         let mut text = Self::default();
         text.insert_at(0, letter);
         text
@@ -68,27 +68,27 @@ impl Text {
     }
 
     /// All characters, including tombstones.
-    pub fn letters(&self) -> &[Letter] {
+    pub(crate) fn letters(&self) -> &[Letter] {
         &self.letters
     }
 
     /// The visible text.
-    pub fn read(&self) -> String {
+    pub(crate) fn read(&self) -> String {
         self.characters().collect()
     }
 
     /// The visible characters.
-    pub fn characters(&self) -> impl Iterator<Item = char> {
+    fn characters(&self) -> impl Iterator<Item = char> {
         self.letters.iter().filter(|letter| !letter.is_tombstone).map(|letter| letter.letter)
     }
 
     /// The visible character at index `position`.
-    pub fn at(&self, position: usize) -> Option<&Letter> {
+    pub(crate) fn at(&self, position: usize) -> Option<&Letter> {
         self.letters.iter().filter(|letter| !letter.is_tombstone).nth(position)
     }
 
     /// The visible character just before the cursor position `position`.
-    pub fn before(&self, position: usize) -> Option<Dot> {
+    pub(crate) fn before(&self, position: usize) -> Option<Dot> {
         let visible = self.letters.iter().filter(|letter| !letter.is_tombstone);
         visible.take(position).last().map(|letter| letter.dot)
     }
@@ -98,7 +98,7 @@ impl Text {
     }
 
     /// Inserts a character after its predecessor, skipping any characters with higher dots.
-    pub fn put(&mut self, letter: Letter, bug: PlantedBug) {
+    pub(crate) fn put(&mut self, letter: Letter, bug: PlantedBug) {
         let mut index = match letter.predecessor {
             None => 0,
             // A delta may not contain the predecessor. The character then goes to the end.
@@ -113,7 +113,7 @@ impl Text {
     }
 
     /// Turns a character into a tombstone.
-    pub fn erase(&mut self, dot: Dot) {
+    pub(crate) fn erase(&mut self, dot: Dot) {
         if let Some(index) = self.find(dot) {
             self.erase_at(index);
         }
@@ -121,7 +121,7 @@ impl Text {
 
     /// Merges the other text's tombstones and missing characters. Inserting in dot order puts predecessors
     /// first. Returns whether this text changed.
-    pub fn join(&mut self, other: &Self, bug: PlantedBug) -> bool {
+    pub(crate) fn join(&mut self, other: &Self, bug: PlantedBug) -> bool {
         let (mut missing, mut erased) = (Vec::new(), false);
         // The two texts are mostly in the same order, so search from the last match.
         let mut next = 0;

@@ -5,7 +5,7 @@ use super::clock::{Dot, Vector};
 
 /// An edit that a client requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Edit {
+pub(crate) enum Edit {
     /// Adds a positive or negative amount to a counter.
     Add(i64),
     /// Writes a register, or adds an element to a set.
@@ -20,7 +20,7 @@ pub enum Edit {
 
 /// The change that an update makes at every replica.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Effect {
+pub(crate) enum Effect {
     Add(i64),
     /// Adds this value, replacing the entries with these dots.
     Put(u64, Vec<Dot>),
@@ -39,12 +39,12 @@ pub enum Effect {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Update {
     /// The unique identifier.
-    pub dot: Dot,
+    pub(crate) dot: Dot,
     /// The site's version vector before the update, which gives its causal dependencies.
-    pub after: Vector,
+    pub(crate) after: Vector,
     /// The key of the updated object.
-    pub key: u64,
-    pub effect: Effect,
+    pub(crate) key: u64,
+    pub(crate) effect: Effect,
 }
 
 impl Update {
@@ -52,11 +52,11 @@ impl Update {
     pub(crate) const BASE_BYTES: u32 = 88;
 
     /// Whether `seen` includes all of the update's causal dependencies.
-    pub fn is_deliverable_after(&self, seen: &Vector) -> bool {
+    pub(crate) fn is_deliverable_after(&self, seen: &Vector) -> bool {
         self.after.iter().zip(seen).all(|(needed, seen)| needed <= seen)
     }
 
-    pub fn bytes(&self) -> u32 {
+    pub(crate) fn bytes(&self) -> u32 {
         let dots =
             if let Effect::Put(_, dots) | Effect::Take(_, dots) = &self.effect { dots.len() } else { 0 };
         Self::BASE_BYTES + 16 * dots as u32

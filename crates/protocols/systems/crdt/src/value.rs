@@ -19,7 +19,7 @@ pub enum Value {
 }
 
 impl Value {
-    pub fn to_english(&self) -> String {
+    pub(crate) fn to_english(&self) -> String {
         let format_all =
             |values: &[u64]| values.iter().map(|value| names::format_value(*value)).collect::<Vec<String>>();
         match self {
@@ -35,7 +35,7 @@ impl Value {
     }
 
     /// Reduces the value to a `u64`. Equal values give the same result.
-    pub fn fingerprint(&self) -> u64 {
+    pub(crate) fn fingerprint(&self) -> u64 {
         match self {
             Self::Number(sum) => *sum as u64,
             Self::Versions(values) if values.len() == 1 => values[0],
@@ -47,7 +47,7 @@ impl Value {
     }
 
     /// The display hue. Equal values share a hue, and consecutive numbers differ.
-    pub fn hue(&self) -> u32 {
+    pub(crate) fn hue(&self) -> u32 {
         let index = if let Self::Number(sum) = self {
             sum.rem_euclid(HUES as i64) as u64
         } else {

@@ -22,7 +22,7 @@ use netsplit_parts::names;
 
 measures! {
     /// The cluster-wide metrics.
-    pub struct Measured {
+    pub(crate) struct Measured {
         /// Keys whose value differs between replicas.
         divergent_keys: gauge(),
         /// Updates that a replica has not seen, summed over all replicas.

@@ -40,9 +40,9 @@ use crate::spec::{Category, Design, Part, Verb};
 
 /// An existing system, built as [`Design::member_needs`] asks.
 pub struct BuiltMember {
-    pub algorithm: &'static Algorithm,
+    pub(crate) algorithm: &'static Algorithm,
     /// Its simulation at time 0.
-    pub simulation: Box<dyn Simulation>,
+    pub(crate) simulation: Box<dyn Simulation>,
 }
 
 impl BuiltMember {

@@ -6,7 +6,7 @@ use netsplit_parts::narrator_on_demand;
 use crate::narration::NARRATOR;
 
 /// The capabilities of all algorithms of this system.
-pub static CAPABILITIES: Capabilities = Capabilities {
+pub(crate) static CAPABILITIES: Capabilities = Capabilities {
     narrator: Some(narrator_on_demand!(NARRATOR)),
     accepts_operations: false,
     plays_in_real_time: true,
@@ -21,6 +21,6 @@ pub static CAPABILITIES: Capabilities = Capabilities {
 };
 
 /// The message ids of its nodes' states, facts and values.
-pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY.including(&[&Vocabulary::CLIENT]).with_states(
+pub(crate) static VOCABULARY: Vocabulary = Vocabulary::EMPTY.including(&[&Vocabulary::CLIENT]).with_states(
     "role-design-api role-design-cache role-design-cdn role-design-global-balancer role-design-service",
 );

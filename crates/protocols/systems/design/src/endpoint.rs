@@ -12,7 +12,7 @@ pub struct Endpoint {
     pub name: String,
     pub config: EndpointConfig,
     /// The steps and groups that follow its own work, in order.
-    pub flow: Vec<Flow>,
+    pub(crate) flow: Vec<Flow>,
 }
 
 impl Endpoint {

@@ -33,23 +33,28 @@ use netsplit_parts::build_on_demand;
 use netsplit_parts::declare::{gauge, total};
 use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{Algorithm, Invariant, Pattern, Uses};
+use netsplit_parts::record::{Algorithm, Invariant, Pattern, System, Uses};
 use netsplit_sim::declare::{ActionKind, Layout, NodeRole};
 
 pub use build::{BuiltMember, build};
-pub use capabilities::{CAPABILITIES, VOCABULARY};
+use capabilities::{CAPABILITIES, VOCABULARY};
 pub use ledger::span::{Action, Ending, Span, SpanKind};
 pub use ledger::{Finding, Totals};
-pub use pipeline::Pipeline;
 pub use promises::{ACKNOWLEDGED_KEPT, CHARGED_ONCE, EXACTLY_ONCE, FRESH_CACHE, PAID_SHIPPED};
 pub use report::Run;
-pub use spec::{Category, Design, PART_KINDS, PartKind};
+use spec::Design;
+pub use spec::{Category, PART_KINDS, PartKind};
 
-/// The algorithms that this crate registers.
-pub static RECORDS: &[&Algorithm] = &[&DESIGN];
+/// Everything that this crate registers.
+pub const SYSTEM: System = System {
+    records: &[&DESIGN],
+    fault_model: &FAULT_MODEL,
+    capabilities: &CAPABILITIES,
+    vocabulary: &VOCABULARY,
+};
 
 /// The payment provider's disk holds the idempotency keys. Each part has its own system's fault model.
-pub static FAULT_MODEL: FaultModel =
+static FAULT_MODEL: FaultModel =
     FaultModel { dependencies: &[Dependency::disks(&["api"])], ..FaultModel::DEFAULT };
 
 /// The pattern of designs. Pickers do not list it, because a design is built instead of picked.

@@ -193,7 +193,7 @@ pub(crate) enum Wire {
 
 netsplit_parts::messages! {
     /// The appearance of each message, which depends on its content.
-    pub enum Kind {
+    pub(crate) enum Kind {
         Request: Client Circle,
         /// A successful response.
         Response: Client HollowCircle,

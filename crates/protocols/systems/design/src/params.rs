@@ -21,7 +21,7 @@ const BURST: Parameter<u32> = count(10, 1, 1_000_000);
 
 parameters! {
     /// The traffic that users send. It is open loop: new requests arrive however slow the answers are.
-    pub struct UsersConfig {
+    pub(crate) struct UsersConfig {
         /// New requests per second outside peaks, from all of the part's nodes together.
         rate: f64 = real(100.0, 0.0, MAX_RATE).with_unit("1/s"),
         traffic: Traffic = Traffic::OPTION,
@@ -45,7 +45,7 @@ parameters! {
 
 choices! {
     /// How the request rate changes over time.
-    pub enum Traffic {
+    pub(crate) enum Traffic {
         /// A constant rate.
         Steady = "steady",
         /// Repeated peaks.
@@ -57,7 +57,7 @@ choices! {
 
 parameters! {
     /// One instance of a service. A request holds a worker until its last step has ended.
-    pub struct ServiceConfig {
+    pub(crate) struct ServiceConfig {
         workers: u32 = count(32, 1, MAX_WORKERS),
         /// The number of requests that can wait for a worker, or 0 for no limit.
         queue_limit: u32 = count(100, 0, MAX_QUEUE_LIMIT),
@@ -101,7 +101,7 @@ parameters! {
 
 choices! {
     /// The requests that share a token bucket.
-    pub enum RateLimitBy {
+    pub(crate) enum RateLimitBy {
         /// All that reach the instance.
         Instance = "instance",
         /// Those that one node of the users has started.
@@ -123,7 +123,7 @@ parameters! {
 
 parameters! {
     /// One edge of a global load balancer.
-    pub struct GlobalBalancerConfig {
+    pub(crate) struct GlobalBalancerConfig {
         routing: Routing = Routing::OPTION,
         check_interval: Nanos = duration(5 * SECOND, 100 * MILLISECOND, HOUR),
         check_timeout: Nanos = duration(5 * SECOND, MILLISECOND, HOUR),
@@ -136,7 +136,7 @@ parameters! {
 
 choices! {
     /// How a global balancer chooses among the healthy regions.
-    pub enum Routing {
+    pub(crate) enum Routing {
         /// The first one.
         Failover = "failover",
         /// The one in the edge's zone, or else the first one.
@@ -164,7 +164,7 @@ parameters! {
 
 parameters! {
     /// One server of a cache. Callers hash each key to one server.
-    pub struct CacheConfig {
+    pub(crate) struct CacheConfig {
         capacity: u32 = count(10_000, 1, MAX_KEYS),
         /// The time to live of an entry, or 0 for no expiry.
         ttl: Nanos = duration(60 * SECOND, 0, MAX_TTL),
@@ -183,7 +183,7 @@ parameters! {
 
 parameters! {
     /// One edge of a content delivery network.
-    pub struct CdnConfig {
+    pub(crate) struct CdnConfig {
         capacity: u32 = count(10_000, 1, MAX_KEYS),
         /// The time to live of a fetched object, or 0 for no expiry.
         ttl: Nanos = duration(60 * SECOND, 0, MAX_TTL),
@@ -200,7 +200,7 @@ parameters! {
 
 parameters! {
     /// An external API.
-    pub struct ApiConfig {
+    pub(crate) struct ApiConfig {
         effect: Effect = Effect::OPTION,
         work: Distribution = distribution(LogNormal(100 * MILLISECOND, 0.3), HOUR),
         workers: u32 = count(100, 1, MAX_WORKERS),
@@ -292,7 +292,7 @@ impl StepConfig {
     /// Returns true if `key` belongs to the step's shard.
     ///
     /// A cache hashes its keys instead, so the keys of one cache server are spread over all shards.
-    pub fn owns_key(&self, key: u64) -> bool {
+    pub(crate) fn owns_key(&self, key: u64) -> bool {
         key % u64::from(self.shards) + 1 == u64::from(self.shard)
     }
 }

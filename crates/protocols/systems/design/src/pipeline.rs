@@ -12,7 +12,7 @@ const MIN_TRANSACTION_TIMEOUT: Nanos = 100 * MILLISECOND;
 
 /// The way from a topic, through one or more jobs, to a consuming service.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Pipeline {
+pub(crate) struct Pipeline {
     /// The topic to which services publish.
     pub input: usize,
     /// The job that reads it.
@@ -65,7 +65,7 @@ impl Part {
 
 impl Design {
     /// Returns the job that reads a topic.
-    pub fn job_reading(&self, topic: usize) -> Option<usize> {
+    pub(crate) fn job_reading(&self, topic: usize) -> Option<usize> {
         self.parts.iter().position(|part| part.reads_from == Some(topic))
     }
 
@@ -80,7 +80,7 @@ impl Design {
 
     /// Iterates over the pipelines whose results can be traced back to their records. In a chain of jobs, windows
     /// make that impossible. Each consuming service has its own pipeline.
-    pub fn pipelines(&self) -> impl Iterator<Item = Pipeline> {
+    pub(crate) fn pipelines(&self) -> impl Iterator<Item = Pipeline> {
         let is_published = |topic: &usize| self.steps().any(|step| step.has_target(*topic));
         let mut pipelines = Vec::new();
         for input in (0..self.parts.len()).filter(is_published) {

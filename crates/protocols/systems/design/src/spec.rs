@@ -8,8 +8,9 @@ use netsplit_parts::record::Algorithm;
 use netsplit_parts::workload::Workload;
 use netsplit_sim::declare::{Param, Settings, Value};
 use netsplit_sim::time::{MICROSECOND, Nanos};
+pub use netsplit_wiring::Category;
+pub(crate) use netsplit_wiring::StepKind as Verb;
 use netsplit_wiring::ranges::MAX_INSTANCES;
-pub use netsplit_wiring::{Category, StepKind as Verb};
 
 pub use crate::endpoint::{Endpoint, Flow};
 use crate::params::{
@@ -98,7 +99,7 @@ impl Step {
     }
 
     /// Iterates over the parts that the step sends calls to.
-    pub fn targets(&self) -> impl Iterator<Item = usize> {
+    pub(crate) fn targets(&self) -> impl Iterator<Item = usize> {
         [(self.verb != Verb::Consume).then_some(self.to), self.fallback, self.queue].into_iter().flatten()
     }
 
@@ -157,7 +158,7 @@ impl Part {
     }
 
     /// Returns the part's kind, or `None` if it is an existing system.
-    pub fn kind(&self) -> Option<&'static PartKind> {
+    pub(crate) fn kind(&self) -> Option<&'static PartKind> {
         PART_KINDS.iter().find(|kind| kind.category == self.category)
     }
 

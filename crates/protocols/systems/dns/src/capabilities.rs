@@ -5,7 +5,7 @@ use netsplit_parts::narrator_on_demand;
 
 use crate::narration::NARRATOR;
 
-pub static CAPABILITIES: Capabilities = Capabilities {
+pub(crate) static CAPABILITIES: Capabilities = Capabilities {
     narrator: Some(narrator_on_demand!(NARRATOR)),
     key_settings: "nodes conditional keep",
     first_difference: FirstDifference::Param("conditional"),
@@ -13,7 +13,7 @@ pub static CAPABILITIES: Capabilities = Capabilities {
 };
 
 /// The message ids of its nodes' states, facts and values.
-pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
+pub(crate) static VOCABULARY: Vocabulary = Vocabulary::EMPTY
     .including(&[&Vocabulary::CLIENT])
     .with_states("role-dns-enactor role-dns-planner role-dns-service")
     .with_facts("dns-active dns-newest dns-oldest dns-plan");

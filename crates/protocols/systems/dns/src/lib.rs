@@ -21,13 +21,13 @@ use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::host::hosted_cluster;
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{Algorithm, Invariant, OPERATIONS, Setup, Uses};
+use netsplit_parts::record::{Algorithm, Invariant, OPERATIONS, Setup, System, Uses};
 use netsplit_parts::{build_on_demand, parameters};
 use netsplit_sim::declare::{ActionKind, Aspect, Condition, NodeRole, Promise, Settings};
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{NodeId, Simulation};
 
-pub use capabilities::{CAPABILITIES, VOCABULARY};
+use capabilities::{CAPABILITIES, VOCABULARY};
 use enactor::{Enactor, POLL_INTERVAL};
 use node::{Member, Message, Metrics};
 use planner::Planner;
@@ -38,10 +38,16 @@ const ACTIVE_PLAN_EXISTS: &str = "active_plan_exists";
 /// The operator's action that points the record at the newest plan.
 const REPAIR: &str = "repair_record";
 
-pub static RECORDS: &[&Algorithm] = &[&DNS];
+/// Everything that this crate registers.
+pub const SYSTEM: System = System {
+    records: &[&DNS],
+    fault_model: &FAULT_MODEL,
+    capabilities: &CAPABILITIES,
+    vocabulary: &VOCABULARY,
+};
 
 /// Only the DNS service stores data and answers clients.
-pub static FAULT_MODEL: FaultModel = FaultModel {
+static FAULT_MODEL: FaultModel = FaultModel {
     dependencies: &[Dependency::disks(&["dns"]), Dependency::liveness(&["dns"])],
     ..FaultModel::DEFAULT
 };

@@ -26,7 +26,7 @@ pub(crate) fn announce_target(ctx: &mut Context<'_>) {
 }
 
 impl Host {
-    pub fn spawn(&mut self, service: Service, ctx: &mut Context<'_>) {
+    pub(crate) fn spawn(&mut self, service: Service, ctx: &mut Context<'_>) {
         let startup = match service {
             Service::Db => self.config.db_startup,
             Service::Web => self.config.web_startup,
@@ -43,7 +43,7 @@ impl Host {
         ctx.set_timer(startup, Timer::Started(service, container.run));
     }
 
-    pub fn finish_startup(&mut self, service: Service, ctx: &mut Context<'_>) {
+    pub(crate) fn finish_startup(&mut self, service: Service, ctx: &mut Context<'_>) {
         if self.containers[service].process != Some(Process::Starting) {
             return;
         }
@@ -56,7 +56,7 @@ impl Host {
         }
     }
 
-    pub fn listen(&mut self, service: Service, ctx: &mut Context<'_>) {
+    pub(crate) fn listen(&mut self, service: Service, ctx: &mut Context<'_>) {
         self.containers[service].process = Some(Process::Serving);
         ctx.note(|| service.text("docker-listening"));
         if service == Service::Web {
@@ -65,7 +65,7 @@ impl Host {
     }
 
     /// Deadlocks `web`. Returns false unless it was serving.
-    pub fn hang_web(&mut self, ctx: &mut Context<'_>) -> bool {
+    pub(crate) fn hang_web(&mut self, ctx: &mut Context<'_>) -> bool {
         let web = &mut self.containers[Service::Web];
         let was_serving = web.is_serving();
         if was_serving {
@@ -75,7 +75,7 @@ impl Host {
         was_serving
     }
 
-    pub fn send_sigterm(&mut self, service: Service, ctx: &mut Context<'_>) {
+    pub(crate) fn send_sigterm(&mut self, service: Service, ctx: &mut Context<'_>) {
         let container = &mut self.containers[service];
         if matches!(container.process, Some(Process::Starting | Process::Serving)) {
             container.process = Some(Process::Terminating);
@@ -84,7 +84,7 @@ impl Host {
     }
 
     /// Ends a container's process, if it has one.
-    pub fn exit(&mut self, service: Service, code: u32, ctx: &mut Context<'_>) {
+    pub(crate) fn exit(&mut self, service: Service, code: u32, ctx: &mut Context<'_>) {
         if self.containers[service].process.take().is_none() {
             return;
         }
@@ -108,7 +108,7 @@ impl Host {
         self.exit(service, EXIT_ERROR, ctx);
     }
 
-    pub fn accept(&self, request: Request, ctx: &mut Context<'_>) {
+    pub(crate) fn accept(&self, request: Request, ctx: &mut Context<'_>) {
         let web = &self.containers[Service::Web];
         match web.process {
             Some(Process::Serving) => {
@@ -120,7 +120,7 @@ impl Host {
         }
     }
 
-    pub fn respond(&self, request: &Request, run: u32, arrived: Nanos, ctx: &mut Context<'_>) {
+    pub(crate) fn respond(&self, request: &Request, run: u32, arrived: Nanos, ctx: &mut Context<'_>) {
         let web = &self.containers[Service::Web];
         // The process that accepted the request is gone if the container has restarted since.
         let process = if web.run == run { web.process } else { None };

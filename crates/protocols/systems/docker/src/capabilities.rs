@@ -5,7 +5,7 @@ use netsplit_parts::narrator_on_demand;
 
 use crate::narration::NARRATOR;
 
-pub static CAPABILITIES: Capabilities = Capabilities {
+pub(crate) static CAPABILITIES: Capabilities = Capabilities {
     narrator: Some(narrator_on_demand!(NARRATOR)),
     key_settings: "restart depends_on health_check live_restore",
     has_containers: true,
@@ -13,7 +13,7 @@ pub static CAPABILITIES: Capabilities = Capabilities {
 };
 
 /// The message ids of its nodes' states, facts and values.
-pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
+pub(crate) static VOCABULARY: Vocabulary = Vocabulary::EMPTY
     .including(&[&Vocabulary::CLIENT])
     .with_states("role-docker-host")
     .with_facts("docker-restarts")

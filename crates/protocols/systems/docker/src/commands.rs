@@ -28,7 +28,7 @@ pub(crate) const ACTIONS: &[ActionKind] = &[
 
 impl Host {
     /// Performs an action, and returns whether it had an effect.
-    pub fn execute(&mut self, action: &str, ctx: &mut Context<'_>) -> bool {
+    pub(crate) fn execute(&mut self, action: &str, ctx: &mut Context<'_>) -> bool {
         let web = self.containers[Service::Web];
         match action {
             CRASH_WEB if web.process.is_some() => self.exit(Service::Web, EXIT_KILLED, ctx),
@@ -52,7 +52,7 @@ impl Host {
     }
 
     /// Returns the command that an operator must run because Docker will not repair the site.
-    pub fn remedy(&self) -> Option<Remedy> {
+    pub(crate) fn remedy(&self) -> Option<Remedy> {
         if self.daemon != Daemon::Running || !self.compose_queue.is_empty() {
             return None;
         }

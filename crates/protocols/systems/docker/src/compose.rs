@@ -20,13 +20,13 @@ enum Dependencies {
 }
 
 impl Host {
-    pub fn compose_up(&mut self, ctx: &mut Context<'_>) {
+    pub(crate) fn compose_up(&mut self, ctx: &mut Context<'_>) {
         self.compose_runs += 1;
         self.compose_queue = self.config.services();
         self.continue_compose(ctx);
     }
 
-    pub fn continue_compose(&mut self, ctx: &mut Context<'_>) {
+    pub(crate) fn continue_compose(&mut self, ctx: &mut Context<'_>) {
         while let Some((&service, rest)) = self.compose_queue.split_first() {
             match self.dependencies(service) {
                 Dependencies::Ready => {

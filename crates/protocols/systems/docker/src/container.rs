@@ -14,7 +14,7 @@ pub(crate) enum Service {
 }
 
 impl Service {
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             Self::Db => "db",
             Self::Migrate => "migrate",
@@ -23,7 +23,7 @@ impl Service {
     }
 
     /// Builds a message that has this container's name as `$container`.
-    pub fn text(self, id: &'static str) -> Text {
+    pub(crate) fn text(self, id: &'static str) -> Text {
         Text::new(id).with("container", self.name())
     }
 }
@@ -135,21 +135,21 @@ pub(crate) enum Status {
 }
 
 impl Container {
-    pub fn is_serving(&self) -> bool {
+    pub(crate) fn is_serving(&self) -> bool {
         self.process == Some(Process::Serving)
     }
 
     /// Whether the daemon has neither a process nor a restart pending.
-    pub fn is_at_rest(&self) -> bool {
+    pub(crate) fn is_at_rest(&self) -> bool {
         matches!(self.record.state, State::Created | State::Exited)
     }
 
     /// Whether the process hangs, the health check has noticed, and nothing is stopping it.
-    pub fn is_left_unhealthy(&self) -> bool {
+    pub(crate) fn is_left_unhealthy(&self) -> bool {
         self.process == Some(Process::Hung) && self.status() == Status::Unhealthy
     }
 
-    pub fn status(&self) -> Status {
+    pub(crate) fn status(&self) -> Status {
         match (self.process, self.record.state) {
             (Some(_), _) if self.stopping.is_some() => Status::Stopping,
             (Some(_), _) if self.health == Some(Health::Unhealthy) => Status::Unhealthy,

@@ -43,7 +43,7 @@ pub(crate) enum StartCause {
 
 impl Host {
     /// Replaces the container's pending task.
-    pub fn schedule(&mut self, service: Service, delay: Nanos, task: Task, ctx: &mut Context<'_>) {
+    pub(crate) fn schedule(&mut self, service: Service, delay: Nanos, task: Task, ctx: &mut Context<'_>) {
         self.cancel_task(service);
         self.task_spans.0[service] = (ctx.elapsed(), delay);
         ctx.set_timer(delay, Timer::Task(service, self.containers[service].task, task));
@@ -53,7 +53,7 @@ impl Host {
         self.containers[service].task += 1;
     }
 
-    pub fn run_task(&mut self, service: Service, task: Task, ctx: &mut Context<'_>) {
+    pub(crate) fn run_task(&mut self, service: Service, task: Task, ctx: &mut Context<'_>) {
         match task {
             Task::Restart => self.start_container(service, StartCause::RestartPolicy, ctx),
             Task::Kill => {
@@ -65,7 +65,7 @@ impl Host {
         }
     }
 
-    pub fn start_container(&mut self, service: Service, cause: StartCause, ctx: &mut Context<'_>) {
+    pub(crate) fn start_container(&mut self, service: Service, cause: StartCause, ctx: &mut Context<'_>) {
         let container = &mut self.containers[service];
         let is_retry = cause == StartCause::RestartPolicy;
         let restart_count = if is_retry { container.record.restart_count } else { 0 };
@@ -80,7 +80,7 @@ impl Host {
     }
 
     /// Sends SIGTERM, and SIGKILL after the stop timeout. The restart policy does not apply to the exit.
-    pub fn stop_container(&mut self, service: Service, after: AfterStop, ctx: &mut Context<'_>) {
+    pub(crate) fn stop_container(&mut self, service: Service, after: AfterStop, ctx: &mut Context<'_>) {
         let container = &mut self.containers[service];
         if container.process.is_none() {
             container.record.state = State::Exited;
@@ -110,7 +110,7 @@ impl Host {
         }
     }
 
-    pub fn handle_exit(&mut self, service: Service, code: u32, ctx: &mut Context<'_>) {
+    pub(crate) fn handle_exit(&mut self, service: Service, code: u32, ctx: &mut Context<'_>) {
         self.cancel_task(service);
         let container = &mut self.containers[service];
         if self.daemon == Daemon::Down {
@@ -144,7 +144,7 @@ impl Host {
     }
 
     /// `systemctl restart docker`. Without live restore, the daemon first stops every container.
-    pub fn restart_daemon(&mut self, ctx: &mut Context<'_>) {
+    pub(crate) fn restart_daemon(&mut self, ctx: &mut Context<'_>) {
         self.daemon = Daemon::ShuttingDown;
         self.compose_queue = &[];
         for &service in self.config.services() {
@@ -166,14 +166,14 @@ impl Host {
         }
     }
 
-    pub fn launch_daemon(&mut self, ctx: &mut Context<'_>) {
+    pub(crate) fn launch_daemon(&mut self, ctx: &mut Context<'_>) {
         self.daemon = Daemon::Down;
         self.daemon_launched_at.0 = ctx.elapsed();
         ctx.set_timer(DAEMON_STARTUP, Timer::DaemonStarted);
     }
 
     /// Reconciles the records with the processes. Containers start together, because only Compose knows `depends_on`.
-    pub fn restore(&mut self, ctx: &mut Context<'_>) {
+    pub(crate) fn restore(&mut self, ctx: &mut Context<'_>) {
         self.daemon = Daemon::Running;
         ctx.note(|| Text::new("docker-daemon-started"));
         for &service in self.config.services() {

@@ -10,7 +10,7 @@ use crate::daemon::Task;
 use crate::host::{Context, Host};
 
 impl Host {
-    pub fn start_health_checks(&mut self, service: Service, initial: Health, ctx: &mut Context<'_>) {
+    pub(crate) fn start_health_checks(&mut self, service: Service, initial: Health, ctx: &mut Context<'_>) {
         if self.config.has_health_check(service) {
             let container = &mut self.containers[service];
             (container.health, container.failing_streak) = (Some(initial), 0);
@@ -32,7 +32,7 @@ impl Host {
         self.schedule(service, interval, Task::Probe, ctx);
     }
 
-    pub fn probe(&mut self, service: Service, ctx: &mut Context<'_>) {
+    pub(crate) fn probe(&mut self, service: Service, ctx: &mut Context<'_>) {
         let began = ctx.elapsed();
         match self.containers[service].process {
             Some(Process::Hung) => {
@@ -42,7 +42,13 @@ impl Host {
         }
     }
 
-    pub fn finish_probe(&mut self, service: Service, began: Nanos, has_passed: bool, ctx: &mut Context<'_>) {
+    pub(crate) fn finish_probe(
+        &mut self,
+        service: Service,
+        began: Nanos,
+        has_passed: bool,
+        ctx: &mut Context<'_>,
+    ) {
         let is_excused = self.is_in_start_period(service, began);
         let container = &mut self.containers[service];
         if has_passed {

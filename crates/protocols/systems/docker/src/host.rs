@@ -103,7 +103,7 @@ pub(crate) struct Host {
 }
 
 impl Host {
-    pub fn new(config: Config) -> Self {
+    pub(crate) fn new(config: Config) -> Self {
         Self {
             config: Arc::new(config),
             containers: PerService::default(),
@@ -123,7 +123,7 @@ impl Host {
     }
 
     /// Whether the containers' current state would survive a power failure.
-    pub fn is_durable(&self) -> bool {
+    pub(crate) fn is_durable(&self) -> bool {
         self.written.is_some() && self.pending_syncs == 0
     }
 

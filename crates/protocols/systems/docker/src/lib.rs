@@ -26,22 +26,28 @@ use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::hosted_cluster;
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{Algorithm, Hues, OPERATIONS, Setup, Start, Uses};
+use netsplit_parts::record::{Algorithm, Hues, OPERATIONS, Setup, Start, System, Uses};
 use netsplit_sim::declare::{NodeRole, Value};
 use netsplit_sim::{NodeId, Simulation};
 
 use host::Host;
 use params::Config;
 
-pub use capabilities::{CAPABILITIES, VOCABULARY};
+use capabilities::{CAPABILITIES, VOCABULARY};
 
-pub static RECORDS: &[&Algorithm] = &[&DOCKER];
+/// Everything that this crate registers.
+pub const SYSTEM: System = System {
+    records: &[&DOCKER],
+    fault_model: &FAULT_MODEL,
+    capabilities: &CAPABILITIES,
+    vocabulary: &VOCABULARY,
+};
 
 /// Every promise depends on the host.
-pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT;
+static FAULT_MODEL: FaultModel = FaultModel::DEFAULT;
 
 /// A Docker host that serves a website.
-pub static DOCKER: Algorithm = Algorithm {
+static DOCKER: Algorithm = Algorithm {
     id: "docker",
     pattern: OPERATIONS,
     nodes: (1, 1, 1),

@@ -115,7 +115,7 @@ pub(crate) const ALIASES: &[Alias] = &[
 
 impl Config {
     /// Returns the project's services in dependency order.
-    pub fn services(&self) -> &'static [Service] {
+    pub(crate) fn services(&self) -> &'static [Service] {
         if self.migration > 0 {
             &[Service::Db, Service::Migrate, Service::Web]
         } else {
@@ -123,11 +123,11 @@ impl Config {
         }
     }
 
-    pub fn policy(&self, service: Service) -> RestartPolicy {
+    pub(crate) fn policy(&self, service: Service) -> RestartPolicy {
         if service == Service::Migrate { RestartPolicy::No } else { self.restart }
     }
 
-    pub fn has_health_check(&self, service: Service) -> bool {
+    pub(crate) fn has_health_check(&self, service: Service) -> bool {
         self.health_check && service != Service::Migrate
     }
 }

@@ -20,7 +20,7 @@ const BALANCER: Purpose = Purpose::named("dynamo.balancer");
 
 /// A cart operation in progress: a get, usually followed by a put.
 #[derive(Clone, Debug)]
-pub struct CartOperation {
+pub(crate) struct CartOperation {
     request: Request,
     /// The node that the client chose, if any.
     chosen_node: Option<NodeId>,

@@ -19,14 +19,14 @@ use super::view::cart_text;
 
 /// One of the first N healthy nodes of a preference list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Holder {
+pub(crate) struct Holder {
     pub node: NodeId,
     /// The failed replica that it stands in for, if any.
     pub home: Option<u32>,
 }
 
 #[derive(Clone, Debug)]
-pub struct PendingRequest {
+pub(crate) struct PendingRequest {
     /// The node to respond to, and its tag for the request.
     pub requester: (NodeId, u64),
     pub key: u64,
@@ -36,7 +36,7 @@ pub struct PendingRequest {
 
 /// The state of a request, by kind.
 #[derive(Clone, Debug)]
-pub enum RequestState {
+pub(crate) enum RequestState {
     Get {
         /// The replicas that have not responded.
         waiting: Vec<NodeId>,
@@ -67,7 +67,7 @@ pub enum RequestState {
 
 impl Server {
     /// An object's current replicas: the first N healthy nodes of its preference list.
-    pub fn holders(&self, key: u64) -> Vec<Holder> {
+    fn holders(&self, key: u64) -> Vec<Holder> {
         let partition = self.partition(key);
         let (list, homes) = (self.ring.list(partition), self.ring.homes(partition));
         let healthy_homes = homes.iter().filter(|node| self.is_healthy(**node));

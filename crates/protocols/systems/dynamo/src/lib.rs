@@ -43,18 +43,15 @@ use netsplit_sim::Cluster;
 use netsplit_sim::declare::{ActionKind, Layout, Value};
 use netsplit_sim::node::NodeId;
 
-pub use capabilities::{CAPABILITIES, VOCABULARY};
-pub use coordinate::{Holder, PendingRequest, RequestState};
-pub use message::{Dynamo, GetResult, ObjectRequest, PutOutcome};
-pub use params::{Config, Coordination, PlantedBug, Storage, Versioning, Writer};
-pub use ring::{MembershipChange, Plan, Ring, ring_position};
-pub use server::{Server, Timer};
-pub use store::{Store, StoreWrite, StoredObject};
+use capabilities::{CAPABILITIES, VOCABULARY};
+use message::Dynamo;
+use params::Config;
+pub use params::Versioning;
+use ring::{Plan, Ring};
+pub use server::Server;
 pub use version::{
-    Clock, ClockEntry, Version, Versions, WriterId, context, format_clock, merged, truncate_clock, union,
-    visible_items,
+    Clock, ClockEntry, Version, Versions, WriterId, context, format_clock, merged, truncate_clock,
 };
-pub use watch::Watch;
 
 use netsplit_parts::build_on_demand;
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
@@ -63,14 +60,19 @@ use netsplit_parts::fault_model::{Dependency, FaultModel, Harm, HarmfulAction};
 use netsplit_parts::host::{Hosted, library_cluster};
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{
-    Algorithm, EVENTUAL_CONSISTENCY, Hues, Invariant, REPLICATION, SHARDING, Setup, Start, Uses,
+    Algorithm, EVENTUAL_CONSISTENCY, Hues, Invariant, REPLICATION, SHARDING, Setup, Start, System, Uses,
 };
 
-/// The algorithms that this crate registers.
-pub static RECORDS: &[&Algorithm] = &[&DYNAMO];
+/// Everything that this crate registers.
+pub const SYSTEM: System = System {
+    records: &[&DYNAMO],
+    fault_model: &FAULT_MODEL,
+    capabilities: &CAPABILITIES,
+    vocabulary: &VOCABULARY,
+};
 
 /// A request needs R or W of the N nodes that hold its key.
-pub static FAULT_MODEL: FaultModel = FaultModel {
+static FAULT_MODEL: FaultModel = FaultModel {
     dependencies: &[
         Dependency::disks(&["server"]).tolerating(params::spare_copies),
         Dependency::liveness(&["server"]).tolerating(params::spare_replicas),
@@ -81,7 +83,7 @@ pub static FAULT_MODEL: FaultModel = FaultModel {
 };
 
 /// The declaration of Dynamo: its parameters, messages and promises.
-pub static DYNAMO: Algorithm = Algorithm {
+static DYNAMO: Algorithm = Algorithm {
     id: "dynamo",
     semantics: 2,
     pattern: EVENTUAL_CONSISTENCY,
@@ -117,7 +119,7 @@ pub static DYNAMO: Algorithm = Algorithm {
 };
 
 /// Builds the cluster with its concrete type, so that tests can inspect nodes.
-pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
+fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
     let name = |node: u32| format!("n{}", node + 1);
     let node_ids = 0..setup.nodes + setup.spares;
     let config = Arc::new(Config::of(&setup.settings));

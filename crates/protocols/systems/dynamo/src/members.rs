@@ -29,7 +29,7 @@ const POLL_INTERVAL: Nanos = 10 * SECOND;
 const TRANSFER_TIMEOUT: Nanos = 5 * SECOND;
 
 #[derive(Clone, Debug, Default)]
-pub struct Transfers {
+pub(crate) struct Transfers {
     /// By partition and new replica: the digest of the offer that this replica is known to have in full.
     confirmed: Map<(u32, u32), u64>,
     /// From whom this node expects a partition, and until when.

@@ -12,11 +12,11 @@ use netsplit_parts::messages;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct GetResult {
     /// All concurrent versions (siblings).
-    pub versions: Versions,
+    pub(crate) versions: Versions,
     /// The clock that subsumes them. To the client it is opaque.
-    pub context: Clock,
+    pub(crate) context: Clock,
     /// The replica that responded first. Logically, this is part of the context.
-    pub fastest: Option<NodeId>,
+    pub(crate) fastest: Option<NodeId>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

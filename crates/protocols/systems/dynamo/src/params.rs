@@ -10,7 +10,7 @@ use netsplit_parts::{choices, parameters};
 
 parameters! {
     /// Settings of a node or a client library.
-    pub struct Config {
+    pub(crate) struct Config {
         /// N: the number of replicas of each object.
         copies: u32 = count(3, 1, 7).in_group("quorum"),
         /// R: the read quorum.
@@ -58,7 +58,7 @@ choices! {
 
 choices! {
     /// The place where requests are coordinated.
-    pub enum Coordination {
+    pub(crate) enum Coordination {
         /// A node, which a load balancer chooses.
         Server = "server",
         /// The client itself, which knows the ring.
@@ -68,7 +68,7 @@ choices! {
 
 choices! {
     /// Which replica coordinates a put.
-    pub enum Writer {
+    pub(crate) enum Writer {
         /// The replica that responded first to the preceding get.
         Fastest = "fastest",
         /// The first of the preference list.
@@ -78,7 +78,7 @@ choices! {
 
 choices! {
     /// When a node acknowledges a write.
-    pub enum Storage {
+    pub(crate) enum Storage {
         /// After it is synced to disk.
         Durable = "durable",
         /// Immediately, from a buffer that is flushed every second.
@@ -89,7 +89,7 @@ choices! {
 }
 
 choices! {
-    pub enum PlantedBug {
+    pub(crate) enum PlantedBug {
         /// No bug.
         Nothing = "none",
         /// The client picks one sibling instead of merging them.
@@ -101,7 +101,7 @@ choices! {
 
 impl Config {
     /// The effective quorum: the configured size, capped at N and at the number of members.
-    pub fn quorum(&self, configured: u32, members: usize) -> usize {
+    pub(crate) fn quorum(&self, configured: u32, members: usize) -> usize {
         configured.min(self.copies).min(members as u32).max(1) as usize
     }
 }

@@ -20,7 +20,7 @@ use netsplit_parts::names;
 const PARTNER: Purpose = Purpose::named("dynamo.trees");
 
 #[derive(Clone, Debug, Default)]
-pub struct AntiEntropy {
+pub(crate) struct AntiEntropy {
     round: u64,
     /// The most recent tree branch that differed, down to its objects, for display.
     pub branch: Vec<TreeRow>,

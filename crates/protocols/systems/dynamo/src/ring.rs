@@ -18,21 +18,21 @@ const TOKEN: Purpose = Purpose::named("dynamo.token");
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct MembershipChange {
     /// The time of issue, by the node's clock (ns).
-    pub time: Nanos,
+    pub(crate) time: Nanos,
     /// The node that joins or leaves.
-    pub node: u32,
+    pub(crate) node: u32,
     /// True for a join, and false for a leave.
-    pub joins: bool,
+    pub(crate) joins: bool,
 }
 
 /// An object's position on the ring, from the MD5 hash of its key.
-pub fn ring_position(key: u64) -> u64 {
+pub(crate) fn ring_position(key: u64) -> u64 {
     keyhash::md5_position(names::raw_key(key).as_bytes())
 }
 
 /// The static cluster layout, which all nodes share.
 #[derive(Clone, Debug)]
-pub struct Plan {
+pub(crate) struct Plan {
     /// Settings that all nodes have to share.
     pub config: Config,
     /// The number of initial members. The first two are seeds, which every node knows.
@@ -44,7 +44,7 @@ pub struct Plan {
 
 /// The token assignment and the preference lists.
 #[derive(Clone, Debug, Default)]
-pub struct Ring {
+pub(crate) struct Ring {
     /// Members, in order.
     pub members: Vec<u32>,
     /// The owner of each partition's token.
@@ -56,7 +56,7 @@ pub struct Ring {
 
 impl Ring {
     /// Builds the ring that results from a membership history.
-    pub fn of(plan: &Plan, history: &[MembershipChange]) -> Self {
+    pub(crate) fn of(plan: &Plan, history: &[MembershipChange]) -> Self {
         let count = plan.config.partitions;
         let key = draw::join(draw::mix(plan.seed), TOKEN.0);
         let mut order: Vec<u32> = (0..count).collect();
@@ -85,7 +85,7 @@ impl Ring {
         ring
     }
 
-    pub fn tokens(&self, node: u32) -> usize {
+    pub(crate) fn tokens(&self, node: u32) -> usize {
         self.owners.iter().filter(|owner| **owner == node).count()
     }
 
@@ -151,24 +151,24 @@ impl Ring {
     }
 
     /// The partition that contains a ring position.
-    pub fn partition(&self, position: u64) -> u32 {
+    pub(crate) fn partition(&self, position: u64) -> u32 {
         ((u128::from(position) * self.owners.len() as u128) >> 64) as u32
     }
 
     /// A partition's preference list: all members.
-    pub fn list(&self, partition: u32) -> &[u32] {
+    pub(crate) fn list(&self, partition: u32) -> &[u32] {
         let first = partition as usize * self.members.len();
         self.lists.get(first..first + self.members.len()).unwrap_or_default()
     }
 
     /// A partition's home replicas: the first N nodes of its preference list.
-    pub fn homes(&self, partition: u32) -> &[u32] {
+    pub(crate) fn homes(&self, partition: u32) -> &[u32] {
         let list = self.list(partition);
         &list[..self.copies.min(list.len())]
     }
 
     /// Whether a node is a home replica of a partition.
-    pub fn is_home(&self, node: u32, partition: u32) -> bool {
+    pub(crate) fn is_home(&self, node: u32, partition: u32) -> bool {
         self.homes(partition).contains(&node)
     }
 }

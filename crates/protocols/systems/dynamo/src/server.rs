@@ -49,7 +49,7 @@ pub enum Timer {
 
 /// An action that waits for pending writes.
 #[derive(Clone, Debug)]
-pub enum AfterSync {
+pub(crate) enum AfterSync {
     Send(NodeId, Dynamo),
     /// Count this node's own response to a get that it coordinates.
     CountOwnResponse(u64, Versions),
@@ -60,7 +60,7 @@ pub enum AfterSync {
 
 /// A put that reached W nodes.
 #[derive(Clone, Debug)]
-pub struct AckedPut {
+pub(crate) struct AckedPut {
     pub key: u64,
     pub version: Version,
     /// Whether the quorum had only home replicas.
@@ -69,7 +69,7 @@ pub struct AckedPut {
 
 /// A get that R nodes responded to.
 #[derive(Clone, Debug)]
-pub struct AnsweredGet {
+pub(crate) struct AnsweredGet {
     pub id: u64,
     pub key: u64,
     pub versions: Versions,
@@ -79,7 +79,7 @@ pub struct AnsweredGet {
 
 /// A hinted replica that was deleted after its handoff.
 #[derive(Clone, Debug)]
-pub struct DeletedHint {
+pub(crate) struct DeletedHint {
     pub recipient: u32,
     pub key: u64,
     pub versions: Versions,
@@ -87,7 +87,7 @@ pub struct DeletedHint {
 
 /// The effects of the latest event, for the invariant checker.
 #[derive(Clone, Debug, Default)]
-pub struct Effects {
+pub(crate) struct Effects {
     /// The keys whose versions changed, with their previous versions.
     pub changed: Vec<(u64, Versions)>,
     /// The key and version that it created as a coordinator.
@@ -108,24 +108,24 @@ pub struct Effects {
 pub struct Server {
     pub(super) plan: Arc<Plan>,
     pub(super) config: Arc<Config>,
-    pub me: NodeId,
+    pub(crate) me: NodeId,
     /// The client's index, if this is a client library.
-    pub client_index: Option<u32>,
+    pub(crate) client_index: Option<u32>,
     /// The in-memory state, including writes that have not reached the disk.
     pub store: Store,
     pub(super) disk: Durable<AfterSync, StoreWrite>,
     /// Writes that are only in the memory of the process so far (section 6.1).
     buffer: Vec<StoreWrite>,
     /// The ring according to its membership history.
-    pub ring: Arc<Ring>,
+    pub(crate) ring: Arc<Ring>,
     /// The nodes that it has marked as failed.
-    pub suspects: Set<u32>,
+    pub(crate) suspects: Set<u32>,
     /// The requests that it coordinates or has forwarded.
-    pub in_flight: Map<u64, PendingRequest>,
+    pub(crate) in_flight: Map<u64, PendingRequest>,
     pub(super) last_operation_number: u64,
     pub(super) deadlines: Deadlines,
     /// The client library's cart operations in progress.
-    pub cart_operations: Map<u64, CartOperation>,
+    pub(crate) cart_operations: Map<u64, CartOperation>,
     pub(super) transfers: Transfers,
     pub(super) anti_entropy: AntiEntropy,
     pub(super) gossip_rounds: u64,
@@ -141,7 +141,7 @@ pub struct Server {
 
 impl Server {
     /// Creates a node with an empty store, or a client library if `client_index` is set.
-    pub fn new(
+    pub(crate) fn new(
         plan: Arc<Plan>,
         config: Arc<Config>,
         ring: Arc<Ring>,
@@ -176,7 +176,7 @@ impl Server {
     }
 
     /// Whether this is a client library rather than a storage node.
-    pub fn is_client(&self) -> bool {
+    pub(crate) fn is_client(&self) -> bool {
         self.client_index.is_some()
     }
 
@@ -187,7 +187,7 @@ impl Server {
     }
 
     /// All local versions of an object, including hinted replicas.
-    pub fn local_versions(&self, key: u64) -> Versions {
+    pub(crate) fn local_versions(&self, key: u64) -> Versions {
         let hints = self.store.hints.iter().filter(|((_, hinted), _)| *hinted == key);
         let versioning = self.plan.config.versioning;
         hints.fold(self.store.versions(key), |all, (_, versions)| merged(&all, versions, versioning))
@@ -287,7 +287,7 @@ impl Server {
         ctx.send_within(to, Envelope::Server(message), timeout);
     }
 
-    pub fn is_healthy(&self, node: u32) -> bool {
+    pub(crate) fn is_healthy(&self, node: u32) -> bool {
         !self.suspects.contains(&node)
     }
 

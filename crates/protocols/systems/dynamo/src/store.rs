@@ -10,7 +10,7 @@ use super::ring::{MembershipChange, ring_position};
 use super::version::{Versions, digest_of};
 
 #[derive(Clone, Debug)]
-pub struct StoredObject {
+pub(crate) struct StoredObject {
     pub position: u64,
     pub versions: Versions,
 }
@@ -33,15 +33,15 @@ pub enum StoreWrite {
 /// The local store, and the one for hinted replicas.
 #[derive(Clone, Debug, Default)]
 pub struct Store {
-    pub objects: Map<u64, StoredObject>,
+    pub(crate) objects: Map<u64, StoredObject>,
     /// Hinted replicas, by intended node and key.
-    pub hints: Map<(u32, u64), Versions>,
+    pub(crate) hints: Map<(u32, u64), Versions>,
     /// The birth and counter of the last pair that this node assigned, by key.
-    pub last_assigned: Map<u64, (u32, u32)>,
+    pub(crate) last_assigned: Map<u64, (u32, u32)>,
     /// The membership changes, in order of issue time.
-    pub history: Vec<MembershipChange>,
+    pub(crate) history: Vec<MembershipChange>,
     /// The incarnation that started with an empty disk.
-    pub born: Option<u32>,
+    pub(crate) born: Option<u32>,
 }
 
 impl Storage for Store {
@@ -85,7 +85,7 @@ impl Store {
         self.objects.get(&key).map_or_else(Versions::default, |object| Arc::clone(&object.versions))
     }
 
-    pub fn digest(&self) -> u64 {
+    pub(crate) fn digest(&self) -> u64 {
         let objects =
             self.objects.iter().map(|(key, object)| digest::of(&[*key, digest_of(&object.versions)]));
         let hints =
@@ -95,7 +95,7 @@ impl Store {
     }
 
     /// The approximate size of a clone, in bytes. Versions are shared, so they don't count.
-    pub fn heap_bytes(&self) -> usize {
+    pub(crate) fn heap_bytes(&self) -> usize {
         self.objects.len() * size_of::<(u64, StoredObject)>()
             + self.hints.len() * size_of::<((u32, u64), Versions)>()
             + self.last_assigned.len() * size_of::<(u64, (u32, u32))>()

@@ -16,6 +16,8 @@ use netsplit_testkit::faults::RandomFaults;
 use netsplit_testkit::{SetupBuilder, engine, faults, quick_or_soak, seeds};
 
 use super::*;
+use crate::ring::{MembershipChange, ring_position};
+use crate::version::{union, visible_items};
 
 const SYNC: Nanos = 2 * MILLISECOND;
 const NODES: u32 = 5;

@@ -50,13 +50,13 @@ pub struct Version {
 /// The concurrent versions (siblings) of an object, sorted by their pairs.
 pub type Versions = Arc<[Version]>;
 
-pub fn counter_of(clock: &[ClockEntry], writer: WriterId) -> u32 {
+pub(crate) fn counter_of(clock: &[ClockEntry], writer: WriterId) -> u32 {
     clock.iter().find(|entry| entry.writer == writer).map_or(0, |entry| entry.counter)
 }
 
 impl Version {
     /// Whether `entry` identifies this version or one of its ancestors.
-    pub fn knows(&self, entry: &ClockEntry) -> bool {
+    pub(crate) fn knows(&self, entry: &ClockEntry) -> bool {
         let is_own_dot = self.dot.writer == entry.writer && self.dot.counter == entry.counter;
         is_own_dot || counter_of(&self.context, entry.writer) >= entry.counter
     }
@@ -84,7 +84,7 @@ impl Version {
 }
 
 /// Whether any version in `others` equals or supersedes this one.
-pub fn covered(version: &Version, others: &[Version], versioning: Versioning) -> bool {
+pub(crate) fn covered(version: &Version, others: &[Version], versioning: Versioning) -> bool {
     others.iter().any(|other| other.covers(version, versioning))
 }
 
@@ -141,7 +141,7 @@ pub fn truncate_clock(context: &Clock, writer: WriterId, limit: u32) -> Clock {
 }
 
 /// A digest of a set of versions. Versions are immutable, so hashing their pairs is enough.
-pub fn digest_of(versions: &[Version]) -> u64 {
+pub(crate) fn digest_of(versions: &[Version]) -> u64 {
     if versions.is_empty() {
         return 0;
     }
@@ -150,7 +150,7 @@ pub fn digest_of(versions: &[Version]) -> u64 {
 }
 
 /// The sorted union of the items of all versions.
-pub fn union(versions: &[Version]) -> Vec<u64> {
+pub(crate) fn union(versions: &[Version]) -> Vec<u64> {
     let mut all: Vec<u64> = versions.iter().flat_map(|version| version.items.iter().copied()).collect();
     sort_by_key(&mut all, |item| *item);
     all.dedup();
@@ -160,14 +160,14 @@ pub fn union(versions: &[Version]) -> Vec<u64> {
 /// The bit that turns an item into a tombstone.
 const DELETED: u64 = 1 << 63;
 
-pub fn add(cart: &mut Vec<u64>, item: u64) {
+pub(crate) fn add(cart: &mut Vec<u64>, item: u64) {
     cart.retain(|other| *other != item && *other != item | DELETED);
     cart.push(item);
     sort_by_key(cart, |item| *item);
 }
 
 /// Deletes an item from a cart, and leaves a tombstone if `keeps_tombstone` is set.
-pub fn delete(cart: &mut Vec<u64>, item: u64, keeps_tombstone: bool) {
+pub(crate) fn delete(cart: &mut Vec<u64>, item: u64, keeps_tombstone: bool) {
     cart.retain(|other| *other != item);
     if keeps_tombstone && !cart.contains(&(item | DELETED)) {
         cart.push(item | DELETED);
@@ -176,7 +176,7 @@ pub fn delete(cart: &mut Vec<u64>, item: u64, keeps_tombstone: bool) {
 }
 
 /// The items of a cart that are not deleted.
-pub fn visible_items(cart: &[u64]) -> Vec<u64> {
+pub(crate) fn visible_items(cart: &[u64]) -> Vec<u64> {
     let is_visible = |item: &&u64| **item < DELETED && !cart.contains(&(**item | DELETED));
     cart.iter().filter(is_visible).copied().collect()
 }

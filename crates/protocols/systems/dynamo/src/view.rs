@@ -19,7 +19,7 @@ use netsplit_parts::{names, shard_map};
 
 measures! {
     /// Cluster-wide metrics.
-    pub struct Measured {
+    pub(crate) struct Measured {
         /// Carts whose home replicas have different versions.
         differ: gauge(),
         /// Carts with several versions.

@@ -29,9 +29,9 @@ const BURST_SECONDS: u64 = 300;
 pub struct Directory {
     pub(super) layout: Arc<Layout>,
     /// The leader and replicas of each partition.
-    pub map: Map<u32, Entry>,
+    pub(crate) map: Map<u32, Entry>,
     /// The table's available capacity as [read, write], in half units.
-    pub level: [u64; 2],
+    pub(crate) level: [u64; 2],
     /// When `level` was last refilled (ns of elapsed time).
     refilled_at: Nanos,
     router_demand: Map<NodeId, [u64; 2]>,

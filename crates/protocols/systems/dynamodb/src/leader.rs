@@ -24,7 +24,7 @@ const EVENTUAL_READ_BUCKET: usize = 2;
 
 /// Another replica's last heartbeat reply.
 #[derive(Clone, Copy, Debug)]
-pub struct Peer {
+pub(crate) struct Peer {
     /// The reply.
     pub grant: LeaseGrant,
     /// When it arrived (ns of elapsed time).
@@ -34,7 +34,7 @@ pub struct Peer {
 /// A leader's volatile state, which lasts for one ballot.
 #[derive(Clone, Debug)]
 pub struct LeaderState {
-    pub ballot: Ballot,
+    pub(crate) ballot: Ballot,
     /// When it was elected or the membership last changed (ns of elapsed time).
     pub(super) members_changed_at: Nanos,
     /// The last slot that was open at its election. It cannot serve until it has applied this slot.
@@ -44,7 +44,7 @@ pub struct LeaderState {
     pending_writes: Map<Stamp, Request>,
     /// The latest timestamp that it has assigned.
     last_stamp: Stamp,
-    pub peers: Map<NodeId, Peer>,
+    pub(crate) peers: Map<NodeId, Peer>,
     /// The last entry sent to MemDS, and when (ns of elapsed time).
     last_report: Option<(Entry, Nanos)>,
     /// The node that the pending membership change adds, and its incarnation.
@@ -52,7 +52,7 @@ pub struct LeaderState {
     /// The nodes that it has added, each with its incarnation and the slot of the change.
     pub(super) admitted: Map<NodeId, (u32, u64)>,
     /// The receivers of this partition's change stream.
-    pub links: Vec<Link>,
+    pub(crate) links: Vec<Link>,
     /// For each source partition, the last stream position proposed here and the node that sent it.
     pub(super) proposed_positions: Map<u32, (u64, NodeId)>,
 }
@@ -118,7 +118,7 @@ impl Replica {
 
     /// When the lease that a majority has granted expires (ns of elapsed time). It runs from when the
     /// heartbeat was sent.
-    pub fn lease_end(&self, layout: &Layout) -> Nanos {
+    pub(crate) fn lease_end(&self, layout: &Layout) -> Nanos {
         let Some(leader_state) = &self.leader_state else { return 0 };
         // A majority needs the grants of `member_count / 2` peers. A sole member needs none, so its lease never ends.
         let Some(decisive_index) = (self.core.member_count() / 2).checked_sub(1) else { return Nanos::MAX };
@@ -134,7 +134,7 @@ impl Replica {
     }
 
     /// Whether it is serving as leader under a valid lease.
-    pub fn leads(&self, layout: &Layout, now: Nanos) -> bool {
+    pub(crate) fn leads(&self, layout: &Layout, now: Nanos) -> bool {
         self.leader_state.as_ref().is_some_and(|state| state.serves) && now < self.lease_end(layout)
     }
 

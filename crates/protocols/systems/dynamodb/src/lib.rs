@@ -52,15 +52,15 @@ use netsplit_sim::declare::{Condition, NodeRole};
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{Nanos, SECOND};
 
-pub use capabilities::{CAPABILITIES, VOCABULARY};
+use capabilities::{CAPABILITIES, VOCABULARY};
 pub use directory::Directory;
 pub use leader::LeaderState;
 pub use message::{Dynamo, Entry, Rpc};
-pub use params::{Config, Layout, PlantedBug, Reads, Region};
+pub(crate) use params::{Config, Layout, PlantedBug, Reads};
 pub use replica::{MemberStatus, Replica};
 pub use router::Router;
-pub use server::{Member, SentReply, Server, Timer};
-pub use table::{Change, Stamp, Table};
+pub use server::{Member, Server, Timer};
+pub use table::{Change, Table};
 pub use watch::Watch;
 
 use netsplit_parts::build_on_demand;
@@ -71,16 +71,21 @@ use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{
-    Algorithm, EVENTUAL_CONSISTENCY, Hues, Invariant, REPLICATION, SHARDING, Setup, Start, Uses,
+    Algorithm, EVENTUAL_CONSISTENCY, Hues, Invariant, REPLICATION, SHARDING, Setup, Start, System, Uses,
 };
 use netsplit_sim::declare::Value;
 use netsplit_sim::history::Function;
 
-/// The algorithms that this crate exports.
-pub static RECORDS: &[&Algorithm] = &[&DYNAMODB];
+/// Everything that this crate registers.
+pub const SYSTEM: System = System {
+    records: &[&DYNAMODB],
+    fault_model: &FAULT_MODEL,
+    capabilities: &CAPABILITIES,
+    vocabulary: &VOCABULARY,
+};
 
 /// Routers store nothing, and a partition survives the crash of one replica if its region has three.
-pub static FAULT_MODEL: FaultModel = FaultModel {
+static FAULT_MODEL: FaultModel = FaultModel {
     dependencies: &[
         Dependency::disks(&["storage", "log_node", "region"]),
         Dependency::of(&[Condition::DriftBounded], &["storage", "log_node", "region"]),

@@ -16,23 +16,23 @@ use netsplit_parts::paxos::{Ballot, Paxos};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Entry {
     /// The leader's ballot, and the number of changes within that ballot. A greater version is newer.
-    pub version: (Ballot, u32),
+    pub(crate) version: (Ballot, u32),
     /// The leader, which serves writes and strong reads.
-    pub leader: NodeId,
+    pub(crate) leader: NodeId,
     /// The replicas that can serve eventual reads, as a bit set.
-    pub copies: u32,
+    pub(crate) copies: u32,
 }
 
 /// A replica's reply to a heartbeat, which renews the leader's lease.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct LeaseGrant {
-    pub ballot: Ballot,
+    pub(crate) ballot: Ballot,
     /// When the leader sent the heartbeat, by its own clock (ns). The lease runs from then.
-    pub heartbeat_sent_at: Nanos,
+    pub(crate) heartbeat_sent_at: Nanos,
     /// The number of slots that the replica knows to be decided.
-    pub decided: u64,
-    pub incarnation: u32,
-    pub status: MemberStatus,
+    pub(crate) decided: u64,
+    pub(crate) incarnation: u32,
+    pub(crate) status: MemberStatus,
 }
 
 messages! {

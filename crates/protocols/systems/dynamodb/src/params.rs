@@ -15,7 +15,7 @@ use netsplit_parts::{choices, parameters};
 
 parameters! {
     /// Settings of a table and of the service.
-    pub struct Config {
+    pub(crate) struct Config {
         reads: Reads = Reads::OPTION,
         partitions: u32 = count(4, 1, 8),
         index: bool = switch(false),
@@ -45,7 +45,7 @@ parameters! {
 
 choices! {
     /// How a client reads.
-    pub enum Reads {
+    pub(crate) enum Reads {
         /// Eventually consistent, from any replica.
         Eventual = "eventual",
         /// Strongly consistent, from the leader.
@@ -56,7 +56,7 @@ choices! {
 }
 
 choices! {
-    pub enum PlantedBug {
+    pub(crate) enum PlantedBug {
         /// None.
         Nothing = "none",
         /// An elected leader serves strong reads without checking its lease.
@@ -69,12 +69,12 @@ choices! {
 }
 
 /// A partition's limit in units per second, as [read, write] (Developer Guide, "Quotas").
-pub const PARTITION_LIMITS: [u64; 2] = [3_000, 1_000];
+pub(crate) const PARTITION_LIMITS: [u64; 2] = [3_000, 1_000];
 
 impl Config {
     /// An operation's cost in half units. A write takes one unit per KB, a strong read one unit per 4 KB, and
     /// an eventual read half of that.
-    pub fn cost(&self, is_write: bool, is_strong: bool) -> u64 {
+    pub(crate) fn cost(&self, is_write: bool, is_strong: bool) -> u64 {
         match (is_write, is_strong) {
             (true, _) => 2 * self.item,
             (false, true) => 2 * self.item.div_ceil(4),
@@ -83,7 +83,7 @@ impl Config {
     }
 
     /// How long a leader relies on its lease, by its own clock (ns). It subtracts a margin for clock drift.
-    pub fn usable_lease(&self) -> Nanos {
+    pub(crate) fn usable_lease(&self) -> Nanos {
         self.lease - self.lease * (2 * self.drift) / 1_000_000
     }
 }
@@ -95,7 +95,7 @@ pub(super) const ROUTER_ROLE: u8 = 2;
 pub(super) const CLIENT_ROLE: u8 = 4;
 
 #[derive(Clone, Debug, Default)]
-pub struct Region {
+pub(crate) struct Region {
     /// Storage nodes, which hold items.
     pub storage: Vec<NodeId>,
     /// Log nodes, which hold only logs.
@@ -107,7 +107,7 @@ pub struct Region {
 
 /// The cluster layout, shared by all nodes.
 #[derive(Debug)]
-pub struct Layout {
+pub(crate) struct Layout {
     pub config: Config,
     pub regions: Vec<Region>,
     client_reads: Vec<Reads>,
@@ -172,7 +172,7 @@ impl Layout {
         self.client_reads.get(index).copied().unwrap_or(self.config.reads)
     }
 
-    pub fn region_of(&self, node: NodeId) -> u32 {
+    pub(crate) fn region_of(&self, node: NodeId) -> u32 {
         let contains_node = |region: &Region| {
             region.directory == node
                 || [&region.storage, &region.logs, &region.routers].iter().any(|nodes| nodes.contains(&node))
@@ -181,7 +181,7 @@ impl Layout {
     }
 
     /// The index's partition number within a region, if there is an index.
-    pub fn index(&self) -> Option<u32> {
+    pub(crate) fn index(&self) -> Option<u32> {
         let has_index = self.config.index
             || self.client_reads.contains(&Reads::Index)
             || self.config.reads == Reads::Index;
@@ -189,22 +189,22 @@ impl Layout {
     }
 
     /// The number of partitions in a region, including the index.
-    pub fn groups(&self) -> u32 {
+    pub(crate) fn groups(&self) -> u32 {
         self.config.partitions + u32::from(self.index().is_some())
     }
 
     /// A partition's global number, which is unique across regions.
-    pub fn global(&self, region: u32, partition: u32) -> u32 {
+    pub(crate) fn global(&self, region: u32, partition: u32) -> u32 {
         region * self.groups() + partition
     }
 
     /// Splits a global partition number into (region, partition).
-    pub fn local(&self, global: u32) -> (u32, u32) {
+    pub(crate) fn local(&self, global: u32) -> (u32, u32) {
         (global / self.groups(), global % self.groups())
     }
 
     /// A partition's three initial storage nodes, one per zone. The first is the initial leader.
-    pub fn home(&self, region: u32, partition: u32) -> Vec<NodeId> {
+    pub(crate) fn home(&self, region: u32, partition: u32) -> Vec<NodeId> {
         let Some(region) = self.regions.get(region as usize) else { return Vec::new() };
         let zones = region.storage.len().min(3);
         let of_zone = |zone: usize| {
@@ -216,22 +216,22 @@ impl Layout {
     }
 
     /// A storage node's zone within its region.
-    pub fn zone(&self, node: NodeId) -> Option<usize> {
+    pub(crate) fn zone(&self, node: NodeId) -> Option<usize> {
         let index = |region: &Region| region.storage.iter().position(|other| *other == node);
         self.regions.iter().find_map(index).map(|index| index % 3)
     }
 
-    pub fn hash(key: u64) -> u64 {
+    pub(crate) fn hash(key: u64) -> u64 {
         hashing::ring_position(&names::raw_key(key))
     }
 
     /// The partition of a key. Each partition owns an equal range of hashes.
-    pub fn partition(&self, key: u64) -> u32 {
+    pub(crate) fn partition(&self, key: u64) -> u32 {
         ((u128::from(Self::hash(key)) * u128::from(self.config.partitions)) >> 64) as u32
     }
 
     /// A partition's name: A, B …, and "index".
-    pub fn name(&self, partition: u32) -> String {
+    pub(crate) fn name(&self, partition: u32) -> String {
         if Some(partition) == self.index() {
             return "index".to_owned();
         }

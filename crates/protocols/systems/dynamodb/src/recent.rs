@@ -15,7 +15,7 @@ const MAX_LEAD: u32 = 8;
 
 /// One term of this replica as leader.
 #[derive(Clone, Copy, Debug)]
-pub struct Term {
+pub(crate) struct Term {
     ballot: Ballot,
     pub elected: Nanos,
     /// When it began to serve.
@@ -25,7 +25,7 @@ pub struct Term {
 }
 
 #[derive(Clone, Debug, Default)]
-pub struct ReplicaEvents {
+pub(crate) struct ReplicaEvents {
     pub terms: Vec<Term>,
     /// The last lease that it has granted to each leader, as (from, until). A leader forgets its own in a crash.
     pub granted: Map<NodeId, (Nanos, Nanos)>,
@@ -39,7 +39,7 @@ pub struct ReplicaEvents {
 
 impl ReplicaEvents {
     /// Notes that this replica is the leader of a ballot, with a lease that expires at `until`.
-    pub fn record_leadership(&mut self, ballot: Ballot, is_serving: bool, now: Nanos, until: Nanos) {
+    pub(crate) fn record_leadership(&mut self, ballot: Ballot, is_serving: bool, now: Nanos, until: Nanos) {
         if self.terms.last().is_none_or(|term| term.ballot != ballot) {
             self.terms.drain(..self.terms.len().saturating_sub(MAX_TERMS - 1));
             self.terms.push(Term { ballot, elected: now, served: None, until });
@@ -51,19 +51,19 @@ impl ReplicaEvents {
     }
 
     /// Notes that this replica has granted or renewed a leader's lease.
-    pub fn record_lease_grant(&mut self, leader: NodeId, now: Nanos, until: Nanos) {
+    pub(crate) fn record_lease_grant(&mut self, leader: NodeId, now: Nanos, until: Nanos) {
         let lease = self.granted.get_or_insert_with(leader, || (now, until));
         *lease = (if now <= lease.1 { lease.0 } else { now }, until);
     }
 
     /// Notes that this replica has stopped leading.
-    pub fn stepped_down(&mut self, now: Nanos) {
+    pub(crate) fn stepped_down(&mut self, now: Nanos) {
         if let Some(term) = self.terms.last_mut() {
             term.until = term.until.min(now);
         }
     }
 
-    pub fn count_write(&mut self, key: u64) {
+    pub(crate) fn count_write(&mut self, key: u64) {
         self.top_key = match self.top_key {
             (top, lead) if top == key => (top, (lead + 1).min(MAX_LEAD)),
             (_, 0) => (key, 1),
@@ -72,7 +72,7 @@ impl ReplicaEvents {
     }
 
     /// The key that most of the recent writes were for, if there is one.
-    pub fn hot_key(&self) -> Option<u64> {
+    pub(crate) fn hot_key(&self) -> Option<u64> {
         (self.top_key.1 >= MAX_LEAD / 2).then_some(self.top_key.0)
     }
 }

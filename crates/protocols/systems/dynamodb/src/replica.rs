@@ -47,17 +47,17 @@ const UNKNOWN_LEADER: NodeId = NodeId(u32::MAX);
 #[derive(Clone, Debug)]
 pub struct Replica {
     /// The partition's number within its region.
-    pub partition: u32,
+    pub(crate) partition: u32,
     pub(super) me: NodeId,
     pub(super) region: u32,
     /// Whether it is a log replica, which stores no items.
-    pub log_only: bool,
+    pub(crate) log_only: bool,
     /// Its log.
     pub core: Core,
     /// Its items.
     pub table: Table,
     /// The last slot applied to the table.
-    pub slot: u64,
+    pub(crate) slot: u64,
     pub status: MemberStatus,
     /// Whether the status has yet to be written to disk.
     is_status_unsaved: bool,
@@ -79,7 +79,7 @@ pub struct Replica {
     /// The token buckets for strong reads, writes, and this replica's share of eventual reads.
     pub(super) buckets: [Bucket; 3],
     /// The write capacity used, in half units.
-    pub meter: Meter,
+    pub(crate) meter: Meter,
     pub(super) recent: DisplayOnly<ReplicaEvents>,
 }
 
@@ -360,7 +360,7 @@ impl Replica {
     }
 
     /// The remaining and the total time of a copy in progress (ns).
-    pub fn copy_progress(&self, layout: &Layout, now: Nanos) -> Option<(Nanos, Nanos)> {
+    pub(crate) fn copy_progress(&self, layout: &Layout, now: Nanos) -> Option<(Nanos, Nanos)> {
         let copy_duration = if self.log_only { layout.config.log_copy } else { layout.config.full_copy };
         let since = self.copy_started_at.filter(|_| self.status == MemberStatus::Copying)?;
         Some(((since + copy_duration).saturating_sub(now), copy_duration))

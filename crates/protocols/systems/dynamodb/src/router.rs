@@ -26,7 +26,7 @@ pub(crate) const RETRY_DELAY: Nanos = 250 * MILLISECOND;
 /// The number of redirects after which a request fails.
 const MAX_REDIRECTS: u32 = 4;
 /// How long a token grant lasts (ns): "in the order of few seconds".
-pub const GRANT_PERIOD: Nanos = 2 * SECOND;
+pub(crate) const GRANT_PERIOD: Nanos = 2 * SECOND;
 
 #[derive(Clone, Debug)]
 struct PendingRequest {
@@ -49,11 +49,11 @@ pub struct Router {
     pub(super) layout: Arc<Layout>,
     region: usize,
     /// The cached partition map.
-    pub map: Map<u32, Entry>,
+    pub(crate) map: Map<u32, Entry>,
     last_number: u64,
     pending: Map<u64, PendingRequest>,
     /// The remaining tokens as [read, write], in half units.
-    pub tokens: [u64; 2],
+    pub(crate) tokens: [u64; 2],
     last_grant: [u64; 2],
     used: [u64; 2],
     demand: [u64; 2],
@@ -62,9 +62,9 @@ pub struct Router {
     /// When it last requested tokens (ns of elapsed time).
     tokens_requested_at: Nanos,
     /// The number of requests throttled because the table had no capacity left.
-    pub throttled: u64,
+    pub(crate) throttled: u64,
     /// The number of requests sent to a node that could not serve the partition.
-    pub misrouted: u64,
+    pub(crate) misrouted: u64,
 }
 
 impl Router {

@@ -58,8 +58,8 @@ pub enum Write {
 /// A node's disk, by partition. The items are rebuilt from the log.
 #[derive(Clone, Debug, Default)]
 pub struct Disk {
-    pub logs: Map<u32, paxos::Disk>,
-    pub status: Map<u32, MemberStatus>,
+    pub(crate) logs: Map<u32, paxos::Disk>,
+    pub(crate) status: Map<u32, MemberStatus>,
 }
 
 impl Storage for Disk {
@@ -77,7 +77,7 @@ impl Storage for Disk {
 
 /// A reply that a node sent in the last event, recorded for the invariant checks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum SentReply {
+pub(crate) enum SentReply {
     /// It acknowledged the write in a slot.
     Acknowledged {
         partition: u32,
@@ -102,7 +102,7 @@ pub enum SentReply {
 }
 
 /// The context in which a replica handles one event.
-pub struct EventContext<'a, 'b> {
+pub(crate) struct EventContext<'a, 'b> {
     /// The node's elapsed time (ns).
     pub now: Nanos,
     pub layout: &'a Layout,
@@ -113,7 +113,7 @@ pub struct EventContext<'a, 'b> {
 }
 
 impl EventContext<'_, '_> {
-    pub fn send(&mut self, to: NodeId, rpc: Rpc) {
+    pub(crate) fn send(&mut self, to: NodeId, rpc: Rpc) {
         self.ctx.send(to, Envelope::Server(Dynamo::Talk(rpc)));
     }
 }
@@ -129,17 +129,17 @@ pub(super) fn redirect(request: &Request, layout: &Layout, ctx: &mut Ctx<'_, Mem
 #[derive(Clone, Debug)]
 pub struct Server {
     pub(super) layout: Arc<Layout>,
-    pub region: u32,
+    pub(crate) region: u32,
     /// Whether it is a log node, which stores no items.
-    pub log_only: bool,
+    pub(crate) log_only: bool,
     /// One replica per partition, in order, including partitions that it is not a member of yet.
-    pub replicas: Vec<Replica>,
+    pub(crate) replicas: Vec<Replica>,
     /// The replies sent in the last event.
-    pub sent_replies: Vec<SentReply>,
+    pub(crate) sent_replies: Vec<SentReply>,
     /// The number of operations served since it started.
-    pub answered: u64,
+    pub(crate) answered: u64,
     /// The number of operations throttled by a partition's limit.
-    pub throttled: u64,
+    pub(crate) throttled: u64,
 }
 
 impl Server {

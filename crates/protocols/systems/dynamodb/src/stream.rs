@@ -21,7 +21,7 @@ const RETRY_TIMEOUT: Nanos = 500 * MILLISECOND;
 
 /// The sender's state for one receiver of the change stream.
 #[derive(Clone, Debug)]
-pub struct Link {
+pub(crate) struct Link {
     /// The receiving partition's global number.
     pub to: u32,
     /// The index of the receiver's node that is being contacted.
@@ -64,7 +64,7 @@ impl Link {
     }
 
     /// Whether the receiver needs a change. Other regions get only the changes made in this one.
-    pub fn wants(&self, change: &Change, layout: &Layout, region: u32) -> bool {
+    pub(crate) fn wants(&self, change: &Change, layout: &Layout, region: u32) -> bool {
         layout.local(self.to).0 == region || table::region(change.stamp) == region
     }
 }

@@ -10,19 +10,19 @@ use netsplit_parts::chunked::Chunked;
 use netsplit_parts::paxos::{Command, Value};
 
 /// A version's timestamp: the leader's clock (ns) times 4, plus the region. The higher one wins.
-pub type Stamp = u64;
+pub(crate) type Stamp = u64;
 
 /// Combines a time and a region into a stamp.
-pub fn stamp(time: Nanos, region: u32) -> Stamp {
+fn stamp(time: Nanos, region: u32) -> Stamp {
     time << 2 | u64::from(region & 3)
 }
 
 /// A stamp's time (ns).
-pub fn time(stamp: Stamp) -> Nanos {
+pub(crate) fn time(stamp: Stamp) -> Nanos {
     stamp >> 2
 }
 
-pub fn region(stamp: Stamp) -> u32 {
+pub(crate) fn region(stamp: Stamp) -> u32 {
     (stamp & 3) as u32
 }
 
@@ -30,13 +30,13 @@ pub fn region(stamp: Stamp) -> u32 {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Change {
     /// The item.
-    pub key: u64,
+    pub(crate) key: u64,
     /// The value, or `None` for a deletion.
-    pub value: Option<u64>,
+    pub(crate) value: Option<u64>,
     /// When and where it was written.
-    pub stamp: Stamp,
+    pub(crate) stamp: Stamp,
     /// The version that it replaced in its own region, or 0 for none.
-    pub before: Stamp,
+    pub(crate) before: Stamp,
 }
 
 /// A flag in a command's client field, which marks a change replicated from another partition. The next 7 bits
@@ -44,7 +44,7 @@ pub struct Change {
 const COPIED: u32 = 1 << 31;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Record {
+pub(crate) enum Record {
     /// A client's operation; its number is the stamp.
     Local(Operation),
     /// A change replicated from this position in the source partition's stream.
@@ -53,7 +53,7 @@ pub enum Record {
 
 impl Record {
     /// Encodes the record as a Paxos command.
-    pub fn command(self) -> Command {
+    pub(crate) fn command(self) -> Command {
         match self {
             Self::Local(operation) => Command::Client(NodeId(0), operation),
             Self::Copied { source, position, change: Change { key, value, stamp, before } } => {
@@ -69,7 +69,7 @@ impl Record {
     }
 
     /// Decodes a Paxos value. Returns `None` if it carries no data.
-    pub fn decode(value: &Value) -> Option<Self> {
+    pub(crate) fn decode(value: &Value) -> Option<Self> {
         let Command::Client(from, operation) = value.command else { return None };
         if from.0 & COPIED == 0 {
             return Some(Self::Local(operation));
@@ -85,13 +85,13 @@ impl Record {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Item {
     /// The value, or `None` for a tombstone.
-    pub value: Option<u64>,
+    pub(crate) value: Option<u64>,
     /// When and where it was written.
-    pub stamp: Stamp,
+    pub(crate) stamp: Stamp,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Applied {
+pub(crate) struct Applied {
     /// The reply for the client.
     pub answer: Option<u64>,
     /// The version that it created.
@@ -107,31 +107,31 @@ pub struct Table {
     /// All items, including tombstones.
     pub items: Map<u64, Item>,
     /// The change stream: every version that took effect, in order.
-    pub stream: Chunked<Change>,
+    pub(crate) stream: Chunked<Change>,
     /// The position reached in each source partition's stream.
-    pub stream_positions: Map<u32, u64>,
+    pub(crate) stream_positions: Map<u32, u64>,
     /// The latest stamp.
-    pub last: Stamp,
+    pub(crate) last: Stamp,
     /// The number of acknowledged writes from this region that were lost to concurrent writes.
-    pub dropped: u64,
+    pub(crate) dropped: u64,
 }
 
 impl Table {
-    pub fn new(region: u32) -> Self {
+    pub(crate) fn new(region: u32) -> Self {
         Self { region, ..Self::default() }
     }
 
-    pub fn read(&self, key: u64) -> Option<u64> {
+    pub(crate) fn read(&self, key: u64) -> Option<u64> {
         self.items.get(&key)?.value
     }
 
     /// The stamp for a write at `now`. It is higher than `before` and than every stamp in the table.
-    pub fn next(&self, now: Nanos, before: Stamp) -> Stamp {
+    pub(crate) fn next(&self, now: Nanos, before: Stamp) -> Stamp {
         let last = self.last.max(before);
         stamp(if last == 0 { now } else { now.max(time(last) + 1) }, self.region)
     }
 
-    pub fn apply(&mut self, record: Record) -> Applied {
+    pub(crate) fn apply(&mut self, record: Record) -> Applied {
         match record {
             Record::Local(Operation { number, function, key, value, expected }) => {
                 let old = self.items.get(&key).copied();
@@ -176,11 +176,11 @@ impl Table {
     }
 
     /// The approximate size of a clone, in bytes.
-    pub fn heap_bytes(&self) -> usize {
+    pub(crate) fn heap_bytes(&self) -> usize {
         32 * self.items.len() + self.stream.heap_bytes()
     }
 
-    pub fn digest(&self) -> u64 {
+    pub(crate) fn digest(&self) -> u64 {
         let items = self.items.iter().flat_map(|(key, item)| [*key, item.value.unwrap_or(0), item.stamp]);
         Digest::new().all(items).add(self.stream.len() as u64).add(self.dropped).end()
     }

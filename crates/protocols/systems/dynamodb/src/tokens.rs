@@ -4,7 +4,7 @@ use netsplit_sim::time::{Nanos, SECOND};
 
 /// A token bucket that holds one second's worth of tokens.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Bucket {
+pub(crate) struct Bucket {
     /// When it will be full again (ns of elapsed time).
     full_at: Nanos,
 }
@@ -12,7 +12,7 @@ pub struct Bucket {
 impl Bucket {
     /// Takes `cost` tokens from a bucket that refills at `rate` per second. Returns false if there are too
     /// few.
-    pub fn take(&mut self, cost: u64, rate: u64, now: Nanos) -> bool {
+    pub(crate) fn take(&mut self, cost: u64, rate: u64, now: Nanos) -> bool {
         let full_at = self.full_at.max(now) + cost * SECOND / rate.max(1);
         let has_tokens = full_at <= now + SECOND;
         if has_tokens {
@@ -24,7 +24,7 @@ impl Bucket {
 
 /// Measures usage per second.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Meter {
+pub(crate) struct Meter {
     second: Nanos,
     current: u64,
     previous: u64,
@@ -40,18 +40,18 @@ impl Meter {
     }
 
     /// Adds usage to the current second.
-    pub fn add(&mut self, used: u64, now: Nanos) {
+    pub(crate) fn add(&mut self, used: u64, now: Nanos) {
         self.roll_over(now);
         self.current += used;
     }
 
     /// The usage in the second before the last update.
-    pub fn busy(&self) -> u64 {
+    pub(crate) fn busy(&self) -> u64 {
         self.previous
     }
 
     /// The usage in the last full second.
-    pub fn last(mut self, now: Nanos) -> u64 {
+    pub(crate) fn last(mut self, now: Nanos) -> u64 {
         self.roll_over(now);
         self.previous
     }

@@ -24,7 +24,7 @@ const VISIBLE_ENTRIES: u64 = 8;
 
 measures! {
     /// Metrics over all nodes.
-    pub struct Measured {
+    pub(crate) struct Measured {
         /// Partitions with a serving leader.
         leaders: gauge(),
         /// Write units that the busiest partition used in the last second.

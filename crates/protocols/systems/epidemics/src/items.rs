@@ -12,19 +12,19 @@ use super::rumor::Hot;
 /// An item at a site.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Item {
-    pub versioned: VersionedValue,
+    pub(crate) versioned: VersionedValue,
     /// The cycle in which the item arrived.
     pub arrival_cycle: u64,
     /// The rumor state, while the site is spreading the item.
     pub hot: Option<Hot>,
     /// Whether it is a dormant death certificate, kept only in case an older version reappears.
-    pub dormant: bool,
+    pub(crate) dormant: bool,
 }
 
 /// A site's items, by key. The summary that every cycle and checkpoint needs is cached until an item changes,
 /// which avoids CPU cache misses with thousands of sites.
 #[derive(Clone, Debug, Default)]
-pub struct Items {
+pub(crate) struct Items {
     by_key: Map<u64, Item>,
     summary: Cell<Option<Summary>>,
 }
@@ -55,23 +55,23 @@ impl Items {
     }
 
     /// Hashes the items and whether each is a hot rumor.
-    pub fn digest(&self) -> u64 {
+    pub(crate) fn digest(&self) -> u64 {
         self.summary().digest
     }
 
     /// Whether any item is a hot rumor.
-    pub fn has_hot_rumors(&self) -> bool {
+    pub(crate) fn has_hot_rumors(&self) -> bool {
         self.summary().has_hot_rumors
     }
 
     /// Returns the items for mutation, and invalidates the summary.
-    pub fn items_mut(&mut self) -> &mut Map<u64, Item> {
+    pub(crate) fn items_mut(&mut self) -> &mut Map<u64, Item> {
         self.summary.set(None);
         &mut self.by_key
     }
 
     /// The rumor state for this version of a key, for counting contacts.
-    pub fn rumor(&mut self, key: u64, version: Version) -> Option<&mut Hot> {
+    pub(crate) fn rumor(&mut self, key: u64, version: Version) -> Option<&mut Hot> {
         let item = self.by_key.get_mut(&key).filter(|item| item.versioned.version == version)?;
         item.hot.as_mut()
     }

@@ -35,7 +35,7 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{Cluster, math};
 
-pub use capabilities::{CAPABILITIES, VOCABULARY};
+use capabilities::{CAPABILITIES, VOCABULARY};
 pub use message::{Epidemic, Version, VersionedValue};
 pub use site::Site;
 
@@ -46,14 +46,20 @@ use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{
-    Algorithm, EVENTUAL_CONSISTENCY, Invariant, Plot, REPLICATION, Setup, Start, Uses,
+    Algorithm, EVENTUAL_CONSISTENCY, Invariant, Plot, REPLICATION, Setup, Start, System, Uses,
 };
 use netsplit_parts::{build_on_demand, choices, parameters};
 
-pub static RECORDS: &[&Algorithm] = &[&EPIDEMICS];
+/// Everything that this crate registers.
+pub const SYSTEM: System = System {
+    records: &[&EPIDEMICS],
+    fault_model: &FAULT_MODEL,
+    capabilities: &CAPABILITIES,
+    vocabulary: &VOCABULARY,
+};
 
 /// Every promise depends on every server.
-pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT;
+static FAULT_MODEL: FaultModel = FaultModel::DEFAULT;
 
 /// The epidemic algorithms of Demers et al.
 pub static EPIDEMICS: Algorithm = Algorithm {

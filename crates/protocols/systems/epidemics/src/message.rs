@@ -11,31 +11,31 @@ use netsplit_parts::messages;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Version {
     /// The timestamp from the accepting site's wall clock.
-    pub time: Nanos,
+    pub(crate) time: Nanos,
     /// The accepting site, which breaks ties.
-    pub node: u32,
+    pub(crate) node: u32,
 }
 
 /// A stored value or death certificate.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct VersionedValue {
     /// The version of the write or deletion.
-    pub version: Version,
+    pub(crate) version: Version,
     /// The value, or `None` for a death certificate.
-    pub value: Option<u64>,
+    pub(crate) value: Option<u64>,
     /// The paper's activation timestamp: the time of the write, or of a death certificate's last
     /// reactivation.
-    pub activated_at: Nanos,
+    pub(crate) activated_at: Nanos,
 }
 
 /// A rumor in a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Rumor {
-    pub key: u64,
+    pub(crate) key: u64,
     /// The value or death certificate.
-    pub versioned: VersionedValue,
+    pub(crate) versioned: VersionedValue,
     /// The sender's count of unnecessary contacts.
-    pub count: u32,
+    pub(crate) count: u32,
 }
 
 /// The recipient's feedback on a rumor.

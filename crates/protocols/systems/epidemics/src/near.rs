@@ -11,7 +11,7 @@ const MAX_ATTEMPTS: u64 = 64;
 
 /// Picks a peer at distance d with a probability proportional to d^-a.
 #[derive(Clone, Debug)]
-pub struct PeerSelector {
+pub(crate) struct PeerSelector {
     /// The number of sites per row.
     side: u32,
     sites: u32,
@@ -21,7 +21,7 @@ pub struct PeerSelector {
 
 impl PeerSelector {
     /// Creates the distribution for the paper's exponent a. An exponent of 0 is uniform.
-    pub fn of(exponent: f64, sites: u32) -> Self {
+    pub(crate) fn of(exponent: f64, sites: u32) -> Self {
         let mut side = 1;
         while side * side < sites {
             side += 1;
@@ -40,7 +40,7 @@ impl PeerSelector {
     }
 
     /// Picks a peer for `me`. `random(n)` supplies the nth random draw.
-    pub fn partner(&self, me: u32, random: impl Fn(u64) -> u64) -> u32 {
+    pub(crate) fn partner(&self, me: u32, random: impl Fn(u64) -> u64) -> u32 {
         if !self.cumulative.is_empty() {
             for attempt in 0..MAX_ATTEMPTS {
                 if let Some(found) =

@@ -6,16 +6,16 @@ use super::{Config, Interest};
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Hot {
     /// The number of consecutive unnecessary contacts.
-    pub count: u32,
+    pub(crate) count: u32,
     /// Whether a contact in this cycle counts toward the stopping rule.
-    pub had_contact: bool,
+    pub(crate) had_contact: bool,
     /// Whether the rumor was new to any peer in this cycle.
-    pub was_news: bool,
+    pub(crate) was_news: bool,
 }
 
 impl Hot {
     /// Ends a cycle and returns whether the rumor stays hot. `coin` returns true with probability 1/`k`.
-    pub fn end_cycle(&mut self, config: &Config, coin: impl FnOnce() -> bool) -> bool {
+    pub(crate) fn end_cycle(&mut self, config: &Config, coin: impl FnOnce() -> bool) -> bool {
         let Self { had_contact, was_news, .. } = *self;
         (self.had_contact, self.was_news) = (false, false);
         match (had_contact, was_news, config.interest) {

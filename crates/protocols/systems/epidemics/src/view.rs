@@ -15,7 +15,7 @@ use netsplit_parts::measures;
 use netsplit_parts::names;
 
 measures! {
-    pub struct Measured {
+    pub(crate) struct Measured {
         /// The percentage of sites that have the newest update.
         told: gauge(),
         /// The percentage of sites that are spreading it.

@@ -28,14 +28,11 @@ use netsplit_sim::declare::{ActionKind, NodeRole, Param, Value};
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::SECOND;
 
-pub use capabilities::{CAPABILITIES, VOCABULARY};
+use capabilities::{CAPABILITIES, VOCABULARY};
 pub use member::Member;
-pub use netsplit_parts::etcd::{
-    Config, Etcd, Event, KeyValue, Kind, LOCK, MemberAction, PlantedBug, Server, Store, Talk, Timer,
-    is_lock_key,
-};
+use netsplit_parts::etcd::{Config, Etcd};
+pub use netsplit_parts::etcd::{LOCK, Server, is_lock_key};
 pub use session::{Session, Step};
-pub use watch::Watch;
 
 use netsplit_parts::build_on_demand;
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
@@ -45,14 +42,20 @@ use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::node_roles::{CLIENT, SERVER};
 use netsplit_parts::operations::Object;
 use netsplit_parts::raft::Members;
-use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, REPLICATION, Setup, Start};
+use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, REPLICATION, Setup, Start, System};
 
 use keepalive::Keepalive;
 
-pub static RECORDS: &[&Algorithm] = &[&ETCD, &failover::FAILOVER];
+/// Everything that this crate registers.
+pub const SYSTEM: System = System {
+    records: &[&ETCD, &failover::FAILOVER],
+    fault_model: &FAULT_MODEL,
+    capabilities: &CAPABILITIES,
+    vocabulary: &VOCABULARY,
+};
 
 /// Watchers and lock contenders are applications, so no promise depends on them.
-pub static FAULT_MODEL: FaultModel = FaultModel {
+static FAULT_MODEL: FaultModel = FaultModel {
     dependencies: &[Dependency::disks(&["server"]), Dependency::liveness(&["server"]).tolerating(minority)],
     failure_timeout: &["election"],
     heartbeat: Some("heartbeat"),

@@ -38,7 +38,7 @@ const KEEP_ALIVE_CHECK: Nanos = 500 * MILLISECOND;
 
 /// Settings shared by all watch and lock clients.
 #[derive(Clone, Debug)]
-pub struct Config {
+pub(crate) struct Config {
     pub servers: Vec<NodeId>,
     /// The lease TTL to request (ns).
     pub ttl: Nanos,
@@ -68,7 +68,7 @@ pub enum Step {
 
 /// The last batch of events that a watch received, recorded for the invariant checker.
 #[derive(Clone, Debug)]
-pub struct WatchBatch {
+pub(crate) struct WatchBatch {
     /// The batch's number, which is unique across incarnations.
     pub number: u64,
     pub first: bool,
@@ -123,7 +123,7 @@ pub struct Session {
     pending_request: Option<PendingRequest>,
     pub step: Step,
     /// The client's lease, or 0 for none.
-    pub lease: u64,
+    pub(crate) lease: u64,
     /// The lease's TTL, as granted (ns).
     pub(super) ttl: Nanos,
     /// When the client expects its lease to expire (local elapsed time, ns).
@@ -144,14 +144,14 @@ pub struct Session {
     pub held: u64,
     pub lost: u64,
     /// The batch received during the current event, if any.
-    pub latest_batch: Option<WatchBatch>,
+    pub(crate) latest_batch: Option<WatchBatch>,
     pub(super) last_gap: DisplayOnly<Option<WatchGap>>,
     pub(super) last_tenure: DisplayOnly<Option<Tenure>>,
 }
 
 impl Session {
     /// Creates a lock contender if `is_contender` is true, and otherwise a watcher of all keys.
-    pub fn new(index: usize, is_contender: bool, config: Arc<Config>) -> Self {
+    pub(crate) fn new(index: usize, is_contender: bool, config: Arc<Config>) -> Self {
         Self {
             server_index: index % config.servers.len(),
             config,
@@ -182,7 +182,7 @@ impl Session {
     }
 
     /// Returns the member that the client is connected or connecting to.
-    pub fn server(&self) -> NodeId {
+    pub(crate) fn server(&self) -> NodeId {
         self.config.servers[self.server_index]
     }
 

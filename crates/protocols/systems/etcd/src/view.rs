@@ -18,7 +18,7 @@ const HISTORY_ROWS: u64 = 8;
 
 measures! {
     /// Cluster-wide metrics.
-    pub struct Measured {
+    pub(crate) struct Measured {
         /// The number of members that believe they are the leader.
         leaders: gauge(),
         /// The highest term.

@@ -48,9 +48,9 @@ pub struct Watch {
     /// The violations already reported, so that each is reported once per node.
     reported: Set<(u32, &'static str)>,
     /// The number of linearizable reads answered.
-    pub reads: u64,
+    pub(crate) reads: u64,
     /// The number of events delivered to watches.
-    pub events: u64,
+    pub(crate) events: u64,
 }
 
 /// Builds a violation. Not inlined, to keep the code small.

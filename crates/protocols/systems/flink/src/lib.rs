@@ -40,7 +40,7 @@ use std::sync::Arc;
 use netsplit_parts::build_on_demand;
 use netsplit_parts::connector::Topics;
 use netsplit_parts::fault_model::{Dependency, FaultModel};
-use netsplit_parts::record::{Algorithm, DATA_PROCESSING, Hues, Setup, Start, Uses};
+use netsplit_parts::record::{Algorithm, DATA_PROCESSING, Hues, Setup, Start, System, Uses};
 use netsplit_sim::declare::{ActionKind, Layout, NodeRole, Value};
 use netsplit_sim::time::SECOND;
 use netsplit_sim::{Cluster, Simulation};
@@ -52,17 +52,22 @@ use process::Process;
 use store::Store;
 use task::TaskManager;
 
-pub use capabilities::{CAPABILITIES, VOCABULARY};
+use capabilities::{CAPABILITIES, VOCABULARY};
 
-/// The algorithms that this crate registers.
-pub static RECORDS: &[&Algorithm] = &[&FLINK];
+/// Everything that this crate registers.
+pub const SYSTEM: System = System {
+    records: &[&FLINK],
+    fault_model: &FAULT_MODEL,
+    capabilities: &CAPABILITIES,
+    vocabulary: &VOCABULARY,
+};
 
 /// Tasks restore their state from a checkpoint, so only the disks with checkpoints, input and output matter.
-pub static FAULT_MODEL: FaultModel =
+static FAULT_MODEL: FaultModel =
     FaultModel { dependencies: &[Dependency::disks(&["jobmanager", "log", "store"])], ..FaultModel::DEFAULT };
 
 /// A Flink job between a replayable log and an output store.
-pub static FLINK: Algorithm = Algorithm {
+static FLINK: Algorithm = Algorithm {
     id: "flink",
     semantics: 2,
     pattern: DATA_PROCESSING,

@@ -40,7 +40,7 @@ pub(crate) struct Log {
 }
 
 impl Log {
-    pub fn new(config: &Arc<Config>, seed: u64) -> Self {
+    pub(crate) fn new(config: &Arc<Config>, seed: u64) -> Self {
         Self {
             config: Arc::clone(config),
             draw_key: draw::join(seed, CLICKS.0),
@@ -76,24 +76,24 @@ impl Log {
     }
 
     /// Returns `(offset of the reader, end offset)` for each partition.
-    pub fn offsets(&self) -> impl Iterator<Item = (u64, u64)> {
+    pub(crate) fn offsets(&self) -> impl Iterator<Item = (u64, u64)> {
         (0..).zip(&self.cursors).map(|(partition, cursor)| (cursor.offset, self.end_at(partition, self.time)))
     }
 
     /// Returns the number of records that the sources have yet to read.
-    pub fn lag(&self) -> u64 {
+    pub(crate) fn lag(&self) -> u64 {
         self.offsets().map(|(offset, end)| end.saturating_sub(offset)).sum()
     }
 
     /// Appends the clicks that have arrived, and answers the fetches that wait for them.
-    pub fn tick(&mut self, ctx: &mut Context<'_>) {
+    pub(crate) fn tick(&mut self, ctx: &mut Context<'_>) {
         let clock = ctx.clock();
         self.time = self.time.max(clock - clock % TICK);
         (0..self.config.partitions).for_each(|partition| self.answer(partition, ctx));
         ctx.set_timer(TICK - clock % TICK, Timer::Tick);
     }
 
-    pub fn fetch(
+    pub(crate) fn fetch(
         &mut self,
         from: NodeId,
         attempt: Attempt,
@@ -122,7 +122,7 @@ impl Log {
         }
     }
 
-    pub fn digest(&self) -> u64 {
+    pub(crate) fn digest(&self) -> u64 {
         digest::hashed(&(self.time, &self.cursors, self.replayed))
     }
 }

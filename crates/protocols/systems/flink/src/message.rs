@@ -102,7 +102,7 @@ messages! {
 }
 
 impl Message {
-    pub fn task_attempt(&self) -> Option<Attempt> {
+    pub(crate) fn task_attempt(&self) -> Option<Attempt> {
         match self {
             Self::TriggerCheckpoint { attempt, .. }
             | Self::NotifyCheckpointComplete { attempt, .. }

@@ -135,16 +135,16 @@ choices! {
 }
 
 impl Config {
-    pub fn has_checkpoints(&self) -> bool {
+    pub(crate) fn has_checkpoints(&self) -> bool {
         self.checkpoint_interval > 0
     }
 
-    pub fn has_windows(&self) -> bool {
+    pub(crate) fn has_windows(&self) -> bool {
         self.aggregation == Aggregation::Windows
     }
 
     /// Returns the restart strategy in effect, which is never [`RestartStrategy::Default`].
-    pub fn strategy(&self) -> RestartStrategy {
+    pub(crate) fn strategy(&self) -> RestartStrategy {
         match self.restart_strategy {
             RestartStrategy::Default if self.has_checkpoints() => RestartStrategy::ExponentialDelay,
             RestartStrategy::Default => RestartStrategy::None,
@@ -153,7 +153,7 @@ impl Config {
     }
 
     /// Returns the strategy's own delay before the first restart, or `restart_delay` if that has its default.
-    pub fn first_delay(&self) -> Nanos {
+    pub(crate) fn first_delay(&self) -> Nanos {
         let own = match self.strategy() {
             RestartStrategy::FixedDelay => self.fixed_delay,
             RestartStrategy::FailureRate => self.failure_delay,
@@ -164,7 +164,7 @@ impl Config {
 
     /// Returns the number of failures that the strategy tolerates. `restart_attempts` stands in for a fixed delay's
     /// and a failure rate's own limit if that has its default.
-    pub fn restart_limit(&self) -> u32 {
+    pub(crate) fn restart_limit(&self) -> u32 {
         let own_or_shared = |own| if own == DEFAULT_ATTEMPTS { self.restart_attempts } else { own };
         match self.strategy() {
             RestartStrategy::FixedDelay => own_or_shared(self.fixed_attempts),
@@ -176,11 +176,11 @@ impl Config {
     }
 
     /// Returns the transaction timeout that the built-in store applies.
-    pub fn store_timeout(&self) -> Nanos {
+    pub(crate) fn store_timeout(&self) -> Nanos {
         if self.transaction_timeout == 0 { STORE_TRANSACTION_TIMEOUT } else { self.transaction_timeout }
     }
 
-    pub fn is_transactional(&self) -> bool {
+    pub(crate) fn is_transactional(&self) -> bool {
         self.sink == SinkKind::Transactional
     }
 }

@@ -90,14 +90,14 @@ pub(crate) struct Job<'a> {
 }
 
 impl<'a> Job<'a> {
-    pub fn new(nodes: &'a [Process]) -> Self {
+    pub(crate) fn new(nodes: &'a [Process]) -> Self {
         let Process::JobManager(manager) = &nodes[JOB_MANAGER.index()] else {
             unreachable!("the first node is the JobManager")
         };
         Self { nodes, manager }
     }
 
-    pub fn task_manager(self, task: TaskId) -> &'a TaskManager {
+    pub(crate) fn task_manager(self, task: TaskId) -> &'a TaskManager {
         let Process::TaskManager(manager) = &self.nodes[self.manager.config.node_of(task).index()] else {
             unreachable!("every task has a TaskManager")
         };
@@ -105,18 +105,18 @@ impl<'a> Job<'a> {
     }
 
     /// Returns a task if it is running.
-    pub fn task(self, task: TaskId) -> Option<&'a Task> {
+    pub(crate) fn task(self, task: TaskId) -> Option<&'a Task> {
         self.task_manager(task).task.as_deref()
     }
 
-    pub fn log(self) -> Option<&'a Log> {
+    pub(crate) fn log(self) -> Option<&'a Log> {
         match self.nodes.get(self.manager.config.log().index()) {
             Some(Process::Log(log)) => Some(log),
             _ => None,
         }
     }
 
-    pub fn ledger(self) -> Option<&'a Ledger> {
+    pub(crate) fn ledger(self) -> Option<&'a Ledger> {
         match self.nodes.get(self.manager.config.store().index()) {
             Some(Process::Store(store)) => Some(&store.ledger),
             _ => None,

@@ -44,7 +44,7 @@ pub(crate) struct Buffer {
 
 impl Buffer {
     /// Packs records into buffers of this capacity.
-    pub fn pack(records: &[Record], capacity: u32) -> VecDeque<Self> {
+    pub(crate) fn pack(records: &[Record], capacity: u32) -> VecDeque<Self> {
         let buffer = |chunk: &[Record]| Self {
             elements: [Element::Records(Arc::new(chunk.to_vec()))].into(),
             size: chunk.len() as u32,
@@ -52,7 +52,7 @@ impl Buffer {
         records.chunks(capacity as usize).map(buffer).collect()
     }
 
-    pub fn push_record(&mut self, record: Record) {
+    pub(crate) fn push_record(&mut self, record: Record) {
         self.size += 1;
         match self.elements.back_mut() {
             Some(Element::Records(records)) => Arc::make_mut(records).push(record),
@@ -60,7 +60,7 @@ impl Buffer {
         }
     }
 
-    pub fn records(&self) -> impl Iterator<Item = &Record> {
+    pub(crate) fn records(&self) -> impl Iterator<Item = &Record> {
         self.elements.iter().flat_map(|element| match element {
             Element::Records(records) => records.as_slice(),
             _ => &[],
@@ -68,7 +68,7 @@ impl Buffer {
     }
 
     /// Estimates the bytes that a snapshot of the simulation keeps alive.
-    pub fn heap_bytes(&self) -> usize {
+    pub(crate) fn heap_bytes(&self) -> usize {
         self.elements.len() * size_of::<Element>() + self.size as usize * size_of::<Record>()
     }
 }

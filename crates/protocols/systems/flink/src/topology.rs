@@ -16,10 +16,10 @@ pub(crate) enum OperatorKind {
 }
 
 impl OperatorKind {
-    pub const ALL: [Self; 3] = [Self::Source, Self::Counter, Self::Sink];
+    pub(crate) const ALL: [Self; 3] = [Self::Source, Self::Counter, Self::Sink];
 
     /// Returns the role of its tasks, which is also the prefix of their names.
-    pub fn id(self) -> &'static str {
+    pub(crate) fn id(self) -> &'static str {
         ["source", "counter", "sink"][self as usize]
     }
 }
@@ -45,38 +45,38 @@ fn gcd(a: u32, b: u32) -> u32 {
 }
 
 impl Config {
-    pub fn parallelism(&self, operator: OperatorKind) -> u32 {
+    fn parallelism(&self, operator: OperatorKind) -> u32 {
         [self.sources, self.counters, self.sinks][operator as usize]
     }
 
-    pub fn tasks_of(&self, operator: OperatorKind) -> impl Iterator<Item = TaskId> + use<> {
+    pub(crate) fn tasks_of(&self, operator: OperatorKind) -> impl Iterator<Item = TaskId> + use<> {
         (0..self.parallelism(operator)).map(move |index| TaskId { operator, index })
     }
 
-    pub fn tasks(&self) -> impl Iterator<Item = TaskId> {
+    pub(crate) fn tasks(&self) -> impl Iterator<Item = TaskId> {
         OperatorKind::ALL.into_iter().flat_map(|operator| self.tasks_of(operator))
     }
 
-    pub fn node_of(&self, task: TaskId) -> NodeId {
+    pub(crate) fn node_of(&self, task: TaskId) -> NodeId {
         let first = [0, self.sources, self.sources + self.counters][task.operator as usize];
         node_of_slot((first + task.index) as usize)
     }
 
     /// Returns the task that a node runs.
-    pub fn task_on(&self, node: NodeId) -> TaskId {
+    pub(crate) fn task_on(&self, node: NodeId) -> TaskId {
         self.tasks().nth(slot_of(node)).expect("the node is a TaskManager")
     }
 
-    pub fn log(&self) -> NodeId {
+    pub(crate) fn log(&self) -> NodeId {
         node_of_slot((self.sources + self.counters + self.sinks) as usize)
     }
 
-    pub fn store(&self) -> NodeId {
+    pub(crate) fn store(&self) -> NodeId {
         NodeId(self.log().0 + 1)
     }
 
     /// Returns the node of the task that handles a key.
-    pub fn owner(&self, operator: OperatorKind, key: u64) -> NodeId {
+    pub(crate) fn owner(&self, operator: OperatorKind, key: u64) -> NodeId {
         self.node_of(TaskId { operator, index: (key % u64::from(self.parallelism(operator))) as u32 })
     }
 
@@ -92,17 +92,17 @@ impl Config {
     }
 
     /// Returns the tasks that send to a task, in the order of its inputs.
-    pub fn upstream(&self, task: TaskId) -> impl Iterator<Item = TaskId> {
+    pub(crate) fn upstream(&self, task: TaskId) -> impl Iterator<Item = TaskId> {
         self.tasks().filter(move |other| self.has_channel(*other, task))
     }
 
     /// Returns the tasks that a task sends to, in the order of its outputs.
-    pub fn downstream(&self, task: TaskId) -> impl Iterator<Item = TaskId> {
+    pub(crate) fn downstream(&self, task: TaskId) -> impl Iterator<Item = TaskId> {
         self.tasks().filter(move |other| self.has_channel(task, *other))
     }
 
     /// Returns the partitions of the log that a source reads.
-    pub fn partitions_of(&self, source: u32) -> impl Iterator<Item = u32> + use<> {
+    pub(crate) fn partitions_of(&self, source: u32) -> impl Iterator<Item = u32> + use<> {
         (source..self.partitions).step_by(self.sources as usize)
     }
 }

@@ -40,7 +40,7 @@ measures! {
 
 impl<'a> Job<'a> {
     /// Returns the id of the last completed checkpoint, and a counter's state in it.
-    pub fn saved_counter(self, task: TaskId) -> Option<(u64, &'a CounterState)> {
+    pub(crate) fn saved_counter(self, task: TaskId) -> Option<(u64, &'a CounterState)> {
         let checkpoint = self.manager.checkpoints.last_completed.as_ref()?;
         match &checkpoint.snapshot(slot_of(self.manager.config.node_of(task)))?.operator {
             OperatorState::Counter(state) => Some((checkpoint.id, state)),
@@ -49,7 +49,7 @@ impl<'a> Job<'a> {
     }
 
     /// Returns the number of records that were dropped as late.
-    pub fn late_records(self) -> u64 {
+    pub(crate) fn late_records(self) -> u64 {
         let dropped = |id| self.task_manager(id).late_records();
         self.manager.config.tasks_of(OperatorKind::Counter).map(dropped).sum()
     }

@@ -26,7 +26,7 @@ enum Repair {
 
 /// A re-replication in progress.
 #[derive(Clone, Debug)]
-pub struct PendingReconstruction {
+pub(crate) struct PendingReconstruction {
     /// The DataNode that sends the replica.
     source: NodeId,
     /// The targets that have not yet reported the block.
@@ -325,13 +325,13 @@ impl NameNode {
     }
 
     /// Whether a DataNode has been silent for long enough to be called stale.
-    pub fn is_stale(&self, descriptor: &DatanodeDescriptor, now: Nanos) -> bool {
+    pub(crate) fn is_stale(&self, descriptor: &DatanodeDescriptor, now: Nanos) -> bool {
         descriptor.is_live
             && now.saturating_sub(descriptor.last_heartbeat) > self.plan.config.stale_interval()
     }
 
     /// How many replicas a block should have.
-    pub fn replication_factor(&self) -> usize {
+    pub(crate) fn replication_factor(&self) -> usize {
         self.plan.config.replication as usize
     }
 }

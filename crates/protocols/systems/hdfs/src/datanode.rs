@@ -57,7 +57,7 @@ enum AfterSync {
 pub struct DataNode {
     plan: Arc<Plan>,
     /// The stored replicas, including writes that are not yet synced.
-    pub storage: Disk,
+    pub(crate) storage: Disk,
     disk: Durable<AfterSync, Write>,
     pub(super) receivers: Map<u64, BlockReceiver>,
     /// Transfers to replacement DataNodes, by block ID: the client that asked, and the target.
@@ -84,7 +84,7 @@ impl DataNode {
     }
 
     /// Returns the finalized replica of this generation of a block, if there is one.
-    pub fn finalized_replica(&self, block: Block) -> Option<&Replica> {
+    pub(crate) fn finalized_replica(&self, block: Block) -> Option<&Replica> {
         self.storage
             .replicas
             .get(&block.id)

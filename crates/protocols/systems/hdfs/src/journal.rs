@@ -19,7 +19,7 @@ use netsplit_parts::host::Envelope;
 pub struct JournalNode {
     plan: Arc<Plan>,
     /// The stored journal, including writes that are not yet synced.
-    pub storage: Disk,
+    pub(crate) storage: Disk,
     disk: Durable<(NodeId, Hdfs), Write>,
 }
 

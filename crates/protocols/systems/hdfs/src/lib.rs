@@ -50,13 +50,13 @@ use netsplit_sim::distribution::Distribution;
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
-pub use capabilities::{CAPABILITIES, VOCABULARY};
+use capabilities::{CAPABILITIES, VOCABULARY};
 pub use client::Writer;
 pub use datanode::DataNode;
 pub use journal::JournalNode;
 pub use message::{Block, Call, DatanodeCommand, Edit, Hdfs, Pipeline, Return};
 pub use namenode::NameNode;
-pub use storage::{Disk, Journal, Namespace, Replica, Write};
+pub use storage::{Disk, Namespace, Replica, Write};
 pub use takeover::State;
 pub use watch::Watch;
 
@@ -66,15 +66,20 @@ use netsplit_parts::declare::{concat_kinds, count, switch};
 use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::host::{Envelope, Hosted, library_cluster};
 use netsplit_parts::node_roles::CLIENT;
-use netsplit_parts::record::{Algorithm, Invariant, Leader, Setup, Start};
+use netsplit_parts::record::{Algorithm, Invariant, Leader, Setup, Start, System};
 use netsplit_parts::{build_on_demand, choices, parameters, roles};
 
-/// The algorithms that this crate exports.
-pub static RECORDS: &[&Algorithm] = &[&HDFS];
+/// Everything that this crate registers.
+pub const SYSTEM: System = System {
+    records: &[&HDFS],
+    fault_model: &FAULT_MODEL,
+    capabilities: &CAPABILITIES,
+    vocabulary: &VOCABULARY,
+};
 
 /// Clients write to the pipeline themselves. After a fault, the NameNode may stay in safe mode for
 /// `dfs.namenode.safemode.extension`.
-pub static FAULT_MODEL: FaultModel = FaultModel {
+static FAULT_MODEL: FaultModel = FaultModel {
     dependencies: &[
         Dependency::of(
             &[Condition::NoMessageLost, Condition::NoPauses],
@@ -128,7 +133,7 @@ pub static HDFS: Algorithm = Algorithm {
 };
 
 parameters! {
-    pub struct Config {
+    pub(crate) struct Config {
         replication: u32 = count(3, 1, 10),
         packets: u32 = count(4, 1, 64),
         hsync: bool = switch(false),
@@ -144,7 +149,7 @@ parameters! {
 }
 
 choices! {
-    pub enum PlantedBug {
+    pub(crate) enum PlantedBug {
         /// No bug.
         Nothing = "none",
         /// A DataNode acknowledges a packet without waiting for the DataNodes downstream.
@@ -202,7 +207,7 @@ impl Config {
 
 /// The settings and cluster layout, shared by all nodes.
 #[derive(Debug)]
-pub struct Plan {
+pub(crate) struct Plan {
     pub config: Config,
     pub datanodes: Vec<NodeId>,
     /// The rack of each DataNode.
@@ -213,7 +218,7 @@ pub struct Plan {
 
 impl Plan {
     /// The DataNode on the client's machine, if clients run on DataNodes.
-    pub fn local_datanode(&self, client: NodeId) -> Option<NodeId> {
+    fn local_datanode(&self, client: NodeId) -> Option<NodeId> {
         let server_count = self.datanodes.len() + self.namenodes.len() + self.journals.len();
         let index = client.index().checked_sub(server_count)? % self.datanodes.len();
         self.config.local.then_some(self.datanodes[index])

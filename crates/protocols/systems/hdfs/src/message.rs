@@ -9,24 +9,24 @@ use netsplit_parts::messages;
 /// A block, with its generation stamp.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Block {
-    pub id: u64,
+    pub(crate) id: u64,
     /// The generation stamp, which increases with every pipeline recovery.
-    pub stamp: u64,
+    pub(crate) stamp: u64,
 }
 
 /// The DataNodes through which a block is written, first to last.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Pipeline {
-    pub block: Block,
+    pub(crate) block: Block,
     /// The DataNodes, in pipeline order.
-    pub nodes: Vec<NodeId>,
+    pub(crate) nodes: Vec<NodeId>,
     /// The number of packets that all of the DataNodes already have.
-    pub from: u32,
+    pub(crate) from: u32,
     /// The block's content.
-    pub value: u64,
+    pub(crate) value: u64,
     /// Whether all packets were sent before a DataNode failed, so that the replicas can be finalized
     /// immediately.
-    pub close: bool,
+    pub(crate) close: bool,
 }
 
 /// An entry in the edit log: one change to the namespace.

@@ -21,7 +21,7 @@ use netsplit_parts::host::Envelope;
 
 /// The NameNode's record of a DataNode.
 #[derive(Clone, Debug, Default)]
-pub struct DatanodeDescriptor {
+pub(crate) struct DatanodeDescriptor {
     /// Its last heartbeat (ns of elapsed time).
     pub last_heartbeat: Nanos,
     /// Whether it has sent a block report and is not marked as dead.
@@ -77,13 +77,13 @@ pub struct NameNode {
     pub(super) pending_calls: VecDeque<PendingCall>,
     /// The namespace that results from the committed edits.
     pub namespace: Namespace,
-    pub nodes: Map<NodeId, DatanodeDescriptor>,
+    pub(crate) nodes: Map<NodeId, DatanodeDescriptor>,
     /// For each block ID, the DataNodes with a finalized replica and that replica's generation stamp.
-    pub holders: Map<u64, Vec<(NodeId, u64)>>,
+    pub(crate) holders: Map<u64, Vec<(NodeId, u64)>>,
     /// Blocks that a DataNode was told to copy.
     pub(super) reconstructions: Map<u64, PendingReconstruction>,
     /// It is in safe mode, after a restart or because its disk was full.
-    pub in_safe_mode: bool,
+    pub(crate) in_safe_mode: bool,
     /// It entered safe mode because its disk was full, so only an operator can end that.
     pub(super) ran_out_of_space: bool,
     /// The edits on its local disk, shown while it is down.

@@ -8,7 +8,7 @@ use netsplit_parts::chunked::Chunked;
 
 /// The NameNode's record of a block.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct BlockInfo {
+pub(crate) struct BlockInfo {
     /// The current generation stamp.
     pub stamp: u64,
     /// Whether its file is complete.
@@ -23,16 +23,16 @@ pub struct Namespace {
     /// The block of each file.
     pub files: Map<u64, u64>,
     /// All blocks, by ID.
-    pub blocks: Map<u64, BlockInfo>,
+    pub(crate) blocks: Map<u64, BlockInfo>,
     /// The most recently allocated block ID and generation stamp.
     last: Block,
     /// Every version of every file, as file, content and block ID. Used only to check the run.
-    pub history: Chunked<(u64, u64, u64)>,
+    pub(crate) history: Chunked<(u64, u64, u64)>,
 }
 
 impl Namespace {
     /// Applies an edit and returns the affected block.
-    pub fn apply(&mut self, edit: Edit) -> Block {
+    pub(crate) fn apply(&mut self, edit: Edit) -> Block {
         match edit {
             Edit::Create(_) => Block::default(),
             Edit::AddBlock => {
@@ -80,17 +80,17 @@ impl Namespace {
 /// A replica on a DataNode.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Replica {
-    pub stamp: u64,
+    pub(crate) stamp: u64,
     /// The number of packets stored.
-    pub packets: u32,
-    pub is_finalized: bool,
+    pub(crate) packets: u32,
+    pub(crate) is_finalized: bool,
     /// The block's content.
-    pub value: u64,
+    pub(crate) value: u64,
 }
 
 /// A JournalNode's edits.
 #[derive(Clone, Debug, Default)]
-pub struct Journal {
+pub(crate) struct Journal {
     /// The promised epoch. Requests from lower epochs are rejected.
     pub promised: u64,
     /// The epoch of the last writer.
@@ -110,11 +110,11 @@ impl Journal {
 #[derive(Clone, Debug, Default)]
 pub struct Disk {
     /// A DataNode's replicas, by block ID.
-    pub replicas: Map<u64, Replica>,
+    pub(crate) replicas: Map<u64, Replica>,
     /// A JournalNode's edit log.
-    pub journal: Journal,
+    pub(crate) journal: Journal,
     /// The number of edits in a NameNode's local copy of the journal.
-    pub local_edits: u64,
+    pub(crate) local_edits: u64,
 }
 
 /// A write to a node's disk.

@@ -58,7 +58,7 @@ pub enum State {
 
 /// The answers to a step.
 #[derive(Clone, Debug, Default)]
-pub struct StepReplies {
+pub(crate) struct StepReplies {
     replied: Vec<NodeId>,
     /// The highest epoch that was promised.
     promised: u64,

@@ -16,7 +16,7 @@ const VISIBLE_BLOCKS: usize = 12;
 
 measures! {
     /// Metrics from the active NameNode.
-    pub struct Measured {
+    pub(crate) struct Measured {
         /// Under-replicated files.
         lacking: gauge(),
         /// Files without any replica.

@@ -29,7 +29,7 @@ pub(crate) const ACTIONS: &[ActionKind] = &[
 ];
 
 /// The capabilities of all algorithms of this system.
-pub static CAPABILITIES: Capabilities = Capabilities {
+pub(crate) static CAPABILITIES: Capabilities = Capabilities {
     narrator: Some(narrator_on_demand!(NARRATOR)),
     accepts_clients: false,
     accepts_operations: false,
@@ -49,7 +49,7 @@ pub static CAPABILITIES: Capabilities = Capabilities {
 };
 
 /// The message ids of its nodes' states, facts and values.
-pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
+pub(crate) static VOCABULARY: Vocabulary = Vocabulary::EMPTY
     .with_states(
         "role-isolation-database role-isolation-active role-isolation-idle role-isolation-in-transaction",
     )

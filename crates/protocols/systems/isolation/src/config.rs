@@ -59,14 +59,14 @@ choices! {
 }
 
 impl Config {
-    pub fn product(&self) -> Product {
+    pub(crate) fn product(&self) -> Product {
         match self.product {
             ProductChoice::Postgres => Product::Postgres,
             ProductChoice::MySql => Product::MySql,
         }
     }
 
-    pub fn level(&self) -> Level {
+    pub(crate) fn level(&self) -> Level {
         match self.level {
             LevelChoice::ProductDefault => self.product().default_level(),
             LevelChoice::ReadUncommitted => Level::ReadUncommitted,
@@ -77,7 +77,7 @@ impl Config {
     }
 
     /// Returns the planted bug, if the product has the mechanism that it breaks.
-    pub fn planted_bug(&self) -> Option<PlantedBug> {
+    pub(crate) fn planted_bug(&self) -> Option<PlantedBug> {
         match (self.broken, self.product) {
             (BugChoice::NoFirstUpdaterCheck, ProductChoice::Postgres) => {
                 Some(PlantedBug::NoFirstUpdaterCheck)
@@ -89,7 +89,7 @@ impl Config {
     }
 
     /// Returns how long a statement waits before PostgreSQL looks for a deadlock, or MySQL gives up.
-    pub fn wait_timeout(&self) -> Nanos {
+    pub(crate) fn wait_timeout(&self) -> Nanos {
         match self.product {
             ProductChoice::Postgres => self.deadlock_timeout,
             ProductChoice::MySql => self.lock_wait_timeout,

@@ -62,12 +62,12 @@ impl Evidence {
         Self::new(database, edges)
     }
 
-    pub fn index(&self, txn: TxnId) -> usize {
+    pub(crate) fn index(&self, txn: TxnId) -> usize {
         self.transactions.iter().position(|other| other.id == txn).unwrap_or_default()
     }
 
     /// Names a transaction after its session. Several of one session are numbered: A1, A2.
-    pub fn name(&self, txn: TxnId) -> String {
+    pub(crate) fn name(&self, txn: TxnId) -> String {
         let session = self.transactions[self.index(txn)].session;
         let siblings = self.transactions.iter().filter(|other| other.session == session);
         match siblings.clone().count() {
@@ -76,7 +76,7 @@ impl Evidence {
         }
     }
 
-    pub fn weakest_level(&self) -> Level {
+    pub(crate) fn weakest_level(&self) -> Level {
         self.transactions.iter().map(|txn| txn.level).min().unwrap_or(Level::Serializable)
     }
 }
@@ -124,13 +124,13 @@ pub(crate) struct Findings {
 
 impl Findings {
     /// Prepares for a new database, whose history is empty.
-    pub fn start_history(&mut self) {
+    pub(crate) fn start_history(&mut self) {
         (self.processed, self.open_transactions) = (0, 0);
         (self.outlook, self.incident) = (Evidence::default(), None);
     }
 
     /// Takes in a call to the database. `waits` are those before the call.
-    pub fn update(&mut self, database: &Database, waits: Waits, events: &[Event]) {
+    pub(crate) fn update(&mut self, database: &Database, waits: Waits, events: &[Event]) {
         let has_new_entries = self.processed < database.history().len();
         self.count_transactions(database);
         self.record_failures(waits, events);
@@ -209,12 +209,12 @@ impl Findings {
         }
     }
 
-    pub fn release_of(&self, session: SessionId, request: RequestId) -> Option<Release> {
+    pub(crate) fn release_of(&self, session: SessionId, request: RequestId) -> Option<Release> {
         self.releases.iter().find(|(waiter, _)| *waiter == (session, request)).map(|(_, cause)| *cause)
     }
 
     /// Returns whether an anomaly of the current group is final.
-    pub fn has_reported(&self, anomaly: &Anomaly) -> bool {
+    pub(crate) fn has_reported(&self, anomaly: &Anomaly) -> bool {
         self.anomalies[self.anomalies_before_group..]
             .iter()
             .flat_map(|evidence| &evidence.anomaly)

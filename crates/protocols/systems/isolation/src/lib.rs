@@ -26,21 +26,27 @@ mod watch;
 
 use netsplit_parts::build_on_demand;
 use netsplit_parts::fault_model::{Dependency, FaultModel};
-use netsplit_parts::record::{Algorithm, Hues, Setup, TRANSACTIONS, Uses};
+use netsplit_parts::record::{Algorithm, Hues, Setup, System, TRANSACTIONS, Uses};
 use netsplit_sim::declare::{Layout, NodeRole};
 use netsplit_sim::{Cluster, NodeId};
 
-pub use capabilities::{CAPABILITIES, VOCABULARY};
+use capabilities::{CAPABILITIES, VOCABULARY};
 use config::Config;
 use member::Member;
 
-pub static RECORDS: &[&Algorithm] = &[&ISOLATION];
+/// Everything that this crate registers.
+pub const SYSTEM: System = System {
+    records: &[&ISOLATION],
+    fault_model: &FAULT_MODEL,
+    capabilities: &CAPABILITIES,
+    vocabulary: &VOCABULARY,
+};
 
 /// Only the database stores data.
-pub static FAULT_MODEL: FaultModel =
+static FAULT_MODEL: FaultModel =
     FaultModel { dependencies: &[Dependency::disks(&["database"])], ..FaultModel::DEFAULT };
 
-pub static ISOLATION: Algorithm = Algorithm {
+static ISOLATION: Algorithm = Algorithm {
     id: "isolation",
     semantics: 3,
     pattern: TRANSACTIONS,

@@ -62,7 +62,7 @@ pub(crate) struct RowName {
 }
 
 impl RowName {
-    pub fn new(database: &Database, index: IndexId, id: i32) -> Self {
+    pub(crate) fn new(database: &Database, index: IndexId, id: i32) -> Self {
         let (table, key) = (database.table(index.table), database.key(index, id));
         let values: Vec<_> = key.iter().map(|(_, value)| literal(value)).collect();
         let form = match index.number {
@@ -77,7 +77,7 @@ impl RowName {
     }
 
     /// Adds the arguments with which a message names the row.
-    pub fn add_to(&self, text: Text) -> Text {
+    pub(crate) fn add_to(&self, text: Text) -> Text {
         let text = text.with("form", self.form).with("table", &*self.table);
         text.with("row", &*self.short).with("equations", &*self.equations).with("condition", &*self.condition)
     }

@@ -35,7 +35,7 @@ impl Hash for Outcome {
 }
 
 impl Outcome {
-    pub const CONNECTION_LOST: Self = Self {
+    pub(crate) const CONNECTION_LOST: Self = Self {
         result: Err(Error::ConnectionLost),
         columns: Vec::new(),
         in_transaction: false,
@@ -43,7 +43,7 @@ impl Outcome {
         has_waited: false,
     };
 
-    pub fn is_connection_lost(&self) -> bool {
+    pub(crate) fn is_connection_lost(&self) -> bool {
         self.result == Err(Error::ConnectionLost)
     }
 }

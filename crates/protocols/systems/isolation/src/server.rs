@@ -85,7 +85,7 @@ fn open(config: &Config, dump: &Dump) -> Database {
 }
 
 impl Server {
-    pub fn new(config: Config) -> Self {
+    pub(crate) fn new(config: Config) -> Self {
         let saved = script::default_data();
         Self {
             database: open(&config, &saved),
@@ -99,7 +99,7 @@ impl Server {
         }
     }
 
-    pub fn start(&mut self, disk: &Disk, ctx: &mut Ctx<'_, Member>) {
+    pub(crate) fn start(&mut self, disk: &Disk, ctx: &mut Ctx<'_, Member>) {
         if ctx.incarnation() == 0 {
             self.save(ctx);
         } else {
@@ -109,20 +109,20 @@ impl Server {
     }
 
     /// Keeps the findings. The tables are kept only until the restart, which reads them from the disk.
-    pub fn keep_display_state(&mut self, crashed: Self) {
+    pub(crate) fn keep_display_state(&mut self, crashed: Self) {
         (self.database, self.findings) = (crashed.database, crashed.findings);
         self.database.crash();
         self.findings.0.update(&self.database, Default::default(), &[]);
     }
 
-    pub fn load(&mut self, dump: &Dump) {
+    pub(crate) fn load(&mut self, dump: &Dump) {
         self.database = open(&self.config, dump);
         self.saved = self.database.dump();
         self.findings.0.start_history();
     }
 
     /// Replaces the tables, which closes all connections. Returns false if the action has no valid initial data.
-    pub fn set_up(&mut self, action: &Action, ctx: &mut Ctx<'_, Member>) -> bool {
+    pub(crate) fn set_up(&mut self, action: &Action, ctx: &mut Ctx<'_, Member>) -> bool {
         let Some(dump) = script::initial_data(self.config.product(), action) else { return false };
         self.call(ctx, None, &mut Database::crash);
         self.connections.iter_mut().for_each(|connection| connection.is_open = false);
@@ -131,7 +131,7 @@ impl Server {
         true
     }
 
-    pub fn execute(&mut self, session: SessionId, request: &Request, ctx: &mut Ctx<'_, Member>) {
+    pub(crate) fn execute(&mut self, session: SessionId, request: &Request, ctx: &mut Ctx<'_, Member>) {
         let id = request.id;
         // A duplicate or outdated request is ignored.
         if Some(id) <= self.connections[session].latest_request {
@@ -163,7 +163,7 @@ impl Server {
         }
     }
 
-    pub fn disconnect(&mut self, session: SessionId, ctx: &mut Ctx<'_, Member>) {
+    pub(crate) fn disconnect(&mut self, session: SessionId, ctx: &mut Ctx<'_, Member>) {
         if self.database.current(session).is_some() {
             ctx.notable(|| Text::new("isolation-disconnects").with("session", NAMES[session]));
         }
@@ -173,7 +173,7 @@ impl Server {
         }
     }
 
-    pub fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_, Member>) {
+    pub(crate) fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_, Member>) {
         match timer {
             Timer::Wait(session, request, wait)
                 if self.connections[session].latest_request == Some(request) =>
@@ -192,7 +192,7 @@ impl Server {
         }
     }
 
-    pub fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_, Member>) {
+    pub(crate) fn synced(&mut self, ticket: u64, ctx: &mut Ctx<'_, Member>) {
         for effect in self.responses.synced(ticket) {
             match effect {
                 Some((session, response)) => ctx.send(session::node(session), response),
@@ -287,7 +287,7 @@ impl Server {
     }
 
     /// Returns the kind of a session's latest statement.
-    pub fn statement_kind(&self, session: SessionId) -> Option<StatementKind> {
+    pub(crate) fn statement_kind(&self, session: SessionId) -> Option<StatementKind> {
         self.connections[session].kind
     }
 
@@ -301,7 +301,7 @@ impl Server {
     }
 
     /// The cells of the user's own tables enter the trace hash through the statements and their results.
-    pub fn digest(&self) -> u64 {
+    pub(crate) fn digest(&self) -> u64 {
         let database = &self.database;
         let connections = self
             .connections

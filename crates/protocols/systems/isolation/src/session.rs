@@ -65,11 +65,11 @@ pub(crate) struct Session {
 }
 
 impl Session {
-    pub fn digest(&self) -> u64 {
+    pub(crate) fn digest(&self) -> u64 {
         digest::hashed(&(self.id, &self.queue, self.request, self.in_transaction, self.is_transaction_lost))
     }
 
-    pub fn new(id: SessionId) -> Self {
+    pub(crate) fn new(id: SessionId) -> Self {
         Self {
             id,
             queue: VecDeque::new(),
@@ -81,11 +81,11 @@ impl Session {
         }
     }
 
-    pub fn start(&mut self, ctx: &Ctx<'_, Member>) {
+    pub(crate) fn start(&mut self, ctx: &Ctx<'_, Member>) {
         self.request.connection.0 = ctx.incarnation();
     }
 
-    pub fn keep_display_state(&mut self, crashed: Self) {
+    pub(crate) fn keep_display_state(&mut self, crashed: Self) {
         self.transcript = crashed.transcript;
         for line in self.transcript.0.iter_mut().rev().take(crashed.queue.len()) {
             line.progress = match line.progress {
@@ -95,7 +95,7 @@ impl Session {
         }
     }
 
-    pub fn submit(&mut self, text: Arc<str>, ctx: &mut Ctx<'_, Member>) {
+    pub(crate) fn submit(&mut self, text: Arc<str>, ctx: &mut Ctx<'_, Member>) {
         self.transcript.0.push(Line {
             text: text.clone(),
             submitted_at: ctx.time_for_scene().0,
@@ -108,7 +108,7 @@ impl Session {
         }
     }
 
-    pub fn receive(&mut self, id: RequestId, outcome: Outcome, ctx: &mut Ctx<'_, Member>) {
+    pub(crate) fn receive(&mut self, id: RequestId, outcome: Outcome, ctx: &mut Ctx<'_, Member>) {
         if id != self.request || self.queue.is_empty() {
             return;
         }
@@ -128,7 +128,7 @@ impl Session {
         self.send_next(ctx);
     }
 
-    pub fn connection_lost(&mut self, ctx: &mut Ctx<'_, Member>) {
+    pub(crate) fn connection_lost(&mut self, ctx: &mut Ctx<'_, Member>) {
         self.reconnect(Progress::Unanswered);
         self.send_next(ctx);
     }
@@ -193,7 +193,7 @@ impl Session {
     }
 
     /// Returns the last value that any query has returned.
-    pub fn last_value_read(&self) -> Option<Value> {
+    pub(crate) fn last_value_read(&self) -> Option<Value> {
         self.transcript.0.iter().rev().find_map(|line| match &line.progress {
             Progress::Finished(_, Outcome { result: Ok(reply), .. }) => {
                 reply.rows()?.pop()?.pop().filter(|value| *value != Value::Null)
@@ -203,7 +203,7 @@ impl Session {
     }
 
     /// Returns the number of statements that have ended.
-    pub fn finished(&self) -> usize {
+    pub(crate) fn finished(&self) -> usize {
         self.transcript.0.len() - self.queue.len()
     }
 }

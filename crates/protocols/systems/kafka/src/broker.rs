@@ -33,7 +33,7 @@ const FENCED_HEARTBEAT_INTERVAL: Nanos = 10 * MILLISECOND;
 
 /// A partition's replica on a broker.
 #[derive(Clone, Debug, Default)]
-pub struct Replica {
+pub(crate) struct Replica {
     /// The replica's log, in memory.
     pub log: Log,
     /// The partition's leader, as far as this broker knows.
@@ -51,7 +51,7 @@ pub struct Broker {
     pub(super) plan: Arc<Plan>,
     pub(super) id: u32,
     /// The broker's copy of the committed cluster metadata.
-    pub image: Image,
+    pub(crate) image: Image,
     /// Fetched metadata records that are not yet known to be committed.
     pub(super) uncommitted_metadata: VecDeque<Entry>,
     /// The epoch of the last metadata record before `uncommitted_metadata`.
@@ -61,17 +61,17 @@ pub struct Broker {
     pub(super) controller: NodeId,
     pub(super) last_controller_response: Nanos,
     /// The broker epoch, or `None` until the broker has registered.
-    pub registration: Option<u64>,
+    pub(crate) registration: Option<u64>,
     /// Whether the broker has caught up with the metadata log since it started, and so acts on it.
-    pub has_caught_up: bool,
+    pub(crate) has_caught_up: bool,
     /// Whether the broker is fenced, according to the last heartbeat response. A restarted broker starts
     /// fenced.
-    pub fenced: bool,
+    pub(crate) fenced: bool,
     heartbeat_timer_id: u64,
     /// The broker's replicas, by partition.
-    pub replicas: Map<u32, Replica>,
+    pub(crate) replicas: Map<u32, Replica>,
     /// Partitions that changed in the latest event.
-    pub touched: Vec<u32>,
+    pub(crate) touched: Vec<u32>,
     pub(super) fetchers: Map<u32, Fetcher>,
     pub(super) delayed_fetches: Vec<DelayedFetch>,
     pub(super) delayed_requests: Map<u64, DelayedRequest>,
@@ -82,24 +82,24 @@ pub struct Broker {
     /// When that request was sent (ns of elapsed time).
     pub(super) alter_partition_sent_at: Nanos,
     /// The first consumer group, if this broker is its coordinator.
-    pub group: Group,
+    pub(crate) group: Group,
     /// The groups after the first, which only a design has.
     pub(super) other_groups: Vec<Group>,
     /// A committed offset that moved backward in the latest event: key in `offsets`, old offset, new offset.
-    pub rewound_offset: Option<(u32, u64, u64)>,
+    pub(crate) rewound_offset: Option<(u32, u64, u64)>,
     /// The committed offsets, if this broker is the group coordinator. The key is the partition number, plus the
     /// group's index times the number of partitions.
-    pub offsets: Map<u32, u64>,
+    pub(crate) offsets: Map<u32, u64>,
     /// Offsets that take effect when their transaction commits, by producer id and with the producer epoch.
     pub(super) pending_offsets: PendingOffsets,
     /// The state of each producer's transaction, if this broker is the transaction coordinator.
-    pub transactions: Map<u64, Transaction>,
+    pub(crate) transactions: Map<u64, Transaction>,
     /// The producer epoch that the transaction coordinator has verified, by partition and producer id.
     pub(super) verified_epochs: Map<(u32, u64), u32>,
     /// Transactional writes that are waiting for that verification.
     pub(super) unverified_writes: Map<u64, UnverifiedWrite>,
     /// The number of produce and fetch requests received from clients.
-    pub served: u64,
+    pub(crate) served: u64,
     /// Whether the broker restarted with an empty disk.
     started_with_empty_disk: bool,
     /// Whether the broker has finished log recovery and may register.
@@ -113,7 +113,7 @@ pub struct Broker {
     /// The timer that sends transaction markers again is running.
     pub(super) retries_markers: bool,
     /// The number of records truncated because they diverged from the leader's log.
-    pub truncated: u64,
+    pub(crate) truncated: u64,
 }
 
 impl Broker {
@@ -165,7 +165,7 @@ impl Broker {
     }
 
     /// Whether this broker leads the partition.
-    pub fn leads(&self, partition: u32) -> bool {
+    pub(crate) fn leads(&self, partition: u32) -> bool {
         self.replicas.get(&partition).is_some_and(|replica| replica.lead.is_some())
     }
 

@@ -31,7 +31,7 @@ pub(super) const COORDINATOR_TIMEOUT: Nanos = 50 * BACKOFF;
 
 /// The consumer's position in one assigned partition.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct PartitionPosition {
+pub(crate) struct PartitionPosition {
     /// The next offset that a poll returns, or `None` until the starting offset is known.
     pub next: Option<u64>,
     /// The offset after the last fetched record.
@@ -42,7 +42,7 @@ pub struct PartitionPosition {
 
 /// The current step of the poll loop.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Phase {
+pub(crate) enum Phase {
     /// Waiting for records.
     Idle,
     /// Processing records.
@@ -65,16 +65,16 @@ pub struct Consumer {
     pub(super) group_id: GroupId,
     settings: ConsumerSettings,
     /// Its group membership, unless partitions are assigned manually.
-    pub membership: Option<Box<Membership>>,
+    pub(crate) membership: Option<Box<Membership>>,
     /// Its producer, if it writes results.
-    pub writer: Option<Box<Writer>>,
+    pub(crate) writer: Option<Box<Writer>>,
     pub(super) metadata: MetadataCache,
     /// Its position in each assigned partition.
-    pub positions: Map<u32, PartitionPosition>,
+    pub(crate) positions: Map<u32, PartitionPosition>,
     /// The current step of the poll loop.
-    pub phase: Phase,
+    pub(crate) phase: Phase,
     /// The records being processed: partition, first offset, end offset.
-    pub batch: Vec<(u32, u64, u64)>,
+    pub(crate) batch: Vec<(u32, u64, u64)>,
     /// The ids of the fetch requests in flight, by broker.
     fetches_in_flight: Map<u32, u64>,
     last_request_id: u64,
@@ -86,11 +86,11 @@ pub struct Consumer {
     commit_in_flight: Option<u64>,
     last_commit_time: Nanos,
     /// The offset ranges that the consumer has processed, as stored on its disk.
-    pub processed: Spans,
+    pub(crate) processed: Spans,
     /// The fetches received in the latest event: partition, end offset, leader epoch of the last record.
-    pub read: Vec<(u32, u64, u32)>,
+    pub(crate) read: Vec<(u32, u64, u32)>,
     /// The number of fetched records that later disappeared from the leader's log.
-    pub vanished: u64,
+    pub(crate) vanished: u64,
     /// The records for the service that this consumer belongs to, in a design.
     handoff: Handoff,
     /// Whether it may join its group. Only a design's autoscaler keeps a consumer out.

@@ -23,7 +23,7 @@ use netsplit_parts::host::Envelope;
 
 /// A controller's Raft state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum State {
+pub(crate) enum State {
     /// Follows the active controller, or waits for one to be elected.
     Follower,
     /// Requests pre-votes.
@@ -36,7 +36,7 @@ pub enum State {
 
 /// An action that waits until earlier writes are durable.
 #[derive(Clone, Copy, Debug)]
-pub enum Effect {
+pub(crate) enum Effect {
     /// Request votes for this epoch.
     RequestVotes(u32),
     /// Answer a vote request.
@@ -68,15 +68,15 @@ pub(super) struct PendingResponse {
 pub struct Controller {
     pub(super) plan: Arc<Plan>,
     pub(super) id: NodeId,
-    pub state: State,
-    pub epoch: u32,
+    pub(crate) state: State,
+    pub(crate) epoch: u32,
     pub(super) voted_for: Option<NodeId>,
     /// The active controller, if known.
-    pub leader: Option<NodeId>,
+    pub(crate) leader: Option<NodeId>,
     pub(super) votes: Votes,
-    pub log: Vec<Entry>,
+    pub(crate) log: Vec<Entry>,
     /// The high watermark: the number of committed records.
-    pub high: u64,
+    pub(crate) high: u64,
     /// The number of records on this controller's disk. Tracked only while it is active.
     pub(super) durable_end: u64,
     /// Each other voter's log end offset and the time of its last fetch (ns of elapsed time).
@@ -87,7 +87,7 @@ pub struct Controller {
     pub(super) thread: RaftThread,
     pub(super) draw_count: u64,
     /// The committed metadata.
-    pub image: Image,
+    pub(crate) image: Image,
     /// The metadata including uncommitted records. Maintained only by the active controller.
     pub(super) latest_image: Image,
     /// When each broker last sent a heartbeat (ns of elapsed time).

@@ -19,18 +19,18 @@ use super::{Member, Timer, envelope};
 pub(super) const TRANSACTION_CLEANUP_INTERVAL: Nanos = 10 * SECOND;
 
 /// The producer id that a consumer uses for its transactions.
-pub fn producer_of(node: NodeId) -> u64 {
+pub(crate) fn producer_of(node: NodeId) -> u64 {
     TRANSACTIONAL | u64::from(node.0)
 }
 
 /// The consumer that owns a transactional producer id.
-pub fn node_of(producer: u64) -> NodeId {
+pub(crate) fn node_of(producer: u64) -> NodeId {
     NodeId((producer & !TRANSACTIONAL) as u32)
 }
 
 /// The state of a producer's transaction.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum TransactionState {
+pub(crate) enum TransactionState {
     /// No transaction is open.
     #[default]
     Idle,
@@ -42,7 +42,7 @@ pub enum TransactionState {
 
 /// A record of the transaction log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum TransactionChange {
+pub(crate) enum TransactionChange {
     /// The producer starts this epoch, with no open transaction.
     InitProducer(u32),
     AddPartition(u32),
@@ -79,7 +79,7 @@ impl TransactionChange {
 
 /// The coordinator's state for one transactional producer.
 #[derive(Clone, Debug, Default)]
-pub struct Transaction {
+pub(crate) struct Transaction {
     pub epoch: u32,
     pub state: TransactionState,
     /// The partitions in the transaction. Once it is decided, only those that still lack a marker.

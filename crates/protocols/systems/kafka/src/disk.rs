@@ -9,22 +9,22 @@ use super::log::{Batch, Log};
 use super::metadata::Entry;
 
 /// Processed offset ranges (start, end) by partition. A range that was processed twice appears twice.
-pub type Spans = Map<u32, Vec<(u64, u64)>>;
+pub(crate) type Spans = Map<u32, Vec<(u64, u64)>>;
 
 /// A node's files.
 #[derive(Clone, Debug, Default)]
 pub struct Disk {
     /// Whether a broker has initialized the log directory.
-    pub formatted: bool,
+    pub(crate) formatted: bool,
     /// A broker's logs, by partition.
-    pub logs: Map<u32, Log>,
+    pub(crate) logs: Map<u32, Log>,
     /// A broker's checkpoints (`replication-offset-checkpoint`), as `(partition, high watermark)`.
-    pub highs: Vec<(u32, u64)>,
+    pub(crate) highs: Vec<(u32, u64)>,
     /// A controller's epoch and vote (`quorum-state`).
-    pub vote: (u32, Option<NodeId>),
-    pub entries: Vec<Entry>,
+    pub(crate) vote: (u32, Option<NodeId>),
+    pub(crate) entries: Vec<Entry>,
     /// The records that a consumer has processed. This stands for the application's external side effects.
-    pub processed: Spans,
+    pub(crate) processed: Spans,
 }
 
 /// A write to a node's disk.
@@ -54,7 +54,7 @@ pub enum Write {
 }
 
 /// Adds a span to those of a partition.
-pub fn add_span(spans: &mut Spans, partition: u32, from: u64, to: u64) {
+pub(crate) fn add_span(spans: &mut Spans, partition: u32, from: u64, to: u64) {
     let ranges = spans.get_or_insert_with(partition, Vec::new);
     match ranges.last_mut() {
         Some(last) if last.1 == from => last.1 = to,
@@ -63,7 +63,7 @@ pub fn add_span(spans: &mut Spans, partition: u32, from: u64, to: u64) {
 }
 
 /// Discards the processed ranges from an offset on.
-pub fn truncate_spans(spans: &mut Spans, partition: u32, from: u64) {
+pub(crate) fn truncate_spans(spans: &mut Spans, partition: u32, from: u64) {
     let ranges = spans.get_or_insert_with(partition, Vec::new);
     ranges.iter_mut().for_each(|range| range.1 = range.1.min(from));
     ranges.retain(|(begin, end)| begin < end);

@@ -17,7 +17,7 @@ const MAX_BATCHES: usize = 1_000;
 
 /// A fetch that waits for records.
 #[derive(Clone, Debug)]
-pub struct DelayedFetch {
+pub(crate) struct DelayedFetch {
     from: NodeId,
     request_id: u64,
     id: u64,
@@ -27,7 +27,7 @@ pub struct DelayedFetch {
 
 /// The kind of fetcher, which determines how far it may read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum FetcherKind {
+pub(crate) enum FetcherKind {
     /// A follower reads up to the log end offset.
     Follower,
     /// A consumer reads up to the high watermark.

@@ -17,7 +17,7 @@ const BACKOFF: Nanos = SECOND;
 
 /// The state of fetching from one leader.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Fetcher {
+pub(crate) struct Fetcher {
     /// The id of the request in flight.
     request_in_flight: Option<u64>,
     /// When it was sent (ns of elapsed time).

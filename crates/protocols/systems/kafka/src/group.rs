@@ -25,7 +25,7 @@ const RUNNING_GROUP_DELAY: Nanos = SECOND / 20;
 
 /// The state of a group in the classic protocol.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Stage {
+pub(crate) enum Stage {
     /// The group has no members.
     #[default]
     Empty,
@@ -39,7 +39,7 @@ pub enum Stage {
 
 /// The coordinator's state for one member.
 #[derive(Clone, Debug, Default)]
-pub struct GroupMember {
+pub(crate) struct GroupMember {
     /// The partitions that the member owns.
     pub owned_partitions: Arc<[u32]>,
     pub(super) assigned_partitions: Arc<[u32]>,
@@ -62,7 +62,7 @@ impl GroupMember {
 
 /// A consumer group.
 #[derive(Clone, Debug, Default)]
-pub struct Group {
+pub(crate) struct Group {
     /// The generation, which increases with every rebalance.
     pub generation: u32,
     pub stage: Stage,
@@ -78,7 +78,7 @@ pub struct Group {
 }
 
 /// Assigns contiguous ranges of partitions, as evenly as possible (`RangeAssignor`).
-pub fn assign_ranges(members: &[MemberPartitions], partitions: u32) -> Vec<MemberPartitions> {
+pub(crate) fn assign_ranges(members: &[MemberPartitions], partitions: u32) -> Vec<MemberPartitions> {
     let count = members.len().max(1) as u32;
     let range_start = |index: u32| index * (partitions / count) + index.min(partitions % count);
     (0..)
@@ -90,7 +90,7 @@ pub fn assign_ranges(members: &[MemberPartitions], partitions: u32) -> Vec<Membe
 /// Lets each member keep its partitions up to a fair share, and gives the rest to the members with the
 /// fewest. A partition that another member still owns stays unassigned in this round
 /// (`CooperativeStickyAssignor`).
-pub fn assign_sticky(members: &[MemberPartitions], partitions: u32) -> Vec<MemberPartitions> {
+pub(crate) fn assign_sticky(members: &[MemberPartitions], partitions: u32) -> Vec<MemberPartitions> {
     let count = members.len().max(1);
     let (min_quota, mut extra_partitions) = (partitions as usize / count, partitions as usize % count);
     let mut assignments: Vec<(NodeId, Vec<u32>)> = Vec::new();

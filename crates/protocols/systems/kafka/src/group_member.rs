@@ -18,7 +18,7 @@ const JOIN_GRACE: Nanos = 5 * SECOND;
 
 /// A consumer's membership state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum MembershipState {
+pub(crate) enum MembershipState {
     /// Not a member, so any earlier assignment is void.
     Out,
     /// Waiting for an assignment.
@@ -29,7 +29,7 @@ pub enum MembershipState {
 
 /// A consumer's group membership.
 #[derive(Clone, Debug)]
-pub struct Membership {
+pub(crate) struct Membership {
     /// The latest generation that the consumer has joined.
     pub generation: u32,
     /// The generation of the partitions that it reads. It lags behind `generation` during a rebalance.

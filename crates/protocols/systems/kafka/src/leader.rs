@@ -19,7 +19,7 @@ use super::{Acks, Member, PlantedBug, envelope};
 
 /// The leader's view of one follower.
 #[derive(Clone, Debug)]
-pub struct FollowerState {
+pub(crate) struct FollowerState {
     /// The follower's broker index.
     pub node: u32,
     /// The follower's log end offset.
@@ -33,7 +33,7 @@ pub struct FollowerState {
 
 /// The state that only a partition's leader keeps.
 #[derive(Clone, Debug)]
-pub struct LeaderState {
+pub(crate) struct LeaderState {
     /// The offset at which this leader epoch starts.
     epoch_start_offset: u64,
     /// The ISR as confirmed by the controller.
@@ -52,7 +52,7 @@ pub struct LeaderState {
 
 /// The action to take once a request's records are committed.
 #[derive(Clone, Debug)]
-pub enum OnCommit {
+pub(crate) enum OnCommit {
     /// Acknowledge the produce request.
     AckProduce,
     /// Apply these committed offsets.
@@ -71,7 +71,7 @@ pub enum OnCommit {
 
 /// A request that waits until its records are committed.
 #[derive(Clone, Debug)]
-pub struct DelayedRequest {
+pub(crate) struct DelayedRequest {
     to: NodeId,
     request_id: u64,
     /// The number of partitions that the request is still waiting for.

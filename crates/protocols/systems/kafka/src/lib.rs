@@ -76,19 +76,22 @@ use netsplit_sim::distribution::Distribution;
 use netsplit_sim::node::{Ctx, NodeId};
 use netsplit_sim::time::{Nanos, SECOND};
 
-pub use broker::{Broker, Replica};
-pub use capabilities::{CAPABILITIES, VOCABULARY};
-pub use consumer::{Consumer, Phase};
-pub use controller::{Controller, State};
+pub use broker::Broker;
+pub(crate) use broker::Replica;
+use capabilities::{CAPABILITIES, VOCABULARY};
+pub use consumer::Consumer;
+pub(crate) use consumer::Phase;
+pub use controller::Controller;
+pub(crate) use controller::State;
 pub use disk::{Disk, Write};
-pub use group::{Group, Stage};
+pub(crate) use group::{Group, Stage};
 pub use log::{Batch, Log};
 pub use message::Kafka;
-pub use metadata::{Image, Partition, Record, Rules};
-pub use params::{Acks, Commits, Config, Isolation, PlantedBug, Sharing};
+pub use metadata::Partition;
+pub(crate) use metadata::{Image, Rules};
+pub(crate) use params::{Acks, Commits, Config, Isolation, PlantedBug, Sharing};
 pub use producer::Producer;
 pub use reader::Reader;
-pub use transaction_index::{Ended, Transactions};
 pub use watch::Watch;
 
 use netsplit_parts::build_on_demand;
@@ -101,16 +104,21 @@ use netsplit_parts::keyhash::kafka_partition;
 use netsplit_parts::names;
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Leader, SHARDING, Setup};
+use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Leader, SHARDING, Setup, System};
 use netsplit_parts::roles;
 
 use connector::Direction;
 
-/// The algorithms that this crate exports.
-pub static RECORDS: &[&Algorithm] = &[&KAFKA];
+/// Everything that this crate registers.
+pub const SYSTEM: System = System {
+    records: &[&KAFKA],
+    fault_model: &FAULT_MODEL,
+    capabilities: &CAPABILITIES,
+    vocabulary: &VOCABULARY,
+};
 
 /// Records, offsets and metadata are on the brokers and controllers, and producers do not wait for consumers.
-pub static FAULT_MODEL: FaultModel = FaultModel {
+static FAULT_MODEL: FaultModel = FaultModel {
     dependencies: &[
         Dependency::disks(&["broker", "controller"]),
         // A request to a broker that lost power ends only at the request timeout. That can overlap with two of the
@@ -167,7 +175,7 @@ const PRECOMPUTED_KEYS: u64 = 65_536;
 
 /// The cluster's fixed layout and settings, shared by all nodes.
 #[derive(Debug)]
-pub struct Plan {
+pub(crate) struct Plan {
     pub config: Config,
     /// The number of brokers, which have the lowest node ids.
     pub brokers: u32,
@@ -189,12 +197,12 @@ pub struct Plan {
 
 impl Plan {
     /// The partition that stores the groups' offsets (`__consumer_offsets`).
-    pub fn offsets_partition(&self) -> u32 {
+    fn offsets_partition(&self) -> u32 {
         self.config.partitions
     }
 
     /// The partition of the transaction log, which exists only if consumers write results or connectors write records.
-    pub fn transaction_partition(&self) -> u32 {
+    fn transaction_partition(&self) -> u32 {
         self.config.partitions + 1
     }
 
@@ -210,23 +218,23 @@ impl Plan {
 
     /// The output partition for the results of an input partition. Each further group has its own results topic, for
     /// which the numbers of the input partitions continue.
-    pub fn result_partition(&self, source: u32) -> u32 {
+    fn result_partition(&self, source: u32) -> u32 {
         self.config.partitions + 2 + source
     }
 
     /// The input partition of an output partition, or `None` for any other partition.
-    pub fn input_partition(&self, partition: u32) -> Option<u32> {
+    fn input_partition(&self, partition: u32) -> Option<u32> {
         partition.checked_sub(self.config.partitions + 2)
     }
 
     /// The partition of a key's records.
-    pub fn partition(&self, key: u64) -> u32 {
+    fn partition(&self, key: u64) -> u32 {
         let precomputed = self.partition_of_key.get(key as usize).copied();
         precomputed.unwrap_or_else(|| kafka_partition(names::raw_key(key).as_bytes(), self.config.partitions))
     }
 
     /// A partition's display name.
-    pub fn name(&self, partition: u32) -> String {
+    fn name(&self, partition: u32) -> String {
         match partition.checked_sub(self.config.partitions) {
             None => format!("p{partition}"),
             Some(0) => "offsets".to_owned(),
@@ -236,12 +244,12 @@ impl Plan {
     }
 
     /// The election rules of the main topic.
-    pub fn rules(&self) -> Rules {
+    fn rules(&self) -> Rules {
         Rules { min: self.min_isr(), elr: self.config.elr, unclean: self.config.unclean }
     }
 
     /// The main topic's min.insync.replicas, capped at its number of replicas.
-    pub fn min_isr(&self) -> usize {
+    fn min_isr(&self) -> usize {
         self.config.min_insync.min(self.config.replication).min(self.brokers) as usize
     }
 

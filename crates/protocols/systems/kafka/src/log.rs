@@ -6,7 +6,7 @@ use super::transaction_index::Transactions;
 use netsplit_parts::chunked::Chunked;
 
 /// The bit that marks a producer id as transactional.
-pub const TRANSACTIONAL: u64 = 1 << 63;
+pub(crate) const TRANSACTIONAL: u64 = 1 << 63;
 /// Reserved sequence numbers that identify a commit marker and an abort marker.
 const COMMIT_MARKER: u32 = u32::MAX;
 const ABORT_MARKER: u32 = u32::MAX - 1;
@@ -15,22 +15,22 @@ const ABORT_MARKER: u32 = u32::MAX - 1;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Batch {
     /// The offset of the first record.
-    pub base: u64,
-    pub count: u32,
+    pub(crate) base: u64,
+    pub(crate) count: u32,
     /// Epoch of the leader that appended them.
-    pub epoch: u32,
+    pub(crate) epoch: u32,
     /// The producer id, or 0 for records that a broker wrote itself.
-    pub producer: u64,
-    pub producer_epoch: u32,
+    pub(crate) producer: u64,
+    pub(crate) producer_epoch: u32,
     /// The sequence number of the first record, counted per producer, partition and producer epoch.
-    pub sequence: u32,
-    pub key: u64,
-    pub value: u64,
+    pub(crate) sequence: u32,
+    pub(crate) key: u64,
+    pub(crate) value: u64,
 }
 
 impl Batch {
     /// The offset after the last record.
-    pub fn end(&self) -> u64 {
+    pub(crate) fn end(&self) -> u64 {
         self.base + u64::from(self.count)
     }
 
@@ -40,18 +40,18 @@ impl Batch {
     }
 
     /// A marker that commits or aborts a producer's transaction and starts `producer_epoch`.
-    pub fn new_marker(producer: u64, producer_epoch: u32, commit: bool) -> Self {
+    pub(crate) fn new_marker(producer: u64, producer_epoch: u32, commit: bool) -> Self {
         let sequence = if commit { COMMIT_MARKER } else { ABORT_MARKER };
         Self { count: 1, producer, producer_epoch, sequence, ..Self::default() }
     }
 
     /// Whether it belongs to a transaction.
-    pub fn transactional(&self) -> bool {
+    pub(crate) fn transactional(&self) -> bool {
         self.producer & TRANSACTIONAL != 0
     }
 
     /// `Some(true)` for a commit marker, `Some(false)` for an abort marker, and `None` for data.
-    pub fn marker(&self) -> Option<bool> {
+    pub(crate) fn marker(&self) -> Option<bool> {
         match self.sequence {
             COMMIT_MARKER => Some(true),
             ABORT_MARKER => Some(false),
@@ -62,7 +62,7 @@ impl Batch {
 
 /// A producer's state, derived from its last batch in the log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct ProducerState {
+pub(crate) struct ProducerState {
     pub epoch: u32,
     /// The lowest sequence number that the log has of this epoch. An unknown producer may start with any number.
     first_sequence: u32,
@@ -74,7 +74,7 @@ pub struct ProducerState {
 
 /// The result of checking a batch's producer epoch and sequence number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum SequenceCheck {
+pub(crate) enum SequenceCheck {
     /// The batch is next in sequence.
     Next,
     /// The batch is a duplicate. The producer's last batch ends at this offset.
@@ -93,43 +93,43 @@ pub struct Log {
     epochs: Vec<(u32, u64)>,
     producers: Map<u64, ProducerState>,
     /// The transactions that have written to this log.
-    pub transactions: Transactions,
+    pub(crate) transactions: Transactions,
     end: u64,
     /// The high watermark. All records below it are committed.
-    pub high: u64,
+    pub(crate) high: u64,
 }
 
 impl Log {
     /// The log end offset, which the next record will get.
-    pub fn end(&self) -> u64 {
+    pub(crate) fn end(&self) -> u64 {
         self.end
     }
 
     /// The leader epoch of its last record.
-    pub fn last_epoch(&self) -> Option<u32> {
+    pub(crate) fn last_epoch(&self) -> Option<u32> {
         self.epochs.iter().rev().find(|(_, start)| *start < self.end).map(|(epoch, _)| *epoch)
     }
 
     /// Epochs with the offsets at which their records begin.
-    pub fn epochs(&self) -> &[(u32, u64)] {
+    pub(crate) fn epochs(&self) -> &[(u32, u64)] {
         &self.epochs
     }
 
     /// The leader epoch of the record at an offset.
-    pub fn epoch_at(&self, offset: u64) -> Option<u32> {
+    pub(crate) fn epoch_at(&self, offset: u64) -> Option<u32> {
         let entry = self.epochs.iter().rev().find(|(_, start)| *start <= offset);
         entry.filter(|_| offset < self.end).map(|(epoch, _)| *epoch)
     }
 
     /// The latest epoch that is not newer than `epoch`, and its end offset.
-    pub fn end_of_epoch(&self, epoch: u32) -> (Option<u32>, u64) {
+    pub(crate) fn end_of_epoch(&self, epoch: u32) -> (Option<u32>, u64) {
         let after = self.epochs.partition_point(|(other, _)| *other <= epoch);
         let end = self.epochs.get(after).map_or(self.end, |(_, start)| *start);
         (after.checked_sub(1).map(|index| self.epochs[index].0), end)
     }
 
     /// Starts a leader epoch at the end of the log.
-    pub fn start_epoch(&mut self, epoch: u32) {
+    pub(crate) fn start_epoch(&mut self, epoch: u32) {
         if self.epochs.last().is_none_or(|(last, _)| *last < epoch) {
             self.epochs.push((epoch, self.end));
         }
@@ -154,7 +154,7 @@ impl Log {
     }
 
     /// Appends a batch that already has its offset.
-    pub fn push(&mut self, batch: Batch) {
+    pub(crate) fn push(&mut self, batch: Batch) {
         // An epoch in which this replica led without appending anything gives way to older records from the next leader.
         while self.epochs.last().is_some_and(|(epoch, start)| *epoch > batch.epoch && *start == self.end) {
             self.epochs.pop();
@@ -194,18 +194,18 @@ impl Log {
     }
 
     /// Discards the producers' sequence numbers, for a planted bug.
-    pub fn clear_producers(&mut self) {
+    pub(crate) fn clear_producers(&mut self) {
         self.producers.clear();
     }
 
     /// The last stable offset: all transactions below are decided, and their markers committed.
-    pub fn last_stable_offset(&self) -> u64 {
+    pub(crate) fn last_stable_offset(&self) -> u64 {
         self.transactions.last_stable_offset(self.high)
     }
 
     /// Checks a batch against its producer's epoch and sequence number (`ProducerAppendInfo.checkSequence`). Only a
     /// batch that the log has is a duplicate (`ProducerStateEntry.findDuplicateBatch`).
-    pub fn check_sequence(&self, batch: &Batch) -> SequenceCheck {
+    pub(crate) fn check_sequence(&self, batch: &Batch) -> SequenceCheck {
         match self.producers.get(&batch.producer) {
             None => SequenceCheck::Next,
             Some(state) if batch.marker().is_some() => {
@@ -231,7 +231,7 @@ impl Log {
     }
 
     /// Removes all records from an offset on, including the whole batch that contains it.
-    pub fn truncate(&mut self, to: u64) {
+    pub(crate) fn truncate(&mut self, to: u64) {
         if to >= self.end {
             return;
         }
@@ -250,7 +250,7 @@ impl Log {
     }
 
     /// Up to `limit` batches between the offsets `from` and `until`.
-    pub fn read(&self, from: u64, until: u64, limit: usize) -> impl Iterator<Item = &Batch> {
+    pub(crate) fn read(&self, from: u64, until: u64, limit: usize) -> impl Iterator<Item = &Batch> {
         let first = self.batch_index(from);
         let batches = (first..self.batches.len().min(first.saturating_add(limit)))
             .map_while(|index| self.batches.get(index));
@@ -258,12 +258,12 @@ impl Log {
     }
 
     /// All batches, in order.
-    pub fn iter(&self) -> impl DoubleEndedIterator<Item = &Batch> {
+    pub(crate) fn iter(&self) -> impl DoubleEndedIterator<Item = &Batch> {
         self.batches.iter()
     }
 
     /// The approximate size of a clone, in bytes.
-    pub fn heap_bytes(&self) -> usize {
+    pub(crate) fn heap_bytes(&self) -> usize {
         self.batches.heap_bytes()
             + 16 * self.epochs.len()
             + 32 * self.producers.len()

@@ -49,46 +49,46 @@ pub enum MemberStatus {
 /// The part of a produce request for one partition.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct PartitionRecords {
-    pub partition: u32,
+    pub(crate) partition: u32,
     /// The batches, in order.
-    pub batches: Arc<[Batch]>,
+    pub(crate) batches: Arc<[Batch]>,
 }
 
 /// A fetch position in one partition. From a follower, it also acknowledges all earlier records.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct FetchPosition {
-    pub partition: u32,
+    pub(crate) partition: u32,
     /// The leader epoch that the fetcher expects.
-    pub epoch: u32,
+    pub(crate) epoch: u32,
     /// The first offset to fetch.
-    pub offset: u64,
+    pub(crate) offset: u64,
     /// The leader epoch of the last fetched record.
-    pub last: Option<u32>,
+    pub(crate) last: Option<u32>,
 }
 
 /// The part of a fetch response for one partition.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct FetchedPartition {
-    pub partition: u32,
+    pub(crate) partition: u32,
     /// The offset that was asked for.
-    pub from: u64,
-    pub code: Code,
+    pub(crate) from: u64,
+    pub(crate) code: Code,
     /// Set if the logs diverge: the leader's latest epoch that is not newer than the fetcher's, and its end
     /// offset.
-    pub divergence: Option<(u32, u64)>,
+    pub(crate) divergence: Option<(u32, u64)>,
     /// The high watermark.
-    pub high: u64,
-    pub batches: Arc<[Batch]>,
+    pub(crate) high: u64,
+    pub(crate) batches: Arc<[Batch]>,
 }
 
 /// An ISR change that a leader proposes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct IsrProposal {
-    pub partition: u32,
-    pub leader_epoch: u32,
+    pub(crate) partition: u32,
+    pub(crate) leader_epoch: u32,
     /// The partition's epoch, as the leader knows it.
-    pub epoch: u32,
-    pub isr: Vec<u32>,
+    pub(crate) epoch: u32,
+    pub(crate) isr: Vec<u32>,
 }
 
 /// The controller's response to a proposed ISR change.

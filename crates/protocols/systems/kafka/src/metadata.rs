@@ -7,25 +7,25 @@ use std::sync::Arc;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Partition {
     /// Brokers that have a replica, the preferred leader first.
-    pub replicas: Vec<u32>,
+    pub(crate) replicas: Vec<u32>,
     /// The in-sync replicas.
-    pub isr: Vec<u32>,
+    pub(crate) isr: Vec<u32>,
     /// Eligible leader replicas: they left the ISR when it fell below the minimum, and have all that is committed.
-    pub elr: Vec<u32>,
+    pub(crate) elr: Vec<u32>,
     /// The last known leader, while the partition has none.
-    pub last: Option<u32>,
-    pub leader: Option<u32>,
+    pub(crate) last: Option<u32>,
+    pub(crate) leader: Option<u32>,
     /// The leader epoch, which increases whenever the leader changes.
-    pub leader_epoch: u32,
+    pub(crate) leader_epoch: u32,
     /// The partition epoch, which increases with every change.
-    pub epoch: u32,
+    pub(crate) epoch: u32,
     /// The number of unclean elections, whose winners may lack committed records.
-    pub unclean: u32,
+    pub(crate) unclean: u32,
 }
 
 /// A broker's registration.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Registration {
+pub(crate) struct Registration {
     /// The broker epoch, which is the offset of the registration record.
     pub epoch: u64,
     /// The incarnation of the broker's process.
@@ -38,7 +38,7 @@ pub struct Registration {
 
 /// A record of the metadata log.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Record {
+pub(crate) enum Record {
     /// Marks the start of a new active controller's epoch.
     LeaderChange,
     /// Registers a broker: index, incarnation, and whether its disk is empty.
@@ -54,13 +54,13 @@ pub enum Record {
 /// A record with the epoch of the controller that wrote it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Entry {
-    pub epoch: u32,
-    pub record: Record,
+    pub(crate) epoch: u32,
+    pub(crate) record: Record,
 }
 
 /// The metadata that results from applying a prefix of the log.
 #[derive(Clone, Debug, Default)]
-pub struct Image {
+pub(crate) struct Image {
     pub brokers: Vec<Registration>,
     /// The main topic's partitions, then the offsets partition, then any transaction log and result
     /// partitions.
@@ -71,7 +71,7 @@ pub struct Image {
 
 impl Image {
     /// The initial metadata, with `replication` replicas of each partition placed round-robin on the brokers.
-    pub fn new(brokers: u32, partitions: u32, replication: u32) -> Self {
+    pub(crate) fn new(brokers: u32, partitions: u32, replication: u32) -> Self {
         let partition = |number: u32| {
             let replicas: Vec<u32> =
                 (0..replication.min(brokers)).map(|index| (number + index) % brokers).collect();
@@ -86,7 +86,7 @@ impl Image {
     }
 
     /// Applies the next record.
-    pub fn apply(&mut self, record: &Record) {
+    pub(crate) fn apply(&mut self, record: &Record) {
         match record {
             Record::LeaderChange => {}
             Record::Register(broker, incarnation, is_disk_empty) => {
@@ -104,7 +104,7 @@ impl Image {
 
 /// The rules for changing a partition's leader and ISR (`PartitionChangeBuilder`).
 #[derive(Clone, Copy, Debug)]
-pub struct Rules {
+pub(crate) struct Rules {
     /// min.insync.replicas.
     pub min: usize,
     /// Whether eligible leader replicas (ELR) are enabled.
@@ -118,7 +118,7 @@ impl Rules {
     ///
     /// Only brokers that satisfy `can_lead` can lead, and an unclean election also requires
     /// `can_lead_unclean`. `crashed` is a broker that may have lost unflushed records, so it leaves the ELR.
-    pub fn change(
+    pub(crate) fn change(
         &self,
         old: &Partition,
         target: Vec<u32>,

@@ -18,7 +18,7 @@ pub(super) const TIMEOUT_CHECK: Nanos = 5 * SECOND;
 
 /// The cached leader and leader epoch of each partition.
 #[derive(Clone, Debug)]
-pub struct MetadataCache {
+pub(crate) struct MetadataCache {
     leaders: Vec<(Option<u32>, u32)>,
     /// The broker to which a metadata request is in flight.
     request_in_flight_to: Option<u32>,

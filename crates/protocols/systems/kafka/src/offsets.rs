@@ -171,7 +171,7 @@ impl Broker {
 }
 
 impl Code {
-    pub fn is_done(self) -> bool {
+    pub(crate) fn is_done(self) -> bool {
         self == Self::Done
     }
 }

@@ -14,7 +14,7 @@ use crate::offset_reset::{GroupStart, StartConfig};
 
 choices! {
     /// The acknowledgment that a producer waits for (`acks`).
-    pub enum Acks {
+    pub(crate) enum Acks {
         /// All in-sync replicas have the record.
         All = "all",
         /// The leader has appended the record.
@@ -26,7 +26,7 @@ choices! {
 
 choices! {
     /// When a consumer commits its offsets.
-    pub enum Commits {
+    pub(crate) enum Commits {
         /// Automatically during a poll, every 5 s.
         Auto = "auto",
         /// After processing the records of a poll.
@@ -40,7 +40,7 @@ choices! {
 
 choices! {
     /// Which results readers get (isolation.level).
-    pub enum Isolation {
+    pub(crate) enum Isolation {
         /// All results below the high watermark, including those of open and aborted transactions.
         Uncommitted = "read_uncommitted",
         /// Only results of committed transactions, up to the first open one.
@@ -50,7 +50,7 @@ choices! {
 
 choices! {
     /// How partitions are assigned to consumers.
-    pub enum Sharing {
+    pub(crate) enum Sharing {
         /// Each consumer has fixed partitions (`assign`).
         Assigned = "assigned",
         /// In a rebalance, every member releases all its partitions and rejoins.
@@ -63,7 +63,7 @@ choices! {
 }
 
 choices! {
-    pub enum PlantedBug {
+    pub(crate) enum PlantedBug {
         /// No bug.
         Nothing = "none",
         /// After a leader change, a follower truncates to its own high watermark.
@@ -83,7 +83,7 @@ choices! {
 
 parameters! {
     /// Settings of all nodes.
-    pub struct Config {
+    pub(crate) struct Config {
         partitions: u32 = count(3, 1, netsplit_parts::ranges::MAX_PARTITIONS),
         replication: u32 = count(3, 1, 9),
         min_insync: u32 = count(1, 1, 9),
@@ -178,23 +178,23 @@ pub(crate) const PARAMS: &[Param] =
 
 impl Config {
     /// Whether leaders check sequence numbers, which requires acks=all.
-    pub fn idempotent(&self) -> bool {
+    pub(crate) fn idempotent(&self) -> bool {
         self.idempotence && self.acks == Acks::All
     }
 
     /// Whether consumers write a result for each record.
-    pub fn results(&self) -> bool {
+    pub(crate) fn results(&self) -> bool {
         self.readers > 0 || self.transactional()
     }
 
     /// Whether consumers write their results in transactions.
-    pub fn transactional(&self) -> bool {
+    pub(crate) fn transactional(&self) -> bool {
         self.commits == Commits::Transaction
     }
 }
 
 /// Settings that contradict each other.
-pub fn warnings(setup: &Setup) -> Vec<Text> {
+pub(crate) fn warnings(setup: &Setup) -> Vec<Text> {
     let config = Config::of(&setup.settings);
     let replicas = config.replication.min(setup.nodes);
     let too_few = || {
@@ -216,7 +216,7 @@ impl Limits {
 }
 
 /// The guarantees that these settings give to producers and consumers.
-pub fn promises(settings: &Settings) -> Vec<Promise> {
+pub(crate) fn promises(settings: &Settings) -> Vec<Promise> {
     let config = Config::of(settings);
     // Brokers acknowledge what is in their page caches, which only a power failure or a lost disk destroys ("Log Flush Policy"
     // in Kafka's `server.properties`).

@@ -93,7 +93,7 @@ pub struct Producer {
     /// Whether the timeout timer for the oldest request is running.
     is_timeout_timer_running: bool,
     /// The number of records acknowledged since this process started.
-    pub acknowledged: u64,
+    pub(crate) acknowledged: u64,
     /// The records of all incarnations, counted by the leader epoch in which they were acknowledged.
     pub(super) acknowledged_by_epoch: DisplayOnly<Map<u32, u64>>,
 }

@@ -351,4 +351,4 @@ impl Controller {
 }
 
 /// The controllers that have granted a vote.
-pub type Votes = Set<NodeId>;
+pub(crate) type Votes = Set<NodeId>;

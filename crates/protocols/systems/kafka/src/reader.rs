@@ -37,22 +37,22 @@ struct PartitionPosition {
 #[derive(Clone, Debug)]
 pub struct Reader {
     plan: Arc<Plan>,
-    pub isolation: Isolation,
+    pub(crate) isolation: Isolation,
     metadata: MetadataCache,
     positions: Map<u32, PartitionPosition>,
     /// The ids of the fetch requests in flight, by broker.
     fetches_in_flight: Map<u32, u64>,
     last_request_id: u64,
     /// The number of results read since this process started.
-    pub results_read: u64,
+    pub(crate) results_read: u64,
     /// How many of those results were duplicates for the same input record.
-    pub duplicates_read: u64,
+    pub(crate) duplicates_read: u64,
     /// The most results that an earlier incarnation read.
     results_before_crash: DisplayOnly<u64>,
     /// The most duplicates that an earlier incarnation read.
     duplicates_before_crash: DisplayOnly<u64>,
     /// The batches read in the latest event, with their partitions.
-    pub latest: Vec<(u32, Batch)>,
+    pub(crate) latest: Vec<(u32, Batch)>,
     /// If it is present, it handles all of the node's events.
     pub(super) connector: Option<Box<Connector>>,
 }

@@ -10,7 +10,7 @@ const WINDOW: u64 = 500;
 
 /// The tail of a log, split at each leader epoch, at the high watermark, and at the group's committed offset
 /// if that is known. Uncommitted records are dashed.
-pub fn replica(log: &Log, committed: Option<u64>) -> Vec<KeyRange> {
+pub(crate) fn replica(log: &Log, committed: Option<u64>) -> Vec<KeyRange> {
     let (end, high) = (log.end(), log.high);
     let from = end.saturating_sub(WINDOW);
     let epochs = log.epochs().iter().map(|(_, start)| *start);
@@ -28,7 +28,7 @@ pub fn replica(log: &Log, committed: Option<u64>) -> Vec<KeyRange> {
 
 /// The latest records that a consumer has fetched, up to `until`. Those from `next` on have not been polled
 /// yet, and are dashed.
-pub fn consumer(next: u64, until: u64, hue: u32) -> Vec<KeyRange> {
+pub(crate) fn consumer(next: u64, until: u64, hue: u32) -> Vec<KeyRange> {
     let from = until.saturating_sub(WINDOW).min(next);
     let part = |from: u64, to: u64, solid: bool| {
         (from < to).then(|| KeyRange {

@@ -8,7 +8,7 @@ use netsplit_parts::chunked::Chunked;
 
 /// A finished transaction in one partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Ended {
+pub(crate) struct Ended {
     pub producer: u64,
     /// The offset of its first record.
     pub first: u64,
@@ -19,7 +19,7 @@ pub struct Ended {
 
 /// The transactions of a log.
 #[derive(Clone, Debug, Default)]
-pub struct Transactions {
+pub(crate) struct Transactions {
     /// The open transactions by producer id: first offset and producer epoch.
     pub open: Map<u64, (u64, u32)>,
     /// The finished transactions, in the order of their markers.
@@ -48,20 +48,20 @@ impl Transactions {
 
     /// Whether a producer's transaction of this epoch has records here that are still hidden from
     /// `read_committed` readers.
-    pub fn withholds(&self, producer: u64, epoch: u32, high: u64) -> bool {
+    pub(crate) fn withholds(&self, producer: u64, epoch: u32, high: u64) -> bool {
         let mut recent = self.ended.iter().rev().take_while(|ended| ended.marker >= high);
         self.open.get(&producer).is_some_and(|(_, open_epoch)| *open_epoch == epoch)
             || recent.any(|ended| ended.producer == producer)
     }
 
     /// The aborted transactions whose markers are at or after an offset.
-    pub fn aborted(&self, from: u64) -> impl Iterator<Item = &Ended> {
+    pub(crate) fn aborted(&self, from: u64) -> impl Iterator<Item = &Ended> {
         self.ended.iter().rev().take_while(move |ended| ended.marker >= from).filter(|ended| !ended.commit)
     }
 
     /// Whether a batch's transaction committed, or `None` while it is open. A batch outside any transaction
     /// counts as committed.
-    pub fn is_committed(&self, batch: &Batch) -> Option<bool> {
+    pub(crate) fn is_committed(&self, batch: &Batch) -> Option<bool> {
         if !batch.transactional() {
             return Some(true);
         }

@@ -16,7 +16,7 @@ const VERIFY_BACKOFF: Nanos = 20 * MILLISECOND;
 
 /// A request that waits for the coordinator.
 #[derive(Clone, Debug)]
-pub struct UnverifiedWrite {
+pub(crate) struct UnverifiedWrite {
     from: NodeId,
     request: Kafka,
     producer: u64,

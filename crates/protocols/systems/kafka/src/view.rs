@@ -33,7 +33,7 @@ const LOG_LABELS: [&str; 6] = ["kafka-p0", "kafka-p1", "kafka-p2", "kafka-p3", "
 const MAX_BANDS: usize = 4;
 
 measures! {
-    pub struct Measured {
+    pub(crate) struct Measured {
         /// Consumer lag: records after the committed offsets of the group that is furthest behind.
         lag: gauge(),
         /// Records above the high watermarks.
@@ -270,25 +270,25 @@ pub(super) struct ClusterState<'a> {
 }
 
 impl<'a> ClusterState<'a> {
-    pub fn new(nodes: &'a [(usize, &'a Member)], up: &'a [bool]) -> Option<Self> {
+    pub(crate) fn new(nodes: &'a [(usize, &'a Member)], up: &'a [bool]) -> Option<Self> {
         let image = newest_image(nodes.iter().map(|(_, member)| *member))?;
         let plan = &nodes.iter().find_map(|(_, member)| member.broker())?.plan;
         Some(Self { nodes, up, image, plan })
     }
 
-    pub fn brokers(&self) -> impl Iterator<Item = &'a Broker> {
+    pub(crate) fn brokers(&self) -> impl Iterator<Item = &'a Broker> {
         self.nodes.iter().filter_map(|(_, member)| member.broker())
     }
 
     /// A group's consumers, with their node numbers.
-    pub fn consumers_of(&self, id: GroupId) -> impl Iterator<Item = (u32, &'a Consumer)> + Clone {
+    pub(crate) fn consumers_of(&self, id: GroupId) -> impl Iterator<Item = (u32, &'a Consumer)> + Clone {
         let consumers =
             self.nodes.iter().filter_map(|(node, member)| Some((*node as u32, member.consumer()?)));
         consumers.filter(move |(_, consumer)| consumer.group_id == id)
     }
 
     /// The lag of the subscriber that is furthest behind, given each one's position in a partition.
-    pub fn largest_lag(&self, position: &dyn Fn(Subscriber, u32) -> u64) -> u64 {
+    pub(crate) fn largest_lag(&self, position: &dyn Fn(Subscriber, u32) -> u64) -> u64 {
         let lag = |subscriber| {
             let behind = |partition| {
                 self.log(partition).map_or(0, Log::end).saturating_sub(position(subscriber, partition))
@@ -299,19 +299,19 @@ impl<'a> ClusterState<'a> {
     }
 
     /// The stream processors' connectors, with their node numbers.
-    pub fn connectors(&self) -> impl Iterator<Item = (u32, &'a Connector)> {
+    pub(crate) fn connectors(&self) -> impl Iterator<Item = (u32, &'a Connector)> {
         self.nodes
             .iter()
             .filter_map(|(node, member)| Some((*node as u32, member.reader()?.connector.as_deref()?)))
     }
 
     /// The offset up to which a stream processor has fetched a partition. It commits no offsets to Kafka.
-    pub fn source_position(&self, partition: u32) -> Option<u64> {
+    pub(crate) fn source_position(&self, partition: u32) -> Option<u64> {
         self.connectors().filter_map(|(_, connector)| connector.position(partition)).max()
     }
 
     /// Whether a partition has a running leader.
-    pub fn has_leader(&self, partition: u32) -> bool {
+    pub(crate) fn has_leader(&self, partition: u32) -> bool {
         self.brokers().any(|broker| self.is_live_leader(broker, partition))
     }
 
@@ -321,7 +321,7 @@ impl<'a> ClusterState<'a> {
     }
 
     /// A partition's authoritative log: the leader's, or else the most up-to-date replica's.
-    pub fn log(&self, partition: u32) -> Option<&'a Log> {
+    pub(crate) fn log(&self, partition: u32) -> Option<&'a Log> {
         let is_leader = |broker: &&Broker| self.is_live_leader(broker, partition);
         let log_of = |broker: &'a Broker| broker.replicas.get(&partition).map(|replica| &replica.log);
         let most_recent_log =
@@ -330,7 +330,7 @@ impl<'a> ClusterState<'a> {
     }
 
     /// The running group coordinator with the highest leader epoch.
-    pub fn coordinator(&self) -> Option<&'a Broker> {
+    pub(crate) fn coordinator(&self) -> Option<&'a Broker> {
         let offsets = self.plan.offsets_partition();
         let is_live_leader = |broker: &&Broker| self.up[broker.id as usize] && broker.leads(offsets);
         let epoch = |broker: &&Broker| broker.replicas.get(&offsets).map(|replica| replica.epoch);
@@ -338,7 +338,7 @@ impl<'a> ClusterState<'a> {
     }
 
     /// The committed offsets by offset key. Without a coordinator, they are read from the offsets partition's log.
-    pub fn committed_offsets(&self) -> small::Map<u32, u64> {
+    pub(crate) fn committed_offsets(&self) -> small::Map<u32, u64> {
         let from_log = || replay_offsets(self.log(self.plan.offsets_partition())).0;
         self.coordinator().map_or_else(from_log, |broker| broker.offsets.clone())
     }

@@ -17,7 +17,7 @@ use super::{Commits, Member, Timer, envelope};
 
 /// The transaction request that a writer is waiting on.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Step {
+pub(crate) enum Step {
     /// None, so the writer can send results.
     #[default]
     Writing,
@@ -31,7 +31,7 @@ pub enum Step {
 
 /// The producer with which a consumer writes its results.
 #[derive(Clone, Debug, Default)]
-pub struct Writer {
+pub(crate) struct Writer {
     producer: u64,
     pub epoch: u32,
     /// The pending transaction request.

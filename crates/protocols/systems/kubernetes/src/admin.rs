@@ -173,7 +173,7 @@ pub(crate) struct Admin {
 }
 
 impl Admin {
-    pub fn new(topology: &Arc<Topology>) -> Self {
+    pub(crate) fn new(topology: &Arc<Topology>) -> Self {
         Self {
             api: topology.api,
             client: ApiClient::new(topology, Scope::WithoutLeases),

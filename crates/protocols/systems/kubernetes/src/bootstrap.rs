@@ -207,7 +207,7 @@ pub(crate) struct Bootstrap {
 }
 
 impl Bootstrap {
-    pub fn run(setup: &Setup, config: &Config, workers: &[NodeMeta]) -> Self {
+    pub(crate) fn run(setup: &Setup, config: &Config, workers: &[NodeMeta]) -> Self {
         let mut cluster = Self::default();
         for (id, worker) in (0..).map(NodeId).zip(workers) {
             cluster.put(node(id, &worker.name, worker.zone, &Config::of(setup.settings_of(&worker.name))));

@@ -10,7 +10,7 @@ use netsplit_sim::declare::{ActionKind, ActionParam};
 use crate::narration::NARRATOR;
 use crate::spec::MAX_REPLICAS;
 
-pub static CAPABILITIES: Capabilities = Capabilities {
+pub(crate) static CAPABILITIES: Capabilities = Capabilities {
     narrator: Some(narrator_on_demand!(NARRATOR)),
     key_settings: "replicas readiness_probe pre_stop autoscaler",
     has_containers: true,
@@ -23,7 +23,7 @@ pub static CAPABILITIES: Capabilities = Capabilities {
 };
 
 /// The message ids of its nodes' states, facts and values.
-pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
+pub(crate) static VOCABULARY: Vocabulary = Vocabulary::EMPTY
     .including(&[&Vocabulary::CLIENT, &Vocabulary::RAFT])
     .with_states(
         "role-kubernetes-admin role-kubernetes-api-server role-kubernetes-controller \

@@ -40,7 +40,7 @@ pub(crate) struct Transition {
 
 impl Transition {
     /// Returns the object's last known state.
-    pub fn object(&self) -> Option<&Object> {
+    pub(crate) fn object(&self) -> Option<&Object> {
         self.new.as_ref().or(self.old.as_ref())
     }
 }
@@ -79,7 +79,7 @@ pub(crate) struct ApiClient<T> {
 }
 
 impl<T: Copy + PartialEq> ApiClient<T> {
-    pub fn new(topology: &Arc<Topology>, scope: Scope) -> Self {
+    pub(crate) fn new(topology: &Arc<Topology>, scope: Scope) -> Self {
         Self {
             topology: Arc::clone(topology),
             scope,
@@ -97,7 +97,7 @@ impl<T: Copy + PartialEq> ApiClient<T> {
     }
 
     /// Opens the watch. When the run begins, the cache already has the cluster's initial objects.
-    pub fn start(&mut self, ctx: &mut Context<'_>) {
+    pub(crate) fn start(&mut self, ctx: &mut Context<'_>) {
         if ctx.incarnation() == 0 {
             for change in self.topology.initial.list(self.scope) {
                 self.cache.apply(&change);
@@ -117,28 +117,28 @@ impl<T: Copy + PartialEq> ApiClient<T> {
     }
 
     /// Sends a write, and repeats it until the API server reports its outcome.
-    pub fn write(&mut self, tag: T, write: Write, ctx: &mut Context<'_>) {
+    pub(crate) fn write(&mut self, tag: T, write: Write, ctx: &mut Context<'_>) {
         self.last_request = next_number(self.last_request, ctx.incarnation());
         send(self.topology.api, Message::request(self.last_request, write.clone()), ctx);
         self.pending.insert(self.last_request, PendingWrite { tag, write, sent_at: ctx.elapsed() });
     }
 
-    pub fn is_writing(&self, tag: T) -> bool {
+    pub(crate) fn is_writing(&self, tag: T) -> bool {
         self.pending.values().any(|pending| pending.tag == tag)
     }
 
     /// Whether the cache may lack the outcome of a write with this tag.
-    pub fn is_awaiting(&self, tag: T) -> bool {
+    pub(crate) fn is_awaiting(&self, tag: T) -> bool {
         self.is_writing(tag) || self.unobserved.iter().any(|(other, _)| *other == tag)
     }
 
     /// Returns the number of writes whose outcome the cache may lack.
-    pub fn awaited_writes(&self) -> usize {
+    pub(crate) fn awaited_writes(&self) -> usize {
         self.pending.len() + self.unobserved.len()
     }
 
     /// Handles a message from the API server.
-    pub fn receive(&mut self, message: Message, ctx: &mut Context<'_>) -> Option<Completion<T>> {
+    pub(crate) fn receive(&mut self, message: Message, ctx: &mut Context<'_>) -> Option<Completion<T>> {
         match message {
             Message::Response { request, status, revision } => {
                 let PendingWrite { tag, write, .. } = self.pending.remove(&request)?;
@@ -162,7 +162,7 @@ impl<T: Copy + PartialEq> ApiClient<T> {
         None
     }
 
-    pub fn connection_lost(&mut self, peer: NodeId, ctx: &mut Context<'_>) {
+    pub(crate) fn connection_lost(&mut self, peer: NodeId, ctx: &mut Context<'_>) {
         if peer == self.topology.api && !self.is_reconnecting {
             self.is_reconnecting = true;
             ctx.set_timer(RECONNECT_DELAY, Timer::Client(ClientTimer::Reconnect));
@@ -170,7 +170,7 @@ impl<T: Copy + PartialEq> ApiClient<T> {
     }
 
     /// Handles a timer, and returns the changes that it made to the cache.
-    pub fn timer(&mut self, timer: ClientTimer, ctx: &mut Context<'_>) -> Vec<Transition> {
+    pub(crate) fn timer(&mut self, timer: ClientTimer, ctx: &mut Context<'_>) -> Vec<Transition> {
         match timer {
             ClientTimer::Apply => return self.apply_update(),
             ClientTimer::Reconnect => {
@@ -209,11 +209,11 @@ impl<T: Copy + PartialEq> ApiClient<T> {
         changes.into_iter().map(apply).collect()
     }
 
-    pub fn digest(&self) -> u64 {
+    pub(crate) fn digest(&self) -> u64 {
         digest::of(&[self.cache.revision, self.watch, self.next_sequence, self.last_request])
     }
 
-    pub fn heap_bytes(&self) -> usize {
+    pub(crate) fn heap_bytes(&self) -> usize {
         self.cache.heap_bytes()
             + self.delayed.len() * size_of::<Update>()
             + self.pending.len() * size_of::<PendingWrite<T>>()

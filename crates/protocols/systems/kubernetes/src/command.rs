@@ -108,6 +108,6 @@ pub fn set_initial_objects(settings: &mut Settings, objects: Vec<Object>) {
 }
 
 /// Returns the objects that the cluster starts with, or `None` if its parameters describe them.
-pub fn initial_objects(settings: &Settings) -> Option<Vec<Object>> {
+pub(crate) fn initial_objects(settings: &Settings) -> Option<Vec<Object>> {
     decode(settings.attachment())
 }

@@ -45,7 +45,7 @@ pub(crate) struct Database {
 }
 
 impl Database {
-    pub fn new(topology: &Arc<Topology>) -> Self {
+    pub(crate) fn new(topology: &Arc<Topology>) -> Self {
         Self {
             topology: Arc::clone(topology),
             highest_tokens: Map::new(),

@@ -43,7 +43,7 @@ impl Contents {
     }
 
     /// Returns the value that replaces `previous` with an object or, for `None`, with a tombstone.
-    pub fn encode(&self, previous: u64, object: Option<&Object>) -> u64 {
+    pub(crate) fn encode(&self, previous: u64, object: Option<&Object>) -> u64 {
         let value = digest::hashed(&(previous, object));
         if let Some(object) = object {
             self.bucket(value).get_or_insert_with(value, || object.clone());
@@ -51,13 +51,13 @@ impl Contents {
         value
     }
 
-    pub fn decode(&self, key: u64, value: u64, revision: u64) -> Change {
+    pub(crate) fn decode(&self, key: u64, value: u64, revision: u64) -> Change {
         let object = self.bucket(value).get(&value).cloned();
         Change { key: Key(key), object: object.map(|object| object.stored_at(revision)) }
     }
 
     /// Writes an object directly into a store, before the run begins.
-    pub fn seed(&self, store: &mut Store, object: &Object) -> Change {
+    pub(crate) fn seed(&self, store: &mut Store, object: &Object) -> Change {
         let key = object.meta().key.0;
         let value = self.encode(store.get(key).unwrap_or(0), Some(object));
         let operation = Operation { number: 0, function: Function::Write, key, value, expected: 0 };
@@ -70,9 +70,9 @@ impl Contents {
 pub(crate) struct EtcdMessage(pub Etcd);
 
 impl EtcdMessage {
-    pub const KINDS: &[MessageKind] = Etcd::KINDS;
+    pub(crate) const KINDS: &[MessageKind] = Etcd::KINDS;
 
-    pub fn place(&self) -> u8 {
+    pub(crate) fn place(&self) -> u8 {
         self.0.place()
     }
 }
@@ -102,7 +102,7 @@ fn in_etcd_context(ctx: &mut Context<'_>, run: impl FnOnce(&mut EtcdContext<'_>)
 }
 
 impl EtcdMember {
-    pub fn new(id: NodeId, topology: &Arc<Topology>) -> Self {
+    pub(crate) fn new(id: NodeId, topology: &Arc<Topology>) -> Self {
         let config = Arc::new(Config::of(&Settings::default()));
         let mut server = Server::new(id, config, Members::of(topology.etcd.iter().copied()));
         server.store = topology.initial_store.clone();
@@ -110,7 +110,7 @@ impl EtcdMember {
     }
 
     /// Returns the objects in this member's snapshot and log, for display while the API server is down.
-    pub fn objects(&self) -> Objects {
+    pub(crate) fn objects(&self) -> Objects {
         let replica = &self.server.replica;
         let snapshot = replica
             .snapshot

@@ -48,18 +48,25 @@ use netsplit_parts::client::REQUESTS;
 use netsplit_parts::declare::concat_kinds;
 use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{Algorithm, Invariant, Leader, OPERATIONS, Start, Uses};
+use netsplit_parts::record::{Algorithm, Invariant, Leader, OPERATIONS, Start, System, Uses};
 use netsplit_sim::declare::Condition;
 
 pub use bootstrap::{Capacity, capacity};
-pub use capabilities::{CAPABILITIES, MAX_IMAGE_CHARS, VOCABULARY};
+pub use capabilities::MAX_IMAGE_CHARS;
+use capabilities::{CAPABILITIES, VOCABULARY};
 use message::Message;
 pub use params::REPLACED_BY_MANIFEST;
 
-pub static RECORDS: &[&Algorithm] = &[&KUBERNETES];
+/// Everything that this crate registers.
+pub const SYSTEM: System = System {
+    records: &[&KUBERNETES],
+    fault_model: &FAULT_MODEL,
+    capabilities: &CAPABILITIES,
+    vocabulary: &VOCABULARY,
+};
 
 /// The cluster's state is in etcd, and the database keeps its fencing token in memory.
-pub static FAULT_MODEL: FaultModel = FaultModel {
+static FAULT_MODEL: FaultModel = FaultModel {
     dependencies: &[
         Dependency::disks(&["etcd_member"]),
         Dependency::of(&[Condition::NoRestart], &["database"]),

@@ -157,7 +157,7 @@ pub(crate) struct Components<'a> {
 }
 
 impl<'a> Components<'a> {
-    pub fn of(members: &[(usize, &'a Member)]) -> Self {
+    pub(crate) fn of(members: &[(usize, &'a Member)]) -> Self {
         const BUILT: &str = "a cluster has a node of every kind";
         let all = || members.iter().map(|(_, member)| *member);
         let api = all().find_map(Member::api).expect(BUILT);
@@ -174,12 +174,12 @@ impl<'a> Components<'a> {
         }
     }
 
-    pub fn container(&self, node: NodeId, uid: u64) -> Option<&'a Container> {
+    pub(crate) fn container(&self, node: NodeId, uid: u64) -> Option<&'a Container> {
         self.workers.get(node.index())?.containers.get(&uid)
     }
 
     /// Returns whether a pod would answer a user's request.
-    pub fn can_serve(&self, context: &SceneContext<'_>, node: NodeId, uid: u64) -> bool {
+    pub(crate) fn can_serve(&self, context: &SceneContext<'_>, node: NodeId, uid: u64) -> bool {
         let entry = self.topology.service.0;
         self.container(node, uid).is_some_and(|container| container.is_listening)
             && context.can_reach(entry, node.0)
@@ -187,7 +187,7 @@ impl<'a> Components<'a> {
     }
 
     /// Returns the stored objects. They come from etcd if the API server is down.
-    pub fn objects(&self) -> Cow<'a, Objects> {
+    pub(crate) fn objects(&self) -> Cow<'a, Objects> {
         let log_end = |member: &&&EtcdMember| {
             (member.server.replica.log.last_term(), member.server.replica.log.last_index())
         };

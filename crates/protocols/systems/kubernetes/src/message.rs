@@ -36,7 +36,7 @@ pub(crate) enum Write {
 }
 
 impl Write {
-    pub fn key(&self, sender: NodeId) -> Key {
+    pub(crate) fn key(&self, sender: NodeId) -> Key {
         match self {
             Self::Create(object) | Self::Update(object) => object.meta().key,
             Self::Terminate { key, .. } | Self::Remove { key, .. } => *key,
@@ -44,15 +44,15 @@ impl Write {
         }
     }
 
-    pub fn terminate(pod: &Meta, cause: DeletionCause) -> Self {
+    pub(crate) fn terminate(pod: &Meta, cause: DeletionCause) -> Self {
         Self::Terminate { key: pod.key, uid: pod.uid, cause }
     }
 
-    pub fn remove(meta: &Meta) -> Self {
+    pub(crate) fn remove(meta: &Meta) -> Self {
         Self::Remove { key: meta.key, uid: meta.uid, is_forced: false }
     }
 
-    pub fn force_remove(meta: &Meta) -> Self {
+    pub(crate) fn force_remove(meta: &Meta) -> Self {
         Self::Remove { key: meta.key, uid: meta.uid, is_forced: true }
     }
 }
@@ -112,7 +112,7 @@ messages! {
 }
 
 impl Message {
-    pub fn request(request: u64, write: Write) -> Self {
+    pub(crate) fn request(request: u64, write: Write) -> Self {
         match write {
             Write::RenewLease => Self::Heartbeat { request },
             write => Self::Request { request, write },

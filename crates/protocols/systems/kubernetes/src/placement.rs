@@ -60,7 +60,7 @@ fn counts(rule: &PlacementRule, owner: &Pod, other: &Pod) -> bool {
 }
 
 impl Allocation {
-    pub fn add(&mut self, pod: &Arc<Pod>, node: NodeId) {
+    pub(crate) fn add(&mut self, pod: &Arc<Pod>, node: NodeId) {
         let load = self.loads.get_or_insert_with(node, Load::default);
         load.pods += 1;
         load.cpu += u64::from(pod.template.cpu_request);
@@ -70,7 +70,7 @@ impl Allocation {
         *group.active_pods.get_or_insert_with(node, || 0) += u32::from(pod.is_active());
     }
 
-    pub fn choose(&self, pod: &Pod, objects: &Objects) -> Result<NodeId, Obstacle> {
+    pub(crate) fn choose(&self, pod: &Pod, objects: &Objects) -> Result<NodeId, Obstacle> {
         let load = |node: &Node| self.loads.get(&node.id).copied().unwrap_or_default();
         let has_room = |node: &&Node| {
             let load = load(node);

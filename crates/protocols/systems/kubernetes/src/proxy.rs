@@ -24,12 +24,12 @@ fn cached_endpoints(cache: &Objects) -> Arc<[Endpoint]> {
 }
 
 impl Proxy {
-    pub fn new(cache: &Objects) -> Self {
+    pub(crate) fn new(cache: &Objects) -> Self {
         Self { endpoints: cached_endpoints(cache), ..Self::default() }
     }
 
     /// Puts the cached endpoints into effect after `delay`, if they have changed.
-    pub fn observe(&mut self, cache: &Objects, delay: Nanos, ctx: &mut Context<'_>) {
+    pub(crate) fn observe(&mut self, cache: &Objects, delay: Nanos, ctx: &mut Context<'_>) {
         let latest = cached_endpoints(cache);
         if *self.queued.back().unwrap_or(&self.endpoints) != latest {
             self.queued.push_back(latest);
@@ -37,14 +37,14 @@ impl Proxy {
         }
     }
 
-    pub fn sync(&mut self) {
+    pub(crate) fn sync(&mut self) {
         if let Some(endpoints) = self.queued.pop_front() {
             self.endpoints = endpoints;
         }
     }
 
     /// Picks the next endpoint in round-robin order.
-    pub fn pick(&mut self) -> Option<&Endpoint> {
+    pub(crate) fn pick(&mut self) -> Option<&Endpoint> {
         self.picks += 1;
         self.endpoints.get(self.picks.checked_rem(self.endpoints.len() as u64)? as usize)
     }

@@ -27,7 +27,7 @@ pub(crate) struct Scheduler {
 }
 
 impl Scheduler {
-    pub fn new(topology: &Arc<Topology>) -> Self {
+    pub(crate) fn new(topology: &Arc<Topology>) -> Self {
         Self {
             client: ApiClient::new(topology, Scope::Scheduling),
             assumed: Map::new(),

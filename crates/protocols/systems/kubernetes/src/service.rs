@@ -53,7 +53,7 @@ pub(crate) struct ServiceEntry {
 }
 
 impl ServiceEntry {
-    pub fn new(topology: &Arc<Topology>) -> Self {
+    pub(crate) fn new(topology: &Arc<Topology>) -> Self {
         Self {
             topology: Arc::clone(topology),
             client: ApiClient::new(topology, Scope::Services),
@@ -68,7 +68,7 @@ impl ServiceEntry {
     }
 
     /// Returns whether a worker still passes the health checks of [`Entry::NodePort`].
-    pub fn is_in_rotation(&self, worker: NodeId) -> bool {
+    pub(crate) fn is_in_rotation(&self, worker: NodeId) -> bool {
         self.unanswered_checks.get(&worker).is_some_and(|count| *count <= UNHEALTHY_THRESHOLD)
     }
 

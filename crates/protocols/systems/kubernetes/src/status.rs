@@ -103,8 +103,6 @@ pub struct WorkloadStatus {
     pub available: u32,
     /// Whether the rollout has exceeded its progress deadline.
     pub is_stalled: bool,
-    /// The number and the application's image of each revision in `history`.
-    pub revisions: Vec<(u32, String)>,
     /// The revisions that it can be rolled back to, followed by the current one.
     pub history: Vec<RevisionStatus>,
     /// Whether the rollout is complete. A StatefulSet's update strategy can leave old pods even then.
@@ -299,7 +297,6 @@ fn workload_status(workload: &Workload, objects: &Objects) -> WorkloadStatus {
         available: status.available,
         is_stalled: is_observed && status.rollout == Rollout::DeadlineExceeded,
         is_complete: status.is_settled && status.observed_generation == workload.meta.generation,
-        revisions: history.iter().map(|it| (it.number, it.template.image.clone())).collect(),
         history: history.into_iter().map(revision_status).collect(),
     }
 }

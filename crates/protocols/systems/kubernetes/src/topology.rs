@@ -77,11 +77,11 @@ pub(crate) struct Topology {
 }
 
 impl Topology {
-    pub fn workers(&self) -> impl Iterator<Item = NodeId> + use<> {
+    pub(crate) fn workers(&self) -> impl Iterator<Item = NodeId> + use<> {
         (0..self.api.0).map(NodeId)
     }
 
-    pub fn name(&self, node: NodeId) -> &str {
+    pub(crate) fn name(&self, node: NodeId) -> &str {
         &self.names[node.index()]
     }
 }

@@ -34,8 +34,8 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::{Arg, Text};
 
-pub use capabilities::{CAPABILITIES, VOCABULARY};
-pub use message::{Document, Lease};
+use capabilities::{CAPABILITIES, VOCABULARY};
+use message::Lease;
 pub use node::Node;
 pub use watch::Watch;
 
@@ -48,15 +48,21 @@ use netsplit_parts::fault_model::{Dependency, FaultModel, minority};
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::paxos;
-use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Setup, Start, Uses};
+use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Setup, Start, System, Uses};
 use netsplit_parts::{build_on_demand, choices, parameters};
 use store::Store;
 use worker::Worker;
 
-pub static RECORDS: &[&Algorithm] = &[&LEASES];
+/// Everything that this crate registers.
+pub const SYSTEM: System = System {
+    records: &[&LEASES],
+    fault_model: &FAULT_MODEL,
+    capabilities: &CAPABILITIES,
+    vocabulary: &VOCABULARY,
+};
 
 /// Workers store nothing, and any one of them can hold the lease. The store's clock plays no part in it.
-pub static FAULT_MODEL: FaultModel = FaultModel {
+static FAULT_MODEL: FaultModel = FaultModel {
     dependencies: &[
         Dependency::disks(&["lock", "store"]),
         Dependency::of(
@@ -104,7 +110,7 @@ pub static LEASES: Algorithm = Algorithm {
 };
 
 parameters! {
-    pub struct Config {
+    pub(crate) struct Config {
         guard: Guard = Guard::OPTION,
         ttl: Nanos = duration(2 * SECOND, 10 * MILLISECOND, 3600 * SECOND),
         poll: Nanos = duration(300 * MILLISECOND, MILLISECOND, 60 * SECOND),
@@ -121,7 +127,7 @@ parameters! {
 
 choices! {
     /// The mechanism that stops a former lease holder from writing.
-    pub enum Guard {
+    pub(crate) enum Guard {
         /// The store checks fencing tokens. The holder also stops when its clock says that the lease has
         /// expired.
         Fencing = "fencing",
@@ -134,7 +140,7 @@ choices! {
 
 choices! {
     /// The clock by which a holder measures its lease.
-    pub enum Clock {
+    pub(crate) enum Clock {
         /// It never jumps.
         Monotonic = "monotonic",
         /// It can be set.
@@ -143,7 +149,7 @@ choices! {
 }
 
 choices! {
-    pub enum PlantedBug {
+    pub(crate) enum PlantedBug {
         Nothing = "none",
         /// The store keeps no token on disk.
         StoreForgets = "store_forgets",

@@ -22,14 +22,14 @@ use netsplit_parts::paxos::{Command, Replica, Role as PaxosRole};
 #[derive(Clone, Debug)]
 pub struct Lock {
     /// Its Paxos replica.
-    pub core: Replica,
+    pub(crate) core: Replica,
     config: Arc<Config>,
     /// The leader's in-memory token counter. Only the planted bug `TokensReused` hands out its values.
     volatile_token: Token,
     /// The lease holder, and the id of its request.
-    pub holder: Option<(NodeId, RequestId)>,
+    pub(crate) holder: Option<(NodeId, RequestId)>,
     /// The last token handed out.
-    pub token: Token,
+    pub(crate) token: Token,
     /// How often the current lease has been renewed.
     renewals: u64,
     was_leader: bool,

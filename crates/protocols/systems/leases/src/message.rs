@@ -18,10 +18,10 @@ pub type Token = u64;
 pub struct Document {
     pub values: Map<u64, u64>,
     /// The ids of recent writes (client and number), for deduplication.
-    pub recent_writes: Vec<u64>,
+    pub(crate) recent_writes: Vec<u64>,
     /// The highest id evicted from `recent_writes`, for each client incarnation and lane. A write at or below it may
     /// be a duplicate, and is rejected.
-    pub floors: Map<u64, u64>,
+    pub(crate) floors: Map<u64, u64>,
 }
 
 /// The low bits of a write's id, which count the operations of one client incarnation and lane.
@@ -32,7 +32,7 @@ const MAX_REMEMBERED_WRITES: usize = 256;
 
 impl Document {
     /// Applies a client's write unless it is a duplicate. Returns false if it is too old to tell.
-    pub fn write(&mut self, client: NodeId, number: u64, key: u64, value: u64) -> bool {
+    pub(crate) fn write(&mut self, client: NodeId, number: u64, key: u64, value: u64) -> bool {
         let id = u64::from(client.0) << 40 | number;
         if self.recent_writes.contains(&id) {
             return true;
@@ -50,7 +50,7 @@ impl Document {
         true
     }
 
-    pub fn content_digest(&self) -> u64 {
+    pub(crate) fn content_digest(&self) -> u64 {
         let pairs = self.values.iter().flat_map(|(key, value)| [*key, *value]);
         let floors = self.floors.values().copied();
         Digest::new().all(pairs).all(self.recent_writes.iter().copied()).all(floors).end()
@@ -134,15 +134,15 @@ pub struct StoreState {
     /// The highest token that it has seen.
     pub token: Token,
     /// Each worker's last write, as (token, sequence number).
-    pub last: Map<u32, (Token, u64)>,
+    pub(crate) last: Map<u32, (Token, u64)>,
 }
 
 /// A node's disk: a lock server's log, or the store's state.
 #[derive(Clone, Debug, Default)]
 pub struct Disk {
     /// A lock server's log.
-    pub log: paxos::Disk,
-    pub state: StoreState,
+    pub(crate) log: paxos::Disk,
+    pub(crate) state: StoreState,
 }
 
 #[derive(Clone, Debug)]

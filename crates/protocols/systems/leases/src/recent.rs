@@ -14,7 +14,7 @@ const CAPACITY: usize = 8;
 
 /// A lease, including its renewals.
 #[derive(Clone, Copy, Debug)]
-pub struct Grant {
+pub(crate) struct Grant {
     pub holder: NodeId,
     pub token: Token,
     pub from: Nanos,
@@ -23,11 +23,11 @@ pub struct Grant {
 
 /// The last leases that a lock server has seen granted, oldest first.
 #[derive(Clone, Debug, Default)]
-pub struct Grants(pub Vec<Grant>);
+pub(crate) struct Grants(pub Vec<Grant>);
 
 impl Grants {
     /// Notes a new lease or a renewal.
-    pub fn granted(&mut self, holder: NodeId, token: Token, now: Nanos, ttl: Nanos) {
+    pub(crate) fn granted(&mut self, holder: NodeId, token: Token, now: Nanos, ttl: Nanos) {
         match self.0.last_mut() {
             Some(last) if (last.holder, last.token) == (holder, token) => last.until = now + ttl,
             _ => {
@@ -38,7 +38,7 @@ impl Grants {
     }
 
     /// Notes that the lock service has ended the current lease.
-    pub fn expired(&mut self, now: Nanos) {
+    pub(crate) fn expired(&mut self, now: Nanos) {
         if let Some(last) = self.0.last_mut() {
             last.until = now;
         }
@@ -47,7 +47,7 @@ impl Grants {
 
 /// A time in which all writes carried the same token.
 #[derive(Clone, Debug)]
-pub struct Version {
+pub(crate) struct Version {
     pub from: Nanos,
     pub token: Token,
     /// Whether the store had already seen a newer token.
@@ -58,7 +58,7 @@ pub struct Version {
 
 /// A request with an older token than one that the store had already seen.
 #[derive(Clone, Debug)]
-pub struct LateRequest {
+pub(crate) struct LateRequest {
     pub worker: NodeId,
     pub at: Nanos,
     pub token: Token,
@@ -69,21 +69,21 @@ pub struct LateRequest {
 
 /// The store's recent history.
 #[derive(Clone, Debug, Default)]
-pub struct StoreEvents {
+pub(crate) struct StoreEvents {
     pub versions: Vec<Version>,
     pub late: Option<LateRequest>,
 }
 
 impl StoreEvents {
     /// Notes that a late write is about to replace `document`. Of several in a row, the first one is kept.
-    pub fn overwrite(&mut self, late: LateRequest, document: &Arc<Document>) {
+    pub(crate) fn overwrite(&mut self, late: LateRequest, document: &Arc<Document>) {
         if !self.versions.last().is_some_and(|last| last.is_stale && last.token == late.token) {
             self.late = Some(LateRequest { overwritten: Some(Arc::clone(document)), ..late });
         }
     }
 
     /// Notes an accepted write.
-    pub fn written(&mut self, token: Token, is_stale: bool, document: &Arc<Document>, now: Nanos) {
+    pub(crate) fn written(&mut self, token: Token, is_stale: bool, document: &Arc<Document>, now: Nanos) {
         let document = Arc::clone(document);
         match self.versions.last_mut() {
             Some(last) if (last.token, last.is_stale) == (token, is_stale) => last.document = document,

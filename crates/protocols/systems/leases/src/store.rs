@@ -21,7 +21,7 @@ pub struct Store {
     /// Its durable state.
     pub state: StoreState,
     /// The number of writes accepted since it started, and the last one's token.
-    pub accepted: (u64, Token),
+    pub(crate) accepted: (u64, Token),
     /// The number of requests rejected for an old token since it started.
     pub fenced: u64,
     /// The number of writes accepted with an old token since it started.

@@ -16,7 +16,7 @@ use netsplit_parts::paxos::views::{log_view, refused_writes_fact};
 
 measures! {
     /// Metrics over all nodes.
-    pub struct Measured {
+    pub(crate) struct Measured {
         /// Workers that believe that they hold the lease.
         holders: gauge(),
         /// The last token that was handed out.

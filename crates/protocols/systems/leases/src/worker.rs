@@ -50,7 +50,7 @@ pub struct Worker {
     /// Writes in progress, each with the token under which it began.
     pub(super) jobs: Map<RequestId, (Request, Token)>,
     /// The number of its requests that the store rejected since it started.
-    pub rejected: u64,
+    pub(crate) rejected: u64,
     /// The token that it last gave up, and when (ns of elapsed time).
     pub(super) given_up: DisplayOnly<Option<(Token, Nanos)>>,
 }

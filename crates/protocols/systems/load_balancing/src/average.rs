@@ -11,7 +11,7 @@ use netsplit_parts::parameters;
 
 parameters! {
     /// Settings of the algorithms that track response times.
-    pub struct Config {
+    pub(crate) struct Config {
         ewma_decay: Nanos = duration(10 * SECOND, MILLISECOND, HOUR),
     }
 }

@@ -22,7 +22,7 @@ use netsplit_parts::parameters;
 use netsplit_parts::record::Algorithm;
 
 /// Consistent hashing with bounded loads.
-pub static ALGORITHM: Algorithm = Algorithm {
+pub(crate) static ALGORITHM: Algorithm = Algorithm {
     id: "bounded_hash",
     params: &declare::with::<{ Config::TABLE.len() + declare::SHARED }>(Config::TABLE),
     uses: |settings| Config::of(settings).hash_on.uses(),
@@ -33,7 +33,7 @@ pub static ALGORITHM: Algorithm = Algorithm {
 
 parameters! {
     /// Settings of consistent hashing.
-    pub struct Config {
+    pub(crate) struct Config {
         hash_on: HashOn = HashOn::OPTION,
         points: u64 = count(160, 1, 4096),
         /// The load bound as a percentage of the mean load, or 0 for no bound.
@@ -49,7 +49,7 @@ pub fn make(settings: &Settings, _backends: u32) -> Box<dyn Rule> {
 
 /// The load bound of a backend with this `weight`, given `open` active requests overall. `total` is the sum
 /// of all weights.
-pub fn bound(percent: u64, open: u64, weight: u64, total: u64) -> u64 {
+fn bound(percent: u64, open: u64, weight: u64, total: u64) -> u64 {
     (percent * open * weight).div_ceil(100 * total.max(1))
 }
 

@@ -22,7 +22,7 @@ use super::system::declare;
 use netsplit_parts::record::Algorithm;
 use netsplit_parts::{build_on_demand, choices, parameters};
 
-pub static ALGORITHM: Algorithm = Algorithm {
+pub(crate) static ALGORITHM: Algorithm = Algorithm {
     id: "least_connections",
     params: &declare::with::<{ Config::TABLE.len() + declare::SHARED }>(Config::TABLE),
     build: build_on_demand!(|setup| declare::build(setup, make)),
@@ -30,14 +30,14 @@ pub static ALGORITHM: Algorithm = Algorithm {
 };
 
 parameters! {
-    pub struct Config {
+    pub(crate) struct Config {
         ranking: Product = Product::OPTION,
     }
 }
 
 choices! {
     /// The product whose ranking of backends is used.
-    pub enum Product {
+    pub(crate) enum Product {
         /// HAProxy's `leastconn`.
         Haproxy = "haproxy",
         /// NGINX's `least_conn`.

@@ -15,7 +15,7 @@ use super::system::declare;
 use netsplit_parts::build_on_demand;
 use netsplit_parts::record::Algorithm;
 
-pub static ALGORITHM: Algorithm = Algorithm {
+pub(crate) static ALGORITHM: Algorithm = Algorithm {
     id: "least_response_time",
     params: &declare::with::<{ Config::TABLE.len() + declare::SHARED }>(Config::TABLE),
     build: build_on_demand!(|setup| declare::build(setup, make)),

@@ -25,30 +25,35 @@ mod system;
 pub mod two_choices;
 pub mod weighted_random;
 
-pub use capabilities::{CAPABILITIES, VOCABULARY};
+use capabilities::{CAPABILITIES, VOCABULARY};
+use netsplit_parts::record::System;
 pub use system::{Balancer, Ledger, Peer, Tier, cluster, cluster_with};
 
 use netsplit_parts::fault_model::{Dependency, FaultModel, Harm, HarmfulAction};
-use netsplit_parts::record::Algorithm;
 
-/// The algorithms that this crate registers. The first is the default.
-pub static RECORDS: &[&Algorithm] = &[
-    &round_robin::ALGORITHM,
-    &least_connections::ALGORITHM,
-    &two_choices::ALGORITHM,
-    &smooth_weighted::ALGORITHM,
-    &random::ALGORITHM,
-    &weighted_random::ALGORITHM,
-    &least_response_time::ALGORITHM,
-    &peak_ewma::ALGORITHM,
-    &join_idle_queue::ALGORITHM,
-    &source_hash::ALGORITHM,
-    &bounded_hash::ALGORITHM,
-    &maglev::ALGORITHM,
-];
+/// Everything that this crate registers.
+pub const SYSTEM: System = System {
+    records: &[
+        &round_robin::ALGORITHM,
+        &least_connections::ALGORITHM,
+        &two_choices::ALGORITHM,
+        &smooth_weighted::ALGORITHM,
+        &random::ALGORITHM,
+        &weighted_random::ALGORITHM,
+        &least_response_time::ALGORITHM,
+        &peak_ewma::ALGORITHM,
+        &join_idle_queue::ALGORITHM,
+        &source_hash::ALGORITHM,
+        &bounded_hash::ALGORITHM,
+        &maglev::ALGORITHM,
+    ],
+    fault_model: &FAULT_MODEL,
+    capabilities: &CAPABILITIES,
+    vocabulary: &VOCABULARY,
+};
 
 /// Every promise depends on every node behind the clients.
-pub static FAULT_MODEL: FaultModel = FaultModel {
+static FAULT_MODEL: FaultModel = FaultModel {
     dependencies: &[Dependency::liveness(&["balancer", "backend", "router", "database"])
         .with_extra_recovery(system::declare::readmission_time)],
     size_limits: system::declare::size_limits,

@@ -13,7 +13,7 @@ use netsplit_parts::maglev;
 use netsplit_parts::record::Algorithm;
 use netsplit_parts::{build_on_demand, choices, parameters};
 
-pub static ALGORITHM: Algorithm = Algorithm {
+pub(crate) static ALGORITHM: Algorithm = Algorithm {
     id: "maglev",
     params: &declare::with::<{ Config::TABLE.len() + declare::SHARED }>(Config::TABLE),
     uses: |settings| Config::of(settings).hash_on.uses(),
@@ -24,7 +24,7 @@ pub static ALGORITHM: Algorithm = Algorithm {
 
 parameters! {
     /// Settings of Maglev hashing.
-    pub struct Config {
+    pub(crate) struct Config {
         hash_on: HashOn = HashOn::OPTION,
         table_size: Size = Size::OPTION,
     }
@@ -32,7 +32,7 @@ parameters! {
 
 choices! {
     /// The size of the lookup table, which must be prime.
-    pub enum Size {
+    pub(crate) enum Size {
         /// 65,537 entries.
         Large = "65537",
         /// 2,039 entries.

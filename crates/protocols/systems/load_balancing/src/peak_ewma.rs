@@ -16,7 +16,7 @@ use super::two_choices;
 use netsplit_parts::build_on_demand;
 use netsplit_parts::record::Algorithm;
 
-pub static ALGORITHM: Algorithm = Algorithm {
+pub(crate) static ALGORITHM: Algorithm = Algorithm {
     id: "peak_ewma",
     params: &declare::with::<{ Config::TABLE.len() + declare::SHARED }>(Config::TABLE),
     build: build_on_demand!(|setup| declare::build(setup, make)),

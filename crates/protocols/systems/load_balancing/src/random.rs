@@ -9,7 +9,7 @@ use super::system::declare;
 use netsplit_parts::build_on_demand;
 use netsplit_parts::record::Algorithm;
 
-pub static ALGORITHM: Algorithm =
+pub(crate) static ALGORITHM: Algorithm =
     Algorithm { id: "random", build: build_on_demand!(|setup| declare::build(setup, make)), ..declare::BASE };
 
 pub fn make(_settings: &Settings, _backends: u32) -> Box<dyn Rule> {

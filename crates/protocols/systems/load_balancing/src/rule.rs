@@ -20,16 +20,16 @@ use netsplit_parts::record::Uses;
 #[derive(Clone, Copy, Debug)]
 pub struct RequestInfo {
     /// A random draw that is specific to this request and attempt.
-    pub word: u64,
+    pub(crate) word: u64,
     /// The hash of the client, which is the same for all of its requests.
-    pub flow: u64,
+    pub(crate) flow: u64,
     /// The hash of the operation's key.
-    pub key: u64,
+    pub(crate) key: u64,
 }
 
 choices! {
     /// The request property that a hashing rule hashes.
-    pub enum HashOn {
+    pub(crate) enum HashOn {
         /// The requested key.
         Key = "key",
         /// The client's identity.
@@ -38,7 +38,7 @@ choices! {
 }
 
 impl HashOn {
-    pub fn of(self, request: &RequestInfo) -> u64 {
+    pub(crate) fn of(self, request: &RequestInfo) -> u64 {
         match self {
             Self::Key => request.key,
             Self::Client => request.flow,
@@ -46,7 +46,7 @@ impl HashOn {
     }
 
     /// The workload features that the rule needs. Keys matter only if they are hashed.
-    pub fn uses(self) -> Uses {
+    pub(crate) fn uses(self) -> Uses {
         Uses { keys: self == Self::Key, ..Uses::WORK }
     }
 }
@@ -58,15 +58,15 @@ pub struct View<'a> {
     /// The active requests at each backend, across all balancers.
     pub(super) load: &'a [u32],
     /// The indexes of the backends in rotation, in ascending order: members that no health check excludes.
-    pub usable: &'a [u32],
+    pub(crate) usable: &'a [u32],
     /// A counter that changes whenever `usable` or a weight changes.
-    pub generation: u64,
+    pub(crate) generation: u64,
     /// The backends eligible for this request: in rotation, below their connection limit, and not yet tried.
-    pub ready: &'a [u32],
+    pub(crate) ready: &'a [u32],
     /// The total number of active requests at the backends in rotation.
-    pub open_in_rotation: u64,
+    pub(crate) open_in_rotation: u64,
     /// The total weight of the backends in rotation.
-    pub weight_in_rotation: u64,
+    pub(crate) weight_in_rotation: u64,
     /// Whether all backends in rotation have the same weight and slow start is off.
     pub(super) has_equal_weights: bool,
     /// The slow start window (0 for none).
@@ -74,19 +74,19 @@ pub struct View<'a> {
     /// The percentage of its weight that a backend has when its slow start begins.
     pub(super) slow_start_percent: u32,
     /// The elapsed time on the balancer's clock.
-    pub now: Nanos,
+    pub(crate) now: Nanos,
     /// The node id of the first backend.
     pub(super) first: u32,
 }
 
 impl View<'_> {
     /// The active requests at a backend: this balancer's own, plus those that other balancers reported.
-    pub fn open(&self, backend: u32) -> u32 {
+    pub(crate) fn open(&self, backend: u32) -> u32 {
         self.load[backend as usize]
     }
 
     /// A backend's weight in thousandths, reduced during slow start. It is at least 1.
-    pub fn weight(&self, backend: u32) -> u64 {
+    pub(crate) fn weight(&self, backend: u32) -> u64 {
         let peer = &self.peers[backend as usize];
         let full = u64::from(peer.weight) * 1000;
         let elapsed = self.now.saturating_sub(peer.entered_rotation_at);
@@ -100,7 +100,7 @@ impl View<'_> {
     }
 
     /// Whether `a` has fewer active requests per unit of weight than `b`.
-    pub fn is_less_loaded(&self, a: u32, b: u32) -> bool {
+    pub(crate) fn is_less_loaded(&self, a: u32, b: u32) -> bool {
         let load = |backend| u64::from(self.open(backend));
         if self.has_equal_weights {
             load(a) < load(b)
@@ -110,12 +110,12 @@ impl View<'_> {
     }
 
     /// Whether this backend is eligible for the request.
-    pub fn is_ready(&self, backend: u32) -> bool {
+    pub(crate) fn is_ready(&self, backend: u32) -> bool {
         self.ready.binary_search(&backend).is_ok()
     }
 
     /// Returns the best eligible backend. Ties go to the first one at or after `turn`.
-    pub fn best(&self, turn: u32, better: impl Fn(u32, u32) -> bool) -> Option<u32> {
+    pub(crate) fn best(&self, turn: u32, better: impl Fn(u32, u32) -> bool) -> Option<u32> {
         let index = self.ready.partition_point(|index| *index < turn);
         let (before, after) = self.ready.split_at(index);
         let candidates = after.iter().chain(before).copied();
@@ -123,17 +123,17 @@ impl View<'_> {
     }
 
     /// Returns the first eligible backend at or after `turn`, wrapping around.
-    pub fn in_turn(&self, turn: u32) -> Option<u32> {
+    pub(crate) fn in_turn(&self, turn: u32) -> Option<u32> {
         self.best(turn, |_, _| false)
     }
 
     /// Picks an eligible backend uniformly, using the random draw `random`.
-    pub fn any(&self, random: u64) -> Option<u32> {
+    pub(crate) fn any(&self, random: u64) -> Option<u32> {
         self.ready.get(draw::below(random, self.ready.len() as u32) as usize).copied()
     }
 
     /// The node id of a backend, for use in texts.
-    pub fn node(&self, backend: u32) -> NodeId {
+    pub(crate) fn node(&self, backend: u32) -> NodeId {
         NodeId(self.first + backend)
     }
 }
@@ -190,7 +190,7 @@ pub(crate) fn weighted_position(weights: &mut dyn Iterator<Item = u64>, offset: 
 }
 
 /// Returns `<`, `>` or `=`, depending on how `a` compares with `b`.
-pub fn sign<T: PartialOrd>(a: T, b: T) -> &'static str {
+pub(crate) fn sign<T: PartialOrd>(a: T, b: T) -> &'static str {
     if a < b {
         "<"
     } else if a > b {

@@ -16,7 +16,7 @@ use netsplit_parts::build_on_demand;
 use netsplit_parts::record::Algorithm;
 
 /// The smooth weighted round robin algorithm.
-pub static ALGORITHM: Algorithm = Algorithm {
+pub(crate) static ALGORITHM: Algorithm = Algorithm {
     id: "smooth_weighted",
     // All three products use a weighted round robin by default.
     products: &[("nginx", "nginx"), ("haproxy", "haproxy"), ("envoy", "envoy")],

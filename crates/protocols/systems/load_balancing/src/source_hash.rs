@@ -13,7 +13,7 @@ use super::system::declare;
 use netsplit_parts::build_on_demand;
 use netsplit_parts::record::Algorithm;
 
-pub static ALGORITHM: Algorithm = Algorithm {
+pub(crate) static ALGORITHM: Algorithm = Algorithm {
     id: "source_hash",
     start: declare::CLIENT_HASHED_START,
     build: build_on_demand!(|setup| declare::build(setup, make)),

@@ -18,7 +18,7 @@ use netsplit_parts::declare::count;
 use netsplit_parts::parameters;
 use netsplit_parts::record::Algorithm;
 
-pub static ALGORITHM: Algorithm = Algorithm {
+pub(crate) static ALGORITHM: Algorithm = Algorithm {
     id: "two_choices",
     params: &declare::with::<{ Config::TABLE.len() + declare::SHARED }>(Config::TABLE),
     build: build_on_demand!(|setup| declare::build(setup, make)),
@@ -27,7 +27,7 @@ pub static ALGORITHM: Algorithm = Algorithm {
 
 parameters! {
     /// Settings of the power of two choices.
-    pub struct Config {
+    pub(crate) struct Config {
         choices: u32 = count(2, 1, MAX_CHOICES as u64),
     }
 }

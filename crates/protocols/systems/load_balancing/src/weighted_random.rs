@@ -10,7 +10,7 @@ use super::system::declare;
 use netsplit_parts::build_on_demand;
 use netsplit_parts::record::Algorithm;
 
-pub static ALGORITHM: Algorithm = Algorithm {
+pub(crate) static ALGORITHM: Algorithm = Algorithm {
     id: "weighted_random",
     build: build_on_demand!(|setup| declare::build(setup, make)),
     ..declare::BASE

@@ -25,7 +25,7 @@ const EXAMPLE: &[StartAction] = &[
 ];
 
 /// The capabilities of this system. A run is long, so that it does not end while the user adds events.
-pub static CAPABILITIES: Capabilities = Capabilities {
+pub(crate) static CAPABILITIES: Capabilities = Capabilities {
     narrator: Some(narrator_on_demand!(NARRATOR)),
     accepts_clients: false,
     accepts_operations: false,
@@ -40,5 +40,5 @@ pub static CAPABILITIES: Capabilities = Capabilities {
 };
 
 /// The message ids of its nodes' states, facts and values.
-pub static VOCABULARY: Vocabulary =
+pub(crate) static VOCABULARY: Vocabulary =
     Vocabulary::EMPTY.with_states("role-server").with_facts("logical-time-lamport logical-time-vector");

@@ -8,27 +8,27 @@ use crate::clock::Clocks;
 use crate::peer::Peer;
 
 /// Returns a node's name on the board.
-pub fn letter(node: NodeId) -> char {
+pub(crate) fn letter(node: NodeId) -> char {
     char::from(b'A' + node.0 as u8)
 }
 
 /// Identifies an event without relying on the clocks.
 #[derive(Clone, Copy, Debug, Hash, PartialEq, Eq)]
 pub struct EventId {
-    pub node: NodeId,
+    pub(crate) node: NodeId,
     /// The number of earlier events on that node.
-    pub index: u32,
+    pub(crate) index: u32,
 }
 
 impl EventId {
     /// Returns a name such as "B3".
-    pub fn name(self) -> String {
+    pub(crate) fn name(self) -> String {
         format!("{}{}", letter(self.node), self.index + 1)
     }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum EventKind {
+pub(crate) enum EventKind {
     Local,
     /// Sends a message to this node.
     Send(NodeId),
@@ -37,7 +37,7 @@ pub enum EventKind {
 }
 
 #[derive(Clone, Copy, Debug)]
-pub struct Event {
+pub(crate) struct Event {
     pub id: EventId,
     pub kind: EventKind,
     pub clocks: Clocks,
@@ -46,7 +46,7 @@ pub struct Event {
 }
 
 impl Event {
-    pub fn vector_text(&self) -> String {
+    pub(crate) fn vector_text(&self) -> String {
         self.clocks.vector.format(self.node_count)
     }
 }

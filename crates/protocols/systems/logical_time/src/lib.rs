@@ -17,14 +17,14 @@ mod watch;
 use netsplit_parts::declare::{concat_kinds, duration, real};
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::process::{self, Host, LINK_KINDS, invariant, promise};
-use netsplit_parts::record::{Algorithm, Hues, Setup, Start};
+use netsplit_parts::record::{Algorithm, Hues, Setup, Start, System};
 use netsplit_parts::{build_on_demand, choices, parameters};
 use netsplit_sim::Cluster;
 use netsplit_sim::declare::Value;
 use netsplit_sim::time::{Nanos, SECOND};
 
-pub use capabilities::{CAPABILITIES, VOCABULARY};
-pub use event::{StampedEvent, stamped_events};
+use capabilities::{CAPABILITIES, VOCABULARY};
+pub use event::stamped_events;
 use peer::{Payload, Peer};
 
 /// The ids of the actions.
@@ -35,10 +35,16 @@ const SEND: &str = "send";
 const CLOCK_CONDITION: &str = "clock_condition";
 const VECTOR_ORDER: &str = "vector_order";
 
-pub static RECORDS: &[&Algorithm] = &[&LOGICAL_TIME];
+/// Everything that this crate registers.
+pub const SYSTEM: System = System {
+    records: &[&LOGICAL_TIME],
+    fault_model: &FAULT_MODEL,
+    capabilities: &CAPABILITIES,
+    vocabulary: &VOCABULARY,
+};
 
 /// The guarantees hold under every fault.
-pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT;
+static FAULT_MODEL: FaultModel = FaultModel::DEFAULT;
 
 static LOGICAL_TIME: Algorithm = Algorithm {
     id: "logical_time",

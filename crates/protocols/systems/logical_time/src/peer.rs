@@ -17,20 +17,20 @@ const SPREAD_MS: u32 = 1000;
 
 messages! {
     #[derive(Copy)]
-    pub enum Payload {
+    pub(crate) enum Payload {
         /// Carries the send event and its timestamps.
         Message(EventId, Clocks): Data Circle,
     }
 }
 
 #[derive(Clone, Copy)]
-pub enum Command {
+pub(crate) enum Command {
     LocalEvent,
     Send(NodeId),
 }
 
 #[derive(Clone, Hash)]
-pub struct Peer {
+pub(crate) struct Peer {
     me: NodeId,
     skips_maximum: bool,
     pub node_count: u32,

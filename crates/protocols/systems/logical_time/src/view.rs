@@ -10,14 +10,14 @@ use crate::peer::Peer;
 
 measures! {
     /// The series that the page charts.
-    pub struct Metrics {
+    pub(crate) struct Metrics {
         stamped_events: total(),
         sends: total(),
         concurrent_pairs: gauge(),
     }
 }
 
-pub fn metrics(hosts: &[Host<Peer>]) -> Metrics {
+pub(crate) fn metrics(hosts: &[Host<Peer>]) -> Metrics {
     let peers = || hosts.iter().map(Host::process);
     let events: u64 = peers().map(|peer| u64::from(peer.event_count)).sum();
     // The entries of a vector add up to the size of the event's past, including the event itself.
@@ -29,7 +29,7 @@ pub fn metrics(hosts: &[Host<Peer>]) -> Metrics {
     }
 }
 
-pub fn observe(peer: &Peer, detail: Detail) -> NodeView {
+pub(crate) fn observe(peer: &Peer, detail: Detail) -> NodeView {
     let mut view = NodeView::new(Body::Ring, "role-server");
     if detail != Detail::Dot {
         view.caption = peer.clocks.vector.format(peer.node_count);
@@ -39,7 +39,7 @@ pub fn observe(peer: &Peer, detail: Detail) -> NodeView {
     view
 }
 
-pub fn describe(event: &Event) -> Text {
+pub(crate) fn describe(event: &Event) -> Text {
     let text = match event.kind {
         EventKind::Local => Text::new("logical-time-local"),
         EventKind::Send(to) => Text::new("logical-time-sends").with("to", to),

@@ -13,13 +13,13 @@ use crate::peer::Peer;
 use crate::{CLOCK_CONDITION, VECTOR_ORDER};
 
 #[derive(Clone, Default)]
-pub struct Watch {
+pub(crate) struct Watch {
     /// The events of each node that have been checked.
     events: [Chunked<Event>; MAX_NODES],
 }
 
 impl Watch {
-    pub fn check(&mut self, event: &Event) -> Option<Violation> {
+    pub(crate) fn check(&mut self, event: &Event) -> Option<Violation> {
         let me = event.id.node.index();
         let send = match event.kind {
             EventKind::Receive(send) => self.events[send.node.index()].get(send.index as usize),

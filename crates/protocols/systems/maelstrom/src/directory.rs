@@ -21,7 +21,7 @@ pub struct Directory {
     /// The workload that the clients run.
     pub workload: Workload,
     /// The neighbors that the broadcast workload suggests.
-    pub topology: Topology,
+    pub(crate) topology: Topology,
     /// The number of nodes that run the program.
     pub server_count: u32,
     pub client_count: u32,
@@ -63,16 +63,16 @@ impl Directory {
     }
 
     /// Returns whether a node runs the program.
-    pub fn is_server(&self, node: NodeId) -> bool {
+    pub(crate) fn is_server(&self, node: NodeId) -> bool {
         node.0 < self.server_count
     }
 
     /// Returns whether a node is a service, such as `lin-kv`.
-    pub fn is_service(&self, node: NodeId) -> bool {
+    pub(crate) fn is_service(&self, node: NodeId) -> bool {
         !self.is_server(node) && !self.is_client(node)
     }
 
-    pub fn is_client(&self, node: NodeId) -> bool {
+    pub(crate) fn is_client(&self, node: NodeId) -> bool {
         node.0 >= self.server_count + Service::ALL_NAMES.len() as u32
     }
 
@@ -85,7 +85,7 @@ impl Directory {
         self.message_kinds()[usize::from(packet.kind)].label == "error"
     }
 
-    pub fn message_kinds(&self) -> &'static [MessageKind] {
+    fn message_kinds(&self) -> &'static [MessageKind] {
         self.kinds.record.messages
     }
 

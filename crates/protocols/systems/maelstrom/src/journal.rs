@@ -245,7 +245,7 @@ impl Journal {
     }
 
     /// Returns a node's latest failure.
-    pub fn last_crash(&self, node: NodeId) -> Option<&NodeCrash> {
+    pub(crate) fn last_crash(&self, node: NodeId) -> Option<&NodeCrash> {
         self.crashes.iter().rev().find(|crash| crash.node == node).map(Arc::as_ref)
     }
 

@@ -13,7 +13,7 @@ use netsplit_sim::declare::{MessageKind, Role, Shape};
 use crate::workload::Workload;
 
 /// The label of the first kind, which stands for all types that have no kind of their own.
-pub const OTHER: &str = "(other)";
+pub(crate) const OTHER: &str = "(other)";
 
 const REPLY_SUFFIX: &str = "_ok";
 const SERVICE_TYPES: [&str; 4] = ["read", "write", "cas", "ts"];

@@ -33,18 +33,22 @@ pub mod workload;
 use netsplit_parts::fault_model::FaultModel;
 
 pub use backlog::BACKLOG_LIMIT;
-pub use capabilities::{CAPABILITIES, VOCABULARY};
-pub use client::Client;
-pub use directory::Directory;
-pub use journal::{ErrorLoop, Failure, FailureKind, Journal, LogLine, NodeCrash, Transfer};
-pub use kinds::OTHER;
-pub use member::Member;
-pub use message::Packet;
+use capabilities::{CAPABILITIES, VOCABULARY};
+pub use journal::{FailureKind, Journal, LogLine, NodeCrash, Transfer};
 pub use netsplit_interpreter as interpreter;
-pub use records::{CODE, DEFAULT_NODES, MAX_NODES, RECORDS, record_of};
-pub use server::{Server, Source};
+use netsplit_parts::record::System;
+pub use records::{CODE, DEFAULT_NODES, MAX_NODES, record_of};
+pub use server::Source;
 pub use services::Service;
 pub use testbed::Testbed;
 
 /// Every promise depends on every node and service.
-pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT;
+static FAULT_MODEL: FaultModel = FaultModel::DEFAULT;
+
+/// Everything that this crate registers.
+pub const SYSTEM: System = System {
+    records: records::RECORDS,
+    fault_model: &FAULT_MODEL,
+    capabilities: &CAPABILITIES,
+    vocabulary: &VOCABULARY,
+};

@@ -18,7 +18,7 @@ const MAX_QUOTED_NAME_CHARS: usize = 40;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Packet {
     /// The node that `src` names. It differs from the sender if a node forwards a request unchanged.
-    pub src: NodeId,
+    pub(crate) src: NodeId,
     pub(crate) kind: u8,
     /// The text as the sender printed it, so that numbers keep all their digits.
     line: Arc<str>,

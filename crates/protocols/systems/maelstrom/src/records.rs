@@ -83,7 +83,7 @@ const fn record<const INDEX: usize>() -> Algorithm {
 }
 
 /// The algorithms that this crate registers, in the order of [`Workload::ALL`].
-pub static RECORDS: &[&Algorithm] = &[
+pub(crate) static RECORDS: &[&Algorithm] = &[
     &record::<0>(),
     &record::<1>(),
     &record::<2>(),

@@ -106,7 +106,11 @@ impl Testbed {
     }
 
     /// See [`Cluster::run_handler`].
-    pub fn run_handler(&mut self, node: NodeId, handler: impl FnOnce(&mut Member, &mut Ctx<'_, Member>)) {
+    pub(crate) fn run_handler(
+        &mut self,
+        node: NodeId,
+        handler: impl FnOnce(&mut Member, &mut Ctx<'_, Member>),
+    ) {
         self.cluster.run_handler(node, handler);
         self.collect_reports();
     }

@@ -18,6 +18,6 @@ pub fn displayable(text: &str, max_chars: usize) -> String {
 }
 
 /// Like [`displayable`], on a single line.
-pub fn excerpt(text: &str, max_chars: usize) -> String {
+pub(crate) fn excerpt(text: &str, max_chars: usize) -> String {
     displayable(text, max_chars).replace(['\n', '\t'], " ")
 }

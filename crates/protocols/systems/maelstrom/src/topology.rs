@@ -26,7 +26,7 @@ netsplit_parts::choices! {
 }
 
 impl Topology {
-    pub fn neighbors(self, node: u32, node_count: u32) -> Vec<u32> {
+    pub(crate) fn neighbors(self, node: u32, node_count: u32) -> Vec<u32> {
         let candidates = match self.shape(node_count) {
             TopologyShape::Grid(columns) => vec![
                 Some(node + columns),

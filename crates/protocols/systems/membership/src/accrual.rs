@@ -9,7 +9,7 @@ const SAMPLES: usize = 100;
 
 /// The recent intervals between one member's heartbeats.
 #[derive(Clone, Debug, Default)]
-pub struct Arrivals {
+pub(crate) struct Arrivals {
     last: Nanos,
     intervals: Vec<Nanos>,
     next: usize,
@@ -17,7 +17,7 @@ pub struct Arrivals {
 
 impl Arrivals {
     /// Creates the state before the first heartbeat, which is expected after about `period`.
-    pub fn expecting(now: Nanos, period: Nanos) -> Self {
+    pub(crate) fn expecting(now: Nanos, period: Nanos) -> Self {
         // As in Akka, seed the window with two widely spread samples, so that an early silence raises little
         // suspicion.
         Self { last: now, intervals: vec![period - period / 4, period + period / 4], next: 0 }
@@ -25,7 +25,7 @@ impl Arrivals {
 
     /// Records a heartbeat. If `was_alive` is false, the member had been declared dead, so the interval is
     /// not sampled.
-    pub fn beat(&mut self, now: Nanos, was_alive: bool) {
+    pub(crate) fn beat(&mut self, now: Nanos, was_alive: bool) {
         let interval = now.saturating_sub(self.last);
         self.last = now;
         if !was_alive {
@@ -40,14 +40,14 @@ impl Arrivals {
     }
 
     /// Returns the time since the last heartbeat.
-    pub fn silence(&self, now: Nanos) -> Nanos {
+    pub(crate) fn silence(&self, now: Nanos) -> Nanos {
         now.saturating_sub(self.last)
     }
 
     /// Returns -log10 of the probability that a heartbeat arrives later than `now`. Intervals are assumed to
     /// be normally distributed, with a standard deviation of at least `min_deviation` and with `pause` added
     /// to the mean.
-    pub fn phi(&self, now: Nanos, min_deviation: Nanos, pause: Nanos) -> f64 {
+    pub(crate) fn phi(&self, now: Nanos, min_deviation: Nanos, pause: Nanos) -> f64 {
         let count = self.intervals.len() as f64;
         let mean = self.intervals.iter().map(|interval| *interval as f64).sum::<f64>() / count;
         let square = |interval: &Nanos| (*interval as f64 - mean) * (*interval as f64 - mean);

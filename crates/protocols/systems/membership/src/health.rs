@@ -7,21 +7,21 @@ const MAX_MULTIPLIER: u32 = 8;
 
 /// A score from 0 (healthy) to 7.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Health(u32);
+pub(crate) struct Health(u32);
 
 impl Health {
     /// Raises the score after evidence that this member is slow.
-    pub fn raise(&mut self, by: u32) {
+    pub(crate) fn raise(&mut self, by: u32) {
         self.0 = (self.0 + by).min(MAX_MULTIPLIER - 1);
     }
 
     /// Lowers the score after a successful probe.
-    pub fn lower(&mut self) {
+    pub(crate) fn lower(&mut self) {
         self.0 = self.0.saturating_sub(1);
     }
 
     /// Returns the multiplier for this member's timeouts.
-    pub fn factor(self) -> u64 {
+    pub(crate) fn factor(self) -> u64 {
         u64::from(self.0) + 1
     }
 }

@@ -34,7 +34,7 @@ use netsplit_sim::declare::{Aspect, Condition, NodeRole, Promise, Settings, Valu
 use netsplit_sim::network::Transport;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
-pub use capabilities::{CAPABILITIES, VOCABULARY};
+use capabilities::{CAPABILITIES, VOCABULARY};
 pub use member::Member;
 pub use message::{Gossip, State, Update};
 
@@ -43,14 +43,21 @@ use netsplit_parts::declare::{count, duration, real, switch};
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{
-    Algorithm, EVENTUAL_CONSISTENCY, Invariant, LEADER_ELECTION, Preset, PresetValue, Setup, Start, Uses,
+    Algorithm, EVENTUAL_CONSISTENCY, Invariant, LEADER_ELECTION, Preset, PresetValue, Setup, Start, System,
+    Uses,
 };
 use netsplit_parts::{build_on_demand, choices, parameters};
 
-pub static RECORDS: &[&Algorithm] = &[&MEMBERSHIP];
+/// Everything that this crate registers.
+pub const SYSTEM: System = System {
+    records: &[&MEMBERSHIP],
+    fault_model: &FAULT_MODEL,
+    capabilities: &CAPABILITIES,
+    vocabulary: &VOCABULARY,
+};
 
 /// Every promise depends on every member.
-pub static FAULT_MODEL: FaultModel = FaultModel { reply_timeout: Some("timeout"), ..FaultModel::DEFAULT };
+static FAULT_MODEL: FaultModel = FaultModel { reply_timeout: Some("timeout"), ..FaultModel::DEFAULT };
 
 /// Group membership with a choice of failure detectors.
 pub static MEMBERSHIP: Algorithm = Algorithm {
@@ -86,7 +93,7 @@ pub static MEMBERSHIP: Algorithm = Algorithm {
 };
 
 parameters! {
-    pub struct Config {
+    pub(crate) struct Config {
         detector: Detector = Detector::OPTION,
         period: Nanos = duration(SECOND, MILLISECOND, 3600 * SECOND),
         timeout: Nanos = duration(500 * MILLISECOND, MILLISECOND, 3600 * SECOND).in_group("swim"),
@@ -110,7 +117,7 @@ parameters! {
 
 choices! {
     /// How failures are detected.
-    pub enum Detector {
+    pub(crate) enum Detector {
         /// SWIM: one probe per period, with indirect probes as a fallback.
         Swim = "swim",
         /// All-to-all heartbeats with a fixed timeout.
@@ -122,7 +129,7 @@ choices! {
 
 choices! {
     /// How a member picks its next probe target.
-    pub enum Order {
+    pub(crate) enum Order {
         /// Each member once per round, reshuffled after every round.
         RoundRobin = "round_robin",
         /// A random member each time.
@@ -131,7 +138,7 @@ choices! {
 }
 
 choices! {
-    pub enum PlantedBug {
+    pub(crate) enum PlantedBug {
         /// The correct algorithm.
         Nothing = "none",
         /// The last update to arrive wins, regardless of its incarnation number.

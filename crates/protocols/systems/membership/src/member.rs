@@ -32,11 +32,11 @@ pub struct Opinion {
     /// Whether the other member is considered alive, suspect or dead.
     pub state: State,
     /// The other member's latest known incarnation number.
-    pub incarnation: u32,
+    pub(crate) incarnation: u32,
     /// When this entry last changed (local elapsed time, ns).
-    pub since: Nanos,
+    pub(crate) since: Nanos,
     /// The members that have reported the current suspicion.
-    pub accusers: Vec<u32>,
+    pub(crate) accusers: Vec<u32>,
 }
 
 impl Opinion {

@@ -20,19 +20,19 @@ pub enum State {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Update {
     /// The member that the update is about.
-    pub member: u32,
+    pub(crate) member: u32,
     /// That member's new state.
-    pub state: State,
+    pub(crate) state: State,
     /// The incarnation number that the state applies to. Only the member itself raises it.
-    pub incarnation: u32,
+    pub(crate) incarnation: u32,
     /// The member that originated the update.
-    pub from: u32,
+    pub(crate) from: u32,
 }
 
 impl Update {
     /// Whether this update supersedes the known state: it has a higher incarnation, or a worse state in the
     /// same one. Death is final within an incarnation.
-    pub fn overrides(&self, state: State, incarnation: u32) -> bool {
+    pub(crate) fn overrides(&self, state: State, incarnation: u32) -> bool {
         self.incarnation > incarnation || self.incarnation == incarnation && self.state > state
     }
 }

@@ -10,18 +10,18 @@ const MAX_UPDATES_PER_MESSAGE: usize = 6;
 
 /// Pending updates, each with the number of times it has been sent.
 #[derive(Clone, Debug, Default)]
-pub struct BroadcastQueue(Vec<(u32, Update)>);
+pub(crate) struct BroadcastQueue(Vec<(u32, Update)>);
 
 impl BroadcastQueue {
     /// Queues an update, replacing any earlier one about the same member.
-    pub fn add(&mut self, update: Update) {
+    pub(crate) fn add(&mut self, update: Update) {
         self.0.retain(|(_, other)| other.member != update.member);
         self.0.insert(0, (0, update));
     }
 
     /// Picks the updates for the next message. `first` is always included. Others are dropped after
     /// `retransmit_limit` sends.
-    pub fn piggyback(&mut self, first: Option<Update>, retransmit_limit: u32) -> Piggyback {
+    pub(crate) fn piggyback(&mut self, first: Option<Update>, retransmit_limit: u32) -> Piggyback {
         if self.0.is_empty() {
             return first.into_iter().collect();
         }
@@ -38,7 +38,7 @@ impl BroadcastQueue {
         Arc::from(updates)
     }
 
-    pub fn len(&self) -> usize {
+    pub(crate) fn len(&self) -> usize {
         self.0.len()
     }
 }

@@ -9,7 +9,7 @@ use netsplit_parts::declare::gauge;
 use netsplit_parts::measures;
 
 measures! {
-    pub struct Measured {
+    pub(crate) struct Measured {
         /// The number of running members that at least one member has marked as dead.
         wrongly_dead: gauge(),
         /// The number of running members that at least one member suspects.

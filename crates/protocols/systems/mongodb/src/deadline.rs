@@ -5,14 +5,19 @@ use netsplit_sim::time::Nanos;
 
 /// A deadline in the node's elapsed time.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Deadline {
+pub(crate) struct Deadline {
     due: Option<Nanos>,
     timer: Option<(TimerId, Nanos)>,
 }
 
 impl Deadline {
     /// Sets the deadline to `due`. It fires as `timer`.
-    pub fn set<M: Message, T: Copy, W>(&mut self, due: Nanos, timer: T, ctx: &mut Context<'_, M, T, W>) {
+    pub(crate) fn set<M: Message, T: Copy, W>(
+        &mut self,
+        due: Nanos,
+        timer: T,
+        ctx: &mut Context<'_, M, T, W>,
+    ) {
         self.due = Some(due);
         if let Some((timer_id, fires_at)) = self.timer {
             if fires_at <= due {
@@ -24,21 +29,21 @@ impl Deadline {
         self.timer = Some((id, due));
     }
 
-    pub fn clear(&mut self) {
+    pub(crate) fn clear(&mut self) {
         self.due = None;
     }
 
-    pub fn is_set(&self) -> bool {
+    pub(crate) fn is_set(&self) -> bool {
         self.due.is_some()
     }
 
     /// The deadline, if it is set.
-    pub fn due(&self) -> Option<Nanos> {
+    pub(crate) fn due(&self) -> Option<Nanos> {
         self.due
     }
 
     /// Handles the timer. Returns true, and clears the deadline, if the deadline has been reached.
-    pub fn fired<M: Message, T: Copy, W>(&mut self, timer: T, ctx: &mut Context<'_, M, T, W>) -> bool {
+    pub(crate) fn fired<M: Message, T: Copy, W>(&mut self, timer: T, ctx: &mut Context<'_, M, T, W>) -> bool {
         self.timer = None;
         match self.due {
             Some(due) if due > ctx.elapsed() => {

@@ -11,9 +11,9 @@ use netsplit_parts::store::Store;
 /// A member's data as of one entry: what an initial sync copies.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Snapshot {
-    pub data: Store,
+    pub(crate) data: Store,
     /// The last oplog entry that the data reflects.
-    pub last: OpTime,
+    pub(crate) last: OpTime,
 }
 
 impl Hash for Snapshot {
@@ -25,12 +25,12 @@ impl Hash for Snapshot {
 #[derive(Clone, Debug, Default)]
 pub struct Disk {
     /// The term and candidate of the last vote.
-    pub vote: Option<(u64, NodeId)>,
+    pub(crate) vote: Option<(u64, NodeId)>,
     /// The rollback ID, which increases with every rollback and initial sync.
-    pub rollback_id: u64,
-    pub oplog: Oplog,
+    pub(crate) rollback_id: u64,
+    pub(crate) oplog: Oplog,
     /// The data that results from the entries that were truncated from the oplog's start.
-    pub data: Store,
+    pub(crate) data: Store,
 }
 
 #[derive(Clone, Debug)]

@@ -28,7 +28,7 @@ const ELECTION: Purpose = Purpose::named("mongodb.election");
 const MAX_TAKEOVER_LAG: u64 = 1000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ElectionReason {
+pub(crate) enum ElectionReason {
     /// The election timeout expired without contact with a primary.
     Timeout,
     /// Priority takeover: the member's priority is higher than the primary's.
@@ -41,7 +41,7 @@ pub enum ElectionReason {
 
 /// The state of an election that this member has called.
 #[derive(Clone, Debug)]
-pub struct Candidacy {
+pub(crate) struct Candidacy {
     pub term: u64,
     /// Whether this is a dry run, which does not start a new term.
     pub is_dry_run: bool,

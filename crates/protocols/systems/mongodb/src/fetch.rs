@@ -21,7 +21,7 @@ const MAX_CHANGES_PER_HOUR: usize = 3;
 const RETRY_DELAY: Nanos = SECOND;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Step {
+pub(crate) enum Step {
     /// There is no sync source.
     #[default]
     Idle,
@@ -38,7 +38,7 @@ pub enum Step {
 }
 
 #[derive(Clone, Debug, Default)]
-pub struct Fetcher {
+pub(crate) struct Fetcher {
     pub source: Option<NodeId>,
     pub step: Step,
     /// Identifies the current cursor or request, so that replies to earlier ones are ignored.

@@ -14,7 +14,7 @@ const MAX_RETRIES: u32 = 2;
 
 /// A member's view of another member.
 #[derive(Clone, Copy, Debug)]
-pub struct Peer {
+pub(crate) struct Peer {
     pub node: NodeId,
     /// Whether it answered the last heartbeat.
     pub up: bool,
@@ -47,7 +47,7 @@ pub struct Peer {
 
 impl Peer {
     /// Creates the view of a member that has not been contacted yet.
-    pub fn new(node: NodeId) -> Self {
+    pub(crate) fn new(node: NodeId) -> Self {
         Self {
             node,
             up: false,
@@ -84,7 +84,7 @@ impl Server {
     }
 
     /// This member's view of `node`.
-    pub fn peer(&self, node: NodeId) -> Option<&Peer> {
+    pub(crate) fn peer(&self, node: NodeId) -> Option<&Peer> {
         self.peers.iter().find(|peer| peer.node == node)
     }
 

@@ -55,15 +55,12 @@ use netsplit_sim::declare::ActionKind;
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
-pub use capabilities::{CAPABILITIES, VOCABULARY};
+use capabilities::{CAPABILITIES, VOCABULARY};
 pub use disk::{Disk, Snapshot, Write};
-pub use election::{Candidacy, ElectionReason};
-pub use fetch::{Fetcher, Step};
-pub use heartbeat::Peer;
 pub use message::{Mongo, State};
 pub use oplog::{Entry, Noop, Op, OpTime, Oplog};
 pub use params::{Config, Member, PlantedBug, Preference, ReadConcern, WriteConcern};
-pub use server::{Effect, RolledBackWrite, Server, Timer};
+pub use server::{Server, Timer};
 pub use set::{MemberConfig, ReplicaSet};
 pub use sharded::SHARDED;
 pub use watch::Watch;
@@ -74,15 +71,20 @@ use netsplit_parts::declare::concat_kinds;
 use netsplit_parts::fault_model::{Dependency, FaultModel, Harm, HarmfulAction};
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Setup};
+use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Setup, System};
 
 use params::Preferred;
 
-/// The algorithms that this crate exports to the registry.
-pub static RECORDS: &[&Algorithm] = &[&MONGODB, &SHARDED];
+/// Everything that this crate registers.
+pub const SYSTEM: System = System {
+    records: &[&MONGODB, &SHARDED],
+    fault_model: &FAULT_MODEL,
+    capabilities: &CAPABILITIES,
+    vocabulary: &VOCABULARY,
+};
 
 /// Routers store nothing. An initial sync begins by deleting the data of the member.
-pub static FAULT_MODEL: FaultModel = FaultModel {
+static FAULT_MODEL: FaultModel = FaultModel {
     dependencies: &[
         Dependency::disks(&["server", "mongod", "config"]),
         Dependency::liveness(&["server"]).tolerating(params::spare_members),

@@ -31,7 +31,7 @@ pub enum State {
 
 impl State {
     /// Whether clients and other members may read its data.
-    pub fn readable(self) -> bool {
+    pub(crate) fn readable(self) -> bool {
         matches!(self, Self::Primary | Self::Secondary)
     }
 }
@@ -39,44 +39,44 @@ impl State {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct HeartbeatRequest {
     /// The sequence number of the heartbeat to this member.
-    pub number: u32,
-    pub term: u64,
+    pub(crate) number: u32,
+    pub(crate) term: u64,
     /// The member that the sender believes is the primary.
-    pub primary: Option<NodeId>,
+    pub(crate) primary: Option<NodeId>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct HeartbeatResponse {
-    pub number: u32,
-    pub term: u64,
-    pub state: State,
-    pub applied: OpTime,
-    pub durable: OpTime,
+    pub(crate) number: u32,
+    pub(crate) term: u64,
+    pub(crate) state: State,
+    pub(crate) applied: OpTime,
+    pub(crate) durable: OpTime,
     /// The majority commit point, as far as the sender knows.
-    pub committed: OpTime,
-    pub source: Option<NodeId>,
-    pub electable: bool,
+    pub(crate) committed: OpTime,
+    pub(crate) source: Option<NodeId>,
+    pub(crate) electable: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct VoteRequest {
-    pub number: u32,
+    pub(crate) number: u32,
     /// The election's term. A dry run uses the current term.
-    pub term: u64,
-    pub is_dry_run: bool,
+    pub(crate) term: u64,
+    pub(crate) is_dry_run: bool,
     /// The candidate's last applied entry.
-    pub last: OpTime,
+    pub(crate) last: OpTime,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct VoteResponse {
-    pub number: u32,
-    pub term: u64,
+    pub(crate) number: u32,
+    pub(crate) term: u64,
 }
 
 /// The metadata of an oplog batch (`ReplSetMetadata`, `OplogQueryMetadata`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct SourceMetadata {
+pub(crate) struct SourceMetadata {
     pub term: u64,
     /// The majority commit point, as far as the source knows.
     pub committed: OpTime,
@@ -92,12 +92,12 @@ pub struct SourceMetadata {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Batch {
     /// The number of the receiver's fetcher.
-    pub number: u32,
+    pub(crate) number: u32,
     /// The entry that precedes the batch. In a first batch this is the entry that the query found, or `None`
     /// if the source's oplog ends earlier.
-    pub after: Option<OpTime>,
-    pub entries: Arc<[Entry]>,
-    pub source: SourceMetadata,
+    pub(crate) after: Option<OpTime>,
+    pub(crate) entries: Arc<[Entry]>,
+    pub(crate) source: SourceMetadata,
 }
 
 /// A member's replication progress: the member, its last applied entry and its last durable entry.

@@ -10,14 +10,14 @@ use netsplit_parts::store::Store;
 /// Optimes compare by term first.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct OpTime {
-    pub term: u64,
+    pub(crate) term: u64,
     /// The oplog position, starting at 1.
-    pub at: u64,
+    pub(crate) at: u64,
 }
 
 impl OpTime {
     /// Later than any entry.
-    pub const NEVER: Self = Self { term: u64::MAX, at: u64::MAX };
+    pub(crate) const NEVER: Self = Self { term: u64::MAX, at: u64::MAX };
 }
 
 /// The reason for a no-op entry.
@@ -40,13 +40,13 @@ pub enum Op {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Entry {
     /// Term of the primary that wrote it.
-    pub term: u64,
+    pub(crate) term: u64,
     pub op: Op,
 }
 
 impl Entry {
     /// Applies the entry to a member's data. Applying it again has no effect.
-    pub fn apply(&self, store: &mut Store) {
+    pub(crate) fn apply(&self, store: &mut Store) {
         if let Op::Write(client, operation) = &self.op {
             store.apply_in_any_order(client.0, operation);
         }
@@ -61,12 +61,12 @@ pub struct Oplog {
 
 impl Oplog {
     /// Creates an empty oplog that continues after `base`.
-    pub fn after(base: OpTime) -> Self {
+    pub(crate) fn after(base: OpTime) -> Self {
         Self { base, entries: Chunked::default() }
     }
 
     /// The optime of the newest entry that has been dropped.
-    pub fn base(&self) -> OpTime {
+    pub(crate) fn base(&self) -> OpTime {
         self.base
     }
 
@@ -76,30 +76,26 @@ impl Oplog {
         self.optime_at(at).unwrap_or(self.base)
     }
 
-    pub fn len(&self) -> u64 {
+    pub(crate) fn len(&self) -> u64 {
         self.entries.len() as u64
     }
 
-    pub fn is_empty(&self) -> bool {
-        self.entries.is_empty()
-    }
-
     /// The entry at position `at`.
-    pub fn get(&self, at: u64) -> Option<&Entry> {
+    pub(crate) fn get(&self, at: u64) -> Option<&Entry> {
         self.entries.get(at.checked_sub(self.base.at + 1)? as usize)
     }
 
     /// The optime of the entry at position `at`, if it is known.
-    pub fn optime_at(&self, at: u64) -> Option<OpTime> {
+    pub(crate) fn optime_at(&self, at: u64) -> Option<OpTime> {
         if at == self.base.at { Some(self.base) } else { Some(OpTime { term: self.get(at)?.term, at }) }
     }
 
-    pub fn contains(&self, time: OpTime) -> bool {
+    pub(crate) fn contains(&self, time: OpTime) -> bool {
         self.optime_at(time.at) == Some(time)
     }
 
     /// Up to `count` entries after position `after`.
-    pub fn slice(&self, after: u64, count: u64) -> Vec<Entry> {
+    pub(crate) fn slice(&self, after: u64, count: u64) -> Vec<Entry> {
         let from = after.saturating_sub(self.base.at) as usize;
         self.entries.slice(from, from + count as usize)
     }
@@ -110,17 +106,17 @@ impl Oplog {
         self.entries.iter().enumerate().map(move |(at, entry)| (base + 1 + at as u64, entry))
     }
 
-    pub fn extend(&mut self, entries: &[Entry]) {
+    pub(crate) fn extend(&mut self, entries: &[Entry]) {
         self.entries.extend(entries);
     }
 
     /// Removes the entries after position `keep`.
-    pub fn truncate_after(&mut self, keep: u64) {
+    pub(crate) fn truncate_after(&mut self, keep: u64) {
         self.entries.truncate(keep.saturating_sub(self.base.at) as usize);
     }
 
     /// Drops the entries up to position `until`.
-    pub fn drop_until(&mut self, until: u64) {
+    pub(crate) fn drop_until(&mut self, until: u64) {
         let Some(base) = self.optime_at(until) else { return };
         let kept = self.slice(until, self.len());
         *self = Self::after(base);
@@ -128,7 +124,7 @@ impl Oplog {
     }
 
     /// The approximate size of a clone in bytes, excluding shared chunks.
-    pub fn heap_bytes(&self) -> usize {
+    pub(crate) fn heap_bytes(&self) -> usize {
         self.entries.heap_bytes()
     }
 }

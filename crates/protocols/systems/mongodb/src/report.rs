@@ -14,7 +14,7 @@ use super::server::{Server, ServerCtx, Timer};
 
 /// Reports this member's position to its sync source, with one message in flight at a time.
 #[derive(Clone, Debug, Default)]
-pub struct Reporter {
+pub(crate) struct Reporter {
     pub(super) number: u32,
     is_in_flight: bool,
     has_queued_report: bool,
@@ -23,7 +23,7 @@ pub struct Reporter {
 
 impl Reporter {
     /// Stops reporting, and ignores the reply to any report in flight.
-    pub fn stop(&mut self) {
+    pub(crate) fn stop(&mut self) {
         self.number += 1;
         (self.is_in_flight, self.has_queued_report) = (false, false);
         self.keepalive.clear();

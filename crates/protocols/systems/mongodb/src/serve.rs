@@ -14,7 +14,7 @@ const NOOP_INTERVAL: Nanos = 10 * SECOND;
 
 /// A reply that is waiting for replication.
 #[derive(Clone, Copy, Debug)]
-pub struct Waiter {
+pub(crate) struct Waiter {
     request: Request,
     /// The entry that must be replicated.
     optime: OpTime,

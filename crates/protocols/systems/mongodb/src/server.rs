@@ -56,7 +56,7 @@ pub enum Timer {
 
 /// The follow-up action for a finished sync.
 #[derive(Clone, Debug)]
-pub enum Effect {
+pub(crate) enum Effect {
     /// Marks the oplog as durable up to this entry, unless the rollback ID has changed.
     Flushed(OpTime, u64),
     /// Sends a vote, now that it is on disk.
@@ -67,10 +67,10 @@ pub enum Effect {
     Restored(u64),
 }
 
-pub type ServerCtx<'a> = Ctx<'a, Server>;
+pub(crate) type ServerCtx<'a> = Ctx<'a, Server>;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct RolledBackWrite {
+pub(crate) struct RolledBackWrite {
     pub key: u64,
     pub value: u64,
     /// Whether the write was acknowledged to its client.
@@ -96,23 +96,23 @@ pub struct Server {
     /// The data with all oplog entries applied.
     pub newest: Store,
     /// Its data as of [`Server::stable_at`]: the majority-committed snapshot.
-    pub stable: Store,
+    pub(crate) stable: Store,
     /// The position of the last entry in the majority-committed snapshot.
-    pub stable_at: u64,
+    pub(crate) stable_at: u64,
     /// Whether that snapshot is available to majority reads yet.
     pub(super) has_stable_snapshot: bool,
     /// The majority commit point, as far as this member knows.
-    pub committed: OpTime,
+    pub(crate) committed: OpTime,
     /// The last entry that is durable on this member's disk.
-    pub durable: OpTime,
+    pub(crate) durable: OpTime,
     /// The rollback ID, which increases with every rollback and initial sync.
     pub rollback_id: u64,
     /// The writes that the last rollback undid.
-    pub undone: Vec<RolledBackWrite>,
+    pub(crate) undone: Vec<RolledBackWrite>,
     /// The number of entries rolled back since this process started.
-    pub rolled_back: u64,
+    pub(crate) rolled_back: u64,
     /// The number of acknowledged writes among the rolled-back entries.
-    pub lost_writes: u64,
+    pub(crate) lost_writes: u64,
     pub(super) disk: Durable<Effect, Write>,
     /// WiredTiger's journal buffer. It is inside the process, so killing mongod loses it (manual, "Journaling").
     pub(super) journal_buffer: Vec<Write>,
@@ -123,7 +123,7 @@ pub struct Server {
     pub(super) journal_flush: Deadline,
     pub(super) peers: Vec<Peer>,
     /// The member that this one believes is the primary.
-    pub primary: Option<NodeId>,
+    pub(crate) primary: Option<NodeId>,
     pub(super) election_timeout: Deadline,
     /// When the election timeout was last reset (elapsed ns).
     pub(crate) election_timeout_start: DisplayOnly<Nanos>,
@@ -134,7 +134,7 @@ pub struct Server {
     /// Whether the member is a primary-elect that is still catching up.
     pub(super) is_catching_up: bool,
     /// The election that this member is running, if any.
-    pub candidacy: Option<Candidacy>,
+    pub(crate) candidacy: Option<Candidacy>,
     pub(super) vote_request_number: u32,
     /// After a requested step-down, the member stays out of elections until this time (elapsed ns).
     pub(super) frozen_until: Nanos,

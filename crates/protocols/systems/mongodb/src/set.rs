@@ -15,7 +15,7 @@ pub struct MemberConfig {
 
 impl MemberConfig {
     /// Whether the member can ever become primary.
-    pub fn electable(&self) -> bool {
+    pub(crate) fn electable(&self) -> bool {
         self.priority > 0 && self.votes && !self.arbiter
     }
 }
@@ -25,7 +25,7 @@ pub struct ReplicaSet(pub Vec<MemberConfig>);
 
 impl ReplicaSet {
     /// The configuration entry of `node`.
-    pub fn member(&self, node: NodeId) -> Option<&MemberConfig> {
+    pub(crate) fn member(&self, node: NodeId) -> Option<&MemberConfig> {
         self.0.iter().find(|member| member.node == node)
     }
 
@@ -33,27 +33,27 @@ impl ReplicaSet {
         self.0.iter().filter(|member| predicate(member)).count()
     }
 
-    pub fn data_members(&self) -> usize {
+    pub(crate) fn data_members(&self) -> usize {
         self.count(|member| !member.arbiter)
     }
 
     /// The number of votes needed to elect a primary.
-    pub fn majority(&self) -> usize {
+    pub(crate) fn majority(&self) -> usize {
         self.count(|member| member.votes) / 2 + 1
     }
 
     /// The number of data-bearing voting members that a majority write needs.
-    pub fn write_majority(&self) -> usize {
+    pub(crate) fn write_majority(&self) -> usize {
         self.majority().min(self.count(|member| member.votes && !member.arbiter))
     }
 
     /// The number of members with a priority above `priority`.
-    pub fn rank(&self, priority: u64) -> u64 {
+    pub(crate) fn rank(&self, priority: u64) -> u64 {
         self.count(|member| member.priority > priority) as u64
     }
 
     /// The primary at the start of a run: the first electable member with the highest priority.
-    pub fn initial_primary(&self) -> Option<NodeId> {
+    pub(crate) fn initial_primary(&self) -> Option<NodeId> {
         let mut best: Option<&MemberConfig> = None;
         for member in self.0.iter().filter(|member| member.electable()) {
             if best.is_none_or(|best| member.priority > best.priority) {

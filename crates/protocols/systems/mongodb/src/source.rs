@@ -16,7 +16,7 @@ const BATCH_SIZE: u64 = 1000;
 
 /// Another member's cursor on this oplog.
 #[derive(Clone, Debug)]
-pub struct Cursor {
+pub(crate) struct Cursor {
     /// The member that reads from the cursor.
     pub to: NodeId,
     number: u32,

@@ -18,7 +18,7 @@ const MAX_CELLS: u64 = 8;
 
 measures! {
     /// The replica set's metrics.
-    pub struct Measured {
+    pub(crate) struct Measured {
         /// Members that believe they are the primary.
         primaries: gauge(),
         /// The highest term.

@@ -37,7 +37,7 @@ use netsplit_sim::distribution::Distribution;
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
-pub use capabilities::{CAPABILITIES, VOCABULARY};
+use capabilities::{CAPABILITIES, VOCABULARY};
 pub use site::{ReplicationMessage, Site, Timer};
 pub use state::{Change, SiteState};
 
@@ -48,14 +48,20 @@ use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{
-    Algorithm, EVENTUAL_CONSISTENCY, Invariant, Leader, Preset, PresetValue, Setup, Start, Uses,
+    Algorithm, EVENTUAL_CONSISTENCY, Invariant, Leader, Preset, PresetValue, Setup, Start, System, Uses,
 };
 use netsplit_parts::{build_on_demand, choices, parameters};
 
-pub static RECORDS: &[&Algorithm] = &[&MULTI_LEADER];
+/// Everything that this crate registers.
+pub const SYSTEM: System = System {
+    records: &[&MULTI_LEADER],
+    fault_model: &FAULT_MODEL,
+    capabilities: &CAPABILITIES,
+    vocabulary: &VOCABULARY,
+};
 
 /// Every promise depends on every server.
-pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT;
+static FAULT_MODEL: FaultModel = FaultModel::DEFAULT;
 
 pub static MULTI_LEADER: Algorithm = Algorithm {
     id: "multi_leader",
@@ -92,7 +98,7 @@ pub static MULTI_LEADER: Algorithm = Algorithm {
 };
 
 parameters! {
-    pub struct Config {
+    pub(crate) struct Config {
         topology: Topology = Topology::OPTION,
         conflicts: Conflicts = Conflicts::OPTION,
         again: Nanos = duration(500 * MILLISECOND, MILLISECOND, 3600 * SECOND),
@@ -132,7 +138,7 @@ const MYSQL: Preset = Preset {
 };
 
 choices! {
-    pub enum Topology {
+    pub(crate) enum Topology {
         /// Each site sends to all others.
         AllToAll = "all_to_all",
         /// Each site sends to the next one, which forwards the changes.
@@ -144,7 +150,7 @@ choices! {
 
 choices! {
     /// The policy for resolving concurrent writes.
-    pub enum Conflicts {
+    pub(crate) enum Conflicts {
         /// The later timestamp wins.
         LastWriter = "last_writer",
         /// The site with the higher number wins.
@@ -155,7 +161,7 @@ choices! {
 }
 
 choices! {
-    pub enum PlantedBug {
+    pub(crate) enum PlantedBug {
         Nothing = "none",
         /// The last change to arrive wins, even if it is causally older.
         LastArrival = "last_arrival",

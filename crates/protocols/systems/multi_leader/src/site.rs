@@ -91,9 +91,9 @@ pub struct Site {
     /// The number of local writes that lost to a write that had not seen them.
     pub dropped: u64,
     /// The number of versions overwritten by a causally older one.
-    pub undone: u64,
+    pub(crate) undone: u64,
     /// The number of changes applied a second time.
-    pub duplicates_applied: u64,
+    pub(crate) duplicates_applied: u64,
     /// The number of merges that removed a version which the incoming change had not seen.
     pub(super) lossy_merges: u64,
     /// The loser and the winner of the latest conflict that dropped a write.

@@ -7,30 +7,30 @@ use netsplit_sim::time::Nanos;
 use super::{Conflicts, PlantedBug};
 use netsplit_parts::chunked::Chunked;
 
-pub const MAX_SITES: usize = 7;
+pub(crate) const MAX_SITES: usize = 7;
 
 /// A write in the replication log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Change {
     /// The site that accepted it.
-    pub site: u32,
+    pub(crate) site: u32,
     /// The sequence number at that site, starting from 1.
-    pub number: u32,
+    pub(crate) number: u32,
     /// The client that wrote it.
-    pub client: NodeId,
-    pub key: u64,
+    pub(crate) client: NodeId,
+    pub(crate) key: u64,
     pub value: u64,
     /// The key's version vector, including this write.
-    pub version_vector: [u32; MAX_SITES],
+    pub(crate) version_vector: [u32; MAX_SITES],
     /// The length of the version's history, including this write.
-    pub depth: u32,
+    pub(crate) depth: u32,
     /// The timestamp from the accepting site's clock.
-    pub time: Nanos,
+    pub(crate) time: Nanos,
 }
 
 impl Change {
     /// Whether this change is `other` or causally follows it.
-    pub fn covers(&self, other: &Self) -> bool {
+    pub(crate) fn covers(&self, other: &Self) -> bool {
         self.version_vector[other.site as usize] >= other.number
     }
 }
@@ -38,21 +38,21 @@ impl Change {
 #[derive(Clone, Copy, Debug)]
 pub struct Write {
     /// The change to apply, or `None` if it is skipped.
-    pub change: Option<Change>,
+    pub(crate) change: Option<Change>,
     /// Whether it is a local client's write, which replaces all stored versions.
-    pub is_local: bool,
+    pub(crate) is_local: bool,
     /// Whether to append the change to this site's log.
-    pub logged: bool,
+    pub(crate) logged: bool,
     /// The source and log position that it came from.
-    pub from: Option<(u32, u64)>,
+    pub(crate) from: Option<(u32, u64)>,
     /// The conflict resolution policy.
-    pub rule: Conflicts,
-    pub broken: PlantedBug,
+    pub(crate) rule: Conflicts,
+    pub(crate) broken: PlantedBug,
 }
 
 /// The outcome of applying a change.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Effect {
+pub(crate) struct Effect {
     /// A version that lost to one that had not seen it.
     pub dropped: Option<Change>,
     /// Whether the change was concurrent with a stored version.
@@ -65,21 +65,21 @@ pub struct Effect {
 pub struct SiteState {
     /// The stored versions of each key. Reads return the first.
     pub items: Map<u64, Vec<Change>>,
-    pub log: Chunked<Change>,
+    pub(crate) log: Chunked<Change>,
     /// The highest sequence number applied from each site.
-    pub applied_up_to: [u32; MAX_SITES],
+    pub(crate) applied_up_to: [u32; MAX_SITES],
     /// The position reached in each source's log.
-    pub source_positions: Map<u32, u64>,
+    pub(crate) source_positions: Map<u32, u64>,
 }
 
 impl SiteState {
     /// The version that reads return.
-    pub fn visible_version(&self, key: u64) -> Option<&Change> {
+    pub(crate) fn visible_version(&self, key: u64) -> Option<&Change> {
         self.items.get(&key)?.first()
     }
 
     /// Applies a write and resolves any conflict.
-    pub fn apply_write(&mut self, write: &Write) -> Effect {
+    pub(crate) fn apply_write(&mut self, write: &Write) -> Effect {
         if let Some((site, position)) = write.from {
             self.source_positions.insert(site, position);
         }

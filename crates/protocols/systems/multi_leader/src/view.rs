@@ -15,7 +15,7 @@ use netsplit_parts::measures;
 use netsplit_parts::names;
 
 measures! {
-    pub struct Measured {
+    pub(crate) struct Measured {
         /// Keys whose value differs between sites.
         divergent_keys: gauge(),
         /// Keys with concurrent versions at some site.

@@ -24,7 +24,7 @@ use netsplit_sim::network::Transport;
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
-pub use capabilities::{CAPABILITIES, VOCABULARY};
+use capabilities::{CAPABILITIES, VOCABULARY};
 pub use server::Server;
 pub use watch::Watch;
 
@@ -38,12 +38,18 @@ use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::parameters;
 use netsplit_parts::paxos;
 use netsplit_parts::paxos::{Paxos, PlantedBug, Replica};
-use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, REPLICATION, Setup, Start};
+use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, REPLICATION, Setup, Start, System};
 
-pub static RECORDS: &[&Algorithm] = &[&MULTI_PAXOS];
+/// Everything that this crate registers.
+pub const SYSTEM: System = System {
+    records: &[&MULTI_PAXOS],
+    fault_model: &FAULT_MODEL,
+    capabilities: &CAPABILITIES,
+    vocabulary: &VOCABULARY,
+};
 
 /// Requests are answered while a majority of the servers is up.
-pub static FAULT_MODEL: FaultModel = FaultModel {
+static FAULT_MODEL: FaultModel = FaultModel {
     dependencies: &[Dependency::liveness(&["server"]).tolerating(minority)],
     failure_timeout: &["election_min"],
     timers: &["election_max"],
@@ -76,7 +82,7 @@ pub static MULTI_PAXOS: Algorithm = Algorithm {
 };
 
 parameters! {
-    pub struct Config {
+    pub(crate) struct Config {
         election_min: Nanos = duration(300 * MILLISECOND, MILLISECOND, 60 * SECOND),
         election_max: Nanos = duration(600 * MILLISECOND, MILLISECOND, 60 * SECOND),
         heartbeat: Nanos = duration(100 * MILLISECOND, MILLISECOND, 10 * SECOND),

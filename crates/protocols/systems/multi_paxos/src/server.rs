@@ -19,7 +19,7 @@ use netsplit_parts::store::Store;
 
 measures! {
     /// Metrics over all servers.
-    pub struct Measured {
+    pub(crate) struct Measured {
         /// Servers that lead.
         leaders: gauge(),
         /// The highest round that was promised.
@@ -36,7 +36,7 @@ pub struct Server {
     /// Its Paxos replica.
     pub core: Replica,
     /// The state machine, which applies decided commands.
-    pub store: Store,
+    pub(crate) store: Store,
     service: Nanos,
     /// Pending requests, by client and operation number.
     pending_requests: Map<(u32, u64), Request>,

@@ -23,8 +23,8 @@ use netsplit_sim::network::Transport;
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
-pub use capabilities::{CAPABILITIES, VOCABULARY};
-pub use message::{Acceptor, Decree, Disk, Write};
+use capabilities::{CAPABILITIES, VOCABULARY};
+use message::Decree;
 pub use server::Server;
 pub use watch::Watch;
 
@@ -35,13 +35,19 @@ use netsplit_parts::elections::{DURABLE, LINEARIZABLE, LIVE};
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::paxos::PlantedBug;
-use netsplit_parts::record::{Algorithm, LEADER_ELECTION, Setup, Start};
+use netsplit_parts::record::{Algorithm, LEADER_ELECTION, Setup, Start, System};
 use netsplit_parts::{build_on_demand, choices, parameters};
 
-pub static RECORDS: &[&Algorithm] = &[&PAXOS];
+/// Everything that this crate registers.
+pub const SYSTEM: System = System {
+    records: &[&PAXOS],
+    fault_model: &FAULT_MODEL,
+    capabilities: &CAPABILITIES,
+    vocabulary: &VOCABULARY,
+};
 
 /// Each client stays with one proposer, so every server counts.
-pub static FAULT_MODEL: FaultModel = FaultModel {
+static FAULT_MODEL: FaultModel = FaultModel {
     failure_timeout: &["timeout"],
     timers: &["pause"],
     reply_timeout: Some("timeout"),
@@ -71,7 +77,7 @@ pub static PAXOS: Algorithm = Algorithm {
 };
 
 parameters! {
-    pub struct Config {
+    pub(crate) struct Config {
         backoff: Backoff = Backoff::OPTION,
         pause: Nanos = duration(50 * MILLISECOND, MILLISECOND, 10 * SECOND),
         timeout: Nanos = duration(500 * MILLISECOND, MILLISECOND, 60 * SECOND),
@@ -83,7 +89,7 @@ parameters! {
 
 choices! {
     /// How a rejected proposer waits before it tries a higher ballot.
-    pub enum Backoff {
+    pub(crate) enum Backoff {
         /// A random pause, whose maximum doubles with each rejection.
         Random = "random",
         /// A fixed pause.

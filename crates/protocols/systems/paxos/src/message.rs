@@ -55,7 +55,7 @@ pub struct Acceptor {
     /// The highest ballot promised. Lower ballots are rejected.
     pub promised: Ballot,
     /// The last accepted ballot and value.
-    pub accepted: Option<(Ballot, Value)>,
+    pub(crate) accepted: Option<(Ballot, Value)>,
 }
 
 /// A server's durable state: open and decided decrees.

@@ -53,9 +53,9 @@ pub struct Server {
     /// Its acceptor state for each open decree.
     pub open: Map<u64, Acceptor>,
     /// The highest ballot in which it has answered for an open decree.
-    pub answered: Map<u64, Ballot>,
+    pub(crate) answered: Map<u64, Ballot>,
     /// The ballot of the last `Accepted` that it sent for each open decree.
-    pub voted: Map<u64, Ballot>,
+    pub(crate) voted: Map<u64, Ballot>,
     /// Its final acceptor state for the last decided decree.
     last_closed: DisplayOnly<Acceptor>,
     /// The decided values, without a gap.
@@ -63,7 +63,7 @@ pub struct Server {
     /// Decided values after a gap.
     pub(super) decided_after_gap: Map<u64, Value>,
     /// The state machine, which applies decided commands.
-    pub store: Store,
+    pub(crate) store: Store,
     pub(super) attempt: Option<Attempt>,
     attempts: u64,
     /// The number of its failed ballots since it last learned a decision.
@@ -72,7 +72,7 @@ pub struct Server {
     /// Pending client requests, each with its deadline (ns of elapsed time).
     pub(super) queue: VecDeque<(Nanos, Request)>,
     /// The latest client request, recorded for the invariant checks.
-    pub latest_request: Option<(NodeId, Operation)>,
+    pub(crate) latest_request: Option<(NodeId, Operation)>,
     timer: Option<TimerId>,
     /// The last timer, as `(elapsed time when it was set, delay)`.
     pub(super) timer_span: DisplayOnly<(Nanos, Nanos)>,

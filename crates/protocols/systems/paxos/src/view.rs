@@ -11,7 +11,7 @@ use netsplit_parts::paxos::views::{ballot_label, refused_writes_fact, written_da
 
 measures! {
     /// Metrics over all servers.
-    pub struct Measured {
+    pub(crate) struct Measured {
         /// The largest number of decrees that any server knows to be decided.
         decided: gauge(),
         /// Ballots that were refused.

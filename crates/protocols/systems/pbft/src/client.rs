@@ -34,7 +34,7 @@ struct Call {
 }
 
 #[derive(Clone)]
-pub struct Client {
+pub(crate) struct Client {
     /// The shared client, which runs the workload and records the history.
     pub driver: workload::Client,
     quorums: Quorums,
@@ -46,7 +46,7 @@ pub struct Client {
 }
 
 impl Client {
-    pub fn new(driver: workload::Client, quorums: Quorums, resend_interval: Nanos) -> Self {
+    pub(crate) fn new(driver: workload::Client, quorums: Quorums, resend_interval: Nanos) -> Self {
         Self {
             driver,
             quorums,
@@ -58,7 +58,7 @@ impl Client {
     }
 
     /// Lets the driver handle an event, and starts a resend timer for each new request that it sends.
-    pub fn drive<R>(
+    pub(crate) fn drive<R>(
         &mut self,
         ctx: &mut Ctx<'_>,
         run: impl FnOnce(&mut workload::Client, &mut ClientCtx<'_>) -> R,
@@ -88,7 +88,7 @@ impl Client {
     }
 
     /// Handles a reply, whose `session` is the sender's view.
-    pub fn on_reply(&mut self, from: NodeId, reply: Reply, ctx: &mut Ctx<'_>) {
+    pub(crate) fn on_reply(&mut self, from: NodeId, reply: Reply, ctx: &mut Ctx<'_>) {
         let Some(call) = self.calls.get_mut(&reply.number) else { return };
         let (sender, view, digest) = (ctx.physical_sender(), reply.session, call.command.digest());
         let transcript = &mut self.transcript.0;
@@ -110,7 +110,7 @@ impl Client {
         }
     }
 
-    pub fn on_resend_timer(&mut self, number: u64, ctx: &mut Ctx<'_>) {
+    pub(crate) fn on_resend_timer(&mut self, number: u64, ctx: &mut Ctx<'_>) {
         if !self.driver.is_in_flight(number) {
             self.calls.remove(&number);
         }
@@ -120,11 +120,11 @@ impl Client {
         ctx.set_timer(self.resend_interval, Timer::Resend(number));
     }
 
-    pub fn digest(&self) -> u64 {
+    pub(crate) fn digest(&self) -> u64 {
         digest::hashed(&(self.driver.digest(), self.view, &self.calls))
     }
 
-    pub fn heap_bytes(&self) -> usize {
+    pub(crate) fn heap_bytes(&self) -> usize {
         let call = size_of::<Call>() + self.quorums.replicas as usize * size_of::<(u32, ReceivedReply)>();
         size_of::<Self>()
             + self.driver.heap_bytes()

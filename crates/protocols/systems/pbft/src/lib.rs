@@ -28,11 +28,13 @@ use netsplit_parts::build_on_demand;
 use netsplit_parts::client::{self as workload, ClientConfig, REQUESTS, Route};
 use netsplit_parts::declare::concat_kinds;
 use netsplit_parts::fault_model::{Dependency, FaultModel};
-use netsplit_parts::record::{Algorithm, Hues, Invariant, LEADER_ELECTION, Leader, REPLICATION, Setup};
+use netsplit_parts::record::{
+    Algorithm, Hues, Invariant, LEADER_ELECTION, Leader, REPLICATION, Setup, System,
+};
 use netsplit_sim::network::Transport;
 use netsplit_sim::{Cluster, NodeId, Simulation};
 
-pub use capabilities::{CAPABILITIES, VOCABULARY};
+use capabilities::{CAPABILITIES, VOCABULARY};
 use client::Client;
 use member::Member;
 use message::Pbft;
@@ -44,10 +46,16 @@ use replica::Replica;
 const SERVER_ROLE: u8 = 0;
 const CLIENT_ROLE: u8 = 1;
 
-pub static RECORDS: &[&Algorithm] = &[&PBFT];
+/// Everything that this crate registers.
+pub const SYSTEM: System = System {
+    records: &[&PBFT],
+    fault_model: &FAULT_MODEL,
+    capabilities: &CAPABILITIES,
+    vocabulary: &VOCABULARY,
+};
 
 /// Safety needs at most f Byzantine replicas, and progress needs a quorum of correct ones.
-pub static FAULT_MODEL: FaultModel = FaultModel {
+static FAULT_MODEL: FaultModel = FaultModel {
     dependencies: &[Dependency::liveness(&["server"])
         .tolerating(|settings, replicas| replicas.saturating_sub(Quorums::of(settings, replicas).size))],
     tolerated_byzantine: |settings, replicas| Quorums::of(settings, replicas).faulty,

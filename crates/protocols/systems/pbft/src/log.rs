@@ -9,7 +9,7 @@ use crate::message::{Checkpoint, NewView, Proposal, Snapshot, ViewChange};
 
 /// The latest proposal to reach each phase at one sequence number.
 #[derive(Clone, Copy, Default, Hash)]
-pub struct Slot {
+pub(crate) struct Slot {
     /// Only ever a proposal of the last view that the replica entered.
     pub accepted: Option<Proposal>,
     pub prepared: Option<Proposal>,
@@ -18,7 +18,7 @@ pub struct Slot {
 
 /// A replica's durable state.
 #[derive(Clone, Default, Hash)]
-pub struct Log {
+pub(crate) struct Log {
     pub view: u64,
     /// Whether the replica has asked for `view`, but not entered it yet.
     pub is_changing_view: bool,
@@ -33,7 +33,7 @@ pub struct Log {
 }
 
 #[derive(Clone)]
-pub enum Record {
+pub(crate) enum Record {
     Accepted(Proposal),
     Prepared(Proposal),
     Committed(Proposal),
@@ -45,32 +45,32 @@ pub enum Record {
 }
 
 impl Log {
-    pub fn is_active_in(&self, view: u64) -> bool {
+    pub(crate) fn is_active_in(&self, view: u64) -> bool {
         self.view == view && !self.is_changing_view
     }
 
     /// Returns the last view that the replica has entered.
-    pub fn entered_view(&self) -> u64 {
+    pub(crate) fn entered_view(&self) -> u64 {
         self.new_view.as_ref().map_or(0, |new_view| new_view.view)
     }
 
-    pub fn accepted(&self, sequence: u64) -> Option<Proposal> {
+    pub(crate) fn accepted(&self, sequence: u64) -> Option<Proposal> {
         self.slots.get(&sequence)?.accepted
     }
 
     /// Returns the highest sequence number that the current view has used.
-    pub fn last_assigned(&self) -> u64 {
+    pub(crate) fn last_assigned(&self) -> u64 {
         let last = self.slots.values().rev().find_map(|slot| slot.accepted);
         last.map_or(self.stable.sequence, |proposal| proposal.sequence)
     }
 
     /// Iterates over the sequence numbers that have committed in the current view.
-    pub fn committed_in_view(&self) -> impl Iterator<Item = u64> {
+    pub(crate) fn committed_in_view(&self) -> impl Iterator<Item = u64> {
         let committed = self.slots.values().filter_map(|slot| slot.committed.as_ref());
         committed.filter(|proposal| proposal.view == self.view).map(|proposal| proposal.sequence)
     }
 
-    pub fn view_change(&self) -> Arc<ViewChange> {
+    pub(crate) fn view_change(&self) -> Arc<ViewChange> {
         let prepared = self.slots.values().filter_map(|slot| slot.prepared).collect();
         Arc::new(ViewChange { view: self.view, stable: self.stable, prepared })
     }

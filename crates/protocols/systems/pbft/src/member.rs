@@ -15,10 +15,10 @@ use crate::replica::Replica;
 use crate::transcript::Transcript;
 use crate::{scene, view, watch};
 
-pub type Ctx<'a> = netsplit_sim::Ctx<'a, Member>;
+pub(crate) type Ctx<'a> = netsplit_sim::Ctx<'a, Member>;
 
 #[derive(Clone, Copy)]
-pub enum Timer {
+pub(crate) enum Timer {
     /// A replica has waited too long for a request or a new view.
     ViewChange,
     /// A replica checks whether it has made progress.
@@ -29,20 +29,20 @@ pub enum Timer {
 }
 
 #[derive(Clone)]
-pub enum Member {
+pub(crate) enum Member {
     Replica(Box<Replica>),
     Client(Box<Client>),
 }
 
 impl Member {
-    pub fn replica(&self) -> Option<&Replica> {
+    pub(crate) fn replica(&self) -> Option<&Replica> {
         match self {
             Self::Replica(replica) => Some(replica),
             Self::Client(_) => None,
         }
     }
 
-    pub fn transcript(&self) -> &Transcript {
+    pub(crate) fn transcript(&self) -> &Transcript {
         match self {
             Self::Replica(replica) => &replica.transcript.0,
             Self::Client(client) => &client.transcript.0,

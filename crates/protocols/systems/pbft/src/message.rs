@@ -15,12 +15,12 @@ const ENTRY_BYTES: u32 = 64;
 /// A client's request. The operation's number serves as the paper's timestamp.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Command {
-    pub client: NodeId,
-    pub operation: Operation,
+    pub(crate) client: NodeId,
+    pub(crate) operation: Operation,
 }
 
 impl Command {
-    pub fn digest(&self) -> u64 {
+    pub(crate) fn digest(&self) -> u64 {
         digest::hashed(self)
     }
 }
@@ -28,14 +28,14 @@ impl Command {
 /// A primary's assignment of a sequence number to a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Proposal {
-    pub view: u64,
-    pub sequence: u64,
+    pub(crate) view: u64,
+    pub(crate) sequence: u64,
     /// The request, or `None` for a no-op.
-    pub command: Option<Command>,
+    pub(crate) command: Option<Command>,
 }
 
 impl Proposal {
-    pub fn vote(&self) -> Vote {
+    pub(crate) fn vote(&self) -> Vote {
         Vote { sequence: self.sequence, view: self.view, digest: self.command.map_or(0, |it| it.digest()) }
     }
 }
@@ -43,23 +43,23 @@ impl Proposal {
 /// A proposal as prepares and commits name it: with a digest in place of the request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Vote {
-    pub sequence: u64,
-    pub view: u64,
-    pub digest: u64,
+    pub(crate) sequence: u64,
+    pub(crate) view: u64,
+    pub(crate) digest: u64,
 }
 
 /// The digest of the state after a sequence number.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Checkpoint {
-    pub sequence: u64,
-    pub digest: u64,
+    pub(crate) sequence: u64,
+    pub(crate) digest: u64,
 }
 
 /// The state at a checkpoint.
 #[derive(Debug, Default)]
 pub struct Snapshot {
-    pub checkpoint: Checkpoint,
-    pub store: Store,
+    pub(crate) checkpoint: Checkpoint,
+    pub(crate) store: Store,
 }
 
 impl Hash for Snapshot {
@@ -71,29 +71,29 @@ impl Hash for Snapshot {
 /// A replica's request to move to `view`.
 #[derive(Debug, Hash)]
 pub struct ViewChange {
-    pub view: u64,
-    pub stable: Checkpoint,
+    pub(crate) view: u64,
+    pub(crate) stable: Checkpoint,
     /// The latest prepared proposal for each sequence number after the checkpoint.
-    pub prepared: Vec<Proposal>,
+    pub(crate) prepared: Vec<Proposal>,
 }
 
 /// The start of a view. Each replica computes the view's first proposals from it, so they are not sent.
 #[derive(Debug, Hash)]
 pub struct NewView {
-    pub view: u64,
+    pub(crate) view: u64,
     /// The view-change messages of a quorum.
-    pub view_changes: Vec<Arc<ViewChange>>,
+    pub(crate) view_changes: Vec<Arc<ViewChange>>,
 }
 
 impl NewView {
     /// Returns the latest stable checkpoint, which the paper calls min-s.
-    pub fn checkpoint(&self) -> Checkpoint {
+    pub(crate) fn checkpoint(&self) -> Checkpoint {
         self.view_changes.iter().map(|change| change.stable).max().unwrap_or_default()
     }
 
     /// For each later sequence number, proposes the request that was prepared in the highest view, or a no-op to fill a
     /// gap (section 4.4).
-    pub fn proposals(&self) -> Vec<Proposal> {
+    pub(crate) fn proposals(&self) -> Vec<Proposal> {
         let first = self.checkpoint().sequence + 1;
         let mut latest: Vec<Option<&Proposal>> = Vec::new();
         for proposal in self.view_changes.iter().flat_map(|change| &change.prepared) {
@@ -114,19 +114,19 @@ impl NewView {
 /// A replica's progress, from which the others work out what to retransmit.
 #[derive(Debug, Hash)]
 pub struct Status {
-    pub view: u64,
-    pub is_changing_view: bool,
-    pub stable: Checkpoint,
+    pub(crate) view: u64,
+    pub(crate) is_changing_view: bool,
+    pub(crate) stable: Checkpoint,
     /// The sequence number of the last stable checkpoint whose state it has.
-    pub snapshot: u64,
+    pub(crate) snapshot: u64,
     /// The sequence numbers after the checkpoint that it has committed in this view, in order.
-    pub committed: Vec<u64>,
+    pub(crate) committed: Vec<u64>,
 }
 
 messages! {
     /// All messages except a client's first request and the replies.
     #[derive(Hash)]
-    pub enum Pbft {
+    pub(crate) enum Pbft {
         PrePrepare(Proposal): Append Square "Pre-prepare",
         /// A backup has accepted a proposal.
         Prepare(Vote): Vote Triangle,

@@ -14,7 +14,7 @@ use crate::quorums::Quorums;
 
 choices! {
     /// A deliberate implementation bug.
-    pub enum PlantedBug {
+    pub(crate) enum PlantedBug {
         None = "none",
         /// Every quorum is one replica too small: 2f instead of 2f + 1.
         SmallQuorum = "small_quorum",
@@ -27,7 +27,7 @@ choices! {
 
 parameters! {
     /// The settings of a replica or a client. The paper gives no timeouts, so those defaults are our own.
-    pub struct Config {
+    pub(crate) struct Config {
         /// The size of a quorum, or 0 to derive it from the number of replicas.
         quorum: u32 = count(0, 0, 13),
         /// How long a backup waits for a request to execute before it suspects the primary.
@@ -48,19 +48,19 @@ parameters! {
 
 impl Config {
     /// Returns a node's settings. Checkpoints match only if all replicas use the same interval.
-    pub fn of_node(setup: &Setup, name: &str) -> Self {
+    pub(crate) fn of_node(setup: &Setup, name: &str) -> Self {
         let checkpoint_interval = Self::of(&setup.settings).checkpoint_interval;
         Self { checkpoint_interval, ..Self::of(setup.settings_of(name)) }
     }
 }
 
-pub fn promises(_: &Settings) -> Vec<Promise> {
+pub(crate) fn promises(_: &Settings) -> Vec<Promise> {
     let live =
         Promise { assuming: &[Condition::EnoughReachable, Condition::DelaysBelowFailureTimeout], ..LIVE };
     vec![Promise { id: "execution_order", ..LINEARIZABLE }, LINEARIZABLE, DURABLE, live]
 }
 
-pub fn warnings(setup: &Setup) -> Vec<Text> {
+pub(crate) fn warnings(setup: &Setup) -> Vec<Text> {
     let config = Config::of(&setup.settings);
     let mut warnings = Vec::new();
     let size = Quorums::of(&setup.settings, setup.nodes).size;

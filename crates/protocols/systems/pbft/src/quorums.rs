@@ -10,7 +10,7 @@ use crate::params::Config;
 
 /// The sizes that all replicas and clients agree on.
 #[derive(Clone, Copy)]
-pub struct Quorums {
+pub(crate) struct Quorums {
     /// The number of replicas, n.
     pub replicas: u32,
     /// The number of replicas in a quorum, q.
@@ -20,7 +20,7 @@ pub struct Quorums {
 }
 
 impl Quorums {
-    pub fn of(settings: &Settings, replicas: u32) -> Self {
+    pub(crate) fn of(settings: &Settings, replicas: u32) -> Self {
         let replicas = replicas.max(1);
         let size = match Config::of(settings).quorum {
             0 => (replicas + (replicas - 1) / 3 + 1).div_ceil(2),
@@ -30,29 +30,29 @@ impl Quorums {
         Self { replicas, size, faulty: (2 * size - replicas - 1).min(replicas / 3) }
     }
 
-    pub fn all(self) -> impl Iterator<Item = NodeId> {
+    pub(crate) fn all(self) -> impl Iterator<Item = NodeId> {
         (0..self.replicas).map(NodeId)
     }
 
-    pub fn primary(self, view: u64) -> NodeId {
+    pub(crate) fn primary(self, view: u64) -> NodeId {
         NodeId((view % u64::from(self.replicas)) as u32)
     }
 }
 
 /// A set of replicas that have sent matching messages. Twins share an identity, so they count once.
 #[derive(Clone, Copy, Default, Hash)]
-pub struct Signers(u16);
+pub(crate) struct Signers(u16);
 
 impl Signers {
-    pub fn add(&mut self, replica: NodeId) {
+    pub(crate) fn add(&mut self, replica: NodeId) {
         self.0 |= 1 << replica.0;
     }
 
-    pub fn contains(self, replica: NodeId) -> bool {
+    pub(crate) fn contains(self, replica: NodeId) -> bool {
         self.0 >> replica.0 & 1 == 1
     }
 
-    pub fn count(self) -> u32 {
+    pub(crate) fn count(self) -> u32 {
         self.0.count_ones()
     }
 }

@@ -6,7 +6,7 @@ use netsplit_sim::small::Map;
 use crate::message::{Pbft, Proposal};
 
 /// The number of sequence numbers that a transcript covers.
-pub const KEPT_SEQUENCES: usize = 16;
+pub(crate) const KEPT_SEQUENCES: usize = 16;
 /// The number of executed requests whose digest is kept. The two sides of a partition can be this far apart.
 const KEPT_DIGESTS: usize = 512;
 /// The length of each list of receipts. It holds two views' worth of messages in the largest cluster.
@@ -14,7 +14,7 @@ const KEPT_RECEIPTS: usize = 64;
 
 /// The steps of a view, in order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Step {
+pub(crate) enum Step {
     ViewChange,
     NewView,
     Request,
@@ -30,7 +30,7 @@ pub enum Step {
 
 /// A message that has arrived.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub struct Receipt {
+pub(crate) struct Receipt {
     pub step: Step,
     /// The sender. Unlike the protocol, this tells twins apart.
     pub from: NodeId,
@@ -41,7 +41,7 @@ pub struct Receipt {
 
 /// A replica's part in the agreement on one sequence number.
 #[derive(Clone, Default)]
-pub struct Round {
+pub(crate) struct Round {
     pub receipts: Vec<Receipt>,
     /// The proposals that it has made or accepted.
     pub proposals: Vec<Proposal>,
@@ -50,7 +50,7 @@ pub struct Round {
 
 /// One node's recent messages.
 #[derive(Clone, Default)]
-pub struct Transcript {
+pub(crate) struct Transcript {
     pub rounds: Map<u64, Round>,
     /// The digests of the executed requests, by sequence number.
     pub executed_digests: Map<u64, u64>,
@@ -62,7 +62,7 @@ pub struct Transcript {
 }
 
 /// Appends an item unless the list has it, and drops the oldest if the list is full.
-pub fn remember<T: PartialEq>(list: &mut Vec<T>, item: T) {
+pub(crate) fn remember<T: PartialEq>(list: &mut Vec<T>, item: T) {
     if !list.contains(&item) {
         if list.len() == KEPT_RECEIPTS {
             list.remove(0);
@@ -72,14 +72,14 @@ pub fn remember<T: PartialEq>(list: &mut Vec<T>, item: T) {
 }
 
 impl Transcript {
-    pub fn round(&mut self, sequence: u64) -> &mut Round {
+    pub(crate) fn round(&mut self, sequence: u64) -> &mut Round {
         if self.rounds.len() > KEPT_SEQUENCES {
             self.rounds.pop_first();
         }
         self.rounds.get_or_insert_with(sequence, Round::default)
     }
 
-    pub fn record_execution(&mut self, proposal: Proposal) {
+    pub(crate) fn record_execution(&mut self, proposal: Proposal) {
         self.round(proposal.sequence).executed = Some(proposal);
         if self.executed_digests.len() == KEPT_DIGESTS {
             self.executed_digests.pop_first();
@@ -88,7 +88,7 @@ impl Transcript {
     }
 
     /// Records a message between replicas, if the board shows its kind.
-    pub fn record(&mut self, from: NodeId, message: &Pbft) {
+    pub(crate) fn record(&mut self, from: NodeId, message: &Pbft) {
         let mut record_view =
             |step, view| remember(&mut self.view_changes, Receipt { step, from, view, digest: 0 });
         let (step, vote) = match message {
@@ -105,7 +105,7 @@ impl Transcript {
         );
     }
 
-    pub fn heap_bytes(&self) -> usize {
+    pub(crate) fn heap_bytes(&self) -> usize {
         let in_rounds: usize = self.rounds.values().map(|round| round.receipts.len()).sum();
         (in_rounds + self.requests.len() + self.view_changes.len()) * size_of::<Receipt>()
             + self.rounds.len() * (size_of::<Round>() + size_of::<Proposal>())

@@ -18,7 +18,7 @@ const VISIBLE_ENTRIES: usize = 8;
 
 measures! {
     /// Cluster-wide metrics.
-    pub struct Metrics {
+    pub(crate) struct Metrics {
         /// The highest view that has started.
         view: gauge(),
         /// The highest sequence number that has been executed.
@@ -30,13 +30,13 @@ measures! {
     }
 }
 
-pub fn view_hue(view: u64) -> u32 {
+pub(crate) fn view_hue(view: u64) -> u32 {
     view as u32 + 1
 }
 
 /// Names a request in a few characters that need no translation: "x" if it writes the named value x, and otherwise like
 /// "put(k3)".
-pub fn request_name(command: Option<Command>) -> String {
+pub(crate) fn request_name(command: Option<Command>) -> String {
     let Some(Command { operation, .. }) = command else { return "no-op".to_owned() };
     let function = match operation.function {
         Function::Write if is_name(operation.value) => return format_value(operation.value),
@@ -48,7 +48,7 @@ pub fn request_name(command: Option<Command>) -> String {
     format!("{function}({})", format_key(operation.key))
 }
 
-pub fn node(replica: &Replica, status: &NodeStatus, detail: Detail) -> NodeView {
+pub(crate) fn node(replica: &Replica, status: &NodeStatus, detail: Detail) -> NodeView {
     let log = &replica.log;
     let (role, mark) = match (log.is_changing_view, replica.is_primary()) {
         (true, _) => ("role-pbft-changing", Mark::Candidate),
@@ -91,7 +91,7 @@ pub fn node(replica: &Replica, status: &NodeStatus, detail: Detail) -> NodeView 
     view
 }
 
-pub fn cluster(nodes: &[Member], up: &[bool]) -> ClusterView {
+pub(crate) fn cluster(nodes: &[Member], up: &[bool]) -> ClusterView {
     let mut view = ClusterView::default();
     let running = nodes.iter().zip(up).filter(|(_, up)| **up).filter_map(|(node, _)| node.replica());
     for primary in running.filter(|replica| replica.is_primary()) {
@@ -115,7 +115,7 @@ pub fn cluster(nodes: &[Member], up: &[bool]) -> ClusterView {
 
 /// Returns the values that a view change among all replicas would arrive at. A power failure can erase the record that a
 /// request has committed, but not that it was prepared.
-pub fn data(nodes: &[Member]) -> StoredData {
+pub(crate) fn data(nodes: &[Member]) -> StoredData {
     let replicas = || nodes.iter().filter_map(Member::replica);
     let Some(furthest) = replicas().max_by_key(|replica| replica.executed) else {
         return StoredData::default();

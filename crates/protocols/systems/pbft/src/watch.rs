@@ -19,7 +19,7 @@ const KEPT_SEQUENCES: u64 = 1024;
 
 /// A step that a replica must never take back.
 #[derive(Clone, Copy)]
-pub enum Decision {
+pub(crate) enum Decision {
     Prepared(Proposal),
     /// `is_fresh` is false for a no-op and for a duplicate that the replica skipped.
     Executed {
@@ -29,7 +29,7 @@ pub enum Decision {
 }
 
 #[derive(Clone, Default)]
-pub struct Watch {
+pub(crate) struct Watch {
     /// The first `(digest, replica)` to be prepared for each `(sequence number, view)`.
     prepared: Map<(u64, u64), (u64, NodeId)>,
     /// The first `(digest, replica)` to be executed for each sequence number.

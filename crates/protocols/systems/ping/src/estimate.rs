@@ -44,12 +44,12 @@ impl Estimate {
 
 impl Exchange {
     /// The round-trip time, by the local clock.
-    pub fn round_trip(&self) -> Nanos {
+    fn round_trip(&self) -> Nanos {
         self.t4.saturating_sub(self.t1)
     }
 
     /// The network delay: the round-trip time minus the peer's processing time.
-    pub fn delay(&self) -> Nanos {
+    pub(crate) fn delay(&self) -> Nanos {
         self.round_trip().saturating_sub(self.t3.saturating_sub(self.t2))
     }
 
@@ -61,14 +61,14 @@ impl Exchange {
 
     /// Cristian's estimate when the reply arrives, given a minimum one-way delay `min_delay` and a maximum
     /// drift `ppm`.
-    pub fn cristian(&self, min_delay: Nanos, ppm: u64) -> Estimate {
+    pub(crate) fn cristian(&self, min_delay: Nanos, ppm: u64) -> Estimate {
         let half = self.round_trip() / 2;
         let offset = self.t3 as i64 + half as i64 - self.t4 as i64;
         Estimate { offset, error: half.saturating_sub(min_delay) + self.dispersion(ppm) }
     }
 
     /// NTP's estimate, given a maximum drift `ppm`.
-    pub fn ntp(&self, ppm: u64) -> Estimate {
+    pub(crate) fn ntp(&self, ppm: u64) -> Estimate {
         let out = self.t2 as i64 - self.t1 as i64;
         let back = self.t3 as i64 - self.t4 as i64;
         Estimate { offset: (out + back) / 2, error: self.delay() / 2 + self.dispersion(ppm) }

@@ -6,7 +6,7 @@
 //! Sources, assumptions and omissions are in `fidelity.json`.
 
 mod capabilities;
-pub mod estimate;
+mod estimate;
 mod narration;
 mod protocol;
 mod scene;
@@ -21,19 +21,26 @@ use netsplit_sim::network::Transport;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::{Arg, Text};
 
-pub use capabilities::{CAPABILITIES, VOCABULARY};
-pub use protocol::{Machine, Peer, PingMessage, Timer};
+use capabilities::{CAPABILITIES, VOCABULARY};
+pub use protocol::Machine;
+use protocol::PingMessage;
 
 use netsplit_parts::declare::{count, duration};
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{Algorithm, Invariant, Setup, TIME, Uses};
+use netsplit_parts::record::{Algorithm, Invariant, Setup, System, TIME, Uses};
 use netsplit_parts::{build_on_demand, choices, parameters};
 
-pub static RECORDS: &[&Algorithm] = &[&PING];
+/// Everything that this crate registers.
+pub const SYSTEM: System = System {
+    records: &[&PING],
+    fault_model: &FAULT_MODEL,
+    capabilities: &CAPABILITIES,
+    vocabulary: &VOCABULARY,
+};
 
 /// Every promise depends on every machine.
-pub static FAULT_MODEL: FaultModel =
+static FAULT_MODEL: FaultModel =
     FaultModel { reply_timeout: Some("timeout"), drift_bound: Some("drift"), ..FaultModel::DEFAULT };
 
 pub static PING: Algorithm = Algorithm {
@@ -55,7 +62,7 @@ pub static PING: Algorithm = Algorithm {
 };
 
 parameters! {
-    pub struct Config {
+    pub(crate) struct Config {
         interval: Nanos = duration(250 * MILLISECOND, MILLISECOND, 3600 * SECOND),
         turnaround: Nanos = duration(0, 0, 10 * SECOND),
         least: Nanos = duration(0, 0, 10 * SECOND),
@@ -67,7 +74,7 @@ parameters! {
 }
 
 choices! {
-    pub enum PlantedBug {
+    pub(crate) enum PlantedBug {
         Nothing = "none",
         /// Skips NTP's origin timestamp check (RFC 5905, section 8), so every reply is matched to the latest
         /// ping.

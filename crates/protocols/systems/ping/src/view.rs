@@ -11,7 +11,7 @@ use netsplit_parts::measures;
 
 measures! {
     /// Metrics over all machines.
-    pub struct Measured {
+    pub(crate) struct Measured {
         /// The largest estimated offset (ms).
         apart: gauge().in_chart("offsets"),
         /// The error bound of that estimate (ms).

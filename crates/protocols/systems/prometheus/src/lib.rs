@@ -19,18 +19,24 @@ use netsplit_parts::declare::{concat, distribution, duration, real};
 use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{Algorithm, Hues, Invariant, OPERATIONS, Start, Uses};
+use netsplit_parts::record::{Algorithm, Hues, Invariant, OPERATIONS, Start, System, Uses};
 use netsplit_parts::{build_on_demand, choices, parameters};
 use netsplit_sim::declare::{Aspect, DefaultDistribution, NodeRole, Promise, Settings};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
-pub use capabilities::{CAPABILITIES, VOCABULARY};
+use capabilities::{CAPABILITIES, VOCABULARY};
 
-pub static RECORDS: &[&Algorithm] = &[&PROMETHEUS];
+/// Everything that this crate registers.
+pub const SYSTEM: System = System {
+    records: &[&PROMETHEUS],
+    fault_model: &FAULT_MODEL,
+    capabilities: &CAPABILITIES,
+    vocabulary: &VOCABULARY,
+};
 
 /// Only Prometheus stores anything.
-pub static FAULT_MODEL: FaultModel =
+static FAULT_MODEL: FaultModel =
     FaultModel { dependencies: &[Dependency::disks(&["prometheus"])], ..FaultModel::DEFAULT };
 
 /// A monitored application. `build` has no access to a document's rules; [`monitoring::standalone`] takes them.

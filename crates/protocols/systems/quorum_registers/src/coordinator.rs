@@ -33,7 +33,7 @@ pub(super) struct RequestId {
 
 /// An operation in progress.
 #[derive(Clone, Debug)]
-pub struct PendingOperation {
+pub(crate) struct PendingOperation {
     pub request: Request,
     /// The operation's id, which is the id of its first step.
     operation: u64,

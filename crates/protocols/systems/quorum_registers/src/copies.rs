@@ -19,11 +19,11 @@ pub enum Change {
 #[derive(Clone, Debug, Default)]
 pub struct Copies {
     /// The newest version of each key.
-    pub versions: Map<u64, TaggedValue>,
+    pub(crate) versions: Map<u64, TaggedValue>,
     /// The keys that await handoff, with their intended servers.
-    pub hints: Set<(u64, NodeId)>,
+    pub(crate) hints: Set<(u64, NodeId)>,
     /// Every version ever stored, for the checkers.
-    pub history: Chunked<(u64, TaggedValue)>,
+    pub(crate) history: Chunked<(u64, TaggedValue)>,
 }
 
 impl Storage for Copies {
@@ -51,7 +51,7 @@ impl Storage for Copies {
 }
 
 impl Copies {
-    pub fn digest(&self) -> u64 {
+    pub(crate) fn digest(&self) -> u64 {
         let hints = self.hints.keys().flat_map(|(key, home)| [*key, u64::from(home.0)]);
         let tagged = self.versions.iter().flat_map(|(key, tagged)| {
             [*key, tagged.tag.time, u64::from(tagged.tag.writer), tagged.tag.operation, tagged.value]
@@ -60,7 +60,7 @@ impl Copies {
     }
 
     /// The approximate size of a clone, in bytes.
-    pub fn heap_bytes(&self) -> usize {
+    pub(crate) fn heap_bytes(&self) -> usize {
         self.versions.len() * size_of::<(u64, TaggedValue)>()
             + self.hints.len() * size_of::<(u64, NodeId)>()
             + self.history.heap_bytes()

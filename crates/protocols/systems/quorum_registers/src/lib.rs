@@ -32,8 +32,7 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::{Arg, Text};
 
-pub use capabilities::{CAPABILITIES, VOCABULARY};
-pub use coordinator::PendingOperation;
+use capabilities::{CAPABILITIES, VOCABULARY};
 pub use copies::Copies;
 pub use message::{Quorum, Tag, TaggedValue, Update};
 pub use server::Server;
@@ -43,14 +42,20 @@ use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::declare::{concat_kinds, count, distribution, duration, switch};
 use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::host::{Hosted, hosted_cluster, library_cluster};
-use netsplit_parts::record::{Algorithm, Invariant, Setup, Uses};
+use netsplit_parts::record::{Algorithm, Invariant, Setup, System, Uses};
 use netsplit_parts::workload::Arrivals;
 use netsplit_parts::{build_on_demand, choices, parameters};
 
-pub static RECORDS: &[&Algorithm] = &[&QUORUM_REGISTERS];
+/// Everything that this crate registers.
+pub const SYSTEM: System = System {
+    records: &[&QUORUM_REGISTERS],
+    fault_model: &FAULT_MODEL,
+    capabilities: &CAPABILITIES,
+    vocabulary: &VOCABULARY,
+};
 
 /// A client that coordinates its own requests takes their tags from its own clock.
-pub static FAULT_MODEL: FaultModel = FaultModel {
+static FAULT_MODEL: FaultModel = FaultModel {
     dependencies: &[
         Dependency::disks(&["server"])
             .tolerating(|settings, nodes| Config::of(settings).quorums(nodes).1 - 1),
@@ -80,7 +85,7 @@ pub static QUORUM_REGISTERS: Algorithm = Algorithm {
 };
 
 parameters! {
-    pub struct Config {
+    pub(crate) struct Config {
         copies: u32 = count(3, 1, 15),
         r: u32 = count(0, 0, 15),
         w: u32 = count(0, 0, 15),
@@ -98,7 +103,7 @@ parameters! {
 
 choices! {
     /// How a writer chooses its tag.
-    pub enum Tags {
+    pub(crate) enum Tags {
         /// Queries R servers, and increments the highest tag.
         Query = "query",
         /// Uses the coordinator's clock.
@@ -108,7 +113,7 @@ choices! {
 
 choices! {
     /// Which node coordinates a client's operations.
-    pub enum CoordinatorPlacement {
+    pub(crate) enum CoordinatorPlacement {
         /// The client itself.
         Client = "client",
         /// Whichever server the client contacts, which varies by request.
@@ -120,7 +125,7 @@ choices! {
 
 choices! {
     /// Which servers the coordinator contacts.
-    pub enum ContactPolicy {
+    pub(crate) enum ContactPolicy {
         /// All replicas.
         All = "all",
         /// A random quorum, drawn again for each step.
@@ -129,7 +134,7 @@ choices! {
 }
 
 choices! {
-    pub enum PlantedBug {
+    pub(crate) enum PlantedBug {
         Nothing = "none",
         /// A writer skips the query, and increments the highest tag that it has seen itself.
         NoQuery = "no_query",
@@ -138,7 +143,7 @@ choices! {
 
 impl Config {
     /// The effective R and W in a cluster of this size.
-    pub fn quorums(&self, servers: u32) -> (u32, u32) {
+    fn quorums(&self, servers: u32) -> (u32, u32) {
         let copies = self.copies.min(servers);
         let size = |configured: u32| if configured == 0 { copies / 2 + 1 } else { configured.min(copies) };
         (size(self.r), size(self.w))

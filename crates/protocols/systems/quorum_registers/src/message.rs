@@ -10,9 +10,9 @@ pub struct Tag {
     /// One more than the highest that the writer knew, or the coordinator's clock (ns).
     pub time: u64,
     /// The writing client, which breaks ties.
-    pub writer: u32,
+    pub(crate) writer: u32,
     /// The client's operation number, which breaks ties between its concurrent writes.
-    pub operation: u64,
+    pub(crate) operation: u64,
 }
 
 /// A version of a key.
@@ -25,10 +25,10 @@ pub struct TaggedValue {
 /// A version for a server to store.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Update {
-    pub key: u64,
-    pub tagged: TaggedValue,
+    pub(crate) key: u64,
+    pub(crate) tagged: TaggedValue,
     /// The silent server for which the receiver stands in.
-    pub home: Option<NodeId>,
+    pub(crate) home: Option<NodeId>,
 }
 
 messages! {

@@ -36,25 +36,25 @@ pub struct Server {
     /// All servers. The first N are the replicas.
     pub(super) servers: Arc<[NodeId]>,
     /// Whether this server is one of the replicas.
-    pub is_replica: bool,
+    pub(crate) is_replica: bool,
     /// The number of responses that a query needs (R).
     pub(super) read_quorum: u32,
     /// The number of acknowledgments that a write needs (W).
     pub(super) write_quorum: u32,
     /// The in-memory state, including writes that have not reached the disk.
-    pub copies: Copies,
+    pub(crate) copies: Copies,
     disk: Durable<(NodeId, u64), Change>,
     /// The handoffs in flight and their targets, by step id.
     handoffs: Map<u64, (Update, NodeId)>,
     is_handoff_timer_set: bool,
     /// The operations that it coordinates, by current step id.
-    pub open: Map<u64, PendingOperation>,
+    pub(crate) open: Map<u64, PendingOperation>,
     /// The number of steps begun since the last start.
     pub(super) step_count: u64,
     /// The highest tag that it has seen as a coordinator.
     pub(super) highest_tag: u64,
     /// The number of responses and acknowledgments sent since the last start.
-    pub answers: u64,
+    pub(crate) answers: u64,
     /// Recent client requests, because the network may duplicate datagrams.
     pub(super) recent_requests: VecDeque<RequestId>,
     /// The id and key of the operation that the latest event began.
@@ -62,9 +62,9 @@ pub struct Server {
     /// The operation that the latest event ended.
     pub(super) just_completed: Option<CompletedOperation>,
     /// The number of first reads after a client's own write.
-    pub checked_reads: u64,
+    pub(crate) checked_reads: u64,
     /// The number of those reads that missed the write.
-    pub missed_writes: u64,
+    pub(crate) missed_writes: u64,
     pub(super) completed: DisplayOnly<RecordLog>,
 }
 
@@ -95,7 +95,7 @@ impl Server {
         }
     }
 
-    pub fn replicas(&self) -> &[NodeId] {
+    pub(crate) fn replicas(&self) -> &[NodeId] {
         &self.servers[..self.servers.len().min(self.config.copies as usize)]
     }
 

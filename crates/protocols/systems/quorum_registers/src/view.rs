@@ -15,7 +15,7 @@ use netsplit_parts::measures;
 use netsplit_parts::names;
 
 measures! {
-    pub struct Measured {
+    pub(crate) struct Measured {
         /// The share of first reads after a client's own write that saw it (%).
         sees_own_write: gauge(),
         /// Copies that lack the newest version of their key.

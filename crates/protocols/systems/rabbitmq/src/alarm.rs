@@ -22,13 +22,13 @@ const MB: u64 = 1_000 * KB;
 /// A broker's resource alarms.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Alarms {
-    pub memory: bool,
-    pub disk: bool,
+    pub(crate) memory: bool,
+    pub(crate) disk: bool,
 }
 
 /// A broker's memory and disk capacity.
 #[derive(Clone, Copy, Debug)]
-pub struct Capacity {
+pub(crate) struct Capacity {
     /// The number of messages that raises the memory alarm, or 0 for no limit.
     max_messages: u32,
     /// The disk size (bytes), or 0 for no limit.
@@ -43,7 +43,7 @@ pub struct Capacity {
 
 impl Capacity {
     /// The capacity of a broker with these settings.
-    pub fn new(config: &Config) -> Self {
+    pub(crate) fn new(config: &Config) -> Self {
         Self {
             max_messages: config.memory,
             disk_size: u64::from(config.disk) * MB,
@@ -56,7 +56,7 @@ impl Capacity {
 
 impl Broker {
     /// The free disk space (MB), or `None` if the disk is unlimited.
-    pub fn free_disk_mb(&self) -> Option<u64> {
+    pub(crate) fn free_disk_mb(&self) -> Option<u64> {
         (self.capacity.disk_size > 0).then(|| self.free_disk_bytes() / MB)
     }
 

@@ -22,7 +22,7 @@ const MAX_UNCONFIRMED: usize = 32;
 
 /// A broker's blocked connections, and the alarms that it knows of.
 #[derive(Clone, Debug, Default)]
-pub struct Gate {
+pub(crate) struct Gate {
     /// The nodes that have published since the last alarm cleared.
     publishing_nodes: Set<u32>,
     /// Messages that arrived on blocked connections, in order.
@@ -33,12 +33,12 @@ pub struct Gate {
 
 impl Gate {
     /// The number of messages waiting on blocked connections.
-    pub fn unread(&self) -> usize {
+    pub(crate) fn unread(&self) -> usize {
         self.unread.len()
     }
 
     /// The nodes whose blocked connections have messages waiting.
-    pub fn blocked_nodes(&self) -> Set<u32> {
+    pub(crate) fn blocked_nodes(&self) -> Set<u32> {
         self.unread.iter().map(|(from, _)| (from.0, ())).collect()
     }
 

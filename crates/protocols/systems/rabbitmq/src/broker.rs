@@ -34,11 +34,11 @@ use netsplit_parts::raft::{self, Command, Payload, Raft, RaftCtx, Replica};
 #[derive(Clone, Debug)]
 pub struct Queue {
     /// The replicated log.
-    pub replica: Replica,
+    pub(crate) replica: Replica,
     /// The queue state that results from applying the log.
     pub fifo: Fifo,
     /// The number of log entries applied to `fifo`.
-    pub applied: u64,
+    pub(crate) applied: u64,
     /// The number of entries that were on disk when this process started. Replaying them must not repeat
     /// their side effects.
     pub(super) entries_at_start: u64,
@@ -66,7 +66,7 @@ impl Queue {
 }
 
 #[derive(Clone, Copy, Debug)]
-pub struct Applied {
+pub(crate) struct Applied {
     pub queue: u32,
     pub index: u64,
     /// The digest of all effects up to this entry.
@@ -77,34 +77,34 @@ pub struct Applied {
 pub struct Broker {
     pub(super) plan: Arc<Plan>,
     /// The broker's index.
-    pub me: u32,
+    pub(crate) me: u32,
     pub(super) incarnation: u32,
     /// Its replicas of the main queue and the dead-letter queue.
     pub queues: Vec<Queue>,
     /// Its pending commands for each queue.
     pub(super) fifo_clients: Vec<FifoClient>,
     /// The failure detector for the other brokers.
-    pub peers: Detector,
+    pub(crate) peers: Detector,
     /// When the failure detector is next polled (ns of elapsed time).
     pub(crate) next_poll: DisplayOnly<Nanos>,
     /// The consumer sessions that are open on this broker.
-    pub sessions: Set<u64>,
+    pub(crate) sessions: Set<u64>,
     /// The ids of the dead letters that this broker is forwarding to the dead-letter queue.
     pub(super) dead_letters_in_flight: Set<u64>,
     /// Its memory and disk capacity.
     pub(super) capacity: Capacity,
     /// The active alarms and blocked connections.
-    pub gate: Gate,
+    pub(crate) gate: Gate,
     /// The publishers' credit for a classic queue.
-    pub credit: Credit,
+    pub(crate) credit: Credit,
     /// Its view of partitions in the cluster.
-    pub partition_state: PartitionState,
+    pub(crate) partition_state: PartitionState,
     /// The number of events that it has handled.
-    pub events: u64,
+    pub(crate) events: u64,
     /// The entries applied in the latest event.
-    pub applied_in_event: Vec<Applied>,
+    pub(crate) applied_in_event: Vec<Applied>,
     /// The effects of those entries, each with its queue.
-    pub effects: Vec<(u32, Effect)>,
+    pub(crate) effects: Vec<(u32, Effect)>,
 }
 
 /// Runs Raft code in a context that is scoped to one queue. Notes from the dead-letter queue are labeled as
@@ -170,7 +170,7 @@ impl Broker {
     }
 
     /// Whether this broker leads a quorum queue, or hosts a classic one.
-    pub fn leads(&self, queue: u32) -> bool {
+    pub(crate) fn leads(&self, queue: u32) -> bool {
         if self.is_quorum_queue(queue) {
             self.queues[queue as usize].replica.role == raft::Role::Leader
         } else {
@@ -354,7 +354,7 @@ impl Broker {
 }
 
 /// The node that owns a consumer session, which is in the upper 32 bits of the session's id.
-pub fn node_of(session: u64) -> NodeId {
+pub(crate) fn node_of(session: u64) -> NodeId {
     NodeId((session >> 32) as u32)
 }
 

@@ -20,7 +20,7 @@ pub enum Settlement {
 
 /// A queue command. Consumers are identified by session, and messages by id.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum CommandKind {
+pub(crate) enum CommandKind {
     Enqueue {
         key: u64,
         value: u64,
@@ -61,7 +61,7 @@ pub enum CommandKind {
 
 /// A command's sender and sequence number, which let the queue detect duplicates and gaps.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Sender {
+pub(crate) struct Sender {
     pub broker: u32,
     pub incarnation: u32,
     /// The sequence number per queue, starting at 1. Commands that the leader generates itself have 0.
@@ -70,7 +70,7 @@ pub struct Sender {
 
 impl CommandKind {
     /// Encodes the command for the log.
-    pub fn encode(self, sender: Sender) -> Command {
+    pub(crate) fn encode(self, sender: Sender) -> Command {
         let (tag, key, value) = match self {
             Self::Enqueue { key, value } => (0, key, value),
             Self::Checkout { session, prefetch } => (1, session, u64::from(prefetch)),
@@ -96,7 +96,7 @@ impl CommandKind {
     }
 
     /// Decodes a log command and its sender.
-    pub fn decode(command: &Command) -> (Self, Sender) {
+    pub(crate) fn decode(command: &Command) -> (Self, Sender) {
         let Operation { number, key, value, .. } = command.operation;
         let command_kind = match command.tag & 0xff {
             0 => Self::Enqueue { key, value },

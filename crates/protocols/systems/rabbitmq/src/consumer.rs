@@ -39,12 +39,12 @@ struct ConsumerSettings {
 pub struct Consumer {
     plan: Arc<Plan>,
     settings: ConsumerSettings,
-    pub broker: u32,
+    pub(crate) broker: u32,
     /// The number of sessions (subscriptions) opened since this process started.
     session_count: u64,
     pub session: Option<u64>,
     /// Prefetched messages that are waiting to be processed.
-    pub held: VecDeque<Message>,
+    pub(crate) held: VecDeque<Message>,
     /// Prefetched messages from canceled sessions, which are processed before `held`.
     pub(super) canceled_prefetch: VecDeque<(u64, Message)>,
     /// The first session of the current connection. Deliveries of earlier sessions cannot be acknowledged.
@@ -53,11 +53,11 @@ pub struct Consumer {
     /// broker cannot lose these.
     pub(super) processed_messages: Chunked<(u64, u64)>,
     /// The message being processed, with the session that delivered it.
-    pub work: Option<(u64, Message)>,
+    pub(crate) work: Option<(u64, Message)>,
     /// Whether a message arrived in the latest event.
-    pub has_new_delivery: bool,
+    pub(crate) has_new_delivery: bool,
     /// The number of messages processed since this process started.
-    pub processed: u64,
+    pub(crate) processed: u64,
     /// The message that crashed the consumer, until it subscribes again.
     pub(super) crashed_on: DisplayOnly<Option<u64>>,
     /// When it last lost its connection (ns of elapsed time).
@@ -89,7 +89,7 @@ impl Consumer {
     }
 
     /// The number of unacknowledged messages in the current session.
-    pub fn unacknowledged(&self) -> usize {
+    pub(crate) fn unacknowledged(&self) -> usize {
         self.held.len() + usize::from(self.work.is_some_and(|(session, _)| self.session == Some(session)))
     }
 
@@ -104,7 +104,7 @@ impl Consumer {
     }
 
     /// The effective prefetch limit.
-    pub fn prefetch_limit(&self) -> usize {
+    pub(crate) fn prefetch_limit(&self) -> usize {
         (if self.settings.prefetch == 0 {
             self.plan.config.unlimited_prefetch()
         } else {
@@ -113,7 +113,7 @@ impl Consumer {
     }
 
     /// Whether the consumer holds this message unacknowledged in its current session.
-    pub fn holds_message(&self, message_id: u64) -> bool {
+    pub(crate) fn holds_message(&self, message_id: u64) -> bool {
         let is_processing = self
             .work
             .is_some_and(|(session, message)| self.session == Some(session) && message.place == message_id);

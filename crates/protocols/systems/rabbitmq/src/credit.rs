@@ -16,7 +16,7 @@ const CREDIT_GRANT: u32 = 200;
 
 /// A broker's flow control state.
 #[derive(Clone, Debug, Default)]
-pub struct Credit {
+pub(crate) struct Credit {
     /// The node and the remaining credit of each publisher that is connected to this broker.
     remaining: Map<u64, (u32, u32)>,
     /// On the queue's broker: the messages accepted since the last grant, by forwarding broker and publisher.
@@ -25,7 +25,7 @@ pub struct Credit {
 
 impl Credit {
     /// Whether a publisher on this node has run out of credit.
-    pub fn is_spent(&self, node: NodeId) -> bool {
+    pub(crate) fn is_spent(&self, node: NodeId) -> bool {
         self.remaining.values().any(|(publisher_node, credit)| *publisher_node == node.0 && *credit == 0)
     }
 

@@ -8,10 +8,10 @@ use netsplit_sim::node::NodeId;
 use netsplit_sim::small::Map;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
-pub const HEARTBEAT_INTERVAL: Nanos = 100 * MILLISECOND;
+pub(crate) const HEARTBEAT_INTERVAL: Nanos = 100 * MILLISECOND;
 /// How often a broker checks the others' heartbeats (ns). RabbitMQ raises aten's `poll_interval` from 1 s
 /// (`rabbit_prelaunch_conf.erl`).
-pub const POLL_INTERVAL: Nanos = 5 * SECOND;
+pub(crate) const POLL_INTERVAL: Nanos = 5 * SECOND;
 /// The number of heartbeat intervals that form the baseline (`WINDOW_SIZE`).
 const WINDOW_SIZE: usize = 1_000;
 
@@ -31,11 +31,11 @@ struct Peer {
 
 /// A broker's failure detector.
 #[derive(Clone, Debug, Default)]
-pub struct Detector(Map<u32, Peer>);
+pub(crate) struct Detector(Map<u32, Peer>);
 
 impl Detector {
     /// Records a heartbeat, and returns whether the connection is new.
-    pub fn record_heartbeat(&mut self, peer: NodeId, now: Nanos) -> bool {
+    pub(crate) fn record_heartbeat(&mut self, peer: NodeId, now: Nanos) -> bool {
         let history = self.0.get_or_insert_with(peer.0, Peer::default);
         let previous_heartbeat = std::mem::replace(&mut history.last_heartbeat, now);
         if history.connected {
@@ -52,19 +52,19 @@ impl Detector {
     }
 
     /// Records that the connection to a broker has failed.
-    pub fn record_disconnect(&mut self, peer: NodeId) {
+    pub(crate) fn record_disconnect(&mut self, peer: NodeId) {
         if let Some(history) = self.0.get_mut(&peer.0) {
             (history.connected, history.alive) = (false, false);
         }
     }
 
     /// Whether the connection to a broker is up.
-    pub fn connected(&self, peer: u32) -> bool {
+    pub(crate) fn connected(&self, peer: u32) -> bool {
         self.0.get(&peer).is_some_and(|peer| peer.connected)
     }
 
     /// Whether a broker was considered alive at the last check.
-    pub fn alive(&self, peer: u32) -> bool {
+    pub(crate) fn alive(&self, peer: u32) -> bool {
         self.0.get(&peer).is_some_and(|peer| peer.alive)
     }
 
@@ -72,7 +72,7 @@ impl Detector {
     /// A broker is suspected if its current silence is at least 1.5 times as long as 99% of the recorded
     /// intervals. Until there is one, `HEARTBEAT_INTERVAL` stands in for them, because a simulated cluster
     /// starts without the history that a real one has.
-    pub fn poll(&mut self, now: Nanos) -> Vec<(NodeId, bool)> {
+    pub(crate) fn poll(&mut self, now: Nanos) -> Vec<(NodeId, bool)> {
         let mut changes = Vec::new();
         for (peer, history) in self.0.iter_mut().filter(|(_, history)| history.connected) {
             let silence_ms = (now - history.last_heartbeat) / MILLISECOND;
@@ -94,7 +94,7 @@ impl Detector {
     }
 
     /// The approximate heap size of a clone, in bytes.
-    pub fn heap_bytes(&self) -> usize {
+    pub(crate) fn heap_bytes(&self) -> usize {
         self.0.values().map(|peer| size_of::<Peer>() + 2 * peer.intervals.capacity()).sum()
     }
 }

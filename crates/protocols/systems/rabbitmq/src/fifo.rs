@@ -15,34 +15,34 @@ use super::params::{Config, DeadLetterStrategy};
 use netsplit_parts::raft::Command;
 
 /// The prefetch that a quorum queue uses for a consumer without a limit (`UNLIMITED_PREFETCH_COUNT`).
-pub const UNLIMITED_PREFETCH: u32 = 2_000;
+pub(crate) const UNLIMITED_PREFETCH: u32 = 2_000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Message {
     /// The message's id: its position in arrival order, starting at 1.
-    pub place: u64,
-    pub key: u64,
-    pub value: u64,
+    pub(crate) place: u64,
+    pub(crate) key: u64,
+    pub(crate) value: u64,
     /// The number of failed deliveries (`x-delivery-count`).
-    pub failed: u32,
+    pub(crate) failed: u32,
     /// The redelivered flag.
-    pub again: bool,
+    pub(crate) again: bool,
 }
 
 /// The queue's state for one consumer.
 #[derive(Clone, Debug)]
 pub struct Consumer {
-    pub broker: u32,
+    pub(crate) broker: u32,
     broker_incarnation: u32,
     /// The maximum number of unacknowledged messages.
-    pub prefetch: u32,
+    pub(crate) prefetch: u32,
     /// The unacknowledged messages by id, with their delivery times (ns of the leader's wall clock).
-    pub held: Map<u64, (Message, Nanos)>,
+    pub(crate) held: Map<u64, (Message, Nanos)>,
     /// When the consumer's broker became unreachable (ns of the leader's wall clock).
-    pub away: Option<Nanos>,
+    pub(crate) away: Option<Nanos>,
     /// Whether a timeout has canceled the consumer. It then gets no more messages, but can still acknowledge
     /// those that it holds.
-    pub canceled: bool,
+    pub(crate) canceled: bool,
 }
 
 impl Consumer {
@@ -53,7 +53,7 @@ impl Consumer {
 
 /// An effect of applying a command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Effect {
+pub(crate) enum Effect {
     /// A message was enqueued.
     Entered(Message),
     /// A message is delivered to this session.
@@ -97,7 +97,7 @@ impl SeenNumbers {
 
 /// A queue's counters.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Counts {
+pub(crate) struct Counts {
     /// Messages enqueued.
     pub entered: u64,
     /// Enqueued messages that were duplicates from a publisher's retry.
@@ -125,15 +125,15 @@ pub struct Fifo {
     ack_timeout: Nanos,
     dead_letter_strategy: DeadLetterStrategy,
     /// Messages awaiting their first delivery, in order.
-    pub ready: VecDeque<Message>,
+    pub(crate) ready: VecDeque<Message>,
     /// Requeued messages, which are delivered before `ready`.
-    pub returned: VecDeque<Message>,
+    pub(crate) returned: VecDeque<Message>,
     /// The consumers, by session.
     pub consumers: Map<u64, Consumer>,
     /// The sessions that can take another message, in round-robin order.
     service_queue: VecDeque<u64>,
     /// Dead letters that stay here until the dead-letter queue confirms them, by id.
-    pub unconfirmed_dead_letters: Map<u64, Message>,
+    pub(crate) unconfirmed_dead_letters: Map<u64, Message>,
     /// The next expected command number, by broker and incarnation.
     next_command_numbers: Map<(u32, u32), u64>,
     /// Whether a broker's first command is accepted with any number, because a recovered classic queue does
@@ -143,17 +143,17 @@ pub struct Fifo {
     /// The highest message id delivered, by key.
     last_delivered_by_key: Map<u64, u64>,
     /// The key and value of each lost transient message.
-    pub lost: Set<(u64, u64)>,
-    pub counts: Counts,
+    pub(crate) lost: Set<(u64, u64)>,
+    pub(crate) counts: Counts,
     /// The effects of the latest command.
-    pub effects: Vec<Effect>,
+    pub(crate) effects: Vec<Effect>,
     /// A running digest of all effects, for comparing replicas.
-    pub effects_digest: u64,
+    pub(crate) effects_digest: u64,
 }
 
 impl Fifo {
     /// A queue that starts with `waiting` messages.
-    pub fn new(config: &Config, waiting: u32, keys: u64) -> Self {
+    pub(crate) fn new(config: &Config, waiting: u32, keys: u64) -> Self {
         let message = |message_id: u64| Message {
             place: message_id,
             key: (message_id - 1) % keys.max(1),
@@ -183,17 +183,17 @@ impl Fifo {
     }
 
     /// The number of messages that are ready for delivery.
-    pub fn waiting(&self) -> usize {
+    pub(crate) fn waiting(&self) -> usize {
         self.ready.len() + self.returned.len()
     }
 
     /// The number of delivered but unacknowledged messages.
-    pub fn unacknowledged(&self) -> usize {
+    pub(crate) fn unacknowledged(&self) -> usize {
         self.consumers.values().map(|consumer| consumer.held.len()).sum()
     }
 
     /// The number of stored messages: ready, unacknowledged, or waiting to be dead-lettered.
-    pub fn stored_count(&self) -> usize {
+    pub(crate) fn stored_count(&self) -> usize {
         self.waiting() + self.unacknowledged() + self.unconfirmed_dead_letters.len()
     }
 
@@ -205,12 +205,12 @@ impl Fifo {
     }
 
     /// The number of the last command applied for this incarnation of a broker.
-    pub fn last_applied_command(&self, broker: u32, incarnation: u32) -> u64 {
+    pub(crate) fn last_applied_command(&self, broker: u32, incarnation: u32) -> u64 {
         self.next_command_numbers.get(&(broker, incarnation)).map_or(0, |next| next - 1)
     }
 
     /// Applies a command, and adds its effects to `effects`. Duplicate and out-of-order commands are ignored.
-    pub fn apply(&mut self, command: &Command) {
+    pub(crate) fn apply(&mut self, command: &Command) {
         let (command_kind, sender) = CommandKind::decode(command);
         if sender.number > 0 {
             let first_number = if self.accepts_any_first_number { sender.number } else { 1 };
@@ -444,7 +444,7 @@ impl Fifo {
     }
 
     /// The approximate heap size of a clone, in bytes.
-    pub fn heap_bytes(&self) -> usize {
+    pub(crate) fn heap_bytes(&self) -> usize {
         let message = size_of::<Message>();
         let consumers = self.consumers.len() * size_of::<(u64, Consumer)>();
         let held = self.unacknowledged() * (message + 16);

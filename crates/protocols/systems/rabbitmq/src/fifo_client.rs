@@ -43,7 +43,7 @@ struct PendingCommand {
 
 /// A broker's pending commands for one queue.
 #[derive(Clone, Debug, Default)]
-pub struct FifoClient {
+pub(crate) struct FifoClient {
     /// The number of the latest command.
     last_number: u64,
     /// The leader that they were sent to, and its term.
@@ -63,7 +63,7 @@ impl FifoClient {
     }
 
     /// The number of pending commands.
-    pub fn waiting(&self) -> usize {
+    pub(crate) fn waiting(&self) -> usize {
         self.pending.len()
     }
 

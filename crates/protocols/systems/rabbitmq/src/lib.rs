@@ -50,20 +50,15 @@ use netsplit_sim::history::Function;
 use netsplit_sim::node::{NodeId, Storage};
 use netsplit_sim::time::{Nanos, SECOND};
 
-pub use alarm::{Alarms, Capacity};
-pub use back_pressure::Gate;
+pub use alarm::Alarms;
+pub(crate) use alarm::Capacity;
 pub use broker::{Broker, Queue};
-pub use capabilities::{CAPABILITIES, VOCABULARY};
+use capabilities::{CAPABILITIES, VOCABULARY};
 pub use consumer::Consumer;
-pub use credit::Credit;
-pub use detector::Detector;
 pub use fifo::Fifo;
-pub use fifo_client::FifoClient;
+pub(crate) use fifo_client::FifoClient;
 pub use message::Rabbit;
-pub use params::{
-    Answers, Config, DeadLetterStrategy, Delivery, Kind, Partitions, PlantedBug, PoisonReaction,
-};
-pub use partition::PartitionState;
+pub(crate) use params::{Answers, Config, DeadLetterStrategy, Delivery, Kind, Partitions};
 pub use watch::Watch;
 
 use netsplit_parts::build_on_demand;
@@ -74,14 +69,20 @@ use netsplit_parts::host::{Envelope, Hosted, hosted_cluster};
 use netsplit_parts::node_roles::{CLIENT, SERVER};
 use netsplit_parts::operations::Object;
 use netsplit_parts::raft::{self, Members};
-use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Setup, Uses};
+use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Setup, System, Uses};
 use netsplit_parts::roles;
 
-pub static RECORDS: &[&Algorithm] = &[&RABBITMQ];
+/// Everything that this crate registers.
+pub const SYSTEM: System = System {
+    records: &[&RABBITMQ],
+    fault_model: &FAULT_MODEL,
+    capabilities: &CAPABILITIES,
+    vocabulary: &VOCABULARY,
+};
 
 /// Consumers store nothing, but a queue that nobody drains can block its publishers. A broker resends a lost
 /// command only after a while.
-pub static FAULT_MODEL: FaultModel = FaultModel {
+static FAULT_MODEL: FaultModel = FaultModel {
     dependencies: &[
         Dependency::disks(&["server"]),
         Dependency::liveness(&["server"])
@@ -137,17 +138,17 @@ pub static RABBITMQ: Algorithm = Algorithm {
 };
 
 /// The queue to which clients publish.
-pub const MAIN: u32 = 0;
+const MAIN: u32 = 0;
 /// The dead-letter queue.
-pub const DEAD: u32 = 1;
-pub const QUEUES: u32 = 2;
+const DEAD: u32 = 1;
+const QUEUES: u32 = 2;
 
 /// How long a connection can be silent before it is closed (ns).
 const NET_TICK_TIME: Nanos = 60 * SECOND;
 
 /// The cluster's fixed layout and settings, shared by all nodes.
 #[derive(Debug)]
-pub struct Plan {
+pub(crate) struct Plan {
     /// The cluster-wide settings.
     pub config: Config,
     /// The number of brokers, which have the lowest node ids.
@@ -158,20 +159,20 @@ pub struct Plan {
 
 impl Plan {
     /// The broker that declares a queue and is its first leader.
-    pub fn declaring_broker(&self, queue: u32) -> u32 {
+    fn declaring_broker(&self, queue: u32) -> u32 {
         queue % self.brokers
     }
 
     /// Whether a broker has a replica of a queue. A classic queue is on one broker, and the dead-letter queue exists only if dead
     /// letters are kept.
-    pub fn has_replica(&self, broker: u32, queue: u32) -> bool {
+    fn has_replica(&self, broker: u32, queue: u32) -> bool {
         match queue {
             MAIN => self.config.kind == Kind::Quorum || broker == self.declaring_broker(MAIN),
             _ => self.config.letters != DeadLetterStrategy::Dropped,
         }
     }
 
-    pub fn members(&self, queue: u32) -> Members {
+    fn members(&self, queue: u32) -> Members {
         Members::of((0..self.brokers).filter(|broker| self.has_replica(*broker, queue)).map(NodeId))
     }
 }
@@ -181,7 +182,7 @@ impl Plan {
 pub struct Disk([raft::Disk; QUEUES as usize]);
 
 impl Disk {
-    pub fn log(&self, queue: u32) -> &raft::Disk {
+    fn log(&self, queue: u32) -> &raft::Disk {
         &self.0[queue as usize]
     }
 }

@@ -15,7 +15,7 @@ use netsplit_parts::{choices, parameters};
 
 choices! {
     /// The type of the main queue (`x-queue-type`).
-    pub enum Kind {
+    pub(crate) enum Kind {
         /// Replicated on every broker with Raft.
         Quorum = "quorum",
         /// Stored on a single broker.
@@ -25,7 +25,7 @@ choices! {
 
 choices! {
     /// The delivery mode, which determines where a classic queue stores messages.
-    pub enum Delivery {
+    pub(crate) enum Delivery {
         /// On disk.
         Persistent = "persistent",
         /// In memory only.
@@ -35,7 +35,7 @@ choices! {
 
 choices! {
     /// How a cluster with a classic queue recovers from a partition. All options but the first need Mnesia, which 4.3 removed.
-    pub enum Partitions {
+    pub(crate) enum Partitions {
         /// Brokers reconnect as soon as the network heals.
         Khepri = "khepri",
         /// Brokers stay partitioned until an operator restarts one.
@@ -49,7 +49,7 @@ choices! {
 
 choices! {
     /// Whether a consumer publishes a reply to each message.
-    pub enum Answers {
+    pub(crate) enum Answers {
         /// No replies.
         Never = "never",
         /// Replies use the connection on which it consumes.
@@ -61,7 +61,7 @@ choices! {
 
 choices! {
     /// The dead-letter strategy for messages that are rejected or exceed the delivery limit.
-    pub enum DeadLetterStrategy {
+    pub(crate) enum DeadLetterStrategy {
         /// They are dropped, because the queue has no dead letter exchange.
         Dropped = "dropped",
         /// They are sent to the dead-letter queue, and removed without waiting for a confirm.
@@ -73,7 +73,7 @@ choices! {
 
 choices! {
     /// A consumer's reaction to a message that it cannot process.
-    pub enum PoisonReaction {
+    pub(crate) enum PoisonReaction {
         /// It crashes and restarts.
         Crashes = "crashes",
         Requeues = "requeues",
@@ -83,7 +83,7 @@ choices! {
 }
 
 choices! {
-    pub enum PlantedBug {
+    pub(crate) enum PlantedBug {
         Nothing = "none",
         /// A leader confirms its local publishers' messages before a majority has them.
         EarlyConfirm = "early_confirm",
@@ -96,7 +96,7 @@ choices! {
 
 parameters! {
     /// Settings of all nodes.
-    pub struct Config {
+    pub(crate) struct Config {
         kind: Kind = Kind::OPTION,
         delivery_mode: Delivery = Delivery::OPTION,
         waiting: u32 = count(0, 0, 100_000),

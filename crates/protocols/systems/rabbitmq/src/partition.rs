@@ -33,7 +33,7 @@ struct PeerStatus {
 
 /// A broker's view of partitions in the cluster.
 #[derive(Clone, Debug, Default)]
-pub struct PartitionState {
+pub(crate) struct PartitionState {
     /// How often the broker has restarted within its current process.
     pub starts: u32,
     /// Whether the broker has paused because it is in a minority.
@@ -49,7 +49,7 @@ pub struct PartitionState {
 
 impl Broker {
     /// Whether the main queue is a classic queue.
-    pub fn is_classic(&self) -> bool {
+    pub(crate) fn is_classic(&self) -> bool {
         self.plan.config.kind == Kind::Classic
     }
 

@@ -20,7 +20,7 @@ const MAX_CELLS: usize = 8;
 
 measures! {
     /// The cluster-wide metrics.
-    pub struct Measured {
+    pub(crate) struct Measured {
         /// Messages that are ready for delivery.
         ready: gauge().in_chart("queue"),
         /// Messages that are delivered but not yet acknowledged.

@@ -20,10 +20,10 @@ use netsplit_sim::network::Transport;
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::SECOND;
 
-pub use capabilities::{CAPABILITIES, VOCABULARY};
-pub use netsplit_parts::store::{Applied, Store};
+use capabilities::{CAPABILITIES, VOCABULARY};
+pub use netsplit_parts::store::Store;
 pub use params::{Config, Reads};
-pub use server::{ClientStep, Server};
+pub use server::Server;
 pub use watch::Watch;
 
 use netsplit_parts::build_on_demand;
@@ -32,12 +32,18 @@ use netsplit_parts::declare::concat_kinds;
 use netsplit_parts::fault_model::{Dependency, FaultModel, Harm, HarmfulAction, minority};
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::raft::{Members, Raft};
-use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, REPLICATION, Setup, Start};
+use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, REPLICATION, Setup, Start, System};
 
-pub static RECORDS: &[&Algorithm] = &[&RAFT];
+/// Everything that this crate registers.
+pub const SYSTEM: System = System {
+    records: &[&RAFT],
+    fault_model: &FAULT_MODEL,
+    capabilities: &CAPABILITIES,
+    vocabulary: &VOCABULARY,
+};
 
 /// Requests are answered while a majority of the servers is up.
-pub static FAULT_MODEL: FaultModel = FaultModel {
+static FAULT_MODEL: FaultModel = FaultModel {
     dependencies: &[Dependency::liveness(&["server"]).tolerating(minority)],
     failure_timeout: &["election_min"],
     timers: &["election_max"],

@@ -23,7 +23,7 @@ use netsplit_parts::store::{Applied, Store};
 /// A step in a client operation that a server took during the current event, recorded for the invariant
 /// checker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ClientStep {
+pub(crate) enum ClientStep {
     /// A client's operation arrived at a leader: (client, number, key).
     Arrived(NodeId, u64, u64),
     /// A command took effect: (index, client, number).
@@ -40,9 +40,9 @@ pub struct Server {
     /// The consensus module and its log.
     pub replica: Replica,
     /// The state machine.
-    pub store: Store,
+    pub(crate) store: Store,
     /// The index of the last entry applied to the state machine (`lastApplied`).
-    pub applied: u64,
+    pub(crate) applied: u64,
     /// Client requests that are waiting for their entry to be applied, by log index.
     pending_commands: Map<u64, Request>,
     /// Reads that are waiting for the leader to confirm its leadership, by read id.
@@ -52,9 +52,9 @@ pub struct Server {
     /// The round-robin counter for [`Self::redirect_target`].
     redirect_counter: u32,
     /// The number of events handled.
-    pub events: u64,
+    pub(crate) events: u64,
     /// The server's actions during the current event.
-    pub client_steps: Vec<ClientStep>,
+    pub(crate) client_steps: Vec<ClientStep>,
 }
 
 type ServerCtx<'a> = Ctx<'a, Server>;

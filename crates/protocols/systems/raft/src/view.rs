@@ -12,7 +12,7 @@ use netsplit_parts::names;
 use netsplit_parts::raft::{Entry, Members, Payload, Replica, views};
 
 measures! {
-    pub struct Measured {
+    pub(crate) struct Measured {
         /// The number of servers that believe they are the leader.
         leaders: gauge(),
         /// The highest term.

@@ -7,7 +7,7 @@ use netsplit_parts::narrator_on_demand;
 
 use crate::narration::NARRATOR;
 
-pub static CAPABILITIES: Capabilities = Capabilities {
+pub(crate) static CAPABILITIES: Capabilities = Capabilities {
     narrator: Some(narrator_on_demand!(NARRATOR)),
     key_settings: "replicas timeout full_coverage wait",
     as_part: &PartRules {
@@ -20,7 +20,7 @@ pub static CAPABILITIES: Capabilities = Capabilities {
 };
 
 /// The message ids of its nodes' states, facts and values.
-pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
+pub(crate) static VOCABULARY: Vocabulary = Vocabulary::EMPTY
     .including(&[&Vocabulary::CLIENT])
     .with_states("role-redis-master role-redis-replica")
     .with_facts("redis-cli-moved redis-current-epoch redis-epoch redis-link redis-offset redis-state")

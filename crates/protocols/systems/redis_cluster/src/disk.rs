@@ -10,7 +10,7 @@ use super::slots::Slots;
 
 /// A node's entry in `nodes.conf`.
 #[derive(Clone, Copy, Debug)]
-pub struct SavedNode {
+pub(crate) struct SavedNode {
     pub node: u32,
     /// Its master, if it is a replica.
     pub master: Option<u32>,
@@ -22,7 +22,7 @@ pub struct SavedNode {
 
 /// `nodes.conf`.
 #[derive(Clone, Debug)]
-pub struct NodesConf {
+pub(crate) struct NodesConf {
     /// The highest epoch that the server knows (`currentEpoch`).
     pub epoch: u64,
     /// The epoch in which it last voted (`lastVoteEpoch`).
@@ -37,9 +37,9 @@ pub struct NodesConf {
 }
 
 /// Each key's history of values. The last one is current.
-pub type Items = Map<u64, Vec<u64>>;
+pub(crate) type Items = Map<u64, Vec<u64>>;
 
-pub fn apply_change(items: &mut Items, change: &Change) {
+pub(crate) fn apply_change(items: &mut Items, change: &Change) {
     match change {
         Change::Set { key, value } => items.get_or_insert_with(*key, Vec::new).push(*value),
         Change::Delete(key) => drop(items.remove(key)),
@@ -48,7 +48,7 @@ pub fn apply_change(items: &mut Items, change: &Change) {
 }
 
 #[derive(Clone, Debug, Default)]
-pub struct Disk {
+pub(crate) struct Disk {
     /// The last `nodes.conf`.
     pub saved: Option<Arc<NodesConf>>,
     /// The data that replaying the AOF produces.
@@ -56,7 +56,7 @@ pub struct Disk {
 }
 
 #[derive(Clone, Debug)]
-pub enum Write {
+pub(crate) enum Write {
     /// A new `nodes.conf`.
     Nodes(Arc<NodesConf>),
     /// A change appended to the AOF.

@@ -21,7 +21,7 @@ const MANUAL_TIMEOUT: Nanos = 5 * SECOND;
 
 /// A replica's attempt to be elected.
 #[derive(Clone, Debug)]
-pub struct Candidacy {
+pub(crate) struct Candidacy {
     /// The time at which it requests votes.
     pub(super) request_at: Nanos,
     /// The time at which it scheduled that request.

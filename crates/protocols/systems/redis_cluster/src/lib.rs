@@ -48,13 +48,12 @@ use netsplit_sim::Cluster;
 use netsplit_sim::declare::{ActionKind, Layout};
 use netsplit_sim::node::NodeId;
 
-pub use capabilities::{CAPABILITIES, VOCABULARY};
-pub use disk::{Disk, Write};
-pub use message::Redis;
-pub use params::{Append, Config, PlantedBug};
-pub use server::{Server, State};
-pub use slots::{Slots, Span};
-pub use watch::Watch;
+use capabilities::{CAPABILITIES, VOCABULARY};
+use message::Redis;
+use params::{Append, Config};
+use server::{Server, State};
+use slots::{Slots, Span};
+use watch::Watch;
 
 use netsplit_parts::build_on_demand;
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
@@ -64,17 +63,23 @@ use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::keyhash::redis_slot;
 use netsplit_parts::names;
 use netsplit_parts::record::{
-    Algorithm, Hues, Invariant, LEADER_ELECTION, Leader, REPLICATION, SHARDING, Setup,
+    Algorithm, Hues, Invariant, LEADER_ELECTION, Leader, REPLICATION, SHARDING, Setup, System,
 };
 
-pub static RECORDS: &[&Algorithm] = &[&REDIS_CLUSTER];
+/// Everything that this crate registers.
+pub const SYSTEM: System = System {
+    records: &[&REDIS_CLUSTER],
+    fault_model: &FAULT_MODEL,
+    capabilities: &CAPABILITIES,
+    vocabulary: &VOCABULARY,
+};
 
 /// A master stays marked as failed for two node timeouts, even if it is reachable again
 /// (`CLUSTER_FAIL_UNDO_TIME_MULT` in Redis's source).
-pub static FAULT_MODEL: FaultModel =
+static FAULT_MODEL: FaultModel =
     FaultModel { failure_timeout: &["timeout"], reply_timeout: Some("timeout"), ..FaultModel::DEFAULT };
 
-pub static REDIS_CLUSTER: Algorithm = Algorithm {
+static REDIS_CLUSTER: Algorithm = Algorithm {
     id: "redis_cluster",
     semantics: 3,
     pattern: SHARDING,
@@ -109,7 +114,7 @@ pub static REDIS_CLUSTER: Algorithm = Algorithm {
 
 /// The settings and initial layout, shared by all nodes.
 #[derive(Debug)]
-pub struct Plan {
+pub(crate) struct Plan {
     pub config: Config,
     /// The number of initial servers. The first `masters` of them are masters.
     pub first: u32,
@@ -164,7 +169,7 @@ fn tagged_slot(key: u64) -> u64 {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Timer {
+pub(crate) enum Timer {
     /// `clusterCron`, ten times a second.
     Cron,
     /// redis-cli's timeout for the command with this number.
@@ -172,7 +177,7 @@ pub enum Timer {
 }
 
 /// Builds the cluster with its concrete type, so that tests can inspect the servers.
-pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
+fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
     let config = Config::of(&setup.settings);
     let masters = config.masters(setup.nodes);
     let plan = Arc::new(Plan { first: setup.nodes, masters, servers: setup.nodes + setup.spares, config });

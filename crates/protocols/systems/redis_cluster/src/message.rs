@@ -10,7 +10,7 @@ use netsplit_parts::messages;
 
 /// The header of every message on the cluster bus.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Header {
+pub(crate) struct Header {
     /// The highest epoch that the sender knows.
     pub epoch: u64,
     /// The config epoch of the sender or, for a replica, of its master.
@@ -26,7 +26,7 @@ pub struct Header {
 
 /// A gossip entry: the sender's view of another node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct GossipEntry {
+pub(crate) struct GossipEntry {
     pub node: u32,
     pub state: State,
     /// The time since its last PONG (ns).
@@ -49,10 +49,10 @@ pub enum Change {
 /// A snapshot of a master's data.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Dump {
-    pub id: u64,
-    pub offset: u64,
+    pub(crate) id: u64,
+    pub(crate) offset: u64,
     /// Each key's history of values. The last one is current.
-    pub items: Vec<(u64, Vec<u64>)>,
+    pub(crate) items: Vec<(u64, Vec<u64>)>,
 }
 
 /// A subcommand of CLUSTER SETSLOT.
@@ -70,7 +70,7 @@ type Gossip = Arc<[GossipEntry]>;
 messages! {
     /// A message between servers or with redis-cli. The commands of redis-cli and their replies start with a
     /// command number.
-    pub enum Redis {
+    pub(crate) enum Redis {
         /// A heartbeat with gossip.
         Ping(SharedHeader, Gossip): Gossip HollowSquare "PING",
         /// The reply to a PING (`true`), or an unsolicited configuration update (`false`).

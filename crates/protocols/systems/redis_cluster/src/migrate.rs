@@ -16,7 +16,7 @@ const MIGRATE_TIMEOUT: Nanos = 60 * SECOND;
 
 /// A MIGRATE in progress.
 #[derive(Clone, Debug)]
-pub struct KeyMigration {
+pub(crate) struct KeyMigration {
     operator: NodeId,
     target: u32,
     command_number: u64,

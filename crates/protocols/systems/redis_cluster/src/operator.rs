@@ -55,7 +55,7 @@ struct Job {
 
 /// The state of redis-cli on one server's machine.
 #[derive(Clone, Debug, Default)]
-pub struct Operator {
+pub(crate) struct Operator {
     last_command_number: u64,
     /// The server that received the latest command.
     last_server: u32,

@@ -12,7 +12,7 @@ use netsplit_parts::{choices, parameters};
 
 parameters! {
     /// Settings of a server, and of the clients' commands.
-    pub struct Config {
+    pub(crate) struct Config {
         /// `--cluster-replicas` of `redis-cli --cluster create`.
         replicas: u32 = count(1, 0, 5),
         /// cluster-node-timeout (ns).
@@ -37,7 +37,7 @@ parameters! {
 
 choices! {
     /// The append-only file (AOF) and its sync policy.
-    pub enum Append {
+    pub(crate) enum Append {
         /// No AOF.
         No = "no",
         /// Synced every second.
@@ -48,7 +48,7 @@ choices! {
 }
 
 choices! {
-    pub enum PlantedBug {
+    pub(crate) enum PlantedBug {
         Nothing = "none",
         /// A master that is importing a slot serves its keys without ASKING.
         NoAsking = "no_asking",

@@ -23,7 +23,7 @@ const REPL_TIMEOUT: Nanos = 60 * SECOND;
 
 /// A replica's connection to its master.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Link {
+pub(crate) enum Link {
     /// Disconnected.
     Down,
     /// PSYNC was sent at this time and is unanswered.
@@ -34,7 +34,7 @@ pub enum Link {
 
 /// The data and its replication state.
 #[derive(Clone, Debug)]
-pub struct Dataset {
+pub(crate) struct Dataset {
     pub(super) items: Items,
     /// The replication offset, counted in changes.
     pub(super) offset: u64,
@@ -102,7 +102,7 @@ impl Dataset {
 
 /// A write that waits for replicas.
 #[derive(Clone, Debug)]
-pub struct WaitingWrite {
+pub(crate) struct WaitingWrite {
     offset: u64,
     request: Request,
     deadline: Nanos,

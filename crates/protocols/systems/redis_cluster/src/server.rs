@@ -30,7 +30,7 @@ const CRON_PHASE: Purpose = Purpose::named("redis.phase");
 
 /// A node's failure state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum State {
+pub(crate) enum State {
     /// Reachable.
     Fine,
     /// PFAIL: it has not answered within the node timeout.
@@ -41,7 +41,7 @@ pub enum State {
 
 /// A server's record of a cluster node, which may be itself.
 #[derive(Clone, Debug)]
-pub struct Peer {
+pub(crate) struct Peer {
     pub(super) master: Option<u32>,
     pub(super) shard: u32,
     /// The version of its claim to its slots. Of two claims to a slot, the higher one wins.
@@ -85,7 +85,7 @@ impl Peer {
 
 /// The step to take once a write is on disk.
 #[derive(Clone, Debug)]
-pub enum AfterSync {
+pub(crate) enum AfterSync {
     Nothing,
     BroadcastConfig,
     RequestVotes,
@@ -95,7 +95,7 @@ pub enum AfterSync {
 }
 
 #[derive(Clone, Debug)]
-pub struct Server {
+pub(crate) struct Server {
     pub(super) plan: Arc<Plan>,
     pub(super) id: u32,
     /// The highest epoch that it knows (`currentEpoch`). Each election uses a new one.
@@ -201,7 +201,7 @@ impl Server {
     }
 
     /// Whether it is a master.
-    pub fn leads(&self) -> bool {
+    pub(crate) fn leads(&self) -> bool {
         self.myself.master.is_none()
     }
 

@@ -2,47 +2,47 @@
 
 use netsplit_parts::keyhash::REDIS_SLOTS;
 
-pub const SLOTS: u16 = REDIS_SLOTS;
+pub(crate) const SLOTS: u16 = REDIS_SLOTS;
 
 /// An inclusive range of slots.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Span {
-    pub from: u16,
-    pub to: u16,
+    pub(crate) from: u16,
+    pub(crate) to: u16,
 }
 
 impl Span {
-    pub const ALL: Self = Self { from: 0, to: SLOTS - 1 };
+    pub(crate) const ALL: Self = Self { from: 0, to: SLOTS - 1 };
 
-    pub fn width(&self) -> u32 {
+    pub(crate) fn width(&self) -> u32 {
         u32::from(self.to - self.from) + 1
     }
 
-    pub fn contains(&self, slot: u16) -> bool {
+    pub(crate) fn contains(&self, slot: u16) -> bool {
         (self.from..=self.to).contains(&slot)
     }
 }
 
 /// A map from each slot to an optional server.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Slots {
+pub(crate) struct Slots {
     /// The first slot and the owner of each run. Adjacent runs have different owners.
     runs: Vec<(u16, Option<u32>)>,
 }
 
 impl Slots {
     /// Creates a map with every slot unassigned.
-    pub fn none() -> Self {
+    pub(crate) fn none() -> Self {
         Self { runs: vec![(0, None)] }
     }
 
-    pub fn owner(&self, slot: u16) -> Option<u32> {
+    pub(crate) fn owner(&self, slot: u16) -> Option<u32> {
         let after = self.runs.partition_point(|(from, _)| *from <= slot);
         self.runs[after - 1].1
     }
 
     /// Assigns a range of slots to `owner`.
-    pub fn set(&mut self, span: Span, owner: Option<u32>) {
+    pub(crate) fn set(&mut self, span: Span, owner: Option<u32>) {
         let next = span.to + 1;
         let rest = (next < SLOTS).then(|| (next, self.owner(next)));
         let old = std::mem::take(&mut self.runs);
@@ -54,7 +54,7 @@ impl Slots {
     }
 
     /// The runs within these slots.
-    pub fn runs_in(&self, span: Span) -> Vec<(Span, Option<u32>)> {
+    pub(crate) fn runs_in(&self, span: Span) -> Vec<(Span, Option<u32>)> {
         let ends = self.runs.iter().skip(1).map(|(next, _)| next - 1).chain([SLOTS - 1]);
         let runs = self.runs.iter().zip(ends).map(|((from, owner), to)| (Span { from: *from, to }, *owner));
         let within = runs.filter(|(run, _)| run.from <= span.to && run.to >= span.from);
@@ -64,18 +64,18 @@ impl Slots {
     }
 
     /// The ranges that a server owns.
-    pub fn of(&self, server: u32) -> Vec<Span> {
+    pub(crate) fn of(&self, server: u32) -> Vec<Span> {
         let runs = self.runs_in(Span::ALL).into_iter();
         runs.filter(|(_, owner)| *owner == Some(server)).map(|(span, _)| span).collect()
     }
 
     /// The number of slots that a server owns.
-    pub fn count(&self, server: u32) -> u32 {
+    pub(crate) fn count(&self, server: u32) -> u32 {
         self.of(server).iter().map(Span::width).sum()
     }
 
     /// Whether every slot is unassigned.
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.runs.len() == 1 && self.runs[0].1.is_none()
     }
 }

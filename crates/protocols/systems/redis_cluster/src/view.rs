@@ -21,7 +21,7 @@ use super::operator::SlotMove;
 
 measures! {
     /// Cluster-wide metrics.
-    pub struct Measured {
+    pub(crate) struct Measured {
         /// MOVED and ASK replies.
         redirects: total(),
         /// CLUSTERDOWN replies.

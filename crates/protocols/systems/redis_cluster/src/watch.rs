@@ -13,7 +13,7 @@ use netsplit_parts::names;
 
 /// Checks the invariants, and remembers the violations that it has already reported.
 #[derive(Clone, Debug, Default)]
-pub struct Watch {
+pub(crate) struct Watch {
     /// The pairs of masters already reported for owning the same slot.
     reported_pairs: Set<(u32, u32)>,
     reported_keys: Set<u64>,

@@ -28,8 +28,8 @@ use netsplit_sim::small;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::{Arg, Text};
 
-pub use capabilities::{CAPABILITIES, VOCABULARY};
-pub use message::Ring;
+use capabilities::{CAPABILITIES, VOCABULARY};
+use message::Ring;
 pub use server::Server;
 pub use watch::Watch;
 
@@ -40,15 +40,21 @@ use netsplit_parts::elections::synchronous_promises;
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Setup, Start, Uses};
+use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Setup, Start, System, Uses};
 use netsplit_parts::{build_on_demand, choices, parameters};
 
 const ORDER: Purpose = Purpose::named("ring.order");
 
-pub static RECORDS: &[&Algorithm] = &[&RING];
+/// Everything that this crate registers.
+pub const SYSTEM: System = System {
+    records: &[&RING],
+    fault_model: &FAULT_MODEL,
+    capabilities: &CAPABILITIES,
+    vocabulary: &VOCABULARY,
+};
 
 /// An election involves every server.
-pub static FAULT_MODEL: FaultModel = FaultModel {
+static FAULT_MODEL: FaultModel = FaultModel {
     timers: &["retry", "timeout", "check"],
     reply_timeout: Some("timeout"),
     ..FaultModel::DEFAULT
@@ -81,7 +87,7 @@ pub static RING: Algorithm = Algorithm {
 };
 
 parameters! {
-    pub struct Config {
+    pub(crate) struct Config {
         order: Order = Order::OPTION,
         check: Nanos = duration(300 * MILLISECOND, MILLISECOND, 60 * SECOND),
         timeout: Nanos = duration(200 * MILLISECOND, MILLISECOND, 60 * SECOND),
@@ -93,7 +99,7 @@ parameters! {
 
 choices! {
     /// The order of the IDs along the ring.
-    pub enum Order {
+    pub(crate) enum Order {
         /// A random order.
         Shuffled = "shuffled",
         /// The best case: the next node discards every ID but the highest.
@@ -104,7 +110,7 @@ choices! {
 }
 
 choices! {
-    pub enum PlantedBug {
+    pub(crate) enum PlantedBug {
         /// The correct algorithm.
         Nothing = "none",
         /// Nodes forward IDs that are lower than their own.

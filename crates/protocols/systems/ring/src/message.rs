@@ -9,11 +9,11 @@ use netsplit_parts::messages;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Token {
     /// The candidate's ID.
-    pub number: u32,
+    pub(crate) number: u32,
     /// The candidate node.
-    pub owner: NodeId,
+    pub(crate) owner: NodeId,
     /// Identifies the owner's election attempt. It increases with each attempt, even across restarts.
-    pub attempt: u64,
+    pub(crate) attempt: u64,
 }
 
 messages! {

@@ -32,7 +32,7 @@ pub struct Server {
     numbers: Arc<[u32]>,
     me: NodeId,
     /// The distance to the next node that seems to be running: 1 for the direct neighbor, n if there is none.
-    pub successor_distance: u32,
+    pub(crate) successor_distance: u32,
     /// Whether that successor has responded since it was chosen.
     is_successor_confirmed: bool,
     /// Whether an election should start as soon as the successor is confirmed.
@@ -42,13 +42,13 @@ pub struct Server {
     /// The node that this one regards as coordinator, which may be itself.
     pub coordinator: Option<NodeId>,
     /// Identifies the node's latest election attempt.
-    pub attempt: u64,
+    pub(crate) attempt: u64,
     /// The last token of another node that this node forwarded.
-    pub last_forwarded: Option<Token>,
+    pub(crate) last_forwarded: Option<Token>,
     /// The number of `Election` and `Elected` messages sent in this incarnation.
     pub sent: [u64; 2],
     /// The time of the node's last event (local elapsed time, ns).
-    pub now: Nanos,
+    pub(crate) now: Nanos,
     check_sequence: u64,
     /// When the latest check was sent (local elapsed time, ns).
     checked_at: DisplayOnly<Nanos>,
@@ -117,7 +117,7 @@ impl Server {
     }
 
     /// Returns the node that is `steps` positions further along the ring.
-    pub fn node_after(&self, steps: u32) -> NodeId {
+    pub(crate) fn node_after(&self, steps: u32) -> NodeId {
         NodeId((self.me.0 + steps) % self.count())
     }
 

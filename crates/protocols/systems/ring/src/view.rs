@@ -8,7 +8,7 @@ use netsplit_parts::declare::gauge;
 use netsplit_parts::measures;
 
 measures! {
-    pub struct Measured {
+    pub(crate) struct Measured {
         /// The number of nodes that believe they are the coordinator.
         coordinators: gauge(),
         /// The number of `Election` messages sent.

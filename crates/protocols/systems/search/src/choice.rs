@@ -10,7 +10,7 @@ use netsplit_parts::choices;
 
 choices! {
     /// The policy for picking a replica of a shard.
-    pub enum Rule {
+    pub(crate) enum Rule {
         /// Round robin.
         Turn = "turn",
         /// Adaptive replica selection: the replica with the lowest C3 rank.
@@ -30,7 +30,7 @@ const LEAVE_PROBATION_RATIO: f64 = 1.5;
 /// A streaming estimate of a latency quantile that stores no samples. A sample above the estimate raises it
 /// and one below lowers it, in steps that balance at the true quantile.
 #[derive(Clone, Copy, Debug)]
-pub struct Quantile {
+pub(crate) struct Quantile {
     share: f64,
     step: f64,
     estimate: f64,
@@ -44,11 +44,11 @@ impl Quantile {
     const WARMUP_SAMPLES: u32 = 1000;
 
     /// Creates an estimator for the quantile `share`. `step` limits the relative change per sample.
-    pub const fn new(share: f64, step: f64) -> Self {
+    pub(crate) const fn new(share: f64, step: f64) -> Self {
         Self { share, step, estimate: 0.0, samples: 0 }
     }
 
-    pub fn record(&mut self, sample: Nanos) {
+    pub(crate) fn record(&mut self, sample: Nanos) {
         let sample = sample as f64;
         self.samples = self.samples.saturating_add(1);
         let step = if self.samples < Self::WARMUP_SAMPLES { 5.0 * self.step } else { self.step };
@@ -61,7 +61,7 @@ impl Quantile {
     }
 
     /// The estimate in nanoseconds, once there are enough samples.
-    pub fn get(&self) -> Option<Nanos> {
+    pub(crate) fn get(&self) -> Option<Nanos> {
         (self.samples >= Self::MIN_SAMPLES).then(|| nanos_from_f64(self.estimate))
     }
 }

@@ -12,7 +12,7 @@ const B: f64 = 0.75;
 
 /// A document that matches a query.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Hit {
+pub(crate) struct Hit {
     /// The BM25 score, in thousandths.
     pub score: u32,
     pub document: u32,
@@ -20,18 +20,18 @@ pub struct Hit {
 
 /// One shard of the index: a scored posting list for each word, in document order.
 #[derive(Clone, Debug)]
-pub struct Shard {
+pub(crate) struct Shard {
     postings: Vec<Vec<Hit>>,
     pub documents: u32,
 }
 
 /// Assigns a document to a shard by a uniform hash.
-pub fn place(document: u32, shards: u32) -> u32 {
+pub(crate) fn place(document: u32, shards: u32) -> u32 {
     draw::below(draw::mix(u64::from(document) + 1), shards)
 }
 
 /// Builds the shards of an index. Scores use document frequencies from the whole corpus.
-pub fn index(documents: u32, shards: u32) -> Vec<Shard> {
+pub(crate) fn index(documents: u32, shards: u32) -> Vec<Shard> {
     let texts: Vec<Vec<u8>> = (0..documents).map(corpus::document_words).collect();
     let mean = texts.iter().map(|text| text.len() as f64).sum::<f64>() / f64::from(documents.max(1));
     let counts = |text: &[u8]| -> Map<u8, u32> {
@@ -62,7 +62,7 @@ pub fn index(documents: u32, shards: u32) -> Vec<Shard> {
 
 impl Shard {
     /// Returns the shard's `top` best documents for these words.
-    pub fn search(&self, terms: &[u8], top: u32) -> Vec<Hit> {
+    pub(crate) fn search(&self, terms: &[u8], top: u32) -> Vec<Hit> {
         let postings = terms.iter().map(|word| &self.postings[usize::from(*word)]);
         best(&postings.fold(Vec::new(), |found, hits| merge(&found, hits)), top)
     }
@@ -87,7 +87,7 @@ fn merge(left: &[Hit], mut right: &[Hit]) -> Vec<Hit> {
 }
 
 /// Returns the `top` best hits in rank order. Ties go to the lower document id.
-pub fn best(hits: &[Hit], top: u32) -> Vec<Hit> {
+pub(crate) fn best(hits: &[Hit], top: u32) -> Vec<Hit> {
     let rank = |hit: &Hit| netsplit_sim::small::sort_key([u32::MAX - hit.score, hit.document]);
     let top = top as usize;
     let mut best: Vec<Hit> = Vec::with_capacity(top.min(hits.len()) + 1);

@@ -37,13 +37,13 @@ use netsplit_sim::distribution::Distribution;
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
-pub use capabilities::{CAPABILITIES, VOCABULARY};
-pub use choice::{Quantile, Rule};
-pub use index::{Hit, Shard};
-pub use leaf::Leaf;
-pub use message::Scatter;
-pub use root::Root;
-pub use watch::Watch;
+use capabilities::{CAPABILITIES, VOCABULARY};
+use choice::Rule;
+use index::{Hit, Shard};
+use leaf::Leaf;
+use message::Scatter;
+use root::Root;
+use watch::Watch;
 
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::corpus;
@@ -52,17 +52,25 @@ use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Envelope, Hosted, hosted_cluster};
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{Algorithm, Hues, Invariant, LOAD_BALANCING, SHARDING, Setup, Start, Uses};
+use netsplit_parts::record::{
+    Algorithm, Hues, Invariant, LOAD_BALANCING, SHARDING, Setup, Start, System, Uses,
+};
 use netsplit_parts::{build_on_demand, choices, parameters, roles};
 
-pub static RECORDS: &[&Algorithm] = &[&SEARCH];
+/// Everything that this crate registers.
+pub const SYSTEM: System = System {
+    records: &[&SEARCH],
+    fault_model: &FAULT_MODEL,
+    capabilities: &CAPABILITIES,
+    vocabulary: &VOCABULARY,
+};
 
 /// A query needs the root and a leaf of every shard.
-pub static FAULT_MODEL: FaultModel =
+static FAULT_MODEL: FaultModel =
     FaultModel { timers: &["timeout"], reply_timeout: Some("timeout"), ..FaultModel::DEFAULT };
 
 /// Scatter-gather search.
-pub static SEARCH: Algorithm = Algorithm {
+static SEARCH: Algorithm = Algorithm {
     id: "search",
     pattern: SHARDING,
     other_patterns: &[LOAD_BALANCING],
@@ -93,7 +101,7 @@ pub static SEARCH: Algorithm = Algorithm {
 
 parameters! {
     /// Settings of all nodes.
-    pub struct Config {
+    pub(crate) struct Config {
         replicas: u32 = count(2, 1, 5),
         documents: u32 = count(2000, 100, 20_000),
         top: u32 = count(10, 1, 100),
@@ -112,7 +120,7 @@ parameters! {
 
 choices! {
     /// When the root queries a second leaf of a shard.
-    pub enum Hedge {
+    pub(crate) enum Hedge {
         /// Only if the connection to the first fails.
         Off = "off",
         /// If the first is slow.
@@ -123,7 +131,7 @@ choices! {
 }
 
 choices! {
-    pub enum PlantedBug {
+    pub(crate) enum PlantedBug {
         Nothing = "none",
         /// The root counts responses instead of shards, so two from one shard hide a missing shard.
         CountsAnswers = "counts_answers",
@@ -132,7 +140,7 @@ choices! {
 
 /// The static configuration that all nodes share. A leaf reads only its own shard.
 #[derive(Debug)]
-pub struct Plan {
+pub(crate) struct Plan {
     pub config: Config,
     pub leaves: u32,
     pub shards: Vec<Shard>,
@@ -173,7 +181,7 @@ impl Plan {
 
 /// The timers of the root and the leaves.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Timer {
+pub(crate) enum Timer {
     /// This search's hedge delay has passed.
     Again(u64),
     /// This search has timed out.
@@ -183,7 +191,7 @@ pub enum Timer {
 }
 
 roles! {
-    pub enum Member(message: Envelope<Scatter>, timer: Timer, disk: (), watch: Watch) {
+    pub(crate) enum Member(message: Envelope<Scatter>, timer: Timer, disk: (), watch: Watch) {
         /// The root, which queries all shards.
         root: Root(Root) boxed,
         /// A leaf, which holds one shard.
@@ -210,7 +218,7 @@ fn promises(settings: &Settings) -> Vec<Promise> {
 }
 
 /// Builds the cluster with its concrete type, so that tests can inspect nodes.
-pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
+fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let config = Config::of(&setup.settings);
     // The middle of the range of draws gives the median latency.
     let message_delay = setup.network.profile(0, 1, 0, 0).latency.sample(1 << 63);

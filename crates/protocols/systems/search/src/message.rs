@@ -10,35 +10,35 @@ use netsplit_parts::messages;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Ask {
     /// The root's id for the search. A leaf gets each search at most once.
-    pub search: u64,
+    pub(crate) search: u64,
     /// The search terms, as a packed name.
-    pub query: u64,
+    pub(crate) query: u64,
     /// The random draw from which the service time is derived.
-    pub work: u64,
+    pub(crate) work: u64,
     /// The send time on the root's clock, which the response echoes.
-    pub sent: Nanos,
+    pub(crate) sent: Nanos,
     /// The leaf that has the other copy of a tied request.
-    pub twin: Option<NodeId>,
+    pub(crate) twin: Option<NodeId>,
 }
 
 /// A leaf's response.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Found {
     /// The root's id for the search.
-    pub search: u64,
+    pub(crate) search: u64,
     /// The query's send time on the root's clock.
-    pub sent: Nanos,
+    pub(crate) sent: Nanos,
     /// The shard's top hits.
-    pub hits: Vec<Hit>,
+    pub(crate) hits: Vec<Hit>,
     /// The leaf's service time for this query.
-    pub service_time: Nanos,
+    pub(crate) service_time: Nanos,
     /// The leaf's queue length.
-    pub waiting: u32,
+    pub(crate) waiting: u32,
 }
 
 messages! {
     /// Between the root and the leaves.
-    pub enum Scatter {
+    pub(crate) enum Scatter {
         Cancel(u64): Vote HollowTriangle,
         /// A query to the first leaf of a shard.
         Query(Ask): Append Circle,

@@ -25,7 +25,7 @@ const MAX_LISTED_SHARDS: usize = 4;
 
 measures! {
     /// The cluster-wide metrics.
-    pub struct Measured {
+    pub(crate) struct Measured {
         /// Queries sent to leaves.
         questions: total().in_chart("leaf-questions"),
         /// Hedged and tied copies among those queries.

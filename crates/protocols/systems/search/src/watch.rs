@@ -14,7 +14,7 @@ use netsplit_parts::names;
 
 /// Checks results against the expected hits.
 #[derive(Clone, Debug, Default)]
-pub struct Watch {
+pub(crate) struct Watch {
     /// The cached top hits across all shards, by query.
     best: Map<u64, Vec<Hit>>,
     /// The violations of the latest event, last one first.

@@ -21,7 +21,7 @@ use netsplit_parts::record::{Algorithm, Setup};
 use netsplit_parts::{build_on_demand, choices, parameters};
 
 /// Asynchronous primary-backup: acknowledges a write once it is on the primary's disk.
-pub static ASYNCHRONOUS: Algorithm = Algorithm {
+pub(crate) static ASYNCHRONOUS: Algorithm = Algorithm {
     id: "async_primary_backup",
     // Leaves out the last two parameters, `acks` and `broken`.
     params: Config::TABLE.split_at(Config::TABLE.len() - 2).0,
@@ -31,7 +31,7 @@ pub static ASYNCHRONOUS: Algorithm = Algorithm {
 };
 
 /// Synchronous primary-backup: acknowledges a write once it is also on the backups' disks.
-pub static SYNCHRONOUS: Algorithm = Algorithm {
+pub(crate) static SYNCHRONOUS: Algorithm = Algorithm {
     id: "sync_primary_backup",
     semantics: 2,
     message_prefix: "primary_backup",
@@ -52,7 +52,7 @@ pub static SYNCHRONOUS: Algorithm = Algorithm {
 
 parameters! {
     /// Settings of a server.
-    pub struct Config {
+    pub(crate) struct Config {
         heartbeat: Nanos = duration(500 * MILLISECOND, MILLISECOND, 60 * SECOND),
         failover: Nanos = duration(3 * SECOND, MILLISECOND, 3600 * SECOND),
         sync: Distribution = SYNC_TIME,
@@ -64,7 +64,7 @@ parameters! {
 
 choices! {
     /// How many backups must have a write on disk before it is acknowledged.
-    pub enum Acks {
+    pub(crate) enum Acks {
         All = "all",
         /// Enough backups to form a majority with the primary.
         Majority = "majority",

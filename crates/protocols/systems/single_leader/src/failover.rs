@@ -22,7 +22,7 @@ enum Round {
 
 /// A poll in which a server collects the other servers' log positions.
 #[derive(Clone, Debug)]
-pub struct Poll {
+pub(crate) struct Poll {
     /// When the poll began (elapsed ns).
     pub(crate) started_at: Nanos,
     pub(super) is_manual: bool,

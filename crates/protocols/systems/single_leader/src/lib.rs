@@ -39,9 +39,9 @@ use netsplit_sim::distribution::Distribution;
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
-pub use capabilities::{CAPABILITIES, VOCABULARY};
+use capabilities::{CAPABILITIES, VOCABULARY};
 pub use message::{Entry, LogStatus, ReplicationMessage};
-pub use rules::Rules;
+pub(crate) use rules::Rules;
 pub use server::{Server, Timer};
 
 use netsplit_parts::client::{ClientConfig, REQUESTS, Readers, Route};
@@ -49,14 +49,20 @@ use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
 use netsplit_parts::declare::{concat_kinds, count, duration, message_kind, switch};
 use netsplit_parts::fault_model::{Dependency, FaultModel, minority};
 use netsplit_parts::host::{Hosted, hosted_cluster};
-use netsplit_parts::record::{Algorithm, Invariant, Setup};
+use netsplit_parts::record::{Algorithm, Invariant, Setup, System};
 use netsplit_parts::{build_on_demand, choices, parameters};
 
-pub static RECORDS: &[&Algorithm] = &[&SINGLE_LEADER, &classic::ASYNCHRONOUS, &classic::SYNCHRONOUS];
+/// Everything that this crate registers.
+pub const SYSTEM: System = System {
+    records: &[&SINGLE_LEADER, &classic::ASYNCHRONOUS, &classic::SYNCHRONOUS],
+    fault_model: &FAULT_MODEL,
+    capabilities: &CAPABILITIES,
+    vocabulary: &VOCABULARY,
+};
 
 /// A failover starts only after the failure detection timeout (`ttl` in Patroni's "Dynamic Configuration
 /// Settings"), and a semi-synchronous leader waits for its followers until it falls back.
-pub static FAULT_MODEL: FaultModel = FaultModel {
+static FAULT_MODEL: FaultModel = FaultModel {
     dependencies: &[Dependency::liveness(&["server"])
         .tolerating(minority)
         .with_extra_recovery(fallback_time)],
@@ -98,7 +104,7 @@ const CANCEL: MessageKind = message_kind("Cancel", Role::Client, Shape::HollowTr
 
 parameters! {
     /// Settings of a server.
-    pub struct Config {
+    pub(crate) struct Config {
         replication: Replication = Replication::OPTION,
         confirmations: u32 = count(1, 1, 14),
         confirm: Confirm = Confirm::OPTION,
@@ -126,7 +132,7 @@ parameters! {
 
 choices! {
     /// Whether the leader waits for followers before it acknowledges a write.
-    pub enum Replication {
+    pub(crate) enum Replication {
         /// The leader does not wait.
         Asynchronous = "asynchronous",
         /// The leader waits, but falls back to asynchronous replication after a timeout.
@@ -138,7 +144,7 @@ choices! {
 
 choices! {
     /// The point at which a follower confirms a write.
-    pub enum Confirm {
+    pub(crate) enum Confirm {
         /// After syncing it to disk.
         Durable = "durable",
         /// After receiving it.
@@ -150,7 +156,7 @@ choices! {
 
 choices! {
     /// How often a follower reports its position.
-    pub enum AckPolicy {
+    pub(crate) enum AckPolicy {
         /// Once per write, at the step that the leader waits for.
         Awaited = "awaited",
         /// After receiving a write and again after syncing it, as in PostgreSQL.
@@ -162,7 +168,7 @@ choices! {
 
 choices! {
     /// Which followers' confirmations count.
-    pub enum Standbys {
+    pub(crate) enum Standbys {
         /// The fastest followers.
         Any = "any",
         /// The first followers in priority order that are connected and have caught up.
@@ -172,7 +178,7 @@ choices! {
 
 choices! {
     /// When a write becomes visible to other clients on the leader.
-    pub enum Commit {
+    pub(crate) enum Commit {
         /// When it is acknowledged.
         AfterCopies = "after_copies",
         /// When it is on the leader's disk.
@@ -182,7 +188,7 @@ choices! {
 
 choices! {
     /// The trigger for a failover.
-    pub enum Failover {
+    pub(crate) enum Failover {
         /// A follower, after the leader times out.
         Timeout = "timeout",
         /// An operator.
@@ -192,7 +198,7 @@ choices! {
 
 choices! {
     /// Which follower becomes the next leader.
-    pub enum Successor {
+    pub(crate) enum Successor {
         /// The follower with the most advanced log.
         MostAdvanced = "most_advanced",
         /// The next follower in line, however far behind it is.
@@ -202,7 +208,7 @@ choices! {
 
 choices! {
     /// Which nodes reject a leader with an outdated epoch.
-    pub enum Fencing {
+    pub(crate) enum Fencing {
         Followers = "followers",
         /// The followers, and clients that have written to a newer leader.
         Clients = "clients",
@@ -213,7 +219,7 @@ choices! {
 
 choices! {
     /// Which servers answer reads.
-    pub enum Reads {
+    pub(crate) enum Reads {
         Leader = "leader",
         /// Followers, from possibly stale data.
         Followers = "followers",
@@ -224,7 +230,7 @@ choices! {
 
 choices! {
     /// A server's reaction to a full disk.
-    pub enum FullDisk {
+    pub(crate) enum FullDisk {
         /// The write fails with an error.
         Reject = "reject",
         /// The process exits, as PostgreSQL does when it cannot write its WAL.
@@ -235,7 +241,7 @@ choices! {
 }
 
 choices! {
-    pub enum PlantedBug {
+    pub(crate) enum PlantedBug {
         Nothing = "none",
         /// The leader counts a write as replicated as soon as it is sent.
         Early = "early",

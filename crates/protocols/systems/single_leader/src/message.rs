@@ -13,9 +13,9 @@ use netsplit_parts::messages;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Entry {
     /// Epoch of the leader that ordered it.
-    pub epoch: u64,
+    pub(crate) epoch: u64,
     /// The client that sent the write.
-    pub client: NodeId,
+    pub(crate) client: NodeId,
     pub operation: Operation,
 }
 
@@ -28,25 +28,25 @@ impl Entry {
 /// The position in the leader's log at which a message's entries start.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct AppendPosition {
-    pub epoch: u64,
+    pub(crate) epoch: u64,
     /// The number of preceding entries.
-    pub after: u64,
+    pub(crate) after: u64,
     /// The epoch of the preceding entry.
-    pub after_epoch: u64,
+    pub(crate) after_epoch: u64,
     /// The total number of entries that the leader can replicate.
-    pub total: u64,
+    pub(crate) total: u64,
 }
 
 /// A server's epoch and log position.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LogStatus {
     /// The newest epoch that the server knows.
-    pub epoch: u64,
+    pub(crate) epoch: u64,
     /// The epoch of its last entry.
-    pub last: u64,
-    pub length: u64,
+    pub(crate) last: u64,
+    pub(crate) length: u64,
     /// Whether it believes that it is the leader.
-    pub leads: bool,
+    pub(crate) leads: bool,
 }
 
 messages! {

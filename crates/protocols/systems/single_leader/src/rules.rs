@@ -19,7 +19,7 @@ pub(super) enum RequiredAcks {
 
 /// A server's resolved settings.
 #[derive(Clone, Debug)]
-pub struct Rules {
+pub(crate) struct Rules {
     pub(super) required_acks: RequiredAcks,
     /// Whether to wait for the first followers in priority order instead of the fastest.
     pub(super) uses_priority: bool,

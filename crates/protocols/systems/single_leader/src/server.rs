@@ -87,7 +87,7 @@ pub struct Server {
     /// All writes, in the leader's order.
     pub log: Chunked<Entry>,
     /// The number of entries that are applied, and so visible to reads.
-    pub applied: u64,
+    pub(crate) applied: u64,
     pub(super) values: Map<u64, u64>,
     /// Entries that were acknowledged to clients by this server.
     pub(super) acknowledged: Map<u64, Entry>,
@@ -176,7 +176,7 @@ impl Server {
     }
 
     /// How many followers have to confirm a write before it is acknowledged.
-    pub fn required_confirmations(&self) -> usize {
+    pub(crate) fn required_confirmations(&self) -> usize {
         self.rules.required_confirmations(self.peers.len())
     }
 

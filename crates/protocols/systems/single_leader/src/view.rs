@@ -26,7 +26,7 @@ const MAX_VISIBLE_LOST: u64 = 4;
 
 measures! {
     /// The cluster's metrics.
-    pub struct Measured {
+    pub(crate) struct Measured {
         /// Running servers that believe they are the leader.
         primaries: gauge(),
         /// Replication lag: the longest log minus the smallest applied position.

@@ -13,20 +13,20 @@ use netsplit_sim::{NodeId, draw};
 
 use crate::{Config, MAX_NODES, OPENING_BALANCE, PlantedBug, SNAPSHOT_ACTION, scene, view, watch};
 
-pub const DEFAULT_AMOUNT: u32 = 10;
+pub(crate) const DEFAULT_AMOUNT: u32 = 10;
 /// The workload's transfers are spread over this time, and its snapshot starts in the middle.
 const TRANSFER_SPREAD: Nanos = 300 * MILLISECOND;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Transfer {
-    pub amount: u32,
+    pub(crate) amount: u32,
     /// The sender's latest snapshot, which only the watch and the scene read.
-    pub sent_after: DisplayOnly<u32>,
+    pub(crate) sent_after: DisplayOnly<u32>,
 }
 
 messages! {
     #[derive(Copy)]
-    pub enum Message {
+    pub(crate) enum Message {
         /// Money that has left the sender's account.
         Transfer(Transfer): Data Circle "Money",
         /// Follows everything that was sent before the sender recorded the snapshot with this number.
@@ -35,13 +35,13 @@ messages! {
 }
 
 #[derive(Clone, Copy)]
-pub enum Command {
+pub(crate) enum Command {
     Transfer { to: NodeId, amount: u32 },
     Snapshot,
 }
 
 #[derive(Clone, Copy)]
-pub enum Event {
+pub(crate) enum Event {
     Pay {
         to: NodeId,
         amount: u32,
@@ -74,7 +74,7 @@ pub enum Event {
 
 /// One node's part of a snapshot. The arrays have an entry for each incoming channel.
 #[derive(Clone, Hash)]
-pub struct Recording {
+pub(crate) struct Recording {
     pub balance: u32,
     pub channels: [u32; MAX_NODES],
     awaits_marker: [bool; MAX_NODES],
@@ -85,17 +85,17 @@ impl Recording {
         !self.awaits_marker[peer as usize]
     }
 
-    pub fn open_channels(&self) -> u32 {
+    pub(crate) fn open_channels(&self) -> u32 {
         self.awaits_marker.iter().filter(|awaits| **awaits).count() as u32
     }
 
-    pub fn total(&self) -> u32 {
+    pub(crate) fn total(&self) -> u32 {
         self.balance + self.channels.iter().sum::<u32>()
     }
 }
 
 #[derive(Clone, Hash)]
-pub struct Account {
+pub(crate) struct Account {
     me: NodeId,
     node_count: u32,
     is_fifo: bool,
@@ -106,7 +106,7 @@ pub struct Account {
 }
 
 impl Account {
-    pub fn new(config: &Config, me: NodeId, node_count: u32) -> Self {
+    pub(crate) fn new(config: &Config, me: NodeId, node_count: u32) -> Self {
         Self {
             me,
             node_count,
@@ -119,16 +119,16 @@ impl Account {
     }
 
     /// Returns the number of the latest snapshot for which this node has recorded its balance, or 0.
-    pub fn latest_snapshot(&self) -> u32 {
+    pub(crate) fn latest_snapshot(&self) -> u32 {
         self.recordings.len() as u32
     }
 
-    pub fn recording(&self, snapshot: u32) -> Option<&Recording> {
+    pub(crate) fn recording(&self, snapshot: u32) -> Option<&Recording> {
         self.recordings.get(snapshot.checked_sub(1)? as usize)
     }
 
     /// Returns the node that comes this many places after this one.
-    pub fn neighbor(&self, distance: u32) -> NodeId {
+    pub(crate) fn neighbor(&self, distance: u32) -> NodeId {
         NodeId((self.me.0 + distance) % self.node_count)
     }
 

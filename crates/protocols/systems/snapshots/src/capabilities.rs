@@ -24,7 +24,7 @@ pub(crate) const ACTIONS: &[ActionKind] = &[
     ActionKind::on_server(SNAPSHOT_ACTION),
 ];
 
-pub static CAPABILITIES: Capabilities = Capabilities {
+pub(crate) static CAPABILITIES: Capabilities = Capabilities {
     narrator: Some(narrator_on_demand!(NARRATOR)),
     key_settings: "fifo nodes rate jitter",
     accepts_clients: false,
@@ -38,6 +38,6 @@ pub static CAPABILITIES: Capabilities = Capabilities {
 };
 
 /// The message ids of its nodes' states, facts and values.
-pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
+pub(crate) static VOCABULARY: Vocabulary = Vocabulary::EMPTY
     .with_states("role-snapshots-account role-snapshots-recording")
     .with_facts("snapshots-balance snapshots-latest snapshots-recorded-balance snapshots-recorded-channels snapshots-open-channels");

@@ -15,14 +15,14 @@ mod watch;
 use netsplit_parts::declare::{concat_kinds, duration, real, switch};
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::process::{self, LINK_KINDS, invariant, promise_if};
-use netsplit_parts::record::{Algorithm, Setup};
+use netsplit_parts::record::{Algorithm, Setup, System};
 use netsplit_parts::{build_on_demand, choices, parameters};
 use netsplit_sim::Simulation;
 use netsplit_sim::declare::{Promise, Settings};
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
 use account::{Account, Message};
-pub use capabilities::{CAPABILITIES, VOCABULARY};
+use capabilities::{CAPABILITIES, VOCABULARY};
 
 const MAX_NODES: usize = 5;
 /// Each account's money at the start, in dollars.
@@ -35,12 +35,18 @@ const SNAPSHOT_ACTION: &str = "snapshot";
 const SNAPSHOT_TOTAL: &str = "snapshot_total";
 const CONSISTENT_CUT: &str = "consistent_cut";
 
-pub static RECORDS: &[&Algorithm] = &[&CHANDY_LAMPORT];
+/// Everything that this crate registers.
+pub const SYSTEM: System = System {
+    records: &[&CHANDY_LAMPORT],
+    fault_model: &FAULT_MODEL,
+    capabilities: &CAPABILITIES,
+    vocabulary: &VOCABULARY,
+};
 
 /// Every node takes part in every snapshot.
-pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT;
+static FAULT_MODEL: FaultModel = FaultModel::DEFAULT;
 
-pub static CHANDY_LAMPORT: Algorithm = Algorithm {
+static CHANDY_LAMPORT: Algorithm = Algorithm {
     id: "snapshots",
     semantics: 2,
     nodes: (2, MAX_NODES as u32, 3),

@@ -9,7 +9,7 @@ use crate::account::{Account, Event, Recording};
 
 measures! {
     /// Sums over all accounts.
-    pub struct Metrics {
+    pub(crate) struct Metrics {
         recorded_total: gauge().in_chart("money"),
         balances: gauge().in_chart("money"),
         snapshots_completed: total(),
@@ -18,7 +18,7 @@ measures! {
 }
 
 impl Metrics {
-    pub fn of(hosts: &[Host<Account>]) -> Self {
+    pub(crate) fn of(hosts: &[Host<Account>]) -> Self {
         let totals = (1..=latest_snapshot(hosts)).filter_map(|snapshot| completed_total(hosts, snapshot));
         Self {
             recorded_total: totals.clone().next_back().map_or(f64::NAN, f64::from),
@@ -32,17 +32,17 @@ impl Metrics {
     }
 }
 
-pub fn latest_snapshot(hosts: &[Host<Account>]) -> u32 {
+pub(crate) fn latest_snapshot(hosts: &[Host<Account>]) -> u32 {
     hosts.iter().map(|host| host.process().latest_snapshot()).fold(0, u32::max)
 }
 
 /// Returns the money in a snapshot, if all of its markers have arrived.
-pub fn completed_total(hosts: &[Host<Account>], snapshot: u32) -> Option<u32> {
+pub(crate) fn completed_total(hosts: &[Host<Account>], snapshot: u32) -> Option<u32> {
     let recordings = hosts.iter().map(|host| host.process().recording(snapshot));
     recordings.map(|recording| recording.filter(|it| it.open_channels() == 0).map(Recording::total)).sum()
 }
 
-pub fn node(account: &Account, detail: Detail) -> NodeView {
+pub(crate) fn node(account: &Account, detail: Detail) -> NodeView {
     let recording = account.recording(account.latest_snapshot());
     let is_recording = recording.is_some_and(|recording| recording.open_channels() > 0);
     let mut view = NodeView::new(
@@ -65,7 +65,7 @@ pub fn node(account: &Account, detail: Detail) -> NodeView {
     view
 }
 
-pub fn describe(event: Event) -> Text {
+pub(crate) fn describe(event: Event) -> Text {
     match event {
         Event::Pay { to, amount } => Text::new("snapshots-pays").with("node", to).with("amount", amount),
         Event::Refuse { amount, balance } => {

@@ -10,7 +10,7 @@ use crate::account::{Account, Event};
 use crate::{CONSISTENT_CUT, MAX_NODES, OPENING_BALANCE, SNAPSHOT_TOTAL};
 
 #[derive(Clone, Default)]
-pub struct Watch {
+pub(crate) struct Watch {
     event_counts: [usize; MAX_NODES],
     /// For each incomplete snapshot, the totals of the nodes that have finished it.
     parts: Map<u32, Vec<u32>>,

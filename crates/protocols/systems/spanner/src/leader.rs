@@ -25,7 +25,7 @@ use netsplit_parts::paxos::{Command, Role, ballot};
 /// A transaction's progress at a leader. From `Gathering` on, it holds all its locks in this group and cannot
 /// be wounded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Stage {
+pub(crate) enum Stage {
     /// Reading; the client has not asked to commit yet.
     Reading,
     Locking,
@@ -46,7 +46,7 @@ pub enum Stage {
 /// A transaction in progress at this leader.
 #[derive(Clone, Debug, Hash)]
 pub struct ActiveTxn {
-    pub stage: Stage,
+    pub(crate) stage: Stage,
     /// Identifies its read locks (0 for none). It gets a new ticket if it loses them and reads again.
     pub(super) ticket: u64,
     /// The keys of a read that has not been answered yet.
@@ -94,11 +94,11 @@ impl ActiveTxn {
 #[derive(Clone, Debug, Default)]
 pub struct LeaderState {
     /// The highest timestamp that it has assigned or promised not to assign (ns).
-    pub last_timestamp: Nanos,
-    pub locks: Locks,
+    pub(crate) last_timestamp: Nanos,
+    pub(crate) locks: Locks,
     pub active: Map<Txn, ActiveTxn>,
     /// The timestamps of commits that are not visible yet (ns). Used only for display.
-    pub commit_timestamps: Map<Txn, Nanos>,
+    pub(crate) commit_timestamps: Map<Txn, Nanos>,
     tickets_issued: u64,
     /// When it last advanced its followers' safe time (ns of elapsed time).
     safe_time_advanced_at: Nanos,

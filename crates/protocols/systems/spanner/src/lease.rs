@@ -14,14 +14,14 @@ const MAX_PROPOSAL_TIMES: usize = 64;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Vote {
     /// The node that received the vote.
-    pub to: NodeId,
+    pub(crate) to: NodeId,
     /// When the vote expires (ns).
-    pub end: Nanos,
+    pub(crate) end: Nanos,
 }
 
 /// A replica's lease state: the vote that it gave and the votes that it received.
 #[derive(Clone, Debug, Default)]
-pub struct Lease {
+pub(crate) struct Lease {
     pub vote: Option<Vote>,
     /// When each vote for this replica expires, including its own (ns).
     vote_expiry: Map<NodeId, Nanos>,
@@ -35,43 +35,43 @@ pub struct Lease {
 
 impl Lease {
     /// Whether this replica may vote for `node`.
-    pub fn is_free_for(&self, node: NodeId, now: Interval) -> bool {
+    pub(crate) fn is_free_for(&self, node: NodeId, now: Interval) -> bool {
         self.vote.is_none_or(|vote| vote.to == node || now.after(vote.end))
     }
 
     /// When the lease expires: the time until which a majority of `nodes` has voted for it (ns).
-    pub fn end(&self, nodes: u32) -> Nanos {
+    pub(crate) fn end(&self, nodes: u32) -> Nanos {
         let mut ends: Vec<Nanos> = self.vote_expiry.values().copied().collect();
         small::sort(&mut ends);
         ends.len().checked_sub(nodes as usize / 2 + 1).map_or(0, |index| ends[index])
     }
 
     /// Whether it has a lease that has definitely not expired.
-    pub fn holds(&self, now: Interval, nodes: u32) -> bool {
+    pub(crate) fn holds(&self, now: Interval, nodes: u32) -> bool {
         self.start.is_some() && now.before(self.end(nodes))
     }
 
     /// Whether it is a candidate that has not won a lease yet.
-    pub fn is_candidate(&self) -> bool {
+    pub(crate) fn is_candidate(&self) -> bool {
         self.requested_at.is_some() && self.start.is_none()
     }
 
     /// The nodes whose vote is missing or expires before `since`.
-    pub fn missing(&self, nodes: u32, since: Nanos) -> impl Iterator<Item = NodeId> {
+    pub(crate) fn missing(&self, nodes: u32, since: Nanos) -> impl Iterator<Item = NodeId> {
         (0..nodes)
             .map(NodeId)
             .filter(move |node| self.vote_expiry.get(node).is_none_or(|until| *until < since))
     }
 
     /// Starts or renews a lease request by voting for itself.
-    pub fn ask(&mut self, me: NodeId, now: Interval, lease_duration: Nanos) {
+    pub(crate) fn ask(&mut self, me: NodeId, now: Interval, lease_duration: Nanos) {
         self.requested_at.get_or_insert(now.earliest);
         self.vote = Some(Vote { to: me, end: now.latest + lease_duration });
         self.count(me, now.earliest, lease_duration);
     }
 
     /// Counts a vote. It runs from `requested_at`, the time at which the request was sent.
-    pub fn count(&mut self, from: NodeId, requested_at: Nanos, lease_duration: Nanos) {
+    pub(crate) fn count(&mut self, from: NodeId, requested_at: Nanos, lease_duration: Nanos) {
         if self.requested_at.is_some_and(|since| requested_at >= since) {
             let until = self.vote_expiry.get_or_insert_with(from, || 0);
             *until = (*until).max(requested_at + lease_duration);
@@ -79,7 +79,7 @@ impl Lease {
     }
 
     /// Records the proposal time of all slots up to `slot`. Returns whether any of them is new.
-    pub fn record_proposals(&mut self, slot: u64, now: Interval) -> bool {
+    pub(crate) fn record_proposals(&mut self, slot: u64, now: Interval) -> bool {
         let last = self.proposal_times.keys().next_back().copied().unwrap_or(0);
         for slot in last.max(slot.saturating_sub(MAX_PROPOSAL_TIMES as u64)) + 1..=slot {
             self.proposal_times.insert(slot, now.earliest);
@@ -91,14 +91,14 @@ impl Lease {
     }
 
     /// Counts an accepted proposal as an implicit extension of the sender's vote.
-    pub fn accepted(&mut self, from: NodeId, slot: u64, lease_duration: Nanos) {
+    pub(crate) fn accepted(&mut self, from: NodeId, slot: u64, lease_duration: Nanos) {
         if let Some(proposed_at) = self.proposal_times.get(&slot).copied() {
             self.count(from, proposed_at, lease_duration);
         }
     }
 
     /// Ends the lease or the candidacy, but keeps the replica's own vote.
-    pub fn give_up(&mut self) {
+    pub(crate) fn give_up(&mut self) {
         *self = Self { vote: self.vote, ..Self::default() };
     }
 }

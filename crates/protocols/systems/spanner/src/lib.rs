@@ -32,7 +32,7 @@ use netsplit_sim::distribution::Distribution;
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
-pub use capabilities::{CAPABILITIES, VOCABULARY};
+use capabilities::{CAPABILITIES, VOCABULARY};
 pub use library::Library;
 pub use message::{Rpc, Spanner, Txn};
 pub use replica::Replica;
@@ -47,17 +47,22 @@ use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::host::{Hosted, library_cluster};
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{
-    Algorithm, Hues, Invariant, Leader, REPLICATION, SHARDING, Setup, TRANSACTIONS, Uses,
+    Algorithm, Hues, Invariant, Leader, REPLICATION, SHARDING, Setup, System, TRANSACTIONS, Uses,
 };
 use netsplit_parts::truetime::TrueTime;
 use netsplit_parts::{build_on_demand, choices, parameters};
 
-/// The algorithms that this crate exports.
-pub static RECORDS: &[&Algorithm] = &[&SPANNER];
+/// Everything that this crate registers.
+pub const SYSTEM: System = System {
+    records: &[&SPANNER],
+    fault_model: &FAULT_MODEL,
+    capabilities: &CAPABILITIES,
+    vocabulary: &VOCABULARY,
+};
 
 /// Each group survives the crash of one of its three replicas. A wrong clock stays wrong until its next poll of the
 /// time masters, and the locks of a crashed client stay until they time out.
-pub static FAULT_MODEL: FaultModel = FaultModel {
+static FAULT_MODEL: FaultModel = FaultModel {
     dependencies: &[
         Dependency::liveness(&["server"]).tolerating(|_, _| 1),
         Dependency::liveness(&["client"]).tolerating(|_, nodes| nodes),

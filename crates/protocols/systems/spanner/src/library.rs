@@ -24,7 +24,7 @@ use netsplit_parts::host::Envelope;
 use netsplit_parts::truetime::{Daemon, Interval, TrueTime};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Stage {
+pub(crate) enum Stage {
     /// Read-only, at this timestamp (ns). With `None`, the leader of its only group chooses the timestamp.
     Snapshot(Option<Nanos>),
     /// Acquiring read locks.
@@ -36,7 +36,7 @@ pub enum Stage {
 }
 
 #[derive(Clone, Debug)]
-pub struct PendingTxn {
+pub(crate) struct PendingTxn {
     request: Request,
     /// The replica for reads that do not need the leader.
     local_replica: NodeId,
@@ -69,7 +69,7 @@ pub struct Library {
     /// The last known leader of each group.
     leaders: Vec<NodeId>,
     /// Transactions in progress, by operation number.
-    pub pending: Map<u64, PendingTxn>,
+    pub(crate) pending: Map<u64, PendingTxn>,
     /// Each client's server for reads that do not need the leader.
     local_replicas: Arc<[NodeId]>,
     pub(super) recent: DisplayOnly<ClientEvents>,

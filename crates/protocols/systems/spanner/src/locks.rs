@@ -9,7 +9,7 @@ use super::message::Txn;
 
 /// A lock that is held or requested.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Lock {
+pub(crate) struct Lock {
     pub key: u64,
     /// The transaction that holds or requests the lock.
     pub txn: Txn,
@@ -28,7 +28,7 @@ impl Lock {
 
 /// A conflict in which an older transaction needs a younger one's lock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Conflict {
+pub(crate) struct Conflict {
     /// The younger transaction, which holds the lock.
     pub holder: Txn,
     /// The older transaction, which requests it.
@@ -38,7 +38,7 @@ pub struct Conflict {
 }
 
 #[derive(Clone, Debug, Default)]
-pub struct Locks {
+pub(crate) struct Locks {
     /// The held and the waiting locks, in the order in which they were requested.
     pub all: Vec<Lock>,
     queue: WaitQueue,
@@ -55,7 +55,7 @@ struct WaitQueue {
 
 impl Locks {
     /// Requests a lock, unless the transaction already holds or has requested one that is at least as strong.
-    pub fn request(&mut self, txn: Txn, key: u64, exclusive: bool) {
+    fn request(&mut self, txn: Txn, key: u64, exclusive: bool) {
         let covers = |lock: &Lock| lock.key == key && lock.txn == txn && lock.exclusive >= exclusive;
         if !self.all.iter().any(covers) {
             let lock = Lock { key, txn, exclusive, held: false };
@@ -76,7 +76,7 @@ impl Locks {
     }
 
     /// Whether a transaction holds every lock that it has requested.
-    pub fn has_all(&self, txn: Txn) -> bool {
+    pub(crate) fn has_all(&self, txn: Txn) -> bool {
         !self.queue.requests.contains_key(&txn)
     }
 
@@ -86,12 +86,12 @@ impl Locks {
     }
 
     /// Whether a transaction holds at least a read lock on this key.
-    pub fn has(&self, txn: Txn, key: u64) -> bool {
+    pub(crate) fn has(&self, txn: Txn, key: u64) -> bool {
         self.all.iter().any(|lock| lock.txn == txn && lock.key == key && lock.held)
     }
 
     /// Releases a transaction's locks and cancels its requests.
-    pub fn free(&mut self, txn: Txn) {
+    pub(crate) fn free(&mut self, txn: Txn) {
         let Self { all: locks, queue } = self;
         queue.requests.remove(&txn);
         queue.changed_keys.extend(locks.extract_if(.., |lock| lock.txn == txn).map(|lock| (lock.key, ())));
@@ -102,7 +102,7 @@ impl Locks {
     ///
     /// Only keys whose locks have changed are examined, so `cannot_be_wounded` must stay true for a
     /// transaction until it is freed.
-    pub fn grant_waiting(
+    pub(crate) fn grant_waiting(
         &mut self,
         cannot_be_wounded: impl Fn(Txn) -> bool,
     ) -> (Vec<Conflict>, Vec<Conflict>) {

@@ -10,55 +10,55 @@ use netsplit_parts::messages;
 use netsplit_parts::paxos::Paxos;
 
 /// The maximum number of groups.
-pub const GROUPS: usize = 8;
+pub(crate) const GROUPS: usize = 8;
 
 /// One attempt at a transaction. Older transactions sort first, and a retry keeps its age.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Txn {
     /// When it began, by its client's clock (ns).
-    pub birth: Nanos,
+    pub(crate) birth: Nanos,
     /// Its client: 1 for c1.
-    pub client: u32,
+    pub(crate) client: u32,
     /// The client's operation.
-    pub number: u64,
+    pub(crate) number: u64,
     /// 0 for the first attempt.
-    pub attempt: u32,
+    pub(crate) attempt: u32,
 }
 
 impl Txn {
     /// The display name, such as "c2:17" for client 2's 17th transaction.
-    pub fn name(self) -> String {
+    pub(crate) fn name(self) -> String {
         format!("c{}:{}", self.client, (self.number & 0xff_ffff) + 1)
     }
 
     /// The node of its client, in a cluster with `servers` servers.
-    pub fn node(self, servers: u32) -> NodeId {
+    pub(crate) fn node(self, servers: u32) -> NodeId {
         NodeId(servers + self.client - 1)
     }
 }
 
 /// A group's name: A, B …
-pub fn group_name(group: u32) -> String {
+pub(crate) fn group_name(group: u32) -> String {
     char::from(b'A' + (group % 26) as u8).to_string()
 }
 
 /// The group that owns a key.
-pub fn group_of(key: u64, groups: u32) -> u32 {
+pub(crate) fn group_of(key: u64, groups: u32) -> u32 {
     (key % u64::from(groups.max(1))) as u32
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct CommitRequest {
-    pub coordinator: u32,
+    pub(crate) coordinator: u32,
     /// All participant groups, including the coordinator.
-    pub parts: Arc<[u32]>,
+    pub(crate) parts: Arc<[u32]>,
     /// The ticket that came with the values it read, which identifies its read locks. 0 if it read nothing
     /// here.
-    pub ticket: u64,
+    pub(crate) ticket: u64,
     /// The keys in this group that the transaction has read and locked.
-    pub reads: Vec<u64>,
+    pub(crate) reads: Vec<u64>,
     /// The appends to this group's lists, as (key, element).
-    pub writes: Vec<(u64, u64)>,
+    pub(crate) writes: Vec<(u64, u64)>,
 }
 
 messages! {
@@ -107,7 +107,7 @@ messages! {
 
 impl Rpc {
     /// The group that the message is for or about.
-    pub fn group(&self) -> u32 {
+    pub(crate) fn group(&self) -> u32 {
         match self {
             Self::Read(_, group, _)
             | Self::Snapshot(_, group, ..)

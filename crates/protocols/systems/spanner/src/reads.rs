@@ -15,7 +15,7 @@ use netsplit_parts::paxos::Paxos;
 
 /// The node that waits for safe time to advance.
 #[derive(Clone, Debug)]
-pub enum Reader {
+pub(crate) enum Reader {
     /// A client that wants to read these keys.
     Client(Txn, NodeId, Arc<[u64]>),
     /// Another replica, which needs the leader's promise that later writes will have higher timestamps.
@@ -24,7 +24,7 @@ pub enum Reader {
 
 /// A read that waits for safe time.
 #[derive(Clone, Debug)]
-pub struct PendingRead {
+pub(crate) struct PendingRead {
     /// The read timestamp (ns).
     pub at: Nanos,
     pub reader: Reader,

@@ -14,27 +14,27 @@ use super::server::EventContext;
 use super::store::{Record, RecordKind};
 
 /// A prepared transaction that holds its locks for this long counts as blocked.
-pub const BLOCKED_AFTER: Nanos = 500 * MILLISECOND;
+pub(crate) const BLOCKED_AFTER: Nanos = 500 * MILLISECOND;
 /// How long a blocked transaction is remembered after it has ended.
 const BLOCKED_KEPT_FOR: Nanos = 10 * SECOND;
 const MAX_VOTES: usize = 4;
 const MAX_PERIODS: usize = 24;
 
 #[derive(Clone, Copy, Debug)]
-pub struct Reading {
+pub(crate) struct Reading {
     pub at: Nanos,
     pub interval: Interval,
 }
 
 impl Reading {
-    pub fn of(event: &EventContext<'_, '_>) -> Self {
+    pub(crate) fn of(event: &EventContext<'_, '_>) -> Self {
         Self { at: event.ctx.elapsed(), interval: event.now }
     }
 }
 
 /// The steps of one commit at its coordinator.
 #[derive(Clone, Debug)]
-pub struct Commit {
+pub(crate) struct Commit {
     pub txn: Txn,
     pub timestamp: Nanos,
     /// The log slot of the commit record.
@@ -50,7 +50,7 @@ pub struct Commit {
 
 /// The time for which a participant held a transaction's locks.
 #[derive(Clone, Debug)]
-pub struct Prepare {
+pub(crate) struct Prepare {
     pub txn: Txn,
     /// The first key that it locked.
     pub key: u64,
@@ -60,7 +60,7 @@ pub struct Prepare {
 
 /// An unbroken series of lease votes for one leader.
 #[derive(Clone, Copy, Debug)]
-pub struct Term {
+pub(crate) struct Term {
     pub leader: NodeId,
     pub from: Nanos,
     /// When the voter last heard from the leader.
@@ -69,7 +69,7 @@ pub struct Term {
 }
 
 #[derive(Clone, Debug, Default)]
-pub struct ReplicaEvents {
+pub(crate) struct ReplicaEvents {
     pub commit: Option<Commit>,
     pub prepare: Option<Prepare>,
     pub terms: Vec<Term>,
@@ -78,7 +78,7 @@ pub struct ReplicaEvents {
 impl ReplicaEvents {
     /// Follows every commit that the user asked for. Of the workload's commits it follows only one per second,
     /// so that the board stays readable.
-    pub fn start_commit(&mut self, record: &Record, slot: u64, arrived: Reading, started: Reading) {
+    pub(crate) fn start_commit(&mut self, record: &Record, slot: u64, arrived: Reading, started: Reading) {
         let is_recent = |commit: &Commit| commit.started.at / SECOND == started.at / SECOND;
         if is_manual(record.txn.number) || !self.commit.as_ref().is_some_and(is_recent) {
             let (txn, timestamp, write) = (record.txn, record.at, record.request.writes.first().copied());
@@ -96,7 +96,7 @@ impl ReplicaEvents {
     }
 
     /// Follows a new prepare, unless the previous one is still `is_active` or was recently blocked.
-    pub fn start_prepare(
+    pub(crate) fn start_prepare(
         &mut self,
         txn: Txn,
         request: &CommitRequest,
@@ -114,14 +114,14 @@ impl ReplicaEvents {
     }
 
     /// Notes that a majority has a record.
-    pub fn replicated(&mut self, record: &Record, now: Reading) {
+    pub(crate) fn replicated(&mut self, record: &Record, now: Reading) {
         if let Some(commit) = self.commit.as_mut().filter(|commit| commit.txn == record.txn) {
             commit.replicated.get_or_insert(now);
         }
     }
 
     /// Notes that a record has been applied.
-    pub fn applied(&mut self, record: &Record, now: Reading) {
+    pub(crate) fn applied(&mut self, record: &Record, now: Reading) {
         let is_commit = record.kind == RecordKind::Commit;
         if let Some(commit) = self.commit.as_mut().filter(|commit| is_commit && commit.txn == record.txn) {
             commit.replied.get_or_insert(now);
@@ -134,7 +134,7 @@ impl ReplicaEvents {
     }
 
     /// Notes a lease vote that lasts for `lease`, or with `None`, that the last vote was released.
-    pub fn voted(&mut self, leader: Option<NodeId>, now: Nanos, lease: Nanos) {
+    pub(crate) fn voted(&mut self, leader: Option<NodeId>, now: Nanos, lease: Nanos) {
         match (self.terms.last_mut(), leader) {
             (Some(term), Some(leader)) if term.leader == leader && now <= term.until => {
                 (term.heard, term.until) = (now, now + lease);
@@ -149,7 +149,7 @@ impl ReplicaEvents {
     }
 
     /// Notes a message from a leader.
-    pub fn heard(&mut self, leader: NodeId, now: Nanos) {
+    pub(crate) fn heard(&mut self, leader: NodeId, now: Nanos) {
         if let Some(term) = self.terms.last_mut().filter(|term| term.leader == leader) {
             term.heard = now;
         }
@@ -158,7 +158,7 @@ impl ReplicaEvents {
 
 /// A transaction that has succeeded.
 #[derive(Clone, Debug)]
-pub struct Finished {
+pub(crate) struct Finished {
     pub number: u64,
     pub steps: Arc<[u64]>,
     pub from: Nanos,
@@ -168,7 +168,7 @@ pub struct Finished {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum RequestOutcome {
+pub(crate) enum RequestOutcome {
     Answered,
     /// It was answered, but only after more than a second.
     Delayed,
@@ -176,28 +176,28 @@ pub enum RequestOutcome {
 }
 
 impl RequestOutcome {
-    pub fn answered_after(latency: Nanos) -> Self {
+    pub(crate) fn answered_after(latency: Nanos) -> Self {
         if latency > SECOND { Self::Delayed } else { Self::Answered }
     }
 }
 
 /// A time in which a client's requests all ended in the same way.
 #[derive(Clone, Copy, Debug)]
-pub struct Period {
+pub(crate) struct Period {
     pub from: Nanos,
     pub until: Nanos,
     pub outcome: RequestOutcome,
 }
 
 #[derive(Clone, Debug, Default)]
-pub struct ClientEvents {
+pub(crate) struct ClientEvents {
     pub finished: Option<Finished>,
     pub periods: Vec<Period>,
 }
 
 impl ClientEvents {
     /// Notes the end of a request. It extends the last period if that had the same outcome and has just ended.
-    pub fn ended(&mut self, request: Period) {
+    pub(crate) fn ended(&mut self, request: Period) {
         match self.periods.last_mut() {
             Some(last) if last.outcome == request.outcome && request.from <= last.until + SECOND => {
                 last.until = request.until;

@@ -28,7 +28,7 @@ const MAX_BACKOFF_DOUBLINGS: u32 = 5;
 
 /// A log entry that is chosen but not yet applied.
 #[derive(Clone, Debug)]
-pub struct ChosenEntry {
+pub(crate) struct ChosenEntry {
     /// The record, or `None` for a no-op.
     pub record: Option<Record>,
     /// Whether it was chosen while this replica led, in which case this replica does the commit wait.
@@ -37,23 +37,23 @@ pub struct ChosenEntry {
 
 #[derive(Clone, Debug)]
 pub struct Replica {
-    pub group: u32,
+    pub(crate) group: u32,
     pub(super) me: NodeId,
     pub(super) nodes: u32,
     /// The Paxos log.
-    pub core: Core,
-    pub lease: Lease,
+    pub(crate) core: Core,
+    pub(crate) lease: Lease,
     /// The state machine.
     pub store: Store,
     /// The leader state, while this replica leads.
     pub leader_state: Option<LeaderState>,
     /// Entries that are chosen but not yet applied, in log order.
-    pub decided: VecDeque<ChosenEntry>,
+    pub(crate) decided: VecDeque<ChosenEntry>,
     pub(super) stale_filter: StaleFilter,
     /// Reads that wait for safe time.
-    pub reads: Vec<PendingRead>,
+    pub(crate) reads: Vec<PendingRead>,
     /// The highest timestamp at which it has served a read (ns).
-    pub read_at: Nanos,
+    pub(crate) read_at: Nanos,
     durable: Durable<(NodeId, Rpc), Write>,
     /// It does not vote until this time has definitely passed, because it may have led before a restart (ns).
     no_votes_until: Nanos,
@@ -441,7 +441,7 @@ impl Replica {
     }
 
     /// The commit record that is in commit wait, if any.
-    pub fn commit_wait(&self) -> Option<&Record> {
+    pub(crate) fn commit_wait(&self) -> Option<&Record> {
         let next = self.decided.front().filter(|next| next.was_leader)?;
         next.record.as_ref().filter(|record| record.kind == RecordKind::Commit)
     }

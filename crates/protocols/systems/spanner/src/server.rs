@@ -25,7 +25,7 @@ use netsplit_parts::truetime::{Daemon, Interval, TrueTime};
 use netsplit_parts::{measures, roles};
 
 /// A node's simulation context.
-pub type Context<'a> = Ctx<'a, Member>;
+pub(crate) type Context<'a> = Ctx<'a, Member>;
 
 roles! {
     /// A server, or the library in a client's process.
@@ -64,8 +64,8 @@ pub enum Write {
 /// A server's durable state.
 #[derive(Clone, Debug, Default)]
 pub struct Disk {
-    pub logs: Map<u32, paxos::Disk>,
-    pub votes: Map<u32, Vote>,
+    pub(crate) logs: Map<u32, paxos::Disk>,
+    pub(crate) votes: Map<u32, Vote>,
 }
 
 impl Storage for Disk {
@@ -83,7 +83,7 @@ impl Storage for Disk {
 }
 
 /// The context in which a replica handles one event.
-pub struct EventContext<'a, 'b> {
+pub(crate) struct EventContext<'a, 'b> {
     /// The current TrueTime interval.
     pub now: Interval,
     pub time: TrueTime,
@@ -94,13 +94,13 @@ pub struct EventContext<'a, 'b> {
 }
 
 impl EventContext<'_, '_> {
-    pub fn send(&mut self, to: NodeId, rpc: Rpc) {
+    pub(crate) fn send(&mut self, to: NodeId, rpc: Rpc) {
         self.ctx.send(to, Envelope::Server(Spanner::Talk(rpc)));
     }
 
     /// Sends a message to a group's leader. If none is known, the message is dropped and a timeout recovers
     /// from that.
-    pub fn send_to_leader(&mut self, group: u32, rpc: Rpc) {
+    pub(crate) fn send_to_leader(&mut self, group: u32, rpc: Rpc) {
         if let Some(leader) = self.leaders.get(group as usize).copied().flatten() {
             self.send(leader, rpc);
         }
@@ -249,7 +249,7 @@ impl Role<Member> for Server {
 
 measures! {
     /// Metrics over all running servers.
-    pub struct Measured {
+    pub(crate) struct Measured {
         /// Groups that have a leader.
         leaders: gauge(),
         /// Transactions in commit wait.

@@ -18,7 +18,7 @@ use netsplit_parts::paxos::{Ballot, Command, Value};
 const MAX_CACHED_OUTCOMES: usize = 256;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum RecordKind {
+pub(crate) enum RecordKind {
     /// A participant prepares.
     Prepare,
     Commit,
@@ -30,7 +30,7 @@ pub enum RecordKind {
 impl RecordKind {
     const ALL: [Self; 4] = [Self::Prepare, Self::Commit, Self::Outcome, Self::Abort];
 
-    pub fn letter(self) -> &'static str {
+    pub(crate) fn letter(self) -> &'static str {
         ["P", "C", "O", "A"][self as usize]
     }
 }
@@ -38,7 +38,7 @@ impl RecordKind {
 /// A log record. Its timestamp, type and operation number are stored in the Paxos value, and the rest in a
 /// list that the value refers to.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Record {
+pub(crate) struct Record {
     pub txn: Txn,
     pub kind: RecordKind,
     /// The prepare or commit timestamp (ns).
@@ -49,7 +49,7 @@ pub struct Record {
 
 /// The fields of a record that are stored in the Paxos value itself.
 #[derive(Clone, Copy, Debug)]
-pub struct RecordHeader {
+pub(crate) struct RecordHeader {
     pub kind: RecordKind,
     pub client: NodeId,
     /// The client's operation number.
@@ -58,14 +58,14 @@ pub struct RecordHeader {
 }
 
 /// A value's record header, or `None` for a no-op.
-pub fn header(value: &Value) -> Option<RecordHeader> {
+pub(crate) fn header(value: &Value) -> Option<RecordHeader> {
     let Command::Client(client, operation) = value.command else { return None };
     let kind = *RecordKind::ALL.get((operation.key & 3) as usize)?;
     Some(RecordHeader { kind, client, number: operation.number, attempt: (operation.key >> 2) as u32 })
 }
 
 /// A value's timestamp (ns).
-pub fn timestamp_of(value: &Value) -> Nanos {
+pub(crate) fn timestamp_of(value: &Value) -> Nanos {
     if let Command::Client(_, operation) = value.command { operation.expected } else { 0 }
 }
 
@@ -75,14 +75,14 @@ pub fn timestamp_of(value: &Value) -> Nanos {
 /// the leaders in between have used for reads and commits, so it counts as a no-op. That loses nothing: the later
 /// leader found the earlier slot undecided, so no replica can have applied the value, and no client was told of it.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct StaleFilter {
+pub(crate) struct StaleFilter {
     /// The highest ballot in which a value so far was first proposed.
     pub latest_ballot: Ballot,
 }
 
 impl StaleFilter {
     /// Whether the log's next value counts. Call this for every value, in order.
-    pub fn admits(&mut self, value: &Value) -> bool {
+    pub(crate) fn admits(&mut self, value: &Value) -> bool {
         self.latest_ballot = self.latest_ballot.max(value.origin);
         value.origin == self.latest_ballot
     }
@@ -90,7 +90,7 @@ impl StaleFilter {
 
 impl Record {
     /// Encodes the record as a Paxos command.
-    pub fn command(&self, ctx: &mut Context<'_>) -> Command {
+    pub(crate) fn command(&self, ctx: &mut Context<'_>) -> Command {
         let request = &self.request;
         let head = [self.txn.birth, u64::from(self.txn.client), u64::from(request.coordinator)];
         let participants = request.parts.iter().map(|participant| u64::from(*participant));
@@ -114,7 +114,7 @@ impl Record {
     }
 
     /// Decodes a Paxos value. Returns `None` for a no-op.
-    pub fn decode(value: &Value, ctx: &Context<'_>) -> Option<Self> {
+    pub(crate) fn decode(value: &Value, ctx: &Context<'_>) -> Option<Self> {
         let Command::Client(_, operation) = value.command else { return None };
         let RecordHeader { kind, number, attempt, .. } = header(value)?;
         let encoded = ctx.list(operation.value);
@@ -136,33 +136,33 @@ impl Record {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct PreparedTxn {
     /// The prepare timestamp, a lower bound for the commit timestamp (ns).
-    pub at: Nanos,
+    pub(crate) at: Nanos,
     /// The writes to apply on commit, and the keys that stay locked until then.
-    pub request: Arc<CommitRequest>,
+    pub(crate) request: Arc<CommitRequest>,
 }
 
 /// The state of a replica.
 #[derive(Clone, Debug, Default)]
 pub struct Store {
     /// Each key's list, as (commit timestamp in ns, element).
-    pub lists: Map<u64, Chunked<(Nanos, u64)>>,
+    pub(crate) lists: Map<u64, Chunked<(Nanos, u64)>>,
     /// Prepared transactions whose outcome is not in the log.
     pub prepared: Map<Txn, PreparedTxn>,
     /// Recent outcomes: the commit timestamp, or `None` for an abort.
     outcomes: Map<Txn, Option<Nanos>>,
     /// The last applied slot.
-    pub slot: u64,
+    pub(crate) slot: u64,
     /// Paxos safe time: the highest applied timestamp, or a higher one that a leader has promised (ns).
-    pub paxos_safe_time: Nanos,
+    pub(crate) paxos_safe_time: Nanos,
     /// The timestamp of the last transaction that committed (ns).
-    pub committed: Nanos,
+    pub(crate) committed: Nanos,
     /// Pending safe time promises, as (slot, timestamp). Each takes effect once its slot is applied.
     promises: Vec<(u64, Nanos)>,
 }
 
 impl Store {
     /// Applies the next record, or a no-op.
-    pub fn apply(&mut self, record: Option<&Record>) {
+    pub(crate) fn apply(&mut self, record: Option<&Record>) {
         self.slot += 1;
         if let Some(Record { txn, kind, at, request }) = record {
             if matches!(kind, RecordKind::Prepare | RecordKind::Commit) {
@@ -189,7 +189,7 @@ impl Store {
     }
 
     /// Records a leader's promise that all records after `slot` will have timestamps above `until`.
-    pub fn promise(&mut self, slot: u64, until: Nanos) {
+    pub(crate) fn promise(&mut self, slot: u64, until: Nanos) {
         if until > self.paxos_safe_time {
             self.promises.push((slot, until));
         }
@@ -208,7 +208,7 @@ impl Store {
     }
 
     /// The safe time: the highest timestamp at which the result of a read can no longer change (4.1.3).
-    pub fn safe_time(&self) -> Nanos {
+    pub(crate) fn safe_time(&self) -> Nanos {
         let earliest_prepare = self.prepared.values().map(|prepared| prepared.at).min();
         earliest_prepare.map_or(self.paxos_safe_time, |earliest_prepare| {
             self.paxos_safe_time.min(earliest_prepare.saturating_sub(1))
@@ -216,13 +216,13 @@ impl Store {
     }
 
     /// A key's list at a timestamp.
-    pub fn read(&self, key: u64, at: Nanos) -> Vec<u64> {
+    pub(crate) fn read(&self, key: u64, at: Nanos) -> Vec<u64> {
         let list = self.lists.get(&key).into_iter().flat_map(Chunked::iter);
         list.filter(|(committed_at, _)| *committed_at <= at).map(|(_, element)| *element).collect()
     }
 
     /// A transaction's outcome, if it has one. Searches the log if the outcome is no longer cached.
-    pub fn outcome(&self, txn: Txn, log: &Chunked<Value>) -> Option<Option<Nanos>> {
+    pub(crate) fn outcome(&self, txn: Txn, log: &Chunked<Value>) -> Option<Option<Nanos>> {
         let cached = self.outcomes.get(&txn).copied();
         if cached.is_some()
             || self.outcomes.len() < MAX_CACHED_OUTCOMES
@@ -246,7 +246,7 @@ impl Store {
         Some(is_committed.then(|| timestamp_of(value)))
     }
 
-    pub fn digest(&self) -> u64 {
+    pub(crate) fn digest(&self) -> u64 {
         let last = |list: &Chunked<(Nanos, u64)>| list.iter().next_back().map_or(0, |(_, element)| *element);
         Digest::new()
             .all([self.slot, self.paxos_safe_time, self.committed])
@@ -256,7 +256,7 @@ impl Store {
     }
 
     /// The approximate size of a clone, in bytes.
-    pub fn heap_bytes(&self) -> usize {
+    pub(crate) fn heap_bytes(&self) -> usize {
         let lists: usize = self.lists.values().map(|list| 64 + list.heap_bytes()).sum();
         lists + 48 * self.outcomes.len() + 128 * self.prepared.len()
     }

@@ -33,7 +33,7 @@ pub(crate) enum AttemptState {
 }
 
 impl AttemptState {
-    pub fn has_output(self) -> bool {
+    pub(crate) fn has_output(self) -> bool {
         matches!(self, Self::Succeeded(_))
     }
 }
@@ -122,12 +122,12 @@ pub(crate) struct History {
 }
 
 impl History {
-    pub fn has_open_job(&self) -> bool {
+    pub(crate) fn has_open_job(&self) -> bool {
         self.totals.jobs_started > 0 && self.end.is_none()
     }
 
     /// Adds an event. Earlier ones may be missing if the disk was full.
-    pub fn apply(&mut self, at: Nanos, event: Event) {
+    pub(crate) fn apply(&mut self, at: Nanos, event: Event) {
         self.last_event_at = at;
         if !matches!(event, Event::ExecutorLost(_) | Event::ExecutorAdded(_)) {
             self.last_job_event_at = at;
@@ -197,7 +197,7 @@ impl History {
         }
     }
 
-    pub fn heap_bytes(&self) -> usize {
+    pub(crate) fn heap_bytes(&self) -> usize {
         self.attempts.len() * size_of::<(TaskId, Period<(Attempt, AttemptState)>)>()
             + self.redone.len() * size_of::<(StageId, u32)>()
             + size_of_val(&*self.stages)

@@ -43,7 +43,7 @@ pub(crate) struct Input {
 }
 
 impl Input {
-    pub fn records(self, partition: u32) -> impl Iterator<Item = Record> {
+    pub(crate) fn records(self, partition: u32) -> impl Iterator<Item = Record> {
         let stream = draw::join(draw::join(draw::mix(self.seed), RECORD.0), u64::from(partition));
         (0..u64::from(RECORDS_PER_PARTITION)).map(move |index| {
             let [heat, key, amount] = [0, 1, 2].map(|field| draw::keyed(stream, 3 * index + field));
@@ -54,7 +54,7 @@ impl Input {
     }
 
     /// Looks up a customer in the table of customers.
-    pub fn region_of(self, customer: u16) -> u16 {
+    pub(crate) fn region_of(self, customer: u16) -> u16 {
         let stream = draw::join(draw::mix(self.seed), REGION.0);
         draw::below(draw::keyed(stream, u64::from(customer)), REGIONS) as u16
     }

@@ -37,7 +37,7 @@ use std::sync::Arc;
 
 use netsplit_parts::build_on_demand;
 use netsplit_parts::fault_model::{Dependency, FaultModel};
-use netsplit_parts::record::{Algorithm, DATA_PROCESSING, Hues, Setup, Start, Uses};
+use netsplit_parts::record::{Algorithm, DATA_PROCESSING, Hues, Setup, Start, System, Uses};
 use netsplit_sim::core::NodeMeta;
 use netsplit_sim::declare::{ActionKind, NodeRole, Value};
 use netsplit_sim::time::SECOND;
@@ -50,17 +50,22 @@ use params::Config;
 use plan::Plan;
 use store::Store;
 
-pub use capabilities::{CAPABILITIES, VOCABULARY};
+use capabilities::{CAPABILITIES, VOCABULARY};
 
-/// The algorithms that this crate registers.
-pub static RECORDS: &[&Algorithm] = &[&SPARK];
+/// Everything that this crate registers.
+pub const SYSTEM: System = System {
+    records: &[&SPARK],
+    fault_model: &FAULT_MODEL,
+    capabilities: &CAPABILITIES,
+    vocabulary: &VOCABULARY,
+};
 
 /// The store holds the input and the output. Whatever a host's disk loses is recomputed from its lineage.
-pub static FAULT_MODEL: FaultModel =
+static FAULT_MODEL: FaultModel =
     FaultModel { dependencies: &[Dependency::disks(&["store"])], ..FaultModel::DEFAULT };
 
 /// The id of the action that kills a host's executor, and leaves its disk and its shuffle service alone.
-pub const KILL_EXECUTOR: &str = "kill_executor";
+const KILL_EXECUTOR: &str = "kill_executor";
 const SUBMIT_JOB: &str = "submit_job";
 
 const MAX_HOSTS: u32 = 100;

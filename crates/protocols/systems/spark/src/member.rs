@@ -31,7 +31,7 @@ pub(crate) struct Environment {
 impl Environment {
     /// Sends a request or a reply. Its connection closes after the network timeout, so that it cannot fail later and
     /// end another request. Only an executor's connection to the driver stays open.
-    pub fn send(&self, peer: NodeId, message: Message, ctx: &mut Context<'_>) {
+    pub(crate) fn send(&self, peer: NodeId, message: Message, ctx: &mut Context<'_>) {
         let is_executor_link =
             [peer, ctx.me()].contains(&self.driver()) && ![peer, ctx.me()].contains(&self.store());
         if is_executor_link {
@@ -41,11 +41,11 @@ impl Environment {
         }
     }
 
-    pub fn store(&self) -> NodeId {
+    pub(crate) fn store(&self) -> NodeId {
         NodeId(self.hosts)
     }
 
-    pub fn driver(&self) -> NodeId {
+    pub(crate) fn driver(&self) -> NodeId {
         NodeId(self.hosts + 1)
     }
 }
@@ -113,7 +113,7 @@ pub(crate) struct Members<'a> {
 }
 
 impl<'a> Members<'a> {
-    pub fn of(nodes: &'a [Member]) -> Self {
+    pub(crate) fn of(nodes: &'a [Member]) -> Self {
         let [hosts @ .., Member::Store(store), Member::Driver(driver)] = nodes else {
             unreachable!("`build` puts the store and the driver last")
         };
@@ -121,7 +121,7 @@ impl<'a> Members<'a> {
     }
 
     /// Returns a task that is running on this host.
-    pub fn task(self, host: NodeId, task: TaskId) -> Option<&'a Task> {
+    pub(crate) fn task(self, host: NodeId, task: TaskId) -> Option<&'a Task> {
         match &self.hosts[host.index()] {
             Member::Host(host) => host.tasks.get(&task),
             _ => None,
@@ -129,7 +129,7 @@ impl<'a> Members<'a> {
     }
 
     /// Iterates over the hosts and their node numbers.
-    pub fn hosts(self) -> impl Iterator<Item = (u32, &'a Host)> {
+    pub(crate) fn hosts(self) -> impl Iterator<Item = (u32, &'a Host)> {
         (0..).zip(self.hosts).filter_map(|(node, member)| match member {
             Member::Host(host) => Some((node, host)),
             _ => None,

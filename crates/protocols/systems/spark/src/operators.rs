@@ -15,7 +15,7 @@ pub(crate) struct Row {
 
 impl Row {
     /// Spark's `HashPartitioner` takes the key's hash modulo the number of partitions.
-    pub fn partition(self, partitions: u32) -> u32 {
+    pub(crate) fn partition(self, partitions: u32) -> u32 {
         (u32::from(self.key) + u32::from(self.salt)) % partitions
     }
 }

@@ -32,7 +32,7 @@ pub(crate) enum Operator {
 }
 
 impl Operator {
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             Self::Map => "Map",
             Self::Reduce => "Reduce",
@@ -77,7 +77,7 @@ pub(crate) struct Plan {
 }
 
 impl Plan {
-    pub fn new(config: &Config, seed: u64) -> Self {
+    pub(crate) fn new(config: &Config, seed: u64) -> Self {
         let Config { map_tasks, reduce_tasks, .. } = *config;
         let stage = |operator, tasks, parents| StagePlan { operator, tasks, parents };
         let aggregate_tasks = reduce_tasks.div_ceil(REDUCE_TASKS_PER_AGGREGATE_TASK);
@@ -109,7 +109,7 @@ impl Plan {
         }
     }
 
-    pub fn expected(&self) -> &Expected {
+    pub(crate) fn expected(&self) -> &Expected {
         self.expected.get_or_init(|| {
             let mut expected = Expected { values: vec![0; KEYS as usize], hot_records: 0 };
             for record in (0..self.input.partitions).flat_map(|partition| self.input.records(partition)) {
@@ -124,31 +124,31 @@ impl Plan {
         })
     }
 
-    pub fn stage(&self, stage: StageId) -> &StagePlan {
+    pub(crate) fn stage(&self, stage: StageId) -> &StagePlan {
         &self.stages[usize::from(stage)]
     }
 
-    pub fn result_stage(&self) -> StageId {
+    pub(crate) fn result_stage(&self) -> StageId {
         self.stages.len() as StageId - 1
     }
 
     /// Returns the stage that fetches this one's output, or `None` for the result stage.
-    pub fn child(&self, stage: StageId) -> Option<StageId> {
+    pub(crate) fn child(&self, stage: StageId) -> Option<StageId> {
         self.stages.iter().position(|child| child.parents.contains(&stage)).map(|child| child as StageId)
     }
 
     /// Names a task by its stage's initial and its partition, such as "m3".
-    pub fn task_name(&self, stage: StageId, partition: u32) -> String {
+    pub(crate) fn task_name(&self, stage: StageId, partition: u32) -> String {
         format!("{}{partition}", self.stage(stage).operator.name()[..1].to_ascii_lowercase())
     }
 
     /// Returns the partition of the result that holds a key.
-    pub fn result_partition(&self, key: u16) -> u32 {
+    pub(crate) fn result_partition(&self, key: u16) -> u32 {
         Row { key, salt: 0, value: 0 }.partition(self.stage(self.result_stage()).tasks)
     }
 
     /// Names a key of the result: a word, or the code of a region.
-    pub fn key_name(&self, key: u16) -> String {
+    pub(crate) fn key_name(&self, key: u16) -> String {
         match self.program {
             Program::WordCount => input::word(key).to_owned(),
             Program::Join => format!("R{key:02}"),

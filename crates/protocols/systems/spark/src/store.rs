@@ -44,7 +44,7 @@ pub(crate) struct OutputFiles {
 }
 
 impl OutputFiles {
-    pub fn apply(&mut self, change: Change) {
+    pub(crate) fn apply(&mut self, change: Change) {
         match change {
             Change::Write(job, task, rows) => {
                 self.switch_to(job);
@@ -74,19 +74,19 @@ impl OutputFiles {
         job >= self.job && job > self.published_job
     }
 
-    pub fn rows(&self) -> impl Iterator<Item = &Row> {
+    pub(crate) fn rows(&self) -> impl Iterator<Item = &Row> {
         self.published.values().flat_map(|rows| rows.iter())
     }
 
     /// Adds up the published rows by key.
-    pub fn values(&self) -> Vec<u64> {
+    pub(crate) fn values(&self) -> Vec<u64> {
         let mut values = vec![0; KEYS as usize];
         self.rows().for_each(|row| values[usize::from(row.key)] += u64::from(row.value));
         values
     }
 
     /// Returns a hash of the published rows that does not depend on their order.
-    pub fn checksum(&self) -> u32 {
+    pub(crate) fn checksum(&self) -> u32 {
         self.rows().fold(0, |sum: u32, row| sum.wrapping_add(draw::mix(digest::hashed(row)) as u32))
     }
 }
@@ -100,7 +100,7 @@ pub(crate) struct Store {
 }
 
 impl Store {
-    pub fn new(env: Arc<Environment>) -> Self {
+    pub(crate) fn new(env: Arc<Environment>) -> Self {
         Self { env, files: OutputFiles::default(), unsynced: VecDeque::new() }
     }
 

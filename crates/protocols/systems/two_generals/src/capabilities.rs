@@ -6,7 +6,7 @@ use netsplit_sim::time::SECOND;
 
 use crate::narration::NARRATOR;
 
-pub static CAPABILITIES: Capabilities = Capabilities {
+pub(crate) static CAPABILITIES: Capabilities = Capabilities {
     narrator: Some(narrator_on_demand!(NARRATOR)),
     key_settings: "acknowledgments messengers capture",
     accepts_clients: false,
@@ -19,6 +19,6 @@ pub static CAPABILITIES: Capabilities = Capabilities {
 };
 
 /// The message ids of its nodes' states, facts and values.
-pub static VOCABULARY: Vocabulary = Vocabulary::EMPTY
+pub(crate) static VOCABULARY: Vocabulary = Vocabulary::EMPTY
     .with_states("role-two-generals-waiting role-two-generals-attacking role-two-generals-staying")
     .with_facts("two-generals-round two-generals-sent two-generals-received");

@@ -18,13 +18,13 @@ const MESSENGER_GAP: Nanos = 4 * MILLISECOND;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Messenger {
-    pub round: u64,
-    pub step: u32,
-    pub sent_at: DisplayOnly<Nanos>,
+    pub(crate) round: u64,
+    pub(crate) step: u32,
+    pub(crate) sent_at: DisplayOnly<Nanos>,
 }
 
 messages! {
-    pub enum Message {
+    pub(crate) enum Message {
         /// Proposes to attack at this round's deadline.
         Plan(Messenger): VoteRequest Diamond,
         /// Confirms that the previous step has arrived.
@@ -39,7 +39,7 @@ impl From<Messenger> for Message {
 }
 
 #[derive(Clone, Copy)]
-pub enum Timer {
+pub(crate) enum Timer {
     BeginRound,
     /// Sends one messenger with this step.
     Dispatch(u32),
@@ -47,14 +47,14 @@ pub enum Timer {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
-pub enum Phase {
+pub(crate) enum Phase {
     Waiting,
     Attacking,
     Staying,
 }
 
 #[derive(Clone)]
-pub struct General {
+pub(crate) struct General {
     pub config: Config,
     pub me: NodeId,
     /// The current round, counted from 1.
@@ -69,7 +69,7 @@ pub struct General {
 }
 
 impl General {
-    pub fn new(config: Config, me: NodeId) -> Self {
+    pub(crate) fn new(config: Config, me: NodeId) -> Self {
         Self {
             config,
             me,
@@ -82,12 +82,12 @@ impl General {
         }
     }
 
-    pub fn peer(&self) -> NodeId {
+    pub(crate) fn peer(&self) -> NodeId {
         NodeId(1 - self.me.0)
     }
 
     /// Returns the step that he still needs in order to attack.
-    pub fn awaited_step(&self) -> Option<u32> {
+    pub(crate) fn awaited_step(&self) -> Option<u32> {
         // n1 sends the even steps and n2 the odd ones, so a general's first step is his index.
         let next = self.received.map_or(self.peer().0, |step| step + 2);
         (next <= self.config.acknowledgments).then_some(next)

@@ -9,7 +9,7 @@ use netsplit_sim::time::Nanos;
 use crate::general::{General, Messenger, Phase};
 
 #[derive(Clone, Copy)]
-pub enum Entry {
+pub(crate) enum Entry {
     Sent(Messenger),
     Arrived(Messenger),
     /// The first arrival of this step.
@@ -21,7 +21,7 @@ pub enum Entry {
 }
 
 #[derive(Clone, Default)]
-pub struct Journal {
+pub(crate) struct Journal {
     /// The latest round that he has taken part in, and the true time at which it began.
     pub round: u64,
     pub round_start: Nanos,
@@ -32,27 +32,27 @@ pub struct Journal {
 }
 
 impl Journal {
-    pub fn begin_round(&mut self, DisplayOnly(now): DisplayOnly<Nanos>, round: u64) {
+    pub(crate) fn begin_round(&mut self, DisplayOnly(now): DisplayOnly<Nanos>, round: u64) {
         self.entries.retain(|(at, _)| *at >= self.round_start);
         (self.round, self.round_start) = (round, now);
     }
 
-    pub fn push(&mut self, DisplayOnly(now): DisplayOnly<Nanos>, entry: Entry) {
+    pub(crate) fn push(&mut self, DisplayOnly(now): DisplayOnly<Nanos>, entry: Entry) {
         self.entries.push((now, entry));
     }
 
-    pub fn decide(&mut self, now: DisplayOnly<Nanos>, round: u64, attacks: bool) {
+    pub(crate) fn decide(&mut self, now: DisplayOnly<Nanos>, round: u64, attacks: bool) {
         self.push(now, Entry::Decided { round, attacks });
         self.decisions.get_or_insert_with(round, || attacks);
     }
 
-    pub fn heap_bytes(&self) -> usize {
+    pub(crate) fn heap_bytes(&self) -> usize {
         self.entries.len() * size_of::<(Nanos, Entry)>() + self.decisions.len() * size_of::<(u64, bool)>()
     }
 }
 
 /// Returns whether a general attacked in a round, or `None` if he still might.
-pub fn has_attacked(general: &General, is_up: bool, round: u64) -> Option<bool> {
+pub(crate) fn has_attacked(general: &General, is_up: bool, round: u64) -> Option<bool> {
     let has_missed =
         !is_up || general.round > round || general.round == round && general.phase != Phase::Waiting;
     general.journal.0.decisions.get(&round).copied().or(has_missed.then_some(false))
@@ -60,7 +60,7 @@ pub fn has_attacked(general: &General, is_up: bool, round: u64) -> Option<bool> 
 
 measures! {
     /// The number of rounds with each outcome.
-    pub struct Metrics {
+    pub(crate) struct Metrics {
         joint_attacks: total().in_chart("rounds"),
         lone_attacks: total().in_chart("rounds"),
         no_attacks: total().in_chart("rounds"),
@@ -68,7 +68,7 @@ measures! {
 }
 
 impl Metrics {
-    pub fn of(generals: &[General], up: &[bool]) -> Self {
+    pub(crate) fn of(generals: &[General], up: &[bool]) -> Self {
         let [first, second] = [0, 1].map(|node| &generals[node].journal.0.decisions);
         let mut by_attackers = [0.0; 3];
         for round in first.keys().chain(second.keys().filter(|round| !first.contains_key(round))) {

@@ -16,23 +16,29 @@ mod watch;
 use netsplit_parts::declare::{count, duration, real};
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::process::{self, invariant, promise};
-use netsplit_parts::record::{Algorithm, Hues, Setup, Start, Uses};
+use netsplit_parts::record::{Algorithm, Hues, Setup, Start, System, Uses};
 use netsplit_parts::{build_on_demand, choices, parameters};
 use netsplit_sim::declare::{Promise, Value};
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{Cluster, NodeId, Simulation};
 
-pub use capabilities::{CAPABILITIES, VOCABULARY};
+use capabilities::{CAPABILITIES, VOCABULARY};
 use general::{General, Message};
 
 // Each property is both a promise and the invariant that decides it.
 const COORDINATED_ATTACK: &str = "coordinated_attack";
 const SOUND_KNOWLEDGE: &str = "sound_knowledge";
 
-pub static RECORDS: &[&Algorithm] = &[&TWO_GENERALS];
+/// Everything that this crate registers.
+pub const SYSTEM: System = System {
+    records: &[&TWO_GENERALS],
+    fault_model: &FAULT_MODEL,
+    capabilities: &CAPABILITIES,
+    vocabulary: &VOCABULARY,
+};
 
 /// Both generals take part in every round.
-pub static FAULT_MODEL: FaultModel = FaultModel::DEFAULT;
+static FAULT_MODEL: FaultModel = FaultModel::DEFAULT;
 
 pub static TWO_GENERALS: Algorithm = Algorithm {
     id: "two_generals",

@@ -11,7 +11,7 @@ use netsplit_sim::text;
 use crate::general::{General, Message, Messenger};
 use crate::journal::{Entry, Metrics, has_attacked};
 
-pub fn build(generals: &[General], context: &SceneContext<'_>) -> Scene {
+pub(crate) fn build(generals: &[General], context: &SceneContext<'_>) -> Scene {
     // The board follows n1, unless he is sitting out a round that n2 has begun since.
     let [first, second] = [0, 1].map(|node| &generals[node].journal.0);
     let is_absent = !context.is_running(0) || generals[0].round != first.round;

@@ -18,7 +18,7 @@ struct Round {
 }
 
 #[derive(Clone, Default)]
-pub struct Watch {
+pub(crate) struct Watch {
     rounds: Map<u64, Round>,
     /// The rounds in which one general has attacked, and the other one still might.
     open_attacks: Vec<(u64, NodeId)>,

@@ -8,7 +8,7 @@ use super::message::{Task, Txn};
 use netsplit_parts::operations::{Model, Object};
 
 /// Each account's initial balance.
-pub const INITIAL_BALANCE: u64 = match Object::ACCOUNTS.model {
+pub(crate) const INITIAL_BALANCE: u64 = match Object::ACCOUNTS.model {
     Model::Accounts(each) => each as u64,
     _ => 0,
 };
@@ -20,9 +20,9 @@ const MAX_OUTCOMES: usize = 64;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Prepared {
     /// The transaction's task, which determines its locks.
-    pub task: Task,
+    pub(crate) task: Task,
     /// The new balances if it commits, as (account, balance).
-    pub after: Vec<(u64, u64)>,
+    pub(crate) after: Vec<(u64, u64)>,
 }
 
 #[derive(Clone, Debug)]
@@ -41,13 +41,13 @@ pub enum Record {
 #[derive(Clone, Debug, Default)]
 pub struct Ledger {
     /// The balances of the accounts that have changed.
-    pub balances: Map<u64, u64>,
+    pub(crate) balances: Map<u64, u64>,
     /// Transactions that a participant voted yes on, and whose outcome it does not know.
     pub prepared: Map<Txn, Prepared>,
     /// Recent outcomes: true for a commit.
-    pub ended: Map<Txn, bool>,
+    pub(crate) ended: Map<Txn, bool>,
     /// The coordinator's commits that some participant has not acknowledged.
-    pub committed: Map<Txn, Task>,
+    pub(crate) committed: Map<Txn, Task>,
 }
 
 impl Storage for Ledger {
@@ -78,11 +78,11 @@ impl Ledger {
     }
 
     /// Whether this transaction's outcome may have been forgotten.
-    pub fn may_have_forgotten(&self, txn: Txn) -> bool {
+    pub(crate) fn may_have_forgotten(&self, txn: Txn) -> bool {
         self.ended.len() >= MAX_OUTCOMES && self.ended.keys().next().is_some_and(|first| txn < *first)
     }
 
-    pub fn digest(&self) -> u64 {
+    pub(crate) fn digest(&self) -> u64 {
         Digest::new()
             .all(self.balances.iter().flat_map(|(account, balance)| [*account, *balance]))
             .all(self.prepared.iter().map(|pair| digest::hashed(&pair)))
@@ -92,7 +92,7 @@ impl Ledger {
     }
 
     /// The approximate size of a clone, in bytes.
-    pub fn heap_bytes(&self) -> usize {
+    pub(crate) fn heap_bytes(&self) -> usize {
         16 * (self.balances.len() + self.ended.len()) + 96 * (self.prepared.len() + self.committed.len())
     }
 }

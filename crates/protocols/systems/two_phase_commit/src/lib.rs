@@ -26,7 +26,7 @@ use netsplit_sim::distribution::Distribution;
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
-pub use capabilities::{CAPABILITIES, VOCABULARY};
+use capabilities::{CAPABILITIES, VOCABULARY};
 pub use coordinator::Coordinator;
 pub use ledger::Ledger;
 pub use message::{Task, TwoPhase, Txn};
@@ -41,13 +41,19 @@ use netsplit_parts::declare::{concat_kinds, duration, switch};
 use netsplit_parts::fault_model::FaultModel;
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{Algorithm, Invariant, Leader, REPLICATION, Setup, Start, TRANSACTIONS};
+use netsplit_parts::record::{Algorithm, Invariant, Leader, REPLICATION, Setup, Start, System, TRANSACTIONS};
 use netsplit_parts::{build_on_demand, choices, parameters};
 
-pub static RECORDS: &[&Algorithm] = &[&TWO_PHASE_COMMIT];
+/// Everything that this crate registers.
+pub const SYSTEM: System = System {
+    records: &[&TWO_PHASE_COMMIT],
+    fault_model: &FAULT_MODEL,
+    capabilities: &CAPABILITIES,
+    vocabulary: &VOCABULARY,
+};
 
 /// A transaction needs the coordinator and all of its participants.
-pub static FAULT_MODEL: FaultModel =
+static FAULT_MODEL: FaultModel =
     FaultModel { timers: &["timeout", "patience"], reply_timeout: Some("timeout"), ..FaultModel::DEFAULT };
 
 pub static TWO_PHASE_COMMIT: Algorithm = Algorithm {

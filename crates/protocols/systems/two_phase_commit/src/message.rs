@@ -5,27 +5,27 @@ use netsplit_sim::node::NodeId;
 use netsplit_parts::messages;
 
 /// The coordinator. All other servers are participants.
-pub const COORDINATOR: NodeId = NodeId(0);
+pub(crate) const COORDINATOR: NodeId = NodeId(0);
 
 /// One attempt at a transaction. Older transactions sort first, and a retry keeps its age.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Txn {
     /// The coordinator's incarnation when the transaction started.
-    pub incarnation: u32,
+    pub(crate) incarnation: u32,
     /// Its number within that incarnation, from 1.
-    pub number: u32,
+    pub(crate) number: u32,
     /// 0 for the first attempt.
-    pub attempt: u32,
+    pub(crate) attempt: u32,
 }
 
 impl Txn {
     /// The part of the id that all attempts share.
-    pub fn age(self) -> (u32, u32) {
+    pub(crate) fn age(self) -> (u32, u32) {
         (self.incarnation, self.number)
     }
 
     /// The display name: "T17", or "T2.17" after the coordinator's first restart.
-    pub fn name(self) -> String {
+    pub(crate) fn name(self) -> String {
         match self.incarnation {
             0 => format!("T{}", self.number),
             incarnation => format!("T{}.{}", incarnation + 1, self.number),
@@ -43,13 +43,13 @@ pub enum Task {
 }
 
 /// The participant that owns an account.
-pub fn owner(account: u64, participants: u32) -> NodeId {
+pub(crate) fn owner(account: u64, participants: u32) -> NodeId {
     NodeId((account % u64::from(participants.max(1))) as u32 + 1)
 }
 
 impl Task {
     /// The participants that the task involves.
-    pub fn participants(self, participants: u32) -> Vec<NodeId> {
+    pub(crate) fn participants(self, participants: u32) -> Vec<NodeId> {
         match self {
             Self::Transfer { from, to, .. } => {
                 let (from, to) = (owner(from, participants), owner(to, participants));
@@ -61,7 +61,7 @@ impl Task {
 
     /// Whether two tasks need conflicting locks at a participant whose accounts satisfy `owns_account`. A read takes
     /// shared locks on all accounts, and a transfer takes exclusive locks on its two.
-    pub fn conflicts(self, other: Self, owns_account: impl Fn(u64) -> bool) -> bool {
+    pub(crate) fn conflicts(self, other: Self, owns_account: impl Fn(u64) -> bool) -> bool {
         match (self, other) {
             (Self::Balances, Self::Balances) => false,
             (Self::Transfer { from, to, .. }, Self::Transfer { from: source, to: target, .. }) => [from, to]

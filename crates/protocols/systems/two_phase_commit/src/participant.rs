@@ -37,11 +37,11 @@ pub struct Participant {
     /// Transactions that wait for locks.
     pub(super) waiting: Map<Txn, Task>,
     /// In-doubt transactions: it voted yes, and has had to ask for the outcome.
-    pub in_doubt: Set<Txn>,
+    pub(crate) in_doubt: Set<Txn>,
     durable: Durable<(NodeId, TwoPhase), Record>,
     /// The last commit that it could not carry out, because it had aborted the transaction (true) or has no
     /// record of it.
-    pub failed_commit: Option<(Txn, bool)>,
+    pub(crate) failed_commit: Option<(Txn, bool)>,
     pub(super) recent: DisplayOnly<Recent>,
 }
 

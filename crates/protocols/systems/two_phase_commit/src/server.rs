@@ -14,7 +14,7 @@ use netsplit_parts::declare::gauge;
 use netsplit_parts::host::{ClientTotals, Envelope, Overview};
 use netsplit_parts::{measures, roles};
 
-pub type Context<'a> = Ctx<'a, Server>;
+pub(crate) type Context<'a> = Ctx<'a, Server>;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
@@ -34,7 +34,7 @@ roles! {
 
 measures! {
     /// Metrics over all running participants.
-    pub struct Measured {
+    pub(crate) struct Measured {
         /// Prepared transactions, which hold locks.
         prepared: gauge(),
         /// Prepared transactions whose outcome a participant has had to ask for.

@@ -31,11 +31,11 @@ use netsplit_parts::host::Envelope;
 const RECONNECT_DELAY: Purpose = Purpose::named("zookeeper.reconnect");
 
 /// The key of the znode whose children contend: the name "lock", packed as 7-bit characters.
-pub const LOCK: u64 = 1 << 52 | 0x6c << 21 | 0x6f << 14 | 0x63 << 7 | 0x6b;
+pub(crate) const LOCK: u64 = 1 << 52 | 0x6c << 21 | 0x6f << 14 | 0x63 << 7 | 0x6b;
 
 /// Settings that all contenders share.
 #[derive(Clone, Debug)]
-pub struct Config {
+pub(crate) struct Config {
     pub servers: Vec<NodeId>,
     /// Session timeout, as negotiated (ns).
     pub timeout: Nanos,
@@ -72,9 +72,9 @@ pub struct Contender {
     attempt: u32,
     connected: bool,
     /// The session id, or 0 for none. The session may have expired without the client knowing.
-    pub session: u64,
+    pub(crate) session: u64,
     /// The highest zxid seen.
-    pub zxid: u64,
+    pub(crate) zxid: u64,
     last_request_number: u64,
     /// The number of the outstanding request.
     awaited_request: u64,
@@ -86,7 +86,7 @@ pub struct Contender {
     /// The lock state that is recorded in the operation history.
     lock: Lock,
     /// The watched znode, and the zxid at which the watch was set (0 until the server confirms it).
-    pub watches: Option<(Path, u64)>,
+    pub(crate) watches: Option<(Path, u64)>,
     last_heard: Nanos,
     /// The number of watch events received.
     pub events: u64,
@@ -95,14 +95,14 @@ pub struct Contender {
     /// How many times the client was told that its session had expired.
     pub expired: u64,
     /// Whether a server has ever replied with a lower zxid than the client had seen.
-    pub regressed: bool,
+    pub(crate) regressed: bool,
     hold_timer_id: u64,
     pub(super) recent: DisplayOnly<LockEvents>,
 }
 
 impl Contender {
     /// Creates a contender. `index` selects its first server.
-    pub fn new(index: usize, config: Arc<Config>) -> Self {
+    pub(crate) fn new(index: usize, config: Arc<Config>) -> Self {
         Self {
             server_index: index % config.servers.len(),
             config,

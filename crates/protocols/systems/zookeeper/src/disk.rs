@@ -22,9 +22,9 @@ const RESTART_DELAY: Nanos = 5 * SECOND;
 #[derive(Clone, Debug, Default)]
 pub struct Disk {
     /// The last epoch accepted (`acceptedEpoch`, or f.p in the paper).
-    pub accepted_epoch: u64,
+    pub(crate) accepted_epoch: u64,
     /// The epoch of the last leader that the server synchronized with (`currentEpoch`, or f.a in the paper).
-    pub current_epoch: u64,
+    pub(crate) current_epoch: u64,
     pub snapshot: Arc<Tree>,
     /// The transactions after the snapshot.
     pub log: Chunked<Txn>,

@@ -37,15 +37,14 @@ use netsplit_sim::declare::{ActionKind, NodeRole, Value};
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::SECOND;
 
-pub use capabilities::{CAPABILITIES, VOCABULARY};
-pub use contender::{Contender, LOCK, Step};
-pub use disk::Disk;
+use capabilities::{CAPABILITIES, VOCABULARY};
+pub use contender::{Contender, Step};
 pub use member::Member;
-pub use message::{Role, Txn, Vote, Zab, Zk, counter, epoch};
-pub use params::{Config, PlantedBug, Reads, Recipe};
-pub use server::{Server, Timer};
-pub use tree::{Change, Path, Tree, Znode};
-pub use watch::Watch;
+pub use message::{Role, counter};
+use message::{Txn, Zk, epoch};
+use params::{Config, Reads, Recipe};
+pub use server::Server;
+pub use tree::Change;
 
 use netsplit_parts::build_on_demand;
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
@@ -54,14 +53,19 @@ use netsplit_parts::fault_model::{Dependency, FaultModel, minority};
 use netsplit_parts::host::{Hosted, hosted_cluster};
 use netsplit_parts::node_roles::{CLIENT, SERVER};
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, REPLICATION, Setup, Start};
+use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, REPLICATION, Setup, Start, System};
 
-/// The algorithms that this crate registers.
-pub static RECORDS: &[&Algorithm] = &[&ZOOKEEPER];
+/// Everything that this crate registers.
+pub const SYSTEM: System = System {
+    records: &[&ZOOKEEPER],
+    fault_model: &FAULT_MODEL,
+    capabilities: &CAPABILITIES,
+    vocabulary: &VOCABULARY,
+};
 
 /// Lock contenders are applications, so no promise depends on them. A new leader waits up to `initLimit` ticks for
 /// its followers.
-pub static FAULT_MODEL: FaultModel = FaultModel {
+static FAULT_MODEL: FaultModel = FaultModel {
     dependencies: &[
         Dependency::disks(&["server"]),
         Dependency::liveness(&["server"]).tolerating(minority).with_extra_recovery(|settings| {

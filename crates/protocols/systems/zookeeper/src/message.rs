@@ -15,7 +15,7 @@ use netsplit_parts::messages;
 
 /// Returns a zxid's epoch, which is its upper 32 bits. The lower 32 bits number the epoch's transactions from
 /// 1, and 0 marks the start of the epoch.
-pub const fn epoch(zxid: u64) -> u64 {
+pub(crate) const fn epoch(zxid: u64) -> u64 {
     zxid >> 32
 }
 
@@ -34,14 +34,14 @@ pub struct Txn {
     /// The transaction id: an epoch and a counter.
     pub zxid: u64,
     /// The client that requested it, or the leader for a session expiry.
-    pub client: NodeId,
+    pub(crate) client: NodeId,
     /// The client's request number.
-    pub number: u64,
+    pub(crate) number: u64,
     pub change: Change,
 }
 
 impl Txn {
-    pub fn digest(&self) -> u64 {
+    pub(crate) fn digest(&self) -> u64 {
         digest::of(&[self.zxid, u64::from(self.client.0), self.number, self.change.digest()])
     }
 }
@@ -60,14 +60,14 @@ pub enum Role {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Vote {
     /// The server voted for.
-    pub leader: NodeId,
-    pub epoch: u64,
-    pub zxid: u64,
+    pub(crate) leader: NodeId,
+    pub(crate) epoch: u64,
+    pub(crate) zxid: u64,
 }
 
 impl Vote {
     /// Returns the key by which votes are compared: epoch, zxid and server id.
-    pub fn rank(&self) -> (u64, u64, u32) {
+    pub(crate) fn rank(&self) -> (u64, u64, u32) {
         (self.epoch, self.zxid, self.leader.0)
     }
 }

@@ -11,7 +11,7 @@ use netsplit_parts::{choices, parameters};
 
 parameters! {
     /// Settings of a server, and of the clients that contend for a lock.
-    pub struct Config {
+    pub(crate) struct Config {
         /// tickTime (ns).
         tick: Nanos = duration(2 * SECOND, 10 * MILLISECOND, 60 * SECOND),
         /// initLimit: the ticks that followers have to synchronize with a new leader.
@@ -41,7 +41,7 @@ impl Config {
 
 choices! {
     /// How reads of the workload are served.
-    pub enum Reads {
+    pub(crate) enum Reads {
         /// From the server's local state.
         Local = "local",
         /// After a `sync`.
@@ -53,7 +53,7 @@ choices! {
 
 choices! {
     /// Which znode a waiting contender watches.
-    pub enum Recipe {
+    pub(crate) enum Recipe {
         /// Its immediate predecessor.
         Predecessor = "predecessor",
         /// The holder's, so a release wakes every contender.
@@ -62,7 +62,7 @@ choices! {
 }
 
 choices! {
-    pub enum PlantedBug {
+    pub(crate) enum PlantedBug {
         /// The correct protocol.
         Nothing = "none",
         /// A new leader does not synchronize its followers' histories with its own.

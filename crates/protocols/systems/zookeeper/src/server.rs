@@ -54,16 +54,16 @@ pub struct Server {
     pub(super) config: Arc<Config>,
     pub(super) id: NodeId,
     pub(super) peers: Vec<NodeId>,
-    pub accepted_epoch: u64,
+    pub(crate) accepted_epoch: u64,
     /// The epoch of the last leader that this server synchronized with.
-    pub current_epoch: u64,
+    pub(crate) current_epoch: u64,
     pub snapshot: Arc<Tree>,
     /// The transactions after the snapshot.
     pub log: Chunked<Txn>,
     /// The data tree, with every transaction applied that is known to be committed.
     pub tree: Tree,
     /// The highest zxid known to be committed.
-    pub commit: u64,
+    pub(crate) commit: u64,
     /// Whether the server is looking, following or leading.
     pub role: Role,
     /// Whether the server accepts client requests.
@@ -71,9 +71,9 @@ pub struct Server {
     /// A counter of role changes, which identifies stale timers.
     pub(super) timer_epoch: u64,
     pub(super) connection_count: u64,
-    pub vote: Vote,
+    pub(crate) vote: Vote,
     /// The election round (`logicalclock` in ZooKeeper).
-    pub round: u64,
+    pub(crate) round: u64,
     /// The last notification from each peer.
     pub(super) notifications: Map<u32, Notification>,
     pub(super) notification_interval: Nanos,
@@ -94,7 +94,7 @@ pub struct Server {
 
 impl Server {
     /// Creates a server with an empty history.
-    pub fn new(config: Arc<Config>, id: NodeId, peers: Vec<NodeId>) -> Self {
+    pub(crate) fn new(config: Arc<Config>, id: NodeId, peers: Vec<NodeId>) -> Self {
         Self {
             config,
             id,
@@ -131,7 +131,7 @@ impl Server {
     }
 
     /// The last zxid in its history.
-    pub fn last_zxid(&self) -> u64 {
+    pub(crate) fn last_zxid(&self) -> u64 {
         let end = self.log.len();
         if end == 0 { self.snapshot.zxid } else { self.log.get(end - 1).map_or(0, |txn| txn.zxid) }
     }
@@ -153,7 +153,7 @@ impl Server {
     }
 
     /// Returns the current leader, which may be this server.
-    pub fn leader(&self) -> Option<NodeId> {
+    pub(crate) fn leader(&self) -> Option<NodeId> {
         match self.role {
             Role::Looking => None,
             Role::Following => Some(self.following.leader),

@@ -56,10 +56,10 @@ messages! {
 
 impl SessionMessage {
     /// The display style of each message kind.
-    pub const KINDS: &'static [MessageKind] = Category::KINDS;
+    pub(crate) const KINDS: &'static [MessageKind] = Category::KINDS;
 
     /// Returns the message's index in [`Self::KINDS`].
-    pub fn place(&self) -> u8 {
+    pub(crate) fn place(&self) -> u8 {
         let category = match self {
             Self::Connect { .. } | Self::Connected { .. } | Self::Refused(_) => Category::Connect,
             Self::Ask(..) => Category::Ask,

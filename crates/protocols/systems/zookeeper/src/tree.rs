@@ -13,7 +13,7 @@ const MAX_CACHED_RESULTS: usize = 32;
 pub type Path = (u64, u32);
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Znode {
+pub(crate) struct Znode {
     pub value: u64,
     /// The number of writes to its data.
     pub version: u32,
@@ -44,11 +44,11 @@ pub enum Change {
 }
 
 /// The version that matches any znode (-1 in the API).
-pub const ANY_VERSION: u32 = u32::MAX;
-pub const NO_VERSION: u32 = u32::MAX - 1;
+pub(crate) const ANY_VERSION: u32 = u32::MAX;
+pub(crate) const NO_VERSION: u32 = u32::MAX - 1;
 
 impl Change {
-    pub fn digest(&self) -> u64 {
+    pub(crate) fn digest(&self) -> u64 {
         digest::of(&match *self {
             Self::Nothing => [0, 0, 0],
             Self::Set(key, value) => [1, key, value],
@@ -73,9 +73,9 @@ pub struct Tree {
     /// The zxid of the last transaction applied.
     pub zxid: u64,
     /// A znode for each key: `/k5`.
-    pub znodes: Map<u64, Znode>,
+    pub(crate) znodes: Map<u64, Znode>,
     /// Their ephemeral sequential children: `/lock/3`.
-    pub children: Map<Path, Znode>,
+    pub(crate) children: Map<Path, Znode>,
     /// The open sessions and their clients.
     pub sessions: Map<u64, NodeId>,
     next_sequence: Map<u64, u32>,
@@ -95,7 +95,7 @@ impl Tree {
     /// Applies the next transaction, and returns its result and the children that it deleted. The result is
     /// the id of a new session, whether a child was created (its session must exist), or whether the version
     /// matched.
-    pub fn apply(&mut self, txn: &Txn) -> (u64, Vec<Path>) {
+    pub(crate) fn apply(&mut self, txn: &Txn) -> (u64, Vec<Path>) {
         self.zxid = txn.zxid;
         let mut deleted = Vec::new();
         let answer = match txn.change {
@@ -153,19 +153,19 @@ impl Tree {
     }
 
     /// Returns the result of a request that has already been applied.
-    pub fn cached_result(&self, client: NodeId, number: u64) -> Option<u64> {
+    pub(crate) fn cached_result(&self, client: NodeId, number: u64) -> Option<u64> {
         let results = self.recent_results.get(&request_sequence(client, number))?;
         results.iter().rev().find(|(other, _)| *other == number).map(|(_, answer)| *answer)
     }
 
     /// Whether a later request from this client has been applied, so that this one would be out of order.
-    pub fn has_later_request(&self, client: NodeId, number: u64) -> bool {
+    pub(crate) fn has_later_request(&self, client: NodeId, number: u64) -> bool {
         let results = self.recent_results.get(&request_sequence(client, number));
         results.is_some_and(|results| results.iter().any(|(other, _)| *other > number))
     }
 
     /// Whether a request is too old to tell if it has been applied.
-    pub fn is_too_old(&self, client: NodeId, number: u64) -> bool {
+    pub(crate) fn is_too_old(&self, client: NodeId, number: u64) -> bool {
         let results = self.recent_results.get(&request_sequence(client, number));
         results.is_some_and(|results| {
             results.len() == MAX_CACHED_RESULTS && results.iter().all(|(other, _)| *other > number)
@@ -173,7 +173,7 @@ impl Tree {
     }
 
     /// Returns the data of a key's znode.
-    pub fn get(&self, key: u64) -> Option<u64> {
+    pub(crate) fn get(&self, key: u64) -> Option<u64> {
         self.znodes.get(&key).map(|znode| znode.value)
     }
 
@@ -183,19 +183,14 @@ impl Tree {
     }
 
     /// The sequential children of a key: (number, owner), in order.
-    pub fn children_of(&self, key: u64) -> impl Iterator<Item = (u32, u64)> {
+    pub(crate) fn children_of(&self, key: u64) -> impl Iterator<Item = (u32, u64)> {
         let is_child = move |((parent, _), _): &(&Path, &Znode)| *parent == key;
         self.children.iter().filter(is_child).map(|((_, child), znode)| (*child, znode.owner))
     }
 
     /// Number of znodes and sessions.
-    pub fn len(&self) -> usize {
+    pub(crate) fn len(&self) -> usize {
         self.znodes.len() + self.children.len() + self.sessions.len()
-    }
-
-    /// Whether there are no znodes and no sessions.
-    pub fn is_empty(&self) -> bool {
-        self.len() == 0
     }
 
     pub fn digest(&self) -> u64 {

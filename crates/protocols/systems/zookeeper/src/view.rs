@@ -18,7 +18,7 @@ use netsplit_parts::names;
 
 measures! {
     /// Cluster-wide metrics.
-    pub struct Measured {
+    pub(crate) struct Measured {
         /// The number of established leaders.
         leaders: gauge(),
         /// The highest current epoch of any running server.

@@ -22,7 +22,7 @@ pub(super) struct Layout {
 }
 
 impl Layout {
-    pub fn new(painter: &Painter<'_>, chain: &Chain, area: Rect) -> Self {
+    pub(crate) fn new(painter: &Painter<'_>, chain: &Chain, area: Rect) -> Self {
         let label_width =
             chain.blocks.last().map_or(0.0, |block| bold(11.0).width(&painter.translate(&block.chip.label)));
         let capacity = area.width / ((label_width + 9.0).max(30.0) / BLOCK_SHARE);

@@ -43,7 +43,7 @@ pub(super) struct Label {
 
 impl Label {
     /// Creates the label of the element that was drawn last.
-    pub fn new(
+    pub(crate) fn new(
         painter: &Painter<'_>,
         id: &str,
         text: &str,

@@ -39,7 +39,7 @@ fn ticks(diagram: &SpaceTime) -> Vec<u64> {
 }
 
 impl<'a> Plot<'a> {
-    pub fn new(painter: &Painter<'_>, diagram: &'a SpaceTime, area: Rect) -> Self {
+    pub(crate) fn new(painter: &Painter<'_>, diagram: &'a SpaceTime, area: Rect) -> Self {
         let font_size = (9.0 + (area.width / 220.0).floor()).clamp(11.0, 14.0);
         let mut plot = Self { diagram, area, heading_rows: 1, font_size, ticks: ticks(diagram) };
         for phase in &diagram.phases {
@@ -50,22 +50,22 @@ impl<'a> Plot<'a> {
         plot
     }
 
-    pub fn heading_font(&self) -> Font {
+    pub(crate) fn heading_font(&self) -> Font {
         bold(self.font_size)
     }
 
     /// Returns the y coordinate of the first line of headings.
-    pub fn heading_y(&self) -> f64 {
+    pub(crate) fn heading_y(&self) -> f64 {
         self.area.y + 4.0 + LINE_HEIGHT / 2.0
     }
 
     /// Returns the distance between two lanes.
-    pub fn pitch(&self) -> f64 {
+    pub(crate) fn pitch(&self) -> f64 {
         let height = self.area.height - 4.0 - self.heading_rows as f64 * LINE_HEIGHT;
         (height / self.diagram.lanes.len().max(1) as f64).max(1.0)
     }
 
-    pub fn y(&self, lane: usize) -> f64 {
+    pub(crate) fn y(&self, lane: usize) -> f64 {
         self.area.bottom() - (self.diagram.lanes.len() as f64 - lane as f64 - 0.5) * self.pitch()
     }
 
@@ -81,26 +81,26 @@ impl<'a> Plot<'a> {
     }
 
     /// Returns the x coordinate for the edge of an area. The ends of the axis reach the edges of the plot.
-    pub fn x(&self, at: u64) -> f64 {
+    pub(crate) fn x(&self, at: u64) -> f64 {
         if at <= self.diagram.from { self.area.x } else { self.unclipped_x(at).min(self.area.right()) }
     }
 
-    pub fn point(&self, (lane, at): (usize, u64)) -> Point {
+    pub(crate) fn point(&self, (lane, at): (usize, u64)) -> Point {
         point(self.unclipped_x(at), self.y(lane))
     }
 
-    pub fn radius(&self) -> f64 {
+    pub(crate) fn radius(&self) -> f64 {
         (self.font_size / 2.0).min(self.pitch() / 4.0)
     }
 
-    pub fn is_lane_subject(&self, painter: &Painter<'_>, lane: usize) -> bool {
+    fn is_lane_subject(&self, painter: &Painter<'_>, lane: usize) -> bool {
         let SpaceTime { lanes, outlines, .. } = self.diagram;
         lanes.get(lane).is_some_and(|lane| headers::is_subject(painter, &lane.header))
             || outlines.iter().any(|it| (it.first..=it.last).contains(&lane) && painter.is_subject(&it.id))
     }
 
     /// Returns whether the spotlight is on the board, or on a lane, phase or region with this point.
-    pub fn is_in_spotlight(&self, painter: &Painter<'_>, (lane, at): (usize, u64)) -> bool {
+    pub(crate) fn is_in_spotlight(&self, painter: &Painter<'_>, (lane, at): (usize, u64)) -> bool {
         let SpaceTime { phases, regions, .. } = self.diagram;
         let contains = |(from, to): &(u64, u64)| (*from..=*to).contains(&at);
         painter.is_subject("board")

@@ -28,21 +28,21 @@ pub(super) struct Column {
 }
 
 impl Column {
-    pub fn count(&self) -> u64 {
+    pub(crate) fn count(&self) -> u64 {
         self.to - self.from
     }
 
-    pub fn overlaps(&self, span: &Span) -> bool {
+    pub(crate) fn overlaps(&self, span: &Span) -> bool {
         span.from < self.to && self.from < span.to
     }
 
     /// Returns the span that a row shows in this column.
-    pub fn span<'a>(&self, track: &'a Track) -> Option<&'a Span> {
+    pub(crate) fn span<'a>(&self, track: &'a Track) -> Option<&'a Span> {
         track.spans.iter().rfind(|span| self.overlaps(span))
     }
 
     /// Returns the entries that a row has in this column, even if discarded ones are drawn over them.
-    pub fn held_span<'a>(&self, track: &'a Track) -> Option<&'a Span> {
+    pub(crate) fn held_span<'a>(&self, track: &'a Track) -> Option<&'a Span> {
         track
             .spans
             .iter()

@@ -81,17 +81,17 @@ fn padding(scale: Scale) -> f64 {
 }
 
 impl Card<'_> {
-    pub fn is_crowded(&self) -> bool {
+    pub(crate) fn is_crowded(&self) -> bool {
         self.text_width > self.text_room
     }
 
     /// Returns `a, b` for the label `a = 1, b = 'x'`.
-    pub fn column_names(&self) -> String {
+    pub(crate) fn column_names(&self) -> String {
         let unquoted = self.label.split('\'').step_by(2).flat_map(|part| part.split(", "));
         unquoted.filter_map(|it| Some(it.split_once(" = ")?.0)).collect::<Vec<_>>().join(", ")
     }
 
-    pub fn draw(&self, painter: &mut Painter<'_>, has_names: bool, heights: RowHeights, scale: Scale) {
+    pub(crate) fn draw(&self, painter: &mut Painter<'_>, has_names: bool, heights: RowHeights, scale: Scale) {
         let (area, readers) = (self.area, self.readers);
         let text_end = self.draw_version(painter, has_names, scale);
         if heights.tag == 0.0 {

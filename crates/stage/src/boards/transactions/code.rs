@@ -16,12 +16,12 @@ pub(super) struct CodeFont {
 }
 
 impl CodeFont {
-    pub fn width(self, text: &str) -> f64 {
+    pub(crate) fn width(self, text: &str) -> f64 {
         text.chars().count() as f64 * ADVANCE * self.size
     }
 
     /// Breaks text into at most `max_lines` lines, if possible before a keyword in capitals. An ellipsis stands for the rest.
-    pub fn wrap(self, text: &str, width: f64, max_lines: usize) -> Vec<String> {
+    pub(crate) fn wrap(self, text: &str, width: f64, max_lines: usize) -> Vec<String> {
         let columns = ((width / self.width(" ")) as usize).max(1);
         let (mut lines, mut rest) = (Vec::new(), text);
         while let Some((limit, next)) = rest.char_indices().nth(columns) {
@@ -43,7 +43,7 @@ impl CodeFont {
         lines
     }
 
-    pub fn draw(self, painter: &mut Painter<'_>, at: Point, color: Color, text: &str) {
+    pub(crate) fn draw(self, painter: &mut Painter<'_>, at: Point, color: Color, text: &str) {
         let bounds = rect(at.x, at.y - self.size / 2.0, self.width(text), self.size);
         let figure = Figure::Text(bounds, regular(self.size), Align::Left, text.to_owned());
         painter

@@ -32,11 +32,11 @@ pub(super) struct Columns {
 }
 
 impl Columns {
-    pub fn new(area: Rect, count: usize) -> Self {
+    pub(crate) fn new(area: Rect, count: usize) -> Self {
         Self { area: area.trim_left(GUTTER), count: count.max(1) as f64 }
     }
 
-    pub fn header(&self, session: usize) -> Rect {
+    pub(crate) fn header(&self, session: usize) -> Rect {
         self.spread(session, (self.area.width + COLUMN_GAP) / self.count - COLUMN_GAP)
     }
 

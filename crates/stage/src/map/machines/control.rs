@@ -41,7 +41,7 @@ pub(super) struct ControlPlane<'a> {
 }
 
 impl<'a> ControlPlane<'a> {
-    pub fn new(snapshot: &'a Snapshot, area: Rect) -> Self {
+    pub(crate) fn new(snapshot: &'a Snapshot, area: Rect) -> Self {
         let actors = || snapshot.scene.control.iter().filter_map(|id| snapshot.actor(*id));
         let (header_height, bottom) = if area.height >= FULL_HEIGHT { (26.0, 8.0) } else { (0.0, 3.0) };
         let gap = if area.width >= 520.0 { 7.0 } else { 3.0 };
@@ -64,11 +64,11 @@ impl<'a> ControlPlane<'a> {
         Self { area, header: Rect { height: header_height, ..area }, cards: actors().map(card).collect() }
     }
 
-    pub fn places(&self) -> impl Iterator<Item = NodePlace> {
+    pub(crate) fn places(&self) -> impl Iterator<Item = NodePlace> {
         self.cards.iter().map(|&(actor, body)| NodePlace::card(actor.id, body))
     }
 
-    pub fn draw_box(&self, painter: &mut Painter<'_>) -> BoxPlace {
+    pub(crate) fn draw_box(&self, painter: &mut Painter<'_>) -> BoxPlace {
         let Self { area, header, .. } = *self;
         let nodes = painter.snapshot.scene.control.clone();
         let label = painter.translate(&text!("scene-control-plane"));
@@ -86,7 +86,7 @@ impl<'a> ControlPlane<'a> {
         BoxPlace { id: ID.to_owned(), label, area, header, nodes }
     }
 
-    pub fn draw_nodes(&self, painter: &mut Painter<'_>) {
+    pub(crate) fn draw_nodes(&self, painter: &mut Painter<'_>) {
         for &(actor, body) in &self.cards {
             match countdown(painter.snapshot, actor) {
                 Some(percent @ 1..) if actor.status == Status::Up => {

@@ -58,7 +58,7 @@ pub(super) struct Cells {
 
 impl Cells {
     /// Fills an area with `count` cells. The gap shrinks with the cells.
-    pub fn new(area: Rect, count: usize, per_row: usize, max_gap: f64) -> Self {
+    pub(crate) fn new(area: Rect, count: usize, per_row: usize, max_gap: f64) -> Self {
         let per_row = per_row.max(1);
         let rows = count.div_ceil(per_row).max(1);
         let (across, down) = (per_row as f64, rows as f64);
@@ -67,7 +67,7 @@ impl Cells {
         Self { per_row, rows, width, height, gap }
     }
 
-    pub fn at_most(self, (width, height): (f64, f64)) -> Self {
+    pub(crate) fn at_most(self, (width, height): (f64, f64)) -> Self {
         Self { width: self.width.min(width), height: self.height.min(height), ..self }
     }
 
@@ -77,14 +77,14 @@ impl Cells {
     }
 
     /// Returns a cell of the grid that starts at the top left of `area`.
-    pub fn cell(&self, area: Rect, index: usize) -> Rect {
+    pub(crate) fn cell(&self, area: Rect, index: usize) -> Rect {
         let (column, row) = ((index % self.per_row) as f64, (index / self.per_row) as f64);
         let (x, y) = (column * (self.width + self.gap), row * (self.height + self.gap));
         rect(area.x + x, area.y + y, self.width, self.height)
     }
 
     /// Returns a cell of the grid that is centered in `area`.
-    pub fn centered_cell(&self, area: Rect, index: usize) -> Rect {
+    pub(crate) fn centered_cell(&self, area: Rect, index: usize) -> Rect {
         let (width, height) = self.total_size();
         self.cell(Rect::around(area.center(), width, height), index)
     }
@@ -108,7 +108,7 @@ pub(super) struct Grid {
 impl Grid {
     /// Returns the grid that loses the least detail. Lines arrive from above if the map `flows_down`, and
     /// otherwise from the left.
-    pub fn choose(area: Rect, machines: usize, slots: usize, flows_down: bool) -> Self {
+    pub(crate) fn choose(area: Rect, machines: usize, slots: usize, flows_down: bool) -> Self {
         let mut best = Self { lost_detail: f64::MAX, ..Self::default() };
         for per_row in 1..=machines.max(1) {
             let boxes = Cells::new(area, machines, per_row, if flows_down { 7.0 } else { 16.0 });
@@ -157,7 +157,7 @@ impl Grid {
     }
 
     /// Returns the part of a machine's box that holds its tiles.
-    pub fn tile_area(&self, body: Rect) -> Rect {
+    pub(crate) fn tile_area(&self, body: Rect) -> Rect {
         let header = (self.name_height + self.note_height).max(self.padding);
         body.trim(self.padding, header, self.padding, self.padding)
     }

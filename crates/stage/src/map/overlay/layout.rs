@@ -28,7 +28,7 @@ pub(super) fn clockwise(from: f64, to: f64) -> f64 {
 }
 
 impl<'a> Layout<'a> {
-    pub fn new(ring: &'a RingOverlay, area: Rect) -> Self {
+    pub(crate) fn new(ring: &'a RingOverlay, area: Rect) -> Self {
         let outer = (area.height * 0.47 - 4.0).min(area.width / 2.0 - 26.0).max(20.0);
         let largest = (outer * 0.1).clamp(13.0, 20.0);
         let radius = outer - largest;
@@ -50,16 +50,16 @@ impl<'a> Layout<'a> {
         }
     }
 
-    pub fn has_names(&self) -> bool {
+    pub(crate) fn has_names(&self) -> bool {
         self.node_radius >= MIN_NAMED_RADIUS
     }
 
-    pub fn node(&self, index: usize) -> Point {
+    pub(crate) fn node(&self, index: usize) -> Point {
         self.center.orbit(self.radius, self.turns[index])
     }
 
     /// The angle of a key, which stays between the same two nodes however far they have moved.
-    pub fn key_turns(&self, key: u64) -> f64 {
+    pub(crate) fn key_turns(&self, key: u64) -> f64 {
         let (ids, size) = (&self.ring.identifiers, f64::from(self.ring.size));
         let Some(next) = ids.partition_point(|id| u64::from(*id) < key).checked_rem(ids.len()) else {
             return 0.0;

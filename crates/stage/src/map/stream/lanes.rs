@@ -59,11 +59,11 @@ fn curve(from: Point, to: Point, flows_down: bool) -> Vec<Point> {
 
 impl<'a> Lane<'a> {
     /// Returns whether the lane is too thin for a border and for squares.
-    pub fn is_thin(&self) -> bool {
+    pub(crate) fn is_thin(&self) -> bool {
         self.area.height < MIN_THICKNESS_FOR_SQUARES
     }
 
-    pub fn new(graph: &StreamGraph, layout: &Layout, channel: &'a Channel) -> Option<Self> {
+    pub(crate) fn new(graph: &StreamGraph, layout: &Layout, channel: &'a Channel) -> Option<Self> {
         let operator = graph.operators.iter().position(|operator| runs_on(operator, channel.from))?;
         let (gap, sender, receiver) =
             (*layout.gaps.get(operator)?, layout.body(channel.from)?, layout.body(channel.to)?);

@@ -38,7 +38,7 @@ pub(super) struct Gap {
 }
 
 impl Layout {
-    pub fn new(snapshot: &Snapshot, graph: &StreamGraph, area: Rect) -> Self {
+    pub(crate) fn new(snapshot: &Snapshot, graph: &StreamGraph, area: Rect) -> Self {
         let mut layout = Self { flows_down: flows_down(area), ..Self::default() };
         let is_task = |id: u32| graph.operators.iter().any(|operator| runs_on(operator, id));
         let others = snapshot.actors.iter().map(|actor| actor.id);
@@ -64,7 +64,7 @@ impl Layout {
         if self.flows_down { rect(area.y, area.x, area.height, area.width) } else { area }
     }
 
-    pub fn body(&self, node: u32) -> Option<Rect> {
+    pub(crate) fn body(&self, node: u32) -> Option<Rect> {
         self.nodes.iter().find(|place| place.id == node).map(|place| place.body)
     }
 

@@ -27,7 +27,7 @@ pub(super) struct Layout {
 }
 
 impl Layout {
-    pub fn new(topology: &Topology, area: Rect) -> Self {
+    pub(crate) fn new(topology: &Topology, area: Rect) -> Self {
         let is_narrow = area.width < NARROW_WIDTH;
         let (heading_rows, footer_height) = match area.height {
             ..130.0 => (0.0, 0.0),

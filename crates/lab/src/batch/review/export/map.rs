@@ -24,7 +24,7 @@ pub(super) struct Map {
 }
 
 impl Map {
-    pub fn new(subject: &Subject) -> Self {
+    pub(crate) fn new(subject: &Subject) -> Self {
         let cards = subject.design.parts.iter().map(|part| {
             let detail = match subject.instances(part) {
                 Some(count) => format!("{} × {count}", part.system),
@@ -39,7 +39,7 @@ impl Map {
         }
     }
 
-    pub fn mermaid(&self) -> String {
+    pub(crate) fn mermaid(&self) -> String {
         // An entity code keeps a character from being read as Mermaid, Markdown or HTML.
         let escape = |text: &str| -> String {
             let is_plain = |it: char| it.is_alphanumeric() || " ×".contains(it);
@@ -55,7 +55,7 @@ impl Map {
         format!("```mermaid\nflowchart LR\n{}```\n", cards.chain(arrows).collect::<String>())
     }
 
-    pub fn svg(&self) -> String {
+    pub(crate) fn svg(&self) -> String {
         let (columns, routes) = self.routes();
         let (places, size) = self.place(&columns, &routes);
         let mut drawing = Drawing::default();

@@ -58,7 +58,7 @@ pub(super) struct Search<'a> {
 
 impl Search<'_> {
     /// Searches in normal operation or during a takeover. Returns `None` while it waits for a run.
-    pub fn run<'a>(
+    pub(crate) fn run<'a>(
         &mut self,
         takeover: Option<usize>,
         lookup: &mut Lookup<'a>,
@@ -112,7 +112,7 @@ impl Search<'_> {
     }
 
     /// Applies the utilization law to a load that is `factor` times the measured one.
-    pub fn estimate(&self, usages: &[Usage], factor: f64) -> Vec<u32> {
+    pub(crate) fn estimate(&self, usages: &[Usage], factor: f64) -> Vec<u32> {
         let needed =
             |usage: &Usage| usage.mean.get() * f64::from(usage.instances) * factor / self.max_utilization;
         usages

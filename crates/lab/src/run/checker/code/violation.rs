@@ -11,7 +11,7 @@ macro_rules! failure_kinds {
         pub(crate) enum Kind { $($kind,)* }
 
         /// The id of every way in which a run of the user's code can be invalid.
-        pub const FAILURE_IDS: &[&str] = &[$($id,)*];
+        pub(crate) const FAILURE_IDS: &[&str] = &[$($id,)*];
     };
 }
 

@@ -27,18 +27,18 @@ pub(super) struct SlotMap {
 }
 
 impl SlotMap {
-    pub fn owner(&self, slot: u64) -> Option<NodeId> {
+    pub(crate) fn owner(&self, slot: u64) -> Option<NodeId> {
         self.ranges.iter().find(|range| (range.first..=range.last).contains(&slot)).map(|range| range.owner)
     }
 
     /// Stops waiting for an answer from a server whose connection was reset.
-    pub fn connection_lost(&mut self, peer: NodeId) {
+    pub(crate) fn connection_lost(&mut self, peer: NodeId) {
         if peer == self.source {
             self.deadline = 0;
         }
     }
 
-    pub fn add_to(&self, digest: Digest) -> Digest {
+    pub(crate) fn add_to(&self, digest: Digest) -> Digest {
         let ranges = self.ranges.iter().flat_map(|range| [range.first, range.last, range.owner.0.into()]);
         digest.add(self.source.0.into()).add(self.deadline).all(ranges)
     }

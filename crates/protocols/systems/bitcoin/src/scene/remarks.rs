@@ -19,7 +19,7 @@ pub(super) const MAX_NAMES: usize = 4;
 type Remark = (Note, String);
 
 impl Describer<'_> {
-    pub fn payment_remark(&self, block: &Block) -> Remark {
+    pub(crate) fn payment_remark(&self, block: &Block) -> Remark {
         let shop = self.world.shop;
         let wallet = &shop.saved.wallet;
         let was_seen = wallet.paid_tip.as_ref().is_some_and(|tip| tip.contains(block));
@@ -34,7 +34,7 @@ impl Describer<'_> {
         }
     }
 
-    pub fn conflict_remark(&self, standing: Standing) -> Remark {
+    pub(crate) fn conflict_remark(&self, standing: Standing) -> Remark {
         let explanation = match standing {
             Standing::Private => text!("scene-bitcoin-conflict-private"),
             Standing::Followed if self.world.shop.tip().confirmations(Payee::Alice) == 0 => {
@@ -50,7 +50,7 @@ impl Describer<'_> {
     }
 
     /// Labels the end of a branch, or the history that all branches share.
-    pub fn branch_remark(&self, entry: &Entry<'_>, standing: Standing) -> Option<Remark> {
+    pub(crate) fn branch_remark(&self, entry: &Entry<'_>, standing: Standing) -> Option<Remark> {
         let (world, block) = (self.world, entry.block);
         let is_eclipsed_tip = block == world.shop.tip() && world.alice.is_eclipsing(world.shop.id);
         if !self.tree.leaves.contains(&block) && !is_eclipsed_tip {

@@ -54,7 +54,7 @@ pub(super) fn recent_switch(node: &FullNode) -> Option<Switch<'_>> {
 }
 
 impl<'a> Tree<'a> {
-    pub fn new(world: &World<'a>) -> Self {
+    pub(crate) fn new(world: &World<'a>) -> Self {
         let switch = recent_switch(world.shop).or_else(|| world.running().find_map(recent_switch));
         let leaves = leaves(world, switch.as_ref());
         let mut blocks: Vec<&Block> = Vec::new();
@@ -77,12 +77,12 @@ impl<'a> Tree<'a> {
         tree
     }
 
-    pub fn position(&self, block: &Block) -> Option<usize> {
+    pub(crate) fn position(&self, block: &Block) -> Option<usize> {
         self.entries.iter().position(|entry| entry.block == block)
     }
 
     /// Returns the color of the branch that a block is on.
-    pub fn hue_of(&self, block: &Block) -> u32 {
+    pub(crate) fn hue_of(&self, block: &Block) -> u32 {
         self.entries.iter().find(|entry| entry.block.contains(block)).map_or(0, |entry| entry.hue)
     }
 

@@ -6,9 +6,9 @@ use netsplit_sim::time::Nanos;
 use crate::member::{Event, Member};
 use crate::message::MessageId;
 
-pub const MAX_BROADCASTS: usize = 4;
+pub(crate) const MAX_BROADCASTS: usize = 4;
 
-pub struct Burst {
+pub(crate) struct Burst {
     pub start: Nanos,
     pub ids: Vec<MessageId>,
     /// The events of those broadcasts in order, as `(lane, time, event)`.
@@ -21,7 +21,7 @@ fn message_of(event: Event) -> MessageId {
 }
 
 impl Burst {
-    pub fn latest(hosts: &[Host<Member>]) -> Self {
+    pub(crate) fn latest(hosts: &[Host<Member>]) -> Self {
         let mut events = diagram::recent_events(hosts);
         let broadcasts = events
             .iter()
@@ -35,14 +35,14 @@ impl Burst {
         Self { start, ids, events }
     }
 
-    pub fn deliveries(&self, lane: usize) -> impl Iterator<Item = (Nanos, MessageId)> {
+    pub(crate) fn deliveries(&self, lane: usize) -> impl Iterator<Item = (Nanos, MessageId)> {
         self.events.iter().filter_map(move |entry| match *entry {
             (node, at, Event::Deliver(id)) if node == lane => Some((at, id)),
             _ => None,
         })
     }
 
-    pub fn first_receipt(&self, lane: usize, id: MessageId) -> Option<Nanos> {
+    pub(crate) fn first_receipt(&self, lane: usize, id: MessageId) -> Option<Nanos> {
         self.events.iter().find_map(|entry| match *entry {
             (node, at, Event::Hold(other, _) | Event::Deliver(other)) if (node, other) == (lane, id) => {
                 Some(at)
@@ -52,12 +52,12 @@ impl Burst {
     }
 
     /// Returns a message's place among a node's deliveries.
-    pub fn position(&self, lane: usize, id: MessageId) -> Option<usize> {
+    fn position(&self, lane: usize, id: MessageId) -> Option<usize> {
         self.deliveries(lane).position(|(_, other)| other == id)
     }
 
     /// Returns a direct cause of `id` that a node had not delivered when it delivered `id`.
-    pub fn skipped_cause(&self, lane: usize, id: MessageId) -> Option<MessageId> {
+    pub(crate) fn skipped_cause(&self, lane: usize, id: MessageId) -> Option<MessageId> {
         let position = self.position(lane, id)?;
         let at_sender = self
             .events
@@ -68,7 +68,7 @@ impl Burst {
     }
 
     /// Returns whether two nodes have delivered some messages in opposite orders.
-    pub fn orders_differ(&self, lane: usize, other: usize) -> bool {
+    pub(crate) fn orders_differ(&self, lane: usize, other: usize) -> bool {
         !self.deliveries(lane).filter_map(|(_, id)| self.position(other, id)).is_sorted()
     }
 }

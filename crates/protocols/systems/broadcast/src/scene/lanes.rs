@@ -12,7 +12,12 @@ use crate::message::MessageId;
 use crate::{BROADCAST_ACTION, view};
 
 /// `lost` is a message that has been lost on its way to this node.
-pub fn lane(host: &Host<Member>, burst: &Burst, lost: Option<MessageId>, context: &SceneContext<'_>) -> Lane {
+pub(crate) fn lane(
+    host: &Host<Member>,
+    burst: &Burst,
+    lost: Option<MessageId>,
+    context: &SceneContext<'_>,
+) -> Lane {
     let member = host.process();
     let name = context.name(member.me.0);
     let role = if member.is_leader() { text!("scene-broadcast-leader") } else { String::new() };

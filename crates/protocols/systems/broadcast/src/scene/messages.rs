@@ -10,7 +10,7 @@ use crate::member::Member;
 use crate::message::{Message, format_vector};
 
 /// Leaves out the relays and timestamps that change nothing at their receiver, because they would hide the other arrows.
-pub fn matters(message: &Message, arrow: &Arrow, receiver: &Member, burst: &Burst) -> bool {
+pub(crate) fn matters(message: &Message, arrow: &Arrow, receiver: &Member, burst: &Burst) -> bool {
     let ((lane, at), has_arrived) = (arrow.to, arrow.delivery == Delivery::Arrived);
     match message {
         Message::Broadcast(_) | Message::Submit(_) => true,
@@ -22,7 +22,7 @@ pub fn matters(message: &Message, arrow: &Arrow, receiver: &Member, burst: &Burs
     }
 }
 
-pub fn style(message: &Message, arrow: Arrow, context: &SceneContext<'_>) -> Arrow {
+pub(crate) fn style(message: &Message, arrow: Arrow, context: &SceneContext<'_>) -> Arrow {
     let (id, receiver) = (message.id(), context.name(arrow.to.0 as u32));
     let arrow = arrow.hue(id.hue()).id(format!("{id}-to-{receiver}"));
     match message {
@@ -35,7 +35,7 @@ pub fn style(message: &Message, arrow: Arrow, context: &SceneContext<'_>) -> Arr
 
 /// Writes the metadata that orders a broadcast below its first event on the `lane` that sends it to all nodes. In FIFO
 /// broadcast, the name already has the sequence number.
-pub fn add_stamp(board: &mut SpaceTime, message: &Message, lane: usize, mode: Mode) {
+pub(crate) fn add_stamp(board: &mut SpaceTime, message: &Message, lane: usize, mode: Mode) {
     let Message::Broadcast(envelope) = message else { return };
     let id = envelope.id.to_string();
     let delivery = format!("{id}-at-");

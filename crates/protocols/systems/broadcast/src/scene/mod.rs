@@ -19,7 +19,7 @@ use crate::message::{Content, MessageId};
 use crate::view::Metrics;
 use burst::Burst;
 
-pub fn build(hosts: &[Host<Member>], context: &SceneContext<'_>) -> Scene {
+pub(crate) fn build(hosts: &[Host<Member>], context: &SceneContext<'_>) -> Scene {
     let (mode, burst) = (hosts[0].process().mode, Burst::latest(hosts));
     let (title, rule) = heading(mode);
     let mut board = SpaceTime::new(title, burst.start, burst.start + 1).explanation(rule);

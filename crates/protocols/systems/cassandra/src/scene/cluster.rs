@@ -22,7 +22,7 @@ pub(super) struct Cluster<'a> {
 }
 
 impl<'a> Cluster<'a> {
-    pub fn new(servers: &'a [(usize, &'a Server)], context: &'a SceneContext<'a>) -> Option<Self> {
+    pub(crate) fn new(servers: &'a [(usize, &'a Server)], context: &'a SceneContext<'a>) -> Option<Self> {
         let mut live = vec![false; servers.last()?.0 + 1];
         for (index, server) in servers {
             live[*index] = context.is_up(*index as u32) && server.halted.is_none();
@@ -32,29 +32,29 @@ impl<'a> Cluster<'a> {
     }
 
     /// Returns the nodes that have been added and have not left the ring.
-    pub fn members(&self) -> impl Iterator<Item = (u32, &'a Server)> {
+    pub(crate) fn members(&self) -> impl Iterator<Item = (u32, &'a Server)> {
         let all = self.servers.iter().map(|(index, server)| (*index as u32, *server));
         all.filter(|(node, server)| self.context.is_present(*node) && server.own.status != Status::Left)
     }
 
-    pub fn server(&self, node: u32) -> Option<&'a Server> {
+    pub(crate) fn server(&self, node: u32) -> Option<&'a Server> {
         self.servers.get(node as usize).map(|(_, server)| *server)
     }
 
-    pub fn is_live(&self, node: u32) -> bool {
+    pub(crate) fn is_live(&self, node: u32) -> bool {
         self.live.get(node as usize) == Some(&true)
     }
 
     /// Returns the size of a majority of a row's replicas.
-    pub fn quorum(&self) -> usize {
+    pub(crate) fn quorum(&self) -> usize {
         self.plan.copies() as usize / 2 + 1
     }
 
-    pub fn replicas(&self, key: u64) -> Vec<u32> {
+    pub(crate) fn replicas(&self, key: u64) -> Vec<u32> {
         self.ring.current.replicas(ring_position(key)).map(|node| node.0).collect()
     }
 
-    pub fn cell(&self, node: u32, key: u64) -> Option<Cell> {
+    pub(crate) fn cell(&self, node: u32, key: u64) -> Option<Cell> {
         self.server(node)?.store.cells.get(&key).copied()
     }
 }
@@ -71,7 +71,7 @@ pub(super) struct FocusRow<'a> {
 }
 
 impl<'a> FocusRow<'a> {
-    pub fn choose(cluster: &Cluster<'a>, clients: &[(usize, &Client)]) -> Self {
+    pub(crate) fn choose(cluster: &Cluster<'a>, clients: &[(usize, &Client)]) -> Self {
         let followed = FollowedKey::choose(cluster.context, clients, &|key| cluster.replicas(key));
         let key = followed.key;
         let request = RequestLog::latest(&mut cluster.members().map(|(_, server)| &server.requests.0), key);
@@ -82,18 +82,18 @@ impl<'a> FocusRow<'a> {
     }
 
     /// Returns whether a cell was deleted, and no tombstone is left to say so.
-    pub fn is_resurrected(&self, cell: &Cell) -> bool {
+    pub(crate) fn is_resurrected(&self, cell: &Cell) -> bool {
         !cell.deleted && Some(*cell) == self.newest && self.purged.is_some_and(|purged| *cell < purged)
     }
 
     /// Returns the write that a replica discarded in favor of its current cell.
-    pub fn discarded_by(&self, server: &Server) -> Option<Cell> {
+    pub(crate) fn discarded_by(&self, server: &Server) -> Option<Cell> {
         let ShadowedWrite { key, discarded, kept } = server.recent.0.discarded?;
         (key == self.followed.key && server.store.cells.get(&key) == Some(&kept)).then_some(discarded)
     }
 
     /// Returns the row's tombstone, if this replica purged it and has seen no later write.
-    pub fn purged_by(&self, server: &Server) -> Option<Cell> {
+    pub(crate) fn purged_by(&self, server: &Server) -> Option<Cell> {
         let (key, tombstone) = server.recent.0.purged?;
         (key == self.followed.key && server.store.cells.get(&key) < Some(&tombstone)).then_some(tombstone)
     }

@@ -1,6 +1,6 @@
 //! Compares object placement with the output of Ceph's own tools.
 
-use super::super::crush::ONE;
+use super::super::crush::{Level, ONE};
 use super::super::*;
 use super::{baseline, one_request_per_second};
 

@@ -77,7 +77,7 @@ pub(crate) struct Peer {
 }
 
 impl Peer {
-    pub fn new(id: Id, config: Rc<Config>, directory: Rc<Directory>) -> Self {
+    pub(crate) fn new(id: Id, config: Rc<Config>, directory: Rc<Directory>) -> Self {
         let is_founder = directory.founders.binary_search(&id).is_ok();
         let ring = if is_founder { &directory.founders[..] } else { &[] };
         Self {
@@ -98,17 +98,17 @@ impl Peer {
         }
     }
 
-    pub fn is_member(&self) -> bool {
+    pub(crate) fn is_member(&self) -> bool {
         !self.table.successors.is_empty()
     }
 
     /// The pending request whose answer will change the successor list.
-    pub fn pending_query(&self) -> Option<RequestId> {
+    pub(crate) fn pending_query(&self) -> Option<RequestId> {
         self.requests.iter().find(|request| matches!(request.task, Task::Query(_))).map(|request| request.id)
     }
 
     /// The time at which this node asked its first successor for its state, if it is waiting for the answer.
-    pub fn successor_asked_at(&self) -> Option<Nanos> {
+    pub(crate) fn successor_asked_at(&self) -> Option<Nanos> {
         let is_for_successor = |request: &&Request| matches!(request.task, Task::Query(Query::Successor));
         self.requests.iter().find(is_for_successor).map(|request| request.sent_at)
     }

@@ -35,11 +35,11 @@ impl Piece {
         Self { detail, ..self }
     }
 
-    pub fn hue(&self) -> u32 {
+    pub(crate) fn hue(&self) -> u32 {
         self.site.map_or(0, |site| site + 1)
     }
 
-    pub fn chip(&self) -> Chip {
+    pub(crate) fn chip(&self) -> Chip {
         Chip::new(self.label.clone()).detail(self.detail.clone()).hue(self.hue()).tone(self.tone)
     }
 }

@@ -194,7 +194,7 @@ fn types(algorithm: &Algorithm) -> Vec<(&'static str, Kind)> {
 fn crdts_converge_to_their_specification_under_random_faults() {
     let seeds = seeds(8, 25);
     let runs = seeds.count;
-    for algorithm in RECORDS {
+    for algorithm in SYSTEM.records {
         for (id, kind) in types(algorithm).into_iter().filter(|(_, kind)| !kind.is_plain()) {
             for by in MODES {
                 let mut updates = 0;
@@ -214,7 +214,7 @@ fn crdts_converge_to_their_specification_under_random_faults() {
 
 #[test]
 fn naive_types_meet_exactly_their_declared_guarantees() {
-    for algorithm in RECORDS {
+    for algorithm in SYSTEM.records {
         for (id, kind) in types(algorithm).into_iter().filter(|(_, kind)| kind.is_plain()) {
             for by in MODES {
                 let settings = baseline(algorithm).choices(&[("type", id), ("by", by)]).build().settings;

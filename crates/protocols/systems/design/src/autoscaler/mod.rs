@@ -43,7 +43,7 @@ impl Design {
 
 impl Run<'_> {
     /// Returns a part's [nodes](Self::nodes), except for the instances that its autoscaler has not put in service.
-    pub fn nodes_in_service(&self, part: usize) -> Range<u32> {
+    pub(crate) fn nodes_in_service(&self, part: usize) -> Range<u32> {
         let nodes = self.nodes(part);
         let autoscaler = self.ledger().autoscalers.iter().find(|it| it.part == part);
         nodes.start..autoscaler.map_or(nodes.end, |it| nodes.start + it.in_service)
@@ -103,7 +103,7 @@ pub(crate) fn run_all(composite: &mut Composite<Process>) {
 /// Returns a node's incarnation, unless it is down or paused.
 fn running_incarnation(composite: &Composite<Process>, node: u32) -> Option<u32> {
     let state = &composite.core().nodes[node as usize];
-    (state.up && !state.paused()).then(|| state.incarnation())
+    (state.up && !state.paused()).then(|| state.incarnation)
 }
 
 fn set_timer(composite: &mut Composite<Process>, node: u32, delay: Nanos, timer: Timer) {

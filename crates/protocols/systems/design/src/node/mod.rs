@@ -454,7 +454,7 @@ impl Host for Process {
 
     fn record(ledger: &mut Ledger, nodes: &mut [Self], core: &Core) -> Vec<Violation> {
         for (index, (node, state)) in (0..).zip(nodes.iter_mut().zip(&core.nodes)) {
-            ledger.check_incarnation(index, state.incarnation(), core.now);
+            ledger.check_incarnation(index, state.incarnation, core.now);
             if !node.reports.is_empty() {
                 node.reports.drain(..).for_each(|report| ledger.record(report, index, core.now));
             }

@@ -38,10 +38,7 @@ pub use holdings::Version;
 pub(crate) use lag::LagSample;
 pub use load::Resource;
 pub(crate) use node_cpu::NodeCpu;
-pub use resources::ResourceLoad;
 pub use stats::{PartStats, Workers};
-pub use streams::JobTotals;
-pub use tokens::Tokens;
 pub use trace::{Segment, SegmentKind, Trace};
 
 /// A view of a design's simulation at its current time.
@@ -86,7 +83,7 @@ impl<'a> Run<'a> {
             let server =
                 member.and_then(|member| Some((member.simulation().core(), load::server_of(member, node)?)));
             server.is_some_and(|(core, server)| {
-                core.nodes[server.index()].incarnation() > 0 && !core.nodes[server.index()].up
+                core.nodes[server.index()].incarnation > 0 && !core.nodes[server.index()].up
             })
         };
         let nodes = self.nodes_in_service(part).map(|node| (node, &states[node as usize]));

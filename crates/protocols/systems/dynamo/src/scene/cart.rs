@@ -42,7 +42,7 @@ pub(super) struct Cart<'a> {
 }
 
 impl<'a> Cart<'a> {
-    pub fn choose(
+    pub(crate) fn choose(
         servers: &'a [(usize, &'a Server)],
         clients: &[(usize, &Client)],
         context: &'a SceneContext<'a>,
@@ -98,33 +98,33 @@ impl<'a> Cart<'a> {
         }
     }
 
-    pub fn nodes(&self) -> impl Iterator<Item = (u32, &'a Server)> {
+    pub(crate) fn nodes(&self) -> impl Iterator<Item = (u32, &'a Server)> {
         let nodes = self.servers.iter().filter(|(_, server)| !server.is_client());
         nodes.map(|(index, server)| (*index as u32, *server))
     }
 
-    pub fn server(&self, node: u32) -> Option<&'a Server> {
+    pub(crate) fn server(&self, node: u32) -> Option<&'a Server> {
         self.servers.get(node as usize).map(|(_, server)| *server)
     }
 
     /// Returns a node's versions, excluding hinted replicas.
-    pub fn stored_on(&self, node: u32) -> Versions {
+    pub(crate) fn stored_on(&self, node: u32) -> Versions {
         self.server(node).map(|server| server.store.versions(self.key)).unwrap_or_default()
     }
 
     /// Returns a node's hinted replicas, each with the node that it is meant for.
-    pub fn hints_on(&self, server: &'a Server) -> impl Iterator<Item = (u32, &'a Versions)> {
+    pub(crate) fn hints_on(&self, server: &'a Server) -> impl Iterator<Item = (u32, &'a Versions)> {
         let hints = server.store.hints.iter().filter(|((_, key), _)| *key == self.key);
         hints.map(|((home, _), versions)| (*home, versions))
     }
 
     /// Returns the repair from which a node has its current versions.
-    pub fn repair_of(&self, server: &Server) -> Option<Repair> {
+    pub(crate) fn repair_of(&self, server: &Server) -> Option<Repair> {
         let digest = digest_of(&server.store.versions(self.key));
         server.recent.0.repair.filter(|repair| repair.key == self.key && repair.digest == digest)
     }
 
-    pub fn has_removals(&self) -> bool {
+    pub(crate) fn has_removals(&self) -> bool {
         self.edits.values().any(|edit| edit.is_removal)
     }
 }

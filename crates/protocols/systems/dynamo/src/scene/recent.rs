@@ -50,7 +50,7 @@ pub(crate) enum RepairKind {
 }
 
 impl RepairKind {
-    pub fn name(self) -> String {
+    pub(crate) fn name(self) -> String {
         match self {
             Self::Handoff => text!("scene-dynamo-handoff"),
             Self::ReadRepair => text!("scene-dynamo-read-repair"),
@@ -84,7 +84,7 @@ pub(crate) struct Edit {
 
 impl Recent {
     /// Records a version that a merge of `inputs` into `kept` has dropped together with an item.
-    pub fn record_merge(&mut self, key: u64, inputs: [&Versions; 2], kept: &Versions) {
+    pub(crate) fn record_merge(&mut self, key: u64, inputs: [&Versions; 2], kept: &Versions) {
         if !is_name(key) {
             return;
         }
@@ -96,14 +96,14 @@ impl Recent {
     }
 
     /// Records that a client has read these versions and is about to write this cart.
-    pub fn record_rewrite(&mut self, operation: Operation, read: &Versions, written: &[u64]) {
+    pub(crate) fn record_rewrite(&mut self, operation: Operation, read: &Versions, written: &[u64]) {
         if is_name(operation.key) {
             let (read, written) = (Arc::clone(read), written.to_vec());
             self.rewrite = Some(Arc::new(Rewrite { operation, read, written }));
         }
     }
 
-    pub fn record_answer(&mut self, operation: Operation, answer: Answer, time: Nanos) {
+    pub(crate) fn record_answer(&mut self, operation: Operation, answer: Answer, time: Nanos) {
         if !is_manual(operation.number) {
             return;
         }

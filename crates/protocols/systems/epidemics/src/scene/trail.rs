@@ -27,7 +27,7 @@ pub(crate) struct Trail {
 
 impl Trail {
     /// Records the items that one message made the site store.
-    pub fn record(&mut self, items: &[(u64, VersionedValue)], from: u32, is_repair: bool, at: Nanos) {
+    pub(crate) fn record(&mut self, items: &[(u64, VersionedValue)], from: u32, is_repair: bool, at: Nanos) {
         for (key, VersionedValue { version, value, .. }) in items {
             if value.is_none() {
                 self.deletion = Some((*key, *version));

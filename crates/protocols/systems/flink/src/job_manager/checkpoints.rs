@@ -34,16 +34,16 @@ pub(crate) struct Checkpoint {
 }
 
 impl Checkpoint {
-    pub fn snapshot(&self, slot: usize) -> Option<&Arc<TaskSnapshot>> {
+    pub(crate) fn snapshot(&self, slot: usize) -> Option<&Arc<TaskSnapshot>> {
         self.acks[slot].as_ref().map(|(_, snapshot)| snapshot)
     }
 
     /// Returns the time from the trigger to the latest acknowledgment.
-    pub fn duration(&self) -> Nanos {
+    pub(crate) fn duration(&self) -> Nanos {
         self.acks.iter().flatten().map(|(duration, _)| *duration).max().unwrap_or(0)
     }
 
-    pub fn is_pending(&self) -> bool {
+    pub(crate) fn is_pending(&self) -> bool {
         matches!(self.status, CheckpointStatus::InProgress | CheckpointStatus::Storing)
     }
 }
@@ -65,7 +65,7 @@ impl Checkpoints {
         Self { latest: last_completed.as_deref().cloned(), last_completed, ..Self::default() }
     }
 
-    pub fn pending(&self) -> Option<&Checkpoint> {
+    pub(crate) fn pending(&self) -> Option<&Checkpoint> {
         self.latest.as_ref().filter(|checkpoint| checkpoint.is_pending())
     }
 
@@ -87,7 +87,7 @@ impl Checkpoints {
         }
     }
 
-    pub fn heap_bytes(&self) -> usize {
+    pub(crate) fn heap_bytes(&self) -> usize {
         let checkpoints = self.pending().into_iter().chain(self.last_completed.as_deref());
         checkpoints
             .flat_map(|checkpoint| checkpoint.acks.iter().flatten())
@@ -135,7 +135,7 @@ impl JobManager {
     }
 
     /// Completes a checkpoint that has reached the disk. Only now may the sinks commit.
-    pub fn complete_checkpoint(&mut self, id: u64, ctx: &mut Context<'_>) {
+    pub(crate) fn complete_checkpoint(&mut self, id: u64, ctx: &mut Context<'_>) {
         let Some(checkpoint) = self.checkpoints.find(id, CheckpointStatus::Storing) else { return };
         checkpoint.status = CheckpointStatus::Completed;
         let duration = Arg::Time(checkpoint.duration());

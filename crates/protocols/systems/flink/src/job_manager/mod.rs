@@ -79,7 +79,7 @@ pub(crate) struct JobManager {
 }
 
 impl JobManager {
-    pub fn new(config: &Arc<Config>) -> Self {
+    pub(crate) fn new(config: &Arc<Config>) -> Self {
         Self {
             config: Arc::clone(config),
             state: JobState::WaitingForSlots,
@@ -94,14 +94,14 @@ impl JobManager {
         }
     }
 
-    pub fn recall(&mut self, disk: &Disk) {
+    pub(crate) fn recall(&mut self, disk: &Disk) {
         self.checkpoints = Checkpoints::restored(disk.checkpoint.clone());
         if disk.has_job_failed {
             self.state = JobState::Failed;
         }
     }
 
-    pub fn start(&mut self, ctx: &mut Context<'_>) {
+    pub(crate) fn start(&mut self, ctx: &mut Context<'_>) {
         self.attempt = u64::from(ctx.incarnation()) << 32;
         if self.state != JobState::Failed {
             self.request_slots(ctx);
@@ -109,7 +109,7 @@ impl JobManager {
         self.send_heartbeats(ctx);
     }
 
-    pub fn receive(&mut self, from: NodeId, message: Message, ctx: &mut Context<'_>) {
+    pub(crate) fn receive(&mut self, from: NodeId, message: Message, ctx: &mut Context<'_>) {
         match message {
             Message::RegisterTaskManager(report)
             | Message::HeartbeatResponse(report)
@@ -122,7 +122,7 @@ impl JobManager {
         self.schedule(ctx);
     }
 
-    pub fn timer(&mut self, timer: Timer, ctx: &mut Context<'_>) {
+    pub(crate) fn timer(&mut self, timer: Timer, ctx: &mut Context<'_>) {
         match timer {
             Timer::Heartbeat => self.send_heartbeats(ctx),
             Timer::HeartbeatTimeout(slot) => self.lose_slot(slot, "flink-heartbeat-timeout", ctx),
@@ -227,7 +227,7 @@ impl JobManager {
     }
 
     /// Submits a failed job again, from its last completed checkpoint. Returns false if the job has not failed.
-    pub fn submit_again(&mut self, ctx: &mut Context<'_>) -> bool {
+    pub(crate) fn submit_again(&mut self, ctx: &mut Context<'_>) -> bool {
         if self.state != JobState::Failed {
             return false;
         }
@@ -238,7 +238,7 @@ impl JobManager {
         true
     }
 
-    pub fn digest(&self) -> u64 {
+    pub(crate) fn digest(&self) -> u64 {
         let slots: Vec<_> =
             self.slots.iter().map(|slot| (slot.state, slot.is_alive, slot.incarnation)).collect();
         digest::hashed(&(self.state, self.attempt, slots, &self.checkpoints, &self.failures))

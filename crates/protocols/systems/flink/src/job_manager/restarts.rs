@@ -22,7 +22,7 @@ pub(super) struct Failures {
 
 impl Failures {
     /// Records a failure. Returns the delay before the restart, or `None` if the job has failed for good.
-    pub fn restart_delay(&mut self, config: &Config, now: Nanos, bits: u64) -> Option<Nanos> {
+    pub(crate) fn restart_delay(&mut self, config: &Config, now: Nanos, bits: u64) -> Option<Nanos> {
         let delay = match config.strategy() {
             RestartStrategy::ExponentialDelay => self.backoff(config, now, bits),
             RestartStrategy::FailureRate => {

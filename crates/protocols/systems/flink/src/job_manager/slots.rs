@@ -113,7 +113,7 @@ impl JobManager {
     }
 
     /// Ends a task whose deployment or cancellation has failed. A running task has no call that could fail.
-    pub fn connection_lost(&mut self, peer: NodeId, ctx: &mut Context<'_>) {
+    pub(crate) fn connection_lost(&mut self, peer: NodeId, ctx: &mut Context<'_>) {
         if self.slots[slot_of(peer)].state != SlotState::Running {
             self.free_slot(slot_of(peer), "flink-deploy-fails", peer, ctx);
             self.schedule(ctx);

@@ -22,11 +22,11 @@ pub(super) struct Waits<'a> {
 }
 
 impl<'a> Waits<'a> {
-    pub fn new(context: &'a NarrationContext<'a>, job: Job<'a>) -> Self {
+    pub(crate) fn new(context: &'a NarrationContext<'a>, job: Job<'a>) -> Self {
         Self { context, job, config: &job.manager.config }
     }
 
-    pub fn all(&self) -> Vec<Reason> {
+    pub(crate) fn all(&self) -> Vec<Reason> {
         let mut waits = Vec::from_iter(self.checkpoint_storage());
         waits.extend(match self.job.manager.state {
             JobState::Failed => {

@@ -66,7 +66,7 @@ impl Counter {
         Self { config: Arc::clone(config), state, valve: Valve::new(config.sources as usize) }
     }
 
-    pub fn count(&mut self, clicks: &[Record], outputs: &mut Outputs, ctx: &mut Context<'_>) {
+    pub(crate) fn count(&mut self, clicks: &[Record], outputs: &mut Outputs, ctx: &mut Context<'_>) {
         let dropped_before = self.state.dropped;
         for click in clicks {
             if self.config.has_windows() {
@@ -101,7 +101,13 @@ impl Counter {
     }
 
     /// Handles an input's watermark or idle marker.
-    pub fn advance(&mut self, input: usize, element: &Element, outputs: &mut Outputs, ctx: &mut Context<'_>) {
+    pub(crate) fn advance(
+        &mut self,
+        input: usize,
+        element: &Element,
+        outputs: &mut Outputs,
+        ctx: &mut Context<'_>,
+    ) {
         match *element {
             Element::Watermark(watermark) => self.valve.set_watermark(input, watermark),
             Element::Idle(is_idle) => self.valve.set_idle(input, is_idle),

@@ -43,13 +43,13 @@ pub(crate) enum OperatorState {
 }
 
 impl OperatorState {
-    pub fn heap_bytes(&self) -> usize {
+    pub(crate) fn heap_bytes(&self) -> usize {
         if let Self::Counter(state) = self { state.heap_bytes() } else { 0 }
     }
 }
 
 impl Operator {
-    pub fn open(
+    pub(crate) fn open(
         config: &Arc<Config>,
         task: TaskId,
         attempt: Attempt,
@@ -75,15 +75,15 @@ impl Operator {
         }
     }
 
-    pub fn as_source(&self) -> Option<&Source> {
+    pub(crate) fn as_source(&self) -> Option<&Source> {
         if let Self::Source(source) = self { Some(source) } else { None }
     }
 
-    pub fn as_counter(&self) -> Option<&Counter> {
+    pub(crate) fn as_counter(&self) -> Option<&Counter> {
         if let Self::Counter(counter) = self { Some(counter) } else { None }
     }
 
-    pub fn snapshot(&self) -> OperatorState {
+    pub(crate) fn snapshot(&self) -> OperatorState {
         match self {
             Self::Source(source) => {
                 OperatorState::Source(source.splits.iter().map(|split| split.state).collect())
@@ -95,7 +95,11 @@ impl Operator {
 
     /// Handles an answer from the log or the store, or a completed checkpoint. Returns the checkpoint whose flush
     /// has ended, if any.
-    pub fn receive(&mut self, message: Message, ctx: &mut Context<'_>) -> Result<Option<u64>, Failure> {
+    pub(crate) fn receive(
+        &mut self,
+        message: Message,
+        ctx: &mut Context<'_>,
+    ) -> Result<Option<u64>, Failure> {
         match (self, message) {
             (Self::Sink(sink), Message::NotifyCheckpointComplete { checkpoint, .. }) => {
                 sink.commit(checkpoint, ctx)
@@ -108,7 +112,7 @@ impl Operator {
     }
 
     /// Like [`Self::receive`], for a response from Kafka.
-    pub fn receive_from_kafka(
+    pub(crate) fn receive_from_kafka(
         &mut self,
         response: Response,
         ctx: &mut Context<'_>,
@@ -121,7 +125,7 @@ impl Operator {
         Ok(None)
     }
 
-    pub fn retry(&mut self, ctx: &mut Context<'_>) {
+    pub(crate) fn retry(&mut self, ctx: &mut Context<'_>) {
         match self {
             Self::Source(source) => source.retry(ctx),
             Self::Sink(sink) => sink.writer.retry(ctx),
@@ -129,7 +133,7 @@ impl Operator {
         }
     }
 
-    pub fn heap_bytes(&self) -> usize {
+    pub(crate) fn heap_bytes(&self) -> usize {
         match self {
             Self::Source(source) => source.splits.iter().map(source::Split::heap_bytes).sum(),
             Self::Counter(counter) => counter.state.heap_bytes(),

@@ -54,7 +54,7 @@ impl Sink {
         }
     }
 
-    pub fn pre_committed(&self) -> impl ExactSizeIterator<Item = Transaction> {
+    pub(crate) fn pre_committed(&self) -> impl ExactSizeIterator<Item = Transaction> {
         self.committables.iter().map(|committable| committable.transaction)
     }
 

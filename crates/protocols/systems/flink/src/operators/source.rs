@@ -46,7 +46,7 @@ pub(crate) struct Split {
 }
 
 impl Split {
-    pub fn unread(&self) -> usize {
+    pub(crate) fn unread(&self) -> usize {
         self.fetched.len() - self.emitted
     }
 
@@ -110,7 +110,7 @@ impl Source {
     }
 
     /// Returns the split that has gone longest without a record, among those that are not idle.
-    pub fn quietest_split(&self) -> Option<&Split> {
+    pub(crate) fn quietest_split(&self) -> Option<&Split> {
         let active = self.splits.iter().zip(&self.valve.inputs).filter(|(_, input)| !input.is_idle);
         active.map(|(split, _)| split).max_by_key(|split| split.silence)
     }
@@ -154,7 +154,7 @@ impl Source {
     }
 
     /// Emits the next `count` records of a split.
-    pub fn emit(&mut self, index: usize, count: usize, outputs: &mut Outputs, ctx: &mut Context<'_>) {
+    pub(crate) fn emit(&mut self, index: usize, count: usize, outputs: &mut Outputs, ctx: &mut Context<'_>) {
         self.valve.set_idle(index, false);
         if self.is_idle {
             self.is_idle = false;
@@ -173,7 +173,7 @@ impl Source {
     }
 
     /// Emits the lowest watermark of the active splits if it has advanced, and detects idle splits.
-    pub fn emit_watermark(&mut self, outputs: &mut Outputs, ctx: &mut Context<'_>) {
+    pub(crate) fn emit_watermark(&mut self, outputs: &mut Outputs, ctx: &mut Context<'_>) {
         let Config { out_of_orderness, idle_timeout, watermark_interval, .. } = *self.config;
         for (index, split) in self.splits.iter_mut().enumerate() {
             self.valve.set_watermark(index, split.newest.saturating_sub(out_of_orderness));

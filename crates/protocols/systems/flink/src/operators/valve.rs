@@ -12,7 +12,7 @@ pub(crate) struct ValveInput {
 
 impl ValveInput {
     /// Returns whether the combined watermark has to wait for this input.
-    pub fn is_binding(&self) -> bool {
+    pub(crate) fn is_binding(&self) -> bool {
         !self.is_idle && !self.is_behind
     }
 }

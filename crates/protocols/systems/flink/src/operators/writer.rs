@@ -52,14 +52,14 @@ impl Writer {
     }
 
     /// Returns whether less than a buffer of results is waiting to be sent.
-    pub fn has_room(&self) -> bool {
+    pub(crate) fn has_room(&self) -> bool {
         let size = |request: &Request| {
             if let StoreCall::Write(_, results) = &request.call { results.len() } else { 0 }
         };
         self.requests.iter().skip(1).map(size).sum::<usize>() < self.config.buffer_size as usize
     }
 
-    pub fn write(&mut self, results: &[Record], ctx: &mut Context<'_>) {
+    pub(crate) fn write(&mut self, results: &[Record], ctx: &mut Context<'_>) {
         self.is_transaction_empty = false;
         match self.requests.iter_mut().skip(1).next_back() {
             Some(Request { call: StoreCall::Write(_, unsent), ends_flush: None }) => {
@@ -71,7 +71,7 @@ impl Writer {
 
     /// Pre-commits the open transaction, and begins the next. Returns true if there is nothing to wait for, and
     /// otherwise reports [`WriterEvent::Flushed`] later.
-    pub fn flush(&mut self, checkpoint: u64, ctx: &mut Context<'_>) -> bool {
+    pub(crate) fn flush(&mut self, checkpoint: u64, ctx: &mut Context<'_>) -> bool {
         let is_empty = std::mem::replace(&mut self.is_transaction_empty, true);
         if let Some(transaction) = self.transaction.filter(|_| !is_empty) {
             self.enqueue(StoreCall::PreCommit(transaction), ctx);

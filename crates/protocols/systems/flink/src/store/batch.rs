@@ -23,7 +23,7 @@ pub(super) struct Batch {
 }
 
 impl Batch {
-    pub fn extend(&mut self, results: &[Record]) {
+    pub(crate) fn extend(&mut self, results: &[Record]) {
         for result in results {
             self.size += 1;
             self.checksum = self.checksum.wrapping_add(digest::of(&[result.key, result.time, result.count]));

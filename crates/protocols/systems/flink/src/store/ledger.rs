@@ -74,17 +74,17 @@ pub(crate) struct SinkLedger {
 }
 
 impl SinkLedger {
-    pub fn total(&self, fate: Fate) -> u64 {
+    pub(crate) fn total(&self, fate: Fate) -> u64 {
         self.totals[fate as usize]
     }
 
     /// Returns the phase and the size of each transaction that is not settled, oldest first.
-    pub fn uncommitted(&self) -> impl Iterator<Item = (Phase, u64)> {
+    pub(crate) fn uncommitted(&self) -> impl Iterator<Item = (Phase, u64)> {
         self.transactions.iter().map(|transaction| (transaction.phase, transaction.results.size))
     }
 
     /// Returns the number of results that the sink has written, whatever has become of them.
-    pub fn written(&self) -> u64 {
+    pub(crate) fn written(&self) -> u64 {
         self.totals.iter().copied().chain(self.uncommitted().map(|(_, size)| size)).sum()
     }
 
@@ -168,7 +168,7 @@ pub(crate) struct Ledger {
 
 impl Ledger {
     /// Applies a change, and returns whether its call succeeded. An obsolete call gets no answer.
-    pub fn apply(&mut self, change: &Change) -> Option<bool> {
+    pub(crate) fn apply(&mut self, change: &Change) -> Option<bool> {
         let (id, call, deadline) = match change {
             Change::Call { id, call, deadline } => (*id, call, *deadline),
             Change::TimeOut(now) => {
@@ -188,36 +188,36 @@ impl Ledger {
         (sink.last_call.0 == id).then_some(sink.last_call.1)
     }
 
-    pub fn has_overdue_transaction(&self, now: Nanos) -> bool {
+    pub(crate) fn has_overdue_transaction(&self, now: Nanos) -> bool {
         self.sinks.iter().flat_map(|sink| &sink.transactions).any(|transaction| transaction.is_overdue(now))
     }
 
-    pub fn total(&self, fate: Fate) -> u64 {
+    pub(crate) fn total(&self, fate: Fate) -> u64 {
         self.sinks.iter().map(|sink| sink.total(fate)).sum()
     }
 
     /// Returns the number of results that readers see, including duplicates.
-    pub fn visible(&self) -> u64 {
+    pub(crate) fn visible(&self) -> u64 {
         self.total(Fate::Visible) + self.total(Fate::Duplicate)
     }
 
     /// Returns the number of results in transactions that can still be committed.
-    pub fn pending(&self) -> u64 {
+    pub(crate) fn pending(&self) -> u64 {
         let transactions = self.sinks.iter().flat_map(SinkLedger::uncommitted);
         transactions.filter(|(phase, _)| *phase != Phase::TimedOut).map(|(_, size)| size).sum()
     }
 
     /// Returns whether results are missing that no transaction timeout accounts for.
-    pub fn has_unexplained_gap(&self) -> bool {
+    pub(crate) fn has_unexplained_gap(&self) -> bool {
         self.sinks.iter().any(|sink| sink.skipped > sink.total(Fate::Lost))
     }
 
     /// Returns a digest of the visible results, whatever their order.
-    pub fn checksum(&self) -> u64 {
+    pub(crate) fn checksum(&self) -> u64 {
         self.sinks.iter().fold(0, |sum, sink| sum.wrapping_add(sink.checksum))
     }
 
-    pub fn heap_bytes(&self) -> usize {
+    pub(crate) fn heap_bytes(&self) -> usize {
         let runs =
             |sink: &SinkLedger| sink.transactions.iter().map(|other| other.results.runs.len()).sum::<usize>();
         self.sinks.iter().map(|sink| (runs(sink) + sink.latest.len()) * size_of::<(u64, Run)>()).sum()

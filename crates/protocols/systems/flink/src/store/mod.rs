@@ -28,11 +28,11 @@ pub(crate) struct Store {
 }
 
 impl Store {
-    pub fn new(config: &Arc<Config>) -> Self {
+    pub(crate) fn new(config: &Arc<Config>) -> Self {
         Self { config: Arc::clone(config), ledger: Ledger::default(), unsynced: VecDeque::new() }
     }
 
-    pub fn start(&mut self, ctx: &mut Context<'_>) {
+    pub(crate) fn start(&mut self, ctx: &mut Context<'_>) {
         if ctx.incarnation() > 0 {
             ctx.note(|| Text::new("flink-store-restarts").with("count", self.ledger.visible()));
         }
@@ -46,19 +46,19 @@ impl Store {
         }
     }
 
-    pub fn call(&mut self, from: NodeId, id: CallId, call: StoreCall, ctx: &mut Context<'_>) {
+    pub(crate) fn call(&mut self, from: NodeId, id: CallId, call: StoreCall, ctx: &mut Context<'_>) {
         let deadline = ctx.clock() + self.config.store_timeout();
         self.write(Change::Call { id, call, deadline }, Some(from), ctx);
     }
 
-    pub fn tick(&mut self, ctx: &mut Context<'_>) {
+    pub(crate) fn tick(&mut self, ctx: &mut Context<'_>) {
         if self.ledger.has_overdue_transaction(ctx.clock()) {
             self.write(Change::TimeOut(ctx.clock()), None, ctx);
         }
         ctx.set_timer(TIMEOUT_CHECK_INTERVAL, Timer::Tick);
     }
 
-    pub fn synced(&mut self, ctx: &mut Context<'_>) {
+    pub(crate) fn synced(&mut self, ctx: &mut Context<'_>) {
         let Some((change, caller)) = self.unsynced.pop_front() else { return };
         if matches!(change, Change::TimeOut(now) if self.ledger.has_overdue_transaction(now)) {
             ctx.notable(|| Text::new("flink-transaction-timed-out"));

@@ -35,11 +35,11 @@ pub(crate) struct TaskSnapshot {
 }
 
 impl TaskSnapshot {
-    pub fn in_flight(&self) -> usize {
+    pub(crate) fn in_flight(&self) -> usize {
         self.inputs.iter().chain(&self.outputs).map(|channel| channel.in_flight.len()).sum()
     }
 
-    pub fn heap_bytes(&self) -> usize {
+    pub(crate) fn heap_bytes(&self) -> usize {
         self.in_flight() * size_of::<Record>() + self.operator.heap_bytes()
     }
 }
@@ -77,11 +77,11 @@ impl Barriers {
         !self.arrived.contains(&false)
     }
 
-    pub fn is_aligning(&self, config: &Config) -> bool {
+    pub(crate) fn is_aligning(&self, config: &Config) -> bool {
         aligns(config) && !self.have_all_arrived()
     }
 
-    pub fn blocks(&self, config: &Config, input: usize) -> bool {
+    pub(crate) fn blocks(&self, config: &Config, input: usize) -> bool {
         self.arrived[input] && self.is_aligning(config)
     }
 

@@ -37,7 +37,7 @@ impl InputChannel {
         }
     }
 
-    pub fn buffers(&self) -> impl Iterator<Item = &Buffer> {
+    pub(crate) fn buffers(&self) -> impl Iterator<Item = &Buffer> {
         self.queue.iter()
     }
 

@@ -38,7 +38,7 @@ pub(crate) struct TaskManager {
 }
 
 impl TaskManager {
-    pub fn new(config: &Arc<Config>, id: TaskId, record_time: Nanos, topics: Option<Topics>) -> Self {
+    pub(crate) fn new(config: &Arc<Config>, id: TaskId, record_time: Nanos, topics: Option<Topics>) -> Self {
         Self {
             config: Arc::clone(config),
             id,
@@ -56,7 +56,7 @@ impl TaskManager {
 
     /// Returns the number of late records that the latest task has dropped. A new task starts from its checkpoint's
     /// count, because it reads the later records again.
-    pub fn late_records(&self) -> u64 {
+    pub(crate) fn late_records(&self) -> u64 {
         let counter = self.task.as_ref().and_then(|task| task.operator.as_counter());
         counter.map_or(self.previous_late_records.0, |counter| counter.state.dropped)
     }
@@ -66,7 +66,7 @@ impl TaskManager {
         ctx.send(JOB_MANAGER, kind(report));
     }
 
-    pub fn start(&self, ctx: &mut Context<'_>) {
+    pub(crate) fn start(&self, ctx: &mut Context<'_>) {
         self.report(Message::RegisterTaskManager, ctx);
     }
 
@@ -78,7 +78,7 @@ impl TaskManager {
         }
     }
 
-    pub fn receive(&mut self, from: NodeId, message: Message, ctx: &mut Context<'_>) {
+    pub(crate) fn receive(&mut self, from: NodeId, message: Message, ctx: &mut Context<'_>) {
         match message {
             Message::Heartbeat => {
                 self.expect_heartbeat(ctx);
@@ -113,7 +113,7 @@ impl TaskManager {
     }
 
     /// Handles a response from the Kafka client in this process.
-    pub fn receive_from_kafka(&mut self, signal: Signal, ctx: &mut Context<'_>) {
+    pub(crate) fn receive_from_kafka(&mut self, signal: Signal, ctx: &mut Context<'_>) {
         let (attempt, response) = Response::decode(signal);
         if attempt == self.attempt {
             self.with_task(ctx, |task, ctx| {
@@ -144,7 +144,7 @@ impl TaskManager {
         });
     }
 
-    pub fn timer(&mut self, timer: Timer, ctx: &mut Context<'_>) {
+    pub(crate) fn timer(&mut self, timer: Timer, ctx: &mut Context<'_>) {
         match timer {
             Timer::Task(attempt, timer) if attempt == self.attempt => self.with_task(ctx, |task, ctx| {
                 task.timer(timer, ctx);
@@ -157,7 +157,7 @@ impl TaskManager {
 
     /// A broken input fails the task. A broken output only stops getting credits, as in
     /// `PartitionRequestQueue.channelInactive`. Calls to the log and the store are retried.
-    pub fn connection_lost(&mut self, peer: NodeId, ctx: &mut Context<'_>) {
+    pub(crate) fn connection_lost(&mut self, peer: NodeId, ctx: &mut Context<'_>) {
         self.with_task(ctx, |task, _| {
             if task.input_from(peer).is_some() { Err(Failure::Channel(peer)) } else { Ok(()) }
         });
@@ -181,7 +181,7 @@ impl TaskManager {
         self.report(Message::UpdateTaskExecutionState, ctx);
     }
 
-    pub fn digest(&self) -> u64 {
+    pub(crate) fn digest(&self) -> u64 {
         digest::hashed(&(self.attempt, self.state, self.task.as_ref().map(|task| task.digest())))
     }
 }

@@ -41,7 +41,7 @@ impl Meter {
     }
 
     /// Returns `[busy, backpressured]`.
-    pub fn percentages(&self, now: Nanos) -> [u8; 2] {
+    pub(crate) fn percentages(&self, now: Nanos) -> [u8; 2] {
         self.fractions_at(now).map(|fraction| (fraction * 100.0).round() as u8)
     }
 }

@@ -99,7 +99,7 @@ impl Task {
         }
     }
 
-    pub fn input_from(&self, peer: NodeId) -> Option<usize> {
+    pub(crate) fn input_from(&self, peer: NodeId) -> Option<usize> {
         self.inputs.iter().position(|input| input.peer == peer)
     }
 
@@ -231,7 +231,7 @@ impl Task {
         digest::hashed(&(&self.inputs, &self.outputs.channels, self.operator.snapshot(), &self.barriers))
     }
 
-    pub fn heap_bytes(&self) -> usize {
+    pub(crate) fn heap_bytes(&self) -> usize {
         let inputs = self.inputs.iter().flat_map(InputChannel::buffers);
         let outputs = self.outputs.channels.iter().flat_map(OutputChannel::unsent);
         inputs.chain(outputs).map(Buffer::heap_bytes).sum::<usize>() + self.operator.heap_bytes()

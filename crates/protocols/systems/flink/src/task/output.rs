@@ -33,18 +33,18 @@ pub(crate) struct OutputChannel {
 }
 
 impl OutputChannel {
-    pub fn unsent(&self) -> impl Iterator<Item = &Buffer> {
+    pub(crate) fn unsent(&self) -> impl Iterator<Item = &Buffer> {
         self.backlog.iter().chain([&self.open])
     }
 
     /// Returns the buffers on the network, given how many the receiver has.
-    pub fn in_transit(&self, received: u64) -> impl Iterator<Item = &Buffer> {
+    pub(crate) fn in_transit(&self, received: u64) -> impl Iterator<Item = &Buffer> {
         let recent = &self.recent.0;
         recent.iter().skip(recent.len().saturating_sub(self.sent.saturating_sub(received) as usize))
     }
 
     /// Returns the number of records that it can still take.
-    pub fn room(&self, config: &Config) -> usize {
+    pub(crate) fn room(&self, config: &Config) -> usize {
         let buffers = (config.buffers as usize).saturating_sub(self.backlog.len());
         (buffers * config.buffer_size as usize).saturating_sub(self.open.size as usize)
     }
@@ -104,17 +104,17 @@ impl Outputs {
         }
     }
 
-    pub fn to(&self, peer: NodeId) -> Option<&OutputChannel> {
+    pub(crate) fn to(&self, peer: NodeId) -> Option<&OutputChannel> {
         self.channels.iter().find(|channel| channel.peer == peer)
     }
 
     /// Returns the number of records that every channel has room for.
-    pub fn room(&self) -> usize {
+    pub(crate) fn room(&self) -> usize {
         self.channels.iter().map(|channel| channel.room(&self.config)).min().unwrap_or(usize::MAX)
     }
 
     /// Adds a record for the task that owns its key. The results of a window may overfill the channel.
-    pub fn emit(&mut self, record: Record) {
+    pub(crate) fn emit(&mut self, record: Record) {
         let owner = self.config.owner(self.receiver, record.key);
         let Some(channel) = self.channels.iter_mut().find(|channel| channel.peer == owner) else { return };
         channel.emitted += 1;
@@ -125,7 +125,7 @@ impl Outputs {
     }
 
     /// Adds a watermark or an idle marker to every channel.
-    pub fn broadcast(&mut self, element: &Element) {
+    pub(crate) fn broadcast(&mut self, element: &Element) {
         self.channels.iter_mut().for_each(|channel| channel.open.elements.push_back(element.clone()));
     }
 

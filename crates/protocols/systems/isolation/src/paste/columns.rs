@@ -56,7 +56,7 @@ pub(super) struct Table {
 
 impl Table {
     /// Reads the table at the start of a text, if the first line names several sessions side by side.
-    pub fn read(text: &str) -> Option<Self> {
+    pub(crate) fn read(text: &str) -> Option<Self> {
         let mut table = Self::from_heading(text.lines().next()?)?;
         let mut follows_blank = false;
         for (row, line) in text.lines().enumerate().skip(1) {

@@ -53,7 +53,7 @@ pub(super) struct Mark {
 }
 
 impl Mark {
-    pub fn new(target: Target, clarity: Clarity) -> Self {
+    pub(crate) fn new(target: Target, clarity: Clarity) -> Self {
         Self { target, clarity, is_terse: false, says_waits: false }
     }
 }

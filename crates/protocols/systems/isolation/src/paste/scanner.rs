@@ -59,7 +59,7 @@ pub(super) struct Scanner {
 }
 
 impl Scanner {
-    pub fn scan(text: &str) -> Self {
+    pub(crate) fn scan(text: &str) -> Self {
         let text = text.replace("\r\n", "\n");
         let mut scanner = Self { in_prose: text.lines().any(is_fence), ..Self::default() };
         scanner.read_lines(&text);

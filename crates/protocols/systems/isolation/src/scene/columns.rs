@@ -8,7 +8,7 @@ use super::statements::Statement;
 pub(super) struct ScriptWords(Vec<String>);
 
 impl ScriptWords {
-    pub fn new(script: &[Statement<'_>]) -> Self {
+    pub(crate) fn new(script: &[Statement<'_>]) -> Self {
         let words = |statement: &Statement<'_>| {
             let mut words = " ".to_owned();
             for (_, token) in tokenize(&statement.text).filter(|(_, token)| *token != ";") {
@@ -27,12 +27,12 @@ impl ScriptWords {
         self.0.iter().any(|words| (table.is_example() || words.contains(&name)) && test(words, &column))
     }
 
-    pub fn sums(&self, table: &Table, column: &str) -> bool {
+    pub(crate) fn sums(&self, table: &Table, column: &str) -> bool {
         self.any(table, column, &|words, column| words.contains(&format!(" sum ( {column} ) ")))
     }
 
     /// Returns whether a query counts the rows in which a column is true, and has no other condition.
-    pub fn counts_by(&self, table: &Table, column: &str) -> bool {
+    pub(crate) fn counts_by(&self, table: &Table, column: &str) -> bool {
         self.any(table, column, &|words, column| {
             let rest = words.split_once(&format!(" where {column} ")).map(|(_, rest)| rest);
             words.contains(" count ( ") && matches!(rest, Some("" | "= true " | "is true "))
@@ -47,7 +47,7 @@ impl ScriptWords {
     }
 
     /// Returns the columns that tell a row's versions apart. If none changes, it is the first one outside the key.
-    pub fn card_columns(&self, database: &Database, table: TableId) -> Vec<usize> {
+    pub(crate) fn card_columns(&self, database: &Database, table: TableId) -> Vec<usize> {
         let (definition, names) = (database.table(table), database.table(table).columns());
         // A row can be deleted and inserted again, so each version is compared with the row's first.
         let (mut first_cells, mut has_changed) = (netsplit_sim::small::Map::new(), vec![false; names.len()]);

@@ -50,7 +50,7 @@ const ON_CALL: Terms = Terms {
 };
 
 impl Terms {
-    pub fn of(meaning: Meaning) -> &'static Self {
+    pub(crate) fn of(meaning: Meaning) -> &'static Self {
         match meaning {
             Meaning::Numbers => &NUMBERS,
             Meaning::Balances => &BALANCES,
@@ -59,7 +59,7 @@ impl Terms {
     }
 
     /// Returns the name of a version's value, or an empty text.
-    pub fn name(&self, value: Option<i32>) -> String {
+    pub(crate) fn name(&self, value: Option<i32>) -> String {
         self.names
             .iter()
             .find(|(named, _)| Some(*named) == value)

@@ -77,7 +77,7 @@ fn endpoints_digest(endpoints: &[Endpoint]) -> u64 {
 }
 
 impl ApiServer {
-    pub fn new(topology: &Arc<Topology>) -> Self {
+    pub(crate) fn new(topology: &Arc<Topology>) -> Self {
         let keys = topology.initial_store.keys.iter();
         Self {
             topology: Arc::clone(topology),
@@ -96,17 +96,17 @@ impl ApiServer {
         }
     }
 
-    pub fn pending_writes(&self) -> impl ExactSizeIterator<Item = &Write> {
+    pub(crate) fn pending_writes(&self) -> impl ExactSizeIterator<Item = &Write> {
         self.pending.values().map(|pending| &pending.write)
     }
 
     /// Returns when a list of endpoints was last correct, unless that was before the API server restarted.
-    pub fn replaced_at(&self, endpoints: &[Endpoint]) -> Option<Nanos> {
+    pub(crate) fn replaced_at(&self, endpoints: &[Endpoint]) -> Option<Nanos> {
         self.endpoints_replaced_at.0.get(&endpoints_digest(endpoints)).copied()
     }
 
     /// Returns the member of etcd that it currently uses.
-    pub fn etcd_member(&self) -> NodeId {
+    pub(crate) fn etcd_member(&self) -> NodeId {
         self.topology.etcd[self.failovers as usize % self.topology.etcd.len()]
     }
 

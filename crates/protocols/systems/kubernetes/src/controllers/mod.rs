@@ -59,7 +59,7 @@ pub(crate) struct ControllerManager {
 }
 
 impl ControllerManager {
-    pub fn new(topology: &Arc<Topology>) -> Self {
+    pub(crate) fn new(topology: &Arc<Topology>) -> Self {
         Self {
             topology: Arc::clone(topology),
             client: ApiClient::new(topology, Scope::Everything),
@@ -75,7 +75,7 @@ impl ControllerManager {
     }
 
     /// Whether the controllers have nothing left to do about the objects in their cache.
-    pub fn is_idle(&self) -> bool {
+    pub(crate) fn is_idle(&self) -> bool {
         self.queue.is_empty() && self.client.awaited_writes() == 0
     }
 

@@ -33,14 +33,14 @@ impl Objects {
     }
 
     /// Returns the workload that an autoscaler scales.
-    pub fn target_of(&self, autoscaler: &Autoscaler) -> Option<&Arc<Workload>> {
+    pub(crate) fn target_of(&self, autoscaler: &Autoscaler) -> Option<&Arc<Workload>> {
         let Autoscaler { meta, spec, .. } = autoscaler;
         self.workloads
             .get(&self.identify(Kind::Workload, &spec.target_kind, &spec.workload, &meta.namespace).key)
     }
 
     /// Returns the field that the API server would refuse to change if this manifest were applied.
-    pub fn immutable_change(&self, manifest: &spec::Object) -> Option<&'static str> {
+    pub(crate) fn immutable_change(&self, manifest: &spec::Object) -> Option<&'static str> {
         let spec::Object::Workload(workload) = manifest else { return None };
         let key = self.identify(Kind::Workload, manifest.kind(), &workload.name, &workload.namespace).key;
         let existing = self.workloads.get(&key)?;
@@ -55,7 +55,7 @@ impl Objects {
     }
 
     /// Returns the object that results from applying a manifest to these objects.
-    pub fn merged(&self, manifest: &spec::Object) -> Object {
+    pub(crate) fn merged(&self, manifest: &spec::Object) -> Object {
         let meta = |kind| self.identify(kind, manifest.kind(), manifest.name(), manifest.namespace());
         match manifest {
             spec::Object::Workload(workload) => self.merged_workload(meta(Kind::Workload), workload).into(),

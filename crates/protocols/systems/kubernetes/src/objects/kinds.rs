@@ -30,7 +30,7 @@ pub(crate) struct Node {
 }
 
 impl Node {
-    pub fn is_schedulable(&self) -> bool {
+    pub(crate) fn is_schedulable(&self) -> bool {
         self.is_ready && !self.is_cordoned && !self.is_tainted && !self.is_out_of_service
     }
 }
@@ -95,12 +95,12 @@ pub(crate) enum Rollout {
 }
 
 impl Workload {
-    pub fn is_stateful(&self) -> bool {
+    pub(crate) fn is_stateful(&self) -> bool {
         matches!(self.policy, Policy::StatefulSet { .. })
     }
 
     /// Returns the limits of a rolling update, or `None` for any other kind of rollout.
-    pub fn bounds(&self) -> Option<Bounds> {
+    pub(crate) fn bounds(&self) -> Option<Bounds> {
         match self.policy {
             Policy::Deployment {
                 strategy: Strategy::RollingUpdate { max_surge, max_unavailable }, ..
@@ -110,11 +110,11 @@ impl Workload {
     }
 
     /// Returns the template of each revision.
-    pub fn templates(&self) -> Vec<&PodTemplate> {
+    pub(crate) fn templates(&self) -> Vec<&PodTemplate> {
         self.history.iter().map(|revision| &*revision.template).chain([&*self.template]).collect()
     }
 
-    pub fn latest_revision(&self) -> Revision {
+    pub(crate) fn latest_revision(&self) -> Revision {
         Revision {
             number: self.revision,
             template: Arc::clone(&self.template),
@@ -123,7 +123,7 @@ impl Workload {
     }
 
     /// Returns whether the controller has to replace one of this workload's pods because of its template.
-    pub fn is_outdated(&self, pod: &Pod) -> bool {
+    pub(crate) fn is_outdated(&self, pod: &Pod) -> bool {
         let is_exempt = match self.policy {
             Policy::StatefulSet { update: StatefulUpdate::Partition(ordinal), .. } => pod.number < ordinal,
             Policy::StatefulSet { update, .. } => update == StatefulUpdate::OnDelete,
@@ -132,12 +132,12 @@ impl Workload {
         !is_exempt && pod.template != self.template
     }
 
-    pub fn scaled(&self, replicas: u32) -> Self {
+    pub(crate) fn scaled(&self, replicas: u32) -> Self {
         self.with_spec(replicas, &self.template, self.policy)
     }
 
     /// Returns a copy with this spec. A different template starts a rollout.
-    pub fn with_spec(&self, replicas: u32, template: &PodTemplate, policy: Policy) -> Self {
+    pub(crate) fn with_spec(&self, replicas: u32, template: &PodTemplate, policy: Policy) -> Self {
         let mut next = Self { replicas, policy, ..self.clone() };
         if *template != *self.template {
             next.history.retain(|revision| *revision.template != *template);
@@ -173,7 +173,7 @@ pub(crate) struct DeploymentSize {
 }
 
 impl DeploymentSize {
-    pub fn of(deployment: &Workload) -> Self {
+    pub(crate) fn of(deployment: &Workload) -> Self {
         let replicas = deployment.replicas;
         Self { replicas, max_pods: deployment.bounds().map_or(replicas, Bounds::max_pods) }
     }
@@ -189,7 +189,7 @@ pub(crate) struct ReplicaSetStatus {
 
 impl ReplicaSet {
     /// Creates a ReplicaSet for a Deployment's current template. They are named `web-a`, `web-b` and so on.
-    pub fn new(deployment: &Workload, number: u32, replicas: u32) -> Self {
+    pub(crate) fn new(deployment: &Workload, number: u32, replicas: u32) -> Self {
         let letter = char::from(b'a' + ((number - 1) % 26) as u8);
         let suffix = letter.to_string().repeat(number.div_ceil(26) as usize);
         Self {
@@ -251,7 +251,7 @@ pub(crate) enum Phase {
 
 impl Phase {
     /// Returns the status that `kubectl get pods` prints.
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             Self::Pending => "Pending",
             Self::ImagePullBackOff => "ImagePullBackOff",
@@ -263,12 +263,12 @@ impl Phase {
 }
 
 impl Pod {
-    pub fn of_replica_set(set: &ReplicaSet, number: u32) -> Self {
+    pub(crate) fn of_replica_set(set: &ReplicaSet, number: u32) -> Self {
         let name = format!("{}{number}", set.meta.name);
         Self { workload: set.workload, ..Self::new(&name, &set.meta, number, set.number, &set.template) }
     }
 
-    pub fn of_stateful_set(set: &Workload, ordinal: u32, revision: &Revision) -> Self {
+    pub(crate) fn of_stateful_set(set: &Workload, ordinal: u32, revision: &Revision) -> Self {
         Self::new(
             &format!("{}-{ordinal}", set.meta.name),
             &set.meta,
@@ -292,21 +292,21 @@ impl Pod {
         }
     }
 
-    pub fn is_stateful(&self) -> bool {
+    pub(crate) fn is_stateful(&self) -> bool {
         self.owner == self.workload
     }
 
-    pub fn workload_name(&self) -> &str {
+    pub(crate) fn workload_name(&self) -> &str {
         self.meta.name.rsplit_once('-').map_or(&self.meta.name, |(workload, _)| workload)
     }
 
     /// Whether the pod counts toward its owner's replicas.
-    pub fn is_active(&self) -> bool {
+    pub(crate) fn is_active(&self) -> bool {
         self.deletion.is_none()
     }
 
     /// Whether the pod is ready and not terminating.
-    pub fn is_healthy(&self) -> bool {
+    pub(crate) fn is_healthy(&self) -> bool {
         self.is_active() && self.status.is_ready
     }
 }
@@ -333,7 +333,7 @@ impl Hash for Service {
 
 impl Service {
     /// Returns whether it routes to a pod, or to the pods of a workload, once they are ready.
-    pub fn selects(&self, meta: &Meta, template: &PodTemplate) -> bool {
+    pub(crate) fn selects(&self, meta: &Meta, template: &PodTemplate) -> bool {
         shares_namespace(&self.meta.namespace, &meta.namespace)
             && selects_pod(&self.selector, &meta.name, &template.labels)
             && self.target_port.as_ref().is_none_or(|port| template.named_ports.contains(port))
@@ -367,7 +367,7 @@ pub(crate) struct Budget {
 }
 
 impl Budget {
-    pub fn protects(&self, pod: &Pod) -> bool {
+    pub(crate) fn protects(&self, pod: &Pod) -> bool {
         shares_namespace(&self.meta.namespace, &pod.meta.namespace)
             && spec::selects(&self.spec.labels, &pod.template.labels)
             && self.spec.selector.matches(&pod.template.labels)

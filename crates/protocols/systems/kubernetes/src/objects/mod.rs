@@ -21,22 +21,22 @@ impl Key {
     /// The bits below the kind. Together they stay clear of the prefixes that etcd reserves.
     const NAME_BITS: u32 = 48;
 
-    pub fn named(kind: Kind, name: &str) -> Self {
+    pub(crate) fn named(kind: Kind, name: &str) -> Self {
         let hash = draw::mix(draw::hash_bytes(name.as_bytes()));
         Self((kind as u64) << Self::NAME_BITS | hash >> (64 - Self::NAME_BITS))
     }
 
     /// Returns the key of a Node or a Lease.
-    pub fn of_node(kind: Kind, node: NodeId) -> Self {
+    pub(crate) fn of_node(kind: Kind, node: NodeId) -> Self {
         Self((kind as u64) << Self::NAME_BITS | u64::from(node.0))
     }
 
     /// Returns the node of a key from [`Key::of_node`].
-    pub fn node(self) -> NodeId {
+    pub(crate) fn node(self) -> NodeId {
         NodeId(self.0 as u32)
     }
 
-    pub fn kind(self) -> Kind {
+    pub(crate) fn kind(self) -> Kind {
         Kind::ALL[(self.0 >> Self::NAME_BITS) as usize]
     }
 }
@@ -59,11 +59,11 @@ pub(crate) struct Meta {
 }
 
 impl Meta {
-    pub fn new(kind: Kind, name: &str) -> Self {
+    fn new(kind: Kind, name: &str) -> Self {
         Self::with_key(Key::named(kind, name), name)
     }
 
-    pub fn with_key(key: Key, name: &str) -> Self {
+    pub(crate) fn with_key(key: Key, name: &str) -> Self {
         Self {
             key,
             name: name.into(),
@@ -76,12 +76,12 @@ impl Meta {
     }
 
     /// Returns the metadata of a new object in this one's namespace.
-    pub fn child(&self, kind: Kind, name: &str) -> Self {
+    fn child(&self, kind: Kind, name: &str) -> Self {
         Self { namespace: Arc::clone(&self.namespace), ..Self::new(kind, name) }
     }
 
     /// Starts a sentence that refers to this object as `$name`.
-    pub fn text(&self, id: &'static str) -> Text {
+    pub(crate) fn text(&self, id: &'static str) -> Text {
         Text::new(id).with("name", &*self.name)
     }
 }
@@ -119,7 +119,7 @@ pub(crate) enum Scope {
 }
 
 impl Scope {
-    pub fn covers(self, object: &Object) -> bool {
+    pub(crate) fn covers(self, object: &Object) -> bool {
         match (self, object) {
             (Self::Everything, _)
             | (Self::Scheduling, Object::Pod(_) | Object::Node(_))
@@ -153,11 +153,11 @@ macro_rules! objects {
         })*
 
         impl Object {
-            pub fn meta(&self) -> &Meta {
+            pub(crate) fn meta(&self) -> &Meta {
                 match self { $(Self::$kind(object) => &object.meta),* }
             }
 
-            pub fn meta_mut(&mut self) -> &mut Meta {
+            pub(crate) fn meta_mut(&mut self) -> &mut Meta {
                 match self { $(Self::$kind(object) => &mut Arc::make_mut(object).meta),* }
             }
         }
@@ -170,12 +170,12 @@ macro_rules! objects {
         }
 
         impl Objects {
-            pub fn get(&self, key: Key) -> Option<Object> {
+            pub(crate) fn get(&self, key: Key) -> Option<Object> {
                 match key.kind() { $(Kind::$kind => self.$field.get(&key).cloned().map(Object::$kind)),* }
             }
 
             /// Applies a change, and returns the object that it replaced.
-            pub fn apply(&mut self, change: &Change) -> Option<Object> {
+            pub(crate) fn apply(&mut self, change: &Change) -> Option<Object> {
                 match (&change.object, change.key.kind()) {
                     $((Some(Object::$kind(object)), _) => {
                         self.$field.insert(change.key, Arc::clone(object)).map(Object::$kind)
@@ -184,13 +184,13 @@ macro_rules! objects {
                 }
             }
 
-            pub fn all(&self) -> Vec<Object> {
+            pub(crate) fn all(&self) -> Vec<Object> {
                 let mut all = Vec::new();
                 $(all.extend(self.$field.values().cloned().map(Object::$kind));)*
                 all
             }
 
-            pub fn heap_bytes(&self) -> usize {
+            pub(crate) fn heap_bytes(&self) -> usize {
                 0 $(+ self.$field.len() * size_of::<(Key, Arc<$kind>)>())*
             }
         }
@@ -210,7 +210,7 @@ objects! {
 
 impl Object {
     /// Returns the `kind` that a manifest would give.
-    pub fn kind_name(&self) -> &'static str {
+    pub(crate) fn kind_name(&self) -> &'static str {
         match self {
             Self::Node(_) => "Node",
             Self::Lease(_) => "Lease",
@@ -224,7 +224,7 @@ impl Object {
     }
 
     /// Records the revision at which etcd stored the object.
-    pub fn stored_at(mut self, revision: u64) -> Self {
+    pub(crate) fn stored_at(mut self, revision: u64) -> Self {
         let meta = self.meta_mut();
         meta.version = revision;
         if meta.uid == 0 {
@@ -235,12 +235,12 @@ impl Object {
 }
 
 impl Objects {
-    pub fn list(&self, scope: Scope) -> Vec<Change> {
+    pub(crate) fn list(&self, scope: Scope) -> Vec<Change> {
         self.all().into_iter().filter(|object| scope.covers(object)).map(Change::from).collect()
     }
 
     /// Returns the changes that turn these objects into the listed ones.
-    pub fn differences(&self, list: &[Change]) -> Vec<Change> {
+    pub(crate) fn differences(&self, list: &[Change]) -> Vec<Change> {
         let listed: Set<Key> = list.iter().map(|change| (change.key, ())).collect();
         let removed =
             self.all().into_iter().map(|object| object.meta().key).filter(|key| !listed.contains(key));
@@ -249,12 +249,12 @@ impl Objects {
     }
 
     /// Returns the Service that users call. If none is marked, it is the oldest.
-    pub fn entry_service(&self) -> Option<&Arc<Service>> {
+    pub(crate) fn entry_service(&self) -> Option<&Arc<Service>> {
         self.services.values().min_by_key(|service| (!service.is_entry, service.meta.uid))
     }
 
     /// Returns the workload with this name, or the oldest one if the name is empty.
-    pub fn workload(&self, name: &str) -> Option<&Arc<Workload>> {
+    pub(crate) fn workload(&self, name: &str) -> Option<&Arc<Workload>> {
         match name {
             "" => self.workloads.values().min_by_key(|workload| workload.meta.uid),
             _ => self.workloads.get(&Key::named(Kind::Workload, name)),
@@ -263,7 +263,7 @@ impl Objects {
 
     /// Returns the earlier revisions that a workload can return to, oldest first. A revision that still has pods is
     /// kept even beyond `revisionHistoryLimit`.
-    pub fn history_of<'a>(&self, workload: &'a Workload) -> Vec<&'a Revision> {
+    pub(crate) fn history_of<'a>(&self, workload: &'a Workload) -> Vec<&'a Revision> {
         let expired = workload.history.len().saturating_sub(workload.history_limit as usize);
         let is_kept = |(index, revision): &(usize, &Revision)| {
             *index >= expired || self.pods_of(workload.meta.key).any(|pod| pod.template == revision.template)
@@ -272,12 +272,12 @@ impl Objects {
     }
 
     /// Returns whether a workload's pods are behind the Service that users call.
-    pub fn gets_requests(&self, workload: &Workload) -> bool {
+    pub(crate) fn gets_requests(&self, workload: &Workload) -> bool {
         self.entry_service().is_some_and(|service| service.selects(&workload.meta, &workload.template))
     }
 
     /// Returns the autoscaler of the pods that users call, or else any.
-    pub fn featured_autoscaler(&self) -> Option<&Arc<Autoscaler>> {
+    pub(crate) fn featured_autoscaler(&self) -> Option<&Arc<Autoscaler>> {
         let is_entry = |autoscaler: &&Arc<Autoscaler>| {
             self.target_of(autoscaler).is_some_and(|target| self.gets_requests(target))
         };
@@ -285,7 +285,7 @@ impl Objects {
     }
 
     /// Returns the budget of the pods that users call, or else any.
-    pub fn featured_budget(&self) -> Option<&Arc<Budget>> {
+    pub(crate) fn featured_budget(&self) -> Option<&Arc<Budget>> {
         let endpoint = self.entry_service().and_then(|service| service.endpoints.first());
         let pod = endpoint.and_then(|endpoint| self.pods.get(&Key::named(Kind::Pod, &endpoint.name)));
         let is_entry = |budget: &&Arc<Budget>| pod.is_some_and(|pod| budget.protects(pod));
@@ -294,7 +294,7 @@ impl Objects {
 
     /// Returns the workloads that the board and the timeline have room for. Those that users call come first, then
     /// those that are changing or have changed, and then the oldest. The result is in the order of the keys.
-    pub fn featured_workloads(&self) -> Vec<&Arc<Workload>> {
+    pub(crate) fn featured_workloads(&self) -> Vec<&Arc<Workload>> {
         const MAX_FEATURED: usize = 8;
         let mut workloads: Vec<_> = self.workloads.values().collect();
         let entry = self.entry_service();
@@ -310,12 +310,12 @@ impl Objects {
     }
 
     /// Returns the pods of a workload or a ReplicaSet, including terminating ones.
-    pub fn pods_of(&self, owner: Key) -> impl Iterator<Item = &Arc<Pod>> + Clone {
+    pub(crate) fn pods_of(&self, owner: Key) -> impl Iterator<Item = &Arc<Pod>> + Clone {
         self.pods.values().filter(move |pod| pod.owner == owner || pod.workload == owner)
     }
 
     /// Returns a Deployment's ReplicaSets, oldest first.
-    pub fn replica_sets_of(&self, workload: Key) -> Vec<Arc<ReplicaSet>> {
+    pub(crate) fn replica_sets_of(&self, workload: Key) -> Vec<Arc<ReplicaSet>> {
         let mut sets: Vec<_> =
             self.replica_sets.values().filter(|set| set.workload == workload).cloned().collect();
         netsplit_sim::small::sort_by_key(&mut sets, |set| set.meta.uid);

@@ -1,18 +1,18 @@
 //! Chooses a number of replicas from CPU use, following `pkg/controller/podautoscaler/horizontal.go`.
 
-pub use netsplit_parts::autoscaling::{PodMetric, Recommendation, recommend};
+pub(crate) use netsplit_parts::autoscaling::{PodMetric, recommend};
 use netsplit_sim::time::{Nanos, SECOND};
 
 use crate::spec::{Autoscaler, ScalingBehavior, ScalingPolicies};
 
 /// The time between two decisions of an autoscaler.
-pub const AUTOSCALER_PERIOD: Nanos = 15 * SECOND;
+pub(crate) const AUTOSCALER_PERIOD: Nanos = 15 * SECOND;
 /// The longest period that the API allows in a scaling policy.
 pub const MAX_POLICY_PERIOD: Nanos = 1800 * SECOND;
 
 /// An autoscaler's recent recommendations, which delay scaling down.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Stabilizer {
+pub(crate) struct Stabilizer {
     /// When each recommendation was made, and its number of replicas.
     recent: Vec<(Nanos, u32)>,
     /// The pods that recent decisions added or removed, if the autoscaler has a `behavior`.
@@ -24,7 +24,7 @@ impl Stabilizer {
     ///
     /// That is the highest recommendation in the window, but at most twice the current number (or 4), and
     /// within the autoscaler's limits.
-    pub fn next(&mut self, now: Nanos, current: u32, recommended: u32, spec: &Autoscaler) -> u32 {
+    pub(crate) fn next(&mut self, now: Nanos, current: u32, recommended: u32, spec: &Autoscaler) -> u32 {
         // Scaling a workload to zero by hand turns its autoscaler off.
         if current == 0 {
             return 0;
@@ -85,6 +85,8 @@ impl Stabilizer {
 
 #[cfg(test)]
 mod tests {
+    use netsplit_parts::autoscaling::Recommendation;
+
     use super::*;
     use crate::spec::Amount;
 

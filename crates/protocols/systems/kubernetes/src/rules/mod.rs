@@ -3,8 +3,7 @@
 mod autoscaling;
 mod rolling_update;
 
-pub use autoscaling::{
-    AUTOSCALER_PERIOD, MAX_POLICY_PERIOD, PodMetric, Recommendation, Stabilizer, recommend,
-};
+pub use autoscaling::MAX_POLICY_PERIOD;
+pub(crate) use autoscaling::{AUTOSCALER_PERIOD, PodMetric, Stabilizer, recommend};
 pub(crate) use rolling_update::proportional_sizes;
-pub use rolling_update::{Bounds, SetSize};
+pub(crate) use rolling_update::{Bounds, SetSize};

@@ -4,7 +4,7 @@ use crate::spec::Amount;
 
 /// The limits of a rolling update, in pods.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Bounds {
+pub(crate) struct Bounds {
     /// The Deployment's desired replicas.
     pub replicas: u32,
     /// How many more pods may exist.
@@ -14,7 +14,7 @@ pub struct Bounds {
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct SetSize {
+pub(crate) struct SetSize {
     /// The desired number of pods.
     pub replicas: u32,
     /// The number of available pods. It can briefly exceed `replicas` after scaling down.
@@ -31,28 +31,28 @@ fn resolve(max_surge: Amount, max_unavailable: Amount, replicas: u32) -> (u32, u
 
 impl Bounds {
     /// Resolves a Deployment's `maxSurge`, which rounds up, and `maxUnavailable`, which rounds down.
-    pub fn new(max_surge: Amount, max_unavailable: Amount, replicas: u32) -> Self {
+    pub(crate) fn new(max_surge: Amount, max_unavailable: Amount, replicas: u32) -> Self {
         let (surge, unavailable) = resolve(max_surge, max_unavailable, replicas);
         Self { replicas, surge, unavailable: unavailable.min(replicas) }
     }
 
     /// Returns the most pods that may exist, not counting those that are terminating.
-    pub fn max_pods(self) -> u32 {
+    pub(crate) fn max_pods(self) -> u32 {
         self.replicas.saturating_add(self.surge)
     }
 
     /// Returns the fewest pods that must stay available.
-    pub fn min_available(self) -> u32 {
+    pub(crate) fn min_available(self) -> u32 {
         self.replicas - self.unavailable
     }
 
     /// Returns the next size of the new ReplicaSet, given the total size of the old ones and its own.
-    pub fn new_set_size(self, old_total: u32, new: u32) -> u32 {
+    pub(crate) fn new_set_size(self, old_total: u32, new: u32) -> u32 {
         self.max_pods().saturating_sub(old_total).max(new).min(self.replicas)
     }
 
     /// Returns the next sizes of the old ReplicaSets, which are listed oldest first.
-    pub fn old_set_sizes(self, old: &[SetSize], new: SetSize) -> Vec<u32> {
+    pub(crate) fn old_set_sizes(self, old: &[SetSize], new: SetSize) -> Vec<u32> {
         let mut sizes: Vec<u32> = old.iter().map(|set| set.replicas).collect();
         let total = sizes.iter().sum::<u32>() + new.available.min(new.replicas);
         let mut removable = total.saturating_sub(self.min_available());

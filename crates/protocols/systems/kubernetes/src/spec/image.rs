@@ -2,7 +2,7 @@
 
 /// A container's behavior at startup. No real image is run, so the image's tag decides.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum ImageBehavior {
+pub(crate) enum ImageBehavior {
     /// It serves requests.
     Works,
     /// It exits during startup (`CrashLoopBackOff`). The tag ends in `bad` or `broken`.
@@ -13,7 +13,7 @@ pub enum ImageBehavior {
 
 impl ImageBehavior {
     /// Returns the behavior of an image such as `web:v2-broken`.
-    pub fn of(image: &str) -> Self {
+    pub(crate) fn of(image: &str) -> Self {
         match split_image(image).1.rsplit(['-', '.', '_']).next() {
             Some("bad" | "broken") => Self::Crashes,
             Some("missing") => Self::Missing,
@@ -23,7 +23,7 @@ impl ImageBehavior {
 }
 
 /// Splits an image into its repository and its tag, which defaults to `latest`. A digest is dropped.
-pub fn split_image(image: &str) -> (&str, &str) {
+pub(crate) fn split_image(image: &str) -> (&str, &str) {
     let image = image.split('@').next().unwrap_or(image);
     image.rsplit_once(':').filter(|(_, tag)| !tag.contains('/')).unwrap_or((image, "latest"))
 }

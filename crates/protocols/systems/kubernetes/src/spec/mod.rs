@@ -13,10 +13,14 @@ mod workload;
 
 use std::hash::{Hash, Hasher};
 
-pub use autoscaler::{Autoscaler, CpuBasis, ScalingBehavior, ScalingPolicies};
-pub use image::{ImageBehavior, next_image, split_image};
+pub(crate) use autoscaler::ScalingPolicies;
+pub use autoscaler::{Autoscaler, CpuBasis, ScalingBehavior};
+pub(crate) use image::ImageBehavior;
+pub use image::next_image;
+use image::split_image;
 pub use pod::{Container, ContainerRole, NamedPort, PlacementKind, PlacementRule, PodTemplate, Probe};
-pub use selector::{Labels, Selector, app_label, selects, selects_pod, shares_namespace};
+pub(crate) use selector::app_label;
+pub use selector::{Labels, Selector, selects, selects_pod, shares_namespace};
 pub use workload::{Policy, StatefulUpdate, Strategy, Workload};
 
 /// The most replicas that a workload or an autoscaler may ask for.
@@ -96,7 +100,7 @@ impl Amount {
     }
 
     /// Returns the number of pods, rounding a percentage down.
-    pub fn round_down(self, replicas: u32) -> u32 {
+    pub(crate) fn round_down(self, replicas: u32) -> u32 {
         match self {
             Self::Pods(pods) => pods,
             Self::Percent(percent) => percent.saturating_mul(replicas) / 100,
@@ -154,7 +158,7 @@ pub enum BudgetLimit {
 
 impl BudgetLimit {
     /// Returns how many of the desired replicas must stay healthy. Both kinds of percentage round up.
-    pub fn desired_healthy(self, replicas: u32) -> u32 {
+    pub(crate) fn desired_healthy(self, replicas: u32) -> u32 {
         match self {
             Self::MinAvailable(amount) => amount.round_up(replicas),
             Self::MaxUnavailable(amount) => replicas.saturating_sub(amount.round_up(replicas)),

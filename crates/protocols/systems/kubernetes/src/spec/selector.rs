@@ -11,7 +11,7 @@ pub fn selects(selector: &Labels, labels: &Labels) -> bool {
 }
 
 /// Returns the single label `app: name`.
-pub fn app_label(name: &str) -> Labels {
+pub(crate) fn app_label(name: &str) -> Labels {
     vec![("app".to_owned(), name.to_owned())]
 }
 

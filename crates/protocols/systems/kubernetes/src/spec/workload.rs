@@ -72,7 +72,7 @@ impl Policy {
     pub const DEFAULT_PROGRESS_DEADLINE: Nanos = 600 * SECOND;
 
     /// Returns the `kind` of a workload with this policy.
-    pub fn kind(self) -> &'static str {
+    pub(crate) fn kind(self) -> &'static str {
         match self {
             Self::Deployment { .. } => "Deployment",
             Self::StatefulSet { .. } => "StatefulSet",

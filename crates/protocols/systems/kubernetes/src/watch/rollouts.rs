@@ -66,7 +66,7 @@ fn as_pod(object: Option<&Object>) -> Option<&Pod> {
 
 impl Rollouts {
     /// Checks the revisions that are new, and returns each violated invariant with its explanation.
-    pub fn follow(&mut self, api: &ApiServer) -> Vec<(&'static str, Text)> {
+    pub(crate) fn follow(&mut self, api: &ApiServer) -> Vec<(&'static str, Text)> {
         if self.revision == 0 {
             self.revision = api.topology.initial.revision;
             for (key, workload) in api.topology.initial.workloads.iter() {

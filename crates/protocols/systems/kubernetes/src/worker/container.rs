@@ -119,7 +119,7 @@ impl Container {
         container
     }
 
-    pub fn is_running(&self) -> bool {
+    pub(crate) fn is_running(&self) -> bool {
         self.status.phase == Phase::Running
     }
 

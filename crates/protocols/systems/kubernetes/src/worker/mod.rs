@@ -59,7 +59,7 @@ pub(crate) struct Worker {
 }
 
 impl Worker {
-    pub fn new(id: NodeId, topology: &Arc<Topology>, config: Config) -> Self {
+    pub(crate) fn new(id: NodeId, topology: &Arc<Topology>, config: Config) -> Self {
         Self {
             topology: Arc::clone(topology),
             config: Arc::new(config),

@@ -33,18 +33,18 @@ pub(super) struct Requests {
 }
 
 impl Requests {
-    pub fn starting_at(now: Nanos) -> Self {
+    pub(crate) fn starting_at(now: Nanos) -> Self {
         Self { sampled_at: now, ..Self::default() }
     }
 
-    pub fn heap_bytes(&self) -> usize {
+    pub(crate) fn heap_bytes(&self) -> usize {
         self.open.len() * size_of::<(u64, Nanos)>()
     }
 }
 
 impl Container {
     /// Returns the CPU time that the open requests need. It is 0 if a design's service handles them.
-    pub fn backlog(&self) -> Nanos {
+    pub(crate) fn backlog(&self) -> Nanos {
         self.requests
             .work_started_at
             .map_or(0, |_| self.requests.open.len() as u64 * self.config.request_time)

@@ -39,7 +39,7 @@ const fn value(param: &'static str, value: Value, source: &'static str) -> Prese
 }
 
 /// The products' defaults.
-pub static PRESETS: &[Preset] = &[
+pub(crate) static PRESETS: &[Preset] = &[
     Preset { id: "nginx", values: nginx::NGINX },
     Preset { id: "haproxy", values: haproxy::HAPROXY },
     Preset { id: "envoy", values: envoy::ENVOY },

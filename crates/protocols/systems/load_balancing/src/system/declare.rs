@@ -12,7 +12,7 @@ use super::balancer::outlier::{MAX_EJECTION_TIME, may_eject};
 use super::balancer::view::Measured;
 use super::message::MESSAGES;
 use super::params::{BalancerSettings, TierSettings};
-pub use super::params::{HOUR, SHARED, with};
+pub(crate) use super::params::{HOUR, SHARED, with};
 use super::{cluster, cluster_with};
 use netsplit_parts::build_on_demand;
 use netsplit_parts::operations::Object;
@@ -28,17 +28,17 @@ pub(super) const DATABASE: u8 = 4;
 /// The id of the promise that a failing backend is taken out of rotation, and of its invariant.
 pub(super) const SURVIVES_BACKEND_FAILURE: &str = "survives_backend_failure";
 
-pub fn build(setup: &Setup, rule: Make) -> Box<dyn Simulation> {
+pub(crate) fn build(setup: &Setup, rule: Make) -> Box<dyn Simulation> {
     Box::new(cluster(setup, rule))
 }
 
 /// Builds a run with this rule, in which backends report when they are idle.
-pub fn build_with_idle_reports(setup: &Setup, rule: Make) -> Box<dyn Simulation> {
+pub(crate) fn build_with_idle_reports(setup: &Setup, rule: Make) -> Box<dyn Simulation> {
     Box::new(cluster_with(setup, rule, true))
 }
 
 /// What all algorithms here have in common.
-pub const BASE: Algorithm = Algorithm {
+pub(crate) const BASE: Algorithm = Algorithm {
     pattern: LOAD_BALANCING,
     message_prefix: "load_balancing",
     semantics: 5,

@@ -24,17 +24,17 @@ pub(super) const THROTTLED: Answer = Answer::Ok(Some(429));
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Work {
     /// The sender's id for this request.
-    pub ticket: u64,
-    pub request: Request,
+    pub(crate) ticket: u64,
+    pub(crate) request: Request,
     /// The remaining timeout in nanoseconds, or 0 if no deadline is propagated.
-    pub timeout: Nanos,
+    pub(crate) timeout: Nanos,
     /// The backend and ticket of the other copy of a tied request.
-    pub twin: Option<(NodeId, u64)>,
+    pub(crate) twin: Option<(NodeId, u64)>,
 }
 
 impl Work {
     /// Creates the work for a deep health check, which is processed like a request.
-    pub fn probe(number: u64, random: u64) -> Self {
+    pub(crate) fn probe(number: u64, random: u64) -> Self {
         let operation = Operation { number, function: Function::Call, key: 0, value: 0, expected: 0 };
         let client = NodeId(u32::MAX);
         let request = Request { client, operation, attempt: 0, work_draw: random, session: 0, timeout: 0 };
@@ -75,7 +75,7 @@ const REQUESTS: &[MessageKind] = &[
     message_kind("Reply", Role::Client, Shape::HollowCircle),
 ];
 
-pub const MESSAGES: &[MessageKind] =
+pub(crate) const MESSAGES: &[MessageKind] =
     &concat_kinds::<{ REQUESTS.len() + Hop::KINDS.len() }>(&[REQUESTS, Hop::KINDS]);
 
 impl Message for Hop {

@@ -6,9 +6,9 @@
 
 mod backend;
 mod balancer;
-pub mod declare;
+pub(crate) mod declare;
 mod message;
-pub mod params;
+pub(crate) mod params;
 mod rate;
 mod router;
 mod scene;

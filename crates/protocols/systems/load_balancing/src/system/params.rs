@@ -8,7 +8,7 @@ use netsplit_parts::declare::{Parameter, choice, concat, count, distribution, du
 use netsplit_parts::{choices, parameters};
 
 /// The upper limit of most duration parameters.
-pub const HOUR: Nanos = 3600 * SECOND;
+pub(crate) const HOUR: Nanos = 3600 * SECOND;
 
 /// A duration parameter whose default, 0, disables the feature.
 const fn optional_duration() -> Parameter<Nanos> {
@@ -25,7 +25,7 @@ const fn percent(default: u64) -> Parameter<u32> {
 }
 
 parameters! {
-    pub struct BackendSettings {
+    pub(crate) struct BackendSettings {
         service: Distribution = distribution(DefaultDistribution::Exponential(100 * MILLISECOND), HOUR),
         workers: u32 = count(1, 1, 10_000),
         /// The queue capacity, or 0 for no limit.
@@ -46,7 +46,7 @@ parameters! {
 
 parameters! {
     /// The settings of a balancer. A value of 0 disables a feature if the parameter's help says so.
-    pub struct BalancerSettings {
+    pub(crate) struct BalancerSettings {
         check_interval: Nanos = optional_duration().in_group("checks"),
         check_kind: Check = Check::OPTION.in_group("checks"),
         check_timeout: Nanos = duration(SECOND, MILLISECOND, HOUR).in_group("checks"),
@@ -92,7 +92,7 @@ parameters! {
 
 parameters! {
     /// A balancer's policy for requests that are not idempotent.
-    pub struct ResendSettings {
+    pub(crate) struct ResendSettings {
         /// Whether they are retried and hedged like any other request.
         retry_non_idempotent: bool = switch(false).in_group("retries"),
     }
@@ -100,7 +100,7 @@ parameters! {
 
 parameters! {
     /// The settings of the topology: balancers, routers, fan-out and the database.
-    pub struct TierSettings {
+    pub(crate) struct TierSettings {
         balancers: u32 = count(1, 1, 64).in_group("tiers"),
         /// The interval at which balancers exchange load counts, or 0 for never.
         view_sync: Nanos = optional_duration().in_group("tiers"),
@@ -118,7 +118,7 @@ parameters! {
 
 choices! {
     /// A backend's queueing discipline.
-    pub enum Discipline {
+    pub(crate) enum Discipline {
         /// Each worker serves one request, and the other requests queue.
         Queue = "queue",
         /// Processor sharing: all requests run at once and share the workers.
@@ -128,7 +128,7 @@ choices! {
 
 choices! {
     /// A backend's policy for requests that their senders have abandoned.
-    pub enum Abandoned {
+    pub(crate) enum Abandoned {
         /// It finishes the request anyway.
         Finish = "finish",
         /// It stops when it receives a cancellation.
@@ -153,7 +153,7 @@ choices! {
 choices! {
     /// The failures that are retried. Each variant includes the earlier ones.
     #[derive(PartialOrd, Ord)]
-    pub enum RetryOn {
+    pub(crate) enum RetryOn {
         /// Failures to connect.
         Connect = "connect",
         /// Connection resets and response timeouts.
@@ -165,7 +165,7 @@ choices! {
 
 choices! {
     /// Whether and how a second copy of a request is sent.
-    pub enum Hedge {
+    pub(crate) enum Hedge {
         /// No copy is sent.
         Off = "off",
         /// The first successful response wins.
@@ -177,7 +177,7 @@ choices! {
 
 choices! {
     /// Session affinity.
-    pub enum Sticky {
+    pub(crate) enum Sticky {
         /// Each request is balanced independently.
         Off = "off",
         /// Each client stays with its first backend.
@@ -187,7 +187,7 @@ choices! {
 
 choices! {
     /// How routers distribute clients across balancers.
-    pub enum Spread {
+    pub(crate) enum Spread {
         /// By the client's hash, modulo the number of live balancers.
         Ecmp = "ecmp",
         /// By a Maglev lookup table.
@@ -196,7 +196,7 @@ choices! {
 }
 
 choices! {
-    pub enum PlantedBug {
+    pub(crate) enum PlantedBug {
         Nothing = "none",
         /// The balancer still picks backends that a health check excludes.
         LeftOutChosen = "left_out_chosen",
@@ -221,13 +221,13 @@ impl BalancerSettings {
 }
 
 /// How many parameters all rules share.
-pub const SHARED: usize = BackendSettings::TABLE.len()
+pub(crate) const SHARED: usize = BackendSettings::TABLE.len()
     + BalancerSettings::TABLE.len()
     + ResendSettings::TABLE.len()
     + TierSettings::TABLE.len();
 
 /// Concatenates a rule's own parameters and the shared ones.
-pub const fn with<const ALL: usize>(rule_params: &[Param]) -> [Param; ALL] {
+pub(crate) const fn with<const ALL: usize>(rule_params: &[Param]) -> [Param; ALL] {
     concat(&[
         rule_params,
         BackendSettings::TABLE,

@@ -31,7 +31,7 @@ pub(super) const MAX_MISSED_PROBES: u32 = 3;
 
 /// The configuration that all routers share.
 #[derive(Debug)]
-pub struct RouterConfig {
+pub(crate) struct RouterConfig {
     pub(super) balancers: Arc<[NodeId]>,
     pub(super) maglev: bool,
     pub(super) check: Nanos,

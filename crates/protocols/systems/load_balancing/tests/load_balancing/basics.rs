@@ -14,7 +14,7 @@ use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::{Arg, Detail, Item};
 use netsplit_sim::{NodeId, Simulation};
 use netsplit_system_load_balancing::rule::Make;
-use netsplit_system_load_balancing::{RECORDS, cluster, least_connections, round_robin, two_choices};
+use netsplit_system_load_balancing::{SYSTEM, cluster, least_connections, round_robin, two_choices};
 use netsplit_testkit::{SetupBuilder, engine, faults};
 
 use crate::load_balancing::algorithm;
@@ -67,7 +67,7 @@ impl Outcomes {
 
 #[test]
 fn same_seed_same_run() {
-    for algorithm in RECORDS {
+    for algorithm in SYSTEM.records {
         let once = |seed| {
             let mut sim = (algorithm.build)(
                 &SetupBuilder::new(algorithm).seed(seed).nodes(5).workload(load(45.0)).build(),

@@ -12,11 +12,11 @@ mod stories;
 use netsplit_parts::host::Hosted;
 use netsplit_parts::record::Algorithm;
 use netsplit_sim::Cluster;
-use netsplit_system_load_balancing::{Balancer, RECORDS, Tier};
+use netsplit_system_load_balancing::{Balancer, SYSTEM, Tier};
 
 /// Finds a balancing algorithm by its id.
 fn algorithm(id: &str) -> &'static Algorithm {
-    RECORDS.iter().find(|algorithm| algorithm.id == id).expect("a balancing algorithm")
+    SYSTEM.records.iter().find(|algorithm| algorithm.id == id).expect("a balancing algorithm")
 }
 
 /// Returns the cluster's first balancer.

@@ -8,27 +8,27 @@ use crate::event::{Event, EventId, EventKind};
 use crate::peer::Peer;
 
 /// The width of a column on the axis. Events are in the middle of theirs.
-pub const COLUMN: u64 = 2;
+pub(crate) const COLUMN: u64 = 2;
 /// The position of the left edge. A message whose send is no longer shown comes from position 0.
-pub const LEFT: u64 = COLUMN;
+pub(crate) const LEFT: u64 = COLUMN;
 const MIN_COLUMNS: u64 = 6;
 const MAX_COLUMNS: u64 = 14;
 /// Concurrent events share a column if they are less than this far apart.
 const SAME_COLUMN: Nanos = 150 * MILLISECOND;
 
-pub struct Placed {
+pub(crate) struct Placed {
     pub event: Event,
     pub time: Nanos,
     pub at: u64,
 }
 
 impl Placed {
-    pub fn point(&self) -> (usize, u64) {
+    pub(crate) fn point(&self) -> (usize, u64) {
         (self.event.id.node.index(), self.at)
     }
 }
 
-pub fn place(hosts: &[Host<Peer>]) -> Vec<Placed> {
+pub(crate) fn place(hosts: &[Host<Peer>]) -> Vec<Placed> {
     let mut events = diagram::recent_events(hosts);
     // A message without latency arrives at the time of its send. An effect has a larger past than its cause.
     small::sort_by_key(&mut events, |(.., event)| event.clocks.vector.0.iter().copied().map(u64::from).sum());
@@ -49,16 +49,16 @@ pub fn place(hosts: &[Host<Peer>]) -> Vec<Placed> {
     placed
 }
 
-pub fn right_edge(events: &[Placed]) -> u64 {
+pub(crate) fn right_edge(events: &[Placed]) -> u64 {
     events.last().map_or(0, |last| last.at + COLUMN / 2).max(LEFT + MIN_COLUMNS * COLUMN)
 }
 
-pub fn find(events: &[Placed], id: EventId) -> Option<&Placed> {
+pub(crate) fn find(events: &[Placed], id: EventId) -> Option<&Placed> {
     events.iter().find(|it| it.event.id == id)
 }
 
 /// Returns whether an event is a receipt whose Lamport timestamp is not greater than that of its send.
-pub fn is_stamped_too_low(events: &[Placed], event: &Event) -> bool {
+pub(crate) fn is_stamped_too_low(events: &[Placed], event: &Event) -> bool {
     let EventKind::Receive(send) = event.kind else { return false };
     find(events, send).is_some_and(|send| send.event.clocks.lamport >= event.clocks.lamport)
 }

@@ -14,7 +14,7 @@ use crate::event::{EventKind, letter};
 use crate::peer::Peer;
 use crate::{LOCAL_EVENT, SEND, Timestamps, view};
 
-pub fn build(hosts: &[Host<Peer>], context: &SceneContext<'_>) -> Scene {
+pub(crate) fn build(hosts: &[Host<Peer>], context: &SceneContext<'_>) -> Scene {
     let (events, metrics) = (columns::place(hosts), view::metrics(hosts));
     let (node_count, timestamps) = (hosts.len() as u32, hosts[0].process().timestamps.0);
     let selected = selection::selected(&events, context);

@@ -48,7 +48,7 @@ const RELATIONS: [Relation; 3] = [
 ];
 
 /// Returns the user's selection. A moment whose subjects include a region selects the last event among them.
-pub fn selected<'a>(events: &'a [Placed], context: &SceneContext<'_>) -> Option<&'a Placed> {
+pub(crate) fn selected<'a>(events: &'a [Placed], context: &SceneContext<'_>) -> Option<&'a Placed> {
     let named = |name: &str| events.iter().find(|it| it.event.id.name() == name);
     let by_user = context.selected.and_then(named);
     let wants_regions = RELATIONS.iter().any(|relation| context.is_subject(relation.id));
@@ -59,7 +59,7 @@ pub fn selected<'a>(events: &'a [Placed], context: &SceneContext<'_>) -> Option<
 }
 
 /// Colors the diagram, whose events correspond to `events`. Returns a counter for each relation.
-pub fn mark(diagram: &mut SpaceTime, events: &[Placed], selected: &Placed) -> Vec<Counter> {
+pub(crate) fn mark(diagram: &mut SpaceTime, events: &[Placed], selected: &Placed) -> Vec<Counter> {
     let edges: Vec<_> = (0..diagram.lanes.len()).map(|lane| edges(events, selected, lane)).collect();
     let mut counters = Vec::new();
     for (index, relation) in RELATIONS.iter().enumerate() {

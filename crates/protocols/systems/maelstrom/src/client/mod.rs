@@ -109,11 +109,6 @@ impl Client {
         self.log.get(number / CHUNK_LEN)?.get(number % CHUNK_LEN)
     }
 
-    /// The requests that have ended, oldest first.
-    pub fn exchanges(&self) -> impl DoubleEndedIterator<Item = &Exchange> {
-        self.log.iter().flat_map(|chunk| chunk.iter().map(Arc::as_ref))
-    }
-
     /// Whether the client has stopped, because it has no room for more replies.
     pub fn is_out_of_memory(&self) -> bool {
         self.reply_bytes > MAX_REPLY_BYTES / self.directory.client_count as usize

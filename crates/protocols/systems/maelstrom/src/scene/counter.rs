@@ -32,7 +32,7 @@ fn widen((low, high): (i64, i64), delta: i64) -> (i64, i64) {
 }
 
 impl CounterReads {
-    pub fn record(&mut self, server: u32, exchange: &Exchange, members: &[Member]) {
+    pub(crate) fn record(&mut self, server: u32, exchange: &Exchange, members: &[Member]) {
         match (&exchange.request, exchange.reply()) {
             (Request::AddDelta(delta), Some(_)) => self.acknowledged_total += delta,
             (Request::AddDelta(delta), None) if matches!(exchange.outcome(), Outcome::Unknown(_)) => {

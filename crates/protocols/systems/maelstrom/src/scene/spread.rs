@@ -69,7 +69,7 @@ pub(super) struct Journey {
 
 impl Journey {
     /// Returns a fault that was active during a hop, or that began while the next hop may have been in flight.
-    pub fn obstacle(&self, core: &Core) -> Option<Obstacle> {
+    pub(crate) fn obstacle(&self, core: &Core) -> Option<Obstacle> {
         let travel_time = self.last_hop_at - self.started_at;
         let next_hop = self.last_hop_at..=core.now.min(self.last_hop_at + travel_time);
         let began_in_flight =
@@ -136,11 +136,18 @@ fn active_obstacle(server_count: usize, core: &Core) -> Option<Obstacle> {
 }
 
 impl Spread {
-    pub fn new(server_count: u32) -> Self {
+    pub(crate) fn new(server_count: u32) -> Self {
         Self { replicas: vec![None; server_count as usize], ..Self::default() }
     }
 
-    pub fn record_message(&mut self, from: u32, server: u32, body: &Value, is_request: bool, core: &Core) {
+    pub(crate) fn record_message(
+        &mut self,
+        from: u32,
+        server: u32,
+        body: &Value,
+        is_request: bool,
+        core: &Core,
+    ) {
         let mut values = Vec::new();
         find_values(body, false, &mut values);
         match values.first() {
@@ -167,7 +174,7 @@ impl Spread {
         }
     }
 
-    pub fn record_exchange(&mut self, server: u32, exchange: &Exchange, core: &Core) {
+    pub(crate) fn record_exchange(&mut self, server: u32, exchange: &Exchange, core: &Core) {
         match (&exchange.request, exchange.reply()) {
             (Request::AddValue(value), Some(_)) => self.acknowledged.insert(*value),
             (_, Some(Reply::Set { values, .. })) => {
@@ -213,36 +220,36 @@ impl Spread {
         let node = &core.nodes[server as usize];
         self.replicas[server as usize]
             .as_ref()
-            .filter(|replica| node.up && replica.incarnation == node.incarnation())
+            .filter(|replica| node.up && replica.incarnation == node.incarnation)
     }
 
     fn replica_mut(&mut self, server: u32, core: &Core) -> &mut Replica {
         let (slot, incarnation) =
-            (&mut self.replicas[server as usize], core.nodes[server as usize].incarnation());
+            (&mut self.replicas[server as usize], core.nodes[server as usize].incarnation);
         if slot.as_ref().is_some_and(|replica| replica.incarnation != incarnation) {
             *slot = Some(Replica { incarnation, restarted_by: Some(core.now), ..Replica::default() });
         }
         slot.get_or_insert_with(|| Replica { incarnation, ..Replica::default() })
     }
 
-    pub fn has(&self, server: u32, value: u32, core: &Core) -> bool {
+    pub(crate) fn has(&self, server: u32, value: u32, core: &Core) -> bool {
         self.replica(server, core).is_some_and(|replica| replica.values.contains(value))
     }
 
-    pub fn last_read_at(&self, server: u32, core: &Core) -> Option<Nanos> {
+    pub(crate) fn last_read_at(&self, server: u32, core: &Core) -> Option<Nanos> {
         self.replica(server, core)?.last_read_at
     }
 
-    pub fn has_restarted_since(&self, server: u32, time: Nanos, core: &Core) -> bool {
+    pub(crate) fn has_restarted_since(&self, server: u32, time: Nanos, core: &Core) -> bool {
         self.replica(server, core).is_some_and(|replica| replica.restarted_by > Some(time))
     }
 
     /// Returns how often a value reached a server that already had it. This is known only for the latest sample.
-    pub fn redundant_deliveries(&self, value: u32) -> Option<u32> {
+    pub(crate) fn redundant_deliveries(&self, value: u32) -> Option<u32> {
         (self.latest_sample == Some(value)).then_some(self.redundant_deliveries)
     }
 
-    pub fn is_acknowledged(&self, value: u32) -> bool {
+    pub(crate) fn is_acknowledged(&self, value: u32) -> bool {
         self.acknowledged.contains(value)
     }
 
@@ -267,7 +274,7 @@ impl Spread {
     }
 
     /// Returns how many acknowledged values every running server has, and how many there are.
-    pub fn progress(&self, core: &Core) -> (u64, u64) {
+    pub(crate) fn progress(&self, core: &Core) -> (u64, u64) {
         let count = |bits: &Bits| bits.0.iter().map(|word| u64::from(word.count_ones())).sum::<u64>();
         let total = count(&self.acknowledged);
         let has_running_server = core.nodes[..self.replicas.len()].iter().any(|node| node.up);
@@ -277,7 +284,7 @@ impl Spread {
     /// Chooses the value to show: the oldest sample that is still spreading, or else the latest one. A value that
     /// has fallen far behind that sample takes its place. Always choosing the oldest would change it every frame.
     /// From the final reads on, it is the lowest missing value, which is the one that the checker reports.
-    pub fn followed(&self, final_reads_at: Nanos, core: &Core) -> Option<&Journey> {
+    pub(crate) fn followed(&self, final_reads_at: Nanos, core: &Core) -> Option<&Journey> {
         let incomplete = self.incomplete(core);
         let spreading = self.samples.iter().find(|value| incomplete.contains(*value));
         let sample = self.journey(spreading.or(self.latest_sample)?)?;
@@ -287,7 +294,7 @@ impl Spread {
         oldest.filter(|oldest| is_final || oldest.started_at + OVERDUE_AFTER <= front).or(Some(sample))
     }
 
-    pub fn heap_bytes(&self) -> usize {
+    pub(crate) fn heap_bytes(&self) -> usize {
         let per_server = size_of::<Replica>() + 2 * size_of_val(&self.acknowledged.0[..]);
         let open_chunk = CHUNK_LEN * (size_of::<Journey>() + self.replicas.len() * size_of::<(u32, u32)>());
         self.replicas.len() * per_server + size_of_val(&self.journeys[..]) + open_chunk

@@ -31,7 +31,7 @@ pub(super) struct SeenIds {
 
 impl SeenIds {
     /// Records the ID in a reply, and returns whether it is a duplicate.
-    pub fn record(&mut self, server: u32, exchange: &Exchange) -> bool {
+    pub(crate) fn record(&mut self, server: u32, exchange: &Exchange) -> bool {
         let Some(Reply::Json(id)) = exchange.reply() else { return false };
         let origin = (server, exchange.ended_at);
         if let Some(earlier) = self.chunks.iter().find_map(|chunk| chunk.get(id)) {
@@ -49,7 +49,7 @@ impl SeenIds {
         false
     }
 
-    pub fn heap_bytes(&self) -> usize {
+    pub(crate) fn heap_bytes(&self) -> usize {
         self.chunks.last().map_or(0, |chunk| chunk.len() * BYTES_PER_ID)
     }
 }

@@ -20,7 +20,7 @@ use crate::journal::{Failure, FailureKind, Report, Transfer};
 use crate::member::{Member, Timer};
 use crate::message::{Packet, parse_output};
 use crate::text::{displayable, excerpt};
-pub use disk::Disk;
+pub(crate) use disk::Disk;
 use error_loop::ErrorExchanges;
 use handshake::{Handshake, Step};
 use process::Process;

@@ -11,7 +11,7 @@ use serde_json::{Map, Value, json};
 use super::Workload;
 use crate::text::excerpt;
 
-pub use netsplit_parts::operations::EXPECTS_ZERO;
+pub(crate) use netsplit_parts::operations::EXPECTS_ZERO;
 
 /// The number of characters of a node's JSON that are kept for messages.
 const EXCERPT_LEN: usize = 120;
@@ -21,7 +21,7 @@ const EXCERPT_LEN: usize = 120;
 pub struct Exchange {
     pub request: Request,
     pub response: Response,
-    pub ended_at: Nanos,
+    pub(crate) ended_at: Nanos,
 }
 
 /// A client's request. The fields have the names that they have in the message.

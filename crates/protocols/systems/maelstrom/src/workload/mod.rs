@@ -14,7 +14,7 @@ use netsplit_sim::history::Function;
 use netsplit_sim::time::{Nanos, SECOND};
 
 pub use config::{CONSISTENCY_PARAMS, Config};
-pub use exchange::{EXPECTS_ZERO, Exchange, Json, Reply, Request, Response};
+pub use exchange::{Exchange, Json, Reply, Request, Response};
 
 /// The default time between the last regular request and the final reads.
 pub const FINAL_READ_DELAY: Nanos = 10 * SECOND;
@@ -138,7 +138,7 @@ impl Workload {
     }
 
     /// The value for `Algorithm::operations`.
-    pub const fn objects(self) -> &'static [Object] {
+    pub(crate) const fn objects(self) -> &'static [Object] {
         use Function::{Append, Commit, Poll, Read};
         use Model::{Registers, Replicated, Topic, Transactions, UniqueIds, Work};
         use ReplicatedType::{Counter, Set};
@@ -167,7 +167,7 @@ impl Workload {
     }
 
     /// Returns the guarantees of a correct solution.
-    pub fn promises(self, _settings: &Settings) -> Vec<Promise> {
+    pub(crate) fn promises(self, _settings: &Settings) -> Vec<Promise> {
         vec![
             Promise::new(self.main_promise(), Aspect::Consistency, &[Condition::NoDiskLost]),
             Promise::new(NODES_RUN, Aspect::Consistency, &[]),

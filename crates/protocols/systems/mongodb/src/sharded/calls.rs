@@ -26,7 +26,7 @@ struct Call {
 }
 
 #[derive(Clone, Debug)]
-pub struct Calls {
+pub(crate) struct Calls {
     last_number: u64,
     pending: Vec<Call>,
     /// Each set's last known term and primary.

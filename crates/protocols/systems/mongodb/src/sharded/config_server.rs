@@ -55,7 +55,7 @@ struct PendingMove {
 pub struct ConfigServer {
     pub(super) plan: Arc<Plan>,
     /// The member of the replica set.
-    pub server: Server,
+    pub(crate) server: Server,
     calls: Calls,
     pending_responses: Vec<PendingResponse>,
     was_writable: bool,
@@ -64,7 +64,7 @@ pub struct ConfigServer {
     running_moves: Vec<RunningMove>,
     pending_moves: Vec<PendingMove>,
     /// The number of migrations that this member has committed.
-    pub moved: u64,
+    pub(crate) moved: u64,
 }
 
 impl ConfigServer {

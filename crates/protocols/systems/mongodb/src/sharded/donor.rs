@@ -16,7 +16,7 @@ use super::shard::{AfterCommit, Shard, with_range};
 use super::{Member, PlantedBug, Timer};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Phase {
+pub(crate) enum Phase {
     /// Persisting the recovery documents.
     Recording,
     /// The recipient is cloning the range.
@@ -32,7 +32,7 @@ pub enum Phase {
 }
 
 #[derive(Clone, Debug)]
-pub struct Donation {
+pub(crate) struct Donation {
     pub migration: Move,
     pub phase: Phase,
     /// The range's version before the migration.

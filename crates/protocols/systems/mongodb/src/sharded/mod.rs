@@ -45,9 +45,9 @@ use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::view::Text;
 
 pub use config_server::ConfigServer;
-pub use donor::{Donation, Phase};
+pub(crate) use donor::Phase;
 pub use message::{Command, Response, Sharded};
-pub use recipient::{IncomingMigration, Stage};
+pub(crate) use recipient::Stage;
 pub use router::Router;
 pub use routing_table::{Chunk, KeyPosition, Move, RoutingTable, Version};
 pub use shard::Shard;
@@ -102,7 +102,7 @@ pub static SHARDED: Algorithm = Algorithm {
 
 parameters! {
     /// Settings of the cluster.
-    pub struct Config {
+    pub(crate) struct Config {
         members: u32 = count(3, 1, 7),
         configs: u32 = count(3, 1, 7),
         routers: u32 = count(2, 1, 10),
@@ -127,7 +127,7 @@ parameters! {
 
 choices! {
     /// The shard key, which determines a document's range.
-    pub enum ShardKey {
+    pub(crate) enum ShardKey {
         /// The document's key.
         Ranged = "ranged",
         /// A hash of the document's key.
@@ -136,7 +136,7 @@ choices! {
 }
 
 choices! {
-    pub enum PlantedBug {
+    pub(crate) enum PlantedBug {
         /// No bug.
         Nothing = "none",
         /// The donor commits the migration before cloning is complete.
@@ -184,7 +184,7 @@ roles! {
 
 /// The cluster's topology, which all nodes share.
 #[derive(Debug)]
-pub struct Plan {
+pub(crate) struct Plan {
     pub config: Config,
     /// The members of each shard, followed by the config servers.
     pub sets: Vec<Vec<NodeId>>,
@@ -192,7 +192,7 @@ pub struct Plan {
 }
 
 impl Plan {
-    pub fn shards(&self) -> usize {
+    fn shards(&self) -> usize {
         self.sets.len() - 1
     }
 
@@ -211,7 +211,7 @@ impl Plan {
     }
 
     /// A key's position in the shard key space.
-    pub fn position_of(&self, key: u64) -> KeyPosition {
+    fn position_of(&self, key: u64) -> KeyPosition {
         match self.config.shard_key {
             ShardKey::Ranged => {
                 (key / self.config.same).min(u64::from(routing_table::KEY_SPACE_END) - 1) as KeyPosition

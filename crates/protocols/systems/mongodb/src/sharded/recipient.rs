@@ -16,7 +16,7 @@ use netsplit_parts::store::Store;
 const POLL_DELAY: Nanos = 10 * MILLISECOND;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Stage {
+pub(crate) enum Stage {
     /// Persisting the recovery documents.
     Recording,
     /// Cloning, starting at this key.
@@ -35,7 +35,7 @@ pub enum Stage {
 }
 
 #[derive(Clone, Debug)]
-pub struct IncomingMigration {
+pub(crate) struct IncomingMigration {
     pub migration: Move,
     pub stage: Stage,
     fetched_changes: u64,

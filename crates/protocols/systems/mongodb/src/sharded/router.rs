@@ -37,12 +37,12 @@ struct PendingRequest {
 pub struct Router {
     pub(super) plan: Arc<Plan>,
     calls: Calls,
-    pub cached_table: Option<Arc<RoutingTable>>,
+    pub(crate) cached_table: Option<Arc<RoutingTable>>,
     pub(crate) is_refreshing: bool,
     last_number: u64,
     pending: Map<u64, PendingRequest>,
     /// The number of requests that shards rejected with `StaleConfig`.
-    pub stale: u64,
+    pub(crate) stale: u64,
 }
 
 impl Router {

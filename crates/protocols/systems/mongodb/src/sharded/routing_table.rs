@@ -5,28 +5,28 @@ use netsplit_parts::store::Store;
 /// A position in the shard key space: a key's number, or its hash.
 pub type KeyPosition = u32;
 /// The exclusive upper bound of the shard key space.
-pub const KEY_SPACE_END: KeyPosition = 1 << 24;
+pub(crate) const KEY_SPACE_END: KeyPosition = 1 << 24;
 /// Keys from this value up hold the cluster's metadata.
-pub const FIRST_METADATA_KEY: u64 = 1 << 60;
+pub(crate) const FIRST_METADATA_KEY: u64 = 1 << 60;
 
 /// The version of a range, a shard or the whole routing table.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Version {
     /// Increases when a range migrates.
-    pub major: u32,
+    pub(crate) major: u32,
     /// Distinguishes the ranges within one major version, such as after a split.
-    pub minor: u32,
+    pub(crate) minor: u32,
 }
 
 /// A range of shard keys, which ends where the next one begins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Chunk {
     /// The inclusive lower bound.
-    pub from: KeyPosition,
+    pub(crate) from: KeyPosition,
     /// The shard that owns the range.
-    pub shard: u8,
+    pub(crate) shard: u8,
     /// The version at which the range last changed.
-    pub version: Version,
+    pub(crate) version: Version,
     /// Whether the range is jumbo: too large to move, and impossible to split.
     pub jumbo: bool,
 }
@@ -34,7 +34,7 @@ pub struct Chunk {
 impl Chunk {
     /// Encodes the range as a document's key and value. From the highest bit down, the value holds the major version
     /// (32 bits), the minor version (24), the jumbo flag (1) and the shard (7).
-    pub fn document(&self) -> (u64, u64) {
+    pub(crate) fn document(&self) -> (u64, u64) {
         let version = u64::from(self.version.major) << 32 | u64::from(self.version.minor & 0xff_ffff) << 8;
         (
             FIRST_METADATA_KEY | u64::from(self.from),
@@ -60,29 +60,29 @@ pub struct RoutingTable(pub Vec<Chunk>);
 
 impl RoutingTable {
     /// Reads the routing table from a config server's documents.
-    pub fn read(documents: &Store) -> Self {
+    pub(crate) fn read(documents: &Store) -> Self {
         Self(documents.iter().filter_map(Chunk::read).collect())
     }
 
     /// The range that contains `position`, and its exclusive upper bound.
-    pub fn chunk_at(&self, position: KeyPosition) -> Option<(&Chunk, KeyPosition)> {
+    pub(crate) fn chunk_at(&self, position: KeyPosition) -> Option<(&Chunk, KeyPosition)> {
         let next = self.0.partition_point(|chunk| chunk.from <= position);
         let end = self.0.get(next).map_or(KEY_SPACE_END, |chunk| chunk.from);
         self.0.get(next.checked_sub(1)?).map(|chunk| (chunk, end))
     }
 
     /// The shard that owns `position`.
-    pub fn owner(&self, position: KeyPosition) -> Option<u8> {
+    pub(crate) fn owner(&self, position: KeyPosition) -> Option<u8> {
         self.chunk_at(position).map(|(chunk, _)| chunk.shard)
     }
 
     /// The collection version: the highest version of any range.
-    pub fn version(&self) -> Version {
+    pub(crate) fn version(&self) -> Version {
         self.0.iter().map(|chunk| chunk.version).max().unwrap_or_default()
     }
 
     /// The shard version: the highest version of the shard's ranges.
-    pub fn shard_version(&self, shard: u8) -> Version {
+    pub(crate) fn shard_version(&self, shard: u8) -> Version {
         let owned_chunks = self.0.iter().filter(|chunk| chunk.shard == shard);
         owned_chunks.map(|chunk| chunk.version).max().unwrap_or_default()
     }
@@ -90,7 +90,7 @@ impl RoutingTable {
 
 /// The kinds of recovery document that a shard stores about a migration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum RecoveryKind {
+pub(crate) enum RecoveryKind {
     Donating = 1,
     Receiving = 2,
     /// A range deletion that depends on the migration's outcome.
@@ -102,35 +102,38 @@ pub enum RecoveryKind {
 /// The migration of a range from one shard to another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Move {
-    pub id: u8,
+    pub(crate) id: u8,
     /// The inclusive lower bound.
-    pub from: KeyPosition,
+    pub(crate) from: KeyPosition,
     /// The exclusive upper bound.
-    pub to: KeyPosition,
-    pub donor: u8,
-    pub recipient: u8,
+    pub(crate) to: KeyPosition,
+    pub(crate) donor: u8,
+    pub(crate) recipient: u8,
 }
 
 impl Move {
     /// Whether the range contains `position`.
-    pub fn contains(&self, position: KeyPosition) -> bool {
+    pub(crate) fn contains(&self, position: KeyPosition) -> bool {
         (self.from..self.to).contains(&position)
     }
 
     /// The key of a migration's recovery document.
-    pub fn key(id: u8, kind: RecoveryKind) -> u64 {
+    pub(crate) fn key(id: u8, kind: RecoveryKind) -> u64 {
         FIRST_METADATA_KEY | (kind as u64) << 40 | u64::from(id)
     }
 
     /// Encodes the migration as a recovery document's value. From the highest bit down, it holds the first and the last
     /// position (24 bits each), the donor and the recipient (4 each), and the id (8).
-    pub fn value(&self) -> u64 {
+    pub(crate) fn value(&self) -> u64 {
         let range = u64::from(self.from) << 40 | u64::from(self.to - 1) << 16;
         range | u64::from(self.donor & 15) << 12 | u64::from(self.recipient & 15) << 8 | u64::from(self.id)
     }
 
     /// All migrations that have a recovery document of this kind.
-    pub fn from_recovery_documents(documents: &Store, kind: RecoveryKind) -> impl Iterator<Item = Self> + '_ {
+    pub(crate) fn from_recovery_documents(
+        documents: &Store,
+        kind: RecoveryKind,
+    ) -> impl Iterator<Item = Self> + '_ {
         let matching =
             documents.iter().filter(move |(key, _)| key >> 40 == (FIRST_METADATA_KEY >> 40 | kind as u64));
         matching.map(|(_, value)| Self {

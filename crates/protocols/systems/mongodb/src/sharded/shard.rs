@@ -48,29 +48,29 @@ struct BlockedRequest {
 #[derive(Clone, Debug)]
 pub struct Shard {
     pub(super) plan: Arc<Plan>,
-    pub set: u8,
+    pub(crate) set: u8,
     /// The member of the replica set.
-    pub server: Server,
+    pub(crate) server: Server,
     pub(super) calls: Calls,
     /// The primary's cached routing table, or `None` before its first refresh.
-    pub cached_table: Option<Arc<RoutingTable>>,
+    pub(crate) cached_table: Option<Arc<RoutingTable>>,
     pub(super) is_refreshing: bool,
     /// The lowest major version that a refresh may return.
     pub(super) min_major_version: u32,
     blocked_requests: Vec<BlockedRequest>,
     pub(super) after_commit: Vec<(OpTime, AfterCommit)>,
     /// Outgoing migrations.
-    pub donations: Vec<Donation>,
-    pub incoming: Option<IncomingMigration>,
+    pub(crate) donations: Vec<Donation>,
+    pub(crate) incoming: Option<IncomingMigration>,
     /// Pending range deletions: the migration's id and the due time.
     pub(super) range_deletions: Vec<(u8, Nanos)>,
     /// The last oplog position that was checked for changes to migrating ranges.
     last_observed_position: u64,
     was_writable: bool,
     /// The number of routed requests that this member has served.
-    pub answered: u64,
+    pub(crate) answered: u64,
     /// The number of requests rejected with `StaleConfig`.
-    pub stale: u64,
+    pub(crate) stale: u64,
     /// Increases whenever the set of keys that this member serves may have changed.
     pub(super) ownership_changes: u64,
     /// The range whose orphans the latest event deleted.
@@ -115,7 +115,7 @@ impl Shard {
     }
 
     /// Whether this member would serve a read of `position`. That is true whenever it would accept a write.
-    pub fn serves(&self, position: KeyPosition) -> bool {
+    pub(crate) fn serves(&self, position: KeyPosition) -> bool {
         let is_owner =
             self.cached_table.as_ref().is_some_and(|table| table.owner(position) == Some(self.set));
         self.server.writable && is_owner && !self.blocks(position, false)

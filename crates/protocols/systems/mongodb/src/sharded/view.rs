@@ -18,7 +18,7 @@ use netsplit_parts::names;
 
 measures! {
     /// The cluster's metrics.
-    pub struct Measured {
+    pub(crate) struct Measured {
         /// The number of ranges.
         ranges: gauge(),
         /// Committed migrations.

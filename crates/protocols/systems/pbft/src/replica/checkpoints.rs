@@ -14,7 +14,7 @@ use crate::quorums::Signers;
 
 impl Replica {
     /// The window spans two checkpoints, so that requests continue while the first becomes stable.
-    pub fn high_watermark(&self) -> u64 {
+    pub(crate) fn high_watermark(&self) -> u64 {
         self.log.stable.sequence + 2 * self.config.checkpoint_interval
     }
 
@@ -23,7 +23,7 @@ impl Replica {
     }
 
     /// Returns whether the replica knows of a stable checkpoint whose state it has yet to fetch.
-    pub fn lacks_state(&self) -> bool {
+    pub(crate) fn lacks_state(&self) -> bool {
         self.log.snapshot.checkpoint != self.log.stable
     }
 

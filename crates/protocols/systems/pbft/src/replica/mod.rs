@@ -32,7 +32,7 @@ use view_change::ViewTimer;
 
 /// The votes for one proposal.
 #[derive(Clone, Copy, Default, Hash)]
-pub struct Tally {
+pub(crate) struct Tally {
     /// The backups that have sent a prepare, and the primary, whose pre-prepare takes the place of one.
     pub prepares: Signers,
     pub commits: Signers,
@@ -40,7 +40,7 @@ pub struct Tally {
 
 /// A request that the replica knows of, but has not executed.
 #[derive(Clone, Copy, Hash)]
-pub struct Waiting {
+pub(crate) struct Waiting {
     pub command: Command,
     /// The client's attempt, which the reply repeats.
     attempt: u32,
@@ -49,7 +49,7 @@ pub struct Waiting {
 }
 
 #[derive(Clone)]
-pub struct Replica {
+pub(crate) struct Replica {
     pub me: NodeId,
     pub config: Config,
     pub quorums: Quorums,
@@ -86,7 +86,7 @@ pub struct Replica {
 }
 
 impl Replica {
-    pub fn new(me: NodeId, config: Config, quorums: Quorums) -> Self {
+    pub(crate) fn new(me: NodeId, config: Config, quorums: Quorums) -> Self {
         Self {
             me,
             config,
@@ -117,17 +117,17 @@ impl Replica {
         self.quorums.primary(self.log.view)
     }
 
-    pub fn is_primary(&self) -> bool {
+    pub(crate) fn is_primary(&self) -> bool {
         self.primary() == self.me && !self.log.is_changing_view
     }
 
     /// Returns the number of matching votes that this replica waits for.
-    pub fn quorum(&self) -> u32 {
+    pub(crate) fn quorum(&self) -> u32 {
         (self.quorums.size - u32::from(self.config.broken == PlantedBug::SmallQuorum)).max(1)
     }
 
     /// Runs an event's handler, and then everything that the new state calls for.
-    pub fn run_handler(&mut self, ctx: &mut Ctx<'_>, handler: impl FnOnce(&mut Self, &mut Ctx<'_>)) {
+    pub(crate) fn run_handler(&mut self, ctx: &mut Ctx<'_>, handler: impl FnOnce(&mut Self, &mut Ctx<'_>)) {
         self.decisions.0.clear();
         self.disk.retry(ctx);
         handler(self, ctx);
@@ -148,7 +148,7 @@ impl Replica {
         self.arm_status_timer(ctx);
     }
 
-    pub fn on_synced(&mut self, ticket: u64, ctx: &mut Ctx<'_>) {
+    pub(crate) fn on_synced(&mut self, ticket: u64, ctx: &mut Ctx<'_>) {
         for messages in self.disk.synced(ticket) {
             self.is_syncing = false;
             self.multicast(messages, ctx);
@@ -171,7 +171,7 @@ impl Replica {
         self.disk.write(record, ctx);
     }
 
-    pub fn receive(&mut self, from: NodeId, message: Envelope<Pbft>, ctx: &mut Ctx<'_>) {
+    pub(crate) fn receive(&mut self, from: NodeId, message: Envelope<Pbft>, ctx: &mut Ctx<'_>) {
         match message {
             Envelope::Client(ClientMessage::Request(request)) => {
                 let command = Command { client: request.client, operation: request.operation };
@@ -202,13 +202,13 @@ impl Replica {
         }
     }
 
-    pub fn digest(&self) -> u64 {
+    pub(crate) fn digest(&self) -> u64 {
         let votes = (&self.tallies, &self.early_proposals, &self.checkpoint_votes, &self.view_changes);
         let progress = (self.executed, self.store.digest(), self.view_change_streak, &self.recovery);
         digest::hashed(&(&self.log, &self.waiting, &self.outbox, votes, progress))
     }
 
-    pub fn heap_bytes(&self) -> usize {
+    pub(crate) fn heap_bytes(&self) -> usize {
         // The disk has a second copy of the slots.
         size_of::<Self>()
             + 2 * self.log.slots.len() * size_of::<(u64, Slot)>()

@@ -129,7 +129,7 @@ impl Replica {
         }
     }
 
-    pub fn tally(&self, proposal: &Proposal) -> Tally {
+    pub(crate) fn tally(&self, proposal: &Proposal) -> Tally {
         self.tallies.get(&proposal.vote()).copied().unwrap_or_default()
     }
 

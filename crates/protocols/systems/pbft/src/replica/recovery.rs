@@ -38,13 +38,13 @@ pub(super) struct Recovery {
 
 impl Replica {
     /// Restores the log, and replays its committed requests on top of the checkpoint.
-    pub fn load(&mut self, disk: &Log) {
+    pub(crate) fn load(&mut self, disk: &Log) {
         self.log = disk.clone();
         (self.store, self.executed) = (disk.snapshot.store.clone(), disk.snapshot.checkpoint.sequence);
         while self.execute_next().is_some() {}
     }
 
-    pub fn start(&mut self, disk: &Log, ctx: &mut Ctx<'_>) {
+    pub(crate) fn start(&mut self, disk: &Log, ctx: &mut Ctx<'_>) {
         self.load(disk);
         self.announced_view = disk.new_view.clone();
         if disk.is_changing_view {
@@ -100,7 +100,7 @@ impl Replica {
         }
     }
 
-    pub fn on_status_timer(&mut self, ctx: &mut Ctx<'_>) {
+    pub(crate) fn on_status_timer(&mut self, ctx: &mut Ctx<'_>) {
         let last_progress = self.recovery.last_progress.take();
         if last_progress == Some(self.progress()) && self.has_unfinished_work() && !self.has_backlog(ctx) {
             self.send_status(ctx);

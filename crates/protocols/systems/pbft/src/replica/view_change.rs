@@ -25,7 +25,7 @@ enum Awaited {
 }
 
 #[derive(Clone, Copy)]
-pub struct ViewTimer {
+pub(crate) struct ViewTimer {
     id: TimerId,
     view: u64,
     awaited: Awaited,
@@ -36,7 +36,7 @@ pub struct ViewTimer {
 
 impl Replica {
     /// Counts the replicas that ask for this replica's view, or have already given up on it.
-    pub fn view_change_support(&self) -> u32 {
+    fn view_change_support(&self) -> u32 {
         self.view_changes.values().filter(|change| change.view >= self.log.view).count() as u32
     }
 
@@ -75,7 +75,7 @@ impl Replica {
         });
     }
 
-    pub fn on_view_timer(&mut self, ctx: &mut Ctx<'_>) {
+    pub(crate) fn on_view_timer(&mut self, ctx: &mut Ctx<'_>) {
         let Some(timer) = self.view_timer.take() else { return };
         let view = self.log.view + 1;
         let text = Text::new("pbft-suspects").with("primary", self.primary()).with("view", view);

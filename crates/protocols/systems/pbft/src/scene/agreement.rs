@@ -12,7 +12,7 @@ use crate::view::request_name;
 const HUES: [u32; 5] = [1, 2, 3, 5, 6];
 
 /// A request that has been proposed for the sequence number, or waits to be.
-pub struct Candidate {
+pub(crate) struct Candidate {
     pub command: Option<Command>,
     pub digest: u64,
     pub name: String,
@@ -20,14 +20,14 @@ pub struct Candidate {
 }
 
 /// The agreement on one sequence number.
-pub struct Agreement {
+pub(crate) struct Agreement {
     pub sequence: u64,
     pub candidates: Vec<Candidate>,
     /// Whether correct replicas have executed different requests.
     pub has_diverged: bool,
 }
 
-pub fn executed_at(replica: &Replica, sequence: u64) -> Option<Proposal> {
+pub(crate) fn executed_at(replica: &Replica, sequence: u64) -> Option<Proposal> {
     replica.transcript.0.rounds.get(&sequence)?.executed
 }
 
@@ -72,7 +72,7 @@ fn hue(observer: &Observer<'_>, command: Option<Command>, rivals: &[Candidate]) 
 }
 
 impl Agreement {
-    pub fn of(observer: &Observer<'_>) -> Self {
+    pub(crate) fn of(observer: &Observer<'_>) -> Self {
         let (sequence, mut commands) = choose(observer);
         small::sort_by_key(&mut commands, |command| command.map_or(u64::MAX, |it| it.client.0.into()));
         let mut candidates: Vec<Candidate> = Vec::new();
@@ -89,11 +89,11 @@ impl Agreement {
         Self { sequence, candidates, has_diverged: has_diverged(observer, sequence) }
     }
 
-    pub fn candidate(&self, digest: u64) -> Option<&Candidate> {
+    pub(crate) fn candidate(&self, digest: u64) -> Option<&Candidate> {
         self.candidates.iter().find(|candidate| candidate.digest == digest)
     }
 
-    pub fn name(&self, proposal: &Proposal) -> String {
+    pub(crate) fn name(&self, proposal: &Proposal) -> String {
         self.candidate(proposal.vote().digest)
             .map_or_else(|| request_name(proposal.command), |it| it.name.clone())
     }

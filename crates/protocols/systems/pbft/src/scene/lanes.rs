@@ -10,7 +10,7 @@ use crate::message::Proposal;
 use crate::replica::Replica;
 
 /// Returns the lane that all clients share.
-pub fn clients(observer: &Observer<'_>, agreement: &Agreement) -> Lane {
+pub(crate) fn clients(observer: &Observer<'_>, agreement: &Agreement) -> Lane {
     let mut accepted = agreement.candidates.iter().filter_map(|candidate| {
         let client = candidate.command?.client;
         let has_result = observer.nodes[client.index()].transcript().results.contains(&candidate.digest);
@@ -30,7 +30,7 @@ pub fn clients(observer: &Observer<'_>, agreement: &Agreement) -> Lane {
     Lane::new(Header::new(text!("scene-pbft-clients")).id("clients")).note(note)
 }
 
-pub fn replica(observer: &Observer<'_>, agreement: &Agreement, node: u32, replica: &Replica) -> Lane {
+pub(crate) fn replica(observer: &Observer<'_>, agreement: &Agreement, node: u32, replica: &Replica) -> Lane {
     let role = match (node != replica.me.0, replica.is_primary()) {
         (true, _) => Note::new(text!("scene-pbft-twin"), Tone::Bad),
         (_, true) => text!("scene-pbft-primary").into(),

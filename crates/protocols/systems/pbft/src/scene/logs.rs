@@ -11,7 +11,7 @@ const CHECKPOINT_HUE: u32 = 3;
 /// The axis reaches back at most this many checkpoints to include a lagging replica.
 const MAX_PAST_CHECKPOINTS: u64 = 5;
 
-pub fn legend() -> Vec<Chip> {
+pub(crate) fn legend() -> Vec<Chip> {
     vec![
         Chip::new(text!("scene-pbft-legend-checkpoint")).hue(CHECKPOINT_HUE).fill(Fill::Tinted),
         Chip::new(text!("scene-pbft-legend-executed")).hue(1),
@@ -20,7 +20,7 @@ pub fn legend() -> Vec<Chip> {
     ]
 }
 
-pub fn board(observer: &Observer<'_>) -> Tracks {
+pub(crate) fn board(observer: &Observer<'_>) -> Tracks {
     let (_, first) = observer.replicas[0];
     let furthest = observer.correct().max_by_key(|replica| replica.log.stable).unwrap_or(first);
     let (low, high) = (furthest.log.stable.sequence, furthest.high_watermark());

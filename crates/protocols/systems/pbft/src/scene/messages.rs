@@ -18,7 +18,7 @@ const NORMAL_CASE: [Step; 5] = [Step::Request, Step::PrePrepare, Step::Prepare, 
 /// A receipt, and the node that has it.
 type Delivery = (Receipt, u32);
 
-pub fn board(observer: &Observer<'_>) -> SpaceTime {
+pub(crate) fn board(observer: &Observer<'_>) -> SpaceTime {
     let agreement = Agreement::of(observer);
     let mut deliveries = deliveries(observer, &agreement);
     mark_early_resends(&mut deliveries);

@@ -33,7 +33,7 @@ struct Observer<'a> {
     context: &'a SceneContext<'a>,
 }
 
-pub fn build(nodes: &[Member], context: &SceneContext<'_>) -> Scene {
+pub(crate) fn build(nodes: &[Member], context: &SceneContext<'_>) -> Scene {
     let present = (0..).zip(nodes).filter(|(node, _)| context.is_present(*node));
     let mut replicas: Vec<_> = present.filter_map(|(node, member)| Some((node, member.replica()?))).collect();
     small::sort_by_key(&mut replicas, |(node, replica)| small::sort_key([replica.me.0, *node]));

@@ -56,14 +56,14 @@ impl<'a> Support<'a> {
     }
 }
 
-pub fn legend() -> Vec<Chip> {
+pub(crate) fn legend() -> Vec<Chip> {
     vec![
         Chip::new(text!("scene-pbft-legend-vote")).hue(1),
         Chip::new(text!("scene-pbft-legend-executed")).hue(1).fill(Fill::Tinted),
     ]
 }
 
-pub fn board(observer: &Observer<'_>) -> Table {
+pub(crate) fn board(observer: &Observer<'_>) -> Table {
     let agreement = Agreement::of(observer);
     let supports: Vec<_> =
         agreement.candidates.iter().filter_map(|it| Support::of(observer, agreement.sequence, it)).collect();

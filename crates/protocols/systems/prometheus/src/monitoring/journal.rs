@@ -76,7 +76,7 @@ pub struct AlertPeriod {
     /// The first evaluation at which the condition held.
     pub pending_at: Nanos,
     /// How long the condition has to hold before the alert fires.
-    pub pending_for: Nanos,
+    pub(crate) pending_for: Nanos,
     /// When the alert started firing.
     pub firing_at: Option<Nanos>,
     /// The periods in which Alertmanager had the alert. One that no crash has ended lasts until `Nanos::MAX`.
@@ -102,7 +102,7 @@ pub struct Notification {
     pub name: String,
     pub firing: u32,
     /// The number of alerts that have resolved since the previous notification.
-    pub resolved: u32,
+    pub(crate) resolved: u32,
 }
 
 #[derive(Clone)]

@@ -28,7 +28,7 @@ use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{Cluster, NodeId, Simulation};
 
 pub use config::{Config, Panel, Rule, RuleKind};
-pub use groups::{GroupOptions, RuleFailure, RuleOptions, Schedule};
+pub use groups::{GroupOptions, RuleFailure, RuleOptions};
 pub use journal::{AlertPeriod, Notification};
 pub use metrics::ALERTS;
 pub use monitor::{Line, Monitor, Scrape};

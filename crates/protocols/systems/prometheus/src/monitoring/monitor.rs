@@ -25,9 +25,9 @@ pub struct Line {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Scrape {
     /// Its start, on Prometheus's clock.
-    pub at: Nanos,
+    pub(crate) at: Nanos,
     /// The target's name.
-    pub instance: String,
+    pub(crate) instance: String,
     /// Whether it succeeded.
     pub up: bool,
 }

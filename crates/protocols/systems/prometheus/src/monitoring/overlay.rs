@@ -146,7 +146,7 @@ impl Monitored {
     /// A node that restarts announces its containers again, except for those that were deleted in the meantime.
     /// A container that is named after its job is a static target, which stays even if it never starts again.
     fn forget_containers(&mut self, node: NodeId) {
-        if self.overlay.core().nodes[node.index()].incarnation() > 0 {
+        if self.overlay.core().nodes[node.index()].incarnation > 0 {
             self.overlay.run_handler(node, |_, journal, _| {
                 Rc::make_mut(&mut journal.targets).retain(|instance, target| {
                     target.node != node || target.endpoint.is_none() || target.labels.get("job") == instance

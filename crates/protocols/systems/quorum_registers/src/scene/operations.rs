@@ -41,7 +41,7 @@ pub(crate) struct Record {
 }
 
 impl Record {
-    pub fn is_write(&self) -> bool {
+    pub(crate) fn is_write(&self) -> bool {
         self.operation.function == Function::Write
     }
 
@@ -60,7 +60,7 @@ impl Record {
 pub(crate) struct RecordLog(VecDeque<Record>);
 
 impl RecordLog {
-    pub fn push(&mut self, record: Record) {
+    pub(crate) fn push(&mut self, record: Record) {
         if self.0.len() == CAPACITY {
             self.0.pop_front();
         }
@@ -76,7 +76,7 @@ pub(super) struct Recent {
 
 impl Recent {
     /// Collects the key's operations from all coordinators.
-    pub fn collect(nodes: &[(usize, &Server)], key: u64, context: &SceneContext<'_>) -> Self {
+    pub(crate) fn collect(nodes: &[(usize, &Server)], key: u64, context: &SceneContext<'_>) -> Self {
         let mut records = Vec::new();
         for (index, node) in nodes {
             let elapsed = context.status(*index as u32).elapsed;
@@ -90,12 +90,12 @@ impl Recent {
         Self { key, records }
     }
 
-    pub fn latest_write(&self) -> Option<&Record> {
+    pub(crate) fn latest_write(&self) -> Option<&Record> {
         self.records.iter().rfind(|record| record.is_write())
     }
 
     /// Returns the latest read that has completed.
-    pub fn latest_read(&self) -> Option<&Record> {
+    pub(crate) fn latest_read(&self) -> Option<&Record> {
         self.records.iter().rfind(|record| !record.is_write() && record.ended.is_some())
     }
 
@@ -106,12 +106,12 @@ impl Recent {
     }
 
     /// Returns whether a write was acknowledged although an earlier version outranks it.
-    pub fn is_lost_write(&self, record: &Record) -> bool {
+    pub(crate) fn is_lost_write(&self, record: &Record) -> bool {
         record.is_write() && self.goes_backward(record)
     }
 
     /// Returns whether a read returned a version that an earlier operation had already superseded.
-    pub fn is_stale_read(&self, read: &Record) -> bool {
+    pub(crate) fn is_stale_read(&self, read: &Record) -> bool {
         let misses = |write: &Record| {
             let is_same = |earlier: &Record| earlier.precedes(write) && earlier.version == read.version;
             write.is_write() && write.precedes(read) && self.records.iter().any(is_same)

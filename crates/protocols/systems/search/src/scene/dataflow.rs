@@ -34,7 +34,7 @@ pub(super) struct Progress<'a> {
 }
 
 impl<'a> Progress<'a> {
-    pub fn of(root: &'a Root, context: &SceneContext<'_>) -> Option<Self> {
+    pub(crate) fn of(root: &'a Root, context: &SceneContext<'_>) -> Option<Self> {
         let now = context.status(Plan::ROOT.0).elapsed;
         let running = root.searches.values().next().map(|search| Self {
             query: search.query(),
@@ -69,7 +69,7 @@ impl<'a> Progress<'a> {
     }
 
     /// Returns the leaves that hold up the search, once at least half of the shards have responded.
-    pub fn stragglers(&self, plan: &Plan) -> Vec<u32> {
+    pub(crate) fn stragglers(&self, plan: &Plan) -> Vec<u32> {
         if self.outcome != Outcome::Running || !self.is_half_done() {
             return Vec::new();
         }

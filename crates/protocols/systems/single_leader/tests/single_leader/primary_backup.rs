@@ -11,12 +11,12 @@ use netsplit_sim::history::{ObservationKind, Outcome};
 use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::node::Action;
 use netsplit_sim::time::{MILLISECOND, SECOND};
-use netsplit_system_single_leader::RECORDS;
+use netsplit_system_single_leader::SYSTEM;
 use netsplit_testkit::schedules::mixed;
 use netsplit_testkit::{engine, faults};
 
 fn primary_backup(id: &str) -> &'static Algorithm {
-    RECORDS.iter().find(|algorithm| algorithm.id == id).expect("an algorithm of this system")
+    SYSTEM.records.iter().find(|algorithm| algorithm.id == id).expect("an algorithm of this system")
 }
 
 /// Cuts off the primary together with one client, lets the others fail over, and heals the partition. Returns

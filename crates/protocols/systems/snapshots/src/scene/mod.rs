@@ -33,7 +33,7 @@ fn dollars(amount: u32) -> String {
     text!("scene-snapshots-dollars", amount = amount)
 }
 
-pub fn build(hosts: &[Host<Account>], context: &SceneContext<'_>) -> Scene {
+pub(crate) fn build(hosts: &[Host<Account>], context: &SceneContext<'_>) -> Scene {
     let history = History { snapshot: view::latest_snapshot(hosts), events: diagram::recent_events(hosts) };
     let start = history.start();
     let channels = if hosts[0].process().has_fifo_links() {

@@ -13,7 +13,7 @@ use crate::{OPENING_BALANCE, view};
 const MAX_ROWS: usize = 5;
 const UNKNOWN: &str = "–";
 
-pub fn build(hosts: &[Host<Account>], snapshot: u32, context: &SceneContext<'_>) -> SideTable {
+pub(crate) fn build(hosts: &[Host<Account>], snapshot: u32, context: &SceneContext<'_>) -> SideTable {
     let recordings: Vec<_> = hosts.iter().map(|host| host.process().recording(snapshot)).collect();
     let mut rows = Vec::new();
     for (node, recording) in (0..).zip(&recordings) {

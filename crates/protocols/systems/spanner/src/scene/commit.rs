@@ -43,7 +43,7 @@ pub(super) fn latest<'a>(cluster: &'a Cluster<'a>) -> Option<FollowedCommit<'a>>
 }
 
 impl FollowedCommit<'_> {
-    pub fn add_to(&self, scene: &mut Scene) {
+    pub(crate) fn add_to(&self, scene: &mut Scene) {
         let (from, to) = self.window();
         let mut board = Tracks::new(text!("scene-spanner-clock-of", node = self.leader_name()), from, to)
             .subtitle(text!("scene-spanner-clock-subtitle"))
@@ -68,7 +68,7 @@ impl FollowedCommit<'_> {
     }
 
     /// The write, such as "k0 = 5".
-    pub fn write(&self) -> Option<String> {
+    pub(crate) fn write(&self) -> Option<String> {
         self.commit.write.map(|(key, element)| format!("{} = {}", format_key(key), format_value(element)))
     }
 

@@ -29,7 +29,7 @@ impl Transaction<'_> {
 
     /// Returns the write of `earlier` that this read-only transaction did not see, although it had been
     /// acknowledged before the read began.
-    pub fn missed_write(&self, earlier: &Self) -> Option<Step> {
+    pub(crate) fn missed_write(&self, earlier: &Self) -> Option<Step> {
         let is_reordered =
             earlier.until <= self.from && earlier.finished.timestamp? > self.finished.timestamp?;
         let reads = |key: u64| Step::decode(&self.finished.steps).any(|step| step.key == key);

@@ -82,7 +82,7 @@ pub(crate) struct Driver {
 }
 
 impl Driver {
-    pub fn new(env: Arc<Environment>) -> Self {
+    pub(crate) fn new(env: Arc<Environment>) -> Self {
         Self {
             executors: vec![None; env.hosts as usize],
             env,
@@ -97,7 +97,7 @@ impl Driver {
         }
     }
 
-    pub fn has_job(&self) -> bool {
+    pub(crate) fn has_job(&self) -> bool {
         matches!(self.job.state, JobState::Running | JobState::Committing)
     }
 

@@ -41,11 +41,11 @@ pub(super) struct Stage {
 }
 
 impl Stage {
-    pub fn new(tasks: u32) -> Self {
+    pub(crate) fn new(tasks: u32) -> Self {
         Self { partitions: vec![Partition::default(); tasks as usize], missing: tasks, ..Self::default() }
     }
 
-    pub fn heap_bytes(&self) -> usize {
+    pub(crate) fn heap_bytes(&self) -> usize {
         size_of_val(&*self.partitions) + self.task_set.as_ref().map_or(0, TaskSet::heap_bytes)
     }
 }

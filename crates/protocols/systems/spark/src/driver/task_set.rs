@@ -40,17 +40,17 @@ pub(super) struct TaskSet {
 }
 
 impl TaskSet {
-    pub fn new(epoch: u32, partitions: impl Iterator<Item = u32>) -> Self {
+    pub(crate) fn new(epoch: u32, partitions: impl Iterator<Item = u32>) -> Self {
         let pending: VecDeque<u32> = partitions.collect();
         let tasks = pending.iter().map(|partition| (*partition, TaskState::default())).collect();
         Self { epoch, tasks, pending, ..Self::default() }
     }
 
-    pub fn is_done(&self) -> bool {
+    pub(crate) fn is_done(&self) -> bool {
         self.done == self.tasks.len()
     }
 
-    pub fn has_waiting_tasks(&self) -> bool {
+    pub(crate) fn has_waiting_tasks(&self) -> bool {
         !self.pending.is_empty() || !self.speculatable.is_empty()
     }
 
@@ -59,7 +59,7 @@ impl TaskSet {
     }
 
     /// Picks a partition for a free core. Also returns whether the attempt is a speculative copy.
-    pub fn dequeue(&mut self, host: NodeId) -> Option<(u32, bool)> {
+    pub(crate) fn dequeue(&mut self, host: NodeId) -> Option<(u32, bool)> {
         let host_bit = 1 << host.0;
         let (partition, is_copy) = match self.pending.pop_front() {
             Some(partition) => (partition, false),
@@ -76,7 +76,7 @@ impl TaskSet {
     }
 
     /// Records a result, which may come from an earlier attempt of the stage.
-    pub fn mark_done(&mut self, partition: u32) {
+    pub(crate) fn mark_done(&mut self, partition: u32) {
         if let Some(task) = self.tasks.get_mut(&partition).filter(|task| !task.is_done) {
             task.is_done = true;
             self.done += 1;
@@ -88,7 +88,7 @@ impl TaskSet {
     }
 
     /// Schedules a finished task again, because its output is gone.
-    pub fn requeue(&mut self, partition: u32) {
+    pub(crate) fn requeue(&mut self, partition: u32) {
         if let Some(task) = self.tasks.get_mut(&partition).filter(|task| task.is_done) {
             task.is_done = false;
             self.done -= 1;
@@ -99,7 +99,7 @@ impl TaskSet {
     }
 
     /// Records the success of one of this set's own attempts.
-    pub fn succeed(&mut self, partition: u32, rows: u32, duration: Nanos) {
+    pub(crate) fn succeed(&mut self, partition: u32, rows: u32, duration: Nanos) {
         self.mark_done(partition);
         if let Some(task) = self.tasks.get_mut(&partition) {
             task.running_attempts -= 1;
@@ -111,7 +111,7 @@ impl TaskSet {
     }
 
     /// Records that an attempt ended without a result, and returns how often the task has failed.
-    pub fn fail(&mut self, partition: u32, counts_as_failure: bool) -> u32 {
+    pub(crate) fn fail(&mut self, partition: u32, counts_as_failure: bool) -> u32 {
         let Some(task) = self.tasks.get_mut(&partition) else { return 0 };
         task.running_attempts -= 1;
         task.failures += u32::from(counts_as_failure && !task.is_done);
@@ -123,7 +123,7 @@ impl TaskSet {
     }
 
     /// Queues a copy of a running task if it is slow enough. Returns the threshold that it has exceeded.
-    pub fn speculate(
+    pub(crate) fn speculate(
         &mut self,
         partition: u32,
         runtime: Nanos,
@@ -148,7 +148,7 @@ impl TaskSet {
         Some(threshold)
     }
 
-    pub fn heap_bytes(&self) -> usize {
+    pub(crate) fn heap_bytes(&self) -> usize {
         self.tasks.len() * (size_of::<(u32, TaskState)>() + size_of::<Nanos>())
     }
 }

@@ -24,14 +24,14 @@ pub(super) struct Fetcher {
 }
 
 impl Fetcher {
-    pub fn share_fetched(&self) -> f64 {
+    pub(crate) fn share_fetched(&self) -> f64 {
         if self.sources.is_empty() { 1.0 } else { f64::from(self.fetched) / self.sources.len() as f64 }
     }
 }
 
 impl Task {
     /// Returns the source that is being fetched or is next, or `None` if all have been fetched.
-    pub fn source(&self) -> Option<&Source> {
+    pub(crate) fn source(&self) -> Option<&Source> {
         let Fetcher { sources, first, fetched, .. } = &self.fetcher;
         ((*fetched as usize) < sources.len()).then(|| &sources[(first + fetched) as usize % sources.len()])
     }

@@ -25,7 +25,7 @@ pub(crate) struct ShuffleFiles {
 }
 
 impl ShuffleFiles {
-    pub fn add(&mut self, MapFile { executor, task, rows }: MapFile) {
+    pub(crate) fn add(&mut self, MapFile { executor, task, rows }: MapFile) {
         if task.job > self.job {
             *self = Self { job: task.job, files: Map::new() };
         }
@@ -34,7 +34,7 @@ impl ShuffleFiles {
         }
     }
 
-    pub fn len(&self) -> usize {
+    pub(crate) fn len(&self) -> usize {
         self.files.len()
     }
 }
@@ -45,7 +45,7 @@ impl Host {
         self.env.config.shuffle_service || self.executor == Some(executor)
     }
 
-    pub fn served_file_count(&self) -> usize {
+    pub(crate) fn served_file_count(&self) -> usize {
         self.files.files.keys().filter(|(executor, ..)| self.serves(*executor)).count()
     }
 

@@ -44,7 +44,7 @@ pub(crate) struct Host {
 }
 
 impl Host {
-    pub fn new(env: Arc<Environment>) -> Self {
+    pub(crate) fn new(env: Arc<Environment>) -> Self {
         Self {
             env,
             executor: None,

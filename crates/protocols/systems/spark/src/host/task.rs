@@ -218,13 +218,13 @@ impl Task {
     }
 
     /// Returns the host whose blocks are holding up the task.
-    pub fn blocked_by(&self, now: Nanos) -> Option<NodeId> {
+    pub(crate) fn blocked_by(&self, now: Nanos) -> Option<NodeId> {
         let is_starved = self.work.is_none() && now > self.progressed_at + BLOCKED_AFTER;
         self.source().filter(|_| is_starved).map(|source| source.executor.host)
     }
 
     /// Estimates how much of its input the task has processed.
-    pub fn percent_done(&self) -> u8 {
+    pub(crate) fn percent_done(&self) -> u8 {
         let processed = f64::from(self.rows_processed) / f64::from(self.rows_received.max(1));
         (100.0 * processed * self.fetcher.share_fetched()) as u8
     }

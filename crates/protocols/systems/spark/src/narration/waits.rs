@@ -23,14 +23,14 @@ pub(super) struct RunningJob<'a> {
 }
 
 impl<'a> RunningJob<'a> {
-    pub fn new(context: &'a NarrationContext<'a>, members: Members<'a>) -> Self {
+    pub(crate) fn new(context: &'a NarrationContext<'a>, members: Members<'a>) -> Self {
         let (driver, env) = (members.driver, &members.driver.env);
         let (driver_node, store_node) = (env.driver().0, env.store().0);
         Self { context, members, driver, config: &env.config, driver_node, store_node }
     }
 
     /// Adds the waits, and returns the progress with its message.
-    pub fn add_waits(&self, reasons: &mut Vec<Reason>) -> (Progress, &'static str) {
+    pub(crate) fn add_waits(&self, reasons: &mut Vec<Reason>) -> (Progress, &'static str) {
         let first = reasons.len();
         if !self.context.is_running(self.driver_node) {
             reasons.push(Reason::blocking(Text::new("why-spark-driver-paused")).by([self.driver_node]));

@@ -21,7 +21,7 @@ pub(super) struct Sequence<'a> {
 }
 
 impl<'a> Sequence<'a> {
-    pub fn new(ensemble: &'a Ensemble<'_>) -> Self {
+    pub(crate) fn new(ensemble: &'a Ensemble<'_>) -> Self {
         let (latest, mut orphans) = (ensemble.latest.1, last_orphans(ensemble));
         // A planted bug can give two transactions the same zxid, and they then share a position.
         orphans.retain(|txn| find(latest, txn.zxid).is_none());
@@ -29,15 +29,15 @@ impl<'a> Sequence<'a> {
         Self { latest, orphans, orphans_at }
     }
 
-    pub fn end(&self) -> u64 {
+    pub(crate) fn end(&self) -> u64 {
         (self.latest.log.len() + self.orphans.len()) as u64
     }
 
-    pub fn orphan_positions(&self) -> Vec<u64> {
+    pub(crate) fn orphan_positions(&self) -> Vec<u64> {
         (self.orphans_at as u64..).take(self.orphans.len()).collect()
     }
 
-    pub fn get(&self, position: u64) -> Option<&Txn> {
+    pub(crate) fn get(&self, position: u64) -> Option<&Txn> {
         let position = position as usize;
         match position.checked_sub(self.orphans_at) {
             Some(index) => {

@@ -6,7 +6,8 @@ use netsplit_sim::declare::Settings;
 use netsplit_sim::watch::Watch as _;
 
 use super::*;
-use crate::{Config, LOCK, Role, contender};
+use crate::contender::{self, LOCK};
+use crate::{Config, Role};
 
 /// The n-th transaction of an epoch.
 fn txn(epoch: u64, count: u64, change: Change) -> Txn {

@@ -151,7 +151,7 @@ impl Run<'_> {
     pub(super) fn suspects(&self, part: usize) -> Suspects {
         let (before, now) = (&self.ledger().observer.parts[part].suspects, self.now());
         let (states, nodes) = (&self.composite.core().nodes, self.nodes(part));
-        let incarnations: Vec<u32> = nodes.clone().map(|node| states[node as usize].incarnation()).collect();
+        let incarnations: Vec<u32> = nodes.clone().map(|node| states[node as usize].incarnation).collect();
         let mut outages = self.outages(part, before.filled);
         let set_where = |is_included: fn(&Outage) -> bool| {
             let known = before.list.iter().map(|suspect| &suspect.outage).chain(&outages);

@@ -61,21 +61,21 @@ pub(crate) enum Output {
 }
 
 impl Output {
-    pub fn has_room(&self) -> bool {
+    pub(crate) fn has_room(&self) -> bool {
         match self {
             Self::Store(writer) => writer.has_room(),
             Self::Kafka(writer) => writer.has_room(),
         }
     }
 
-    pub fn write(&mut self, results: &[Record], ctx: &mut Context<'_>) {
+    pub(crate) fn write(&mut self, results: &[Record], ctx: &mut Context<'_>) {
         match self {
             Self::Store(writer) => writer.write(results, ctx),
             Self::Kafka(writer) => writer.write(results, ctx),
         }
     }
 
-    pub fn flush(&mut self, checkpoint: u64, ctx: &mut Context<'_>) -> bool {
+    pub(crate) fn flush(&mut self, checkpoint: u64, ctx: &mut Context<'_>) -> bool {
         match self {
             Self::Store(writer) => writer.flush(checkpoint, ctx),
             Self::Kafka(writer) => {

@@ -18,7 +18,7 @@ pub(crate) struct KafkaReader {
 }
 
 impl KafkaReader {
-    pub fn new(attempt: Attempt) -> Self {
+    pub(crate) fn new(attempt: Attempt) -> Self {
         Self { attempt, records: Vec::new() }
     }
 

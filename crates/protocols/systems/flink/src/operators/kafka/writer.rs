@@ -33,7 +33,7 @@ pub(crate) struct KafkaWriter {
 }
 
 impl KafkaWriter {
-    pub fn new(config: &Config, sink: u32, attempt: Attempt, connection: Connection) -> Self {
+    pub(crate) fn new(config: &Config, sink: u32, attempt: Attempt, connection: Connection) -> Self {
         Self {
             attempt,
             window: config.has_windows().then_some(config.window),

@@ -42,7 +42,7 @@ const MAX_EARLY_CANCELS: usize = 64;
 const REGISTRATION_INTERVAL: Nanos = 5 * SECOND;
 
 #[derive(Debug)]
-pub struct BackendConfig {
+pub(crate) struct BackendConfig {
     pub(super) settings: BackendSettings,
     pub(super) balancers: Arc<[NodeId]>,
     /// Whether the backend is added later and has to register with the balancers.
@@ -149,17 +149,17 @@ impl Backend {
         }
     }
 
-    pub fn is_database(&self) -> bool {
+    pub(crate) fn is_database(&self) -> bool {
         self.config.is_database
     }
 
     /// The number of requests completed since the last restart, including errors.
-    pub fn done(&self) -> u64 {
+    pub(crate) fn done(&self) -> u64 {
         self.served + self.errors
     }
 
     /// The numbers of queued and running requests.
-    pub fn load(&self) -> (usize, u32) {
+    pub(crate) fn load(&self) -> (usize, u32) {
         (self.queue.len(), self.running.len())
     }
 

@@ -146,9 +146,9 @@ pub struct Ledger {
     /// Attempts abandoned because their request had ended or their tied copy had started.
     pub tries_given_up: u64,
     /// Successful responses that arrived after their attempt had ended.
-    pub late: u64,
+    pub(crate) late: u64,
     /// Retries denied by the retry budget or limit.
-    pub retries_forbidden: u64,
+    pub(crate) retries_forbidden: u64,
     /// Ejections by passive checks or for consecutive errors.
     pub ejections: u64,
 }
@@ -160,7 +160,7 @@ impl Ledger {
     }
 
     /// The number of requests rejected because of overload.
-    pub fn shed(&self) -> u64 {
+    pub(crate) fn shed(&self) -> u64 {
         self.failed[Cause::Overload as usize]
     }
 }

@@ -54,7 +54,7 @@ const RULE_BYTES_PER_BACKEND: usize = 16;
 
 /// The configuration that all balancers share.
 #[derive(Debug)]
-pub struct BalancerConfig {
+pub(crate) struct BalancerConfig {
     pub settings: BalancerSettings,
     pub tiers: TierSettings,
     pub abandoned: Abandoned,

@@ -18,10 +18,10 @@ pub struct Peer {
     /// This balancer's attempts in flight at the backend.
     pub open: u32,
     /// The active requests that other balancers reported for the backend.
-    pub others: u32,
+    pub(crate) others: u32,
     pub weight: u32,
     /// Whether the backend is registered and not draining.
-    pub member: bool,
+    pub(crate) member: bool,
     /// The total number of attempts sent to the backend.
     pub tries: u64,
     /// The elapsed time at which it last entered rotation, or `Nanos::MAX` if it has been there from the

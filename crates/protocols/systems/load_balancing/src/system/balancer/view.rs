@@ -10,7 +10,7 @@ use netsplit_parts::measures;
 
 measures! {
     /// The cluster-wide time series. Reports have some additional values.
-    pub struct Measured {
+    pub(crate) struct Measured {
         /// Requests that backends have finished.
         finished: total().in_chart("work"),
         /// Requests that succeeded for clients. With fan-out, each subrequest counts.
