@@ -3,17 +3,17 @@
 use crate::history::{Call, History, Outcome};
 
 /// A seeded linear congruential generator.
-pub struct Rng(pub u64);
+pub(crate) struct Rng(pub u64);
 
 impl Rng {
-    pub fn below(&mut self, bound: u64) -> u64 {
+    pub(crate) fn below(&mut self, bound: u64) -> u64 {
         self.0 = self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
         (self.0 >> 33) % bound
     }
 }
 
 /// A process, its call and the outcome.
-pub type TestOp = (u64, Call, Outcome);
+pub(crate) type TestOp = (u64, Call, Outcome);
 
 /// Builds a history without concurrency. Operation `i` is invoked at time `2 * i` and completes at
 /// `2 * i + 1`.
@@ -27,14 +27,14 @@ pub(crate) fn sequential_history(ops: &[TestOp]) -> History {
     history
 }
 
-pub fn write(process: u64, key: u64, value: u64) -> TestOp {
+pub(crate) fn write(process: u64, key: u64, value: u64) -> TestOp {
     (process, Call::Write { key, value }, Outcome::Ok(None))
 }
 
-pub fn read(process: u64, key: u64, value: impl Into<Option<u64>>) -> TestOp {
+pub(crate) fn read(process: u64, key: u64, value: impl Into<Option<u64>>) -> TestOp {
     (process, Call::Read { key }, Outcome::Ok(value.into()))
 }
 
-pub fn cas(process: u64, key: u64, old: impl Into<Option<u64>>, new: u64) -> TestOp {
+pub(crate) fn cas(process: u64, key: u64, old: impl Into<Option<u64>>, new: u64) -> TestOp {
     (process, Call::Cas { key, old: old.into(), new }, Outcome::Ok(Some(1)))
 }

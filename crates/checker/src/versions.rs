@@ -31,7 +31,7 @@ impl Order {
     }
 
     /// The values of a key, oldest first.
-    pub fn values(&self, key: u64) -> &[u64] {
+    pub(crate) fn values(&self, key: u64) -> &[u64] {
         self.keys.get(key).map_or(&[], |(values, _)| values)
     }
 

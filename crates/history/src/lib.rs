@@ -62,8 +62,7 @@ use netsplit_checker::transactions::Object;
 
 pub use bank::{Amount, ParseAmountError};
 pub use error::Error;
-use options::InitialValue;
-pub use options::{Consistency, KeyOrder, Model, Options};
+pub use options::{Consistency, InitialValue, KeyOrder, Model, Options};
 pub use parse::Format;
 pub use report::{Report, Verdict};
 

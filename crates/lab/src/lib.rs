@@ -39,11 +39,13 @@ pub mod run;
 pub mod teach;
 
 pub use netsplit_protocols::parts::{capabilities, hashing, keyhash, placement};
+pub use netsplit_protocols::systems::prometheus::monitoring::promql;
 pub use netsplit_scenario as scenario;
 pub use netsplit_sim::{scene, small};
 pub use netsplit_stage as stage;
 
 pub use batch::cap::{CapAnalysis, GivenUp, Measurement, PartitionCost};
+pub use catalog::advice::{self, advice};
 pub use catalog::declarations::{capabilities_of, catalog, owned_catalog};
 pub use catalog::defaults::{default_scenario, workbench_scenario};
 pub use catalog::gallery::{self, GalleryEntry, gallery};
@@ -53,18 +55,20 @@ pub use catalog::params::quantiles;
 pub use check::consistency::Consistency;
 pub use check::explain::{OperationBar, WitnessContext};
 pub use check::grade::Grade;
+pub use check::invariants::InvariantViolation;
 pub use check::promises::CheckResult;
 pub use present::charts::{AmountLane, Band, Chart, Plot};
 pub use present::event_log::{LogEntry, LogPage};
 pub use present::frame::{
-    Frame, Incarnation, KeyFrame, LegendEntry, LinkFrame, MessageFrame, NodeFrame, NodeInternals,
-    PartitionFrame, ShardingFrame,
+    ArcFrame, Frame, GroupFrame, Incarnation, KeyFrame, LegendEntry, LinkFrame, MessageFrame, NodeFrame,
+    NodeInternals, PartitionFrame, ShardingFrame, ShareFrame, UnsafeWritesFrame,
 };
 pub use present::report::Report;
 pub use present::share::link;
 pub use run::branches::{BranchFrame, Branches};
 pub use run::checker::{Dependency, Finding, WitnessOperation};
 pub use run::experiment::pacing::SeekTarget;
+pub use run::experiment::stepping::Advance;
 pub use run::experiment::{Experiment, Options};
 pub use run::instance::Instance;
 pub use run::monitors::ACKED_WRITES_SURVIVE;

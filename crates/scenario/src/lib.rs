@@ -100,4 +100,4 @@ pub use timeline::{Action, Branch, Chaos, Fault, LEADER, Operation, Target};
 pub use validate::{Problem, ProblemMessage, Problems, read, validate};
 
 /// The version of the document format that this crate writes.
-const VERSION: u32 = 1;
+pub const VERSION: u32 = 1;

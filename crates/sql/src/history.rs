@@ -5,7 +5,7 @@ use std::sync::Arc;
 use crate::condition::Condition;
 use crate::expr::Arithmetic;
 use crate::query::Query;
-use crate::{Row, SessionId, StatementKind, TableId, TxnId, Value, VersionId};
+use crate::{Row, SessionId, StatementKind, TableId, TxnId, VersionId};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Entry {
@@ -57,11 +57,6 @@ pub struct Predicate {
 impl Predicate {
     pub(crate) fn table(&self) -> TableId {
         self.query.table_id
-    }
-
-    /// Whether a version of a row of the example table satisfies the condition. A tombstone never does.
-    pub fn matches(&self, id: i32, value: Option<i32>) -> bool {
-        self.holds(value.map(|value| Row::from([id, value].map(|it| Value::Integer(it.into())))).as_ref())
     }
 
     pub(crate) fn holds(&self, row: Option<&Row>) -> bool {

@@ -84,6 +84,7 @@ const EXCEPTIONS: &[(&str, usize)] = &[
     // The commands of `kubectl` have an encoding of their own, in a design too.
     ("crates/lab/src/catalog/action_params.rs", 1),
     // Released documents.
+    ("crates/lab/src/lib.rs", 1),
     ("crates/scenario/src/migrate.rs", 1),
     // The search excuses the availability that a Maelstrom workload requires.
     ("crates/lab/src/batch/search/fairness.rs", 1),

@@ -81,11 +81,6 @@ impl<S: Specification> LiveChecker<S> {
         CallId { object, call: calls.len() as u32 - 1 }
     }
 
-    /// The action that was last recorded for an operation.
-    pub fn action(&self, id: CallId) -> &S::Action {
-        &self.objects[id.object as usize].calls[id.call as usize].action
-    }
-
     /// Records a completion, whose position must be greater than all earlier ones. `action` replaces the
     /// invoked action and carries the result.
     pub fn end(&mut self, id: CallId, end: End, action: S::Action) {

@@ -51,7 +51,7 @@ pub struct PrefixCall<A> {
     /// The position of the completion, or [`OPEN`] if the call is pending.
     pub end: u32,
     /// The operation, including its result unless the call is pending.
-    pub action: A,
+    pub(crate) action: A,
 }
 
 /// The sequential behavior of an object: what each operation does when there is no concurrency.

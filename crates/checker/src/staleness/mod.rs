@@ -300,7 +300,7 @@ fn never_visible_writes<'a>(operations: &'a Operations, order: &Order) -> Vec<(&
 pub struct Divergence {
     pub key: u64,
     /// Each distinct value (`None` if absent), with the number of replicas that hold it.
-    pub values: Vec<(Option<u64>, u32)>,
+    pub(crate) values: Vec<(Option<u64>, u32)>,
 }
 
 /// Returns the keys on which the replicas disagree, in ascending order. An empty result means that they have

@@ -35,7 +35,7 @@ fn literal_or_message(literal: &str, algorithm: &Algorithm, id: &str) -> String 
 }
 
 /// Returns the name of a pattern (a family of systems), or its message id if it has none.
-pub fn pattern(id: &str) -> String {
+pub(crate) fn pattern(id: &str) -> String {
     translate(&format!("pattern-{}", slug(id)), &[])
 }
 
@@ -98,7 +98,7 @@ pub(crate) fn param_option(algorithm: &Algorithm, param: &Param, (id, label): (&
 }
 
 /// Returns the name of a message kind: its translation if there is one, and otherwise the declared name.
-pub fn message(algorithm: &Algorithm, kind: &MessageKind) -> String {
+pub(crate) fn message(algorithm: &Algorithm, kind: &MessageKind) -> String {
     if registry::capabilities(algorithm.pattern.id, algorithm.id).has_verbatim_messages {
         // The user's program names its own kinds. The first kind stands for all that are not listed.
         return if algorithm.messages.first().is_some_and(|first| first.label == kind.label) {
@@ -141,7 +141,7 @@ pub(crate) fn plain_message(algorithm: &Algorithm, kind: &MessageKind) -> String
     translate(id, &[])
 }
 
-pub fn series(algorithm: &Algorithm, series: &Series) -> String {
+pub(crate) fn series(algorithm: &Algorithm, series: &Series) -> String {
     find(algorithm, &format!("series-{}", slug(series.id))).unwrap_or_default()
 }
 
@@ -161,7 +161,7 @@ pub(crate) fn plot(algorithm: &Algorithm, id: &str) -> [String; 3] {
         .map(|attribute| find(algorithm, &format!("plot-{}{attribute}", slug(id))).unwrap_or_default())
 }
 
-pub fn action(algorithm: &Algorithm, action: &ActionKind) -> String {
+pub(crate) fn action(algorithm: &Algorithm, action: &ActionKind) -> String {
     find(algorithm, &format!("action-{}", slug(action.id))).unwrap_or_default()
 }
 

@@ -345,8 +345,7 @@ fn comparisons_and_sweeps_take_dotted_parameters() {
 fn find_and_explain(document: &Value, promise: &str) -> Vec<String> {
     let scenario = validate(document);
     assert!(goals(&scenario).expect("valid").iter().any(|goal| goal.id == promise));
-    let mut query = Query::default();
-    query.promise = Some(promise.to_owned());
+    let query = Query { promise: Some(promise.to_owned()), ..Query::default() };
     let search = Search::new(&scenario, &query).expect("valid");
     let violation = (0..300).find_map(|seed| search.attempt(seed)).expect("a violation");
     let shrunk = shrink(&violation.scenario, Some(promise)).expect("it fails");

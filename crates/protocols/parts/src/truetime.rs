@@ -95,12 +95,6 @@ impl TrueTime {
         self.uncertainty(self.poll_interval)
     }
 
-    /// Reads this node's clock without correcting faults. Random draws depend on the context's scope, so a
-    /// node must always read from the same scope.
-    pub fn now<M: Message, T: Copy, W>(&self, ctx: &Context<'_, M, T, W>) -> Interval {
-        self.interval_around(ctx.clock(), ctx)
-    }
-
     fn interval_around<M: Message, T: Copy, W>(&self, clock: Nanos, ctx: &Context<'_, M, T, W>) -> Interval {
         // The random phase keeps nodes from polling at the same time.
         let shifted = clock + ctx.draw(POLL_PHASE, 0) % self.poll_interval;

@@ -40,7 +40,7 @@ struct Candidate {
 }
 
 #[derive(Clone, Debug, Default)]
-pub struct Postgres {
+pub(crate) struct Postgres {
     /// The slots of all tables.
     heap: Vec<Slot>,
     unfinished: [Option<Unfinished>; MAX_SESSIONS],

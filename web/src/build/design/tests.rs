@@ -160,8 +160,10 @@ fn waiting_workers_are_counted_across_all_steps() {
         {"do": "parallel", "steps": [{"do": "call", "to": "price"}, {"do": "call", "to": "ads"}]},
         {"do": "call", "to": "bank"}, {"do": "call", "to": "price"}]});
     let part = netsplit_lab::scenario::from_value(&part).expect("a part");
-    let mut workers = netsplit_lab::run::design::Workers::default();
-    workers.in_step = vec![2, 0, 3, 2];
+    let workers = netsplit_lab::run::design::Workers {
+        in_step: vec![2, 0, 3, 2],
+        ..netsplit_lab::run::design::Workers::default()
+    };
     assert_eq!(super::inspector::waits(&part, &workers), [("price", 4), ("bank", 3)]);
 }
 

@@ -155,8 +155,10 @@ impl SearchForm {
     /// Converts the choices to a query.
     pub fn query(&self) -> Query {
         let allowed = self.faults.iter().filter(|choice| choice.is_allowed);
-        let mut query = Query::default();
-        query.promise = self.selected.map(|index| self.targets[index].goal.id.clone());
+        let mut query = Query {
+            promise: self.selected.map(|index| self.targets[index].goal.id.clone()),
+            ..Query::default()
+        };
         // Without a list, the search suits the faults to each guarantee, as `netsplit find` does.
         if self.faults.iter().any(|choice| choice.is_allowed != choice.is_default) {
             query.faults =

@@ -91,10 +91,11 @@ impl Exports {
 pub(crate) fn run(args: &ReviewArgs) -> Result<(), Failure> {
     let scenario = args.overrides.load(&args.scenario.source)?;
     let files = args.exports.claim()?;
-    let mut options = Options::default();
-    options.seeds = args.seeds.clone();
-    options.target_load = args.target_load;
-    options.max_utilization = f64::from(args.max_utilization) / 100.0;
+    let options = Options {
+        seeds: args.seeds.clone(),
+        target_load: args.target_load,
+        max_utilization: f64::from(args.max_utilization) / 100.0,
+    };
     let invalid = |problems| args.scenario.invalid(&problems);
     let mut review = Review::new(&scenario, &options).map_err(invalid)?;
     let path = Path::new(&args.scenario.source);

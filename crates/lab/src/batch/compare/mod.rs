@@ -117,7 +117,7 @@ impl Pair {
     }
 
     /// The time that both runs have reached (ns).
-    pub fn now(&self) -> u64 {
+    fn now(&self) -> u64 {
         self.a.now().min(self.b.now())
     }
 

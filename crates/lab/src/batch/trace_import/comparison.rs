@@ -72,7 +72,7 @@ impl EndpointRow {
     }
 
     /// Returns whether both differences are within [`Origin::TOLERANCE_PERCENT`].
-    pub fn is_match(&self) -> bool {
+    fn is_match(&self) -> bool {
         self.mismatch().is_none()
     }
 

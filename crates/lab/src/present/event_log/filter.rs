@@ -98,7 +98,6 @@ impl FilteredLog {
         self.matching_lines.len()
     }
 
-    /// Returns true if no line matches.
     pub fn is_empty(&self) -> bool {
         self.matching_lines.is_empty()
     }

@@ -146,7 +146,7 @@ pub(super) mod topology {
         options.iter().map(|(name, _)| *name).collect()
     }
 
-    pub fn name(topology: Topology) -> &'static str {
+    pub(crate) fn name(topology: Topology) -> &'static str {
         names()[topology as usize]
     }
 

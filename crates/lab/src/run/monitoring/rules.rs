@@ -110,10 +110,11 @@ pub(super) fn add_rules(config: &mut Config, monitoring: &Monitoring, run_length
         let rules = &rules[..rules.len().min(room)];
         room -= rules.len();
         let compiled = rules.iter().filter_map(|rule| compile(rule, group, &mut config.failures)).collect();
-        let mut options = GroupOptions::default();
-        options.interval = interval(group, run_length).0;
-        options.limit = group.limit;
-        options.query_offset = group.query_offset.0;
+        let options = GroupOptions {
+            interval: interval(group, run_length).0,
+            limit: group.limit,
+            query_offset: group.query_offset.0,
+        };
         config.add_group(options, compiled);
     }
 }
@@ -174,8 +175,7 @@ fn compile(
     };
     let mut labels = group.labels.clone();
     labels.extend(rule.labels.clone());
-    let mut options = RuleOptions::default();
-    options.keep_firing_for = rule.keep_firing_for.0;
+    let mut options = RuleOptions { keep_firing_for: rule.keep_firing_for.0, ..RuleOptions::default() };
     (options.labels, options.annotations) = (templates(&labels), templates(&rule.annotations));
     Some((Rule { name: rule.name().to_owned(), query, kind }, options))
 }

@@ -306,8 +306,7 @@ fn a_promise_that_survives_some_lost_disks_is_excused_only_by_more() {
     let notes = |nodes: &[&str]| {
         let faults = json!([{"at": "1s", "kind": "disk_lost", "nodes": nodes}]);
         let scenario = validate(&json!({"duration": "2s", "system": "quorum_registers", "faults": faults}));
-        let mut query = Query::default();
-        query.promise = Some("durable".to_owned());
+        let query = Query { promise: Some("durable".to_owned()), ..Query::default() };
         Search::new(&scenario, &query).expect("valid").coverage().notes
     };
     assert!(notes(&["n1"]).is_empty());

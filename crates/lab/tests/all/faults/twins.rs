@@ -133,8 +133,7 @@ fn the_search_adds_a_twin_to_raft_only_on_request() {
 
 #[test]
 fn the_search_keeps_the_twins_of_the_scenario() {
-    let mut query = Query::default();
-    query.from = Some(0);
+    let query = Query { from: Some(0), ..Query::default() };
     let search = Search::new(&documents::validate(&raft(&json!([byzantine("n3")]))), &query).unwrap();
     let violation = (0..200).find_map(|seed| search.attempt(seed)).expect("one twin breaks Raft");
     assert!(violation.scenario.faults.iter().filter_map(Fault::byzantine_server).eq(["n3"]));

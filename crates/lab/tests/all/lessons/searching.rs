@@ -29,9 +29,7 @@ fn step_run(step: usize) -> Scenario {
 fn search(scenario: &Scenario, extra_fault: Option<&str>, runs: u64) -> Option<Violation> {
     let goal = goals(scenario).expect("valid").into_iter().find(|goal| goal.declared).expect("a guarantee");
     assert_eq!(goal.id, PROMISE);
-    let mut query = Query::default();
-    query.promise = Some(goal.id);
-    query.from = Some(0);
+    let mut query = Query { promise: Some(goal.id), from: Some(0), ..Query::default() };
     if let Some(kind) = extra_fault {
         let mut kinds = goal.faults;
         kinds.push(kind.to_owned());

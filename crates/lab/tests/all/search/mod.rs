@@ -22,9 +22,7 @@ fn raft_with_local_reads() -> Scenario {
 }
 
 fn query(promise: &str) -> Query {
-    let mut query = Query::default();
-    query.promise = Some(promise.to_owned());
-    query
+    Query { promise: Some(promise.to_owned()), ..Query::default() }
 }
 
 /// The first failing seed below `runs`, and its violation.

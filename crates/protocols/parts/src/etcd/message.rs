@@ -45,7 +45,7 @@ messages! {
 
 impl Talk {
     /// The display style of each message kind.
-    pub const KINDS: &'static [MessageKind] = TalkKind::KINDS;
+    const KINDS: &'static [MessageKind] = TalkKind::KINDS;
 
     /// Returns the message's index in [`Self::KINDS`].
     fn place(&self) -> u8 {

@@ -14,6 +14,6 @@ mod store;
 mod turns;
 
 pub use message::{Etcd, Talk};
-pub use params::{Config, Consistency, PlantedBug};
+pub use params::{Config, Consistency};
 pub use server::{EtcdCtx, MemberAction, Server, SessionTimer, Timer, say};
 pub use store::{CommandResult, Event, KeyValue, Kind, LOCK, Store, is_lock_key, partition_point};

@@ -40,7 +40,7 @@ pub(crate) enum Confirmation {
 
 /// Pending linearizable reads.
 #[derive(Clone, Debug, Default)]
-pub struct Reads {
+pub(crate) struct Reads {
     /// Reads that will share the next ReadIndex request, with their arrival times.
     queued: Vec<(Nanos, Request)>,
     /// Reads covered by the outstanding ReadIndex request.

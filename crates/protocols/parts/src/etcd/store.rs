@@ -53,7 +53,7 @@ pub struct Event {
 }
 
 impl Event {
-    pub fn digest(&self) -> u64 {
+    pub(crate) fn digest(&self) -> u64 {
         let position_and_kind = u64::from(self.sub) << 1 | u64::from(self.put);
         digest::of(&[self.revision, position_and_kind, self.key, self.value, self.lease])
     }
@@ -101,7 +101,7 @@ pub struct CommandResult {
 }
 
 impl CommandResult {
-    pub fn digest(&self) -> u64 {
+    pub(crate) fn digest(&self) -> u64 {
         digest::of(&[u64::from(self.ok), self.found.map_or(0, |found| 1 + found), self.ttl])
     }
 }
@@ -251,7 +251,7 @@ impl Store {
     }
 
     /// Size of a snapshot.
-    pub fn bytes(&self) -> u32 {
+    pub(crate) fn bytes(&self) -> u32 {
         (40 * self.history.len() + 48 * self.keys.len() + 16 * self.leases.len()) as u32
     }
 
@@ -261,7 +261,7 @@ impl Store {
     }
 
     /// Digest of the whole state.
-    pub fn digest(&self) -> u64 {
+    pub(crate) fn digest(&self) -> u64 {
         let leases = self.leases.iter().flat_map(|(lease, ttl)| [*lease, *ttl]);
         Digest::new().add(self.revision).add(self.compacted).add(self.events_digest).all(leases).end()
     }

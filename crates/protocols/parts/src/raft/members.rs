@@ -43,7 +43,7 @@ impl Roster {
     }
 
     /// Iterates over the nodes in `set`, in roster order.
-    pub fn nodes(&self, set: u128) -> impl Iterator<Item = NodeId> + use<> {
+    pub(crate) fn nodes(&self, set: u128) -> impl Iterator<Item = NodeId> + use<> {
         let nodes = self.0.clone();
         (0..u128::BITS - set.leading_zeros())
             .filter(move |position| set >> position & 1 == 1)

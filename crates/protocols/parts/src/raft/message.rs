@@ -65,7 +65,7 @@ impl Entry {
 }
 
 impl Members {
-    pub fn digest(&self) -> u64 {
+    pub(crate) fn digest(&self) -> u64 {
         let halves = |set: u128| [set as u64, (set >> 64) as u64];
         digest::Digest::new().all(halves(self.new)).all(halves(self.old)).end()
     }

@@ -182,7 +182,7 @@ impl Tokens {
         self.points.len()
     }
 
-    pub(crate) fn is_empty(&self) -> bool {
+    pub fn is_empty(&self) -> bool {
         self.points.is_empty()
     }
 }

@@ -89,8 +89,10 @@ fn build(run: &Run<'_>, stats: &dyn Fn(usize) -> PartStats) -> Scene {
     let headings = headings.map(|id| Column::new(Header::new(text!(id))));
     let mut table =
         Table::new(text!("scene-design-board"), headings.into()).subtitle(text!("scene-design-window"));
-    let mut scene = Scene::default();
-    scene.columns = vec![Group::default().column(); columns.iter().max().map_or(0, |last| last + 1)];
+    let mut scene = Scene {
+        columns: vec![Group::default().column(); columns.iter().max().map_or(0, |last| last + 1)],
+        ..Scene::default()
+    };
     for (index, part) in design.parts.iter().enumerate() {
         let stats = stats(index);
         let is_bottleneck = bottleneck == Some(index);

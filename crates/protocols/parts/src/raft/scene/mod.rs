@@ -56,11 +56,6 @@ impl<'a> RaftScene<'a> {
         twin.map_or(replica.me.0, |(node, _)| *node)
     }
 
-    /// Returns the leader with the highest term that is up.
-    pub fn leader(&self) -> Option<&'a Replica> {
-        self.leader
-    }
-
     /// Counts the replicas that consider themselves the leader.
     pub fn leaders_counter(&self) -> Counter {
         let leaders = self.in_role(Role::Leader).count() as u64;

@@ -78,8 +78,7 @@ fn pace(world: &World<'_>, first_height: u64) -> Graph {
         |factor: f64| (target * factor, format!("{} min", decimal(target * factor, u32::from(target < 2.0))));
     let highest = points.iter().map(|(_, minutes)| minutes / target).fold(3.0, f64::max).ceil();
     let label = current.map(|minutes| format!("{} min", decimal(minutes, 1))).unwrap_or_default();
-    let mut graph = Graph::default();
-    graph.levels = [0.0, 1.0, 2.0, highest].map(level).into();
+    let mut graph = Graph { levels: [0.0, 1.0, 2.0, highest].map(level).into(), ..Graph::default() };
     graph.curves.push(Curve::new("pace", label, vec![points]).hue(1));
     graph
 }

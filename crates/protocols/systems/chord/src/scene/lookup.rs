@@ -15,11 +15,13 @@ const OWNER_HUE: u32 = 3;
 
 pub(super) fn draw(draft: &mut Draft<'_>, origin: Id, record: &LookupRecord) -> Routing {
     let lookup = &record.lookup;
-    let mut board = Routing::default();
-    board.title = text!("scene-chord-finger-table");
-    board.subtitle = text!("scene-chord-lookup", node = name(origin), key = lookup.key);
-    board.entries = draw_fingers(draft, origin, &record.fingers, &lookup.hops);
-    board.steps = draw_hops(draft, origin, record);
+    let board = Routing {
+        title: text!("scene-chord-finger-table"),
+        subtitle: text!("scene-chord-lookup", node = name(origin), key = lookup.key),
+        entries: draw_fingers(draft, origin, &record.fingers, &lookup.hops),
+        steps: draw_hops(draft, origin, record),
+        ..Routing::default()
+    };
     draft.scene.legend = vec![
         Chip::new(text!("scene-chord-legend-hop")).id("hops").hue(ROUTE_HUE),
         Chip::new(text!("scene-chord-legend-timeout")).id("timeouts").tone(Tone::Bad),
@@ -40,12 +42,17 @@ pub(super) fn draw(draft: &mut Draft<'_>, origin: Id, record: &LookupRecord) -> 
 
 /// Shows a node's fingers while there is no lookup to show.
 pub(super) fn draw_idle(draft: &mut Draft<'_>, table: &Table) -> Routing {
-    let mut board = Routing::default();
-    board.title = text!("scene-chord-finger-table");
-    board.subtitle = name(table.id);
-    board.entries = draw_fingers(draft, table.id, &table.fingers, &[]);
-    board.steps =
-        vec![Step::new(icon(Tone::Waiting), text!("scene-chord-step-none"), text!("scene-chord-why-none"))];
+    let board = Routing {
+        title: text!("scene-chord-finger-table"),
+        subtitle: name(table.id),
+        entries: draw_fingers(draft, table.id, &table.fingers, &[]),
+        steps: vec![Step::new(
+            icon(Tone::Waiting),
+            text!("scene-chord-step-none"),
+            text!("scene-chord-why-none"),
+        )],
+        ..Routing::default()
+    };
     draft.label(table.id).hue = Some(ROUTE_HUE);
     draft.scene.legend =
         vec![Chip::new(text!("scene-chord-legend-finger")).id("fingers").fill(Fill::Pending)];

@@ -25,9 +25,11 @@ pub(super) fn draw(draft: &mut Draft<'_>, list_length: usize) -> Routing {
             draft.label(ring[0]).state = Note::new(text!("scene-chord-ring", number = number + 1), Tone::Bad);
         }
     }
-    let mut board = Routing::default();
-    board.title = text!("scene-chord-lists");
-    board.subtitle = format!("r = {list_length}");
+    let mut board = Routing {
+        title: text!("scene-chord-lists"),
+        subtitle: format!("r = {list_length}"),
+        ..Routing::default()
+    };
     for table in &survey.tables {
         let label = draft.label(table.id);
         if survey.best_successor(table).is_none() {

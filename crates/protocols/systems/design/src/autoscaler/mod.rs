@@ -103,7 +103,7 @@ pub(crate) fn run_all(composite: &mut Composite<Process>) {
 /// Returns a node's incarnation, unless it is down or paused.
 fn running_incarnation(composite: &Composite<Process>, node: u32) -> Option<u32> {
     let state = &composite.core().nodes[node as usize];
-    (state.up && !state.paused()).then(|| state.incarnation)
+    (state.up && !state.paused()).then_some(state.incarnation)
 }
 
 fn set_timer(composite: &mut Composite<Process>, node: u32, delay: Nanos, timer: Timer) {

@@ -138,8 +138,8 @@ fn a_search_does_not_cut_off_the_users_unless_the_scenario_does() {
         ]);
         let mut document = design("3s", systems, faults);
         document["objectives"] = json!(["errors < 5%"]);
-        let mut query = Query::default();
-        query.faults = Some(["partition", "cut", "loss"].map(String::from).into());
+        let query =
+            Query { faults: Some(["partition", "cut", "loss"].map(String::from).into()), ..Query::default() };
         let search = Search::new(&read(document), &query).unwrap();
         (0..40).any(|seed| search.attempt(seed).is_some())
     };

@@ -25,8 +25,7 @@ const BARRIER_HUE: u32 = 6;
 
 pub(crate) fn build(job: Job<'_>, context: &SceneContext<'_>) -> Scene {
     let config = &job.manager.config;
-    let mut scene = Scene::default();
-    scene.stream = Some(tasks::graph(job, context));
+    let mut scene = Scene { stream: Some(tasks::graph(job, context)), ..Scene::default() };
     scene.labels.extend(config.tasks().map(|task| tasks::label(job, task, context)));
     scene.labels.push(NodeLabel::new(JOB_MANAGER.0, "JobManager".to_owned()).state(job_state(job, context)));
     scene.labels.extend(external_labels(job));

@@ -91,11 +91,12 @@ fn waits_for(waits: &Waits, title: String, label: &dyn Fn(SessionId, Wait) -> Te
     let edge = |session: &usize| {
         waits[*session].map(|wait| (index(*session), index(wait.blocker), localize(&label(*session, wait))))
     };
-    let mut graph = DependencyGraph::default();
-    graph.title = title;
-    graph.vertices = sessions.iter().map(|session| Chip::new(NAMES[*session]).hue(HUES[*session])).collect();
-    graph.edges = sessions.iter().filter_map(edge).collect();
-    graph
+    DependencyGraph {
+        title,
+        vertices: sessions.iter().map(|session| Chip::new(NAMES[*session]).hue(HUES[*session])).collect(),
+        edges: sessions.iter().filter_map(edge).collect(),
+        ..DependencyGraph::default()
+    }
 }
 
 fn judge_waits(waits: &Waits) -> Note {

@@ -34,8 +34,7 @@ pub(crate) fn build(server: &Server, sessions: &[&Session], context: &SceneConte
     board.versions = rows::build(&server.database, meaning::Terms::of(server.config.meaning), &words);
     board.graph = graph::build(server);
 
-    let mut scene = Scene::default();
-    scene.layout = Layout::BoardOnly;
+    let mut scene = Scene { layout: Layout::BoardOnly, ..Scene::default() };
     scene.columns.push(Group::default().nodes(sessions.iter().map(|it| session::node(it.id).0)));
     scene.columns.push(Group::default().nodes([DATABASE.0]));
     for (node, header) in (0..).zip([&board.transcript.server].into_iter().chain(&board.transcript.sessions))

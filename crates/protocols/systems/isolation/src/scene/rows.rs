@@ -97,8 +97,8 @@ impl<'a> Source<'a> {
             rows.push(row);
         }
         if rows.iter().all(|row| row.versions.is_empty()) {
-            let mut row = VersionRow::default();
-            row.header = Header::new(text!("scene-isolation-no-rows"));
+            let mut row =
+                VersionRow { header: Header::new(text!("scene-isolation-no-rows")), ..VersionRow::default() };
             let columns: Vec<_> = database.table(table).columns().into_iter().map(naming::name).collect();
             row.description =
                 text!("scene-isolation-columns", count = columns.len(), columns = columns.join(", "));
@@ -124,8 +124,10 @@ impl<'a> Source<'a> {
             let wanted = (0..columns.len()).filter(is_wanted).map(|it| (columns[it], &cells[it]));
             Some(naming::equations(&wanted.collect::<Vec<_>>()))
         };
-        let mut row = VersionRow::default();
-        row.header = header(&RowName::new(database, IndexId::primary(table), id));
+        let mut row = VersionRow {
+            header: header(&RowName::new(database, IndexId::primary(table), id)),
+            ..VersionRow::default()
+        };
         row.header.hue = self.users.get(&(table, id)).map_or(0, |session| HUES[*session]);
         let is_constant = |it: &usize| !card_columns.contains(it) && !definition.key_columns().contains(it);
         row.description = equations(versions[0], &is_constant).unwrap_or_default();

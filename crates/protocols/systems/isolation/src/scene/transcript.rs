@@ -19,11 +19,13 @@ use crate::{DATABASE, naming, outcome, script};
 const MAX_STEPS: usize = 40;
 
 pub(super) fn build(server: &Server, script: &[Statement<'_>], selected: Option<&str>) -> Transcript {
-    let mut transcript = Transcript::default();
-    transcript.title = text!("scene-isolation-statements");
-    transcript.subtitle = Terms::of(server.config.meaning).rule.map(|(id, _)| text!(id)).unwrap_or_default();
-    transcript.placeholder = text!("scene-isolation-no-statements");
-    transcript.now_label = text!("scene-isolation-now");
+    let mut transcript = Transcript {
+        title: text!("scene-isolation-statements"),
+        subtitle: Terms::of(server.config.meaning).rule.map(|(id, _)| text!(id)).unwrap_or_default(),
+        placeholder: text!("scene-isolation-no-statements"),
+        now_label: text!("scene-isolation-now"),
+        ..Transcript::default()
+    };
     let (weakest, strongest) = levels_in_use(server);
     let is_mixed = weakest != strongest;
     let level = if is_mixed { text!("scene-isolation-mixed-levels") } else { level_name(weakest).to_owned() };

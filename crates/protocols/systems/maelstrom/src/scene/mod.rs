@@ -125,10 +125,12 @@ pub(crate) fn build(testbed: &Testbed, observer: &Observer, context: &SceneConte
 
 fn topology(run: &Run<'_>) -> Topology {
     let (directory, count) = (run.directory, run.directory.server_count);
-    let mut topology = Topology::default();
-    topology.title = text!("scene-code-title", count = count);
-    topology.servers = run.servers().collect();
-    topology.clients = clients(run.members).map(|(id, client)| (id, client.server().0)).collect();
+    let mut topology = Topology {
+        title: text!("scene-code-title", count = count),
+        servers: run.servers().collect(),
+        clients: clients(run.members).map(|(id, client)| (id, client.server().0)).collect(),
+        ..Topology::default()
+    };
     let mut subtitle = "scene-code-latency";
     if directory.workload == Workload::Broadcast {
         topology.shape = directory.topology.shape(count);

@@ -48,10 +48,12 @@ fn f_twins_violate_nothing() {
 
 #[test]
 fn one_more_twin_violates_agreement() {
-    let mut query = Query::default();
-    query.promise = Some("execution_order".to_owned());
-    query.faults = Some(vec!["too_many_byzantine".to_owned()]);
-    query.outside_assumptions = true;
+    let query = Query {
+        promise: Some("execution_order".to_owned()),
+        faults: Some(vec!["too_many_byzantine".to_owned()]),
+        outside_assumptions: true,
+        ..Query::default()
+    };
     assert_eq!(first_violation(&search(4, &json!({}), &query)), Some(Grade::AssumptionBroken));
 }
 

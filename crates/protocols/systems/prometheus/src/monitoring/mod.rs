@@ -29,9 +29,10 @@ use netsplit_sim::{Cluster, NodeId, Simulation};
 
 pub use config::{Config, Panel, Rule, RuleKind};
 pub use groups::{GroupOptions, RuleFailure, RuleOptions};
-pub use journal::{AlertPeriod, Notification};
+pub use journal::AlertPeriod;
+use journal::Notification;
 pub use metrics::ALERTS;
-pub use monitor::{Line, Monitor, Scrape};
+pub use monitor::{Line, Monitor};
 pub use netsplit_promql as promql;
 pub use overlay::attach;
 

@@ -27,8 +27,10 @@ const MAX_SHARD_BOXES: usize = 8;
 pub(crate) fn build(nodes: &[(usize, &Member)], context: &SceneContext<'_>) -> Option<Scene> {
     let root = nodes.iter().find_map(|(_, node)| node.root())?;
     let progress = Progress::of(root, context);
-    let mut scene = Scene::default();
-    scene.columns = vec![Group::default().nodes([Plan::ROOT.0]), shard_boxes(&root.plan)];
+    let mut scene = Scene {
+        columns: vec![Group::default().nodes([Plan::ROOT.0]), shard_boxes(&root.plan)],
+        ..Scene::default()
+    };
     let state = text!("scene-search-open", count = root.searches.len());
     scene.labels.push(NodeLabel::new(Plan::ROOT.0, text!("scene-search-root")).state(state));
     let stragglers = progress.as_ref().map(|progress| progress.stragglers(&root.plan)).unwrap_or_default();

@@ -21,12 +21,14 @@ const MAX_NAMED_TASKS: usize = 2;
 pub(super) fn build(members: Members<'_>, job: &JobView<'_>, context: &SceneContext<'_>) -> Scene {
     let env = &members.driver.env;
     let (driver, store) = (env.driver().0, env.store().0);
-    let mut scene = Scene::default();
-    scene.columns = vec![
-        Group::default().nodes([driver]),
-        Group::default().nodes(0..env.hosts),
-        Group::default().nodes([store]).column(),
-    ];
+    let mut scene = Scene {
+        columns: vec![
+            Group::default().nodes([driver]),
+            Group::default().nodes(0..env.hosts),
+            Group::default().nodes([store]).column(),
+        ],
+        ..Scene::default()
+    };
     scene
         .labels
         .push(NodeLabel::new(driver, text!("scene-spark-driver")).state(driver_state(members.driver, job)));

@@ -54,7 +54,6 @@ use limits::Limit;
 use links::Flight;
 pub(crate) use observer::{Observer, observe};
 use outage::{Outage, OutageKind};
-pub use summary::Diagnosis;
 use symptoms::Evidence;
 pub(crate) use wait::Assessment;
 

@@ -57,8 +57,7 @@ fn two_regions() -> Value {
 }
 
 fn plan(document: &Value, seeds: u64) -> Review {
-    let mut options = Options::default();
-    options.seeds = 0..seeds;
+    let options = Options { seeds: 0..seeds, ..Options::default() };
     Review::new(&scenario::validate(document.clone(), catalog()).unwrap(), &options).unwrap()
 }
 

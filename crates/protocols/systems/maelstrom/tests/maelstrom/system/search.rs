@@ -62,8 +62,7 @@ fn only_a_program_that_uses_its_disk_is_crashed_by_default() {
 fn a_search_from_the_middle_heals_the_faults_so_far() {
     let faults = json!([{"at": "500ms", "kind": "partition", "groups": [["n0"]]}]);
     let base = scenario(document("code_echo", ECHO, faults));
-    let mut query = Query::default();
-    query.from = Some(SECOND);
+    let mut query = Query { from: Some(SECOND), ..Query::default() };
     assert_leaves_time_to_converge(&Search::new(&base, &query).unwrap().scenario(1));
     query.from = Some(3 * SECOND);
     assert!(Search::new(&base, &query).err().unwrap().to_string().contains("already stopped"));
