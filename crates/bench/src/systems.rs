@@ -61,7 +61,7 @@ fn gossip(seed: u64, mode: &'static str) -> Box<dyn Simulation> {
     let args = vec![Function::Write as u64, 0, 7, 0, 1 + seed % u64::from(SITES)];
     let write = Action { id: "operation".to_owned(), node: Some(NodeId(SITES)), args };
     cluster.schedule_action(100 * MILLISECOND, write);
-    cluster.watch(true);
+    cluster.watch_invariants(true);
     Box::new(cluster)
 }
 

@@ -26,7 +26,7 @@ pub const ENGLISH: &str = "en";
 /// The compiled text of one language.
 #[derive(Clone, Debug, Default)]
 pub struct Language {
-    /// The messages, in the format of [`messages::compile`].
+    /// The messages, in the format of `messages::compile`.
     pub messages: String,
     /// The gallery's scenarios and the lessons, sorted by name. Each line is a name, a tab and a JSON
     /// document.
@@ -39,7 +39,7 @@ pub struct Language {
 }
 
 impl Language {
-    /// Returns the compiled text of a message (see [`messages::compile`]), or `None` if the id is unknown.
+    /// Returns the compiled text of a message (see `messages::compile`), or `None` if the id is unknown.
     pub fn message(&self, id: &str) -> Option<&str> {
         self.messages.lines().find_map(|line| line.strip_prefix(id)?.strip_prefix('\0'))
     }

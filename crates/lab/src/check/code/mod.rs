@@ -68,7 +68,7 @@ pub struct CodeResults {
 /// A reason why a run is invalid.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Failure {
-    /// One of [`FAILURE_IDS`].
+    /// One of [`FAILURE_IDS`](crate::run::checker::code::violation::FAILURE_IDS).
     pub id: &'static str,
     /// The id of the violated promise.
     pub promise: &'static str,

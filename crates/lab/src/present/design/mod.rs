@@ -48,7 +48,7 @@ pub struct RunReport {
     pub report: Report,
     /// The latency of successes and of failures.
     pub latency_by_outcome_ms: LatencyByOutcome,
-    /// The first unsuccessful request for each cause in [`Operations::by_cause`](crate::run::recording::Operations).
+    /// The first unsuccessful request for each cause in `Operations::by_cause`.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub first_failures: Vec<FirstFailure>,
     /// `None` unless requests failed because the system had yet to elect its first leader.

@@ -166,7 +166,7 @@ pub struct NodeFrame {
     /// The last log entries, as `(label, hue, is committed)`.
     pub cells: Vec<(String, u32, bool)>,
     /// The title of `cells` if they are not a log, such as "copies". Only
-    /// [`inspect_node`](crate::present::frame::inspect_node) sets it.
+    /// [`inspect_node`] sets it.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     #[serde(rename = "cells_are")]
     pub cells_title: String,

@@ -69,7 +69,7 @@ pub struct EventDot {
     pub time: u64,
     /// The node's index, or `u32::MAX` for a fault and for an action that names no node.
     pub node: u32,
-    /// The id of an [`EventKind`], such as "arrive" or "timer".
+    /// The id of an [`EventKind`](netsplit_sim::trace::Kind), such as "arrive" or "timer".
     pub kind: &'static str,
     /// The number of the event that caused this one, or 0 if there is none.
     pub cause: u64,

@@ -31,7 +31,7 @@ const HOST_FAILURE: &str = "host";
 /// The reason why a run does not meet a goal.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RunFailure {
-    /// One of [`FAILURE_IDS`](crate::check::code::FAILURE_IDS), or `missed_mark`, `not_measured`,
+    /// One of [`FAILURE_IDS`](crate::run::checker::code::violation::FAILURE_IDS), or `missed_mark`, `not_measured`,
     /// `forbidden_service`, `stale_offset`, `too_many_events`, `too_slow`, `undecided`, `not_started` or `host`.
     pub id: String,
     /// An explanation for the student. It may quote the student's output.

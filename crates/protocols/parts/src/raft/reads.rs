@@ -31,7 +31,7 @@ pub(crate) struct PendingRead {
 }
 
 impl Replica {
-    /// Starts a read on the leader. `id` appears in [`Self::ready`] once the host can safely answer it.
+    /// Starts a read on the leader. `id` appears in [`Self::ready_reads`] once the host can safely answer it.
     pub fn read(&mut self, id: u64, ctx: &mut RaftCtx<'_>) {
         let skips_term_check = self.config.planted_bug == PlantedBug::EarlyReadIndex;
         if !self.has_committed_in_term() && !skips_term_check {

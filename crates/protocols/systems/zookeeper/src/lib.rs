@@ -1,6 +1,6 @@
 //! ZooKeeper: a tree of znodes, replicated by Zab, an atomic broadcast with one primary at a time.
 //!
-//! [`Watch`] checks Zab's guarantees. Fast leader election picks the server with the latest history, so a leader never fetches
+//! [`Watch`](watch::Watch) checks Zab's guarantees. Fast leader election picks the server with the latest history, so a leader never fetches
 //! history. DIFF, TRUNC and SNAP synchronize its followers. The defaults are tickTime 2000 ms, initLimit 10, syncLimit 5,
 //! commitLogCount 500, and a session timeout between 2 and 20 ticks.
 //!
