@@ -1,4 +1,10 @@
 //! The state that both products share: row versions, transactions, snapshots and the history.
+//!
+//! The products are PostgreSQL and MySQL. A write never changes a row in place, but adds a [`Version`]. Versions are
+//! numbered from 0 in the order in which they are written.
+//!
+//! The *example table* is `t (id int PRIMARY KEY, value int)`, which a database starts with. A table without a key
+//! that identifies its rows gets a *hidden row number*, which is stored as an extra cell after each row's columns.
 
 use std::iter;
 
@@ -142,7 +148,9 @@ impl Store {
     }
 
     pub(crate) fn abort(&mut self, txn: TxnId) {
-        while self.undo_last(txn, 0).is_some() {}
+        // No version is older than the first, so this undoes all of the transaction's writes.
+        let first_version: VersionId = 0;
+        while self.undo_last(txn, first_version).is_some() {}
         self.txn_mut(txn).status = Status::Aborted;
         self.log(txn, Op::Abort);
     }
@@ -198,10 +206,13 @@ impl Store {
         self.row(self.versions[version].previous?)
     }
 
-    /// A table's committed rows without their hidden numbers, in the order of a scan. The example's are ordered by id.
+    /// A table's committed rows without their hidden row numbers, in the order of a full scan. The example table
+    /// is always ordered by id.
     pub(crate) fn committed_cells(&self, table: TableId) -> Vec<Row> {
         let (definition, mut versions) =
             (&self.catalog.tables[table].definition, self.visible(View::COMMITTED, table));
+        // The versions are in key order, which is how InnoDB stores rows. PostgreSQL appends each version to the
+        // table's heap, so its scan returns them in the order in which they were written.
         if self.catalog.product == Product::Postgres && !definition.is_example {
             insertion_sort(&mut versions, Ord::cmp);
         }

@@ -68,13 +68,18 @@ impl Writers {
     }
 }
 
-/// Finds the first impossible read and returns the operation whose completion proves the violation. That is
-/// the read itself, or the last failure among the operations that were in flight when it completed.
+/// Finds the first impossible read and returns the operation whose completion proves the violation.
+///
+/// That is usually the read itself. But a write that is still in flight when the read completes could explain its
+/// result, until that write turns out to have failed. So if any operations in flight fail later, this returns the
+/// last of them to fail: from then on, none of them can explain the read.
 pub(crate) fn find_impossible_read(ops: &Ops) -> Option<usize> {
     let mut writers = Writers::default();
     // The initial value, 0, counts as written at position 0.
     writers.add(0, 0);
     let mut recent = RecentValues::default();
+    // The value of `recent` when each operation was invoked. `Ops` numbers the operations in invocation order, so
+    // pushing one entry per invocation makes `op` the index.
     let mut recent_at_invocation = Vec::with_capacity(ops.list().len());
     // A failed operation had no effect, but that is not known until it completes.
     let mut failed_ops: Vec<usize> = Vec::new();
@@ -104,11 +109,11 @@ pub(crate) fn find_impossible_read(ops: &Ops) -> Option<usize> {
             {
                 let fails_later =
                     |op: &usize| ops.list()[*op].end.position().is_some_and(|position| position > end);
-                let last = failed_ops
+                let last_failure = failed_ops
                     .into_iter()
                     .filter(fails_later)
                     .max_by_key(|op| ops.list()[*op].end.position());
-                return Some(last.unwrap_or(op));
+                return Some(last_failure.unwrap_or(op));
             }
             if let Action::Read(value) | Action::Write(value) | Action::Cas(_, value) = operation.action {
                 recent.record(operation.begin + 1, value);

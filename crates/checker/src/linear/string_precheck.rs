@@ -1,4 +1,7 @@
 //! Finds string reads that are impossible in any order, without a search.
+//!
+//! A put replaces the string and an append extends it, so a read must return one put value followed by appended
+//! values, all invoked before the read completed. Finding nothing does not prove that the history is linearizable.
 
 use super::ops::{End, Ops};
 use crate::model::{Action, Interner};

@@ -1,4 +1,10 @@
 //! Draws a line wherever something flows or is cut.
+//!
+//! A *link* joins two nodes that have recently exchanged messages or have a fault between them. A *flow* is a line
+//! that the system's scene declares, such as replication.
+//!
+//! The *subjects* are the elements that the spotlight points at, and `bright_nodes` lists their nodes. While there
+//! are any, `painter.focus(false)` dims the shapes that follow, and `painter.focus(true)` keeps them bright.
 
 use netsplit_sim::scene::{Flow, FlowKind, Tone};
 
@@ -46,12 +52,15 @@ pub(super) fn draw_links(
     for link in &snapshot.links {
         let (from, to) = link.ends;
         let is_fault = link.state.is_fault();
-        let is_declared = snapshot.scene.flows.iter().any(|flow| link.joins(flow.from, flow.to));
+        let has_flow = snapshot.scene.flows.iter().any(|flow| link.joins(flow.from, flow.to));
         let is_unrelated = !bright_nodes.contains(&from) && !bright_nodes.contains(&to);
         let joins_subjects = bright_nodes.contains(&from) && bright_nodes.contains(&to);
+        let crosses_partition = snapshot.partitions.iter().any(|partition| partition.separates(from, to));
         // The zigzag line already shows that nothing crosses a partition.
-        let is_implied = snapshot.partitions.iter().any(|partition| partition.separates(from, to));
-        if !is_fault && (is_declared || painter.may_dim && is_unrelated || is_implied && !joins_subjects) {
+        let is_implied = crosses_partition && !joins_subjects;
+        let is_outside_spotlight = painter.may_dim && is_unrelated;
+        // A fault is always drawn. Any other link is left out if it is redundant or would distract from the subjects.
+        if !is_fault && (has_flow || is_implied || is_outside_spotlight) {
             continue;
         }
         let Some(route) = picture.route(from, to) else { continue };
@@ -73,9 +82,11 @@ pub(super) fn draw_links(
             }
             _ => Color::STRONG_LINE.stroke(1.0).faded(0.55),
         };
+        let joins_client_and_server = snapshot.is_client(from) != snapshot.is_client(to);
         if link.state == LinkState::OneWayCut {
             draw_one_way_cut(painter, &route, picture);
-        } else if stroke.dash.is_none() && snapshot.is_client(from) != snapshot.is_client(to) {
+        } else if stroke.dash.is_none() && joins_client_and_server {
+            // Only a healthy link has a solid stroke. It is drawn as an arrow from the client to the server.
             let mut points = route.points();
             if snapshot.is_client(to) {
                 points.reverse();

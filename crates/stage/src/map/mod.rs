@@ -8,6 +8,9 @@
 //!
 //! *Lost detail* is the cost by which layouts are compared. It is 0 if everything fits at full size, and grows as nodes
 //! shrink and texts are left out.
+//!
+//! The *subjects* are the elements that the spotlight points at. `bright_nodes` lists the nodes that are subjects, or
+//! are inside a box or outline that is one. If there are any, `Painter::focus(false)` dims the shapes that follow.
 
 mod band;
 mod boxes;

@@ -24,7 +24,8 @@ pub struct Playback {
     /// Whether the speed is chosen by the lookahead, a copy of the run that simulates ahead of the cursor. It
     /// is off once the user, a link or the host page sets a speed.
     pub auto_speed: bool,
-    /// The factor by which the range of speeds is shifted for this system.
+    /// The factor by which the range of speeds is shifted for this system. It is 1, except for a slow system
+    /// such as Bitcoin, whose runs last hours or weeks.
     pub scale: f64,
     /// Whether playback moves in discrete steps instead of animating.
     pub reduced_motion: bool,
@@ -140,7 +141,8 @@ impl Playback {
     /// Displays an automatic speed as the nearest round speed.
     pub fn display_auto_speed(&mut self, speed: f64) {
         if self.scale > 1.0 {
-            // One significant digit keeps a speed such as 600, which is one block a second.
+            // A slow system is rounded to one significant digit instead. Bitcoin mines a block every 600 seconds,
+            // so a speed of 600 shows one block a second, and the nearest round speed, 500, would not.
             let unit = math::pow(10.0, math::log10(speed).floor());
             self.speed = (speed / unit).round() * unit;
             return;

@@ -22,7 +22,8 @@ pub fn with_settings(scenario: &Scenario, settings: Map<String, Value>) -> Resul
     document["system"]["params"] = settings.into();
     let validated = validate(document, catalog())?;
     scenario.system.params.extend(validated.system.params);
-    // A list of values stands for that many nodes, each with an override.
+    // A setting may have one value per node, as in `hash_rate: [60, 30, 10]`. Validation moves such a list out of
+    // `params` and turns it into a node count and an override for each node, so copy those too.
     if let Some(nodes) = validated.system.nodes {
         scenario.system.nodes = Some(nodes);
         scenario.system.overrides = validated.system.overrides;

@@ -12,7 +12,7 @@ pub(super) fn selector(field: &Field<'_>) -> Result<(Selector, Labels), Note> {
     let mut labels = field.read("matchLabels", Field::labels)?.unwrap_or_default();
     let mut selector = Selector::default();
     for (key, value) in &labels {
-        selector.require(key, vec![value.clone()], false);
+        require_label(&mut selector, key, value);
     }
     for expression in field.list("matchExpressions")? {
         let key = expression.require("key")?.text()?;
@@ -25,9 +25,16 @@ pub(super) fn selector(field: &Field<'_>) -> Result<(Selector, Labels), Note> {
             ("In", [value]) => labels.push((key.to_owned(), value.clone())),
             _ => {}
         }
-        selector.require(key, values, matches!(operator, "NotIn" | "DoesNotExist"));
+        let is_negated = matches!(operator, "NotIn" | "DoesNotExist");
+        selector.require(key, values, is_negated);
     }
     Ok((selector, labels))
+}
+
+/// Narrows `selector` to the pods that have the label `key` with exactly this value.
+fn require_label(selector: &mut Selector, key: &str, value: &str) {
+    let is_negated = false;
+    selector.require(key, vec![value.to_owned()], is_negated);
 }
 
 /// Reads the rules that the scheduler must obey. Those that it only prefers are not simulated.
@@ -60,11 +67,13 @@ fn rule(term: &Field<'_>, kind: PlacementKind, labels: &Labels) -> Result<Option
         return Ok(None);
     };
     let mut rule = PlacementRule { kind, is_zonal, selector: selector(&field)?.0, is_per_revision: false };
+    // `matchLabelKeys` limits the rule to pods that share this pod's values for those keys. The two hash labels
+    // identify a revision of the pod template.
     for key in term.list("matchLabelKeys")? {
         let key = key.text()?;
         rule.is_per_revision |= matches!(key, "pod-template-hash" | "controller-revision-hash");
         if let Some((_, value)) = labels.iter().find(|label| label.0 == key) {
-            rule.selector.require(key, vec![value.clone()], false);
+            require_label(&mut rule.selector, key, value);
         }
     }
     Ok(Some(rule))

@@ -23,14 +23,15 @@ pub(crate) enum MembershipState {
     Out,
     /// Waiting for an assignment.
     Joining,
-    /// A member of the group.
+    /// A member of the group, or about to retry an interrupted join (see [`Membership::retry_join`]).
     In,
 }
 
 /// A consumer's group membership.
 #[derive(Clone, Debug)]
 pub(crate) struct Membership {
-    /// The latest generation that the consumer has joined.
+    /// The latest generation that the consumer has joined, or 0 if it has not joined since it started. Each
+    /// rebalance begins a new generation of the group.
     pub generation: u32,
     /// The generation of the partitions that it reads. It lags behind `generation` during a rebalance.
     pub(super) assignment_generation: u32,
@@ -66,6 +67,14 @@ impl Membership {
     /// Gives up the membership, so that the consumer joins again at its next poll.
     fn leave(&mut self) {
         (self.state, self.needs_rejoin, self.pending_assignment) = (MembershipState::Out, true, None);
+    }
+
+    /// Abandons the join in progress, so that the consumer joins again at its next poll.
+    ///
+    /// The state becomes `In` although the join has not succeeded, because the consumer has not been expelled.
+    /// `Out` would make it drop the partitions that it still owns, without committing their offsets.
+    fn retry_join(&mut self) {
+        (self.state, self.needs_rejoin) = (MembershipState::In, true);
     }
 }
 
@@ -113,7 +122,10 @@ impl Consumer {
         (membership.needs_rejoin, membership.join_sent_at) = (false, now);
         let was_outside_group = membership.state == MembershipState::Out;
         membership.state = MembershipState::Joining;
-        if membership.generation == 0 && ctx.incarnation() > 0 {
+        // A restarted Kafka consumer has lost its member ID and joins as a new member. This coordinator knows
+        // members by node, so it must be told that the node's earlier membership belongs to a dead process.
+        let is_first_join_after_restart = membership.generation == 0 && ctx.incarnation() > 0;
+        if is_first_join_after_restart {
             self.send_to_coordinator(Kafka::NewMember(ctx.incarnation()), ctx);
         }
         if sharing == Sharing::Server {
@@ -201,7 +213,7 @@ impl Consumer {
                 self.poll(ctx);
             }
             Kafka::Stands(_, MemberStatus::Rejoin) if membership.state == MembershipState::Joining => {
-                (membership.state, membership.needs_rejoin) = (MembershipState::In, true);
+                membership.retry_join();
                 self.poll(ctx);
             }
             Kafka::Stands(_, MemberStatus::Unknown) => self.handle_expulsion(ctx),
@@ -224,7 +236,7 @@ impl Consumer {
         if let Some(membership) =
             self.membership.as_mut().filter(|membership| membership.state == MembershipState::Joining)
         {
-            (membership.state, membership.needs_rejoin) = (MembershipState::In, true);
+            membership.retry_join();
             ctx.set_timer(BACKOFF, Timer::Poll);
         }
     }

@@ -11,6 +11,8 @@ pub(crate) const COUNTER_RESETS: &str = "prometheus_resets";
 pub(crate) const STALENESS: &str = "prometheus_staleness";
 pub(crate) const PENDING_PERIOD: &str = "prometheus_pending";
 
+/// Evaluates an instant query. A query that fails, such as by exceeding the cost limit, returns no samples, so its
+/// check reports no violation.
 fn evaluate(server: &Server, query: &str, time: i64) -> Vec<Sample> {
     let evaluate = |query: Query| query.instant_vector(&server.store, time, &server.config.query_options());
     Query::parse(query).and_then(evaluate).unwrap_or_default()
@@ -18,6 +20,8 @@ fn evaluate(server: &Server, query: &str, time: i64) -> Vec<Sample> {
 
 /// Checks that no counter has a negative rate.
 pub(crate) fn check_rates(server: &Server, time: i64) -> Option<Text> {
+    // Grafana's `$__rate_interval` grows with a graph's step. An instant query has no step, and passing 0 gives the
+    // minimum range of four scrape intervals.
     let range = timestamp(server.config.rate_interval(0));
     let negative = evaluate(server, &format!("rate({REQUESTS}[{range}ms]) < 0"), time);
     let instance = negative.first()?.labels.get("instance");

@@ -27,12 +27,13 @@ pub struct TaggedValue {
 pub struct Update {
     pub(crate) key: u64,
     pub(crate) tagged: TaggedValue,
-    /// The silent server for which the receiver stands in.
+    /// The silent replica that this version is meant for, if the receiver is a fallback that must hand it off later.
     pub(crate) home: Option<NodeId>,
 }
 
 messages! {
-    /// A protocol message. The first number is the requester's step id.
+    /// A protocol message. The first number is the requester's step id, which matches a response to its
+    /// request.
     pub enum Quorum {
         /// Requests a server's version of a key.
         Read(u64, u64): VoteRequest Diamond,

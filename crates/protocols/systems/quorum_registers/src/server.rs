@@ -1,5 +1,11 @@
 //! A server, which stores replicas and coordinates operations for clients. Embedded in a client, it only
 //! coordinates.
+//!
+//! A *step* is one round of requests and their responses: an operation's query, its write, or one handoff. Responses
+//! carry the step's id, which matches them to the request.
+//!
+//! If a replica is silent, the coordinator may write to a *fallback* server instead. The fallback stores the version
+//! with a *hint* that names the replica, its `home`, and later delivers it there. This is *hinted handoff*.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -29,11 +35,14 @@ pub enum Timer {
     Handoff,
 }
 
+/// The recipient and step id of an acknowledgment that waits until the write is on disk.
+type DeferredAck = (NodeId, u64);
+
 /// A replica, a fallback server, or a client's embedded coordinator.
 #[derive(Clone, Debug)]
 pub struct Server {
     pub(super) config: Arc<Config>,
-    /// All servers. The first N are the replicas.
+    /// All servers. The first N are the replicas, where N is the replication factor, `config.copies`.
     pub(super) servers: Arc<[NodeId]>,
     /// Whether this server is one of the replicas.
     pub(crate) is_replica: bool,
@@ -41,13 +50,13 @@ pub struct Server {
     pub(super) read_quorum: u32,
     /// The number of acknowledgments that a write needs (W).
     pub(super) write_quorum: u32,
-    /// The in-memory state, including writes that have not reached the disk.
+    /// The versions and hints that this server holds in memory, including writes that have not reached the disk.
     pub(crate) copies: Copies,
-    disk: Durable<(NodeId, u64), Change>,
+    disk: Durable<DeferredAck, Change>,
     /// The handoffs in flight and their targets, by step id.
     handoffs: Map<u64, (Update, NodeId)>,
     is_handoff_timer_set: bool,
-    /// The operations that it coordinates, by current step id.
+    /// The unfinished operations that it coordinates, by the id of their current step.
     pub(crate) open: Map<u64, PendingOperation>,
     /// The number of steps begun since the last start.
     pub(super) step_count: u64,
@@ -121,10 +130,13 @@ impl Server {
                     .with("kept", names::format_value(newest.value))
             });
         }
-        if newest != Some(update.tagged) || update.home.is_some() {
+        let is_duplicate = newest == Some(update.tagged);
+        let has_hint = update.home.is_some();
+        // Even a duplicate is stored if it has a hint, because the hint may name another replica.
+        if !is_duplicate || has_hint {
             self.apply_change(Change::Store(update), ctx);
         }
-        if update.home.is_some() {
+        if has_hint {
             self.schedule_handoff(ctx);
         }
         if let Some((to, step)) = self.disk.when_durable((from, step), ctx) {

@@ -1,4 +1,7 @@
 //! The board: the API server's objects, and then each proxy's endpoints or the database's latest writes.
+//!
+//! A pod's name is its workload's name and a suffix. The suffix starts with a letter in a Deployment (`web-a1`), and
+//! is a number in a StatefulSet (`db-0`). Each pod is drawn as a *chip*, a small label whose fill shows its state.
 
 use netsplit_sim::scene::{Chip, Fill, Header, Inventory, InventoryRow, Note, Tone};
 use netsplit_sim::small::{Map, sort_by_key};
@@ -35,6 +38,7 @@ impl Cluster<'_> {
         let item = |pod: &Pod| {
             let mut chip = self.pod_chip(&pod.meta.name, pod.revision);
             if names_workload && !pod.is_stateful() {
+                // `web-a1` becomes `a1`.
                 chip.label = pod.meta.name.rsplit('-').next().unwrap_or_default().to_owned();
             }
             Some(match pod.node {
@@ -50,7 +54,11 @@ impl Cluster<'_> {
     fn replica_row(&self, header: Header, owner: Key, desired: u32) -> InventoryRow {
         let items = self.pod_items(true, &|pod| pod.owner == owner);
         let count = |fill| items.iter().flatten().filter(|chip| chip.fill == fill).count() as u64;
-        let totals = [desired.into(), count(Fill::Tinted), count(Fill::Pending), count(Fill::Hatched)];
+        // `pod_items` gives each state its own fill. A ready pod keeps the tint that `pod_chip` starts with.
+        let ready = count(Fill::Tinted);
+        let not_ready = count(Fill::Pending);
+        let terminating = count(Fill::Hatched);
+        let totals = [desired.into(), ready, not_ready, terminating];
         InventoryRow::new(header, items).totals(totals)
     }
 
@@ -73,13 +81,16 @@ impl Cluster<'_> {
                     || workload.history.last().is_some_and(|previous| previous.template == set.template);
                 if is_recent || self.objects.pods_of(set.meta.key).next().is_some() {
                     let tags = set.template.tags(&workload.templates());
+                    // Leave out the variant of each image tag: `1.27-alpine` becomes `1.27`.
                     let version = version(tags.iter().filter_map(|tag| tag.split('-').next()));
                     let header = Header::new(format!("{} {version}", name("ReplicaSet"))).id(&*set.meta.name);
                     rows.push(self.replica_row(header, set.meta.key, set.replicas));
                 }
             }
         }
-        let rollout = self.objects.workload("").filter(|workload| is_single && workload.revision > 1);
+        // The empty name selects the oldest workload. Its rollout limits are shown only if it is the only one.
+        let oldest = self.objects.workload("");
+        let rollout = oldest.filter(|workload| is_single && workload.revision > 1);
         let subtitle = match rollout.and_then(|workload| workload.bounds()) {
             Some(bounds) => {
                 text!("scene-kubernetes-bounds", max = bounds.max_pods(), min = bounds.min_available())
@@ -140,47 +151,40 @@ impl Cluster<'_> {
             .totals([text!("scene-kubernetes-required"), text!("scene-kubernetes-may-evict")])
     }
 
+    /// Returns the endpoints that the API server has for the Service that users call.
+    fn latest_endpoints(&self) -> &[Endpoint] {
+        self.entry.map_or(&[], |service| &service.endpoints)
+    }
+
+    /// Returns whether a proxy's endpoints are the same pods as the API server's.
+    fn are_latest_endpoints(&self, endpoints: &[Endpoint]) -> bool {
+        endpoints.iter().map(|e| e.uid).eq(self.latest_endpoints().iter().map(|e| e.uid))
+    }
+
+    fn gets_endpoint_updates(&self, node: NodeId) -> bool {
+        self.are_connected(node, self.components.topology.api)
+    }
+
+    /// Lists the pods that each proxy routes to, with one row for each proxy and one column for each pod.
     fn endpoints(&self) -> Inventory {
-        let latest: &[Endpoint] = self.entry.map_or(&[], |service| &service.endpoints);
-        let is_current =
-            |endpoints: &[Endpoint]| endpoints.iter().map(|e| e.uid).eq(latest.iter().map(|e| e.uid));
-        let gets_updates = |node| self.are_connected(node, self.components.topology.api);
         let mut proxies: Vec<(NodeId, &[Endpoint])> =
             self.workers().map(|(node, worker)| (node, &*worker.proxy.endpoints)).collect();
         let is_sample = proxies.len() > MAX_PROXIES;
         if is_sample {
-            let (current, outdated): (Vec<_>, Vec<_>) =
-                proxies.iter().partition(|(node, endpoints)| is_current(endpoints) && gets_updates(*node));
+            let (current, outdated): (Vec<_>, Vec<_>) = proxies.iter().partition(|(node, endpoints)| {
+                self.are_latest_endpoints(endpoints) && self.gets_endpoint_updates(*node)
+            });
             proxies = outdated.into_iter().chain(current).take(MAX_PROXIES).collect();
         }
         let service = self.components.topology.service;
         if self.config.entry == Entry::Ingress {
             proxies.insert(0, (service, &self.components.service.proxy.endpoints));
         }
-        let mut columns: Map<u64, Chip> = Map::new();
-        let all = || latest.iter().chain(proxies.iter().flat_map(|(_, endpoints)| *endpoints));
-        let mut workloads = all().map(|endpoint| endpoint.name.rsplit_once('-').unwrap_or_default().0);
-        let is_one_workload = workloads.next().is_some_and(|first| workloads.all(|other| other == first));
-        for endpoint in all() {
-            columns.get_or_insert_with(endpoint.uid, || {
-                let mut chip = self.endpoint_chip(endpoint);
-                // If all pods belong to one Deployment, their suffixes tell them apart.
-                let suffix = endpoint.name.rsplit('-').next().unwrap_or_default();
-                if is_one_workload && suffix.starts_with(char::is_alphabetic) {
-                    suffix.clone_into(&mut chip.label);
-                }
-                chip
-            });
-        }
+        let columns = self.endpoint_columns(&proxies);
         let row = |(node, endpoints): (NodeId, &[Endpoint])| {
             let is_listed = |uid: &u64| endpoints.binary_search_by_key(uid, |endpoint| endpoint.uid).is_ok();
             let items = columns.iter().map(|(uid, chip)| is_listed(uid).then(|| chip.clone()));
-            let note = match (gets_updates(node), is_current(endpoints)) {
-                _ if !self.context.is_up(node.0) => Note::new(text!("scene-crashed"), Tone::Bad),
-                (_, false) => Note::new(self.lag(endpoints), Tone::Warning),
-                (false, true) => Note::new(text!("scene-kubernetes-no-updates"), Tone::Warning),
-                (true, true) => text!("scene-kubernetes-up-to-date").into(),
-            };
+            let note = self.proxy_note(node, endpoints);
             let name =
                 if node == service { self.service_label() } else { self.context.name(node.0).to_owned() };
             InventoryRow::new(Header::node(node.0).label(name), items.collect()).note(note)
@@ -191,6 +195,37 @@ impl Cluster<'_> {
             proxies.into_iter().map(row).collect(),
         );
         if is_sample { list.subtitle(text!("scene-kubernetes-sample")) } else { list }
+    }
+
+    /// Returns a chip for each pod that the API server or one of the proxies lists, by the pod's UID.
+    fn endpoint_columns(&self, proxies: &[(NodeId, &[Endpoint])]) -> Map<u64, Chip> {
+        let latest = self.latest_endpoints();
+        let mut columns: Map<u64, Chip> = Map::new();
+        let all = || latest.iter().chain(proxies.iter().flat_map(|(_, endpoints)| *endpoints));
+        let mut workloads = all().map(|endpoint| endpoint.name.rsplit_once('-').unwrap_or_default().0);
+        let is_one_workload = workloads.next().is_some_and(|first| workloads.all(|other| other == first));
+        for endpoint in all() {
+            columns.get_or_insert_with(endpoint.uid, || {
+                let mut chip = self.endpoint_chip(endpoint);
+                // If all pods belong to one Deployment, their suffixes tell them apart: `web-a1` becomes `a1`.
+                let suffix = endpoint.name.rsplit('-').next().unwrap_or_default();
+                if is_one_workload && suffix.starts_with(char::is_alphabetic) {
+                    suffix.clone_into(&mut chip.label);
+                }
+                chip
+            });
+        }
+        columns
+    }
+
+    /// Says whether the proxy on `node` is up to date.
+    fn proxy_note(&self, node: NodeId, endpoints: &[Endpoint]) -> Note {
+        match (self.gets_endpoint_updates(node), self.are_latest_endpoints(endpoints)) {
+            _ if !self.context.is_up(node.0) => Note::new(text!("scene-crashed"), Tone::Bad),
+            (_, false) => Note::new(self.lag(endpoints), Tone::Warning),
+            (false, true) => Note::new(text!("scene-kubernetes-no-updates"), Tone::Warning),
+            (true, true) => text!("scene-kubernetes-up-to-date").into(),
+        }
     }
 
     /// Describes how long a proxy's endpoints have been out of date.
@@ -205,6 +240,8 @@ impl Cluster<'_> {
     fn endpoint_chip(&self, endpoint: &Endpoint) -> Chip {
         let chip = self.pod_chip(&endpoint.name, endpoint.revision);
         match self.components.container(endpoint.node, endpoint.uid) {
+            // The container is gone, and the Service's own proxy does not list the pod either. While that proxy
+            // still lists it, the next arm marks it as unable to answer.
             None if !self.components.service.proxy.endpoints.contains(endpoint) => chip.fill(Fill::Missing),
             _ if !self.can_serve(endpoint.node, endpoint.uid) => chip.tone(Tone::Bad),
             Some(container) if container.is_stopping => chip.fill(Fill::Hatched),
@@ -222,6 +259,8 @@ impl Cluster<'_> {
     fn writes(&self) -> Inventory {
         let all = &self.components.database.recent;
         let shown = || all.iter().skip(all.len().saturating_sub(MAX_WRITES));
+        // A fencing token is its pod's UID, so the token alone decides which row a write belongs to. The name is in
+        // the key to sort the rows. A StatefulSet reuses names, so one name can have several rows.
         let mut last_by_pod: Map<(&str, u64), &RecordedWrite> = Map::new();
         for write in shown() {
             last_by_pod.insert((&write.pod, write.token), write);

@@ -1,4 +1,7 @@
 //! Says what the replicas are waiting for, and what they decide.
+//!
+//! A Byzantine replica runs as two *copies*, the original and its twin. They have different node numbers, but share
+//! one *identity*, `replica.me`.
 
 mod view_change;
 
@@ -59,9 +62,10 @@ struct Cluster<'a> {
 
 impl<'a> Cluster<'a> {
     fn waits(&self) -> Vec<Reason> {
-        let best = self.replicas.iter().map(|(node, _)| *node);
+        // Describe the cluster as its best-connected replica sees it, preferring one that has a working quorum.
+        let nodes = self.replicas.iter().map(|(node, _)| *node);
         let center =
-            best.max_by_key(|node| (self.is_quorum(&self.working(*node)), self.connected(*node).len()));
+            nodes.max_by_key(|node| (self.is_quorum(&self.working(*node)), self.connected(*node).len()));
         let Some(center) = center else { return Vec::new() };
         let (connected, working) = (self.connected(center), self.working(center));
         if !self.is_quorum(&connected) {
@@ -193,7 +197,7 @@ impl<'a> Cluster<'a> {
         self.identities(|node, _| self.context.can_sync(node) && self.context.are_connected(center, node))
     }
 
-    /// Returns the replicas of which `is_included` accepts at least one copy.
+    /// Returns the identities of the replicas that have at least one copy for which `is_included` is true.
     fn identities(&self, is_included: impl Fn(u32, &Replica) -> bool) -> Vec<u32> {
         let has_copy =
             |me: &u32| self.replicas.iter().any(|(node, it)| it.me.0 == *me && is_included(*node, it));
