@@ -248,7 +248,7 @@ impl<'a> Painter<'a> {
     }
 
     /// Draws translated text at the first of the `places` that is free and inside `bounds`.
-    pub(crate) fn placed(
+    pub(crate) fn text_at_first_fit(
         &mut self,
         bounds: Rect,
         places: &[(Point, Align)],

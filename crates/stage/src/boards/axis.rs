@@ -49,7 +49,13 @@ impl Axis {
         painter.line(vec![point(self.plot.x, y), point(self.plot.right(), y)], stroke);
         let (name, label_y) = (painter.translate(&tracks.axis), strip.y + 12.0);
         if font.width(&name) + 16.0 <= self.plot.x - strip.x {
-            painter.placed(strip, &[(point(strip.x, label_y), Align::Left)], font, Color::FAINT, &name);
+            painter.text_at_first_fit(
+                strip,
+                &[(point(strip.x, label_y), Align::Left)],
+                font,
+                Color::FAINT,
+                &name,
+            );
         }
         let ticks = if tracks.ticks.is_empty() { self.round_ticks() } else { tracks.ticks.clone() };
         // A system's own labels name entries, so they go below the middle of a cell.
@@ -100,7 +106,7 @@ impl Axis {
         let places = [y, below.y + 12.0]
             .map(|y| [(point(x + 7.0, y), Align::Left), (point(x - 7.0, y), Align::Right)]);
         let label = painter.translate(&marker.label);
-        let label = painter.placed(above.union(below), places.as_flattened(), font, color, &label);
+        let label = painter.text_at_first_fit(above.union(below), places.as_flattened(), font, color, &label);
         let top = rect(x - 4.0, self.plot.y - 10.0, 8.0, 10.0);
         let bounds = label.filter(|label| label.y < self.plot.y).map_or(top, |label| label.union(top));
         painter.anchor(&marker.id, bounds);
@@ -118,7 +124,7 @@ impl Axis {
         let (color, text) =
             (tone_color(bracket.note.tone, Color::MUTED), painter.translate(&bracket.note.text));
         let line = rect(left, y, right - left, 4.0);
-        let label = painter.placed(above, &places, regular(11.5), color, &text);
+        let label = painter.text_at_first_fit(above, &places, regular(11.5), color, &text);
         painter.anchor(&bracket.id, label.map_or(line, |label| label.union(line)));
     }
 }

@@ -32,7 +32,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, board: &Board, area: Rect) -> Rema
         let label = painter.translate(&phase.input);
         let heading = Rect { y: column.y, height: HEADING_HEIGHT - 3.0, ..area };
         let before_column = (point(column.x - 12.0, heading.center().y), Align::Right);
-        painter.placed(heading, &[before_column], regular(11.0), Color::FAINT, &label);
+        painter.text_at_first_fit(heading, &[before_column], regular(11.0), Color::FAINT, &label);
         let body = Rect { width: column.width.min(MAX_TASK_SIZE.0), ..column.trim_top(HEADING_HEIGHT) };
         let is_important = |index: usize| {
             painter.is_subject(&phase.items[index].id) || phase.items[index].tone != Tone::Normal

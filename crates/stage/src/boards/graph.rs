@@ -42,7 +42,7 @@ fn draw_graph(painter: &mut Painter<'_>, graph: &Graph, axis: &Axis, area: Rect)
         let left = point(plot.x, axes.y(*value));
         painter.line(vec![left, left.offset(plot.width, 0.0)], Color::HAIRLINE.stroke(1.0));
         let places = [(left.offset(-8.0, 0.0), Align::Right)];
-        painter.placed(area, &places, regular(11.0), Color::MUTED, &painter.translate(label));
+        painter.text_at_first_fit(area, &places, regular(11.0), Color::MUTED, &painter.translate(label));
     }
 
     let (mut drawing, mut lines) = (Drawing::default(), Vec::new());
@@ -69,7 +69,7 @@ fn draw_graph(painter: &mut Painter<'_>, graph: &Graph, axis: &Axis, area: Rect)
         let end = last.map_or(point(plot.center().x, axes.y(high / 2.0)), |it| axes.point(sample(it)));
         let (font, text) = (bold(12.0), painter.translate(&curve.label));
         let places = label_places(end, font.width(&text), &lines);
-        let label = painter.placed(area, &places, font, color(curve), &text);
+        let label = painter.text_at_first_fit(area, &places, font, color(curve), &text);
         let dot = Rect::around(end, 8.0, 8.0);
         painter.anchor(&curve.id, label.map_or(dot, |label| label.union(dot)));
     }

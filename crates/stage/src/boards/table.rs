@@ -322,7 +322,7 @@ fn draw_arrows(
             .map(|f| [(near(f).offset(10.0, 0.0), Align::Left), (near(f).offset(-10.0, 0.0), Align::Right)]);
         let label = painter.translate(label);
         painter.arrow(points.clone(), 1.8, color);
-        painter.placed(bounds, places.as_flattened(), bold(11.5), color, &label);
+        painter.text_at_first_fit(bounds, places.as_flattened(), bold(11.5), color, &label);
     }
 }
 

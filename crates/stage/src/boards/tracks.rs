@@ -275,7 +275,7 @@ impl Rows<'_> {
             let end = lines.filter(|x| *x < bounds.right() + 9.0).fold(bounds.right(), f64::max);
             let places = [(point(end + 6.0, y), Align::Left), (point(bounds.x - 6.0, y), Align::Right)];
             let color = if span.fill == Fill::Lost { Color::BAD } else { tone_color(span.tone, Color::INK) };
-            painter.placed(room, &places, regular(11.5), color, &label);
+            painter.text_at_first_fit(room, &places, regular(11.5), color, &label);
         }
         painter.dimmed = false;
         let end = spans().map(|(_, bounds)| bounds.right()).fold(room.x - 4.0, f64::max);
@@ -286,7 +286,7 @@ impl Rows<'_> {
             (point(start - 8.0, y), Align::Right),
         ];
         let (color, note) = (tone_color(track.note.tone, Color::MUTED), painter.translate(&track.note.text));
-        painter.placed(room, &places, regular(11.5), color, &note);
+        painter.text_at_first_fit(room, &places, regular(11.5), color, &note);
     }
 }
 
@@ -315,5 +315,5 @@ fn draw_transfer(painter: &mut Painter<'_>, transfer: &Transfer, axis: &Axis, so
     let places = [(point(right + 6.0, y), Align::Left), (point(left - 6.0, y), Align::Right)];
     let (color, note) =
         (tone_color(transfer.note.tone, Color::MUTED), painter.translate(&transfer.note.text));
-    painter.placed(source.union(target), &places, bold(11.0), color, &note);
+    painter.text_at_first_fit(source.union(target), &places, bold(11.0), color, &note);
 }

@@ -51,7 +51,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, trend: &Trend, table_height: f64, 
         painter.fill(Rect { x: left, width: (right - left).max(1.0), ..plot }, 0.0, Color::BAD.at(0.07));
         let places =
             [(point(left + 4.0, plot.y + 8.0), Align::Left), (point(right, plot.y + 8.0), Align::Right)];
-        painter.placed(plot, &places, bold(11.0), Color::BAD, name);
+        painter.text_at_first_fit(plot, &places, bold(11.0), Color::BAD, name);
     }
     painter.shapes.extend_from_slice(drawing.shapes());
     painter.taken.push(strip);

@@ -209,6 +209,6 @@ pub(super) fn draw_labels(painter: &mut Painter<'_>, lines: &[Line], bounds: Rec
             }
         }
         painter.dimmed = line.dimmed;
-        painter.placed(bounds, &places, regular(11.5), line.color, &line.label);
+        painter.text_at_first_fit(bounds, &places, regular(11.5), line.color, &line.label);
     }
 }

@@ -70,7 +70,7 @@ pub(super) fn draw_labels(painter: &mut Painter<'_>, drawn: &[(&Outline, Vec<Poi
         let outline = parts[0].0;
         let (color, label) = (painter.color(outline.hue, outline.tone), painter.translate(&outline.label));
         places.retain(|(at, align)| painter.is_free(text_bounds(*at, *align, bold(11.5), &label).grow(2.0)));
-        painter.placed(bounds, &places, bold(11.5), color, &label);
+        painter.text_at_first_fit(bounds, &places, bold(11.5), color, &label);
     }
 }
 

@@ -210,12 +210,12 @@ pub(super) fn draw_labels(painter: &mut Painter<'_>, cuts: &[Cut], picture: &Pic
             let bounds = text_bounds(*at, *align, font, &label).grow(SHADE_WIDTH);
             !picture.nodes.iter().any(|node| node.body.overlaps(bounds))
         });
-        is_named |= painter.placed(area, &places, font, Color::BAD, &label).is_some();
+        is_named |= painter.text_at_first_fit(area, &places, font, Color::BAD, &label).is_some();
     }
     if !is_named {
         let places = [0.5, 0.3, 0.7, 0.1, 0.9].map(|fraction| (from.mix(*to, fraction), Align::Center));
         let label = painter.translate(&text!("scene-partition"));
-        painter.placed(area, &places, font, Color::BAD, &label);
+        painter.text_at_first_fit(area, &places, font, Color::BAD, &label);
     }
 }
 

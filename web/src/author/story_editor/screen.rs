@@ -127,7 +127,7 @@ impl EditorScreen {
         session.narration.is_edited = true;
         let length = self.reach().max(cx.run.timeline_end).min(self.editor.end());
         session.playback.auto_speed = false;
-        session.playback.display_auto_speed(length as f64 / 1e9 / PLAYBACK_SECONDS);
+        session.playback.set_rounded_auto_speed(length as f64 / 1e9 / PLAYBACK_SECONDS);
         restore_cursor(cx, Some(cursor.min(self.editor.end())));
         cx.ui.mode = Mode::Story;
         self.publish(cx);

@@ -139,7 +139,7 @@ impl Playback {
     }
 
     /// Displays an automatic speed as the nearest round speed.
-    pub fn display_auto_speed(&mut self, speed: f64) {
+    pub fn set_rounded_auto_speed(&mut self, speed: f64) {
         if self.scale > 1.0 {
             // A slow system is rounded to one significant digit instead. Bitcoin mines a block every 600 seconds,
             // so a speed of 600 shows one block a second, and the nearest round speed, 500, would not.
@@ -249,7 +249,7 @@ mod tests {
     #[test]
     fn manual_speed_turns_off_auto_speed() {
         let mut playback = Playback { auto_speed: true, ..Playback::new(0.05) };
-        playback.display_auto_speed(0.0137);
+        playback.set_rounded_auto_speed(0.0137);
         assert!(playback.auto_speed && (playback.speed - 0.01).abs() < 1e-9, "{}", playback.speed);
         playback.speed_up();
         assert!(!playback.auto_speed && (playback.speed - 0.02).abs() < 1e-9, "{}", playback.speed);

@@ -66,7 +66,7 @@ impl Session {
         if self.playback.auto_speed
             && let Some(speed) = speed
         {
-            self.playback.display_auto_speed(speed);
+            self.playback.set_rounded_auto_speed(speed);
         }
     }
 }

@@ -234,7 +234,7 @@ impl<'a> Field<'a> {
     }
 
     /// Reports this field as not simulated, although it has been looked at.
-    pub(crate) fn mark_unread(&self) {
+    pub(crate) fn mark_not_simulated(&self) {
         self.node.is_read.set(false);
     }
 

@@ -60,7 +60,7 @@ pub(super) fn pre_stop(hook: &Field<'_>) -> Result<Nanos, Note> {
         }
     }
     if !only_sleeps {
-        hook.mark_unread();
+        hook.mark_not_simulated();
     }
     Ok(total.min(limits::DURATION.0))
 }

@@ -218,7 +218,7 @@ fn autoscaler(metadata: Metadata, spec: &Field<'_>) -> Result<Option<Object>, No
         // Only the first CPU target is simulated.
         match metric.ok_or_record(cpu_target(metric)).flatten() {
             Some((percent, basis)) if target.is_none() => (target, cpu_basis) = (Some(percent), basis),
-            _ => metric.mark_unread(),
+            _ => metric.mark_not_simulated(),
         }
     }
     let min_replicas = spec.get("minReplicas")?.map(|min| min.integer(1, max_replicas)).transpose();

@@ -51,7 +51,7 @@ pub(super) fn rules(spec: &Field<'_>, labels: &Labels) -> Result<Vec<PlacementRu
         let max_skew = constraint.require("maxSkew")?.integer(1, i32::MAX as u32)?;
         match constraint.require("whenUnsatisfiable")?.one_of(&["DoNotSchedule", "ScheduleAnyway"])? {
             "DoNotSchedule" => rules.extend(rule(&constraint, PlacementKind::Spread(max_skew), labels)?),
-            _ => constraint.mark_unread(),
+            _ => constraint.mark_not_simulated(),
         }
     }
     Ok(rules)
@@ -63,7 +63,7 @@ fn rule(term: &Field<'_>, kind: PlacementKind, labels: &Labels) -> Result<Option
     let is_zonal = matches!(key, "topology.kubernetes.io/zone" | "failure-domain.beta.kubernetes.io/zone");
     let is_simulated = is_zonal || key == "kubernetes.io/hostname";
     let (Some(field), true) = (term.get("labelSelector")?, is_simulated) else {
-        term.mark_unread();
+        term.mark_not_simulated();
         return Ok(None);
     };
     let mut rule = PlacementRule { kind, is_zonal, selector: selector(&field)?.0, is_per_revision: false };

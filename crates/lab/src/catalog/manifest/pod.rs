@@ -200,7 +200,7 @@ fn toleration(spec: &Field<'_>, default: Option<Nanos>) -> Result<Option<Nanos>,
             let seconds = |time: &Field<'_>| if time.is_negative() { Ok(0) } else { time.seconds() };
             return toleration.read("tolerationSeconds", seconds);
         }
-        toleration.mark_unread();
+        toleration.mark_not_simulated();
     }
     Ok(default)
 }

@@ -124,7 +124,7 @@ pub(super) fn ignore_undeclared_numbers(container: &Field<'_>, pod: &Field<'_>) 
     let ports = PROBES.iter().filter_map(|probe| probe_port(container, probe));
     ports
         .filter(|port| number(port).is_some_and(|port| is_undeclared(port, &declared)))
-        .for_each(|port| port.mark_unread());
+        .for_each(|port| port.mark_not_simulated());
 }
 
 impl Manifest {

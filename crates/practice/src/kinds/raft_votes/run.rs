@@ -141,7 +141,7 @@ fn next_vote(run: &mut Experiment, is_wanted: &dyn Fn(&Vote) -> bool) -> Option<
         let replies = |run: &Experiment| {
             let votes = in_flight(run).filter(|(ends, ..)| *ends == reply_ends);
             Vec::from_iter(votes.filter_map(|(.., message)| match *message {
-                Raft::Vote { term, granted, .. } => Some((granted, term)),
+                Raft::RequestVoteResponse { term, granted, .. } => Some((granted, term)),
                 _ => None,
             }))
         };

@@ -123,8 +123,9 @@ fn simulate(writes: &[Write], dice: &mut Dice) -> Option<Siblings> {
         for entry in version.clock() {
             *clock.get_mut(entry.writer.node as usize)? = entry.counter;
         }
-        let replaces =
-            |other: &dynamo::Version| after.contains(other) && other.covers(version, Versioning::Clocks);
+        let replaces = |other: &dynamo::Version| {
+            after.contains(other) && other.covers(version, Versioning::VectorClocks)
+        };
         let successor = if after.contains(version) { None } else { Some(before.iter().position(replaces)?) };
         Some(Version { clock, coordinator: version.dot.writer.node as usize, successor })
     };

@@ -20,7 +20,7 @@ pub enum Readers {
     /// other client draws one for each attempt.
     Others,
     /// A random one of the nearest servers.
-    Near(NearestServers),
+    Nearest(NearestServers),
 }
 
 /// Chooses servers for reads by their round-trip time from the client.

@@ -5,7 +5,7 @@ use netsplit_sim::node::{Action, NodeId};
 use netsplit_sim::time::Nanos;
 
 use super::lessor::KeepAliveRequest;
-use super::message::{Etcd, Talk};
+use super::message::{Etcd, SessionMessage};
 use super::serve::Confirmation;
 use super::server::{EtcdCtx, Server, TICK, Timer, say, with_raft_ctx};
 use super::store::Kind;
@@ -55,14 +55,14 @@ impl Server {
                     self.confirm(Confirmation::ReadIndex(from, number), ctx);
                 }
             }
-            Envelope::Server(Etcd::ReadIndexed(number, index)) => self.reads.indexed(number, index),
-            Envelope::Server(Etcd::Renew(client, lease, None)) => {
+            Envelope::Server(Etcd::ReadIndexResponse(number, index)) => self.reads.indexed(number, index),
+            Envelope::Server(Etcd::ForwardedKeepAlive(client, lease, None)) => {
                 self.keep_alive(KeepAliveRequest { client, via: from, lease }, ctx);
             }
-            Envelope::Server(Etcd::Renew(client, lease, Some(ttl))) => {
-                say(client, Etcd::Talk(Talk::Alive(lease, ttl)), ctx);
+            Envelope::Server(Etcd::ForwardedKeepAlive(client, lease, Some(ttl))) => {
+                say(client, Etcd::Session(SessionMessage::KeepAliveResponse(lease, ttl)), ctx);
             }
-            Envelope::Server(Etcd::Talk(talk)) => self.handle_talk(from, talk, ctx),
+            Envelope::Server(Etcd::Session(talk)) => self.handle_talk(from, talk, ctx),
             Envelope::Server(Etcd::Dial(is_reply)) => self.peer_connected(from, is_reply, ctx),
         }
         self.apply_committed(ctx);

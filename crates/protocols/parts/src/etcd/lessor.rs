@@ -17,7 +17,7 @@ use netsplit_sim::small::Map;
 use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::view::Text;
 
-use super::message::{Etcd, Talk};
+use super::message::{Etcd, SessionMessage};
 use super::params::PlantedBug;
 use super::serve::Confirmation;
 use super::server::{EtcdCtx, MemberAction, Server, say};
@@ -113,9 +113,17 @@ impl Server {
     pub(super) fn renew_for(&mut self, keep_alive: KeepAliveRequest, ctx: &mut EtcdCtx<'_>) {
         let Some(ttl) = self.renew(keep_alive.lease, ctx) else { return };
         if keep_alive.via == self.replica.me() {
-            say(keep_alive.client, Etcd::Talk(Talk::Alive(keep_alive.lease, ttl)), ctx);
+            say(
+                keep_alive.client,
+                Etcd::Session(SessionMessage::KeepAliveResponse(keep_alive.lease, ttl)),
+                ctx,
+            );
         } else {
-            say(keep_alive.via, Etcd::Renew(keep_alive.client, keep_alive.lease, Some(ttl)), ctx);
+            say(
+                keep_alive.via,
+                Etcd::ForwardedKeepAlive(keep_alive.client, keep_alive.lease, Some(ttl)),
+                ctx,
+            );
         }
     }
 

@@ -13,63 +13,63 @@ use crate::raft::{Command, Entry, Payload, Raft};
 
 /// A message between a member and a watch or lock client.
 #[derive(Clone, Debug)]
-pub enum Talk {
+pub enum SessionMessage {
     /// A client's request: (request number, kind, lease id or the TTL to grant).
-    Ask(u64, Kind, u64),
+    Request(u64, Kind, u64),
     /// The reply to a request: (request number, result, store revision).
-    Answer(u64, CommandResult, u64),
+    Response(u64, CommandResult, u64),
     /// A client's keep-alive for a lease.
     KeepAlive(u64),
     /// The reply to a keep-alive: (lease, TTL in ns). A TTL of 0 means that the lease no longer exists.
-    Alive(u64, Nanos),
+    KeepAliveResponse(u64, Nanos),
     /// Creates a watch: (watch id, key or `None` for all keys, start revision or 0 for now).
     Watch(u32, Option<u64>, u64),
     /// Requests a progress notification for a watch.
-    Progress(u32),
+    WatchProgressRequest(u32),
     /// Events for a watch: (watch id, exclusive start revision, inclusive end revision, events).
-    Events(u32, u64, u64, Arc<[Event]>),
+    WatchEvents(u32, u64, u64, Arc<[Event]>),
     /// Cancels a watch: (watch id, compact revision, or 0 if the reason is not compaction).
     Compacted(u32, u64),
 }
 
 messages! {
-    /// The display categories of [`Talk`] messages.
-    enum TalkKind {
-        Ask: Client Square "Lease or transaction",
+    /// The display categories of [`Session`] messages.
+    enum SessionMessageKind {
+        Request: Client Square "Lease or transaction",
         Answer: Client HollowSquare,
         KeepAlive: Gossip HollowCircle "Lease keep-alive",
         Watch: Gossip Diamond,
-        Events: Gossip Pill "Watch events",
+        WatchEvents: Gossip Pill "Watch events",
     } by hand
 }
 
-impl Talk {
+impl SessionMessage {
     /// The display style of each message kind.
-    const KINDS: &'static [MessageKind] = TalkKind::KINDS;
+    const KINDS: &'static [MessageKind] = SessionMessageKind::KINDS;
 
     /// Returns the message's index in [`Self::KINDS`].
     fn place(&self) -> u8 {
         let kind = match self {
-            Self::Ask(..) => TalkKind::Ask,
-            Self::Answer(..) => TalkKind::Answer,
-            Self::KeepAlive(_) | Self::Alive(..) => TalkKind::KeepAlive,
-            Self::Watch(..) | Self::Progress(_) => TalkKind::Watch,
-            Self::Events(..) | Self::Compacted(..) => TalkKind::Events,
+            Self::Request(..) => SessionMessageKind::Request,
+            Self::Response(..) => SessionMessageKind::Answer,
+            Self::KeepAlive(_) | Self::KeepAliveResponse(..) => SessionMessageKind::KeepAlive,
+            Self::Watch(..) | Self::WatchProgressRequest(_) => SessionMessageKind::Watch,
+            Self::WatchEvents(..) | Self::Compacted(..) => SessionMessageKind::WatchEvents,
         };
         kind.place()
     }
 
     fn digest(&self) -> u64 {
         match self {
-            Self::Ask(number, kind, lease) => digest::of(&[1, *number, *kind as u64, *lease]),
-            Self::Answer(number, done, revision) => digest::of(&[2, *number, done.digest(), *revision]),
+            Self::Request(number, kind, lease) => digest::of(&[1, *number, *kind as u64, *lease]),
+            Self::Response(number, done, revision) => digest::of(&[2, *number, done.digest(), *revision]),
             Self::KeepAlive(lease) => digest::of(&[3, *lease]),
-            Self::Alive(lease, ttl) => digest::of(&[4, *lease, *ttl]),
+            Self::KeepAliveResponse(lease, ttl) => digest::of(&[4, *lease, *ttl]),
             Self::Watch(watch_id, key, from) => {
                 digest::of(&[5, u64::from(*watch_id), key.map_or(0, |key| key + 1), *from])
             }
-            Self::Progress(watch_id) => digest::of(&[6, u64::from(*watch_id)]),
-            Self::Events(watch_id, after, until, events) => Digest::new()
+            Self::WatchProgressRequest(watch_id) => digest::of(&[6, u64::from(*watch_id)]),
+            Self::WatchEvents(watch_id, after, until, events) => Digest::new()
                 .all([7, u64::from(*watch_id), *after, *until])
                 .all(events.iter().map(Event::digest))
                 .end(),
@@ -88,12 +88,12 @@ messages! {
         /// Asks the leader for a read index, with a request number (MsgReadIndex).
         ReadIndex(u64): VoteRequest Hexagon "ReadIndex request",
         /// The leader's reply: (request number, read index) (MsgReadIndexResp).
-        ReadIndexed(u64, u64): Vote Hexagon "ReadIndex",
+        ReadIndexResponse(u64, u64): Vote Hexagon "ReadIndex",
         /// A keep-alive forwarded to the leader: (client, lease, `None`). The reply carries the TTL, or 0 if
         /// the lease no longer exists.
-        Renew(NodeId, u64, Option<Nanos>): Gossip HollowSquare "Forwarded keep-alive",
+        ForwardedKeepAlive(NodeId, u64, Option<Nanos>): Gossip HollowSquare "Forwarded keep-alive",
         /// A message between a member and a watch or lock client.
-        Talk(Talk): [Talk],
+        Session(SessionMessage): [SessionMessage],
         /// A restarted member connects to a peer (false), and the peer accepts (true).
         Dial(bool): Gossip Hexagon "Peer connection",
     } by hand
@@ -111,11 +111,11 @@ impl Message for Etcd {
                 digest::of(&[11, Entry { term: 0, payload: Payload::Command(*command) }.digest()])
             }
             Self::ReadIndex(number) => digest::of(&[12, *number]),
-            Self::ReadIndexed(number, index) => digest::of(&[13, *number, *index]),
-            Self::Renew(client, lease, ttl) => {
+            Self::ReadIndexResponse(number, index) => digest::of(&[13, *number, *index]),
+            Self::ForwardedKeepAlive(client, lease, ttl) => {
                 digest::of(&[14, u64::from(client.0), *lease, ttl.map_or(0, |ttl| 1 + ttl)])
             }
-            Self::Talk(talk) => digest::of(&[15, talk.digest()]),
+            Self::Session(talk) => digest::of(&[15, talk.digest()]),
             Self::Dial(is_reply) => digest::of(&[16, u64::from(*is_reply)]),
         }
     }
@@ -123,7 +123,7 @@ impl Message for Etcd {
     fn bytes(&self) -> u32 {
         match self {
             Self::Raft(message) => message.bytes(),
-            Self::Talk(Talk::Events(.., events)) => 64 + 40 * events.len() as u32,
+            Self::Session(SessionMessage::WatchEvents(.., events)) => 64 + 40 * events.len() as u32,
             _ => 64,
         }
     }

@@ -13,7 +13,7 @@ mod startup;
 mod store;
 mod turns;
 
-pub use message::{Etcd, Talk};
+pub use message::{Etcd, SessionMessage};
 pub use params::{Config, Consistency};
 pub use server::{EtcdCtx, MemberAction, Server, SessionTimer, Timer, say};
 pub use store::{CommandResult, Event, KeyValue, Kind, LOCK, Store, is_lock_key, partition_point};

@@ -49,11 +49,11 @@ choices! {
         /// Linearizable reads are answered without asking the leader.
         NoReadIndex = "no_read_index",
         /// A resumed watch skips the events that it missed.
-        WatchForgets = "watch_forgets",
+        WatchSkipsEvents = "watch_forgets",
         /// Each member expires leases by its own clock, bypassing the log.
         LocalExpiry = "local_expiry",
         /// Followers apply a transaction without its comparison.
-        Unchecked = "cas_unchecked",
+        SkipsTxnCompare = "cas_unchecked",
         /// A deposed leader forwards its revocations to the new leader (etcd issues 12528 and 15247).
         RevokesForwarded = "revokes_forwarded",
     }

@@ -18,7 +18,7 @@ use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 
 use super::lessor::KeepAliveRequest;
-use super::message::{Etcd, Talk};
+use super::message::{Etcd, SessionMessage};
 use super::params::{Consistency, PlantedBug};
 use super::server::{EtcdCtx, MemberAction, Server, TICK, say, with_raft_ctx};
 use super::store::Event;
@@ -171,7 +171,7 @@ impl Server {
                     self.reads.indexed(number, self.replica.commit);
                 }
                 Some(Confirmation::ReadIndex(member, number)) => {
-                    say(member, Etcd::ReadIndexed(number, self.replica.commit), ctx);
+                    say(member, Etcd::ReadIndexResponse(number, self.replica.commit), ctx);
                 }
                 Some(Confirmation::KeepAlive(keep_alive)) => self.renew_for(keep_alive, ctx),
                 None => {}
@@ -226,7 +226,7 @@ impl Server {
         self.watchers.retain(|watcher| watcher.client != client);
         self.watch_stalled_since.remove(&client.0);
         let now = self.store.revision;
-        let forgets = self.config.broken == PlantedBug::WatchForgets;
+        let forgets = self.config.broken == PlantedBug::WatchSkipsEvents;
         let next = if start == 0 || forgets { now + 1 } else { start };
         let sent_up_to = if start == 0 { now } else { start - 1 };
         self.watchers.push(Watcher { client, watch_id, key, next, sent_up_to });
@@ -245,7 +245,7 @@ impl Server {
         let since = *self.watch_stalled_since.get_or_insert_with(client.0, || now);
         if now - since >= LEADERLESS_TIMEOUTS * self.config.election {
             self.watchers.retain(|watcher| !is_target(watcher));
-            say(client, Etcd::Talk(Talk::Compacted(watch_id, 0)), ctx);
+            say(client, Etcd::Session(SessionMessage::Compacted(watch_id, 0)), ctx);
         }
     }
 
@@ -265,8 +265,8 @@ impl Server {
     fn send_events(&mut self, index: usize, even_if_empty: bool, ctx: &mut EtcdCtx<'_>) {
         let watcher = &mut self.watchers[index];
         if watcher.next < self.store.compacted {
-            let canceled = Talk::Compacted(watcher.watch_id, self.store.compacted);
-            say(watcher.client, Etcd::Talk(canceled), ctx);
+            let canceled = SessionMessage::Compacted(watcher.watch_id, self.store.compacted);
+            say(watcher.client, Etcd::Session(canceled), ctx);
             self.watchers.remove(index);
             return;
         }
@@ -276,7 +276,11 @@ impl Server {
         if even_if_empty || !events.is_empty() {
             let until = self.store.revision.max(watcher.sent_up_to);
             let after = std::mem::replace(&mut watcher.sent_up_to, until);
-            say(watcher.client, Etcd::Talk(Talk::Events(watcher.watch_id, after, until, events)), ctx);
+            say(
+                watcher.client,
+                Etcd::Session(SessionMessage::WatchEvents(watcher.watch_id, after, until, events)),
+                ctx,
+            );
         }
     }
 }

@@ -22,7 +22,7 @@ use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::Text;
 
 use super::lessor::{KeepAliveRequest, Lessor};
-use super::message::{Etcd, Talk};
+use super::message::{Etcd, SessionMessage};
 use super::params::{Config, PlantedBug};
 use super::serve::{Reads, Watcher};
 use super::startup::ActivePeers;
@@ -278,23 +278,26 @@ impl Server {
         self.begin_request(kind, client, operation, Requester::Session(client, number), ctx);
     }
 
-    pub(super) fn handle_talk(&mut self, from: NodeId, talk: Talk, ctx: &mut EtcdCtx<'_>) {
+    pub(super) fn handle_talk(&mut self, from: NodeId, talk: SessionMessage, ctx: &mut EtcdCtx<'_>) {
         match talk {
-            Talk::Ask(number, kind, argument) => {
+            SessionMessage::Request(number, kind, argument) => {
                 self.handle_session_request(from, number, kind, argument, ctx)
             }
-            Talk::KeepAlive(lease) => {
+            SessionMessage::KeepAlive(lease) => {
                 if !self.is_leader()
                     && let Some(leader) = self.replica.leader
                 {
-                    say(leader, Etcd::Renew(from, lease, None), ctx);
+                    say(leader, Etcd::ForwardedKeepAlive(from, lease, None), ctx);
                 } else {
                     self.keep_alive(KeepAliveRequest { client: from, via: self.replica.me(), lease }, ctx);
                 }
             }
-            Talk::Watch(watch_id, key, start) => self.watch(from, watch_id, key, start, ctx),
-            Talk::Progress(watch_id) => self.progress(from, watch_id, ctx),
-            Talk::Answer(..) | Talk::Alive(..) | Talk::Events(..) | Talk::Compacted(..) => {}
+            SessionMessage::Watch(watch_id, key, start) => self.watch(from, watch_id, key, start, ctx),
+            SessionMessage::WatchProgressRequest(watch_id) => self.progress(from, watch_id, ctx),
+            SessionMessage::Response(..)
+            | SessionMessage::KeepAliveResponse(..)
+            | SessionMessage::WatchEvents(..)
+            | SessionMessage::Compacted(..) => {}
         }
     }
 
@@ -348,7 +351,7 @@ impl Server {
 
     fn apply(&mut self, command: &Command, ctx: &mut EtcdCtx<'_>) {
         let before = self.store.revision;
-        let unchecked = self.config.broken == PlantedBug::Unchecked && !self.is_leader();
+        let unchecked = self.config.broken == PlantedBug::SkipsTxnCompare && !self.is_leader();
         let done = self.store.apply(self.applied, command, unchecked);
         self.recent_changes.extend(self.store.since(before + 1));
         let kind = Kind::of(command);
@@ -372,8 +375,8 @@ impl Server {
                 request.reply(Answer::Ok(compared.then_some(u64::from(done.ok))), ctx);
             }
             Requester::Session(client, number) => {
-                let answer = Talk::Answer(number, done, self.store.revision);
-                say(client, Etcd::Talk(answer), ctx);
+                let answer = SessionMessage::Response(number, done, self.store.revision);
+                say(client, Etcd::Session(answer), ctx);
             }
         }
     }

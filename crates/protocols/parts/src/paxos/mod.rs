@@ -26,9 +26,9 @@ choices! {
         /// No bug.
         Nothing = "none",
         /// Acceptors write nothing to disk.
-        AcceptorForgets = "acceptor_forgets",
+        AcceptorNotPersisted = "acceptor_forgets",
         /// A proposer adopts the first accepted value that is reported, instead of the one with the highest
         /// ballot.
-        AdoptsAny = "adopts_any",
+        AdoptsFirstValue = "adopts_any",
     }
 }

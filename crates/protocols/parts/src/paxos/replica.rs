@@ -219,7 +219,7 @@ impl Replica {
     // Persistence
 
     fn write(&mut self, write: Write, ctx: &mut PaxosCtx<'_>) {
-        if self.config.planted_bug != PlantedBug::AcceptorForgets {
+        if self.config.planted_bug != PlantedBug::AcceptorNotPersisted {
             self.durable.write(write, ctx);
         }
     }
@@ -372,7 +372,7 @@ impl Replica {
         for (slot, ballot, value) in accepted {
             let highest_reported = self.reported.get(slot).map(|(reported, _)| *reported);
             // Adopt the value that was accepted in the highest ballot (P2c in "Paxos Made Simple").
-            let keeps_first = self.config.planted_bug == PlantedBug::AdoptsAny;
+            let keeps_first = self.config.planted_bug == PlantedBug::AdoptsFirstValue;
             if highest_reported.is_none_or(|reported| reported < *ballot && !keeps_first) {
                 self.reported.insert(*slot, (*ballot, *value));
             }

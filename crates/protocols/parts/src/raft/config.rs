@@ -77,7 +77,7 @@ choices! {
         /// A follower truncates its log on every AppendEntries, even without a conflict.
         TruncateAlways = "truncate_always",
         /// A follower advances its commit index past the entries that the message verified.
-        LeaderCommit = "leader_commit",
+        UnboundedFollowerCommit = "leader_commit",
         /// Replies from earlier terms are counted.
         StaleReplies = "stale_replies",
         /// A leader serves ReadIndex reads before it has committed an entry in its term.
@@ -85,7 +85,7 @@ choices! {
         /// The lease starts when the acknowledgment arrives, instead of when the heartbeat was sent.
         LeaseFromAck = "lease_from_ack",
         /// The lease outlives a leadership transfer.
-        LeaseKept = "lease_kept",
+        LeaseOutlivesTransfer = "lease_kept",
         /// The lease lasts for the maximum election timeout.
         LeaseTooLong = "lease_too_long",
         /// The session table is left out of snapshots.
@@ -94,8 +94,8 @@ choices! {
         NoSessions = "no_sessions",
         /// A leader changes the membership before it has committed an entry in its term (the bug found in
         /// 2015).
-        EarlyChange = "early_change",
+        EarlyMembershipChange = "early_change",
         /// A leader starts a membership change before the previous one is committed.
-        TwoAtOnce = "two_at_once",
+        OverlappingMembershipChanges = "two_at_once",
     }
 }

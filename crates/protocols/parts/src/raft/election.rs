@@ -271,7 +271,10 @@ impl Replica {
         if is_pre_vote {
             // A pre-vote changes no state, so the reply does not wait for the disk.
             let term = if granted { term } else { self.term };
-            ctx.send(candidate, Raft::Vote { term, granted, is_pre_vote, last_leader: self.last_leader });
+            ctx.send(
+                candidate,
+                Raft::RequestVoteResponse { term, granted, is_pre_vote, last_leader: self.last_leader },
+            );
             return;
         }
         if granted {
@@ -282,7 +285,12 @@ impl Replica {
             }
             self.reset_election_timer(ctx);
         }
-        let reply = Raft::Vote { term: self.term, granted, is_pre_vote, last_leader: self.last_leader };
+        let reply = Raft::RequestVoteResponse {
+            term: self.term,
+            granted,
+            is_pre_vote,
+            last_leader: self.last_leader,
+        };
         self.when_durable(Effect::Send(candidate, reply), ctx);
     }
 
@@ -304,7 +312,7 @@ impl Replica {
         if request.pre {
             ctx.send(
                 candidate,
-                Raft::Vote {
+                Raft::RequestVoteResponse {
                     term: self.term,
                     granted: false,
                     is_pre_vote: true,
@@ -363,7 +371,7 @@ impl Replica {
         } else if self.progress.get(&to.0).is_some_and(|progress| progress.matched == self.log.last_index()) {
             // The target can now be elected at any moment, so the lease is no longer safe.
             self.timeout_now_sent = true;
-            if self.config.planted_bug != PlantedBug::LeaseKept {
+            if self.config.planted_bug != PlantedBug::LeaseOutlivesTransfer {
                 self.lease_until = 0;
             }
             ctx.send(to, Raft::TimeoutNow { term: self.term });

@@ -157,7 +157,7 @@ impl Replica {
             return;
         }
         let recipients = self.leader.map_or_else(|| self.peers(), |leader| vec![leader]);
-        ctx.send_all(recipients, &Raft::Change { node: self.me, add });
+        ctx.send_all(recipients, &Raft::ChangeMembership { node: self.me, add });
     }
 
     pub(super) fn retry_leave_request(&mut self, ctx: &mut RaftCtx<'_>) {
@@ -181,7 +181,7 @@ impl Replica {
         } else if from == node
             && let Some(leader) = self.leader.filter(|leader| *leader != from)
         {
-            ctx.send(leader, Raft::Change { node, add });
+            ctx.send(leader, Raft::ChangeMembership { node, add });
         }
     }
 
@@ -214,8 +214,9 @@ impl Replica {
         self.reject_slow_servers(ctx.elapsed());
         let mut ready = self.advance_catch_up(ctx.elapsed());
         let bug = self.config.planted_bug;
-        let committed_in_term = self.has_committed_in_term() || bug == PlantedBug::EarlyChange;
-        let previous_change_committed = self.members_index <= self.commit || bug == PlantedBug::TwoAtOnce;
+        let committed_in_term = self.has_committed_in_term() || bug == PlantedBug::EarlyMembershipChange;
+        let previous_change_committed =
+            self.members_index <= self.commit || bug == PlantedBug::OverlappingMembershipChanges;
         let is_safe_to_start = committed_in_term && previous_change_committed && !self.members.is_joint();
         if ready.is_empty() || !is_safe_to_start {
             return;

@@ -127,9 +127,9 @@ impl LastLeader {
 #[derive(Clone, Debug)]
 pub enum Raft {
     /// An AppendEntries request.
-    Append(Append),
+    AppendEntries(Append),
     /// The reply to AppendEntries, or to the last chunk of InstallSnapshot.
-    Appended {
+    AppendEntriesResponse {
         /// The follower's term.
         term: u64,
         /// Whether the follower's log matched at `previous`.
@@ -155,7 +155,7 @@ pub enum Raft {
         transfer: bool,
     },
     /// The reply to RequestVote.
-    Vote {
+    RequestVoteResponse {
         /// The voter's term, or the requested term if a pre-vote is granted.
         term: u64,
         /// Whether the vote is granted.
@@ -171,7 +171,7 @@ pub enum Raft {
         term: u64,
     },
     /// One chunk of an InstallSnapshot request.
-    Install {
+    InstallSnapshot {
         /// The leader's term.
         term: u64,
         /// The whole snapshot. The follower only uses it once it has received all chunks.
@@ -184,7 +184,7 @@ pub enum Raft {
         round: u64,
     },
     /// The reply to a chunk that does not complete the snapshot.
-    Received {
+    InstallSnapshotResponse {
         /// The follower's term.
         term: u64,
         /// The snapshot's last included index.
@@ -195,7 +195,7 @@ pub enum Raft {
         round: u64,
     },
     /// Asks the leader to add or remove a voter.
-    Change {
+    ChangeMembership {
         /// The server to add or remove.
         node: NodeId,
         /// True to add it, false to remove it.
@@ -217,7 +217,7 @@ messages! {
         Ack: Append TickSquare,
         RequestVote: VoteRequest Diamond,
         Vote: Vote Triangle,
-        Denied: Vote HollowTriangle "Vote denied",
+        VoteDenied: Vote HollowTriangle "Vote denied",
         TimeoutNow: VoteRequest Diamond,
         PreVote: VoteRequest Diamond "PreVote request",
         InstallSnapshot: Data Pill,
@@ -233,16 +233,16 @@ impl Raft {
     /// kinds.
     pub fn place(&self) -> u8 {
         let kind = match self {
-            Self::Append(append) if append.entries.is_empty() => Kind::Heartbeat,
-            Self::Append(_) => Kind::AppendEntries,
-            Self::Appended { .. } | Self::Received { .. } => Kind::Ack,
+            Self::AppendEntries(append) if append.entries.is_empty() => Kind::Heartbeat,
+            Self::AppendEntries(_) => Kind::AppendEntries,
+            Self::AppendEntriesResponse { .. } | Self::InstallSnapshotResponse { .. } => Kind::Ack,
             Self::RequestVote { is_pre_vote: false, .. } => Kind::RequestVote,
             Self::RequestVote { .. } => Kind::PreVote,
-            Self::Vote { granted: true, .. } => Kind::Vote,
-            Self::Vote { .. } => Kind::Denied,
+            Self::RequestVoteResponse { granted: true, .. } => Kind::Vote,
+            Self::RequestVoteResponse { .. } => Kind::VoteDenied,
             Self::TimeoutNow { .. } => Kind::TimeoutNow,
-            Self::Install { .. } => Kind::InstallSnapshot,
-            Self::Change { .. } | Self::Removed { .. } => Kind::Membership,
+            Self::InstallSnapshot { .. } => Kind::InstallSnapshot,
+            Self::ChangeMembership { .. } | Self::Removed { .. } => Kind::Membership,
         };
         kind.place()
     }
@@ -256,21 +256,21 @@ impl Message for Raft {
     fn digest(&self) -> u64 {
         match self {
             // The leading numbers below are tags that tell the variants apart.
-            Self::Append(append) => digest::Digest::new()
+            Self::AppendEntries(append) => digest::Digest::new()
                 .all([append.term, append.previous, append.previous_term, append.commit, append.round])
                 .all(append.entries.iter().map(Entry::digest))
                 .end(),
-            Self::Appended { term, success, index, round, previous } => {
+            Self::AppendEntriesResponse { term, success, index, round, previous } => {
                 digest::of(&[1, *term, u64::from(*success), *index, *round, *previous])
             }
             Self::RequestVote { term, last, last_term, is_pre_vote, transfer } => {
                 digest::of(&[2, *term, *last, *last_term, u64::from(*is_pre_vote), u64::from(*transfer)])
             }
-            Self::Vote { term, granted, is_pre_vote, .. } => {
+            Self::RequestVoteResponse { term, granted, is_pre_vote, .. } => {
                 digest::of(&[3, *term, u64::from(*granted), u64::from(*is_pre_vote)])
             }
             Self::TimeoutNow { term } => digest::of(&[4, *term]),
-            Self::Install { term, snapshot, offset, length, round } => {
+            Self::InstallSnapshot { term, snapshot, offset, length, round } => {
                 let header = digest::of(&[5, *term, snapshot.index, snapshot.term, snapshot.digest, *round]);
                 let is_whole_snapshot = *length == snapshot.bytes;
                 if is_whole_snapshot {
@@ -279,10 +279,10 @@ impl Message for Raft {
                     digest::of(&[header, u64::from(*offset), u64::from(*length)])
                 }
             }
-            Self::Received { term, index, offset, round } => {
+            Self::InstallSnapshotResponse { term, index, offset, round } => {
                 digest::of(&[7, *term, *index, u64::from(*offset), *round])
             }
-            Self::Change { node, add } => digest::of(&[6, u64::from(node.0), u64::from(*add)]),
+            Self::ChangeMembership { node, add } => digest::of(&[6, u64::from(node.0), u64::from(*add)]),
             Self::Removed { index } => digest::of(&[8, *index]),
         }
     }
@@ -290,8 +290,8 @@ impl Message for Raft {
     fn bytes(&self) -> u32 {
         match self {
             // The model assumes 64 bytes for the header and for each entry.
-            Self::Append(append) => 64 + 64 * append.entries.len() as u32,
-            Self::Install { length, .. } => 64 + length,
+            Self::AppendEntries(append) => 64 + 64 * append.entries.len() as u32,
+            Self::InstallSnapshot { length, .. } => 64 + length,
             _ => 64,
         }
     }

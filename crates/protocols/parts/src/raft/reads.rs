@@ -102,7 +102,7 @@ impl Replica {
                 _ => self.config.lease,
             };
             // Once a leadership transfer has sent TimeoutNow, its target can be elected at any moment.
-            if !self.timeout_now_sent || self.config.planted_bug == PlantedBug::LeaseKept {
+            if !self.timeout_now_sent || self.config.planted_bug == PlantedBug::LeaseOutlivesTransfer {
                 self.lease_until = self.lease_until.max(lease_start.saturating_add(lease_duration));
             }
         }

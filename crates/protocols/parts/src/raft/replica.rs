@@ -335,17 +335,17 @@ impl Replica {
     pub fn receive(&mut self, from: NodeId, message: Raft, ctx: &mut RaftCtx<'_>) {
         let accepts_stale_replies = self.config.planted_bug == PlantedBug::StaleReplies;
         match message {
-            Raft::Append(append) => {
+            Raft::AppendEntries(append) => {
                 if self.accept_leader(from, append.term, ctx) {
                     self.handle_append_entries(from, &append, ctx);
                 }
             }
-            Raft::Install { term, snapshot, offset, length, round } => {
+            Raft::InstallSnapshot { term, snapshot, offset, length, round } => {
                 if self.accept_leader(from, term, ctx) {
                     self.handle_install_snapshot(from, snapshot, offset, length, round, ctx);
                 }
             }
-            Raft::Received { term, index, offset, round } => {
+            Raft::InstallSnapshotResponse { term, index, offset, round } => {
                 if term > self.term {
                     self.adopt_term(term, ctx);
                 } else if term == self.term {
@@ -359,7 +359,7 @@ impl Replica {
                     ctx,
                 );
             }
-            Raft::Vote { term, granted, is_pre_vote, last_leader } => {
+            Raft::RequestVoteResponse { term, granted, is_pre_vote, last_leader } => {
                 // A granted pre-vote carries the term that was asked about, which must not be adopted.
                 if is_pre_vote && granted {
                     if self.role == Role::PreCandidate && term == self.term + 1 {
@@ -375,7 +375,7 @@ impl Replica {
                     self.count_vote(from, ctx);
                 }
             }
-            Raft::Appended { term, success, index, round, previous } => {
+            Raft::AppendEntriesResponse { term, success, index, round, previous } => {
                 if term > self.term {
                     self.adopt_term(term, ctx);
                 } else if term == self.term || (accepts_stale_replies && success) {
@@ -392,7 +392,7 @@ impl Replica {
                     self.become_candidate(Campaign::Transfer, ctx);
                 }
             }
-            Raft::Change { node, add } => self.handle_change_request(from, node, add, ctx),
+            Raft::ChangeMembership { node, add } => self.handle_change_request(from, node, add, ctx),
             Raft::Removed { index } => self.handle_removed(index, ctx),
         }
     }
@@ -407,7 +407,13 @@ impl Replica {
             self.adopt_term(term, ctx);
         }
         if term < self.term {
-            let reply = Raft::Appended { term: self.term, success: false, index: 0, round: 0, previous: 0 };
+            let reply = Raft::AppendEntriesResponse {
+                term: self.term,
+                success: false,
+                index: 0,
+                round: 0,
+                previous: 0,
+            };
             self.when_durable(Effect::Send(from, reply), ctx);
             return false;
         }

@@ -151,7 +151,7 @@ impl Replica {
             commit: self.commit,
             round: self.round,
         };
-        ctx.send(to, Raft::Append(message));
+        ctx.send(to, Raft::AppendEntries(message));
     }
 
     pub(super) fn heartbeat(&mut self, ctx: &mut RaftCtx<'_>) {
@@ -212,8 +212,13 @@ impl Replica {
             || (previous <= self.log.last_index() && self.log.term_at(previous) == previous_term);
         if !log_matches {
             let index = self.retry_hint(previous);
-            let reply =
-                Raft::Appended { term: self.term, success: false, index, round, previous: append.previous };
+            let reply = Raft::AppendEntriesResponse {
+                term: self.term,
+                success: false,
+                index,
+                round,
+                previous: append.previous,
+            };
             self.when_durable(Effect::Send(from, reply), ctx);
             return;
         }
@@ -234,13 +239,13 @@ impl Replica {
         } else if !entries.is_empty() {
             self.replace_entries(from, index, entries, ctx);
         }
-        let commit_limit = if self.config.planted_bug == PlantedBug::LeaderCommit {
+        let commit_limit = if self.config.planted_bug == PlantedBug::UnboundedFollowerCommit {
             self.log.last_index()
         } else {
             verified
         };
         self.commit_to(append.commit.min(commit_limit), ctx);
-        let reply = Raft::Appended {
+        let reply = Raft::AppendEntriesResponse {
             term: self.term,
             success: true,
             index: verified,

@@ -74,7 +74,7 @@ impl Replica {
         progress.chunk = (snapshot.index, offset);
         let length = snapshot.bytes.saturating_sub(offset).min(self.config.chunk_bytes);
         let (term, round) = (self.term, self.round);
-        ctx.send(to, Raft::Install { term, snapshot: snapshot.clone(), offset, length, round });
+        ctx.send(to, Raft::InstallSnapshot { term, snapshot: snapshot.clone(), offset, length, round });
     }
 
     /// Sends the next chunk to a follower that has `offset` bytes of a snapshot. The offset decreases if the
@@ -128,7 +128,8 @@ impl Replica {
             }
             if received_bytes < snapshot.bytes {
                 self.incoming_snapshot = Some(PartialSnapshot { index, term, received_bytes });
-                let reply = Raft::Received { term: self.term, index, offset: received_bytes, round };
+                let reply =
+                    Raft::InstallSnapshotResponse { term: self.term, index, offset: received_bytes, round };
                 self.when_durable(Effect::Send(from, reply), ctx);
                 return;
             }
@@ -151,7 +152,8 @@ impl Replica {
             ctx.note(|| Text::new("raft-installs").with("index", index).with("leader", from));
             self.commit_to(index, ctx);
         }
-        let reply = Raft::Appended { term: self.term, success: true, index, round, previous: index };
+        let reply =
+            Raft::AppendEntriesResponse { term: self.term, success: true, index, round, previous: index };
         self.when_durable(Effect::Send(from, reply), ctx);
     }
 }

@@ -57,7 +57,7 @@ impl Cache {
 
     fn announce_membership(&self, ctx: &mut Ctx<'_, Member>) {
         let clients = self.shared.clients.iter().copied();
-        ctx.send_all(clients, &Envelope::Server(Cached::Serves(!self.is_removed)));
+        ctx.send_all(clients, &Envelope::Server(Cached::ServerListUpdate(!self.is_removed)));
     }
 
     fn get(&mut self, operation: u64, key: u64, now: Nanos) -> Cached {
@@ -121,7 +121,7 @@ impl Role<Member> for Cache {
                 *latest = write.max(*latest);
                 Cached::Deleted(operation)
             }
-            Cached::Hello => Cached::Serves(!self.is_removed),
+            Cached::Hello => Cached::ServerListUpdate(!self.is_removed),
             _ => return,
         };
         ctx.send(from, Envelope::Server(answer));

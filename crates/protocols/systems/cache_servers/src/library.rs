@@ -276,7 +276,7 @@ impl Role<Member> for Library {
                     self.finish(id, Answer::Ok(None), ctx);
                 }
             }
-            Cached::Serves(is_listed) => {
+            Cached::ServerListUpdate(is_listed) => {
                 let old = self.active_servers();
                 if is_listed {
                     self.servers.add(from.0);

@@ -32,6 +32,6 @@ messages! {
         /// A restarted client asks whether a cache server is in the list.
         Hello: Gossip Hexagon,
         /// A cache server announces whether it is in the list.
-        Serves(bool): Gossip HollowSquare "Server list",
+        ServerListUpdate(bool): Gossip HollowSquare "Server list",
     }
 }

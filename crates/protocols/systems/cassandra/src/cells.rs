@@ -49,9 +49,9 @@ pub enum Change {
     Purge(u64, Cell),
     Paxos(u64, Paxos),
     /// Records whose tokens this node owns, or `None` if it has left the ring.
-    Owns(Option<u32>),
+    LocalTokens(Option<u32>),
     /// `(peer, the node whose tokens it owns)`. The latter is `None` if the peer has left the ring.
-    Peer(u32, Option<u32>),
+    PeerTokens(u32, Option<u32>),
 }
 
 /// The contents of the disk. The node also keeps a copy in memory, where writes take effect immediately.
@@ -100,8 +100,8 @@ impl Storage for Store {
             Change::Paxos(key, paxos) => {
                 self.paxos.insert(key, paxos);
             }
-            Change::Owns(tokens) => self.token_owner = Some(tokens),
-            Change::Peer(node, tokens) => {
+            Change::LocalTokens(tokens) => self.token_owner = Some(tokens),
+            Change::PeerTokens(node, tokens) => {
                 self.peers.insert(node, tokens);
             }
         }

@@ -49,7 +49,7 @@ impl Server {
         } else if self.buffers.unmarked.len() == 1 {
             let interval = self.config.marker_interval();
             let since_marker = (ctx.elapsed() + draw_phase(interval, 4, ctx)) % interval;
-            ctx.set_timer(interval - since_marker, Timer::Marker);
+            ctx.set_timer(interval - since_marker, Timer::SyncMarker);
         }
     }
 
@@ -78,7 +78,7 @@ impl Server {
     pub(super) fn sync_commitlog(&mut self, ctx: &mut Ctx<'_, Self>) {
         self.advance_marker(ctx);
         // This response belongs to no request. It only asks for the sync.
-        if self.disk.when_durable((self.me, Cassandra::Row(0, Row::Written)), ctx).is_some() {
+        if self.disk.when_durable((self.me, Cassandra::Row(0, Row::MutationResponse)), ctx).is_some() {
             self.buffers.synced_at = ctx.elapsed();
         }
     }

@@ -168,7 +168,7 @@ impl Server {
                 _ => continue,
             };
             if node != self.me.0 && self.store.peers.get(&node) != Some(&tokens) {
-                self.apply_change(Change::Peer(node, tokens), ctx);
+                self.apply_change(Change::PeerTokens(node, tokens), ctx);
                 self.sync_commitlog(ctx);
             }
         }
@@ -281,14 +281,14 @@ impl Server {
                 self.send_gossip(from.0, Gossip::Ack2(requested_states.into()), ctx);
             }
             Gossip::Ack2(newer_states) => self.apply_states(&newer_states, ctx),
-            Gossip::Echo => self.send_gossip(from.0, Gossip::Heard, ctx),
+            Gossip::Echo => self.send_gossip(from.0, Gossip::EchoResponse, ctx),
             Gossip::Shutdown => {
                 if let Some(peer) = self.peers.get_mut(&from.0).filter(|peer| peer.alive) {
                     (peer.alive, peer.down_since) = (false, ctx.elapsed());
                     ctx.note(|| Text::new("cassandra-hears-shutdown").with("node", from));
                 }
             }
-            Gossip::Heard => {
+            Gossip::EchoResponse => {
                 let now = ctx.elapsed();
                 if let Some(peer) = self.peers.get_mut(&from.0).filter(|peer| !peer.alive) {
                     (peer.alive, peer.last_heartbeat) = (true, now);

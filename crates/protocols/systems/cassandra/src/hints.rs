@@ -60,7 +60,7 @@ impl Server {
         let other = || self.peers.iter().find(|(_, peer)| peer.alive).map(|(other, _)| *other);
         let to = if self.own.status == Status::Left { other() } else { Some(node) };
         let Some(to) = to.filter(|to| self.is_up(NodeId(*to))) else { return };
-        if hints.is_empty() || self.config.broken == PlantedBug::HintsStay {
+        if hints.is_empty() || self.config.broken == PlantedBug::HintsNotReplayed {
             return;
         }
         let unacked = hints.iter().map(|(number, _)| *number).collect();

@@ -165,7 +165,7 @@ fn warnings(setup: &Setup) -> Vec<Text> {
         *sizes.get_or_insert_with(datacenter(node), || 0) += 1;
     }
     let nodes = match config.strategy {
-        Strategy::Network => sizes.values().copied().min().unwrap_or(0),
+        Strategy::NetworkTopology => sizes.values().copied().min().unwrap_or(0),
         Strategy::Simple => setup.nodes,
     };
     let mut warnings = Vec::new();

@@ -94,7 +94,7 @@ impl Server {
             Lwt::Prepare(key, ballot) => {
                 let state = self.paxos_state(key);
                 if ballot <= state.latest() {
-                    return self.send(from, response(Lwt::Refuse(state.latest())), ctx);
+                    return self.send(from, response(Lwt::Reject(state.latest())), ctx);
                 }
                 self.apply_change(Change::Paxos(key, Paxos { promised: ballot, ..state }), ctx);
                 self.acknowledge(from, response(Lwt::Promise(state)), ctx);
@@ -102,7 +102,7 @@ impl Server {
             Lwt::Propose(key, ballot, update) => {
                 let state = self.paxos_state(key);
                 if ballot < state.latest() {
-                    return self.send(from, response(Lwt::Refuse(state.latest())), ctx);
+                    return self.send(from, response(Lwt::Reject(state.latest())), ctx);
                 }
                 self.apply_change(
                     Change::Paxos(key, Paxos { accepted: Some((ballot, update)), ..state }),
@@ -118,12 +118,12 @@ impl Server {
                     let paxos = Paxos { accepted, committed: Some((ballot, cell)), ..state };
                     self.apply_change(Change::Paxos(key, paxos), ctx);
                 }
-                self.acknowledge(from, response(Lwt::Committed), ctx);
+                self.acknowledge(from, response(Lwt::CommitResponse), ctx);
             }
             Lwt::Promise(state) => self.handle_promise(from, tag, state, ctx),
             Lwt::Accepted => self.handle_accept(tag, ctx),
-            Lwt::Refuse(latest) => self.handle_refusal(tag, latest, ctx),
-            Lwt::Committed => self.count_ack(tag, Some(from), ctx),
+            Lwt::Reject(latest) => self.handle_refusal(tag, latest, ctx),
+            Lwt::CommitResponse => self.count_ack(tag, Some(from), ctx),
         }
     }
 

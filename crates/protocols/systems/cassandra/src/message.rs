@@ -38,7 +38,7 @@ messages! {
         /// Checks that a node is reachable before it is marked as up.
         Echo: Gossip Circle,
         /// The response to `Echo`.
-        Heard: Gossip HollowCircle "Echo reply",
+        EchoResponse: Gossip HollowCircle "Echo reply",
         /// The sender is going out of service.
         Shutdown: Gossip Pill "GossipShutdown",
     }
@@ -47,33 +47,33 @@ messages! {
 messages! {
     /// A message about one row.
     pub enum Row {
-        /// Asks a replica to apply a write, acknowledge it to `home`, and forward it within its datacenter.
+        /// Asks a replica to apply a write, acknowledge it to `respond_to`, and forward it within its datacenter.
         Mutation {
             key: u64,
             /// The cell to write.
             cell: Cell,
             /// The coordinator.
-            home: NodeId,
+            respond_to: NodeId,
             /// The replicas to forward the write to.
-            forward: Arc<[NodeId]>,
+            forward_to: Arc<[NodeId]>,
         }: Append Square,
         /// Acknowledges a mutation.
-        Written: Append TickSquare "Mutation response",
+        MutationResponse: Append TickSquare "Mutation response",
         /// Requests a row's data.
         Read(u64): VoteRequest Diamond,
         /// The row's cell, if it has one.
-        Data(Option<Cell>): Vote Triangle "Read response",
+        ReadResponse(Option<Cell>): Vote Triangle "Read response",
         /// Requests a digest of a row.
-        ReadDigest(u64): VoteRequest HollowSquare "Digest request",
-        Digest(u64): Vote HollowTriangle "Digest response",
+        DigestRequest(u64): VoteRequest HollowSquare "Digest request",
+        DigestResponse(u64): Vote HollowTriangle "Digest response",
         /// A read repair: the newest cell, for a stale replica.
-        Repair(u64, Cell): Data Square "Read repair",
+        ReadRepair(u64, Cell): Data Square "Read repair",
         /// Acknowledges a read repair.
-        Repaired: Data TickSquare "Read repair response",
+        ReadRepairResponse: Data TickSquare "Read repair response",
         /// A hint and its target, which is the receiver unless the sender has left the ring.
         Hint(u32, Hint): Data Diamond,
         /// Acknowledges a hint.
-        Handed: Data HollowCircle "Hint response",
+        HintResponse: Data HollowCircle "Hint response",
     }
 }
 
@@ -97,7 +97,7 @@ messages! {
         /// Grants a promise, with the replica's previous Paxos state.
         Promise(Paxos): Vote Circle "Paxos promise",
         /// Rejects a prepare or a proposal, with the highest ballot seen.
-        Refuse(Ballot): Vote HollowCircle "Paxos refusal",
+        Reject(Ballot): Vote HollowCircle "Paxos refusal",
         /// Proposes an update under a ballot.
         Propose(u64, Ballot, Update): VoteRequest Square "Paxos propose",
         /// Accepts a proposal.
@@ -105,7 +105,7 @@ messages! {
         /// Tells a replica to apply the chosen cell.
         Commit(u64, Ballot, Cell): Append Pill "Paxos commit",
         /// Acknowledges a commit.
-        Committed: Append HollowSquare "Paxos commit response",
+        CommitResponse: Append HollowSquare "Paxos commit response",
     }
 }
 
@@ -117,12 +117,12 @@ messages! {
         /// Acknowledges `Prepare`.
         Prepared: Gossip HollowTriangle "Repair prepared",
         /// Requests Merkle trees for these ranges.
-        Validate(Arc<[RingRange]>): Gossip HollowSquare "Validation request",
+        ValidationRequest(Arc<[RingRange]>): Gossip HollowSquare "Validation request",
         /// The leaf hashes of the requested trees.
-        Trees(Arc<[u64]>): Gossip Square "Merkle tree",
+        ValidationResponse(Arc<[u64]>): Gossip Square "Merkle tree",
         /// Asks the receiver to exchange the rows of these ranges with another node.
-        Sync(NodeId, Arc<[RingRange]>): Data HollowTriangle "Sync request",
+        SyncRequest(NodeId, Arc<[RingRange]>): Data HollowTriangle "Sync request",
         /// Reports that the exchange is complete.
-        Synced: Data Triangle "Sync response",
+        SyncResponse: Data Triangle "Sync response",
     }
 }

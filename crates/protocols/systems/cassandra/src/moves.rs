@@ -135,7 +135,7 @@ impl Server {
     /// Ends a move, and saves token ownership to disk.
     fn finish_move(&mut self, owns: Option<u32>, ctx: &mut Ctx<'_, Self>) {
         self.moves.stage = Stage::Settled;
-        self.apply_change(Change::Owns(owns), ctx);
+        self.apply_change(Change::LocalTokens(owns), ctx);
         // This message belongs to no stream. It only asks for the sync.
         self.send_after_sync(self.me, Cassandra::Stream(0, Stream::Received(0)), ctx);
     }

@@ -106,7 +106,7 @@ choices! {
     /// The replication strategy, which places the replicas of a range.
     pub(crate) enum Strategy {
         /// `NetworkTopologyStrategy`: a full set of replicas in each datacenter, spread over racks.
-        Network = "network_topology",
+        NetworkTopology = "network_topology",
         /// `SimpleStrategy`: on the next nodes of the ring.
         Simple = "simple",
     }
@@ -141,7 +141,7 @@ choices! {
         /// A deletion leaves no tombstone.
         NoTombstone = "no_tombstone",
         /// Hints are kept and never replayed.
-        HintsStay = "hints_stay",
+        HintsNotReplayed = "hints_stay",
     }
 }
 
@@ -152,7 +152,7 @@ impl Config {
     /// half the sum of the replication factors, plus one). The settings don't say how many datacenters there are. Levels that
     /// overlap with three overlap with any number.
     fn promised_replicas(&self) -> u32 {
-        let per_datacenter = self.zones == Zones::Datacenters && self.strategy == Strategy::Network;
+        let per_datacenter = self.zones == Zones::Datacenters && self.strategy == Strategy::NetworkTopology;
         self.replication * if per_datacenter { 3 } else { 1 }
     }
 

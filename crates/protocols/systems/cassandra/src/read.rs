@@ -126,7 +126,7 @@ impl Server {
         read.awaiting.clone_from(&contacted);
         self.arm_speculative_retry(id, ctx);
         for (index, node) in contacted.iter().enumerate().rev() {
-            let row = if index == 0 { Row::Read(key) } else { Row::ReadDigest(key) };
+            let row = if index == 0 { Row::Read(key) } else { Row::DigestRequest(key) };
             self.send(*node, Cassandra::Row(tag, row), ctx);
         }
     }
@@ -142,7 +142,7 @@ impl Server {
         }
         if is_enabled && read.contacted < read.candidates.len() {
             // Add 1 ns, so that a read that takes exactly the 99th percentile is not retried.
-            read.speculation_timer = Some(ctx.set_timer(threshold + 1, Timer::Speculate(tag)));
+            read.speculation_timer = Some(ctx.set_timer(threshold + 1, Timer::SpeculativeRetry(tag)));
         }
     }
 
@@ -156,9 +156,9 @@ impl Server {
         let RequestState::Read(read) = &mut in_flight.state else { return };
         let others = read.candidates[read.contacted..].to_vec();
         let (row, to) = match (read.phase, read.newest) {
-            (Phase::Digests, _) if !read.rows.is_empty() => (Row::ReadDigest(key), &others[..1]),
+            (Phase::Digests, _) if !read.rows.is_empty() => (Row::DigestRequest(key), &others[..1]),
             (Phase::Digests | Phase::Data, _) => (Row::Read(key), &others[..1]),
-            (Phase::Repair, Some(newest)) => (Row::Repair(key, newest), &others[..]),
+            (Phase::Repair, Some(newest)) => (Row::ReadRepair(key, newest), &others[..]),
             (Phase::Repair, None) => return,
         };
         read.contacted += to.len();
@@ -245,7 +245,7 @@ impl Server {
             text.with("value", super::write::format_cell(&cell)).with("count", stale.len() as u64)
         });
         for node in stale.iter().rev() {
-            self.send(*node, Cassandra::Row(tag, Row::Repair(key, cell)), ctx);
+            self.send(*node, Cassandra::Row(tag, Row::ReadRepair(key, cell)), ctx);
         }
         if !awaits_repair {
             self.finish_read(id, newest, ctx);

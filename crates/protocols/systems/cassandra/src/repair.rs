@@ -151,20 +151,20 @@ impl Server {
                     self.request_next_trees(ctx);
                 }
             }
-            Repair::Validate(ranges) => {
+            Repair::ValidationRequest(ranges) => {
                 let trees = self.merkle_leaves(&ranges);
-                self.send(from, response(Repair::Trees(trees)), ctx);
+                self.send(from, response(Repair::ValidationResponse(trees)), ctx);
             }
-            Repair::Trees(trees) if is_current_job => {
+            Repair::ValidationResponse(trees) if is_current_job => {
                 self.job.trees.push((from, trees));
                 let replica_count = self.job.ranges.last().map_or(0, |common| common.nodes.len());
                 if self.job.trees.len() == replica_count {
                     self.compare_trees(ctx);
                 }
             }
-            Repair::Sync(other, ranges) => self.start_sync(other, &ranges, Some((from, number)), ctx),
-            Repair::Synced if is_current_job => self.on_sync_done(ctx),
-            Repair::Prepared | Repair::Trees(_) | Repair::Synced => {}
+            Repair::SyncRequest(other, ranges) => self.start_sync(other, &ranges, Some((from, number)), ctx),
+            Repair::SyncResponse if is_current_job => self.on_sync_done(ctx),
+            Repair::Prepared | Repair::ValidationResponse(_) | Repair::SyncResponse => {}
         }
     }
 
@@ -179,7 +179,7 @@ impl Server {
         };
         let (nodes, ranges) = (common.nodes.clone(), Arc::clone(&common.ranges));
         for node in nodes.into_iter().filter(|node| *node != me).chain([me]) {
-            self.send(node, Cassandra::Repair(number, Repair::Validate(Arc::clone(&ranges))), ctx);
+            self.send(node, Cassandra::Repair(number, Repair::ValidationRequest(Arc::clone(&ranges))), ctx);
         }
     }
 
@@ -216,7 +216,7 @@ impl Server {
             } else {
                 self.send(
                     a,
-                    Cassandra::Repair(self.job.number, Repair::Sync(b, differing_ranges.into())),
+                    Cassandra::Repair(self.job.number, Repair::SyncRequest(b, differing_ranges.into())),
                     ctx,
                 );
             }
@@ -247,7 +247,7 @@ impl Server {
             return;
         }
         match self.sync_tasks.remove(&sync).and_then(|sync| sync.coordinator) {
-            Some((node, number)) => self.send(node, Cassandra::Repair(number, Repair::Synced), ctx),
+            Some((node, number)) => self.send(node, Cassandra::Repair(number, Repair::SyncResponse), ctx),
             None => self.on_sync_done(ctx),
         }
     }

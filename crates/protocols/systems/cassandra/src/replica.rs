@@ -19,38 +19,41 @@ impl Server {
     pub(super) fn handle_row(&mut self, from: NodeId, tag: u64, row: Row, ctx: &mut Ctx<'_, Self>) {
         let response = |row: Row| Cassandra::Row(tag, row);
         match row {
-            Row::Mutation { key, cell, home: coordinator, forward } => {
-                let onward = response(Row::Mutation { key, cell, home: coordinator, forward: [].into() });
-                for node in forward.iter() {
+            Row::Mutation { key, cell, respond_to: coordinator, forward_to } => {
+                let onward =
+                    response(Row::Mutation { key, cell, respond_to: coordinator, forward_to: [].into() });
+                for node in forward_to.iter() {
                     self.send(*node, onward.clone(), ctx);
                 }
                 self.replica_requests += 1;
                 self.mutate(key, cell, ctx);
-                self.acknowledge(coordinator, response(Row::Written), ctx);
+                self.acknowledge(coordinator, response(Row::MutationResponse), ctx);
             }
-            Row::Written => self.count_ack(tag, Some(from), ctx),
+            Row::MutationResponse => self.count_ack(tag, Some(from), ctx),
             Row::Read(key) => {
                 self.replica_requests += 1;
                 let cell = self.live_cell(key);
-                self.send(from, response(Row::Data(cell)), ctx);
+                self.send(from, response(Row::ReadResponse(cell)), ctx);
             }
-            Row::Data(cell) => self.handle_read_response(from, tag, ReadResponse::Data(cell), ctx),
-            Row::ReadDigest(key) => {
+            Row::ReadResponse(cell) => self.handle_read_response(from, tag, ReadResponse::Data(cell), ctx),
+            Row::DigestRequest(key) => {
                 self.replica_requests += 1;
                 let cell = self.live_cell(key);
-                self.send(from, response(Row::Digest(digest::hashed(&cell))), ctx);
+                self.send(from, response(Row::DigestResponse(digest::hashed(&cell))), ctx);
             }
-            Row::Digest(digest) => self.handle_read_response(from, tag, ReadResponse::Digest(digest), ctx),
-            Row::Repair(key, cell) => {
+            Row::DigestResponse(digest) => {
+                self.handle_read_response(from, tag, ReadResponse::Digest(digest), ctx)
+            }
+            Row::ReadRepair(key, cell) => {
                 self.store_cell(key, cell, ctx);
-                self.acknowledge(from, response(Row::Repaired), ctx);
+                self.acknowledge(from, response(Row::ReadRepairResponse), ctx);
             }
-            Row::Repaired => self.handle_read_repair_ack(from, tag, ctx),
+            Row::ReadRepairResponse => self.handle_read_repair_ack(from, tag, ctx),
             Row::Hint(node, hint) => {
                 self.receive_hint(node, hint, ctx);
-                self.acknowledge(from, response(Row::Handed), ctx);
+                self.acknowledge(from, response(Row::HintResponse), ctx);
             }
-            Row::Handed => self.handle_hint_ack(tag, ctx),
+            Row::HintResponse => self.handle_hint_ack(tag, ctx),
         }
     }
 

@@ -75,7 +75,7 @@ impl Plan {
     /// The total number of replicas of a row.
     pub(crate) fn copies(&self) -> u32 {
         match self.config.strategy {
-            Strategy::Network => self.config.replication * self.datacenters,
+            Strategy::NetworkTopology => self.config.replication * self.datacenters,
             Strategy::Simple => self.config.replication,
         }
     }

@@ -40,7 +40,7 @@ pub enum Timer {
     Writes,
     Reads,
     /// The speculative retry of the read with this tag.
-    Speculate(u64),
+    SpeculativeRetry(u64),
     /// The periodic flush and replay of hints.
     Hints,
     /// The throttle allows the next page of hints for this node.
@@ -54,7 +54,7 @@ pub enum Timer {
     /// Checks that the repair has progressed beyond this step.
     Repair(u64),
     /// The commit log's sync marker advances.
-    Marker,
+    SyncMarker,
 }
 
 /// A client request that this node is coordinating.
@@ -255,9 +255,10 @@ impl Server {
         }
         let timeout = match &message {
             Cassandra::Gossip(_) => self.gossip_timeout(),
-            Cassandra::Row(_, Row::Read(_) | Row::ReadDigest(_) | Row::Data(_) | Row::Digest(_)) => {
-                read::TIMEOUT
-            }
+            Cassandra::Row(
+                _,
+                Row::Read(_) | Row::DigestRequest(_) | Row::ReadResponse(_) | Row::DigestResponse(_),
+            ) => read::TIMEOUT,
             Cassandra::Row(..) | Cassandra::Lwt(..) => write::TIMEOUT,
             // Streams use their own long-lived connections.
             Cassandra::Stream(..) | Cassandra::Repair(..) => return ctx.send(to, Envelope::Server(message)),
@@ -360,7 +361,7 @@ impl Node for Server {
                 ctx.set_timer(self.config.gossip_interval(), Timer::Gossip);
             }
             _ if self.halted.is_some() => {}
-            Timer::Marker => self.advance_marker(ctx),
+            Timer::SyncMarker => self.advance_marker(ctx),
             Timer::Gossip => {
                 self.gossip_round(ctx);
                 ctx.set_timer(self.config.gossip_interval(), Timer::Gossip);
@@ -370,7 +371,7 @@ impl Node for Server {
                 ctx.set_timer(self.config.commitlog_sync_period(), Timer::CommitLog);
             }
             Timer::Writes | Timer::Reads => self.handle_deadlines(timer, ctx),
-            Timer::Speculate(tag) => self.speculative_retry(tag, ctx),
+            Timer::SpeculativeRetry(tag) => self.speculative_retry(tag, ctx),
             Timer::Hints => {
                 self.flush_hints(ctx);
                 if self.halted.is_none() {

@@ -102,7 +102,7 @@ impl Server {
     fn send_mutations(&mut self, id: u64, key: u64, cell: Cell, live: &[NodeId], ctx: &mut Ctx<'_, Self>) {
         let (me, local_datacenter) = (self.me, self.plan.datacenter(self.me));
         let mutation = |forward: Vec<NodeId>| {
-            Cassandra::Row(id, Row::Mutation { key, cell, home: me, forward: forward.into() })
+            Cassandra::Row(id, Row::Mutation { key, cell, respond_to: me, forward_to: forward.into() })
         };
         let mut contacted_datacenters: Vec<u16> = Vec::new();
         for node in live.iter().filter(|node| **node != me) {

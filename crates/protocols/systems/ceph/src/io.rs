@@ -18,7 +18,7 @@ use netsplit_parts::host::Envelope;
 impl Osd {
     fn reply(&mut self, client: NodeId, op: &Op, value: Option<u64>, ctx: &mut Ctx<'_, Member>) {
         self.served += 1;
-        ctx.send(client, Envelope::Server(Ceph::Answer(op.number, value)));
+        ctx.send(client, Envelope::Server(Ceph::OpReply(op.number, value)));
     }
 
     /// Handles a client's request, and sends the client a newer map if its own is stale. An OSD that is not
@@ -45,7 +45,7 @@ impl Osd {
                 return;
             };
             let has_lease = now >= primary.prior_lease_end
-                && (now <= primary.lease || self.plan.config.broken == PlantedBug::OldMap);
+                && (now <= primary.lease || self.plan.config.broken == PlantedBug::ServesWithStaleMap);
             if !primary.is_active() || !has_lease {
                 return;
             }
@@ -109,7 +109,7 @@ impl Osd {
         let waiting_for = replica_writes.iter().map(|(osd, _)| (*osd, ())).chain([(me, ())]).collect();
         primary.writes.push(PendingWrite { entry, awaited: waiting_for, client, op });
         replica_writes.into_iter().for_each(|(osd, stores_object)| {
-            self.send_pg_message(osd, pg_id, PgMessage::Write(entry, stores_object), ctx)
+            self.send_pg_message(osd, pg_id, PgMessage::RepOp(entry, stores_object), ctx)
         });
         self.disk.write(Write::Entry(pg_id, entry, true), ctx);
         self.after_sync(AfterSync::PrimaryWrite { pg_id, interval_start, version: new_version }, ctx);
@@ -138,7 +138,7 @@ impl Osd {
         version: Version,
         ctx: &mut Ctx<'_, Member>,
     ) {
-        let acks_early = self.plan.config.broken == PlantedBug::Early && from == self.me;
+        let acks_early = self.plan.config.broken == PlantedBug::AckBeforeReplication && from == self.me;
         let Some((_, primary)) = self.groups.get_mut(&pg_id).and_then(Pg::primary_mut) else { return };
         let Some(index) = primary.writes.iter().position(|write| write.entry.at == version) else {
             return;

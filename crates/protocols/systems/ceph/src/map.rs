@@ -14,11 +14,11 @@ use super::crush::ONE;
 pub enum Fullness {
     /// Below 85%.
     #[default]
-    Room,
+    Normal,
     /// At least 85%, which raises a warning.
-    Near,
+    NearFull,
     /// At least 90%, so the OSD refuses backfills.
-    Backfill,
+    BackfillFull,
     /// At least 95%, which blocks writes to every pool that uses the OSD.
     Full,
 }
@@ -28,9 +28,9 @@ impl Fullness {
     pub(crate) fn of(objects: u64, capacity: u64) -> Self {
         match objects * 100 / capacity.max(1) {
             95.. => Self::Full,
-            90.. => Self::Backfill,
-            85.. => Self::Near,
-            _ => Self::Room,
+            90.. => Self::BackfillFull,
+            85.. => Self::NearFull,
+            _ => Self::Normal,
         }
     }
 }
@@ -81,7 +81,7 @@ impl OsdMap {
             up_thru: 1,
             incarnation: 0,
             dead: false,
-            full: Fullness::Room,
+            full: Fullness::Normal,
         };
         let osds = vec![fresh; plan.osds as usize];
         let placed = Self::place(plan, &osds);

@@ -105,7 +105,7 @@ impl Osd {
                 history,
                 ..PgCopy::default()
             };
-            self.disk.write(Write::Group(pg_id, Arc::new(copy.clone())), ctx);
+            self.disk.write(Write::PlacementGroup(pg_id, Arc::new(copy.clone())), ctx);
             let lease = plan.config.read_lease();
             let role = if up.first() == Some(&self.me) {
                 ctx.set_timer(ctx.draw(PHASE, u64::from(pg_id)) % (lease / 2).max(1), Timer::Lease(pg_id, 1));

@@ -72,9 +72,9 @@ messages! {
         /// Acknowledges the lease.
         LeaseAck(Nanos): Append TickSquare "pg_lease_ack",
         /// A replicated write. The flag is false if backfill will send the object later.
-        Write(Entry, bool): Append Square "osd_repop",
+        RepOp(Entry, bool): Append Square "osd_repop",
         /// Confirms that the write is on disk.
-        Written(Version): Append TickSquare "osd_repop_reply",
+        RepOpReply(Version): Append TickSquare "osd_repop_reply",
         /// A reservation for log-based recovery.
         RecoveryReserve(Reserve): Gossip Diamond "MRecoveryReserve",
         /// A reservation for backfill.
@@ -82,7 +82,7 @@ messages! {
         /// Asks a backfill target to list its objects.
         Scan: Gossip HollowSquare "pg_scan",
         /// The target's objects and their versions.
-        Digest(Arc<[(u64, Version)]>): Gossip Square "pg_scan digest",
+        ScanDigest(Arc<[(u64, Version)]>): Gossip Square "pg_scan digest",
         /// Requests an object that the primary is missing.
         Pull(u64): Data Diamond "MOSDPGPull",
         /// An object's key, version and value.
@@ -90,7 +90,7 @@ messages! {
         /// Confirms that the pushed object is on disk.
         PushReply(u64): Data TickSquare "MOSDPGPushReply",
         /// Tells a backfill target to delete these objects.
-        Drop(Vec<u64>): Data HollowTriangle "pg_backfill_remove",
+        BackfillRemove(Vec<u64>): Data HollowTriangle "pg_backfill_remove",
         /// Reports backfill progress.
         Backfill(Progress): Data Hexagon "pg_backfill",
         /// Tells a stray OSD to delete its copy of the PG.
@@ -104,7 +104,7 @@ messages! {
         /// From a client to a primary.
         Op(Op): Client Circle "osd_op",
         /// The reply: the operation number and, for a read, the value.
-        Answer(u64, Option<u64>): Client HollowCircle "osd_op_reply",
+        OpReply(u64, Option<u64>): Client HollowCircle "osd_op_reply",
         /// Newer maps.
         Map(Maps): Gossip Pill "osd_map",
         /// Subscribes to maps from this epoch on, continuously if the flag is set and otherwise once.
@@ -114,7 +114,7 @@ messages! {
         /// Asks the monitors to raise the sender's `up_thru` to this epoch.
         Alive(u32): VoteRequest Pill "osd_alive",
         /// Asks the monitors for a temporary acting set (`pg_temp`): `(PG, OSDs)`. An empty list removes it.
-        Temp(u32, Vec<u32>): VoteRequest Hexagon "osd_pgtemp",
+        PgTemp(u32, Vec<u32>): VoteRequest Hexagon "osd_pgtemp",
         /// A failure report: the OSD, its `up_from` epoch and how long it has been silent. A duration of 0
         /// means a refused connection, and `None` withdraws the report.
         Failure(u32, u32, Option<Nanos>): VoteRequest Square "osd_failure",
@@ -125,7 +125,7 @@ messages! {
         /// A heartbeat, with the sender's epoch and the send time.
         Ping(u32, Nanos): Append HollowSquare "osd_ping",
         /// A heartbeat reply, with the sender's epoch and the ping's send time.
-        Pong(u32, Nanos): Append TickSquare "osd_ping reply",
+        PingReply(u32, Nanos): Append TickSquare "osd_ping reply",
         /// Tells the monitors that the sender is still running.
         Beacon: VoteRequest Triangle "osd_beacon",
         /// A message about a placement group: its ID, the sender's epoch and the content.

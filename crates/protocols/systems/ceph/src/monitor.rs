@@ -409,7 +409,7 @@ impl Role<Member> for Monitor {
                     self.send_map(from.0, ctx);
                 }
             }
-            Ceph::Temp(pg, osds) => {
+            Ceph::PgTemp(pg, osds) => {
                 let temp = &self.newest().temp;
                 if temp.get(&pg).map_or(osds.is_empty(), |current| *current == osds) {
                     return self.send_map(from.0, ctx);

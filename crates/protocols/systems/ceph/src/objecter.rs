@@ -124,7 +124,7 @@ impl Role<Member> for Objecter {
         match message {
             Envelope::Client(ClientMessage::Request(request)) => self.submit(request, ctx),
             Envelope::Server(Ceph::Map(maps)) => self.handle_osd_map(maps, ctx),
-            Envelope::Server(Ceph::Answer(number, value)) => {
+            Envelope::Server(Ceph::OpReply(number, value)) => {
                 if let Some(pending) = self.pending.remove(&number) {
                     pending.request.reply(Answer::Ok(value), ctx);
                 }

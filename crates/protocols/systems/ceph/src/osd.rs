@@ -151,7 +151,7 @@ impl Osd {
     /// Writes a whole PG to disk, and continues with `action` once it is durable.
     pub(super) fn persist_pg(&mut self, pg_id: u32, action: AfterSync, ctx: &mut Ctx<'_, Member>) {
         if let Some(pg) = self.groups.get(&pg_id) {
-            self.disk.write(Write::Group(pg_id, Arc::new(pg.copy.clone())), ctx);
+            self.disk.write(Write::PlacementGroup(pg_id, Arc::new(pg.copy.clone())), ctx);
         }
         self.after_sync(action, ctx);
     }
@@ -182,7 +182,7 @@ impl Osd {
         match action {
             AfterSync::PrimaryWrite { version, .. } => self.on_write_durable(self.me, pg_id, version, ctx),
             AfterSync::ReplicaWrite { version, .. } => {
-                self.send_pg_message(primary, pg_id, PgMessage::Written(version), ctx)
+                self.send_pg_message(primary, pg_id, PgMessage::RepOpReply(version), ctx)
             }
             AfterSync::PrimaryActivation { .. } => self.on_activation_durable(self.me, pg_id, ctx),
             AfterSync::ReplicaActivation { .. } => {
@@ -209,10 +209,10 @@ impl Osd {
                 Ceph::Subscribe(..) => ctx.send(from, Envelope::Server(Ceph::Map(self.maps.clone()))),
                 Ceph::Ping(..) if self.is_hung(ctx.elapsed()) => {}
                 Ceph::Ping(peer_epoch, sent_at) => {
-                    ctx.send(from, Envelope::Server(Ceph::Pong(epoch, sent_at)));
+                    ctx.send(from, Envelope::Server(Ceph::PingReply(epoch, sent_at)));
                     self.share_map(from, peer_epoch, ctx);
                 }
-                Ceph::Pong(peer_epoch, sent_at) => {
+                Ceph::PingReply(peer_epoch, sent_at) => {
                     self.handle_ping_reply(from.0, sent_at, ctx);
                     self.share_map(from, peer_epoch, ctx);
                 }
@@ -256,10 +256,10 @@ impl Osd {
                 }
             }
             PgMessage::LeaseAck(until) => self.handle_lease_ack(from, pg_id, until, ctx),
-            PgMessage::Write(entry, stores_object) => {
+            PgMessage::RepOp(entry, stores_object) => {
                 self.handle_replica_write(pg_id, entry, stores_object, ctx)
             }
-            PgMessage::Written(version) => self.on_write_durable(from, pg_id, version, ctx),
+            PgMessage::RepOpReply(version) => self.on_write_durable(from, pg_id, version, ctx),
             message => self.handle_recovery_message(from, pg_id, message, ctx),
         }
     }

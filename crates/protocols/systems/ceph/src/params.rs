@@ -61,11 +61,11 @@ choices! {
         /// No bug.
         Nothing = "none",
         /// The primary acknowledges a write without waiting for the replicas.
-        Early = "early",
+        AckBeforeReplication = "early",
         /// A new primary skips peering.
         NoPeering = "no_peering",
         /// A primary with a stale map keeps serving after its lease expires.
-        OldMap = "old_map",
+        ServesWithStaleMap = "old_map",
     }
 }
 

@@ -115,7 +115,7 @@ impl Osd {
         primary.awaited.retain(|osd, ()| prior.probe.contains(osd));
         primary.has_unconfirmed_down = prior.has_unconfirmed_down;
         let old_state = primary.step;
-        primary.step = if prior.blocked { PeeringState::Down } else { PeeringState::Info };
+        primary.step = if prior.blocked { PeeringState::Down } else { PeeringState::GetInfo };
         let has_all_infos = primary.awaited.is_empty() && !prior.blocked;
         if prior.blocked && old_state != PeeringState::Down {
             ctx.note(|| Text::new("ceph-blocked").with("group", super::pg_name(pg_id)));
@@ -135,7 +135,7 @@ impl Osd {
         let is_member = pg.up.contains(&from) || pg.acting.contains(&from);
         let is_clean = pg.copy.history.clean >= pg.interval_start;
         let Some((copy, primary)) = pg.primary_mut() else { return };
-        if !matches!(primary.step, PeeringState::Info | PeeringState::Down | PeeringState::Incomplete) {
+        if !matches!(primary.step, PeeringState::GetInfo | PeeringState::Down | PeeringState::Incomplete) {
             if is_clean && !is_member && info.exists {
                 self.send_pg_message(from, pg_id, PgMessage::Remove, ctx);
             } else if !primary.infos.contains_key(&from) {
@@ -150,7 +150,7 @@ impl Osd {
         let has_newer_history = copy.history.merge(info.history);
         if has_newer_history || primary.step == PeeringState::Incomplete {
             self.get_info(pg_id, ctx);
-        } else if primary.awaited.is_empty() && primary.step == PeeringState::Info {
+        } else if primary.awaited.is_empty() && primary.step == PeeringState::GetInfo {
             self.choose_acting(pg_id, ctx);
         }
     }
@@ -168,15 +168,15 @@ impl Osd {
             primary.step = PeeringState::Incomplete;
             if up != acting {
                 primary.requested_temp = Some(Vec::new());
-                self.send_to_monitors(Ceph::Temp(pg_id, Vec::new()), ctx);
+                self.send_to_monitors(Ceph::PgTemp(pg_id, Vec::new()), ctx);
             }
             return;
         };
         let (wanted, backfill_targets) = wanted_acting_set(&infos, (source, best_info), &up, &acting, size);
         if wanted != acting {
             let pg_temp = if wanted == up { Vec::new() } else { wanted };
-            (primary.step, primary.requested_temp) = (PeeringState::Acting, Some(pg_temp.clone()));
-            return self.send_to_monitors(Ceph::Temp(pg_id, pg_temp), ctx);
+            (primary.step, primary.requested_temp) = (PeeringState::WaitActingChange, Some(pg_temp.clone()));
+            return self.send_to_monitors(Ceph::PgTemp(pg_id, pg_temp), ctx);
         }
         primary.replicas = wanted[1..].iter().chain(&backfill_targets).copied().collect();
         small::sort(&mut primary.replicas);
@@ -185,7 +185,7 @@ impl Osd {
             return self.get_missing(pg_id, ctx);
         }
         let (history, last) = (copy.history, copy.last());
-        primary.step = PeeringState::Log;
+        primary.step = PeeringState::GetLog;
         primary.awaited = [(source, ())].into_iter().collect();
         self.send_pg_message(source, pg_id, PgMessage::Query(history, Some(last)), ctx);
     }
@@ -227,13 +227,13 @@ impl Osd {
         copy.history.merge(log.info.history);
         primary.infos.insert(from, log.info);
         match primary.step {
-            PeeringState::Log => {
+            PeeringState::GetLog => {
                 copy.merge(log.common, &log.entries);
                 copy.started = copy.started.max(log.info.started);
                 primary.peer_missing.insert(from, log.missing.iter().copied().collect());
                 self.get_missing(pg_id, ctx);
             }
-            PeeringState::Missing => {
+            PeeringState::GetMissing => {
                 primary.peer_missing.insert(from, copy.lacking(log.info.last, &log.entries, &log.missing));
                 if primary.awaited.is_empty() {
                     self.wait_up_thru(pg_id, ctx);
@@ -248,7 +248,7 @@ impl Osd {
         let Some((copy, primary)) = self.groups.get_mut(&pg_id).and_then(Pg::primary_mut) else {
             return;
         };
-        primary.step = PeeringState::Missing;
+        primary.step = PeeringState::GetMissing;
         let differs = |osd: &&u32| {
             let is_up_to_date = |info: &Info| info.last == copy.last() && info.missing_count == 0;
             !primary.backfill_targets.contains(osd) && !primary.infos.get(osd).is_some_and(is_up_to_date)
@@ -280,7 +280,7 @@ impl Osd {
         let Some(pg) = self.groups.get_mut(&pg_id) else { return };
         let interval_start = pg.interval_start;
         let Some((_, primary)) = pg.primary_mut() else { return };
-        primary.step = PeeringState::UpThru;
+        primary.step = PeeringState::WaitUpThru;
         if up_thru >= interval_start {
             self.activate(pg_id, ctx);
         }
@@ -402,20 +402,20 @@ impl Osd {
             let has_lost_peer = primary.awaited.keys().any(|osd| !map.is_up(*osd));
             primary.infos.retain(|osd, _| map.is_up(*osd));
             match primary.step {
-                PeeringState::Info | PeeringState::Down => {
+                PeeringState::GetInfo | PeeringState::Down => {
                     primary.awaited.retain(|osd, ()| map.is_up(*osd));
                     self.get_info(pg_id, ctx);
                 }
-                PeeringState::Log | PeeringState::Missing if has_lost_peer => {
+                PeeringState::GetLog | PeeringState::GetMissing if has_lost_peer => {
                     (primary.awaited, primary.infos) = (Set::new(), Map::new());
                     self.get_info(pg_id, ctx);
                 }
-                PeeringState::Acting
+                PeeringState::WaitActingChange
                     if primary.requested_temp.iter().flatten().any(|osd| !map.is_up(*osd)) =>
                 {
                     self.get_info(pg_id, ctx)
                 }
-                PeeringState::UpThru => self.wait_up_thru(pg_id, ctx),
+                PeeringState::WaitUpThru => self.wait_up_thru(pg_id, ctx),
                 _ => {}
             }
         }
@@ -429,7 +429,7 @@ impl Osd {
         }
         for (pg_id, pg) in self.groups.iter() {
             let Some(primary) = pg.primary() else { continue };
-            requests.extend(primary.requested_temp.clone().map(|wanted| Ceph::Temp(*pg_id, wanted)));
+            requests.extend(primary.requested_temp.clone().map(|wanted| Ceph::PgTemp(*pg_id, wanted)));
         }
         if !self.waiting_for_map.is_empty() {
             requests.push(Ceph::Subscribe(self.maps.epoch() + 1, false));

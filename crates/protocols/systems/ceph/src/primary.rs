@@ -11,19 +11,19 @@ use super::pg::{Entry, Info, PgCopy, Version};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum PeeringState {
     /// GetInfo: querying every OSD that may have accepted writes since the PG was last clean.
-    Info,
+    GetInfo,
     /// Down: no OSD is up from some past interval that may have accepted writes.
     Down,
     /// WaitActingChange: waiting for the monitors to change the acting set.
-    Acting,
+    WaitActingChange,
     /// Incomplete: no OSD has a complete, authoritative copy.
     Incomplete,
     /// GetLog: fetching the authoritative log.
-    Log,
+    GetLog,
     /// GetMissing: finding out which objects the replicas are missing.
-    Missing,
+    GetMissing,
     /// WaitUpThru: waiting for the monitors to record that this primary is alive in this interval.
-    UpThru,
+    WaitUpThru,
     /// Activating: waiting for all replicas to persist the authoritative log.
     Activating,
     /// Peered: peering is complete, but there are fewer than `min_size` replicas.
@@ -99,7 +99,7 @@ impl PrimaryState {
     /// Creates the state for the start of an interval.
     pub(crate) fn new(prior_lease_end: Nanos) -> Self {
         Self {
-            step: PeeringState::Info,
+            step: PeeringState::GetInfo,
             infos: Map::new(),
             awaited: Set::new(),
             requested_temp: None,

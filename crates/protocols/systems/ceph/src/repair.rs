@@ -127,7 +127,7 @@ impl Osd {
         ctx: &mut Ctx<'_, Member>,
     ) {
         match message {
-            Reserve::Request if is_backfill && self.fullness() >= Fullness::Backfill => {
+            Reserve::Request if is_backfill && self.fullness() >= Fullness::BackfillFull => {
                 self.send_pg_message(from, pg_id, PgMessage::BackfillReserve(Reserve::Reject), ctx);
             }
             Reserve::Request => {
@@ -319,9 +319,9 @@ impl Osd {
         match message {
             PgMessage::Scan => {
                 let digest = pg.copy.objects.iter().map(|(key, (version, _))| (*key, *version)).collect();
-                self.send_pg_message(from, pg_id, PgMessage::Digest(digest), ctx);
+                self.send_pg_message(from, pg_id, PgMessage::ScanDigest(digest), ctx);
             }
-            PgMessage::Digest(digest) => {
+            PgMessage::ScanDigest(digest) => {
                 let Some((copy, primary)) = pg.primary_mut() else { return };
                 let is_stored = |key: &u64| copy.objects.contains_key(key);
                 let extra: Vec<u64> =
@@ -331,11 +331,11 @@ impl Osd {
                     .insert(from, digest.iter().copied().filter(|(key, _)| is_stored(key)).collect());
                 primary.awaited.remove(&from);
                 if !extra.is_empty() {
-                    self.send_pg_message(from, pg_id, PgMessage::Drop(extra), ctx);
+                    self.send_pg_message(from, pg_id, PgMessage::BackfillRemove(extra), ctx);
                 }
                 self.start_recovery_ops(pg_id, ctx);
             }
-            PgMessage::Drop(keys) => {
+            PgMessage::BackfillRemove(keys) => {
                 for key in &keys {
                     pg.copy.objects.remove(key);
                 }
@@ -394,7 +394,7 @@ impl Osd {
         let Some((copy, primary)) = pg.primary_mut() else { return };
         if up != acting {
             primary.requested_temp = Some(Vec::new());
-            return self.send_to_monitors(Ceph::Temp(pg_id, Vec::new()), ctx);
+            return self.send_to_monitors(Ceph::PgTemp(pg_id, Vec::new()), ctx);
         }
         if acting.len() < size || primary.step != PeeringState::Active || copy.history.clean >= interval_start
         {

@@ -18,7 +18,7 @@ pub(crate) struct Disk {
 pub(crate) enum Write {
     Maps(Maps),
     /// A whole placement group.
-    Group(u32, Arc<PgCopy>),
+    PlacementGroup(u32, Arc<PgCopy>),
     /// A log entry: `(PG, entry, whether to store the object too)`.
     Entry(u32, Entry, bool),
     /// An object that was copied: `(PG, key, version, value)`.
@@ -32,7 +32,7 @@ impl Storage for Disk {
     fn apply(&mut self, write: Write) {
         match write {
             Write::Maps(maps) => self.maps = Some(maps),
-            Write::Group(pg_id, copy) => drop(self.groups.insert(pg_id, (*copy).clone())),
+            Write::PlacementGroup(pg_id, copy) => drop(self.groups.insert(pg_id, (*copy).clone())),
             Write::Entry(pg_id, entry, stores_object) => {
                 self.groups.get_or_insert_with(pg_id, PgCopy::default).record(entry, stores_object)
             }

@@ -39,9 +39,9 @@ measures! {
 /// The message ID of the note for a fullness level.
 pub(super) fn fullness_message(full: Fullness) -> &'static str {
     match full {
-        Fullness::Room => "ceph-full-room",
-        Fullness::Near => "ceph-full-near",
-        Fullness::Backfill => "ceph-full-backfill",
+        Fullness::Normal => "ceph-full-room",
+        Fullness::NearFull => "ceph-full-near",
+        Fullness::BackfillFull => "ceph-full-backfill",
         Fullness::Full => "ceph-full-full",
     }
 }

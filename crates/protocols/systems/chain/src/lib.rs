@@ -131,7 +131,7 @@ choices! {
         /// After a server is removed, its predecessor does not resend the writes that its successor missed.
         NoResend = "no_resend",
         /// A server answers with its newest version, committed or not.
-        Dirty = "dirty",
+        DirtyReads = "dirty",
     }
 }
 

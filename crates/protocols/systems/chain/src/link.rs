@@ -81,7 +81,7 @@ impl Server {
         self.sent.clear();
         (self.state_epoch, self.clean, self.durable) = (self.plan.epoch, state.last, 0);
         (self.has_full_state, self.can_read, self.state) = (false, false, Some((**state).clone()));
-        self.disk.write(Write::Copy(Arc::clone(state)), ctx);
+        self.disk.write(Write::Snapshot(Arc::clone(state)), ctx);
         self.advance_when_durable(state.last, ctx);
     }
 

@@ -54,7 +54,7 @@ impl Master {
 
     fn reconfigure(&mut self, members: Vec<Membership>, ctx: &mut Ctx<'_, Member>) {
         self.plan = Arc::new(Plan { epoch: self.plan.epoch + 1, members });
-        self.disk.write(Write::Plan(Arc::clone(&self.plan)), ctx);
+        self.disk.write(Write::Configuration(Arc::clone(&self.plan)), ctx);
         if let Some(plan) = self.disk.when_durable(Arc::clone(&self.plan), ctx) {
             self.announce(plan, ctx);
         }
@@ -63,7 +63,7 @@ impl Master {
     fn announce(&mut self, plan: Arc<Plan>, ctx: &mut Ctx<'_, Member>) {
         self.durable_plan = plan;
         let servers = (0..self.last_heartbeat.len() as u32).map(NodeId);
-        ctx.send_all(servers, &Envelope::Server(Chain::Plan(Arc::clone(&self.durable_plan), None)));
+        ctx.send_all(servers, &Envelope::Server(Chain::Configuration(Arc::clone(&self.durable_plan), None)));
     }
 
     fn handle_heartbeat(&mut self, from: NodeId, heartbeat: Alive, ctx: &mut Ctx<'_, Member>) {
@@ -109,7 +109,8 @@ impl Master {
         }
         let is_member =
             self.plan.members.iter().any(|member| member.node == from && member.incarnation == incarnation);
-        let answer = Chain::Plan(Arc::clone(&self.durable_plan), is_member.then_some(heartbeat.sent));
+        let answer =
+            Chain::Configuration(Arc::clone(&self.durable_plan), is_member.then_some(heartbeat.sent));
         ctx.send(from, Envelope::Server(answer));
     }
 }
@@ -130,7 +131,7 @@ impl Role<Member> for Master {
 
     fn receive(&mut self, from: NodeId, message: Envelope<Chain>, ctx: &mut Ctx<'_, Member>) {
         self.disk.retry(ctx);
-        if let Envelope::Server(Chain::Alive(heartbeat)) = message {
+        if let Envelope::Server(Chain::Heartbeat(heartbeat)) = message {
             self.handle_heartbeat(from, heartbeat, ctx);
         }
     }

@@ -39,10 +39,10 @@ messages! {
     #[derive(PartialEq, Eq, Hash)]
     pub enum Chain {
         /// A heartbeat to the master.
-        Alive(Alive): Append HollowSquare "Heartbeat",
+        Heartbeat(Alive): Append HollowSquare "Heartbeat",
         /// The master's chain configuration. If it renews a lease, it also has the send time of the heartbeat
         /// (ns).
-        Plan(Arc<Plan>, Option<Nanos>): Vote Triangle "Chain",
+        Configuration(Arc<Plan>, Option<Nanos>): Vote Triangle "Chain",
         /// Tells the predecessor where to resume sending.
         Resume(Resume): Data Diamond,
         /// The epoch and a full snapshot, sent to the successor.
@@ -52,11 +52,11 @@ messages! {
         /// The epoch and the last committed write, sent to the predecessor.
         Ack(u64, u64): Append TickSquare,
         /// Asks the tail for the committed version. Has the epoch, the client and its operation number.
-        Ask(u64, NodeId, u64): VoteRequest Hexagon "Version query",
+        VersionQuery(u64, NodeId, u64): VoteRequest Hexagon "Version query",
         /// The tail's answer: the query's fields and the last committed write.
         Version(u64, NodeId, u64, u64): Vote HollowTriangle,
         /// A client request that is forwarded to the head or the tail.
-        Pass(Request): Client Circle "Request passed on",
+        ForwardedRequest(Request): Client Circle "Request passed on",
     } by hand
 }
 

@@ -42,7 +42,7 @@ impl Server {
     /// Forwards a request to `to`. Without a target, tells the client to try another server.
     fn forward(&self, request: &Request, to: Option<NodeId>, ctx: &mut Ctx<'_, Member>) {
         match to {
-            Some(to) => ctx.send(to, Envelope::Server(Chain::Pass(*request))),
+            Some(to) => ctx.send(to, Envelope::Server(Chain::ForwardedRequest(*request))),
             None => request.reply(Answer::Redirect(None), ctx),
         }
     }
@@ -65,14 +65,14 @@ impl Server {
         let dirty = self.sent.iter().any(|sent| sent.update.request.operation.key == key);
         if !dirty || is_tail {
             self.answer_read(request, self.clean, ctx);
-        } else if self.config.broken == PlantedBug::Dirty {
+        } else if self.config.broken == PlantedBug::DirtyReads {
             let newest_version = u64::MAX;
             self.answer_read(request, newest_version, ctx);
         } else if let Some(tail_node) = tail_node {
             self.asked += 1;
             ctx.count_for_scene(crate::scene::VERSION_QUERIES);
             ctx.note(|| Text::new("chain-asks").with("node", tail_node));
-            let query = Chain::Ask(self.plan.epoch, request.client, request.operation.number);
+            let query = Chain::VersionQuery(self.plan.epoch, request.client, request.operation.number);
             ctx.send(tail_node, Envelope::Server(query));
             self.waiting_reads.push(read);
         }

@@ -130,7 +130,7 @@ impl Server {
             has_full_state: self.has_full_state,
             sent: ctx.elapsed(),
         };
-        ctx.send(self.master, Envelope::Server(Chain::Alive(alive)));
+        ctx.send(self.master, Envelope::Server(Chain::Heartbeat(alive)));
         if !self.link.has_reported_position {
             self.report_position(ctx);
         }
@@ -212,7 +212,7 @@ impl Server {
     fn handle(&mut self, from: NodeId, message: Chain, ctx: &mut Ctx<'_, Member>) {
         let (current_epoch, is_from_predecessor) = (self.plan.epoch, self.predecessor() == Some(from));
         match message {
-            Chain::Plan(plan, sent) => self.handle_plan(plan, sent, ctx),
+            Chain::Configuration(plan, sent) => self.handle_plan(plan, sent, ctx),
             Chain::Resume(resume) => self.handle_resume(from, resume, ctx),
             Chain::Copy(epoch, state) if epoch == current_epoch && is_from_predecessor => {
                 self.install_snapshot(&state, ctx)
@@ -245,13 +245,13 @@ impl Server {
                     resume.clean = resume.clean.max(number);
                 }
             }
-            Chain::Ask(epoch, client, operation) if epoch == current_epoch => {
+            Chain::VersionQuery(epoch, client, operation) if epoch == current_epoch => {
                 self.answer_version_query(from, client, operation, ctx)
             }
             Chain::Version(epoch, client, operation, version) if epoch == current_epoch => {
                 self.handle_version(client, operation, version, ctx);
             }
-            Chain::Pass(request) => self.handle_request(&request, true, ctx),
+            Chain::ForwardedRequest(request) => self.handle_request(&request, true, ctx),
             _ => {}
         }
     }
@@ -315,7 +315,7 @@ impl Role<Member> for Server {
 
     /// The master's messages cost no service time.
     fn demand(&self, _: NodeId, message: &Envelope<Chain>) -> Nanos {
-        if let Envelope::Server(Chain::Plan(..)) = message { 0 } else { self.config.service }
+        if let Envelope::Server(Chain::Configuration(..)) = message { 0 } else { self.config.service }
     }
 
     fn digest(&self) -> u64 {

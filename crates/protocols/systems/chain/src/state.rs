@@ -91,8 +91,8 @@ pub enum Write {
     /// One client write.
     Update(Update),
     /// A snapshot from another server, which replaces the state.
-    Copy(Arc<State>),
-    Plan(Arc<Plan>),
+    Snapshot(Arc<State>),
+    Configuration(Arc<Plan>),
 }
 
 impl Storage for Disk {
@@ -103,8 +103,8 @@ impl Storage for Disk {
             Write::Update(update) => {
                 self.state.apply(&update);
             }
-            Write::Copy(state) => self.state = (*state).clone(),
-            Write::Plan(plan) => self.plan = Some(plan),
+            Write::Snapshot(state) => self.state = (*state).clone(),
+            Write::Configuration(plan) => self.plan = Some(plan),
         }
     }
 }

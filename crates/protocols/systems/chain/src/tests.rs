@@ -50,7 +50,7 @@ fn writes_that_a_removed_server_had_not_forwarded_are_resent() {
     // n3 is removed, and n4 has only the first write.
     let mut plan = Plan::first(&[NodeId(0), NodeId(1), NodeId(3)]);
     plan.epoch = 2;
-    let reconfigured = bench.receive(MASTER_NODE, from_server(Chain::Plan(Arc::new(plan), None)));
+    let reconfigured = bench.receive(MASTER_NODE, from_server(Chain::Configuration(Arc::new(plan), None)));
     let own_position = Resume { epoch: 2, last: Some(3), clean: 1 };
     assert_eq!(reconfigured.sent, [(NodeId(0), from_server(Chain::Resume(own_position)))]);
     let successor_position = Resume { epoch: 2, last: Some(1), clean: 1 };
@@ -83,7 +83,7 @@ fn a_read_of_a_dirty_key_queries_the_tail() {
     bench.receive(NodeId(0), from_server(Chain::Update(1, update(1))));
     bench.receive(NodeId(0), from_server(Chain::Update(1, update(2))));
     let query = bench.receive(CLIENT, read());
-    assert_eq!(query.sent, [(NodeId(3), from_server(Chain::Ask(1, CLIENT, 9)))]);
+    assert_eq!(query.sent, [(NodeId(3), from_server(Chain::VersionQuery(1, CLIENT, 9)))]);
     // The tail has only the first write, so the read returns that value although n2 has a newer one.
     assert_eq!(answers(bench.receive(NodeId(3), from_server(Chain::Version(1, CLIENT, 9, 1)))), [Some(101)]);
 }

@@ -120,11 +120,11 @@ choices! {
     pub(crate) enum PlantedBug {
         Nothing = "none",
         /// The joiner serves keys as soon as it has copied them, before the old owner has stopped.
-        Early = "early",
+        ServesBeforeHandover = "early",
         /// The handover omits the writes made since the copy.
-        NoLatest = "no_latest",
+        HandoverOmitsWrites = "no_latest",
         /// The joiner never serves the keys that it got from the first server.
-        Unclaimed = "unclaimed",
+        RangeNeverServed = "unclaimed",
     }
 }
 

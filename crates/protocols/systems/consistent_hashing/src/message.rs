@@ -22,17 +22,17 @@ messages! {
         /// Requests the next batch of the sender's future keys, starting at this key.
         Pull(u64): Gossip Hexagon,
         /// A batch: the requested start key, the items, and whether it is the last.
-        Copy(u64, Items, bool): Data Pill "Range copy",
+        RangeCopy(u64, Items, bool): Data Pill "Range copy",
         /// Asks the old owner to stop serving the copied keys.
-        HandOver: Gossip Diamond "Handover request",
+        HandoverRequest: Gossip Diamond "Handover request",
         /// Confirms the handover, with the writes made since the copy and all ownership records that the
         /// sender knows.
-        Handed(Items, OwnershipRecords): Data Pill "Handover",
+        HandoverResponse(Items, OwnershipRecords): Data Pill "Handover",
         /// The joiner's broadcast of the servers that have handed over to it.
-        Map(Arc<[u32]>): Gossip Hexagon "Ring update",
+        RingUpdate(Arc<[u32]>): Gossip Hexagon "Ring update",
         /// A broadcast of the servers that are leaving or have left, and of all ownership records that the
         /// sender knows.
-        News(Arc<[u32]>, OwnershipRecords): Gossip Hexagon "Leave notice",
+        LeaveNotice(Arc<[u32]>, OwnershipRecords): Gossip Hexagon "Leave notice",
     } by hand
 }
 
@@ -48,14 +48,14 @@ impl Message for Move {
                 digest::of(&[1, ClientMessage::Request(*request).digest(), u64::from(*hops)])
             }
             Self::Pull(after) => digest::of(&[2, *after]),
-            Self::Copy(after, list, last) => digest::of(&[3, *after, items(list), u64::from(*last)]),
-            Self::HandOver => 4,
-            Self::Handed(list, records) => {
+            Self::RangeCopy(after, list, last) => digest::of(&[3, *after, items(list), u64::from(*last)]),
+            Self::HandoverRequest => 4,
+            Self::HandoverResponse(list, records) => {
                 let digest = Digest::new().add(5).add(items(list));
                 records.iter().flat_map(OwnershipRecord::words).fold(digest, Digest::add).end()
             }
-            Self::Map(nodes) => Digest::new().all(nodes.iter().map(|n| u64::from(*n))).end(),
-            Self::News(leaving, records) => {
+            Self::RingUpdate(nodes) => Digest::new().all(nodes.iter().map(|n| u64::from(*n))).end(),
+            Self::LeaveNotice(leaving, records) => {
                 let digest = Digest::new().add(7).all(leaving.iter().map(|n| u64::from(*n)));
                 digest.all(records.iter().flat_map(OwnershipRecord::words)).end()
             }
@@ -63,9 +63,11 @@ impl Message for Move {
     }
     fn bytes(&self) -> u32 {
         match self {
-            Self::Copy(_, items, _) => 64 + 128 * items.len() as u32,
-            Self::Handed(items, records) => 64 + 128 * items.len() as u32 + 16 * records.len() as u32,
-            Self::News(_, records) => 64 + 16 * records.len() as u32,
+            Self::RangeCopy(_, items, _) => 64 + 128 * items.len() as u32,
+            Self::HandoverResponse(items, records) => {
+                64 + 128 * items.len() as u32 + 16 * records.len() as u32
+            }
+            Self::LeaveNotice(_, records) => 64 + 16 * records.len() as u32,
             _ => 64,
         }
     }
@@ -93,9 +95,9 @@ pub enum Write {
     /// Records that the joiner has taken over from this server.
     TakenFrom(u32),
     /// Records new owners of arcs.
-    Records(OwnershipRecords),
+    ArcOwners(OwnershipRecords),
     /// Records that this server is leaving.
-    Leaves,
+    Leaving,
 }
 
 impl Storage for Disk {
@@ -113,10 +115,10 @@ impl Storage for Disk {
             Write::TakenFrom(owner) => {
                 self.taken_from.add(owner);
             }
-            Write::Records(records) => {
+            Write::ArcOwners(records) => {
                 self.records.extend(records.iter().map(|record| (record.arc, *record)))
             }
-            Write::Leaves => self.leaves = true,
+            Write::Leaving => self.leaves = true,
         }
     }
 }

@@ -18,7 +18,7 @@ impl Shard {
         let records: OwnershipRecords = self.ownership.grant(to.0).into();
         let is_first_join_handover = is_joiner && !self.ownership.handed_to_joiner;
         if is_first_join_handover || !records.is_empty() {
-            if !records.is_empty() && ctx.write(Write::Records(records.clone())).is_err() {
+            if !records.is_empty() && ctx.write(Write::ArcOwners(records.clone())).is_err() {
                 return;
             }
             if is_first_join_handover && ctx.write(Write::HandedToJoiner).is_err() {
@@ -47,7 +47,7 @@ impl Shard {
 
     /// The items that may have changed since the new owner copied them.
     pub(super) fn dirty_items(&self, to: u32) -> Vec<(u64, u64)> {
-        if self.config.broken == PlantedBug::NoLatest {
+        if self.config.broken == PlantedBug::HandoverOmitsWrites {
             return Vec::new();
         }
         let keys =
@@ -67,7 +67,7 @@ impl Shard {
         if !self.store_copied(items, ctx) {
             return;
         }
-        if !new_records.is_empty() && ctx.write(Write::Records(new_records.clone().into())).is_err() {
+        if !new_records.is_empty() && ctx.write(Write::ArcOwners(new_records.clone().into())).is_err() {
             return;
         }
         if self.ownership.is_joiner() && ctx.write(Write::TakenFrom(from.0)).is_err() {
@@ -132,7 +132,7 @@ impl Shard {
             let new: Vec<u64> = new.copied().collect();
             self.dirty.extend(new.into_iter().map(|key| (key, ())));
         }
-        if self.ownership.is_joiner() && (self.config.broken != PlantedBug::Unclaimed || owner > 0) {
+        if self.ownership.is_joiner() && (self.config.broken != PlantedBug::RangeNeverServed || owner > 0) {
             self.ownership.moved.add(owner);
         }
         if !taken_arcs.is_empty() || (self.ownership.is_joiner() && self.ownership.gives_to_joiner(owner)) {
@@ -152,7 +152,7 @@ impl Shard {
             return false;
         }
         self.ownership.leaving.add(me);
-        if self.ownership.successor(0).is_none() || ctx.write(Write::Leaves).is_err() {
+        if self.ownership.successor(0).is_none() || ctx.write(Write::Leaving).is_err() {
             self.ownership.leaving.remove(&me);
             return false;
         }
@@ -194,11 +194,11 @@ impl Shard {
         self.copied_keys += items.len() as u64;
         let next = items.last().map_or(after, |(key, _)| key + 1);
         if last {
-            if self.config.broken == PlantedBug::Early && self.ownership.is_joiner() {
+            if self.config.broken == PlantedBug::ServesBeforeHandover && self.ownership.is_joiner() {
                 self.ownership.moved.add(from.0);
             }
             self.transfers.insert(from.0, TransferPhase::AwaitingHandover);
-            ctx.send(from, Envelope::Server(Move::HandOver));
+            ctx.send(from, Envelope::Server(Move::HandoverRequest));
         } else {
             self.transfers.insert(from.0, TransferPhase::Copying(next));
         }

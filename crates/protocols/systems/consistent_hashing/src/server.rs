@@ -195,20 +195,20 @@ impl Shard {
                 }
                 let last = items.len() <= batch;
                 items.truncate(batch);
-                ctx.send(from, Envelope::Server(Move::Copy(after, items.into(), last)));
+                ctx.send(from, Envelope::Server(Move::RangeCopy(after, items.into(), last)));
             }
-            Move::Copy(after, items, last) => self.handle_batch(from, after, &items, last, ctx),
-            Move::HandOver => self.hand_over(from, ctx),
-            Move::Handed(items, records) => {
+            Move::RangeCopy(after, items, last) => self.handle_batch(from, after, &items, last, ctx),
+            Move::HandoverRequest => self.hand_over(from, ctx),
+            Move::HandoverResponse(items, records) => {
                 if self.transfers.get(&from.0) == Some(&TransferPhase::AwaitingHandover) {
                     self.handle_handover(from, &items, &records, ctx);
                 }
             }
-            Move::Map(owners) => {
+            Move::RingUpdate(owners) => {
                 self.ownership.joined = true;
                 self.ownership.moved.extend(owners.iter().map(|owner| (*owner, ())));
             }
-            Move::News(leaving, records) => self.handle_leave_notice(from, &leaving, &records, ctx),
+            Move::LeaveNotice(leaving, records) => self.handle_leave_notice(from, &leaving, &records, ctx),
         }
     }
 
@@ -283,7 +283,7 @@ impl Node for Shard {
         for (owner, phase) in self.transfers.clone() {
             let message = match phase {
                 TransferPhase::Copying(after) => Move::Pull(after),
-                TransferPhase::AwaitingHandover => Move::HandOver,
+                TransferPhase::AwaitingHandover => Move::HandoverRequest,
             };
             ctx.send(NodeId(owner), Envelope::Server(message));
         }
@@ -291,7 +291,7 @@ impl Node for Shard {
         if me == joiner && !self.ownership.moved.is_empty() {
             let map: Arc<[u32]> = self.ownership.moved.keys().copied().collect();
             let peers = (0..joiner).map(NodeId);
-            ctx.send_all(peers, &Envelope::Server(Move::Map(map)));
+            ctx.send_all(peers, &Envelope::Server(Move::RingUpdate(map)));
         }
         let busy = !self.transfers.is_empty() || self.ownership.is_leaving() && !self.has_left();
         if !self.ownership.leaving.is_empty() || !self.ownership.records.is_empty() {
@@ -299,7 +299,7 @@ impl Node for Shard {
             let records = self.ownership.records.values().copied().collect();
             let server_count = if self.ownership.joined { joiner + 1 } else { joiner };
             let peers = (0..server_count).filter(|peer| *peer != me).map(NodeId);
-            ctx.send_all(peers, &Envelope::Server(Move::News(leaving, records)));
+            ctx.send_all(peers, &Envelope::Server(Move::LeaveNotice(leaving, records)));
         }
         // Keep broadcasting slowly after the move, for nodes that were unreachable.
         let pause = if busy { self.config.pace } else { self.config.pace.saturating_mul(20) };
@@ -318,7 +318,7 @@ impl Node for Shard {
                     if !self.ownership.records.is_empty() && self.has_unsynced_handover() => {}
                 AfterSync::SendHandover(to) => {
                     let records = self.ownership.records.values().copied().collect();
-                    let message = Move::Handed(self.dirty_items(to.0).into(), records);
+                    let message = Move::HandoverResponse(self.dirty_items(to.0).into(), records);
                     ctx.send(to, Envelope::Server(message));
                 }
                 AfterSync::TakeOver(owner, records) => self.take_over(owner, &records, ctx),

@@ -46,7 +46,7 @@ impl Counter {
     /// Merges by taking the maximum of each total. Totals only grow, so the larger one includes the smaller.
     pub(crate) fn join(&mut self, other: &Self, bug: PlantedBug) {
         let joined = |ours: u64, theirs: u64| match bug {
-            PlantedBug::Adds => ours.saturating_add(theirs),
+            PlantedBug::MergeAddsCounts => ours.saturating_add(theirs),
             _ => ours.max(theirs),
         };
         for (ours, theirs) in self.0.iter_mut().zip(other.0) {

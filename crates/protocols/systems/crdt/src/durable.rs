@@ -26,7 +26,7 @@ pub enum Write {
     /// Merges a state or a delta.
     Join(Rules, Arc<State>),
     /// Discards the local updates up to this number, which all peers have.
-    Forget(u64),
+    DiscardAcked(u64),
 }
 
 impl DurableState {
@@ -47,7 +47,7 @@ impl DurableState {
                 self.count += 1;
                 Arc::make_mut(&mut self.state).join(state, *rules, changed)
             }
-            Write::Forget(number) => {
+            Write::DiscardAcked(number) => {
                 self.unacked_updates.retain(|update| update.dot.number > *number);
                 false
             }

@@ -14,8 +14,14 @@ const SITES: usize = 3;
 const KEYS: u32 = 2;
 const STEPS: usize = 40;
 const RUNS: u64 = 2_000;
-const KINDS: [Kind; 6] =
-    [Kind::PnCounter, Kind::GCounter, Kind::LastWriter, Kind::MultiValue, Kind::AddWins, Kind::Rga];
+const KINDS: [Kind; 6] = [
+    Kind::PnCounter,
+    Kind::GCounter,
+    Kind::LwwRegister,
+    Kind::MultiValueRegister,
+    Kind::AddWinsSet,
+    Kind::Rga,
+];
 
 struct Draws(u64);
 
@@ -32,9 +38,9 @@ impl Draws {
             }
             Data::Counter => Edit::Add(i64::from(self.below(4))),
             Data::Register => Edit::Put(1 + u64::from(self.below(5))),
-            Data::Set if self.below(3) == 0 => Edit::Take(1 + u64::from(self.below(3))),
+            Data::Set if self.below(3) == 0 => Edit::Remove(1 + u64::from(self.below(3))),
             Data::Set => Edit::Put(1 + u64::from(self.below(3))),
-            Data::Text if self.below(4) == 0 => Edit::Erase(self.below(6)),
+            Data::Text if self.below(4) == 0 => Edit::Delete(self.below(6)),
             Data::Text => Edit::Insert(self.below(6), char::from(b'a' + self.below(26) as u8)),
         }
     }
@@ -186,10 +192,10 @@ fn merges_are_commutative_associative_and_idempotent_in_all_modes() {
 #[test]
 fn planted_bugs_violate_the_laws() {
     let planted_bugs = [
-        (Kind::PnCounter, PlantedBug::Adds),
-        (Kind::MultiValue, PlantedBug::OneValue),
-        (Kind::AddWins, PlantedBug::NoContext),
-        (Kind::Rga, PlantedBug::NoOrder),
+        (Kind::PnCounter, PlantedBug::MergeAddsCounts),
+        (Kind::MultiValueRegister, PlantedBug::DropsConcurrentValues),
+        (Kind::AddWinsSet, PlantedBug::IgnoresCausalContext),
+        (Kind::Rga, PlantedBug::IgnoresConcurrentInserts),
     ];
     for (kind, bug) in planted_bugs {
         let found = (0..200).find(|seed| run_sequence(kind, bug, *seed).0.is_some());

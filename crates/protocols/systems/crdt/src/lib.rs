@@ -191,8 +191,8 @@ const fn guarantees(kind: Kind, by: ReplicationMode) -> Guarantees {
     match (kind, by) {
         _ if !kind.is_plain() => ALL,
         // Additions commute, so exactly-once delivery is enough.
-        (Kind::Largest | Kind::Added, ReplicationMode::Operations) => ALL,
-        (Kind::Added, _) => NONE,
+        (Kind::MaxCounter | Kind::SumCounter, ReplicationMode::Operations) => ALL,
+        (Kind::SumCounter, _) => NONE,
         // Exchanging full states converges, but it can undo removals or lose new updates.
         (_, ReplicationMode::State) => Guarantees { eventual: true, ..NONE },
         _ => NONE,

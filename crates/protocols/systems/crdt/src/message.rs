@@ -17,11 +17,11 @@ messages! {
         /// The joined deltas that the receiver lacks, and the number to acknowledge.
         Delta(Arc<State>, u64): Data Pill,
         /// Acknowledges all deltas before this number.
-        Ack(u64): Data TickSquare "Delta ack",
+        DeltaAck(u64): Data TickSquare "Delta ack",
         /// A batch of the sender's own updates.
         Operations(Arc<[Arc<Update>]>): Append Square "Operation",
         /// Acknowledges the receiver's updates up to this number.
-        Got(u64): Append TickSquare "Operation ack",
+        OperationAck(u64): Append TickSquare "Operation ack",
     } by hand
 }
 
@@ -36,7 +36,7 @@ impl Message for Gossip {
         32 + match self {
             Self::State(state) | Self::Delta(state, _) => state.bytes() as u32,
             Self::Operations(updates) => updates.iter().map(|update| update.bytes()).sum(),
-            Self::Ack(_) | Self::Got(_) => 8,
+            Self::DeltaAck(_) | Self::OperationAck(_) => 8,
         }
     }
 }

@@ -45,15 +45,15 @@ fn type_name(kind: Kind) -> &'static str {
     match kind {
         Kind::PnCounter => "pn",
         Kind::GCounter => "g",
-        Kind::Largest => "largest",
-        Kind::Added => "added",
-        Kind::LastWriter => "last_writer",
-        Kind::MultiValue => "multi_value",
-        Kind::Arrival => "arrival",
-        Kind::AddWins => "add_wins",
+        Kind::MaxCounter => "largest",
+        Kind::SumCounter => "added",
+        Kind::LwwRegister => "last_writer",
+        Kind::MultiValueRegister => "multi_value",
+        Kind::LastArrivalRegister => "arrival",
+        Kind::AddWinsSet => "add_wins",
         Kind::PlainSet => "plain",
         Kind::Rga => "rga",
-        Kind::Index => "index",
+        Kind::IndexedText => "index",
     }
 }
 
@@ -133,11 +133,11 @@ fn add_risks(context: &NarrationContext<'_>, config: &Config, kind: Kind, reason
     let risk = |id| Reason::risk(Aspect::Consistency, Text::new(id));
     let crdt = match kind {
         // Additions commute, so exactly-once delivery is enough.
-        Kind::Largest | Kind::Added if config.by == ReplicationMode::Operations => None,
-        Kind::Largest | Kind::Added => Some(Kind::PnCounter),
-        Kind::Arrival => Some(Kind::LastWriter),
-        Kind::PlainSet => Some(Kind::AddWins),
-        Kind::Index => Some(Kind::Rga),
+        Kind::MaxCounter | Kind::SumCounter if config.by == ReplicationMode::Operations => None,
+        Kind::MaxCounter | Kind::SumCounter => Some(Kind::PnCounter),
+        Kind::LastArrivalRegister => Some(Kind::LwwRegister),
+        Kind::PlainSet => Some(Kind::AddWinsSet),
+        Kind::IndexedText => Some(Kind::Rga),
         _ => None,
     };
     if let Some(crdt) = crdt {

@@ -9,36 +9,36 @@ use super::update::{Effect, Update};
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Plain {
     /// An integer counter.
-    Number(i64),
+    Counter(i64),
     /// A register.
-    One(Option<u64>),
-    Elements(Set<u64>),
+    Register(Option<u64>),
+    Set(Set<u64>),
     /// A text, with the site that inserted each character.
-    Letters(Vec<(char, u32)>),
+    Text(Vec<(char, u32)>),
 }
 
 impl Plain {
     /// Creates the initial value of a type.
     pub(crate) fn new(kind: Kind) -> Self {
         match kind {
-            Kind::Arrival => Self::One(None),
-            Kind::PlainSet => Self::Elements(Set::new()),
-            Kind::Index => Self::Letters(Vec::new()),
-            _ => Self::Number(0),
+            Kind::LastArrivalRegister => Self::Register(None),
+            Kind::PlainSet => Self::Set(Set::new()),
+            Kind::IndexedText => Self::Text(Vec::new()),
+            _ => Self::Counter(0),
         }
     }
 
     /// Applies an update as is, without accounting for concurrent updates.
     pub(crate) fn apply(&mut self, update: &Update) {
         match (self, &update.effect) {
-            (Self::Number(sum), Effect::Add(amount)) => *sum = sum.saturating_add(*amount),
-            (Self::One(value), Effect::Put(new, _)) => *value = Some(*new),
-            (Self::Elements(elements), Effect::Put(new, _)) => drop(elements.add(*new)),
-            (Self::Elements(elements), Effect::Take(removed, _)) => drop(elements.remove(removed)),
-            (Self::Letters(elements), Effect::InsertAt(position, letter)) => {
+            (Self::Counter(sum), Effect::Add(amount)) => *sum = sum.saturating_add(*amount),
+            (Self::Register(value), Effect::Put(new, _)) => *value = Some(*new),
+            (Self::Set(elements), Effect::Put(new, _)) => drop(elements.add(*new)),
+            (Self::Set(elements), Effect::Remove(removed, _)) => drop(elements.remove(removed)),
+            (Self::Text(elements), Effect::InsertAt(position, letter)) => {
                 elements.insert((*position as usize).min(elements.len()), (*letter, update.dot.site));
             }
-            (Self::Letters(elements), Effect::EraseAt(position)) if (*position as usize) < elements.len() => {
+            (Self::Text(elements), Effect::DeleteAt(position)) if (*position as usize) < elements.len() => {
                 elements.remove(*position as usize);
             }
             _ => {}
@@ -48,18 +48,16 @@ impl Plain {
     /// Merges two values naively.
     pub(crate) fn join(&mut self, other: &Self, kind: Kind) {
         match (self, other) {
-            (Self::Number(ours), Self::Number(theirs)) if kind == Kind::Added => {
+            (Self::Counter(ours), Self::Counter(theirs)) if kind == Kind::SumCounter => {
                 // Repeated merges grow exponentially and soon overflow.
                 *ours = ours.wrapping_add(*theirs);
             }
-            (Self::Number(ours), Self::Number(theirs)) => *ours = (*ours).max(*theirs),
+            (Self::Counter(ours), Self::Counter(theirs)) => *ours = (*ours).max(*theirs),
             // The last value to arrive wins.
-            (Self::One(ours), Self::One(theirs)) => *ours = theirs.or(*ours),
-            (Self::Elements(ours), Self::Elements(theirs)) => {
-                ours.extend(theirs.keys().map(|element| (*element, ())))
-            }
+            (Self::Register(ours), Self::Register(theirs)) => *ours = theirs.or(*ours),
+            (Self::Set(ours), Self::Set(theirs)) => ours.extend(theirs.keys().map(|element| (*element, ()))),
             // The longer text wins.
-            (Self::Letters(ours), Self::Letters(theirs)) if (theirs.len(), theirs) > (ours.len(), &*ours) => {
+            (Self::Text(ours), Self::Text(theirs)) if (theirs.len(), theirs) > (ours.len(), &*ours) => {
                 ours.clone_from(theirs);
             }
             _ => {}

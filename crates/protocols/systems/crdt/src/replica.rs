@@ -139,7 +139,7 @@ impl Replica {
             (Data::Counter, Function::Add) => vec![Edit::Add(amount)],
             (Data::Counter, Function::Remove) => vec![Edit::Add(amount.saturating_neg())],
             (Data::Register, Function::Write) | (Data::Set, Function::Add) => vec![Edit::Put(op.value)],
-            (Data::Set, Function::Remove) => vec![Edit::Take(op.value)],
+            (Data::Set, Function::Remove) => vec![Edit::Remove(op.value)],
             (Data::Text, Function::Insert) => {
                 let letters = names::raw_value(op.value);
                 let position = |offset: usize| {
@@ -151,7 +151,7 @@ impl Replica {
                     .map(|(offset, letter)| Edit::Insert(position(offset), letter))
                     .collect()
             }
-            (Data::Text, Function::Erase) => vec![Edit::Erase(u32::try_from(op.value).unwrap_or(u32::MAX))],
+            (Data::Text, Function::Erase) => vec![Edit::Delete(u32::try_from(op.value).unwrap_or(u32::MAX))],
             _ => return None,
         })
     }
@@ -172,7 +172,7 @@ impl Replica {
             .first()
             .is_some_and(|first| first.dot.number <= self.cast.acked_by_all())
         {
-            self.write(Write::Forget(self.cast.acked_by_all()), ctx);
+            self.write(Write::DiscardAcked(self.cast.acked_by_all()), ctx);
         }
         let mut has_effect = false;
         for edit in edits {
@@ -264,7 +264,7 @@ impl Replica {
         for update in updates {
             if !self.durable.state.seen.has(&update.dot) {
                 self.cast.buffer(update);
-            } else if self.rules.broken == PlantedBug::Twice {
+            } else if self.rules.broken == PlantedBug::AppliesDuplicates {
                 self.write(Write::Apply(self.rules, Arc::clone(update), false), ctx);
             }
         }
@@ -280,7 +280,7 @@ impl Replica {
         for site in
             self.others().filter(|site| *site == from.0 || seen[*site as usize] > before[*site as usize])
         {
-            self.after_sync(AfterSync::Send(NodeId(site), Gossip::Got(seen[site as usize])), ctx);
+            self.after_sync(AfterSync::Send(NodeId(site), Gossip::OperationAck(seen[site as usize])), ctx);
         }
     }
 
@@ -291,13 +291,13 @@ impl Replica {
                 if self.join(from, &delta, ctx) {
                     self.deltas.push(delta);
                 }
-                self.after_sync(AfterSync::Send(from, Gossip::Ack(number)), ctx);
+                self.after_sync(AfterSync::Send(from, Gossip::DeltaAck(number)), ctx);
             }
-            Gossip::Ack(number) => self.deltas.ack(from.0, number),
+            Gossip::DeltaAck(number) => self.deltas.ack(from.0, number),
             Gossip::Operations(updates) => self.handle_operations(from, &updates, ctx),
-            Gossip::Got(number) => self.cast.record_ack(from.0, number, self.others()),
+            Gossip::OperationAck(number) => self.cast.record_ack(from.0, number, self.others()),
         }
-        if self.checks_decrements || self.rules.kind == Kind::MultiValue {
+        if self.checks_decrements || self.rules.kind == Kind::MultiValueRegister {
             self.note_conflicts(ctx);
         }
     }
@@ -340,7 +340,7 @@ impl Replica {
 
     fn send(&mut self, to: NodeId, message: Gossip, ctx: &mut Ctx<'_, Self>) {
         self.sent += u64::from(message.bytes());
-        if !matches!(message, Gossip::Ack(_) | Gossip::Got(_)) {
+        if !matches!(message, Gossip::DeltaAck(_) | Gossip::OperationAck(_)) {
             self.last_message_bytes.0 = message.bytes();
         }
         ctx.send(to, Envelope::Server(message));

@@ -38,23 +38,23 @@ choices! {
         /// A grow-only G-counter, with increments per site.
         GCounter = "g",
         /// A single integer, merged by taking the maximum.
-        Largest = "largest",
+        MaxCounter = "largest",
         /// A single integer, merged by adding.
-        Added = "added",
+        SumCounter = "added",
         /// A last-writer-wins register.
-        LastWriter = "last_writer",
+        LwwRegister = "last_writer",
         /// A multi-value register, which keeps all concurrent values.
-        MultiValue = "multi_value",
+        MultiValueRegister = "multi_value",
         /// A register in which the last value to arrive wins.
-        Arrival = "arrival",
+        LastArrivalRegister = "arrival",
         /// An add-wins set (OR-set), in which an add beats a concurrent remove.
-        AddWins = "add_wins",
+        AddWinsSet = "add_wins",
         /// A set without tags.
         PlainSet = "plain",
         /// A replicated growable array (RGA), in which each character refers to its predecessor.
         Rga = "rga",
         /// A text that is edited by position.
-        Index = "index",
+        IndexedText = "index",
     }
 }
 
@@ -62,15 +62,15 @@ choices! {
     pub(crate) enum PlantedBug {
         Nothing = "none",
         /// A merge adds the per-site counts instead of taking the maximum.
-        Adds = "adds",
+        MergeAddsCounts = "adds",
         /// A duplicated operation is applied again.
-        Twice = "twice",
+        AppliesDuplicates = "twice",
         /// A merge keeps only one of several concurrent values.
-        OneValue = "one_value",
+        DropsConcurrentValues = "one_value",
         /// A merge ignores the causal contexts, so removed elements return.
-        NoContext = "no_context",
+        IgnoresCausalContext = "no_context",
         /// A character is inserted directly after its predecessor, ignoring concurrent inserts.
-        NoOrder = "no_order",
+        IgnoresConcurrentInserts = "no_order",
     }
 }
 
@@ -87,16 +87,23 @@ impl Kind {
     /// The abstract data type that this type implements.
     pub(crate) const fn data(self) -> Data {
         match self {
-            Self::PnCounter | Self::GCounter | Self::Largest | Self::Added => Data::Counter,
-            Self::LastWriter | Self::MultiValue | Self::Arrival => Data::Register,
-            Self::AddWins | Self::PlainSet => Data::Set,
-            Self::Rga | Self::Index => Data::Text,
+            Self::PnCounter | Self::GCounter | Self::MaxCounter | Self::SumCounter => Data::Counter,
+            Self::LwwRegister | Self::MultiValueRegister | Self::LastArrivalRegister => Data::Register,
+            Self::AddWinsSet | Self::PlainSet => Data::Set,
+            Self::Rga | Self::IndexedText => Data::Text,
         }
     }
 
     /// Whether this is a naive type instead of a CRDT.
     pub const fn is_plain(self) -> bool {
-        matches!(self, Self::Largest | Self::Added | Self::Arrival | Self::PlainSet | Self::Index)
+        matches!(
+            self,
+            Self::MaxCounter
+                | Self::SumCounter
+                | Self::LastArrivalRegister
+                | Self::PlainSet
+                | Self::IndexedText
+        )
     }
 }
 

@@ -17,7 +17,7 @@ pub(crate) fn value(kind: Kind, updates: &[&Update]) -> Option<Value> {
         })),
         Data::Register => Value::Versions(register(kind, updates)),
         Data::Set => Value::Elements(set(updates)),
-        Data::Text if kind == Kind::Index => return None,
+        Data::Text if kind == Kind::IndexedText => return None,
         Data::Text => Value::Text(text(updates)),
     })
 }
@@ -37,7 +37,7 @@ fn add_dependencies(vector: &mut Vector, update: &Update) {
 fn register(kind: Kind, updates: &[&Update]) -> Vec<u64> {
     let written_value =
         |update: &Update| if let Effect::Put(value, _) = update.effect { Some(value) } else { None };
-    if kind != Kind::MultiValue {
+    if kind != Kind::MultiValueRegister {
         let last = updates.iter().max_by_key(|update| update.dot);
         return last.and_then(|last| written_value(last)).into_iter().collect();
     }
@@ -52,7 +52,7 @@ fn set(updates: &[&Update]) -> Vec<u64> {
     // For each element, the updates that any of its removes had seen.
     let mut removed: Map<u64, Vector> = Map::new();
     for update in updates {
-        if let Effect::Take(element, _) = update.effect {
+        if let Effect::Remove(element, _) = update.effect {
             add_dependencies(removed.get_or_insert_with(element, Vector::default), update);
         }
     }
@@ -71,7 +71,7 @@ fn text(updates: &[&Update]) -> String {
     for update in updates {
         match update.effect {
             Effect::Insert(predecessor, letter) => letters.push((predecessor, update.dot, letter)),
-            Effect::Erase(dot) => erased.push(dot),
+            Effect::Delete(dot) => erased.push(dot),
             _ => {}
         }
     }

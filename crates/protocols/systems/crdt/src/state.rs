@@ -39,10 +39,10 @@ impl Object {
             Self::Tagged(tagged) if kind.data() == Data::Set => Value::Elements(tagged.values()),
             Self::Tagged(tagged) => Value::Versions(tagged.values()),
             Self::Text(text) => Value::Text(text.read()),
-            Self::Plain(Plain::Number(sum)) => Value::Number(*sum),
-            Self::Plain(Plain::One(value)) => Value::Versions(value.iter().copied().collect()),
-            Self::Plain(Plain::Elements(elements)) => Value::Elements(elements.keys().copied().collect()),
-            Self::Plain(Plain::Letters(elements)) => {
+            Self::Plain(Plain::Counter(sum)) => Value::Number(*sum),
+            Self::Plain(Plain::Register(value)) => Value::Versions(value.iter().copied().collect()),
+            Self::Plain(Plain::Set(elements)) => Value::Elements(elements.keys().copied().collect()),
+            Self::Plain(Plain::Text(elements)) => {
                 Value::Text(elements.iter().map(|letter| letter.0).collect())
             }
         }
@@ -58,27 +58,27 @@ impl Object {
                 Effect::Put(value, elements.dots_of((kind.data() == Data::Set).then_some(value)))
             }
             (_, Edit::Put(value)) => Effect::Put(value, Vec::new()),
-            (Self::Tagged(elements), Edit::Take(value)) => {
+            (Self::Tagged(elements), Edit::Remove(value)) => {
                 let dots = elements.dots_of(Some(value));
                 if dots.is_empty() {
                     return None;
                 }
-                Effect::Take(value, dots)
+                Effect::Remove(value, dots)
             }
             (Self::Text(text), Edit::Insert(position, letter)) => {
                 Effect::Insert(text.before(position as usize), letter)
             }
-            (Self::Text(text), Edit::Erase(position)) => Effect::Erase(text.at(position as usize)?.dot),
-            (Self::Plain(Plain::Elements(elements)), Edit::Take(value)) if elements.contains(&value) => {
-                Effect::Take(value, Vec::new())
+            (Self::Text(text), Edit::Delete(position)) => Effect::Delete(text.at(position as usize)?.dot),
+            (Self::Plain(Plain::Set(elements)), Edit::Remove(value)) if elements.contains(&value) => {
+                Effect::Remove(value, Vec::new())
             }
-            (Self::Plain(Plain::Letters(elements)), Edit::Insert(position, letter)) => {
+            (Self::Plain(Plain::Text(elements)), Edit::Insert(position, letter)) => {
                 Effect::InsertAt(position.min(elements.len() as u32), letter)
             }
-            (Self::Plain(Plain::Letters(elements)), Edit::Erase(position))
+            (Self::Plain(Plain::Text(elements)), Edit::Delete(position))
                 if (position as usize) < elements.len() =>
             {
-                Effect::EraseAt(position)
+                Effect::DeleteAt(position)
             }
             _ => return None,
         })
@@ -90,7 +90,7 @@ impl Object {
             (Self::Tagged(elements), Effect::Put(value, removed_dots)) => {
                 elements.replace(removed_dots, Some((update.dot, *value)), rules.kind);
             }
-            (Self::Tagged(elements), Effect::Take(_, removed_dots)) => {
+            (Self::Tagged(elements), Effect::Remove(_, removed_dots)) => {
                 elements.replace(removed_dots, None, rules.kind)
             }
             (Self::Text(text), Effect::Insert(predecessor, letter)) => {
@@ -102,7 +102,7 @@ impl Object {
                 };
                 text.put(letter, rules.broken);
             }
-            (Self::Text(text), Effect::Erase(dot)) => text.erase(*dot),
+            (Self::Text(text), Effect::Delete(dot)) => text.erase(*dot),
             (Self::Plain(plain), _) => plain.apply(update),
             _ => {}
         }
@@ -120,7 +120,7 @@ impl Object {
                 let (dot, predecessor, letter) = (update.dot, *predecessor, *letter);
                 Self::Text(Text::part(Letter { dot, predecessor, letter, is_tombstone: false }))
             }
-            (Self::Text(text), Effect::Erase(dot)) => {
+            (Self::Text(text), Effect::Delete(dot)) => {
                 let erased = text.letters().iter().find(|letter| letter.dot == *dot);
                 Self::Text(erased.map_or_else(Text::default, |letter| {
                     Text::part(Letter { is_tombstone: true, ..*letter })
@@ -158,8 +158,8 @@ impl Object {
             Self::Counter(_) => 16 * SITES,
             Self::Tagged(elements) => 24 * elements.iter().count(),
             Self::Text(text) => 40 * text.letters().len(),
-            Self::Plain(Plain::Elements(elements)) => 8 * elements.len(),
-            Self::Plain(Plain::Letters(elements)) => elements.len(),
+            Self::Plain(Plain::Set(elements)) => 8 * elements.len(),
+            Self::Plain(Plain::Text(elements)) => elements.len(),
             Self::Plain(_) => 8,
         }
     }
@@ -207,7 +207,7 @@ impl State {
     pub(crate) fn delta(&self, update: &Update, kind: Kind) -> Self {
         let mut seen = Context::default();
         seen.add(&update.dot);
-        if let Effect::Put(_, removed_dots) | Effect::Take(_, removed_dots) = &update.effect {
+        if let Effect::Put(_, removed_dots) | Effect::Remove(_, removed_dots) = &update.effect {
             removed_dots.iter().for_each(|dot| seen.add(dot));
         }
         let empty = Object::new(kind);

@@ -41,7 +41,7 @@ impl Tagged {
     pub(crate) fn replace(&mut self, removed_dots: &[Dot], new: Option<(Dot, u64)>, kind: Kind) {
         self.0.retain(|dot, _| !removed_dots.contains(dot));
         self.0.extend(new);
-        if kind == Kind::LastWriter {
+        if kind == Kind::LwwRegister {
             self.keep_only_latest();
         }
     }
@@ -54,14 +54,14 @@ impl Tagged {
         their_context: &Context,
         rules: Rules,
     ) {
-        let ignores_contexts = rules.broken == PlantedBug::NoContext;
+        let ignores_contexts = rules.broken == PlantedBug::IgnoresCausalContext;
         self.0.retain(|dot, _| ignores_contexts || other.0.contains_key(dot) || !their_context.has(dot));
         for (dot, value) in other.0.iter() {
             if !self.0.contains_key(dot) && (ignores_contexts || !our_context.has(dot)) {
                 self.0.insert(*dot, *value);
             }
         }
-        if rules.kind == Kind::LastWriter || rules.broken == PlantedBug::OneValue {
+        if rules.kind == Kind::LwwRegister || rules.broken == PlantedBug::DropsConcurrentValues {
             self.keep_only_latest();
         }
     }

@@ -47,10 +47,10 @@ fn after_a_crash_a_peer_gets_the_full_state() {
         }
     };
     let (to, both, number) = sent(&mut bench);
-    assert_eq!((number, both.value(0, Kind::AddWins)), (2, Value::Elements(vec![5, 6])));
-    bench.receive(to, Envelope::Server(Gossip::Ack(1)));
+    assert_eq!((number, both.value(0, Kind::AddWinsSet)), (2, Value::Elements(vec![5, 6])));
+    bench.receive(to, Envelope::Server(Gossip::DeltaAck(1)));
     let (_, rest, _) = (0..20).map(|_| sent(&mut bench)).find(|sent| sent.0 == to).expect("drawn");
-    assert_eq!(rest.value(0, Kind::AddWins), Value::Elements(vec![6]));
+    assert_eq!(rest.value(0, Kind::AddWinsSet), Value::Elements(vec![6]));
     bench.restart();
     let (_, all, number) = sent(&mut bench);
     assert_eq!((number, &*all), (2, &*bench.node().durable.state));

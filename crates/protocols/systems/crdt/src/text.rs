@@ -104,7 +104,7 @@ impl Text {
             // A delta may not contain the predecessor. The character then goes to the end.
             Some(dot) => self.find(dot).map_or(self.letters.len(), |index| index + 1),
         };
-        while bug != PlantedBug::NoOrder
+        while bug != PlantedBug::IgnoresConcurrentInserts
             && self.letters.get(index).is_some_and(|other| other.dot > letter.dot)
         {
             index += 1;

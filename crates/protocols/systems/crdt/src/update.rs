@@ -11,11 +11,11 @@ pub(crate) enum Edit {
     /// Writes a register, or adds an element to a set.
     Put(u64),
     /// Removes an element from a set.
-    Take(u64),
+    Remove(u64),
     /// Inserts a character at this position.
     Insert(u32, char),
     /// Deletes the character at this position.
-    Erase(u32),
+    Delete(u32),
 }
 
 /// The change that an update makes at every replica.
@@ -25,15 +25,15 @@ pub(crate) enum Effect {
     /// Adds this value, replacing the entries with these dots.
     Put(u64, Vec<Dot>),
     /// Removes this value's entries with these dots.
-    Take(u64, Vec<Dot>),
+    Remove(u64, Vec<Dot>),
     /// Inserts a character after this dot, or at the start.
     Insert(Option<Dot>, char),
     /// Deletes the character with this dot.
-    Erase(Dot),
+    Delete(Dot),
     /// Inserts a character at this position.
     InsertAt(u32, char),
     /// Deletes the character at this position.
-    EraseAt(u32),
+    DeleteAt(u32),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -58,7 +58,7 @@ impl Update {
 
     pub(crate) fn bytes(&self) -> u32 {
         let dots =
-            if let Effect::Put(_, dots) | Effect::Take(_, dots) = &self.effect { dots.len() } else { 0 };
+            if let Effect::Put(_, dots) | Effect::Remove(_, dots) = &self.effect { dots.len() } else { 0 };
         Self::BASE_BYTES + 16 * dots as u32
     }
 }

@@ -58,10 +58,10 @@ fn parts(object: &Object, sites: u32) -> Vec<Cell> {
             };
             text.letters().iter().map(letter_cell).collect()
         }
-        Object::Plain(Plain::Letters(elements)) => {
+        Object::Plain(Plain::Text(elements)) => {
             elements.iter().map(|(letter, site)| cell(letter.to_string(), Some(*site), true)).collect()
         }
-        Object::Plain(Plain::Elements(elements)) => {
+        Object::Plain(Plain::Set(elements)) => {
             elements.keys().map(|element| cell(names::format_value(*element), None, true)).collect()
         }
         Object::Plain(_) => Vec::new(),

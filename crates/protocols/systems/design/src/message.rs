@@ -181,13 +181,13 @@ impl Answer {
 #[derive(Clone, Copy, Debug, Hash)]
 pub(crate) enum Wire {
     /// The order's `parent` is the ticket.
-    Ask(Ask, Order),
-    Answer {
+    Request(Ask, Order),
+    Response {
         ticket: u64,
         answer: Answer,
     },
     /// A health check with this ticket.
-    Check(u64),
+    HealthCheck(u64),
     Session(Session),
 }
 
@@ -223,19 +223,19 @@ netsplit_parts::messages! {
 impl Message for Wire {
     fn kind(&self) -> u8 {
         let kind = match self {
-            Self::Ask(Ask::Get | Ask::Peek, _) => Kind::Get,
-            Self::Ask(Ask::Set { .. }, _) => Kind::Set,
-            Self::Ask(Ask::Delete(_) | Ask::Release(_), _) => Kind::Delete,
-            Self::Ask(Ask::Prepare(_), _) => Kind::Prepare,
-            Self::Ask(Ask::Decide { commits: true, .. }, _) => Kind::Commit,
-            Self::Ask(Ask::Decide { .. }, _) => Kind::Abort,
-            Self::Ask(_, order) if order.is_undo => Kind::Compensation,
+            Self::Request(Ask::Get | Ask::Peek, _) => Kind::Get,
+            Self::Request(Ask::Set { .. }, _) => Kind::Set,
+            Self::Request(Ask::Delete(_) | Ask::Release(_), _) => Kind::Delete,
+            Self::Request(Ask::Prepare(_), _) => Kind::Prepare,
+            Self::Request(Ask::Decide { commits: true, .. }, _) => Kind::Commit,
+            Self::Request(Ask::Decide { .. }, _) => Kind::Abort,
+            Self::Request(_, order) if order.is_undo => Kind::Compensation,
             Self::Session(Session::Opened(_) | Session::ReadOnly(_)) => Kind::Response,
-            Self::Ask(..) | Self::Check(_) | Self::Session(_) => Kind::Request,
-            Self::Answer { answer, .. } if !answer.is_ok() => Kind::Error,
-            Self::Answer { answer: Answer::Hit { .. }, .. } => Kind::Hit,
-            Self::Answer { answer: Answer::Miss { .. } | Answer::Leased, .. } => Kind::Miss,
-            Self::Answer { .. } => Kind::Response,
+            Self::Request(..) | Self::HealthCheck(_) | Self::Session(_) => Kind::Request,
+            Self::Response { answer, .. } if !answer.is_ok() => Kind::Error,
+            Self::Response { answer: Answer::Hit { .. }, .. } => Kind::Hit,
+            Self::Response { answer: Answer::Miss { .. } | Answer::Leased, .. } => Kind::Miss,
+            Self::Response { .. } => Kind::Response,
         };
         kind.place()
     }

@@ -56,16 +56,16 @@ impl Role<Member> for Enactor {
     fn receive(&mut self, _: NodeId, message: Envelope<Message>, ctx: &mut Ctx<'_, Member>) {
         let Envelope::Server(message) = message else { return };
         match message {
-            Message::Plans(newest, active) if self.is_free() && newest > active => {
+            Message::PlanStatus(newest, active) if self.is_free() && newest > active => {
                 ctx.note(|| Text::new("dns-picks-up").with("plan", newest).with("active", active));
                 (self.phase, self.plan) = (Phase::Applying, newest);
                 ctx.set_timer(self.config.apply_time, Timer::Write(newest));
             }
-            Message::Applied(plan, true) if self.is_free() => {
+            Message::UpdateResult(plan, true) if self.is_free() => {
                 (self.phase, self.plan) = (Phase::CleaningUp, plan);
                 ctx.set_timer(self.config.cleanup_delay, Timer::Cleanup(plan));
             }
-            Message::Applied(plan, false) if self.is_free() => {
+            Message::UpdateResult(plan, false) if self.is_free() => {
                 (self.phase, self.plan) = (Phase::Rejected, plan)
             }
             _ => {}
@@ -83,7 +83,7 @@ impl Role<Member> for Enactor {
             }
             Timer::Write(plan) => {
                 self.phase = Phase::Idle;
-                self.send(Message::Apply(plan), ctx);
+                self.send(Message::UpdateRecord(plan), ctx);
             }
             Timer::Cleanup(plan) => {
                 self.phase = Phase::Idle;

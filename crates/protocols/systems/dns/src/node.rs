@@ -21,11 +21,11 @@ messages! {
         /// Asks for the newest and the active plan.
         Poll: Gossip HollowSquare "Plan query",
         /// The reply to `Poll`: (newest plan, active plan).
-        Plans(u64, u64): Gossip Square "Plan status",
+        PlanStatus(u64, u64): Gossip Square "Plan status",
         /// Points the record at this plan.
-        Apply(u64): Append Square "Record update",
-        /// The reply to `Apply`: (plan, whether it was accepted).
-        Applied(u64, bool): Append TickSquare "Update result",
+        UpdateRecord(u64): Append Square "Record update",
+        /// The reply to `UpdateRecord`: (plan, whether it was accepted).
+        UpdateResult(u64, bool): Append TickSquare "Update result",
         /// Deletes the plans before this one.
         Cleanup(u64): Data Diamond "Plan cleanup",
     }

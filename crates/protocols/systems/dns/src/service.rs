@@ -118,11 +118,11 @@ impl Role<Member> for Service {
                 self.store(Zone { newest: zone.newest + 1, ..zone }, ctx);
             }
             Envelope::Server(Message::Poll) => {
-                ctx.send(from, Envelope::Server(Message::Plans(zone.newest, zone.active)));
+                ctx.send(from, Envelope::Server(Message::PlanStatus(zone.newest, zone.active)));
             }
-            Envelope::Server(Message::Apply(plan)) => {
+            Envelope::Server(Message::UpdateRecord(plan)) => {
                 let is_accepted = self.apply(plan, from, ctx);
-                ctx.send(from, Envelope::Server(Message::Applied(plan, is_accepted)));
+                ctx.send(from, Envelope::Server(Message::UpdateResult(plan, is_accepted)));
             }
             Envelope::Server(Message::Cleanup(plan)) => self.delete_before(plan, from, ctx),
             _ => {}

@@ -139,7 +139,7 @@ impl Server {
         ctx: &mut Ctx<'_, Self>,
     ) {
         if let Some((node, tag)) = self.close_forwarded(tag) {
-            return self.send(node, Dynamo::Got(tag, result), ctx);
+            return self.send(node, Dynamo::GetResponse(tag, result), ctx);
         }
         let Some(pending) =
             self.cart_operations.get(&tag).filter(|pending| pending.outstanding == ObjectRequest::Get)
@@ -153,7 +153,7 @@ impl Server {
         }
         let GetResult { versions, context, fastest } = result.unwrap_or_default();
         let mut cart = match self.config.broken {
-            PlantedBug::OneSibling => {
+            PlantedBug::DropsSiblings => {
                 let latest = versions.iter().max_by_key(|version| version.dot.time);
                 latest.map_or_else(Vec::new, |latest: &Version| latest.items.to_vec())
             }
@@ -193,7 +193,7 @@ impl Server {
 
     pub(super) fn handle_put_response(&mut self, tag: u64, outcome: PutOutcome, ctx: &mut Ctx<'_, Self>) {
         if let Some((node, tag)) = self.close_forwarded(tag) {
-            return self.send(node, Dynamo::Stored(tag, outcome), ctx);
+            return self.send(node, Dynamo::PutResponse(tag, outcome), ctx);
         }
         let Some(pending) =
             self.cart_operations.get(&tag).filter(|pending| pending.outstanding != ObjectRequest::Get)
@@ -208,7 +208,7 @@ impl Server {
         let answer = match outcome {
             PutOutcome::Done => Answer::Ok(is_removal.then_some(u64::from(pending.was_in_cart))),
             PutOutcome::Refused => Answer::Refused(Cause::Unavailable),
-            PutOutcome::Unsure => Answer::Unknown(Cause::Timeout),
+            PutOutcome::Unknown => Answer::Unknown(Cause::Timeout),
         };
         self.finish_cart_operation(tag, answer, ctx);
     }

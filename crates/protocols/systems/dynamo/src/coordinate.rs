@@ -177,8 +177,8 @@ impl Server {
         ctx: &mut Ctx<'_, Self>,
     ) {
         let answer = match object_request {
-            ObjectRequest::Get => Dynamo::Got(tag, None),
-            ObjectRequest::Put { .. } => Dynamo::Stored(tag, PutOutcome::Refused),
+            ObjectRequest::Get => Dynamo::GetResponse(tag, None),
+            ObjectRequest::Put { .. } => Dynamo::PutResponse(tag, PutOutcome::Refused),
         };
         self.send(node, answer, ctx);
     }
@@ -196,7 +196,7 @@ impl Server {
         let id = self.open_request(requester, key, state, ctx);
         self.effects.started_get = Some((id, key));
         for node in others {
-            self.send(node, Dynamo::Read(id, key), ctx);
+            self.send(node, Dynamo::ReadReplica(id, key), ctx);
         }
         self.set_deadline(id, ctx);
         if is_holder {
@@ -240,7 +240,7 @@ impl Server {
             }
             let is_strict = is_strict && self.store.history.is_empty();
             self.effects.answered_get = Some(AnsweredGet { id, key, versions, is_strict });
-            self.send(requester.0, Dynamo::Got(requester.1, Some(result)), ctx);
+            self.send(requester.0, Dynamo::GetResponse(requester.1, Some(result)), ctx);
         }
         if is_complete {
             self.end_get(id, ctx);
@@ -272,7 +272,7 @@ impl Server {
                 if *node != self.me {
                     ctx.note(|| cart_text("dynamo-read-repair", key).with("node", *node));
                 }
-                self.send(*node, Dynamo::Repair(key, Arc::clone(&latest)), ctx);
+                self.send(*node, Dynamo::ReadRepair(key, Arc::clone(&latest)), ctx);
             }
         }
     }
@@ -304,7 +304,7 @@ impl Server {
                 let last = entry_with(birth, counter);
                 let is_last_known = counter_of(context, last.writer) >= counter
                     || local_versions.iter().any(|it| it.knows(&last));
-                let uses_dots = self.plan.config.versioning == Versioning::Dots;
+                let uses_dots = self.plan.config.versioning == Versioning::DottedVersionVectors;
                 if uses_dots && !is_last_known {
                     entry_with(birth + 1, 1)
                 } else {
@@ -396,7 +396,7 @@ impl Server {
             let durable = is_first_round && index == 0 && self.config.storage == Storage::OneDurable;
             self.requests.0.contact((key, id), holder.node);
             let (versions, hint) = (Arc::clone(&versions), holder.home);
-            self.send(holder.node, Dynamo::Write { id, key, versions, hint, durable }, ctx);
+            self.send(holder.node, Dynamo::WriteReplica { id, key, versions, hint, durable }, ctx);
         }
     }
 
@@ -426,7 +426,7 @@ impl Server {
             self.requests.0.finish((*key, id), RequestStatus::Succeeded);
             let is_strict = acked.iter().all(|holder| holder.home.is_none()) && self.store.history.is_empty();
             self.effects.acked_put = Some(AckedPut { key: *key, version: version.clone(), is_strict });
-            self.send(requester.0, Dynamo::Stored(requester.1, PutOutcome::Done), ctx);
+            self.send(requester.0, Dynamo::PutResponse(requester.1, PutOutcome::Done), ctx);
         }
         if is_complete {
             self.close(id);
@@ -510,7 +510,7 @@ impl Server {
                 let (is_complete, answered) = (waiting.is_empty(), *answered);
                 for node in others {
                     self.requests.0.contact((key, id), node);
-                    self.send(node, Dynamo::Read(id, key), ctx);
+                    self.send(node, Dynamo::ReadReplica(id, key), ctx);
                 }
                 if !is_complete {
                     return self.set_deadline(id, ctx);
@@ -541,7 +541,7 @@ impl Server {
                 self.close(id);
                 if !answered {
                     self.requests.0.finish((key, id), RequestStatus::Failed);
-                    self.send(requester.0, Dynamo::Stored(requester.1, PutOutcome::Unsure), ctx);
+                    self.send(requester.0, Dynamo::PutResponse(requester.1, PutOutcome::Unknown), ctx);
                 }
             }
         }
@@ -567,14 +567,14 @@ impl Server {
             let Some(to) = to else { continue };
             if to == self.me.0 {
                 self.store_versions(None, key, &versions, ctx);
-                self.write(StoreWrite::Hinted(node, key, Versions::default()), ctx);
+                self.write(StoreWrite::HintedReplica(node, key, Versions::default()), ctx);
                 continue;
             }
             let message = Dynamo::Handoff(key, Arc::clone(&versions));
             self.after_sync(AfterSync::Send(NodeId(to), message), ctx);
-            if self.config.broken == PlantedBug::HintGone {
+            if self.config.broken == PlantedBug::HintDeletedBeforeAck {
                 self.effects.deleted_hints.push(DeletedHint { recipient: to, key, versions });
-                self.write(StoreWrite::Hinted(node, key, Versions::default()), ctx);
+                self.write(StoreWrite::HintedReplica(node, key, Versions::default()), ctx);
             }
         }
     }
@@ -600,7 +600,7 @@ impl Server {
             return;
         };
         self.effects.deleted_hints.push(DeletedHint { recipient: from.0, key, versions });
-        self.write(StoreWrite::Hinted(home, key, Versions::default()), ctx);
+        self.write(StoreWrite::HintedReplica(home, key, Versions::default()), ctx);
         self.after_sync(AfterSync::Nothing, ctx);
     }
 }

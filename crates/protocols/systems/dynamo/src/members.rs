@@ -58,7 +58,7 @@ impl Server {
             return;
         }
         if self.store.born.is_none() {
-            self.write(StoreWrite::Born(ctx.incarnation()), ctx);
+            self.write(StoreWrite::FirstIncarnation(ctx.incarnation()), ctx);
             // Model the operator's command that adds a new node to the ring.
             self.issue_membership_change(true, ctx);
             self.after_sync(AfterSync::Nothing, ctx);
@@ -133,7 +133,7 @@ impl Server {
     pub(super) fn compare_history(&mut self, from: NodeId, peer_digest: u64, ctx: &mut Ctx<'_, Self>) {
         if peer_digest != digest::hashed(&self.store.history) {
             let history = self.store.history.as_slice().into();
-            self.send(from, Dynamo::History(history, true), ctx);
+            self.send(from, Dynamo::MembershipHistory(history, true), ctx);
         }
     }
 
@@ -148,7 +148,7 @@ impl Server {
         self.apply_membership_changes(history, ctx);
         if wants_reply && self.store.history.len() > history.len() {
             let history = self.store.history.as_slice().into();
-            self.send(from, Dynamo::History(history, false), ctx);
+            self.send(from, Dynamo::MembershipHistory(history, false), ctx);
         }
     }
 
@@ -196,7 +196,7 @@ impl Server {
             }
             let keys: Arc<[(u64, u64)]> = keys.into();
             for node in unconfirmed.into_iter().filter(|node| self.is_healthy(*node)).collect::<Vec<_>>() {
-                self.send(NodeId(node), Dynamo::Offer(partition, Arc::clone(&keys)), ctx);
+                self.send(NodeId(node), Dynamo::OfferPartition(partition, Arc::clone(&keys)), ctx);
             }
         }
     }
@@ -223,7 +223,7 @@ impl Server {
             self.transfers.incoming.insert(partition, (from.0, now.saturating_add(TRANSFER_TIMEOUT)));
         }
         let offer_digest = digest::hashed(&keys.to_vec());
-        self.send(from, Dynamo::Confirm(partition, offer_digest, wanted.into()), ctx);
+        self.send(from, Dynamo::ConfirmTransfer(partition, offer_digest, wanted.into()), ctx);
     }
 
     /// Transfers the objects that a node requested from an offer.
@@ -259,6 +259,6 @@ impl Server {
             self.store_versions(None, *key, versions, ctx);
         }
         self.transfers.incoming.remove(&partition);
-        self.after_flush(AfterSync::Send(from, Dynamo::Received(partition, offer_digest)), ctx);
+        self.after_flush(AfterSync::Send(from, Dynamo::TransferAck(partition, offer_digest)), ctx);
     }
 }

@@ -41,7 +41,7 @@ pub enum PutOutcome {
     /// Rejected before any write, because too few nodes are available.
     Refused,
     /// Unknown, because fewer than W nodes acknowledged it.
-    Unsure,
+    Unknown,
 }
 
 /// Merkle tree nodes: partition, index within the level, and hash.
@@ -56,17 +56,17 @@ messages! {
         /// Gets an object: `(operation, key, whether the request was forwarded)`.
         Get(u64, u64, bool): Client Diamond "get",
         /// The versions and their context, or `None` if too few nodes responded.
-        Got(u64, Option<GetResult>): Client Triangle "get response",
+        GetResponse(u64, Option<GetResult>): Client Triangle "get response",
         /// Puts an object: `(operation, key, request, whether it was forwarded)`.
         Put(u64, u64, ObjectRequest, bool): Client Square "put",
         /// The outcome of a put.
-        Stored(u64, PutOutcome): Client TickSquare "put response",
+        PutResponse(u64, PutOutcome): Client TickSquare "put response",
         /// Requests a replica's versions: `(operation, key)`.
-        Read(u64, u64): VoteRequest Diamond "Read replica",
+        ReadReplica(u64, u64): VoteRequest Diamond "Read replica",
         /// A replica's versions.
-        Versions(u64, Versions): Vote Triangle "Replica's versions",
+        ReadReplicaResponse(u64, Versions): Vote Triangle "Replica's versions",
         /// Asks a replica to store versions.
-        Write {
+        WriteReplica {
             /// The operation's id.
             id: u64,
             /// The object's key.
@@ -79,13 +79,13 @@ messages! {
             durable: bool,
         }: Append Square "Write replica",
         /// Acknowledges a write.
-        Written(u64): Append TickSquare "Replica written",
+        WriteReplicaAck(u64): Append TickSquare "Replica written",
         /// A read repair for a stale replica.
-        Repair(u64, Versions): Data Square "Read repair",
+        ReadRepair(u64, Versions): Data Square "Read repair",
         /// Delivers a hinted replica to its intended node.
         Handoff(u64, Versions): Data Pill "Hinted handoff",
         /// Acknowledges a handoff, with the key and the digest of its versions.
-        Taken(u64, u64): Data HollowCircle "Handoff received",
+        HandoffAck(u64, u64): Data HollowCircle "Handoff received",
         /// Probes whether a node is reachable again.
         Retry: Gossip Circle,
         /// The response to a probe.
@@ -93,21 +93,21 @@ messages! {
         /// A digest of the sender's membership history.
         Gossip(u64): Gossip HollowSquare,
         /// The sender's membership history. The flag asks for the receiver's in return.
-        History(Arc<[MembershipChange]>, bool): Gossip TickSquare "Membership",
+        MembershipHistory(Arc<[MembershipChange]>, bool): Gossip TickSquare "Membership",
         /// Hashes from one level of the Merkle trees. Level 0 holds the roots.
-        Tree(u8, Nodes): Gossip Hexagon "Merkle tree",
+        MerkleTree(u8, Nodes): Gossip Hexagon "Merkle tree",
         /// The leaves that differ, and the keys under them with the digests of their versions.
-        Leaves(Arc<[(u32, u8)]>, Arc<[(u64, u64)]>): Gossip Diamond "Merkle leaves",
+        MerkleLeaves(Arc<[(u32, u8)]>, Arc<[(u64, u64)]>): Gossip Diamond "Merkle leaves",
         /// The sender's copies of the objects that differ, and the keys that it wants in return.
         Sync(Arc<[(u64, Versions)]>, Arc<[u64]>): Data Hexagon "Synchronize",
         /// Offers a partition that the sender no longer replicates: its keys, with the digests of their
         /// versions.
-        Offer(u32, Arc<[(u64, u64)]>): Data HollowSquare "Offer partition",
+        OfferPartition(u32, Arc<[(u64, u64)]>): Data HollowSquare "Offer partition",
         /// Requests the missing keys: `(partition, digest of the offer, keys)`.
-        Confirm(u32, u64, Arc<[u64]>): Data TickSquare "Confirm transfer",
+        ConfirmTransfer(u32, u64, Arc<[u64]>): Data TickSquare "Confirm transfer",
         /// The requested objects: `(partition, digest of the offer, keys with their versions)`.
         Transfer(u32, u64, Arc<[(u64, Versions)]>): Data Pill "Transfer partition",
         /// Acknowledges a transfer: `(partition, digest of the offer)`.
-        Received(u32, u64): Data Circle "Partition received",
+        TransferAck(u32, u64): Data Circle "Partition received",
     }
 }

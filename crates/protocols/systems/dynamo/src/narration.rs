@@ -58,8 +58,8 @@ fn add_loss_risks(
     }
     match config.versioning {
         Versioning::Timestamps => reasons.push(keep_siblings(risk("why-dynamo-last-write"))),
-        Versioning::Clocks => reasons.push(keep_siblings(risk("why-dynamo-plain-clocks"))),
-        Versioning::Dots => {}
+        Versioning::VectorClocks => reasons.push(keep_siblings(risk("why-dynamo-plain-clocks"))),
+        Versioning::DottedVersionVectors => {}
     }
 }
 

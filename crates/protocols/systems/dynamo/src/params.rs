@@ -47,10 +47,10 @@ choices! {
     /// The rule that decides whether one version supersedes another.
     pub enum Versioning {
         /// Dotted version vectors: concurrent versions stay siblings, even if one node coordinated both.
-        Dots = "dots",
+        DottedVersionVectors = "dots",
         /// Vector clocks as in the paper's example: a node's later version supersedes its earlier one with
         /// the same context.
-        Clocks = "clocks",
+        VectorClocks = "clocks",
         /// Last write wins, by the coordinator's physical clock.
         Timestamps = "last_write",
     }
@@ -93,9 +93,9 @@ choices! {
         /// No bug.
         Nothing = "none",
         /// The client picks one sibling instead of merging them.
-        OneSibling = "one_sibling",
+        DropsSiblings = "one_sibling",
         /// A hinted replica is deleted when it is sent, rather than when it is acknowledged.
-        HintGone = "hint_gone",
+        HintDeletedBeforeAck = "hint_gone",
     }
 }
 
@@ -134,14 +134,14 @@ pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
         _ => &[Condition::EnoughReachable],
     };
     let items_sentence = match config.versioning {
-        Versioning::Dots => "",
-        Versioning::Clocks => "items-clocks",
+        Versioning::DottedVersionVectors => "",
+        Versioning::VectorClocks => "items-clocks",
         Versioning::Timestamps => "items-last-write",
     };
     vec![
         Promise::not_promised("linearizable", Aspect::Consistency),
         Promise {
-            promised: config.versioning == Versioning::Dots,
+            promised: config.versioning == Versioning::DottedVersionVectors,
             sentence: items_sentence,
             ..Promise::new("items", Aspect::Consistency, durability_conditions)
         },

@@ -83,7 +83,7 @@ impl Server {
         };
         let trees = self.build_trees(&shared(*node));
         let roots = trees.iter().map(|(partition, tree)| (*partition, 0, merkle::node_hash(tree, 0, 0)));
-        self.send(NodeId(*node), Dynamo::Tree(0, roots.collect()), ctx);
+        self.send(NodeId(*node), Dynamo::MerkleTree(0, roots.collect()), ctx);
     }
 
     /// Compares a peer's tree nodes with the local ones, and answers each mismatch with the next level down.
@@ -111,10 +111,10 @@ impl Server {
                 .flat_map(|(partition, index)| [(*partition, 2 * index), (*partition, 2 * index + 1)]);
             let children = children
                 .map(|(partition, index)| (partition, index, local_hash(partition, level + 1, index)));
-            Dynamo::Tree(level + 1, children.collect())
+            Dynamo::MerkleTree(level + 1, children.collect())
         } else {
             let keys = self.keys_under(&differing);
-            Dynamo::Leaves(differing.into(), keys.into())
+            Dynamo::MerkleLeaves(differing.into(), keys.into())
         };
         self.send(from, message, ctx);
     }

@@ -231,7 +231,7 @@ impl Server {
         let new = merged(&old, versions, versioning);
         let changed = new != old;
         if changed {
-            self.write(StoreWrite::Hinted(home, key, new), ctx);
+            self.write(StoreWrite::HintedReplica(home, key, new), ctx);
         }
         changed
     }
@@ -275,11 +275,12 @@ impl Server {
         }
         let request_timeout = self.config.patience;
         let timeout = match message {
-            Dynamo::Read(..) | Dynamo::Versions(..) | Dynamo::Write { .. } | Dynamo::Written(_) => {
-                request_timeout
-            }
+            Dynamo::ReadReplica(..)
+            | Dynamo::ReadReplicaResponse(..)
+            | Dynamo::WriteReplica { .. }
+            | Dynamo::WriteReplicaAck(_) => request_timeout,
             Dynamo::Retry | Dynamo::Alive => request_timeout,
-            Dynamo::Get(..) | Dynamo::Got(..) | Dynamo::Put(..) | Dynamo::Stored(..) => {
+            Dynamo::Get(..) | Dynamo::GetResponse(..) | Dynamo::Put(..) | Dynamo::PutResponse(..) => {
                 request_timeout.saturating_mul(3)
             }
             _ => BACKGROUND_TIMEOUT.max(request_timeout),
@@ -324,23 +325,23 @@ impl Server {
             Dynamo::Put(tag, key, put, is_forwarded) => {
                 self.coordinate((from, tag), key, put, is_forwarded, ctx)
             }
-            Dynamo::Got(tag, result) => self.handle_get_response(tag, result, ctx),
-            Dynamo::Stored(tag, outcome) => self.handle_put_response(tag, outcome, ctx),
-            Dynamo::Read(id, key) => {
+            Dynamo::GetResponse(tag, result) => self.handle_get_response(tag, result, ctx),
+            Dynamo::PutResponse(tag, outcome) => self.handle_put_response(tag, outcome, ctx),
+            Dynamo::ReadReplica(id, key) => {
                 let versions = self.local_versions(key);
-                self.after_sync(AfterSync::Send(from, Dynamo::Versions(id, versions)), ctx);
+                self.after_sync(AfterSync::Send(from, Dynamo::ReadReplicaResponse(id, versions)), ctx);
             }
-            Dynamo::Versions(id, versions) => self.handle_read_response(from, id, versions, ctx),
-            Dynamo::Write { id, key, versions, hint, durable } => {
+            Dynamo::ReadReplicaResponse(id, versions) => self.handle_read_response(from, id, versions, ctx),
+            Dynamo::WriteReplica { id, key, versions, hint, durable } => {
                 self.store_versions(hint, key, &versions, ctx);
                 if let Some(home) = hint {
                     ctx.note(|| view::cart_text("dynamo-stands-in", key).with("node", NodeId(home)));
                 }
-                let ack = AfterSync::Send(from, Dynamo::Written(id));
+                let ack = AfterSync::Send(from, Dynamo::WriteReplicaAck(id));
                 if durable { self.after_flush(ack, ctx) } else { self.after_sync(ack, ctx) }
             }
-            Dynamo::Written(id) => self.handle_write_ack(from, id, ctx),
-            Dynamo::Repair(key, versions) => {
+            Dynamo::WriteReplicaAck(id) => self.handle_write_ack(from, id, ctx),
+            Dynamo::ReadRepair(key, versions) => {
                 self.store_repair((from, RepairKind::ReadRepair), key, &versions, ctx);
                 self.after_sync(AfterSync::Nothing, ctx);
             }
@@ -349,22 +350,24 @@ impl Server {
             Dynamo::Handoff(key, versions) => {
                 let digest = super::version::digest_of(&versions);
                 self.store_repair((from, RepairKind::Handoff), key, &versions, ctx);
-                self.after_flush(AfterSync::Send(from, Dynamo::Taken(key, digest)), ctx);
+                self.after_flush(AfterSync::Send(from, Dynamo::HandoffAck(key, digest)), ctx);
             }
-            Dynamo::Taken(key, digest) => self.handle_handoff_ack(from, key, digest, ctx),
+            Dynamo::HandoffAck(key, digest) => self.handle_handoff_ack(from, key, digest, ctx),
             Dynamo::Gossip(digest) => self.compare_history(from, digest, ctx),
-            Dynamo::History(history, wants_reply) => self.merge_history(from, &history, wants_reply, ctx),
-            Dynamo::Tree(level, nodes) => self.compare_tree_level(from, level, &nodes, ctx),
-            Dynamo::Leaves(leaves, keys) => self.compare_leaves(from, &leaves, &keys, ctx),
+            Dynamo::MembershipHistory(history, wants_reply) => {
+                self.merge_history(from, &history, wants_reply, ctx)
+            }
+            Dynamo::MerkleTree(level, nodes) => self.compare_tree_level(from, level, &nodes, ctx),
+            Dynamo::MerkleLeaves(leaves, keys) => self.compare_leaves(from, &leaves, &keys, ctx),
             Dynamo::Sync(objects, wanted) => self.synchronize(from, &objects, &wanted, ctx),
-            Dynamo::Offer(partition, keys) => self.handle_offer(from, partition, &keys, ctx),
-            Dynamo::Confirm(partition, offer_digest, keys) => {
+            Dynamo::OfferPartition(partition, keys) => self.handle_offer(from, partition, &keys, ctx),
+            Dynamo::ConfirmTransfer(partition, offer_digest, keys) => {
                 self.handle_transfer_request(from, partition, offer_digest, &keys, ctx)
             }
             Dynamo::Transfer(partition, offer_digest, objects) => {
                 self.handle_transfer(from, partition, offer_digest, &objects, ctx);
             }
-            Dynamo::Received(partition, offer_digest) => {
+            Dynamo::TransferAck(partition, offer_digest) => {
                 self.transfers.record_confirmed(partition, from.0, offer_digest)
             }
         }

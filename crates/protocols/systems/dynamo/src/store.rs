@@ -21,13 +21,13 @@ pub enum StoreWrite {
     /// Sets the versions of a key in the local store.
     Object(u64, Versions),
     /// Sets a hinted replica: intended node, key and versions.
-    Hinted(u32, u64, Versions),
+    HintedReplica(u32, u64, Versions),
     /// Records the last pair that this node assigned: key, birth and counter.
     LastAssigned(u64, u32, u32),
     /// Records a membership change.
     Membership(MembershipChange),
     /// Records the incarnation that started with an empty disk.
-    Born(u32),
+    FirstIncarnation(u32),
 }
 
 /// The local store, and the one for hinted replicas.
@@ -59,10 +59,10 @@ impl Storage for Store {
                 });
                 object.versions = versions;
             }
-            StoreWrite::Hinted(home, key, versions) if versions.is_empty() => {
+            StoreWrite::HintedReplica(home, key, versions) if versions.is_empty() => {
                 self.hints.remove(&(home, key));
             }
-            StoreWrite::Hinted(home, key, versions) => {
+            StoreWrite::HintedReplica(home, key, versions) => {
                 self.hints.insert((home, key), versions);
             }
             StoreWrite::LastAssigned(key, birth, counter) => {
@@ -74,7 +74,7 @@ impl Storage for Store {
                     self.history.insert(index, change);
                 }
             }
-            StoreWrite::Born(incarnation) => self.born = Some(incarnation),
+            StoreWrite::FirstIncarnation(incarnation) => self.born = Some(incarnation),
         }
     }
 }

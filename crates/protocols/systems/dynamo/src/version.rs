@@ -70,8 +70,8 @@ impl Version {
     /// Whether this version equals or supersedes `old`.
     pub fn covers(&self, old: &Self, versioning: Versioning) -> bool {
         match versioning {
-            Versioning::Dots => self.knows(&old.dot),
-            Versioning::Clocks => old.clock().all(|entry| {
+            Versioning::DottedVersionVectors => self.knows(&old.dot),
+            Versioning::VectorClocks => old.clock().all(|entry| {
                 let own_counter = if entry.writer == self.dot.writer { self.dot.counter } else { 0 };
                 own_counter.max(counter_of(&self.context, entry.writer)) >= entry.counter
             }),

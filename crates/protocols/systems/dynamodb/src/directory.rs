@@ -70,15 +70,17 @@ impl Directory {
 impl Role<Member> for Directory {
     fn receive(&mut self, from: NodeId, message: Envelope<Dynamo>, ctx: &mut Ctx<'_, Member>) {
         let rpc = match message {
-            Envelope::Server(Dynamo::Talk(rpc)) => rpc,
+            Envelope::Server(Dynamo::Rpc(rpc)) => rpc,
             Envelope::Client(ClientMessage::Request(request)) => {
                 return redirect(&request, &self.layout, ctx);
             }
             _ => return,
         };
         let reply = match rpc {
-            Rpc::Lookup(partition) => Rpc::Found(partition, self.map.get(&partition).copied()),
-            Rpc::Consumed(used, demand) => Rpc::Tokens(self.grant_tokens(from, used, demand, ctx.elapsed())),
+            Rpc::Lookup(partition) => Rpc::LookupResponse(partition, self.map.get(&partition).copied()),
+            Rpc::ConsumedCapacity(used, demand) => {
+                Rpc::Tokens(self.grant_tokens(from, used, demand, ctx.elapsed()))
+            }
             Rpc::Membership(partition, entry) => {
                 if self.map.get(&partition).is_none_or(|current| current.version < entry.version) {
                     self.map.insert(partition, entry);
@@ -87,7 +89,7 @@ impl Role<Member> for Directory {
             }
             _ => return,
         };
-        ctx.send(from, Envelope::Server(Dynamo::Talk(reply)));
+        ctx.send(from, Envelope::Server(Dynamo::Rpc(reply)));
     }
 
     fn timer(&mut self, _: Timer, _: &mut Ctx<'_, Member>) {}

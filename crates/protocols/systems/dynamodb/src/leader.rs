@@ -98,7 +98,7 @@ impl Replica {
                     .with("partition", layout.name(partition))
                     .with("time", Arg::Time(wait))
             });
-            event.ctx.set_timer(wait, Timer::Alarm(self.partition));
+            event.ctx.set_timer(wait, Timer::PreviousLeaseExpired(self.partition));
         }
         self.leader_state = Some(LeaderState {
             ballot,
@@ -185,7 +185,8 @@ impl Replica {
             return;
         }
         let serves_reads = |node: &NodeId| {
-            let stores_items = layout.zone(*node).is_some() || layout.config.broken == PlantedBug::LogReads;
+            let stores_items =
+                layout.zone(*node).is_some() || layout.config.broken == PlantedBug::LogReplicasServeReads;
             *node == self.me || stores_items && self.is_healthy(*node, layout, now)
         };
         let copies = set_of(nodes_in(self.core.members()).filter(serves_reads));
@@ -251,7 +252,7 @@ impl Replica {
         }
         let stamp = self.assign_stamp(event);
         let stamped = Operation { number: stamp, ..operation };
-        if layout.config.broken == PlantedBug::Early && operation.function != Function::Cas {
+        if layout.config.broken == PlantedBug::AckBeforeQuorum && operation.function != Function::Cas {
             event.reply(request, Answer::Ok(None));
             let slot = self.core.proposed() + 1;
             event.sent_replies.push(SentReply::Acknowledged {
@@ -305,7 +306,7 @@ impl Replica {
     /// Serves an eventual read from the local table.
     fn serve_eventual_read(&mut self, request: &Request, event: &mut EventContext<'_, '_>) {
         let layout = event.layout;
-        let serves_reads = !self.log_only || layout.config.broken == PlantedBug::LogReads;
+        let serves_reads = !self.log_only || layout.config.broken == PlantedBug::LogReplicasServeReads;
         if !serves_reads || self.status == MemberStatus::Copying {
             let leader = self.core.leader.filter(|leader| *leader != self.me);
             return event.send(request.client, Rpc::Elsewhere(request.operation.number, leader));
@@ -351,7 +352,7 @@ impl Replica {
                 let last = leader_state.proposed_positions.get(&source).filter(|(last, _)| *last == position);
                 if let Some((_, from)) = last {
                     let global_partition = event.layout.global(self.region, partition);
-                    event.send(*from, Rpc::Got(global_partition, source, position, false));
+                    event.send(*from, Rpc::ChangesAck(global_partition, source, position, false));
                 }
             }
         }

@@ -39,34 +39,34 @@ messages! {
     /// All messages except those of Paxos. The first `u32` is a partition number.
     pub enum Rpc {
         /// Router to storage node: `(request, partition, whether only the leader may serve it)`.
-        Routed(Request, u32, bool): Client Square "Routed request",
+        RoutedRequest(Request, u32, bool): Client Square "Routed request",
         /// To a router: this node cannot serve the request with this number. Names the leader, if known.
         Elsewhere(u64, Option<NodeId>): Client HollowTriangle,
         /// Router to MemDS: look up a partition.
         Lookup(u32): Gossip Hexagon,
         /// The reply to `Lookup`.
-        Found(u32, Option<Entry>): Gossip HollowCircle "Map entry",
+        LookupResponse(u32, Option<Entry>): Gossip HollowCircle "Map entry",
         /// Leader to MemDS: the partition's current leader and replicas.
         Membership(u32, Entry): Gossip Square,
         /// Router to admission control: usage and demand since the last report, each as [read, write].
-        Consumed([u64; 2], [u64; 2]): Gossip HollowSquare "Consumed units",
-        /// The reply to `Consumed`: tokens for the next period.
+        ConsumedCapacity([u64; 2], [u64; 2]): Gossip HollowSquare "Consumed units",
+        /// The reply to `ConsumedCapacity`: tokens for the next period.
         Tokens([u64; 2]): Gossip TickSquare,
         /// To the leader: its lease is renewed.
-        Held(u32, LeaseGrant): Append TickSquare "Lease extended",
+        LeaseRenewed(u32, LeaseGrant): Append TickSquare "Lease extended",
         /// A follower asks the other replicas whether they hear the leader.
-        Doubt(u32): VoteRequest Hexagon "Do you hear the leader",
-        /// The reply to `Doubt`: `(partition, whether the sender hears from the leader)`.
-        Hears(u32, bool): Vote Hexagon "Leader heard or not",
+        LeaderCheck(u32): VoteRequest Hexagon "Do you hear the leader",
+        /// The reply to `LeaderCheck`: `(partition, whether the sender hears from the leader)`.
+        LeaderCheckResponse(u32, bool): Vote Hexagon "Leader heard or not",
         /// Leader to a new member: `(partition, the first slot in which its votes count)`.
         Welcome(u32, u64): Data TickSquare,
         /// To another partition's leader: (destination, source, preceding position, changes with their
         /// positions). An empty list asks for the receiver's position.
         Changes(u32, u32, u64, Arc<[(u64, Change)]>): Data Pill,
         /// The reply to `Changes`: `(destination, source, the receiver's position, whether to resume from there)`.
-        Got(u32, u32, u64, bool): Data TickSquare "Changes taken",
+        ChangesAck(u32, u32, u64, bool): Data TickSquare "Changes taken",
         /// The reply to `Changes` from a node that does not lead the partition: `(destination, source, leader)`.
-        Astray(u32, u32, Option<NodeId>): Data HollowTriangle "Not the leader",
+        NotLeader(u32, u32, Option<NodeId>): Data HollowTriangle "Not the leader",
     }
 }
 
@@ -74,7 +74,7 @@ messages! {
     /// All messages.
     pub enum Dynamo {
         /// A message of the service itself.
-        Talk(Rpc): [Rpc],
+        Rpc(Rpc): [Rpc],
         /// A Paxos message for a partition's log. The time is the leader's clock in a heartbeat, and the
         /// remaining time of the old lease in a promise (ns).
         Paxos(u32, Nanos, Paxos): [Paxos],
@@ -87,7 +87,7 @@ impl Message for Dynamo {
     }
     fn digest(&self) -> u64 {
         match self {
-            Self::Talk(rpc) => rpc.digest(),
+            Self::Rpc(rpc) => rpc.digest(),
             Self::Paxos(partition, time, message) => {
                 digest::of(&[u64::from(*partition), *time, message.digest()])
             }
@@ -95,8 +95,8 @@ impl Message for Dynamo {
     }
     fn bytes(&self) -> u32 {
         match self {
-            Self::Talk(Rpc::Changes(.., changes)) => 64 + 64 * changes.len() as u32,
-            Self::Talk(_) => 64,
+            Self::Rpc(Rpc::Changes(.., changes)) => 64 + 64 * changes.len() as u32,
+            Self::Rpc(_) => 64,
             Self::Paxos(_, _, message) => message.bytes(),
         }
     }

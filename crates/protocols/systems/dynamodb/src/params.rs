@@ -62,9 +62,9 @@ choices! {
         /// An elected leader serves strong reads without checking its lease.
         NoLease = "no_lease",
         /// Log replicas serve reads too.
-        LogReads = "log_reads",
+        LogReplicasServeReads = "log_reads",
         /// A write is acknowledged before a quorum has it.
-        Early = "early",
+        AckBeforeQuorum = "early",
     }
 }
 

@@ -257,7 +257,7 @@ impl Replica {
             None => Text::new("dynamodb-doubts-all").with("partition", layout.name(partition)),
         });
         for peer in others {
-            event.send(peer, Rpc::Doubt(self.partition));
+            event.send(peer, Rpc::LeaderCheck(self.partition));
         }
         self.start_election_if_supported(event);
     }
@@ -270,7 +270,7 @@ impl Replica {
         let hears_leader = holds_lease
             || follows_other
                 && event.now < self.last_leader_contact + (config.silence / 2).max(2 * config.heartbeat);
-        event.send(from, Rpc::Hears(self.partition, hears_leader));
+        event.send(from, Rpc::LeaderCheckResponse(self.partition, hears_leader));
     }
 
     /// Counts a reply to the pre-vote. A single replica that still hears the leader cancels it.
@@ -345,7 +345,7 @@ impl Replica {
             let (decided, incarnation) = (self.core.decided(), event.ctx.incarnation());
             let grant =
                 LeaseGrant { ballot, heartbeat_sent_at: time, decided, incarnation, status: self.status };
-            event.send(from, Rpc::Held(self.partition, grant));
+            event.send(from, Rpc::LeaseRenewed(self.partition, grant));
         }
     }
 

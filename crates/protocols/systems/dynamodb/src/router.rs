@@ -92,7 +92,7 @@ impl Router {
     }
 
     fn send_to_directory(&self, rpc: Rpc, ctx: &mut Ctx<'_, Member>) {
-        ctx.send(self.layout.regions[self.region].directory, Envelope::Server(Dynamo::Talk(rpc)));
+        ctx.send(self.layout.regions[self.region].directory, Envelope::Server(Dynamo::Rpc(rpc)));
     }
 
     /// Reports its usage and requests tokens for the next period.
@@ -102,7 +102,7 @@ impl Router {
         for (used, refunded) in used.iter_mut().zip(&mut self.refunded) {
             (*used, *refunded) = (used.saturating_sub(*refunded), refunded.saturating_sub(*used));
         }
-        self.send_to_directory(Rpc::Consumed(used, demand), ctx);
+        self.send_to_directory(Rpc::ConsumedCapacity(used, demand), ctx);
     }
 
     fn handle_request(&mut self, request: Request, ctx: &mut Ctx<'_, Member>) {
@@ -171,11 +171,11 @@ impl Router {
         (pending.sent_to, pending.tries) = (Some(to), pending.tries + 1);
         let mut request = Request { client: ctx.me(), attempt: 0, session: 0, ..pending.request };
         request.operation.number = number;
-        let routed = Rpc::Routed(request, pending.partition, !pending.is_eventual_read);
+        let routed = Rpc::RoutedRequest(request, pending.partition, !pending.is_eventual_read);
         if !request.operation.function.may_write() {
             ctx.set_timer(RETRY_DELAY, Timer::Retry(number, pending.tries));
         }
-        ctx.send(to, Envelope::Server(Dynamo::Talk(routed)));
+        ctx.send(to, Envelope::Server(Dynamo::Rpc(routed)));
     }
 
     fn reply(&mut self, number: u64, response: Answer, ctx: &mut Ctx<'_, Member>) {
@@ -253,13 +253,13 @@ impl Role<Member> for Router {
         match message {
             Envelope::Client(ClientMessage::Request(request)) => self.handle_request(request, ctx),
             Envelope::Client(ClientMessage::Reply(reply)) => self.reply(reply.number, reply.answer, ctx),
-            Envelope::Server(Dynamo::Talk(Rpc::Elsewhere(number, hint))) => {
+            Envelope::Server(Dynamo::Rpc(Rpc::Elsewhere(number, hint))) => {
                 self.handle_redirect(from, number, hint, ctx);
             }
-            Envelope::Server(Dynamo::Talk(Rpc::Found(partition, entry))) => {
+            Envelope::Server(Dynamo::Rpc(Rpc::LookupResponse(partition, entry))) => {
                 self.handle_map_entry(partition, entry, ctx)
             }
-            Envelope::Server(Dynamo::Talk(Rpc::Tokens(tokens))) => {
+            Envelope::Server(Dynamo::Rpc(Rpc::Tokens(tokens))) => {
                 (self.tokens, self.last_grant) = (tokens, tokens);
             }
             _ => {}
@@ -286,7 +286,7 @@ impl Role<Member> for Router {
                 self.send_to_directory(Rpc::Lookup(pending.partition), ctx);
                 self.route(number, None, ctx);
             }
-            Timer::Paxos(..) | Timer::Alarm(_) => {}
+            Timer::Paxos(..) | Timer::PreviousLeaseExpired(_) => {}
         }
     }
 

@@ -44,7 +44,7 @@ pub enum Timer {
     Paxos(u32, paxos::Timer),
     Tick,
     /// The previous leader's lease on this partition has expired.
-    Alarm(u32),
+    PreviousLeaseExpired(u32),
     /// Router: the retry timeout of (request number, attempt).
     Retry(u64, u32),
 }
@@ -114,7 +114,7 @@ pub(crate) struct EventContext<'a, 'b> {
 
 impl EventContext<'_, '_> {
     pub(crate) fn send(&mut self, to: NodeId, rpc: Rpc) {
-        self.ctx.send(to, Envelope::Server(Dynamo::Talk(rpc)));
+        self.ctx.send(to, Envelope::Server(Dynamo::Rpc(rpc)));
     }
 }
 
@@ -178,18 +178,18 @@ impl Server {
     fn handle_rpc(&mut self, from: NodeId, rpc: Rpc, ctx: &mut Ctx<'_, Member>) {
         let partition = rpc.partition(&self.layout);
         self.with_replicas(partition, ctx, |replica, event| match &rpc {
-            Rpc::Routed(request, _, strong) => replica.handle_request(request, *strong, event),
-            Rpc::Held(_, grant) => replica.handle_lease_grant(from, *grant, event),
-            Rpc::Doubt(_) => replica.handle_pre_vote_request(from, event),
-            Rpc::Hears(_, hears_leader) => replica.handle_pre_vote(from, *hears_leader, event),
+            Rpc::RoutedRequest(request, _, strong) => replica.handle_request(request, *strong, event),
+            Rpc::LeaseRenewed(_, grant) => replica.handle_lease_grant(from, *grant, event),
+            Rpc::LeaderCheck(_) => replica.handle_pre_vote_request(from, event),
+            Rpc::LeaderCheckResponse(_, hears_leader) => replica.handle_pre_vote(from, *hears_leader, event),
             Rpc::Welcome(_, slot) => replica.handle_welcome(*slot, event),
             Rpc::Changes(_, source, after, changes) => {
                 replica.handle_changes(from, *source, *after, changes, event)
             }
-            Rpc::Got(to, _, position, should_resume) => {
+            Rpc::ChangesAck(to, _, position, should_resume) => {
                 replica.handle_stream_ack(*to, *position, *should_resume, event)
             }
-            Rpc::Astray(to, _, leader) => replica.handle_stream_redirect(*to, *leader, event),
+            Rpc::NotLeader(to, _, leader) => replica.handle_stream_redirect(*to, *leader, event),
             _ => {}
         });
     }
@@ -218,7 +218,7 @@ impl Role<Member> for Server {
         match message {
             Envelope::Client(ClientMessage::Request(request)) => redirect(&request, &self.layout, ctx),
             Envelope::Client(_) => {}
-            Envelope::Server(Dynamo::Talk(rpc)) => self.handle_rpc(from, rpc, ctx),
+            Envelope::Server(Dynamo::Rpc(rpc)) => self.handle_rpc(from, rpc, ctx),
             Envelope::Server(Dynamo::Paxos(partition, time, message)) => {
                 let mut message = Some(message);
                 self.with_replicas(Some(partition), ctx, |replica, event| {
@@ -246,7 +246,7 @@ impl Role<Member> for Server {
                 });
                 ctx.set_timer(TICK, Timer::Tick);
             }
-            Timer::Alarm(partition) => self.with_replicas(Some(partition), ctx, |_, _| {}),
+            Timer::PreviousLeaseExpired(partition) => self.with_replicas(Some(partition), ctx, |_, _| {}),
             Timer::Retry(..) => {}
         }
     }
@@ -265,7 +265,8 @@ impl Role<Member> for Server {
     }
 
     fn query_time(&self, message: &Envelope<Dynamo>) -> Option<Nanos> {
-        let Envelope::Server(Dynamo::Talk(Rpc::Routed(request, partition, needs_leader))) = message else {
+        let Envelope::Server(Dynamo::Rpc(Rpc::RoutedRequest(request, partition, needs_leader))) = message
+        else {
             return None;
         };
         let replica = self.replicas.iter().find(|replica| replica.partition == *partition)?;
@@ -294,13 +295,13 @@ impl Rpc {
     /// The destination partition, numbered within the receiver's region.
     fn partition(&self, layout: &Layout) -> Option<u32> {
         match self {
-            Self::Routed(_, partition, _)
-            | Self::Held(partition, _)
-            | Self::Doubt(partition)
-            | Self::Hears(partition, _)
+            Self::RoutedRequest(_, partition, _)
+            | Self::LeaseRenewed(partition, _)
+            | Self::LeaderCheck(partition)
+            | Self::LeaderCheckResponse(partition, _)
             | Self::Welcome(partition, _) => Some(*partition),
             Self::Changes(to, ..) => Some(layout.local(*to).1),
-            Self::Got(_, source, ..) | Self::Astray(_, source, _) => Some(layout.local(*source).1),
+            Self::ChangesAck(_, source, ..) | Self::NotLeader(_, source, _) => Some(layout.local(*source).1),
             // Other messages are not for replicas. `None` would select all of them, so name a partition that none has.
             _ => Some(u32::MAX),
         }

@@ -124,7 +124,7 @@ impl Replica {
         let global_partition = event.layout.global(self.region, self.partition);
         if !self.leads(event.layout, event.now) {
             let leader = self.core.leader.filter(|leader| *leader != self.me);
-            return event.send(from, Rpc::Astray(global_partition, source, leader));
+            return event.send(from, Rpc::NotLeader(global_partition, source, leader));
         }
         let applied_position = self.table.stream_positions.get(&source).copied().unwrap_or(0);
         let Some(leader_state) = &mut self.leader_state else { return };
@@ -134,13 +134,15 @@ impl Replica {
             .map_or(applied_position, |(proposed, _)| applied_position.max(*proposed));
         if changes.is_empty() || after > accepted_position {
             // Report the applied position, because proposals in flight may still be lost.
-            return event.send(from, Rpc::Got(global_partition, source, applied_position, true));
+            return event.send(from, Rpc::ChangesAck(global_partition, source, applied_position, true));
         }
         let new_changes: Vec<(u64, Change)> =
             changes.iter().copied().filter(|(position, _)| *position > accepted_position).collect();
         match new_changes.last() {
             Some((last, _)) => drop(leader_state.proposed_positions.insert(source, (*last, from))),
-            None => return event.send(from, Rpc::Got(global_partition, source, applied_position, false)),
+            None => {
+                return event.send(from, Rpc::ChangesAck(global_partition, source, applied_position, false));
+            }
         }
         for (position, change) in new_changes {
             let command = Record::Copied { source, position, change }.command();

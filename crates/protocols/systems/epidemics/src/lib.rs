@@ -172,7 +172,7 @@ choices! {
     pub enum PlantedBug {
         Nothing = "none",
         /// A dormant death certificate is not reactivated when the deleted item reappears.
-        SleepsOn = "sleeps_on",
+        CertificateStaysDormant = "sleeps_on",
     }
 }
 

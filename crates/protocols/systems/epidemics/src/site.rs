@@ -190,7 +190,7 @@ impl Site {
             return;
         }
         self.stale_keys.push(key);
-        if self.config.broken != PlantedBug::SleepsOn {
+        if self.config.broken != PlantedBug::CertificateStaysDormant {
             let activated_at = ctx.clock().max(local_copy.activated_at + 1);
             self.store_if_newer(key, VersionedValue { activated_at, ..local_copy }, ctx);
             ctx.notable(|| Text::new("epidemics-awakens").with("key", names::format_key(key)));

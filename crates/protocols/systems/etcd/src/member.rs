@@ -83,7 +83,7 @@ impl Role<Member> for Session {
     }
 
     fn receive(&mut self, from: NodeId, message: Envelope<Etcd>, ctx: &mut EtcdCtx<'_>) {
-        if let Envelope::Server(Etcd::Talk(message)) = message {
+        if let Envelope::Server(Etcd::Session(message)) = message {
             self.receive(from, message, ctx);
             self.record_lock_state(ctx);
         }

@@ -24,7 +24,8 @@ use netsplit_sim::view::Text;
 
 use netsplit_parts::client::lock::{Lock, LockState};
 use netsplit_parts::etcd::{
-    CommandResult, Etcd, EtcdCtx, Event, Kind, LOCK, SessionTimer as Timer, Talk, Timer as NodeTimer, say,
+    CommandResult, Etcd, EtcdCtx, Event, Kind, LOCK, SessionMessage, SessionTimer as Timer,
+    Timer as NodeTimer, say,
 };
 
 /// The interval between progress requests.
@@ -63,7 +64,7 @@ pub enum Step {
     /// Deleting its key.
     Releasing,
     /// Pausing before it contends again.
-    Resting,
+    Pausing,
 }
 
 /// The last batch of events that a watch received, recorded for the invariant checker.
@@ -189,7 +190,7 @@ impl Session {
     /// Records the current lock state in the operation history. Called after every event.
     pub(super) fn record_lock_state(&mut self, ctx: &mut EtcdCtx<'_>) {
         let state = match self.step {
-            Step::Watching | Step::Resting => LockState::Free,
+            Step::Watching | Step::Pausing => LockState::Free,
             Step::Granting | Step::Acquiring | Step::Waiting => LockState::Acquiring,
             Step::Holding => LockState::Held,
             Step::Releasing => LockState::Releasing,
@@ -202,8 +203,8 @@ impl Session {
         }
     }
 
-    fn send(&self, message: Talk, ctx: &mut EtcdCtx<'_>) {
-        say(self.server(), Etcd::Talk(message), ctx);
+    fn send(&self, message: SessionMessage, ctx: &mut EtcdCtx<'_>) {
+        say(self.server(), Etcd::Session(message), ctx);
     }
 
     pub(super) fn start(&mut self, ctx: &mut EtcdCtx<'_>) {
@@ -220,12 +221,12 @@ impl Session {
         self.watch_id += 1;
         self.last_heard = ctx.elapsed();
         let from = if self.is_new_watch && self.revision == 0 { 0 } else { self.revision + 1 };
-        self.send(Talk::Watch(self.watch_id, self.key, from), ctx);
+        self.send(SessionMessage::Watch(self.watch_id, self.key, from), ctx);
         match self.step {
             Step::Granting => self.send_request(Kind::Grant, ctx),
             Step::Acquiring => self.send_request(Kind::Acquire, ctx),
             Step::Releasing => self.send_request(Kind::Release, ctx),
-            Step::Watching | Step::Waiting | Step::Holding | Step::Resting => {}
+            Step::Watching | Step::Waiting | Step::Holding | Step::Pausing => {}
         }
         self.keep_alive(ctx);
     }
@@ -234,7 +235,7 @@ impl Session {
     fn watch_from(&mut self, key: Option<u64>, revision: u64, ctx: &mut EtcdCtx<'_>) {
         (self.key, self.revision, self.is_new_watch) = (key, revision, true);
         self.watch_id += 1;
-        self.send(Talk::Watch(self.watch_id, key, revision + 1), ctx);
+        self.send(SessionMessage::Watch(self.watch_id, key, revision + 1), ctx);
     }
 
     fn switch_server(&mut self, ctx: &mut EtcdCtx<'_>) {
@@ -250,7 +251,7 @@ impl Session {
         self.pending_request =
             Some(PendingRequest { number: self.last_request_number, kind, sent_at: ctx.elapsed() });
         let argument = if kind == Kind::Grant { self.config.ttl } else { self.lease };
-        self.send(Talk::Ask(self.last_request_number, kind, argument), ctx);
+        self.send(SessionMessage::Request(self.last_request_number, kind, argument), ctx);
     }
 
     fn acquire(&mut self, ctx: &mut EtcdCtx<'_>) {
@@ -277,7 +278,7 @@ impl Session {
     /// Sends a keep-alive if one is due.
     fn keep_alive(&self, ctx: &mut EtcdCtx<'_>) {
         if self.lease > 0 && ctx.elapsed() >= self.next_keep_alive {
-            self.send(Talk::KeepAlive(self.lease), ctx);
+            self.send(SessionMessage::KeepAlive(self.lease), ctx);
         }
     }
 
@@ -304,7 +305,7 @@ impl Session {
                 if unanswered || self.config.max_silence.is_some_and(|limit| silence >= limit) {
                     self.switch_server(ctx);
                 } else {
-                    self.send(Talk::Progress(self.watch_id), ctx);
+                    self.send(SessionMessage::WatchProgressRequest(self.watch_id), ctx);
                 }
                 ctx.set_timer(PROGRESS_INTERVAL, NodeTimer::Session(Timer::Ping));
             }
@@ -320,20 +321,20 @@ impl Session {
                     self.holds = false;
                     self.send_request(Kind::Release, ctx);
                 }
-                Step::Resting => self.acquire(ctx),
+                Step::Pausing => self.acquire(ctx),
                 _ => {}
             },
             _ => {}
         }
     }
 
-    pub(super) fn receive(&mut self, from: NodeId, message: Talk, ctx: &mut EtcdCtx<'_>) {
+    pub(super) fn receive(&mut self, from: NodeId, message: SessionMessage, ctx: &mut EtcdCtx<'_>) {
         self.latest_batch = None;
         if from != self.server() {
             return;
         }
         match message {
-            Talk::Answer(number, result, revision) => {
+            SessionMessage::Response(number, result, revision) => {
                 if let Some(PendingRequest { kind, .. }) =
                     self.pending_request.filter(|request| request.number == number)
                 {
@@ -341,20 +342,20 @@ impl Session {
                     self.handle_response(kind, result, revision, ctx);
                 }
             }
-            Talk::Alive(lease, ttl) if lease == self.lease && lease > 0 => {
+            SessionMessage::KeepAliveResponse(lease, ttl) if lease == self.lease && lease > 0 => {
                 if ttl > 0 {
                     self.renew_lease(ttl, ctx);
                 } else {
                     self.give_up_lease(ctx);
                 }
             }
-            Talk::Events(watch_id, after, until, events) if watch_id == self.watch_id => {
+            SessionMessage::WatchEvents(watch_id, after, until, events) if watch_id == self.watch_id => {
                 self.last_heard = ctx.elapsed();
                 self.handle_events(after, until, events, ctx);
             }
             // The member has canceled the watch because it cannot serve it.
-            Talk::Compacted(watch_id, 0) if watch_id == self.watch_id => self.switch_server(ctx),
-            Talk::Compacted(watch_id, revision) if watch_id == self.watch_id => {
+            SessionMessage::Compacted(watch_id, 0) if watch_id == self.watch_id => self.switch_server(ctx),
+            SessionMessage::Compacted(watch_id, revision) if watch_id == self.watch_id => {
                 self.last_heard = ctx.elapsed();
                 self.compacted += 1;
                 let seen = self.revision;
@@ -415,7 +416,7 @@ impl Session {
                 self.step = Step::Waiting;
                 self.watch_from(result.found, revision, ctx);
             }
-            (Kind::Release, Step::Releasing) => self.start_period(Step::Resting, ctx),
+            (Kind::Release, Step::Releasing) => self.start_period(Step::Pausing, ctx),
             _ => {}
         }
     }

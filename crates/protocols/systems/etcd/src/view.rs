@@ -141,7 +141,7 @@ pub(super) fn session(session: &Session, status: &NodeStatus, detail: Detail) ->
     let role = match session.step {
         Step::Watching => "role-watcher",
         _ if session.holds => "role-lock-holder",
-        Step::Resting | Step::Releasing => "role-resting",
+        Step::Pausing | Step::Releasing => "role-resting",
         _ => "role-waiting",
     };
     let mut view = NodeView::new(Body::Client, role);

@@ -156,7 +156,7 @@ impl NameNode {
             true => Vec::new(),
         };
         let epoch = if active { self.epoch } else { 0 };
-        ctx.send(from, Envelope::Server(Hdfs::Orders(epoch, commands)));
+        ctx.send(from, Envelope::Server(Hdfs::HeartbeatResponse(epoch, commands)));
     }
 
     /// Marks DataNodes without recent heartbeats as dead, except in safe mode. Detection takes the timeout
@@ -175,7 +175,7 @@ impl NameNode {
             self.nodes.insert(node, DatanodeDescriptor::default());
             self.remove_replicas_of(node);
         }
-        ctx.set_timer(self.plan.config.recheck_interval(), Timer::Recheck);
+        ctx.set_timer(self.plan.config.recheck_interval(), Timer::HeartbeatRecheck);
     }
 
     /// The number of blocks that must have a replica before safe mode ends (`dfs.namenode.safemode.threshold-pct`, 0.999).
@@ -220,7 +220,7 @@ impl NameNode {
                 behind.into_iter().for_each(|journal| self.resend_log(journal, ctx));
             }
         }
-        ctx.set_timer(self.plan.config.redundancy_interval(), Timer::Monitor);
+        ctx.set_timer(self.plan.config.redundancy_interval(), Timer::RedundancyMonitor);
     }
 
     /// Returns `None` if a block needs no repair, or has no replica to copy.
@@ -271,7 +271,7 @@ impl NameNode {
         self.holders.retain(|_, holders| !holders.is_empty());
         obsolete
             .into_iter()
-            .for_each(|(node, block)| self.queue_command(node, DatanodeCommand::Delete(block)));
+            .for_each(|(node, block)| self.queue_command(node, DatanodeCommand::Invalidate(block)));
     }
 
     /// Re-replicates under-replicated blocks and deletes excess replicas.
@@ -285,7 +285,7 @@ impl NameNode {
             while existing.len() > self.replication_factor() {
                 // Delete from the rack with the most replicas. In a tie, any of those racks will do.
                 let Some(excess) = self.in_fullest_rack(&existing).pop() else { break };
-                self.queue_command(excess, DatanodeCommand::Delete(block));
+                self.queue_command(excess, DatanodeCommand::Invalidate(block));
                 self.holders.get_or_insert_with(block.id, Vec::new).retain(|(node, _)| *node != excess);
                 existing.retain(|node| *node != excess);
             }
@@ -320,7 +320,7 @@ impl NameNode {
             let copy =
                 PendingReconstruction { source, targets: to.clone(), deadline, sender: DisplayOnly(source) };
             self.reconstructions.insert(block.id, copy);
-            self.queue_command(source, DatanodeCommand::Copy(block, to));
+            self.queue_command(source, DatanodeCommand::Transfer(block, to));
         }
     }
 

@@ -83,7 +83,7 @@ impl Writer {
     fn start_operation(&mut self, request: Request, ctx: &mut Ctx<'_, Member>) {
         let operation = request.operation;
         let call = match operation.function {
-            Function::Read => Call::Locate(operation.key),
+            Function::Read => Call::GetBlockLocations(operation.key),
             Function::Write => Call::Create(operation.key),
             _ => return request.reply(Answer::Refused(Cause::Error), ctx),
         };
@@ -173,44 +173,44 @@ impl Writer {
                 }
                 ctx.set_timer(RETRY_DELAY, Timer::RetryCall(number));
             }
-            (_, Return::NotYet | Return::SafeMode) => {
+            (_, Return::NotReplicatedYet | Return::SafeMode) => {
                 // Exponential backoff, starting at
                 // dfs.client.block.write.locateFollowingBlock.initial.delay.ms.
                 ctx.set_timer(RETRY_DELAY << op.deferrals.min(7), Timer::RetryCall(number));
                 op.deferrals += 1;
             }
             (Call::Create(_), _) => self.call(id, Call::AddBlock(Vec::new()), ctx),
-            (Call::AddBlock(_), Return::Located(_, nodes)) if nodes.is_empty() => {
+            (Call::AddBlock(_), Return::LocatedBlock(_, nodes)) if nodes.is_empty() => {
                 ctx.note(|| Text::new("hdfs-no-datanode"));
                 self.finish(id, Answer::Refused(Cause::Unavailable), ctx);
             }
-            (Call::AddBlock(_), Return::Located(block, nodes)) => {
+            (Call::AddBlock(_), Return::LocatedBlock(block, nodes)) => {
                 (op.block, op.nodes, op.acked) = (block, nodes, 0);
                 self.set_up_pipeline(id, Stage::Opening, ctx);
             }
-            (Call::Another(..), Return::Located(_, nodes)) => match nodes.first() {
+            (Call::GetAdditionalDatanode(..), Return::LocatedBlock(_, nodes)) => match nodes.first() {
                 Some(node) => self.transfer(id, *node, ctx),
                 None => self.give_up(id, ctx),
             },
-            (Call::NewStamp(_), Return::Located(block, _)) => {
+            (Call::UpdateBlockForPipeline(_), Return::LocatedBlock(block, _)) => {
                 op.block = block;
                 self.set_up_pipeline(id, Stage::Reopening, ctx);
             }
-            (Call::Update(block), _) if op.closing => {
+            (Call::UpdatePipeline(block), _) if op.closing => {
                 let call = Call::Complete(*block);
                 self.call(id, call, ctx);
             }
-            (Call::Update(_), _) => self.send_packets(id, ctx),
+            (Call::UpdatePipeline(_), _) => self.send_packets(id, ctx),
             (Call::Complete(block), _) => {
                 let call = Call::Rename(*block, key, value);
                 self.call(id, call, ctx);
             }
             (Call::Rename(..), _) => self.finish(id, Answer::Ok(None), ctx),
-            (Call::Locate(_), Return::Located(block, nodes)) => {
+            (Call::GetBlockLocations(_), Return::LocatedBlock(block, nodes)) => {
                 (op.block, op.nodes) = (block, nodes);
                 self.read_block(id, ctx);
             }
-            (Call::Locate(_), _) => self.finish(id, Answer::Ok(None), ctx),
+            (Call::GetBlockLocations(_), _) => self.finish(id, Answer::Ok(None), ctx),
             _ => {}
         }
     }
@@ -230,7 +230,7 @@ impl Writer {
         };
         let block = op.block;
         self.arm_datanode_timeout(id, ctx);
-        ctx.send(node, Envelope::Server(Hdfs::Read(self.last_number, block)));
+        ctx.send(node, Envelope::Server(Hdfs::ReadBlock(self.last_number, block)));
     }
 
     /// Tries the next replica, because the current DataNode lacks the block or does not respond.
@@ -252,29 +252,29 @@ impl Role<Member> for Writer {
         self.acked_block = None;
         match message {
             Envelope::Client(ClientMessage::Request(request)) => self.start_operation(request, ctx),
-            Envelope::Server(Hdfs::Return(number, response)) => {
+            Envelope::Server(Hdfs::NameNodeReply(number, response)) => {
                 self.handle_namenode_reply(from, number, response, ctx)
             }
-            Envelope::Server(Hdfs::Stands(block)) => {
+            Envelope::Server(Hdfs::PipelineReady(block)) => {
                 let Some(id) = self.find_writer(block) else { return };
                 match self.pending.get(&id).map(|op| op.stage) {
                     Some(Stage::Reopening) => {
                         self.acked_block =
                             self.pending.get(&id).filter(|op| op.closing).map(|op| (block, op.nodes.clone()));
-                        self.call(id, Call::Update(block), ctx);
+                        self.call(id, Call::UpdatePipeline(block), ctx);
                     }
                     Some(Stage::Opening) => self.send_packets(id, ctx),
                     _ => {}
                 }
             }
             Envelope::Server(Hdfs::Ack(block, number)) => self.handle_ack(block, number, ctx),
-            Envelope::Server(Hdfs::Copied(block)) => self.on_transfer_done(block, ctx),
-            Envelope::Server(Hdfs::Broken(block, failed_node)) => {
+            Envelope::Server(Hdfs::TransferAck(block)) => self.on_transfer_done(block, ctx),
+            Envelope::Server(Hdfs::ErrorAck(block, failed_node)) => {
                 if let Some(id) = self.find_writer(block) {
                     self.handle_datanode_failure(id, failed_node, ctx);
                 }
             }
-            Envelope::Server(Hdfs::Content(number, value)) => {
+            Envelope::Server(Hdfs::BlockData(number, value)) => {
                 match (self.find_waiting(number, Stage::Reading), value) {
                     (Some(id), Some(value)) => self.finish(id, Answer::Ok(Some(value)), ctx),
                     (Some(id), None) => self.try_next_replica(id, ctx),

@@ -111,7 +111,7 @@ impl DataNode {
 
     fn block_report(&self) -> Hdfs {
         let finalized = self.storage.replicas.iter().filter(|(_, replica)| replica.is_finalized);
-        Hdfs::Report(finalized.map(|(id, replica)| Block { id: *id, stamp: replica.stamp }).collect())
+        Hdfs::BlockReport(finalized.map(|(id, replica)| Block { id: *id, stamp: replica.stamp }).collect())
     }
 
     /// Joins a write pipeline at this position.
@@ -126,13 +126,13 @@ impl DataNode {
         let stored_packets = self.storage.replicas.get(&block.id).map_or(0, |replica| replica.packets);
         if stored_packets < from || ctx.disk_is_full() {
             // A power failure took the packets that it had, or it cannot create the replica.
-            return Self::send(upstream, Hdfs::Broken(block, ctx.me()), ctx);
+            return Self::send(upstream, Hdfs::ErrorAck(block, ctx.me()), ctx);
         }
         let replica = Replica { stamp: block.stamp, packets: from, is_finalized: false, value };
         self.write(Write::Replica(block.id, replica), ctx);
         let downstream_count = pipeline.nodes.len() - 1 - position as usize;
         let next = pipeline.nodes.get(position as usize + 1).map(|next| (*next, downstream_count - 1));
-        let acks_early = self.plan.config.broken == PlantedBug::Early;
+        let acks_early = self.plan.config.broken == PlantedBug::AckBeforeDownstream;
         // A DataNode that waits for no other treats every packet as acknowledged from downstream.
         let acked_by_downstream = if next.is_none() || acks_early { u32::MAX } else { from };
         let only_finalizes = pipeline.close;
@@ -152,7 +152,7 @@ impl DataNode {
             },
         );
         if let Some((next, _)) = next {
-            Self::send(next, Hdfs::Write(Arc::clone(pipeline), position + 1), ctx);
+            Self::send(next, Hdfs::WriteBlock(Arc::clone(pipeline), position + 1), ctx);
             ctx.set_timer(
                 self.plan.config.socket_timeout(downstream_count),
                 Timer::CheckDownstream(block, from),
@@ -161,7 +161,7 @@ impl DataNode {
         if only_finalizes {
             self.mark_stored(block, self.last_packet(), ctx);
         } else if next.is_none() {
-            Self::send(upstream, Hdfs::Stands(block), ctx);
+            Self::send(upstream, Hdfs::PipelineReady(block), ctx);
         }
     }
 
@@ -240,15 +240,19 @@ impl DataNode {
             return;
         };
         self.receivers.remove(&block.id);
-        self.send_to_namenodes(&Hdfs::Received(block), ctx);
-        Self::send(upstream, if only_finalizes { Hdfs::Stands(block) } else { Hdfs::Ack(block, last) }, ctx);
+        self.send_to_namenodes(&Hdfs::BlockReceived(block), ctx);
+        Self::send(
+            upstream,
+            if only_finalizes { Hdfs::PipelineReady(block) } else { Hdfs::Ack(block, last) },
+            ctx,
+        );
     }
 
     /// Leaves a pipeline, and reports upstream that this DataNode or one downstream has failed.
     fn abort_pipeline(&mut self, block: Block, failed_node: NodeId, ctx: &mut Ctx<'_, Member>) {
         if let Some(upstream) = self.receiver_mut(block).map(|receiver| receiver.upstream) {
             self.receivers.remove(&block.id);
-            Self::send(upstream, Hdfs::Broken(block, failed_node), ctx);
+            Self::send(upstream, Hdfs::ErrorAck(block, failed_node), ctx);
         }
     }
 
@@ -257,26 +261,26 @@ impl DataNode {
         if let Some((writer, _)) = self.transfers.get(&block.id).copied().filter(|(_, to)| *to == failed_node)
         {
             self.transfers.remove(&block.id);
-            Self::send(writer, Hdfs::Broken(block, failed_node), ctx);
+            Self::send(writer, Hdfs::ErrorAck(block, failed_node), ctx);
         }
     }
 
     /// Sends a replica to the first node in `to`, which forwards it to the rest.
     fn forward_copy(block: Block, value: u64, to: &[NodeId], ctx: &mut Ctx<'_, Member>) {
         if let [first, others @ ..] = to {
-            Self::send(*first, Hdfs::Copy(block, value, others.to_vec()), ctx);
+            Self::send(*first, Hdfs::CopyBlock(block, value, others.to_vec()), ctx);
         }
     }
 
     fn run_command(&mut self, from: NodeId, command: DatanodeCommand, ctx: &mut Ctx<'_, Member>) {
         match command {
             DatanodeCommand::Register => Self::send(from, self.block_report(), ctx),
-            DatanodeCommand::Copy(block, to) => {
+            DatanodeCommand::Transfer(block, to) => {
                 if let Some(replica) = self.finalized_replica(block) {
                     Self::forward_copy(block, replica.value, &to, ctx);
                 }
             }
-            DatanodeCommand::Delete(block) => {
+            DatanodeCommand::Invalidate(block) => {
                 if self.storage.replicas.get(&block.id).is_some_and(|replica| replica.stamp <= block.stamp) {
                     self.deleted = Some(block);
                     self.write(Write::Delete(block.id), ctx);
@@ -316,15 +320,15 @@ impl Role<Member> for DataNode {
             Envelope::Client(_) => return,
         };
         match message {
-            Hdfs::Write(pipeline, position) => self.join_pipeline(from, &pipeline, position, ctx),
-            Hdfs::Stands(block) => {
+            Hdfs::WriteBlock(pipeline, position) => self.join_pipeline(from, &pipeline, position, ctx),
+            Hdfs::PipelineReady(block) => {
                 let last = self.last_packet();
                 let Some(receiver) = self.receiver_mut(block) else { return };
                 if receiver.only_finalizes {
                     receiver.acked_by_downstream = last;
                     self.send_acks(block, ctx);
                 } else {
-                    Self::send(receiver.upstream, Hdfs::Stands(block), ctx);
+                    Self::send(receiver.upstream, Hdfs::PipelineReady(block), ctx);
                 }
             }
             Hdfs::Packet(block, number) => self.receive_packet(block, number, ctx),
@@ -334,20 +338,20 @@ impl Role<Member> for DataNode {
                     self.send_acks(block, ctx);
                 }
             }
-            Hdfs::Broken(block, failed_node) => {
+            Hdfs::ErrorAck(block, failed_node) => {
                 self.transfer_failed(block, failed_node, ctx);
                 self.abort_pipeline(block, failed_node, ctx);
             }
-            Hdfs::Read(number, block) => {
+            Hdfs::ReadBlock(number, block) => {
                 let value = self.finalized_replica(block).map(|replica| replica.value);
-                Self::send(from, Hdfs::Content(number, value), ctx);
+                Self::send(from, Hdfs::BlockData(number, value), ctx);
             }
             // The NameNode orders the copy again when it times out.
-            Hdfs::Copy(..) if ctx.disk_is_full() => {}
-            Hdfs::Part(block, ..) if ctx.disk_is_full() => {
-                Self::send(from, Hdfs::Broken(block, ctx.me()), ctx)
+            Hdfs::CopyBlock(..) if ctx.disk_is_full() => {}
+            Hdfs::PartialReplica(block, ..) if ctx.disk_is_full() => {
+                Self::send(from, Hdfs::ErrorAck(block, ctx.me()), ctx)
             }
-            Hdfs::Copy(block, value, others) => {
+            Hdfs::CopyBlock(block, value, others) => {
                 Self::forward_copy(block, value, &others, ctx);
                 let replica = Replica {
                     stamp: block.stamp,
@@ -356,27 +360,27 @@ impl Role<Member> for DataNode {
                     value,
                 };
                 self.write(Write::Replica(block.id, replica), ctx);
-                self.send_to_namenodes(&Hdfs::Received(block), ctx);
+                self.send_to_namenodes(&Hdfs::BlockReceived(block), ctx);
             }
-            Hdfs::Transfer(block, to) => {
+            Hdfs::TransferBlock(block, to) => {
                 let partial =
                     self.storage.replicas.get(&block.id).filter(|replica| replica.stamp == block.stamp);
                 if let Some(replica) = partial.copied() {
                     self.transfers.insert(block.id, (from, to));
-                    Self::send(to, Hdfs::Part(block, replica.value, replica.packets), ctx);
+                    Self::send(to, Hdfs::PartialReplica(block, replica.value, replica.packets), ctx);
                 }
             }
-            Hdfs::Part(block, value, packets) => {
+            Hdfs::PartialReplica(block, value, packets) => {
                 let replica = Replica { stamp: block.stamp, packets, is_finalized: false, value };
                 self.write(Write::Replica(block.id, replica), ctx);
-                Self::send(from, Hdfs::Copied(block), ctx);
+                Self::send(from, Hdfs::TransferAck(block), ctx);
             }
-            Hdfs::Copied(block) => {
+            Hdfs::TransferAck(block) => {
                 if let Some((writer, _)) = self.transfers.remove(&block.id) {
-                    Self::send(writer, Hdfs::Copied(block), ctx);
+                    Self::send(writer, Hdfs::TransferAck(block), ctx);
                 }
             }
-            Hdfs::Orders(epoch, commands) if epoch == 0 || epoch >= self.epoch => {
+            Hdfs::HeartbeatResponse(epoch, commands) if epoch == 0 || epoch >= self.epoch => {
                 self.epoch = epoch.max(self.epoch);
                 commands.into_iter().for_each(|command| self.run_command(from, command, ctx));
             }
@@ -389,7 +393,7 @@ impl Role<Member> for DataNode {
         self.disk.retry(ctx);
         match timer {
             Timer::Heartbeat => {
-                let heartbeat = if ctx.disk_is_full() { Hdfs::HeartbeatFull } else { Hdfs::Heartbeat };
+                let heartbeat = if ctx.disk_is_full() { Hdfs::HeartbeatDiskFull } else { Hdfs::Heartbeat };
                 self.send_to_namenodes(&heartbeat, ctx);
                 ctx.set_timer(self.plan.config.heartbeat_interval(), Timer::Heartbeat);
             }
@@ -446,7 +450,7 @@ impl Role<Member> for DataNode {
     }
 
     fn demand(&self, _: NodeId, message: &Envelope<Hdfs>) -> Nanos {
-        if let Envelope::Server(Hdfs::Orders(..)) = message { 0 } else { self.plan.config.service }
+        if let Envelope::Server(Hdfs::HeartbeatResponse(..)) = message { 0 } else { self.plan.config.service }
     }
 
     fn digest(&self) -> u64 {

@@ -55,22 +55,24 @@ impl Role<Member> for JournalNode {
         let Envelope::Server(message) = message else { return };
         let promised = self.storage.journal.promised;
         match message {
-            Hdfs::State(attempt) => self.reply_when_durable(from, Hdfs::Promised(attempt, promised), ctx),
+            Hdfs::GetJournalState(attempt) => {
+                self.reply_when_durable(from, Hdfs::GetJournalStateResponse(attempt, promised), ctx)
+            }
             Hdfs::NewEpoch(epoch) if epoch <= promised => {
                 self.reply_when_durable(from, Hdfs::Fenced(promised), ctx)
             }
-            Hdfs::Prepare(epoch)
-            | Hdfs::Recover(epoch, _)
-            | Hdfs::Finalize(epoch)
-            | Hdfs::Start(epoch, _)
+            Hdfs::PrepareRecovery(epoch)
+            | Hdfs::AcceptRecovery(epoch, _)
+            | Hdfs::FinalizeLogSegment(epoch)
+            | Hdfs::StartLogSegment(epoch, _)
             | Hdfs::Journal(epoch, ..)
                 if epoch < promised =>
             {
                 self.reply_when_durable(from, Hdfs::Fenced(promised), ctx);
             }
             Hdfs::NewEpoch(epoch)
-            | Hdfs::Recover(epoch, _)
-            | Hdfs::Start(epoch, _)
+            | Hdfs::AcceptRecovery(epoch, _)
+            | Hdfs::StartLogSegment(epoch, _)
             | Hdfs::Journal(epoch, ..)
                 if ctx.disk_is_full() =>
             {
@@ -80,30 +82,32 @@ impl Role<Member> for JournalNode {
                 self.write(Write::Promise(epoch), ctx);
                 self.reply_when_durable(
                     from,
-                    Hdfs::Epoch(epoch, !self.storage.journal.edits.is_empty()),
+                    Hdfs::NewEpochResponse(epoch, !self.storage.journal.edits.is_empty()),
                     ctx,
                 );
             }
-            Hdfs::Prepare(epoch) => {
+            Hdfs::PrepareRecovery(epoch) => {
                 let edits = self.storage.journal.edits.slice(0, usize::MAX);
-                let reply = Hdfs::Prepared(epoch, self.storage.journal.writer, edits.into());
+                let reply = Hdfs::PrepareRecoveryResponse(epoch, self.storage.journal.writer, edits.into());
                 self.reply_when_durable(from, reply, ctx);
             }
-            Hdfs::Recover(epoch, edits) => {
+            Hdfs::AcceptRecovery(epoch, edits) => {
                 self.write(Write::Promise(epoch), ctx);
                 // This avoids `Self::write`, which would copy the whole log once more.
                 self.storage.journal.replace(epoch, &edits);
                 self.disk.write(Write::Edits(epoch, edits.to_vec()), ctx);
-                self.reply_when_durable(from, Hdfs::Journaled(epoch, edits.len() as u64), ctx);
+                self.reply_when_durable(from, Hdfs::JournalAck(epoch, edits.len() as u64), ctx);
             }
-            Hdfs::Finalize(epoch) => self.reply_when_durable(from, Hdfs::Ready(epoch, false), ctx),
-            Hdfs::Start(epoch, after) => {
+            Hdfs::FinalizeLogSegment(epoch) => {
+                self.reply_when_durable(from, Hdfs::LogSegmentResponse(epoch, false), ctx)
+            }
+            Hdfs::StartLogSegment(epoch, after) => {
                 // An empty log starts in this epoch. A JournalNode that missed earlier edits catches up at
                 // the next edit.
                 if after == 0 && self.storage.journal.edits.is_empty() {
                     self.write(Write::Edits(epoch, Vec::new()), ctx);
                 }
-                self.reply_when_durable(from, Hdfs::Ready(epoch, true), ctx);
+                self.reply_when_durable(from, Hdfs::LogSegmentResponse(epoch, true), ctx);
             }
             Hdfs::Journal(epoch, number, edit) => {
                 let edit_count = self.storage.journal.edits.len() as u64;
@@ -116,7 +120,7 @@ impl Role<Member> for JournalNode {
                 } else {
                     0
                 };
-                self.reply_when_durable(from, Hdfs::Journaled(epoch, edit_count), ctx);
+                self.reply_when_durable(from, Hdfs::JournalAck(epoch, edit_count), ctx);
             }
             _ => {}
         }

@@ -153,7 +153,7 @@ choices! {
         /// No bug.
         Nothing = "none",
         /// A DataNode acknowledges a packet without waiting for the DataNodes downstream.
-        Early = "early",
+        AckBeforeDownstream = "early",
     }
 }
 
@@ -233,19 +233,19 @@ pub enum Timer {
     /// Checks whether the downstream DataNode has made progress since this packet was acknowledged.
     CheckDownstream(Block, u32),
     /// The NameNode looks for blocks that lack replicas.
-    Monitor,
+    RedundancyMonitor,
     /// The NameNode checks for dead DataNodes.
-    Recheck,
+    HeartbeatRecheck,
     /// The takeover step with this number has timed out.
-    Claim(u64),
+    TakeoverTimeout(u64),
     /// The deadline for a majority of the JournalNodes to acknowledge an edit.
-    Quorum,
+    JournalQuorumTimeout,
     /// The client retries the call with this number.
     RetryCall(u64),
     /// The client's timeout for the first DataNode: operation ID and step number.
     DataNodeTimeout(u64, u64),
     /// The NameNode checks its free disk space.
-    Resources,
+    ResourceCheck,
     NameNodeTimeout,
 }
 

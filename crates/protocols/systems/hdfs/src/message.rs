@@ -37,9 +37,9 @@ pub enum Edit {
     /// Allocates a block.
     AddBlock,
     /// Allocates a generation stamp.
-    Stamp,
+    SetGenerationStamp,
     /// Sets a block's generation stamp after pipeline recovery.
-    Update(Block),
+    UpdateBlock(Block),
     /// Closes the file that has this block.
     Close(Block),
     /// Renames a temporary file over its target: file name, block ID, content.
@@ -52,9 +52,9 @@ pub enum DatanodeCommand {
     /// Register and send a full block report.
     Register,
     /// Copy this block to these, through a pipeline.
-    Copy(Block, Vec<NodeId>),
+    Transfer(Block, Vec<NodeId>),
     /// Delete this replica.
-    Delete(Block),
+    Invalidate(Block),
 }
 
 /// The NameNode's reply to a client.
@@ -63,10 +63,10 @@ pub enum Return {
     /// The call succeeded.
     Done,
     /// No DataNode has reported the block yet.
-    NotYet,
+    NotReplicatedYet,
     /// A block and its DataNodes.
-    Located(Block, Vec<NodeId>),
-    NoSuchFile,
+    LocatedBlock(Block, Vec<NodeId>),
+    FileNotFound,
     /// This NameNode is not active.
     Standby,
     /// The NameNode is in safe mode, so the client has to retry.
@@ -81,18 +81,18 @@ messages! {
         /// Allocates a block, excluding these DataNodes.
         AddBlock(Vec<NodeId>): Client Diamond "addBlock",
         /// Asks for a replacement DataNode: the block, the remaining pipeline and the DataNodes to exclude.
-        Another(Block, Vec<NodeId>, Vec<NodeId>): Client Pill "getAdditionalDatanode",
+        GetAdditionalDatanode(Block, Vec<NodeId>, Vec<NodeId>): Client Pill "getAdditionalDatanode",
         /// Asks for a new generation stamp for a block.
-        NewStamp(Block): Client Hexagon "updateBlockForPipeline",
+        UpdateBlockForPipeline(Block): Client Hexagon "updateBlockForPipeline",
         /// Reports that the block's pipeline has been rebuilt.
-        Update(Block): Client Triangle "updatePipeline",
+        UpdatePipeline(Block): Client Triangle "updatePipeline",
         /// Closes the file after all packets are acknowledged.
         Complete(Block): Client TickSquare "complete",
         /// Renames the temporary file: block, file name and content. The content is only for checking the
         /// run.
         Rename(Block, u64, u64): Client Square "rename",
         /// Looks up a file's block and the DataNodes that store it.
-        Locate(u64): Client HollowTriangle "getBlockLocations",
+        GetBlockLocations(u64): Client HollowTriangle "getBlockLocations",
     }
 }
 
@@ -102,70 +102,70 @@ messages! {
         /// A numbered call to a NameNode.
         Call(u64, Call): [Call],
         /// The reply to the call with this number.
-        Return(u64, Return): Client HollowCircle "NameNode reply",
+        NameNodeReply(u64, Return): Client HollowCircle "NameNode reply",
         /// Asks the DataNode at this position to join a pipeline.
-        Write(Arc<Pipeline>, u32): VoteRequest Diamond "writeBlock",
+        WriteBlock(Arc<Pipeline>, u32): VoteRequest Diamond "writeBlock",
         /// Confirms that the pipeline is set up from the sender downstream.
-        Stands(Block): Vote Triangle "Pipeline ready",
+        PipelineReady(Block): Vote Triangle "Pipeline ready",
         /// The packet with this sequence number.
         Packet(Block, u32): Append Square,
         /// Acknowledges that the sender and all DataNodes downstream have this packet.
         Ack(Block, u32): Append TickSquare,
         /// Reports that this DataNode in the pipeline has failed.
-        Broken(Block, NodeId): Vote HollowTriangle "Error ack",
+        ErrorAck(Block, NodeId): Vote HollowTriangle "Error ack",
         /// A numbered read request to a DataNode.
-        Read(u64, Block): Data Hexagon "readBlock",
+        ReadBlock(u64, Block): Data Hexagon "readBlock",
         /// `(request number, the block's content)`. The content is `None` if the DataNode lacks the block.
-        Content(u64, Option<u64>): Data Pill "Block data",
+        BlockData(u64, Option<u64>): Data Pill "Block data",
         /// A DataNode is up.
         Heartbeat: Gossip HollowSquare,
         /// The reply to a heartbeat: the NameNode's epoch (0 unless it is active) and its commands.
-        Orders(u64, Vec<DatanodeCommand>): Gossip Square "Heartbeat answer",
+        HeartbeatResponse(u64, Vec<DatanodeCommand>): Gossip Square "Heartbeat answer",
         /// A full block report, listing a DataNode's finalized replicas.
-        Report(Vec<Block>): Gossip Hexagon "Block report",
+        BlockReport(Vec<Block>): Gossip Hexagon "Block report",
         /// An incremental block report for one new replica.
-        Received(Block): Gossip TickSquare "blockReceived",
+        BlockReceived(Block): Gossip TickSquare "blockReceived",
         /// A replica being re-replicated: block, content and the DataNodes to forward it to.
-        Copy(Block, u64, Vec<NodeId>): Data Square "Block copy",
+        CopyBlock(Block, u64, Vec<NodeId>): Data Square "Block copy",
         /// Asks a DataNode to copy its partial replica to this replacement DataNode.
-        Transfer(Block, NodeId): Data Diamond "transferBlock",
+        TransferBlock(Block, NodeId): Data Diamond "transferBlock",
         /// A partial replica: block, content and number of packets.
-        Part(Block, u64, u32): Data HollowSquare "Partial replica",
+        PartialReplica(Block, u64, u32): Data HollowSquare "Partial replica",
         /// Acknowledges the transfer of a partial replica.
-        Copied(Block): Data TickSquare "Transfer ack",
+        TransferAck(Block): Data TickSquare "Transfer ack",
         /// Asks the other NameNode to become a standby during a failover.
-        StepDown: VoteRequest HollowSquare "transitionToStandby",
+        TransitionToStandby: VoteRequest HollowSquare "transitionToStandby",
         /// Confirms that the sender is no longer active.
-        StandsBy: Vote TickSquare "Standby confirmed",
+        StandbyConfirmed: Vote TickSquare "Standby confirmed",
         /// Asks a JournalNode for its promised epoch. Carries the attempt number.
-        State(u64): VoteRequest Hexagon "getJournalState",
+        GetJournalState(u64): VoteRequest Hexagon "getJournalState",
         /// The attempt number and the promised epoch.
-        Promised(u64, u64): Vote Hexagon "Promised epoch",
+        GetJournalStateResponse(u64, u64): Vote Hexagon "Promised epoch",
         /// Asks a JournalNode to promise this epoch and reject lower ones.
         NewEpoch(u64): VoteRequest Triangle "newEpoch",
         /// The accepted epoch, and whether the JournalNode has any edits.
-        Epoch(u64, bool): Vote Triangle "Epoch accepted",
+        NewEpochResponse(u64, bool): Vote Triangle "Epoch accepted",
         /// Asks a JournalNode for its unfinalized log segment.
-        Prepare(u64): Append Hexagon "prepareRecovery",
+        PrepareRecovery(u64): Append Hexagon "prepareRecovery",
         /// The current epoch, the last writer's epoch and all edits.
-        Prepared(u64, u64, Arc<[Edit]>): Append Square "Recovery prepared",
+        PrepareRecoveryResponse(u64, u64, Arc<[Edit]>): Append Square "Recovery prepared",
         /// Replaces a JournalNode's log with these edits.
-        Recover(u64, Arc<[Edit]>): Append Pill "acceptRecovery",
+        AcceptRecovery(u64, Arc<[Edit]>): Append Pill "acceptRecovery",
         /// Finalizes the recovered log segment.
-        Finalize(u64): Append TickSquare "finalizeLogSegment",
+        FinalizeLogSegment(u64): Append TickSquare "finalizeLogSegment",
         /// Starts a new log segment: the epoch and the number of earlier edits.
-        Start(u64, u64): Append Triangle "startLogSegment",
+        StartLogSegment(u64, u64): Append Triangle "startLogSegment",
         /// Confirms that a segment was started (`true`) or finalized (`false`) in this epoch.
-        Ready(u64, bool): Append HollowTriangle "JournalNode reply",
+        LogSegmentResponse(u64, bool): Append HollowTriangle "JournalNode reply",
         /// Appends to the log: epoch, transaction ID and edit.
         Journal(u64, u64, Edit): Append Diamond "journal",
         /// The epoch, and the number of edits that are durable on the JournalNode.
-        Journaled(u64, u64): Append HollowCircle "Journal ack",
+        JournalAck(u64, u64): Append HollowCircle "Journal ack",
         /// Rejects a request because the JournalNode has already promised this epoch.
         Fenced(u64): Vote HollowSquare "Epoch refused",
         /// A JournalNode could not write what the NameNode of this epoch sent.
         JournalFailed(u64): Append HollowSquare "Journal write failed",
         /// The heartbeat of a DataNode that has no room for another block.
-        HeartbeatFull: Gossip HollowSquare "Heartbeat (disk full)",
+        HeartbeatDiskFull: Gossip HollowSquare "Heartbeat (disk full)",
     }
 }

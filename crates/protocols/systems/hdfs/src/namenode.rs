@@ -157,22 +157,23 @@ impl NameNode {
             (Some(excluded), _) => {
                 let local_node = self.plan.local_datanode(pending.client);
                 let count = self.plan.config.replication as usize;
-                Return::Located(block, self.choose_targets(&[], local_node, &excluded, count, ctx))
+                Return::LocatedBlock(block, self.choose_targets(&[], local_node, &excluded, count, ctx))
             }
-            (None, Some(id)) => Return::Located(Block { id, stamp: block.stamp }, Vec::new()),
+            (None, Some(id)) => Return::LocatedBlock(Block { id, stamp: block.stamp }, Vec::new()),
             (None, None) => Return::Done,
         };
-        ctx.send(pending.client, Envelope::Server(Hdfs::Return(pending.call, response)));
+        ctx.send(pending.client, Envelope::Server(Hdfs::NameNodeReply(pending.call, response)));
     }
 
     fn handle_call(&mut self, from: NodeId, call: u64, rpc: Call, ctx: &mut Ctx<'_, Member>) {
-        let mut reply = |response: Return| ctx.send(from, Envelope::Server(Hdfs::Return(call, response)));
+        let mut reply =
+            |response: Return| ctx.send(from, Envelope::Server(Hdfs::NameNodeReply(call, response)));
         if !self.is_active() {
             return reply(Return::Standby);
         }
-        if let Call::Locate(file) = rpc {
+        if let Call::GetBlockLocations(file) = rpc {
             let block = self.namespace.files.get(&file).and_then(|id| self.namespace.block(*id));
-            let Some(block) = block else { return reply(Return::NoSuchFile) };
+            let Some(block) = block else { return reply(Return::FileNotFound) };
             let mut nodes: Vec<NodeId> = self.replicas(block).collect();
             if self.in_safe_mode && nodes.is_empty() && !self.ran_out_of_space {
                 // The block's DataNodes may not have reported yet.
@@ -186,15 +187,18 @@ impl NameNode {
                 _ => 2,
             };
             small::sort_by_key(&mut nodes, distance);
-            return reply(Return::Located(block, nodes));
+            return reply(Return::LocatedBlock(block, nodes));
         }
         if self.in_safe_mode {
             return reply(Return::SafeMode);
         }
-        if let Call::Another(block, existing, failed) = rpc {
+        if let Call::GetAdditionalDatanode(block, existing, failed) = rpc {
             let local_node = self.plan.local_datanode(from);
             let replacement = self.choose_targets(&existing, local_node, &failed, 1, ctx);
-            return ctx.send(from, Envelope::Server(Hdfs::Return(call, Return::Located(block, replacement))));
+            return ctx.send(
+                from,
+                Envelope::Server(Hdfs::NameNodeReply(call, Return::LocatedBlock(block, replacement))),
+            );
         }
         let (mut excluded, mut restamped_block) = (None, None);
         let edit = match rpc {
@@ -203,14 +207,14 @@ impl NameNode {
                 excluded = Some(failed);
                 Edit::AddBlock
             }
-            Call::NewStamp(block) => {
+            Call::UpdateBlockForPipeline(block) => {
                 restamped_block = Some(block.id);
-                Edit::Stamp
+                Edit::SetGenerationStamp
             }
-            Call::Update(block) => Edit::Update(block),
+            Call::UpdatePipeline(block) => Edit::UpdateBlock(block),
             Call::Complete(block) => match self.namespace.blocks.get(&block.id) {
                 Some(info) if info.closed => return reply(Return::Done),
-                Some(_) if self.replicas(block).next().is_none() => return reply(Return::NotYet),
+                Some(_) if self.replicas(block).next().is_none() => return reply(Return::NotReplicatedYet),
                 _ => Edit::Close(block),
             },
             // The client is retrying a rename that has already been applied.
@@ -218,7 +222,7 @@ impl NameNode {
                 return reply(Return::Done);
             }
             Call::Rename(block, file, value) => Edit::Rename(file, block.id, value),
-            Call::Locate(_) | Call::Another(..) => return,
+            Call::GetBlockLocations(_) | Call::GetAdditionalDatanode(..) => return,
         };
         self.log.push(edit);
         let number = self.log.len() as u64;
@@ -246,7 +250,7 @@ impl NameNode {
             (self.in_safe_mode, self.ran_out_of_space) = (true, true);
             ctx.notable(|| Text::new("hdfs-out-of-space"));
         }
-        ctx.set_timer(self.plan.config.resource_check_interval(), Timer::Resources);
+        ctx.set_timer(self.plan.config.resource_check_interval(), Timer::ResourceCheck);
     }
 }
 
@@ -271,22 +275,22 @@ impl Role<Member> for NameNode {
         if self.plan.namenodes.len() == 1 || self.starts_active && ctx.incarnation() == 0 {
             self.claim_epoch(ctx);
         }
-        ctx.set_timer(self.plan.config.redundancy_interval(), Timer::Monitor);
-        ctx.set_timer(self.plan.config.recheck_interval(), Timer::Recheck);
-        ctx.set_timer(self.plan.config.resource_check_interval(), Timer::Resources);
+        ctx.set_timer(self.plan.config.redundancy_interval(), Timer::RedundancyMonitor);
+        ctx.set_timer(self.plan.config.recheck_interval(), Timer::HeartbeatRecheck);
+        ctx.set_timer(self.plan.config.resource_check_interval(), Timer::ResourceCheck);
     }
 
     fn receive(&mut self, from: NodeId, message: Envelope<Hdfs>, ctx: &mut Ctx<'_, Member>) {
         let Envelope::Server(message) = message else { return };
         // An aborted NameNode only refuses calls and confirms step-downs, which models a refused connection.
-        if self.state == State::Aborted && !matches!(message, Hdfs::Call(..) | Hdfs::StepDown) {
+        if self.state == State::Aborted && !matches!(message, Hdfs::Call(..) | Hdfs::TransitionToStandby) {
             return;
         }
         match message {
             Hdfs::Call(number, call) => self.handle_call(from, number, call, ctx),
             Hdfs::Heartbeat => self.handle_heartbeat(from, false, ctx),
-            Hdfs::HeartbeatFull => self.handle_heartbeat(from, true, ctx),
-            Hdfs::Report(blocks) => {
+            Hdfs::HeartbeatDiskFull => self.handle_heartbeat(from, true, ctx),
+            Hdfs::BlockReport(blocks) => {
                 if self.is_active() && self.nodes.get(&from).is_some_and(|descriptor| descriptor.is_live) {
                     ctx.note(|| Text::new("hdfs-new-report").with("node", from));
                 }
@@ -297,27 +301,27 @@ impl Role<Member> for NameNode {
                 descriptor.commands.clear();
                 blocks.into_iter().for_each(|block| self.add_replica(from, block));
             }
-            Hdfs::Received(block) => self.add_replica(from, block),
-            Hdfs::StepDown => {
+            Hdfs::BlockReceived(block) => self.add_replica(from, block),
+            Hdfs::TransitionToStandby => {
                 if self.is_active() {
                     ctx.notable(|| Text::new("hdfs-steps-down"));
                 }
                 let state = if self.state == State::Aborted { State::Aborted } else { State::Standby };
                 self.stop(state, ctx);
-                ctx.send(from, Envelope::Server(Hdfs::StandsBy));
+                ctx.send(from, Envelope::Server(Hdfs::StandbyConfirmed));
             }
-            Hdfs::StandsBy => self.on_standby_confirmed(from, ctx),
+            Hdfs::StandbyConfirmed => self.on_standby_confirmed(from, ctx),
             message => self.handle_journal_reply(from, message, ctx),
         }
     }
 
     fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_, Member>) {
         match timer {
-            Timer::Monitor => self.run_redundancy_monitor(ctx),
-            Timer::Recheck => self.check_heartbeats(ctx),
-            Timer::Claim(step_number) => self.on_claim_timeout(step_number, ctx),
-            Timer::Resources => self.check_resources(ctx),
-            Timer::Quorum => self.on_quorum_timeout(ctx),
+            Timer::RedundancyMonitor => self.run_redundancy_monitor(ctx),
+            Timer::HeartbeatRecheck => self.check_heartbeats(ctx),
+            Timer::TakeoverTimeout(step_number) => self.on_claim_timeout(step_number, ctx),
+            Timer::ResourceCheck => self.check_resources(ctx),
+            Timer::JournalQuorumTimeout => self.on_quorum_timeout(ctx),
             _ => {}
         }
     }
@@ -347,7 +351,7 @@ impl Role<Member> for NameNode {
     }
 
     fn demand(&self, _: NodeId, message: &Envelope<Hdfs>) -> Nanos {
-        if let Envelope::Server(Hdfs::Heartbeat | Hdfs::HeartbeatFull) = message {
+        if let Envelope::Server(Hdfs::Heartbeat | Hdfs::HeartbeatDiskFull) = message {
             0
         } else {
             self.plan.config.service

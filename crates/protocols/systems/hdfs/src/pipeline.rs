@@ -26,7 +26,7 @@ impl Writer {
         let (nodes, value) = (op.nodes.clone(), op.request.operation.value);
         let pipeline =
             Pipeline { block: op.block, nodes, from: op.acked.min(packets), value, close: op.closing };
-        ctx.send(op.nodes[0], Envelope::Server(Hdfs::Write(Arc::new(pipeline), 0)));
+        ctx.send(op.nodes[0], Envelope::Server(Hdfs::WriteBlock(Arc::new(pipeline), 0)));
         self.arm_datanode_timeout(id, ctx);
     }
 
@@ -117,13 +117,13 @@ impl Writer {
             op.tries = 0;
             return self.request_replacement(id, ctx);
         }
-        self.call(id, Call::NewStamp(block), ctx);
+        self.call(id, Call::UpdateBlockForPipeline(block), ctx);
     }
 
     /// Asks for another DataNode for the pipeline.
     fn request_replacement(&mut self, id: u64, ctx: &mut Ctx<'_, Member>) {
         if let Some(op) = self.pending.get(&id) {
-            let call = Call::Another(op.block, op.nodes.clone(), op.failed.clone());
+            let call = Call::GetAdditionalDatanode(op.block, op.nodes.clone(), op.failed.clone());
             self.call(id, call, ctx);
         }
     }
@@ -142,7 +142,7 @@ impl Writer {
         op.stage = Stage::Replacing(to);
         let (from, block) = (op.nodes[op.tries as usize % op.nodes.len()], op.block);
         self.arm_datanode_timeout(id, ctx);
-        ctx.send(from, Envelope::Server(Hdfs::Transfer(block, to)));
+        ctx.send(from, Envelope::Server(Hdfs::TransferBlock(block, to)));
     }
 
     /// Adds the replacement DataNode to the pipeline once it has the partial replica.
@@ -152,7 +152,7 @@ impl Writer {
         if let Stage::Replacing(node) = op.stage {
             op.nodes.push(node);
             ctx.notable(|| Text::new("hdfs-replaces").with("block", block.id).with("node", node));
-            self.call(id, Call::NewStamp(block), ctx);
+            self.call(id, Call::UpdateBlockForPipeline(block), ctx);
         }
     }
 }

@@ -41,11 +41,11 @@ impl Namespace {
                     .insert(self.last.id, BlockInfo { stamp: self.last.stamp, ..BlockInfo::default() });
                 self.last
             }
-            Edit::Stamp => {
+            Edit::SetGenerationStamp => {
                 self.last.stamp += 1;
                 self.last
             }
-            Edit::Update(block) => {
+            Edit::UpdateBlock(block) => {
                 if let Some(info) = self.blocks.get_mut(&block.id) {
                     info.stamp = block.stamp;
                 }

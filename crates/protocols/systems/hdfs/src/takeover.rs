@@ -28,17 +28,17 @@ const STEP_TIMEOUT: Nanos = 2 * SECOND;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TakeoverStep {
     /// Read the promised epochs.
-    Promised,
+    GetJournalState,
     /// Claim a higher epoch.
-    Epoch,
+    NewEpoch,
     /// Read the unfinalized log segment.
-    Prepared,
+    PrepareRecovery,
     /// Write the best copy of the segment to the JournalNodes.
-    Accepted,
+    AcceptRecovery,
     /// Finalize the recovered segment.
-    Finalized,
+    FinalizeLogSegment,
     /// Start a new segment.
-    Started,
+    StartLogSegment,
 }
 
 /// A NameNode's high-availability state.
@@ -82,9 +82,9 @@ impl NameNode {
     pub(super) fn take_over(&mut self, ctx: &mut Ctx<'_, Member>) {
         let me = ctx.me();
         let others: Vec<NodeId> = self.plan.namenodes.iter().copied().filter(|node| *node != me).collect();
-        ctx.send_all(others.iter().copied(), &Envelope::Server(Hdfs::StepDown));
+        ctx.send_all(others.iter().copied(), &Envelope::Server(Hdfs::TransitionToStandby));
         self.step_number += 1;
-        ctx.set_timer(GRACEFUL_FENCE_TIMEOUT, Timer::Claim(self.step_number));
+        ctx.set_timer(GRACEFUL_FENCE_TIMEOUT, Timer::TakeoverTimeout(self.step_number));
         self.state = State::Fencing(others);
         self.on_standby_confirmed(me, ctx);
     }
@@ -102,7 +102,7 @@ impl NameNode {
         self.replies = StepReplies::default();
         self.fenced_by = Set::new();
         self.failing_journals.clear();
-        self.start_step(TakeoverStep::Promised, &Hdfs::State(self.step_number + 1), ctx);
+        self.start_step(TakeoverStep::GetJournalState, &Hdfs::GetJournalState(self.step_number + 1), ctx);
     }
 
     /// Starts the claim over after a timeout. A NameNode that has not stepped down will be fenced by the new
@@ -118,7 +118,7 @@ impl NameNode {
         self.state = State::Claiming(step);
         self.replies.replied.clear();
         self.send_to_journals(message, ctx);
-        ctx.set_timer(STEP_TIMEOUT, Timer::Claim(self.step_number));
+        ctx.set_timer(STEP_TIMEOUT, Timer::TakeoverTimeout(self.step_number));
     }
 
     /// Handles a reply from a JournalNode.
@@ -130,22 +130,30 @@ impl NameNode {
         };
         let replies = &mut self.replies;
         match (step, message) {
-            (Some(TakeoverStep::Promised), Hdfs::Promised(attempt, epoch)) if attempt == self.step_number => {
+            (Some(TakeoverStep::GetJournalState), Hdfs::GetJournalStateResponse(attempt, epoch))
+                if attempt == self.step_number =>
+            {
                 replies.promised = epoch.max(replies.promised);
             }
-            (Some(TakeoverStep::Epoch), Hdfs::Epoch(epoch, has_edits)) if epoch == self.epoch => {
+            (Some(TakeoverStep::NewEpoch), Hdfs::NewEpochResponse(epoch, has_edits))
+                if epoch == self.epoch =>
+            {
                 replies.has_edits |= has_edits
             }
-            (Some(TakeoverStep::Prepared), Hdfs::Prepared(epoch, writer, edits)) if epoch == self.epoch => {
+            (Some(TakeoverStep::PrepareRecovery), Hdfs::PrepareRecoveryResponse(epoch, writer, edits))
+                if epoch == self.epoch =>
+            {
                 if (writer, edits.len()) > (replies.writer, replies.edits.len()) {
                     (replies.writer, replies.edits) = (writer, edits);
                 }
             }
-            (Some(TakeoverStep::Finalized), Hdfs::Ready(epoch, false)) if epoch == self.epoch => {}
-            (Some(TakeoverStep::Started), Hdfs::Ready(epoch, true)) if epoch == self.epoch => {}
-            (step, Hdfs::Journaled(epoch, edit_count)) if epoch == self.epoch => {
+            (Some(TakeoverStep::FinalizeLogSegment), Hdfs::LogSegmentResponse(epoch, false))
+                if epoch == self.epoch => {}
+            (Some(TakeoverStep::StartLogSegment), Hdfs::LogSegmentResponse(epoch, true))
+                if epoch == self.epoch => {}
+            (step, Hdfs::JournalAck(epoch, edit_count)) if epoch == self.epoch => {
                 self.on_journal_ack(from, edit_count, ctx);
-                if step != Some(TakeoverStep::Accepted) || edit_count < self.log.len() as u64 {
+                if step != Some(TakeoverStep::AcceptRecovery) || edit_count < self.log.len() as u64 {
                     return;
                 }
             }
@@ -168,28 +176,32 @@ impl NameNode {
     /// Moves on after a majority has replied to `step`.
     fn finish_step(&mut self, step: TakeoverStep, ctx: &mut Ctx<'_, Member>) {
         match step {
-            TakeoverStep::Promised => {
+            TakeoverStep::GetJournalState => {
                 self.epoch = self.replies.promised + 1;
-                self.start_step(TakeoverStep::Epoch, &Hdfs::NewEpoch(self.epoch), ctx);
+                self.start_step(TakeoverStep::NewEpoch, &Hdfs::NewEpoch(self.epoch), ctx);
             }
-            TakeoverStep::Epoch if self.replies.has_edits => {
-                self.start_step(TakeoverStep::Prepared, &Hdfs::Prepare(self.epoch), ctx)
+            TakeoverStep::NewEpoch if self.replies.has_edits => {
+                self.start_step(TakeoverStep::PrepareRecovery, &Hdfs::PrepareRecovery(self.epoch), ctx)
             }
-            TakeoverStep::Prepared => {
+            TakeoverStep::PrepareRecovery => {
                 let edits = Arc::clone(&self.replies.edits);
                 self.reset_log(&edits);
-                self.start_step(TakeoverStep::Accepted, &Hdfs::Recover(self.epoch, edits), ctx);
+                self.start_step(TakeoverStep::AcceptRecovery, &Hdfs::AcceptRecovery(self.epoch, edits), ctx);
             }
-            TakeoverStep::Accepted => {
-                self.start_step(TakeoverStep::Finalized, &Hdfs::Finalize(self.epoch), ctx)
+            TakeoverStep::AcceptRecovery => {
+                self.start_step(TakeoverStep::FinalizeLogSegment, &Hdfs::FinalizeLogSegment(self.epoch), ctx)
             }
-            TakeoverStep::Epoch | TakeoverStep::Finalized => {
-                if step == TakeoverStep::Epoch {
+            TakeoverStep::NewEpoch | TakeoverStep::FinalizeLogSegment => {
+                if step == TakeoverStep::NewEpoch {
                     self.reset_log(&[]);
                 }
-                self.start_step(TakeoverStep::Started, &Hdfs::Start(self.epoch, self.log.len() as u64), ctx);
+                self.start_step(
+                    TakeoverStep::StartLogSegment,
+                    &Hdfs::StartLogSegment(self.epoch, self.log.len() as u64),
+                    ctx,
+                );
             }
-            TakeoverStep::Started => {
+            TakeoverStep::StartLogSegment => {
                 self.state = State::Active;
                 self.replies = StepReplies::default();
                 ctx.notable(|| Text::new("hdfs-active").with("epoch", self.epoch));
@@ -221,7 +233,7 @@ impl NameNode {
     pub(super) fn resend_log(&mut self, journal: NodeId, ctx: &mut Ctx<'_, Member>) {
         self.resent.add(journal);
         let edits = self.log.slice(0, self.log.len());
-        ctx.send(journal, Envelope::Server(Hdfs::Recover(self.epoch, edits.into())));
+        ctx.send(journal, Envelope::Server(Hdfs::AcceptRecovery(self.epoch, edits.into())));
     }
 
     /// The number of edits that a majority of the JournalNodes has.
@@ -271,7 +283,7 @@ impl NameNode {
     pub(super) fn arm_quorum_timer(&mut self, duration: Nanos, ctx: &mut Ctx<'_, Member>) {
         if !self.is_quorum_timer_set {
             self.is_quorum_timer_set = true;
-            ctx.set_timer(duration, Timer::Quorum);
+            ctx.set_timer(duration, Timer::JournalQuorumTimeout);
         }
     }
 
@@ -294,7 +306,7 @@ impl NameNode {
     pub(super) fn stop(&mut self, state: State, ctx: &mut Ctx<'_, Member>) {
         self.state = state;
         for pending in std::mem::take(&mut self.pending_calls) {
-            ctx.send(pending.client, Envelope::Server(Hdfs::Return(pending.call, Return::Standby)));
+            ctx.send(pending.client, Envelope::Server(Hdfs::NameNodeReply(pending.call, Return::Standby)));
         }
     }
 }

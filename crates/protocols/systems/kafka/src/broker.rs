@@ -173,7 +173,7 @@ impl Broker {
         if self.recovered {
             ctx.send(
                 self.controller,
-                envelope(Kafka::Register(ctx.incarnation(), self.started_with_empty_disk)),
+                envelope(Kafka::BrokerRegistration(ctx.incarnation(), self.started_with_empty_disk)),
             );
         }
     }
@@ -181,7 +181,9 @@ impl Broker {
     /// Sends a heartbeat, or a registration if the broker has none yet.
     pub(super) fn send_heartbeat(&mut self, ctx: &mut Ctx<'_, Member>) {
         match self.registration {
-            Some(epoch) => ctx.send(self.controller, envelope(Kafka::Beat(epoch, self.image.next))),
+            Some(epoch) => {
+                ctx.send(self.controller, envelope(Kafka::BrokerHeartbeat(epoch, self.image.next)))
+            }
             None => self.register(ctx),
         }
         self.schedule_heartbeat(self.plan.heartbeats.broker_heartbeat, ctx);
@@ -249,11 +251,11 @@ impl Role<Member> for Broker {
         self.send_heartbeat(ctx);
         self.fetch_metadata_log(ctx);
         ctx.set_timer(FETCH_TIMEOUT, Timer::CheckController);
-        ctx.set_timer(self.plan.config.lag / 2, Timer::Isr);
-        ctx.set_timer(CHECKPOINT_INTERVAL, Timer::Checkpoint);
+        ctx.set_timer(self.plan.config.lag / 2, Timer::IsrExpiration);
+        ctx.set_timer(CHECKPOINT_INTERVAL, Timer::HighWatermarkCheckpoint);
         ctx.set_timer(self.plan.config.write_back, Timer::WriteBack);
         if self.plan.has_transactions() {
-            ctx.set_timer(TRANSACTION_CLEANUP_INTERVAL, Timer::Transactions);
+            ctx.set_timer(TRANSACTION_CLEANUP_INTERVAL, Timer::AbortTimedOutTransactions);
         }
     }
 
@@ -285,16 +287,21 @@ impl Role<Member> for Broker {
             Kafka::Fetch(number, epoch, positions) => {
                 self.handle_follower_fetch(from, number, epoch, positions, ctx)
             }
-            Kafka::Fetched(number, responses) => self.handle_fetch_response(from, number, &responses, ctx),
-            Kafka::Consume(number, positions) => {
+            Kafka::FetchResponse(number, responses) => {
+                self.handle_fetch_response(from, number, &responses, ctx)
+            }
+            Kafka::ConsumerFetch(number, positions) => {
                 self.handle_consumer_fetch(from, number, positions, FetcherKind::Consumer, ctx)
             }
-            Kafka::ConsumeCommitted(number, positions) => {
+            Kafka::ReadCommittedFetch(number, positions) => {
                 self.handle_consumer_fetch(from, number, positions, FetcherKind::ReadCommitted, ctx);
             }
             Kafka::Metadata => {
                 let leader = |partition: &Arc<super::Partition>| (partition.leader, partition.leader_epoch);
-                ctx.send(from, envelope(Kafka::Leaders(self.image.partitions.iter().map(leader).collect())));
+                ctx.send(
+                    from,
+                    envelope(Kafka::MetadataResponse(self.image.partitions.iter().map(leader).collect())),
+                );
             }
             Kafka::ListOffsets(partitions) => self.list_offsets(from, &partitions, ctx),
             Kafka::OffsetFetch(number) => self.handle_offset_fetch(from, number, ctx),
@@ -305,19 +312,23 @@ impl Role<Member> for Broker {
             Kafka::AddPartitionsToTxn(number, producer, epoch, partition) => {
                 self.add_partition((from, number), producer, epoch, partition, ctx);
             }
-            Kafka::Added(number, code) => self.handle_verification_response(number, code, ctx),
+            Kafka::AddPartitionsToTxnResponse(number, code) => {
+                self.handle_verification_response(number, code, ctx)
+            }
             Kafka::EndTxn(number, producer, epoch, commit) => {
                 self.end_transaction((from, number), producer, epoch, commit, ctx);
             }
             Kafka::WriteTxnMarkers(producer, epoch, commit, partitions) => {
                 self.write_markers(from, producer, epoch, commit, &partitions, ctx);
             }
-            Kafka::Marked(producer, epoch, codes) => {
+            Kafka::WriteTxnMarkersResponse(producer, epoch, codes) => {
                 self.handle_markers_response(producer, epoch, &codes, ctx)
             }
             Kafka::OffsetCommit(number, offsets) => self.handle_offset_commit(from, number, &offsets, ctx),
-            Kafka::Told(epoch, response) => self.handle_metadata_response(from, epoch, response, ctx),
-            Kafka::Registered(incarnation, epoch)
+            Kafka::MetadataLogFetchResponse(epoch, response) => {
+                self.handle_metadata_response(from, epoch, response, ctx)
+            }
+            Kafka::BrokerRegistrationResponse(incarnation, epoch)
                 if incarnation == ctx.incarnation() && self.registration.is_none() =>
             {
                 self.registration = Some(epoch);
@@ -325,17 +336,20 @@ impl Role<Member> for Broker {
                 self.send_heartbeat(ctx);
             }
             // The heartbeat timer repeats the registration.
-            Kafka::DuplicateRegistration | Kafka::Registered(..) => {}
-            Kafka::Beaten(fenced) => {
+            Kafka::DuplicateRegistration | Kafka::BrokerRegistrationResponse(..) => {}
+            Kafka::BrokerHeartbeatResponse(fenced) => {
                 self.fenced = fenced;
                 if fenced {
                     self.schedule_heartbeat(FENCED_HEARTBEAT_INTERVAL, ctx);
                 }
             }
-            Kafka::Altered(number, answers) => self.handle_alter_partition_response(number, &answers, ctx),
-            Kafka::MemberCommit(number, generation, offsets) => match self.may_commit(from, generation) {
+            Kafka::AlterPartitionResponse(number, answers) => {
+                self.handle_alter_partition_response(number, &answers, ctx)
+            }
+            Kafka::MemberOffsetCommit(number, generation, offsets) => match self.may_commit(from, generation)
+            {
                 Ok(()) => self.handle_offset_commit(from, number, &offsets, ctx),
-                Err(code) => ctx.send(from, envelope(Kafka::CommitDone(number, code))),
+                Err(code) => ctx.send(from, envelope(Kafka::OffsetCommitResponse(number, code))),
             },
             message => self.handle_group_request(from, message, ctx),
         }
@@ -358,20 +372,20 @@ impl Role<Member> for Broker {
                 ctx.set_timer(FETCH_TIMEOUT / 2, Timer::CheckController);
             }
             Timer::FetchMetadataLog => self.fetch_metadata_log(ctx),
-            Timer::Alter => self.send_alter_partition(ctx),
-            Timer::Isr => self.shrink_isr(ctx),
+            Timer::RetryAlterPartition => self.send_alter_partition(ctx),
+            Timer::IsrExpiration => self.shrink_isr(ctx),
             Timer::FetchMaxWait(number) => self.expire_delayed_fetch(number, ctx),
-            Timer::Fetch(leader) => self.fetch_from(leader, ctx),
-            Timer::Checkpoint => self.checkpoint(ctx),
+            Timer::FetchBackoff(leader) => self.fetch_from(leader, ctx),
+            Timer::HighWatermarkCheckpoint => self.checkpoint(ctx),
             Timer::WriteBack => self.write_back(ctx),
-            Timer::Group(timer_id) => self.handle_rebalance_timeout(timer_id, ctx),
-            Timer::Members => self.expire_members(ctx),
-            Timer::Verify(id) => self.request_verification(id, ctx),
-            Timer::Markers => {
+            Timer::RebalanceTimeout(timer_id) => self.handle_rebalance_timeout(timer_id, ctx),
+            Timer::CheckMemberSessions => self.expire_members(ctx),
+            Timer::RetryAddPartitionsToTxn(id) => self.request_verification(id, ctx),
+            Timer::ResendTxnMarkers => {
                 self.retries_markers = false;
                 self.send_markers(ctx);
             }
-            Timer::Transactions => self.abort_timed_out_transactions(ctx),
+            Timer::AbortTimedOutTransactions => self.abort_timed_out_transactions(ctx),
             _ => {}
         }
     }
@@ -388,7 +402,7 @@ impl Role<Member> for Broker {
         if peer == self.controller {
             self.switch_controller(None, ctx);
             ctx.set_timer(RETRY_BACKOFF, Timer::FetchMetadataLog);
-            ctx.set_timer(RETRY_BACKOFF, Timer::Alter);
+            ctx.set_timer(RETRY_BACKOFF, Timer::RetryAlterPartition);
         }
         self.fail_fetch(peer.0, ctx);
         self.retry_verifications(peer, ctx);

@@ -101,7 +101,7 @@ impl Consumer {
     pub(super) fn new(plan: Arc<Plan>, consumer_config: Config, index: u32) -> Self {
         let config = &plan.config;
         let (group_id, index) = plan.locate_consumer(index);
-        let is_in_group = config.sharing != Sharing::Assigned;
+        let is_in_group = config.sharing != Sharing::ManualAssignment;
         let is_assigned =
             |partition: &u32| !is_in_group && partition % plan.groups[group_id].consumers == index;
         let positions = (0..config.partitions)
@@ -244,7 +244,7 @@ impl Consumer {
         if self.batch.is_empty() {
             return;
         }
-        if self.plan.config.commits == Commits::Before {
+        if self.plan.config.commits == Commits::BeforeProcessing {
             self.phase = Phase::Committing;
             self.commit_offsets(ctx);
         } else {
@@ -279,7 +279,10 @@ impl Consumer {
         }
         // The consumer's disk stands for the application's output. While it is full, the application retries.
         let ranges = &self.batch[..self.ranges_per_step()];
-        if ranges.iter().any(|&(partition, from, to)| ctx.write(Write::Done(partition, from, to)).is_err()) {
+        if ranges
+            .iter()
+            .any(|&(partition, from, to)| ctx.write(Write::ProcessedRange(partition, from, to)).is_err())
+        {
             ctx.set_timer(BACKOFF, Timer::Processed);
             return;
         }
@@ -295,7 +298,7 @@ impl Consumer {
         } else if self.writer.is_some() {
             self.phase = Phase::Committing;
             self.commit_if_results_written(ctx);
-        } else if self.plan.config.commits == Commits::After {
+        } else if self.plan.config.commits == Commits::AfterProcessing {
             self.phase = Phase::Committing;
             self.commit_offsets(ctx);
         } else {
@@ -316,21 +319,21 @@ impl Consumer {
         match self.coordinator() {
             Some(coordinator) => {
                 let message = match &self.membership {
-                    Some(membership) => Kafka::MemberCommit(number, membership.generation, offsets),
+                    Some(membership) => Kafka::MemberOffsetCommit(number, membership.generation, offsets),
                     None => Kafka::OffsetCommit(number, offsets),
                 };
                 ctx.send(coordinator, envelope(message));
             }
             None => self.metadata.refresh(&self.plan, ctx),
         }
-        ctx.set_timer(COORDINATOR_TIMEOUT, Timer::Commit(number));
+        ctx.set_timer(COORDINATOR_TIMEOUT, Timer::RetryOffsetCommit(number));
     }
 
     fn handle_commit_response(&mut self, number: u64, code: Code, ctx: &mut Ctx<'_, Member>) {
         if self.commit_in_flight != Some(number) {
             return;
         }
-        if code == Code::OldGeneration {
+        if code == Code::IllegalGeneration {
             ctx.notable(|| Text::new("kafka-refused"));
             self.batch.clear();
             self.commit_in_flight = None;
@@ -341,7 +344,7 @@ impl Consumer {
         }
         if !code.is_done() {
             self.metadata.refresh(&self.plan, ctx);
-            ctx.set_timer(BACKOFF, Timer::Commit(number));
+            ctx.set_timer(BACKOFF, Timer::RetryOffsetCommit(number));
             return;
         }
         self.commit_in_flight = None;
@@ -379,7 +382,7 @@ impl Consumer {
     ) {
         self.fetches_in_flight.remove(&from.0);
         let has_error = |response: &FetchedPartition| {
-            response.code != Code::Done || response.divergence.is_some() && ctx.disk_is_full()
+            response.code != Code::NoError || response.divergence.is_some() && ctx.disk_is_full()
         };
         let must_back_off = responses.iter().any(has_error);
         responses.iter().for_each(|response| self.buffer_records(response, aborted, ctx));
@@ -402,12 +405,12 @@ impl Consumer {
         else {
             return;
         };
-        if response.code != Code::Done {
+        if response.code != Code::NoError {
             return self.metadata.refresh(&self.plan, ctx);
         }
         if let Some((_, end)) = response.divergence {
             let to = end.min(position.until);
-            if ctx.write(Write::Forget(response.partition, to)).is_err() {
+            if ctx.write(Write::DiscardProcessed(response.partition, to)).is_err() {
                 // The next fetch finds the divergence again.
                 return;
             }
@@ -436,12 +439,12 @@ impl Role<Member> for Consumer {
         self.recall(disk);
         self.last_request_id = first_request_number(ctx);
         self.offset_fetch_id = self.last_request_id;
-        ctx.set_timer(TIMEOUT_CHECK, Timer::Overdue);
+        ctx.set_timer(TIMEOUT_CHECK, Timer::RequestTimeout);
         if self.membership.is_none() {
             self.init_writer(ctx);
             return self.fetch_committed_offsets(ctx);
         }
-        ctx.set_timer(if ctx.incarnation() == 0 { self.settings.join_delay } else { 0 }, Timer::Join);
+        ctx.set_timer(if ctx.incarnation() == 0 { self.settings.join_delay } else { 0 }, Timer::JoinGroup);
     }
 
     fn recall(&mut self, disk: &Disk) -> bool {
@@ -459,17 +462,17 @@ impl Role<Member> for Consumer {
             return self.handle_fetch_response(from, responses, aborted, ctx);
         }
         match message {
-            Kafka::Leaders(leaders) => {
+            Kafka::MetadataResponse(leaders) => {
                 self.metadata.apply_response(from, &leaders);
                 self.metadata.refresh_later_if_leaderless(self.positions.keys(), ctx);
                 self.fetch(ctx);
             }
-            Kafka::Committed(number, Some(offsets)) if number == self.offset_fetch_id => {
+            Kafka::OffsetFetchResponse(number, Some(offsets)) if number == self.offset_fetch_id => {
                 self.init_positions(&offsets, ctx)
             }
-            Kafka::Committed(_, Some(_)) => {}
-            Kafka::Committed(_, None) => self.metadata.refresh(&self.plan, ctx),
-            Kafka::Offsets(ends) => {
+            Kafka::OffsetFetchResponse(_, Some(_)) => {}
+            Kafka::OffsetFetchResponse(_, None) => self.metadata.refresh(&self.plan, ctx),
+            Kafka::ListOffsetsResponse(ends) => {
                 for (partition, end) in ends.iter() {
                     if let Some(position) =
                         self.positions.get_mut(partition).filter(|position| position.next.is_none())
@@ -480,12 +483,12 @@ impl Role<Member> for Consumer {
                 }
                 self.poll(ctx);
             }
-            Kafka::CommitDone(number, code) if self.plan.config.transactional() => {
+            Kafka::OffsetCommitResponse(number, code) if self.plan.config.transactional() => {
                 self.handle_transaction_response(number, code, None, ctx);
             }
-            Kafka::CommitDone(number, code) => self.handle_commit_response(number, code, ctx),
-            Kafka::Produced(number, codes) => self.handle_produce_response(number, &codes, ctx),
-            Kafka::Transacted(number, code, epoch) => {
+            Kafka::OffsetCommitResponse(number, code) => self.handle_commit_response(number, code, ctx),
+            Kafka::ProduceResponse(number, codes) => self.handle_produce_response(number, &codes, ctx),
+            Kafka::TxnResponse(number, code, epoch) => {
                 self.handle_transaction_response(number, code, Some(epoch), ctx)
             }
             message => self.handle_group_response(message, ctx),
@@ -500,12 +503,12 @@ impl Role<Member> for Consumer {
                 self.fetch(ctx);
                 self.poll(ctx);
             }
-            Timer::Join => {
+            Timer::JoinGroup => {
                 self.init_writer(ctx);
                 self.heartbeat(ctx);
                 self.poll(ctx);
             }
-            Timer::Overdue => self.check_timeouts(ctx),
+            Timer::RequestTimeout => self.check_timeouts(ctx),
             Timer::MemberHeartbeat => self.heartbeat(ctx),
             Timer::FetchOffsets => {
                 if self.positions.values().any(|position| position.next.is_none()) {
@@ -513,11 +516,13 @@ impl Role<Member> for Consumer {
                 }
                 self.fetch_committed_offsets(ctx);
             }
-            Timer::Commit(number) if self.commit_in_flight == Some(number) => self.commit_offsets(ctx),
-            Timer::Metadata(number) => self.metadata.handle_timeout(number, &self.plan, ctx),
-            Timer::Leaderless => self.metadata.refresh(&self.plan, ctx),
-            Timer::Transact(number) => self.retry_transaction_request(number, ctx),
-            Timer::Write => self.resend_results(ctx),
+            Timer::RetryOffsetCommit(number) if self.commit_in_flight == Some(number) => {
+                self.commit_offsets(ctx)
+            }
+            Timer::MetadataTimeout(number) => self.metadata.handle_timeout(number, &self.plan, ctx),
+            Timer::RefreshMetadata => self.metadata.refresh(&self.plan, ctx),
+            Timer::RetryTxnRequest(number) => self.retry_transaction_request(number, ctx),
+            Timer::ResendResults => self.resend_results(ctx),
             _ => {}
         }
     }
@@ -540,7 +545,7 @@ impl Role<Member> for Consumer {
             && self.coordinator() == Some(peer)
         {
             self.metadata.refresh(&self.plan, ctx);
-            ctx.set_timer(BACKOFF, Timer::Commit(number));
+            ctx.set_timer(BACKOFF, Timer::RetryOffsetCommit(number));
         }
     }
 

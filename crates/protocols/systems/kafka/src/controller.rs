@@ -186,12 +186,12 @@ impl Controller {
             };
             let can_lead = |other: u32| other != broker && self.is_unfenced(other);
             let mut records = self.partition_changes(elr.then_some(broker), can_lead, isr_without_broker);
-            records.push(Record::Register(broker, incarnation, is_disk_empty));
+            records.push(Record::RegisterBroker(broker, incarnation, is_disk_empty));
             self.append(records, ctx);
             self.last_heartbeats[from.index()] = ctx.elapsed();
         }
         let epoch = self.latest_image.brokers[from.index()].epoch;
-        self.respond_when_committed(from, Kafka::Registered(incarnation, epoch), ctx);
+        self.respond_when_committed(from, Kafka::BrokerRegistrationResponse(incarnation, epoch), ctx);
     }
 
     fn handle_heartbeat(
@@ -210,7 +210,7 @@ impl Controller {
             ctx.notable(|| Text::new("kafka-unfences").with("node", from));
             let can_lead = |other: u32| other == from.0 || self.is_unfenced(other);
             let isr_if_leaderless = |old: &Partition| old.leader.is_none().then(|| old.isr.clone());
-            let mut records = vec![Record::Unfence(from.0)];
+            let mut records = vec![Record::UnfenceBroker(from.0)];
             records.extend(self.partition_changes(None, can_lead, isr_if_leaderless));
             for record in &records {
                 if let Record::Partition(partition, new) = record
@@ -226,7 +226,7 @@ impl Controller {
             self.append(records, ctx);
         }
         let fenced = !self.is_unfenced(from.0);
-        self.respond_when_committed(from, Kafka::Beaten(fenced), ctx);
+        self.respond_when_committed(from, Kafka::BrokerHeartbeatResponse(fenced), ctx);
     }
 
     /// Fences the brokers whose sessions have expired.
@@ -243,7 +243,7 @@ impl Controller {
                 old.isr.contains(&broker).then(remaining_isr)
             };
             let mut records = self.partition_changes(None, can_lead, isr_without_broker);
-            records.push(Record::Fence(broker));
+            records.push(Record::FenceBroker(broker));
             self.append(records, ctx);
         }
         let unfenced_brokers =
@@ -252,7 +252,7 @@ impl Controller {
             .map(|broker| self.last_heartbeats[broker] + session)
             .min()
             .unwrap_or(now + session);
-        ctx.set_timer(next_expiry.saturating_sub(now) + 1, Timer::Session(self.epoch));
+        ctx.set_timer(next_expiry.saturating_sub(now) + 1, Timer::CheckBrokerSessions(self.epoch));
     }
 
     /// Handles a leader's `AlterPartition` request to change ISRs.
@@ -271,7 +271,7 @@ impl Controller {
             let has_current_epochs = old.leader_epoch == proposal.leader_epoch && old.epoch == proposal.epoch;
             let is_valid = is_registered && has_current_epochs && old.leader == Some(from.0);
             if !is_valid || !proposal.isr.iter().all(|member| self.is_unfenced(*member)) {
-                let verdict = if is_valid { IsrVerdict::Ineligible } else { IsrVerdict::Stale };
+                let verdict = if is_valid { IsrVerdict::IneligibleReplica } else { IsrVerdict::Stale };
                 verdicts.push((proposal.partition, verdict));
                 continue;
             }
@@ -279,32 +279,42 @@ impl Controller {
             let rules = self.plan.rules_of(proposal.partition);
             let new = rules.change(&old, proposal.isr.clone(), None, can_lead, |_| false);
             let new = new.map_or(old, Arc::new);
-            verdicts.push((proposal.partition, IsrVerdict::Granted(Arc::clone(&new))));
+            verdicts.push((proposal.partition, IsrVerdict::Accepted(Arc::clone(&new))));
             self.append(vec![Record::Partition(proposal.partition, new)], ctx);
         }
-        self.respond_when_committed(from, Kafka::Altered(number, verdicts.into()), ctx);
+        self.respond_when_committed(from, Kafka::AlterPartitionResponse(number, verdicts.into()), ctx);
     }
 
     pub(super) fn handle_message(&mut self, from: NodeId, message: Kafka, ctx: &mut Ctx<'_, Member>) {
         match message {
-            Kafka::Vote { pre, epoch, last: last_record } => {
-                self.handle_vote_request(from, (pre, epoch), last_record, ctx)
+            Kafka::Vote { is_pre_vote, epoch, last: last_record } => {
+                self.handle_vote_request(from, (is_pre_vote, epoch), last_record, ctx)
             }
-            Kafka::Voted { pre, epoch, granted } => {
-                self.handle_vote_response(from, (pre, epoch), granted, ctx)
+            Kafka::VoteResponse { is_pre_vote, epoch, granted } => {
+                self.handle_vote_response(from, (is_pre_vote, epoch), granted, ctx)
             }
             Kafka::BeginQuorumEpoch(epoch) => self.become_follower(from, epoch, ctx),
-            Kafka::FetchMetadata(epoch, offset, last_epoch, known_high_watermark) => {
+            Kafka::MetadataLogFetch(epoch, offset, last_epoch, known_high_watermark) => {
                 self.handle_fetch(from, epoch, offset, last_epoch, known_high_watermark, ctx);
             }
-            Kafka::Told(epoch, response) => self.handle_fetch_response(from, epoch, response, ctx),
-            _ if self.state != State::Active => {
-                ctx.send(from, envelope(Kafka::Told(self.epoch, MetadataFetchResult::Redirect(self.leader))));
+            Kafka::MetadataLogFetchResponse(epoch, response) => {
+                self.handle_fetch_response(from, epoch, response, ctx)
             }
-            Kafka::Register(incarnation, is_disk_empty) => {
+            _ if self.state != State::Active => {
+                ctx.send(
+                    from,
+                    envelope(Kafka::MetadataLogFetchResponse(
+                        self.epoch,
+                        MetadataFetchResult::Redirect(self.leader),
+                    )),
+                );
+            }
+            Kafka::BrokerRegistration(incarnation, is_disk_empty) => {
                 self.handle_registration(from, incarnation, is_disk_empty, ctx)
             }
-            Kafka::Beat(epoch, metadata_offset) => self.handle_heartbeat(from, epoch, metadata_offset, ctx),
+            Kafka::BrokerHeartbeat(epoch, metadata_offset) => {
+                self.handle_heartbeat(from, epoch, metadata_offset, ctx)
+            }
             Kafka::AlterPartition(number, epoch, proposals) => {
                 self.handle_alter_partition(from, number, epoch, &proposals, ctx)
             }
@@ -319,7 +329,7 @@ impl Controller {
                 self.start_pre_vote(ctx);
             }
             Timer::CheckQuorum(epoch) => self.check_quorum(epoch, ctx),
-            Timer::Session(epoch) if epoch == self.epoch && self.state == State::Active => {
+            Timer::CheckBrokerSessions(epoch) if epoch == self.epoch && self.state == State::Active => {
                 self.expire_sessions(ctx)
             }
             Timer::FetchMaxWait(_) => self.complete_delayed_fetches(ctx),

@@ -33,9 +33,9 @@ pub(crate) fn node_of(producer: u64) -> NodeId {
 pub(crate) enum TransactionState {
     /// No transaction is open.
     #[default]
-    Idle,
+    Empty,
     /// The transaction has added at least one partition.
-    Open,
+    Ongoing,
     /// The outcome is decided (`true` for commit), but some partitions still lack the marker.
     Ending(bool),
 }
@@ -96,8 +96,8 @@ impl Transaction {
         match (change, self.state) {
             (TransactionChange::InitProducer(epoch), _) => *self = Self { epoch, ..Self::default() },
             (TransactionChange::AddPartition(partition), _) => {
-                if self.state != TransactionState::Open {
-                    (self.state, self.started_at) = (TransactionState::Open, now);
+                if self.state != TransactionState::Ongoing {
+                    (self.state, self.started_at) = (TransactionState::Ongoing, now);
                 }
                 if !self.partitions.contains(&partition) {
                     self.partitions.push(partition);
@@ -107,7 +107,7 @@ impl Transaction {
                 (self.epoch, self.state) = (epoch, TransactionState::Ending(commit))
             }
             (TransactionChange::Complete, TransactionState::Ending(commit)) => {
-                (self.state, self.previous_committed) = (TransactionState::Idle, Some(commit));
+                (self.state, self.previous_committed) = (TransactionState::Empty, Some(commit));
                 self.partitions.clear();
             }
             (TransactionChange::Complete, _) => {}
@@ -170,9 +170,11 @@ impl Broker {
             }
         }
         match change {
-            TransactionChange::AddPartition(_) => ctx.send(to, envelope(Kafka::Added(number, code))),
+            TransactionChange::AddPartition(_) => {
+                ctx.send(to, envelope(Kafka::AddPartitionsToTxnResponse(number, code)))
+            }
             TransactionChange::InitProducer(epoch) | TransactionChange::End { epoch, .. } if number > 0 => {
-                ctx.send(to, envelope(Kafka::Transacted(number, code, epoch)));
+                ctx.send(to, envelope(Kafka::TxnResponse(number, code, epoch)));
             }
             TransactionChange::InitProducer(_) | TransactionChange::End { .. } => {}
             TransactionChange::Complete if code.is_done() => {}
@@ -217,7 +219,7 @@ impl Broker {
     pub(super) fn retry_markers(&mut self, ctx: &mut Ctx<'_, Member>) {
         if !self.transactions.is_empty() && !self.retries_markers {
             self.retries_markers = true;
-            ctx.set_timer(BACKOFF, Timer::Markers);
+            ctx.set_timer(BACKOFF, Timer::ResendTxnMarkers);
         }
     }
 
@@ -246,7 +248,7 @@ impl Broker {
         let Some(transaction) = self.transactions.get_mut(&producer).filter(awaits_these_markers) else {
             return;
         };
-        transaction.partitions.retain(|partition| !codes.contains(&(*partition, Code::Done)));
+        transaction.partitions.retain(|partition| !codes.contains(&(*partition, Code::NoError)));
         if codes.iter().any(|(_, code)| !code.is_done()) {
             self.retry_markers(ctx);
         } else if transaction.partitions.is_empty() {
@@ -265,7 +267,7 @@ impl Broker {
     pub(super) fn abort_timed_out_transactions(&mut self, ctx: &mut Ctx<'_, Member>) {
         let (now, timeout) = (ctx.elapsed(), self.plan.config.transaction);
         let has_timed_out = |transaction: &Transaction| {
-            transaction.state == TransactionState::Open
+            transaction.state == TransactionState::Ongoing
                 && !transaction.has_pending_change
                 && now - transaction.started_at >= timeout
         };
@@ -279,7 +281,7 @@ impl Broker {
             });
             self.abort_and_fence(producer, epoch, ctx);
         }
-        ctx.set_timer(TRANSACTION_CLEANUP_INTERVAL, Timer::Transactions);
+        ctx.set_timer(TRANSACTION_CLEANUP_INTERVAL, Timer::AbortTimedOutTransactions);
     }
 
     /// Handles `InitProducerId`: bumps the producer epoch, after aborting any open transaction.
@@ -291,24 +293,24 @@ impl Broker {
         ctx: &mut Ctx<'_, Member>,
     ) {
         if !self.leads(self.plan.transaction_partition()) {
-            return ctx.send(from, envelope(Kafka::Transacted(number, Code::NotLeader, 0)));
+            return ctx.send(from, envelope(Kafka::TxnResponse(number, Code::NotLeader, 0)));
         }
         if let Some(refusal) = self.plan.limits.refusal("kafka-refuses-timeout", &self.plan.config) {
             ctx.note(|| refusal);
             // Like INVALID_TRANSACTION_TIMEOUT, this code is fatal for a producer.
-            return ctx.send(from, envelope(Kafka::Transacted(number, Code::Fenced, 0)));
+            return ctx.send(from, envelope(Kafka::TxnResponse(number, Code::ProducerFenced, 0)));
         }
         let transaction = self.transactions.get_or_insert_with(producer, Transaction::default);
         let (state, epoch, has_pending_change) =
             (transaction.state, transaction.epoch, transaction.has_pending_change);
-        if state == TransactionState::Idle && !has_pending_change {
+        if state == TransactionState::Empty && !has_pending_change {
             let change = TransactionChange::InitProducer(epoch + 1);
             return self.append_transaction_change((from, number), producer, change, ctx);
         }
-        if state == TransactionState::Open && !has_pending_change {
+        if state == TransactionState::Ongoing && !has_pending_change {
             self.abort_and_fence(producer, epoch, ctx);
         }
-        ctx.send(from, envelope(Kafka::Transacted(number, Code::Concurrent, epoch)));
+        ctx.send(from, envelope(Kafka::TxnResponse(number, Code::ConcurrentTransactions, epoch)));
     }
 
     /// Handles a leader's request to add a partition to a producer's transaction.
@@ -323,17 +325,17 @@ impl Broker {
         let code = match self.transactions.get(&producer) {
             _ if !self.leads(self.plan.transaction_partition()) => Code::NotLeader,
             Some(transaction) if transaction.epoch == epoch => match transaction.state {
-                _ if transaction.has_pending_change => Code::Concurrent,
-                TransactionState::Ending(_) => Code::Concurrent,
-                TransactionState::Open if transaction.partitions.contains(&partition) => Code::Done,
-                TransactionState::Idle | TransactionState::Open => {
+                _ if transaction.has_pending_change => Code::ConcurrentTransactions,
+                TransactionState::Ending(_) => Code::ConcurrentTransactions,
+                TransactionState::Ongoing if transaction.partitions.contains(&partition) => Code::NoError,
+                TransactionState::Empty | TransactionState::Ongoing => {
                     let change = TransactionChange::AddPartition(partition);
                     return self.append_transaction_change((from, number), producer, change, ctx);
                 }
             },
-            _ => Code::Fenced,
+            _ => Code::ProducerFenced,
         };
-        ctx.send(from, envelope(Kafka::Added(number, code)));
+        ctx.send(from, envelope(Kafka::AddPartitionsToTxnResponse(number, code)));
     }
 
     /// Handles a producer's request to commit or abort its transaction.
@@ -350,25 +352,25 @@ impl Broker {
             // The producer is retrying because it got no response.
             Some(transaction) if transaction.epoch == epoch + 1 => match transaction.state {
                 TransactionState::Ending(decided_commit) if decided_commit == commit => {
-                    (Code::Concurrent, transaction.epoch)
+                    (Code::ConcurrentTransactions, transaction.epoch)
                 }
-                TransactionState::Idle if transaction.previous_committed == Some(commit) => {
-                    (Code::Done, transaction.epoch)
+                TransactionState::Empty if transaction.previous_committed == Some(commit) => {
+                    (Code::NoError, transaction.epoch)
                 }
-                _ => (Code::Fenced, transaction.epoch),
+                _ => (Code::ProducerFenced, transaction.epoch),
             },
             Some(transaction) if transaction.epoch == epoch => match transaction.state {
-                _ if transaction.has_pending_change => (Code::Concurrent, epoch),
-                TransactionState::Idle if commit => (Code::Fenced, epoch),
-                TransactionState::Idle | TransactionState::Open => {
+                _ if transaction.has_pending_change => (Code::ConcurrentTransactions, epoch),
+                TransactionState::Empty if commit => (Code::ProducerFenced, epoch),
+                TransactionState::Empty | TransactionState::Ongoing => {
                     let change = TransactionChange::End { epoch: epoch + 1, commit };
                     return self.append_transaction_change((from, number), producer, change, ctx);
                 }
-                TransactionState::Ending(_) => (Code::Concurrent, epoch),
+                TransactionState::Ending(_) => (Code::ConcurrentTransactions, epoch),
             },
-            _ => (Code::Fenced, 0),
+            _ => (Code::ProducerFenced, 0),
         };
-        ctx.send(from, envelope(Kafka::Transacted(number, code, current_epoch)));
+        ctx.send(from, envelope(Kafka::TxnResponse(number, code, current_epoch)));
     }
 }
 

@@ -35,22 +35,22 @@ pub enum Write {
     /// Appends batches to a partition's log.
     Append(u32, Arc<[Batch]>),
     /// Replaces a partition's log after a truncation.
-    Log(u32, Box<Log>),
+    ReplaceLog(u32, Box<Log>),
     /// Checkpoints the high watermarks.
-    Highs(Vec<(u32, u64)>),
+    HighWatermarks(Vec<(u32, u64)>),
     /// Stores a controller's epoch and vote.
     Vote(u32, Option<NodeId>),
     /// Appends a record to the metadata log.
-    Entry(Entry),
+    AppendMetadata(Entry),
     /// Truncates the metadata log to this length.
     TruncateMetadata(usize),
     /// A controller's write that changes nothing. It stands for the no-op records that an idle quorum appends
     /// (metadata.max.idle.interval.ms), so a bad disk is noticed at once.
     NoOp,
     /// Records a processed range: partition, start, end.
-    Done(u32, u64, u64),
+    ProcessedRange(u32, u64, u64),
     /// Discards a partition's processed ranges from this offset on, because those records were truncated.
-    Forget(u32, u64),
+    DiscardProcessed(u32, u64),
 }
 
 /// Adds a span to those of a partition.
@@ -79,16 +79,16 @@ impl Storage for Disk {
                 let log = self.logs.get_or_insert_with(partition, Log::default);
                 batches.iter().for_each(|batch| log.push(*batch));
             }
-            Write::Log(partition, log) => {
+            Write::ReplaceLog(partition, log) => {
                 self.logs.insert(partition, *log);
             }
-            Write::Highs(highs) => self.highs = highs,
+            Write::HighWatermarks(highs) => self.highs = highs,
             Write::Vote(epoch, vote) => self.vote = (epoch, vote),
-            Write::Entry(entry) => self.entries.push(entry),
+            Write::AppendMetadata(entry) => self.entries.push(entry),
             Write::TruncateMetadata(keep) => self.entries.truncate(keep),
             Write::NoOp => {}
-            Write::Done(partition, from, to) => add_span(&mut self.processed, partition, from, to),
-            Write::Forget(partition, from) => truncate_spans(&mut self.processed, partition, from),
+            Write::ProcessedRange(partition, from, to) => add_span(&mut self.processed, partition, from, to),
+            Write::DiscardProcessed(partition, from) => truncate_spans(&mut self.processed, partition, from),
         }
     }
 

@@ -76,7 +76,7 @@ impl Broker {
             } else {
                 Arc::default()
             };
-            FetchedPartition { code: Code::Done, divergence, high, batches, ..not_leader }
+            FetchedPartition { code: Code::NoError, divergence, high, batches, ..not_leader }
         };
         positions.iter().map(read_partition).collect()
     }
@@ -99,7 +99,7 @@ impl Broker {
             self.update_follower_state(from.0, broker_epoch, position, ctx);
         }
         match responses {
-            Some(responses) => ctx.send(from, envelope(Kafka::Fetched(number, responses))),
+            Some(responses) => ctx.send(from, envelope(Kafka::FetchResponse(number, responses))),
             None => self.delay_fetch(from, number, positions, kind, ctx),
         }
     }
@@ -124,7 +124,10 @@ impl Broker {
     pub(super) fn list_offsets(&mut self, from: NodeId, partitions: &[u32], ctx: &mut Ctx<'_, Member>) {
         let led_partitions = partitions.iter().filter(|partition| self.leads(**partition));
         let high_watermark = |partition: &u32| Some((*partition, self.replicas.get(partition)?.log.high));
-        ctx.send(from, envelope(Kafka::Offsets(led_partitions.filter_map(high_watermark).collect())));
+        ctx.send(
+            from,
+            envelope(Kafka::ListOffsetsResponse(led_partitions.filter_map(high_watermark).collect())),
+        );
     }
 
     fn delay_fetch(
@@ -158,11 +161,11 @@ impl Broker {
     ) {
         let responses = self.read_partitions(positions, kind);
         let response = match kind {
-            FetcherKind::Follower => Kafka::Fetched(number, responses),
-            FetcherKind::Consumer => Kafka::Consumed(number, responses),
+            FetcherKind::Follower => Kafka::FetchResponse(number, responses),
+            FetcherKind::Consumer => Kafka::ConsumerFetchResponse(number, responses),
             FetcherKind::ReadCommitted => {
                 let aborted = self.aborted_transactions(&responses);
-                Kafka::ConsumedCommitted(number, responses, aborted)
+                Kafka::ReadCommittedFetchResponse(number, responses, aborted)
             }
         };
         ctx.send(to, envelope(response));

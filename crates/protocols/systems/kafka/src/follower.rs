@@ -55,7 +55,7 @@ impl Broker {
             ctx.send(NodeId(leader), envelope(Kafka::Fetch(self.last_request_id, broker_epoch, positions)));
         } else if !fetcher.is_backing_off && self.replicas.values().any(|replica| follows_leader(&replica)) {
             fetcher.is_backing_off = true;
-            ctx.set_timer(BACKOFF, Timer::Fetch(leader));
+            ctx.set_timer(BACKOFF, Timer::FetchBackoff(leader));
         } else {
             fetcher.is_backing_off = false;
         }
@@ -67,7 +67,7 @@ impl Broker {
             self.fetchers.get_mut(&leader).filter(|fetcher| fetcher.request_in_flight.is_some())
         {
             *fetcher = Fetcher { is_backing_off: true, ..Fetcher::default() };
-            ctx.set_timer(BACKOFF, Timer::Fetch(leader));
+            ctx.set_timer(BACKOFF, Timer::FetchBackoff(leader));
         }
     }
 
@@ -120,7 +120,7 @@ impl Broker {
         if replica.lead.is_some() || replica.leader != Some(leader) || end != response.from {
             return;
         }
-        if response.code != Code::Done {
+        if response.code != Code::NoError {
             replica.backoff_until = ctx.elapsed() + BACKOFF;
             return;
         }

@@ -2,7 +2,7 @@
 //!
 //! In the classic protocol, one of the members computes the assignment. Whenever a member joins or leaves,
 //! all others must rejoin at their next poll, and no assignment goes out until they have. In the consumer
-//! protocol (`Sharing::Server`), the coordinator returns a member's assignment with each heartbeat, and
+//! protocol (`Sharing::ConsumerProtocol`), the coordinator returns a member's assignment with each heartbeat, and
 //! reassigns a partition only after its owner has released it.
 
 use std::sync::Arc;
@@ -126,7 +126,10 @@ pub(crate) fn assign_sticky(members: &[MemberPartitions], partitions: u32) -> Ve
 impl Group {
     fn notify_waiting(&self, status: MemberStatus, ctx: &mut Ctx<'_, Member>) {
         let waiting = self.members.iter().filter(|(_, member)| member.is_waiting);
-        ctx.send_all(waiting.map(|(node, _)| *node), &envelope(Kafka::Stands(self.generation, status)));
+        ctx.send_all(
+            waiting.map(|(node, _)| *node),
+            &envelope(Kafka::HeartbeatResponse(self.generation, status)),
+        );
     }
 
     /// Marks a restarted consumer's old membership as dead, because the new process joins as a new member.
@@ -144,13 +147,13 @@ impl Broker {
     pub(super) fn watch_sessions(&mut self, ctx: &mut Ctx<'_, Member>) {
         if !self.watches_sessions {
             self.watches_sessions = true;
-            ctx.set_timer(SECOND, Timer::Members);
+            ctx.set_timer(SECOND, Timer::CheckMemberSessions);
         }
     }
 
     pub(super) fn send_member_status(&self, to: NodeId, status: MemberStatus, ctx: &mut Ctx<'_, Member>) {
         let id = self.plan.group_of(to);
-        ctx.send(to, envelope(Kafka::Stands(self.group(id).generation, status)));
+        ctx.send(to, envelope(Kafka::HeartbeatResponse(self.group(id).generation, status)));
     }
 
     /// Resigns as coordinator, and tells the waiting members to find the new one.
@@ -166,7 +169,7 @@ impl Broker {
         if !self.leads(self.plan.offsets_partition()) {
             return self.send_member_status(from, MemberStatus::NotCoordinator, ctx);
         }
-        if let Kafka::NewMember(incarnation) = message {
+        if let Kafka::JoinGroupAsNewMember(incarnation) = message {
             return self.group_mut(id).record_restart(from, incarnation);
         }
         let now = ctx.elapsed();
@@ -178,18 +181,18 @@ impl Broker {
             Kafka::SyncGroup(generation, assignments) => {
                 self.handle_sync_group(from, generation, assignments, ctx)
             }
-            Kafka::GroupBeat(generation) => {
+            Kafka::Heartbeat(generation) => {
                 let is_current_member =
                     self.group(id).members.contains_key(&from) && generation == self.group(id).generation;
                 let status = match self.group(id).stage {
-                    _ if !is_current_member => MemberStatus::Unknown,
-                    Stage::PreparingRebalance => MemberStatus::Rebalancing,
+                    _ if !is_current_member => MemberStatus::UnknownMember,
+                    Stage::PreparingRebalance => MemberStatus::RebalanceInProgress,
                     _ => MemberStatus::Stable,
                 };
                 self.send_member_status(from, status, ctx);
             }
             Kafka::LeaveGroup => self.remove_members(id, &[from], ctx),
-            Kafka::ServerBeat(owned_partitions) => {
+            Kafka::ConsumerGroupHeartbeat(owned_partitions) => {
                 self.handle_consumer_heartbeat(from, owned_partitions, ctx)
             }
             _ => {}
@@ -232,7 +235,7 @@ impl Broker {
         }
         self.group_mut(id).stage = Stage::PreparingRebalance;
         self.group_mut(id).rebalance_timer_id = self.next_request_id();
-        ctx.set_timer(timeout, Timer::Group(self.group(id).rebalance_timer_id));
+        ctx.set_timer(timeout, Timer::RebalanceTimeout(self.group(id).rebalance_timer_id));
     }
 
     fn complete_join_if_ready(&mut self, id: GroupId, ctx: &mut Ctx<'_, Member>) {
@@ -260,7 +263,7 @@ impl Broker {
         for (index, (node, member)) in group.members.iter_mut().enumerate() {
             (member.is_waiting, member.last_heartbeat) = (false, now);
             let members_for_leader = (index == 0).then(|| Arc::clone(&members));
-            ctx.send(*node, envelope(Kafka::Joined(group.generation, members_for_leader)));
+            ctx.send(*node, envelope(Kafka::JoinGroupResponse(group.generation, members_for_leader)));
         }
         if members.is_empty() {
             self.store_group(id, ctx);
@@ -286,7 +289,7 @@ impl Broker {
     ) {
         let id = self.plan.group_of(from);
         if generation != self.group(id).generation || !self.group(id).members.contains_key(&from) {
-            return self.send_member_status(from, MemberStatus::Unknown, ctx);
+            return self.send_member_status(from, MemberStatus::UnknownMember, ctx);
         }
         if self.group(id).stage == Stage::PreparingRebalance {
             return self.send_member_status(from, MemberStatus::Rejoin, ctx);
@@ -317,7 +320,7 @@ impl Broker {
 
     fn remove_members(&mut self, id: GroupId, leaving: &[NodeId], ctx: &mut Ctx<'_, Member>) {
         self.group_mut(id).members.retain(|node, _| !leaving.contains(node));
-        if self.plan.config.sharing == Sharing::Server {
+        if self.plan.config.sharing == Sharing::ConsumerProtocol {
             self.group_mut(id).generation += 1;
             self.store_group(id, ctx);
         }
@@ -332,7 +335,7 @@ impl Broker {
     /// heartbeats.
     pub(super) fn expire_members(&mut self, ctx: &mut Ctx<'_, Member>) {
         self.plan.group_ids().for_each(|id| self.expire_members_of(id, ctx));
-        ctx.set_timer(SECOND, Timer::Members);
+        ctx.set_timer(SECOND, Timer::CheckMemberSessions);
     }
 
     fn expire_members_of(&mut self, id: GroupId, ctx: &mut Ctx<'_, Member>) {
@@ -369,7 +372,7 @@ impl Broker {
         if previous_assignment.is_none() {
             // The partitions of an unknown member may have been reassigned.
             if !owned_partitions.is_empty() {
-                return self.send_member_status(from, MemberStatus::Unknown, ctx);
+                return self.send_member_status(from, MemberStatus::UnknownMember, ctx);
             }
             self.group_mut(id).generation += 1;
         }
@@ -408,10 +411,10 @@ impl Broker {
         }
         let is_member = self.group(id).members.contains_key(&from);
         let is_current_generation =
-            generation == self.group(id).generation || self.plan.config.sharing == Sharing::Server;
+            generation == self.group(id).generation || self.plan.config.sharing == Sharing::ConsumerProtocol;
         let is_allowed =
-            is_member && is_current_generation || self.plan.config.broken == PlantedBug::OldCommits;
-        if is_allowed { Ok(()) } else { Err(Code::OldGeneration) }
+            is_member && is_current_generation || self.plan.config.broken == PlantedBug::AcceptsStaleCommits;
+        if is_allowed { Ok(()) } else { Err(Code::IllegalGeneration) }
     }
 }
 

@@ -20,11 +20,11 @@ const JOIN_GRACE: Nanos = 5 * SECOND;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum MembershipState {
     /// Not a member, so any earlier assignment is void.
-    Out,
+    Unjoined,
     /// Waiting for an assignment.
     Joining,
     /// A member of the group, or about to retry an interrupted join (see [`Membership::retry_join`]).
-    In,
+    Stable,
 }
 
 /// A consumer's group membership.
@@ -53,7 +53,7 @@ impl Default for Membership {
         Self {
             generation: 0,
             assignment_generation: 0,
-            state: MembershipState::Out,
+            state: MembershipState::Unjoined,
             needs_rejoin: true,
             last_coordinator: NodeId::default(),
             pending_assignment: None,
@@ -66,15 +66,15 @@ impl Default for Membership {
 impl Membership {
     /// Gives up the membership, so that the consumer joins again at its next poll.
     fn leave(&mut self) {
-        (self.state, self.needs_rejoin, self.pending_assignment) = (MembershipState::Out, true, None);
+        (self.state, self.needs_rejoin, self.pending_assignment) = (MembershipState::Unjoined, true, None);
     }
 
     /// Abandons the join in progress, so that the consumer joins again at its next poll.
     ///
-    /// The state becomes `In` although the join has not succeeded, because the consumer has not been expelled.
-    /// `Out` would make it drop the partitions that it still owns, without committing their offsets.
+    /// The state becomes `Stable` although the join has not succeeded, because the consumer has not been expelled.
+    /// `Unjoined` would make it drop the partitions that it still owns, without committing their offsets.
     fn retry_join(&mut self) {
-        (self.state, self.needs_rejoin) = (MembershipState::In, true);
+        (self.state, self.needs_rejoin) = (MembershipState::Stable, true);
     }
 }
 
@@ -120,19 +120,19 @@ impl Consumer {
             return self.may_read();
         };
         (membership.needs_rejoin, membership.join_sent_at) = (false, now);
-        let was_outside_group = membership.state == MembershipState::Out;
+        let was_outside_group = membership.state == MembershipState::Unjoined;
         membership.state = MembershipState::Joining;
         // A restarted Kafka consumer has lost its member ID and joins as a new member. This coordinator knows
         // members by node, so it must be told that the node's earlier membership belongs to a dead process.
         let is_first_join_after_restart = membership.generation == 0 && ctx.incarnation() > 0;
         if is_first_join_after_restart {
-            self.send_to_coordinator(Kafka::NewMember(ctx.incarnation()), ctx);
+            self.send_to_coordinator(Kafka::JoinGroupAsNewMember(ctx.incarnation()), ctx);
         }
-        if sharing == Sharing::Server {
+        if sharing == Sharing::ConsumerProtocol {
             if was_outside_group {
                 self.positions.clear();
             }
-            self.send_to_coordinator(Kafka::ServerBeat(self.owned_partitions()), ctx);
+            self.send_to_coordinator(Kafka::ConsumerGroupHeartbeat(self.owned_partitions()), ctx);
             return self.may_read();
         }
         // Commit now, because this generation's commits are rejected once all members have rejoined.
@@ -148,7 +148,8 @@ impl Consumer {
 
     /// Commits the offsets and gives up the partitions, if the consumer is a member.
     fn leave_group(&mut self, ctx: &mut Ctx<'_, Member>) {
-        let Some(membership) = self.membership.as_mut().filter(|it| it.state != MembershipState::Out) else {
+        let Some(membership) = self.membership.as_mut().filter(|it| it.state != MembershipState::Unjoined)
+        else {
             return self.positions.clear();
         };
         membership.leave();
@@ -194,7 +195,7 @@ impl Consumer {
     pub(super) fn handle_group_response(&mut self, message: Kafka, ctx: &mut Ctx<'_, Member>) {
         let Some(membership) = &mut self.membership else { return };
         match message {
-            Kafka::Joined(generation, members) if membership.state == MembershipState::Joining => {
+            Kafka::JoinGroupResponse(generation, members) if membership.state == MembershipState::Joining => {
                 membership.generation = generation;
                 let partitions = self.plan.config.partitions;
                 let assignor =
@@ -202,22 +203,28 @@ impl Consumer {
                 let assignments = members.map(|members| assignor(&members, partitions).into());
                 self.send_to_coordinator(Kafka::SyncGroup(generation, assignments), ctx);
             }
-            Kafka::Synced(generation, assignment) if membership.state != MembershipState::Out => {
+            Kafka::SyncGroupResponse(generation, assignment)
+                if membership.state != MembershipState::Unjoined =>
+            {
                 membership.assignment_generation = generation;
                 (membership.generation, membership.state, membership.pending_assignment) =
-                    (generation, MembershipState::In, Some(assignment));
+                    (generation, MembershipState::Stable, Some(assignment));
                 self.poll(ctx);
             }
-            Kafka::Stands(_, MemberStatus::Rebalancing) if membership.state == MembershipState::In => {
+            Kafka::HeartbeatResponse(_, MemberStatus::RebalanceInProgress)
+                if membership.state == MembershipState::Stable =>
+            {
                 membership.needs_rejoin = true;
                 self.poll(ctx);
             }
-            Kafka::Stands(_, MemberStatus::Rejoin) if membership.state == MembershipState::Joining => {
+            Kafka::HeartbeatResponse(_, MemberStatus::Rejoin)
+                if membership.state == MembershipState::Joining =>
+            {
                 membership.retry_join();
                 self.poll(ctx);
             }
-            Kafka::Stands(_, MemberStatus::Unknown) => self.handle_expulsion(ctx),
-            Kafka::Stands(_, MemberStatus::NotCoordinator) => self.rediscover_coordinator(ctx),
+            Kafka::HeartbeatResponse(_, MemberStatus::UnknownMember) => self.handle_expulsion(ctx),
+            Kafka::HeartbeatResponse(_, MemberStatus::NotCoordinator) => self.rediscover_coordinator(ctx),
             _ => {}
         }
     }
@@ -245,13 +252,13 @@ impl Consumer {
     /// the group instead.
     pub(super) fn heartbeat(&mut self, ctx: &mut Ctx<'_, Member>) {
         let (now, config) = (ctx.elapsed(), &self.plan.config);
-        let uses_consumer_protocol = config.sharing == Sharing::Server;
+        let uses_consumer_protocol = config.sharing == Sharing::ConsumerProtocol;
         ctx.set_timer(self.plan.heartbeats.of_members(config.sharing), Timer::MemberHeartbeat);
         let max_poll_interval = config.poll_interval;
         let Some(membership) = &mut self.membership else { return };
         if self.phase != Phase::Idle
             && now - membership.last_poll_time > max_poll_interval
-            && membership.state != MembershipState::Out
+            && membership.state != MembershipState::Unjoined
         {
             ctx.notable(|| Text::new("kafka-slow"));
             membership.leave();
@@ -269,11 +276,11 @@ impl Consumer {
         {
             return self.rediscover_coordinator(ctx);
         }
-        if membership.state == MembershipState::In {
+        if membership.state == MembershipState::Stable {
             let message = if uses_consumer_protocol {
-                Kafka::ServerBeat(self.owned_partitions())
+                Kafka::ConsumerGroupHeartbeat(self.owned_partitions())
             } else {
-                Kafka::GroupBeat(membership.generation)
+                Kafka::Heartbeat(membership.generation)
             };
             self.send_to_coordinator(message, ctx);
         }

@@ -13,8 +13,8 @@ impl Isolation {
     /// Returns the fetch request for these positions.
     pub(super) fn fetch(self, number: u64, positions: Arc<[FetchPosition]>) -> Kafka {
         match self {
-            Self::Uncommitted => Kafka::Consume(number, positions),
-            Self::Committed => Kafka::ConsumeCommitted(number, positions),
+            Self::ReadUncommitted => Kafka::ConsumerFetch(number, positions),
+            Self::ReadCommitted => Kafka::ReadCommittedFetch(number, positions),
         }
     }
 }
@@ -23,8 +23,10 @@ impl Kafka {
     /// Returns the request number and the contents of a response to a client's fetch, at either isolation level.
     pub(super) fn fetched_records(&self) -> Option<(u64, &[FetchedPartition], &[Aborted])> {
         match self {
-            Self::Consumed(number, responses) => Some((*number, responses, &[])),
-            Self::ConsumedCommitted(number, responses, aborted) => Some((*number, responses, aborted)),
+            Self::ConsumerFetchResponse(number, responses) => Some((*number, responses, &[])),
+            Self::ReadCommittedFetchResponse(number, responses, aborted) => {
+                Some((*number, responses, aborted))
+            }
             _ => None,
         }
     }
@@ -67,8 +69,14 @@ mod tests {
             Batch::new_marker(one, 3, true),
         ];
         let batches = (5..).zip(log).map(|(base, batch)| Batch { base, ..batch }).collect();
-        let response =
-            FetchedPartition { partition: 0, from: 5, code: Code::Done, divergence: None, high: 10, batches };
+        let response = FetchedPartition {
+            partition: 0,
+            from: 5,
+            code: Code::NoError,
+            divergence: None,
+            high: 10,
+            batches,
+        };
         let offsets = |aborted: &[Aborted]| {
             visible_records(&response, aborted).iter().map(|batch| batch.base).collect::<Vec<_>>()
         };

@@ -33,7 +33,7 @@ impl Broker {
                     let text = Text::new("kafka-shrinks").with("partition", self.plan.name(*partition));
                     text.with("isr", super::format_brokers(&remaining_isr))
                 });
-                if self.plan.config.broken == PlantedBug::Shrinks {
+                if self.plan.config.broken == PlantedBug::ShrinksIsrEarly {
                     leader_state.isr.clone_from(&remaining_isr);
                     shrunk_early.push(*partition);
                 }
@@ -42,7 +42,7 @@ impl Broker {
         }
         shrunk_early.into_iter().for_each(|partition| self.advance_high_watermark(partition, ctx));
         self.send_alter_partition(ctx);
-        ctx.set_timer(max_lag / 2, Timer::Isr);
+        ctx.set_timer(max_lag / 2, Timer::IsrExpiration);
     }
 
     /// Sends the proposed ISRs to the controller, with at most one request in flight.
@@ -94,10 +94,10 @@ impl Broker {
                 continue;
             };
             match verdict {
-                IsrVerdict::Granted(metadata) if metadata.epoch > leader_state.partition_epoch => {
+                IsrVerdict::Accepted(metadata) if metadata.epoch > leader_state.partition_epoch => {
                     leader_state.adopt(metadata);
                 }
-                IsrVerdict::Granted(_) | IsrVerdict::Ineligible => leader_state.proposed_isr = None,
+                IsrVerdict::Accepted(_) | IsrVerdict::IneligibleReplica => leader_state.proposed_isr = None,
                 // An earlier request may have succeeded, so the proposed members still count until the newer
                 // state is known. That state may already have arrived through the metadata log.
                 IsrVerdict::Stale => {

@@ -134,7 +134,7 @@ impl Replica {
         };
         let awaited = leader_state.followers.iter().filter(must_wait_for);
         let mut high = awaited.map(|follower| follower.end).fold(end, u64::min);
-        if plan.config.broken == PlantedBug::Majority {
+        if plan.config.broken == PlantedBug::MajorityHighWatermark {
             let mut ends: Vec<u64> =
                 leader_state.followers.iter().map(|follower| follower.end).chain([end]).collect();
             netsplit_sim::small::sort(&mut ends);
@@ -196,7 +196,7 @@ impl Broker {
                             .with("isr", super::format_brokers(&metadata.isr))
                     });
                 }
-                if self.plan.config.broken == PlantedBug::Forgets {
+                if self.plan.config.broken == PlantedBug::ForgetsSequenceNumbers {
                     replica.log.clear_producers();
                 }
                 if partition == self.plan.offsets_partition() {
@@ -243,7 +243,7 @@ impl Broker {
             let is_committed = |(offset, _): &mut (u64, u64)| *offset <= high;
             let Some((_, id)) = leader_state.waiting_requests.pop_front_if(is_committed) else { break };
             let has_min_isr = leader_state.isr.len() >= self.plan.min_isr_of(partition);
-            let code = if has_min_isr { Code::Done } else { Code::NotEnoughReplicasAfterAppend };
+            let code = if has_min_isr { Code::NoError } else { Code::NotEnoughReplicasAfterAppend };
             self.complete_partition(id, partition, code, ctx);
         }
         self.complete_delayed_fetches(partition, ctx);
@@ -262,26 +262,28 @@ impl Broker {
             return;
         };
         match on_commit {
-            OnCommit::AckProduce => ctx.send(to, envelope(Kafka::Produced(request_id, codes.into()))),
+            OnCommit::AckProduce => ctx.send(to, envelope(Kafka::ProduceResponse(request_id, codes.into()))),
             OnCommit::ApplyOffsets(offsets) => {
-                if code == Code::Done {
+                if code == Code::NoError {
                     self.apply_offsets(&offsets);
                 }
-                ctx.send(to, envelope(Kafka::CommitDone(request_id, code)));
+                ctx.send(to, envelope(Kafka::OffsetCommitResponse(request_id, code)));
             }
             OnCommit::SendOffsets if code.is_done() => self.send_offsets(to, request_id, ctx),
-            OnCommit::SendOffsets => ctx.send(to, envelope(Kafka::Committed(request_id, None))),
-            OnCommit::AckPendingOffsets => ctx.send(to, envelope(Kafka::CommitDone(request_id, code))),
+            OnCommit::SendOffsets => ctx.send(to, envelope(Kafka::OffsetFetchResponse(request_id, None))),
+            OnCommit::AckPendingOffsets => {
+                ctx.send(to, envelope(Kafka::OffsetCommitResponse(request_id, code)))
+            }
             OnCommit::SendAssignment(assignment) if code.is_done() => ctx.send(to, envelope(assignment)),
             OnCommit::SendAssignment(_) => self.send_member_status(to, MemberStatus::NotCoordinator, ctx),
             OnCommit::ApplyTransactionChange(producer, change) => {
                 self.finish_transaction_change((to, request_id), producer, change, code, ctx)
             }
             OnCommit::AckMarkers { producer, epoch, commit } => {
-                if codes.contains(&(self.plan.offsets_partition(), Code::Done)) {
+                if codes.contains(&(self.plan.offsets_partition(), Code::NoError)) {
                     self.finish_pending_offsets(producer, epoch, commit);
                 }
-                ctx.send(to, envelope(Kafka::Marked(producer, epoch, codes.into())));
+                ctx.send(to, envelope(Kafka::WriteTxnMarkersResponse(producer, epoch, codes.into())));
             }
         }
     }
@@ -310,11 +312,11 @@ impl Broker {
         match acks {
             Acks::None => {}
             Acks::Leader => {
-                codes.extend(required_offsets.into_iter().map(|(partition, _)| (partition, Code::Done)));
-                ctx.send(from, envelope(Kafka::Produced(number, codes.into())));
+                codes.extend(required_offsets.into_iter().map(|(partition, _)| (partition, Code::NoError)));
+                ctx.send(from, envelope(Kafka::ProduceResponse(number, codes.into())));
             }
             Acks::All if required_offsets.is_empty() => {
-                ctx.send(from, envelope(Kafka::Produced(number, codes.into())))
+                ctx.send(from, envelope(Kafka::ProduceResponse(number, codes.into())))
             }
             Acks::All => self.respond_when_committed(
                 (from, number),
@@ -361,7 +363,7 @@ impl Broker {
                 continue;
             };
             if high >= end {
-                self.complete_partition(id, partition, Code::Done, ctx);
+                self.complete_partition(id, partition, Code::NoError, ctx);
             } else {
                 let index = leader_state.waiting_requests.partition_point(|(other, _)| *other <= end);
                 leader_state.waiting_requests.insert(index, (end, id));
@@ -388,8 +390,10 @@ impl Broker {
         let first_batch =
             records.batches.first().filter(|first_batch| checks_sequence && first_batch.producer > 0);
         match first_batch.map(|first_batch| replica.log.check_sequence(first_batch)) {
-            Some(SequenceCheck::Gap) => return Err(Code::OutOfOrder),
-            Some(SequenceCheck::Fenced) if config.broken != PlantedBug::Zombies => return Err(Code::Fenced),
+            Some(SequenceCheck::Gap) => return Err(Code::OutOfOrderSequence),
+            Some(SequenceCheck::Fenced) if config.broken != PlantedBug::AcceptsFencedProducer => {
+                return Err(Code::ProducerFenced);
+            }
             Some(SequenceCheck::Duplicate(end)) => return Ok(end),
             Some(SequenceCheck::Next | SequenceCheck::Fenced) | None => {}
         }

@@ -213,7 +213,7 @@ impl Plan {
 
     /// The isolation level of consumers. It only matters if connectors write to their topic.
     fn consumer_isolation(&self) -> Isolation {
-        if self.connectors.sinks > 0 { self.config.isolation } else { Isolation::Uncommitted }
+        if self.connectors.sinks > 0 { self.config.isolation } else { Isolation::ReadUncommitted }
     }
 
     /// The output partition for the results of an input partition. Each further group has its own results topic, for
@@ -294,15 +294,15 @@ pub enum Timer {
     /// Retry a metadata log fetch.
     FetchMetadataLog,
     /// Retry an `AlterPartition` request.
-    Alter,
+    RetryAlterPartition,
     /// A leader checks for lagging followers.
-    Isr,
+    IsrExpiration,
     /// A waiting fetch has reached its maximum wait.
     FetchMaxWait(u64),
     /// The backoff for fetching from this leader has ended.
-    Fetch(u32),
+    FetchBackoff(u32),
     /// Checkpoint the high watermarks.
-    Checkpoint,
+    HighWatermarkCheckpoint,
     /// The operating system flushes the page cache.
     WriteBack,
     /// A controller's fetch timeout or election timeout has expired.
@@ -310,15 +310,15 @@ pub enum Timer {
     /// The active controller of this epoch checks that a majority still fetches from it.
     CheckQuorum(u32),
     /// The active controller of this epoch checks for expired broker sessions.
-    Session(u32),
+    CheckBrokerSessions(u32),
     /// A producer's linger time or retry backoff has ended.
     Linger,
     /// A client checks for requests that have timed out.
-    Overdue,
+    RequestTimeout,
     /// A metadata request has timed out.
-    Metadata(u32),
+    MetadataTimeout(u32),
     /// Refresh the metadata, because a partition had no leader.
-    Leaderless,
+    RefreshMetadata,
     /// A consumer requests its starting offsets again.
     FetchOffsets,
     /// Fetch and poll again after a backoff.
@@ -326,25 +326,25 @@ pub enum Timer {
     /// A consumer has finished processing its records.
     Processed,
     /// Retry this offset commit.
-    Commit(u64),
+    RetryOffsetCommit(u64),
     /// A consumer starts and joins its group.
-    Join,
+    JoinGroup,
     /// A group member's heartbeat is due.
     MemberHeartbeat,
     /// A rebalance has timed out.
-    Group(u64),
+    RebalanceTimeout(u64),
     /// The group coordinator checks for expired sessions.
-    Members,
+    CheckMemberSessions,
     /// A leader retries adding a partition to a transaction.
-    Verify(u64),
+    RetryAddPartitionsToTxn(u64),
     /// Resend the missing transaction markers.
-    Markers,
+    ResendTxnMarkers,
     /// The transaction coordinator checks for transactions that have timed out.
-    Transactions,
+    AbortTimedOutTransactions,
     /// A consumer retries this transaction request.
-    Transact(u64),
+    RetryTxnRequest(u64),
     /// A consumer resends its results.
-    Write,
+    ResendResults,
 }
 
 roles! {

@@ -62,7 +62,7 @@ impl Broker {
     pub(super) fn send_assignment(&mut self, (to, assignment): MemberPartitions, ctx: &mut Ctx<'_, Member>) {
         let id = self.plan.group_of(to);
         let (partition, end) = (self.plan.offsets_partition(), self.group(id).stored_until);
-        let assignment = Kafka::Synced(self.group(id).generation, assignment);
+        let assignment = Kafka::SyncGroupResponse(self.group(id).generation, assignment);
         self.respond_at((to, 0), partition, end, OnCommit::SendAssignment(assignment), ctx);
     }
 
@@ -77,7 +77,7 @@ impl Broker {
         }
         if !group.members.is_empty() {
             self.watch_sessions(ctx);
-            if self.plan.config.sharing != Sharing::Server {
+            if self.plan.config.sharing != Sharing::ConsumerProtocol {
                 group.stage = Stage::Stable;
             }
         }

@@ -11,7 +11,7 @@ use netsplit_parts::messages;
 /// The error code in a broker's response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Code {
-    Done,
+    NoError,
     /// The broker is not the leader or coordinator, or the leader epoch does not match.
     NotLeader,
     /// The ISR is below min.insync.replicas, and nothing was written.
@@ -19,13 +19,13 @@ pub enum Code {
     /// The records were written, but the ISR then fell below min.insync.replicas.
     NotEnoughReplicasAfterAppend,
     /// The sequence number is out of order.
-    OutOfOrder,
+    OutOfOrderSequence,
     /// The member is unknown, or its generation is outdated.
-    OldGeneration,
+    IllegalGeneration,
     /// The producer has been fenced by a newer epoch.
-    Fenced,
+    ProducerFenced,
     /// Another change to the transaction is in progress, so the request must be retried.
-    Concurrent,
+    ConcurrentTransactions,
 }
 
 /// A group member and its partitions.
@@ -37,11 +37,11 @@ pub enum MemberStatus {
     /// The member is still in the group.
     Stable,
     /// A rebalance is in progress, so the member must rejoin.
-    Rebalancing,
+    RebalanceInProgress,
     /// Another rebalance began while the member was waiting for its assignment.
     Rejoin,
     /// The member is not in the group, or has missed a generation.
-    Unknown,
+    UnknownMember,
     /// Another broker coordinates the group.
     NotCoordinator,
 }
@@ -95,9 +95,9 @@ pub struct IsrProposal {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum IsrVerdict {
     /// Accepted, with the partition's new state.
-    Granted(Arc<Partition>),
+    Accepted(Arc<Partition>),
     /// Rejected, because a proposed member is fenced.
-    Ineligible,
+    IneligibleReplica,
     /// Rejected, because the leader's state is outdated. The metadata log will update it.
     Stale,
 }
@@ -106,7 +106,7 @@ pub enum IsrVerdict {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum MetadataFetchResult {
     /// Records from the log, and the high watermark.
-    Records { start_offset: u64, entries: Arc<[Entry]>, high: u64 },
+    Records { start_offset: u64, entries: Arc<[Entry]>, high_watermark: u64 },
     /// The logs diverge: the controller's latest epoch that is not newer than the fetcher's, and its end
     /// offset.
     Diverged { epoch: u32, end: u64 },
@@ -120,61 +120,61 @@ messages! {
         /// Sends a producer's records to a leader.
         Produce(u64, Arc<[PartitionRecords]>): Client Square,
         /// The error code for each partition of a produce request.
-        Produced(u64, Arc<[(u32, Code)]>): Client TickSquare "Produce answer",
+        ProduceResponse(u64, Arc<[(u32, Code)]>): Client TickSquare "Produce answer",
         /// A follower's fetch: request id, broker epoch, positions.
         Fetch(u64, u64, Arc<[FetchPosition]>): Append TickSquare,
         /// The response to a follower's fetch.
-        Fetched(u64, Arc<[FetchedPartition]>): Append Square "Fetch answer",
+        FetchResponse(u64, Arc<[FetchedPartition]>): Append Square "Fetch answer",
         /// A consumer's fetch.
-        Consume(u64, Arc<[FetchPosition]>): Client Circle "Consumer fetch",
+        ConsumerFetch(u64, Arc<[FetchPosition]>): Client Circle "Consumer fetch",
         /// The response to a consumer's fetch.
-        Consumed(u64, Arc<[FetchedPartition]>): Client Pill "Consumer fetch answer",
+        ConsumerFetchResponse(u64, Arc<[FetchedPartition]>): Client Pill "Consumer fetch answer",
         /// Requests the partition leaders.
         Metadata: Client Diamond,
         /// The leader and leader epoch of each partition.
-        Leaders(Arc<[(Option<u32>, u32)]>): Client HollowCircle "Metadata answer",
+        MetadataResponse(Arc<[(Option<u32>, u32)]>): Client HollowCircle "Metadata answer",
         /// Requests the latest readable offset of these partitions.
         ListOffsets(Arc<[u32]>): Client Hexagon,
         /// The high watermark of each requested partition that the broker leads.
-        Offsets(Arc<[(u32, u64)]>): Client HollowCircle "ListOffsets answer",
+        ListOffsetsResponse(Arc<[(u32, u64)]>): Client HollowCircle "ListOffsets answer",
         /// Requests the group's committed offsets.
         OffsetFetch(u64): Client HollowTriangle,
         /// The committed offsets, or `None` if the broker is not the coordinator or the offsets are not
         /// stable yet.
-        Committed(u64, Option<Arc<[(u32, u64)]>>): Client HollowCircle "OffsetFetch answer",
+        OffsetFetchResponse(u64, Option<Arc<[(u32, u64)]>>): Client HollowCircle "OffsetFetch answer",
         /// Commits the offsets of a consumer with manually assigned partitions.
         OffsetCommit(u64, Arc<[(u32, u64)]>): Client Triangle,
         /// The outcome of an offset commit.
-        CommitDone(u64, Code): Client HollowCircle "OffsetCommit answer",
+        OffsetCommitResponse(u64, Code): Client HollowCircle "OffsetCommit answer",
         /// Registers a broker: its incarnation, and whether its disk is empty.
-        Register(u32, bool): Vote Diamond "BrokerRegistration",
+        BrokerRegistration(u32, bool): Vote Diamond "BrokerRegistration",
         /// Confirms a registration: incarnation and broker epoch.
-        Registered(u32, u64): Vote HollowCircle "BrokerRegistration answer",
+        BrokerRegistrationResponse(u32, u64): Vote HollowCircle "BrokerRegistration answer",
         /// A broker's heartbeat: its broker epoch, and the number of metadata records that it has applied.
-        Beat(u64, u64): Vote HollowSquare "BrokerHeartbeat",
+        BrokerHeartbeat(u64, u64): Vote HollowSquare "BrokerHeartbeat",
         /// The heartbeat response, which says whether the broker is fenced.
-        Beaten(bool): Vote HollowCircle "BrokerHeartbeat answer",
+        BrokerHeartbeatResponse(bool): Vote HollowCircle "BrokerHeartbeat answer",
         /// Proposes ISR changes: request id, broker epoch, proposals.
         AlterPartition(u64, u64, Arc<[IsrProposal]>): Vote Hexagon,
         /// The outcome of each proposed ISR change.
-        Altered(u64, Arc<[(u32, IsrVerdict)]>): Vote TickSquare "AlterPartition answer",
+        AlterPartitionResponse(u64, Arc<[(u32, IsrVerdict)]>): Vote TickSquare "AlterPartition answer",
         /// Fetches the metadata log: controller epoch, offset, epoch of the previous record, and known high
         /// watermark.
-        FetchMetadata(u32, u64, u32, u64): Data TickSquare "Metadata log fetch",
+        MetadataLogFetch(u32, u64, u32, u64): Data TickSquare "Metadata log fetch",
         /// The response to a metadata log fetch, or a redirect, with the controller's epoch.
-        Told(u32, MetadataFetchResult): Data Square "Metadata log",
+        MetadataLogFetchResponse(u32, MetadataFetchResult): Data Square "Metadata log",
         /// Requests a vote or a pre-vote.
         Vote{
             /// Whether this is a pre-vote.
-            pre: bool,
+            is_pre_vote: bool,
             epoch: u32,
             /// The epoch of the candidate's last record, and the length of its log.
             last: (u32, u64)
         }: VoteRequest Diamond,
         /// The response to a vote request.
-        Voted{
+        VoteResponse{
             /// Whether this answers a pre-vote.
-            pre: bool,
+            is_pre_vote: bool,
             epoch: u32,
             granted: bool
         }: VoteRequest Triangle "Vote answer",
@@ -184,31 +184,31 @@ messages! {
         JoinGroup(Arc<[u32]>): Gossip Diamond,
         /// Announces the new generation. The group leader also gets the member list, to compute the
         /// assignment.
-        Joined(u32, Option<Arc<[MemberPartitions]>>): Gossip HollowCircle "JoinGroup answer",
+        JoinGroupResponse(u32, Option<Arc<[MemberPartitions]>>): Gossip HollowCircle "JoinGroup answer",
         /// Requests the member's assignment for this generation. The group leader includes the whole
         /// assignment.
         SyncGroup(u32, Option<Arc<[MemberPartitions]>>): Gossip Triangle,
         /// The generation and the member's assigned partitions.
-        Synced(u32, Arc<[u32]>): Gossip Pill "Share of the partitions",
+        SyncGroupResponse(u32, Arc<[u32]>): Gossip Pill "Share of the partitions",
         /// A member's heartbeat, with its generation.
-        GroupBeat(u32): Gossip HollowSquare "Heartbeat",
+        Heartbeat(u32): Gossip HollowSquare "Heartbeat",
         /// The group's generation and the member's status.
-        Stands(u32, MemberStatus): Gossip HollowTriangle "Heartbeat answer",
+        HeartbeatResponse(u32, MemberStatus): Gossip HollowTriangle "Heartbeat answer",
         /// Removes the sender from the group.
         LeaveGroup: Gossip Hexagon,
         /// A heartbeat in the consumer protocol, with the partitions that the member owns. The response is
         /// its assignment.
-        ServerBeat(Arc<[u32]>): Gossip Square "ConsumerGroupHeartbeat",
+        ConsumerGroupHeartbeat(Arc<[u32]>): Gossip Square "ConsumerGroupHeartbeat",
         /// A group member's offset commit: request id, generation, offsets.
-        MemberCommit(u64, u32, Arc<[(u32, u64)]>): Client Triangle "OffsetCommit of a member",
+        MemberOffsetCommit(u64, u32, Arc<[(u32, u64)]>): Client Triangle "OffsetCommit of a member",
         /// Fences a producer's earlier instances, and aborts their open transaction: request id, producer id.
         InitProducerId(u64, u64): Vote Diamond,
         /// The reply to `InitProducerId` or `EndTxn`: request id, outcome, new producer epoch.
-        Transacted(u64, Code, u32): Vote HollowCircle "Transaction answer",
+        TxnResponse(u64, Code, u32): Vote HollowCircle "Transaction answer",
         /// Adds a partition to a transaction: request id, producer id, epoch, partition.
         AddPartitionsToTxn(u64, u64, u32, u32): Vote Hexagon,
         /// The outcome of adding the partition.
-        Added(u64, Code): Vote TickSquare "AddPartitionsToTxn answer",
+        AddPartitionsToTxnResponse(u64, Code): Vote TickSquare "AddPartitionsToTxn answer",
         /// Commits offsets as part of a transaction.
         TxnOffsetCommit{
             number: u64,
@@ -224,19 +224,19 @@ messages! {
         /// Asks a leader to write markers: producer id, new epoch, whether they commit, partitions.
         WriteTxnMarkers(u64, u32, bool, Arc<[u32]>): Append Pill,
         /// The producer id, the epoch, and the outcome of writing each partition's marker.
-        Marked(u64, u32, Arc<[(u32, Code)]>): Append HollowCircle "WriteTxnMarkers answer",
+        WriteTxnMarkersResponse(u64, u32, Arc<[(u32, Code)]>): Append HollowCircle "WriteTxnMarkers answer",
         /// Requests the committed offsets, provided that no open transaction has pending offsets for these
         /// partitions.
         StableOffsetFetch(u64, Arc<[u32]>): Client HollowTriangle "OffsetFetch, stable",
         /// A `read_committed` fetch, which stops at the last stable offset.
-        ConsumeCommitted(u64, Arc<[FetchPosition]>): Client Circle "Consumer fetch, read_committed",
+        ReadCommittedFetch(u64, Arc<[FetchPosition]>): Client Circle "Consumer fetch, read_committed",
         /// The fetched records, and the aborted transactions among them: partition, producer id, first
         /// offset.
-        ConsumedCommitted(u64, Arc<[FetchedPartition]>, Arc<[(u32, u64, u64)]>):
+        ReadCommittedFetchResponse(u64, Arc<[FetchedPartition]>, Arc<[(u32, u64, u64)]>):
             Client Pill "Committed records",
         /// A registration is refused, because the session of the broker's previous incarnation has not expired.
         DuplicateRegistration: Vote HollowTriangle "BrokerRegistration refused",
         /// This incarnation of a restarted consumer joins without a member ID, so the group counts it as a new member.
-        NewMember(u32): Gossip HollowTriangle "JoinGroup of a new member",
+        JoinGroupAsNewMember(u32): Gossip HollowTriangle "JoinGroup of a new member",
     }
 }

@@ -42,11 +42,11 @@ pub(crate) enum Record {
     /// Marks the start of a new active controller's epoch.
     LeaderChange,
     /// Registers a broker: index, incarnation, and whether its disk is empty.
-    Register(u32, u32, bool),
+    RegisterBroker(u32, u32, bool),
     /// Fences a broker whose session has expired.
-    Fence(u32),
+    FenceBroker(u32),
     /// Unfences a broker that has caught up.
-    Unfence(u32),
+    UnfenceBroker(u32),
     /// Sets a partition's new state.
     Partition(u32, Arc<Partition>),
 }
@@ -89,13 +89,13 @@ impl Image {
     pub(crate) fn apply(&mut self, record: &Record) {
         match record {
             Record::LeaderChange => {}
-            Record::Register(broker, incarnation, is_disk_empty) => {
+            Record::RegisterBroker(broker, incarnation, is_disk_empty) => {
                 let (epoch, incarnation, is_disk_empty) = (self.next, *incarnation, *is_disk_empty);
                 self.brokers[*broker as usize] =
                     Registration { epoch, incarnation, fenced: true, has_empty_disk: is_disk_empty };
             }
-            Record::Fence(broker) => self.brokers[*broker as usize].fenced = true,
-            Record::Unfence(broker) => self.brokers[*broker as usize].fenced = false,
+            Record::FenceBroker(broker) => self.brokers[*broker as usize].fenced = true,
+            Record::UnfenceBroker(broker) => self.brokers[*broker as usize].fenced = false,
             Record::Partition(number, partition) => self.partitions[*number as usize] = Arc::clone(partition),
         }
         self.next += 1;

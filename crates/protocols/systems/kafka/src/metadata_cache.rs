@@ -65,7 +65,7 @@ impl MetadataCache {
             (self.request_in_flight_to, self.last_request_id) =
                 (Some(self.last_asked_broker), self.last_request_id + 1);
             ctx.send(NodeId(self.last_asked_broker), envelope(Kafka::Metadata));
-            ctx.set_timer(METADATA_TIMEOUT, Timer::Metadata(self.last_request_id));
+            ctx.set_timer(METADATA_TIMEOUT, Timer::MetadataTimeout(self.last_request_id));
         }
     }
 
@@ -76,7 +76,7 @@ impl MetadataCache {
         ctx: &mut Ctx<'_, Member>,
     ) {
         if partitions.any(|partition| self.leader(*partition).is_none()) {
-            ctx.set_timer(BACKOFF, Timer::Leaderless);
+            ctx.set_timer(BACKOFF, Timer::RefreshMetadata);
         }
     }
 
@@ -124,7 +124,7 @@ impl MetadataCache {
     ) -> Vec<NodeId> {
         let overdue = std::mem::replace(&mut self.request_ids_at_checks[0], latest);
         self.request_ids_at_checks.rotate_left(1);
-        ctx.set_timer(TIMEOUT_CHECK, Timer::Overdue);
+        ctx.set_timer(TIMEOUT_CHECK, Timer::RequestTimeout);
         pending.filter(|(_, number)| *number <= overdue).map(|(broker, _)| NodeId(broker)).collect()
     }
 

@@ -21,7 +21,7 @@ impl Broker {
         let end = self.image.next + self.uncommitted_metadata.len() as u64;
         ctx.send(
             self.controller,
-            envelope(Kafka::FetchMetadata(self.controller_epoch, end, last_epoch, self.image.next)),
+            envelope(Kafka::MetadataLogFetch(self.controller_epoch, end, last_epoch, self.image.next)),
         );
     }
 
@@ -65,13 +65,13 @@ impl Broker {
                     .truncate(matching_entries.min(end.saturating_sub(self.image.next) as usize));
                 self.fetch_metadata_log(ctx);
             }
-            MetadataFetchResult::Records { start_offset, entries, high } => {
+            MetadataFetchResult::Records { start_offset, entries, high_watermark } => {
                 if start_offset != self.image.next + self.uncommitted_metadata.len() as u64 {
                     return;
                 }
                 self.last_controller_response = ctx.elapsed();
                 self.uncommitted_metadata.extend(entries.iter().cloned());
-                self.apply_metadata(high, ctx);
+                self.apply_metadata(high_watermark, ctx);
                 self.fetch_metadata_log(ctx);
             }
         }
@@ -143,7 +143,7 @@ impl Broker {
             return;
         }
         replica.backoff_until = 0;
-        if self.plan.config.broken == PlantedBug::Truncates {
+        if self.plan.config.broken == PlantedBug::TruncatesToHighWatermark {
             let high = replica.log.high;
             self.truncate_log(partition, high, ctx);
         }

@@ -68,7 +68,7 @@ impl Broker {
         let committed =
             |partition| Some((partition, *self.offsets.get(&self.plan.offset_key(id, partition))?));
         let offsets = || (0..self.plan.config.partitions).filter_map(committed).collect();
-        ctx.send(to, envelope(Kafka::Committed(number, is_coordinator.then(offsets))));
+        ctx.send(to, envelope(Kafka::OffsetFetchResponse(number, is_coordinator.then(offsets))));
     }
 
     pub(super) fn handle_offset_commit(
@@ -88,7 +88,7 @@ impl Broker {
             Ok(end) => {
                 self.respond_at((from, number), records.partition, end, OnCommit::ApplyOffsets(offsets), ctx);
             }
-            Err(code) => ctx.send(from, envelope(Kafka::CommitDone(number, code))),
+            Err(code) => ctx.send(from, envelope(Kafka::OffsetCommitResponse(number, code))),
         }
     }
 
@@ -132,7 +132,7 @@ impl Broker {
                 self.pending_offsets.insert(producer, (epoch, offsets.to_vec()));
                 self.respond_at((from, number), partition, end, OnCommit::AckPendingOffsets, ctx);
             }
-            Err(code) => ctx.send(from, envelope(Kafka::CommitDone(number, code))),
+            Err(code) => ctx.send(from, envelope(Kafka::OffsetCommitResponse(number, code))),
         }
     }
 
@@ -163,7 +163,7 @@ impl Broker {
             id == self.plan.group_of(from) && partitions.contains(&partition)
         });
         if has_pending {
-            ctx.send(from, envelope(Kafka::Committed(number, None)));
+            ctx.send(from, envelope(Kafka::OffsetFetchResponse(number, None)));
         } else {
             self.send_offsets(from, number, ctx);
         }
@@ -172,6 +172,6 @@ impl Broker {
 
 impl Code {
     pub(crate) fn is_done(self) -> bool {
-        self == Self::Done
+        self == Self::NoError
     }
 }

@@ -30,9 +30,9 @@ choices! {
         /// Automatically during a poll, every 5 s.
         Auto = "auto",
         /// After processing the records of a poll.
-        After = "after",
+        AfterProcessing = "after",
         /// Before processing the records of a poll.
-        Before = "before",
+        BeforeProcessing = "before",
         /// In the same transaction as the results.
         Transaction = "transaction",
     }
@@ -42,9 +42,9 @@ choices! {
     /// Which results readers get (isolation.level).
     pub(crate) enum Isolation {
         /// All results below the high watermark, including those of open and aborted transactions.
-        Uncommitted = "read_uncommitted",
+        ReadUncommitted = "read_uncommitted",
         /// Only results of committed transactions, up to the first open one.
-        Committed = "read_committed",
+        ReadCommitted = "read_committed",
     }
 }
 
@@ -52,13 +52,13 @@ choices! {
     /// How partitions are assigned to consumers.
     pub(crate) enum Sharing {
         /// Each consumer has fixed partitions (`assign`).
-        Assigned = "assigned",
+        ManualAssignment = "assigned",
         /// In a rebalance, every member releases all its partitions and rejoins.
         Eager = "eager",
         /// In a rebalance, members keep the partitions that do not move.
         Cooperative = "cooperative",
         /// The coordinator computes the assignment (group.protocol=consumer).
-        Server = "consumer",
+        ConsumerProtocol = "consumer",
     }
 }
 
@@ -67,17 +67,17 @@ choices! {
         /// No bug.
         Nothing = "none",
         /// After a leader change, a follower truncates to its own high watermark.
-        Truncates = "truncates",
+        TruncatesToHighWatermark = "truncates",
         /// The high watermark follows a majority of the replicas instead of the whole ISR.
-        Majority = "majority",
+        MajorityHighWatermark = "majority",
         /// A leader shrinks its ISR before the controller has accepted the change.
-        Shrinks = "shrinks",
+        ShrinksIsrEarly = "shrinks",
         /// The coordinator accepts offset commits from members that are no longer in the group.
-        OldCommits = "old_commits",
+        AcceptsStaleCommits = "old_commits",
         /// A new leader forgets the producers' sequence numbers.
-        Forgets = "forgets",
+        ForgetsSequenceNumbers = "forgets",
         /// A leader accepts records from a fenced producer.
-        Zombies = "zombies",
+        AcceptsFencedProducer = "zombies",
     }
 }
 
@@ -137,7 +137,7 @@ parameters! {
 impl Heartbeats {
     /// The interval between the heartbeats of a group's members.
     pub(crate) fn of_members(&self, sharing: Sharing) -> Nanos {
-        if sharing == Sharing::Server { self.group_heartbeat } else { self.member_heartbeat }
+        if sharing == Sharing::ConsumerProtocol { self.group_heartbeat } else { self.member_heartbeat }
     }
 
     /// Intervals that are too long for their session timeouts. A broker logs an error (KAFKA-19432), and a group's
@@ -149,7 +149,7 @@ impl Heartbeats {
         let broker = (2 * self.broker_heartbeat > config.session)
             .then(|| warning("kafka-warning-broker-heartbeat", self.broker_heartbeat, config.session));
         let interval = self.of_members(config.sharing);
-        let member = (config.sharing != Sharing::Assigned && interval >= config.member_session)
+        let member = (config.sharing != Sharing::ManualAssignment && interval >= config.member_session)
             .then(|| warning("kafka-warning-member-heartbeat", interval, config.member_session));
         broker.into_iter().chain(member)
     }
@@ -236,7 +236,7 @@ pub(crate) fn promises(settings: &Settings) -> Vec<Promise> {
         let is_exactly_once =
             config.transactional() && !config.unclean && !GroupStart::of(settings).skips_records();
         promises.push(promise("exactly_once", Aspect::Consistency, is_exactly_once, no_power_loss));
-        let committed = config.isolation == Isolation::Committed;
+        let committed = config.isolation == Isolation::ReadCommitted;
         promises.push(promise("read_committed", Aspect::Consistency, committed, &[]));
         promises.push(promise("all_at_once", Aspect::Consistency, false, &[]));
     }

@@ -292,7 +292,7 @@ impl Producer {
         );
         if !self.is_timeout_timer_running {
             self.is_timeout_timer_running = true;
-            ctx.set_timer(REQUEST_TIMEOUT, Timer::Overdue);
+            ctx.set_timer(REQUEST_TIMEOUT, Timer::RequestTimeout);
         }
     }
 
@@ -317,7 +317,7 @@ impl Producer {
             let code = codes.iter().find(|(partition, _)| *partition == producer_batch.partition);
             self.partitions[producer_batch.partition as usize].in_flight -= 1;
             match code.map_or(Code::NotLeader, |(_, code)| *code) {
-                Code::Done => self.acknowledge(&producer_batch, ctx),
+                Code::NoError => self.acknowledge(&producer_batch, ctx),
                 code => self.retry_or_fail(producer_batch, Some(code), ctx),
             }
         }
@@ -338,9 +338,9 @@ impl Producer {
         let partition_queue = &mut self.partitions[producer_batch.partition as usize];
         let first_sequence = producer_batch.batches.first().map_or(0, |batch| batch.sequence);
         let is_sequence_lost =
-            code == Some(Code::OutOfOrder) && first_sequence == partition_queue.acked_sequence;
-        partition_queue.has_gap |=
-            code == Some(Code::OutOfOrder) && (partition_queue.has_unresolved_sequence || is_sequence_lost);
+            code == Some(Code::OutOfOrderSequence) && first_sequence == partition_queue.acked_sequence;
+        partition_queue.has_gap |= code == Some(Code::OutOfOrderSequence)
+            && (partition_queue.has_unresolved_sequence || is_sequence_lost);
         producer_batch.may_be_written |= code != Some(Code::NotEnoughReplicas);
         let has_expired = producer_batch.calls.iter().all(|call| call.deadline <= now + BACKOFF);
         if has_expired || is_sequence_lost {
@@ -423,10 +423,10 @@ impl Role<Member> for Producer {
     fn receive(&mut self, from: NodeId, message: Envelope<Kafka>, ctx: &mut Ctx<'_, Member>) {
         match message {
             Envelope::Client(ClientMessage::Request(request)) => self.enqueue(&request, ctx),
-            Envelope::Server(Kafka::Produced(number, codes)) => {
+            Envelope::Server(Kafka::ProduceResponse(number, codes)) => {
                 self.handle_produce_response(number, &codes, ctx)
             }
-            Envelope::Server(Kafka::Leaders(leaders)) => {
+            Envelope::Server(Kafka::MetadataResponse(leaders)) => {
                 self.note_new_leader(&leaders, ctx);
                 self.metadata.apply_response(from, &leaders);
                 self.send(ctx);
@@ -438,7 +438,7 @@ impl Role<Member> for Producer {
     fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_, Member>) {
         match timer {
             Timer::Linger => self.send(ctx),
-            Timer::Overdue => {
+            Timer::RequestTimeout => {
                 let now = ctx.elapsed();
                 let has_timed_out = |request: &&InFlightRequest| request.deadline <= now;
                 while let Some(broker) =
@@ -450,10 +450,10 @@ impl Role<Member> for Producer {
                 let next = self.in_flight_requests.values().next().map(|oldest| oldest.deadline - now);
                 self.is_timeout_timer_running = next.is_some();
                 if let Some(delay) = next {
-                    ctx.set_timer(delay, Timer::Overdue);
+                    ctx.set_timer(delay, Timer::RequestTimeout);
                 }
             }
-            Timer::Metadata(number) => self.metadata.handle_timeout(number, &self.plan, ctx),
+            Timer::MetadataTimeout(number) => self.metadata.handle_timeout(number, &self.plan, ctx),
             _ => {}
         }
     }

@@ -69,7 +69,7 @@ impl Controller {
         self.state = State::Prospective;
         self.votes = [(self.id, ())].into_iter().collect();
         let (epoch, last) = (self.epoch, self.last_epoch_and_end());
-        ctx.send_all(self.other_voters(), &envelope(Kafka::Vote { pre: true, epoch, last }));
+        ctx.send_all(self.other_voters(), &envelope(Kafka::Vote { is_pre_vote: true, epoch, last }));
         self.reset_randomized_election_timer(ctx);
     }
 
@@ -109,7 +109,7 @@ impl Controller {
         if is_pre_vote {
             // A controller that still has a leader refuses pre-votes.
             let granted = is_up_to_date && epoch >= self.epoch && self.leader.is_none();
-            return ctx.send(from, envelope(Kafka::Voted { pre: is_pre_vote, epoch: self.epoch, granted }));
+            return ctx.send(from, envelope(Kafka::VoteResponse { is_pre_vote, epoch: self.epoch, granted }));
         }
         if epoch > self.epoch {
             self.become_unattached(epoch, ctx);
@@ -160,7 +160,7 @@ impl Controller {
         self.append(vec![Record::LeaderChange], ctx);
         ctx.send_all(self.other_voters(), &envelope(Kafka::BeginQuorumEpoch(self.epoch)));
         ctx.set_timer(SECOND, Timer::CheckQuorum(self.epoch));
-        ctx.set_timer(self.plan.config.session, Timer::Session(self.epoch));
+        ctx.set_timer(self.plan.config.session, Timer::CheckBrokerSessions(self.epoch));
     }
 
     /// Steps down unless a majority has fetched recently, and resends `BeginQuorumEpoch` to silent voters.
@@ -200,7 +200,7 @@ impl Controller {
     pub(super) fn fetch(&mut self, ctx: &mut Ctx<'_, Member>) {
         if let Some(leader) = self.leader.filter(|leader| *leader != self.id) {
             let (last_epoch, end) = self.last_epoch_and_end();
-            ctx.send(leader, envelope(Kafka::FetchMetadata(self.epoch, end, last_epoch, self.high)));
+            ctx.send(leader, envelope(Kafka::MetadataLogFetch(self.epoch, end, last_epoch, self.high)));
         }
     }
 
@@ -224,7 +224,7 @@ impl Controller {
                 self.write(Write::TruncateMetadata(self.log.len()), ctx);
                 self.run_when_durable(Effect::FetchMore(epoch), ctx);
             }
-            MetadataFetchResult::Records { start_offset, entries, high } => {
+            MetadataFetchResult::Records { start_offset, entries, high_watermark } => {
                 if start_offset != self.log.len() as u64 {
                     return;
                 }
@@ -233,9 +233,9 @@ impl Controller {
                 }
                 for entry in entries.iter() {
                     self.log.push(entry.clone());
-                    self.write(Write::Entry(entry.clone()), ctx);
+                    self.write(Write::AppendMetadata(entry.clone()), ctx);
                 }
-                self.high = self.high.max(high.min(self.log.len() as u64));
+                self.high = self.high.max(high_watermark.min(self.log.len() as u64));
                 self.apply_committed(ctx);
                 self.reset_election_timer(FETCH_TIMEOUT, ctx);
                 self.run_when_durable(Effect::FetchMore(epoch), ctx);
@@ -258,14 +258,19 @@ impl Controller {
             self.become_unattached(epoch, ctx);
         }
         if self.state != State::Active || epoch != self.epoch {
-            return ctx
-                .send(from, envelope(Kafka::Told(self.epoch, MetadataFetchResult::Redirect(self.leader))));
+            return ctx.send(
+                from,
+                envelope(Kafka::MetadataLogFetchResponse(
+                    self.epoch,
+                    MetadataFetchResult::Redirect(self.leader),
+                )),
+            );
         }
         let end = self.log.partition_point(|entry| entry.epoch <= last_epoch);
         let local_epoch = end.checked_sub(1).map_or(0, |index| self.log[index].epoch);
         if offset > end as u64 || offset > 0 && local_epoch < last_epoch {
             let diverged = MetadataFetchResult::Diverged { epoch: local_epoch, end: end as u64 };
-            return ctx.send(from, envelope(Kafka::Told(epoch, diverged)));
+            return ctx.send(from, envelope(Kafka::MetadataLogFetchResponse(epoch, diverged)));
         }
         if let Some(progress) = self.voter_progress.get_mut(&from) {
             *progress = (offset, ctx.elapsed());
@@ -291,9 +296,9 @@ impl Controller {
                 let response = MetadataFetchResult::Records {
                     start_offset: fetch.offset,
                     entries: records,
-                    high: self.high,
+                    high_watermark: self.high,
                 };
-                ctx.send(fetch.from, envelope(Kafka::Told(self.epoch, response)));
+                ctx.send(fetch.from, envelope(Kafka::MetadataLogFetchResponse(self.epoch, response)));
             } else {
                 self.delayed_fetches.push(fetch);
             }
@@ -306,7 +311,7 @@ impl Controller {
             self.latest_image.apply(&record);
             let entry = Entry { epoch: self.epoch, record };
             self.log.push(entry.clone());
-            self.write(Write::Entry(entry), ctx);
+            self.write(Write::AppendMetadata(entry), ctx);
         }
         self.run_when_durable(Effect::LocalAppend { epoch: self.epoch, end: self.log.len() as u64 }, ctx);
         self.complete_delayed_fetches(ctx);
@@ -334,11 +339,11 @@ impl Controller {
                 if self.majority() == 1 {
                     return self.become_leader(ctx);
                 }
-                let request = Kafka::Vote { pre: false, epoch, last: self.last_epoch_and_end() };
+                let request = Kafka::Vote { is_pre_vote: false, epoch, last: self.last_epoch_and_end() };
                 ctx.send_all(self.other_voters(), &envelope(request));
             }
             Effect::Vote { candidate: to, epoch, granted } => {
-                ctx.send(to, envelope(Kafka::Voted { pre: false, epoch, granted }));
+                ctx.send(to, envelope(Kafka::VoteResponse { is_pre_vote: false, epoch, granted }));
             }
             Effect::LocalAppend { epoch, end } if epoch == self.epoch && self.state == State::Active => {
                 self.durable_end = end;

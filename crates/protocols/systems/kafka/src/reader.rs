@@ -134,7 +134,7 @@ impl Reader {
     ) {
         self.fetches_in_flight.remove(&from.0);
         responses.iter().for_each(|response| self.read_records(response, aborted));
-        if responses.iter().any(|response| response.code != Code::Done) {
+        if responses.iter().any(|response| response.code != Code::NoError) {
             self.metadata.refresh(&self.plan, ctx);
             ctx.set_timer(BACKOFF, Timer::Poll);
         } else {
@@ -196,7 +196,7 @@ impl Role<Member> for Reader {
         }
         self.last_request_id = first_request_number(ctx);
         self.fetch(ctx);
-        ctx.set_timer(TIMEOUT_CHECK, Timer::Overdue);
+        ctx.set_timer(TIMEOUT_CHECK, Timer::RequestTimeout);
     }
 
     fn receive(&mut self, from: NodeId, message: Envelope<Kafka>, ctx: &mut Ctx<'_, Member>) {
@@ -209,7 +209,7 @@ impl Role<Member> for Reader {
             && self.fetches_in_flight.get(&from.0) == Some(&number)
         {
             self.handle_fetch_response(from, responses, aborted, ctx);
-        } else if let Kafka::Leaders(leaders) = message {
+        } else if let Kafka::MetadataResponse(leaders) = message {
             self.metadata.apply_response(from, &leaders);
             self.metadata.refresh_later_if_leaderless(self.positions.keys(), ctx);
             self.fetch(ctx);
@@ -223,14 +223,14 @@ impl Role<Member> for Reader {
         self.latest.clear();
         match timer {
             Timer::Poll => self.fetch(ctx),
-            Timer::Overdue => {
+            Timer::RequestTimeout => {
                 let fetches = self.fetches_in_flight.iter().map(|(broker, number)| (*broker, *number));
                 for broker in self.metadata.timed_out(fetches, self.last_request_id, ctx) {
                     self.connection_lost(broker, ctx);
                 }
             }
-            Timer::Metadata(number) => self.metadata.handle_timeout(number, &self.plan, ctx),
-            Timer::Leaderless => self.metadata.refresh(&self.plan, ctx),
+            Timer::MetadataTimeout(number) => self.metadata.handle_timeout(number, &self.plan, ctx),
+            Timer::RefreshMetadata => self.metadata.refresh(&self.plan, ctx),
             _ => {}
         }
     }

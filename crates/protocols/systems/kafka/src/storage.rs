@@ -70,7 +70,7 @@ impl Broker {
         history.truncated = old_end - replica.log.end();
         history.flushed = history.flushed.min(replica.log.end());
         let truncated = Box::new(replica.log.clone());
-        self.write(Write::Log(partition, truncated), ctx);
+        self.write(Write::ReplaceLog(partition, truncated), ctx);
     }
 
     /// Opens the log directory. A restarted broker registers only after the sync that this starts.
@@ -98,8 +98,8 @@ impl Broker {
     pub(super) fn checkpoint(&mut self, ctx: &mut Ctx<'_, Member>) {
         let high_watermarks =
             self.replicas.iter().map(|(partition, replica)| (*partition, replica.log.high)).collect();
-        self.write(Write::Highs(high_watermarks), ctx);
-        ctx.set_timer(CHECKPOINT_INTERVAL, Timer::Checkpoint);
+        self.write(Write::HighWatermarks(high_watermarks), ctx);
+        ctx.set_timer(CHECKPOINT_INTERVAL, Timer::HighWatermarkCheckpoint);
     }
 
     /// Continues whatever waited for a sync.

@@ -59,7 +59,7 @@ impl Broker {
                 let &mut UnverifiedWrite { producer, epoch, partition, .. } = write;
                 ctx.send(NodeId(leader), envelope(Kafka::AddPartitionsToTxn(id, producer, epoch, partition)));
             }
-            None => _ = ctx.set_timer(VERIFY_BACKOFF, Timer::Verify(id)),
+            None => _ = ctx.set_timer(VERIFY_BACKOFF, Timer::RetryAddPartitionsToTxn(id)),
         }
     }
 
@@ -71,7 +71,7 @@ impl Broker {
             .iter()
             .filter(|(_, write)| write.coordinator.is_some() && write.coordinator != coordinator())
         {
-            ctx.set_timer(VERIFY_BACKOFF, Timer::Verify(*id));
+            ctx.set_timer(VERIFY_BACKOFF, Timer::RetryAddPartitionsToTxn(*id));
         }
     }
 
@@ -79,9 +79,12 @@ impl Broker {
     pub(super) fn handle_verification_response(&mut self, id: u64, code: Code, ctx: &mut Ctx<'_, Member>) {
         if matches!(
             code,
-            Code::Concurrent | Code::NotLeader | Code::NotEnoughReplicas | Code::NotEnoughReplicasAfterAppend
+            Code::ConcurrentTransactions
+                | Code::NotLeader
+                | Code::NotEnoughReplicas
+                | Code::NotEnoughReplicasAfterAppend
         ) {
-            ctx.set_timer(VERIFY_BACKOFF, Timer::Verify(id));
+            ctx.set_timer(VERIFY_BACKOFF, Timer::RetryAddPartitionsToTxn(id));
             return;
         }
         let Some(UnverifiedWrite { from, request, producer, epoch, partition, .. }) =
@@ -89,14 +92,15 @@ impl Broker {
         else {
             return;
         };
-        let zombie = code == Code::Fenced && self.plan.config.broken == PlantedBug::Zombies;
+        let zombie =
+            code == Code::ProducerFenced && self.plan.config.broken == PlantedBug::AcceptsFencedProducer;
         if code.is_done() || zombie {
             self.verified_epochs.insert((partition, producer), epoch);
             return self.handle_write(from, request, ctx);
         }
         let answer = match request {
-            Kafka::Produce(number, _) => Kafka::Produced(number, [(partition, code)].into()),
-            Kafka::TxnOffsetCommit { number, .. } => Kafka::CommitDone(number, code),
+            Kafka::Produce(number, _) => Kafka::ProduceResponse(number, [(partition, code)].into()),
+            Kafka::TxnOffsetCommit { number, .. } => Kafka::OffsetCommitResponse(number, code),
             _ => return,
         };
         ctx.send(from, envelope(answer));
@@ -105,7 +109,7 @@ impl Broker {
     /// Retries the verifications that were sent to a broker whose connection has failed.
     pub(super) fn retry_verifications(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Member>) {
         for (id, _) in self.unverified_writes.iter().filter(|(_, write)| write.coordinator == Some(peer.0)) {
-            ctx.set_timer(VERIFY_BACKOFF, Timer::Verify(*id));
+            ctx.set_timer(VERIFY_BACKOFF, Timer::RetryAddPartitionsToTxn(*id));
         }
     }
 
@@ -128,7 +132,7 @@ impl Broker {
             }
         }
         if required_offsets.is_empty() {
-            ctx.send(from, envelope(Kafka::Marked(producer, epoch, codes.into())));
+            ctx.send(from, envelope(Kafka::WriteTxnMarkersResponse(producer, epoch, codes.into())));
         } else {
             self.respond_when_committed(
                 (from, 0),

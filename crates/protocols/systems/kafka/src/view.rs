@@ -241,8 +241,8 @@ pub(super) fn consumer(consumer: &Consumer, status: &NodeStatus, detail: Detail)
 
 pub(super) fn reader(reader: &Reader, status: &NodeStatus, detail: Detail) -> NodeView {
     let role = match reader.isolation {
-        Isolation::Committed => "role-kafka-reader-committed",
-        Isolation::Uncommitted => "role-kafka-reader",
+        Isolation::ReadCommitted => "role-kafka-reader-committed",
+        Isolation::ReadUncommitted => "role-kafka-reader",
     };
     let mut view = NodeView::new(Body::Client, role);
     if detail == Detail::Dot || !status.up {

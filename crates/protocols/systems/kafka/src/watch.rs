@@ -235,13 +235,13 @@ impl Watch {
     fn one_reader<N: AsServer<Member>>(nodes: &[N], node_id: NodeId, up: &[bool]) -> Option<Violation> {
         let consumer = nodes[node_id.index()].server()?.consumer()?;
         let membership =
-            consumer.membership.as_ref().filter(|membership| membership.state == MembershipState::In)?;
+            consumer.membership.as_ref().filter(|membership| membership.state == MembershipState::Stable)?;
         let other = nodes.iter().enumerate().position(|(index, node)| {
             let other =
                 node.server().and_then(Member::consumer).filter(|_| index != node_id.index() && up[index]);
             other.is_some_and(|other| {
                 let has_same_generation = other.membership.as_ref().is_some_and(|other_membership| {
-                    other_membership.state == MembershipState::In
+                    other_membership.state == MembershipState::Stable
                         && other_membership.assignment_generation == membership.assignment_generation
                 });
                 other.group_id == consumer.group_id

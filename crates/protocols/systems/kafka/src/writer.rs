@@ -133,7 +133,7 @@ impl Consumer {
             Some(leader) => ctx.send(NodeId(leader), envelope(request)),
             None => self.metadata.refresh(&self.plan, ctx),
         }
-        ctx.set_timer(super::consumer::COORDINATOR_TIMEOUT, Timer::Transact(number));
+        ctx.set_timer(super::consumer::COORDINATOR_TIMEOUT, Timer::RetryTxnRequest(number));
     }
 
     /// Retries a transaction request after a timeout or a retriable error.
@@ -175,7 +175,7 @@ impl Consumer {
         self.metadata.refresh(&self.plan, ctx);
         let Some(writer) = &mut self.writer else { return };
         if writer.retries.is_empty() {
-            ctx.set_timer(BACKOFF, Timer::Write);
+            ctx.set_timer(BACKOFF, Timer::ResendResults);
         }
         writer.retries.push(records);
     }
@@ -196,9 +196,9 @@ impl Consumer {
         let Some(writer) = &mut self.writer else { return };
         let Some((_, records)) = writer.in_flight.remove(&number) else { return };
         match codes.first().map_or(Code::NotLeader, |(_, code)| *code) {
-            Code::Done => {}
-            Code::Fenced | Code::OutOfOrder if transactional => writer.must_abort = true,
-            Code::Fenced | Code::OutOfOrder => {
+            Code::NoError => {}
+            Code::ProducerFenced | Code::OutOfOrderSequence if transactional => writer.must_abort = true,
+            Code::ProducerFenced | Code::OutOfOrderSequence => {
                 // The leader has lost earlier results and their sequence numbers, so continue in a new
                 // producer epoch.
                 let last = records.batches[0];
@@ -220,7 +220,7 @@ impl Consumer {
         let (number, coordinator) = writer.last_request;
         if coordinator == Some(peer.0) && writer.step != Step::Writing {
             self.metadata.refresh(&self.plan, ctx);
-            ctx.set_timer(BACKOFF, Timer::Transact(number));
+            ctx.set_timer(BACKOFF, Timer::RetryTxnRequest(number));
         }
         lost.into_iter().for_each(|(_, records)| self.retry_result_later(records, ctx));
     }
@@ -242,8 +242,8 @@ impl Consumer {
                 writer.step = if writer.must_abort { Step::Ending(false) } else { Step::AddingOffsets };
                 self.send_transaction_request(ctx);
             }
-            Commits::After => self.commit_offsets(ctx),
-            Commits::Auto | Commits::Before => {
+            Commits::AfterProcessing => self.commit_offsets(ctx),
+            Commits::Auto | Commits::BeforeProcessing => {
                 self.phase = Phase::Idle;
                 self.poll(ctx);
             }
@@ -262,11 +262,11 @@ impl Consumer {
             return;
         };
         match (code, writer.step) {
-            (Code::Done, Step::AddingOffsets) => {
+            (Code::NoError, Step::AddingOffsets) => {
                 writer.step = Step::Ending(true);
                 self.send_transaction_request(ctx);
             }
-            (Code::Done, step) => {
+            (Code::NoError, step) => {
                 writer.start_epoch(epoch.unwrap_or(0));
                 writer.last_request = (0, None);
                 if step != Step::Ending(true) {
@@ -275,13 +275,13 @@ impl Consumer {
                 self.phase = Phase::Idle;
                 self.poll(ctx);
             }
-            (Code::OldGeneration, _) => {
+            (Code::IllegalGeneration, _) => {
                 ctx.notable(|| Text::new("kafka-refused"));
                 writer.step = Step::Ending(false);
                 self.send_transaction_request(ctx);
                 self.handle_expulsion(ctx);
             }
-            (Code::Fenced | Code::OutOfOrder, step) if step != Step::Initializing => {
+            (Code::ProducerFenced | Code::OutOfOrderSequence, step) if step != Step::Initializing => {
                 // The transaction was aborted or the producer was fenced, so initialize it again.
                 ctx.notable(|| Text::new("kafka-fenced"));
                 writer.step = Step::Initializing;
@@ -291,7 +291,7 @@ impl Consumer {
                 if code == Code::NotLeader {
                     self.metadata.refresh(&self.plan, ctx);
                 }
-                ctx.set_timer(BACKOFF, Timer::Transact(number));
+                ctx.set_timer(BACKOFF, Timer::RetryTxnRequest(number));
             }
         }
     }

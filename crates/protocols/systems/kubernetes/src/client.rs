@@ -147,7 +147,7 @@ impl<T: Copy + PartialEq> ApiClient<T> {
                 }
                 return Some(Completion { tag, write, status });
             }
-            Message::Events(update) if update.watch == self.watch => {
+            Message::WatchEvents(update) if update.watch == self.watch => {
                 if update.sequence == self.next_sequence {
                     self.next_sequence += 1;
                     self.heard_at = ctx.elapsed();

@@ -9,7 +9,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use netsplit_parts::client::ClientMessage;
 use netsplit_parts::declare::Role;
-pub(crate) use netsplit_parts::etcd::{Config, Etcd, Server, Store, Talk, Timer as EtcdTimer};
+pub(crate) use netsplit_parts::etcd::{Config, Etcd, Server, SessionMessage, Store, Timer as EtcdTimer};
 use netsplit_parts::host::Envelope;
 use netsplit_parts::raft::{self, Command, Disk, Members, Payload};
 use netsplit_sim::declare::{MessageKind, Settings};

@@ -89,13 +89,13 @@ messages! {
     #[derive(Hash)]
     pub(crate) enum Message {
         /// A request for the pod with this UID. Without one, the worker's kube-proxy picks a pod.
-        Forward { call: Call, pod: Option<u64> }: Client Circle "Pod request",
-        Served { call: u64, answer: Answer }: Client HollowCircle "Pod response",
+        PodRequest { call: Call, pod: Option<u64> }: Client Circle "Pod request",
+        PodResponse { call: u64, answer: Answer }: Client HollowCircle "Pod response",
         Request { request: u64, write: Write }: Data Square "API request",
         Heartbeat { request: u64 }: Append HollowSquare "Node heartbeat",
         Response { request: u64, status: Status, revision: u64 }: Data TickSquare "API response",
         Watch { watch: u64, scope: Scope }: Gossip Diamond "List and watch",
-        Events(Update): Gossip Pill "Object changes",
+        WatchEvents(Update): Gossip Pill "Object changes",
         /// The load balancer's check of a worker, and the worker's reply.
         HealthCheck: Gossip HollowSquare "Node health check",
         MetricsRequest: Gossip HollowCircle "CPU metrics request",

@@ -103,7 +103,7 @@ impl ServiceEntry {
         let is_write = Header::of(&request.operation).is_write;
         let limit = if may_retry && !is_write { retry_after } else { self.topology.request_timeout };
         let call = Call { id: self.last_call, operation: request.operation };
-        ctx.send_within(worker, Envelope::Server(Message::Forward { call, pod }), limit);
+        ctx.send_within(worker, Envelope::Server(Message::PodRequest { call, pod }), limit);
         let timeout = ctx.set_timer(limit, Timer::CallTimeout(call.id));
         self.open.insert(call.id, OpenRequest { request, worker, may_retry, timeout });
     }
@@ -153,7 +153,9 @@ impl Component for ServiceEntry {
     fn receive(&mut self, from: NodeId, message: Message, ctx: &mut Context<'_>) {
         self.disconnected.retain(|worker| *worker != from);
         match message {
-            Message::Served { call, answer } => self.finish(call, answer, answer == CONNECTION_REFUSED, ctx),
+            Message::PodResponse { call, answer } => {
+                self.finish(call, answer, answer == CONNECTION_REFUSED, ctx)
+            }
             Message::HealthCheck => {
                 self.unanswered_checks.insert(from, 0);
             }

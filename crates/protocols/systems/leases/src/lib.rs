@@ -132,7 +132,7 @@ choices! {
         /// expired.
         Fencing = "fencing",
         /// The holder checks its clock before it starts a write.
-        Check = "check",
+        ClockCheck = "check",
         /// Nothing: the holder continues until it learns that it has lost the lease.
         None = "none",
     }
@@ -152,7 +152,7 @@ choices! {
     pub(crate) enum PlantedBug {
         Nothing = "none",
         /// The store keeps no token on disk.
-        StoreForgets = "store_forgets",
+        TokenNotPersisted = "store_forgets",
         /// The lock service's leader counts tokens in memory instead of in the replicated log.
         TokensReused = "tokens_reused",
     }
@@ -163,7 +163,7 @@ fn promises(settings: &Settings) -> Vec<Promise> {
     let safe = guard == Guard::Fencing;
     let sentence = match guard {
         Guard::Fencing => "",
-        Guard::Check => "linearizable-checked",
+        Guard::ClockCheck => "linearizable-checked",
         Guard::None => "linearizable-unguarded",
     };
     vec![

@@ -70,7 +70,7 @@ impl Lock {
     /// Runs `act` on the log, then applies the decided commands.
     fn with_replica(&mut self, ctx: &mut Ctx<'_, Node>, act: impl FnOnce(&mut Replica, &mut PaxosCtx<'_>)) {
         let replica = &mut self.core;
-        ctx.scoped(0, &|m| Envelope::Server(Lease::Log(m)), &Timer::Log, &Write::Log, |ctx| {
+        ctx.scoped(0, &|m| Envelope::Server(Lease::Paxos(m)), &Timer::Paxos, &Write::Log, |ctx| {
             act(replica, ctx)
         });
         while let Some(value) = self.core.next_decided() {
@@ -165,7 +165,7 @@ impl Lock {
 
     fn handle_message(&mut self, from: NodeId, message: Lease, ctx: &mut Ctx<'_, Node>) {
         let (request_id, function, token) = match message {
-            Lease::Log(message) => {
+            Lease::Paxos(message) => {
                 return self.with_replica(ctx, |replica, ctx| replica.receive(from, message, ctx));
             }
             Lease::Acquire(request_id) => (request_id, ACQUIRE, 0),
@@ -173,7 +173,7 @@ impl Lock {
             _ => return,
         };
         if self.core.role != PaxosRole::Leading {
-            return ctx.send(from, Envelope::Server(Lease::Elsewhere(request_id, self.core.leader)));
+            return ctx.send(from, Envelope::Server(Lease::NotLeader(request_id, self.core.leader)));
         }
         if function == ACQUIRE
             && let Some((holder, holder_request)) = self.holder
@@ -215,7 +215,7 @@ impl Role<Node> for Lock {
 
     fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_, Node>) {
         match timer {
-            Timer::Log(timer) => self.with_replica(ctx, |replica, ctx| replica.timer(timer, ctx)),
+            Timer::Paxos(timer) => self.with_replica(ctx, |replica, ctx| replica.timer(timer, ctx)),
             Timer::Expire(token, renewals) => self.expire(token, renewals, ctx),
             _ => {}
         }

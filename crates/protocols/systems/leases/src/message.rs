@@ -60,7 +60,7 @@ impl Document {
 messages! {
     pub enum Lease {
         /// A Paxos message between lock servers.
-        Log(Paxos): [Paxos],
+        Paxos(Paxos): [Paxos],
         /// To the lock service: acquire the lease.
         Acquire(RequestId): VoteRequest Diamond,
         /// To the lock service: renew the lease.
@@ -70,7 +70,7 @@ messages! {
         /// The lease is refused. Names the current holder, if any.
         Refused(RequestId, Option<NodeId>): Vote HollowTriangle,
         /// This lock server is not the leader. Names the leader, if known.
-        Elsewhere(RequestId, Option<NodeId>): Vote HollowTriangle "Not the leader",
+        NotLeader(RequestId, Option<NodeId>): Vote HollowTriangle "Not the leader",
         /// To the store: read the document.
         Load(RequestId, Token): Data Hexagon,
         /// The document.
@@ -96,13 +96,13 @@ impl Message for Lease {
         let digest = Digest::new().add(u64::from(self.kind()));
         let node = |node: &Option<NodeId>| node.map_or(0, |node| u64::from(node.0) + 1);
         match self {
-            Self::Log(message) => digest.add(message.digest()),
+            Self::Paxos(message) => digest.add(message.digest()),
             Self::Acquire(request_id) | Self::Stored(request_id) => digest.add(*request_id),
             Self::Renew(request_id, token)
             | Self::Granted(request_id, token)
             | Self::Load(request_id, token)
             | Self::Fenced(request_id, token) => digest.add(*request_id).add(*token),
-            Self::Refused(request_id, other) | Self::Elsewhere(request_id, other) => {
+            Self::Refused(request_id, other) | Self::NotLeader(request_id, other) => {
                 digest.add(*request_id).add(node(other))
             }
             Self::Loaded(request_id, document) => digest.add(*request_id).add(document.content_digest()),
@@ -118,7 +118,7 @@ impl Message for Lease {
     }
     fn bytes(&self) -> u32 {
         match self {
-            Self::Log(message) => message.bytes(),
+            Self::Paxos(message) => message.bytes(),
             Self::Loaded(_, document) | Self::Put(.., document) => {
                 let words = 2 * document.values.len() + document.recent_writes.len() + document.floors.len();
                 64 + 8 * words as u32

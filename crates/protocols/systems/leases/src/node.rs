@@ -16,7 +16,7 @@ use netsplit_sim::view::ClusterView;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
     /// A timer of a lock server's log.
-    Log(LogTimer),
+    Paxos(LogTimer),
     /// Lock server: the lease with this token and renewal count has expired.
     Expire(Token, u64),
     /// Worker: time to acquire or renew the lease.

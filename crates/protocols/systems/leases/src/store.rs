@@ -49,7 +49,7 @@ impl Store {
     fn answer(&mut self, to: NodeId, answer: Lease, ctx: &mut Ctx<'_, Node>) {
         if self.dirty {
             self.dirty = false;
-            let forgets = self.config.broken == PlantedBug::StoreForgets;
+            let forgets = self.config.broken == PlantedBug::TokenNotPersisted;
             let token = if forgets { 0 } else { self.state.token };
             self.durable.write(Write::State(StoreState { token, ..self.state.clone() }), ctx);
         }

@@ -191,7 +191,10 @@ impl Worker {
     // ---- clients ----
 
     fn handle_request(&mut self, request: Request, ctx: &mut Ctx<'_, Node>) {
-        if self.config.guard == Guard::Check && self.token.is_some() && self.now(ctx) >= self.lease_expiry {
+        if self.config.guard == Guard::ClockCheck
+            && self.token.is_some()
+            && self.now(ctx) >= self.lease_expiry
+        {
             self.give_up_lease(ctx);
         }
         let (Some(token), Some(_)) = (self.token, &self.document) else {
@@ -254,7 +257,7 @@ impl Worker {
                 self.give_up_lease(ctx);
                 self.holder = holder;
             }
-            Lease::Elsewhere(request_id, Some(leader)) if self.awaits(request_id) => {
+            Lease::NotLeader(request_id, Some(leader)) if self.awaits(request_id) => {
                 if self.locks[self.lock_index] == from
                     && let Some(index) = self.locks.iter().position(|lock| *lock == leader)
                     && index != self.lock_index
@@ -301,7 +304,7 @@ impl Role<Node> for Worker {
             Timer::Poll => self.poll(ctx),
             Timer::LeaseExpiry => self.check_expiry(ctx),
             Timer::Write(request_id) => self.finish_job(request_id, ctx),
-            Timer::Log(_) | Timer::Expire(..) => {}
+            Timer::Paxos(_) | Timer::Expire(..) => {}
         }
     }
 

@@ -36,7 +36,7 @@ choices! {
         /// 65,537 entries.
         Large = "65537",
         /// 2,039 entries.
-        Middle = "2039",
+        Medium = "2039",
         /// 251 entries.
         Small = "251",
     }
@@ -46,7 +46,7 @@ pub fn make(settings: &Settings, _backends: u32) -> Box<dyn Rule> {
     let Config { hash_on, table_size } = Config::of(settings);
     let size = match table_size {
         Size::Large => 65_537,
-        Size::Middle => 2039,
+        Size::Medium => 2039,
         Size::Small => 251,
     };
     Box::new(Maglev { size, hash_on, table: Arc::default(), generation: u64::MAX, last_pick: None })

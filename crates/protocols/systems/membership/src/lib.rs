@@ -123,7 +123,7 @@ choices! {
         /// All-to-all heartbeats with a fixed timeout.
         Heartbeats = "heartbeats",
         /// All-to-all heartbeats with the phi accrual detector.
-        Phi = "phi",
+        PhiAccrual = "phi",
     }
 }
 
@@ -142,7 +142,7 @@ choices! {
         /// The correct algorithm.
         Nothing = "none",
         /// The last update to arrive wins, regardless of its incarnation number.
-        AnyIncarnation = "any_incarnation",
+        IgnoresIncarnation = "any_incarnation",
     }
 }
 

@@ -188,7 +188,7 @@ impl Member {
                 config.period * max_health_factor * (3 * members + 2) + 2 * suspicion_timeout
             }
             Detector::Heartbeats => config.patience + 3 * config.period,
-            Detector::Phi => 10 * (config.pause + config.period + 10 * config.deviation),
+            Detector::PhiAccrual => 10 * (config.pause + config.period + 10 * config.deviation),
         }
     }
 
@@ -196,7 +196,7 @@ impl Member {
     fn apply_update(&mut self, update: Update, ctx: &mut Ctx<'_, Self>) {
         let Some(opinion) = self.opinions.get_mut(update.member as usize) else { return };
         let ignores_incarnation =
-            self.config.broken == PlantedBug::AnyIncarnation && update.state != opinion.state;
+            self.config.broken == PlantedBug::IgnoresIncarnation && update.state != opinion.state;
         if update.member == self.me {
             if update.state != State::Alive && update.incarnation >= opinion.incarnation {
                 opinion.incarnation = update.incarnation + 1;
@@ -374,7 +374,7 @@ impl Member {
 
     pub(super) fn is_silent(&self, arrivals: &Arrivals, now: Nanos) -> bool {
         match self.config.detector {
-            Detector::Phi => {
+            Detector::PhiAccrual => {
                 arrivals.phi(now, self.config.deviation, self.config.pause) > self.config.threshold
             }
             _ => arrivals.silence(now) > self.config.patience,
@@ -384,7 +384,7 @@ impl Member {
     /// Returns a member's current phi, or `None` if another detector is in use.
     pub(super) fn phi(&self, member: u32, now: Nanos) -> Option<f64> {
         let arrivals =
-            self.arrivals.get(member as usize).filter(|_| self.config.detector == Detector::Phi)?;
+            self.arrivals.get(member as usize).filter(|_| self.config.detector == Detector::PhiAccrual)?;
         Some(arrivals.phi(now, self.config.deviation, self.config.pause))
     }
 
@@ -499,7 +499,7 @@ impl Node for Member {
             Timer::Period => {
                 match self.config.detector {
                     Detector::Swim => self.run_probe_period(ctx),
-                    Detector::Heartbeats | Detector::Phi => self.run_heartbeat_period(ctx),
+                    Detector::Heartbeats | Detector::PhiAccrual => self.run_heartbeat_period(ctx),
                 }
                 self.schedule_period(self.config.period * self.factor(), ctx);
             }

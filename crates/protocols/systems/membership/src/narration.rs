@@ -62,7 +62,7 @@ fn detector_name(config: &Config) -> &'static str {
         Detector::Swim if config.suspicion => "swim",
         Detector::Swim => "strict",
         Detector::Heartbeats => "heartbeats",
-        Detector::Phi => "phi",
+        Detector::PhiAccrual => "phi",
     }
 }
 
@@ -72,7 +72,7 @@ fn deadline_setting(config: &Config) -> &'static str {
         Detector::Swim if config.suspicion => "suspicion_mult",
         Detector::Swim => "suspicion",
         Detector::Heartbeats => "patience",
-        Detector::Phi => "pause",
+        Detector::PhiAccrual => "pause",
     }
 }
 
@@ -85,7 +85,7 @@ fn about_accuracy(reason: Reason, config: &Config) -> Reason {
             .what_if(WhatIf::new("why-membership-if-lifeguard").turn_on("lifeguard"))
             .what_if(later.scale(setting, 2.0)),
         Detector::Swim => reason.what_if(later.turn_on(setting)),
-        Detector::Heartbeats | Detector::Phi => reason.what_if(later.scale(setting, 2.0)),
+        Detector::Heartbeats | Detector::PhiAccrual => reason.what_if(later.scale(setting, 2.0)),
     }
 }
 

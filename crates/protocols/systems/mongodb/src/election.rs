@@ -209,7 +209,7 @@ impl Server {
         let earlier_vote = self.vote.filter(|(term, _)| !request.is_dry_run && *term == request.term);
         let refusal = if request.term < self.term {
             Some(Text::new("mongodb-refuses-term").with("term", self.term))
-        } else if request.last < self.applied() && self.config.broken != PlantedBug::StaleVotes {
+        } else if request.last < self.applied() && self.config.broken != PlantedBug::VotesForStaleCandidate {
             Some(
                 Text::new("mongodb-refuses-stale")
                     .with("last", request.last.at)
@@ -227,15 +227,15 @@ impl Server {
         let vote = VoteResponse { number: request.number, term: self.term };
         if let Some(refusal) = refusal {
             ctx.note(|| refusal.with("candidate", from));
-            return Self::send(from, Mongo::No(vote), ctx);
+            return Self::send(from, Mongo::VoteDenied(vote), ctx);
         }
         if request.is_dry_run {
-            return Self::send(from, Mongo::Yes(vote), ctx);
+            return Self::send(from, Mongo::VoteGranted(vote), ctx);
         }
         self.vote = Some((request.term, from));
         self.journal_buffer.push(Write::Vote(request.term, from));
         if let Some(Effect::SendVote(to, message)) =
-            self.after_sync(Effect::SendVote(from, Mongo::Yes(vote)), ctx)
+            self.after_sync(Effect::SendVote(from, Mongo::VoteGranted(vote)), ctx)
         {
             Self::send(to, message, ctx);
         }

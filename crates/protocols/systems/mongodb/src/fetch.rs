@@ -34,7 +34,7 @@ pub(crate) enum Step {
     /// Searching for the common point of the two oplogs.
     RollingBack,
     /// Running an initial sync.
-    Copying,
+    InitialSync,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -82,7 +82,7 @@ impl Server {
 
     fn reset_fetch_timeout(&mut self, ctx: &mut ServerCtx<'_>) {
         let due = ctx.elapsed() + 2 * self.await_data_timeout();
-        self.fetcher.timeout.set(due, Timer::Fetch, ctx);
+        self.fetcher.timeout.set(due, Timer::FetchTimeout, ctx);
     }
 
     /// Whether this member should fetch the oplog. A primary does so only during catch-up.
@@ -155,7 +155,7 @@ impl Server {
         self.fetcher.source_change_times.push(now);
         self.fetcher.has_restarted = false;
         self.start_fetcher_step(source, Step::Probing, ctx);
-        Self::send(source, Mongo::Probe(self.fetcher.number), ctx);
+        Self::send(source, Mongo::SyncSourceProbe(self.fetcher.number), ctx);
     }
 
     fn start_fetcher_step(&mut self, source: NodeId, step: Step, ctx: &mut ServerCtx<'_>) {
@@ -196,8 +196,8 @@ impl Server {
         }
         self.fetcher.source_rollback_id = rollbacks;
         if self.state == State::Startup2 {
-            self.start_fetcher_step(from, Step::Copying, ctx);
-            Self::send(from, Mongo::Clone(self.fetcher.number), ctx);
+            self.start_fetcher_step(from, Step::InitialSync, ctx);
+            Self::send(from, Mongo::InitialSyncFind(self.fetcher.number), ctx);
         } else if oldest.at > self.oplog.last().at {
             self.handle_too_stale(from, oldest, ctx);
         } else {
@@ -304,7 +304,7 @@ impl Server {
     }
 
     pub(super) fn fetch_timer(&mut self, ctx: &mut ServerCtx<'_>) {
-        if self.fetcher.timeout.fired(Timer::Fetch, ctx) && self.fetcher.step != Step::Idle {
+        if self.fetcher.timeout.fired(Timer::FetchTimeout, ctx) && self.fetcher.step != Step::Idle {
             self.source_failed(ctx);
         }
     }

@@ -179,7 +179,7 @@ impl Server {
             source: self.fetcher.source,
             electable: self.reason_not_to_stand(None, ctx.elapsed()).is_none(),
         };
-        Self::send(from, Mongo::Pulse(response), ctx);
+        Self::send(from, Mongo::HeartbeatResponse(response), ctx);
         // A new primary has announced itself. Send heartbeats now to learn its state.
         if heartbeat.primary == Some(from) && self.primary != Some(from) && heartbeat.term >= self.term {
             self.restart_heartbeats(false, ctx);

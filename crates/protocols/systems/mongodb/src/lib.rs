@@ -175,7 +175,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
             config.read_preference == Preference::Nearest || preferred == Some(Preferred::Primary);
         let nearest = NearestServers::new(setup, setup.nodes, &targets, includes_primary, LOCAL_THRESHOLD);
         clients.readers =
-            Some(Readers::Near(if preferred.is_some() { nearest.with_fallback() } else { nearest }));
+            Some(Readers::Nearest(if preferred.is_some() { nearest.with_fallback() } else { nearest }));
     }
     hosted_cluster(setup, servers, clients, 1)
 }

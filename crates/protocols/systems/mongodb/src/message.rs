@@ -110,41 +110,41 @@ messages! {
         /// Asks whether a member is up, and for its state.
         Heartbeat(HeartbeatRequest): Gossip HollowSquare "replSetHeartbeat",
         /// A heartbeat response.
-        Pulse(HeartbeatResponse): Gossip TickSquare "Heartbeat reply",
+        HeartbeatResponse(HeartbeatResponse): Gossip TickSquare "Heartbeat reply",
         /// A candidate requests a vote.
         RequestVotes(VoteRequest): VoteRequest Diamond "replSetRequestVotes",
         /// The vote is granted.
-        Yes(VoteResponse): Vote Triangle "Vote",
+        VoteGranted(VoteResponse): Vote Triangle "Vote",
         /// The vote is refused.
-        No(VoteResponse): Vote HollowTriangle "Vote refused",
+        VoteDenied(VoteResponse): Vote HollowTriangle "Vote refused",
         /// Tells the receiver to stand for election immediately.
         StepUp: VoteRequest Square "replSetStepUp",
         /// Asks a potential sync source for its oldest oplog entry and its rollback ID.
-        Probe(u32): Append HollowCircle "Probe of a sync source",
+        SyncSourceProbe(u32): Append HollowCircle "Probe of a sync source",
         /// The reply to a probe: `(request number, oldest oplog entry, rollback ID)`.
-        Probed(u32, OpTime, u64): Append HollowCircle "Probe reply",
+        SyncSourceProbeResponse(u32, OpTime, u64): Append HollowCircle "Probe reply",
         /// Opens a cursor on the oplog at this entry.
         Find(u32, OpTime): Append HollowSquare "find (oplog)",
         /// Starts an exhaust cursor, on which the source sends batches without further requests.
         GetMore(u32): Append HollowSquare "getMore",
         /// A batch of oplog entries.
-        Entries(Batch): Append Square "Oplog entries",
+        OplogBatch(Batch): Append Square "Oplog entries",
         /// An empty batch, which carries a new commit point or acts as a keepalive.
-        Empty(Batch): Append HollowSquare "Empty batch",
+        EmptyBatch(Batch): Append HollowSquare "Empty batch",
         /// The cursor was closed.
-        Closed(u32): Append HollowTriangle "Cursor closed",
+        CursorClosed(u32): Append HollowTriangle "Cursor closed",
         /// `(request number, term, positions)`: the progress of the sender and of the members that it knows about.
         UpdatePosition(u32, u64, Arc<[Position]>): Append TickSquare "replSetUpdatePosition",
         /// Acknowledges a position update.
-        Positioned(u32): Append HollowCircle "Position reply",
+        UpdatePositionResponse(u32): Append HollowCircle "Position reply",
         /// `(request number, position)`: requests the optimes before it, to find a rollback's common point.
-        FindBack(u32, u64): Gossip Hexagon "Rollback: find",
+        RollbackFind(u32, u64): Gossip Hexagon "Rollback: find",
         /// The requested optimes, newest first.
-        FoundBack(u32, Arc<[OpTime]>): Gossip Hexagon "Rollback: oplog",
+        RollbackFindResponse(u32, Arc<[OpTime]>): Gossip Hexagon "Rollback: oplog",
         /// Requests all data for an initial sync.
-        Clone(u32): Data HollowCircle "Initial sync: find",
+        InitialSyncFind(u32): Data HollowCircle "Initial sync: find",
         /// The data for an initial sync.
-        Cloned(u32, Arc<Snapshot>): Data Pill "Initial sync",
+        InitialSyncData(u32, Arc<Snapshot>): Data Pill "Initial sync",
     } by hand
 }
 
@@ -157,9 +157,9 @@ impl Message for Mongo {
     }
     fn bytes(&self) -> u32 {
         match self {
-            Self::Entries(batch) => 64 + 64 * batch.entries.len() as u32,
-            Self::FoundBack(_, times) => 64 + 16 * times.len() as u32,
-            Self::Cloned(_, snapshot) => 64 + snapshot.data.bytes(),
+            Self::OplogBatch(batch) => 64 + 64 * batch.entries.len() as u32,
+            Self::RollbackFindResponse(_, times) => 64 + 16 * times.len() as u32,
+            Self::InitialSyncData(_, snapshot) => 64 + snapshot.data.bytes(),
             _ => 64,
         }
     }

@@ -137,13 +137,13 @@ choices! {
         /// No bug.
         Nothing = "none",
         /// A member votes for a candidate even if the candidate's oplog is behind its own.
-        StaleVotes = "stale_votes",
+        VotesForStaleCandidate = "stale_votes",
         /// A new primary commits an entry from an earlier term by counting its replicas.
-        OldTerm = "old_term",
+        CommitsOldTermEntry = "old_term",
         /// A linearizable read skips the no-op write that confirms the primary.
-        NoProof = "no_proof",
+        SkipsNoopWrite = "no_proof",
         /// A member accepts any commit point, even if its own oplog has diverged.
-        AnyBranch = "any_branch",
+        AcceptsDivergedCommitPoint = "any_branch",
     }
 }
 

@@ -59,12 +59,12 @@ impl Server {
             self.report_position(ctx);
         } else {
             let due = ctx.elapsed() + self.config.election / 2;
-            self.reporter.keepalive.set(due, Timer::Report, ctx);
+            self.reporter.keepalive.set(due, Timer::ReportPosition, ctx);
         }
     }
 
     pub(super) fn report_timer(&mut self, ctx: &mut ServerCtx<'_>) {
-        if self.reporter.keepalive.fired(Timer::Report, ctx) && !self.reporter.is_in_flight {
+        if self.reporter.keepalive.fired(Timer::ReportPosition, ctx) && !self.reporter.is_in_flight {
             self.report_position(ctx);
         }
     }
@@ -83,7 +83,7 @@ impl Server {
         for position in positions.iter().filter(|(node, ..)| *node != own_id) {
             has_advanced |= self.update_position(*position, ctx);
         }
-        Self::send(from, Mongo::Positioned(number), ctx);
+        Self::send(from, Mongo::UpdatePositionResponse(number), ctx);
         if has_advanced {
             self.update_commit_point();
             self.report_position(ctx);
@@ -107,7 +107,7 @@ impl Server {
         small::sort(&mut optimes);
         let majority_index = optimes.len().checked_sub(self.set.write_majority());
         match majority_index.map(|majority_index| optimes[majority_index]) {
-            Some(time) if self.config.broken == PlantedBug::OldTerm => {
+            Some(time) if self.config.broken == PlantedBug::CommitsOldTermEntry => {
                 self.committed = self.committed.max(time)
             }
             Some(time) => self.advance_commit_point(time, false),
@@ -124,7 +124,7 @@ impl Server {
         if !self.arbiter() && self.oplog.last().term != to.term {
             // An entry from another term may be on a different branch of history, unless it came from the
             // sync source.
-            if !from_source && self.config.broken != PlantedBug::AnyBranch {
+            if !from_source && self.config.broken != PlantedBug::AcceptsDivergedCommitPoint {
                 return;
             }
             to = to.min(self.oplog.last());

@@ -30,7 +30,7 @@ impl Server {
         ctx.notable(|| Text::new("mongodb-rolls-back").with("source", from));
         self.close_cursors(ctx);
         self.fetcher.step = Step::RollingBack;
-        Self::send(from, Mongo::FindBack(self.fetcher.number, u64::MAX), ctx);
+        Self::send(from, Mongo::RollbackFind(self.fetcher.number, u64::MAX), ctx);
     }
 
     /// Sends the optimes before position `before`, newest first.
@@ -44,7 +44,7 @@ impl Server {
         let last = self.oplog.last().at.min(before.saturating_sub(1));
         let first = self.oplog.base().at.max(last.saturating_sub(BATCH_SIZE));
         let times: Vec<OpTime> = (first..=last).rev().filter_map(|at| self.oplog.optime_at(at)).collect();
-        Self::send(from, Mongo::FoundBack(number, times.into()), ctx);
+        Self::send(from, Mongo::RollbackFindResponse(number, times.into()), ctx);
     }
 
     /// Searches a batch of the source's optimes for the common point.
@@ -61,7 +61,7 @@ impl Server {
         match (times.iter().find(|time| self.oplog.contains(**time)), times.last()) {
             (Some(common), _) if common.at >= self.stable_at => self.roll_back_to(*common, ctx),
             (None, Some(oldest)) if oldest.at > self.oplog.base().at => {
-                Self::send(from, Mongo::FindBack(number, oldest.at), ctx);
+                Self::send(from, Mongo::RollbackFind(number, oldest.at), ctx);
             }
             // The initial sync copied data that its source later rolled back, so it must be repeated.
             _ if !self.has_stable_snapshot => self.start_initial_sync(ctx),
@@ -189,7 +189,7 @@ impl Server {
         snapshot: Arc<Snapshot>,
         ctx: &mut ServerCtx<'_>,
     ) {
-        if !self.is_current_fetch(from, number, Step::Copying) || self.state != State::Startup2 {
+        if !self.is_current_fetch(from, number, Step::InitialSync) || self.state != State::Startup2 {
             return;
         }
         let count = snapshot.data.iter().count() as u64;

@@ -186,7 +186,7 @@ impl Server {
                 return self.redirect_to_primary(&request, ctx);
             }
             let answer = self.newest.get(key);
-            if self.config.broken == PlantedBug::NoProof {
+            if self.config.broken == PlantedBug::SkipsNoopWrite {
                 return request.reply(Answer::Ok(answer), ctx);
             }
             // Only the real primary can commit this no-op, which proves that the value was current when it

@@ -42,11 +42,11 @@ pub enum Timer {
     Takeover,
     ChooseSource,
     /// The sync source has timed out.
-    Fetch,
+    FetchTimeout,
     /// This member's cursor has been idle, so an empty batch is due.
     CursorKeepalive(u32),
-    Report,
-    Journal,
+    ReportPosition,
+    JournalFlush,
     /// A write has waited for `wtimeout`.
     Wtimeout,
     Noop,
@@ -259,7 +259,7 @@ impl Server {
     /// Schedules the periodic journal flush, which happens even if no write waits for it.
     fn schedule_journal_flush(&mut self, ctx: &mut ServerCtx<'_>) {
         if !self.journal_flush.is_set() {
-            self.journal_flush.set(ctx.elapsed() + self.config.journal, Timer::Journal, ctx);
+            self.journal_flush.set(ctx.elapsed() + self.config.journal, Timer::JournalFlush, ctx);
         }
     }
 
@@ -439,10 +439,10 @@ impl Node for Server {
             Timer::Liveness => self.liveness_timer(ctx),
             Timer::Takeover => self.takeover_timer(ctx),
             Timer::ChooseSource => self.choose_source_timer(ctx),
-            Timer::Fetch => self.fetch_timer(ctx),
+            Timer::FetchTimeout => self.fetch_timer(ctx),
             Timer::CursorKeepalive(peer) => self.cursor_keepalive_timer(NodeId(peer), ctx),
-            Timer::Report => self.report_timer(ctx),
-            Timer::Journal => {
+            Timer::ReportPosition => self.report_timer(ctx),
+            Timer::JournalFlush => {
                 if self.journal_flush.fired(timer, ctx) && self.durable < self.oplog.last() {
                     self.flush(ctx);
                 }
@@ -525,29 +525,29 @@ impl Server {
     fn handle_message(&mut self, from: NodeId, message: Mongo, ctx: &mut ServerCtx<'_>) {
         match message {
             Mongo::Heartbeat(heartbeat) => self.handle_heartbeat(from, heartbeat, ctx),
-            Mongo::Pulse(response) => self.handle_heartbeat_response(from, response, ctx),
+            Mongo::HeartbeatResponse(response) => self.handle_heartbeat_response(from, response, ctx),
             Mongo::RequestVotes(request) => self.handle_vote_request(from, request, ctx),
-            Mongo::Yes(vote) => self.handle_vote_response(from, vote, true, ctx),
-            Mongo::No(vote) => self.handle_vote_response(from, vote, false, ctx),
+            Mongo::VoteGranted(vote) => self.handle_vote_response(from, vote, true, ctx),
+            Mongo::VoteDenied(vote) => self.handle_vote_response(from, vote, false, ctx),
             Mongo::StepUp => {
                 self.handle_step_up(true, ctx);
             }
-            Mongo::Probe(number) => self.handle_probe(from, number, ctx),
-            Mongo::Probed(number, oldest, rollbacks) => {
+            Mongo::SyncSourceProbe(number) => self.handle_probe(from, number, ctx),
+            Mongo::SyncSourceProbeResponse(number, oldest, rollbacks) => {
                 self.handle_probe_response(from, number, oldest, rollbacks, ctx)
             }
             Mongo::Find(number, last) => self.handle_find(from, number, last, ctx),
             Mongo::GetMore(number) => self.handle_get_more(from, number, ctx),
-            Mongo::Entries(batch) | Mongo::Empty(batch) => self.handle_batch(from, &batch, ctx),
-            Mongo::Closed(number) => self.handle_cursor_closed(from, number, ctx),
+            Mongo::OplogBatch(batch) | Mongo::EmptyBatch(batch) => self.handle_batch(from, &batch, ctx),
+            Mongo::CursorClosed(number) => self.handle_cursor_closed(from, number, ctx),
             Mongo::UpdatePosition(number, term, positions) => {
                 self.handle_position_update(from, number, term, &positions, ctx);
             }
-            Mongo::Positioned(number) => self.handle_position_ack(number, ctx),
-            Mongo::FindBack(number, before) => self.send_optimes_before(from, number, before, ctx),
-            Mongo::FoundBack(number, times) => self.search_common_point(from, number, &times, ctx),
-            Mongo::Clone(number) => self.serve_initial_sync(from, number, ctx),
-            Mongo::Cloned(number, snapshot) => self.handle_cloned_data(from, number, snapshot, ctx),
+            Mongo::UpdatePositionResponse(number) => self.handle_position_ack(number, ctx),
+            Mongo::RollbackFind(number, before) => self.send_optimes_before(from, number, before, ctx),
+            Mongo::RollbackFindResponse(number, times) => self.search_common_point(from, number, &times, ctx),
+            Mongo::InitialSyncFind(number) => self.serve_initial_sync(from, number, ctx),
+            Mongo::InitialSyncData(number, snapshot) => self.handle_cloned_data(from, number, snapshot, ctx),
         }
     }
 }

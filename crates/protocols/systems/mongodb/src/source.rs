@@ -43,9 +43,9 @@ impl Server {
 
     pub(super) fn handle_probe(&mut self, from: NodeId, number: u32, ctx: &mut ServerCtx<'_>) {
         let message = if self.state.readable() {
-            Mongo::Probed(number, self.oplog.base(), self.rollback_id)
+            Mongo::SyncSourceProbeResponse(number, self.oplog.base(), self.rollback_id)
         } else {
-            Mongo::Closed(number)
+            Mongo::CursorClosed(number)
         };
         Self::send(from, message, ctx);
     }
@@ -54,7 +54,7 @@ impl Server {
     pub(super) fn handle_find(&mut self, from: NodeId, number: u32, last: OpTime, ctx: &mut ServerCtx<'_>) {
         self.cursors.retain(|cursor| cursor.to != from);
         if !self.state.readable() {
-            return Self::send(from, Mongo::Closed(number), ctx);
+            return Self::send(from, Mongo::CursorClosed(number), ctx);
         }
         let found = self.oplog.optime_at(last.at.max(self.oplog.base().at));
         let entries = found.map_or_else(Vec::new, |found| self.oplog.slice(found.at, BATCH_SIZE));
@@ -76,7 +76,8 @@ impl Server {
     }
 
     fn send_batch(to: NodeId, batch: Batch, ctx: &mut ServerCtx<'_>) {
-        let message = if batch.entries.is_empty() { Mongo::Empty(batch) } else { Mongo::Entries(batch) };
+        let message =
+            if batch.entries.is_empty() { Mongo::EmptyBatch(batch) } else { Mongo::OplogBatch(batch) };
         Self::send(to, message, ctx);
     }
 
@@ -87,7 +88,7 @@ impl Server {
                 cursor.exhaust = true;
                 cursor.keepalive.set(due, Timer::CursorKeepalive(from.0), ctx);
             }
-            None => Self::send(from, Mongo::Closed(number), ctx),
+            None => Self::send(from, Mongo::CursorClosed(number), ctx),
         }
     }
 
@@ -126,7 +127,7 @@ impl Server {
     /// Closes all cursors, because the oplog is about to be truncated.
     pub(super) fn close_cursors(&mut self, ctx: &mut ServerCtx<'_>) {
         for cursor in std::mem::take(&mut self.cursors) {
-            Self::send(cursor.to, Mongo::Closed(cursor.number), ctx);
+            Self::send(cursor.to, Mongo::CursorClosed(cursor.number), ctx);
         }
     }
 
@@ -134,9 +135,9 @@ impl Server {
     pub(super) fn serve_initial_sync(&mut self, from: NodeId, number: u32, ctx: &mut ServerCtx<'_>) {
         let message = if matches!(self.state, State::Primary | State::Secondary) {
             let snapshot = Snapshot { data: self.newest.clone(), last: self.oplog.last() };
-            Mongo::Cloned(number, Arc::new(snapshot))
+            Mongo::InitialSyncData(number, Arc::new(snapshot))
         } else {
-            Mongo::Closed(number)
+            Mongo::CursorClosed(number)
         };
         Self::send(from, message, ctx);
     }

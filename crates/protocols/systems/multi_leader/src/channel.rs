@@ -106,7 +106,7 @@ impl Site {
         let Some(source) = self.channels.sources.get_mut(&site) else { return };
         (source.last_contact, source.failed_attempts) = (ctx.elapsed(), source.failed_attempts + 1);
         let position = self.state.source_positions.get(&site).copied().unwrap_or(0);
-        ctx.send(NodeId(site), Envelope::Server(ReplicationMessage::Dump(position)));
+        ctx.send(NodeId(site), Envelope::Server(ReplicationMessage::BinlogDump(position)));
     }
 
     /// Retries a connection after the reconnect interval.
@@ -135,7 +135,7 @@ impl Site {
     pub(super) fn on_connection_reset(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Self>) {
         if self.channels.replicas.remove(&peer.0).is_some() {
             // If the replica is still alive, it has to reconnect.
-            ctx.send(peer, Envelope::Server(ReplicationMessage::Closed));
+            ctx.send(peer, Envelope::Server(ReplicationMessage::ConnectionClosed));
         }
         self.reconnect(peer, ctx);
     }

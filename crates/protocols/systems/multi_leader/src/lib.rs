@@ -80,7 +80,7 @@ pub static MULTI_LEADER: Algorithm = Algorithm {
     former: &[("Got", "")],
     series: view::Measured::SERIES,
     lanes: &[("agreement", "")],
-    uses: |settings| Uses { clock: Config::of(settings).conflicts == Conflicts::LastWriter, ..Uses::DATA },
+    uses: |settings| Uses { clock: Config::of(settings).conflicts == Conflicts::LastWriteWins, ..Uses::DATA },
     // Writes are too far apart to conflict, until a fault delays their replication.
     start: Start {
         rate: 0.0,
@@ -152,7 +152,7 @@ choices! {
     /// The policy for resolving concurrent writes.
     pub(crate) enum Conflicts {
         /// The later timestamp wins.
-        LastWriter = "last_writer",
+        LastWriteWins = "last_writer",
         /// The site with the higher number wins.
         Precedence = "precedence",
         /// All concurrent versions are kept.
@@ -166,12 +166,12 @@ choices! {
         /// The last change to arrive wins, even if it is causally older.
         LastArrival = "last_arrival",
         /// Sites reapply changes that they already have.
-        Loop = "loop",
+        ReplicationLoop = "loop",
     }
 }
 
 fn promises(settings: &Settings) -> Vec<Promise> {
-    let uses_timestamps = Config::of(settings).conflicts == Conflicts::LastWriter;
+    let uses_timestamps = Config::of(settings).conflicts == Conflicts::LastWriteWins;
     let keeps_conflicts = Config::of(settings).conflicts == Conflicts::Merge;
     let convergence_conditions: &[Condition] = if uses_timestamps {
         &[Condition::WritesStop, Condition::AllReachable, Condition::ClocksNotSet, Condition::SameRate]

@@ -34,7 +34,7 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
         sites.cut_channel(),
         sites.lost_log(),
         sites.reconnect(),
-        if conflicts == Conflicts::LastWriter { sites.clock_skew() } else { None },
+        if conflicts == Conflicts::LastWriteWins { sites.clock_skew() } else { None },
         sites
             .unavailable("why-multi-leader-slow", |site| context.is_slow(site))
             .map(Reason::at_most_degrading),

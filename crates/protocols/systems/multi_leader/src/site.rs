@@ -24,11 +24,11 @@ messages! {
         /// The changes after this position in the sender's log.
         Changes(u64, Arc<[Change]>): Append Square,
         /// Asks a source to stream its log after this position (`COM_BINLOG_DUMP`).
-        Dump(u64): VoteRequest Triangle "Connect",
+        BinlogDump(u64): VoteRequest Triangle "Connect",
         /// A heartbeat from an idle source, with its current log position.
         Heartbeat(u64): Gossip HollowSquare,
         /// Tells a replica that the source has lost the connection.
-        Closed: Vote HollowCircle "Connection closed",
+        ConnectionClosed: Vote HollowCircle "Connection closed",
     } by hand
 }
 
@@ -257,7 +257,7 @@ impl Site {
             {
                 let is_duplicate = change.site == self.me.0
                     || change.number <= self.state.applied_up_to[change.site as usize];
-                let applies = !is_duplicate || self.config.broken == PlantedBug::Loop;
+                let applies = !is_duplicate || self.config.broken == PlantedBug::ReplicationLoop;
                 if is_duplicate && applies {
                     self.duplicates_applied += 1;
                 }
@@ -332,10 +332,10 @@ impl Node for Site {
             Envelope::Server(ReplicationMessage::Changes(after, changes)) => {
                 self.apply_changes(from, after, &changes, ctx)
             }
-            Envelope::Server(ReplicationMessage::Dump(position)) => {
+            Envelope::Server(ReplicationMessage::BinlogDump(position)) => {
                 self.start_binlog_dump(from, position, ctx)
             }
-            Envelope::Server(ReplicationMessage::Closed) => self.reconnect(from, ctx),
+            Envelope::Server(ReplicationMessage::ConnectionClosed) => self.reconnect(from, ctx),
             Envelope::Server(ReplicationMessage::Heartbeat(end)) => self.apply_changes(from, end, &[], ctx),
         }
     }

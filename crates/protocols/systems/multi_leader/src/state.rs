@@ -98,7 +98,7 @@ impl SiteState {
             *versions = vec![change];
             return Effect { undone, ..Effect::default() };
         }
-        if write.rule == Conflicts::LastWriter {
+        if write.rule == Conflicts::LastWriteWins {
             let old = versions[0];
             let conflict = !old.covers(&change) && !change.covers(&old);
             // The sequence number breaks ties between writes that one site accepted at the same instant.

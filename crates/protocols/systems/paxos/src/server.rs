@@ -172,7 +172,7 @@ impl Server {
 
     fn save_acceptor(&mut self, decree: u64, acceptor: Acceptor, ctx: &mut Ctx<'_, Self>) {
         self.open.insert(decree, acceptor);
-        if self.config.broken != PlantedBug::AcceptorForgets {
+        if self.config.broken != PlantedBug::AcceptorNotPersisted {
             self.durable.write(Write::Open(decree, acceptor), ctx);
         }
     }
@@ -304,7 +304,7 @@ impl Server {
             self.decided.push(value);
             (self.highest_rejecting_ballot, self.failed_ballots) = (0, 0);
             self.has_timed_out.0 = false;
-            if self.config.broken != PlantedBug::AcceptorForgets {
+            if self.config.broken != PlantedBug::AcceptorNotPersisted {
                 self.durable.write(Write::Decided(value), ctx);
             }
             let Command::Client(client, operation) = value.command else { continue };
@@ -329,7 +329,7 @@ impl Server {
         match message {
             Decree::Prepare(..) | Decree::Accept(..) => self.handle_as_acceptor(from, message, ctx),
             Decree::Promise(decree, ballot, accepted) => {
-                let adopts_any = self.config.broken == PlantedBug::AdoptsAny;
+                let adopts_any = self.config.broken == PlantedBug::AdoptsFirstValue;
                 if let (Some(attempt), Some((accepted_ballot, value))) = (&mut self.attempt, accepted)
                     && (attempt.decree, attempt.ballot, attempt.is_phase_two) == (decree, ballot, false)
                     && if adopts_any { attempt.adopted == 0 } else { accepted_ballot > attempt.adopted }

@@ -38,7 +38,7 @@ pub(crate) enum Record {
     Prepared(Proposal),
     Committed(Proposal),
     /// A stable checkpoint, with its state if the replica has it.
-    Stable(Checkpoint, Option<Arc<Snapshot>>),
+    StableCheckpoint(Checkpoint, Option<Arc<Snapshot>>),
     ViewChange(u64),
     /// Enters a view and accepts its proposals in one write, so that a crash cannot leave their numbers free.
     NewView(Arc<NewView>),
@@ -103,7 +103,7 @@ impl Storage for Log {
             Record::Accepted(proposal) => self.slot(proposal.sequence).accepted = Some(proposal),
             Record::Prepared(proposal) => self.slot(proposal.sequence).prepared = Some(proposal),
             Record::Committed(proposal) => self.slot(proposal.sequence).committed = Some(proposal),
-            Record::Stable(checkpoint, snapshot) => {
+            Record::StableCheckpoint(checkpoint, snapshot) => {
                 self.stable = checkpoint;
                 self.slots.retain(|sequence, _| *sequence > checkpoint.sequence);
                 if let Some(snapshot) = snapshot {

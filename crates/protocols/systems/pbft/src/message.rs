@@ -145,7 +145,7 @@ messages! {
         /// A replica asks for retransmissions.
         Status(Arc<Status>): Gossip Hexagon,
         /// The proof of a stable checkpoint, whose state the sender has.
-        Stable(Checkpoint): Data TickSquare "Stable checkpoint",
+        StableCheckpoint(Checkpoint): Data TickSquare "Stable checkpoint",
         /// A replica asks for the state at the receiver's stable checkpoint.
         Fetch: Data Diamond,
         /// The state at a stable checkpoint.

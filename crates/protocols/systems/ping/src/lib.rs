@@ -78,7 +78,7 @@ choices! {
         Nothing = "none",
         /// Skips NTP's origin timestamp check (RFC 5905, section 8), so every reply is matched to the latest
         /// ping.
-        AnyAnswer = "any_answer",
+        NoOriginCheck = "any_answer",
     }
 }
 

@@ -44,11 +44,11 @@ impl Message for PingMessage {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
     /// Time for the next ping.
-    Next,
+    NextPing,
     /// Time to reply to a ping, as (sender, number, send time, receive time).
-    Answer(NodeId, u64, Nanos, Nanos),
+    SendPong(NodeId, u64, Nanos, Nanos),
     /// The ping with this number has timed out.
-    Lost(u64),
+    PingTimeout(u64),
 }
 
 /// The clock samples from one peer.
@@ -155,9 +155,9 @@ impl Machine {
                     .with("clock", clock_arg(clock))
             });
             ctx.send(peer, PingMessage::Ping(number, clock));
-            ctx.set_timer(self.config.timeout, Timer::Lost(number));
+            ctx.set_timer(self.config.timeout, Timer::PingTimeout(number));
         }
-        ctx.set_timer(self.config.interval, Timer::Next);
+        ctx.set_timer(self.config.interval, Timer::NextPing);
     }
 
     fn handle_ping(&mut self, from: NodeId, number: u64, t1: Nanos, ctx: &mut Ctx<'_, Self>) {
@@ -182,7 +182,7 @@ impl Machine {
         if self.config.turnaround == 0 {
             ctx.send(from, PingMessage::Pong(number, t1, t2, t2));
         } else {
-            ctx.set_timer(self.config.turnaround, Timer::Answer(from, number, t1, t2));
+            ctx.set_timer(self.config.turnaround, Timer::SendPong(from, number, t1, t2));
         }
     }
 
@@ -192,7 +192,7 @@ impl Machine {
             return;
         }
         self.unanswered.remove(&number);
-        if self.config.broken == PlantedBug::AnyAnswer {
+        if self.config.broken == PlantedBug::NoOriginCheck {
             times.t1 = self.last_ping_time;
         }
         let peer = self.peers.get_or_insert_with(from.0, Peer::default);
@@ -220,7 +220,7 @@ impl Node for Machine {
         self.now = ClockReading::of(ctx);
         // Stagger the machines' pings across the interval.
         let machines = u64::from(self.machines.max(1));
-        ctx.set_timer(self.config.interval / machines * u64::from(ctx.me().0), Timer::Next);
+        ctx.set_timer(self.config.interval / machines * u64::from(ctx.me().0), Timer::NextPing);
     }
 
     fn receive(&mut self, from: NodeId, message: PingMessage, ctx: &mut Ctx<'_, Self>) {
@@ -236,9 +236,11 @@ impl Node for Machine {
     fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_, Self>) {
         self.now = ClockReading::of(ctx);
         match timer {
-            Timer::Next => self.ping_all(ctx),
-            Timer::Answer(to, number, t1, t2) => ctx.send(to, PingMessage::Pong(number, t1, t2, ctx.clock())),
-            Timer::Lost(number) => {
+            Timer::NextPing => self.ping_all(ctx),
+            Timer::SendPong(to, number, t1, t2) => {
+                ctx.send(to, PingMessage::Pong(number, t1, t2, ctx.clock()))
+            }
+            Timer::PingTimeout(number) => {
                 if let Some(peer) = self.unanswered.remove(&number) {
                     ctx.note(|| Text::new("ping-lost").with("peer", peer).with("number", number));
                     ctx.complete(number, Outcome::Unknown(Cause::Timeout), 1);

@@ -5,7 +5,7 @@ use netsplit_sim::view::Text;
 
 use crate::monitoring::metrics::REQUESTS;
 use crate::monitoring::server::Server;
-use crate::monitoring::timestamp;
+use crate::monitoring::to_millis;
 
 pub(crate) const COUNTER_RESETS: &str = "prometheus_resets";
 pub(crate) const STALENESS: &str = "prometheus_staleness";
@@ -22,7 +22,7 @@ fn evaluate(server: &Server, query: &str, time: i64) -> Vec<Sample> {
 pub(crate) fn check_rates(server: &Server, time: i64) -> Option<Text> {
     // Grafana's `$__rate_interval` grows with a graph's step. An instant query has no step, and passing 0 gives the
     // minimum range of four scrape intervals.
-    let range = timestamp(server.config.rate_interval(0));
+    let range = to_millis(server.config.rate_interval(0));
     let negative = evaluate(server, &format!("rate({REQUESTS}[{range}ms]) < 0"), time);
     let instance = negative.first()?.labels.get("instance");
     Some(Text::new("breach-prometheus-resets").with("instance", instance.to_owned()))

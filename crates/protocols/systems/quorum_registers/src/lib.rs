@@ -117,9 +117,9 @@ choices! {
         /// The client itself.
         Client = "client",
         /// Whichever server the client contacts, which varies by request.
-        Asked = "asked",
+        ContactedServer = "asked",
         /// Always the first server.
-        First = "first",
+        FirstServer = "first",
     }
 }
 
@@ -154,7 +154,8 @@ impl Config {
 fn spare_replicas(settings: &Settings, servers: u32) -> u32 {
     let config = Config::of(settings);
     let (r, w) = config.quorums(servers);
-    let can_avoid_any = config.ask == ContactPolicy::All && config.coordinator != CoordinatorPlacement::First;
+    let can_avoid_any =
+        config.ask == ContactPolicy::All && config.coordinator != CoordinatorPlacement::FirstServer;
     if can_avoid_any { config.copies.min(servers) - r.max(w) } else { 0 }
 }
 
@@ -196,8 +197,8 @@ fn warnings(setup: &Setup) -> Vec<Text> {
     let rounds = if config.write_back || config.tags == Tags::Query { 2.0 } else { 1.0 };
     let coordinated_share = match config.coordinator {
         CoordinatorPlacement::Client => 0.0,
-        CoordinatorPlacement::Asked => 1.0 / f64::from(setup.nodes),
-        CoordinatorPlacement::First => 1.0,
+        CoordinatorPlacement::ContactedServer => 1.0 / f64::from(setup.nodes),
+        CoordinatorPlacement::FirstServer => 1.0,
     };
     let messages = rounds * contacted / copies + coordinated_share * (1.0 + rounds * contacted);
     let work = messages * config.service as f64;
@@ -224,8 +225,8 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Server>> {
     let nodes = nodes.collect();
     let (targets, route) = match config.coordinator {
         CoordinatorPlacement::Client => (servers.to_vec(), Route::Library),
-        CoordinatorPlacement::Asked => (servers.to_vec(), Route::Any),
-        CoordinatorPlacement::First => (vec![NodeId(0)], Route::Sticky),
+        CoordinatorPlacement::ContactedServer => (servers.to_vec(), Route::Any),
+        CoordinatorPlacement::FirstServer => (vec![NodeId(0)], Route::Sticky),
     };
     let mut clients =
         ClientConfig::new(setup.workload.clone(), targets, route).with_objects(QUORUM_REGISTERS.operations);

@@ -60,8 +60,8 @@ impl<'a, 'b> Snapshot<'a, 'b> {
     fn entry_servers(&self) -> std::ops::Range<u32> {
         match self.config.coordinator {
             CoordinatorPlacement::Client => 0..0,
-            CoordinatorPlacement::Asked => 0..self.servers,
-            CoordinatorPlacement::First => 0..1,
+            CoordinatorPlacement::ContactedServer => 0..self.servers,
+            CoordinatorPlacement::FirstServer => 0..1,
         }
     }
 

@@ -5,7 +5,7 @@ use netsplit_sim::node::{Ctx, NodeId};
 use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::view::Text;
 
-use super::message::{Rabbit, Talk};
+use super::message::{BrokerMessage, Rabbit};
 use super::params::Config;
 use super::{Broker, MAIN, Member, QUEUES, envelope};
 
@@ -128,7 +128,7 @@ impl Broker {
         }
         self.set_alarms(self.me, alarms);
         for peer in (0..self.plan.brokers).filter(|peer| *peer != self.me) {
-            ctx.send(NodeId(peer), envelope(Rabbit::Talk(Talk::Alarm(alarms))));
+            ctx.send(NodeId(peer), envelope(Rabbit::Broker(BrokerMessage::ResourceAlarm(alarms))));
         }
         if alarms.memory != before.memory {
             ctx.notable(|| Text::new(if alarms.memory { "rabbitmq-full" } else { "rabbitmq-room" }));

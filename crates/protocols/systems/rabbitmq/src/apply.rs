@@ -6,7 +6,7 @@ use super::broker::node_of;
 use super::command::CommandKind;
 use super::fifo::Effect;
 use super::fifo_client::Origin;
-use super::message::{Rabbit, Talk};
+use super::message::{BrokerMessage, Rabbit};
 use super::params::DeadLetterStrategy;
 use super::{Broker, DEAD, MAIN, Member, envelope};
 use netsplit_parts::raft::Payload;
@@ -55,7 +55,10 @@ impl Broker {
             self.effects.push((queue, effect));
             match effect {
                 Effect::Deliver(session, message) if self.sessions.contains(&session) => {
-                    ctx.send(node_of(session), envelope(Rabbit::Talk(Talk::Deliver(session, message))));
+                    ctx.send(
+                        node_of(session),
+                        envelope(Rabbit::Broker(BrokerMessage::Deliver(session, message))),
+                    );
                 }
                 Effect::Deliver(session, message) if is_new && self.is_classic() && queue == MAIN => {
                     // The consumer's broker has no replica, so it has to relay the delivery.
@@ -63,13 +66,16 @@ impl Broker {
                     if let Some(broker) =
                         consumer.map(|consumer| consumer.broker).filter(|broker| *broker != self.me)
                     {
-                        ctx.send(NodeId(broker), envelope(Rabbit::Talk(Talk::Deliver(session, message))));
+                        ctx.send(
+                            NodeId(broker),
+                            envelope(Rabbit::Broker(BrokerMessage::Deliver(session, message))),
+                        );
                     }
                 }
                 Effect::Cancel(session) if self.sessions.contains(&session) => {
-                    ctx.send(node_of(session), envelope(Rabbit::Talk(Talk::Cancel(session))));
+                    ctx.send(node_of(session), envelope(Rabbit::Broker(BrokerMessage::Cancel(session))));
                 }
-                Effect::Dead(message) if is_at_most_once && is_new && self.leads(queue) => {
+                Effect::DeadLettered(message) if is_at_most_once && is_new && self.leads(queue) => {
                     let enqueue = CommandKind::Enqueue { key: message.key, value: message.value };
                     self.send_command(DEAD, enqueue, Origin::Internal, ctx);
                 }
@@ -90,7 +96,14 @@ impl Broker {
         if broker == self.me {
             self.handle_applied(queue, incarnation, last_applied, ctx);
         } else {
-            ctx.send(NodeId(broker), envelope(Rabbit::Talk(Talk::Ordered(queue, incarnation, last_applied))));
+            ctx.send(
+                NodeId(broker),
+                envelope(Rabbit::Broker(BrokerMessage::QueueCommandsApplied(
+                    queue,
+                    incarnation,
+                    last_applied,
+                ))),
+            );
         }
     }
 }

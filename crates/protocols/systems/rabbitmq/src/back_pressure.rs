@@ -12,7 +12,7 @@ use netsplit_sim::small::{Map, Set};
 
 use super::alarm::Alarms;
 use super::fifo_client::Origin;
-use super::message::{Rabbit, Talk};
+use super::message::{BrokerMessage, Rabbit};
 use super::{Broker, MAIN, Member};
 use netsplit_parts::client::ClientMessage;
 use netsplit_parts::host::Envelope;
@@ -56,7 +56,8 @@ impl Gate {
 fn is_publish(message: &Envelope<Rabbit>) -> bool {
     matches!(
         message,
-        Envelope::Client(ClientMessage::Request(_)) | Envelope::Server(Rabbit::Talk(Talk::Publish(true)))
+        Envelope::Client(ClientMessage::Request(_))
+            | Envelope::Server(Rabbit::Broker(BrokerMessage::Publish(true)))
     )
 }
 

@@ -22,7 +22,7 @@ use super::credit::Credit;
 use super::detector::{self, Detector};
 use super::fifo::{Effect, Fifo};
 use super::fifo_client::{FifoClient, Origin};
-use super::message::{Rabbit, Talk};
+use super::message::{BrokerMessage, Rabbit};
 use super::params::PlantedBug;
 use super::partition::PartitionState;
 use super::{DEAD, Disk, MAIN, Member, Plan, QUEUES, Timer, Write, envelope, remedy, view};
@@ -208,13 +208,13 @@ impl Broker {
         self.queues.iter_mut().for_each(Queue::batch_while_syncing);
     }
 
-    fn handle_message(&mut self, from: NodeId, message: Talk, ctx: &mut Ctx<'_, Member>) {
+    fn handle_message(&mut self, from: NodeId, message: BrokerMessage, ctx: &mut Ctx<'_, Member>) {
         match message {
-            Talk::Beat(incarnation, clients) => {
+            BrokerMessage::NodeHeartbeat(incarnation, clients) => {
                 self.handle_heartbeat(from, incarnation, clients, ctx);
                 if self.peers.record_heartbeat(from, ctx.elapsed()) {
                     if let Some(alarms) = self.gate.alarms.get(&self.me) {
-                        ctx.send(from, envelope(Rabbit::Talk(Talk::Alarm(*alarms))));
+                        ctx.send(from, envelope(Rabbit::Broker(BrokerMessage::ResourceAlarm(*alarms))));
                     }
                     for queue in 0..QUEUES {
                         in_queue_scope(queue, ctx, |ctx| {
@@ -224,34 +224,39 @@ impl Broker {
                     self.check_consumers(ctx);
                 }
             }
-            Talk::Alarm(alarms) => self.set_alarms(from.0, alarms),
-            Talk::Order(queue, command) => self.propose(queue, command, ctx),
-            Talk::Ordered(queue, incarnation, last_applied) => {
+            BrokerMessage::ResourceAlarm(alarms) => self.set_alarms(from.0, alarms),
+            BrokerMessage::QueueCommand(queue, command) => self.propose(queue, command, ctx),
+            BrokerMessage::QueueCommandsApplied(queue, incarnation, last_applied) => {
                 self.handle_applied(queue, incarnation, last_applied, ctx)
             }
-            Talk::Credit(publisher) => self.grant_credit(publisher),
-            Talk::Consume(session, _) if self.is_classic() && self.reachable_home().is_none() => {
-                ctx.send(from, envelope(Rabbit::Talk(Talk::Close(session))));
+            BrokerMessage::Credit(publisher) => self.grant_credit(publisher),
+            BrokerMessage::Consume(session, _) if self.is_classic() && self.reachable_home().is_none() => {
+                ctx.send(from, envelope(Rabbit::Broker(BrokerMessage::Close(session))));
             }
-            Talk::Consume(session, prefetch) => {
+            BrokerMessage::Consume(session, prefetch) => {
                 self.sessions.add(session);
                 self.send_command(MAIN, CommandKind::Checkout { session, prefetch }, Origin::Internal, ctx);
             }
-            Talk::Settle(session, message_id, verdict) if self.sessions.contains(&session) => {
+            BrokerMessage::Settle(session, message_id, verdict) if self.sessions.contains(&session) => {
                 self.handle_settlement(session, message_id, verdict, ctx);
             }
-            Talk::Close(newest_session) => {
+            BrokerMessage::Close(newest_session) => {
                 // Canceled sessions share the connection.
                 let is_closed = |session: &u64| node_of(*session) == from && *session <= newest_session;
                 for session in self.sessions.keys().copied().filter(is_closed).collect::<Vec<_>>() {
                     self.close_session(session, ctx);
                 }
             }
-            Talk::Deliver(session, _) | Talk::Cancel(session) if self.sessions.contains(&session) => {
-                ctx.send(node_of(session), envelope(Rabbit::Talk(message)));
+            BrokerMessage::Deliver(session, _) | BrokerMessage::Cancel(session)
+                if self.sessions.contains(&session) =>
+            {
+                ctx.send(node_of(session), envelope(Rabbit::Broker(message)));
             }
             // Consumers' replies go to an exchange that has no queue.
-            Talk::Publish(_) | Talk::Settle(..) | Talk::Deliver(..) | Talk::Cancel(_) => {}
+            BrokerMessage::Publish(_)
+            | BrokerMessage::Settle(..)
+            | BrokerMessage::Deliver(..)
+            | BrokerMessage::Cancel(_) => {}
         }
     }
 
@@ -270,7 +275,7 @@ impl Broker {
             return ctx.note(|| text().with("place", message_id));
         }
         let settle = CommandKind::Settle { session, message_id, verdict };
-        if self.plan.config.broken == PlantedBug::OwnAck && !self.leads(MAIN) {
+        if self.plan.config.broken == PlantedBug::AckAppliedLocally && !self.leads(MAIN) {
             self.queues[MAIN as usize].fifo.apply(&settle.encode(Default::default()));
             self.run_effects(MAIN, true, ctx);
         } else {
@@ -313,7 +318,7 @@ impl Broker {
 
     fn schedule_poll(&mut self, delay: Nanos, ctx: &mut Ctx<'_, Member>) {
         self.next_poll.0 = ctx.elapsed() + delay;
-        ctx.set_timer(delay, Timer::Poll);
+        ctx.set_timer(delay, Timer::PollFailureDetector);
     }
 
     /// Polls the failure detector, and tells each replica if its leader has fallen silent or is back.
@@ -348,7 +353,7 @@ impl Broker {
                 let replica = &mut self.queues[queue as usize].replica;
                 in_queue_scope(queue, ctx, |ctx| replica.receive(from, message, ctx));
             }
-            Envelope::Server(Rabbit::Talk(message)) => self.handle_message(from, message, ctx),
+            Envelope::Server(Rabbit::Broker(message)) => self.handle_message(from, message, ctx),
         }
     }
 }
@@ -373,8 +378,8 @@ impl Role<Member> for Broker {
                 self.check_alarms(ctx);
             }
         }
-        ctx.set_timer(0, Timer::Beat);
-        ctx.set_timer(CHECK_INTERVAL, Timer::Look);
+        ctx.set_timer(0, Timer::Heartbeat);
+        ctx.set_timer(CHECK_INTERVAL, Timer::Housekeeping);
         // Brokers do not boot at the same instant, so their polls are out of phase.
         self.schedule_poll(ctx.draw(POLL_PHASE, u64::from(self.incarnation)) % detector::POLL_INTERVAL, ctx);
         self.finish_event(ctx);
@@ -411,17 +416,17 @@ impl Role<Member> for Broker {
                 let replica = &mut self.queues[queue as usize].replica;
                 in_queue_scope(queue, ctx, |ctx| replica.timer(timer, ctx));
             }
-            Timer::Beat => {
+            Timer::Heartbeat => {
                 for peer in (0..self.plan.brokers).filter(|peer| *peer != self.me) {
-                    ctx.send(NodeId(peer), envelope(Rabbit::Talk(self.heartbeat())));
+                    ctx.send(NodeId(peer), envelope(Rabbit::Broker(self.heartbeat())));
                 }
-                ctx.set_timer(detector::HEARTBEAT_INTERVAL, Timer::Beat);
+                ctx.set_timer(detector::HEARTBEAT_INTERVAL, Timer::Heartbeat);
             }
-            Timer::Look => {
+            Timer::Housekeeping => {
                 self.run_periodic_checks(ctx);
-                ctx.set_timer(CHECK_INTERVAL, Timer::Look);
+                ctx.set_timer(CHECK_INTERVAL, Timer::Housekeeping);
             }
-            Timer::Poll => {
+            Timer::PollFailureDetector => {
                 self.poll_detector(ctx);
                 self.schedule_poll(detector::POLL_INTERVAL, ctx);
             }
@@ -454,7 +459,7 @@ impl Role<Member> for Broker {
             for session in open {
                 self.close_session(session, ctx);
                 // The consumer may have reconnected in the meantime, and must then subscribe again.
-                ctx.send(peer, envelope(Rabbit::Talk(Talk::Close(session))));
+                ctx.send(peer, envelope(Rabbit::Broker(BrokerMessage::Close(session))));
             }
         }
         self.finish_event(ctx);

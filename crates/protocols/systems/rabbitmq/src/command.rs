@@ -9,7 +9,7 @@ use netsplit_parts::raft::Command;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Settlement {
     /// The message was processed (`basic.ack`).
-    Done,
+    Ack,
     /// The message is requeued (`basic.nack`), which does not count toward the delivery limit.
     Requeue,
     /// The message is discarded or dead-lettered (`basic.reject`, without requeue).
@@ -74,7 +74,7 @@ impl CommandKind {
         let (tag, key, value) = match self {
             Self::Enqueue { key, value } => (0, key, value),
             Self::Checkout { session, prefetch } => (1, session, u64::from(prefetch)),
-            Self::Settle { session, message_id, verdict: Settlement::Done } => (2, session, message_id),
+            Self::Settle { session, message_id, verdict: Settlement::Ack } => (2, session, message_id),
             Self::Settle { session, message_id, verdict: Settlement::Requeue } => (3, session, message_id),
             Self::Settle { session, message_id, verdict: Settlement::Reject } => (4, session, message_id),
             Self::Down(session) => (5, session, 0),
@@ -101,7 +101,7 @@ impl CommandKind {
         let command_kind = match command.tag & 0xff {
             0 => Self::Enqueue { key, value },
             1 => Self::Checkout { session: key, prefetch: value as u32 },
-            2 => Self::Settle { session: key, message_id: value, verdict: Settlement::Done },
+            2 => Self::Settle { session: key, message_id: value, verdict: Settlement::Ack },
             3 => Self::Settle { session: key, message_id: value, verdict: Settlement::Requeue },
             4 => Self::Settle { session: key, message_id: value, verdict: Settlement::Reject },
             5 => Self::Down(key),
@@ -128,7 +128,7 @@ mod tests {
     #[test]
     fn commands_survive_encoding_and_decoding() {
         let sender = Sender { broker: 2, incarnation: 3, number: 9 };
-        let verdicts = [Settlement::Done, Settlement::Requeue, Settlement::Reject, Settlement::Failed];
+        let verdicts = [Settlement::Ack, Settlement::Requeue, Settlement::Reject, Settlement::Failed];
         let settled =
             verdicts.map(|verdict| CommandKind::Settle { session: 7 << 32, message_id: 5, verdict });
         let others = [

@@ -19,7 +19,7 @@ use netsplit_sim::view::{Detail, NodeView, Text};
 
 use super::command::Settlement;
 use super::fifo::Message;
-use super::message::{Rabbit, Talk};
+use super::message::{BrokerMessage, Rabbit};
 use super::params::{Answers, Config, Kind, PoisonReaction};
 use super::{Disk, Member, Plan, Timer, envelope, view};
 use netsplit_parts::chunked::Chunked;
@@ -125,8 +125,8 @@ impl Consumer {
         self.settings.processing_time
     }
 
-    fn send_to_broker(&self, message: Talk, ctx: &mut Ctx<'_, Member>) {
-        ctx.send(NodeId(self.broker), envelope(Rabbit::Talk(message)));
+    fn send_to_broker(&self, message: BrokerMessage, ctx: &mut Ctx<'_, Member>) {
+        ctx.send(NodeId(self.broker), envelope(Rabbit::Broker(message)));
     }
 
     fn subscribe(&mut self, ctx: &mut Ctx<'_, Member>) {
@@ -139,7 +139,7 @@ impl Consumer {
         let session = u64::from(ctx.me().0) << 32 | incarnation << 24 | self.session_count;
         self.session = Some(session);
         self.first_session.get_or_insert(session);
-        self.send_to_broker(Talk::Consume(session, self.settings.prefetch), ctx);
+        self.send_to_broker(BrokerMessage::Consume(session, self.settings.prefetch), ctx);
     }
 
     fn operation_id(&self, ctx: &Ctx<'_, Member>) -> u64 {
@@ -181,17 +181,17 @@ impl Consumer {
             }
             PoisonReaction::Requeues if is_poison => Settlement::Requeue,
             PoisonReaction::Rejects if is_poison => Settlement::Reject,
-            _ => Settlement::Done,
+            _ => Settlement::Ack,
         };
         ctx.complete(number, if failed { Outcome::Fail(Cause::Error) } else { Outcome::Ok(None) }, 1);
         if config.kind == Kind::Classic && !failed {
             self.processed_messages.push((message.key, message.value));
         }
         if config.answers != Answers::Never {
-            self.send_to_broker(Talk::Publish(config.answers == Answers::Shared), ctx);
+            self.send_to_broker(BrokerMessage::Publish(config.answers == Answers::SharedConnection), ctx);
         }
         if self.first_session.is_some_and(|first| first <= session) {
-            self.send_to_broker(Talk::Settle(session, message_id, verdict), ctx);
+            self.send_to_broker(BrokerMessage::Settle(session, message_id, verdict), ctx);
         } else {
             ctx.note(|| Text::new("rabbitmq-too-late").with("place", message_id));
         }
@@ -204,7 +204,7 @@ impl Consumer {
         let lost = (self.canceled_prefetch.len() + self.held.len()) as u64;
         ctx.notable(|| Text::new("rabbitmq-crashes").with("place", message_id).with("count", lost));
         if let Some(session) = self.session {
-            self.send_to_broker(Talk::Close(session), ctx);
+            self.send_to_broker(BrokerMessage::Close(session), ctx);
         }
         self.handle_disconnect(ctx);
     }
@@ -228,20 +228,24 @@ impl Role<Member> for Consumer {
     fn receive(&mut self, _: NodeId, message: Envelope<Rabbit>, ctx: &mut Ctx<'_, Member>) {
         self.has_new_delivery = false;
         match message {
-            Envelope::Server(Rabbit::Talk(Talk::Deliver(session, message)))
+            Envelope::Server(Rabbit::Broker(BrokerMessage::Deliver(session, message)))
                 if self.session == Some(session) =>
             {
                 self.has_new_delivery = true;
                 self.held.push_back(message);
                 self.process_next(ctx);
             }
-            Envelope::Server(Rabbit::Talk(Talk::Cancel(session))) if self.session == Some(session) => {
+            Envelope::Server(Rabbit::Broker(BrokerMessage::Cancel(session)))
+                if self.session == Some(session) =>
+            {
                 ctx.notable(|| Text::new("rabbitmq-cancelled").with("broker", NodeId(self.broker)));
                 self.session = None;
                 self.canceled_prefetch.extend(self.held.drain(..).map(|message| (session, message)));
                 self.subscribe(ctx);
             }
-            Envelope::Server(Rabbit::Talk(Talk::Close(session))) if self.session == Some(session) => {
+            Envelope::Server(Rabbit::Broker(BrokerMessage::Close(session)))
+                if self.session == Some(session) =>
+            {
                 self.handle_disconnect(ctx);
             }
             _ => {}
@@ -253,7 +257,7 @@ impl Role<Member> for Consumer {
         match timer {
             Timer::Subscribe => self.subscribe(ctx),
             Timer::Processed => self.finish_processing(ctx),
-            Timer::Raft(..) | Timer::Beat | Timer::Look | Timer::Poll => {}
+            Timer::Raft(..) | Timer::Heartbeat | Timer::Housekeeping | Timer::PollFailureDetector => {}
         }
     }
 

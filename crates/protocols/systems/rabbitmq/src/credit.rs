@@ -6,7 +6,7 @@ use netsplit_sim::node::{Ctx, NodeId};
 use netsplit_sim::small::Map;
 use netsplit_sim::view::Text;
 
-use super::message::{Rabbit, Talk};
+use super::message::{BrokerMessage, Rabbit};
 use super::{Broker, Member, envelope};
 
 /// A publisher's initial credit (`credit_flow_default_credit`).
@@ -69,7 +69,7 @@ impl Broker {
         if broker == self.me {
             self.grant_credit(publisher);
         } else {
-            ctx.send(NodeId(broker), envelope(Rabbit::Talk(Talk::Credit(publisher))));
+            ctx.send(NodeId(broker), envelope(Rabbit::Broker(BrokerMessage::Credit(publisher))));
         }
     }
 

@@ -55,11 +55,11 @@ impl Consumer {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Effect {
     /// A message was enqueued.
-    Entered(Message),
+    Enqueued(Message),
     /// A message is delivered to this session.
     Deliver(u64, Message),
     /// A message was dead-lettered.
-    Dead(Message),
+    DeadLettered(Message),
     /// A message was dropped without being processed.
     Dropped(Message),
     /// An unprocessed transient message was lost in a broker restart.
@@ -276,9 +276,9 @@ impl Fifo {
 
     fn emit(&mut self, effect: Effect) {
         let fields = match effect {
-            Effect::Entered(message) => [1, 0, message.place],
+            Effect::Enqueued(message) => [1, 0, message.place],
             Effect::Deliver(session, message) => [2, session, message.place],
-            Effect::Dead(message) => [3, 0, message.place],
+            Effect::DeadLettered(message) => [3, 0, message.place],
             Effect::Dropped(message) => [4, 0, message.place],
             Effect::DeadLetterRemoved(message) => [5, 0, message.place],
             Effect::Cancel(session) => [6, session, 0],
@@ -299,14 +299,14 @@ impl Fifo {
         let message = Message { place: self.counts.entered, key, value, failed: 0, again: false };
         self.lost.remove(&(key, value));
         self.ready.push_back(message);
-        self.emit(Effect::Entered(message));
+        self.emit(Effect::Enqueued(message));
     }
 
     fn settle(&mut self, session: u64, message_id: u64, verdict: Settlement) {
         let held = self.consumers.get_mut(&session).and_then(|consumer| consumer.held.remove(&message_id));
         let Some((message, _)) = held else { return };
         match verdict {
-            Settlement::Done => {
+            Settlement::Ack => {
                 self.counts.done += 1;
                 self.effects_digest = digest::of(&[self.effects_digest, 7, session, message_id]);
             }
@@ -397,7 +397,7 @@ impl Fifo {
             }
         }
         self.counts.dead += 1;
-        self.emit(Effect::Dead(message));
+        self.emit(Effect::DeadLettered(message));
     }
 
     fn set_unreachable_since(&mut self, broker: u32, since: Option<Nanos>) {

@@ -10,7 +10,7 @@ use netsplit_sim::node::{Ctx, NodeId};
 use netsplit_sim::time::{Nanos, SECOND};
 
 use super::command::{CommandKind, Sender};
-use super::message::{Rabbit, Talk};
+use super::message::{BrokerMessage, Rabbit};
 use super::params::{DeadLetterStrategy, PlantedBug};
 use super::{Broker, DEAD, MAIN, Member, envelope};
 use netsplit_parts::client::{Answer, Request};
@@ -111,7 +111,9 @@ impl Broker {
     fn send_to_leader(&mut self, queue: u32, command: Command, ctx: &mut Ctx<'_, Member>) {
         match self.fifo_clients[queue as usize].leader {
             Some((leader, _)) if leader.0 == self.me => self.propose(queue, command, ctx),
-            Some((leader, _)) => ctx.send(leader, envelope(Rabbit::Talk(Talk::Order(queue, command)))),
+            Some((leader, _)) => {
+                ctx.send(leader, envelope(Rabbit::Broker(BrokerMessage::QueueCommand(queue, command))))
+            }
             None => {}
         }
     }
@@ -258,7 +260,10 @@ impl Broker {
                 commands.push(CommandKind::Expire(*session));
                 if is_classic && self.peers.connected(consumer.broker) {
                     // The consumer's broker has no replica from which it could learn of this.
-                    ctx.send(NodeId(consumer.broker), envelope(Rabbit::Talk(Talk::Cancel(*session))));
+                    ctx.send(
+                        NodeId(consumer.broker),
+                        envelope(Rabbit::Broker(BrokerMessage::Cancel(*session))),
+                    );
                 }
             } else if !is_classic && consumer.away.is_none() && consumer.held.values().any(is_overdue) {
                 commands.push(CommandKind::Timeout(*session));

@@ -209,11 +209,11 @@ impl Storage for Disk {
 pub enum Timer {
     Raft(u32, raft::Timer),
     /// A broker's heartbeat is due.
-    Beat,
+    Heartbeat,
     /// A broker checks alarms, timeouts and partitions.
-    Look,
+    Housekeeping,
     /// A broker polls its failure detector.
-    Poll,
+    PollFailureDetector,
     Subscribe,
     /// A consumer has finished processing a message.
     Processed,

@@ -10,16 +10,16 @@ use netsplit_parts::raft::{Command, Raft};
 
 messages! {
     /// Every message that is not part of Raft.
-    pub enum Talk {
+    pub enum BrokerMessage {
         /// A broker's heartbeat: its incarnation and restart count packed together, and its number of
         /// clients.
-        Beat(u32, u32): Gossip HollowCircle "Node heartbeat",
+        NodeHeartbeat(u32, u32): Gossip HollowCircle "Node heartbeat",
         /// A broker has raised or cleared a memory or disk alarm.
-        Alarm(Alarms): Gossip Hexagon "Resource alarm",
+        ResourceAlarm(Alarms): Gossip Hexagon "Resource alarm",
         /// Forwards a command to the leader of this queue.
-        Order(u32, Command): Append Hexagon "Queue command",
+        QueueCommand(u32, Command): Append Hexagon "Queue command",
         /// Reports applied commands: queue, the receiving broker's incarnation, and the last command number.
-        Ordered(u32, u32, u64): Append HollowTriangle "Queue commands done",
+        QueueCommandsApplied(u32, u32, u64): Append HollowTriangle "Queue commands done",
         /// Opens a consumer session with this prefetch limit.
         Consume(u64, u32): Client Diamond "basic.consume",
         Deliver(u64, Message): Data Square "basic.deliver",
@@ -41,7 +41,7 @@ messages! {
     pub enum Rabbit {
         Raft(u32, Raft): [Raft],
         /// Any other message.
-        Talk(Talk): [Talk],
+        Broker(BrokerMessage): [BrokerMessage],
     } by hand
 }
 
@@ -53,14 +53,14 @@ impl netsplit_sim::node::Message for Rabbit {
     fn digest(&self) -> u64 {
         match self {
             Self::Raft(queue, message) => digest::of(&[u64::from(*queue), message.digest()]),
-            Self::Talk(message) => message.digest(),
+            Self::Broker(message) => message.digest(),
         }
     }
 
     fn bytes(&self) -> u32 {
         match self {
             Self::Raft(_, message) => message.bytes(),
-            Self::Talk(_) => 64,
+            Self::Broker(_) => 64,
         }
     }
 }

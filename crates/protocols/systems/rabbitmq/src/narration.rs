@@ -136,7 +136,7 @@ impl<'a> Cluster<'a> {
         } else {
             Reason::blocking(Text::new("why-rabbitmq-disk-alarm")).by([*node]).setting("disk_free_limit")
         };
-        if self.config.answers == Answers::Shared {
+        if self.config.answers == Answers::SharedConnection {
             wait.what_ifs.insert(0, WhatIf::new("why-rabbitmq-if-own-connection").choose("answers", "own"));
         }
         Some(wait)

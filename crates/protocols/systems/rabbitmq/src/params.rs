@@ -53,9 +53,9 @@ choices! {
         /// No replies.
         Never = "never",
         /// Replies use the connection on which it consumes.
-        Shared = "shared",
+        SharedConnection = "shared",
         /// Replies use a separate connection.
-        Own = "own",
+        SeparateConnection = "own",
     }
 }
 
@@ -88,7 +88,7 @@ choices! {
         /// A leader confirms its local publishers' messages before a majority has them.
         EarlyConfirm = "early_confirm",
         /// A follower applies an acknowledgment locally instead of forwarding it to the leader.
-        OwnAck = "own_ack",
+        AckAppliedLocally = "own_ack",
         /// A dead letter is removed before the dead-letter queue has confirmed it.
         EarlyDelete = "early_delete",
     }

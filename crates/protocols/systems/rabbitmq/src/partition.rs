@@ -16,7 +16,7 @@ use netsplit_sim::time::Nanos;
 use netsplit_sim::view::Text;
 
 use super::fifo_client::Origin;
-use super::message::{Rabbit, Talk};
+use super::message::{BrokerMessage, Rabbit};
 use super::params::{Kind, Partitions};
 use super::{Broker, MAIN, Member, NET_TICK_TIME, envelope};
 use netsplit_parts::client::Answer;
@@ -66,8 +66,8 @@ impl Broker {
     }
 
     /// This broker's heartbeat, with its incarnation, restart count and number of clients.
-    pub(super) fn heartbeat(&self) -> Talk {
-        Talk::Beat(
+    pub(super) fn heartbeat(&self) -> BrokerMessage {
+        BrokerMessage::NodeHeartbeat(
             self.incarnation << 16 | self.partition_state.starts,
             self.partition_state.clients.len() as u32,
         )
@@ -137,7 +137,10 @@ impl Broker {
         }
         for session in self.sessions.keys().copied().collect::<Vec<_>>() {
             self.close_session(session, ctx);
-            ctx.send(super::broker::node_of(session), envelope(Rabbit::Talk(Talk::Close(session))));
+            ctx.send(
+                super::broker::node_of(session),
+                envelope(Rabbit::Broker(BrokerMessage::Close(session))),
+            );
         }
     }
 

@@ -86,7 +86,7 @@ impl Watch {
         let (mut violations, mut minor_violations) = (Vec::new(), Vec::new());
         for (queue, effect) in &broker.effects {
             match effect {
-                Effect::Entered(letter) if *queue == DEAD => {
+                Effect::Enqueued(letter) if *queue == DEAD => {
                     self.dead_letters.add((letter.key, letter.value));
                 }
                 Effect::Dropped(message) => {

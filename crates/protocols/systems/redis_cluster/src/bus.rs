@@ -97,7 +97,7 @@ impl Server {
             };
             let (ping_age, silence) = (now.saturating_sub(ping_sent), now.saturating_sub(peer.data_received));
             let since_last_ping = now.saturating_sub(peer.last_ping);
-            if ping_age.min(silence) > timeout && peer.state == State::Fine {
+            if ping_age.min(silence) > timeout && peer.state == State::Reachable {
                 peer.state = State::Suspected;
                 has_flagged = true;
                 ctx.note(|| Text::new("redis-suspects").with("peer", NodeId(node)));
@@ -136,8 +136,8 @@ impl Server {
             | Redis::Pong(header, ..)
             | Redis::Meet(header, _)
             | Redis::Fail(header, _)
-            | Redis::AuthRequest(header)
-            | Redis::AuthAck(header)
+            | Redis::FailoverAuthRequest(header)
+            | Redis::FailoverAuthAck(header)
             | Redis::Update(header, ..) => Arc::clone(header),
             _ => return,
         };
@@ -174,8 +174,8 @@ impl Server {
                     self.update_cluster_state(ctx);
                 }
             }
-            Redis::AuthRequest(_) => self.handle_vote_request(from, &header, ctx),
-            Redis::AuthAck(_) => self.handle_vote(from, &header, ctx),
+            Redis::FailoverAuthRequest(_) => self.handle_vote_request(from, &header, ctx),
+            Redis::FailoverAuthAck(_) => self.handle_vote(from, &header, ctx),
             Redis::Update(_, node, epoch, slots) => {
                 let Some(peer) = self.peers.get_mut(&node).filter(|peer| peer.config_epoch < epoch) else {
                     return;
@@ -193,7 +193,7 @@ impl Server {
         let Some(peer) = self.peers.get_mut(&from) else { return };
         (peer.pong_received, peer.ping_sent) = (now, None);
         let is_recovered = match peer.state {
-            State::Fine => return,
+            State::Reachable => return,
             State::Suspected => true,
             // A master that still owns slots stays FAIL for two node timeouts, to give its replicas time to
             // take over.
@@ -204,7 +204,7 @@ impl Server {
             }
         };
         if is_recovered {
-            peer.state = State::Fine;
+            peer.state = State::Reachable;
             self.update_cluster_state(ctx);
         }
     }
@@ -219,7 +219,7 @@ impl Server {
                 continue;
             };
             peer.failure_reports.retain(|_, since| *since >= oldest_valid);
-            if entry.state == State::Fine {
+            if entry.state == State::Reachable {
                 if is_from_master {
                     peer.failure_reports.remove(&from);
                 }

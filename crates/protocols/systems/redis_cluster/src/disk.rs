@@ -58,20 +58,20 @@ pub(crate) struct Disk {
 #[derive(Clone, Debug)]
 pub(crate) enum Write {
     /// A new `nodes.conf`.
-    Nodes(Arc<NodesConf>),
+    NodesConf(Arc<NodesConf>),
     /// A change appended to the AOF.
-    Change(Change),
+    AppendAof(Change),
     /// A rewrite of the AOF from a snapshot.
-    Rewrite(Arc<Dump>),
+    RewriteAof(Arc<Dump>),
 }
 
 impl Storage for Disk {
     type Write = Write;
     fn apply(&mut self, write: Write) {
         match write {
-            Write::Nodes(saved) => self.saved = Some(saved),
-            Write::Change(made) => apply_change(&mut self.items, &made),
-            Write::Rewrite(dump) => self.items = dump.items.iter().cloned().collect(),
+            Write::NodesConf(saved) => self.saved = Some(saved),
+            Write::AppendAof(made) => apply_change(&mut self.items, &made),
+            Write::RewriteAof(dump) => self.items = dump.items.iter().cloned().collect(),
         }
     }
 }

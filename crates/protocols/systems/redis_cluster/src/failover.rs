@@ -167,7 +167,7 @@ impl Server {
     pub(super) fn request_votes(&mut self, ctx: &mut ServerCtx<'_>) {
         let epoch = self.current_epoch;
         ctx.note(|| Text::new("redis-stands").with("epoch", epoch));
-        let request = Redis::AuthRequest(self.header());
+        let request = Redis::FailoverAuthRequest(self.header());
         for peer in self.peers.keys() {
             self.send_on_bus(*peer, request.clone(), ctx);
         }

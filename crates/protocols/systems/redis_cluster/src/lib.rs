@@ -173,7 +173,7 @@ pub(crate) enum Timer {
     /// `clusterCron`, ten times a second.
     Cron,
     /// redis-cli's timeout for the command with this number.
-    Silent(u64),
+    CommandTimeout(u64),
 }
 
 /// Builds the cluster with its concrete type, so that tests can inspect the servers.

@@ -80,9 +80,9 @@ messages! {
         /// Announces that a majority of the masters cannot reach this node.
         Fail(SharedHeader, u32): Gossip Diamond "FAIL",
         /// A replica's request for a vote.
-        AuthRequest(SharedHeader): VoteRequest Diamond "FAILOVER_AUTH_REQUEST",
+        FailoverAuthRequest(SharedHeader): VoteRequest Diamond "FAILOVER_AUTH_REQUEST",
         /// A master's vote.
-        AuthAck(SharedHeader): Vote Triangle "FAILOVER_AUTH_ACK",
+        FailoverAuthAck(SharedHeader): Vote Triangle "FAILOVER_AUTH_ACK",
         /// Corrects a stale configuration with the real owner, its config epoch and its slots.
         Update(SharedHeader, u32, u64, Arc<[Span]>): Gossip Pill "UPDATE",
         /// A replica's request to resume from this replication ID and offset.
@@ -94,29 +94,29 @@ messages! {
         /// A change for a replica, with its offset.
         Replicate(u64, Change): Append Square "Replicated command",
         /// A master's keepalive to its replicas.
-        Alive: Append HollowSquare "Replication PING",
+        ReplicationPing: Append HollowSquare "Replication PING",
         /// The sender is not a master, or has no replication link to the recipient.
         NoMasterLink: Append HollowTriangle "NOMASTERLINK",
         /// Asks a replica for its offset.
-        GetAck: Append HollowSquare "REPLCONF GETACK",
+        ReplconfGetAck: Append HollowSquare "REPLCONF GETACK",
         /// A replica's offset.
-        Ack(u64): Append TickSquare "REPLCONF ACK",
+        ReplconfAck(u64): Append TickSquare "REPLCONF ACK",
         /// Migrates keys from one master to another: `(command number, keys with their values)`.
         Restore(u64, Arc<[(u64, Vec<u64>)]>): Data Pill "RESTORE-ASKING",
         /// The reply to `Restore`: `(command number, whether the target accepted the keys)`.
-        Restored(u64, bool): Data TickSquare "RESTORE answer",
+        RestoreReply(u64, bool): Data TickSquare "RESTORE answer",
         /// Asks for the slot assignment. Clients send it too, with the number 0.
-        Nodes(u64): Client Diamond "CLUSTER NODES",
+        ClusterNodes(u64): Client Diamond "CLUSTER NODES",
         /// All masters with their slots.
-        Known(u64, Arc<[(u32, Vec<Span>)]>): Client HollowSquare "CLUSTER NODES answer",
+        ClusterNodesReply(u64, Arc<[(u32, Vec<Span>)]>): Client HollowSquare "CLUSTER NODES answer",
         /// Changes the state or owner of these slots.
         SetSlot(u64, Span, SetSlotAction): Client Hexagon "CLUSTER SETSLOT",
         /// Asks for a batch of keys in these slots.
-        GetKeys(u64, Span): Client Diamond "CLUSTER GETKEYSINSLOT",
-        Keys(u64, Arc<[u64]>): Client HollowSquare "CLUSTER GETKEYSINSLOT answer",
+        GetKeysInSlot(u64, Span): Client Diamond "CLUSTER GETKEYSINSLOT",
+        GetKeysInSlotReply(u64, Arc<[u64]>): Client HollowSquare "CLUSTER GETKEYSINSLOT answer",
         /// Tells the source to send keys: `(command number, target master, keys)`.
         Migrate(u64, u32, Arc<[u64]>): Client Pill "MIGRATE",
         /// Whether the command succeeded.
-        Done(u64, bool): Client TickSquare "OK or ERR",
+        StatusReply(u64, bool): Client TickSquare "OK or ERR",
     }
 }

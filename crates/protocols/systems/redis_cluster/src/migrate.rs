@@ -32,12 +32,12 @@ impl Server {
     pub(super) fn reply_with_nodes(&self, to: NodeId, number: u64, ctx: &mut ServerCtx<'_>) {
         let masters = self.peers.keys().copied().chain([self.id]).filter(|node| self.is_master(*node));
         let table = masters.map(|node| (node, self.slots.of(node))).collect();
-        send(to, Redis::Known(number, table), ctx);
+        send(to, Redis::ClusterNodesReply(number, table), ctx);
     }
 
     pub(super) fn reply_with_keys(&self, to: NodeId, number: u64, span: Span, ctx: &mut ServerCtx<'_>) {
         let keys = self.data.items.keys().filter(|key| span.contains(self.plan.slot_of(**key)));
-        send(to, Redis::Keys(number, keys.take(KEYS_PER_BATCH).copied().collect()), ctx);
+        send(to, Redis::GetKeysInSlotReply(number, keys.take(KEYS_PER_BATCH).copied().collect()), ctx);
     }
 
     /// Its own slots that are still migrating, each with the current master of the shard that it was going to.
@@ -76,7 +76,7 @@ impl Server {
                     self.is_master(owner) && (owner == self.id || !owns_some || !has_keys)
                 }
             };
-        send(from, Redis::Done(number, succeeded), ctx);
+        send(from, Redis::StatusReply(number, succeeded), ctx);
         if !succeeded {
             return;
         }
@@ -123,7 +123,7 @@ impl Server {
         let items = keys.iter().filter_map(|key| Some((*key, self.data.items.get(key)?.clone())));
         let items: Vec<(u64, Vec<u64>)> = items.collect();
         if items.is_empty() || self.key_migration.is_some() {
-            return send(from, Redis::Done(command_number, self.key_migration.is_none()), ctx);
+            return send(from, Redis::StatusReply(command_number, self.key_migration.is_none()), ctx);
         }
         let keys = items.iter().map(|(key, _)| *key).collect();
         self.key_migration = Some(KeyMigration {
@@ -155,7 +155,7 @@ impl Server {
                 self.execute(Change::Restore(*key, values.as_slice().into()), ctx);
             }
         }
-        send(from, Redis::Restored(number, succeeded), ctx);
+        send(from, Redis::RestoreReply(number, succeeded), ctx);
     }
 
     pub(super) fn finish_migrate(&mut self, number: u64, succeeded: bool, ctx: &mut ServerCtx<'_>) {
@@ -168,7 +168,7 @@ impl Server {
                 self.execute(Change::Delete(*key), ctx);
             }
         }
-        send(migration.operator, Redis::Done(number, succeeded), ctx);
+        send(migration.operator, Redis::StatusReply(number, succeeded), ctx);
         self.resume_blocked_commands(ctx);
     }
 

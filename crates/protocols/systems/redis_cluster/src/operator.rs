@@ -119,7 +119,7 @@ impl Operator {
     fn send_command(&mut self, to: u32, command: impl FnOnce(u64) -> Redis, ctx: &mut ServerCtx<'_>) {
         (self.last_command_number, self.last_server) = (self.last_command_number + 1, to);
         ctx.send(NodeId(to), Envelope::Server(command(self.last_command_number)));
-        ctx.set_timer(REPLY_TIMEOUT, Timer::Silent(self.last_command_number));
+        ctx.set_timer(REPLY_TIMEOUT, Timer::CommandTimeout(self.last_command_number));
     }
 
     fn set_step(&mut self, step: Step) {
@@ -160,7 +160,7 @@ impl Operator {
             }
             Step::Migrating | Step::Migrate => {
                 self.set_step(Step::Keys);
-                self.send_command(source, |number| Redis::GetKeys(number, span), ctx);
+                self.send_command(source, |number| Redis::GetKeysInSlot(number, span), ctx);
             }
             Step::Node(left) => {
                 if left.is_empty() {
@@ -201,7 +201,7 @@ impl Operator {
 
     pub(super) fn handle_reply(&mut self, message: Redis, slots_per_batch: u32, ctx: &mut ServerCtx<'_>) {
         match message {
-            Redis::Known(number, table) if number == self.last_command_number => {
+            Redis::ClusterNodesReply(number, table) if number == self.last_command_number => {
                 if let Some(job) = &mut self.job {
                     job.masters = table.iter().map(|(node, _)| *node).collect();
                     if job.remaining.is_empty() {
@@ -210,11 +210,13 @@ impl Operator {
                 }
                 self.start_next_batch(ctx);
             }
-            Redis::Keys(number, keys) if number == self.last_command_number => self.handle_keys(keys, ctx),
-            Redis::Done(number, true) if number == self.last_command_number => {
+            Redis::GetKeysInSlotReply(number, keys) if number == self.last_command_number => {
+                self.handle_keys(keys, ctx)
+            }
+            Redis::StatusReply(number, true) if number == self.last_command_number => {
                 self.continue_after_success(ctx)
             }
-            Redis::Done(number, false) if number == self.last_command_number => self.stop(ctx),
+            Redis::StatusReply(number, false) if number == self.last_command_number => self.stop(ctx),
             _ => {}
         }
     }
@@ -269,7 +271,7 @@ impl Operator {
             moved_slots: 0,
         });
         ctx.notable(|| Text::new(note));
-        self.send_command(node.0, Redis::Nodes, ctx);
+        self.send_command(node.0, Redis::ClusterNodes, ctx);
         true
     }
 

@@ -113,7 +113,7 @@ impl Server {
         disk::apply_change(&mut self.data.items, change);
         self.data.offset += 1;
         self.data.backlog.push(change.clone());
-        self.append_to_aof(Write::Change(change.clone()), ctx);
+        self.append_to_aof(Write::AppendAof(change.clone()), ctx);
     }
 
     /// Applies a change on a master and sends it to the replicas.
@@ -139,7 +139,7 @@ impl Server {
         let Some(master) = self.myself.master else {
             if self.cron_count.is_multiple_of(REPLICA_PING_PERIOD / super::server::CRON_INTERVAL) {
                 let replicas = self.data.replicas.keys().copied().map(NodeId);
-                ctx.send_all(replicas, &Envelope::Server(Redis::Alive));
+                ctx.send_all(replicas, &Envelope::Server(Redis::ReplicationPing));
             }
             return;
         };
@@ -147,7 +147,7 @@ impl Server {
             self.data.disconnect(now);
         }
         let message = match self.data.link {
-            Link::Up => Redis::Ack(self.data.offset),
+            Link::Up => Redis::ReplconfAck(self.data.offset),
             Link::AwaitingPsync(at) if now.saturating_sub(at) < REPL_TIMEOUT => return,
             Link::AwaitingPsync(_) | Link::Down => {
                 self.data.link = Link::AwaitingPsync(now);
@@ -214,7 +214,7 @@ impl Server {
             (dump.id, dump.offset, (0, 0));
         self.data.backlog = Backlog::default();
         (self.data.link, self.data.has_synced) = (Link::Up, true);
-        self.append_to_aof(Write::Rewrite(Arc::clone(dump)), ctx);
+        self.append_to_aof(Write::RewriteAof(Arc::clone(dump)), ctx);
     }
 
     /// Applies the changes of a partial resynchronization.
@@ -259,7 +259,7 @@ impl Server {
         let deadline = ctx.elapsed() + SECOND;
         self.waiting_writes.push(WaitingWrite { offset: self.data.offset, request, deadline });
         let replicas = self.data.replicas.keys().copied().map(NodeId);
-        ctx.send_all(replicas, &Envelope::Server(Redis::GetAck));
+        ctx.send_all(replicas, &Envelope::Server(Redis::ReplconfGetAck));
     }
 
     pub(super) fn handle_ack(&mut self, from: u32, offset: u64, ctx: &mut ServerCtx<'_>) {

@@ -32,7 +32,7 @@ const CRON_PHASE: Purpose = Purpose::named("redis.phase");
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum State {
     /// Reachable.
-    Fine,
+    Reachable,
     /// PFAIL: it has not answered within the node timeout.
     Suspected,
     /// FAIL: a majority of the masters cannot reach it.
@@ -71,7 +71,7 @@ impl Peer {
             shard,
             config_epoch,
             offset: 0,
-            state: State::Fine,
+            state: State::Reachable,
             failed_at: 0,
             ping_sent: None,
             last_ping: 0,
@@ -226,7 +226,7 @@ impl Server {
     /// Whether most masters with slots are neither PFAIL nor FAIL.
     pub(super) fn reaches_majority(&self) -> bool {
         let states: Vec<State> = self.master_states().collect();
-        states.iter().filter(|state| **state == State::Fine).count() > states.len() / 2
+        states.iter().filter(|state| **state == State::Reachable).count() > states.len() / 2
     }
 
     /// The size of a majority of the masters with slots.
@@ -251,7 +251,7 @@ impl Server {
             migrating: self.migrating.clone(),
             importing: self.importing.clone(),
         };
-        self.write_or_exit(Write::Nodes(Arc::new(saved)), ctx);
+        self.write_or_exit(Write::NodesConf(Arc::new(saved)), ctx);
         self.run_after_sync(follow_up, ctx);
     }
 
@@ -260,7 +260,7 @@ impl Server {
             AfterSync::Nothing => {}
             AfterSync::BroadcastConfig => self.broadcast_config(ctx),
             AfterSync::RequestVotes => self.request_votes(ctx),
-            AfterSync::Vote(replica) => self.send_on_bus(replica, Redis::AuthAck(self.header()), ctx),
+            AfterSync::Vote(replica) => self.send_on_bus(replica, Redis::FailoverAuthAck(self.header()), ctx),
             AfterSync::Reply(request, answer) => request.reply(answer, ctx),
         }
     }
@@ -298,7 +298,7 @@ impl Server {
         match event {
             Event::Message(from, message) => self.dispatch(from, message, ctx),
             Event::Timer(Timer::Cron) => self.cron(ctx),
-            Event::Timer(Timer::Silent(number)) => self.cli.handle_timeout(number, ctx),
+            Event::Timer(Timer::CommandTimeout(number)) => self.cli.handle_timeout(number, ctx),
             Event::ConnectionLost(peer) => {
                 self.cli.handle_disconnect(peer, ctx);
                 self.abort_migration_to(peer, ctx);
@@ -325,17 +325,19 @@ impl Server {
                 Redis::Replicate(offset, change) => {
                     self.handle_replicated_change(from.0, offset, &change, ctx)
                 }
-                Redis::Alive => self.handle_master_ping(from.0, ctx),
+                Redis::ReplicationPing => self.handle_master_ping(from.0, ctx),
                 Redis::NoMasterLink => self.lose_master(from, ctx),
-                Redis::GetAck => ctx.send(from, Envelope::Server(Redis::Ack(self.data.offset))),
-                Redis::Ack(offset) => self.handle_ack(from.0, offset, ctx),
+                Redis::ReplconfGetAck => {
+                    ctx.send(from, Envelope::Server(Redis::ReplconfAck(self.data.offset)))
+                }
+                Redis::ReplconfAck(offset) => self.handle_ack(from.0, offset, ctx),
                 Redis::Restore(number, items) => self.restore(from, number, &items, ctx),
-                Redis::Restored(number, succeeded) => self.finish_migrate(number, succeeded, ctx),
-                Redis::Nodes(number) => self.reply_with_nodes(from, number, ctx),
+                Redis::RestoreReply(number, succeeded) => self.finish_migrate(number, succeeded, ctx),
+                Redis::ClusterNodes(number) => self.reply_with_nodes(from, number, ctx),
                 Redis::SetSlot(number, span, setting) => self.set_slot(from, number, span, setting, ctx),
-                Redis::GetKeys(number, span) => self.reply_with_keys(from, number, span, ctx),
+                Redis::GetKeysInSlot(number, span) => self.reply_with_keys(from, number, span, ctx),
                 Redis::Migrate(number, target, keys) => self.migrate(from, number, target, &keys, ctx),
-                Redis::Known(..) | Redis::Keys(..) | Redis::Done(..) => {
+                Redis::ClusterNodesReply(..) | Redis::GetKeysInSlotReply(..) | Redis::StatusReply(..) => {
                     self.cli.handle_reply(message, self.plan.config.slots_at_once, ctx);
                 }
                 message => self.handle_bus_message(from.0, message, ctx),

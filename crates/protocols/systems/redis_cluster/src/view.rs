@@ -86,7 +86,7 @@ pub(super) fn server(server: &Server, status: &NodeStatus, detail: Detail) -> No
     view.items.push(Item::Strip("redis-map", map));
     if status.up {
         let state = |state: State| match state {
-            State::Fine => ("ok", 0),
+            State::Reachable => ("ok", 0),
             State::Suspected => ("fail?", 2),
             State::Failed => ("fail", 1),
         };
@@ -168,11 +168,11 @@ fn ring_arcs(servers: &[(u32, &Server)], owners: &Slots) -> Vec<RingArc> {
 
 impl Overview for Server {
     fn slot_map_request() -> Option<Envelope<Redis>> {
-        Some(Envelope::Server(Redis::Nodes(0)))
+        Some(Envelope::Server(Redis::ClusterNodes(0)))
     }
 
     fn slot_map_in(message: &Envelope<Redis>) -> Option<Vec<SlotRange>> {
-        let Envelope::Server(Redis::Known(_, masters)) = message else { return None };
+        let Envelope::Server(Redis::ClusterNodesReply(_, masters)) = message else { return None };
         let ranges = masters.iter().flat_map(|(master, spans)| {
             spans.iter().map(|span| SlotRange::new(span.from.into(), span.to.into(), NodeId(*master)))
         });

@@ -103,9 +103,9 @@ choices! {
         /// A random order.
         Shuffled = "shuffled",
         /// The best case: the next node discards every ID but the highest.
-        Rising = "rising",
+        Ascending = "rising",
         /// The worst case: each ID travels as far as possible.
-        Falling = "falling",
+        Descending = "falling",
     }
 }
 
@@ -114,7 +114,7 @@ choices! {
         /// The correct algorithm.
         Nothing = "none",
         /// Nodes forward IDs that are lower than their own.
-        PassesAll = "passes_all",
+        ForwardsLowerIds = "passes_all",
     }
 }
 
@@ -133,8 +133,8 @@ fn warnings(setup: &Setup) -> Vec<Text> {
 fn numbers(setup: &Setup) -> Vec<u32> {
     let count = setup.nodes;
     match Config::of(&setup.settings).order {
-        Order::Rising => (1..=count).collect(),
-        Order::Falling => (1..=count).rev().collect(),
+        Order::Ascending => (1..=count).collect(),
+        Order::Descending => (1..=count).rev().collect(),
         Order::Shuffled => {
             let key = draw::join(draw::mix(setup.seed), ORDER.0);
             let mut ids: Vec<u32> = (1..=count).collect();

@@ -108,7 +108,7 @@ impl Server {
 
     /// Whether the planted bug that forwards lower IDs is on.
     fn forwards_lower_ids(&self) -> bool {
-        self.config.broken == PlantedBug::PassesAll
+        self.config.broken == PlantedBug::ForwardsLowerIds
     }
 
     /// Whether the node believes that it is the coordinator.

@@ -12,7 +12,7 @@ choices! {
     /// The policy for picking a replica of a shard.
     pub(crate) enum Rule {
         /// Round robin.
-        Turn = "turn",
+        RoundRobin = "turn",
         /// Adaptive replica selection: the replica with the lowest C3 rank.
         Adaptive = "adaptive",
         /// Round robin, skipping replicas on probation.
@@ -156,7 +156,7 @@ impl ReplicaSelector {
             .filter(|leaf| is_eligible(*leaf));
         let stats = |leaf: &u32| &self.stats[*leaf as usize];
         match self.rule {
-            Rule::Turn => order.clone().next(),
+            Rule::RoundRobin => order.clone().next(),
             Rule::Probation => {
                 order.clone().find(|leaf| !stats(leaf).on_probation).or_else(|| order.clone().next())
             }

@@ -54,7 +54,7 @@ impl Leaf {
         if let Some(index) = self.early_cancels.iter().position(|canceled| *canceled == query.search) {
             self.early_cancels.remove(index);
             self.canceled += 1;
-            return ctx.send(from, Envelope::Server(Scatter::Dropped(query.search)));
+            return ctx.send(from, Envelope::Server(Scatter::QueryDropped(query.search)));
         }
         self.queue.push_back((from, query));
         self.start_queued(ctx);
@@ -65,10 +65,10 @@ impl Leaf {
         while self.running.len() < self.plan.config.workers as usize {
             let Some((from, query)) = self.queue.pop_front() else { break };
             if let Some(twin) = query.twin {
-                ctx.send(twin, Envelope::Server(Scatter::Begun(query.search)));
+                ctx.send(twin, Envelope::Server(Scatter::QueryStarted(query.search)));
             }
             let service_time = self.plan.config.service.sample(ctx.draw(WORK, query.work));
-            let work = ctx.start_work(service_time.max(1), Timer::Done(query.search));
+            let work = ctx.start_work(service_time.max(1), Timer::LeafFinished(query.search));
             self.running.push(RunningQuery { query, from, began: ctx.elapsed(), work });
         }
     }
@@ -111,7 +111,7 @@ impl Leaf {
     /// Drops a tied query that the other leaf has started, unless it is already running here.
     fn handle_twin_started(&mut self, search: u64, ctx: &mut Ctx<'_, Member>) {
         if self.unqueue(search) {
-            ctx.send(Plan::ROOT, Envelope::Server(Scatter::Dropped(search)));
+            ctx.send(Plan::ROOT, Envelope::Server(Scatter::QueryDropped(search)));
         } else if self.running.iter().all(|job| job.query.search != search) {
             if self.early_cancels.len() == MAX_EARLY_CANCELS {
                 self.early_cancels.pop_front();
@@ -124,16 +124,18 @@ impl Leaf {
 impl Role<Member> for Leaf {
     fn receive(&mut self, from: NodeId, message: Envelope<Scatter>, ctx: &mut Ctx<'_, Member>) {
         match message {
-            Envelope::Server(Scatter::Query(query) | Scatter::Again(query)) => self.enqueue(from, query, ctx),
+            Envelope::Server(Scatter::Query(query) | Scatter::HedgedQuery(query)) => {
+                self.enqueue(from, query, ctx)
+            }
             Envelope::Server(Scatter::Cancel(search)) => self.cancel(search, ctx),
-            Envelope::Server(Scatter::Begun(search)) => self.handle_twin_started(search, ctx),
+            Envelope::Server(Scatter::QueryStarted(search)) => self.handle_twin_started(search, ctx),
             _ => {}
         }
         ctx.report_load(self.running.len() as u32, self.queue.len() as u32);
     }
 
     fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_, Member>) {
-        if let Timer::Done(search) = timer {
+        if let Timer::LeafFinished(search) = timer {
             self.finish(search, ctx);
         }
         ctx.report_load(self.running.len() as u32, self.queue.len() as u32);

@@ -134,7 +134,7 @@ choices! {
     pub(crate) enum PlantedBug {
         Nothing = "none",
         /// The root counts responses instead of shards, so two from one shard hide a missing shard.
-        CountsAnswers = "counts_answers",
+        CountsResponses = "counts_answers",
     }
 }
 
@@ -183,11 +183,11 @@ impl Plan {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Timer {
     /// This search's hedge delay has passed.
-    Again(u64),
+    HedgeDelay(u64),
     /// This search has timed out.
-    Enough(u64),
+    SearchTimeout(u64),
     /// A leaf has finished this search.
-    Done(u64),
+    LeafFinished(u64),
 }
 
 roles! {

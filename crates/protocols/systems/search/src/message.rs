@@ -43,12 +43,12 @@ messages! {
         /// A query to the first leaf of a shard.
         Query(Ask): Append Circle,
         /// A hedged or tied copy of a query, sent to another leaf of the shard.
-        Again(Ask): VoteRequest Circle "Hedged query",
+        HedgedQuery(Ask): VoteRequest Circle "Hedged query",
         /// A leaf's response to the root.
         Hits(Found): Append HollowCircle,
         /// Tells the other leaf of a tied request that the sender has started it.
-        Begun(u64): Vote Triangle "Query started",
+        QueryStarted(u64): Vote Triangle "Query started",
         /// Tells the root that a leaf dropped its tied copy.
-        Dropped(u64): Vote HollowCircle "Query dropped",
+        QueryDropped(u64): Vote HollowCircle "Query dropped",
     }
 }

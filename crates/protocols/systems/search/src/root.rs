@@ -173,10 +173,10 @@ impl Root {
             Hedge::Tied => Some(self.plan.tied),
         };
         if let Some(delay) = hedge_delay {
-            ctx.set_timer(delay.max(1), Timer::Again(id));
+            ctx.set_timer(delay.max(1), Timer::HedgeDelay(id));
         }
         if self.plan.config.timeout > 0 {
-            ctx.set_timer(self.plan.config.timeout, Timer::Enough(id));
+            ctx.set_timer(self.plan.config.timeout, Timer::SearchTimeout(id));
         }
     }
 
@@ -204,7 +204,7 @@ impl Root {
             sent: ctx.elapsed(),
             twin: twin.filter(|twin| *twin != leaf).map(Plan::node),
         };
-        let message = if is_copy { Scatter::Again(query) } else { Scatter::Query(query) };
+        let message = if is_copy { Scatter::HedgedQuery(query) } else { Scatter::Query(query) };
         ctx.send(Plan::node(leaf), Envelope::Server(message));
     }
 
@@ -270,7 +270,7 @@ impl Root {
         }
         self.stop_waiting(id, leaf, CloseReason::Answered, now);
         let (top, counts_answers) =
-            (self.plan.config.top, self.plan.config.broken == PlantedBug::CountsAnswers);
+            (self.plan.config.top, self.plan.config.broken == PlantedBug::CountsResponses);
         let Some(search) = self.searches.get_mut(&id) else { return };
         let part = &mut search.shards[shard as usize];
         // A shard counts once, even if several of its replicas respond.
@@ -395,7 +395,7 @@ impl Role<Member> for Root {
                     self.handle_hits(leaf, found, ctx);
                 }
             }
-            Envelope::Server(Scatter::Dropped(id)) => {
+            Envelope::Server(Scatter::QueryDropped(id)) => {
                 if let Some(leaf) = self.plan.leaf(from) {
                     self.fail_over(id, leaf, ctx);
                 }
@@ -407,9 +407,9 @@ impl Role<Member> for Root {
     fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_, Member>) {
         self.results.clear();
         match timer {
-            Timer::Again(id) => self.send_hedged_queries(id, ctx),
-            Timer::Enough(id) => self.answer(id, ctx),
-            Timer::Done(_) => {}
+            Timer::HedgeDelay(id) => self.send_hedged_queries(id, ctx),
+            Timer::SearchTimeout(id) => self.answer(id, ctx),
+            Timer::LeafFinished(_) => {}
         }
     }
 

@@ -15,7 +15,7 @@ use netsplit_parts::host::Envelope;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Round {
-    Survey,
+    Poll,
     /// The second round of `claims_epoch`, in which the server has claimed its new epoch.
     Claim,
 }
@@ -123,7 +123,7 @@ impl Server {
 
     /// Polls all other servers for their log positions.
     pub(super) fn poll_peers(&mut self, is_manual: bool, ctx: &mut Ctx<'_, Self>) {
-        self.start_poll(is_manual, Round::Survey, self.peers.len(), ctx);
+        self.start_poll(is_manual, Round::Poll, self.peers.len(), ctx);
     }
 
     fn start_poll(&mut self, is_manual: bool, round: Round, expected: usize, ctx: &mut Ctx<'_, Self>) {
@@ -134,7 +134,7 @@ impl Server {
             expected_answers: expected,
             answers: Map::new(),
         });
-        let request = Envelope::Server(ReplicationMessage::Ask(self.log_status(), is_manual));
+        let request = Envelope::Server(ReplicationMessage::PositionRequest(self.log_status(), is_manual));
         ctx.send_all(self.peers.iter().copied(), &request);
         if expected == 0 {
             self.finish_poll(ctx);
@@ -152,13 +152,13 @@ impl Server {
             // From now on this server acknowledges nothing to the old primary, even after a restart.
             self.step_down_for_epoch(peer_status.epoch, ctx);
             self.poll = None;
-            self.save(self.log.len() as u64, &[], AfterSync::Tell(from), ctx);
+            self.save(self.log.len() as u64, &[], AfterSync::ReportPosition(from), ctx);
             return;
         }
         if is_manual && self.leads() {
             self.step_down_for_switchover(ctx);
         }
-        ctx.send(from, Envelope::Server(ReplicationMessage::Tell(self.log_status())));
+        ctx.send(from, Envelope::Server(ReplicationMessage::PositionResponse(self.log_status())));
         // The request contains the sender's position, so it also counts as an answer to this server's own
         // poll. For a restarted leader it may be a retransmission from before the sender took over.
         if !self.was_leader || self.rules.is_classic {

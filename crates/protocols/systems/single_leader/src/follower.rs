@@ -71,7 +71,7 @@ impl Server {
         }
         let log_length = self.log.len() as u64;
         let prefix_matches = after == 0
-            || self.rules.broken == PlantedBug::NoCheck
+            || self.rules.broken == PlantedBug::NoLogMatchCheck
             || (after <= log_length
                 && self.log.get(after as usize - 1).map_or(0, |entry| entry.epoch) == after_epoch);
         if !prefix_matches {

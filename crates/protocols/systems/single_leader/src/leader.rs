@@ -289,7 +289,7 @@ impl Server {
         if needed == 0 {
             return u64::MAX;
         }
-        let counts_sent_entries = self.rules.broken == PlantedBug::Early;
+        let counts_sent_entries = self.rules.broken == PlantedBug::ReplicatedWhenSent;
         let confirmed =
             |follower: &Follower| if counts_sent_entries { follower.next - 1 } else { follower.confirmed };
         if self.rules.uses_priority {
@@ -308,7 +308,7 @@ impl Server {
         let commit_index =
             if self.waits_for_followers { local_index.min(self.replicated_index()) } else { local_index };
         if !self.rules.is_classic {
-            self.visible = self.visible.max(if self.rules.commit == super::Commit::BeforeCopies {
+            self.visible = self.visible.max(if self.rules.commit == super::Commit::BeforeReplication {
                 local_index
             } else {
                 commit_index
@@ -333,7 +333,7 @@ impl Server {
 
     fn arm_fallback_timer(&mut self, ctx: &mut Ctx<'_, Self>) {
         if let Some(delay) = self.deadlines.arm(ctx.elapsed()) {
-            ctx.set_timer(delay, Timer::Fallback);
+            ctx.set_timer(delay, Timer::SemiSyncTimeout);
         }
     }
 

@@ -158,11 +158,11 @@ choices! {
     /// How often a follower reports its position.
     pub(crate) enum AckPolicy {
         /// Once per write, at the step that the leader waits for.
-        Awaited = "awaited",
+        OncePerWrite = "awaited",
         /// After receiving a write and again after syncing it, as in PostgreSQL.
         EachStep = "each_step",
         /// Only if the leader waits for confirmations, as in MySQL.
-        Asked = "asked",
+        OnRequest = "asked",
     }
 }
 
@@ -180,9 +180,9 @@ choices! {
     /// When a write becomes visible to other clients on the leader.
     pub(crate) enum Commit {
         /// When it is acknowledged.
-        AfterCopies = "after_copies",
+        AfterReplication = "after_copies",
         /// When it is on the leader's disk.
-        BeforeCopies = "before_copies",
+        BeforeReplication = "before_copies",
     }
 }
 
@@ -192,7 +192,7 @@ choices! {
         /// A follower, after the leader times out.
         Timeout = "timeout",
         /// An operator.
-        ByHand = "by_hand",
+        Manual = "by_hand",
     }
 }
 
@@ -244,9 +244,9 @@ choices! {
     pub(crate) enum PlantedBug {
         Nothing = "none",
         /// The leader counts a write as replicated as soon as it is sent.
-        Early = "early",
+        ReplicatedWhenSent = "early",
         /// A follower appends entries without checking that the preceding entry matches.
-        NoCheck = "no_check",
+        NoLogMatchCheck = "no_check",
     }
 }
 
@@ -299,7 +299,7 @@ fn promises(settings: &Settings) -> Vec<Promise> {
         assuming: if survives { SAFE_FAILOVER } else { &[] },
         sentence: durable_sentence,
     };
-    let is_visible_early = !waits_for_followers || config.commit == Commit::BeforeCopies;
+    let is_visible_early = !waits_for_followers || config.commit == Commit::BeforeReplication;
     // A canceled wait leaves the transaction committed locally (`SyncRepWaitForLSN` in `syncrep.c`). With `successor: any`, the
     // promoted standby may lack commits (Patroni documentation, "Replication modes", "PostgreSQL synchronous replication").
     let reads_survive =

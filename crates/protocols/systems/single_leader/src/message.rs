@@ -69,9 +69,9 @@ messages! {
         }: Append TickSquare,
         /// Polls a server for its position, and includes the sender's. The flag marks a manual promotion, for
         /// which the leader steps down.
-        Ask(LogStatus, bool): VoteRequest Diamond "Who leads?",
+        PositionRequest(LogStatus, bool): VoteRequest Diamond "Who leads?",
         /// The answer to a poll.
-        Tell(LogStatus): Vote Triangle "Position",
+        PositionResponse(LogStatus): Vote Triangle "Position",
     } by hand
 }
 
@@ -103,10 +103,10 @@ impl Message for ReplicationMessage {
                 digest::of(&[*epoch, *stored, u64::from(*gap)])
             }
             Self::Ack { epoch, stored, gap, has } => digest::of(&[*epoch, *stored, u64::from(*gap), *has]),
-            Self::Ask(log_status, is_manual) => {
+            Self::PositionRequest(log_status, is_manual) => {
                 Digest::new().all(log_status.digest_fields()).add(u64::from(*is_manual)).end()
             }
-            Self::Tell(log_status) => Digest::new().all(log_status.digest_fields()).end(),
+            Self::PositionResponse(log_status) => Digest::new().all(log_status.digest_fields()).end(),
         }
     }
     fn bytes(&self) -> u32 {

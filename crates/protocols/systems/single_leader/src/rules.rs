@@ -96,9 +96,9 @@ impl Rules {
             required_acks,
             uses_priority: false,
             confirm: Confirm::Durable,
-            ack_policy: AckPolicy::Awaited,
+            ack_policy: AckPolicy::OncePerWrite,
             fallback: 0,
-            commit: Commit::BeforeCopies,
+            commit: Commit::BeforeReplication,
             waits_for_local_sync: true,
             wal_writer_delay: 0,
             wal_sender_timeout: 0,
@@ -124,7 +124,7 @@ impl Rules {
 
     /// Whether followers reply only when they are missing entries.
     pub(super) fn acks_only_gaps(&self) -> bool {
-        self.ack_policy == AckPolicy::Asked && self.required_acks == RequiredAcks::Some(0)
+        self.ack_policy == AckPolicy::OnRequest && self.required_acks == RequiredAcks::Some(0)
     }
 
     /// The number of confirmations that a write needs, given the number of followers.

@@ -24,9 +24,9 @@ pub enum Timer {
     /// The leader's heartbeat, in this epoch.
     Heartbeat(u64),
     /// The periodic check for a silent leader.
-    Watch,
+    CheckLeader,
     /// A write's semi-synchronous timeout has expired.
-    Fallback,
+    SemiSyncTimeout,
     /// A follower has applied one more write.
     Applied,
     /// The leader writes out the entries that are only in its memory.
@@ -60,7 +60,7 @@ pub(super) enum AfterSync {
     /// A backup acknowledges a log position to its primary.
     Ack { to: NodeId, epoch: u64, stored: u64 },
     /// A backup has recorded a claimed epoch, and reports its position to the claimant.
-    Tell(NodeId),
+    ReportPosition(NodeId),
 }
 
 /// Acknowledged writes that a server discarded together.
@@ -218,8 +218,8 @@ impl Server {
                     Envelope::Server(ReplicationMessage::Ack { epoch, stored, gap: false, has: stored }),
                 );
             }
-            AfterSync::Tell(to) => {
-                ctx.send(to, Envelope::Server(ReplicationMessage::Tell(self.log_status())))
+            AfterSync::ReportPosition(to) => {
+                ctx.send(to, Envelope::Server(ReplicationMessage::PositionResponse(self.log_status())))
             }
             _ => {}
         }
@@ -349,7 +349,7 @@ impl Node for Server {
                 Fencing::Followers | Fencing::Clients => self.poll_peers(false, ctx),
             }
         }
-        ctx.set_timer(self.rules.heartbeat, Timer::Watch);
+        ctx.set_timer(self.rules.heartbeat, Timer::CheckLeader);
     }
 
     fn keep_display_state(&mut self, crashed: Self) {
@@ -382,10 +382,10 @@ impl Node for Server {
             Envelope::Server(ReplicationMessage::Ack { epoch, stored, gap, has }) => {
                 self.handle_ack(from, epoch, stored, has, gap, ctx);
             }
-            Envelope::Server(ReplicationMessage::Ask(log_status, is_manual)) => {
+            Envelope::Server(ReplicationMessage::PositionRequest(log_status, is_manual)) => {
                 self.handle_poll(from, log_status, is_manual, ctx)
             }
-            Envelope::Server(ReplicationMessage::Tell(log_status)) => {
+            Envelope::Server(ReplicationMessage::PositionResponse(log_status)) => {
                 self.handle_poll_answer(from, log_status, ctx)
             }
         }
@@ -398,11 +398,11 @@ impl Node for Server {
                     self.send_heartbeats(ctx);
                 }
             }
-            Timer::Watch => {
+            Timer::CheckLeader => {
                 self.check_leader(ctx);
-                ctx.set_timer(self.rules.heartbeat.min(self.rules.failover_timeout), Timer::Watch);
+                ctx.set_timer(self.rules.heartbeat.min(self.rules.failover_timeout), Timer::CheckLeader);
             }
-            Timer::Fallback => self.fall_back(ctx),
+            Timer::SemiSyncTimeout => self.fall_back(ctx),
             Timer::Applied => self.on_entry_applied(ctx),
             Timer::Flush => self.flush(ctx),
         }

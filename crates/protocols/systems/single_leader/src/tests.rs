@@ -60,8 +60,8 @@ fn a_leader_falls_back_and_waits_again_once_a_follower_has_the_last_write() {
     assert!(bench.receive(CLIENT, write(1)).sent.is_empty(), "nobody gets what is not on disk");
     let after_sync = bench.sync().expect("a sync is under way");
     assert_eq!((after_sync.sent.len(), answers(&after_sync.sent)), (2, vec![]));
-    assert_eq!(after_sync.timers_set, [(10 * SECOND, Timer::Fallback)]);
-    let after_timeout = bench.fire(10 * SECOND, Timer::Fallback);
+    assert_eq!(after_sync.timers_set, [(10 * SECOND, Timer::SemiSyncTimeout)]);
+    let after_timeout = bench.fire(10 * SECOND, Timer::SemiSyncTimeout);
     assert_eq!((answers(&after_timeout.sent), after_timeout.notes[0].id), (vec![1], "sl-falls-back"));
     bench.receive(CLIENT, write(2));
     assert_eq!(answers(&bench.sync().expect("one").sent), [2]);

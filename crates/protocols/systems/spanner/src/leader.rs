@@ -22,7 +22,7 @@ use super::server::EventContext;
 use super::store::{Record, RecordKind};
 use netsplit_parts::paxos::{Command, Role, ballot};
 
-/// A transaction's progress at a leader. From `Gathering` on, it holds all its locks in this group and cannot
+/// A transaction's progress at a leader. From `AwaitingPrepares` on, it holds all its locks in this group and cannot
 /// be wounded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Stage {
@@ -30,7 +30,7 @@ pub(crate) enum Stage {
     Reading,
     Locking,
     /// This group is the coordinator, and waits for the participants to prepare.
-    Gathering,
+    AwaitingPrepares,
     /// The prepare record is being replicated.
     Preparing,
     /// Prepared, and waiting for the coordinator's decision.
@@ -187,13 +187,13 @@ impl Replica {
     ) {
         let elapsed = event.ctx.elapsed();
         if !self.leads(event) {
-            if let Rpc::Read(txn, ..) | Rpc::Commit(txn, ..) | Rpc::Ask(txn, ..) = rpc {
+            if let Rpc::LockingRead(txn, ..) | Rpc::Commit(txn, ..) | Rpc::OutcomeRequest(txn, ..) = rpc {
                 self.reply_not_leader(from, txn, event);
             }
             return;
         }
         match rpc {
-            Rpc::Read(txn, _, keys) => {
+            Rpc::LockingRead(txn, _, keys) => {
                 if self.outcome(txn).is_some() {
                     return;
                 }
@@ -230,7 +230,7 @@ impl Replica {
             },
             Rpc::Committed(txn, _, timestamp) => self.handle_outcome(txn, Some(timestamp), event),
             Rpc::Aborted(txn, _) => self.handle_outcome(txn, None, event),
-            Rpc::Ask(txn, _, group) => match self.outcome(txn) {
+            Rpc::OutcomeRequest(txn, _, group) => match self.outcome(txn) {
                 Some(outcome) => event.send(from, outcome_message(txn, group, outcome)),
                 None => {
                     let Some(leader_state) = &mut self.leader_state else { return };
@@ -360,7 +360,7 @@ impl Replica {
         let lease_end = self.lease.end(self.nodes);
         let Some(leader_state) = &mut self.leader_state else { return };
         let Some(active) =
-            leader_state.active.get_mut(&txn).filter(|active| active.stage == Stage::Gathering)
+            leader_state.active.get_mut(&txn).filter(|active| active.stage == Stage::AwaitingPrepares)
         else {
             return;
         };
@@ -438,8 +438,10 @@ impl Replica {
         for (txn, active) in leader_state.active.iter_mut() {
             let waited = elapsed - active.last_active;
             match active.stage {
-                Stage::Gathering if waited < event.config.timeout => gathering.push(*txn),
-                Stage::Reading | Stage::Locking | Stage::Gathering if waited >= event.config.timeout => {
+                Stage::AwaitingPrepares if waited < event.config.timeout => gathering.push(*txn),
+                Stage::Reading | Stage::Locking | Stage::AwaitingPrepares
+                    if waited >= event.config.timeout =>
+                {
                     expired.push(*txn);
                 }
                 Stage::Prepared if waited >= event.config.patience => {
@@ -449,7 +451,7 @@ impl Replica {
                             let text = Text::new("spanner-asks").with("txn", txn.name());
                             text.with("group", group_name(coordinator))
                         });
-                        event.send_to_leader(coordinator, Rpc::Ask(*txn, coordinator, group));
+                        event.send_to_leader(coordinator, Rpc::OutcomeRequest(*txn, coordinator, group));
                     }
                 }
                 _ => {}

@@ -127,16 +127,16 @@ choices! {
         /// None.
         Nothing = "none",
         /// Leaders skip commit wait.
-        NoWait = "no_wait",
+        NoCommitWait = "no_wait",
         /// n1 reports only half of its clock uncertainty.
-        Halved = "halved",
+        HalvedUncertainty = "halved",
     }
 }
 
 impl Config {
-    /// A node's TrueTime settings. The `Halved` bug affects only n1.
+    /// A node's TrueTime settings. The `HalvedUncertainty` bug affects only n1.
     fn time(&self, node: NodeId) -> TrueTime {
-        let halves_uncertainty = self.broken == PlantedBug::Halved && node == NodeId(0);
+        let halves_uncertainty = self.broken == PlantedBug::HalvedUncertainty && node == NodeId(0);
         TrueTime {
             poll_interval: self.poll,
             drift: self.drift,

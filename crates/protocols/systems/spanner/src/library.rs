@@ -32,7 +32,7 @@ pub(crate) enum Stage {
     /// The commit request has been sent to the groups.
     Committing,
     /// The commit request timed out, so the client asks the coordinator for the outcome.
-    Asking,
+    QueryingOutcome,
 }
 
 #[derive(Clone, Debug)]
@@ -160,7 +160,7 @@ impl Library {
     }
 
     fn send(to: NodeId, rpc: Rpc, ctx: &mut Context<'_>) {
-        ctx.send(to, Envelope::Server(Spanner::Talk(rpc)));
+        ctx.send(to, Envelope::Server(Spanner::Rpc(rpc)));
     }
 
     /// Starts a transaction for a client request.
@@ -240,16 +240,18 @@ impl Library {
             Stage::Snapshot(Some(timestamp)) => {
                 Self::send(
                     rotate(pending.local_replica),
-                    Rpc::Snapshot(pending.txn, group, keys(), Some(timestamp)),
+                    Rpc::SnapshotRead(pending.txn, group, keys(), Some(timestamp)),
                     ctx,
                 );
             }
-            Stage::Snapshot(None) => Self::send(leader, Rpc::Snapshot(pending.txn, group, keys(), None), ctx),
-            Stage::Reading => Self::send(leader, Rpc::Read(pending.txn, group, keys()), ctx),
-            Stage::Asking if participants.first() == Some(&group) => {
-                Self::send(leader, Rpc::Ask(pending.txn, group, group), ctx);
+            Stage::Snapshot(None) => {
+                Self::send(leader, Rpc::SnapshotRead(pending.txn, group, keys(), None), ctx)
             }
-            Stage::Committing | Stage::Asking => {
+            Stage::Reading => Self::send(leader, Rpc::LockingRead(pending.txn, group, keys()), ctx),
+            Stage::QueryingOutcome if participants.first() == Some(&group) => {
+                Self::send(leader, Rpc::OutcomeRequest(pending.txn, group, group), ctx);
+            }
+            Stage::Committing | Stage::QueryingOutcome => {
                 let writes =
                     pending.steps().filter(|step| step.append > 0 && group_of(step.key, groups) == group);
                 let request = CommitRequest {
@@ -332,7 +334,7 @@ impl Library {
         }
         match rpc {
             Rpc::Values(_, _, ticket, values)
-                if awaits_group && !matches!(pending.stage, Stage::Committing | Stage::Asking) =>
+                if awaits_group && !matches!(pending.stage, Stage::Committing | Stage::QueryingOutcome) =>
             {
                 pending.read_lists.extend(values.iter().cloned());
                 pending.tickets.insert(group, ticket);
@@ -366,7 +368,7 @@ impl Role<Member> for Library {
     fn receive(&mut self, from: NodeId, message: Envelope<Spanner>, ctx: &mut Context<'_>) {
         match message {
             Envelope::Client(ClientMessage::Request(request)) => self.begin(request, ctx),
-            Envelope::Server(Spanner::Talk(rpc)) => self.handle_reply(from, rpc, ctx),
+            Envelope::Server(Spanner::Rpc(rpc)) => self.handle_reply(from, rpc, ctx),
             Envelope::Client(_) | Envelope::Server(Spanner::Paxos(..)) => {}
         }
     }
@@ -382,7 +384,7 @@ impl Role<Member> for Library {
                 pending.redirects = 0;
                 pending.timeouts += 1;
                 if pending.stage == Stage::Committing {
-                    pending.stage = Stage::Asking;
+                    pending.stage = Stage::QueryingOutcome;
                 }
                 let (txn, mut missing) = (pending.txn, pending.missing.clone());
                 if pending.stage == Stage::Reading {
@@ -392,7 +394,7 @@ impl Role<Member> for Library {
                         Self::send(self.leaders[group as usize], Rpc::KeepAlive(txn, group), ctx);
                     }
                 }
-                if pending.stage == Stage::Asking {
+                if pending.stage == Stage::QueryingOutcome {
                     // A participant may never have received the commit request.
                     missing = pending.participants(self.config.groups);
                 }
@@ -418,7 +420,7 @@ impl Role<Member> for Library {
                     match pending.stage {
                         Stage::Reading => Self::send(node, Rpc::Aborted(pending.txn, group), ctx),
                         // It may have committed already, so only the coordinator can abort it.
-                        Stage::Committing | Stage::Asking if Some(group) == coordinator => {
+                        Stage::Committing | Stage::QueryingOutcome if Some(group) == coordinator => {
                             Self::send(node, Rpc::Refused(pending.txn, group), ctx);
                         }
                         _ => {}

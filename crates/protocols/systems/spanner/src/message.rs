@@ -66,9 +66,9 @@ messages! {
     /// reply to a client, the group that the reply is about.
     pub enum Rpc {
         /// Client to leader: take read locks on these keys and return their values.
-        Read(Txn, u32, Arc<[u64]>): Client Circle "Locking read",
+        LockingRead(Txn, u32, Arc<[u64]>): Client Circle "Locking read",
         /// Client to replica: read these keys at this timestamp. With `None`, the leader chooses it.
-        Snapshot(Txn, u32, Arc<[u64]>, Option<Nanos>): Client Circle "Snapshot read",
+        SnapshotRead(Txn, u32, Arc<[u64]>, Option<Nanos>): Client Circle "Snapshot read",
         /// To a client: the ticket for its read locks (0 for none), and the values.
         Values(Txn, u32, u64, Arc<[(u64, Vec<u64>)]>): Client HollowCircle,
         /// To a client: this replica is not the leader. Names the leader, if known.
@@ -87,21 +87,21 @@ messages! {
         /// The transaction aborted.
         Aborted(Txn, u32): Vote HollowTriangle,
         /// A participant or the client asks for the outcome: `(transaction, coordinator group, asking group)`.
-        Ask(Txn, u32, u32): Gossip Hexagon "Ask for the outcome",
+        OutcomeRequest(Txn, u32, u32): Gossip Hexagon "Ask for the outcome",
         /// To the coordinator, and from there to the participants: this transaction blocks an older one, so
         /// it must abort rather than wait.
         Wound(Txn, u32): Gossip Triangle,
         /// To a replica: a request for a lease vote, with the sender's time of sending.
-        AskLease(u32, Nanos): VoteRequest Hexagon "Ask for a lease",
+        LeaseRequest(u32, Nanos): VoteRequest Hexagon "Ask for a lease",
         /// A lease vote, which runs from the time in the request.
         LeaseVote(u32, Nanos): Vote Hexagon "Lease vote",
         /// To a replica: the sender no longer needs its vote.
-        Release(u32): Gossip HollowTriangle "Release the vote",
+        ReleaseLeaseVote(u32): Gossip HollowTriangle "Release the vote",
         /// To a leader: advance safe time to this timestamp, because a read is waiting.
-        AskSafe(u32, Nanos): Gossip Circle "Ask for safe time",
+        SafeTimeRequest(u32, Nanos): Gossip Circle "Ask for safe time",
         /// To a replica: (group, ballot, slot, timestamp). The log is chosen up to the slot, and later
         /// records will have higher timestamps.
-        Safe(u32, u64, u64, Nanos): Append HollowSquare "Safe time",
+        SafeTime(u32, u64, u64, Nanos): Append HollowSquare "Safe time",
     }
 }
 
@@ -109,8 +109,8 @@ impl Rpc {
     /// The group that the message is for or about.
     pub(crate) fn group(&self) -> u32 {
         match self {
-            Self::Read(_, group, _)
-            | Self::Snapshot(_, group, ..)
+            Self::LockingRead(_, group, _)
+            | Self::SnapshotRead(_, group, ..)
             | Self::Values(_, group, ..)
             | Self::NotLeader(_, group, _)
             | Self::KeepAlive(_, group)
@@ -119,13 +119,13 @@ impl Rpc {
             | Self::Refused(_, group)
             | Self::Committed(_, group, _)
             | Self::Aborted(_, group)
-            | Self::Ask(_, group, _)
+            | Self::OutcomeRequest(_, group, _)
             | Self::Wound(_, group)
-            | Self::AskLease(group, _)
+            | Self::LeaseRequest(group, _)
             | Self::LeaseVote(group, _)
-            | Self::Release(group)
-            | Self::AskSafe(group, _)
-            | Self::Safe(group, ..) => *group,
+            | Self::ReleaseLeaseVote(group)
+            | Self::SafeTimeRequest(group, _)
+            | Self::SafeTime(group, ..) => *group,
         }
     }
 }
@@ -134,7 +134,7 @@ messages! {
     /// All messages.
     pub enum Spanner {
         /// A message of the transaction or lease protocol.
-        Talk(Rpc): [Rpc],
+        Rpc(Rpc): [Rpc],
         /// A Paxos message for one group's log.
         Paxos(u32, Paxos): [Paxos],
     } by hand
@@ -146,17 +146,17 @@ impl Message for Spanner {
     }
     fn digest(&self) -> u64 {
         match self {
-            Self::Talk(rpc) => rpc.digest(),
+            Self::Rpc(rpc) => rpc.digest(),
             Self::Paxos(group, message) => digest::of(&[u64::from(*group), message.digest()]),
         }
     }
     fn bytes(&self) -> u32 {
         match self {
-            Self::Talk(Rpc::Values(.., values)) => {
+            Self::Rpc(Rpc::Values(.., values)) => {
                 values.iter().fold(64, |sum, (_, list)| sum + 16 + 8 * list.len() as u32)
             }
-            Self::Talk(Rpc::Commit(_, _, request)) => 64 + 16 * request.writes.len() as u32,
-            Self::Talk(_) => 64,
+            Self::Rpc(Rpc::Commit(_, _, request)) => 64 + 16 * request.writes.len() as u32,
+            Self::Rpc(_) => 64,
             Self::Paxos(_, message) => message.bytes(),
         }
     }

@@ -70,10 +70,10 @@ impl Replica {
     /// Handles a request for safe time, or the leader's reply.
     pub(super) fn handle_safe_time(&mut self, from: NodeId, rpc: &Rpc, event: &mut EventContext<'_, '_>) {
         match *rpc {
-            Rpc::AskSafe(_, timestamp) if self.leads(event) => {
+            Rpc::SafeTimeRequest(_, timestamp) if self.leads(event) => {
                 self.reads.push(PendingRead { at: timestamp, reader: Reader::Replica(from), asked_at: None });
             }
-            Rpc::Safe(_, ballot, chosen, until) => {
+            Rpc::SafeTime(_, ballot, chosen, until) => {
                 self.handle_paxos(from, Paxos::Heartbeat { ballot, chosen }, event);
                 // A replica that missed the election has promised a lower ballot. It can still rely on the
                 // promise, which the leader made under its lease and which waits until `chosen` is applied.
@@ -119,7 +119,7 @@ impl Replica {
                     read.asked_at = Some(elapsed);
                 }
                 _ if event.config.on_demand => {
-                    event.send_to_leader(self.group, Rpc::AskSafe(self.group, read.at));
+                    event.send_to_leader(self.group, Rpc::SafeTimeRequest(self.group, read.at));
                     read.asked_at = Some(elapsed);
                 }
                 _ => {}
@@ -144,7 +144,7 @@ impl Replica {
                     event.send(client, Rpc::Values(txn, self.group, 0, values));
                 }
                 Reader::Replica(node) if is_leader => {
-                    let safe = Rpc::Safe(self.group, self.core.ballot, self.store.slot, paxos_safe_time);
+                    let safe = Rpc::SafeTime(self.group, self.core.ballot, self.store.slot, paxos_safe_time);
                     event.send(node, safe);
                 }
                 Reader::Replica(_) => {}

@@ -157,7 +157,7 @@ impl Replica {
         let me = self.me;
         let missing: Vec<NodeId> = self.lease.missing(self.nodes, since).filter(|peer| *peer != me).collect();
         for peer in missing {
-            event.send(peer, Rpc::AskLease(self.group, event.now.earliest));
+            event.send(peer, Rpc::LeaseRequest(self.group, event.now.earliest));
         }
         self.start_lease_if_elected(event);
     }
@@ -171,7 +171,7 @@ impl Replica {
 
     fn release_votes(&mut self, event: &mut EventContext<'_, '_>) {
         for peer in (0..self.nodes).map(NodeId).filter(|peer| *peer != self.me) {
-            event.send(peer, Rpc::Release(self.group));
+            event.send(peer, Rpc::ReleaseLeaseVote(self.group));
         }
     }
 
@@ -303,7 +303,7 @@ impl Replica {
 
     pub(super) fn handle_lease_message(&mut self, from: NodeId, rpc: &Rpc, event: &mut EventContext<'_, '_>) {
         match rpc {
-            Rpc::AskLease(group, requested_at) => {
+            Rpc::LeaseRequest(group, requested_at) => {
                 if !self.try_vote_for(from, event) {
                     return;
                 }
@@ -316,7 +316,7 @@ impl Replica {
                 self.lease.count(from, *requested_at, event.config.lease);
                 self.start_lease_if_elected(event);
             }
-            Rpc::Release(_) if self.lease.vote.is_some_and(|vote| vote.to == from) => {
+            Rpc::ReleaseLeaseVote(_) if self.lease.vote.is_some_and(|vote| vote.to == from) => {
                 self.set_vote(None, event)
             }
             _ => {}
@@ -408,7 +408,7 @@ impl Replica {
                 && next.was_leader
                 && record.kind == RecordKind::Commit
                 && !event.now.after(record.at)
-                && event.config.broken != PlantedBug::NoWait
+                && event.config.broken != PlantedBug::NoCommitWait
             {
                 // No replica may expose the commit until its timestamp has passed, so Paxos withholds the decision.
                 let slot = self.store.slot + 1;
@@ -436,7 +436,7 @@ impl Replica {
         let due = elapsed + delay;
         if self.alarm_at <= elapsed || due < self.alarm_at {
             self.alarm_at = due;
-            event.ctx.set_timer(delay, Timer::Alarm(self.group));
+            event.ctx.set_timer(delay, Timer::WaitExpired(self.group));
         }
     }
 

@@ -45,7 +45,7 @@ pub enum Timer {
     Paxos(u32, paxos::Timer),
     Tick,
     /// A commit wait or a waiting read in this group may be due.
-    Alarm(u32),
+    WaitExpired(u32),
     /// Client: the retry timeout of (operation number, attempt).
     Retry(u64, u32),
     /// Client: retry a group that had no leader, as (operation number, attempt, group).
@@ -95,7 +95,7 @@ pub(crate) struct EventContext<'a, 'b> {
 
 impl EventContext<'_, '_> {
     pub(crate) fn send(&mut self, to: NodeId, rpc: Rpc) {
-        self.ctx.send(to, Envelope::Server(Spanner::Talk(rpc)));
+        self.ctx.send(to, Envelope::Server(Spanner::Rpc(rpc)));
     }
 
     /// Sends a message to a group's leader. If none is known, the message is dropped and a timeout recovers
@@ -192,18 +192,18 @@ impl Role<Member> for Server {
             Envelope::Client(_) => return,
         };
         let group = match &message {
-            Spanner::Talk(rpc) => rpc.group(),
+            Spanner::Rpc(rpc) => rpc.group(),
             Spanner::Paxos(group, _) => *group,
         };
         let mut message = Some(message);
         self.with_replicas(Some(group), ctx, |replica, event| match message.take() {
             Some(Spanner::Paxos(_, message)) => replica.handle_paxos(from, message, event),
-            Some(Spanner::Talk(rpc)) => match rpc {
-                Rpc::AskLease(..) | Rpc::LeaseVote(..) | Rpc::Release(_) => {
+            Some(Spanner::Rpc(rpc)) => match rpc {
+                Rpc::LeaseRequest(..) | Rpc::LeaseVote(..) | Rpc::ReleaseLeaseVote(_) => {
                     replica.handle_lease_message(from, &rpc, event)
                 }
-                Rpc::AskSafe(..) | Rpc::Safe(..) => replica.handle_safe_time(from, &rpc, event),
-                Rpc::Snapshot(txn, _, keys, timestamp) => {
+                Rpc::SafeTimeRequest(..) | Rpc::SafeTime(..) => replica.handle_safe_time(from, &rpc, event),
+                Rpc::SnapshotRead(txn, _, keys, timestamp) => {
                     replica.queue_snapshot_read(from, txn, keys, timestamp, event)
                 }
                 rpc => replica.handle_transaction_message(from, rpc, event),
@@ -221,7 +221,7 @@ impl Role<Member> for Server {
                 self.with_replicas(None, ctx, Replica::tick);
                 ctx.set_timer(TICK, Timer::Tick);
             }
-            Timer::Alarm(group) => self.with_replicas(Some(group), ctx, |_, _| {}),
+            Timer::WaitExpired(group) => self.with_replicas(Some(group), ctx, |_, _| {}),
             Timer::Retry(..) | Timer::RetryGroup(..) | Timer::OperationTimeout(_) => {}
         }
     }

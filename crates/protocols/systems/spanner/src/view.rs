@@ -179,7 +179,7 @@ pub(super) fn library(library: &Library, detail: Detail) -> NodeView {
             }
             Stage::Snapshot(None) | Stage::Reading => localized("phrase-reads", &[]),
             Stage::Committing => localized("phrase-commits", &[]),
-            Stage::Asking => localized("phrase-asks-for-outcome", &[]),
+            Stage::QueryingOutcome => localized("phrase-asks-for-outcome", &[]),
         };
         (pending.txn.name(), activity, 0)
     });

@@ -21,7 +21,7 @@ impl Replica {
             let Some(leader_state) = &mut self.leader_state else { return };
             let transactions = &leader_state.active;
             let cannot_be_wounded =
-                |txn| transactions.get(&txn).is_some_and(|active| active.stage >= Stage::Gathering);
+                |txn| transactions.get(&txn).is_some_and(|active| active.stage >= Stage::AwaitingPrepares);
             let (wounded, spared) = leader_state.locks.grant_waiting(cannot_be_wounded);
             for conflict in spared {
                 self.mark_blocking(conflict.holder, event);
@@ -80,7 +80,7 @@ impl Replica {
         let Some(active) = self.leader_state.as_ref().and_then(|state| state.active.get(&txn)) else {
             return;
         };
-        if !active.blocks_older || active.stage != Stage::Gathering {
+        if !active.blocks_older || active.stage != Stage::AwaitingPrepares {
             return;
         }
         let Some(request) = &active.request else { return };
@@ -105,7 +105,7 @@ impl Replica {
         }
         let Some(request) = active.request.clone() else { return };
         if request.coordinator == self.group {
-            active.stage = Stage::Gathering;
+            active.stage = Stage::AwaitingPrepares;
             self.try_commit(txn, event);
             self.forward_wound(txn, event);
         } else {

@@ -67,7 +67,7 @@ pub(crate) enum Timer {
     /// A task has processed a batch of this many rows.
     Processed(TaskId, u32),
     /// A task has waited long enough, for a reply or before a retry.
-    Waited(TaskId),
+    WaitExpired(TaskId),
 }
 
 /// A node's disk. Each kind of node uses one of the fields.

@@ -171,7 +171,7 @@ impl Coordinator {
         let Some(active) = self.active_attempt(txn).filter(|active| active.phase != Phase::Deciding) else {
             return;
         };
-        let Refusal::Older(blocker) = reason else {
+        let Refusal::OlderTransaction(blocker) = reason else {
             let lacks_funds = reason == Refusal::InsufficientFunds;
             let answer = if lacks_funds { Answer::Ok(Some(0)) } else { Answer::Refused(Cause::Unavailable) };
             return self.finish(txn, answer, ctx);
@@ -253,10 +253,10 @@ impl Role<Server> for Coordinator {
         self.durable.retry(ctx);
         match message {
             Envelope::Client(ClientMessage::Request(request)) => self.handle_request(request, ctx),
-            Envelope::Server(TwoPhase::Yes(txn, balances)) => self.handle_yes(from, txn, balances, ctx),
-            Envelope::Server(TwoPhase::No(txn, reason)) => self.handle_no(from, txn, reason, ctx),
+            Envelope::Server(TwoPhase::VoteYes(txn, balances)) => self.handle_yes(from, txn, balances, ctx),
+            Envelope::Server(TwoPhase::VoteNo(txn, reason)) => self.handle_no(from, txn, reason, ctx),
             Envelope::Server(TwoPhase::Ack(txn)) => self.handle_ack(from, txn, ctx),
-            Envelope::Server(TwoPhase::Ask(txn)) => self.send_outcome(from, txn, ctx),
+            Envelope::Server(TwoPhase::DecisionRequest(txn)) => self.send_outcome(from, txn, ctx),
             Envelope::Client(_) | Envelope::Server(_) => {}
         }
     }

@@ -93,9 +93,9 @@ choices! {
     pub enum PlantedBug {
         Nothing = "none",
         /// A participant votes before its prepare record is on disk.
-        Early = "early",
+        VoteBeforeSync = "early",
         /// A prepared participant aborts on its own after a timeout.
-        Alone = "alone",
+        UnilateralAbort = "alone",
     }
 }
 

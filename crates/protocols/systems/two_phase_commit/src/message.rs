@@ -76,10 +76,10 @@ impl Task {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Refusal {
     /// This older transaction holds or awaits a conflicting lock.
-    Older(Txn),
+    OlderTransaction(Txn),
     InsufficientFunds,
     /// It has already aborted, because another participant asked for the outcome before it had voted.
-    Ended,
+    AlreadyAborted,
 }
 
 messages! {
@@ -88,9 +88,9 @@ messages! {
         /// To a participant: prepare and vote.
         Prepare(Txn, Task): VoteRequest Diamond,
         /// The participant can commit, even after a crash. Includes the balances, for a read.
-        Yes(Txn, Vec<(u64, u64)>): Vote Triangle "Vote yes",
+        VoteYes(Txn, Vec<(u64, u64)>): Vote Triangle "Vote yes",
         /// The participant will not commit.
-        No(Txn, Refusal): Vote HollowTriangle "Vote no",
+        VoteNo(Txn, Refusal): Vote HollowTriangle "Vote no",
         /// To a participant: commit.
         Commit(Txn): Append Square,
         /// To a participant: abort.
@@ -100,6 +100,6 @@ messages! {
         /// The participant has synced the commit.
         Ack(Txn): Append TickSquare "Acknowledge",
         /// A prepared participant asks for the outcome.
-        Ask(Txn): Gossip Hexagon "Ask for the outcome",
+        DecisionRequest(Txn): Gossip Hexagon "Ask for the outcome",
     }
 }

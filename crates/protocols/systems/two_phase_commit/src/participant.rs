@@ -78,7 +78,7 @@ impl Participant {
     }
 
     fn vote_no(txn: Txn, reason: Refusal, ctx: &mut Context<'_>) {
-        ctx.send(COORDINATOR, Envelope::Server(TwoPhase::No(txn, reason)));
+        ctx.send(COORDINATOR, Envelope::Server(TwoPhase::VoteNo(txn, reason)));
     }
 
     /// The transactions that hold or await a conflicting lock.
@@ -96,12 +96,12 @@ impl Participant {
             self.recent.0.transfer = Some((txn, task));
         }
         if self.ledger.ended.contains_key(&txn) {
-            return Self::vote_no(txn, Refusal::Ended, ctx);
+            return Self::vote_no(txn, Refusal::AlreadyAborted, ctx);
         }
         let others = self.conflicting_txns(txn, task);
         if let Some(older) = others.iter().copied().find(|other| *other < txn) {
             ctx.note(|| Text::new("two-phase-dies").with("txn", txn.name()).with("older", older.name()));
-            Self::vote_no(txn, Refusal::Older(older), ctx);
+            Self::vote_no(txn, Refusal::OlderTransaction(older), ctx);
         } else if others.is_empty() {
             self.vote(txn, task, ctx);
         } else {
@@ -134,8 +134,8 @@ impl Participant {
         if task != Task::Balances {
             self.recent.0.prepared = Some((txn, ctx.elapsed()));
         }
-        let yes = TwoPhase::Yes(txn, read_balances);
-        if self.config.broken == PlantedBug::Early {
+        let yes = TwoPhase::VoteYes(txn, read_balances);
+        if self.config.broken == PlantedBug::VoteBeforeSync {
             ctx.send(COORDINATOR, Envelope::Server(yes));
         } else {
             self.send_when_durable(COORDINATOR, yes, ctx);
@@ -202,7 +202,7 @@ impl Participant {
     /// Asks for the outcome of a prepared transaction after a timeout. It must not decide on its own.
     fn ask_for_outcome(&mut self, txn: Txn, ctx: &mut Context<'_>) {
         let Some(task) = self.ledger.prepared.get(&txn).map(|prepared| prepared.task) else { return };
-        if self.config.broken == PlantedBug::Alone {
+        if self.config.broken == PlantedBug::UnilateralAbort {
             ctx.notable(|| Text::new("two-phase-alone").with("txn", txn.name()));
             if task != Task::Balances {
                 self.recent.0.aborted_alone = Some((txn, task));
@@ -212,7 +212,7 @@ impl Participant {
         if self.in_doubt.add(txn) {
             ctx.notable(|| Text::new("two-phase-doubts").with("txn", txn.name()));
         }
-        let ask = Envelope::Server(TwoPhase::Ask(txn));
+        let ask = Envelope::Server(TwoPhase::DecisionRequest(txn));
         ctx.send(COORDINATOR, ask.clone());
         if self.config.cooperative {
             let me = self.me;
@@ -230,7 +230,7 @@ impl Participant {
         if recorded.is_none() {
             self.write(Record::Ended(txn, false), ctx);
             if self.waiting.remove(&txn).is_some() {
-                Self::vote_no(txn, Refusal::Ended, ctx);
+                Self::vote_no(txn, Refusal::AlreadyAborted, ctx);
                 self.resume_waiting(ctx);
             }
         }
@@ -265,7 +265,7 @@ impl Role<Server> for Participant {
             Envelope::Server(TwoPhase::Prepare(txn, task)) => self.prepare(txn, task, ctx),
             Envelope::Server(TwoPhase::Commit(txn)) => self.commit(txn, ctx),
             Envelope::Server(TwoPhase::Abort(txn) | TwoPhase::Release(txn)) => self.abort(txn, ctx),
-            Envelope::Server(TwoPhase::Ask(txn)) => self.handle_outcome_query(from, txn, ctx),
+            Envelope::Server(TwoPhase::DecisionRequest(txn)) => self.handle_outcome_query(from, txn, ctx),
             Envelope::Client(_) | Envelope::Server(_) => {}
         }
     }

@@ -43,8 +43,8 @@ impl Server {
                 let owner = self.tree.children.get(&path).map(|znode| znode.owner);
                 owner.is_some_and(|session| self.belongs_elsewhere(session, server))
             }
-            Change::Open | Change::Close(..) => false,
-            Change::Nothing | Change::Set(..) | Change::SetIf(..) => {
+            Change::CreateSession | Change::CloseSession(..) => false,
+            Change::Noop | Change::SetData(..) | Change::SetDataIfVersion(..) => {
                 self.is_out_of_order(server, client, number, is_overtaken)
             }
         };
@@ -52,14 +52,14 @@ impl Server {
             if server == self.id {
                 self.handle_session_moved(client, number, ctx);
             } else {
-                self.send_to_learner(server.0, Zab::Moved(client, number), ctx);
+                self.send_to_learner(server.0, Zab::SessionMoved(client, number), ctx);
             }
             return;
         }
         let last = self.last_zxid();
         let count = if epoch(last) == self.leading.epoch { counter(last) } else { 0 };
         let txn = Txn { zxid: epoch_start(self.leading.epoch) | (count + 1), client, number, change };
-        if change == Change::Open {
+        if change == Change::CreateSession {
             self.leading.session_owners.insert(txn.zxid, server);
         }
         let keep = self.log.len();

@@ -162,7 +162,7 @@ impl Contender {
     }
 
     fn send(&self, message: SessionMessage, ctx: &mut Ctx<'_>) {
-        ctx.send(self.server(), Envelope::Server(Zk::Talk(message)));
+        ctx.send(self.server(), Envelope::Server(Zk::Session(message)));
     }
 
     fn connect(&mut self, ctx: &mut Ctx<'_>) {
@@ -182,7 +182,7 @@ impl Contender {
             ctx,
         );
         let timeout = self.config.timeout / self.config.servers.len() as u64;
-        ctx.set_timer(timeout, Timer::Connecting(self.attempt));
+        ctx.set_timer(timeout, Timer::ConnectTimeout(self.attempt));
     }
 
     /// Disconnects, and tries the next server after a random delay of up to a second.
@@ -201,7 +201,7 @@ impl Contender {
         self.last_request_number += 1;
         self.awaited_request = self.last_request_number;
         self.step = step;
-        self.send(SessionMessage::Ask(self.last_request_number, request), ctx);
+        self.send(SessionMessage::Request(self.last_request_number, request), ctx);
     }
 
     fn list_children(&mut self, ctx: &mut Ctx<'_>) {
@@ -224,11 +224,11 @@ impl Contender {
                 }
                 ctx.set_timer(self.config.timeout / 3, Timer::Session);
             }
-            Timer::Connecting(attempt) if attempt == self.attempt && !self.connected => {
+            Timer::ConnectTimeout(attempt) if attempt == self.attempt && !self.connected => {
                 self.switch_server(ctx)
             }
             Timer::Reconnect(attempt) if attempt == self.attempt => self.connect(ctx),
-            Timer::Hold(timer_id) if timer_id == self.hold_timer_id && self.holds => {
+            Timer::ReleaseLock(timer_id) if timer_id == self.hold_timer_id && self.holds => {
                 if self.connected
                     && let Some(child) = self.child
                 {
@@ -272,7 +272,7 @@ impl Contender {
                 self.last_heard = ctx.elapsed();
                 self.observe_zxid(zxid);
             }
-            SessionMessage::Event(path, zxid) if self.connected => {
+            SessionMessage::WatchEvent(path, zxid) if self.connected => {
                 self.last_heard = ctx.elapsed();
                 self.events += 1;
                 ctx.count_for_scene(crate::scene::WAKEUPS);
@@ -284,7 +284,7 @@ impl Contender {
                 }
                 ctx.note(|| Text::new("zk-woken").with("child", u64::from(path.1)));
             }
-            SessionMessage::Answer { number, zxid, answer, children } if self.connected => {
+            SessionMessage::Reply { number, zxid, answer, children } if self.connected => {
                 self.last_heard = ctx.elapsed();
                 self.observe_zxid(zxid);
                 if number == self.awaited_request {
@@ -333,7 +333,7 @@ impl Contender {
                     ctx.notable(|| Text::new("zk-holds").with("child", u64::from(own_child)));
                 }
                 if self.config.hold > 0 {
-                    ctx.set_timer(self.config.hold, Timer::Hold(self.hold_timer_id));
+                    ctx.set_timer(self.config.hold, Timer::ReleaseLock(self.hold_timer_id));
                 }
             }
             Step::Waiting => {

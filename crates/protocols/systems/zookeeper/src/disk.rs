@@ -111,7 +111,7 @@ impl Server {
         }
         self.sync(ctx);
         let needed = self.pending.last_ticket;
-        let acks_before_sync = self.config.broken == PlantedBug::Sync;
+        let acks_before_sync = self.config.broken == PlantedBug::AckBeforeSync;
         if acks_before_sync || needed <= self.pending.synced_ticket {
             self.run_effect(effect, ctx);
         } else {

@@ -33,20 +33,20 @@ impl Server {
     }
 
     fn is_better_vote(&self, vote: &Vote, than: &Vote) -> bool {
-        if self.config.broken == PlantedBug::Epochs {
+        if self.config.broken == PlantedBug::IgnoresEpochs {
             return (vote.zxid, vote.leader) > (than.zxid, than.leader);
         }
         vote.rank() > than.rank()
     }
 
     fn send_notification(&self, to: NodeId, ctx: &mut ZkCtx<'_>) {
-        ctx.send(to, Envelope::Server(Zk::Vote(self.vote, self.round, self.role)));
+        ctx.send(to, Envelope::Server(Zk::Notification(self.vote, self.round, self.role)));
     }
 
     fn broadcast_notification(&self, ctx: &mut ZkCtx<'_>) {
         ctx.send_all(
             self.peers.iter().copied(),
-            &Envelope::Server(Zk::Vote(self.vote, self.round, self.role)),
+            &Envelope::Server(Zk::Notification(self.vote, self.round, self.role)),
         );
     }
 
@@ -60,7 +60,7 @@ impl Server {
         let round = self.round;
         ctx.note(|| Text::new("zk-looks").with("round", round));
         self.broadcast_notification(ctx);
-        ctx.set_timer(self.notification_interval, Timer::Notify(self.timer_epoch));
+        ctx.set_timer(self.notification_interval, Timer::ResendNotification(self.timer_epoch));
         self.count_votes(ctx);
     }
 
@@ -73,12 +73,12 @@ impl Server {
             self.broadcast_notification(ctx);
             self.notification_interval = (2 * self.notification_interval).min(MAX_NOTIFICATION_INTERVAL);
             self.last_notification = ctx.elapsed();
-            ctx.set_timer(self.notification_interval, Timer::Notify(self.timer_epoch));
+            ctx.set_timer(self.notification_interval, Timer::ResendNotification(self.timer_epoch));
         } else {
             // Wait at least 1 ms, because a drifting clock could round a shorter delay to zero.
             ctx.set_timer(
                 (self.notification_interval - silent).max(MILLISECOND),
-                Timer::Notify(self.timer_epoch),
+                Timer::ResendNotification(self.timer_epoch),
             );
         }
     }
@@ -144,7 +144,7 @@ impl Server {
             ctx.cancel(timer);
         }
         if self.supporters() >= self.majority() {
-            self.finalize_timer = Some(ctx.set_timer(FINALIZE_WAIT, Timer::Finalize(self.timer_epoch)));
+            self.finalize_timer = Some(ctx.set_timer(FINALIZE_WAIT, Timer::FinalizeWait(self.timer_epoch)));
         }
     }
 

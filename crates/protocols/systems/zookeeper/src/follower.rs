@@ -155,7 +155,7 @@ impl Server {
                 self.send_to_leader(Zab::Ping(touched), ctx);
             }
             Zab::Sync(client, number) => self.mark_ready(client, number, 0, ctx),
-            Zab::Moved(client, number) => self.handle_session_moved(client, number, ctx),
+            Zab::SessionMoved(client, number) => self.handle_session_moved(client, number, ctx),
             Zab::Revalidate(client, session, Some(valid)) => {
                 self.handle_revalidation(client, session, valid, ctx)
             }
@@ -169,13 +169,13 @@ impl Server {
     fn handle_leader_info(&mut self, epoch: u64, ctx: &mut ZkCtx<'_>) {
         self.following.has_leader_info = true;
         let is_new_epoch = epoch > self.accepted_epoch;
-        if epoch < self.accepted_epoch && self.config.broken != PlantedBug::Epochs {
+        if epoch < self.accepted_epoch && self.config.broken != PlantedBug::IgnoresEpochs {
             let accepted = self.accepted_epoch;
             ctx.note(|| Text::new("zk-refuses-epoch").with("epoch", epoch).with("accepted", accepted));
             self.start_looking(ctx);
             return;
         }
-        let counts_toward_quorum = is_new_epoch || self.config.broken == PlantedBug::Epochs;
+        let counts_toward_quorum = is_new_epoch || self.config.broken == PlantedBug::IgnoresEpochs;
         if self.accepted_epoch != epoch {
             self.accepted_epoch = epoch;
             self.save_epochs(ctx);

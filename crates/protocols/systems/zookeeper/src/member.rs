@@ -32,7 +32,7 @@ impl Role<Member> for Contender {
     }
 
     fn receive(&mut self, from: NodeId, message: Envelope<Zk>, ctx: &mut ZkCtx<'_>) {
-        if let Envelope::Server(Zk::Talk(message)) = message {
+        if let Envelope::Server(Zk::Session(message)) = message {
             self.receive(from, message, ctx);
             self.record_lock_state(ctx);
         }

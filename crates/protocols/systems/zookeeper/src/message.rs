@@ -108,7 +108,7 @@ messages! {
         /// Asks whether a reconnecting client's session is valid, or answers: `(client, session, answer)`.
         Revalidate(NodeId, u64, Option<bool>): Client Hexagon "REVALIDATE",
         /// From the leader: a request is refused because its client has moved to another server.
-        Moved(NodeId, u64): Client HollowTriangle "SESSIONMOVED",
+        SessionMoved(NodeId, u64): Client HollowTriangle "SESSIONMOVED",
     } by hand
 }
 
@@ -116,13 +116,13 @@ messages! {
     /// All ZooKeeper messages other than the workload's requests and replies.
     pub enum Zk {
         /// A fast leader election notification: (vote, round, sender's state).
-        Vote(Vote, u64, Role): VoteRequest Diamond "Notification",
+        Notification(Vote, u64, Role): VoteRequest Diamond "Notification",
         /// A Zab message: (connection, sequence number in this direction, message).
         Zab(u64, u32, Zab): [Zab],
         /// Closes this connection.
         Close(u64): Vote HollowTriangle,
         /// A message between a contender and a server.
-        Talk(SessionMessage): [SessionMessage],
+        Session(SessionMessage): [SessionMessage],
     } by hand
 }
 
@@ -143,7 +143,7 @@ impl Zab {
             Self::Ping(sessions) => [Digest::new().all(sessions.iter().copied()).end(), 0, 0],
             Self::Request(client, number, change) => [u64::from(client.0), *number, change.digest()],
             Self::Sync(client, number) => [u64::from(client.0), *number, 0],
-            Self::Moved(client, number) => [u64::from(client.0), *number, 1],
+            Self::SessionMoved(client, number) => [u64::from(client.0), *number, 1],
             Self::Revalidate(client, session, valid) => {
                 [u64::from(client.0), *session, valid.map_or(0, |valid| 1 + u64::from(valid))]
             }
@@ -160,14 +160,14 @@ impl Message for Zk {
     fn digest(&self) -> u64 {
         let kind = u64::from(self.kind());
         match self {
-            Self::Vote(vote, round, role) => {
+            Self::Notification(vote, round, role) => {
                 digest::of(&[kind, u64::from(vote.leader.0), vote.epoch, vote.zxid, *round, *role as u64])
             }
             Self::Zab(connection, sequence, message) => {
                 digest::of(&[kind, *connection, u64::from(*sequence), message.digest()])
             }
             Self::Close(connection) => digest::of(&[kind, *connection]),
-            Self::Talk(message) => digest::of(&[kind, message.digest()]),
+            Self::Session(message) => digest::of(&[kind, message.digest()]),
         }
     }
 

@@ -66,17 +66,17 @@ choices! {
         /// The correct protocol.
         Nothing = "none",
         /// A new leader does not synchronize its followers' histories with its own.
-        Synchronisation = "no_synchronisation",
+        SkipsSynchronization = "no_synchronisation",
         /// Epochs are ignored, both in votes and when a leader proposes a new one.
-        Epochs = "no_epoch_check",
+        IgnoresEpochs = "no_epoch_check",
         /// Servers acknowledge writes before they are on disk.
-        Sync = "ack_before_sync",
+        AckBeforeSync = "ack_before_sync",
         /// A server accepts clients that have seen a later zxid than it has.
-        Seen = "no_zxid_check",
+        IgnoresLastZxidSeen = "no_zxid_check",
         /// Compare-and-set writes with version -1, which matches any version.
-        Version = "no_version",
+        IgnoresVersion = "no_version",
         /// Watch events wait for the next tick.
-        Watches = "late_watches",
+        DelaysWatchEvents = "late_watches",
     }
 }
 

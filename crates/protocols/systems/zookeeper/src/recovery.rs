@@ -23,7 +23,7 @@ impl Server {
             return;
         }
         let mut latest = self.accepted_epoch;
-        if self.config.broken != PlantedBug::Epochs {
+        if self.config.broken != PlantedBug::IgnoresEpochs {
             latest =
                 self.leading.learners.values().map(|learner| learner.accepted_epoch).fold(latest, u64::max);
         }
@@ -40,7 +40,7 @@ impl Server {
     }
 
     pub(super) fn handle_ack_epoch(&mut self, from: NodeId, history: (u64, u64), ctx: &mut ZkCtx<'_>) {
-        let checks_history = self.config.broken != PlantedBug::Epochs;
+        let checks_history = self.config.broken != PlantedBug::IgnoresEpochs;
         if checks_history && history > (self.current_epoch, self.last_zxid()) {
             ctx.note(|| Text::new("zk-behind").with("follower", from));
             self.start_looking(ctx);
@@ -86,7 +86,7 @@ impl Server {
             self.log.len()
         };
         let mut first_proposal = committed;
-        if self.config.broken != PlantedBug::Synchronisation {
+        if self.config.broken != PlantedBug::SkipsSynchronization {
             // Find the last transaction that both logs share.
             let shared = self.count_up_to(follower_zxid).min(committed);
             let last_shared = if shared == 0 { self.snapshot.zxid } else { self.zxid_at(shared - 1) };

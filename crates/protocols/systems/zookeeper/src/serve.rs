@@ -118,11 +118,11 @@ impl Server {
             return;
         }
         let (key, value) = (operation.key, operation.value);
-        let noop_write = (self.config.reads == Reads::Write).then_some(Change::Nothing);
+        let noop_write = (self.config.reads == Reads::Write).then_some(Change::Noop);
         let (work, change) = match operation.function {
             Function::Read => (Work::Read(key), noop_write),
             Function::Cas => (Work::Compare { key, expected: operation.expected, new: value }, noop_write),
-            Function::Write => (Work::Acknowledge, Some(Change::Set(key, value))),
+            Function::Write => (Work::Acknowledge, Some(Change::SetData(key, value))),
             _ => {
                 let answer = Answer::Refused(Cause::Error);
                 self.reply(request.client, operation.number, request.attempt, answer, ctx);
@@ -160,7 +160,7 @@ impl Server {
 
     /// Whether a client has seen a later zxid than this server has applied.
     fn is_behind(&self, client_zxid: u64) -> bool {
-        client_zxid > self.tree.zxid && self.config.broken != PlantedBug::Seen
+        client_zxid > self.tree.zxid && self.config.broken != PlantedBug::IgnoresLastZxidSeen
     }
 
     /// Forwards a write to the leader, or proposes it if this server is the leader.
@@ -179,7 +179,7 @@ impl Server {
     }
 
     fn send_to_client(client: NodeId, message: SessionMessage, ctx: &mut ZkCtx<'_>) {
-        ctx.send(client, Envelope::Server(Zk::Talk(message)));
+        ctx.send(client, Envelope::Server(Zk::Session(message)));
     }
 
     /// Marks a request's write or `sync` as completed.
@@ -222,13 +222,13 @@ impl Server {
                 if cached_result.is_none() && (current_value == expected || queued.attempt > 0) {
                     let version = if current_value != expected {
                         NO_VERSION
-                    } else if self.config.broken == PlantedBug::Version {
+                    } else if self.config.broken == PlantedBug::IgnoresVersion {
                         ANY_VERSION
                     } else {
                         version
                     };
                     queue.requests[0] = QueuedRequest { number, ready: false, ..queued };
-                    self.forward(client, number, Change::SetIf(key, new, version), ctx);
+                    self.forward(client, number, Change::SetDataIfVersion(key, new, version), ctx);
                     return;
                 }
                 queued.answer = cached_result.unwrap_or(0);
@@ -275,7 +275,7 @@ impl Server {
         }
         Self::send_to_client(
             client,
-            SessionMessage::Answer {
+            SessionMessage::Reply {
                 number: queued.number,
                 zxid: self.tree.zxid,
                 answer,
@@ -291,24 +291,24 @@ impl Server {
         while let Some((path, client)) = self.clients.watches.get(index).copied() {
             if deleted.contains(&path) {
                 self.clients.watches.remove(index);
-                if self.config.broken == PlantedBug::Watches {
+                if self.config.broken == PlantedBug::DelaysWatchEvents {
                     self.clients.delayed_events.push(DelayedEvent { client, path, zxid: txn.zxid });
                 } else {
-                    Self::send_to_client(client, SessionMessage::Event(path, txn.zxid), ctx);
+                    Self::send_to_client(client, SessionMessage::WatchEvent(path, txn.zxid), ctx);
                 }
             } else {
                 index += 1;
             }
         }
         match txn.change {
-            Change::Set(key, _) | Change::SetIf(key, ..) => {
+            Change::SetData(key, _) | Change::SetDataIfVersion(key, ..) => {
                 self.recent.0.write = Some(self.access(key, ctx.elapsed()))
             }
-            Change::Open if self.established() => {
+            Change::CreateSession if self.established() => {
                 self.leading.session_deadlines.insert(txn.zxid, 0);
                 self.touch_session(txn.zxid, ctx.elapsed());
             }
-            Change::Close(session, _) => {
+            Change::CloseSession(session, _) => {
                 self.untrack_session(session);
                 let local_queue = self.clients.queues.iter().find(|(_, queue)| queue.session == session);
                 if let Some(client) = local_queue.map(|(client, _)| NodeId(*client)) {
@@ -323,7 +323,7 @@ impl Server {
 
     pub(super) fn send_delayed_events(&mut self, ctx: &mut ZkCtx<'_>) {
         for DelayedEvent { client, path, zxid } in std::mem::take(&mut self.clients.delayed_events) {
-            Self::send_to_client(client, SessionMessage::Event(path, zxid), ctx);
+            Self::send_to_client(client, SessionMessage::WatchEvent(path, zxid), ctx);
         }
     }
 
@@ -356,7 +356,7 @@ impl Server {
                 let queue = ClientQueue { requests: vec![queued], session: 0, is_contender: true };
                 self.clients.queues.insert(from.0, queue);
                 if session == 0 {
-                    self.forward(from, number, Change::Open, ctx);
+                    self.forward(from, number, Change::CreateSession, ctx);
                 } else if self.role == Role::Leading {
                     let valid = self.revalidate(self.id, session, ctx.elapsed());
                     self.handle_revalidation(from, session, valid, ctx);
@@ -364,7 +364,7 @@ impl Server {
                     self.send_to_leader(Zab::Revalidate(from, session, None), ctx);
                 }
             }
-            SessionMessage::Ask(number, request) => {
+            SessionMessage::Request(number, request) => {
                 let Some(queue) = self.clients.queues.get_mut(&from.0).filter(|queue| queue.session > 0)
                 else {
                     Self::send_to_client(from, SessionMessage::Refused(CURRENT_CONNECTION), ctx);
@@ -374,7 +374,7 @@ impl Server {
                 let (work, change) = match request {
                     SessionRequest::Create => (Work::Acknowledge, Some(Change::Create(LOCK, session))),
                     SessionRequest::Delete(child) => (Work::Acknowledge, Some(Change::Delete((LOCK, child)))),
-                    SessionRequest::Close => (Work::Acknowledge, Some(Change::Close(session, false))),
+                    SessionRequest::Close => (Work::Acknowledge, Some(Change::CloseSession(session, false))),
                     SessionRequest::Children => (Work::Children, None),
                     SessionRequest::Exists(child) => (Work::Exists(child), None),
                 };
@@ -404,8 +404,8 @@ impl Server {
             }
             SessionMessage::Connected { .. }
             | SessionMessage::Refused(_)
-            | SessionMessage::Answer { .. }
-            | SessionMessage::Event(..) => {}
+            | SessionMessage::Reply { .. }
+            | SessionMessage::WatchEvent(..) => {}
         }
     }
 

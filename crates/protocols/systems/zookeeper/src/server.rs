@@ -29,9 +29,9 @@ use netsplit_parts::host::Envelope;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timer {
     /// Resends the vote after a period without notifications.
-    Notify(u64),
+    ResendNotification(u64),
     /// Ends the election, because no better vote arrived within `finalizeWait`.
-    Finalize(u64),
+    FinalizeWait(u64),
     /// Retries the connection to the leader.
     Connect(u64),
     /// Fires every half tick.
@@ -39,11 +39,11 @@ pub enum Timer {
     /// A contender pings its server or times out on it.
     Session,
     /// A contender's connection attempt times out.
-    Connecting(u32),
+    ConnectTimeout(u32),
     /// A contender connects to the next server.
     Reconnect(u32),
     /// A contender releases the lock.
-    Hold(u64),
+    ReleaseLock(u64),
 }
 
 pub(super) type ZkCtx<'a> = Context<'a, Envelope<Zk>, Timer, Write>;
@@ -239,7 +239,7 @@ impl declare::Role<Member> for Server {
         match message {
             Envelope::Client(ClientMessage::Request(request)) => self.handle_request(&request, ctx),
             Envelope::Client(_) => {}
-            Envelope::Server(Zk::Vote(vote, round, role)) => {
+            Envelope::Server(Zk::Notification(vote, round, role)) => {
                 self.handle_notification(from, vote, round, role, ctx)
             }
             Envelope::Server(Zk::Zab(connection, sequence, message)) => match message {
@@ -257,14 +257,18 @@ impl declare::Role<Member> for Server {
                 _ => self.handle_leader_message(from, connection, sequence, message, ctx),
             },
             Envelope::Server(Zk::Close(connection)) => self.handle_close(from, connection, ctx),
-            Envelope::Server(Zk::Talk(message)) => self.handle_contender_message(from, message, ctx),
+            Envelope::Server(Zk::Session(message)) => self.handle_contender_message(from, message, ctx),
         }
     }
 
     fn timer(&mut self, timer: Timer, ctx: &mut ZkCtx<'_>) {
         match timer {
-            Timer::Notify(timer_epoch) if timer_epoch == self.timer_epoch => self.resend_notifications(ctx),
-            Timer::Finalize(timer_epoch) if timer_epoch == self.timer_epoch => self.finalize_election(ctx),
+            Timer::ResendNotification(timer_epoch) if timer_epoch == self.timer_epoch => {
+                self.resend_notifications(ctx)
+            }
+            Timer::FinalizeWait(timer_epoch) if timer_epoch == self.timer_epoch => {
+                self.finalize_election(ctx)
+            }
             Timer::Connect(timer_epoch) if timer_epoch == self.timer_epoch => self.connect(ctx),
             Timer::Tick(timer_epoch) if timer_epoch == self.timer_epoch => {
                 self.sync(ctx);

@@ -34,23 +34,23 @@ pub enum SessionMessage {
     /// The server refuses this connection attempt, or closes the connection if the value is `CURRENT_CONNECTION`.
     Refused(u32),
     /// A request, with its number.
-    Ask(u64, SessionRequest),
+    Request(u64, SessionRequest),
     /// The reply to the request with this number. `zxid` is the server's latest.
-    Answer { number: u64, zxid: u64, answer: u64, children: Arc<[(u32, u64)]> },
+    Reply { number: u64, zxid: u64, answer: u64, children: Arc<[(u32, u64)]> },
     /// A session heartbeat. The server's reply carries its last zxid.
     Ping(u64),
     /// A watch event: the znode, and the zxid that changed it.
-    Event(Path, u64),
+    WatchEvent(Path, u64),
 }
 
 messages! {
     /// The display categories of [`SessionMessage`] messages.
     enum Category {
         Connect: Client Diamond,
-        Ask: Client Circle "Session request",
-        Answer: Client HollowCircle "Session reply",
+        Request: Client Circle "Session request",
+        Reply: Client HollowCircle "Session reply",
         Ping: Client HollowSquare "Session ping",
-        Event: Gossip Hexagon "Watch event",
+        WatchEvent: Gossip Hexagon "Watch event",
     } by hand
 }
 
@@ -62,10 +62,10 @@ impl SessionMessage {
     pub(crate) fn place(&self) -> u8 {
         let category = match self {
             Self::Connect { .. } | Self::Connected { .. } | Self::Refused(_) => Category::Connect,
-            Self::Ask(..) => Category::Ask,
-            Self::Answer { .. } => Category::Answer,
+            Self::Request(..) => Category::Request,
+            Self::Reply { .. } => Category::Reply,
             Self::Ping(_) => Category::Ping,
-            Self::Event(..) => Category::Event,
+            Self::WatchEvent(..) => Category::WatchEvent,
         };
         category.place()
     }
@@ -77,7 +77,7 @@ impl SessionMessage {
             }
             Self::Connected { attempt, session } => digest::of(&[1, u64::from(*attempt), *session]),
             Self::Refused(attempt) => digest::of(&[2, u64::from(*attempt)]),
-            Self::Ask(number, request) => {
+            Self::Request(number, request) => {
                 let (tag, child) = match request {
                     SessionRequest::Create => (0, 0),
                     SessionRequest::Delete(child) => (1, *child),
@@ -87,7 +87,7 @@ impl SessionMessage {
                 };
                 digest::of(&[3, *number, tag, u64::from(child)])
             }
-            Self::Answer { number, zxid, answer, children } => Digest::new()
+            Self::Reply { number, zxid, answer, children } => Digest::new()
                 .add(4)
                 .add(*number)
                 .add(*zxid)
@@ -95,7 +95,7 @@ impl SessionMessage {
                 .all(children.iter().map(|(child, owner)| u64::from(*child) ^ owner << 20))
                 .end(),
             Self::Ping(zxid) => digest::of(&[5, *zxid]),
-            Self::Event((key, child), zxid) => digest::of(&[6, *key, u64::from(*child), *zxid]),
+            Self::WatchEvent((key, child), zxid) => digest::of(&[6, *key, u64::from(*child), *zxid]),
         }
     }
 }

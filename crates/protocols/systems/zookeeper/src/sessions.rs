@@ -45,7 +45,7 @@ impl Server {
             self.expiries += 1;
             self.recent.0.expiry = Some((session, now));
             let number = u64::from(ctx.incarnation() & 63) << 24 | self.expiries;
-            self.propose(self.id, self.id, number, Change::Close(session, true), ctx);
+            self.propose(self.id, self.id, number, Change::CloseSession(session, true), ctx);
         }
     }
 

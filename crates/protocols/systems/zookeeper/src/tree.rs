@@ -28,19 +28,19 @@ pub(crate) struct Znode {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Change {
     /// A no-op, which only takes a position in the order of writes.
-    Nothing,
+    Noop,
     /// Sets a znode's data, creating the znode if necessary: (key, value).
-    Set(u64, u64),
-    /// `(key, value, expected version)`: like `Set`, but fails with BadVersion unless the version matches. Version 0
+    SetData(u64, u64),
+    /// `(key, value, expected version)`: like `SetData`, but fails with BadVersion unless the version matches. Version 0
     /// matches an absent znode, and `ANY_VERSION` always matches.
-    SetIf(u64, u64, u32),
+    SetDataIfVersion(u64, u64, u32),
     /// Creates an ephemeral sequential child: (parent key, session).
     Create(u64, u64),
     Delete(Path),
     /// Opens a session, whose id is this transaction's zxid.
-    Open,
+    CreateSession,
     /// Ends a session: `(session, true if the leader expired it or false if its client closed it)`.
-    Close(u64, bool),
+    CloseSession(u64, bool),
 }
 
 /// The version that matches any znode (-1 in the API).
@@ -50,13 +50,13 @@ pub(crate) const NO_VERSION: u32 = u32::MAX - 1;
 impl Change {
     pub(crate) fn digest(&self) -> u64 {
         digest::of(&match *self {
-            Self::Nothing => [0, 0, 0],
-            Self::Set(key, value) => [1, key, value],
-            Self::SetIf(key, value, version) => [6 | u64::from(version) << 8, key, value],
+            Self::Noop => [0, 0, 0],
+            Self::SetData(key, value) => [1, key, value],
+            Self::SetDataIfVersion(key, value, version) => [6 | u64::from(version) << 8, key, value],
             Self::Create(key, session) => [2, key, session],
             Self::Delete((key, child)) => [3, key, u64::from(child)],
-            Self::Open => [4, 0, 0],
-            Self::Close(session, expired) => [5, session, u64::from(expired)],
+            Self::CreateSession => [4, 0, 0],
+            Self::CloseSession(session, expired) => [5, session, u64::from(expired)],
         })
     }
 }
@@ -99,12 +99,12 @@ impl Tree {
         self.zxid = txn.zxid;
         let mut deleted = Vec::new();
         let answer = match txn.change {
-            Change::Nothing => 0,
-            Change::Set(key, value) => {
+            Change::Noop => 0,
+            Change::SetData(key, value) => {
                 self.set(key, value);
                 0
             }
-            Change::SetIf(key, value, version) => {
+            Change::SetDataIfVersion(key, value, version) => {
                 let version_matches = version == ANY_VERSION || version == self.data_and_version(key).1;
                 if version_matches {
                     self.set(key, value);
@@ -127,11 +127,11 @@ impl Tree {
                 }
                 0
             }
-            Change::Open => {
+            Change::CreateSession => {
                 self.sessions.insert(txn.zxid, txn.client);
                 txn.zxid
             }
-            Change::Close(session, expired) => {
+            Change::CloseSession(session, expired) => {
                 if self.sessions.remove(&session).is_some() {
                     if expired {
                         self.expired += 1;

@@ -104,17 +104,17 @@ pub(super) fn server(server: &Server, status: &NodeStatus, detail: Detail) -> No
 
 fn format_change(change: &Change) -> String {
     match *change {
-        Change::Nothing | Change::SetIf(_, _, NO_VERSION) => "-".to_owned(),
-        Change::Set(key, value) | Change::SetIf(key, value, ANY_VERSION) => {
+        Change::Noop | Change::SetDataIfVersion(_, _, NO_VERSION) => "-".to_owned(),
+        Change::SetData(key, value) | Change::SetDataIfVersion(key, value, ANY_VERSION) => {
             format!("{} = {}", names::format_key(key), names::format_value(value))
         }
-        Change::SetIf(key, value, version) => {
+        Change::SetDataIfVersion(key, value, version) => {
             format!("{} = {} if version {version}", names::format_key(key), names::format_value(value))
         }
         Change::Create(..) => "create".to_owned(),
         Change::Delete((_, child)) => format!("delete {child}"),
-        Change::Open => "createSession".to_owned(),
-        Change::Close(session, _) => format!("closeSession {}", format_zxid(session)),
+        Change::CreateSession => "createSession".to_owned(),
+        Change::CloseSession(session, _) => format!("closeSession {}", format_zxid(session)),
     }
 }
 
@@ -284,8 +284,8 @@ pub(super) fn data(members: &[(usize, &Member)], up: &[bool]) -> StoredData {
     for txn in server.log.iter() {
         let (answer, _) = tree.apply(txn);
         match txn.change {
-            Change::Set(key, value) => writes.push((key, value)),
-            Change::SetIf(key, value, _) if answer == 1 => writes.push((key, value)),
+            Change::SetData(key, value) => writes.push((key, value)),
+            Change::SetDataIfVersion(key, value, _) if answer == 1 => writes.push((key, value)),
             _ => {}
         }
     }

@@ -88,7 +88,7 @@ impl Watch {
         let report = |invariant, text| violation_at(node_id, invariant, text, txn.zxid);
         match txn.change {
             Change::Delete(path) => drop(self.deleted.insert(path, txn.zxid)),
-            Change::Close(session, _) => drop(self.ended.insert(session, txn.zxid)),
+            Change::CloseSession(session, _) => drop(self.ended.insert(session, txn.zxid)),
             _ => {}
         }
         let digest = txn.digest();

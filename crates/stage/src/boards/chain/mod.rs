@@ -36,7 +36,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, board: &Board, area: Rect) -> Rema
         let Some(place) = place else { continue };
         let at = point(place.center().x, place.bottom() + FOOTER_HEIGHT / 2.0 + 2.0);
         let (color, footer) = (painter.color(block.chip.hue, Tone::Normal), painter.translate(&block.footer));
-        painter.placed(area, &[(at, Align::Center)], bold(11.5), color, &footer);
+        painter.text_at_first_fit(area, &[(at, Align::Center)], bold(11.5), color, &footer);
     }
     let first_remark = painter.shapes.len();
     let arrow = chain

@@ -63,7 +63,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, rows: &[Bar], time: &EventTime, ar
         let position = point(x_of(at), windows.bottom() + AXIS_HEIGHT / 2.0 + 2.0);
         let places = [(position, Align::Center), (position, Align::Right)];
         let text = if at == 0 { "0".to_owned() } else { painter.translate(&duration(at)) };
-        painter.placed(area.trim_bottom(-3.0), &places, regular(11.0), Color::FAINT, &text);
+        painter.text_at_first_fit(area.trim_bottom(-3.0), &places, regular(11.0), Color::FAINT, &text);
     }
 }
 

@@ -100,6 +100,7 @@ fn draw_heading(
     let x = ((left + right) / 2.0).max(plot.area.x + half).min(plot.area.right() - half);
     let places: Vec<_> =
         (0..plot.heading_rows).map(|row| (point(x, y + row as f64 * LINE_HEIGHT), Align::Center)).collect();
-    let bounds = (right > left).then(|| painter.placed(plot.area, &places, font, color, &text)).flatten();
+    let bounds =
+        (right > left).then(|| painter.text_at_first_fit(plot.area, &places, font, color, &text)).flatten();
     painter.anchor(id, bounds.unwrap_or(Rect::around(places[0].0, 8.0, 8.0)));
 }

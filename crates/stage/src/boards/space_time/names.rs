@@ -71,7 +71,7 @@ fn draw_header(painter: &mut Painter<'_>, header: &Header, cell: Rect) -> Rect {
     painter.taken.push(card);
     let color = tone_color(note.tone, Color::FAINT);
     let bounds = cell.trim_right(-GUTTER);
-    painter.placed(bounds, &places.map(|at| (at, Align::Left)), NOTE_FONT, color, &note.text);
+    painter.text_at_first_fit(bounds, &places.map(|at| (at, Align::Left)), NOTE_FONT, color, &note.text);
     card
 }
 
@@ -114,7 +114,9 @@ fn draw_partition(painter: &mut Painter<'_>, plot: &Plot<'_>, partition: &Partit
     for (lane, side) in (0..lanes.len()).filter_map(|lane| Some((lane, side_of(lane)?))) {
         let label = painter.translate(&text!("space-time-board-side", number = side + 1));
         let at = point(plot.area.x, plot.y(lane) - 9.0);
-        if let Some(bounds) = painter.placed(plot.area, &[(at, Align::Left)], NOTE_FONT, Color::BAD, &label) {
+        if let Some(bounds) =
+            painter.text_at_first_fit(plot.area, &[(at, Align::Left)], NOTE_FONT, Color::BAD, &label)
+        {
             draw_zigzag(painter, at.x, plot.y(lane), bounds.width);
         }
     }

@@ -317,7 +317,7 @@ impl Log<'_> {
             let bounds = rect(row.x, row.y, right - row.x, height);
             let (color, note) =
                 (tone_color(track.note.tone, Color::MUTED), painter.translate(&track.note.text));
-            painter.placed(bounds, &places, SMALL_FONT, color, &note);
+            painter.text_at_first_fit(bounds, &places, SMALL_FONT, color, &note);
         }
         painter.back_crossed_text(first_label, &lines, &[]);
     }

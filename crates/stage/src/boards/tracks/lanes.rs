@@ -132,6 +132,6 @@ fn draw_labels(painter: &mut Painter<'_>, bars: &[(&Span, Rect, Style)], plot: R
     for (bar, color, is_bright, label) in outside {
         painter.focus(is_bright);
         let place = (point(bar.right() + 5.0, bar.center().y), Align::Left);
-        painter.placed(plot.grow(1.0), &[place], regular(LABEL_FONT.size), color, &label);
+        painter.text_at_first_fit(plot.grow(1.0), &[place], regular(LABEL_FONT.size), color, &label);
     }
 }

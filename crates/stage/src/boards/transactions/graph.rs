@@ -91,7 +91,7 @@ fn draw_vertex(painter: &mut Painter<'_>, vertex: &Chip, center: Point, radius: 
     painter.circle(center, radius, Some(color.at(0.16)), Some(color.stroke(1.7)));
     let places = [(center, Align::Center)];
     let bounds = Rect::around(center, radius * 3.0, radius * 2.0);
-    painter.placed(bounds, &places, bold((radius * 0.8).max(11.0)), Color::INK, &vertex.label);
+    painter.text_at_first_fit(bounds, &places, bold((radius * 0.8).max(11.0)), Color::INK, &vertex.label);
 }
 
 /// Lists the labels, and returns the number of those that did not fit.

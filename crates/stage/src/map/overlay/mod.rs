@@ -70,7 +70,7 @@ pub(super) fn draw(
     lines::draw_labels(painter, &faults, area);
     let corner = point((layout.center.x - layout.radius * 1.8).max(area.x), area.y + 9.0);
     let title = painter.translate(&topology.title);
-    painter.placed(area, &[(corner, Align::Left)], regular(11.5), Color::MUTED, &title);
+    painter.text_at_first_fit(area, &[(corner, Align::Left)], regular(11.5), Color::MUTED, &title);
 }
 
 fn draw_diamond(painter: &mut Painter<'_>, center: Point) {
@@ -114,7 +114,7 @@ fn label_at(
         Color::MUTED => 2,
         _ => 4,
     };
-    painter.placed(layout.area, &places[..count], font, color, text)
+    painter.text_at_first_fit(layout.area, &places[..count], font, color, text)
 }
 
 /// Writes the states of large nodes, or the names of small ones. The important ones get the first choice of places.

@@ -66,7 +66,7 @@ impl Lane<'_> {
         let places = [area.bottom() + distance, area.y - distance]
             .map(|y| (point(area.right() - 2.0, y), Align::Right));
         let bounds = rect(area.x - 12.0, room.y, area.width + 12.0, room.height);
-        painter.placed(bounds, &places, LABEL_FONT, color, &text);
+        painter.text_at_first_fit(bounds, &places, LABEL_FONT, color, &text);
         let arrow = rect(area.x, area.y - 11.0, area.width, 8.0);
         if note.tone == Tone::Warning && !flows_down && painter.is_free(arrow) {
             let [tail, tip] = [arrow.right(), arrow.x].map(|x| point(x, arrow.center().y));
@@ -121,14 +121,14 @@ pub(super) fn draw_labels(
     }
     if let Some(gap) = layout.gaps.last() {
         let text = painter.translate(&localized(graph.scale, &[("count", &count(scale(graph, lanes)))]));
-        painter.placed(gap.area, &[(top(gap), Align::Center)], regular(11.0), Color::FAINT, &text);
+        painter.text_at_first_fit(gap.area, &[(top(gap), Align::Center)], regular(11.0), Color::FAINT, &text);
     }
     for (gap, operator) in layout.gaps.iter().zip(graph.operators.iter().skip(1)) {
         let at = point(gap.area.x + 6.0, gap.area.y + layout.header_height + 6.0);
         let text = painter.translate(&operator.exchange);
         let is_clear = |lane: &Lane<'_>| lane.entry[0].y.min(lane.area.y) > at.y + 7.0;
         if lanes.iter().all(is_clear) {
-            painter.placed(gap.area, &[(at, Align::Left)], regular(11.0), Color::FAINT, &text);
+            painter.text_at_first_fit(gap.area, &[(at, Align::Left)], regular(11.0), Color::FAINT, &text);
         }
     }
 }

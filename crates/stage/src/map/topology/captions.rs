@@ -38,9 +38,10 @@ pub(super) fn draw_heading(painter: &mut Painter<'_>, topology: &Topology, area:
         at.x += text.width + SAMPLE_WIDTH;
     }
     let at = point(area.x + 4.0, area.y + HEADING_ROW / 2.0);
-    if let Some(title) = painter.placed(area, &[(at, Align::Left)], bold(13.0), Color::INK, &title) {
+    if let Some(title) = painter.text_at_first_fit(area, &[(at, Align::Left)], bold(13.0), Color::INK, &title)
+    {
         let places = [(point(title.right() + 8.0, at.y), Align::Left)];
-        painter.placed(area, &places, LEGEND_FONT, Color::FAINT, &subtitle);
+        painter.text_at_first_fit(area, &places, LEGEND_FONT, Color::FAINT, &subtitle);
     }
 }
 

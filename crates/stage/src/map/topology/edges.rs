@@ -67,6 +67,6 @@ pub(super) fn label_flows(painter: &mut Painter<'_>, picture: &Picture) {
             (middle.offset(-8.0, 0.0), Align::Right),
         ];
         let (color, label) = (painter.color(flow.hue, flow.tone), painter.translate(&flow.label));
-        painter.placed(picture.map_area, &places, bold(11.0), color, &label);
+        painter.text_at_first_fit(picture.map_area, &places, bold(11.0), color, &label);
     }
 }

@@ -148,7 +148,7 @@ fn draw_state(painter: &mut Painter<'_>, actor: &Actor, place: &NodePlace, pictu
         painter.find_place(bounds, &places, font, &text).is_some_and(|place| place.1 == text);
     // If every place has an edge through it, the edges are ignored while the state is placed.
     let edges = if has_clear_place { Vec::new() } else { std::mem::take(&mut painter.segments) };
-    painter.placed(bounds, &places, font, tone_color(actor.state.tone, Color::MUTED), &text);
+    painter.text_at_first_fit(bounds, &places, font, tone_color(actor.state.tone, Color::MUTED), &text);
     painter.segments.extend(edges);
 }
 

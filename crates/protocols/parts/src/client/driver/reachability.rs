@@ -28,7 +28,7 @@ impl Request {
 
 impl Client {
     fn reads_fall_back(&self) -> bool {
-        matches!(&self.config.readers, Some(Readers::Near(nearest)) if nearest.falls_back)
+        matches!(&self.config.readers, Some(Readers::Nearest(nearest)) if nearest.falls_back)
     }
 
     pub(super) fn is_unreachable(&self, server: NodeId, ctx: &ClientCtx<'_>) -> bool {

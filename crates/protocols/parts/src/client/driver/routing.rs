@@ -45,7 +45,7 @@ impl Client {
         let read_preference = if is_read { self.config.readers.as_ref() } else { None };
         match read_preference {
             Some(Readers::Others) => self.choose_follower(number, attempt, ctx),
-            Some(Readers::Near(nearest)) => {
+            Some(Readers::Nearest(nearest)) => {
                 let is_skipped =
                     |node| Some(node) == avoid || nearest.falls_back && self.is_unreachable(node, ctx);
                 nearest.choose(self.index, self.server, &is_skipped, number, attempt, ctx)

@@ -48,7 +48,7 @@ pub(super) fn layout(cluster: &Cluster<'_>) -> String {
         return text!("scene-cassandra-ignores-racks");
     }
     let strategy = match config.strategy {
-        Strategy::Network => "NetworkTopologyStrategy",
+        Strategy::NetworkTopology => "NetworkTopologyStrategy",
         Strategy::Simple => "SimpleStrategy",
     };
     text!("scene-cassandra-layout", strategy = strategy, count = config.num_tokens)

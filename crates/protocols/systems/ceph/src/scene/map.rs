@@ -65,7 +65,7 @@ fn osd_state(cluster: &Cluster<'_>, osd: &Osd) -> Note {
         (text!("scene-ceph-down"), Tone::Warning)
     } else if !state.is_in() {
         (text!("scene-ceph-out"), Tone::Warning)
-    } else if state.full > Fullness::Room {
+    } else if state.full > Fullness::Normal {
         let tone = if state.full == Fullness::Full { Tone::Bad } else { Tone::Warning };
         (text!("scene-ceph-percent-full", percent = percent), tone)
     } else if groups().any(|pg| pg.up.contains(&osd.me) && !(pg.copy.complete && pg.copy.missing.is_empty()))

@@ -16,8 +16,8 @@ pub(super) fn percent_full(osd: &Osd) -> u64 {
 
 fn tone(percent: u64) -> Tone {
     match Fullness::of(percent, 100) {
-        Fullness::Room => Tone::Normal,
-        Fullness::Near | Fullness::Backfill => Tone::Warning,
+        Fullness::Normal => Tone::Normal,
+        Fullness::NearFull | Fullness::BackfillFull => Tone::Warning,
         Fullness::Full => Tone::Bad,
     }
 }

@@ -64,10 +64,10 @@ pub(super) fn of(object: Option<&Object>, replica: &Replica) -> Vec<Piece> {
             };
             text.letters().iter().filter(|letter| !letter.is_tombstone).map(piece).collect()
         }
-        Some(Object::Plain(Plain::Number(sum))) => vec![total(*sum, replica)],
-        Some(Object::Plain(Plain::One(value))) => value.iter().map(untagged).collect(),
-        Some(Object::Plain(Plain::Elements(elements))) => elements.keys().map(untagged).collect(),
-        Some(Object::Plain(Plain::Letters(letters))) => {
+        Some(Object::Plain(Plain::Counter(sum))) => vec![total(*sum, replica)],
+        Some(Object::Plain(Plain::Register(value))) => value.iter().map(untagged).collect(),
+        Some(Object::Plain(Plain::Set(elements))) => elements.keys().map(untagged).collect(),
+        Some(Object::Plain(Plain::Text(letters))) => {
             letters.iter().map(|(letter, site)| Piece::new(letter.to_string(), Some(*site), 0)).collect()
         }
     }

@@ -230,7 +230,7 @@ fn naive_types_meet_exactly_their_declared_guarantees() {
                     held.1 &= holds("same_updates_same_value");
                     held.2 &= holds("as_updates_say");
                     // A text that is edited by position has no specification.
-                    let expected = (promised.0, promised.1, promised.2 || kind == Kind::Index);
+                    let expected = (promised.0, promised.1, promised.2 || kind == Kind::IndexedText);
                     assert!(
                         (held.0 || !expected.0) && (held.1 || !expected.1) && (held.2 || !promised.2),
                         "{kind:?} by {by}, seed {seed}: {run:?}"
@@ -239,7 +239,7 @@ fn naive_types_meet_exactly_their_declared_guarantees() {
                         break;
                     }
                 }
-                let expected = (promised.0, promised.1, promised.2 || kind == Kind::Index);
+                let expected = (promised.0, promised.1, promised.2 || kind == Kind::IndexedText);
                 println!("{kind:?} by {by}: {held:?}");
                 assert_eq!(held, expected, "{kind:?} by {by}");
             }

@@ -82,7 +82,7 @@ impl Coordinator {
         let id = decision.order.parent;
         if !answer.is_ok() {
             let failed_calls = decision.failed_calls.saturating_add(1);
-            io.ctx.set_timer(DECISION_PAUSE, Timer::Decide(Decision { failed_calls, ..decision }));
+            io.ctx.set_timer(DECISION_PAUSE, Timer::ResendDecision(Decision { failed_calls, ..decision }));
         } else if let Some(transaction) = self.log.transactions.get_mut(&id) {
             transaction.steps &= !(1 << decision.step);
             if transaction.steps == 0 {

@@ -67,16 +67,16 @@ impl GlobalBalancer {
             let ticket = io.next_span_id();
             let destination = region.route.pick(false, 0, io.ctx.me(), io.ctx.elapsed());
             match destination {
-                Destination::Node(node) => io.ctx.send(node, Wire::Check(ticket)),
+                Destination::Node(node) => io.ctx.send(node, Wire::HealthCheck(ticket)),
                 Destination::Member(member) => {
                     let (function, key) = (Function::Call, Header::new(0, false).encode());
                     io.ctx.call(composite::Call { member, ticket, function, key, body: None, server: None });
                 }
             }
             region.checks.push((ticket, destination));
-            io.ctx.set_timer(self.config.check_timeout, Timer::CheckTimeout(ticket));
+            io.ctx.set_timer(self.config.check_timeout, Timer::HealthCheckTimeout(ticket));
         }
-        io.ctx.set_timer(self.config.check_interval, Timer::Check);
+        io.ctx.set_timer(self.config.check_interval, Timer::HealthCheck);
     }
 
     /// Records a result, if the ticket is that of a check. It supersedes the region's older checks.

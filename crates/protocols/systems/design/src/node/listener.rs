@@ -33,7 +33,7 @@ impl Listener {
     }
 
     pub(super) fn receive(&mut self, client: NodeId, message: Session, io: &mut Io<'_, '_>) {
-        let refusal = |ticket, answer| Wire::Answer { ticket, answer };
+        let refusal = |ticket, answer| Wire::Response { ticket, answer };
         let reply = match message {
             Session::Open(id) if !self.is_primary => refusal(id, Answer::Failed(Cause::Refused)),
             Session::Open(id)

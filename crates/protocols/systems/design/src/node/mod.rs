@@ -62,7 +62,7 @@ pub(crate) enum Timer {
     /// The backoff with this span ends.
     Retry(u64),
     /// A worker has done its own work for the task with this span.
-    Worked(u64),
+    WorkDone(u64),
     /// A core of the instance with this number is free again.
     CoreFree(u32),
     /// The task with this span is dropped unless its work has started.
@@ -70,9 +70,9 @@ pub(crate) enum Timer {
     /// The wait for a connection with this span times out.
     PoolTimeout(u64),
     /// A global balancer checks its regions.
-    Check,
+    HealthCheck,
     /// The check with this ticket times out.
-    CheckTimeout(u64),
+    HealthCheckTimeout(u64),
     /// An autoscaler is due. It runs after the event, so the node does nothing.
     Autoscale,
     /// A service that the node calls now has this many instances.
@@ -88,9 +88,9 @@ pub(crate) enum Timer {
     /// The outbox relay tries again.
     Relay(outbox::Task),
     /// The coordinator repeats a decision.
-    Decide(coordinator::Decision),
+    ResendDecision(coordinator::Decision),
     /// The lifetime of the database connection with this id is over.
-    Retire(u64),
+    ConnectionMaxLifetime(u64),
     ErrorHandler(error_handler::DeliveryId, error_handler::Event),
 }
 
@@ -298,14 +298,14 @@ impl Node for Process {
 
     fn receive(&mut self, from: NodeId, message: Wire, ctx: &mut Ctx<'_, Self>) {
         self.handle(ctx, &mut |role, io| match message {
-            Wire::Ask(ask, order) => role.admit(ask, order, ReplyTo::Node(from), io),
-            Wire::Answer { ticket, answer } => {
+            Wire::Request(ask, order) => role.admit(ask, order, ReplyTo::Node(from), io),
+            Wire::Response { ticket, answer } => {
                 role.checked(ticket, answer.is_ok(), io);
                 role.caller().into_iter().for_each(|caller| caller.answered(ticket, answer, io));
             }
-            Wire::Check(ticket) => {
+            Wire::HealthCheck(ticket) => {
                 let answer = if role.is_healthy() { Answer::Done } else { Answer::Failed(Cause::Overload) };
-                io.ctx.send(from, Wire::Answer { ticket, answer });
+                io.ctx.send(from, Wire::Response { ticket, answer });
             }
             Wire::Session(message) => match role {
                 Role::StandIn(listener) => listener.receive(from, message, io),
@@ -316,7 +316,7 @@ impl Node for Process {
 
     fn timer(&mut self, timer: Timer, ctx: &mut Ctx<'_, Self>) {
         self.handle(ctx, &mut |role, io| match (timer, role) {
-            (Timer::Worked(span), role) => role.worked(span, io),
+            (Timer::WorkDone(span), role) => role.worked(span, io),
             (Timer::CoreFree(instance), Role::Service(service)) => service.pool.release_core(instance, io),
             (Timer::Expire(span), role) => role.pool_mut().into_iter().for_each(|pool| pool.expire(span, io)),
             (Timer::Autoscale, _) => {}
@@ -324,11 +324,13 @@ impl Node for Process {
             (Timer::BackendsScaled { member, instances }, _) => {
                 io.ctx.signal_member(member, Notice::InService(instances).encode(), None);
             }
-            (Timer::Check, Role::GlobalBalancer(edge)) => edge.check_regions(io),
-            (Timer::CheckTimeout(ticket), role) => role.checked(ticket, false, io),
+            (Timer::HealthCheck, Role::GlobalBalancer(edge)) => edge.check_regions(io),
+            (Timer::HealthCheckTimeout(ticket), role) => role.checked(ticket, false, io),
             (Timer::Arrival(schedule), Role::Users(users)) => users.arrive(schedule, io),
             (Timer::Relay(task), Role::Service(service)) => service.relay_again(task, io),
-            (Timer::Decide(decision), Role::Service(service)) => decision.send(&mut service.caller, io),
+            (Timer::ResendDecision(decision), Role::Service(service)) => {
+                decision.send(&mut service.caller, io)
+            }
             (
                 Timer::ErrorHandler(id, event),
                 Role::Service(Service { error_handler: Some(handler), pool, caller, .. }),

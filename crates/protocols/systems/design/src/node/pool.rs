@@ -281,7 +281,7 @@ impl Pool {
             let with_throttling = nanos_from_f64(work as f64 * self.cpu.ceil() / self.cpu);
             io.ctx.start_work(with_throttling, Timer::CoreFree(self.instances[index].number));
         }
-        io.ctx.start_work(work, Timer::Worked(task.span));
+        io.ctx.start_work(work, Timer::WorkDone(task.span));
         self.report_cores(io);
     }
 

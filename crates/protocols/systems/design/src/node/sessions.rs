@@ -61,7 +61,7 @@ impl Sessions {
             Connection { pool, server, is_read_only: false, is_expired: false, idle_since: None };
         self.open.insert(id, connection);
         if self.lifetime > 0 {
-            io.ctx.set_timer(self.lifetime, Timer::Retire(id));
+            io.ctx.set_timer(self.lifetime, Timer::ConnectionMaxLifetime(id));
         }
     }
 

@@ -93,7 +93,7 @@ impl Task {
         };
         io.ctx.count_exchange(Exchange::Response(self.span, status));
         match self.reply_to {
-            ReplyTo::Node(node) => io.ctx.send(node, Wire::Answer { ticket: self.order.parent, answer }),
+            ReplyTo::Node(node) => io.ctx.send(node, Wire::Response { ticket: self.order.parent, answer }),
             ReplyTo::Member(job) if ending == Ending::RateLimited => io.ctx.throttle_job(job),
             ReplyTo::Member(job) => io.ctx.finish_job(job, answer.is_ok()),
             ReplyTo::ErrorHandler(id, stage) => {

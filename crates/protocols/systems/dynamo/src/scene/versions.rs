@@ -15,8 +15,8 @@ const STAND_IN_ROWS: usize = 1;
 
 pub(super) fn add_board(scene: &mut Scene, cart: &Cart<'_>) {
     let subtitle = match cart.config.versioning {
-        Versioning::Dots => text!("scene-dynamo-with-dots"),
-        Versioning::Clocks => text!("scene-dynamo-with-clocks"),
+        Versioning::DottedVersionVectors => text!("scene-dynamo-with-dots"),
+        Versioning::VectorClocks => text!("scene-dynamo-with-clocks"),
         Versioning::Timestamps => text!("scene-dynamo-with-timestamps"),
     };
     let columns = vec![Column::new(Header::new(text!("scene-dynamo-stored")))];
@@ -145,7 +145,7 @@ fn merkle_root(cart: &Cart<'_>, server: &Server) -> Option<Chip> {
 fn chip(cart: &Cart<'_>, version: &Version) -> Chip {
     let detail = match cart.config.versioning {
         Versioning::Timestamps => text!("scene-dynamo-timestamp", time = duration(version.dot.time)),
-        Versioning::Dots | Versioning::Clocks => format!("[{}]", format_clock(version)),
+        Versioning::DottedVersionVectors | Versioning::VectorClocks => format!("[{}]", format_clock(version)),
     };
     Chip::new(describe_stored(&version.items))
         .detail(detail)

@@ -18,7 +18,7 @@ fn new_version(node: u32, context: &Clock) -> Version {
 
 #[test]
 fn versions_evolve_as_in_the_papers_third_figure() {
-    for versioning in [Versioning::Dots, Versioning::Clocks] {
+    for versioning in [Versioning::DottedVersionVectors, Versioning::VectorClocks] {
         let versions_of = |versions: &[&Version]| -> Versions { versions.iter().copied().cloned().collect() };
         let (x, y, z) = (0, 1, 2);
         let d1 = new_version(x, &context(&[]));
@@ -38,7 +38,7 @@ fn versions_evolve_as_in_the_papers_third_figure() {
         let mut other = new_version(x, &context(from_ref(&d1)));
         other.dot.counter = 3;
         let left = merged(&versions_of(&[&d2]), &versions_of(&[&other]), versioning).len();
-        assert_eq!(left, if versioning == Versioning::Dots { 2 } else { 1 });
+        assert_eq!(left, if versioning == Versioning::DottedVersionVectors { 2 } else { 1 });
     }
 }
 
@@ -50,8 +50,8 @@ fn merging_truncated_clocks_is_commutative() {
     // The third descends from the second, and its clock has lost the first.
     let siblings: Versions = [version(0, &[]), version(2, &[entry(1)])].into();
     let second: Versions = [version(1, &[entry(0)])].into();
-    assert_eq!(merged(&siblings, &second, Versioning::Dots), siblings);
-    assert_eq!(merged(&second, &siblings, Versioning::Dots), siblings);
+    assert_eq!(merged(&siblings, &second, Versioning::DottedVersionVectors), siblings);
+    assert_eq!(merged(&second, &siblings, Versioning::DottedVersionVectors), siblings);
 }
 
 #[test]

@@ -120,7 +120,7 @@ fn contender_state(session: &Session) -> Note {
             Note::new(text!("scene-client-locking"), Tone::Waiting)
         }
         Step::Releasing => text!("scene-etcd-releasing").into(),
-        Step::Resting | Step::Watching => text!("scene-client-idle").into(),
+        Step::Pausing | Step::Watching => text!("scene-client-idle").into(),
     }
 }
 

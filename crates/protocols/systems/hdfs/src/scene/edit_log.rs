@@ -58,8 +58,8 @@ fn edit_spans(edits: &Chunked<Edit>, start: usize) -> impl Iterator<Item = Span>
         let name = match edits.get(index)? {
             Edit::Create(_) => "create",
             Edit::AddBlock => "addBlock",
-            Edit::Stamp => "stamp",
-            Edit::Update(_) => "update",
+            Edit::SetGenerationStamp => "stamp",
+            Edit::UpdateBlock(_) => "update",
             Edit::Close(_) => "close",
             Edit::Rename(..) => "rename",
         };

@@ -119,7 +119,7 @@ impl Connector {
 impl Role<Member> for Connector {
     fn start(&mut self, _: &Disk, ctx: &mut Ctx<'_, Member>) {
         self.network.last_request_id = first_request_number(ctx);
-        ctx.set_timer(TIMEOUT_CHECK, Timer::Overdue);
+        ctx.set_timer(TIMEOUT_CHECK, Timer::RequestTimeout);
     }
 
     fn act(&mut self, action: &Action, ctx: &mut Ctx<'_, Member>) -> bool {
@@ -130,7 +130,7 @@ impl Role<Member> for Connector {
 
     fn receive(&mut self, from: NodeId, message: Envelope<Kafka>, ctx: &mut Ctx<'_, Member>) {
         let Envelope::Server(message) = message else { return };
-        if let Kafka::Leaders(leaders) = &message {
+        if let Kafka::MetadataResponse(leaders) = &message {
             return self.network.metadata.apply_response(from, leaders);
         }
         for (_, cursor) in self.cursors.iter_mut() {
@@ -147,8 +147,10 @@ impl Role<Member> for Connector {
                 self.network.is_backing_off = false;
                 self.calls().filter(|call| **call == Call::Paused).for_each(|call| *call = Call::Ready);
             }
-            Timer::Overdue => self.check_timeouts(ctx),
-            Timer::Metadata(number) => self.network.metadata.handle_timeout(number, &self.network.plan, ctx),
+            Timer::RequestTimeout => self.check_timeouts(ctx),
+            Timer::MetadataTimeout(number) => {
+                self.network.metadata.handle_timeout(number, &self.network.plan, ctx)
+            }
             _ => {}
         }
         self.send(ctx);

@@ -144,19 +144,19 @@ impl Sink {
 
     pub(super) fn receive(&mut self, message: &Kafka, network: &mut Network, ctx: &mut Ctx<'_, Member>) {
         match *message {
-            Kafka::Produced(number, ref codes) => {
+            Kafka::ProduceResponse(number, ref codes) => {
                 let code = codes.first().map_or(Code::NotLeader, |(_, code)| *code);
                 self.handle_produce_response(number, code, network, ctx);
             }
-            Kafka::Transacted(number, code, epoch) if self.init_call.take_response(number) => match code {
-                Code::Done => self.finish_init_step(epoch),
-                Code::Fenced => self.fail(ctx),
+            Kafka::TxnResponse(number, code, epoch) if self.init_call.take_response(number) => match code {
+                Code::NoError => self.finish_init_step(epoch),
+                Code::ProducerFenced => self.fail(ctx),
                 _ => network.retry(&mut self.init_call, code, ctx),
             },
-            Kafka::Transacted(number, code, _) if self.commit_call.take_response(number) => {
+            Kafka::TxnResponse(number, code, _) if self.commit_call.take_response(number) => {
                 let response = match code {
-                    Code::Done => Response::Committed,
-                    Code::Fenced => Response::Aborted,
+                    Code::NoError => Response::Committed,
+                    Code::ProducerFenced => Response::Aborted,
                     _ => return network.retry(&mut self.commit_call, code, ctx),
                 };
                 if let Some(Committable { id, .. }) = self.commits.pop_front() {
@@ -181,8 +181,8 @@ impl Sink {
         };
         drop(outboxes);
         match code {
-            Code::Done => outbox.current_request = None,
-            Code::Fenced | Code::OutOfOrder => self.fail(ctx),
+            Code::NoError => outbox.current_request = None,
+            Code::ProducerFenced | Code::OutOfOrderSequence => self.fail(ctx),
             _ => network.retry(&mut outbox.call, code, ctx),
         }
     }

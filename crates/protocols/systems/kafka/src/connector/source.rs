@@ -57,7 +57,7 @@ impl Cursor {
             return 0;
         }
         match (response.divergence, response.batches.last()) {
-            _ if response.code != Code::Done => network.retry(call, response.code, ctx),
+            _ if response.code != Code::NoError => network.retry(call, response.code, ctx),
             // The leader has lost records that were already read, so continue where its log diverges.
             (Some((_, end)), _) => (self.offset, self.last_epoch) = (end.min(self.offset), None),
             (None, Some(last_batch)) => {

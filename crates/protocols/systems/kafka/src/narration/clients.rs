@@ -72,7 +72,7 @@ impl Cluster<'_> {
     fn consumer_wait(&self, node: u32, consumer: &Consumer) -> Option<Reason> {
         let degrading = |id| Some(Reason::degrading(Text::new(id)).by([node]));
         let is_offline = !self.is_online(node) && self.is_any_broker_running();
-        let is_assigned = self.plan.config.sharing == Sharing::Assigned;
+        let is_assigned = self.plan.config.sharing == Sharing::ManualAssignment;
         if let Some(wait) = self.member_session(node, consumer, is_offline) {
             Some(wait)
         } else if is_offline && !is_assigned {
@@ -136,7 +136,7 @@ impl Cluster<'_> {
     fn open_transaction(&self, node: u32) -> Option<Reason> {
         let coordinator = self.coordinator(self.plan.transaction_partition())?;
         let transaction = coordinator.transactions.get(&producer_of(NodeId(node)))?;
-        (transaction.state == TransactionState::Open && !self.is_online(node)).then(|| {
+        (transaction.state == TransactionState::Ongoing && !self.is_online(node)).then(|| {
             let age = self.context.since(coordinator.id, transaction.started_at);
             let wait = Reason::degrading(Text::new("why-kafka-open-transaction")).awaiting([node]);
             about_transaction(wait.timer(coordinator.id, age, self.plan.config.transaction))

@@ -66,7 +66,7 @@ pub(super) fn risks(config: &Config) -> Vec<Reason> {
     let transactions = WhatIf::new("why-kafka-if-transactions").choose("commits", "transaction");
     let committed = WhatIf::new("why-kafka-if-read-committed").choose("isolation", "read_committed");
     let clean = WhatIf::new("why-kafka-if-clean").set("unclean", Value::Bool(false));
-    let reads_aborted = config.transactional() && config.isolation == Isolation::Uncommitted;
+    let reads_aborted = config.transactional() && config.isolation == Isolation::ReadUncommitted;
     let repeats_results = config.results() && !config.transactional();
     add(config.unclean, Aspect::Durability, "why-kafka-risk-unclean", "unclean", clean.clone());
     add(config.unclean, Aspect::Consistency, "why-kafka-risk-unclean", "unclean", clean);

@@ -87,7 +87,7 @@ pub(super) fn draw_consumers(snapshot: &Snapshot<'_>, scene: &mut Scene) {
 
 fn group_box(snapshot: &Snapshot<'_>, id: GroupId) -> Group {
     let plan = snapshot.cluster.plan;
-    let has_membership = plan.config.sharing != Sharing::Assigned;
+    let has_membership = plan.config.sharing != Sharing::ManualAssignment;
     let group = match plan.group_name(id) {
         Some(name) => Group::boxed(format!("group-{name}"), text!("scene-kafka-named-group", name = name)),
         None if has_membership => Group::boxed("group", text!("scene-kafka-group")),
@@ -113,8 +113,10 @@ fn consumer_state(snapshot: &Snapshot<'_>, consumer: &Consumer) -> Note {
     let is_busy =
         consumer.phase == Phase::Processing && records.saturating_mul(consumer.processing_time()) >= SECOND;
     match (membership.state, consumer.positions.len()) {
-        (MembershipState::Out, _) if membership.generation == 0 => text!("scene-kafka-not-joined").into(),
-        (MembershipState::Out, _) => Note::new(text!("scene-kafka-expelled"), Tone::Bad),
+        (MembershipState::Unjoined, _) if membership.generation == 0 => {
+            text!("scene-kafka-not-joined").into()
+        }
+        (MembershipState::Unjoined, _) => Note::new(text!("scene-kafka-expelled"), Tone::Bad),
         _ if is_busy => Note::new(text!("scene-kafka-busy", count = records), Tone::Warning),
         (MembershipState::Joining, 0) => Note::new(text!("scene-kafka-joining"), Tone::Waiting),
         (_, 0) => text!("scene-kafka-standby").into(),

@@ -70,7 +70,7 @@ pub(super) fn build(
         topic::draw(&snapshot, &mut scene);
     } else if config.transactional() {
         results::draw(&snapshot, &mut scene);
-    } else if (config.sharing != Sharing::Assigned && config.consumers > 0)
+    } else if (config.sharing != Sharing::ManualAssignment && config.consumers > 0)
         || snapshot.cluster.plan.groups.len() > 1
     {
         progress::draw(&snapshot, &mut scene);

@@ -94,7 +94,7 @@ impl Progress {
         let first = taken().map(|(from, _)| from).min().unwrap_or(0);
         let reached = taken().map(|(_, to)| to).max().unwrap_or(0);
         let is_member = |node: u32, consumer: &Consumer| match &consumer.membership {
-            Some(membership) => membership.state != MembershipState::Out,
+            Some(membership) => membership.state != MembershipState::Unjoined,
             None => snapshot.context.is_up(node),
         };
         let owner = consumers.clone().find(|(node, consumer)| {

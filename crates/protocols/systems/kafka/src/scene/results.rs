@@ -25,7 +25,7 @@ fn held_back(log: &Log) -> u64 {
 
 /// Whether an open transaction keeps this reader from a noticeable number of results.
 pub(super) fn is_blocked(snapshot: &Snapshot<'_>, reader: &Reader) -> bool {
-    reader.isolation == Isolation::Committed && logs(snapshot).any(|(_, log)| held_back(log) >= BACKLOG)
+    reader.isolation == Isolation::ReadCommitted && logs(snapshot).any(|(_, log)| held_back(log) >= BACKLOG)
 }
 
 pub(super) fn draw(snapshot: &Snapshot<'_>, scene: &mut Scene) {

@@ -18,7 +18,7 @@ use netsplit_sim::view::Text;
 use netsplit_sim::{NodeId, digest};
 
 use crate::client::Transition;
-use crate::etcd::{Etcd, EtcdMessage, Talk};
+use crate::etcd::{Etcd, EtcdMessage, SessionMessage};
 use crate::member::{Component, Context, Timer};
 use crate::message::{Message, Status, Write, send};
 use crate::objects::{Endpoint, Key, Object, Objects};
@@ -111,8 +111,8 @@ impl ApiServer {
     }
 
     fn watch_etcd(&self, ctx: &mut Context<'_>) {
-        let watch = Talk::Watch(self.failovers, None, self.cache.revision + 1);
-        send(self.etcd_member(), Message::Etcd(EtcdMessage(Etcd::Talk(watch))), ctx);
+        let watch = SessionMessage::Watch(self.failovers, None, self.cache.revision + 1);
+        send(self.etcd_member(), Message::Etcd(EtcdMessage(Etcd::Session(watch))), ctx);
     }
 
     fn accept(&mut self, id: RequestId, write: Write, ctx: &mut Context<'_>) {
@@ -174,8 +174,8 @@ impl ApiServer {
         send(client, Message::Response { request, status, revision }, ctx);
     }
 
-    fn apply_events(&mut self, talk: Talk, ctx: &mut Context<'_>) {
-        let Talk::Events(_, after, until, events) = talk else { return };
+    fn apply_events(&mut self, talk: SessionMessage, ctx: &mut Context<'_>) {
+        let SessionMessage::WatchEvents(_, after, until, events) = talk else { return };
         let known = self.cache.revision;
         if after > known || until <= known {
             return;
@@ -227,7 +227,7 @@ impl Component for ApiServer {
             Message::Request { request, write } => self.accept((from, request), write, ctx),
             Message::Heartbeat { request } => self.accept((from, request), Write::RenewLease, ctx),
             Message::Watch { watch, scope } => self.open_watch(from, watch, scope, ctx),
-            Message::Etcd(EtcdMessage(Etcd::Talk(talk))) => self.apply_events(talk, ctx),
+            Message::Etcd(EtcdMessage(Etcd::Session(talk))) => self.apply_events(talk, ctx),
             _ => {}
         }
     }

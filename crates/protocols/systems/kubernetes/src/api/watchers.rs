@@ -23,7 +23,7 @@ pub(super) struct Watcher {
 impl Watcher {
     fn send(&mut self, client: NodeId, revision: u64, changes: Vec<Change>, ctx: &mut Context<'_>) {
         let update = Update { watch: self.watch, sequence: self.sequence, revision, changes: changes.into() };
-        send(client, Message::Events(update), ctx);
+        send(client, Message::WatchEvents(update), ctx);
         self.sequence += 1;
         self.sent_at = ctx.elapsed();
     }

@@ -141,7 +141,7 @@ impl Worker {
         let target = local.or_else(|| self.proxy.pick().map(|endpoint| (endpoint.node, endpoint.uid)));
         if let Some((node, uid)) = target {
             if node != ctx.me() && !ctx.is_refused_by(node) {
-                let message = Envelope::Server(Message::Forward { call, pod: Some(uid) });
+                let message = Envelope::Server(Message::PodRequest { call, pod: Some(uid) });
                 return ctx.send_within(node, message, self.topology.request_timeout);
             }
             if let Some(container) = self.containers.get_mut(&uid).filter(|container| container.is_listening)
@@ -150,7 +150,7 @@ impl Worker {
             }
         }
         ctx.note(|| Text::new("kubernetes-refuses"));
-        send(self.topology.service, Message::Served { call: call.id, answer: CONNECTION_REFUSED }, ctx);
+        send(self.topology.service, Message::PodResponse { call: call.id, answer: CONNECTION_REFUSED }, ctx);
     }
 }
 
@@ -170,7 +170,7 @@ impl Component for Worker {
 
     fn receive(&mut self, from: NodeId, message: Message, ctx: &mut Context<'_>) {
         match message {
-            Message::Forward { call, pod } => self.forward(call, pod, ctx),
+            Message::PodRequest { call, pod } => self.forward(call, pod, ctx),
             Message::HealthCheck => send(from, Message::HealthCheck, ctx),
             Message::MetricsRequest => {
                 let now = ctx.elapsed();

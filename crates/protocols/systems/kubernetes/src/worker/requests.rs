@@ -117,7 +117,7 @@ impl Container {
     }
 
     fn send_answer(&self, call: u64, answer: Answer, ctx: &mut Context<'_>) {
-        send(self.topology.service, Message::Served { call, answer }, ctx);
+        send(self.topology.service, Message::PodResponse { call, answer }, ctx);
     }
 
     /// Returns the average CPU usage in millicores since the previous sample.

@@ -35,7 +35,7 @@ fn decide(note: &Text, settings: &Settings) -> Option<Reason> {
 fn guard_name(guard: Guard) -> &'static str {
     match guard {
         Guard::Fencing => "fencing",
-        Guard::Check => "check",
+        Guard::ClockCheck => "check",
         Guard::None => "none",
     }
 }
@@ -165,7 +165,7 @@ impl<'a> Service<'a> {
         }
         match self.config.guard {
             Guard::None => risks.push(about_fencing(risk("why-leases-unguarded"))),
-            Guard::Check => risks.push(about_fencing(risk("why-leases-checked"))),
+            Guard::ClockCheck => risks.push(about_fencing(risk("why-leases-checked"))),
             Guard::Fencing if self.config.broken != PlantedBug::Nothing => {}
             Guard::Fencing if self.config.clock == Clock::Wall => {
                 risks.push(about_clock(risk("why-leases-two-claims")))

@@ -61,7 +61,7 @@ messages! {
         /// A health check: its number, its kind, and the draw for the work that a deep check costs.
         Probe(u64, Check, u64): Append HollowSquare,
         /// The result of the health check with this number.
-        Well(u64, bool): Append TickSquare "Probe answer",
+        ProbeResponse(u64, bool): Append TickSquare "Probe answer",
         /// Reports that a backend is idle.
         Idle: Gossip Hexagon,
         /// How many requests a balancer has open at each backend.
@@ -115,7 +115,7 @@ impl Message for Hop {
                 digest::of(&[tag, u64::from(*incarnation) << 1 | u64::from(*joins)])
             }
             Self::Probe(number, kind, random) => digest::of(&[tag, *number, *kind as u64, *random]),
-            Self::Well(number, is_success) => digest::of(&[tag, *number, u64::from(*is_success)]),
+            Self::ProbeResponse(number, is_success) => digest::of(&[tag, *number, u64::from(*is_success)]),
             Self::Idle => tag,
             Self::View(open) => Digest::new().add(tag).all(open.iter().map(|n| u64::from(*n))).end(),
         }

@@ -122,7 +122,7 @@ choices! {
         /// Each worker serves one request, and the other requests queue.
         Queue = "queue",
         /// Processor sharing: all requests run at once and share the workers.
-        Sharing = "sharing",
+        ProcessorSharing = "sharing",
     }
 }
 
@@ -199,13 +199,13 @@ choices! {
     pub(crate) enum PlantedBug {
         Nothing = "none",
         /// The balancer still picks backends that a health check excludes.
-        LeftOutChosen = "left_out_chosen",
+        PicksUnhealthyBackends = "left_out_chosen",
         /// An attempt that times out is still counted as active.
-        Leak = "leak",
+        LeaksActiveCount = "leak",
         /// A retry counts as two active requests at its backend.
-        CountedTwice = "counted_twice",
+        RetryCountedTwice = "counted_twice",
         /// The losing copy of a hedged request is never canceled.
-        LoserRuns = "loser_runs",
+        HedgeNotCanceled = "loser_runs",
     }
 }
 

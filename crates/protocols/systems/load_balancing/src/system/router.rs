@@ -43,7 +43,7 @@ pub(crate) struct RouterConfig {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RouterTimer {
     /// It is time to probe the balancers.
-    Check,
+    HealthCheck,
 }
 
 #[derive(Clone, Debug)]
@@ -122,7 +122,7 @@ impl Role<Tier> for Router {
     fn start(&mut self, (): &(), ctx: &mut Ctx<'_, Tier>) {
         // An answer to a probe from before a restart must not match a new probe.
         self.probes = u64::from(ctx.incarnation()) << 32;
-        ctx.set_timer(self.config.check, TierTimer::Router(RouterTimer::Check));
+        ctx.set_timer(self.config.check, TierTimer::Router(RouterTimer::HealthCheck));
     }
     fn receive(&mut self, from: NodeId, message: Wire, ctx: &mut Ctx<'_, Tier>) {
         match message {
@@ -140,7 +140,7 @@ impl Role<Tier> for Router {
                     ctx.send(to, Envelope::Client(message));
                 }
             }
-            Envelope::Server(Hop::Well(number, _)) => {
+            Envelope::Server(Hop::ProbeResponse(number, _)) => {
                 if let Some(index) = self.config.balancers.iter().position(|balancer| *balancer == from)
                     && number == self.probes
                 {
@@ -157,7 +157,7 @@ impl Role<Tier> for Router {
         let probe = Envelope::Server(Hop::Probe(self.probes, Check::Shallow, 0));
         ctx.send_all(self.config.balancers.iter().copied(), &probe);
         self.refresh_and_report(ctx);
-        ctx.set_timer(self.config.check, TierTimer::Router(RouterTimer::Check));
+        ctx.set_timer(self.config.check, TierTimer::Router(RouterTimer::HealthCheck));
     }
     fn connection_lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Tier>) {
         if let Some(index) = self.config.balancers.iter().position(|balancer| *balancer == peer) {

@@ -103,7 +103,7 @@ fn heartbeat_wait(
         let now = context.status(it.me).elapsed;
         let silence = arrivals.silence(now);
         let limit = match it.config.detector {
-            Detector::Phi => {
+            Detector::PhiAccrual => {
                 first_time(it.max_detection_time(), |span| it.is_silent(arrivals, now - silence + span))
             }
             _ => it.config.patience,

@@ -60,7 +60,7 @@ impl Calls {
         (call.retry_at, call.is_unanswered) = (now + CALL_TIMEOUT, true);
         ctx.set_timer(CALL_TIMEOUT, Timer::RetryCall(call.number));
         let (number, to) = (call.number, self.primaries[usize::from(call.set)].1);
-        ctx.send(to, Envelope::Server(Sharded::Ask(number, self.pending[index].command.clone())));
+        ctx.send(to, Envelope::Server(Sharded::Command(number, self.pending[index].command.clone())));
     }
 
     /// Handles a response. Returns the original command if the response completes the call.

@@ -96,7 +96,7 @@ impl ConfigServer {
 
     /// Responds with the routing table once it is majority-committed.
     fn respond_with_table(&mut self, to: NodeId, number: u64) {
-        let response = Response::Chart(Arc::new(self.routing_table()));
+        let response = Response::RoutingTable(Arc::new(self.routing_table()));
         self.pending_responses.push(PendingResponse {
             optime: self.server.oplog.last(),
             to,
@@ -126,7 +126,7 @@ impl ConfigServer {
     fn commit_migration(&mut self, migration: &Move, version: Version, ctx: &mut Ctx<'_, Member>) {
         let table = self.routing_table();
         let Some((chunk, end)) = table.chunk_at(migration.from) else { return };
-        let skips_version_check = self.plan.config.broken == PlantedBug::TwoMoves;
+        let skips_version_check = self.plan.config.broken == PlantedBug::ConcurrentMigrations;
         let is_unchanged =
             chunk.from == migration.from && chunk.shard == migration.donor && chunk.version == version;
         if chunk.shard == migration.recipient || !is_unchanged && !skips_version_check {
@@ -134,8 +134,11 @@ impl ConfigServer {
         }
         let major = table.version().major + 1;
         let mut chunks = Vec::new();
-        let remainder_start =
-            if self.plan.config.broken == PlantedBug::Boundary { migration.to + 1 } else { migration.to };
+        let remainder_start = if self.plan.config.broken == PlantedBug::SplitOffByOne {
+            migration.to + 1
+        } else {
+            migration.to
+        };
         let donor_version = Version { major, minor: 1 };
         if migration.to < end {
             chunks.push(Chunk { from: remainder_start, version: donor_version, ..*chunk });
@@ -164,11 +167,13 @@ impl ConfigServer {
     fn handle_command(&mut self, from: NodeId, number: u64, command: &Command, ctx: &mut Ctx<'_, Member>) {
         if !self.server.writable {
             let response = Response::NotPrimary(self.server.primary.filter(|primary| *primary != ctx.me()));
-            return ctx.send(from, Envelope::Server(Sharded::Told(number, response)));
+            return ctx.send(from, Envelope::Server(Sharded::Response(number, response)));
         }
         match command {
-            Command::Commit(migration, version) => self.commit_migration(migration, *version, ctx),
-            Command::Ensure(migration) => self.ensure_newer_version(migration, ctx),
+            Command::CommitChunkMigration(migration, version) => {
+                self.commit_migration(migration, *version, ctx)
+            }
+            Command::EnsureChunkVersionIsGreaterThan(migration) => self.ensure_newer_version(migration, ctx),
             _ => {}
         }
         self.respond_with_table(from, number);
@@ -179,10 +184,10 @@ impl ConfigServer {
         if !self.was_writable || !self.plan.config.balancer {
             return;
         }
-        self.calls.retain(|command| !matches!(command, Command::Sizes(_)));
+        self.calls.retain(|command| !matches!(command, Command::GetStatsForBalancing(_)));
         for shard in 0..self.plan.shards() as u8 {
             self.shard_sizes[usize::from(shard)] = None;
-            self.calls.call(shard, Command::Sizes(shard), ctx);
+            self.calls.call(shard, Command::GetStatsForBalancing(shard), ctx);
         }
     }
 
@@ -204,7 +209,7 @@ impl ConfigServer {
                 return;
             }
             let mut recipients: Vec<u8> = vec![recipient];
-            if self.plan.config.broken == PlantedBug::TwoMoves {
+            if self.plan.config.broken == PlantedBug::ConcurrentMigrations {
                 recipients.extend(idle_shards[1..idle_shards.len() - 1].first().map(|(_, other)| *other));
             }
             if let Some(chunk) = table.0.iter().find(|chunk| chunk.shard == donor && !chunk.jumbo) {
@@ -234,19 +239,19 @@ impl ConfigServer {
 
     fn handle_response(&mut self, command: &Command, response: &Response, ctx: &mut Ctx<'_, Member>) {
         match (command, response) {
-            (Command::Sizes(shard), Response::Size(size)) => {
+            (Command::GetStatsForBalancing(shard), Response::DataSize(size)) => {
                 self.shard_sizes[usize::from(*shard)] = Some(*size);
                 self.balance(ctx);
             }
             (Command::MoveRange(id, position, _), response) => {
                 self.running_moves.retain(|running| running.id != *id);
                 let table = self.routing_table();
-                if let (Response::TooBig, Some((chunk, _))) = (response, table.chunk_at(*position)) {
+                if let (Response::ChunkTooBig, Some((chunk, _))) = (response, table.chunk_at(*position)) {
                     ctx.notable(|| Text::new("sharded-jumbo").with("from", u64::from(*position)));
                     self.write(&[Chunk { jumbo: true, ..*chunk }], ctx);
                 }
                 if *response == Response::Done {
-                    ctx.set_timer(MIGRATION_THROTTLE.min(self.plan.config.round), Timer::ExtraRound);
+                    ctx.set_timer(MIGRATION_THROTTLE.min(self.plan.config.round), Timer::ExtraBalancerRound);
                 }
             }
             _ => {}
@@ -277,7 +282,7 @@ impl ConfigServer {
         {
             let PendingResponse { to, call_number: number, response, .. } =
                 self.pending_responses.remove(index);
-            ctx.send(to, Envelope::Server(Sharded::Told(number, response)));
+            ctx.send(to, Envelope::Server(Sharded::Response(number, response)));
         }
     }
 }
@@ -285,7 +290,7 @@ impl ConfigServer {
 impl Role<Member> for ConfigServer {
     fn start(&mut self, disk: &Disk, ctx: &mut Ctx<'_, Member>) {
         with_member(&mut self.server, ctx, |server, ctx| netsplit_sim::Node::start(server, disk, ctx));
-        ctx.set_timer(self.plan.config.round, Timer::Round);
+        ctx.set_timer(self.plan.config.round, Timer::BalancerRound);
         self.finish_event(ctx);
     }
 
@@ -308,15 +313,15 @@ impl Role<Member> for ConfigServer {
                 });
             }
             Envelope::Server(Sharded::Hello(set, term)) => self.calls.handle_hello(from, set, term, ctx),
-            Envelope::Server(Sharded::Ask(number, command)) => {
+            Envelope::Server(Sharded::Command(number, command)) => {
                 self.handle_command(from, number, &command, ctx)
             }
-            Envelope::Server(Sharded::Told(number, response)) => {
+            Envelope::Server(Sharded::Response(number, response)) => {
                 if let Some(command) = self.calls.handle_response(from, number, &response, &self.plan, ctx) {
                     self.handle_response(&command, &response, ctx);
                 }
             }
-            Envelope::Server(Sharded::Routed(..) | Sharded::Stale(_)) => {}
+            Envelope::Server(Sharded::RoutedRequest(..) | Sharded::StaleConfig(_)) => {}
         }
         self.finish_event(ctx);
     }
@@ -327,11 +332,11 @@ impl Role<Member> for ConfigServer {
                 netsplit_sim::Node::timer(server, timer, ctx)
             }),
             Timer::RetryCall(number) => self.calls.retry(number, &self.plan, ctx),
-            Timer::Round => {
+            Timer::BalancerRound => {
                 self.start_balancer_round(ctx);
-                ctx.set_timer(self.plan.config.round, Timer::Round);
+                ctx.set_timer(self.plan.config.round, Timer::BalancerRound);
             }
-            Timer::ExtraRound => self.start_balancer_round(ctx),
+            Timer::ExtraBalancerRound => self.start_balancer_round(ctx),
             _ => {}
         }
         self.finish_event(ctx);

@@ -89,7 +89,7 @@ impl Shard {
         let owned_chunk =
             table.chunk_at(position).filter(|(chunk, _)| chunk.shard == self.set && chunk.from == position);
         let is_busy = self.incoming.is_some()
-            || !self.donations.is_empty() && self.plan.config.broken != PlantedBug::TwoMoves;
+            || !self.donations.is_empty() && self.plan.config.broken != PlantedBug::ConcurrentMigrations;
         let Some((chunk, mut end)) = owned_chunk.filter(|_| !is_busy) else {
             self.refresh(ctx);
             return Self::respond(from, number, Response::Failed, ctx);
@@ -97,7 +97,7 @@ impl Shard {
         let documents = self.documents(position, end);
         if let Some((split_point, ..)) = documents.get(self.plan.documents_per_range() as usize) {
             if *split_point == documents[0].0 {
-                return Self::respond(from, number, Response::TooBig, ctx);
+                return Self::respond(from, number, Response::ChunkTooBig, ctx);
             }
             end = *split_point;
         }
@@ -120,7 +120,7 @@ impl Shard {
         if let Some(donation) = self.donation(id) {
             donation.phase = Phase::Copying;
             let migration = donation.migration;
-            self.calls.call(migration.recipient, Command::Start(migration), ctx);
+            self.calls.call(migration.recipient, Command::RecvChunkStart(migration), ctx);
         }
     }
 
@@ -183,7 +183,7 @@ impl Shard {
             .filter(|donation| donation.phase == Phase::Copying)
             .map(|donation| donation.migration)
         {
-            self.calls.call(migration.recipient, Command::Status(id), ctx);
+            self.calls.call(migration.recipient, Command::RecvChunkStatus(id), ctx);
         }
     }
 
@@ -193,7 +193,7 @@ impl Shard {
             donation.phase = Phase::Committing;
             let (migration, version) = (donation.migration, donation.version);
             self.ownership_changes += 1;
-            self.calls.call(configs, Command::Commit(migration, version), ctx);
+            self.calls.call(configs, Command::CommitChunkMigration(migration, version), ctx);
         }
     }
 
@@ -205,9 +205,9 @@ impl Shard {
         ctx: &mut Ctx<'_, Member>,
     ) {
         match (command, response) {
-            (Command::Start(migration), Response::Done) => self.schedule_poll(migration.id, ctx),
-            (Command::Status(id), Response::Progress(has_caught_up)) => {
-                let commits_early = self.plan.config.broken == PlantedBug::Early;
+            (Command::RecvChunkStart(migration), Response::Done) => self.schedule_poll(migration.id, ctx),
+            (Command::RecvChunkStatus(id), Response::CloneProgress(has_caught_up)) => {
+                let commits_early = self.plan.config.broken == PlantedBug::CommitsBeforeCloning;
                 let Some(donation) = self.donation(id).filter(|donation| donation.phase == Phase::Copying)
                 else {
                     return;
@@ -219,20 +219,27 @@ impl Shard {
                     let migration = donation.migration;
                     self.ownership_changes += 1;
                     ctx.note(|| Text::new("sharded-holds-writes"));
-                    self.calls.call(migration.recipient, Command::Finish(id), ctx);
+                    self.calls.call(migration.recipient, Command::RecvChunkCommit(id), ctx);
                 } else {
                     self.schedule_poll(id, ctx);
                 }
             }
-            (Command::Finish(id), Response::Done) => self.commit_migration(id, ctx),
-            (Command::Commit(migration, _) | Command::Ensure(migration), Response::Chart(table)) => {
+            (Command::RecvChunkCommit(id), Response::Done) => self.commit_migration(id, ctx),
+            (
+                Command::CommitChunkMigration(migration, _)
+                | Command::EnsureChunkVersionIsGreaterThan(migration),
+                Response::RoutingTable(table),
+            ) => {
                 let moved = table.owner(migration.from) == Some(migration.recipient);
                 self.record_outcome(migration.id, moved.then(|| table.version().major), ctx);
             }
-            (Command::Release(id, moved, _), _) => self.handle_release_ack(id, moved, ctx),
-            (Command::Start(Move { id, .. }) | Command::Status(id) | Command::Finish(id), _) => {
-                self.record_outcome(id, None, ctx)
-            }
+            (Command::RecvChunkReleaseCritSec(id, moved, _), _) => self.handle_release_ack(id, moved, ctx),
+            (
+                Command::RecvChunkStart(Move { id, .. })
+                | Command::RecvChunkStatus(id)
+                | Command::RecvChunkCommit(id),
+                _,
+            ) => self.record_outcome(id, None, ctx),
             _ => {}
         }
     }
@@ -269,7 +276,7 @@ impl Shard {
         if let Some((migration, major)) =
             self.donation(id).map(|donation| (donation.migration, donation.major))
         {
-            self.calls.call(migration.recipient, Command::Release(id, major > 0, major), ctx);
+            self.calls.call(migration.recipient, Command::RecvChunkReleaseCritSec(id, major > 0, major), ctx);
         }
     }
 
@@ -309,7 +316,7 @@ impl Shard {
         for migration in begun {
             ctx.notable(|| with_range(Text::new("sharded-asks-what-became"), migration.from, migration.to));
             self.donations.push(Donation::new(migration, Phase::Committing, Version::default(), None));
-            self.calls.call(self.plan.config_set(), Command::Ensure(migration), ctx);
+            self.calls.call(self.plan.config_set(), Command::EnsureChunkVersionIsGreaterThan(migration), ctx);
         }
     }
 
@@ -322,7 +329,7 @@ impl Shard {
         for id in orphaned_ids {
             if !self.range_deletions.iter().any(|(other, _)| *other == id) {
                 self.range_deletions.push((id, due));
-                ctx.set_timer(self.plan.config.orphans, Timer::Orphans);
+                ctx.set_timer(self.plan.config.orphans, Timer::RangeDeletion);
             }
         }
     }

@@ -16,27 +16,27 @@ messages! {
     /// A command for the primary of another replica set.
     pub enum Command {
         /// To a config server: requests the routing table.
-        Refresh: Gossip Hexagon "find config.chunks",
+        FindChunks: Gossip Hexagon "find config.chunks",
         /// To a shard: requests its data size.
-        Sizes(u8): Gossip HollowSquare "_shardsvrGetStatsForBalancing",
+        GetStatsForBalancing(u8): Gossip HollowSquare "_shardsvrGetStatsForBalancing",
         /// To the donor: starts a migration, given its id, lower bound and recipient.
         MoveRange(u8, KeyPosition, u8): Data Diamond "moveRange",
         /// To the recipient: starts cloning.
-        Start(Move): Data Triangle "_recvChunkStart",
+        RecvChunkStart(Move): Data Triangle "_recvChunkStart",
         /// To the donor: requests more documents, as `(migration, first key)`.
-        Clone(u8, u64): Data HollowCircle "_migrateClone",
+        MigrateClone(u8, u64): Data HollowCircle "_migrateClone",
         /// To the donor: requests changes, as `(migration, changes so far, whether the donor blocks writes)`.
-        Mods(u8, u64, bool): Data HollowSquare "_transferMods",
+        TransferMods(u8, u64, bool): Data HollowSquare "_transferMods",
         /// To the recipient: requests its progress.
-        Status(u8): Gossip HollowCircle "_recvChunkStatus",
+        RecvChunkStatus(u8): Gossip HollowCircle "_recvChunkStatus",
         /// To the recipient: tells it to fetch the remaining changes.
-        Finish(u8): Data TickSquare "_recvChunkCommit",
+        RecvChunkCommit(u8): Data TickSquare "_recvChunkCommit",
         /// To a config server: commits the migration if the range still has this version.
-        Commit(Move, Version): VoteRequest Diamond "_configsvrCommitChunkMigration",
+        CommitChunkMigration(Move, Version): VoteRequest Diamond "_configsvrCommitChunkMigration",
         /// To a config server: asks for a migration's outcome, and prevents a late commit.
-        Ensure(Move): VoteRequest Hexagon "_configsvrEnsureChunkVersionIsGreaterThan",
+        EnsureChunkVersionIsGreaterThan(Move): VoteRequest Hexagon "_configsvrEnsureChunkVersionIsGreaterThan",
         /// To the recipient: `(migration, whether it committed, new major version)`.
-        Release(u8, bool, u32): Vote TickSquare "_recvChunkReleaseCritSec",
+        RecvChunkReleaseCritSec(u8, bool, u32): Vote TickSquare "_recvChunkReleaseCritSec",
     }
 }
 
@@ -49,13 +49,13 @@ messages! {
         /// The command failed.
         Failed: Vote HollowSquare "Failed",
         /// The range is too large and cannot be split.
-        TooBig: Vote HollowCircle "ChunkTooBig",
+        ChunkTooBig: Vote HollowCircle "ChunkTooBig",
         /// The routing table.
-        Chart(Arc<RoutingTable>): Gossip Pill "Ranges",
+        RoutingTable(Arc<RoutingTable>): Gossip Pill "Ranges",
         /// The number of documents that the shard owns.
-        Size(u64): Gossip TickSquare "Data size",
+        DataSize(u64): Gossip TickSquare "Data size",
         /// Whether the recipient has cloned the range and caught up.
-        Progress(bool): Gossip TickSquare "Clone progress",
+        CloneProgress(bool): Gossip TickSquare "Clone progress",
         /// A batch of documents, and where the next batch starts.
         Batch(Documents, Option<u64>): Data Square "Documents",
     }
@@ -67,14 +67,14 @@ messages! {
         /// Within a replica set.
         Member(Mongo): [Mongo],
         /// A client's request, forwarded by a router with the shard version that it knows.
-        Routed(Request, Version): Client Square "Request with a shard version",
+        RoutedRequest(Request, Version): Client Square "Request with a shard version",
         /// `StaleConfig`: the router's shard version is out of date.
-        Stale(u64): Vote HollowTriangle "StaleConfig",
+        StaleConfig(u64): Vote HollowTriangle "StaleConfig",
         /// The sender is the primary of this set in this term (the response to an awaitable `hello`).
         Hello(u8, u64): Gossip Triangle "hello",
         /// A command with its call number.
-        Ask(u64, Command): [Command],
+        Command(u64, Command): [Command],
         /// A response with its call number.
-        Told(u64, Response): [Response],
+        Response(u64, Response): [Response],
     }
 }

@@ -140,15 +140,15 @@ choices! {
         /// No bug.
         Nothing = "none",
         /// The donor commits the migration before cloning is complete.
-        Early = "early",
+        CommitsBeforeCloning = "early",
         /// A shard serves requests without checking the router's shard version.
-        NoVersion = "no_version",
+        NoShardVersionCheck = "no_version",
         /// A split is off by one, so the remainder's first key goes to the migrated range.
-        Boundary = "boundary",
+        SplitOffByOne = "boundary",
         /// A range migrates to two shards at the same time.
-        TwoMoves = "two_moves",
+        ConcurrentMigrations = "two_moves",
         /// Deletes during cloning are not sent to the recipient.
-        Deletes = "deletes",
+        DeletesNotTransferred = "deletes",
     }
 }
 
@@ -160,12 +160,12 @@ pub enum Timer {
     /// The donor polls the recipient's progress.
     Poll(u8),
     /// The recipient asks for more changes.
-    Pull,
+    TransferMods,
     /// Orphaned documents are due for deletion.
-    Orphans,
-    Round,
+    RangeDeletion,
+    BalancerRound,
     /// An extra balancer round is due after a migration.
-    ExtraRound,
+    ExtraBalancerRound,
     /// A router retries a request.
     Resend(u64),
 }

@@ -114,9 +114,9 @@ impl Shard {
         let Some(incoming) = &self.incoming else { return };
         let (migration, taken) = (incoming.migration, incoming.fetched_changes);
         let command = match incoming.stage {
-            Stage::Cloning(key) => Command::Clone(migration.id, key),
-            Stage::CatchingUp(_) => Command::Mods(migration.id, taken, false),
-            Stage::Finishing => Command::Mods(migration.id, taken, true),
+            Stage::Cloning(key) => Command::MigrateClone(migration.id, key),
+            Stage::CatchingUp(_) => Command::TransferMods(migration.id, taken, false),
+            Stage::Finishing => Command::TransferMods(migration.id, taken, true),
             _ => return,
         };
         self.calls.call(migration.donor, command, ctx);
@@ -143,10 +143,12 @@ impl Shard {
     ) {
         let Some(incoming) = &mut self.incoming else { return };
         match (incoming.stage, command) {
-            (Stage::Cloning(at), Command::Clone(id, key)) if *id == incoming.migration.id && at == *key => {
+            (Stage::Cloning(at), Command::MigrateClone(id, key))
+                if *id == incoming.migration.id && at == *key =>
+            {
                 incoming.stage = next.map_or(Stage::CatchingUp(false), Stage::Cloning);
             }
-            (Stage::CatchingUp(_) | Stage::Finishing, Command::Mods(id, after, _))
+            (Stage::CatchingUp(_) | Stage::Finishing, Command::TransferMods(id, after, _))
                 if *id == incoming.migration.id && *after == incoming.fetched_changes =>
             {
                 incoming.fetched_changes = next.unwrap_or(*after);
@@ -159,12 +161,12 @@ impl Shard {
         }
         match (incoming.stage, command) {
             // This request was sent after the donor blocked writes, so no more changes will come.
-            (Stage::Finishing, Command::Mods(.., true)) => {
+            (Stage::Finishing, Command::TransferMods(.., true)) => {
                 self.after_commit.push((incoming.last_write, AfterCommit::ContinueIncoming))
             }
-            (Stage::CatchingUp(_), Command::Mods(..)) => {
+            (Stage::CatchingUp(_), Command::TransferMods(..)) => {
                 incoming.stage = Stage::CatchingUp(true);
-                ctx.set_timer(POLL_DELAY, Timer::Pull);
+                ctx.set_timer(POLL_DELAY, Timer::TransferMods);
             }
             _ => self.fetch_from_donor(ctx),
         }
@@ -202,7 +204,7 @@ impl Shard {
             .map(|incoming| incoming.stage);
         let response = match stage {
             None | Some(Stage::Abandoned) => Response::Failed,
-            Some(stage) => Response::Progress(stage == Stage::CatchingUp(true)),
+            Some(stage) => Response::CloneProgress(stage == Stage::CatchingUp(true)),
         };
         Self::respond(from, number, response, ctx);
     }

@@ -62,7 +62,7 @@ impl Router {
     fn refresh(&mut self, ctx: &mut Ctx<'_, Member>) {
         if !self.is_refreshing {
             self.is_refreshing = true;
-            self.calls.call(self.plan.config_set(), Command::Refresh, ctx);
+            self.calls.call(self.plan.config_set(), Command::FindChunks, ctx);
         }
     }
 
@@ -85,7 +85,7 @@ impl Router {
         pending.sent_to = Some(to);
         let mut request = Request { client: ctx.me(), attempt: 0, session: 0, ..pending.request };
         request.operation.number = number;
-        ctx.send(to, Envelope::Server(Sharded::Routed(request, table.shard_version(shard))));
+        ctx.send(to, Envelope::Server(Sharded::RoutedRequest(request, table.shard_version(shard))));
     }
 
     fn reply(&mut self, number: u64, answer: Answer, ctx: &mut Ctx<'_, Member>) {
@@ -146,7 +146,7 @@ impl Role<Member> for Router {
             Envelope::Client(ClientMessage::Reply(reply)) => {
                 self.handle_reply(from, reply.number, reply.answer, ctx)
             }
-            Envelope::Server(Sharded::Stale(number)) => {
+            Envelope::Server(Sharded::StaleConfig(number)) => {
                 self.stale += 1;
                 ctx.note(|| Text::new("sharded-stale").with("node", from));
                 if let Some(pending) = self.pending.get_mut(&number) {
@@ -155,9 +155,9 @@ impl Role<Member> for Router {
                 self.refresh(ctx);
             }
             Envelope::Server(Sharded::Hello(set, term)) => self.calls.handle_hello(from, set, term, ctx),
-            Envelope::Server(Sharded::Told(number, response)) => {
+            Envelope::Server(Sharded::Response(number, response)) => {
                 let command = self.calls.handle_response(from, number, &response, &self.plan, ctx);
-                if let (Some(Command::Refresh), Response::Chart(table)) = (command, response) {
+                if let (Some(Command::FindChunks), Response::RoutingTable(table)) = (command, response) {
                     (self.is_refreshing, self.cached_table) = (false, Some(table));
                     let waiting = self
                         .pending

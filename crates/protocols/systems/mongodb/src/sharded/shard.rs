@@ -124,7 +124,7 @@ impl Shard {
     pub(super) fn refresh(&mut self, ctx: &mut Ctx<'_, Member>) {
         if !self.is_refreshing {
             self.is_refreshing = true;
-            self.calls.call(self.plan.config_set(), Command::Refresh, ctx);
+            self.calls.call(self.plan.config_set(), Command::FindChunks, ctx);
         }
     }
 
@@ -146,9 +146,11 @@ impl Shard {
                 }
                 return;
             }
-            if cached_major != Some(version.major) && self.plan.config.broken != PlantedBug::NoVersion {
+            if cached_major != Some(version.major)
+                && self.plan.config.broken != PlantedBug::NoShardVersionCheck
+            {
                 self.stale += 1;
-                return ctx.send(from, Envelope::Server(Sharded::Stale(request.operation.number)));
+                return ctx.send(from, Envelope::Server(Sharded::StaleConfig(request.operation.number)));
             }
             self.answered += 1;
         }
@@ -175,7 +177,7 @@ impl Shard {
     }
 
     pub(super) fn respond(to: NodeId, number: u64, response: Response, ctx: &mut Ctx<'_, Member>) {
-        ctx.send(to, Envelope::Server(Sharded::Told(number, response)));
+        ctx.send(to, Envelope::Server(Sharded::Response(number, response)));
     }
 
     /// Sends a response once `optime` is majority-committed.
@@ -195,7 +197,7 @@ impl Shard {
             return Self::respond(from, number, Response::NotPrimary(primary), ctx);
         }
         match command {
-            Command::Sizes(_) => {
+            Command::GetStatsForBalancing(_) => {
                 let is_owned = |position| {
                     self.cached_table.as_ref().is_some_and(|table| table.owner(position) == Some(self.set))
                 };
@@ -204,29 +206,34 @@ impl Shard {
                 if self.cached_table.is_none() {
                     self.refresh(ctx);
                 }
-                Self::respond(from, number, Response::Size(size), ctx);
+                Self::respond(from, number, Response::DataSize(size), ctx);
             }
             Command::MoveRange(id, position, to) => {
                 self.handle_move_range(from, number, id, position, to, ctx)
             }
-            Command::Clone(id, key) => self.handle_migrate_clone(from, number, id, key, ctx),
-            Command::Mods(id, after, _) => self.handle_transfer_mods(from, number, id, after, ctx),
-            Command::Start(migration) => self.handle_recv_chunk_start(from, number, migration, ctx),
-            Command::Status(id) => self.handle_recv_chunk_status(from, number, id, ctx),
-            Command::Finish(id) => self.handle_recv_chunk_commit(from, number, id, ctx),
-            Command::Release(id, moved, major) => self.handle_release(from, number, id, moved, major, ctx),
-            Command::Refresh | Command::Commit(..) | Command::Ensure(_) => {}
+            Command::MigrateClone(id, key) => self.handle_migrate_clone(from, number, id, key, ctx),
+            Command::TransferMods(id, after, _) => self.handle_transfer_mods(from, number, id, after, ctx),
+            Command::RecvChunkStart(migration) => self.handle_recv_chunk_start(from, number, migration, ctx),
+            Command::RecvChunkStatus(id) => self.handle_recv_chunk_status(from, number, id, ctx),
+            Command::RecvChunkCommit(id) => self.handle_recv_chunk_commit(from, number, id, ctx),
+            Command::RecvChunkReleaseCritSec(id, moved, major) => {
+                self.handle_release(from, number, id, moved, major, ctx)
+            }
+            Command::FindChunks
+            | Command::CommitChunkMigration(..)
+            | Command::EnsureChunkVersionIsGreaterThan(_) => {}
         }
     }
 
     fn handle_response(&mut self, command: Command, response: Response, ctx: &mut Ctx<'_, Member>) {
         match (command, response) {
-            (Command::Refresh, Response::Chart(table)) => self.handle_refreshed_table(table, ctx),
+            (Command::FindChunks, Response::RoutingTable(table)) => self.handle_refreshed_table(table, ctx),
 
-            (command @ (Command::Clone(..) | Command::Mods(..)), Response::Batch(documents, next)) => {
-                self.handle_donor_batch(&command, &documents, next, ctx)
-            }
-            (Command::Clone(..) | Command::Mods(..), _) => self.abandon_incoming(),
+            (
+                command @ (Command::MigrateClone(..) | Command::TransferMods(..)),
+                Response::Batch(documents, next),
+            ) => self.handle_donor_batch(&command, &documents, next, ctx),
+            (Command::MigrateClone(..) | Command::TransferMods(..), _) => self.abandon_incoming(),
             (command, response) => self.handle_donor_response(command, response, ctx),
         }
     }
@@ -275,7 +282,7 @@ impl Shard {
     /// Records the writes to ranges that are being donated (`OpObserver`).
     fn observe_writes(&mut self) {
         let last = self.server.oplog.last().at;
-        let sends_deletes = self.plan.config.broken != PlantedBug::Deletes;
+        let sends_deletes = self.plan.config.broken != PlantedBug::DeletesNotTransferred;
         if self.donations.is_empty() {
             self.last_observed_position = last;
             return;
@@ -322,7 +329,7 @@ impl Role<Member> for Shard {
             }
             Envelope::Client(_) => None,
             Envelope::Server(Sharded::Member(message)) => Some(Envelope::Server(message)),
-            Envelope::Server(Sharded::Routed(request, version)) => {
+            Envelope::Server(Sharded::RoutedRequest(request, version)) => {
                 self.handle_routed_request(from, request, version, ctx);
                 None
             }
@@ -330,17 +337,17 @@ impl Role<Member> for Shard {
                 self.calls.handle_hello(from, set, term, ctx);
                 None
             }
-            Envelope::Server(Sharded::Ask(number, command)) => {
+            Envelope::Server(Sharded::Command(number, command)) => {
                 self.handle_command(from, number, command, ctx);
                 None
             }
-            Envelope::Server(Sharded::Told(number, response)) => {
+            Envelope::Server(Sharded::Response(number, response)) => {
                 if let Some(command) = self.calls.handle_response(from, number, &response, &self.plan, ctx) {
                     self.handle_response(command, response, ctx);
                 }
                 None
             }
-            Envelope::Server(Sharded::Stale(_)) => None,
+            Envelope::Server(Sharded::StaleConfig(_)) => None,
         };
         if let Some(message) = member_message {
             with_member(&mut self.server, ctx, |server, ctx| {
@@ -360,9 +367,9 @@ impl Role<Member> for Shard {
             }),
             Timer::RetryCall(number) => self.calls.retry(number, &self.plan, ctx),
             Timer::Poll(id) => self.poll_recipient(id, ctx),
-            Timer::Pull => self.fetch_from_donor(ctx),
-            Timer::Orphans => self.delete_due_ranges(ctx),
-            Timer::Round | Timer::ExtraRound | Timer::Resend(_) => {}
+            Timer::TransferMods => self.fetch_from_donor(ctx),
+            Timer::RangeDeletion => self.delete_due_ranges(ctx),
+            Timer::BalancerRound | Timer::ExtraBalancerRound | Timer::Resend(_) => {}
         }
         self.finish_event(ctx);
     }
@@ -395,7 +402,7 @@ impl Role<Member> for Shard {
 
     fn query_time(&self, message: &Envelope<Sharded>) -> Option<Nanos> {
         let request = match message {
-            Envelope::Server(Sharded::Routed(request, _)) => request,
+            Envelope::Server(Sharded::RoutedRequest(request, _)) => request,
             _ => message.request()?,
         };
         self.server.executes(request).then_some(request.work_draw)

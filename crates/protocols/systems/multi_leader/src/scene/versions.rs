@@ -56,7 +56,7 @@ pub(super) fn dropped(site: &Site) -> Option<Change> {
 fn cell(site: &Site, node: u32, key: u64, names_key: bool, context: &SceneContext<'_>) -> Vec<Chip> {
     let chip = |change: &Change| {
         let detail = match site.config.conflicts {
-            Conflicts::LastWriter => text!("scene-multi-leader-timestamp", time = time(change.time)),
+            Conflicts::LastWriteWins => text!("scene-multi-leader-timestamp", time = time(change.time)),
             Conflicts::Precedence | Conflicts::Merge => {
                 let vector: Vec<String> =
                     change.version_vector.iter().take(site.site_count as usize).map(u32::to_string).collect();

@@ -20,7 +20,7 @@ pub(crate) static NARRATOR: Narrator =
 
 fn decide(note: &Text, _: &Settings) -> Option<Reason> {
     Some(match note.id {
-        "pbft-suspects" => about_timeout(Reason::decision(Decision::Detect)),
+        "pbft-suspects" => with_timeout_setting(Reason::decision(Decision::Detect)),
         "pbft-joins" => Reason::decision(Decision::Detect),
         "pbft-starts-view" => Reason::decision(Decision::Elect),
         "pbft-rejects" => Reason::decision(Decision::Refuse),
@@ -29,7 +29,7 @@ fn decide(note: &Text, _: &Settings) -> Option<Reason> {
     })
 }
 
-fn about_timeout(reason: Reason) -> Reason {
+fn with_timeout_setting(reason: Reason) -> Reason {
     let shorter = WhatIf::new("why-pbft-if-timeout").scale("view_change_timeout", 0.5);
     reason.setting("view_change_timeout").what_if(shorter)
 }

@@ -6,7 +6,7 @@
 use netsplit_parts::narration::Reason;
 use netsplit_sim::view::Text;
 
-use super::{Cluster, about_resending, about_timeout};
+use super::{Cluster, about_resending, with_timeout_setting};
 use crate::replica::Replica;
 
 impl Cluster<'_> {
@@ -31,7 +31,7 @@ impl Cluster<'_> {
         };
         let has_noticed =
             !wait.countdowns.is_empty() && (overdue > 0 || self.copies(voting).any(awaits_primary));
-        let wait = if has_noticed { about_timeout(wait) } else { unnoticed() };
+        let wait = if has_noticed { with_timeout_setting(wait) } else { unnoticed() };
         Some(wait.awaiting([primary]).with("cause", cause))
     }
 
@@ -45,7 +45,7 @@ impl Cluster<'_> {
         });
         let wait = self.with_timers(Reason::blocking(Text::new("why-pbft-new-view")), &supporters);
         if !wait.countdowns.is_empty() {
-            return about_timeout(wait.awaiting([self.quorums.primary(view).0]).with("view", view));
+            return with_timeout_setting(wait.awaiting([self.quorums.primary(view).0]).with("view", view));
         }
         let have = supporters.len().min(self.quorums.size as usize);
         let wait = Reason::blocking(Text::new("why-pbft-view-change")).by(supporters).with("view", view);

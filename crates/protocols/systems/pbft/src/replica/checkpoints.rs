@@ -54,7 +54,7 @@ impl Replica {
         }
         ctx.note(|| Text::new("pbft-stabilizes").with("sequence", sequence));
         let snapshot = self.unstable.iter().find(|snapshot| snapshot.checkpoint == checkpoint).cloned();
-        self.write(Record::Stable(checkpoint, snapshot), ctx);
+        self.write(Record::StableCheckpoint(checkpoint, snapshot), ctx);
         self.unstable.retain(|snapshot| snapshot.checkpoint.sequence > sequence);
         self.checkpoint_votes.retain(|other, _| other.sequence > sequence);
         self.tallies.retain(|vote, _| vote.sequence > sequence);
@@ -79,7 +79,7 @@ impl Replica {
         ctx.notable(|| Text::new("pbft-installs").with("sequence", checkpoint.sequence).with("source", from));
         (self.store, self.executed) = (snapshot.store.clone(), checkpoint.sequence);
         self.state_transfers += 1;
-        self.write(Record::Stable(checkpoint, Some(snapshot)), ctx);
+        self.write(Record::StableCheckpoint(checkpoint, Some(snapshot)), ctx);
         self.waiting.retain(|waiting| !has_executed(&self.store, waiting.command));
         self.execute_committed(ctx);
         // The messages after the checkpoint may have been beyond the old high watermark.

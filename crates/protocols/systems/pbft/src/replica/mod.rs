@@ -196,7 +196,7 @@ impl Replica {
             Pbft::Resend(command) => self.on_request(Step::Resend, command, 0, ctx),
             Pbft::Forward(command) => self.on_forward(command, ctx),
             Pbft::Status(status) => self.on_status(from, &status, ctx),
-            Pbft::Stable(checkpoint) => self.on_stable(from, checkpoint, ctx),
+            Pbft::StableCheckpoint(checkpoint) => self.on_stable(from, checkpoint, ctx),
             Pbft::Fetch => send(from, Pbft::State(Arc::clone(&self.log.snapshot)), ctx),
             Pbft::State(snapshot) => self.on_state(from, snapshot, ctx),
         }

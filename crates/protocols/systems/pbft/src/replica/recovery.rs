@@ -138,7 +138,7 @@ impl Replica {
 
     fn repeat_checkpoints(&self, to: NodeId, status: &Status, ctx: &mut Ctx<'_>) {
         if self.log.snapshot.checkpoint.sequence > status.snapshot {
-            send(to, Pbft::Stable(self.log.snapshot.checkpoint), ctx);
+            send(to, Pbft::StableCheckpoint(self.log.snapshot.checkpoint), ctx);
         }
         for (checkpoint, signers) in self.checkpoint_votes.iter() {
             if signers.contains(self.me) && checkpoint.sequence > status.stable.sequence {

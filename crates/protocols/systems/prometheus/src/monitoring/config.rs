@@ -7,7 +7,7 @@ use netsplit_promql::{self as promql, Error, Options, Query};
 use netsplit_sim::time::{MILLISECOND, Nanos};
 
 use super::groups::{Group, RuleFailure};
-use super::timestamp;
+use super::to_millis;
 use crate::PlantedBug;
 
 /// The number of points above which a panel's step is raised.
@@ -108,7 +108,7 @@ impl Config {
             [("__rate_interval", self.rate_interval(step)), ("__interval", step), ("__range", range)];
         let lookup = |name: &str| {
             let time = built_in.iter().find_map(|(prefix, time)| Some((name.strip_prefix(prefix)?, *time)));
-            match time.map(|(suffix, time)| (suffix, timestamp(time).max(1))) {
+            match time.map(|(suffix, time)| (suffix, to_millis(time).max(1))) {
                 Some(("", millis)) => Some(format!("{millis}ms")),
                 Some(("_ms", millis)) => Some(millis.to_string()),
                 Some(("_s", millis)) => Some(((millis + 500) / 1000).max(1).to_string()),
@@ -124,6 +124,6 @@ impl Config {
             PlantedBug::IgnoresStaleness => Some(promql::PlantedBug::IgnoreStaleMarkers),
             PlantedBug::None | PlantedBug::KeepsPending => None,
         };
-        Options { planted_bug, subquery_step: timestamp(self.evaluation_interval), ..Options::default() }
+        Options { planted_bug, subquery_step: to_millis(self.evaluation_interval), ..Options::default() }
     }
 }

@@ -48,11 +48,11 @@ use server::Server;
 pub const MESSAGES: &[MessageKind] = Wire::KINDS;
 
 /// Converts a time to Prometheus's milliseconds.
-pub(crate) fn timestamp(time: Nanos) -> i64 {
+pub(crate) fn to_millis(time: Nanos) -> i64 {
     (time / MILLISECOND) as i64
 }
 
-/// The inverse of [`timestamp`].
+/// The inverse of [`to_millis`].
 pub(crate) fn nanos(timestamp: i64) -> Nanos {
     timestamp as u64 * MILLISECOND
 }

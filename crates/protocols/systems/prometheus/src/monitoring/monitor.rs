@@ -11,7 +11,7 @@ use super::journal::MAX_TARGETS;
 use super::metrics::{ALERTS, Metrics, scrape_samples};
 use super::process::Process;
 use super::server::MAX_SAMPLES;
-use super::{AlertPeriod, Config, Notification, RuleFailure, RuleKind, nanos, timestamp};
+use super::{AlertPeriod, Config, Notification, RuleFailure, RuleKind, nanos, to_millis};
 
 /// One series in the result of a range query.
 #[derive(Clone, Debug, PartialEq)]
@@ -83,13 +83,13 @@ impl<'a> Monitor<'a> {
     /// Fails if the query is invalid, unsupported or too expensive.
     pub fn query_range(&self, query: &str, from: Nanos, to: Nanos, step: Nanos) -> Result<Vec<Line>, Error> {
         let config = self.settings();
-        let step = nanos(timestamp(step).max(1));
+        let step = nanos(to_millis(step).max(1));
         let query = config.parse_panel_query(query, step, to.saturating_sub(from))?;
-        let (start, end) = (timestamp(from.next_multiple_of(step)), timestamp(to.min(self.run.now())));
+        let (start, end) = (to_millis(from.next_multiple_of(step)), to_millis(to.min(self.run.now())));
         if start > end {
             return Ok(Vec::new());
         }
-        let result = query.range(self.store(), start, end, timestamp(step), &config.query_options())?;
+        let result = query.range(self.store(), start, end, to_millis(step), &config.query_options())?;
         let lines = result.iter().map(|series| Line {
             name: series.labels.to_string(),
             points: series.points.iter().map(|(time, value)| (nanos(*time), *value)).collect(),
@@ -101,7 +101,7 @@ impl<'a> Monitor<'a> {
     pub fn scrapes(&self, from: Nanos, to: Nanos) -> Vec<Scrape> {
         let (store, mut scrapes) = (self.store(), Vec::new());
         for (series, labels) in store.series_of("up") {
-            scrapes.extend(store.samples(series, timestamp(from), timestamp(to)).filter_map(
+            scrapes.extend(store.samples(series, to_millis(from), to_millis(to)).filter_map(
                 |(time, value)| {
                     Some(Scrape {
                         at: nanos(time),

@@ -18,7 +18,7 @@ use super::journal::{AlertStatus, Report};
 use super::metrics::ALERTS;
 use super::process::{Process, Timer, Wire};
 use super::server::{Server, Source, schedule_tick};
-use super::{Rule, RuleKind, RuleOptions, timestamp};
+use super::{Rule, RuleKind, RuleOptions, to_millis};
 use crate::PlantedBug;
 
 /// The time after which an unchanged alert is sent again.
@@ -72,7 +72,7 @@ impl Server {
         let interval = config.schedule(group as usize).interval;
         schedule_tick(&mut self.evaluations_due[group as usize], interval, Timer::Evaluate(group), ctx);
         let group = &config.groups[group as usize];
-        let time = timestamp(ctx.clock()) - timestamp(group.options.query_offset);
+        let time = to_millis(ctx.clock()) - to_millis(group.options.query_offset);
         let mut due = Vec::new();
         for &(index, ref options) in &group.members {
             let rule = &config.rules[index as usize];

@@ -17,7 +17,7 @@ use super::journal::Report;
 use super::metrics::{Metrics, scrape_samples};
 use super::process::{Process, Timer, Wire};
 use super::rules::ActiveAlert;
-use super::{Config, timestamp};
+use super::{Config, to_millis};
 
 /// With this many samples, the storage counts as full. This bounds the memory of a run.
 pub(super) const MAX_SAMPLES: usize = 3_000_000;
@@ -155,7 +155,7 @@ impl Server {
         }
         self.awaits_disk = true;
         ctx.sync_other_file(0);
-        let time = timestamp(ctx.clock());
+        let time = to_millis(ctx.clock());
         self.scrape_start = (time, ctx.elapsed());
         let is_removed = |labels: &&Labels| !self.targets.contains_key(labels.get("instance"));
         for labels in self.health.keys().filter(is_removed).cloned().collect::<Vec<_>>() {

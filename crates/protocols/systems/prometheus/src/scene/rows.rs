@@ -10,7 +10,7 @@ use netsplit_sim::time::Nanos;
 
 use super::{MINUTE, SAMPLE_HUE};
 use crate::monitoring::metrics::REQUESTS;
-use crate::monitoring::{Monitor, Rule, RuleKind, nanos, timestamp};
+use crate::monitoring::{Monitor, Rule, RuleKind, nanos, to_millis};
 use crate::reality::{Outage, Reality};
 
 const MAX_INSTANCES: usize = 3;
@@ -90,7 +90,7 @@ fn samples(
 ) -> Vec<Span> {
     let (store, mut totals) = (monitor.store(), Map::new());
     for (series, _) in store.series().filter(|(_, labels)| matches(labels)) {
-        let stored = store.samples(series, timestamp(board.from), timestamp(board.to));
+        let stored = store.samples(series, to_millis(board.from), to_millis(board.to));
         for (time, value) in stored.filter_map(|(time, value)| Some((time, value?))) {
             *totals.get_or_insert_with(time, || 0.0) += value;
         }

@@ -242,7 +242,7 @@ impl Case {
                 let (last, last_term) = words.index_and_term("last");
                 let round = words.number("round");
                 let message = match words.0[1] {
-                    "append" => Raft::Append(Append {
+                    "append" => Raft::AppendEntries(Append {
                         term,
                         previous,
                         previous_term,
@@ -250,14 +250,14 @@ impl Case {
                         commit: words.number("commit"),
                         round,
                     }),
-                    "ack" => Raft::Appended {
+                    "ack" => Raft::AppendEntriesResponse {
                         term,
                         success: true,
                         index: words.number("index"),
                         round,
                         previous: 0,
                     },
-                    "nack" => Raft::Appended {
+                    "nack" => Raft::AppendEntriesResponse {
                         term,
                         success: false,
                         index: words.number("index"),
@@ -271,7 +271,7 @@ impl Case {
                         is_pre_vote: words.has("pre"),
                         transfer: words.has("transfer"),
                     },
-                    "vote" => Raft::Vote {
+                    "vote" => Raft::RequestVoteResponse {
                         term,
                         granted: !words.has("denied"),
                         is_pre_vote: words.has("pre"),
@@ -288,16 +288,16 @@ impl Case {
                         let length = words.value("length").map_or(bytes, |text| text.parse().expect("bytes"));
                         let snapshot =
                             Snapshot { index, term: snapshot_term, members, digest: 0, bytes, state };
-                        Raft::Install { term, snapshot: Arc::new(snapshot), offset, length, round }
+                        Raft::InstallSnapshot { term, snapshot: Arc::new(snapshot), offset, length, round }
                     }
-                    "received" => Raft::Received {
+                    "received" => Raft::InstallSnapshotResponse {
                         term,
                         index: words.number("index"),
                         offset: words.number("offset") as u32,
                         round,
                     },
-                    "join" => Raft::Change { node: from, add: true },
-                    "leave" => Raft::Change { node: from, add: false },
+                    "join" => Raft::ChangeMembership { node: from, add: true },
+                    "leave" => Raft::ChangeMembership { node: from, add: false },
                     "removed" => Raft::Removed { index: words.number("index") },
                     other => panic!("no such message: {other}"),
                 };
@@ -367,7 +367,7 @@ fn text(wire_message: &WireMessage) -> String {
         _ => entry.term.to_string(),
     };
     match wire_message {
-        Envelope::Server(Raft::Append(a)) => {
+        Envelope::Server(Raft::AppendEntries(a)) => {
             let entries: Vec<String> = a.entries.iter().map(entry).collect();
             let summary = if entries.is_empty() {
                 "heartbeat".into()
@@ -379,7 +379,7 @@ fn text(wire_message: &WireMessage) -> String {
                 a.term, a.previous, a.previous_term, a.commit
             )
         }
-        Envelope::Server(Raft::Appended { term, success, index, round, .. }) => {
+        Envelope::Server(Raft::AppendEntriesResponse { term, success, index, round, .. }) => {
             let round = if *round > 0 { format!(", round {round}") } else { String::new() };
             format!("{} {index} of term {term}{round}", if *success { "ack" } else { "nack: try after" })
         }
@@ -390,7 +390,7 @@ fn text(wire_message: &WireMessage) -> String {
                 if *transfer { ", handed over" } else { "" }
             )
         }
-        Envelope::Server(Raft::Vote { term, granted, is_pre_vote, .. }) => {
+        Envelope::Server(Raft::RequestVoteResponse { term, granted, is_pre_vote, .. }) => {
             let summary = match (granted, is_pre_vote) {
                 (true, false) => "vote granted",
                 (true, true) => "vote would be granted",
@@ -400,7 +400,7 @@ fn text(wire_message: &WireMessage) -> String {
             format!("{summary}, term {term}")
         }
         Envelope::Server(Raft::TimeoutNow { term }) => format!("stand now, term {term}"),
-        Envelope::Server(Raft::Install { term, snapshot, offset, length, .. }) => {
+        Envelope::Server(Raft::InstallSnapshot { term, snapshot, offset, length, .. }) => {
             let members = config(&snapshot.members);
             let part = match snapshot.bytes {
                 all if all == *length => String::new(),
@@ -409,10 +409,10 @@ fn text(wire_message: &WireMessage) -> String {
             let (index, snapshot_term) = (snapshot.index, snapshot.term);
             format!("snapshot up to {index}/{snapshot_term} of term {term}, members {members}{part}")
         }
-        Envelope::Server(Raft::Received { term, index, offset, .. }) => {
+        Envelope::Server(Raft::InstallSnapshotResponse { term, index, offset, .. }) => {
             format!("has {offset} bytes of snapshot {index}, term {term}")
         }
-        Envelope::Server(Raft::Change { node, add }) => {
+        Envelope::Server(Raft::ChangeMembership { node, add }) => {
             format!("n{} wants {}", node.0 + 1, if *add { "in" } else { "out" })
         }
         Envelope::Server(Raft::Removed { index }) => format!("removed by entry {index}"),

@@ -46,7 +46,7 @@ impl Survey<'_> {
             return wait.with("need", self.quorum() as u64).what_if(sooner);
         }
         let add_timer = |wait: Reason, voter: &&Server| match voter.peers.get(&master) {
-            Some(peer) if peer.state == State::Fine => {
+            Some(peer) if peer.state == State::Reachable => {
                 let start = peer.ping_sent.map(|sent| sent.max(peer.data_received));
                 let elapsed = start.map_or(0, |start| self.context.since(voter.id, start));
                 wait.timer(voter.id, elapsed, voter.plan.config.timeout)

@@ -25,7 +25,7 @@ pub(super) fn add_board(scene: &mut Scene, cluster: &Cluster<'_>) {
 
 fn flag(state: State) -> Chip {
     let chip = match state {
-        State::Fine => Chip::new("ok"),
+        State::Reachable => Chip::new("ok"),
         State::Suspected => Chip::new("PFAIL").id("suspected").tone(Tone::Warning),
         State::Failed => Chip::new("FAIL").id("suspected").tone(Tone::Bad),
     };

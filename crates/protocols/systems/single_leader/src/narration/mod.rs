@@ -106,7 +106,7 @@ fn consistency_risks(server: &Server, has_discarded: bool) -> Vec<Reason> {
     let mut risks = Vec::new();
     if server.required_confirmations() == 0 && !server.peers.is_empty() {
         risks.push(risk("why-single-leader-risk-async", "replication", Some(wait_for_followers())));
-    } else if rules.commit == Commit::BeforeCopies {
+    } else if rules.commit == Commit::BeforeReplication {
         let fix = WhatIf::new("why-single-leader-if-after-sync").choose("commit", "after_copies");
         risks.push(risk("why-single-leader-risk-early-reads", "commit", Some(fix)));
     }

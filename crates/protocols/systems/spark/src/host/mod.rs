@@ -202,7 +202,7 @@ impl Role<Member> for Host {
                 self.send_heartbeat(executor, ctx)
             }
             Timer::Processed(id, rows) => self.drive(id, ctx, |task, ctx| task.finish_batch(rows, ctx)),
-            Timer::Waited(id) => self.drive(id, ctx, Task::end_wait),
+            Timer::WaitExpired(id) => self.drive(id, ctx, Task::end_wait),
             _ => {}
         }
     }

@@ -113,7 +113,7 @@ impl Task {
             ctx.cancel(timer);
         }
         self.wait = wait;
-        self.timer = limit.map(|limit| ctx.set_timer(limit, Timer::Waited(self.description.id)));
+        self.timer = limit.map(|limit| ctx.set_timer(limit, Timer::WaitExpired(self.description.id)));
     }
 
     pub(super) fn ask(&mut self, peer: NodeId, request: Message, wait: Wait, ctx: &mut Context<'_>) -> Step {

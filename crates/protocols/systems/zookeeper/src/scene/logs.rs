@@ -93,12 +93,12 @@ fn row(ensemble: &Ensemble<'_>, node: u32, server: &Server, runs: &[Run]) -> Tra
 /// Describes a transaction in a few characters.
 fn summary(txn: &Txn) -> String {
     match txn.change {
-        Change::Set(key, value) | Change::SetIf(key, value, _) => write_label(key, value),
-        Change::Nothing => "no-op".to_owned(),
+        Change::SetData(key, value) | Change::SetDataIfVersion(key, value, _) => write_label(key, value),
+        Change::Noop => "no-op".to_owned(),
         Change::Create(..) => "create".to_owned(),
         Change::Delete(_) => "delete".to_owned(),
-        Change::Open => "open".to_owned(),
-        Change::Close(..) => "close".to_owned(),
+        Change::CreateSession => "open".to_owned(),
+        Change::CloseSession(..) => "close".to_owned(),
     }
 }
 

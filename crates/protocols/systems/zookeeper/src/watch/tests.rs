@@ -16,7 +16,7 @@ fn txn(epoch: u64, count: u64, change: Change) -> Txn {
 }
 
 fn set(epoch: u64, count: u64) -> Txn {
-    txn(epoch, count, Change::Set(1, epoch << 8 | count))
+    txn(epoch, count, Change::SetData(1, epoch << 8 | count))
 }
 
 /// Three servers and a contender, whose states the tests set directly.
@@ -95,7 +95,7 @@ fn each_violation_of_zab_is_reported() {
     assert_eq!(fixture.reported, ["local_primary_order"]);
     // No primary broadcast this transaction.
     let mut fixture = begin();
-    fixture.make_follower(0, &[a, b, txn(2, 1, Change::Set(1, 9))], 0);
+    fixture.make_follower(0, &[a, b, txn(2, 1, Change::SetData(1, 9))], 0);
     assert_eq!(fixture.reported, ["integrity"]);
     // Another server delivered c before d, but this one delivers d without c.
     let mut fixture = begin();
@@ -122,7 +122,7 @@ fn violations_of_session_and_watch_order_are_reported() {
     let path = (LOCK, 1);
     let watches = |since: u64, zxid: u64, is_delivered: bool| {
         let mut fixture = Fixture::new();
-        let delete = [txn(1, 1, Change::Nothing), txn(1, 2, Change::Delete(path))];
+        let delete = [txn(1, 1, Change::Noop), txn(1, 2, Change::Delete(path))];
         fixture.make_leader(0, 1, &delete, 2);
         fixture.make_leader(0, 1, &delete, usize::from(!is_delivered));
         let client = fixture.contender();
@@ -154,7 +154,7 @@ fn ephemeral_znodes_that_vanish_or_outlive_their_session_are_reported() {
     let (session, path) = (1 << 32 | 1, (LOCK, 0));
     let begin = |removes_znode: bool| {
         let mut fixture = Fixture::new();
-        let log = [txn(1, 1, Change::Open), txn(1, 2, Change::Create(LOCK, session)), set(1, 3)];
+        let log = [txn(1, 1, Change::CreateSession), txn(1, 2, Change::Create(LOCK, session)), set(1, 3)];
         fixture.make_leader(0, 1, &log, 3);
         for applied in 1..=3 {
             let server = fixture.server_mut(0);

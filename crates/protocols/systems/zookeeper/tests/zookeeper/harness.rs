@@ -143,7 +143,9 @@ impl Recorder {
     fn read_logs(&mut self, sim: &Ensemble) {
         for server in servers(sim) {
             for txn in server.log.iter().rev() {
-                let (Change::Set(_, value) | Change::SetIf(_, value, _)) = txn.change else { continue };
+                let (Change::SetData(_, value) | Change::SetDataIfVersion(_, value, _)) = txn.change else {
+                    continue;
+                };
                 // A write that only a deposed leader logged can be retried, and then gets a later zxid.
                 let zxid = self.zxids.entry(value).or_insert(0);
                 if *zxid >= txn.zxid {

@@ -237,7 +237,7 @@ impl Caller {
         };
         let destination = route.pick(call.use_fallback, order.key, io.ctx.me(), now);
         match destination {
-            Destination::Node(node) => io.ctx.send(node, Wire::Ask(call.ask, order)),
+            Destination::Node(node) => io.ctx.send(node, Wire::Request(call.ask, order)),
             Destination::Member(member) => {
                 let connected = connection.and_then(|connection| {
                     route.target(call.use_fallback).server_for(connection.server, is_read)
@@ -277,7 +277,7 @@ impl Caller {
     pub(crate) fn timer(&mut self, timer: Timer, io: &mut Io<'_, '_>) {
         if let Timer::Deadline(ticket) = timer {
             self.answered(ticket, Answer::Failed(Cause::Timeout), io);
-        } else if let Timer::Retire(session) = timer {
+        } else if let Timer::ConnectionMaxLifetime(session) = timer {
             self.sessions.retire(session, io);
         } else if let Timer::Retry(span) = timer
             && let Some(call) = self.pausing.remove(&span)

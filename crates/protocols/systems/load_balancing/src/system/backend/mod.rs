@@ -57,20 +57,20 @@ pub(crate) struct BackendConfig {
 impl BackendConfig {
     /// Whether the backend uses processor sharing.
     pub(super) fn sharing(&self) -> bool {
-        self.settings.discipline == Discipline::Sharing
+        self.settings.discipline == Discipline::ProcessorSharing
     }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BackendTimer {
     /// The backend starts returning errors.
-    Fails,
+    StartFailing,
     /// The local work for this job has finished.
     Done(u64),
     /// This job's deadline has passed.
     Expired(u64),
     /// Time to repeat the registration.
-    Renew,
+    RenewRegistration,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -183,7 +183,7 @@ impl Backend {
     /// Registers now and at every renewal.
     fn keep_registered(&self, ctx: &mut Ctx<'_, Tier>) {
         self.register(ctx);
-        ctx.set_timer(REGISTRATION_INTERVAL, TierTimer::Backend(BackendTimer::Renew));
+        ctx.set_timer(REGISTRATION_INTERVAL, TierTimer::Backend(BackendTimer::RenewRegistration));
     }
 
     fn report_idle(&mut self, ctx: &mut Ctx<'_, Tier>) {
@@ -202,10 +202,10 @@ impl Backend {
             Hop::Cancel(ticket, Some(owner)) => self.handle_twin_started(owner, ticket, ctx),
             Hop::Connect(ticket) => ctx.send_syn_ack(from, Envelope::Server(Hop::Accepted(ticket))),
             Hop::Probe(number, Check::Tcp, _) => {
-                ctx.send_syn_ack(from, Envelope::Server(Hop::Well(number, true)))
+                ctx.send_syn_ack(from, Envelope::Server(Hop::ProbeResponse(number, true)))
             }
             Hop::Probe(number, Check::Shallow, _) => {
-                ctx.send(from, Envelope::Server(Hop::Well(number, true)))
+                ctx.send(from, Envelope::Server(Hop::ProbeResponse(number, true)))
             }
             Hop::Probe(number, Check::Deep, random) => {
                 self.admit(from, Work::probe(number, random), true, ctx);
@@ -250,7 +250,7 @@ impl Backend {
 
     fn answer(job: &Job, answer: Answer, ctx: &mut Ctx<'_, Tier>) {
         let hop = if job.is_probe {
-            Hop::Well(job.work.ticket, matches!(answer, Answer::Ok(_)))
+            Hop::ProbeResponse(job.work.ticket, matches!(answer, Answer::Ok(_)))
         } else {
             Hop::Response(job.work.ticket, Some(answer))
         };
@@ -435,7 +435,7 @@ impl Role<Tier> for Backend {
     fn start(&mut self, (): &(), ctx: &mut Ctx<'_, Tier>) {
         if self.config.settings.error_from > 0 {
             let delay = self.config.settings.error_from.saturating_sub(ctx.clock());
-            ctx.set_timer(delay, TierTimer::Backend(BackendTimer::Fails));
+            ctx.set_timer(delay, TierTimer::Backend(BackendTimer::StartFailing));
         }
         if self.config.registers {
             self.keep_registered(ctx);
@@ -450,12 +450,12 @@ impl Role<Tier> for Backend {
     fn timer(&mut self, timer: TierTimer, ctx: &mut Ctx<'_, Tier>) {
         let TierTimer::Backend(timer) = timer else { return };
         match timer {
-            BackendTimer::Fails => {
+            BackendTimer::StartFailing => {
                 self.failing = true;
                 let me = ctx.me();
                 ctx.notable(|| Text::new("lb-fails-fast").with("node", me));
             }
-            BackendTimer::Renew => self.keep_registered(ctx),
+            BackendTimer::RenewRegistration => self.keep_registered(ctx),
             BackendTimer::Done(job) => self.finish_local_work(job, ctx),
             BackendTimer::Expired(job) => {
                 if self.running.get(job).is_some() {

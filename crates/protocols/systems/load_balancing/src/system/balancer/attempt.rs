@@ -43,7 +43,7 @@ impl Balancer {
         self.ledger.retries += u64::from(is_retry);
         self.ledger.hedges += u64::from(is_copy);
         self.peers.attempt_started(backend, now, &self.config);
-        if is_retry && self.config.tiers.broken == PlantedBug::CountedTwice {
+        if is_retry && self.config.tiers.broken == PlantedBug::RetryCountedTwice {
             self.peers.attempt_started(backend, now, &self.config);
         }
         if is_first
@@ -56,7 +56,7 @@ impl Balancer {
         if connects {
             self.connect(ticket, 0, ctx);
             self.connect_deadlines.push(now.saturating_add(self.config.settings.connect_timeout), ticket, 0);
-            arm(&mut self.connect_deadlines, BalancerTimer::Connect, ctx);
+            arm(&mut self.connect_deadlines, BalancerTimer::ConnectTimeout, ctx);
         } else {
             self.forward(&request, &attempt, twin, expires, ctx);
         }
@@ -93,7 +93,7 @@ impl Balancer {
         let hop = Envelope::Server(Hop::Forward(work));
         ctx.send_within(self.node(attempt.backend), hop, self.config.settings.response_timeout);
         self.response_deadlines.push(limit, attempt.ticket, 0);
-        arm(&mut self.response_deadlines, BalancerTimer::Response, ctx);
+        arm(&mut self.response_deadlines, BalancerTimer::ResponseTimeout, ctx);
     }
 
     /// The backend of the first attempt of this ticket's call.
@@ -137,7 +137,8 @@ impl Balancer {
         };
         let now = ctx.elapsed();
         self.last_event_at = now;
-        let leaks = self.config.tiers.broken == PlantedBug::Leak && outcome == AttemptOutcome::TimedOut;
+        let leaks =
+            self.config.tiers.broken == PlantedBug::LeaksActiveCount && outcome == AttemptOutcome::TimedOut;
         if !leaks {
             self.peers.attempt_ended(attempt.backend, &self.config);
         }

@@ -230,7 +230,7 @@ impl Balancer {
         };
         if call.expires != Nanos::MAX {
             self.request_deadlines.push(call.expires, number, 0);
-            arm(&mut self.request_deadlines, BalancerTimer::Request, ctx);
+            arm(&mut self.request_deadlines, BalancerTimer::RequestTimeout, ctx);
         }
         self.dispatch(number, ctx);
     }
@@ -352,8 +352,8 @@ impl Balancer {
             }
             // The losing copy of a hedge is always canceled. Other abandoned work is canceled only if so
             // configured.
-            let loser =
-                matches!(result, Some(Answer::Ok(_))) && self.config.tiers.broken != PlantedBug::LoserRuns;
+            let loser = matches!(result, Some(Answer::Ok(_)))
+                && self.config.tiers.broken != PlantedBug::HedgeNotCanceled;
             if attempt.sent && (loser || self.config.abandoned == Abandoned::Cancel) {
                 ctx.send(self.node(attempt.backend), Envelope::Server(Hop::Cancel(attempt.ticket, None)));
             }

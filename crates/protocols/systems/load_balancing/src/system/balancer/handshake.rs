@@ -30,7 +30,7 @@ impl Balancer {
             return self.finish_attempt(ticket, AttemptOutcome::NoConnection, ctx);
         };
         ctx.send_syn(node, Envelope::Server(Hop::Connect(ticket)));
-        let timer = BalancerTimer::Syn { ticket, earlier: earlier + 1 };
+        let timer = BalancerTimer::RetransmitSyn { ticket, earlier: earlier + 1 };
         attempt.syn_timer = Some(ctx.set_timer(timeout, TierTimer::Balancer(timer)));
     }
 

@@ -78,26 +78,26 @@ pub(crate) struct BalancerConfig {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BalancerTimer {
     /// The earliest connect timeout is due.
-    Connect,
+    ConnectTimeout,
     /// The earliest response timeout is due.
-    Response,
+    ResponseTimeout,
     /// The earliest hedge delay has passed.
     Hedge,
     /// The earliest queue timeout is due.
-    Queue,
+    QueueTimeout,
     /// The earliest overall request timeout is due.
-    Request,
+    RequestTimeout,
     /// This call's retry backoff has ended.
     Retry(u64),
     /// The connection with this ticket is due to retransmit its SYN. `earlier` counts the SYNs sent before.
-    Syn { ticket: u64, earlier: u8 },
+    RetransmitSyn { ticket: u64, earlier: u8 },
     /// This backend's next health check is due, or its current one needs a SYN retransmission or has timed
     /// out.
-    Check(u32),
+    HealthCheck(u32),
     /// The next outlier detection sweep is due.
-    Sweep,
+    OutlierSweep,
     /// It is time to send load counts to the other balancers.
-    Share,
+    ShareLoadCounts,
 }
 
 /// A balancer's most recent pick.
@@ -234,8 +234,8 @@ impl Balancer {
             Hop::Response(ticket, None) => self.handle_dropped_copy(ticket, ctx),
             Hop::Accepted(ticket) => self.handle_connected(ticket, ctx),
             Hop::Register(joins, incarnation) => self.register(from, joins, incarnation, ctx),
-            Hop::Probe(number, ..) => ctx.send(from, Envelope::Server(Hop::Well(number, true))),
-            Hop::Well(number, is_healthy) => {
+            Hop::Probe(number, ..) => ctx.send(from, Envelope::Server(Hop::ProbeResponse(number, true))),
+            Hop::ProbeResponse(number, is_healthy) => {
                 if let Some(backend) = self.backend(from) {
                     self.handle_check_result(backend, number, is_healthy, ctx);
                 }
@@ -303,7 +303,7 @@ impl Balancer {
                 }
             }
         }
-        ctx.set_timer(config.settings.outlier_interval, TierTimer::Balancer(BalancerTimer::Sweep));
+        ctx.set_timer(config.settings.outlier_interval, TierTimer::Balancer(BalancerTimer::OutlierSweep));
         self.serve_waiting(ctx);
     }
 
@@ -329,7 +329,7 @@ impl Balancer {
         let me = ctx.me();
         let others = self.config.balancers.iter().copied().filter(|node| *node != me);
         ctx.send_all(others, &Envelope::Server(Hop::View(open)));
-        ctx.set_timer(self.config.tiers.view_sync, TierTimer::Balancer(BalancerTimer::Share));
+        ctx.set_timer(self.config.tiers.view_sync, TierTimer::Balancer(BalancerTimer::ShareLoadCounts));
     }
 
     fn handle_load_report(&mut self, from: NodeId, open: Arc<[u32]>) {
@@ -348,10 +348,10 @@ impl Role<Tier> for Balancer {
         (0..self.config.present).for_each(|backend| self.start_checks(backend, ctx));
         let config = &self.config;
         if config.settings.detects_outliers() && config.settings.outlier_interval > 0 {
-            ctx.set_timer(config.settings.outlier_interval, TierTimer::Balancer(BalancerTimer::Sweep));
+            ctx.set_timer(config.settings.outlier_interval, TierTimer::Balancer(BalancerTimer::OutlierSweep));
         }
         if config.tiers.view_sync > 0 {
-            ctx.set_timer(config.tiers.view_sync, TierTimer::Balancer(BalancerTimer::Share));
+            ctx.set_timer(config.tiers.view_sync, TierTimer::Balancer(BalancerTimer::ShareLoadCounts));
         }
     }
     fn receive(&mut self, from: NodeId, message: Wire, ctx: &mut Ctx<'_, Tier>) {
@@ -368,16 +368,16 @@ impl Role<Tier> for Balancer {
         let TierTimer::Balancer(timer) = timer else { return };
         self.last_event_at = ctx.elapsed();
         match timer {
-            BalancerTimer::Connect => self.expire_attempts(AttemptOutcome::NoConnection, ctx),
-            BalancerTimer::Response => self.expire_attempts(AttemptOutcome::TimedOut, ctx),
+            BalancerTimer::ConnectTimeout => self.expire_attempts(AttemptOutcome::NoConnection, ctx),
+            BalancerTimer::ResponseTimeout => self.expire_attempts(AttemptOutcome::TimedOut, ctx),
             BalancerTimer::Hedge => self.send_hedged_copies(ctx),
-            BalancerTimer::Queue => self.expire_queued_calls(ctx),
-            BalancerTimer::Request => self.expire_calls(ctx),
+            BalancerTimer::QueueTimeout => self.expire_queued_calls(ctx),
+            BalancerTimer::RequestTimeout => self.expire_calls(ctx),
             BalancerTimer::Retry(call) => self.retry_after_backoff(call, ctx),
-            BalancerTimer::Syn { ticket, earlier } => self.connect(ticket, earlier, ctx),
-            BalancerTimer::Check(backend) => self.check(backend, ctx),
-            BalancerTimer::Sweep => self.sweep(ctx),
-            BalancerTimer::Share => self.share_load(ctx),
+            BalancerTimer::RetransmitSyn { ticket, earlier } => self.connect(ticket, earlier, ctx),
+            BalancerTimer::HealthCheck(backend) => self.check(backend, ctx),
+            BalancerTimer::OutlierSweep => self.sweep(ctx),
+            BalancerTimer::ShareLoadCounts => self.share_load(ctx),
         }
     }
     fn connection_lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Tier>) {

@@ -151,7 +151,7 @@ impl Peers {
     fn list_usable(&mut self, now: Nanos, config: &BalancerConfig) {
         let members = || (0..self.all.len() as u32).filter(|index| self.all[*index as usize].member);
         let count = members().count();
-        let mut usable: Vec<u32> = if config.tiers.broken == PlantedBug::LeftOutChosen {
+        let mut usable: Vec<u32> = if config.tiers.broken == PlantedBug::PicksUnhealthyBackends {
             members().collect()
         } else {
             members().filter(|index| !self.all[*index as usize].is_out(now, count == 1, config)).collect()

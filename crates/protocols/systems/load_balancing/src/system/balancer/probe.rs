@@ -44,7 +44,7 @@ impl ActiveCheck {
 
     /// Replaces the backend's check timer.
     fn wake_after(&mut self, delay: Nanos, backend: u32, ctx: &mut Ctx<'_, Tier>) {
-        let timer = ctx.set_timer(delay, TierTimer::Balancer(BalancerTimer::Check(backend)));
+        let timer = ctx.set_timer(delay, TierTimer::Balancer(BalancerTimer::HealthCheck(backend)));
         if let Some(old) = self.timer.replace(timer) {
             ctx.cancel(old);
         }

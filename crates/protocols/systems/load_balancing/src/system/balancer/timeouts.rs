@@ -35,7 +35,7 @@ impl Balancer {
         self.waiting.push_back(number);
         if timeout > 0 {
             self.queue_deadlines.push(ctx.elapsed().saturating_add(timeout), number, call.tries);
-            arm(&mut self.queue_deadlines, BalancerTimer::Queue, ctx);
+            arm(&mut self.queue_deadlines, BalancerTimer::QueueTimeout, ctx);
         }
     }
 
@@ -87,9 +87,9 @@ impl Balancer {
             self.finish_attempt(ticket, outcome, ctx);
         }
         if connects {
-            arm(&mut self.connect_deadlines, BalancerTimer::Connect, ctx);
+            arm(&mut self.connect_deadlines, BalancerTimer::ConnectTimeout, ctx);
         } else {
-            arm(&mut self.response_deadlines, BalancerTimer::Response, ctx);
+            arm(&mut self.response_deadlines, BalancerTimer::ResponseTimeout, ctx);
         }
     }
 
@@ -126,7 +126,7 @@ impl Balancer {
             self.limits.add(Limit::QueueTimeout);
             self.finish_call(number, Some(Answer::Refused(Cause::Timeout)), ctx);
         }
-        arm(&mut self.queue_deadlines, BalancerTimer::Queue, ctx);
+        arm(&mut self.queue_deadlines, BalancerTimer::QueueTimeout, ctx);
     }
 
     /// Fails the calls whose overall timeout has expired.
@@ -147,7 +147,7 @@ impl Balancer {
             }
             self.finish_call(number, Some(Answer::Refused(Cause::Timeout)), ctx);
         }
-        arm(&mut self.request_deadlines, BalancerTimer::Request, ctx);
+        arm(&mut self.request_deadlines, BalancerTimer::RequestTimeout, ctx);
     }
 
     /// Discards the deadlines of finished calls so that they do not accumulate.

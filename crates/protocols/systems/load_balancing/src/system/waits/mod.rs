@@ -44,7 +44,7 @@ pub(crate) fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>)
     let serving = || tiers.balancers.iter().filter(|(node, _)| front::gets_requests(&tiers, *node));
     let mut waits = Vec::from_iter(tiers.database_wait());
     // With this bug, the health checks no longer decide which backends get requests.
-    if tiers.config.tiers.broken != PlantedBug::LeftOutChosen {
+    if tiers.config.tiers.broken != PlantedBug::PicksUnhealthyBackends {
         let is_alone = serving().count() == 1;
         for (node, balancer) in serving() {
             for wait in Rotation::new(&tiers, *node, balancer).waits() {
