@@ -71,7 +71,29 @@ impl NodeEffects {
             FaultKind::FillDisk => self.disk_full = true,
             FaultKind::ClockOffset(offset) => self.clock_offset += offset,
             FaultKind::ClockDrift(ppm) => self.drift_ppm += ppm,
-            _ => {}
+            // These change a node once, when they start or end.
+            FaultKind::Crash { .. }
+            | FaultKind::Restart
+            | FaultKind::Pause
+            | FaultKind::LoseDisk
+            | FaultKind::LoseUnsynced
+            | FaultKind::ClockJump(_)
+            | FaultKind::Byzantine => {}
+            // These affect links, messages or traffic; see `Core::recompute_effects`.
+            FaultKind::Partition(_)
+            | FaultKind::OneWay
+            | FaultKind::Cut
+            | FaultKind::Flap(_)
+            | FaultKind::Loss(_)
+            | FaultKind::Duplicate(_)
+            | FaultKind::Reorder(..)
+            | FaultKind::Latency(_)
+            | FaultKind::Bandwidth(_)
+            | FaultKind::TrafficSpike(_)
+            | FaultKind::HotKey(..)
+            | FaultKind::DropMessage
+            | FaultKind::DelayMessage(_)
+            | FaultKind::DuplicateMessage(_) => {}
         }
     }
 }
