@@ -59,7 +59,6 @@ const EXCEPTIONS: &[(&str, usize)] = &[
     // Designs and programs have fields of their own in the document format.
     ("crates/scenario/src/catalogue.rs", 2),
     ("crates/scenario/src/document.rs", 1),
-    ("crates/scenario/src/plan.rs", 1),
     ("crates/scenario/src/schema/mod.rs", 2),
     ("crates/scenario/src/validate/document.rs", 3),
     ("crates/scenario/src/validate/shorthand.rs", 1),
@@ -83,8 +82,9 @@ const EXCEPTIONS: &[(&str, usize)] = &[
     ("web/src/site/pages/gallery_index.rs", 2),
     // The commands of `kubectl` have an encoding of their own, in a design too.
     ("crates/lab/src/catalog/action_params.rs", 1),
-    // Released documents.
+    // The front page of `lab` re-exports `promql`.
     ("crates/lab/src/lib.rs", 1),
+    // Released documents.
     ("crates/scenario/src/migrate.rs", 1),
     // The search excuses the availability that a Maelstrom workload requires.
     ("crates/lab/src/batch/search/fairness.rs", 1),

@@ -1,11 +1,9 @@
 //! [`Checks`]: the questions that a frontend can ask about a run's correctness.
 
-use netsplit_on_demand::{on_demand, part};
 use netsplit_sim::declare::Condition;
 
 use crate::check::assumptions::broken_since;
 use crate::check::consistency::Consistency;
-use crate::check::design::lost::{Effort, lost_requests};
 use crate::check::explain::context::{WitnessContext, witness_context};
 use crate::check::explain::registers::finding_kind;
 use crate::check::grade::Grade;
@@ -18,7 +16,6 @@ use crate::check::{byzantine, watched};
 use crate::run::breakpoints::PromiseOutcome;
 use crate::run::checker::finding::Finding;
 use crate::run::checker::{OnlineChecker, ViolationMark};
-use crate::run::design::LostRequest;
 use crate::run::experiment::Experiment;
 use crate::run::recording::records::ViolationRecord;
 
@@ -29,7 +26,7 @@ use crate::run::recording::records::ViolationRecord;
 /// Consistency violations appear only as far as [`Experiment::run_checker`] has checked the history.
 #[derive(Clone, Copy)]
 pub struct Checks<'a> {
-    experiment: &'a Experiment,
+    pub(super) experiment: &'a Experiment,
 }
 
 impl Experiment {
@@ -90,14 +87,6 @@ impl Checks<'_> {
     pub fn remedy(&self) -> Option<Remedy> {
         let _names = self.experiment.use_names();
         grader(self.experiment).remedy(self.experiment)
-    }
-
-    /// The successful requests whose writes or messages a part has lost, ordered by the time of the loss. It covers
-    /// each part as far as that has been [advanced](Experiment::advance_part).
-    pub fn lost_requests(&self) -> Vec<LostRequest> {
-        self.experiment.design().map_or_else(Vec::new, |_| {
-            on_demand!(part::DESIGN, lost_requests(self.experiment, Effort::Quick))
-        })
     }
 
     /// The grade that the liveness promise gets if requests are going unanswered at the cursor. Returns

@@ -1,7 +1,9 @@
 //! Traces the writes that a part has lost back to the requests that made them.
 
+use netsplit_on_demand::{on_demand, part};
 use netsplit_sim::small::{self, Set};
 
+use crate::check::checks::Checks;
 use crate::check::grade::Grade;
 use crate::check::promises::{DEFAULT_STEP_BUDGET, check_one};
 use crate::run::design::LostRequest;
@@ -16,6 +18,16 @@ pub(crate) enum Effort {
     Quick,
     /// Checks every part's history.
     Thorough,
+}
+
+impl Checks<'_> {
+    /// The successful requests whose writes or messages a part has lost, ordered by the time of the loss. It covers
+    /// each part as far as that has been [advanced](Experiment::advance_part).
+    pub fn lost_requests(&self) -> Vec<LostRequest> {
+        self.experiment.design().map_or_else(Vec::new, |_| {
+            on_demand!(part::DESIGN, lost_requests(self.experiment, Effort::Quick))
+        })
+    }
 }
 
 pub(crate) fn lost_requests(design: &Experiment, effort: Effort) -> Vec<LostRequest> {
