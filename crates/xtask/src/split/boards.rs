@@ -28,7 +28,7 @@ const BOARD_PARTS: &[(&str, &[&str])] = &[
     (BOARD_INVENTORY, &["Board::Inventory"]),
     (BOARD_GRAPH, &["Graph::default"]),
     (BOARD_PANELS, &["Board::Panels"]),
-    (BOARD_STREAM, &["scene.stream ="]),
+    (BOARD_STREAM, &["stream: Some("]),
     (BOARD_TOPOLOGY, &["scene.topology ="]),
     (BOARD_OVERLAY, &["Board::Routing", "topology.ring ="]),
     (BOARD_MACHINES, &["scene.machines =", "scene.machines.push"]),
