@@ -17,12 +17,6 @@
 //! The semantics are those of Prometheus 3. Rates follow its `promql/functions.go`, and bucket quantiles its
 //! `promql/quantile.go`. [`conformance`] runs its test files. Transcendental functions come from `libm`, so
 //! results are the same natively and in WebAssembly. [`Template`] expands the labels and annotations of alerts.
-//!
-//! # Why this crate has its own parser
-//!
-//! The dependencies of `promql-parser` 0.11 support WebAssembly, but it requires `regex` with all of its Unicode
-//! tables: about 31,000 entries of at least 8 bytes. The page can load code on demand but not static data, so
-//! every visitor would download them. Its errors are also plain English strings, which the page cannot translate.
 
 mod ast;
 pub mod conformance;

@@ -1,7 +1,5 @@
 //! Converts parameter values and distributions between their form in documents and their form in the
 //! simulator.
-//!
-//! `Law`, in the simulator's `Kind` and `Value`, means a probability distribution.
 
 use netsplit_scenario::catalogue::{Control, ParamDecl, ParamKind};
 use netsplit_scenario::{Distribution, Duration, ParamValue, to_value};

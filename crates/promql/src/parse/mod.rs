@@ -3,7 +3,7 @@
 //! The page downloads this parser, and the `promql-parser` crate is six times as large. A WebAssembly module that
 //! only parses a query (opt-level `z`, fat LTO, `gzip -9`) has 491 kB with `promql-parser` 0.11, and 80 kB with this
 //! crate. The library also needs about 45 more crates, and its errors are English sentences, which the page could not
-//! translate.
+//! translate. Its Unicode tables are static data, which every visitor would download, because only code loads on demand.
 
 mod binary;
 mod regex;
