@@ -189,7 +189,7 @@ struct TextReader<'a> {
     decoder: Decoder,
     /// The text of the latest chunk.
     text: Cursor<String>,
-    /// What follows `text`, once the input has ended or has turned out to be invalid.
+    /// The result that follows `text`, once the input has ended or has turned out to be invalid.
     end: Option<Result<(), InvalidText>>,
 }
 

@@ -48,7 +48,7 @@ impl GracePeriod {
     }
 }
 
-/// What the clients observe.
+/// The clients' observations.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Failure {
     /// No request succeeds. A crash that the system is built to survive excuses this only while it fails over.

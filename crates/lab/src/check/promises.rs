@@ -60,7 +60,7 @@ pub struct CheckResult {
     pub has_name: bool,
     /// A sentence that describes what the check found.
     pub sentence: String,
-    /// What `sentence` says, if a design would put it differently.
+    /// The meaning of `sentence`, if a design words it differently.
     #[serde(skip)]
     pub gist: Option<Gist>,
     /// The first violation, as `(event number, time in ns)`. The event number is 0 if the violation was found in a

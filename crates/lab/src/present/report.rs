@@ -142,7 +142,7 @@ pub struct Verdict {
     /// A description of the checker's findings, or `None` if it would only repeat `sentence`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub found: Option<String>,
-    /// What `found` says, if a design would put it differently.
+    /// The meaning of `found`, if a design words it differently.
     #[serde(skip)]
     pub(super) gist: Option<Gist>,
     /// One sentence for each operation that demonstrates the violation.

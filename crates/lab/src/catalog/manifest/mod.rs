@@ -99,7 +99,7 @@ pub struct Manifest {
     kinds: Vec<String>,
 }
 
-/// What a manifest says about an [`Object`] that only its import needs.
+/// The details of an [`Object`] that only its import needs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Source {
     line: usize,

@@ -16,7 +16,7 @@ const DEFAULT_CONTAINER: &str = "kubectl.kubernetes.io/default-container";
 /// An `exec` probe that mentions one of these sends a request to the application.
 const CLIENT_COMMANDS: [&str; 6] = ["curl", "wget", "http", "grpc", "-cli", "ping"];
 
-/// What a pod's containers request of one resource, in cores or bytes.
+/// The requests of a pod's containers for one resource, in cores or bytes.
 #[derive(Default)]
 struct PodRequest {
     largest_init: f64,

@@ -51,7 +51,7 @@ pub(super) struct Baseline {
     pub time: Nanos,
 }
 
-/// What the diagnosis remembers about one part.
+/// The diagnosis's record of one part.
 #[derive(Clone, Debug, Default)]
 pub(super) struct PartMemory {
     pub suspects: Suspects,
