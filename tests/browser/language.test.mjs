@@ -118,12 +118,12 @@ slowTest('numbers are written as the language does, and both forms can be typed'
   const { page, errors } = await site.open('?lang=de&first=0&autoplay=0');
   assert.match(await page.locator('.clock').first().textContent(), /\d,\d{3}/);
   await openSettings(page);
-  const field = page.locator('.prow', { hasText: 'Heartbeat' }).locator('input[type=text]');
+  const field = page.locator('.setting-row', { hasText: 'Heartbeat' }).locator('input[type=text]');
   for (const [typed, shown] of [['41,5', '41,5'], ['60', '60'], ['41.5', '41,5']]) {
     await field.fill(typed);
     await field.press('Enter');
     await page.waitForFunction((shown) => {
-      const row = [...document.querySelectorAll('.prow')].find((row) => row.textContent.includes('Heartbeat'));
+      const row = [...document.querySelectorAll('.setting-row')].find((row) => row.textContent.includes('Heartbeat'));
       return row.querySelector('input[type=text]').value === shown;
     }, shown);
   }

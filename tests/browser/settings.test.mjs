@@ -26,7 +26,7 @@ slowTest('a setting out of bounds gives way to what was there, and its bounds ar
   await nodes.press('Enter');
   const words = '“99999” is not valid. Expected: 1 to 100.';
   assert.equal(await nodes.inputValue(), '5');
-  assert.equal(await under(nodes, '.prow'), words);
+  assert.equal(await under(nodes, '.setting-row'), words);
   assert.equal(await said(page), words);
   assert.equal(await page.locator('#said').getAttribute('aria-live'), 'polite');
   assert.ok(await focused(nodes));
@@ -35,7 +35,7 @@ slowTest('a setting out of bounds gives way to what was there, and its bounds ar
   await nodes.fill('7');
   await nodes.press('Enter');
   await page.locator('.nodes button[data-name=n7]').waitFor({ state: 'attached' });
-  assert.equal(await under(nodes, '.prow'), '');
+  assert.equal(await under(nodes, '.setting-row'), '');
   assert.equal(await said(page), '');
   const heartbeat = page.getByRole('textbox', { name: /^Heartbeat interval, value/ });
   await heartbeat.fill('soon');
@@ -51,7 +51,7 @@ slowTest('so do the amounts of a new fault, of an existing one and of the run be
   const factor = page.getByRole('dialog').getByRole('textbox', { name: /^Factor/ });
   await factor.fill('-5');
   await factor.press('Enter');
-  assert.equal(await under(factor, '.prow'), '“-5” is not valid. Expected: 0.01 to 10,000.');
+  assert.equal(await under(factor, '.setting-row'), '“-5” is not valid. Expected: 0.01 to 10,000.');
   assert.ok(await focused(factor));
   await factor.fill('4');
   await factor.press('Enter');

@@ -19,21 +19,21 @@ value-other = Gib einen gültigen Wert ein.
 
 ## Probability distributions and their parameters
 
-law-constant = Konstant
-law-uniform = Gleichverteilt
-law-log-normal = Log-normal
-law-exponential = Exponentiell
-law-normal = Normal
-law-pareto = Pareto
-law-value = Wert
-law-min = min
-law-max = max
-law-median = Median
-law-sigma = Sigma
-law-mean = Mittelwert
-law-sd = Standardabw.
-law-scale = Skala
-law-shape = Form
+distribution-constant = Konstant
+distribution-uniform = Gleichverteilt
+distribution-log-normal = Log-normal
+distribution-exponential = Exponentiell
+distribution-normal = Normal
+distribution-pareto = Pareto
+distribution-value = Wert
+distribution-min = min
+distribution-max = max
+distribution-median = Median
+distribution-sigma = Sigma
+distribution-mean = Mittelwert
+distribution-sd = Standardabw.
+distribution-scale = Skala
+distribution-shape = Form
 
 ## Metrics
 

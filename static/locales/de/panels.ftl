@@ -426,25 +426,25 @@ charts-read = { $what } bei { $time }: { $values }
 charts-play = Starte den Lauf, um Daten zu sehen
 charts-period-second = Raten und Perzentile der letzten Sekunde
 charts-period-bucket = Werte der { $time } an der senkrechten Linie
-split-map = Zuordnung der Schlüssel
-split-moved = gemessen
-split-theory = erwartet
-split-modulo = Hash mod N
-split-moves = Verschobene Schlüssel
-split-wrong = Fehlgeleitete Anfragen
-split-load = Last pro Shard
-split-more = { $count ->
+sharding-ownership = Zuordnung der Schlüssel
+sharding-measured = gemessen
+sharding-expected = erwartet
+sharding-modulo = Hash mod N
+sharding-keys-moved = Verschobene Schlüssel
+sharding-misrouted = Fehlgeleitete Anfragen
+sharding-load = Last pro Shard
+sharding-more = { $count ->
     [one] { $count } weiterer Shard hat
    *[other] { $count } weitere Shards haben
 } weniger Last.
-split-even = gleichverteilt: { $share }
-split-field = Gesuchter Schlüssel
-split-nobody = keiner
-split-owner = Besitzer
-split-copies = Replikate
-split-heir = Wird verschoben nach
-split-look = Schlüssel suchen
-split-key = Schlüssel
+sharding-even-share = gleichverteilt: { $share }
+sharding-key-field = Gesuchter Schlüssel
+sharding-no-owner = keiner
+sharding-owner = Besitzer
+sharding-replicas = Replikate
+sharding-future-owner = Wird verschoben nach
+sharding-look-up = Schlüssel suchen
+sharding-key = Schlüssel
 
 ## Space-time diagram
 

@@ -22,21 +22,21 @@ value-other = Enter a valid value.
 
 ## Probability distributions and their parameters
 
-law-constant = Constant
-law-uniform = Uniform
-law-log-normal = Log-normal
-law-exponential = Exponential
-law-normal = Normal
-law-pareto = Pareto
-law-value = value
-law-min = min
-law-max = max
-law-median = median
-law-sigma = sigma
-law-mean = mean
-law-sd = std. dev.
-law-scale = scale
-law-shape = shape
+distribution-constant = Constant
+distribution-uniform = Uniform
+distribution-log-normal = Log-normal
+distribution-exponential = Exponential
+distribution-normal = Normal
+distribution-pareto = Pareto
+distribution-value = value
+distribution-min = min
+distribution-max = max
+distribution-median = median
+distribution-sigma = sigma
+distribution-mean = mean
+distribution-sd = std. dev.
+distribution-scale = scale
+distribution-shape = shape
 
 ## Metrics
 

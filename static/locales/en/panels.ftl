@@ -429,25 +429,25 @@ charts-read = { $what } at { $time }: { $values }
 charts-play = Press Play to see data
 charts-period-second = Rates and percentiles cover the last second.
 charts-period-bucket = Values cover the { $time } at the vertical line.
-split-map = Key ownership
-split-moved = measured
-split-theory = expected
-split-modulo = hash mod N
-split-moves = Keys moved
-split-wrong = Misrouted requests
-split-load = Load per shard
-split-more = { $count ->
+sharding-ownership = Key ownership
+sharding-measured = measured
+sharding-expected = expected
+sharding-modulo = hash mod N
+sharding-keys-moved = Keys moved
+sharding-misrouted = Misrouted requests
+sharding-load = Load per shard
+sharding-more = { $count ->
     [one] { $count } more shard has
    *[other] { $count } more shards have
 } a lower load.
-split-even = even split: { $share }
-split-field = Key to look up
-split-nobody = none
-split-owner = Owner
-split-copies = Replicas
-split-heir = Moving to
-split-look = Look up a key
-split-key = Key
+sharding-even-share = even split: { $share }
+sharding-key-field = Key to look up
+sharding-no-owner = none
+sharding-owner = Owner
+sharding-replicas = Replicas
+sharding-future-owner = Moving to
+sharding-look-up = Look up a key
+sharding-key = Key
 
 ## Space-time diagram
 

@@ -22,21 +22,21 @@ value-other = Escribe un valor válido.
 
 ## Probability distributions and their parameters
 
-law-constant = Constante
-law-uniform = Uniforme
-law-log-normal = Log-normal
-law-exponential = Exponencial
-law-normal = Normal
-law-pareto = Pareto
-law-value = valor
-law-min = mín.
-law-max = máx.
-law-median = mediana
-law-sigma = sigma
-law-mean = media
-law-sd = desv. típica
-law-scale = escala
-law-shape = forma
+distribution-constant = Constante
+distribution-uniform = Uniforme
+distribution-log-normal = Log-normal
+distribution-exponential = Exponencial
+distribution-normal = Normal
+distribution-pareto = Pareto
+distribution-value = valor
+distribution-min = mín.
+distribution-max = máx.
+distribution-median = mediana
+distribution-sigma = sigma
+distribution-mean = media
+distribution-sd = desv. típica
+distribution-scale = escala
+distribution-shape = forma
 
 ## Metrics
 

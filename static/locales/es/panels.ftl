@@ -429,25 +429,25 @@ charts-read = { $what } a los { $time }: { $values }
 charts-play = Pulsa Reproducir para ver datos
 charts-period-second = Tasas y percentiles del último segundo
 charts-period-bucket = Valores de los { $time } en la línea vertical
-split-map = Asignación de claves
-split-moved = medido
-split-theory = esperado
-split-modulo = hash mod N
-split-moves = Claves movidas
-split-wrong = Peticiones mal enrutadas
-split-load = Carga por shard
-split-more = { $count ->
+sharding-ownership = Asignación de claves
+sharding-measured = medido
+sharding-expected = esperado
+sharding-modulo = hash mod N
+sharding-keys-moved = Claves movidas
+sharding-misrouted = Peticiones mal enrutadas
+sharding-load = Carga por shard
+sharding-more = { $count ->
     [one] { $count } shard más tiene
    *[other] { $count } shards más tienen
 } menos carga.
-split-even = uniforme: { $share }
-split-field = Clave que quieres buscar
-split-nobody = ninguno
-split-owner = Propietario
-split-copies = Réplicas
-split-heir = Se mueve a
-split-look = Buscar una clave
-split-key = Clave
+sharding-even-share = uniforme: { $share }
+sharding-key-field = Clave que quieres buscar
+sharding-no-owner = ninguno
+sharding-owner = Propietario
+sharding-replicas = Réplicas
+sharding-future-owner = Se mueve a
+sharding-look-up = Buscar una clave
+sharding-key = Clave
 
 ## Space-time diagram
 

@@ -99,7 +99,7 @@ impl<'a> Form<'a> {
     /// Renders a narrow field beside a few words, such as "3 instances".
     pub fn short(&self, decl: &ParamDecl, value: &Value, words_id: &str) -> El {
         el("label")
-            .class("prow build-short")
+            .class("setting-row build-short")
             .attr("title", &decl.help)
             .child(self.number(decl, value, self.setter(&decl.id)))
             .child(translate_count(words_id, value.as_u64().unwrap_or(0)))
@@ -195,7 +195,7 @@ pub fn select(label: &String, options: &[(String, String)], current: &str) -> El
 }
 
 pub fn row(label: &String, control: El) -> El {
-    el("div").class("prow build-field").child(el("span").class("lab").child(label)).child(control)
+    el("div").class("setting-row build-field").child(el("span").class("lab").child(label)).child(control)
 }
 
 /// Emits a valid value, or shows what the field expects.

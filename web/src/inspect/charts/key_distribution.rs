@@ -1,7 +1,5 @@
 //! Shows how a sharded system distributes its keys: the load on each server, the share of keys that had to
 //! move, and the location of a key that the user enters.
-//!
-//! In `Frame::sharding` and the `split-…` message ids, "split" means sharding, not a network partition.
 
 use netsplit_lab::catalog::defaults::hues_are_shards;
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
@@ -34,18 +32,19 @@ pub fn key_distribution(run: &Run, settings: &ChartSettings, dispatch: &Callback
     let sharding = run.frame.sharding.as_deref()?;
     let hues_are_shards = hues_are_shards(&run.scenario);
     let misrouted_row =
-        sharding.misrouted.map(|count| property_row(raw_message("split-wrong"), format::count(count)));
+        sharding.misrouted.map(|count| property_row(raw_message("sharding-misrouted"), format::count(count)));
     let load =
         (!sharding.shares.is_empty()).then(|| load_section(sharding, hues_are_shards).child(misrouted_row));
-    let shard_map = (!sharding.ranges.is_empty())
-        .then(|| structures::range_strip(raw_message("split-map"), &sharding.ranges, hues_are_shards));
+    let shard_map = (!sharding.ranges.is_empty()).then(|| {
+        structures::range_strip(raw_message("sharding-ownership"), &sharding.ranges, hues_are_shards)
+    });
     let moved_keys = sharding.moved.map(|(measured, expected, with_modulo_hashing)| {
         let bars = [
-            Bar::new(raw_message("split-moved"), measured, MEASURED_HUE),
-            Bar::new(raw_message("split-theory"), expected, NEUTRAL_HUE),
-            Bar::new(raw_message("split-modulo"), with_modulo_hashing, NEUTRAL_HUE),
+            Bar::new(raw_message("sharding-measured"), measured, MEASURED_HUE),
+            Bar::new(raw_message("sharding-expected"), expected, NEUTRAL_HUE),
+            Bar::new(raw_message("sharding-modulo"), with_modulo_hashing, NEUTRAL_HUE),
         ];
-        section("split-moves", bar_chart(&bars, None, hues_are_shards))
+        section("sharding-keys-moved", bar_chart(&bars, None, hues_are_shards))
     });
     let location = run.session.as_ref().and_then(|session| session.find_key(&settings.lookup_key));
     let lookup = lookup_section(settings, location.as_ref(), dispatch);
@@ -81,8 +80,8 @@ fn load_section(sharding: &ShardingFrame, hues_are_shards: bool) -> El {
         netsplit_lab::small::sort_by_key(&mut bars, |bar| u64::MAX - (bar.share * 1e9) as u64);
         bars.truncate(MAX_BARS);
     }
-    section("split-load", bar_chart(&bars, Some(even_share), hues_are_shards)).child(
-        (omitted > 0).then(|| el("p").class("muted").child(translate_count("split-more", omitted as u64))),
+    section("sharding-load", bar_chart(&bars, Some(even_share), hues_are_shards)).child(
+        (omitted > 0).then(|| el("p").class("muted").child(translate_count("sharding-more", omitted as u64))),
     )
 }
 
@@ -108,7 +107,7 @@ fn bar_chart(bars: &[Bar], even_share: Option<f64>, hues_are_shards: bool) -> El
             .child(percentage.child(format::percent(bar.share)))
     });
     let reference_line = even_share.map(|share| {
-        let label = translate("split-even", &[("share", format::percent(share))]);
+        let label = translate("sharding-even-share", &[("share", format::percent(share))]);
         fragment()
             .child(path("ln dots", format!("M{:.1} {top}V{bottom}", x(share))))
             .child(svg_text("ax", px(x(share)), "11".to_owned()).attr("text-anchor", "middle").child(label))
@@ -133,20 +132,22 @@ fn lookup_section(settings: &ChartSettings, location: Option<&KeyFrame>, dispatc
         .attr("autocomplete", "off")
         .attr("autocapitalize", "off")
         .attr("spellcheck", "false")
-        .attr("aria-label", raw_message("split-field"));
+        .attr("aria-label", raw_message("sharding-key-field"));
     let location_rows = |key: &KeyFrame| {
-        let no_owner = || raw_message("split-nobody").to_owned();
+        let no_owner = || raw_message("sharding-no-owner").to_owned();
         let KeyFrame { hash: hashing_steps, next_owner: future_owner, route: routing_steps, .. } = key;
         fragment()
             .children(hashing_steps.iter().map(|(label, value)| property_row(label, value)))
-            .child(property_row(raw_message("split-owner"), key.owner.clone().unwrap_or_else(no_owner)))
+            .child(property_row(raw_message("sharding-owner"), key.owner.clone().unwrap_or_else(no_owner)))
             .child(
                 (!key.replicas.is_empty())
-                    .then(|| property_row(raw_message("split-copies"), key.replicas.join(", "))),
+                    .then(|| property_row(raw_message("sharding-replicas"), key.replicas.join(", "))),
             )
-            .child(future_owner.as_ref().map(|owner| property_row(raw_message("split-heir"), owner)))
+            .child(
+                future_owner.as_ref().map(|owner| property_row(raw_message("sharding-future-owner"), owner)),
+            )
             .children(routing_steps.iter().map(|step| el("p").class("muted").child(step)))
     };
-    section("split-look", property_row(raw_message("split-key"), field))
+    section("sharding-look-up", property_row(raw_message("sharding-key"), field))
         .child(el("div").attr("role", "status").child(location.map(location_rows)))
 }

@@ -1,6 +1,6 @@
 //! Converts probability distributions to and from the fields that edit them.
 //!
-//! Every distribution here is over durations. In message ids, "law" means distribution.
+//! Every distribution here is over durations.
 
 use netsplit_lab::i18n::numbers;
 use netsplit_lab::scenario::json::parse_number;
@@ -19,16 +19,36 @@ pub struct DistributionKind {
 
 /// The kinds of distribution that can be selected in the setup panel.
 pub const DISTRIBUTION_KINDS: [DistributionKind; 6] = [
-    DistributionKind { id: "constant", label_id: "law-constant", field_ids: &["law-value"] },
-    DistributionKind { id: "uniform", label_id: "law-uniform", field_ids: &["law-min", "law-max"] },
+    DistributionKind {
+        id: "constant",
+        label_id: "distribution-constant",
+        field_ids: &["distribution-value"],
+    },
+    DistributionKind {
+        id: "uniform",
+        label_id: "distribution-uniform",
+        field_ids: &["distribution-min", "distribution-max"],
+    },
     DistributionKind {
         id: "log_normal",
-        label_id: "law-log-normal",
-        field_ids: &["law-median", "law-sigma"],
+        label_id: "distribution-log-normal",
+        field_ids: &["distribution-median", "distribution-sigma"],
     },
-    DistributionKind { id: "exponential", label_id: "law-exponential", field_ids: &["law-mean"] },
-    DistributionKind { id: "normal", label_id: "law-normal", field_ids: &["law-mean", "law-sd"] },
-    DistributionKind { id: "pareto", label_id: "law-pareto", field_ids: &["law-scale", "law-shape"] },
+    DistributionKind {
+        id: "exponential",
+        label_id: "distribution-exponential",
+        field_ids: &["distribution-mean"],
+    },
+    DistributionKind {
+        id: "normal",
+        label_id: "distribution-normal",
+        field_ids: &["distribution-mean", "distribution-sd"],
+    },
+    DistributionKind {
+        id: "pareto",
+        label_id: "distribution-pareto",
+        field_ids: &["distribution-scale", "distribution-shape"],
+    },
 ];
 
 /// Returns the id of a distribution's kind and the text of each of its fields.

@@ -10,7 +10,7 @@ use super::icons::icon;
 use crate::ui::browser;
 
 /// Matches every kind of row that contains a field. CSS displays a row's `data-wrong` attribute as its error.
-const FIELD_ROW_SELECTOR: &str = ".prow,.law,.kv,.sh";
+const FIELD_ROW_SELECTOR: &str = ".setting-row,.distribution,.kv,.sh";
 
 pub fn switch(label: &String, checked: bool) -> El {
     el("button")

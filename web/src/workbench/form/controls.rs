@@ -1,6 +1,4 @@
 //! Builds the input control for a declared parameter.
-//!
-//! In CSS classes and message ids, "law" means a probability distribution and "prow" a parameter's row.
 
 use std::rc::Rc;
 
@@ -108,7 +106,7 @@ fn text_control(param: &ParamControl<'_>) -> El {
         .attr("aria-label", &decl.label)
         .on_change(commit_typed_value(Rc::new((*decl).clone()), &unit, text, on_change));
     el("div")
-        .class("prow field-row")
+        .class("setting-row field-row")
         .attr("title", &decl.help)
         .child(el("label").child(label_text(param)))
         .child(el("span").class("num").child(field).child(el("u").child(unit)))
@@ -200,9 +198,9 @@ fn slider_control(param: &ParamControl<'_>) -> El {
         .on_change(commit_typed_value(decl.clone(), &unit, text, on_change));
     el("div")
         .class(if decl.label.chars().count() > 15 || param.real_name.is_some() {
-            "prow long"
+            "setting-row long"
         } else {
-            "prow"
+            "setting-row"
         })
         .attr("title", &decl.help)
         .child(el("label").child(label_text(param)))
@@ -261,7 +259,7 @@ fn distribution_control(param: &ParamControl<'_>) -> El {
         el("label").child(el("span").class("muted").child(name)).child(field)
     };
     let body = el("div")
-        .class("law wide")
+        .class("distribution wide")
         .child(dropdown("pick", select))
         .children(field_ids.iter().zip(&fields).enumerate().map(labeled_field));
     fragment().child(labeled(param, body)).child(density_plot(label, &quantiles))
