@@ -71,6 +71,6 @@ pub use run::experiment::pacing::SeekTarget;
 pub use run::experiment::stepping::Advance;
 pub use run::experiment::{Experiment, Options};
 pub use run::instance::Instance;
-pub use run::monitors::ACKED_WRITES_SURVIVE;
+pub use run::monitors::{ACKED_WRITES_SURVIVE, DURABLE};
 pub use run::recording::WriteOutage;
 pub use run::timeline::FaultBlock;

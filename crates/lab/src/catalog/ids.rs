@@ -3,7 +3,7 @@
 //! Serialized data names things with strings such as `"partition"`. Rust code should match on enums instead,
 //! and [`StringId`] converts between the two. Each string is declared once, next to its variant.
 
-pub use netsplit_sim::declare::{Aspect, Layout, Role, Shape};
+pub use netsplit_sim::declare::{Aspect, Condition, Layout, Role, Shape};
 pub use netsplit_sim::fault::FaultType;
 pub use netsplit_sim::trace::Kind as EventKind;
 pub use netsplit_sim::view::{Body, Dot, IntervalStyle, Mark};

@@ -15,7 +15,7 @@ use crate::check::{byzantine, watched};
 use crate::i18n::numbers::format_time;
 use crate::i18n::text::{self, translate};
 use crate::run::experiment::Experiment;
-use crate::run::monitors::lost_writes::{ACKED_WRITES_SURVIVE, occurred_at};
+use crate::run::monitors::lost_writes::{ACKED_WRITES_SURVIVE, DURABLE, occurred_at};
 use crate::run::monitors::unreachable_keys::EVERY_KEY_REACHED;
 use crate::run::recording::records::ViolationRecord;
 
@@ -23,7 +23,7 @@ use crate::run::recording::records::ViolationRecord;
 const BASE_ASSUMPTION: Condition = Condition::NoDiskLost;
 
 /// The invariant that the lab itself monitors in every system that stores data.
-const DURABILITY_INVARIANT: Invariant = Invariant::implied_by("durable", ACKED_WRITES_SURVIVE);
+const DURABILITY_INVARIANT: Invariant = Invariant::implied_by(DURABLE, ACKED_WRITES_SURVIVE);
 
 /// One violation of an invariant, graded and described.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

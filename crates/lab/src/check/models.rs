@@ -27,6 +27,7 @@ use crate::check::promises::Evidence;
 use crate::i18n::numbers::{format_duration, format_time};
 use crate::i18n::text::translate;
 use crate::run::experiment::Experiment;
+use crate::run::monitors::DURABLE;
 use crate::run::monitors::loss_log::{Access, MissingValue, losses_at_cursor};
 use crate::run::monitors::survivors::stored_data;
 use crate::run::time_travel::Position;
@@ -41,7 +42,7 @@ pub(super) const MODEL_IDS: [&str; 10] = [
     "writes_follow_reads",
     "fresh_reads",
     "lost_updates",
-    "durable",
+    DURABLE,
     "eventual",
 ];
 
@@ -163,7 +164,7 @@ impl<'a> ModelChecker<'a> {
                     evidence
                 })
             }
-            "durable" => {
+            DURABLE => {
                 let evidence = self.check_durability();
                 if evidence.undecided && evidence.count == 0 && self.keeps_latest_writes(step_budget) {
                     return Some(self.evidence("durable-latest", 0, Vec::new(), &[]));
@@ -180,7 +181,7 @@ impl<'a> ModelChecker<'a> {
 
     fn applies(&self, model: &str) -> bool {
         // In a message broker, producers only write to a topic, so the models about reads say nothing.
-        if self.has_topic() && model != "durable" {
+        if self.has_topic() && model != DURABLE {
             return false;
         }
         let objects = self.experiment.instance().algorithm().operations;

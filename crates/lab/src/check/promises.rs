@@ -30,7 +30,7 @@ use crate::run::checker::objects::{
     IsolationResult, ObjectCheckers, implied_isolation_results, weaker_isolation_results,
 };
 use crate::run::experiment::Experiment;
-use crate::run::monitors::lost_writes::ACKED_WRITES_SURVIVE;
+use crate::run::monitors::lost_writes::{ACKED_WRITES_SURVIVE, DURABLE};
 
 /// The default number of search steps for each model, which takes about a second at most.
 pub const DEFAULT_STEP_BUDGET: u64 = 2_000_000;
@@ -271,7 +271,7 @@ fn check_promises(experiment: &Experiment, request: CheckRequest<'_>) -> Vec<Che
         let Some(evidence) = on_registers.into_iter().chain(on_objects).reduce(Evidence::merge) else {
             continue;
         };
-        let aspect = if model == "durable" { Aspect::Durability } else { Aspect::Consistency };
+        let aspect = if model == DURABLE { Aspect::Durability } else { Aspect::Consistency };
         let promise = promise_implying(&promises, model).or(declared);
         results.push(grade_evidence(experiment, model, aspect, promise, evidence));
     }

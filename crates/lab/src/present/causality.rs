@@ -18,6 +18,7 @@ use crate::check::promises::check_one;
 use crate::i18n::text::translate;
 use crate::present::trace_window::TraceWindow;
 use crate::run::experiment::Experiment;
+use crate::run::monitors::DURABLE;
 use crate::run::recording::records::LogEvent;
 use crate::run::time_travel::replay::Replay;
 use crate::run::trace::{NO_NODE, TraceRecord};
@@ -168,7 +169,7 @@ pub fn key_event(experiment: &Experiment) -> Option<(u64, String)> {
         })
     };
     let lost_write = || {
-        let loss = check_one(experiment, "durable", LOSS_CHECK_STEPS)
+        let loss = check_one(experiment, DURABLE, LOSS_CHECK_STEPS)
             .filter(|result| result.grade != Grade::Undecided)?;
         let (_, event) = completions().find(|(invoke, _)| loss.operations.first() == Some(invoke))?;
         Some((event, translate("why-lost-write", &[])))

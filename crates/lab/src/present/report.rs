@@ -150,6 +150,9 @@ pub struct Verdict {
     pub witness: Vec<String>,
     /// A description of the promise.
     pub sentence: String,
+    /// Whether the algorithm declares the property. If not, `sentence` is only the property's name.
+    #[serde(skip)]
+    pub is_declared: bool,
 }
 
 impl Verdict {
@@ -255,6 +258,7 @@ fn to_verdict(experiment: &Experiment, mut result: CheckResult) -> Verdict {
             .collect(),
         found: (promise_text.as_ref() != Some(&result.sentence)).then_some(result.sentence),
         promise: result.id,
+        is_declared: declared.is_some(),
         gist: result.gist,
         aspect: result.aspect,
         promised: result.promised,

@@ -16,6 +16,7 @@ use netsplit_sim::declare::{Promise, Settings};
 
 use crate::run::checker::OnlineChecker;
 use crate::run::design::Standalone;
+use crate::run::monitors::DURABLE;
 use crate::run::monitors::loss_log::LossLog;
 use crate::run::monitors::lost_writes::LostWriteMonitor;
 use crate::run::monitors::past_orders::PastOrders;
@@ -91,7 +92,7 @@ impl Instance {
 
     /// Starts looking for lost writes and unreachable keys.
     pub(super) fn start_monitors(&mut self) {
-        let declares_durability = self.promises.iter().any(|promise| promise.id == "durable");
+        let declares_durability = self.promises.iter().any(|promise| promise.id == DURABLE);
         self.lost_writes = declares_durability.then(LostWriteMonitor::default);
         self.unreachable_keys = Some(UnreachableKeyMonitor::default());
     }

@@ -3,12 +3,12 @@
 //! The grades come from the checks behind `netsplit run`'s report. Those read the whole history, so during playback they
 //! are repeated only now and then, and whenever the online checker or an invariant reports a new kind of violation.
 
-use netsplit_lab::catalog::ids::Aspect;
+use netsplit_lab::catalog::ids::{Aspect, Condition};
 use netsplit_lab::check::promises::check_declared;
 use netsplit_lab::i18n::labels::{promise, promise_outcome};
 use netsplit_lab::i18n::text::{invariant_name, language, translate, translate_count};
 use netsplit_lab::teach::explanation::Question;
-use netsplit_lab::{ACKED_WRITES_SURVIVE, CheckResult, Consistency, Experiment, FaultBlock, Grade};
+use netsplit_lab::{ACKED_WRITES_SURVIVE, CheckResult, Consistency, DURABLE, Experiment, FaultBlock, Grade};
 
 use crate::inspect::sheets::model::SheetMsg;
 use crate::session::context::ui::Ui;
@@ -32,8 +32,6 @@ const SLOW_CHECK_MS: f64 = 100.0;
 const LONG_STALL: u64 = 10_000_000_000;
 /// The rank of a violated guarantee with no other merit: the highest of the five bits in `describe_violation`.
 const BROKEN_RANK: u8 = 1 << 4;
-/// The id of the promise that no acknowledged write is lost.
-pub(super) const DURABLE: &str = "durable";
 /// The id of the promise that requests are eventually answered.
 const LIVE: &str = "live";
 
@@ -414,7 +412,7 @@ impl<'a> Marks<'a> {
         });
         match checks.unmet_byzantine_assumption(to) {
             Some(_) => "byzantine",
-            None if mark.is_some() && conditions.iter().any(|it| it.id() == "checks-see") => "checks",
+            None if mark.is_some() && conditions.contains(&Condition::HealthChecksDetect) => "checks",
             None => common_cause(self.experiment, &faults),
         }
     }

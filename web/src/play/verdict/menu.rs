@@ -1,5 +1,6 @@
 //! The Guarantees menu, which also has everything that a narrow status line leaves out.
 
+use netsplit_lab::DURABLE;
 use netsplit_lab::check::failures;
 use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::scenario::design::Objective;
@@ -9,7 +10,6 @@ use yew::prelude::*;
 
 use super::availability::availability;
 use super::comparison::RUN_LETTERS;
-use super::guarantees::DURABLE;
 use super::view::{active_faults, can_edit, can_heal, why_offer};
 use crate::inspect::sheets::model::SheetMsg;
 use crate::session::context::ui::Ui;

@@ -210,7 +210,7 @@ fn write_verdicts(experiment: &Experiment, run_report: &RunReport, outcomes: &[G
             _ => ", violated in this run",
         };
         // An invariant has only a name, and so has a consistency model that the system says nothing about.
-        let is_only_name = !verdict.sentence.ends_with('.');
+        let is_only_name = !verdict.is_declared;
         let text = match &verdict.found {
             Some(found) if is_only_name => found,
             _ => &verdict.sentence,

@@ -8,6 +8,7 @@ use crate::check::grade::Grade;
 use crate::check::promises::{DEFAULT_STEP_BUDGET, check_one};
 use crate::run::design::LostRequest;
 use crate::run::experiment::Experiment;
+use crate::run::monitors::DURABLE;
 use crate::run::monitors::survivors::{acknowledged_write, written_version};
 use crate::run::timeline::faults::effective_faults;
 
@@ -51,7 +52,7 @@ pub(super) fn may_have_lost_writes(part: &Experiment) -> bool {
     let records = part.instance().history().prefix(part.events());
     effective_faults(part).iter().any(|(_, span)| span.fault.at <= part.now())
         && records.iter().any(|record| acknowledged_write(records, record).is_some())
-        && check_one(part, "durable", DEFAULT_STEP_BUDGET)
+        && check_one(part, DURABLE, DEFAULT_STEP_BUDGET)
             .is_some_and(|result| result.grade == Grade::Undecided)
 }
 
@@ -85,7 +86,7 @@ fn reported_writes(part: &Experiment) -> Vec<(usize, u64)> {
 /// The writes that the part's own durability check finds missing, as `(history index, time)`. The time is when
 /// the part's count of lost writes next rose, or else the cursor.
 fn missing_writes(part: &Experiment) -> Vec<(usize, u64)> {
-    let result = check_one(part, "durable", DEFAULT_STEP_BUDGET);
+    let result = check_one(part, DURABLE, DEFAULT_STEP_BUDGET);
     let Some(result) = result.filter(|result| result.number > 0 && result.grade != Grade::Undecided) else {
         return Vec::new();
     };

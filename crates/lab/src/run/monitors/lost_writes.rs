@@ -24,6 +24,9 @@ use crate::run::time_travel::Position;
 /// The id of the invariant that acknowledged writes are never lost.
 pub const ACKED_WRITES_SURVIVE: &str = "acknowledged_lasts";
 
+/// The id of the promise, and of the consistency model, that [`ACKED_WRITES_SURVIVE`] is part of.
+pub const DURABLE: &str = netsplit_protocols::parts::elections::DURABLE.id;
+
 /// The series of lost writes. The lab supplies its values, because a node forgets what it acknowledged when
 /// it crashes.
 pub(crate) const LOST_WRITES_SERIES: &str = "lost_writes";

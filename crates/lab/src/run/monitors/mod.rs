@@ -9,4 +9,4 @@ pub(crate) mod past_orders;
 pub(crate) mod survivors;
 pub(crate) mod unreachable_keys;
 
-pub use lost_writes::ACKED_WRITES_SURVIVE;
+pub use lost_writes::{ACKED_WRITES_SURVIVE, DURABLE};

@@ -22,7 +22,7 @@ use crate::i18n::text::{self, lookup, translate};
 use crate::present::narration::statement::{capitalize, violation_sentence};
 use crate::run::checker::{Finding, FindingKind, WitnessOperation};
 use crate::run::experiment::Experiment;
-use crate::run::monitors::lost_writes::ACKED_WRITES_SURVIVE;
+use crate::run::monitors::lost_writes::{ACKED_WRITES_SURVIVE, DURABLE};
 use crate::run::recording::records::ViolationRecord;
 use crate::run::timeline::recovery::MIN_RECOVERY_TIME;
 use crate::teach::counterexample::design::violated_objective;
@@ -65,9 +65,9 @@ struct Account {
 
 /// Grades the guarantee or invariant `id` at the cursor. An invariant has a result only if it is violated.
 pub(crate) fn grade(experiment: &Experiment, id: &str) -> Option<CheckResult> {
-    let id = if id == ACKED_WRITES_SURVIVE { "durable" } else { id };
+    let id = if id == ACKED_WRITES_SURVIVE { DURABLE } else { id };
     let result = check_one(experiment, id, DEFAULT_STEP_BUDGET);
-    if id != "durable"
+    if id != DURABLE
         || result.as_ref().is_some_and(|result| result.number > 0 && result.grade != Grade::Undecided)
     {
         return result;
@@ -109,7 +109,7 @@ pub(crate) fn marks(experiment: &Experiment, result: &CheckResult) -> Vec<(u64, 
 impl Violation {
     /// Returns `None` if the run does not violate the guarantee or invariant `id` up to the cursor.
     pub(crate) fn find(experiment: &Experiment, id: &str) -> Option<Self> {
-        let id = if id == ACKED_WRITES_SURVIVE { "durable" } else { id };
+        let id = if id == ACKED_WRITES_SURVIVE { DURABLE } else { id };
         let result =
             grade(experiment, id).filter(|result| !matches!(result.grade, Grade::Kept | Grade::Undecided))?;
         violated_objective(experiment, &result).or_else(|| Some(Self::describe(experiment, id, result)))
@@ -232,7 +232,7 @@ fn account(experiment: &Experiment, result: &CheckResult) -> Account {
             Some(workload_failure(experiment, result))
         }
         (_, Some(first)) if result.aspect() == Some(Aspect::Liveness) => stall(experiment, first),
-        ("durable" | "read_lasts" | "lost_updates", Some(first)) if first.call.key().is_some() => {
+        (DURABLE | "read_lasts" | "lost_updates", Some(first)) if first.call.key().is_some() => {
             Some(loss(experiment, result, first))
         }
         // This check names only the read. The witness for linearizability also has the write that it missed.
@@ -346,7 +346,7 @@ fn loss(experiment: &Experiment, result: &CheckResult, operation: &Operation) ->
     let (recorder, interval) = (&experiment.recorder, experiment.recorder.sample_interval);
     let mut sample_times =
         (operation.end() / interval + 1..=experiment.now() / interval).map(|index| index * interval);
-    let sampled = sample_times.find(|time| result.id == "durable" && recorder.lost_writes_at(*time) > 0);
+    let sampled = sample_times.find(|time| result.id == DURABLE && recorder.lost_writes_at(*time) > 0);
     let at = report.map(|record| record.time).or(sampled).unwrap_or(experiment.now());
     let earlier = operation.to_draft(experiment, 0, at);
     let id = format!("lost-{}", result.id.replace('_', "-"));

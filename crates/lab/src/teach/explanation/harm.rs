@@ -20,6 +20,7 @@ use crate::check::consistency::LINEARIZABLE;
 use crate::check::grade::Grade;
 use crate::check::promises::{DEFAULT_STEP_BUDGET, check_one};
 use crate::run::experiment::{Experiment, Options};
+use crate::run::monitors::DURABLE;
 use crate::run::recording::records::{LogEvent, LogRecord};
 use crate::run::timeline::expanded_scenario;
 use crate::run::timeline::faults::{FaultBlock, fault_in_words};
@@ -37,7 +38,6 @@ const OTHER_SEEDS: u64 = 3;
 /// Failures go on to the end if there is one in the last of this many parts of the time since the first fault.
 const FINAL_SHARE: u64 = 20;
 const MIN_TYPICAL_FAILURES: u64 = 5;
-const DURABLE: &str = "durable";
 
 pub(super) enum Harm {
     /// `part` is the part of a design that the guarantee `id` belongs to.
