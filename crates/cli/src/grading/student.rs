@@ -17,6 +17,8 @@ pub(crate) struct Student {
     /// Empty if the download does not give one.
     pub name: String,
     pub platform: Option<Platform>,
+    /// Each number in the name of a file from Canvas that could be the student's identifier.
+    pub(super) possible_ids: Vec<String>,
     /// Equal for all the files of one student in one class.
     pub(super) key: String,
 }
@@ -28,7 +30,7 @@ impl Student {
     }
 
     pub(super) fn on(platform: Platform, key: &str, id: &str, name: &str) -> Self {
-        Self { id: id.to_owned(), name: name.to_owned(), platform: Some(platform), key: key.to_owned() }
+        Self { name: name.to_owned(), platform: Some(platform), key: key.to_owned(), ..Self::unknown(id) }
     }
 
     /// The platform's name for the student, or else the one that they entered.

@@ -147,8 +147,12 @@ fn a_download_gives_each_student_one_row_and_fills_in_the_worksheet() {
         ("Di_4_assignsubmission_onlinetext/onlinetext.html", &solved.as_bytes()[..90]),
     ];
     let mut worksheet =
-        "Identifier,Status,Grade,Maximum grade,Can be changed,Last modified (grade),Feedback\n".to_owned();
-    worksheet.extend(["1", "2", "3", "4"].map(|id| ["Participant ", id, ",,,50.00,Yes,-,\n"].concat()));
+        "Identifier,Name,Status,Grade,Maximum grade,Can be changed,Last modified (grade),Feedback\n"
+            .to_owned();
+    worksheet.extend(
+        ["1,=Ann", "2,Bo", "3,Cy", "4,Di"]
+            .map(|student| ["Participant ", student, ",,,50.00,Yes,-,\n"].concat()),
+    );
     let folder = folder("download", &[("in.zip", &zip(&files)), ("book.csv", worksheet.as_bytes())]);
 
     let output = netsplit_lesson(&folder, &[QUIZ_PATH, "--grade", "in.zip", "--gradebook", "book.csv"]);
@@ -157,7 +161,7 @@ fn a_download_gives_each_student_one_row_and_fills_in_the_worksheet() {
     assert_eq!(column(&sheet, "score"), ["100", "80", "60", ""]);
     assert_eq!(column(&sheet, "same_link_as"), [""; 4]);
     let filled = rows(&fs::read(folder.join("book-graded.csv")).expect("the worksheet"));
-    assert_eq!(column(&filled, "Grade"), ["50.00", "40.00", "30.00", ""]);
+    assert_eq!(column(&filled, "Grade"), ["50.00", "40.00", "30.00"]);
     assert!(filled[2]["Feedback"].ends_with("<p>Steps 4 and 5 are not completed.</p>"), "{filled:?}");
     assert!(
         String::from_utf8_lossy(&output.stderr).contains("(4): not graded. The link is cut off"),

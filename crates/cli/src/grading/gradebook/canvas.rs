@@ -1,7 +1,8 @@
 //! Canvas's gradebook export.
 //!
 //! This follows `lib/gradebook_exporter.rb` and `lib/gradebook_importer.rb` in instructure/canvas-lms. The headings
-//! are never translated. The importer finds a student by the `ID` column, and has no column for comments.
+//! are never translated. The importer finds a student by the `ID` column, and has no column for comments. It takes
+//! every cell that differs from the current one for a change, even an empty cell, so the other columns are left out.
 
 use super::table::{Table, keep_as_text};
 use super::{Grades, Layout, Platform, Slot};
@@ -24,13 +25,19 @@ pub(super) fn layout(table: &mut Table, assignment: Option<&str>) -> Result<Layo
     let id_column = id_column(table).ok_or_else(|| missing("the column ID"))?;
     let section_column = table.headings().iter().position(|heading| heading.trim() == "Section");
     let section_column = section_column.ok_or_else(|| missing("the column Section"))?;
-    let points = table.rows.iter().find(|row| row[0].trim() == "Points Possible");
-    let points = points.ok_or_else(|| missing("the row Points Possible"))?;
+    let points_row = table.rows.iter().position(|row| row[0].trim() == "Points Possible");
+    let points_row = points_row.ok_or_else(|| missing("the row Points Possible"))?;
+    let points = &table.rows[points_row];
     let grade_column = choose_assignment(table.headings(), points, assignment)?;
     let grades = Grades::points(&points[grade_column]).ok_or_else(|| {
         format!("\"{}\" is worth no points. Set its points in Canvas.", table.headings()[grade_column])
     })?;
 
+    // The columns that identify a student end with the section.
+    for cells in &mut table.rows {
+        *cells = [&cells[..=section_column], &cells[grade_column..=grade_column]].concat();
+    }
+    let grade_column = section_column + 1;
     // The importer knows only commas and semicolons.
     if table.separator == b'\t' {
         table.separator = b',';
@@ -53,9 +60,16 @@ pub(super) fn layout(table: &mut Table, assignment: Option<&str>) -> Result<Layo
             _ => None,
         };
         let (id, name) = (cells[id_column].trim().to_owned(), cells[..id_column].join(", "));
-        slots.push(Slot { row, id, name, group: None, lock });
+        slots.push(Slot { row, id, name, lock });
     }
-    Ok(Layout { platform: Platform::Canvas, grade_column, feedback_column: None, grades, slots })
+    Ok(Layout {
+        platform: Platform::Canvas,
+        heading_rows: vec![0, points_row],
+        grade_column,
+        feedback_column: None,
+        grades,
+        slots,
+    })
 }
 
 /// Returns the column of the only assignment, or of the one that the lecturer has named.

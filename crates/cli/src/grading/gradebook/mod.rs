@@ -1,6 +1,7 @@
 //! Fills the grades into the file that a learning platform exports and imports.
 //!
-//! [`moodle`] and [`canvas`] each turn their format into [`Slot`]s, which are then filled in the same way.
+//! [`moodle`] and [`canvas`] each turn their format into [`Slot`]s, which are then filled in the same way. The copy has
+//! only the rows that got a grade, because importing any other row would undo what was entered since the export.
 
 mod canvas;
 mod moodle;
@@ -10,8 +11,8 @@ use std::path::{Path, PathBuf};
 
 use clap::Args;
 
+use super::Platform;
 use super::mark::Mark;
-use super::{Platform, Student};
 use crate::output_file::OutputFile;
 use crate::{Failure, input, output};
 use table::Table;
@@ -55,6 +56,8 @@ impl GradebookArgs {
 /// Where a gradebook keeps its students and their grades.
 struct Layout {
     platform: Platform,
+    /// The rows that the importer needs before the students.
+    heading_rows: Vec<usize>,
     grade_column: usize,
     feedback_column: Option<usize>,
     grades: Grades,
@@ -66,8 +69,6 @@ struct Slot {
     row: usize,
     id: String,
     name: String,
-    /// The student's group, if groups hand in together.
-    group: Option<String>,
     /// Why the row must stay as it is.
     lock: Option<&'static str>,
 }
@@ -127,22 +128,34 @@ impl Gradebook {
 
     /// Writes the filled-in copy, and lists on standard error everyone who got no grade or had one before.
     pub(super) fn fill_in(mut self, marks: &[Mark]) -> Result<(), Failure> {
-        let Layout { slots, grade_column, feedback_column, grades, .. } = &self.layout;
+        let refuse = |reason: &str| Failure::with_context(self.path.display(), reason);
+        let Layout { platform, slots, grade_column, feedback_column, grades, heading_rows } = &self.layout;
+        let own_marks: Vec<&Mark> =
+            marks.iter().filter(|mark| mark.student.platform == Some(*platform)).collect();
+        // For each slot, the marks that belong to it.
+        let matches: Vec<Vec<&Mark>> = if self.is_canvas() {
+            let with_id =
+                |slot: &Slot| own_marks.iter().copied().filter(|it| it.student.id == slot.id).collect();
+            slots.iter().map(with_id).collect()
+        } else {
+            moodle::match_marks(&self.table, &self.layout, &own_marks).map_err(|reason| refuse(&reason))?
+        };
         let unmatched: Vec<String> = marks
             .iter()
-            .filter(|mark| !slots.iter().any(|slot| self.layout.matches(slot, &mark.student)))
+            .filter(|mark| !matches.iter().flatten().any(|matched| std::ptr::eq(*matched, *mark)))
             .map(|mark| describe(&mark.student.name, &mark.student.id))
             .collect();
         print_list("Submissions that match nobody in the gradebook", &unmatched);
         if unmatched.len() == marks.len() {
-            return Err(Failure::with_context(self.path.display(), explain_mismatch(marks)));
+            return Err(refuse(explain_mismatch(marks)));
         }
 
-        let (mut unchanged, mut replaced) = (Vec::new(), Vec::new());
-        for slot in slots {
+        let (mut rows, mut unchanged, mut replaced) = (heading_rows.clone(), Vec::new(), Vec::new());
+        for (slot, matching) in slots.iter().zip(&matches) {
             let student = describe(&slot.name, &slot.id);
-            match self.layout.find_mark(slot, marks) {
+            match self.layout.find_mark(slot, matching) {
                 Ok((score, feedback)) => {
+                    rows.push(slot.row);
                     let cells = &mut self.table.rows[slot.row];
                     let earlier = std::mem::replace(&mut cells[*grade_column], grades.format(score));
                     if !earlier.trim().is_empty() {
@@ -159,8 +172,8 @@ impl Gradebook {
                 Err(reason) => unchanged.push(format!("{student}: {reason}")),
             }
         }
-        self.claim_output()?.write(self.table.to_csv()?)?;
-        print_list("Students whose rows are unchanged", &unchanged);
+        self.claim_output()?.write(self.table.to_csv(&rows)?)?;
+        print_list("Students who get no grade", &unchanged);
         print_list("Students whose earlier grades are replaced", &replaced);
         output::print_error_line(&format!(
             "Wrote {}. Grades filled in: {} of {}. Earlier grades replaced: {}.",
@@ -174,22 +187,17 @@ impl Gradebook {
 }
 
 impl Layout {
-    fn matches(&self, slot: &Slot, student: &Student) -> bool {
-        student.platform == Some(self.platform)
-            && match &slot.group {
-                Some(group) => moodle::is_group_submission(student, group, &slot.id),
-                None => student.id == slot.id,
-            }
-    }
-
     /// Returns the score and the feedback for a row, or the reason why it gets none.
-    fn find_mark<'a>(&self, slot: &Slot, marks: &'a [Mark]) -> Result<(f64, &'a [String]), String> {
-        let mut matching = marks.iter().filter(|mark| self.matches(slot, &mark.student));
-        let mark = matching.next().ok_or("no submission")?;
+    fn find_mark<'a>(&self, slot: &Slot, matching: &[&'a Mark]) -> Result<(f64, &'a [String]), String> {
+        let mark = *matching.first().ok_or("no submission")?;
+        let other =
+            self.slots.iter().find(|it| it.id != slot.id && mark.student.possible_ids.contains(&it.id));
         if let Some(reason) = slot.lock {
             return Err(reason.to_owned());
-        } else if matching.next().is_some() {
+        } else if matching.len() > 1 {
             return Err("several submissions match".to_owned());
+        } else if let Some(other) = other {
+            return Err(format!("the file's name also has the ID of {}", describe(&other.name, &other.id)));
         }
         let explain = || format!("not graded. {}", mark.feedback.join(" ").replace(char::is_control, " "));
         Ok((mark.score.ok_or_else(explain)?, &mark.feedback))
@@ -200,6 +208,9 @@ fn explain_mismatch(marks: &[Mark]) -> &'static str {
     if marks.iter().any(|mark| mark.student.id.starts_with("anon_")) {
         "the submissions are anonymous, and Canvas imports no grades until it has revealed the students' names. \
          Enter the scores in SpeedGrader."
+    } else if marks.iter().any(|mark| mark.student.platform == Some(Platform::Moodle)) {
+        "no submission has the number and the name of a student in this worksheet, and no column has their names as \
+         groups. Download both files from the same assignment, and keep their names and columns."
     } else {
         "none of the submissions belongs to a student in this gradebook. Download both files from the same \
          assignment, and do not rename the submissions."

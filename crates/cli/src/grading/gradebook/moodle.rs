@@ -7,17 +7,24 @@
 //! The headings are in the lecturer's language, so the columns are found by their contents and their order: the
 //! identifier, details of the student, the grade, its maximum or scale, the workflow state if there is one, whether the
 //! grade can be changed, the submission, the time of the last grading, and the feedback.
+//!
+//! In a download (`mod/assign/classes/downloader.php`), a group's folder looks like a student's, and its number may equal
+//! an unrelated participant's. So a number alone never matches a submission to a row.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 
+use unicode_normalization::UnicodeNormalization as _;
+
 use super::table::{Table, keep_as_text};
-use super::{Grades, Layout, Platform, Slot, Student};
+use super::{Grades, Layout, Mark, Platform, Slot};
 
 const NOT_A_GRADEBOOK: &str = "this is neither Moodle's grading worksheet nor Canvas's gradebook export. In Moodle, \
                                choose \"Download grading worksheet\" in the assignment, not the course's export.";
-/// "No" and "Group" in common languages.
-const NO: [&str; 9] = ["no", "nein", "non", "não", "nee", "nei", "nej", "nie", "ne"];
-const GROUP: [&str; 9] = ["group", "gruppe", "grupo", "groupe", "gruppo", "groep", "grupp", "grupa", "grup"];
+/// "No" in common languages. In others, it is Moodle that skips a locked grade.
+const NO: &str = "no nein non não nee nei nej nie ne nem nu ei hayır нет ні не όχι לא لا 否 いいえ 아니요 아니오 không tidak";
+/// "Group" in common languages. The heading only decides between several columns that have the groups' names.
+const GROUP: &str = "group gruppe grupo groupe gruppo groep grupp grupa grup";
 
 /// Finds the students and the columns, and prepares the table for the importer.
 pub(super) fn layout(table: &mut Table) -> Result<Layout, String> {
@@ -38,19 +45,17 @@ pub(super) fn layout(table: &mut Table) -> Result<Layout, String> {
         .find_map(|column| Some((column, accepted_grades(&students, column)?)))
         .ok_or("it states no maximum grade and no scale. Use the assignment's grading worksheet, with a grade type.")?;
     let feedback_column = Some(time_column + 1).filter(|column| *column < headings.len());
-    let group_column = (1..grade_column).rfind(|&column| is_one_of(&headings[column], &GROUP));
-    // With anonymous submissions, the status follows the identifier.
-    let has_names = grade_column - usize::from(group_column.is_some()) > 2;
+    // With anonymous submissions, the status follows the identifier. The name is only for messages.
+    let has_names = (1..grade_column).filter(|&column| !is_one_of(&headings[column], GROUP)).count() > 1;
 
     let mut slots = Vec::new();
     for (row, cells) in table.rows.iter_mut().enumerate().skip(1) {
         let Some(id) = participant(&cells[0]).map(str::to_owned) else { continue };
-        let is_locked = cells[grade_column + 2..time_column].iter().take(2).any(|cell| is_one_of(cell, &NO));
+        let is_locked = cells[grade_column + 2..time_column].iter().take(2).any(|cell| is_one_of(cell, NO));
         slots.push(Slot {
             row,
             id,
             name: cells[usize::from(has_names)].clone(),
-            group: group_column.map(|column| cells[column].clone()),
             lock: is_locked.then_some("Moodle does not allow the grade to be changed"),
         });
         for column in (1..time_column).filter(|column| !(grade_column..=grade_column + 1).contains(column)) {
@@ -58,7 +63,14 @@ pub(super) fn layout(table: &mut Table) -> Result<Layout, String> {
         }
         cells.iter_mut().for_each(hide_backslashes);
     }
-    Ok(Layout { platform: Platform::Moodle, grade_column, feedback_column, grades, slots })
+    Ok(Layout {
+        platform: Platform::Moodle,
+        heading_rows: vec![0],
+        grade_column,
+        feedback_column,
+        grades,
+        slots,
+    })
 }
 
 /// Returns the number in `Participant 17` or `Teilnehmer/in17`.
@@ -83,19 +95,93 @@ fn accepted_grades(students: &[&Vec<String>], column: usize) -> Option<Grades> {
     if items.len() > 1 { Some(Grades::Scale(items)) } else { Grades::points(stated) }
 }
 
-fn is_one_of(cell: &str, words: &[&str]) -> bool {
-    words.contains(&&*cell.trim().to_lowercase())
+fn is_one_of(cell: &str, words: &str) -> bool {
+    words.split(' ').any(|word| word == cell.trim().to_lowercase())
 }
 
-/// Whether a submission belongs to the member of `group` who has this participant number.
-///
-/// A group's folder has the group's name and its own number, which may equal an unrelated participant's. Older versions
-/// repeat the folder for each member, as `GROUP-NAME_PARTICIPANT`.
-pub(super) fn is_group_submission(student: &Student, group: &str, participant: &str) -> bool {
-    let as_file_name =
-        |name: &str| name.replace(|c: char| c.is_whitespace() || "_&<>\"`|':\\/".contains(c), "");
-    let (name, group) = (as_file_name(&student.name), as_file_name(group));
-    name == group || student.id == participant && name.starts_with(&format!("{group}-"))
+/// Returns the marks that belong to each slot: its group's, or else those with the student's number and name.
+pub(super) fn match_marks<'a>(
+    table: &Table,
+    layout: &Layout,
+    marks: &[&'a Mark],
+) -> Result<Vec<Vec<&'a Mark>>, String> {
+    let names: Vec<String> = marks.iter().map(|mark| as_file_name(&mark.student.name)).collect();
+    let submissions = || marks.iter().copied().zip(&names);
+    let is_participant = |slot: &Slot, mark: &Mark, name: &str| {
+        let cells = &table.rows[slot.row];
+        // An anonymous submission has the identifier's word for a name, in the language of the download.
+        let own_names = [&*cells[1], cells[0].trim().trim_end_matches(&*slot.id), "Participant"];
+        // Older versions repeat a group's folder for each member, as `GROUP-NAME_PARTICIPANT`.
+        let is_suffix = |own: String| !own.is_empty() && name.ends_with(&own);
+        mark.student.id == slot.id && own_names.into_iter().map(as_file_name).any(is_suffix)
+    };
+    let is_own =
+        |slot: &Slot, mark: &Mark, name: &str| mark.student.id == slot.id && name == as_file_name(&slot.name);
+    let participant_count =
+        submissions().filter(|(mark, name)| layout.slots.iter().any(|slot| is_own(slot, mark, name))).count();
+    let groups = find_groups(table, layout, &names, participant_count)?;
+    // In any language, anonymous submissions share one name.
+    let is_anonymous = names.iter().all(|name| *name == names[0])
+        && marks.iter().any(|it| it.student.id != marks[0].student.id);
+    let group_names: BTreeSet<&String> = groups.iter().filter(|group| !group.is_empty()).collect();
+    let marks_of = |(index, slot): (usize, &Slot)| {
+        let belongs = |(mark, name): &(&Mark, &String)| {
+            if group_names.contains(name) {
+                groups[index] == **name
+            } else {
+                mark.student.id == slot.id
+                    && (is_anonymous && groups.is_empty() || is_participant(slot, mark, name))
+            }
+        };
+        submissions().filter(belongs).map(|(mark, _)| mark).collect()
+    };
+    Ok(layout.slots.iter().enumerate().map(marks_of).collect())
+}
+
+/// Returns each slot's group as a download spells it, or nothing if the submissions are not from groups. The groups'
+/// column has more of the submissions' `names` than there are submissions from single participants.
+fn find_groups(
+    table: &Table,
+    layout: &Layout,
+    names: &[String],
+    participant_count: usize,
+) -> Result<Vec<String>, String> {
+    let headings = table.headings();
+    let cells = |column: usize| layout.slots.iter().map(move |slot| &table.rows[slot.row][column]);
+    let mut columns: Vec<usize> = (2..layout.grade_column).collect();
+    columns.retain(|&column| {
+        let groups: BTreeSet<String> = cells(column).map(|cell| as_file_name(cell)).collect();
+        names.iter().filter(|name| !name.is_empty() && groups.contains(*name)).count() > participant_count
+    });
+    let column = match (columns.iter().rfind(|&&column| is_one_of(&headings[column], GROUP)), &columns[..]) {
+        (_, []) => return Ok(Vec::new()),
+        (Some(column), _) | (None, [column]) => *column,
+        (None, [first, second, ..]) => {
+            return Err(format!(
+                "the columns \"{}\" and \"{}\" both have names of groups. Delete the one that does not list the \
+                 groups of this assignment.",
+                headings[*first], headings[*second]
+            ));
+        }
+    };
+    let groups: Vec<String> = cells(column).map(|cell| as_file_name(cell)).collect();
+    let mut spellings = BTreeMap::new();
+    for (cell, group) in cells(column).zip(&groups).filter(|(_, group)| names.contains(group)) {
+        if let Some(other) = spellings.insert(group, cell).filter(|other| *other != cell) {
+            return Err(format!(
+                "the groups \"{other}\" and \"{cell}\" have the same name in a download. Rename one in Moodle, and \
+                 download both files again."
+            ));
+        }
+    }
+    Ok(groups)
+}
+
+/// Removes what Moodle drops or replaces in a file's name, and composes the accents that macOS decomposes.
+fn as_file_name(name: &str) -> String {
+    // Moodle escapes the `&` in a group's name as HTML first.
+    let name = name.replace("amp;", "");
+    name.nfc().filter(|c| !c.is_whitespace() && !"_&<>\"`|':\\/".contains(*c)).collect()
 }
 
 /// PHP takes a backslash before a quote for an escape, and Moodle would then reject the whole file. Such backslashes

@@ -51,19 +51,20 @@ impl Table {
         &self.rows[0]
     }
 
-    /// Whether another file starts with the same first four headings.
+    /// Whether another file starts with the same first three headings.
     pub(super) fn has_same_headings(&self, start: &[u8]) -> bool {
         let text = String::from_utf8_lossy(start);
-        text.lines().next().is_some_and(|line| self.headings().iter().take(4).all(|name| line.contains(name)))
+        text.lines().next().is_some_and(|line| self.headings().iter().take(3).all(|name| line.contains(name)))
     }
 
-    pub(super) fn to_csv(&self) -> Result<Vec<u8>, Failure> {
+    /// Returns a file with only these rows.
+    pub(super) fn to_csv(&self, rows: &[usize]) -> Result<Vec<u8>, Failure> {
         let start = Vec::from(if self.has_byte_order_mark { BYTE_ORDER_MARK } else { "" });
         let terminator = if self.has_crlf { csv::Terminator::CRLF } else { csv::Terminator::Any(b'\n') };
         let mut writer =
             csv::WriterBuilder::new().delimiter(self.separator).terminator(terminator).from_writer(start);
-        for row in &self.rows {
-            writer.write_record(row).map_err(|error| Failure::with_context("CSV", error))?;
+        for &row in rows {
+            writer.write_record(&self.rows[row]).map_err(|error| Failure::with_context("CSV", error))?;
         }
         writer.into_inner().map_err(|error| Failure::with_context("CSV", error))
     }

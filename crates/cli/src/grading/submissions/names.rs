@@ -44,9 +44,12 @@ pub(crate) fn student(name: &str) -> Option<Student> {
         return Some(Student::on(Platform::Blackboard, user, user.rsplit('_').next()?, ""));
     }
     let (prefix, _) = canvas(name)?;
+    let possible_ids =
+        split_canvas(name, 1).filter_map(|(prefix, _)| Some(prefix.rsplit_once('_')?.1.to_owned()));
+    let possible_ids = possible_ids.collect();
     let (name, id) = anonymous_id(prefix).map(|id| ("", id)).or_else(|| prefix.rsplit_once('_'))?;
     let name = name.trim_end_matches("_LATE").trim_end_matches("_late");
-    Some(Student::on(Platform::Canvas, prefix, id, name))
+    Some(Student { possible_ids, ..Student::on(Platform::Canvas, prefix, id, name) })
 }
 
 /// Splits a name into the prefix that identifies a student, and the name of the file that they uploaded.
@@ -67,7 +70,7 @@ pub(crate) fn has_several_students<'a>(names: impl Iterator<Item = &'a str>) -> 
 
 /// Like [`split_prefix`], but also accepts a student's folder, whose name has only the prefix.
 fn split_any_prefix(name: &str) -> Option<(&str, &str)> {
-    moodle(name).or_else(|| blackboard(name)).or_else(|| split_canvas(name, MIN_ID_DIGITS))
+    moodle(name).or_else(|| blackboard(name)).or_else(|| split_canvas(name, MIN_ID_DIGITS).next())
 }
 
 /// `Ada Lovelace_17_assignsubmission_file_echo.js`
@@ -87,12 +90,13 @@ fn blackboard(name: &str) -> Option<(&str, &str)> {
 /// `lovelaceada_1234_56789_echo.js`, with the ids of the student and the file, or `lovelaceada_1234_text.html`. `LATE_`
 /// may precede the student's id. With anonymous grading, the prefix is `anon_Ab3xZ` or `LATE_anon_Ab3xZ`.
 pub(super) fn canvas(name: &str) -> Option<(&str, &str)> {
-    split_canvas(name, MIN_ID_DIGITS).or_else(|| split_canvas(name, 1))
+    split_canvas(name, MIN_ID_DIGITS).chain(split_canvas(name, 1)).next()
 }
 
-fn split_canvas(name: &str, min_student_digits: usize) -> Option<(&str, &str)> {
+/// Returns every way to read a name as Canvas's. There are several if a group's or a file's own name has numbers.
+fn split_canvas(name: &str, min_student_digits: usize) -> impl Iterator<Item = (&str, &str)> {
     let is_id = |text: &str, min_digits: usize| text.len() >= min_digits && is_number(text);
-    name.match_indices('_').find_map(|(index, _)| {
+    name.match_indices('_').filter_map(move |(index, _)| {
         let (prefix, rest) = (&name[..index], &name[index + 1..]);
         let has_student =
             anonymous_id(prefix).is_some() || is_id(prefix.rsplit_once('_')?.1, min_student_digits);

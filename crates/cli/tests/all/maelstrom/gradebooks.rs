@@ -40,13 +40,13 @@ fn moodles_worksheet_gets_grades_and_feedback() {
             ("Gone_19_assignsubmission_file/echo.js", RIGHT),
         ],
     );
-    let untouched = "Participant 13,Cy,c@x,Submitted,3.00,20.00,No,-,,\"Monday, 2 March 2026, 9:00 AM\",Seen\n\
+    let ungraded = "Participant 13,Cy,c@x,Submitted,3.00,20.00,No,-,,\"Monday, 2 March 2026, 9:00 AM\",Seen\n\
                      Participant 14,Di,d@x,Submitted,,20.00,Yes,-,,-,\n\
                      Participant 15,Ed,e@x,No submission,5.00,20.00,Yes,-,,-,- by email\n";
     let worksheet = format!(
         "\u{feff}{WORKSHEET}\n\
          Participant 11,=Ada,a@x,Submitted,,20.00,Yes,-,+1,-,\n\
-         Participant 12,Bo,b@x,Submitted,1.00,20.00,Yes,-,\"say \\\"\"hi\",-,Old\n{untouched}"
+         Participant 12,Bo,b@x,Submitted,1.00,20.00,Yes,-,\"say \\\"\"hi\",-,Old\n{ungraded}"
     );
     let messages = [
         "match nobody in the gradebook:\n  Gone (19)",
@@ -62,7 +62,7 @@ fn moodles_worksheet_gets_grades_and_feedback() {
          Participant 11,'=Ada,a@x,Submitted,20.00,20.00,Yes,-,'+1,-,{PASSED}\n\
          Participant 12,Bo,b@x,Submitted,0.00,20.00,Yes,-,\"say &#92;\"\"hi\",-,\"<p>Goals met: 0 of 1.</p><p>The program"
     );
-    assert!(filled.starts_with(&start) && filled.ends_with(untouched), "{filled}");
+    assert!(filled.starts_with(&start) && filled.lines().count() == 3, "{filled}");
     assert!(filled.contains("&#60;b&#62;&#61;1") && !filled.contains('\\'), "{filled}");
 }
 
@@ -99,7 +99,68 @@ fn every_member_of_a_moodle_group_gets_its_grade() {
     let worksheet = "Identifier,Full name,Status,Group,Grade,Maximum grade,Grade can be changed,Last modified (grade)\n\
                      Participant 11,Ada,,Team_A,GRADE,5,Yes,-\nParticipant 12,Bo,,Team_A,GRADE,5,Yes,-\n\
                      Participant 13,Cy,,Team B,,5,Yes,-\nParticipant 14,Di,,Old,GRADE,5,Yes,-\n";
-    assert_eq!(fill_in(folder, &worksheet.replace("GRADE", ""), "", &[]), worksheet.replace("GRADE", "5.00"));
+    let expected = worksheet.replace("GRADE", "5.00").replace("Participant 13,Cy,,Team B,,5,Yes,-\n", "");
+    assert_eq!(fill_in(folder, &worksheet.replace("GRADE", ""), "", &[]), expected);
+}
+
+/// A Chinese worksheet. `details` are the columns between the identifier and the grade, starting with their headings.
+fn chinese_worksheet(details: &[&str]) -> String {
+    let mut worksheet = format!("识别码,{},成绩,最高成绩,成绩可以更改,最后修改（教师）\n", details[0]);
+    for (number, cells) in details.iter().enumerate().skip(1) {
+        worksheet += &format!("参与者{number},{cells},,10,是,-\n");
+    }
+    worksheet
+}
+
+/// Returns the identifiers in a filled-in gradebook.
+fn graded(filled: &str) -> Vec<&str> {
+    filled.lines().skip(1).filter_map(|line| line.split(',').next()).collect()
+}
+
+#[test]
+fn groups_are_found_in_any_language_or_refused() {
+    // The group's number is also that of a participant in another group.
+    let folder = &class("gradebooks-chinese", &[("Red A_1_assignsubmission_file/echo.js", RIGHT)]);
+    for (details, cause) in [
+        (["姓名,状态", "Ada,", "Bo,"], "no column has their names as groups"),
+        (["姓名,系,状态,群组", "Ada,Red A,,Blue", "Bo,,,Red A"], "\"系\" and \"群组\" both"),
+        (["姓名,状态,群组", "Ada,,Red A", "Bo,,Red_A"], "\"Red A\" and \"Red_A\" have the same name"),
+    ] {
+        write(folder, "book.csv", chinese_worksheet(&details));
+        assert_output(&run(folder, COMMAND), 2, &[cause]);
+        assert!(!folder.join("book-graded.csv").exists());
+    }
+    for details in [
+        ["姓名,状态,群组", "Ada,,Blue", "Bo,,Red A", "Cy,,Red A"],
+        ["状态,群组,评分人", ",Blue,Di", ",Red A,Di", ",Red A,Ed"],
+        ["姓名,系,状态,Group", "Ada,Red A,,Blue", "Bo,,,Red A", "Cy,,,Red A"],
+    ] {
+        assert_eq!(graded(&fill_in(folder, &chinese_worksheet(&details), "", &[])), ["参与者2", "参与者3"]);
+    }
+}
+
+#[test]
+fn a_participant_needs_the_right_number_and_name() {
+    let files =
+        ["Zoe\u{308} ONeill_1", "Red_2", "Cy_3"].map(|name| format!("{name}_assignsubmission_file/echo.js"));
+    let folder = &class("gradebooks-names", &files.each_ref().map(|file| (&**file, RIGHT)));
+    // Cy is also a marker, which does not make the markers' column that of the groups.
+    let worksheet = chinese_worksheet(&["姓名,状态,评分人", "Zoë O'Neill,,", "Bo,,Cy", "Cy,,"]);
+    let filled = fill_in(folder, &worksheet, "", &["match nobody in the gradebook:\n  Red (2)"]);
+    assert_eq!(graded(&filled), ["参与者1", "参与者3"]);
+
+    let files = [1, 2].map(|number| format!("Deltaker_{number}_assignsubmission_file/echo.js"));
+    let folder = &class("gradebooks-anonymous", &files.each_ref().map(|file| (&**file, RIGHT)));
+    assert_eq!(graded(&fill_in(folder, &worksheet, "", &[])), ["参与者1", "参与者2"]);
+}
+
+#[test]
+fn a_canvas_file_with_two_students_ids_gets_no_grade() {
+    // Ada uploaded `2026_echo.js`, and Canvas gave it the number 501.
+    let folder = &class("gradebooks-two-ids", &[("ada_7_501_2026_echo.js", RIGHT)]);
+    let headings = "Student,ID,Section,Echo (32)\nPoints Possible,,,10\n";
+    let messages = ["Bo (501): the file's name also has the ID of Ada (7)"];
+    assert_eq!(fill_in(folder, &format!("{headings}Ada,7,A,\nBo,501,A,\n"), "", &messages), headings);
 }
 
 #[test]
@@ -119,7 +180,9 @@ fn canvas_gets_the_grades_of_one_assignment() {
             &format!("--assignment {assignment}"),
             &["B, Bo (102): the student is excused"],
         );
-        assert_eq!(filled, gradebook.replace("NAME", "'=Ada").replace("GRADE", "1000.00"));
+        let expected = "Student,ID,SIS Login ID,Section,Echo (32)\n    Points Possible,,,,\"1,000.00\"\n\
+                        '=Ada,7,ada,A,1000.00\n";
+        assert_eq!(filled, expected);
     }
     assert_output(
         &run(folder, COMMAND),
@@ -163,9 +226,14 @@ fn a_wrong_gradebook_is_refused_with_its_cause() {
 fn a_gradebook_among_the_submissions_is_not_graded() {
     let folder = &class("gradebooks-inside", &[]);
     write(folder, "in/ada_7_501_echo.js", RIGHT);
-    write(folder, "in/book.csv", "Student,ID,Section,Echo (32)\nPoints Possible,,,10\nAda,7,A,\n");
-    for _ in 0..2 {
-        let output = run(folder, "exercise grade task.json in --gradebook in/book.csv");
+    write(
+        folder,
+        "in/book.csv",
+        "Student,ID,Section,Quiz (31),Echo (32)\nPoints Possible,,,5,10\nAda,7,A,,\n",
+    );
+    for assignment in ["Echo", "Quiz"] {
+        let line = format!("exercise grade task.json in --gradebook in/book.csv --assignment {assignment}");
+        let output = run(folder, &line);
         assert_output(&output, 0, &["1 passed, 0 failed, 0 unreadable"]);
     }
 }
@@ -189,8 +257,8 @@ fn work_that_was_not_tested_keeps_its_earlier_grade() {
     );
     let mut worksheet = format!("{WORKSHEET}\n");
     worksheet.extend(
-        ["11", "12", "13", "14", "15"]
-            .map(|id| ["Participant ", id, ",S,s@x,,7.00,20.00,Yes,-,,-,Seen\n"].concat()),
+        ["11,Ada", "12,Bo", "13,Cy", "14,Di", "15,Ed"]
+            .map(|student| ["Participant ", student, ",s@x,,7.00,20.00,Yes,-,,-,Seen\n"].concat()),
     );
     let messages = [
         "(11): not graded. No program was found in echo.pdf.",
@@ -200,7 +268,7 @@ fn work_that_was_not_tested_keeps_its_earlier_grade() {
         "(15): not graded. The file main.rs contains Rust code",
         "Python and Go need --process",
     ];
-    assert_eq!(fill_in(folder, &worksheet, "", &messages), worksheet);
+    assert_eq!(fill_in(folder, &worksheet, "", &messages), format!("{WORKSHEET}\n"));
 }
 
 #[test]
