@@ -64,9 +64,9 @@ impl Failure {
 
 /// Whether this computer has run out of disk space, memory, processes or file descriptors.
 pub(crate) fn is_out_of_resources(error: &io::Error) -> bool {
-    use ErrorKind::{OutOfMemory, QuotaExceeded, StorageFull, WouldBlock};
+    use ErrorKind::{FileTooLarge, OutOfMemory, QuotaExceeded, StorageFull, WouldBlock};
     /// `ENFILE` and `EMFILE`, which have no `ErrorKind`.
     const TOO_MANY_OPEN_FILES: [Option<i32>; 2] = [Some(23), Some(24)];
-    matches!(error.kind(), OutOfMemory | QuotaExceeded | StorageFull | WouldBlock)
+    matches!(error.kind(), FileTooLarge | OutOfMemory | QuotaExceeded | StorageFull | WouldBlock)
         || cfg!(unix) && TOO_MANY_OPEN_FILES.contains(&error.raw_os_error())
 }

@@ -1,4 +1,4 @@
-//! Postpones Ctrl-C and other termination signals until nodes have been killed and scratch folders deleted.
+//! Postpones Ctrl-C and other termination signals until nodes have been killed and temporary files deleted.
 
 use std::path::{Path, PathBuf};
 use std::sync::atomic::Ordering::SeqCst;
@@ -7,8 +7,7 @@ use std::sync::{Arc, LazyLock, Mutex, OnceLock, PoisonError, RwLock};
 use std::time::Duration;
 use std::{fs, io, thread};
 
-use signal_hook::consts::TERM_SIGNALS;
-use signal_hook::{flag, low_level};
+use signal_hook::{consts, flag, low_level};
 
 use crate::Failure;
 
@@ -18,7 +17,7 @@ const POLL_INTERVAL: Duration = Duration::from_millis(50);
 static PENDING: LazyLock<Arc<AtomicUsize>> = LazyLock::new(Arc::default);
 /// Work that postpones the exit shares this lock, and the thread that exits holds it exclusively.
 static EXIT_LOCK: RwLock<()> = RwLock::new(());
-static SCRATCH_FOLDERS: Mutex<Vec<PathBuf>> = Mutex::new(Vec::new());
+static TEMP_PATHS: Mutex<Vec<PathBuf>> = Mutex::new(Vec::new());
 
 /// Runs `work`, which should return soon after [`is_pending`] becomes true. The signal then takes effect.
 /// Calls must not be nested.
@@ -39,19 +38,20 @@ pub(crate) fn is_pending() -> bool {
     PENDING.load(SeqCst) != 0
 }
 
-/// Deletes a folder if a signal ends the command. Write to that folder only within [`postpone_during`].
-pub(crate) fn delete_on_signal(folder: &Path) {
-    let mut folders = SCRATCH_FOLDERS.lock().unwrap_or_else(PoisonError::into_inner);
-    folders.retain(|folder| folder.exists());
-    folders.push(folder.to_owned());
+/// Deletes a file or a folder if a signal ends the command. Create it, and anything in it, only within
+/// [`postpone_during`].
+pub(crate) fn delete_on_signal(path: &Path) {
+    let mut paths = TEMP_PATHS.lock().unwrap_or_else(PoisonError::into_inner);
+    paths.retain(|path| path.exists());
+    paths.push(path.to_owned());
 }
 
 /// Ends the command if a signal has arrived. Must not be called within [`postpone_during`].
 pub(crate) fn exit_if_pending() {
     if is_pending() {
         let _guard = EXIT_LOCK.write();
-        for folder in SCRATCH_FOLDERS.lock().unwrap_or_else(PoisonError::into_inner).iter() {
-            let _ = fs::remove_dir_all(folder);
+        for path in TEMP_PATHS.lock().unwrap_or_else(PoisonError::into_inner).iter() {
+            let _ = fs::remove_file(path).or_else(|_| fs::remove_dir_all(path));
         }
         let _ = low_level::emulate_default_handler(PENDING.load(SeqCst) as i32);
     }
@@ -59,7 +59,15 @@ pub(crate) fn exit_if_pending() {
 
 fn install() -> io::Result<()> {
     let exits_at_once = Arc::new(AtomicBool::new(false));
-    for &signal in TERM_SIGNALS {
+    // Closing the terminal sends SIGHUP. Under `nohup`, which redirects standard error, it has to stay ignored.
+    #[cfg(unix)]
+    let hangup = io::IsTerminal::is_terminal(&io::stderr()).then_some(consts::SIGHUP);
+    #[cfg(not(unix))]
+    let hangup = None;
+    // With any handler, exceeding `ulimit -f` fails the write instead of killing the command.
+    #[cfg(unix)]
+    flag::register(consts::SIGXFSZ, Arc::default())?;
+    for signal in consts::TERM_SIGNALS.iter().copied().chain(hangup) {
         flag::register_conditional_default(signal, exits_at_once.clone())?;
         flag::register_usize(signal, PENDING.clone(), signal as usize)?;
     }

@@ -102,7 +102,9 @@ enum Command {
 }
 
 fn main() -> ExitCode {
-    match parse_arguments().and_then(execute) {
+    let result = parse_arguments().and_then(execute);
+    interrupt::exit_if_pending();
+    match result {
         Ok(()) => ExitCode::SUCCESS,
         Err(failure) => failure.report(),
     }

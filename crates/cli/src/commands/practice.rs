@@ -205,8 +205,7 @@ fn write_sheets(students: &str, set: &ProblemSet, is_for_credit: bool, out: &Pat
     for (student, set) in class.students() {
         output::print_line(&format!("{}  {}", sheets.add(student, set)?, output::printable(student)))?;
     }
-    folder.file(SHEETS_FILE)?.write(sheets.sheets_html())?;
-    folder.file(KEYS_FILE)?.write(sheets.keys_html())?;
+    folder.write_together(&[(SHEETS_FILE, sheets.sheets_html()), (KEYS_FILE, sheets.keys_html())])?;
     output::print_error_line(&format!("Wrote {SHEETS_FILE} and {KEYS_FILE} to {}.", out.display()));
     Ok(())
 }

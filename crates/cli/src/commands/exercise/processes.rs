@@ -10,7 +10,7 @@ use super::go;
 use super::language::source_name;
 use crate::commands::maelstrom::program::{Executable, has_extension, is_script};
 use crate::commands::maelstrom::{languages, live, options, store};
-use crate::{Failure, input, interrupt};
+use crate::{Failure, input};
 
 /// The first bytes of a script, and of an executable for Linux, macOS (one or several architectures) and Windows.
 const PROGRAM_SIGNATURES: [&[u8]; 5] = [b"#!", b"\x7fELF", b"\xcf\xfa\xed\xfe", b"\xca\xfe\xba\xbe", b"MZ"];
@@ -101,7 +101,7 @@ impl Processes {
         let live::Recorded { recording, warnings, crash_stderr } =
             self.runner.record(executable, &run.scenario_without_code(), folder)?;
         let path = folder.join("recording.jsonl");
-        interrupt::postpone_during(|| store::write_recording(&path, &recording))?;
+        store::write_recording(&path, &recording)?;
         Ok(Attempt { result: evaluate(&recording.load()), recording: path, warnings, crash_stderr })
     }
 }

@@ -1,6 +1,5 @@
 //! Combines the output of `netsplit find --json` from several machines, for `netsplit merge`.
 
-use std::io;
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 
@@ -8,14 +7,19 @@ use netsplit_history::encoding;
 use netsplit_lab::teach::counterexample::report::{SearchReport, Seeds};
 
 use crate::commands::merge::different_releases;
+use crate::commands::sweep::part_file::MAX_RECORD_BYTES;
 use crate::{Failure, input};
 
 /// Reads the result of a search.
 pub(crate) fn read(path: &Path) -> Result<SearchReport, Failure> {
     let text = input::open_file(path)
         .and_then(encoding::decode)
-        .and_then(|text| io::read_to_string(text.into_reader()))
+        .and_then(|text| text.read_up_to(MAX_RECORD_BYTES))
         .map_err(|error| Failure::with_context(path.display(), error))?;
+    if text.len() > MAX_RECORD_BYTES {
+        let reason = format!("the file exceeds the size limit ({MAX_RECORD_BYTES} bytes)");
+        return Err(Failure::with_context(path.display(), reason));
+    }
     serde_json::from_str(&text).map_err(|_| {
         Failure::with_context(path.display(), "this is not the complete output of `netsplit find --json`")
     })

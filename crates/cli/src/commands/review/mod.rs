@@ -10,7 +10,6 @@ use clap::Args;
 use netsplit_lab::Experiment;
 use netsplit_lab::batch::review::{Format, Options, Review};
 
-use super::sweep::part_file::PartWriter;
 use crate::args::{ParamOverrides, ScenarioArg, parse_seed_range};
 use crate::output_file::OutputFile;
 use crate::{Failure, output};
@@ -106,11 +105,11 @@ pub(crate) fn run(args: &ReviewArgs) -> Result<(), Failure> {
     }
     let experiment = Experiment::open_with(&scenario, netsplit_lab::Options::LIGHTWEIGHT).map_err(invalid)?;
     output::print_warnings(&experiment.diagnostics().document_warnings());
-    let part_writer = args.out.as_deref().map(PartWriter::create).transpose()?;
+    let out = OutputFile::claim_optional("--out", args.out.as_deref())?;
 
     workers::complete(&mut review, args.jobs)?;
-    match part_writer {
-        Some(writer) => parts::write(writer, &experiment, options, &review),
+    match out {
+        Some(file) => parts::write(file, &experiment, options, &review),
         None => args.exports.write(files, &review, args.json),
     }
 }

@@ -16,7 +16,8 @@ use serde_json::Value;
 
 use super::{Exports, workers};
 use crate::Failure;
-use crate::commands::sweep::part_file::{ANALYSIS_VERSION, PartWriter, read_lines};
+use crate::commands::sweep::part_file::{self, ANALYSIS_VERSION, read_lines};
+use crate::output_file::OutputFile;
 
 /// Raise this when the format changes, or when a job gives another result for the same design.
 const FORMAT_VERSION: u32 = 5;
@@ -31,7 +32,7 @@ struct Header {
 }
 
 pub(super) fn write(
-    writer: PartWriter,
+    file: OutputFile,
     experiment: &Experiment,
     options: Options,
     review: &Review,
@@ -44,7 +45,7 @@ pub(super) fn write(
         runs: results.len(),
         scenario,
     };
-    writer.finish(&header, &results)
+    part_file::write(file, &header, &results)
 }
 
 fn header_json(lines: &mut dyn Iterator<Item = Result<String, String>>) -> Option<Value> {
@@ -80,6 +81,12 @@ fn read(path: &Path) -> Result<(Header, Vec<JobResult>), String> {
     }
     let mut results = Vec::new();
     for (number, line) in (2..).zip(lines) {
+        if results.len() == header.runs {
+            return Err(format!(
+                "the file has more than {} runs. Pass each part as a separate file.",
+                header.runs
+            ));
+        }
         results.push(serde_json::from_str(&line?).map_err(|error| format!("line {number}: {error}"))?);
     }
     if results.len() != header.runs {

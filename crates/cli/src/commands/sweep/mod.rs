@@ -21,9 +21,10 @@ use serde_json::{Value, json};
 
 use crate::args::{ParamOverrides, ScenarioArg, parse_seed_range};
 use crate::expectations::{UnmetExpectations, warn_not_applicable};
+use crate::output_file::OutputFile;
 use crate::progress::Progress;
 use crate::{Failure, output};
-use part_file::{Header, PartWriter};
+use part_file::Header;
 use variation::Variation;
 
 const MAX_SEEDS: u64 = 1_000_000;
@@ -80,7 +81,7 @@ pub(crate) fn run(args: &SweepArgs) -> Result<(), Failure> {
     }
     let warnings = variant_warnings(&variants, vary).map_err(|problems| args.scenario.invalid(&problems))?;
     output::print_warnings(&warnings);
-    let part_writer = args.out.as_deref().map(PartWriter::create).transpose()?;
+    let out = OutputFile::claim_optional("--out", args.out.as_deref())?;
 
     // Rayon interprets zero threads as one per core.
     let pool = rayon::ThreadPoolBuilder::new().num_threads(args.jobs.unwrap_or(0)).build();
@@ -96,10 +97,10 @@ pub(crate) fn run(args: &SweepArgs) -> Result<(), Failure> {
         progress.display_during(|| pool.install(|| variants.par_iter().map(run_seeds).collect()));
     let results = results.map_err(|problems| args.scenario.invalid(&problems))?;
 
-    if let Some(writer) = part_writer {
+    if let Some(file) = out {
         let header =
             Header::new(&sweep::without_seed(&experiment.scenario()), args.seeds.clone(), vary.cloned());
-        return writer.finish(&header, &results.iter().flatten().collect::<Vec<_>>());
+        return part_file::write(file, &header, &results.iter().flatten().collect::<Vec<_>>());
     }
     report(results, vary, &scenario.expect, args.json)
 }

@@ -4,14 +4,14 @@
 //! seed, in ascending order. With `--vary`, the seeds repeat for each value. `docs/sweeps.md` describes the fields.
 
 use std::collections::BTreeMap;
-use std::io::BufRead;
+use std::io::{BufRead as _, Read as _};
 use std::ops::Range;
 use std::path::Path;
 
 use netsplit_history::encoding;
 use netsplit_lab::Grade;
 use netsplit_lab::batch::sweep::SeedResult;
-use netsplit_lab::scenario::{Scenario, to_value};
+use netsplit_lab::scenario::{Scenario, limits, to_value};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use serde_json::value::RawValue;
@@ -37,6 +37,8 @@ const REDEFINED_METRICS: [(u32, &str); 3] = [
     ),
     (8, "dropped lost_writes"),
 ];
+/// The longest line of a part file, and the largest result of a search. Each can contain a whole scenario.
+pub(crate) const MAX_RECORD_BYTES: usize = 4 * limits::DOCUMENT_BYTES;
 const PROGRAM_VERSION: &str = env!("CARGO_PKG_VERSION");
 
 /// The first line of a part file.
@@ -87,27 +89,30 @@ pub(crate) fn is_redefined(metric: &str, older: u32, newer: u32) -> bool {
             .any(|(_, names)| names.split(' ').any(|name| name == metric || name == group))
 }
 
-/// Writes a part file atomically.
-pub(crate) struct PartWriter(OutputFile);
-
-impl PartWriter {
-    pub(crate) fn create(path: &Path) -> Result<Self, Failure> {
-        OutputFile::claim("--out", path)?.atomic().map(Self)
-    }
-
-    pub(crate) fn finish(self, header: &impl Serialize, results: &[impl Serialize]) -> Result<(), Failure> {
-        self.0.write_with(|writer| {
-            writeln!(writer, "{}", serde_json::to_string(header)?)?;
-            results.iter().try_for_each(|result| writeln!(writer, "{}", serde_json::to_string(result)?))
-        })
-    }
+pub(crate) fn write(
+    file: OutputFile,
+    header: &impl Serialize,
+    results: &[impl Serialize],
+) -> Result<(), Failure> {
+    file.write_with(|writer| {
+        writeln!(writer, "{}", serde_json::to_string(header)?)?;
+        results.iter().try_for_each(|result| writeln!(writer, "{}", serde_json::to_string(result)?))
+    })
 }
 
-/// Opens a text file in any supported encoding.
+/// Opens a text file in any supported encoding. Reading stops as soon as a line exceeds [`MAX_RECORD_BYTES`].
 pub(crate) fn read_lines(path: &Path) -> Result<impl Iterator<Item = Result<String, String>>, String> {
-    let file = input::open_file(path).map_err(|error| error.to_string())?;
-    let lines = encoding::decode(file).map_err(|error| error.to_string())?.into_reader().lines();
-    Ok(lines.map(|line| line.map_err(|error| error.to_string())))
+    let text = input::open_file(path).and_then(encoding::decode).map_err(|error| error.to_string())?;
+    let mut reader = text.into_reader();
+    Ok(std::iter::from_fn(move || {
+        let mut line = Vec::new();
+        Some(match reader.by_ref().take(MAX_RECORD_BYTES as u64 + 1).read_until(b'\n', &mut line) {
+            Ok(0) => return None,
+            Ok(..=MAX_RECORD_BYTES) => Ok(String::from_utf8_lossy(line.trim_ascii_end()).into_owned()),
+            Ok(_) => Err(format!("a line exceeds the size limit ({MAX_RECORD_BYTES} bytes)")),
+            Err(error) => Err(error.to_string()),
+        })
+    }))
 }
 
 /// Reads a part file, and checks that it is complete. Any version of netsplit may have written it. Returns one

@@ -2,6 +2,8 @@
 
 mod designs;
 mod import;
+#[cfg(unix)]
+mod interrupted;
 mod outcomes;
 mod outputs;
 mod practice;
@@ -46,6 +48,22 @@ fn small_scenario() -> String {
         "system": {"pattern": pattern["id"], "algorithm": pattern["algorithms"][0]["id"]},
     })
     .to_string()
+}
+
+#[cfg(target_os = "linux")]
+#[test]
+fn a_compressed_file_is_unpacked_only_up_to_the_limit() {
+    let gzip = |bytes: &[u8]| {
+        let mut encoder = flate2::write::GzEncoder::new(Vec::new(), flate2::Compression::fast());
+        std::io::Write::write_all(&mut encoder, bytes).and_then(|()| encoder.finish()).unwrap()
+    };
+    let folder = &temp_dir("padded");
+    let padded = [gzip(br#"{"system": "raft"}"#), gzip(&vec![b' '; 1 << 20]).repeat(1000)].concat();
+    std::fs::write(folder.join("padded.gz"), padded).unwrap();
+    for subcommand in ["run", "merge"] {
+        let output = interrupted::shell(folder, &format!("ulimit -d 400000; \"$0\" {subcommand} padded.gz"));
+        assert!(stderr(&output).contains("exceeds the size limit"), "{subcommand}: {output:?}");
+    }
 }
 
 /// PowerShell's `>` operator writes UTF-16.
@@ -282,33 +300,6 @@ fn merged_parts_equal_a_single_sweep() {
     }
     // No temporary files are left behind.
     assert_eq!(std::fs::read_dir(&folder).expect("the path exists").count(), 4);
-}
-
-#[test]
-fn a_killed_sweep_leaves_no_part() {
-    let folder = temp_dir("killed");
-    let part = folder.join("part").to_string_lossy().into_owned();
-    let mut child = Command::new(env!("CARGO_BIN_EXE_netsplit"))
-        .args([
-            "sweep",
-            &temp_file("killed.json", &small_scenario()),
-            "--seeds",
-            "0..1000000",
-            "--jobs",
-            "1",
-            "--out",
-            &part,
-        ])
-        .spawn()
-        .expect("the binary starts");
-    let names =
-        || std::fs::read_dir(&folder).expect("the path exists").flatten().map(|entry| entry.file_name());
-    while names().count() == 0 && child.try_wait().expect("the process can be polled").is_none() {
-        std::thread::sleep(std::time::Duration::from_millis(5));
-    }
-    child.kill().and_then(|()| child.wait()).expect("the process exits");
-    let names: Vec<String> = names().map(|name| name.to_string_lossy().into_owned()).collect();
-    assert_eq!(names, [".part.0.unfinished"]);
 }
 
 #[test]

@@ -6,9 +6,9 @@ use std::process::Command;
 
 use super::{stderr, temp_dir};
 
-const SCENARIO: &str = r#"{"system": "raft", "duration": "1s"}"#;
+pub(super) const SCENARIO: &str = r#"{"system": "raft", "duration": "1s"}"#;
 
-fn folder_with(name: &str, files: &[(&str, &str)]) -> PathBuf {
+pub(super) fn folder_with(name: &str, files: &[(&str, &str)]) -> PathBuf {
     let folder = temp_dir(name);
     for (name, text) in files {
         fs::create_dir_all(folder.join(name).parent().unwrap()).unwrap();
@@ -17,7 +17,7 @@ fn folder_with(name: &str, files: &[(&str, &str)]) -> PathBuf {
     folder
 }
 
-fn command(folder: &Path, line: &str) -> Command {
+pub(super) fn command(folder: &Path, line: &str) -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_netsplit"));
     command.current_dir(folder).args(line.split(' '));
     command
@@ -108,17 +108,18 @@ fn links_and_standard_input_do_not_hide_a_file() {
 
 #[test]
 fn commands_do_not_open_files_themselves() {
-    // The last four only use new folders of their own, and `/proc`.
+    // All but the first two only use temporary files, new folders of their own, and `/proc`.
     let exempt = [
         "src/input.rs",
         "src/output_file.rs",
+        "src/interrupt.rs",
         "submissions/unpack.rs",
         "live/mod.rs",
         "live/tool.rs",
         "live/orphans.rs",
     ];
     let opens_file = regex_lite::Regex::new(
-        r"\bFile::(open|create|options)|OpenOptions|::from_path|\bfs::(read|read_to_string|write|copy|rename)\b",
+        r"\bFile::(open|create|options)|OpenOptions|::from_path|\.persist|\bfs::(\{[^}]*)?\b(read|read_to_string|write|copy|rename|remove_file|hard_link)\b",
     )
     .unwrap();
     let mut paths = vec![Path::new(env!("CARGO_MANIFEST_DIR")).join("src")];
