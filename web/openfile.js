@@ -6,6 +6,8 @@
 /** The size of the largest valid scenario (8 MiB in UTF-8) when it is saved as UTF-16 with a BOM. */
 const MAX_FILE_BYTES = 16 * 2 ** 20 + 2;
 const MAX_RECORDING_BYTES = 256 * 2 ** 20;
+/** The app's limit for all trace files together (`trace_import::MAX_BYTES`). */
+const MAX_TRACE_BYTES = 200 * 2 ** 20;
 /** How the recordings of `netsplit maelstrom test` start. */
 const RECORDING_SIGNATURE = [...new TextEncoder().encode('{"netsplit_recording":')];
 /** How much of a file is searched for signs of traces. */
@@ -41,6 +43,14 @@ async function readLimited(stream, maxBytes = MAX_FILE_BYTES, maxRecordingBytes 
   await reader.cancel();
   return new Uint8Array(await new Blob(chunks).arrayBuffer());
 }
+
+/**
+ * Reads a scenario from another site for the app. The server may have compressed it.
+ * @param {Response} response
+ * @param {number} maxBytes
+ */
+const netsplitReadBody = async ({ body }, maxBytes) => new Blob(body ? [await readLimited(body, maxBytes, maxBytes)] : []);
+Object.assign(globalThis, { netsplitReadBody });
 
 /**
  * Returns the encoding that a file's BOM names. `TextDecoder` drops a BOM, but does not choose the encoding by it.
@@ -98,19 +108,32 @@ async function hasTraces(file) {
   return /^\s*(\[|\{(?![^]*"(systems?|netsplit_recording)"\s*:))[^]*"(resourceSpans|trace_?id)"\s*:/i.test(start);
 }
 
-/** @param {File} file */
-async function toUtf8(file) {
+/**
+ * Stops once the result exceeds `maxBytes`.
+ * @param {File} file
+ * @param {number} maxBytes
+ */
+async function toUtf8(file, maxBytes) {
   const encoding = encodingOf(await readLimited(await decompress(file), SNIFF_BYTES, 0));
   if (encoding === 'utf-8') return file;
   const text = (await decompress(file)).pipeThrough(new TextDecoderStream(encoding, { fatal: true }));
-  return new File([await new Response(text.pipeThrough(new TextEncoderStream())).blob()], file.name);
+  return new File([await readLimited(text.pipeThrough(new TextEncoderStream()), maxBytes, maxBytes)], file.name);
 }
 
 /**
- * A file that cannot be converted is passed on as it is, and the app says what is wrong with it.
+ * A file that cannot be converted or is too large is passed on, and the app says what is wrong with it.
  * @param {File[]} files
  */
-const readTraces = async (files) => ({ traces: await Promise.all(files.map((file) => toUtf8(file).catch(() => file))) });
+async function readTraces(files) {
+  const traces = [];
+  let room = MAX_TRACE_BYTES;
+  for (const file of files) {
+    const converted = await toUtf8(file, room).catch(() => file);
+    traces.push(converted);
+    room -= converted.size;
+  }
+  return { traces };
+}
 
 /**
  * @param {File[]} files

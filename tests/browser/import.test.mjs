@@ -5,6 +5,7 @@ import { test } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import { axe } from './axe.mjs';
 import { linkTo } from './links.mjs';
+import { slowTest } from './slow.mjs';
 import { fileChooser, ready, suite, workersEnded } from './support.mjs';
 
 const site = suite();
@@ -78,4 +79,15 @@ test('traces become a design with marked guesses, and the open design survives',
   await page.goBack();
   await sees('.run-bar', 'My draft');
   errors.none();
+});
+
+slowTest('compressed traces in UTF-16 are unpacked only up to the size limit', async () => {
+  const { page } = await site.open('#gallery');
+  // Each of these characters takes three bytes in UTF-8, which makes 300 MiB.
+  const text = `\ufeff${traces(100)}${'€'.repeat(100 * 2 ** 20)}`;
+  await page.evaluate(() => addEventListener('netsplit-file', ({ detail }) => { globalThis.traceBytes = detail[3][0].size; }));
+  await drop(page, [gzipSync(Buffer.from(text, 'utf16le'))]);
+  const bytes = await (await page.waitForFunction(() => globalThis.traceBytes)).jsonValue();
+  assert.ok(bytes > 200 * 2 ** 20 && bytes < 250 * 2 ** 20, `${bytes}`);
+  await page.close();
 });

@@ -64,6 +64,18 @@ test('every snippet shows the same run in its platform\'s page', async () => {
   }
 });
 
+slowTest('an answer from another site is read only up to the size limit', async () => {
+  const { page } = await site.page();
+  await page.addInitScript(() => {
+    const { fetch } = globalThis;
+    const endless = () => new ReadableStream({ pull: (stream) => stream.enqueue(new Uint8Array(2 ** 20)) });
+    globalThis.fetch = async (url, options) => (url === 'https://scenarios.example/a' ? new Response(endless()) : fetch(url, options));
+  });
+  await page.goto(`${site.server.url}?src=https://scenarios.example/a`);
+  await page.getByRole('alertdialog').getByText(/exceeds the [\d,]+ KiB limit/).waitFor();
+  await page.close();
+});
+
 slowTest('an address opens a scenario from another site, or says why not', async () => {
   const scenario = '{"version":1,"title":"From elsewhere","system":{"pattern":"leader_election","algorithm":"raft"}}';
   const answers = {

@@ -179,7 +179,6 @@ source-not-fetched = Dieses Szenario konnte nicht geladen werden
 source-https = Die URL muss mit https:// beginnen.
 source-silent = { $host } hat nicht geantwortet oder lässt andere Websites die Datei nicht lesen. Der Server muss den Header Access-Control-Allow-Origin senden, wie GitHub bei Raw-Dateien und Gists.
 source-status = { $host } hat mit HTTP-Status { $number } geantwortet.
-source-nothing = { $host } hat eine leere Antwort gesendet.
 source-broke-off = Der Download von { $host } wurde unterbrochen.
 source-large = Die Datei überschreitet das Limit von { $number } KiB für ein Szenario.
 source-no-text = Die Datei von { $host } ist keine Textdatei.

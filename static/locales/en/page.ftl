@@ -174,7 +174,6 @@ source-not-fetched = This scenario could not be downloaded
 source-https = The URL must start with https://.
 source-silent = { $host } did not respond, or does not let other sites read the file. The server must send an Access-Control-Allow-Origin header, as GitHub does for raw files and gists.
 source-status = { $host } responded with HTTP status { $number }.
-source-nothing = { $host } sent an empty response.
 source-broke-off = The download from { $host } was interrupted.
 source-large = The file exceeds the { $number } KiB limit for a scenario.
 source-no-text = The file from { $host } is not a text file.

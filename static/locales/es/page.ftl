@@ -182,7 +182,6 @@ source-not-fetched = No se pudo descargar este escenario
 source-https = La URL debe empezar por https://.
 source-silent = { $host } no respondió o no permite que otros sitios lean el archivo. El servidor debe enviar la cabecera Access-Control-Allow-Origin, como hace GitHub con los archivos raw y los gists.
 source-status = { $host } respondió con el estado HTTP { $number }.
-source-nothing = { $host } envió una respuesta vacía.
 source-broke-off = Se interrumpió la descarga desde { $host }.
 source-large = El archivo supera el límite de { $number } KiB de un escenario.
 source-no-text = El archivo de { $host } no es de texto.

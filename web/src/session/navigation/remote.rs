@@ -51,8 +51,7 @@ pub fn fetch(source: String, done: impl FnOnce() + 'static) {
         if !response.ok() {
             return finish(Err(error("source-status", response.status().into())));
         }
-        let Ok(body) = response.blob() else { return finish(Err(error("source-nothing", 0))) };
-        on_settled(body.as_ref(), move |blob| {
+        on_settled(&browser::read_body(&response, limits::DOCUMENT_BYTES), move |blob| {
             let Some(blob) = blob.and_then(|blob| blob.dyn_into::<Blob>().ok()) else {
                 return finish(Err(error("source-broke-off", 0)));
             };

@@ -13,6 +13,13 @@ use super::address::base_url;
 use super::dom::document_language;
 use super::window;
 
+#[wasm_bindgen]
+extern "C" {
+    /// Returns a promise of a `Blob` with a response's body, which ends soon after `max_bytes`. See `web/openfile.js`.
+    #[wasm_bindgen(js_name = netsplitReadBody)]
+    pub fn read_body(response: &web_sys::Response, max_bytes: usize) -> JsValue;
+}
+
 /// Calls `done` with the promise's value, or with `None` if the promise is rejected.
 pub fn on_settled(promise: &JsValue, done: impl FnOnce(Option<JsValue>) + 'static) {
     // Only one of the two handlers will run, so they share the callback.
