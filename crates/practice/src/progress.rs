@@ -9,8 +9,6 @@ use crate::kinds::{KINDS, Kind};
 pub const MASTERY_STREAK: u32 = 3;
 /// The number of problems in a review.
 pub(crate) const REVIEW_LENGTH: usize = 6;
-/// The number of answered seeds that a kind remembers, so that opening a problem again does not count.
-const REMEMBERED_SEEDS: usize = 50;
 
 /// A student's results in one kind.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -21,7 +19,28 @@ pub struct Record {
     pub mistake: String,
     /// The time of the last answer, in seconds since 1970.
     time: u64,
+    /// The answered seeds, so that opening a problem again does not count.
     seeds: Vec<u64>,
+}
+
+impl Record {
+    /// Returns whether this record has all the answers of `other`, and later ones.
+    fn continues(&self, other: &Self) -> bool {
+        let has_more = self.time >= other.time && self.seeds.len() > other.seeds.len();
+        has_more && other.seeds.iter().all(|seed| self.seeds.contains(seed))
+    }
+
+    fn merge(mut self, mut other: Self) -> Self {
+        let is_better = (other.streak, other.time, &other.mistake) > (self.streak, self.time, &self.mistake);
+        if other.continues(&self) || (is_better && !self.continues(&other)) {
+            std::mem::swap(&mut self, &mut other);
+        }
+        self.time = self.time.max(other.time);
+        self.seeds.append(&mut other.seeds);
+        small::sort(&mut self.seeds);
+        self.seeds.dedup();
+        self
+    }
 }
 
 /// A student's results, by the id of the kind. Kinds that a later version has added are kept.
@@ -63,23 +82,24 @@ impl Progress {
             return;
         }
         record.streak = if is_right { (record.streak + 1).min(MASTERY_STREAK) } else { 0 };
-        (record.mistake, record.time) = (mistake.unwrap_or_default().to_owned(), time);
-        record.seeds.insert(0, seed);
-        record.seeds.truncate(REMEMBERED_SEEDS);
+        (record.mistake, record.time) = (mistake.unwrap_or_default().to_owned(), time.max(record.time));
+        record.seeds.push(seed);
         self.put(kind.id(), record);
     }
 
     fn put(&mut self, kind: &str, record: Record) {
-        self.0.retain(|(id, _)| id != kind);
-        self.0.push((kind.to_owned(), record));
+        match self.0.iter_mut().find(|(id, _)| id == kind) {
+            Some((_, own)) => *own = record,
+            None => self.0.push((kind.to_owned(), record)),
+        }
     }
 
-    /// Takes the more recent record of each kind from another browser's progress.
+    /// Adds the progress from another browser or tab. A wrong answer ends only the streak that it followed, so if both
+    /// sides have answers of their own in a kind, the longer streak remains.
     pub fn merge(&mut self, other: Self) {
         for (kind, record) in other.0 {
-            if !self.0.iter().any(|(id, own)| *id == kind && own.time >= record.time) {
-                self.put(&kind, record);
-            }
+            let own = self.0.iter().find(|(id, _)| *id == kind).map_or(&record, |(_, own)| own).clone();
+            self.put(&kind, own.merge(record));
         }
     }
 

@@ -30,14 +30,31 @@ fn a_review_starts_with_wrong_kinds_and_ends_with_mastered_ones() {
     assert_eq!(progress.review(&|lesson| lesson == cuts.lesson())[1], cuts);
 }
 
-#[test]
-fn merging_keeps_the_more_recent_record_of_each_kind() {
-    let (mut own, mut other) = (Progress::default(), Progress::default());
-    let kinds = [kind("raft-votes"), kind("vector-clocks")];
-    for (kind, time) in kinds.into_iter().zip([1, 3]) {
-        own.record(kind, 1, true, None, time);
-        other.record(kind, 2, false, None, 2);
+/// Continues `progress` with answers in one kind. Each answer's seed is also its time.
+fn answered(mut progress: Progress, answers: &[(u64, bool)]) -> Progress {
+    for &(seed, is_right) in answers {
+        progress.record(kind("clock-offset"), seed, is_right, None, seed);
     }
-    own.merge(other);
-    assert_eq!(kinds.map(|kind| own.get(kind).unwrap().streak), [0, 1]);
+    progress
+}
+
+#[test]
+fn a_merge_keeps_every_seed_and_ends_a_streak_only_with_a_miss_that_followed_it() {
+    let mastered = answered(Progress::default(), &[(1, true), (2, true), (3, true)]);
+    let many_misses = Vec::from_iter((4..80).map(|seed| (seed, false)));
+    for (other, streak, seed_count) in [
+        (answered(Progress::default(), &[(4, true)]), 3, 4),
+        (answered(Progress::default(), &[(2, false), (4, false)]), 3, 4),
+        (answered(mastered.clone(), &[(4, false)]), 0, 4),
+        (answered(mastered.clone(), &many_misses), 0, 79),
+    ] {
+        let (mut forward, mut backward) = (mastered.clone(), other.clone());
+        forward.merge(other.clone());
+        backward.merge(mastered.clone());
+        assert_eq!(forward, backward);
+        assert_eq!(forward.get(kind("clock-offset")).unwrap().streak, streak);
+        assert_eq!(forward.to_json()["clock-offset"]["seeds"].as_array().unwrap().len(), seed_count);
+        [other, mastered.clone()].into_iter().for_each(|again| backward.merge(again));
+        assert_eq!(forward, backward);
+    }
 }
