@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { axe } from './axe.mjs';
 import { FINGER, KEYBOARD, MOUSE, kinds, problemOf, problemsOf, solve } from './practice.mjs';
 import { slowTest } from './slow.mjs';
-import { framed, ready, shot, suite } from './support.mjs';
+import { drawn, framed, ready, shot, suite } from './support.mjs';
 
 const site = suite();
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
@@ -138,5 +138,37 @@ slowTest('the course and a lesson download no problems', async () => {
   await page.goto(`${site.server.url}#practice/siblings`);
   await button(page, 'Check').waitFor();
   assert.ok(requested.some((url) => url.includes('practice')));
+  errors.none();
+});
+
+slowTest('Tab after each number leads to Check, even if a full number has moved the focus already', async () => {
+  const { page, errors } = await site.page();
+  for (const [seed, numbers] of [[1, ['84', '13']], [2, ['-106', '12']]]) {
+    await page.goto(`${site.server.url}#practice/clock-offset/${seed}`);
+    await page.locator('[data-number="0"]').click();
+    for (const number of numbers) {
+      await page.keyboard.type(number);
+      await drawn(page);
+      await page.keyboard.press('Tab');
+      await drawn(page);
+    }
+    await page.keyboard.press('Enter');
+    await page.locator('.practice-verdict[data-right=true]').waitFor();
+  }
+  errors.none();
+});
+
+slowTest('a reload continues a review, and the course starts a new one', async () => {
+  const { page, errors } = await site.open('#practice/clock-offset/1');
+  await button(page, 'Show the solution').click();
+  await link(page, 'Learn').click();
+  await link(page, 'Start the review').click();
+  await button(page, 'Skip').click();
+  await page.getByText('Review, 2 of 6').waitFor();
+  await page.reload();
+  await page.getByText('Review, 2 of 6').waitFor();
+  await link(page, 'Learn').click();
+  await link(page, 'Start the review').click();
+  await page.getByText('Review, 1 of 6').waitFor();
   errors.none();
 });

@@ -5,9 +5,10 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
 import { button, EDITORS, field, SHOP } from './editors.mjs';
+import { problemOf, problemsOf, solve } from './practice.mjs';
 import { slowTest } from './slow.mjs';
 import { drawn, fileChooser, listen, ready, shot, SOAK, suite } from './support.mjs';
-import { menuItem, runMenu, siteMenu, switchSystem } from './workbench.mjs';
+import { menuItem, nodeMenu, runMenu, siteMenu, switchSystem } from './workbench.mjs';
 
 const site = suite();
 const MARKUP = '<img src=x> & co';
@@ -318,6 +319,58 @@ slowTest('an export moves to another browser, and overwrites nothing there', asy
   errors.none();
 });
 
+slowTest('practice and a set survive a second tab, are listed, and move with a backup', async () => {
+  const code = '0001-R01W-VD6Z';
+  const { page, context, errors } = await site.page();
+  await page.addInitScript(() => {
+    if (navigator.storage) navigator.storage.persist = async () => { window.persistCount = (window.persistCount ?? 0) + 1; };
+  });
+  const second = await context.newPage();
+  for (const tab of [second, page]) await visit(tab, `#practice/set/${code}`);
+  await button(page, 'Check').waitFor();
+  assert.equal(await page.evaluate(() => window.persistCount), undefined);
+  await solve(page, problemsOf(code)[0]);
+  assert.equal(await page.evaluate(() => window.persistCount), 1);
+  await second.bringToFront();
+  await second.locator('.practice-verdict[data-right=true]').waitFor();
+  await button(second, 'Next').click();
+  await button(second, 'Skip').click();
+  await second.close();
+  await page.reload();
+  await page.locator('.practice-verdict[data-right=true]').waitFor();
+  await visit(page, '#work');
+  await rows(page, 'Practice').getByText('1 correct in a row').waitFor();
+  const backup = await download(page, 'Export everything');
+
+  const other = await site.page();
+  for (const seed of [1, 2, 3]) {
+    await visit(other.page, `#practice/clock-offset/${seed}`);
+    await solve(other.page, problemOf('clock-offset', seed));
+  }
+  await visit(other.page, '#work');
+  await importFile(other.page, backup, 'Imported your course progress.');
+  await rows(other.page, 'Practice').getByText('Mastered').waitFor();
+  await shot(other.page, 'work-practice');
+  assert.deepEqual((await axe(other.page)).map(({ id }) => id), []);
+  await rows(other.page, 'Problem sets').getByRole('link', { name: `${code} 1 problem answered` }).click();
+  await other.page.getByText(/^Problem \d of/).waitFor();
+  errors.none();
+  other.errors.none();
+});
+
+slowTest('a new name arrives by import', async () => {
+  const { page } = await site.open(SHOP);
+  await Designs.write(page, 'Old name');
+  await showWork(page);
+  const other = await site.open('#work', { fluent: true });
+  await importFile(other.page, await download(page, 'Export everything'), 'Imported 1 item.');
+  await button(page, 'Rename').click();
+  await page.getByRole('textbox').fill('New name');
+  await page.keyboard.press('Enter');
+  await importFile(other.page, await download(page, 'Export everything'), 'New name');
+  assert.deepEqual(await titles(other.page), ['New name']);
+});
+
 slowTest('full storage is reported, and the work survives a reload and can be downloaded', async () => {
   const { page, errors } = await site.open(SHOP, { fluent: true });
   await Designs.write(page, 'Short');
@@ -419,4 +472,15 @@ slowTest('a field that still has the focus is saved, and Continue moves on from 
   await link(page, 'netsplit home page').click();
   await link(page, 'Older Your last edit').waitFor();
   errors.none();
+});
+
+slowTest("a fault in a challenge leaves another tab's settings alone", async () => {
+  const key = 'netsplit-challenge-settings-challenge-two-leaders';
+  const { page } = await site.open('?scenario=challenge-two-leaders');
+  await page.evaluate((key) => localStorage.setItem(key, '{}'), key);
+  await nodeMenu(page, 'n2');
+  await page.locator('.menu [data-tool=crash]').click();
+  await page.locator('.menu').waitFor({ state: 'detached' });
+  await settled(page);
+  assert.equal((await stored(page))[key], '{}');
 });

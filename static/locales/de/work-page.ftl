@@ -1,4 +1,4 @@
-work-intro = Diese Arbeiten sind nur in diesem Browser gespeichert. Exportiere sie als Sicherung oder für einen anderen Computer. Die Datei enthält auch deinen Kursfortschritt.
+work-intro = Diese Arbeiten sind nur in diesem Browser gespeichert. Exportiere sie als Sicherung oder für einen anderen Computer. Die Datei enthält auch deine Antworten und deinen Fortschritt.
 work-empty = Deine Entwürfe, Geschichten und dein Code erscheinen hier, sobald du sie bearbeitest.
 work-export = Alles exportieren
 work-import = Importieren
@@ -8,6 +8,14 @@ work-scripts = SQL-Skripte
 work-manifests = Kubernetes-Manifeste
 work-progress = Kursfortschritt
 work-progress-saved = Dein Fortschritt in Lektionen und Herausforderungen ist gespeichert. Öffne den Kurs, um weiterzumachen.
+work-exercises = Programmieraufgaben
+work-exercises-saved = Deine gelösten Aufgaben und Aufgabendateien sind gespeichert. Öffne den Code-Editor, um weiterzumachen.
+work-sets = Aufgabensätze
+work-set-answered = { $count ->
+    [0] Noch keine Aufgabe beantwortet
+    [one] 1 Aufgabe beantwortet
+   *[other] { $count } Aufgaben beantwortet
+}
 work-duplicate = Duplizieren
 work-delete = Löschen
 work-deleted = „{ $title }“ wurde gelöscht.

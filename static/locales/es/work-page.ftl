@@ -1,4 +1,4 @@
-work-intro = Este trabajo se guarda solo en este navegador. Expórtalo para tener una copia de seguridad o llevarlo a otro equipo. El archivo incluye tu progreso en el curso.
+work-intro = Este trabajo se guarda solo en este navegador. Expórtalo para tener una copia de seguridad o llevarlo a otro equipo. El archivo incluye tus respuestas y tu progreso.
 work-empty = Tus diseños, historias y código aparecerán aquí en cuanto los edites.
 work-export = Exportar todo
 work-import = Importar
@@ -8,6 +8,14 @@ work-scripts = Scripts SQL
 work-manifests = Manifiestos de Kubernetes
 work-progress = Progreso del curso
 work-progress-saved = Tu progreso en las lecciones y los retos está guardado. Abre el curso para continuar.
+work-exercises = Ejercicios de programación
+work-exercises-saved = Tus ejercicios resueltos y tus archivos de ejercicios están guardados. Abre el editor de código para continuar.
+work-sets = Series de problemas
+work-set-answered = { $count ->
+    [0] Aún no has respondido ningún problema
+    [one] 1 problema respondido
+   *[other] { $count } problemas respondidos
+}
 work-duplicate = Duplicar
 work-delete = Eliminar
 work-deleted = Se ha eliminado «{ $title }».

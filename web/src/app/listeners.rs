@@ -14,6 +14,7 @@ use crate::session::intent::ui::UiMsg;
 use crate::session::loading::parts::if_loaded;
 use crate::session::navigation::history::save_position;
 use crate::session::work::backup::has_unsaved_work;
+use crate::session::work::store;
 use crate::site::open_file::update::file_listener;
 use crate::site::welcome::update::is_live_cluster_offscreen;
 use crate::ui::browser::{self, Listener};
@@ -102,6 +103,7 @@ pub(super) fn global_listeners(link: &Scope<App>, dispatch: &Callback<Intent>) -
         Listener::new(&window, "popstate", emit(|| BrowserMsg::UrlChanged)),
         Listener::new(&window, "pagehide", direct_handler(link, |app| save_position(&app.cx))),
         Listener::new(&window, "beforeunload", protect_work(link.clone())),
+        Listener::new(&window, "storage", |event| _ = if_loaded!(part::WORKBENCH, on_storage(&event))),
         // A phone may discard a hidden tab without a `pagehide` event.
         Listener::new(&document, "visibilitychange", direct_handler(link, |app| save_position(&app.cx))),
         Listener::new(&window, "scroll", direct_handler(link, on_scroll)),
@@ -116,4 +118,9 @@ pub(super) fn global_listeners(link: &Scope<App>, dispatch: &Callback<Intent>) -
         }
     }
     listeners
+}
+
+fn on_storage(event: &Event) -> Option<()> {
+    let field = |name: &str| js_sys::Reflect::get(event, &name.into()).ok()?.as_string();
+    store::reconcile(&field("key")?, field("oldValue").as_deref(), field("newValue").as_deref())
 }

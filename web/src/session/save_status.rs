@@ -10,6 +10,7 @@ use crate::session::intent::mode::Mode;
 use crate::session::navigation::address::WORK_FRAGMENT;
 use crate::session::navigation::autosave::{has_draft, saved_key};
 use crate::session::work::item::Item;
+use crate::session::work::kinds::WorkKind;
 use crate::session::work::{backup, storage};
 use crate::ui::widgets::dom::{El, el};
 use crate::ui::widgets::icons::icon;
@@ -19,7 +20,7 @@ pub(crate) fn run_status(ui: &Ui) -> Option<El> {
     match &ui.lesson {
         Some(_) if is_hosted() => None,
         Some(active) if active.attempt.next_step() == 0 => save_status(active.saved_settings_key.as_ref()?),
-        Some(_) => save_status(backup::PROGRESS_KEY),
+        Some(_) => save_status(&WorkKind::Lessons.key("")),
         None if has_draft(ui) && ui.mode == Mode::Workbench => {
             status_link(&saved_key(&ui.history_id)?, "work-saved-in-story")
         }

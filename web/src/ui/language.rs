@@ -13,9 +13,6 @@ use wasm_bindgen::{JsCast, JsValue};
 
 use crate::ui::browser;
 
-/// The `localStorage` key for the user's choice.
-const STORAGE_KEY: &str = "netsplit-language";
-
 static AVAILABLE: OnceLock<Vec<(String, String)>> = OnceLock::new();
 static EXPLICIT_CHOICE: OnceLock<String> = OnceLock::new();
 
@@ -32,7 +29,8 @@ pub fn explicit_choice() -> &'static str {
 
 /// Records whether the language was chosen explicitly. Call this at startup, before the URL changes.
 pub fn record_explicit_choice() {
-    let requested = parameter(&browser::url_suffix(), "lang").or_else(|| browser::storage_get(STORAGE_KEY));
+    let requested = parameter(&browser::url_suffix(), "lang")
+        .or_else(|| browser::storage_get(browser::Preference::Language.key()));
     let code = text::language();
     if requested.is_some_and(|requested| requested.split('-').next() == Some(code.as_str())) {
         EXPLICIT_CHOICE.get_or_init(|| code);
@@ -93,8 +91,8 @@ pub fn fetch_locale(code: &str, done: impl FnOnce(String) + 'static) {
 
 /// Reloads the page in another language. If storage is unavailable, the choice goes into the URL.
 pub fn reload_in(code: &str) {
-    browser::storage_set(STORAGE_KEY, code);
-    let stored = browser::storage_get(STORAGE_KEY).as_deref() == Some(code);
+    browser::save_preference(browser::Preference::Language, code);
+    let stored = browser::storage_get(browser::Preference::Language.key()).as_deref() == Some(code);
     browser::replace_url_suffix(&with_language_param(&browser::url_suffix(), (!stored).then_some(code)));
     browser::reload();
 }

@@ -71,7 +71,7 @@ pub fn update_shell(cx: &mut Context, msg: UiMsg) {
                 cx.ui.light_theme.unwrap_or_else(|| browser::media_matches("(prefers-color-scheme: light)"));
             cx.ui.light_theme = Some(!was_light);
             browser::set_theme(cx.ui.light_theme);
-            browser::storage_set("netsplit-theme", if was_light { "dark" } else { "light" });
+            browser::save_preference(browser::Preference::Theme, if was_light { "dark" } else { "light" });
             cx.request(Command::ThemeChanged);
         }
         UiMsg::CopyText(text) => cx.copy_text(&text),
@@ -165,7 +165,7 @@ pub fn apply_url_options(cx: &mut Context) {
     for name in &cx.ui.options.invalid_params {
         browser::log_to_console("warn", &format!("netsplit: ?{name}= is not understood"));
     }
-    let stored = browser::storage_get("netsplit-theme").filter(|_| !cx.ui.options.embed);
+    let stored = browser::storage_get(browser::Preference::Theme.key()).filter(|_| !cx.ui.options.embed);
     let chosen = cx.ui.options.light_theme.or_else(|| stored.map(|theme| theme == "light"));
     cx.ui.light_theme =
         chosen.or_else(|| if cx.ui.options.system_theme { None } else { iframe::host_is_light() });

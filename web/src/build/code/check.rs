@@ -11,8 +11,8 @@ use serde::de::DeserializeOwned;
 use super::entry::GOAL_RUNNER;
 use crate::session::loading::systems;
 use crate::session::navigation::code::task::Task;
-use crate::session::work::backup::SOLVED_PREFIX;
 use crate::session::work::item::{Item, Kind};
+use crate::session::work::kinds::WorkKind;
 use crate::session::work::{storage, store};
 use crate::session::workers::job::{Job, Runner, RunnerSetup};
 use crate::session::workers::pool::WorkerPool;
@@ -162,17 +162,13 @@ impl Drop for GoalCheck {
     }
 }
 
-fn solved_key(task: &Task) -> String {
-    format!("{SOLVED_PREFIX}{}", task.key())
-}
-
 /// Returns whether the user's code has ever met all of an exercise's goals.
 pub fn is_solved(task: &Task) -> bool {
-    storage::get(&solved_key(task)).is_some()
+    storage::get(&WorkKind::Solved.key(&task.key())).is_some()
 }
 
 pub fn mark_solved(task: &Task) {
-    storage::set(&solved_key(task), "1");
+    storage::set(WorkKind::Solved, &task.key(), "1");
     if let Some(item) = Item::load(&Kind::Code.key(&task.key())) {
         store::withdraw_from_continue(&item);
     }

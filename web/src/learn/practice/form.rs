@@ -62,7 +62,15 @@ pub(super) fn form(
             .child((!hint.trim().is_empty()).then(|| el("p").child(hint)))
             .child(controls)
     };
-    el("div").class("practice-form").children(attempt.open_fields(question).into_iter().map(group))
+    // People who type Tab after every number would otherwise land on "Show the solution".
+    let has_advanced = ui.has_advanced;
+    let on_key = dispatch.filter_reform(move |event: KeyboardEvent| {
+        let is_extra_tab = has_advanced && event.key() == "Tab" && !event.shift_key();
+        is_extra_tab.then_some(Msg::StayInNumber).inspect(|_| event.prevent_default())
+    });
+    let form =
+        el("div").class("practice-form").on_key_down(Callback::from(move |event| _ = on_key.emit(event)));
+    form.children(attempt.open_fields(question).into_iter().map(group))
 }
 
 fn choices(field: &Field, answer: &Answer, dispatch: &Callback<Msg>) -> El {

@@ -1,8 +1,8 @@
 //! Practice: generated problems, one at a time, in a review or in a set.
 //!
-//! `netsplit-practice` generates and grades them. `open` interprets the address, `model` holds a series of problems, and
-//! `screen` is the component. `form`, `feedback`, `picture` and `summary` are its views, and `class` is the page with
-//! sheets and sets. `progress` is all that the rest of the app needs without the `practice` part.
+//! `netsplit-practice` generates and grades them. `open` interprets the address, `model` holds a series of problems,
+//! `saved` stores it, and `screen` is the component. `form`, `feedback`, `picture` and `summary` are its views, and `class`
+//! is the page with sheets and sets. `progress` is all that the rest of the app needs without the `practice` part.
 
 mod class;
 mod feedback;
@@ -11,8 +11,11 @@ mod model;
 mod open;
 mod picture;
 pub(crate) mod progress;
+mod saved;
 mod screen;
 mod summary;
+#[cfg(test)]
+mod tests;
 mod view;
 
 use netsplit_on_demand::{on_demand, part};

@@ -55,13 +55,16 @@ pub(super) struct Series {
     pub origin: Origin,
     pub problems: Vec<Problem>,
     pub attempts: Vec<Attempt>,
+    /// When each step of each attempt was last changed (ms since 1970), which tells a merge whose answer was first.
+    times: Vec<Vec<u64>>,
     /// The index of the current problem. The summary comes after the last one.
     pub index: usize,
 }
 
 impl Series {
     pub(super) fn new(origin: Origin, problems: Vec<Problem>) -> Self {
-        Self { origin, attempts: vec![Attempt::default(); problems.len()], problems, index: 0 }
+        let (attempts, times) = (vec![Attempt::default(); problems.len()], vec![Vec::new(); problems.len()]);
+        Self { origin, problems, attempts, times, index: 0 }
     }
 
     pub(super) fn current(&self) -> Option<(&Problem, &Attempt)> {
@@ -105,13 +108,15 @@ impl Series {
         boxes
     }
 
-    pub(super) fn apply(&mut self, action: Action) {
+    /// Carries out an action at the time `now`.
+    pub(super) fn apply(&mut self, action: Action, now: u64) {
         if let Action::GoTo(index) = action {
             self.index = index.min(self.problems.len());
             return;
         }
         let (Some(problem), boxes) = (self.problems.get(self.index), self.number_boxes()) else { return };
         let (question, attempt) = (problem.question(), &mut self.attempts[self.index]);
+        let before = attempt.clone();
         match action {
             Action::Choose(field, choice) => attempt.choose(&question, &field, &choice),
             Action::ChooseNone(field) => attempt.fill_in(&question, &field, Vec::new()),
@@ -126,6 +131,12 @@ impl Series {
             }
             Action::Check | Action::GoTo(_) => {}
         }
+        if *attempt != before {
+            let (times, step) = (&mut self.times[self.index], attempt.step());
+            times.resize(step + 1, 0);
+            // The previous change may come from a computer whose clock is ahead.
+            times[step] = now.max(times[step].saturating_add(1));
+        }
     }
 
     /// Returns the answers to a set, to hand in.
@@ -134,10 +145,18 @@ impl Series {
         Some(Submission::new(name, code, &self.attempts))
     }
 
-    /// Returns the form in which the tab remembers the series, while the student watches a run or reloads the page.
+    /// Returns the form in which the series is stored.
     pub(super) fn to_json(&self) -> Value {
-        let problem = |(problem, attempt): (&Problem, &Attempt)| json!({"kind": problem.kind().id(), "seed": problem.seed(), "link": problem.link(), "attempt": attempt.to_json()});
-        json!({"index": self.index, "problems": Value::from_iter(self.problems.iter().zip(&self.attempts).map(problem))})
+        let entry = |(index, problem): (usize, &Problem)| {
+            json!({
+                "kind": problem.kind().id(),
+                "seed": problem.seed(),
+                "link": problem.link(),
+                "attempt": self.attempts[index].to_json(),
+                "times": self.times[index],
+            })
+        };
+        json!({"index": self.index, "problems": Value::from_iter(self.problems.iter().enumerate().map(entry))})
     }
 
     /// Continues from [`Self::to_json`], if that has the same problems.
@@ -152,7 +171,11 @@ impl Series {
                 Attempt::from_json(&entry["attempt"], &problem.question())
             };
             self.attempts = entries.iter().zip(&self.problems).map(attempt).collect();
-            self.apply(Action::GoTo(saved["index"].as_u64().unwrap_or(0) as usize));
+            let times = |entry: &Value| {
+                entry["times"].as_array().into_iter().flatten().filter_map(Value::as_u64).collect()
+            };
+            self.times = entries.iter().map(times).collect();
+            self.index = (saved["index"].as_u64().unwrap_or(0) as usize).min(entries.len());
         }
     }
 }
@@ -192,19 +215,19 @@ mod tests {
     fn an_incomplete_answer_cannot_be_checked_and_a_wrong_step_decides_the_problem() {
         let mut series = series(1);
         for index in 0..3 {
-            series.apply(Action::Check);
+            series.apply(Action::Check, 0);
             assert_eq!(series.outcomes(), [None]);
-            series.apply(Action::Type(index, "-x19".to_owned()));
+            series.apply(Action::Type(index, "-x19".to_owned()), 0);
         }
         assert!(series.number_boxes().iter().all(|it| it.text == "9"));
-        series.apply(Action::Check);
+        series.apply(Action::Check, 0);
         assert_eq!(series.outcomes(), [Some(false)]);
     }
 
     #[test]
     fn only_the_same_problems_are_restored() {
         let mut original = series(1);
-        original.apply(Action::GiveUp);
+        original.apply(Action::GiveUp, 0);
         let outcomes = [1, 2].map(|seed| {
             let mut other = series(seed);
             other.restore(&original.to_json());

@@ -8,18 +8,17 @@
 //! | `result&result=…` | A student's answers to a set |
 
 use netsplit_lab::i18n::text::translate;
+use netsplit_lab::scenario::Scenario;
 use netsplit_lab::scenario::url_params::parameter;
-use netsplit_lab::scenario::{Scenario, json};
 use netsplit_lab::teach::lesson::RESULT_PARAMETER;
 use netsplit_on_demand::part;
 use netsplit_practice::{Error, Kind, Problem, ProblemSet, Submission};
 use serde_json::Value;
 
 use super::model::{Origin, Series};
-use super::{progress, random_seed};
+use super::{progress, random_seed, saved};
 use crate::session::course::outline::CourseEntry;
 use crate::session::loading::{parts, systems};
-use crate::session::work::storage;
 use crate::ui::browser;
 
 /// The reason why an address cannot be opened.
@@ -78,7 +77,7 @@ pub(super) fn open(path: &str) -> Result<Opened, Refusal> {
     if let Opened::Series(series) = &mut opened {
         match hosted_state() {
             Some(state) => resume_from_host(series, &state),
-            None => series.restore(&saved(&series.origin)),
+            None => saved::restore(series),
         }
     }
     Ok(opened)
@@ -101,7 +100,7 @@ fn open_problem(kind: &'static Kind, rest: &str) -> Result<Opened, Refusal> {
 }
 
 fn open_review() -> Result<Opened, Refusal> {
-    let saved = saved(&Origin::Review);
+    let saved = saved::in_tab(&Origin::Review);
     let entries = saved["problems"].as_array().filter(|all| saved["index"].as_u64() < Some(all.len() as u64));
     let entry = |entry: &Value| Some((Kind::find(entry["kind"].as_str()?).ok()?, entry["seed"].as_u64()?));
     let mut items: Vec<(&Kind, u64)> = entries.into_iter().flatten().filter_map(entry).collect();
@@ -137,8 +136,9 @@ fn open_result() -> Result<Opened, Refusal> {
     once_loaded(&set.kinds(), &|| {
         let problems = set.problems()?;
         let origin = Origin::Result { name: submission.name().to_owned(), code: set.code(&problems) };
-        let attempts = submission.attempts(&problems);
-        Ok(Series { origin, attempts, index: problems.len(), problems })
+        let mut series = Series::new(origin, problems);
+        (series.attempts, series.index) = (submission.attempts(&series.problems), series.problems.len());
+        Ok(series)
     })
 }
 
@@ -154,23 +154,4 @@ fn resume_from_host(series: &mut Series, state: &str) {
         series.attempts = submission.attempts(&series.problems);
         series.index = series.outcomes().iter().position(Option::is_none).unwrap_or(series.problems.len());
     }
-}
-
-fn storage_key(origin: &Origin) -> String {
-    match origin {
-        Origin::Set(code) => format!("practice-set-{code}"),
-        Origin::Review => "practice-review".to_owned(),
-        _ => "practice-problem".to_owned(),
-    }
-}
-
-fn saved(origin: &Origin) -> Value {
-    let read = if matches!(origin, Origin::Set(_)) { storage::get } else { storage::get_in_tab };
-    read(&storage_key(origin)).and_then(|text| json::parse(&text).ok()).unwrap_or_default()
-}
-
-/// Keeps a series until the tab closes. A set is kept for good, because it is homework whose first answers count.
-pub(super) fn remember(series: &Series) {
-    let write = if matches!(series.origin, Origin::Set(_)) { storage::set } else { storage::set_in_tab };
-    write(&storage_key(&series.origin), &json::compact(&series.to_json()));
 }

@@ -5,21 +5,26 @@ use netsplit_lab::scenario::json;
 use netsplit_practice::{Kind, MASTERY_STREAK, Progress};
 
 use crate::session::course::outline::CourseEntry;
-use crate::session::work::backup::PRACTICE_KEY;
+use crate::session::work::kinds::WorkKind;
 use crate::session::work::storage;
 use crate::ui::widgets::dom::{El, el};
 use crate::ui::widgets::icons::icon;
 
-pub(crate) fn parse(text: &str) -> Progress {
-    Progress::from_json(&json::parse(text).unwrap_or_default())
-}
+/// The key of the unfinished review, in the tab's storage.
+pub(super) const REVIEW_KEY: &str = "practice-review";
 
 pub(crate) fn load() -> Progress {
-    parse(&storage::get(PRACTICE_KEY).unwrap_or_default())
+    let text = storage::get(&WorkKind::Practice.key("")).unwrap_or_default();
+    Progress::from_json(&json::parse(&text).unwrap_or_default())
 }
 
 pub(super) fn save(progress: &Progress) {
-    storage::set(PRACTICE_KEY, &json::compact(&progress.to_json()));
+    storage::merge(WorkKind::Practice, "", &json::compact(&progress.to_json()));
+}
+
+/// Makes the next review a new one. The answers in the unfinished one have counted already.
+pub(crate) fn discard_review() {
+    storage::set_in_tab(REVIEW_KEY, "");
 }
 
 /// Returns the kinds of the next review.

@@ -8,10 +8,11 @@ use yew::prelude::*;
 
 use super::model::{Action, Origin, Series};
 use super::open::{self, Opened, Refusal};
-use super::{progress, random_seed, view};
+use super::{progress, random_seed, saved, view};
 use crate::session::intent::Intent;
 use crate::session::intent::ui::UiMsg;
 use crate::session::loading::parts;
+use crate::session::work::device;
 use crate::ui::browser::{self, Listener};
 
 #[derive(Clone, PartialEq, Properties)]
@@ -34,6 +35,8 @@ pub(super) enum Msg {
     PressKey(&'static str),
     /// Makes one of the open numbers the target of those keys.
     FocusNumber(usize),
+    /// Takes the place of a Tab that would skip the number to which the focus has just moved.
+    StayInNumber,
     ToggleTables,
     ToggleShare,
     TogglePresenting,
@@ -41,6 +44,8 @@ pub(super) enum Msg {
     ToggleQrCode,
     SetName(String),
     Resized,
+    /// Shows the answers that another tab has saved.
+    StorageChanged,
 }
 
 impl From<Action> for Msg {
@@ -59,6 +64,8 @@ pub(super) struct Ui {
     pub shows_qr_code: bool,
     /// The index of the number that the student has last focused in this step.
     pub active_number: Option<usize>,
+    /// Whether filling a number has just moved the focus to the next one.
+    pub has_advanced: bool,
     pub name: String,
     /// The seed behind "Another one".
     pub next_seed: u64,
@@ -73,7 +80,7 @@ pub(super) struct Practice {
     ui: Ui,
     /// The selector of the element to focus after the next render.
     pending_focus: Option<String>,
-    _resize: Listener,
+    _listeners: [Listener; 2],
 }
 
 impl Component for Practice {
@@ -82,13 +89,16 @@ impl Component for Practice {
 
     fn create(ctx: &Context<Self>) -> Self {
         ctx.link().send_message(Msg::Open);
-        let link = ctx.link().clone();
+        let listen = |name, msg: Msg| {
+            let link = ctx.link().clone();
+            Listener::new(&browser::window(), name, move |_| link.send_message(msg.clone()))
+        };
         let Props { is_embedded, is_presented, .. } = *ctx.props();
         Self {
             content: None,
             ui: Ui { is_embedded, is_presented, next_seed: random_seed(), ..Ui::default() },
             pending_focus: None,
-            _resize: Listener::new(&browser::window(), "resize", move |_| link.send_message(Msg::Resized)),
+            _listeners: [listen("resize", Msg::Resized), listen("storage", Msg::StorageChanged)],
         }
     }
 
@@ -104,6 +114,7 @@ impl Component for Practice {
                 (self.ui.active_number, self.pending_focus) =
                     (Some(index), Some(view::number_selector(index)));
             }
+            Msg::StayInNumber => self.ui.has_advanced = false,
             Msg::ToggleTables => self.ui.shows_tables ^= true,
             Msg::ToggleShare => self.ui.shows_share ^= true,
             Msg::TogglePresenting => {
@@ -117,7 +128,8 @@ impl Component for Practice {
                 });
             }
             Msg::SetName(name) => self.ui.name = name,
-            Msg::Resized => {}
+            Msg::StorageChanged if open::hosted_state().is_none() => self.save(ctx),
+            Msg::StorageChanged | Msg::Resized => {}
         }
         true
     }
@@ -168,7 +180,8 @@ impl Practice {
         let Some(Ok(series)) = &mut self.content else { return };
         let before = series.current().map(|(_, attempt)| (series.index, attempt.phase()));
         let typed = if let Action::Type(index, _) = action { Some(index) } else { None };
-        series.apply(action);
+        series.apply(action, device::now());
+        self.ui.has_advanced = false;
         let (boxes, current) = (series.number_boxes(), series.current());
         if before != current.map(|(_, attempt)| (series.index, attempt.phase())) {
             self.ui.active_number = None;
@@ -178,7 +191,7 @@ impl Practice {
                 _ => view::HEADING.to_owned(),
             });
         } else if let Some(index) = typed.filter(|index| index + 1 < boxes.len() && boxes[*index].is_full()) {
-            self.ui.active_number = Some(index + 1);
+            (self.ui.active_number, self.ui.has_advanced) = (Some(index + 1), true);
             self.pending_focus = Some(view::number_selector(index + 1));
         }
         self.save(ctx);
@@ -202,8 +215,8 @@ impl Practice {
     }
 
     /// Keeps the attempts, counts the current one toward mastery, and reports a set to the host page.
-    fn save(&self, ctx: &Context<Self>) {
-        let Some(Ok(series)) = &self.content else { return };
+    fn save(&mut self, ctx: &Context<Self>) {
+        let Some(Ok(series)) = &mut self.content else { return };
         if let Some(submission) = series.submission("")
             && open::hosted_state().is_some()
         {
@@ -220,12 +233,12 @@ impl Practice {
         } else if matches!(series.origin, Origin::Result { .. }) {
             return;
         }
-        open::remember(series);
+        saved::save(series);
         let Some((problem, attempt)) = series.current().filter(|(_, attempt)| attempt.is_checked()) else {
             return;
         };
         if let Some(is_right) = attempt.outcome(problem) {
-            let (mut progress, time) = (progress::load(), (js_sys::Date::now() / 1000.0) as u64);
+            let (mut progress, time) = (progress::load(), device::now() / 1000);
             let mistake = problem.explain(attempt.answer(), attempt.step()).mistake.filter(|_| !is_right);
             progress.record(problem.kind(), problem.seed(), is_right, mistake, time);
             progress::save(&progress);

@@ -14,6 +14,7 @@ use super::model::{Action, Origin, Series};
 use super::open::Refusal;
 use super::screen::{Msg, Ui};
 use super::{feedback, form, picture, progress, summary};
+use crate::session::save_status::refusal_notice;
 use crate::ui::browser;
 use crate::ui::widgets::controls::select_all_text;
 use crate::ui::widgets::dom::{El, el, fragment};
@@ -31,14 +32,16 @@ pub(super) fn number_selector(index: usize) -> String {
 }
 
 pub(super) fn screen(content: Option<&Result<Series, Refusal>>, ui: &Ui, dispatch: &Callback<Msg>) -> El {
-    el("main").class(if ui.is_presented { "practice presented" } else { "practice" }).child(match content {
+    let page = match content {
         None => el("p").class("practice-page").attr("role", "status").child(raw_message("practice-loading")),
         Some(Err(refusal)) => refusal_page(refusal),
         Some(Ok(series)) => match series.current() {
             Some((problem, attempt)) => problem_page(series, problem, attempt, ui, dispatch),
             None => summary::summary(series, ui, dispatch),
         },
-    })
+    };
+    let main = el("main").class(if ui.is_presented { "practice presented" } else { "practice" });
+    main.child(page).child(refusal_notice().filter(|_| !ui.is_embedded))
 }
 
 /// Says why the address has no problem, and offers every kind instead.
@@ -249,10 +252,10 @@ fn buttons(series: &Series, problem: &Problem, attempt: &Attempt, ui: &Ui, dispa
     if !attempt.is_checked() {
         let label_id = if question.is_stepwise { "practice-check-step" } else { "practice-check" };
         let check = button("btn solid", about_step(label_id, attempt.step()), Action::Check);
-        let give_up = button("btn", translate("practice-solution", &[]), Action::GiveUp);
+        let give_up = button("btn practice-give-up", translate("practice-solution", &[]), Action::GiveUp);
         return footer
-            .child(give_up.attr("title", raw_message("practice-solution-cost")))
-            .child(check.bool_attr("disabled", !attempt.can_check(&question)));
+            .child(check.bool_attr("disabled", !attempt.can_check(&question)))
+            .child(give_up.attr("title", raw_message("practice-solution-cost")));
     } else if !attempt.is_finished(&question) {
         return footer.child(button(
             "btn solid",

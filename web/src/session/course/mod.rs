@@ -2,10 +2,8 @@
 //!
 //! It is here, below the lesson's views in `learn`, because a lesson restricts the tools of every feature.
 
-pub(crate) mod former_keys;
 pub(crate) mod model;
 pub(crate) mod outline;
-pub(crate) mod progress;
 pub(crate) mod record;
 pub(crate) mod result;
 pub(crate) mod settings;

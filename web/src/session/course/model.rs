@@ -519,7 +519,7 @@ mod tests {
 
         let mut other_tab = open_lesson("challenge-two-leaders");
         other_tab.record_answer(0);
-        crate::session::course::record::merge_attempts(&mut other_tab.attempt, first_attempt.clone());
+        crate::session::work::merge::merge_attempts(&mut other_tab.attempt, first_attempt.clone());
         assert_eq!(other_tab.attempt, first_attempt);
     }
 

@@ -4,10 +4,10 @@ use netsplit_lab::gallery::lessons;
 use netsplit_lab::scenario::json;
 use serde_json::Value;
 
-use super::progress::{LessonRecord, Progress};
 use super::result::Suggestion;
 use super::store;
 use crate::session::work::bookmark::{Bookmark, Position};
+use crate::session::work::lessons::{LessonRecord, Progress};
 
 /// A group of consecutive lessons.
 pub(crate) struct Unit {

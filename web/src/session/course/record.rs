@@ -65,18 +65,3 @@ impl ActiveLesson {
         self.displayed_attempt().steps.last()?.end.as_ref()?.restore(opening)
     }
 }
-
-/// Adds the work in `saved`, whose answers were given first.
-pub(crate) fn merge_attempts(attempt: &mut Attempt, saved: Attempt) {
-    if !saved.has_same_rules(attempt) {
-        return;
-    }
-    for (record, saved) in attempt.steps.iter_mut().zip(saved.steps) {
-        if saved.done && !record.done {
-            *record = saved;
-        } else {
-            record.first_answer = saved.first_answer.or(record.first_answer);
-            record.solution_shown |= saved.solution_shown;
-        }
-    }
-}

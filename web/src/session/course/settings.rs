@@ -8,34 +8,37 @@ use netsplit_lab::scenario::{Scenario, from_value, json, to_value};
 use serde_json::{Value, json};
 
 use super::model::ActiveLesson;
-use super::progress::lesson_key;
-use crate::session::work::backup::SETTINGS_PREFIX;
+use crate::session::work::kinds::WorkKind;
+use crate::session::work::lessons::lesson_key;
 use crate::session::work::storage;
 use crate::ui::browser::iframe;
 
-/// Returns the key of a challenge's settings. An embed has none, because it starts where its host page says.
-fn storage_key(active: &ActiveLesson) -> Option<String> {
+/// Returns the id of a challenge's stored settings. An embed has none, because it starts where its host page says.
+fn storage_id(active: &ActiveLesson) -> Option<String> {
     (active.is_challenge() && active.result.is_none() && !iframe::is_framed())
-        .then(|| [SETTINGS_PREFIX, &lesson_key(&active.document, &active.lesson)].concat())
+        .then(|| lesson_key(&active.document, &active.lesson))
 }
 
 /// Saves the settings of `run`, or removes the saved ones if it has those that the step started with.
 pub(crate) fn save(active: &mut ActiveLesson, run: &Scenario) {
-    let Some((key, start)) = storage_key(active).zip(active.step_start.as_ref()) else { return };
-    active.saved_settings_key = None;
+    let Some((id, start)) = storage_id(active).zip(active.step_start.as_ref()) else { return };
+    let was_saved = active.saved_settings_key.take().is_some();
     let (start, run) = (without_defaults(start), without_defaults(run));
     if run.has_same_system(&start) {
-        storage::set(&key, "");
+        // Settings that this tab has not seen belong to another tab.
+        if was_saved {
+            storage::set(WorkKind::ChallengeSettings, &id, "");
+        }
     } else if !active.solution_shown {
         let systems = json!({ "start": write_system(&start), "changed": write_system(&run) });
-        storage::set(&key, &json::compact(&systems));
-        active.saved_settings_key = Some(key);
+        storage::set(WorkKind::ChallengeSettings, &id, &json::compact(&systems));
+        active.saved_settings_key = Some(WorkKind::ChallengeSettings.key(&id));
     }
 }
 
 /// Applies the saved settings to the step's `entry` scenario, unless they belong to another step or version of it.
 pub(crate) fn restore(active: &mut ActiveLesson, entry: &Scenario) -> Option<Scenario> {
-    let key = storage_key(active)?;
+    let key = WorkKind::ChallengeSettings.key(&storage_id(active)?);
     let saved = json::parse(&storage::get(&key)?).ok()?;
     let entry = without_defaults(entry);
     let mut start = Experiment::open(&entry).ok()?;

@@ -12,9 +12,9 @@ use netsplit_lab::teach::lesson::Attempt;
 use serde_json::{Value, json};
 
 use super::model::ActiveLesson;
-use super::progress::{Progress, Score, lesson_key};
-use super::record::merge_attempts;
-use crate::session::work::backup::{ATTEMPT_PREFIX, PROGRESS_KEY};
+use crate::session::work::kinds::WorkKind;
+use crate::session::work::lessons::{Progress, Score, lesson_key};
+use crate::session::work::merge::merge_attempts;
 use crate::session::work::storage;
 use crate::ui::browser;
 
@@ -33,7 +33,7 @@ pub fn is_hosted() -> bool {
 
 /// Loads the progress through the course.
 pub fn load_progress() -> Progress {
-    Progress::parse(&storage::get(PROGRESS_KEY).unwrap_or_default())
+    Progress::parse(&storage::get(&WorkKind::Lessons.key("")).unwrap_or_default())
 }
 
 /// Returns whether the learner has ever completed every step of a lesson.
@@ -50,7 +50,7 @@ pub fn load(active: &mut ActiveLesson) -> usize {
     } else {
         let (key, progress) = key_and_progress(active);
         let steps_completed = progress.get(&key).map_or(0, |record| record.steps_completed);
-        (storage::get(&attempt_storage_key(&key)), steps_completed)
+        (storage::get(&WorkKind::Attempt.key(&key)), steps_completed)
     };
     let saved = text.as_deref().and_then(Attempt::decode);
     if let Some(attempt) = saved.filter(|attempt| attempt.has_same_rules(&active.attempt)) {
@@ -70,14 +70,14 @@ pub fn save(active: &mut ActiveLesson) {
     }
     let (key, mut progress) = key_and_progress(active);
     // The lesson may be open in another tab too.
-    if let Some(saved) = storage::get(&attempt_storage_key(&key)).as_deref().and_then(Attempt::decode) {
+    if let Some(saved) = storage::get(&WorkKind::Attempt.key(&key)).as_deref().and_then(Attempt::decode) {
         merge_attempts(&mut active.attempt, saved);
     }
     let last_step = active.attempt.steps.last().filter(|step| active.is_challenge() && step.end.is_some());
     let score = last_step.map(|step| Score { faults: step.faults as usize, time: step.time });
     progress.record(&key, active.attempt.next_step(), score);
-    storage::set(PROGRESS_KEY, &progress.serialize());
-    storage::set(&attempt_storage_key(&key), &active.attempt.encode());
+    storage::set(WorkKind::Lessons, "", &progress.serialize());
+    storage::set(WorkKind::Attempt, &key, &active.attempt.encode());
 }
 
 /// Returns the fields of a `progress` message, if the host page keeps the learner's work.
@@ -125,8 +125,4 @@ fn key_and_progress(active: &ActiveLesson) -> (String, Progress) {
         progress.claim_title_record(&active.document.title, &key);
     }
     (key, progress)
-}
-
-fn attempt_storage_key(lesson_key: &str) -> String {
-    format!("{ATTEMPT_PREFIX}{lesson_key}")
 }

@@ -9,12 +9,12 @@ use netsplit_lab::scenario::json;
 use netsplit_lab::scenario::limits::LESSON_STEPS;
 
 use super::item::Item;
-use super::{migrate, storage};
+use super::kinds::WorkKind;
+use super::{device, migrate, storage};
 use crate::ui::browser;
 
-/// The storage keys. `web/first.js` has them too.
-pub(crate) const LESSON: &str = "last-lesson";
-pub(crate) const LAST_EDIT: &str = "last-run";
+pub(crate) const LESSON: WorkKind = WorkKind::LastLesson;
+pub(crate) const LAST_EDIT: WorkKind = WorkKind::LastEdit;
 
 /// A place that the user can return to.
 #[derive(Debug, PartialEq)]
@@ -44,8 +44,8 @@ impl Bookmark {
         Self { link, title: String::new(), gallery_id: String::new(), position: Position::Course }
     }
 
-    pub(crate) fn load(key: &str) -> Option<Self> {
-        Self::parse(&storage::get(key)?)
+    pub(crate) fn load(kind: WorkKind) -> Option<Self> {
+        Self::parse(&storage::get(&kind.key(""))?)
     }
 
     fn parse(text: &str) -> Option<Self> {
@@ -67,7 +67,7 @@ impl Bookmark {
     }
 
     pub(crate) fn save(&self) {
-        let (key, position) = match self.position {
+        let (kind, position) = match self.position {
             Position::Lesson { number, step, step_count } => {
                 (LESSON, format!("{number} {step} {step_count}"))
             }
@@ -76,7 +76,7 @@ impl Bookmark {
             Position::Item => (LAST_EDIT, "item".to_owned()),
         };
         write(
-            key,
+            kind,
             &format!("{}\n{position}\n{}\n{}\n{}", self.link, self.gallery_id, language(), self.title),
         );
     }
@@ -86,19 +86,19 @@ fn gallery_title(id: &str) -> Option<String> {
     Some(json::parse(gallery::document(id)?).ok()?.get("title")?.as_str()?.to_owned())
 }
 
-fn write(key: &str, text: &str) {
-    if storage::is_embedded() || browser::is_one_file() {
+fn write(kind: WorkKind, text: &str) {
+    if device::is_embedded() || browser::is_one_file() {
         return;
     }
     // An earlier version's bookmark can be the only copy of a design.
     let may_replace = migrate::adopt_loose_work();
     if may_replace {
-        storage::set(key, text);
+        storage::set(kind, "", text);
     }
 }
 
-pub(crate) fn clear(key: &str) {
-    write(key, "");
+pub(crate) fn clear(kind: WorkKind) {
+    write(kind, "");
 }
 
 pub(crate) fn set_last_edit(item: &Item) {

@@ -3,6 +3,7 @@
 //! | Field | Meaning |
 //! | --- | --- |
 //! | `title`, `default_title` | The user's title, and the one to show without it |
+//! | `former_titles` | The titles that it had before it was renamed in the list, oldest first |
 //! | `summary` | A few words that tell untitled items apart |
 //! | `changed` | The time of the last edit, in milliseconds since 1970 |
 //! | `based_on` | That time of the version which this one replaced |
@@ -14,13 +15,16 @@
 
 use netsplit_lab::i18n::text::raw_message;
 use netsplit_lab::scenario::json;
+use netsplit_lab::scenario::limits::TEXT_CHARS;
 use serde_json::Value;
 
-use super::{migrate, storage};
+use super::kinds::WorkKind;
+use super::{device, migrate, storage};
 
 /// The fields that describe an item, as opposed to those that contain the work.
-const METADATA: [&str; 10] = [
+const METADATA: [&str; 11] = [
     "title",
+    "former_titles",
     "default_title",
     "summary",
     "changed",
@@ -44,7 +48,7 @@ pub(crate) enum Kind {
 impl Kind {
     pub(crate) const ALL: [Self; 5] = [Self::Design, Self::Story, Self::Code, Self::Script, Self::Manifest];
 
-    fn key_prefix(self) -> &'static str {
+    pub(super) fn key_prefix(self) -> &'static str {
         match self {
             Self::Design => "design-",
             Self::Story => "story-draft-",
@@ -98,7 +102,7 @@ impl Item {
 
     /// Stores the item in place of whatever has its key. An editor uses `store::save` instead.
     pub(crate) fn write(&self) {
-        storage::set(&self.key(), &json::compact(&self.fields));
+        storage::set(WorkKind::Item(self.kind), &self.id, &json::compact(&self.fields));
     }
 
     pub(crate) fn key(&self) -> String {
@@ -107,7 +111,7 @@ impl Item {
 
     /// Returns the URL fragment that opens the item in this browser.
     pub(crate) fn address(&self) -> String {
-        format!("#work={}", String::from(js_sys::encode_uri_component(&self.key())))
+        format!("#work={}", device::encode_for_url(&self.key()))
     }
 
     /// Returns a field's text, or an empty string.
@@ -123,13 +127,33 @@ impl Item {
             .unwrap_or_else(|| raw_message("work-untitled"))
     }
 
+    /// Returns every title that the user has given the item, oldest first.
+    pub(super) fn titles(&self) -> Vec<&str> {
+        let former = self.fields["former_titles"].as_array().into_iter().flatten().filter_map(Value::as_str);
+        former.chain([self.text("title")]).filter(|title| !title.is_empty()).collect()
+    }
+
+    /// A title of its own tells a second version apart, so the item no longer needs its origin.
+    pub(crate) fn rename(&mut self, title: &str) {
+        self.fields["former_titles"] = self.titles().into();
+        self.fields["title"] = title.trim().chars().take(TEXT_CHARS).collect::<String>().into();
+        self.fields["origin"].take();
+    }
+
+    /// Takes the title of another version, together with its history.
+    pub(super) fn copy_titles(&mut self, other: &Self) {
+        for field in ["title", "former_titles"] {
+            self.fields[field] = other.fields[field].clone();
+        }
+    }
+
     /// Returns the time of the last edit, which earlier versions did not record.
     pub(crate) fn changed(&self) -> Option<u64> {
         self.fields["changed"].as_u64()
     }
 
     pub(crate) fn mark_changed(&mut self) {
-        self.fields["changed"] = (js_sys::Date::now() as u64).into();
+        self.fields["changed"] = device::now().into();
     }
 
     /// Returns whether two items contain the same work, whatever their titles and times.
@@ -144,7 +168,7 @@ impl Item {
     /// Gives the item an unused id, which starts with the same letters.
     pub(crate) fn assign_new_id(&mut self) {
         let stem = self.id.trim_end_matches(|c: char| c.is_ascii_digit());
-        let mut ids = (js_sys::Date::now() as u64..).map(|number| format!("{stem}{number}"));
+        let mut ids = (device::now()..).map(|number| format!("{stem}{number}"));
         self.id = ids.find(|id| storage::get(&self.kind.key(id)).is_none()).unwrap_or_default();
     }
 }

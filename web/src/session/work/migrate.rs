@@ -10,7 +10,7 @@ use serde_json::json;
 
 use super::bookmark::{self, Bookmark, LAST_EDIT};
 use super::item::{Item, Kind};
-use super::storage;
+use super::{device, storage};
 use crate::ui::browser;
 
 /// The text by which each kind of work can be recognized in a link's JSON, without loading its system.
@@ -38,7 +38,7 @@ pub(super) fn add_missing_fields(Item { kind, id, fields }: &mut Item) {
 
 /// Makes items of the work that had no key of its own. Returns whether the last run's bookmark may be replaced.
 pub(super) fn adopt_loose_work() -> bool {
-    if ADOPTED_RUN.with_borrow(Option::is_none) && !storage::is_embedded() {
+    if ADOPTED_RUN.with_borrow(Option::is_none) && !device::is_embedded() {
         adopt_code_in_tab();
         let item = last_run();
         ADOPTED_RUN.set(Some(item.as_ref().map(Item::key).unwrap_or_default()));

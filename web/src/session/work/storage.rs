@@ -5,10 +5,8 @@
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 
-use web_sys::Storage;
-
-use crate::session::intent::mode::UrlOptions;
-use crate::ui::browser::{self, iframe};
+use super::device::{self, is_embedded};
+use super::kinds::WorkKind;
 
 const PREFIX: &str = "netsplit-";
 const EMBED_PREFIX: &str = "netsplit-embedded-";
@@ -22,19 +20,10 @@ struct Refused {
 
 thread_local! {
     static REFUSED: RefCell<BTreeMap<String, Refused>> = const { RefCell::new(BTreeMap::new()) };
-    static IS_EMBEDDED: bool = iframe::is_framed() || UrlOptions::parse(&browser::url_suffix(), false).embed;
-}
-
-pub(super) fn is_embedded() -> bool {
-    IS_EMBEDDED.with(bool::clone)
-}
-
-fn local_storage() -> Option<Storage> {
-    browser::window().local_storage().ok()?
 }
 
 fn stored(key: &str) -> Option<String> {
-    let read = |prefix: &str| browser::storage_get(&[prefix, key].concat());
+    let read = |prefix: &str| device::read(&[prefix, key].concat());
     is_embedded().then(|| read(EMBED_PREFIX)).flatten().or_else(|| read(PREFIX))
 }
 
@@ -44,19 +33,31 @@ pub(crate) fn get(key: &str) -> Option<String> {
 }
 
 /// Stores a text, or removes the key if the text is empty.
-pub(crate) fn set(key: &str, text: &str) {
-    let write = |storage: Storage| {
-        if is_embedded() {
-            // An embed stores even an empty text, which hides the reader's own text under that key.
-            storage.set_item(&[EMBED_PREFIX, key].concat(), text)
-        } else if text.is_empty() {
-            storage.remove_item(&[PREFIX, key].concat())
-        } else {
-            storage.set_item(&[PREFIX, key].concat(), text)
-        }
-    };
-    let is_stored = local_storage().is_some_and(|storage| write(storage).is_ok());
-    if is_stored || text.is_empty() {
+pub(crate) fn set(kind: WorkKind, id: &str, text: &str) {
+    write(&kind.key(id), text);
+    if kind.section().is_some() && !text.is_empty() && !is_embedded() {
+        device::ask_to_persist();
+    }
+}
+
+/// Merges a text into the stored one, and returns whether that has added anything.
+pub(crate) fn merge(kind: WorkKind, id: &str, text: &str) -> bool {
+    let key = kind.key(id);
+    let combine = |first: &str, second: &str| kind.merge(first, second).unwrap_or_else(|| first.to_owned());
+    // The two differ after a refusal. If they do not, this only normalizes the text.
+    let known = get(&key).map(|own| combine(&own, stored(&key).as_ref().unwrap_or(&own)));
+    let merged = combine(known.as_deref().unwrap_or(text), text);
+    let has_news = known.as_ref() != Some(&merged);
+    if has_news || is_refused(&key) {
+        set(kind, id, &merged);
+    }
+    has_news
+}
+
+fn write(key: &str, text: &str) {
+    // An embed stores even an empty text, which hides the reader's own text under that key.
+    let value = Some(text).filter(|text| !text.is_empty() || is_embedded());
+    if device::write(&own_name(key), value).is_some() || text.is_empty() {
         forget_refused(key);
     } else {
         let entry = Refused { text: text.to_owned(), replaces: stored(key) };
@@ -71,8 +72,7 @@ pub(super) fn key_of(name: &str) -> Option<&str> {
 
 pub(crate) fn keys() -> Vec<String> {
     let mut keys = refused_keys();
-    let Some(storage) = local_storage() else { return keys };
-    for name in (0..storage.length().unwrap_or(0)).filter_map(|index| storage.key(index).ok()?) {
+    for name in device::names() {
         keys.extend(key_of(&name).map(str::to_owned).filter(|key| !keys.contains(key)));
     }
     keys
@@ -99,22 +99,20 @@ pub(super) fn forget_refused(key: &str) {
 /// Stores the refused texts for which there is room now.
 pub(crate) fn retry() {
     for key in refused_keys().iter().filter(|key| !is_overtaken(key)) {
-        set(key, &get(key).unwrap_or_default());
+        write(key, &get(key).unwrap_or_default());
     }
 }
 
 /// Returns a text that lasts only until the tab closes.
 pub(crate) fn get_in_tab(key: &str) -> Option<String> {
-    let storage = browser::window().session_storage().ok()??;
-    storage.get_item(&tab_key(key)).ok()?.filter(|text| !text.is_empty())
+    device::read_in_tab(&own_name(key)).filter(|text| !text.is_empty())
 }
 
 pub(crate) fn set_in_tab(key: &str, text: &str) {
-    if let Ok(Some(storage)) = browser::window().session_storage() {
-        let _ = storage.set_item(&tab_key(key), text);
-    }
+    device::write_in_tab(&own_name(key), text);
 }
 
-fn tab_key(key: &str) -> String {
+/// Returns the name under which this page writes a key.
+fn own_name(key: &str) -> String {
     [if is_embedded() { EMBED_PREFIX } else { PREFIX }, key].concat()
 }

@@ -6,15 +6,13 @@ use netsplit_lab::scenario::json;
 use netsplit_lab::small;
 use serde_json::{Value, json};
 
-use super::backup::SOLVED_PREFIX;
 use super::item::{Item, Kind};
+use super::kinds::WorkKind;
 use super::{bookmark, migrate, storage};
-use crate::ui::browser::{self, Listener};
 
 thread_local! {
     /// The items as this tab last opened or saved them.
     static SEEN: RefCell<Vec<Item>> = const { RefCell::new(Vec::new()) };
-    static RACE_LISTENER: Listener = Listener::new(&browser::window(), "storage", |event| _ = keep_overwritten(&event));
 }
 
 /// Lists the items of a kind, with the most recently changed one first.
@@ -51,8 +49,11 @@ pub(crate) fn save(kind: Kind, id: &str, fields: &Value) -> Item {
     let is_renamed = item.text("title") != before.text("title");
     let is_edited = is_renamed || !item.has_same_content(&before);
     let mut stored = Item::load(&key);
-    let is_other_version =
-        |stored: &Item| !stored.has_same_content(&before) && !stored.has_same_content(&item);
+    let is_other_version = |stored: &Item| {
+        let is_renamed_twice =
+            is_renamed && [&before, &item].iter().all(|it| it.text("title") != stored.text("title"));
+        is_renamed_twice || !(stored.has_same_content(&before) || stored.has_same_content(&item))
+    };
     if stored.as_ref().is_some_and(is_other_version) || storage::is_overtaken(&key) {
         if !is_edited {
             return item;
@@ -66,15 +67,13 @@ pub(crate) fn save(kind: Kind, id: &str, fields: &Value) -> Item {
         item.mark_changed();
     }
     item.fields["based_on"] = stored.as_ref().and_then(Item::changed).into();
-    // The first access installs the listener.
-    RACE_LISTENER.with(|_| ());
     // Remember the item as it will be read back, because parsing may round a number.
     if let Some(parsed) = Item::parse(&item.key(), &json::compact(&item.fields)) {
         open(&parsed);
     }
     // The item may have been renamed elsewhere.
-    if let Some(stored) = stored.filter(|stored| !is_renamed && stored.text("title") != item.text("title")) {
-        item.fields["title"] = stored.text("title").into();
+    if let Some(stored) = stored.filter(|stored| !is_renamed && stored.titles() != item.titles()) {
+        item.copy_titles(&stored);
     }
     item.write();
     storage::retry();
@@ -84,23 +83,62 @@ pub(crate) fn save(kind: Kind, id: &str, fields: &Value) -> Item {
     item
 }
 
-/// Saves this tab's version as a copy, if another tab has replaced it without having seen it. That can happen because
-/// a write takes a moment to reach the other tabs.
-fn keep_overwritten(event: &web_sys::Event) -> Option<()> {
-    let field = |name: &str| js_sys::Reflect::get(event, &name.into()).ok()?.as_string();
-    let key = storage::key_of(&field("key")?)?.to_owned();
-    let (mut old, new) = (Item::parse(&key, &field("oldValue")?)?, Item::parse(&key, &field("newValue")?)?);
-    let was_unseen = new.fields["based_on"] != old.fields["changed"] && !new.has_same_content(&old);
-    if was_unseen && seen(&key)?.has_same_content(&old) {
-        old.assign_new_id();
-        old.fields["origin"] = "tab".into();
-        old.write();
+/// Merges a version from an import or from another tab into the `existing` items, and returns whether they lacked it.
+///
+/// If the same work is there under an earlier title, it is renamed. Any other version is kept beside the stored one.
+pub(super) fn add(mut item: Item, origin: &str, existing: &mut [Item]) -> bool {
+    let is_same_work = |other: &&mut Item| {
+        other.has_same_content(&item) && (other.id == item.id || other.changed() == item.changed())
+    };
+    let mut same_work: Vec<&mut Item> = existing.iter_mut().filter(is_same_work).collect();
+    if same_work.iter().any(|other| other.titles().starts_with(&item.titles())) {
+        return false;
     }
+    if let Some(other) = same_work.iter_mut().find(|other| item.titles().starts_with(&other.titles())) {
+        other.copy_titles(&item);
+        write_renamed(other);
+        return true;
+    }
+    if storage::get(&item.key()).is_some() {
+        item.assign_new_id();
+        item.fields["origin"] = origin.into();
+    }
+    item.write();
+    true
+}
+
+/// Stores an item whose title has changed, and updates its bookmark.
+pub(crate) fn write_renamed(item: &Item) {
+    item.write();
+    if bookmark::forget(item) {
+        bookmark::set_last_edit(item);
+    }
+}
+
+/// Handles another tab's write under `name`. That tab may not have seen this tab's version, either because the browser
+/// refused it or because a write takes a moment to reach the other tabs.
+pub(crate) fn reconcile(name: &str, old: Option<&str>, new: Option<&str>) -> Option<()> {
+    let key = storage::key_of(name)?;
+    let (kind, id) = WorkKind::split(key)?;
+    let WorkKind::Item(item_kind) = kind else {
+        // Whatever was removed stays removed.
+        storage::get(key)?;
+        storage::merge(kind, id, old.or(new)?);
+        return Some(());
+    };
+    let unseen = if storage::is_overtaken(key) {
+        Item::load(key).inspect(|_| storage::forget_refused(key))?
+    } else {
+        let (old, new) = (Item::parse(key, old?)?, Item::parse(key, new?)?);
+        let was_unseen = new.fields["based_on"] != old.fields["changed"] && !new.has_same_content(&old);
+        (was_unseen && seen(key)?.has_same_content(&old)).then_some(old)?
+    };
+    add(unseen, "tab", &mut list(item_kind));
     Some(())
 }
 
 pub(crate) fn delete(item: &Item) {
-    storage::set(&item.key(), "");
+    storage::set(WorkKind::Item(item.kind), &item.id, "");
     withdraw_from_continue(item);
     storage::retry();
 }
@@ -108,8 +146,7 @@ pub(crate) fn delete(item: &Item) {
 /// If the home page offers to continue with a deleted or finished item, offers the latest unfinished one instead.
 pub(crate) fn withdraw_from_continue(item: &Item) {
     if bookmark::forget(item) {
-        let is_unfinished =
-            |item: &Item| storage::get(&[SOLVED_PREFIX, item.text("task")].concat()).is_none();
+        let is_unfinished = |item: &Item| storage::get(&WorkKind::Solved.key(item.text("task"))).is_none();
         let latest = Kind::ALL.into_iter().flat_map(list).filter(is_unfinished).max_by_key(Item::changed);
         latest.iter().for_each(bookmark::set_last_edit);
     }

@@ -11,10 +11,10 @@ use super::keyboard::on_list_key;
 use super::{PageMsg, course_plan, exercises};
 use crate::learn::practice::progress;
 use crate::session::course::outline::{CourseEntry, UNITS, next_lesson};
-use crate::session::course::progress::Score;
 use crate::session::loading::assets::{Asset, use_asset};
 use crate::session::loading::parts;
 use crate::session::navigation::manual::contents_url;
+use crate::session::work::lessons::Score;
 use crate::ui::browser;
 use crate::ui::util::format;
 use crate::ui::widgets::controls::open_file_button;
@@ -166,6 +166,7 @@ impl Page<'_> {
         let start = el("a")
             .class("btn line")
             .attr("href", "#practice/review")
+            .on_click(Callback::from(|_| progress::discard_review()))
             .child(raw_message("course-review-start"));
         let text = el("div")
             .child(el("h2").child(raw_message("course-review")))

@@ -17,13 +17,10 @@ use crate::session::intent::route::has_fragment;
 use crate::session::loading::exercises;
 use crate::session::navigation::address;
 use crate::session::navigation::request::{OpenRequest, list_problems};
-use crate::session::work::backup::EXERCISE_FILES_KEY;
 use crate::session::work::code::{code_in, set_last_run};
 use crate::session::work::item::{Item, Kind};
+use crate::session::work::kinds::WorkKind;
 use crate::session::work::storage;
-
-/// The storage key of the task that was opened last.
-const LAST_TASK_KEY: &str = "last-task";
 
 thread_local! {
     static LIBRARY: OnceCell<Option<Rc<Library>>> = const { OnceCell::new() };
@@ -36,7 +33,7 @@ pub fn library() -> Option<Rc<Library>> {
 }
 
 fn stored_files() -> serde_json::Map<String, Value> {
-    match json::parse(&storage::get(EXERCISE_FILES_KEY).unwrap_or_default()) {
+    match json::parse(&storage::get(&WorkKind::ExerciseFiles.key("")).unwrap_or_default()) {
         Ok(Value::Object(files)) => files,
         _ => serde_json::Map::new(),
     }
@@ -93,13 +90,13 @@ impl Task {
         let id = Exercise::parse(text)?.id;
         let mut stored = stored_files();
         stored.insert(id.clone(), text.into());
-        storage::set(EXERCISE_FILES_KEY, &json::compact(&stored.into()));
+        storage::set(WorkKind::ExerciseFiles, "", &json::compact(&stored.into()));
         Ok(Self::File(id))
     }
 
     /// Returns the task that was opened last, or else the first one.
     pub fn most_recent() -> Self {
-        let last = storage::get(LAST_TASK_KEY).and_then(|key| Self::from_key(&key));
+        let last = storage::get(&WorkKind::LastTask.key("")).and_then(|key| Self::from_key(&key));
         last.filter(|task| task.starter().is_some()).unwrap_or_else(|| Self::all().remove(0))
     }
 
@@ -160,7 +157,7 @@ impl Task {
             scenario.system.code = Some(starter.clone().into());
             set_last_run(item?, &starter);
         }
-        storage::set(LAST_TASK_KEY, &key);
+        storage::set(WorkKind::LastTask, "", &key);
         Some(OpenRequest::Scenario(Box::new(scenario)))
     }
 }

@@ -1,6 +1,7 @@
 //! The Your work page, where saved items are opened, renamed, duplicated and deleted.
 
 pub(super) mod import;
+mod progress;
 
 use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::scenario::limits::TEXT_CHARS;
@@ -8,11 +9,12 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use crate::session::navigation::code::CODE_FRAGMENT;
 use crate::session::navigation::design::BUILD_FRAGMENT;
 use crate::session::save_status::{download_button, item_link, refusal_notice};
-use crate::session::work::backup::{PROGRESS_KEY, SETTINGS_PREFIX};
-use crate::session::work::bookmark::{self, Bookmark};
+use crate::session::work::bookmark::Bookmark;
 use crate::session::work::item::{Item, Kind};
+use crate::session::work::kinds::{Section, WorkKind};
 use crate::session::work::{storage, store};
 use crate::ui::browser::{self, Listener};
 use crate::ui::widgets::controls::{input_value, text_field};
@@ -74,8 +76,9 @@ impl Component for WorkPage {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let dispatch = ctx.link().callback(|action| action);
-        let sections = Kind::ALL.into_iter().filter_map(|kind| self.section(kind, &dispatch));
-        let sections: Vec<El> = sections.chain(progress_section()).collect();
+        let mut sections: Vec<Section> = WorkKind::all().filter_map(WorkKind::section).collect();
+        sections.dedup();
+        let sections: Vec<El> = sections.into_iter().filter_map(|it| self.section(it, &dispatch)).collect();
         let new_design = el("a").class("btn line").attr("href", BUILD_FRAGMENT);
         // `web/openfile.js` opens the file picker.
         let import = el("button").class("btn line").attr("data-open-file", "");
@@ -109,16 +112,6 @@ impl Component for WorkPage {
     }
 }
 
-/// Links to the course, if the user has started it.
-fn progress_section() -> Option<El> {
-    if !storage::keys().iter().any(|key| *key == PROGRESS_KEY || key.starts_with(SETTINGS_PREFIX)) {
-        return None;
-    }
-    let heading = el("h2").child(icon("i-book", "i20")).child(raw_message("work-progress"));
-    let link = el("a").attr("href", Bookmark::course().link).child(raw_message("work-progress-saved"));
-    Some(el("section").child(heading).child(el("p").child(link)))
-}
-
 impl WorkPage {
     /// Carries out an action, and returns the item whose row gets the focus.
     fn apply(&mut self, action: Action) -> Option<Item> {
@@ -127,18 +120,15 @@ impl WorkPage {
             Action::Rename(title) => {
                 let mut item = Item::load(&self.renaming.take()?)?;
                 if !title.trim().is_empty() && title != item.title() {
-                    set_title(&mut item, &title);
-                    item.write();
-                    if bookmark::forget(&item) {
-                        bookmark::set_last_edit(&item);
-                    }
+                    item.rename(&title);
+                    store::write_renamed(&item);
                 }
                 Some(item)
             }
             Action::Duplicate(key) => {
                 let mut item = Item::load(&key)?;
                 let title = translate("author-copy-title", &[("title", item.title().to_owned())]);
-                set_title(&mut item, &title);
+                item.rename(&title);
                 item.assign_new_id();
                 item.mark_changed();
                 item.fields["history_id"].take();
@@ -164,7 +154,31 @@ impl WorkPage {
         }
     }
 
-    fn section(&self, kind: Kind, dispatch: &Callback<Action>) -> Option<El> {
+    /// Renders a section, unless it has no work.
+    fn section(&self, section: Section, dispatch: &Callback<Action>) -> Option<El> {
+        let mut keys = storage::keys();
+        keys.retain(|key| WorkKind::split(key).is_some_and(|(kind, _)| kind.section() == Some(section)));
+        let link = |address: &str, id| {
+            el("p").child(el("a").attr("href", address.to_owned()).child(raw_message(id)))
+        };
+        let (icon_id, heading_id, content) = match section {
+            Section::Items(kind) => return self.item_section(kind, dispatch),
+            _ if keys.is_empty() => return None,
+            Section::Course => {
+                ("i-book", "work-progress", link(&Bookmark::course().link, "work-progress-saved"))
+            }
+            Section::Exercises => ("i-code", "work-exercises", link(CODE_FRAGMENT, "work-exercises-saved")),
+            Section::Practice => ("i-check", "practice-title", progress::practice_rows()),
+            Section::Sets => (
+                "i-list",
+                "work-sets",
+                el("ul").children(keys.iter().filter_map(|key| progress::set_row(key))),
+            ),
+        };
+        Some(titled_section(icon_id, heading_id, content))
+    }
+
+    fn item_section(&self, kind: Kind, dispatch: &Callback<Action>) -> Option<El> {
         let mut items = store::list(kind);
         for item in self.deleted.iter().filter(|item| item.kind == kind) {
             items.insert(items.partition_point(|other| other.changed() > item.changed()), item.clone());
@@ -176,9 +190,8 @@ impl WorkPage {
             Kind::Script => "work-scripts",
             Kind::Manifest => "work-manifests",
         };
-        let heading = el("h2").child(icon(kind.icon_id(), "i20")).child(raw_message(heading_id));
         let list = el("ul").children(items.iter().map(|item| self.row(item, dispatch)));
-        (!items.is_empty()).then(|| el("section").child(heading).child(list))
+        (!items.is_empty()).then(|| titled_section(kind.icon_id(), heading_id, list))
     }
 
     fn row(&self, item: &Item, dispatch: &Callback<Action>) -> El {
@@ -206,10 +219,8 @@ impl WorkPage {
     }
 }
 
-/// A title of its own tells a second version apart, so the item no longer needs its origin.
-fn set_title(item: &mut Item, title: &str) {
-    item.fields["title"] = title.trim().chars().take(TEXT_CHARS).collect::<String>().into();
-    item.fields["origin"].take();
+fn titled_section(icon_id: &'static str, heading_id: &'static str, content: El) -> El {
+    el("section").child(el("h2").child(icon(icon_id, "i20")).child(raw_message(heading_id))).child(content)
 }
 
 /// Renders the field for a title. Enter or leaving the field renames the item, and Escape cancels.
