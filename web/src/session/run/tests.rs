@@ -95,6 +95,21 @@ fn faults_can_be_injected_moved_and_removed() {
 }
 
 #[test]
+fn healing_several_faults_makes_no_branch() {
+    let mut run = raft();
+    for (node, until_secs) in [("n1", 3), ("n2", 4)] {
+        run.update(crash(node));
+        run.session.as_mut().expect("open").seek_eagerly(until_secs * 1_000_000_000, f64::MAX, || 0.0);
+    }
+    refresh(&mut run);
+    let before = session(&run).document();
+    assert_eq!(run.update(RunMsg::HealAll).toast.expect("a toast").text, "All faults healed.");
+    let after = session(&run).document();
+    assert!(after.branches.is_empty());
+    assert_eq!(netsplit_lab::run::branches::diff::earliest_difference(&before, &after), Some(4_000_000_001));
+}
+
+#[test]
 fn an_unopened_run_knows_the_faults_and_has_nothing_to_undo() {
     let mut run = Run::default();
     assert_eq!(run.find_fault("crash").map(|tool| tool.kind), Some("crash".to_owned()));

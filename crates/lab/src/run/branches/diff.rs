@@ -93,14 +93,10 @@ fn changes<'a, E: Entry>(old: &'a [E], new: &'a [E]) -> Changes<'a, E> {
 
 fn first_list_difference<E: Entry>(old: &[E], new: &[E]) -> Option<u64> {
     let Changes { removed, added } = changes(old, new);
-    match (&removed[..], &added[..]) {
-        // One removal and the first addition are probably an edit, whose effect may begin later than the entry
-        // does.
-        ([old_entry], [new_entry, others @ ..]) => {
-            Some(others.iter().map(|entry| entry.at()).fold(old_entry.diverges_at(new_entry), u64::min))
-        }
-        _ => removed.iter().chain(&added).map(|entry| entry.at()).min(),
-    }
+    // A removal and the addition in its place are probably an edit, whose effect may begin later than the entry does.
+    let edited = removed.iter().zip(&added).map(|(old_entry, new_entry)| old_entry.diverges_at(new_entry));
+    let unpaired = removed.iter().skip(added.len()).chain(added.iter().skip(removed.len()));
+    edited.chain(unpaired.map(|entry| entry.at())).min()
 }
 
 /// The earliest time at which the two runs can differ, or `None` if their timelines are the same.
