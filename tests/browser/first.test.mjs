@@ -407,3 +407,14 @@ slowTest('who opens something else never sees the first picture', async () => {
     assert.equal(await page.locator('.still').isVisible(), false, where);
   }
 });
+
+slowTest('a double click does not press the button that takes the place of the first', async () => {
+  const { page, errors } = await site.open('', { first: true });
+  await page.getByRole('button', { name: 'Slow b4 down' }).dblclick({ delay: 100 });
+  await page.locator('.live-action.used').waitFor();
+  await page.getByRole('link', { name: 'Open the workbench' }).or(page.getByRole('button', { name: 'Open the workbench' })).first().click();
+  await page.getByRole('button', { name: 'Compare', exact: true }).dblclick({ delay: 100 });
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await page.locator('.app.two').waitFor({ state: 'attached' });
+  errors.none();
+});

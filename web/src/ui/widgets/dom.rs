@@ -162,6 +162,11 @@ impl El {
     }
 
     pub fn on_click(self, callback: Callback<MouseEvent>) -> Self {
+        let callback = Callback::from(move |event| {
+            if !hits_replaced_button(&event) {
+                callback.emit(event);
+            }
+        });
         self.listener(Rc::new(onclick::Wrapper::new(callback)))
     }
 
@@ -356,6 +361,21 @@ impl Content for Option<El> {
     fn into_html(self) -> Html {
         self.unwrap_or_else(fragment).build()
     }
+}
+
+/// Records a click, and returns whether it is the second half of a double click on a button that the first half has
+/// replaced, for example with its own Undo.
+fn hits_replaced_button(click: &MouseEvent) -> bool {
+    thread_local! {
+        static FIRST_LABEL: RefCell<Option<String>> = const { RefCell::new(None) };
+    }
+    let button = click.target_unchecked_into::<web_sys::Element>().closest("button").ok().flatten();
+    let label = button.and_then(|button| button.text_content());
+    if click.detail() == 2 {
+        return label.is_some() && FIRST_LABEL.with_borrow(|first| *first != label);
+    }
+    FIRST_LABEL.set(label);
+    false
 }
 
 #[cfg(test)]
