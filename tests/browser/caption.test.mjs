@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { axe } from './axe.mjs';
 import { linkTo } from './links.mjs';
 import { slowTest } from './slow.mjs';
-import { suite } from './support.mjs';
+import { linkToGallery, suite } from './support.mjs';
 import { switchSystem } from './workbench.mjs';
 
 const site = suite();
@@ -47,6 +47,27 @@ slowTest('an outage is Down, and a phone has room for the whole caption', async 
   await page.locator('.service').getByText('Down').waitFor();
   await page.getByRole('button', { name: 'Heal all' }).waitFor();
   assert.ok(await page.locator('.live-lines').evaluate((text) => text.scrollHeight <= text.clientHeight + 1));
+  errors.none();
+});
+
+slowTest('a phone offers Partition during a fault', async () => {
+  const { page, errors } = await site.open(failover('8s'), { viewport: { width: 390, height: 844 } });
+  await page.locator('.service').getByText('Down').waitFor();
+  await page.getByRole('button', { name: 'Heal all' }).click({ trial: true });
+  await page.getByRole('button', { name: 'Partition', exact: true }).click();
+  await page.locator('.aimbar').waitFor();
+  errors.none();
+});
+
+slowTest('the counters stay beside a violation on a laptop', async () => {
+  const partition = { at: '2s', for: '6s', kind: 'partition', groups: [['n1', 'c1']] };
+  const { page, errors } = await site.open(linkToGallery('one-primary', [partition], '10s'));
+  await page.locator('.service + .warned').waitFor();
+  for (const width of [1440, 1280]) {
+    await page.setViewportSize({ width, height: 900 });
+    await page.locator('.verdict .counter', { hasText: 'Writes lost' }).waitFor();
+    assert.ok(await page.locator('.verdict').evaluate((line) => line.scrollWidth <= line.clientWidth));
+  }
   errors.none();
 });
 

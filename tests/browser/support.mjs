@@ -15,6 +15,7 @@ import { existsSync, mkdirSync, readFileSync, readdirSync } from 'node:fs';
 import { extname, join, normalize, resolve, sep } from 'node:path';
 import { after, afterEach, before } from 'node:test';
 import { fileURLToPath } from 'node:url';
+import { linkTo } from './links.mjs';
 import { profiles, suits } from './profiles.mjs';
 import { painted, seldom, veil } from './sparing.mjs';
 
@@ -40,6 +41,10 @@ export function story(id) {
   const systems = resolve(join(here, '../../crates/protocols/systems'));
   const files = readdirSync(systems).map((system) => join(systems, system, 'stories', `${id}.json`));
   return files.find((file) => existsSync(file)) ?? assert.fail(`no scenario is named ${id}`);
+}
+/** A link to a scenario of the gallery with other faults, paused at `time`. */
+export function linkToGallery(id, faults, time) {
+  return linkTo({ ...JSON.parse(readFileSync(story(id), 'utf8')), faults, view: { cursor: { time } } });
 }
 /** Every page as on a machine so many times slower: what only passes on a quick one shows itself. */
 const SLOW = Number(process.env.SLOW ?? 1);
