@@ -10,8 +10,8 @@ import { axe } from './axe.mjs';
 import { linkTo } from './links.mjs';
 import { QUIZ_STORY } from './quiz.mjs';
 import { slowTest } from './slow.mjs';
-import { CLI, ready, shot, suite } from './support.mjs';
-import { choose } from './workbench.mjs';
+import { CLI, linkToGallery, ready, shot, suite } from './support.mjs';
+import { choose, openDetails } from './workbench.mjs';
 
 const site = suite();
 const MARKUP = '<img src=x> & { $n }';
@@ -114,6 +114,18 @@ slowTest("the Build link leaves the preview of a design's story", async () => {
   await field(page, 'Caption').waitFor({ state: 'detached' });
   await page.getByRole('link', { name: 'Build', exact: true }).click();
   await button(page, 'Add Users').waitFor();
+  errors.none();
+});
+
+slowTest('the workbench is as the author left it', async () => {
+  const { page, errors } = await site.open(linkToGallery('five-servers', [{ at: '2s', kind: 'crash', node: 'n4' }], '6s'));
+  await restsAt(page, 6);
+  await openDetails(page, 'Metrics');
+  await button(page, 'Make a story').click();
+  await restsAt(page, 2);
+  await button(page, 'Back to the workbench').click();
+  await restsAt(page, 6);
+  await page.getByRole('tab', { name: 'Metrics', selected: true }).waitFor();
   errors.none();
 });
 

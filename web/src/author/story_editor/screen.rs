@@ -15,8 +15,9 @@ use super::view::{CAPTION_SELECTOR, View};
 use crate::session::context::{Context, SAVE_DEBOUNCE_MS, Timer};
 use crate::session::intent::FeatureMsg;
 use crate::session::intent::mode::Mode;
-use crate::session::intent::overlay::{Drawer, Toast};
+use crate::session::intent::overlay::{Drawer, Tab, Toast};
 use crate::session::intent::playback::PlaybackMsg;
+use crate::session::intent::selection::Selection;
 use crate::session::loading::{parts, systems};
 use crate::session::navigation::autosave::{self, DRAFT_ID_PREFIX, has_draft};
 use crate::session::navigation::history::{clear_run_url, restore_cursor, save_run_to_history};
@@ -48,6 +49,8 @@ pub struct EditorScreen {
     is_visible: bool,
     /// The run with all its branches and its undo history, for the way back to the workbench.
     workbench: Option<(Scenario, UndoHistory)>,
+    /// The cursor (ns) and the panels with which the author left the workbench.
+    workbench_view: Option<(u64, Drawer, Tab, Selection)>,
     /// How far the author had played the run (ns).
     frontier: u64,
 }
@@ -102,6 +105,9 @@ impl EditorScreen {
             // A reload or a preview comes back with the story, which may be shorter than its run.
             (run.duration, workbench.duration) = (self.editor.run.duration, self.editor.run.duration);
         }
+        if cx.ui.mode == Mode::Workbench {
+            self.workbench_view = Some((cursor, cx.ui.drawer, cx.ui.tab, cx.ui.selection.clone()));
+        }
         self.workbench = Some((workbench, take(&mut cx.run.history)));
         self.editor.set_run(run, &frame);
         let issues = self.editor.issues();
@@ -150,7 +156,7 @@ impl EditorScreen {
     /// Returns to the workbench. The run leaves its story behind, so that no moment can get in the way of a change.
     fn close(&mut self, cx: &mut Context) {
         let Some((mut run, history)) = self.workbench.take() else { return };
-        let cursor = cx.run.session.as_ref().map(|session| session.now());
+        let mut cursor = cx.run.session.as_ref().map(|session| session.now());
         (self.editor.is_open, cx.ui.mode, cx.run.history) = (false, Mode::Workbench, history);
         clear_run_url();
         if autosave::open_item(cx).is_some() {
@@ -162,6 +168,11 @@ impl EditorScreen {
             self.id.clear();
         }
         open_paused(cx, run);
+        if let Some((time, drawer, tab, selection)) = self.workbench_view.take() {
+            // An explanation does not outlast its run.
+            cx.ui.drawer = if drawer == Drawer::Why { Drawer::Closed } else { drawer };
+            (cursor, cx.ui.tab, cx.ui.selection) = (Some(time), tab, selection);
+        }
         restore_cursor(cx, cursor);
         cx.focus.pending_selector = Some(".play");
     }
