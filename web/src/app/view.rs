@@ -21,6 +21,7 @@ use crate::inspect::sheets::cap;
 use crate::inspect::sheets::view::witness_main;
 use crate::inspect::spacetime::view::diagram_view;
 use crate::inspect::sweep::view::sweep_main;
+use crate::inspect::why::replay::trial_notice;
 use crate::learn::lesson::tracker::goal_tracker;
 use crate::learn::lesson::view::{jump_notice, lesson_panel};
 use crate::play::playback::view::player;
@@ -267,6 +268,7 @@ impl App {
             .class("main")
             .child(ui.presenting.then(|| el("h1").class("sr").child(displayed_title(run).title)))
             .child((ui.mode != Mode::Embed).then(|| if_loaded!(part::WORKBENCH, refusal_notice())).flatten())
+            .child(if_loaded!(part::FINDER, trial_notice(&self.cx)))
             .child(scenario_notes(run, ui, dispatch))
             .child(has_notices.then(|| operator_notices(run, ui, dispatch)))
             .child(

@@ -6,5 +6,6 @@
 pub mod entry;
 mod job;
 pub mod model;
+pub(crate) mod replay;
 mod update;
 mod view;

@@ -18,6 +18,10 @@ pub enum WhyMsg {
     ChooseFault(u64),
     /// Applies the change of settings with this index, and plays the run again.
     Replay(usize),
+    /// Saves the replay's settings in the user's work.
+    KeepTrial,
+    /// Returns to the work as it was before the replay.
+    DiscardTrial,
 }
 
 impl FeatureMsg for WhyMsg {

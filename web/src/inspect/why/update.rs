@@ -5,29 +5,20 @@ use std::rc::Rc;
 
 use netsplit_lab::capabilities_of;
 use netsplit_lab::check::failures;
-use netsplit_lab::i18n::text::translate;
 use netsplit_lab::present::causality::event_at;
-use netsplit_lab::scenario::limits::LINE_CHARS;
-use netsplit_lab::scenario::{Cursor, Duration, Scenario, View};
-use netsplit_lab::teach::explanation::{Explanation, Question};
+use netsplit_lab::scenario::Scenario;
+use netsplit_lab::teach::explanation::Question;
 
 use super::entry::{EXPLAIN_RUNNER, Why};
 use super::job::ExplainJob;
 use super::model::WhyMsg;
-use crate::inspect::search::model::bare_run;
+use super::replay;
 use crate::session::context::{Command, Context};
 use crate::session::intent::inquiry::Inquiry;
-use crate::session::intent::overlay::{Drawer, Tab, Toast};
+use crate::session::intent::overlay::{Drawer, Tab};
 use crate::session::intent::selection::Selection;
 use crate::session::loading::systems;
-use crate::session::navigation::autosave;
-use crate::session::navigation::open::{open_playing, show_outcome};
-use crate::session::simulation::Session;
 use crate::session::workers::job::RunnerSetup;
-
-/// A replay starts this long before the explanation's first step (ns).
-const LEAD_IN: u64 = 200_000_000;
-const NOTICE_MS: f64 = 8_000.0;
 
 pub fn update(why: &mut Why, cx: &mut Context, msg: WhyMsg) {
     let explanation =
@@ -48,7 +39,9 @@ pub fn update(why: &mut Why, cx: &mut Context, msg: WhyMsg) {
             (why.step, cx.ui.explained_nodes) = (Some(index), step.subjects);
             cx.request(Command::BringMapToFront);
         }
-        WhyMsg::Replay(index) => replay(cx, &explanation, index),
+        WhyMsg::Replay(index) => replay::start(cx, &explanation, index),
+        WhyMsg::KeepTrial => replay::keep(cx),
+        WhyMsg::DiscardTrial => replay::discard(cx),
     }
 }
 
@@ -91,27 +84,4 @@ fn open_drawer(cx: &mut Context) {
     }
     (ui.drawer, ui.selection, ui.sheet, ui.menu, ui.toast) = (Drawer::Why, Selection::None, None, None, None);
     cx.focus.pending_selector = Some(".explanation");
-}
-
-/// Plays the run with other settings. Its title and its story describe the failure, so they go. Undo brings them back.
-fn replay(cx: &mut Context, explanation: &Explanation, index: usize) {
-    let Some(what_if) = explanation.what_if.get(index) else { return };
-    let Some(run) = cx.run.session.as_ref().map(Session::document) else { return };
-    let start = explanation.steps.first().map_or(0, |step| step.at_ns.saturating_sub(LEAD_IN));
-    let title = translate("explain-replay-title", &[("settings", what_if.label.clone())]);
-    let cursor = Some(Cursor { time: Duration(start), events: 0 });
-    let run = Scenario {
-        title: if run.title.is_empty() { String::new() } else { title.chars().take(LINE_CHARS).collect() },
-        view: View { cursor, branch: run.view.branch.clone(), ..run.view.cleared() },
-        branches: run.branches.clone(),
-        ..bare_run(run)
-    };
-    if what_if.applied_to(&run).is_some_and(|fixed| open_playing(cx, fixed)) {
-        autosave::detach(cx);
-        if cx.run.screen_layout.reopens_at_end {
-            show_outcome(cx);
-        }
-        cx.show_toast(Toast::undoable(title, NOTICE_MS));
-        cx.focus.pending_selector = Some(".play");
-    }
 }

@@ -51,7 +51,7 @@ pub(crate) fn open_item(cx: &Context) -> Option<Item> {
 }
 
 /// Returns the kind of item that the open run is saved as, if it is work.
-fn run_kind(cx: &Context) -> Option<Kind> {
+pub(crate) fn run_kind(cx: &Context) -> Option<Kind> {
     let of_run = || work_in(cx.run.history.current()?);
     if has_draft(&cx.ui) { Some(Kind::Story) } else { open_item(cx).map(|item| item.kind).or_else(of_run) }
 }
@@ -113,6 +113,13 @@ fn on_edit(cx: &mut Context, previous: &Scenario, document: &Rc<Scenario>) {
         set_history_id(cx, history_id);
         return open_item(cx).iter().for_each(address::show);
     }
+    if !cx.run.continue_trial(previous, document) {
+        save_edit(cx, previous, document);
+    }
+}
+
+/// Saves the open run, which an edit has changed from `previous` to `document`.
+pub(crate) fn save_edit(cx: &mut Context, previous: &Scenario, document: &Scenario) {
     // Switching the system or resetting it leaves the work behind. A story can move to a similar system.
     let is_replaced = if has_draft(&cx.ui) {
         previous.system.pattern != document.system.pattern

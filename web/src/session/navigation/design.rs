@@ -12,7 +12,7 @@ use crate::session::intent::mode::Mode;
 use crate::session::run::model::SuspendedRun;
 use crate::ui::browser;
 
-fn is_suspended(cx: &Context) -> bool {
+pub(crate) fn is_suspended(cx: &Context) -> bool {
     // A lesson or the story editor would come back instead of the Build page.
     let is_plain_design = |run: &SuspendedRun| {
         run.lesson.is_none() && !run.session.narration.is_edited && run.session.scenario.is_design()
@@ -30,7 +30,7 @@ pub(super) fn has_hidden_design(cx: &Context) -> bool {
 }
 
 /// Shows the hidden design. Returns whether there is one.
-pub(super) fn return_to_design(cx: &mut Context) -> bool {
+pub(crate) fn return_to_design(cx: &mut Context) -> bool {
     if !has_hidden_design(cx) {
         return false;
     }

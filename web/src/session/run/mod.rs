@@ -14,4 +14,5 @@ pub(crate) mod screen_layout;
 #[cfg(test)]
 mod tests;
 pub mod title;
+pub(crate) mod trial;
 pub mod undo;

@@ -14,6 +14,7 @@ use super::breakpoints::Breakpoints;
 use super::fault_drag::FaultDrag;
 use super::guarantees::Guarantees;
 use super::screen_layout::ScreenLayout;
+use super::trial::Trial;
 use super::undo::{HistoryStep, UndoHistory};
 use crate::session::course::model::ActiveLesson;
 use crate::session::intent::mode::Mode;
@@ -60,6 +61,8 @@ pub struct Run {
     pub timeline_frozen: bool,
     pub history: UndoHistory,
     pub(crate) autosave: Autosave,
+    /// The open trial, and those that undo or redo can return to.
+    pub(crate) trials: Vec<Trial>,
     /// The runs to return to after watching the result of a search, oldest first.
     pub suspended: Vec<SuspendedRun>,
     /// A description of the change that undo would revert.
@@ -96,6 +99,7 @@ impl Default for Run {
             timeline_frozen: false,
             history: UndoHistory::default(),
             autosave: Autosave::default(),
+            trials: Vec::new(),
             suspended: Vec::new(),
             undo_label: None,
             redo_label: None,

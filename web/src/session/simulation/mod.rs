@@ -75,8 +75,8 @@ pub struct Session {
     pub chosen_difference: Option<Difference>,
     /// The number of comparisons that could not start. Run B's controls are rebuilt after each, to drop that choice.
     pub rejected_comparisons: u32,
-    /// The setting that the user has just changed, with the value that it had. A new comparison starts from it.
-    pub previous_setting: Option<(Difference, serde_json::Value)>,
+    /// The settings that the user has just changed, with the values that they had. A new comparison starts from them.
+    pub previous_settings: Option<netsplit_lab::scenario::Compare>,
     /// The latest time that the user has seen on the current branch.
     viewed_until: u64,
     /// The branch id and the fault index of the edit in progress. Further edits to that fault amend the
@@ -168,7 +168,7 @@ impl Session {
             comparing: scenario.view.compare && scenario.compare.is_some(),
             chosen_difference: None,
             rejected_comparisons: 0,
-            previous_setting: None,
+            previous_settings: None,
             edited_panel: None,
             viewed_until: experiment.frontier(),
             fault_being_edited: None,

@@ -94,9 +94,9 @@ impl Run {
             }
             CompareMsg::Toggle => {
                 fallbacks = difference::suggested_comparisons(catalog, scenario).into_iter();
-                let with_previous_value = session.previous_setting.as_ref();
-                with_previous_value
-                    .map(|(difference, value)| difference::with_value(scenario, difference, value))
+                session
+                    .previous_settings
+                    .clone()
                     .or_else(|| session.compare_spec().cloned())
                     .or_else(|| fallbacks.next())
             }
@@ -125,7 +125,7 @@ impl Run {
             CompareMsg::ClickStage { .. } => return Effects::default(),
         };
         let Some(spec) = spec else { return Effects::run_changed() };
-        session.previous_setting = None;
+        session.previous_settings = None;
         let has_other_algorithm = spec.algorithm.is_some();
         let mut result = session.start_comparison(spec);
         // Try the fallbacks in turn. If all of them fail too, report the first failure.

@@ -16,7 +16,7 @@ use crate::session::navigation::open::{
     install_session, open_playing, open_scenario, show_open_error, show_outcome,
 };
 use crate::session::run::model::{Run, error_toast};
-use crate::session::settings::difference::{Difference, comparable_params};
+use crate::session::settings::difference::{Difference, comparable_params, with_value};
 use crate::session::settings::params::{self, Section};
 use crate::session::simulation::Session;
 use crate::session::simulation::playback::PlayState;
@@ -73,7 +73,9 @@ fn apply_setup_change(cx: &mut Context, msg: &SetupMsg) {
     });
     match reopened {
         Ok(mut next) => {
-            next.previous_setting = previous_setting(&cx.run, msg).filter(|_| !cx.run.is_comparing());
+            let previous = previous_setting(&cx.run, msg).filter(|_| !cx.run.is_comparing());
+            next.previous_settings =
+                previous.map(|(setting, value)| with_value(&next.scenario, &setting, &value));
             if cx.ui.options.speed.is_none() {
                 next.leave_slow_motion();
             }

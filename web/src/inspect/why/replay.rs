@@ -1,0 +1,129 @@
+//! Plays the run with the settings of a "What if" card. On the user's own work, this is a [`Trial`].
+
+use netsplit_lab::catalog::declarations::catalog;
+use netsplit_lab::i18n::text::{raw_message, translate};
+use netsplit_lab::scenario::limits::LINE_CHARS;
+use netsplit_lab::scenario::{Compare, Cursor, Duration, Scenario, View};
+use netsplit_lab::teach::explanation::{Explanation, WhatIf};
+
+use super::model::WhyMsg;
+use crate::inspect::search::model::bare_run;
+use crate::session::context::Context;
+use crate::session::intent::overlay::Toast;
+use crate::session::navigation::history::restore_cursor;
+use crate::session::navigation::modes::set_story_mode;
+use crate::session::navigation::open::{open_paused, open_playing, show_outcome};
+use crate::session::navigation::{autosave, design};
+use crate::session::run::trial::Trial;
+use crate::session::settings::params::{self, Section};
+use crate::session::simulation::Session;
+use crate::ui::widgets::dom::{El, el};
+
+/// A replay starts this long before the explanation's first step (ns).
+const LEAD_IN: u64 = 200_000_000;
+const NOTICE_MS: f64 = 8_000.0;
+
+pub(super) fn start(cx: &mut Context, explanation: &Explanation, index: usize) {
+    let Some(what_if) = explanation.what_if.get(index) else { return };
+    let Some(mut run) = cx.run.session.as_ref().map(Session::document) else { return };
+    let start = explanation.steps.first().map_or(0, |step| step.at_ns.saturating_sub(LEAD_IN));
+    let cursor = Some(Cursor { time: Duration(start), events: 0 });
+    let view = View { cursor, branch: run.view.branch.clone(), ..run.view.cleared() };
+    let title = translate("explain-replay-title", &[("settings", what_if.label.clone())]);
+    let is_work = autosave::run_kind(cx).is_some();
+    if !is_work {
+        // The run's title and its story describe the failure, so they go. Undo brings them back.
+        let title =
+            if run.title.is_empty() { String::new() } else { title.chars().take(LINE_CHARS).collect() };
+        run = Scenario { title, branches: run.branches.clone(), ..bare_run(run) };
+    }
+    let run = Scenario { view, ending: None, ..run };
+    let (original, mut changes) = match cx.run.open_trial() {
+        Some(trial) => (Some(trial.original.clone()), trial.changes.clone()),
+        None => (cx.run.history.current().cloned(), Vec::new()),
+    };
+    if !what_if.applied_to(&run).is_some_and(|fixed| open_playing(cx, fixed)) {
+        return;
+    }
+    if let Some(session) = cx.run.session.as_mut() {
+        session.previous_settings = Some(previous_settings(&run, what_if));
+    }
+    set_story_mode(cx, false);
+    if cx.run.screen_layout.reopens_at_end {
+        show_outcome(cx);
+    }
+    if is_work && autosave::can_save(cx) {
+        changes.retain(|earlier| earlier.params.keys().any(|id| !what_if.params.contains_key(id)));
+        changes.push(what_if.clone());
+        let scenarios = original.zip(cx.run.history.current().cloned());
+        cx.run.trials.extend(scenarios.map(|(original, replay)| Trial { original, replay, changes }));
+    } else {
+        cx.show_toast(Toast::undoable(title, NOTICE_MS));
+    }
+    cx.focus.pending_selector = Some(".play");
+}
+
+/// Builds a comparison in which run B has the values that `what_if` replaces in `run`.
+fn previous_settings(run: &Scenario, what_if: &WhatIf) -> Compare {
+    let mut compare = Compare::default();
+    // The parameters of a design's comparison are overrides, and those of any other are complete.
+    if !run.is_design() {
+        compare.params.clone_from(&run.system.params);
+    }
+    for decl in params::system_params(catalog(), run).iter().filter(|it| what_if.params.contains_key(&it.id))
+    {
+        compare.params.insert(decl.id.clone(), params::get(run, Section::System, decl));
+    }
+    compare
+}
+
+pub(super) fn keep(cx: &mut Context) {
+    let Some(trial) = cx.run.open_trial().cloned() else { return };
+    cx.run.trials.clear();
+    if design::is_suspended(cx) {
+        // The run comes from a review or a search, so the settings belong in the design behind it.
+        design::return_to_design(cx);
+        autosave::follow_run(cx);
+        let design = cx.run.session.as_ref().map(Session::document_without_cursor);
+        let fixed = trial.changes.iter().fold(design, |design, change| change.applied_to(&design?));
+        if !fixed.is_some_and(|fixed| {
+            open_paused(
+                cx,
+                Scenario {
+                    view: View { branch: fixed.view.branch.clone(), ..fixed.view.cleared() },
+                    ..fixed
+                },
+            )
+        }) {
+            return cx.show_toast(Toast::notice(translate("refused", &[]), NOTICE_MS));
+        }
+    } else {
+        autosave::save_edit(cx, &trial.original, &trial.replay);
+    }
+    cx.show_toast(Toast::undoable(translate("explain-trial-kept", &[]), NOTICE_MS));
+    cx.focus.pending_selector = Some(".play");
+}
+
+pub(super) fn discard(cx: &mut Context) {
+    let Some(original) = cx.run.open_trial().map(|trial| Scenario::clone(&trial.original)) else { return };
+    let cursor = cx.run.session.as_ref().map(Session::now);
+    open_paused(cx, original);
+    restore_cursor(cx, cursor);
+    cx.focus.pending_selector = Some(".play");
+}
+
+/// Says that the open run is a trial, if it is one, and offers to keep or discard it.
+pub(crate) fn trial_notice(cx: &Context) -> Option<El> {
+    let labels: Vec<_> = cx.run.open_trial()?.changes.iter().map(|change| change.label.as_str()).collect();
+    let text = el("p")
+        .announced()
+        .child(el("b").child(translate("explain-trial", &[("settings", labels.join(", "))])))
+        .child(" ")
+        .child(raw_message("explain-trial-hint"));
+    let button = |class, label_id, msg: WhyMsg| {
+        el("button").class(class).emit_on_click(&cx.dispatch, msg).child(raw_message(label_id))
+    };
+    let keep = button("btn solid sm", "explain-trial-keep", WhyMsg::KeepTrial);
+    let discard = button("btn line sm", "explain-trial-discard", WhyMsg::DiscardTrial);
+    Some(el("div").class("notice trial").child(text).child(keep).child(discard))
+}
