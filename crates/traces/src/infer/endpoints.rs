@@ -1,17 +1,20 @@
-//! Merges the endpoints of a service that has too many.
+//! Merges the endpoints that differ only in an id, and the rarest ones of a service that has too many.
 
+use super::private_names::{is_route_segment, without_private_names};
 use crate::Caveat;
 use crate::join::graph::{Graph, Identity, Node};
 use crate::span::{Name, Names};
 use netsplit_scenario::design::Endpoint;
 use netsplit_scenario::limits;
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The endpoint for requests without a name, and for the rarest ones.
 const OTHER: &str = "*";
 /// The number of values that a path segment must have had only once each to count as an id.
 const MIN_UNIQUE_VALUES: usize = 20;
+/// The same for the members of a collection that have the same subpath, as in `/blogs/ann/posts`.
+const MIN_MEMBERS: usize = 3;
 
 pub(super) fn merge_rare(graph: &mut Graph, names: &mut Names) {
     let renamed: Vec<_> = graph.nodes.iter_mut().map(|node| new_names(node, names)).collect();
@@ -33,9 +36,10 @@ fn new_names(node: &mut Node, names: &mut Names) -> BTreeMap<Name, Name> {
     }
     let (routes, others): (Vec<_>, Vec<_>) =
         counts.into_iter().partition(|(name, _)| names.routes.contains(name));
-    let mut paths = generalize(
-        others.iter().map(|(name, count)| (names.text(*name).split('/').collect(), *count)).collect(),
-    );
+    let texts: Vec<String> =
+        others.iter().map(|(name, _)| without_private_names(names.text(*name))).collect();
+    let segments = texts.iter().zip(&others).map(|(text, (_, count))| (text.split('/').collect(), *count));
+    let mut paths = generalize(segments.collect());
     if others.iter().zip(&paths).any(|((name, _), path)| names.text(*name) != path) {
         node.caveats.insert(Caveat::GuessedIds);
     }
@@ -69,12 +73,27 @@ fn generalize(mut paths: Vec<(Vec<&str>, usize)>) -> Vec<String> {
             *values.entry(path[..depth].to_vec()).or_default().entry(path[depth]).or_default() += count;
         }
         values.retain(|_, counts| counts.values().filter(|count| **count == 1).count() >= MIN_UNIQUE_VALUES);
+        let mut members: BTreeMap<Vec<&str>, BTreeSet<&str>> = BTreeMap::new();
+        for (path, _) in &paths {
+            if let Some(pattern) = member_pattern(path, depth) {
+                members.entry(pattern).or_default().insert(path[depth]);
+            }
+        }
         for (path, count) in paths.iter_mut().filter(|(path, _)| path.len() > depth) {
+            let is_member = member_pattern(path, depth).is_some_and(|it| members[&it].len() >= MIN_MEMBERS);
             // At the top level, real routes stand beside mistyped ones.
-            if values.contains_key(&path[..depth]) && (depth > 1 || *count == 1) {
+            if is_member || values.contains_key(&path[..depth]) && (depth > 1 || *count == 1) {
                 path[depth] = "{id}";
             }
         }
     }
     paths.into_iter().map(|(path, _)| path.join("/")).collect()
+}
+
+/// Returns a path without its segment at `depth`, if that is an uncommon word between a plural and another word.
+fn member_pattern<'a>(path: &[&'a str], depth: usize) -> Option<Vec<&'a str>> {
+    let [collection, member, next, ..] = path.get(depth - 1..)? else { return None };
+    let is_member =
+        collection.ends_with('s') && !is_route_segment(member) && next.starts_with(char::is_alphabetic);
+    is_member.then(|| [&path[..depth], &["{id}"], &path[depth + 1..]].concat())
 }

@@ -5,6 +5,7 @@ mod endpoints;
 mod load;
 mod order;
 mod parts;
+mod private_names;
 mod repeats;
 mod retries;
 mod samples;

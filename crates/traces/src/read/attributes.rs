@@ -233,8 +233,11 @@ impl<'a> Attributes<'a> {
         let name = self.text(PEER_NAME);
         let Some(product) = self.product(kind) else {
             // Some instrumentations put a host in the name.
-            let service =
-                if name.is_empty() || name.contains(['.', ':', '/']) { self.rpc_service() } else { name };
+            let service = if name.is_empty() || name.contains(['.', ':', '/', '@']) {
+                self.rpc_service()
+            } else {
+                name
+            };
             let namespace = hash(self.text(&["service.peer.namespace"]).bytes()) as u32;
             let address = if service.is_empty() { self.address(name) } else { namespace };
             return Peer { product: None, service: names.intern(service), address };

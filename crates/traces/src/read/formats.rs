@@ -170,6 +170,9 @@ impl Collector {
     }
 
     fn service(&mut self, name: &str, attributes: &Attributes<'_>) -> Name {
+        // An unnamed service is named after its program, whose path can lead through a home folder.
+        let program = name.strip_prefix("unknown_service:").and_then(|path| path.rsplit(['/', '\\']).next());
+        let name = &program.map_or_else(|| name.to_owned(), |program| format!("unknown_service:{program}"));
         let (plain, namespace) = (self.names.intern(name), attributes.text(&["service.namespace"]));
         let has_both = plain != Name::NONE && !namespace.is_empty();
         let qualified = if has_both { self.names.intern(&format!("{namespace}/{name}")) } else { plain };

@@ -2,6 +2,10 @@
 
 use netsplit_scenario::design::is_write_endpoint;
 
+/// The extensions of the files that users upload, and often name after themselves.
+const DOCUMENTS: [&str; 9] = ["csv", "doc", "docx", "jpeg", "jpg", "pdf", "png", "xlsx", "zip"];
+const MIN_RANDOM_CHARS: usize = 16;
+
 /// Returns the endpoint's name for a span, whose `route` may be empty.
 pub(super) fn operation_name(name: &str, route: &str) -> String {
     let name = name.trim().trim_start_matches("HTTP ");
@@ -64,12 +68,15 @@ fn without_host(word: &str) -> &str {
     // Dots alone do not make a host, because gRPC methods have them too.
     let has_port = host.rsplit_once(':').is_some_and(|(_, port)| port.parse::<u16>().is_ok());
     let is_host = after_scheme.is_some()
+        || (host.contains('@') && host.contains(':'))
         || (has_port && address.contains(['.', '/']))
-        || [".local", ".internal", ".svc"].iter().any(|suffix| host.ends_with(suffix));
+        || [".local", ".internal", ".svc", ".com", ".net", ".org"]
+            .iter()
+            .any(|suffix| host.ends_with(suffix));
     if is_host { path } else { word }
 }
 
-/// Recognizes numbers, UUIDs, tokens and email addresses, but not `v2` or `oauth2`.
+/// Recognizes numbers, UUIDs, tokens, email addresses and the names of documents, but not `v2` or `oauth2`.
 fn is_id(segment: &str) -> bool {
     let digits = segment.bytes().filter(u8::is_ascii_digit).count();
     let is_number = |piece: &str| !piece.is_empty() && piece.bytes().all(|byte| byte.is_ascii_digit());
@@ -80,8 +87,23 @@ fn is_id(segment: &str) -> bool {
     digits >= 4
         || is_jwt
         || is_token
+        || segment.split(|c: char| !c.is_ascii_alphanumeric()).any(looks_random)
+        || segment.rsplit_once('.').is_some_and(|(_, it)| DOCUMENTS.contains(&&*it.to_ascii_lowercase()))
         || segment.contains(['@', '%'])
         || segment.split(['-', '_', ',']).any(is_number)
+}
+
+/// Tells random letters from joined words such as `ListRecommendations`, which have few clusters of consonants, few
+/// capitals close together, and few rare characters.
+fn looks_random(word: &str) -> bool {
+    let oddities = |window: &[u8]| {
+        let is_cluster = window.iter().all(|byte| !b"aeiouy".contains(&byte.to_ascii_lowercase()));
+        let is_rare = b"jqxz0123456789".contains(&window[0].to_ascii_lowercase())
+            || (window[0].is_ascii_uppercase() && window[2].is_ascii_uppercase());
+        usize::from(is_cluster) + usize::from(is_rare)
+    };
+    word.len() >= MIN_RANDOM_CHARS
+        && 3 * word.as_bytes().windows(3).map(oddities).sum::<usize>() >= word.len()
 }
 
 #[cfg(test)]
@@ -109,6 +131,16 @@ mod tests {
             ("GET", "^users/(?P<id>.+)/posts", "GET ^users/(?P<id>.+)/posts"),
             ("GET", "{action=Index}/{id?}", "GET {action=Index}/{id?}"),
             ("GET /reset/eyJhbGci.eyJzdWIi.abc", "", "GET /reset/{id}"),
+            ("GET /a/PlaceHolderTokenQzXvKwRtNmBpLs", "", "GET /a/{id}"),
+            ("get /a/sk_live_wfkqoznvhtrbaxlm", "", "GET /a/{id}"),
+            (
+                "shop.RecommendationService/GetSupportedCurrencies",
+                "",
+                "shop.RecommendationService/GetSupportedCurrencies",
+            ),
+            ("GET /scans/ann-passport.PDF", "", "GET /scans/{id}"),
+            ("fetch ann:secret@db/orders", "", "fetch /orders"),
+            ("GET billing.example.com", "", "GET /"),
             ("job:17", "", "job:{id}"),
             ("größe 12", "", "größe {id}"),
         ] {
