@@ -15,6 +15,7 @@ use crate::set::ProblemSet;
 const MAX_STUDENTS: usize = 1000;
 const MAX_IDENTIFIER_CHARS: usize = 80;
 const PROBLEMS_PER_PAGE: usize = 4;
+const CREDIT_SALT: u64 = u64::from_be_bytes(*b"credited");
 const STYLE: &str = include_str!("sheet.css");
 
 /// The students of a class, each with their own set of problems.
@@ -22,11 +23,13 @@ const STYLE: &str = include_str!("sheet.css");
 pub struct Class(Vec<(String, ProblemSet)>);
 
 impl Class {
-    /// Reads a list with one identifier per line. A student's problems depend on their identifier and on `template`.
+    /// Reads a list with one identifier per line. A student's problems depend on their identifier, on `template`, and
+    /// on whether the sheets are for credit, because a practice sheet's code opens its solutions.
     ///
     /// # Errors
     /// Fails if the list is empty or too long, or names the line that is not a usable identifier.
-    pub fn new(list: &str, template: &ProblemSet) -> Result<Self, Error> {
+    pub fn new(list: &str, template: &ProblemSet, is_for_credit: bool) -> Result<Self, Error> {
+        let seed = if is_for_credit { draw::join(template.seed(), CREDIT_SALT) } else { template.seed() };
         let mut students: Vec<(String, ProblemSet)> = Vec::new();
         let list = list.replace("\r\n", "\n");
         for (line, text) in (1..).zip(list.split(['\n', '\r'])) {
@@ -46,8 +49,7 @@ impl Class {
             } else if students.len() == MAX_STUDENTS {
                 return Err(Error(say!("practice-error-students-many", max = MAX_STUDENTS)));
             }
-            let mut set =
-                template.with_seed(draw::join(template.seed(), draw::hash_bytes(student.as_bytes())));
+            let mut set = template.with_seed(draw::join(seed, draw::hash_bytes(student.as_bytes())));
             // Two students of a large class occasionally draw the same seed.
             while students.iter().any(|(_, other)| *other == set) {
                 set = set.with_seed(set.seed() + 1);

@@ -197,7 +197,7 @@ fn format_table(table: &Table) -> String {
 }
 
 fn write_sheets(students: &str, set: &ProblemSet, is_for_credit: bool, out: &Path) -> Result<(), Failure> {
-    let class = Class::new(&input::read_text(students)?, set);
+    let class = Class::new(&input::read_text(students)?, set, is_for_credit);
     let class =
         class.map_err(|error| Failure::with_context(students, output::printable(&error.to_string())))?;
     let folder = OutputFolder::claim("--out", out, [SHEETS_FILE, KEYS_FILE].map(str::to_owned))?;

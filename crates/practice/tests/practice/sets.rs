@@ -31,15 +31,31 @@ fn a_code_for_other_problems_is_refused() {
 
 #[test]
 fn a_students_problems_do_not_depend_on_the_rest_of_the_list() {
-    let class = Class::new("007\r\n\r\n 7 \r\nDoe, Jane\r\n", &template()).unwrap();
+    let class = Class::new("007\r\n\r\n 7 \r\nDoe, Jane\r\n", &template(), false).unwrap();
     assert_eq!(Vec::from_iter(class.students().iter().map(|(name, _)| name)), ["007", "7", "Doe, Jane"]);
     assert_ne!(links(&class.students()[0].1), links(&class.students()[1].1));
-    assert_eq!(Class::new("7", &template()).unwrap().students()[0], class.students()[1]);
+    assert_eq!(Class::new("7", &template(), false).unwrap().students()[0], class.students()[1]);
+}
+
+#[test]
+fn no_practice_sheet_has_a_problem_of_a_sheet_for_credit_with_the_same_seed() {
+    let [practice, credit] = [false, true].map(|is_for_credit| {
+        let class = Class::new("ann\nbob", &template(), is_for_credit).unwrap();
+        Vec::from_iter(class.students().iter().flat_map(|(_, set)| links(set)))
+    });
+    assert!(credit.iter().all(|link| !practice.contains(link)), "{practice:?} {credit:?}");
+}
+
+#[test]
+fn a_printed_code_keeps_its_problems() {
+    let printed = ProblemSet::from_code("5FS8-801W-Z1GA").unwrap();
+    let template = ProblemSet::new(&printed.kinds(), ProblemSet::DEFAULT_LENGTH, 7).unwrap();
+    assert_eq!(links(&Class::new("ann", &template, false).unwrap().students()[0].1), links(&printed));
 }
 
 #[test]
 fn a_spreadsheets_quotes_and_empty_columns_are_no_part_of_an_identifier() {
-    let class = Class::new("s1,,\n,,\n\"Doe, \"\"J\"\"\";\n\"a\",\"b\"", &template()).unwrap();
+    let class = Class::new("s1,,\n,,\n\"Doe, \"\"J\"\"\";\n\"a\",\"b\"", &template(), false).unwrap();
     let names = Vec::from_iter(class.students().iter().map(|(name, _)| name));
     assert_eq!(names, ["s1", "Doe, \"J\"", "\"a\",\"b\""]);
 }
@@ -54,7 +70,7 @@ fn a_bad_list_of_students_is_refused_with_its_line() {
         ("a\nPK\u{3}", "Line 2"),
         (&"x".repeat(81), "80 characters"),
     ] {
-        let error = Class::new(list, &template()).unwrap_err().to_string();
+        let error = Class::new(list, &template(), false).unwrap_err().to_string();
         assert!(error.contains(reason), "{error}");
     }
 }

@@ -149,7 +149,7 @@ impl ClassPage {
         }
         let set = ProblemSet::new(&self.kinds, self.count(), Problem::parse_seed(self.text(Text::Seed))?)?;
         let class = (task == Task::MakeSheets)
-            .then(|| Class::new(&self.texts[Text::Students as usize], &set))
+            .then(|| Class::new(&self.texts[Text::Students as usize], &set, self.is_for_credit))
             .transpose()?;
         let (missing, link) = (missing_parts(&self.kinds), ctx.link().clone());
         if !missing.is_empty() {
