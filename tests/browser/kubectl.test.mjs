@@ -1,7 +1,9 @@
 // The kubectl menu, the console and the sheet for pasting YAML.
 
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { inflateRawSync } from 'node:zlib';
 import { axe } from './axe.mjs';
 import { linkTo } from './links.mjs';
 import { slowTest } from './slow.mjs';
@@ -61,6 +63,41 @@ test('a pasted manifest starts a cluster, which a form scales and the console li
   assert.deepEqual(await axe(page), []);
   await page.locator('.kubectl-panel').getByRole('button', { name: 'Close' }).click();
   await page.locator('.kubectl-open:focus').waitFor();
+  errors.none();
+});
+
+slowTest('a link and a download leave out the secrets that saved work keeps', async () => {
+  const { page, errors } = await site.open(`?autoplay=0${linkTo({ version: 1, system: 'kubernetes' })}`);
+  const manifest = readFileSync(new URL('../../crates/protocols/systems/kubernetes/tests/kubernetes/secrets.yaml', import.meta.url), 'utf8');
+  const editor = page.getByLabel('YAML manifest');
+  const openSheet = async () => {
+    await page.locator('.kubectl-open').click();
+    await menuItem(page, 'Paste YAML').click();
+  };
+  const documentIn = (link) => inflateRawSync(Buffer.from(/#s=1\.([\w-]+)/.exec(link)[1], 'base64url')).toString();
+  await openSheet();
+  await editor.fill(manifest);
+  await page.getByText('Deployment shop', { exact: true }).waitFor();
+  await page.getByRole('button', { name: 'Start a new cluster', exact: true }).click();
+  await page.locator('.manifest-notice').waitFor();
+
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  const dialog = page.getByRole('dialog');
+  const link = await dialog.getByRole('textbox').first().inputValue();
+  await dialog.getByRole('tab', { name: 'File' }).click();
+  const row = dialog.getByRole('listitem').filter({ hasText: 'Scenario (JSON)' });
+  const [download] = await Promise.all([page.waitForEvent('download'), row.getByRole('button').click()]);
+  for (const text of [documentIn(link), readFileSync(await download.path(), 'utf8')]) {
+    assert.match(text, /hidden-1/);
+    assert.doesNotMatch(text, /hunter2/);
+  }
+  if (page.url().includes('#s=')) assert.doesNotMatch(documentIn(page.url()), /hunter2/);
+
+  await page.evaluate(() => sessionStorage.clear());
+  await page.reload();
+  await ready(page);
+  await openSheet();
+  assert.equal(await editor.inputValue(), manifest);
   errors.none();
 });
 

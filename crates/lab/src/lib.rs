@@ -64,7 +64,7 @@ pub use present::frame::{
     NodeInternals, PartitionFrame, ShardingFrame, ShareFrame, UnsafeWritesFrame,
 };
 pub use present::report::Report;
-pub use present::share::link;
+pub use present::share::{link, private_link};
 pub use run::branches::{BranchFrame, Branches};
 pub use run::checker::{Dependency, Finding, WitnessOperation};
 pub use run::experiment::pacing::SeekTarget;

@@ -14,6 +14,7 @@
 mod interpreter;
 pub mod search;
 
+use netsplit_lab::catalog::redaction::shared_document;
 use netsplit_lab::catalog::{declarations, import};
 use netsplit_lab::i18n::bundle;
 use netsplit_lab::present::design::extend_report;
@@ -345,7 +346,7 @@ impl Lab {
 
     /// Returns the scenario, including injected faults and actions and the cursor position.
     pub fn scenario(&self) -> Result<JsScenario, JsError> {
-        to_js(&self.experiment.scenario())
+        to_js(&shared_document(&self.experiment.scenario()))
     }
 
     /// Returns the URL fragment (`#s=1.…`) that reopens the run at the cursor.

@@ -15,7 +15,7 @@ use crate::session::intent::selection::Selection;
 use crate::session::intent::setup::SetupMsg;
 use crate::session::intent::ui::UiMsg;
 use crate::session::loading::parts;
-use crate::session::navigation::history::share_link;
+use crate::session::navigation::history::{saved_link, share_link};
 use crate::session::simulation::document::LinkTarget;
 use crate::site::welcome::WelcomeMsg;
 use crate::ui::browser;
@@ -145,7 +145,7 @@ fn reload_with_run(cx: &mut Context) {
             &(share_link(cx, LinkTarget::Cursor) + &browser::url_fragment().replace('#', "&")),
         );
     } else if is_at_run && cx.ui.mode != Mode::Welcome {
-        browser::save_run(&cx.ui.history_id, &share_link(cx, LinkTarget::Cursor));
+        browser::save_run(&cx.ui.history_id, &saved_link(cx));
     }
     cx.show_toast(Toast::notice(translate("fetch-updated", &[]), FAILURE_NOTICE_MS));
     cx.ui.is_reloading = true;

@@ -6,9 +6,12 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
 use netsplit_lab::catalog::declarations::catalog;
+use netsplit_lab::catalog::redaction::shared_scenario;
+use netsplit_lab::scenario::link::extract_json;
 use netsplit_lab::scenario::{Scenario, read};
 use netsplit_lab::teach::lesson::{self, Attempt, SavedRun, Submission};
 use netsplit_lab::{Experiment, gallery};
+use serde_json::json;
 
 use crate::maelstrom::submissions::zip;
 
@@ -89,6 +92,31 @@ fn grade_list(name: &str, lesson: &[&str], lines: &[String]) -> Vec<Row> {
 
 fn column<'a>(rows: &'a [Row], name: &str) -> Vec<&'a str> {
     rows.iter().map(|row| row[name].as_str()).collect()
+}
+
+#[test]
+fn a_lesson_with_secrets_is_graded_from_links_without_them() {
+    let manifest = include_str!("../../../protocols/systems/kubernetes/tests/kubernetes/secrets.yaml");
+    let crashed = json!({"fact": "state", "becomes": "crashed", "node": "worker1"});
+    let solution = json!({
+        "actions": [{"at": "0s", "kind": "apply", "manifest": manifest.replace("hunter2-v1", "hunter2-v2")}],
+        "faults": [{"at": "0s", "kind": "crash", "node": "worker1"}],
+    });
+    let goal = json!({"text": "Crash worker1", "when": [crashed], "solution": solution});
+    let step =
+        json!({"title": "Crash", "text": "Crash.", "at": "1s", "tools": ["crash", "apply"], "goal": goal});
+    let system = json!({"algorithm": "kubernetes", "manifest": manifest});
+    let file =
+        json!({"version": 1, "duration": "4s", "system": system, "lesson": {"steps": [step]}}).to_string();
+    let original = parse(&file);
+    let links = [solved_link("Ann", &original), solved_link("Bob", &shared_scenario(&original))];
+    for payload in links.iter().flat_map(|link| link.split('=').skip(1)) {
+        let text = extract_json(payload).expect("a link").expect("a payload");
+        assert!(text.contains("hidden-1") && !text.contains("hunter2"), "{text}");
+    }
+    let path = folder("secret-lesson", &[("lesson.json", file.as_bytes())]).join("lesson.json");
+    let rows = grade_list("secrets", &[&path.to_string_lossy()], &links);
+    assert_eq!(column(&rows, "status"), ["passed", "passed"], "{rows:?}");
 }
 
 #[test]

@@ -1,12 +1,24 @@
 //! Links that reproduce a moment of a run.
 
-use netsplit_scenario::{Scenario, encode};
+use netsplit_scenario::link::encode_json;
+use netsplit_scenario::{Scenario, encode, json};
 
 use crate::catalog::declarations::catalog;
 use crate::catalog::gallery::has_gallery_texts;
+use crate::catalog::redaction::shared_document;
 
-/// Encodes `scenario` as a URL fragment (`#s=1.…`) that reproduces the run and its view.
-pub fn link(mut scenario: Scenario) -> String {
+/// Encodes `scenario` as a URL fragment (`#s=1.…`) that reproduces the run and its view. It has no secrets from a
+/// pasted file.
+pub fn link(scenario: Scenario) -> String {
+    format!("#s={}", encode_json(&json::compact(&shared_document(&shortened(scenario)))))
+}
+
+/// Like [`link`], but with the whole text of pasted files. It is only for the user's own storage.
+pub fn private_link(scenario: Scenario) -> String {
+    format!("#s={}", encode(&shortened(scenario)))
+}
+
+fn shortened(mut scenario: Scenario) -> Scenario {
     // A story id would replace the user's edited texts with the gallery's.
     if scenario.view.story.is_some() && !has_gallery_texts(&scenario) {
         scenario.view.story = None;
@@ -16,7 +28,7 @@ pub fn link(mut scenario: Scenario) -> String {
         scenario.remove_unasked_predictions();
     }
     catalog().leave_out_defaults(&mut scenario);
-    format!("#s={}", encode(&scenario))
+    scenario
 }
 
 /// Returns whether a URL is of no use on another computer, because it names a file or this computer itself.

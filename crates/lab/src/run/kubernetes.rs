@@ -8,11 +8,11 @@ use netsplit_protocols::systems::kubernetes::{KUBERNETES, REPLACED_BY_MANIFEST};
 use netsplit_scenario::initial_manifest::FIELD as MANIFEST;
 use netsplit_scenario::{Action, Problem, ProblemMessage, Problems, Scenario, System, limits};
 use netsplit_sim::declare::Settings;
-use netsplit_sim::{NodeId, Simulation, node};
+use netsplit_sim::{NodeId, Simulation, node, small};
 use serde_json::Value;
 
 use crate::catalog::action_params::{accepts_target, is_kubectl_kind};
-use crate::catalog::manifest::{MAX_LISTED, Manifest, Note, SKIP_VALIDATION, list};
+use crate::catalog::manifest::{MAX_LISTED, Manifest, Note, Redactor, SKIP_VALIDATION, list};
 use crate::i18n::text::translate;
 use crate::run::setup::{node_index, part_name};
 
@@ -65,8 +65,30 @@ fn command(action: &Action) -> Result<Command, Problem> {
     })
 }
 
+/// Returns an action with its manifest as a shared run has it. The placeholders are numbered in the order of time, so
+/// that a later action cannot change an earlier one.
+fn redacted(action: &Action, scenario: &Scenario) -> Option<Action> {
+    let text = action.params.get(MANIFEST)?.as_str()?;
+    let mut applies: Vec<&Action> = scenario.actions.iter().collect();
+    small::sort_by_key(&mut applies, |other| other.at.0);
+    let earlier = applies.into_iter().take_while(|other| *other != action);
+    let earlier = earlier.filter_map(|other| other.params.get(MANIFEST)?.as_str());
+    let texts = scenario.system.manifest.as_deref().into_iter().chain(earlier).chain([text]);
+    let text = on_demand!(part::MANIFEST, {
+        let mut redactor = Redactor::default();
+        texts.fold(String::new(), |_, text| redactor.redact(text))
+    });
+    Some(Action { params: [(MANIFEST.to_owned(), text.into())].into(), ..action.clone() })
+}
+
 /// Encodes an action for the engine. In a design, it goes to the operator of the cluster that it names.
-pub(crate) fn engine_action(action: &Action, simulation: &dyn Simulation) -> Option<node::Action> {
+pub(crate) fn engine_action(
+    action: &Action,
+    scenario: &Scenario,
+    simulation: &dyn Simulation,
+) -> Option<node::Action> {
+    let redacted = redacted(action, scenario);
+    let action = redacted.as_ref().unwrap_or(action);
     let operator = action
         .node
         .as_deref()
@@ -76,8 +98,9 @@ pub(crate) fn engine_action(action: &Action, simulation: &dyn Simulation) -> Opt
 
 /// Makes the cluster start from the manifest of a system that has passed [`check`].
 pub(crate) fn attach_manifest(settings: &mut Settings, system: &System) {
+    let text = system.manifest.as_deref().unwrap_or_default();
     if let Ok(manifest) =
-        on_demand!(part::MANIFEST, Manifest::parse_initial(system.manifest.as_deref().unwrap_or_default()))
+        on_demand!(part::MANIFEST, Manifest::parse_initial(&Redactor::default().redact(text)))
         && let Ok(objects) = on_demand!(part::MANIFEST, Manifest::initial_objects(&manifest, system))
     {
         set_initial_objects(settings, objects);

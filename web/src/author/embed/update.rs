@@ -3,9 +3,9 @@
 //! The host page is the page that embeds the app in an iframe. The `moment` message tells it the cursor's
 //! time and whether the run is playing, and has nothing to do with a story's moments.
 
+use netsplit_lab::catalog::redaction::shared_document;
 use netsplit_lab::present::titles::with_titles;
 use netsplit_lab::scenario::Problems;
-use netsplit_lab::scenario::json::parse;
 use netsplit_on_demand::{on_demand, part};
 use serde_json::{Value, json};
 use wasm_bindgen::JsCast;
@@ -120,9 +120,7 @@ fn run_host_command(cx: &mut Context, command: HostCommand) -> Result<Value, Str
             on_demand!(part::WORKBENCH, session.perform_action(action).map_err(to_error))?;
             on_run_changed(cx);
         }
-        HostCommand::Get(Resource::Scenario) => {
-            return parse(&session.document().to_json()).map_err(|error| error.to_string());
-        }
+        HostCommand::Get(Resource::Scenario) => return Ok(shared_document(&session.document())),
         HostCommand::Get(Resource::Link) => {
             return Ok((browser::base_url() + &share_link(cx, LinkTarget::Cursor)).into());
         }

@@ -2,7 +2,9 @@
 
 use std::ops::Range;
 
+use netsplit_lab::catalog::redaction::shared_document;
 use netsplit_lab::present::export;
+use netsplit_lab::scenario::json;
 use netsplit_on_demand::{on_demand, part};
 
 use crate::author::lecture::entry::{ImageFormat, LectureMsg};
@@ -78,7 +80,7 @@ pub fn export_file(
             ("traces.otlp.json", "application/json")
         }
         ExportFormat::Scenario => {
-            text = session.document().to_json_pretty();
+            text = json::pretty(&shared_document(&session.document()));
             let is_story = !session.scenario.moments.is_empty();
             story_name = format!("{}.json", file_stem(title));
             (if is_story { story_name.as_str() } else { "scenario.json" }, "application/json")

@@ -199,7 +199,7 @@ impl EditorScreen {
         fields["title"] = draft.title.as_str().into();
         fields["summary"] = draft.moments.first().map(|first| first.moment.text.as_str()).into();
         fields["link"] =
-            netsplit_lab::link(self.workbench.as_ref().map_or(run, |(run, _)| run).clone()).into();
+            netsplit_lab::private_link(self.workbench.as_ref().map_or(run, |(run, _)| run).clone()).into();
         autosave::save(cx, Kind::Story, &fields);
         self.id.clone_from(&cx.ui.history_id);
     }

@@ -379,12 +379,12 @@ impl ActiveLesson {
         let number = self.step_index + 1 + usize::from(moves_on);
         let mut document = self.document.clone();
         document.view.step = Some(number as u32);
-        (number, netsplit_lab::link(document))
+        (number, netsplit_lab::private_link(document))
     }
 
     /// Returns the URL fragment that opens this lesson at the current step, or at the result from a link.
-    pub fn link(&self) -> String {
-        let link = netsplit_lab::link(self.link_document());
+    pub fn link(&self, encode: fn(Scenario) -> String) -> String {
+        let link = encode(self.link_document());
         match self.result.as_ref().and_then(|card| card.shared.as_ref()) {
             Some(shared) => format!("{link}&{}", shared.to_parameter()),
             None => link,

@@ -85,7 +85,7 @@ pub fn hosted_progress(active: &ActiveLesson) -> Option<Value> {
     let (right, questions) = active.attempt.first_try_score(&active.lesson);
     is_hosted().then(|| {
         json!({
-            "state": active.attempt.encode_within(MAX_HOSTED_STATE_CHARS),
+            "state": active.attempt.redacted(&active.document).encode_within(MAX_HOSTED_STATE_CHARS),
             "completed": active.attempt.steps.iter().all(|step| step.done),
             "right": right,
             "questions": questions,

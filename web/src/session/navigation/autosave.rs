@@ -14,7 +14,7 @@ use serde_json::{Value, json};
 
 use super::address;
 use super::design::part_labels;
-use super::history::{save_run_to_history, share_link};
+use super::history::{save_run_to_history, saved_link};
 use crate::session::context::Context;
 use crate::session::context::ui::Ui;
 use crate::session::course::settings;
@@ -22,7 +22,6 @@ use crate::session::intent::mode::Mode;
 use crate::session::intent::overlay::Toast;
 use crate::session::loading::systems::needs_screen;
 use crate::session::run::title::run_title;
-use crate::session::simulation::document::LinkTarget;
 use crate::session::work::item::{Item, Kind};
 use crate::session::work::{storage, store};
 use crate::ui::browser;
@@ -163,7 +162,7 @@ fn on_run_opened(cx: &mut Context) {
 /// Saves the run with some other `fields`.
 fn save_run(cx: &mut Context, kind: Kind, mut fields: Value) {
     let Some(document) = cx.run.history.current().filter(|_| can_save(cx)) else { return };
-    fields["link"] = share_link(cx, LinkTarget::Cursor).into();
+    fields["link"] = saved_link(cx).into();
     if kind != Kind::Story {
         fields["title"] = document.title.as_str().into();
         fields["default_title"] = run_title(&cx.run).title.into();

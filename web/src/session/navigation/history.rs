@@ -1,5 +1,6 @@
 //! Saves the run with its browser history entry, so that reload, Back and Forward restore it.
 
+use netsplit_lab::scenario::Scenario;
 use netsplit_on_demand::{on_demand, part};
 
 use super::bookmarks;
@@ -36,7 +37,7 @@ pub fn save_link_to_history(cx: &Context, link: &str) {
 /// Saves the run's current state with the current history entry.
 pub fn save_run_to_history(cx: &Context) {
     if cx.ui.mode != Mode::Welcome {
-        save_link_to_history(cx, &share_link(cx, LinkTarget::Cursor));
+        save_link_to_history(cx, &saved_link(cx));
     }
 }
 
@@ -44,7 +45,7 @@ pub fn save_run_to_history(cx: &Context) {
 pub fn save_position(cx: &Context) {
     browser::save_cursor();
     if cx.ui.mode != Mode::Welcome {
-        if_loaded!(part::WORKBENCH, bookmarks::save(cx, &share_link(cx, LinkTarget::Cursor)));
+        if_loaded!(part::WORKBENCH, bookmarks::save(cx, &saved_link(cx)));
     }
 }
 
@@ -68,21 +69,27 @@ pub fn clear_run_url() {
 
 /// Returns the URL fragment to share. During a lesson, it leads to the current step instead of the run.
 pub fn share_link(cx: &Context, target: LinkTarget) -> String {
-    on_demand!(
-        part::VIEWER,
-        cx.ui.lesson.as_ref().map_or_else(
-            || run_link(cx, target) + if cx.ui.mode == Mode::Story { STORY_SUFFIX } else { "" },
-            |active_lesson| on_demand!(part::WORKBENCH, active_lesson.link()),
-        )
+    on_demand!(part::VIEWER, encode_link(cx, target, netsplit_lab::link))
+}
+
+/// Returns the URL fragment that the browser stores. It has the secrets of pasted files, so never show it.
+pub fn saved_link(cx: &Context) -> String {
+    on_demand!(part::VIEWER, encode_link(cx, LinkTarget::Cursor, netsplit_lab::private_link))
+}
+
+fn encode_link(cx: &Context, target: LinkTarget, encode: fn(Scenario) -> String) -> String {
+    cx.ui.lesson.as_ref().map_or_else(
+        || run_link(cx, target, encode) + if cx.ui.mode == Mode::Story { STORY_SUFFIX } else { "" },
+        |active_lesson| on_demand!(part::WORKBENCH, active_lesson.link(encode)),
     )
 }
 
 /// Returns the URL fragment for the run itself, even during a lesson.
-fn run_link(cx: &Context, target: LinkTarget) -> String {
+fn run_link(cx: &Context, target: LinkTarget, encode: fn(Scenario) -> String) -> String {
     let selected = cx.ui.selection.to_link_name(&cx.run.frame).filter(|_| target == LinkTarget::Cursor);
     cx.run
         .session
         .as_ref()
-        .map(|session| session.link(target, selected, cx.run.chart_window_secs))
+        .map(|session| encode(session.link_document(target, selected, cx.run.chart_window_secs)))
         .unwrap_or_default()
 }

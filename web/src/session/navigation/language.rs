@@ -2,12 +2,11 @@
 
 use netsplit_lab::i18n::text::translate;
 
-use super::history::{WELCOME_HISTORY_PREFIX, share_link};
+use super::history::{WELCOME_HISTORY_PREFIX, saved_link};
 use crate::session::context::Context;
 use crate::session::intent::mode::Mode;
 use crate::session::intent::route::Route;
 use crate::session::intent::ui::UiMsg;
-use crate::session::simulation::document::LinkTarget;
 use crate::ui::{browser, language};
 
 /// Fetches a language's message bundle, and reloads the page in that language if the fetch succeeds.
@@ -18,7 +17,7 @@ pub fn switch_language(cx: &Context, code: String) {
         Mode::Welcome => format!("{WELCOME_HISTORY_PREFIX}{}", browser::new_history_id()),
         _ => cx.ui.history_id.clone(),
     };
-    let link = share_link(cx, LinkTarget::Cursor);
+    let link = saved_link(cx);
     language::fetch_locale(&code.clone(), move |bundle| {
         if bundle.is_empty() {
             return dispatch.emit(UiMsg::ShowToast(translate("language-missing", &[])).into());

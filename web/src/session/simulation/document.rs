@@ -80,12 +80,16 @@ impl Session {
             && run.operations == original.operations
     }
 
-    /// Returns the URL fragment (`#s=…`) that reopens this run, with the named selection and the charts' time
-    /// window.
-    pub fn link(&self, target: LinkTarget, selection: Option<String>, chart_window_secs: u64) -> String {
+    /// Returns the document for a link that reopens this run, with the named selection and the charts' time window.
+    pub fn link_document(
+        &self,
+        target: LinkTarget,
+        selection: Option<String>,
+        chart_window_secs: u64,
+    ) -> Scenario {
         let mut scenario = self.document();
         if self.narration.is_edited {
-            return netsplit_lab::link(scenario);
+            return scenario;
         }
         if target == LinkTarget::Start {
             (scenario.view.cursor, scenario.view.trace_hash) = (None, None);
@@ -98,7 +102,7 @@ impl Session {
             .iter()
             .filter_map(|breakpoint| breakpoints::to_spec(self.branches.current(), breakpoint));
         scenario.view.breakpoints = specs.take(limits::BREAKPOINTS).collect();
-        netsplit_lab::link(scenario)
+        scenario
     }
 }
 

@@ -73,7 +73,8 @@ fn link_reproduces_a_comparison() {
         settle(&mut sender);
         sender.seek(cursor * SECOND);
         settle(&mut sender);
-        let mut recipient = open_link(&sender.link(LinkTarget::Cursor, None, 10));
+        let mut recipient =
+            open_link(&netsplit_lab::link(sender.link_document(LinkTarget::Cursor, None, 10)));
         assert_eq!(recipient.now(), cursor * SECOND);
         for (sent, received) in visible_state(&mut sender).iter().zip(visible_state(&mut recipient)) {
             assert_eq!(*sent, received, "at {cursor} s of {viewed_until} s");
@@ -93,7 +94,11 @@ fn link_reproduces_a_run_and_its_selection() {
     sender.seek(7 * SECOND);
     let frame = sender.frame();
     let node = Selection::Node(frame.nodes[2].id);
-    let mut recipient = open_link(&sender.link(LinkTarget::Cursor, node.to_link_name(&frame), 30));
+    let mut recipient = open_link(&netsplit_lab::link(sender.link_document(
+        LinkTarget::Cursor,
+        node.to_link_name(&frame),
+        30,
+    )));
     assert_eq!(visible_state(&mut sender), visible_state(&mut recipient));
     let selected = recipient.linked_selection.take().expect("the link includes the selection");
     assert_eq!(

@@ -309,7 +309,10 @@ mod tests {
     #[test]
     fn manual_speed_holds_until_auto_speed_is_restored() {
         let mut session = open_story("leader-crash");
-        assert!(!session.link(LinkTarget::Start, None, 0).is_empty() && session.playback.auto_speed);
+        assert!(
+            !netsplit_lab::link(session.link_document(LinkTarget::Start, None, 0)).is_empty()
+                && session.playback.auto_speed
+        );
         session.playback.set_speed(0.5);
         let before = session.now();
         session.playback.set_playing(true);

@@ -126,7 +126,7 @@ fn membership_changes_survive_a_link_round_trip() {
         session.perform_action(action(leave_action, Some(leaving_node))).expect("a node can leave");
         seek_to_end(&mut session);
         assert_eq!(status(&session).as_deref(), Some("up"), "{algorithm}");
-        let link = session.link(LinkTarget::Cursor, None, 10);
+        let link = netsplit_lab::link(session.link_document(LinkTarget::Cursor, None, 10));
         let Decoded::Scenario(decoded) = decode(&link, catalog()) else { panic!("cannot decode {link}") };
         assert_eq!(decoded.actions.len(), 2, "{algorithm}");
         let mut reopened = Session::open(*decoded).expect("it opens");

@@ -2,6 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
+use netsplit_lab::catalog::redaction::shared_scenario;
 use netsplit_lab::gallery;
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::teach::lesson::{self, Attempt, Lesson, StepGrade, Submission};
@@ -52,12 +53,20 @@ pub(super) fn run(
         return Err(Failure::bad_input("--grade: there are no files to grade"));
     }
     let assigned = assigned.map(|lesson| Reference::new(lesson.0.title.clone(), lesson));
+    // Students get the lesson without its secrets, and so with other rules.
+    let shared = assigned.as_ref().map(|it| shared_scenario(&it.document));
+    let shared = shared
+        .and_then(|it| Some(Reference::new(it.title.clone(), (it.clone(), lesson::from_scenario(&it)?))));
     let load_built_in = |id: &str| Some(Reference::new(id.to_owned(), lesson::built_in(id)?));
     let built_in: Vec<Reference> = match assigned {
         Some(_) => Vec::new(),
         None => gallery::lessons().iter().filter_map(|entry| load_built_in(entry.id)).collect(),
     };
-    let grade = |entry| (grade_entry(&entry, assigned.as_ref(), &built_in), entry);
+    let grade = |entry: Entry<Submission>| {
+        let shared =
+            shared.as_ref().filter(|shared| entry.submission.as_ref().is_ok_and(|it| shared.matches(it)));
+        (grade_entry(&entry, shared.or(assigned.as_ref()), &built_in), entry)
+    };
     let (mut rows, entries): (Vec<Row>, Vec<_>) = students
         .into_par_iter()
         .filter_map(|entries| mark::best(entries.into_iter().map(grade), |(row, _)| row.score))

@@ -10,6 +10,7 @@ use std::path::{Path, PathBuf};
 use netsplit_lab::Experiment;
 use netsplit_lab::batch::review::{JobResult, Options, Review};
 use netsplit_lab::batch::sweep::without_seed;
+use netsplit_lab::catalog::redaction::{redact, shared_scenario};
 use netsplit_lab::scenario::Scenario;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -37,7 +38,8 @@ pub(super) fn write(
     options: Options,
     review: &Review,
 ) -> Result<(), Failure> {
-    let (results, scenario) = (review.results().collect::<Vec<_>>(), without_seed(&experiment.scenario()));
+    let (results, scenario) =
+        (review.results().collect::<Vec<_>>(), shared_scenario(&without_seed(&experiment.scenario())));
     let header = Header {
         netsplit_review: FORMAT_VERSION,
         analysis: ANALYSIS_VERSION,
@@ -65,7 +67,8 @@ fn read(path: &Path) -> Result<(Header, Vec<JobResult>), String> {
     if json["netsplit_review"].as_u64() > Some(FORMAT_VERSION.into()) {
         return Err("a later version of netsplit wrote this part. Merge with that version.".to_owned());
     }
-    let mut header: Header = serde_json::from_value(json).map_err(|error| format!("line 1: {error}"))?;
+    let mut header: Header =
+        serde_json::from_value(redact(json)).map_err(|error| format!("line 1: {error}"))?;
     let experiment = Experiment::open_with(&header.scenario, netsplit_lab::Options::LIGHTWEIGHT)
         .map_err(|problems| problems.to_string())?;
     let scenario = without_seed(&experiment.scenario());

@@ -6,6 +6,7 @@ use std::fmt::Write as _;
 use std::path::PathBuf;
 
 use clap::Args;
+use netsplit_lab::catalog::redaction::shared_scenario;
 use netsplit_lab::check::promises::PropertyKind;
 use netsplit_lab::i18n::labels;
 use netsplit_lab::i18n::numbers::{format_duration, format_time};
@@ -68,7 +69,7 @@ pub(crate) fn run(args: &RunArgs) -> Result<(), Failure> {
     }
     output::print_warnings(&warnings);
     if args.expand {
-        return output::print_line(&expanded_scenario(&experiment).to_json_pretty());
+        return output::print_line(&shared_scenario(&expanded_scenario(&experiment)).to_json_pretty());
     }
 
     // This run never rewinds, so snapshots would only waste memory.

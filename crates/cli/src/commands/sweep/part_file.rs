@@ -11,7 +11,8 @@ use std::path::Path;
 use netsplit_history::encoding;
 use netsplit_lab::Grade;
 use netsplit_lab::batch::sweep::SeedResult;
-use netsplit_lab::scenario::{Scenario, limits, to_value};
+use netsplit_lab::catalog::redaction::{redact, shared_document};
+use netsplit_lab::scenario::{Scenario, limits};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use serde_json::value::RawValue;
@@ -72,7 +73,7 @@ impl Header {
             analysis: ANALYSIS_VERSION,
             from: seeds.start,
             to: seeds.end,
-            scenario: to_value(scenario),
+            scenario: shared_document(scenario),
             vary,
         }
     }
@@ -158,7 +159,7 @@ fn parse_header(line: &str) -> Result<Header, String> {
             "the file uses format version {format_version}, but this netsplit reads version {FORMAT_VERSION}. Run the merge with the version of netsplit that wrote the file."
         ));
     }
-    let header: Header = serde_json::from_value(json).map_err(|error| format!("line 1: {error}"))?;
+    let header: Header = serde_json::from_value(redact(json)).map_err(|error| format!("line 1: {error}"))?;
     if header.from >= header.to {
         return Err(format!("line 1: the seed range {}..{} is empty", header.from, header.to));
     }

@@ -10,6 +10,7 @@ mod practice;
 mod reports;
 mod review;
 mod search;
+mod secrets;
 mod stored;
 mod usage;
 

@@ -6,6 +6,7 @@ use serde_json::{Map, Value};
 
 use crate::batch::compare::Comparison;
 use crate::batch::run_inputs;
+use crate::catalog::redaction::redact;
 
 /// The fields that a dotted name skips, as in `shop.GET /cart.2.retries`.
 const CONTAINERS: [&str; 4] = ["systems", "params", "endpoints", "steps"];
@@ -26,8 +27,9 @@ impl Comparison<'_> {
     pub fn settings(&self) -> Vec<SettingDifference> {
         let mut differences = Vec::new();
         // Writing a design folds its overrides into its parts.
-        let [a, b] = [self.a.document(), self.b.document()].map(|it| to_value(&run_inputs(it.clone())));
-        collect("", &a, &b, &mut differences);
+        let documents = [self.a.document(), self.b.document()].map(|it| to_value(&run_inputs(it.clone())));
+        let documents = redact(Value::from_iter(documents));
+        collect("", &documents[0], &documents[1], &mut differences);
         differences
     }
 }

@@ -95,6 +95,12 @@ pub(super) fn may_create_pods(kind: &str, version: &str) -> bool {
     is_custom && !ROUTE_KINDS.contains(&kind) && PODLESS_KINDS.split(' ').all(|podless| podless != kind)
 }
 
+/// Returns whether [`collect_backends`] needs the field with this dotted path.
+pub(super) fn is_routing_field(kind: &str, path: &str, field: &Node) -> bool {
+    let is_backend = BACKEND_FIELDS.iter().any(|(parent, key)| path.ends_with(&format!(".{parent}.{key}")));
+    ROUTE_KINDS.contains(&kind) && (is_backend && field.shape == Shape::Scalar || path == "spec.gateways")
+}
+
 /// Adds the names of the Services that an object routes to.
 pub(super) fn collect_backends(kind: &str, object: &Node, names: &mut Vec<String>) {
     fn visit(parent: &str, node: &Node, names: &mut Vec<String>) {

@@ -152,8 +152,7 @@ impl<'a> Field<'a> {
         for key in path.split('.') {
             field.expect(Shape::Map, "manifest-expected-map")?;
             field.node.is_read.set(true);
-            let child = field.node.children.iter().find(|node| node.key == key && node.shape != Shape::Null);
-            let Some(node) = child else {
+            let Some(node) = field.node.child(key) else {
                 for similar in field.node.children.iter().filter(|node| resembles(&node.key, key)) {
                     similar.intended_key.get_or_init(|| key.to_owned());
                 }
@@ -166,9 +165,7 @@ impl<'a> Field<'a> {
     }
 
     fn peek_node(&self, path: &str) -> Option<&'a Node> {
-        path.split('.').try_fold(self.node, |node, key| {
-            node.children.iter().find(|child| child.key == key && child.shape != Shape::Null)
-        })
+        path.split('.').try_fold(self.node, Node::child)
     }
 
     /// Like [`Self::get`], but marks nothing as read.

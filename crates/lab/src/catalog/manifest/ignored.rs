@@ -41,7 +41,7 @@ const DEFAULTS: [(&str, &str); 19] = [
     ("timeoutSeconds", "1"),
 ];
 
-fn lists(names: &str, name: &str) -> bool {
+pub(super) fn lists(names: &str, name: &str) -> bool {
     names.split(' ').any(|listed| listed == name)
 }
 

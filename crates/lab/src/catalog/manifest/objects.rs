@@ -30,6 +30,7 @@ impl Metadata {
     }
 }
 
+pub(super) const CHANGE_CAUSE: &str = "kubernetes.io/change-cause";
 const DISRUPTION_BUDGET: &str = "PodDisruptionBudget";
 const READERS: [(&str, Reader); 5] = [
     ("Deployment", deployment),
@@ -69,7 +70,7 @@ pub(super) fn read(
     let namespace = document.ok_or_record(document.read("metadata.namespace", Field::text));
     let namespace = namespace.flatten().unwrap_or_default().to_owned();
     let annotations = document.peek_list("metadata.annotations");
-    let cause = annotations.iter().find(|annotation| annotation.node.key == "kubernetes.io/change-cause");
+    let cause = annotations.iter().find(|annotation| annotation.node.key == CHANGE_CAUSE);
     let change_cause = cause.map_or("", Field::value).to_owned();
     let name = name(kind, document)?;
     for field in ["spec.replicas", "spec.minReplicas"].iter().filter_map(|path| document.peek(path)) {

@@ -12,7 +12,7 @@ use super::yaml::{Node, Shape};
 use super::{Note, hook, placement, ports};
 
 const UNREACHABLE_TAINT: &str = "node.kubernetes.io/unreachable";
-const DEFAULT_CONTAINER: &str = "kubectl.kubernetes.io/default-container";
+pub(super) const DEFAULT_CONTAINER: &str = "kubectl.kubernetes.io/default-container";
 /// An `exec` probe that mentions one of these sends a request to the application.
 const CLIENT_COMMANDS: [&str; 6] = ["curl", "wget", "http", "grpc", "-cli", "ping"];
 
@@ -162,7 +162,7 @@ fn fingerprint(node: &Node, is_quantity: bool) -> u64 {
 }
 
 /// Returns whether a probe is answered without the application: by the kernel, or by a command that does not call it.
-fn skips_queue(probe: &Field<'_>) -> bool {
+pub(super) fn skips_queue(probe: &Field<'_>) -> bool {
     let calls_application = |word: &Field<'_>| CLIENT_COMMANDS.iter().any(|name| word.value().contains(name));
     probe.peek("tcpSocket").is_some()
         || probe.peek("exec").is_some() && !probe.peek_list("exec.command").iter().any(calls_application)

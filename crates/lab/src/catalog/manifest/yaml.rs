@@ -1,9 +1,10 @@
-//! Builds a tree with line numbers from the parser's events, expanding aliases and merge keys.
+//! Builds a tree with line numbers from the parser's events, expanding aliases and merge keys, and writes it again.
 
 use std::borrow::Cow;
 use std::cell::{Cell, OnceCell};
 use std::collections::BTreeMap;
 
+use netsplit_scenario::json;
 use saphyr_parser::{Event, Parser, ScalarStyle, ScanError, StrInput};
 
 use super::Note;
@@ -21,15 +22,16 @@ const MERGE_KEY: &str = "<<";
 /// The tags that make a scalar something other than a string, as in `!!int "3"`.
 const TYPE_TAGS: [&str; 4] = ["int", "float", "bool", "null"];
 
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub(crate) enum Shape {
+    #[default]
     Null,
     Scalar,
     List,
     Map,
 }
 
-#[derive(Clone)]
+#[derive(Clone, Default)]
 pub(crate) struct Node {
     /// The node's key if its parent is a map.
     pub key: String,
@@ -46,6 +48,49 @@ pub(crate) struct Node {
     pub is_read: Cell<bool>,
     /// The absent field that this one is probably a misspelling of.
     pub intended_key: OnceCell<String>,
+}
+
+impl Node {
+    pub(super) fn scalar(text: String) -> Self {
+        Self { shape: Shape::Scalar, text, ..Self::default() }
+    }
+
+    pub(super) fn child(&self, key: &str) -> Option<&Self> {
+        self.children.iter().find(|child| child.key == key && child.shape != Shape::Null)
+    }
+}
+
+/// Appends a document in block style.
+pub(super) fn write_document(document: &Node, text: &mut String) {
+    text.push_str("---");
+    write_value(document, "\n", "\n", text);
+    text.push('\n');
+}
+
+/// Appends what follows a key or a dash. `first` goes before the first child, and `line_start` before the others.
+fn write_value(node: &Node, first: &str, line_start: &str, text: &mut String) {
+    match node.shape {
+        Shape::Null => text.push_str(" null"),
+        Shape::Scalar => text.extend([" ", &scalar_text(&node.text, node.is_quoted)]),
+        Shape::List if node.children.is_empty() => text.push_str(" []"),
+        Shape::Map if node.children.is_empty() => text.push_str(" {}"),
+        Shape::List | Shape::Map => {
+            let (is_list, nested) = (node.shape == Shape::List, format!("{line_start}  "));
+            for (index, child) in node.children.iter().enumerate() {
+                let lead = if is_list { "-".to_owned() } else { scalar_text(&child.key, false) + ":" };
+                text.extend([if index == 0 { first } else { line_start }, &lead]);
+                write_value(child, if is_list { " " } else { &nested }, &nested, text);
+            }
+        }
+    }
+}
+
+fn scalar_text(text: &str, is_quoted: bool) -> String {
+    let is_plain = text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"+-./:_%".contains(&byte))
+        && !text.starts_with(['%', ':'])
+        && !text.ends_with([':', '-'])
+        && !text.is_empty();
+    if is_plain && !is_quoted { text.to_owned() } else { json::compact(&text.into()) }
 }
 
 /// Returns the documents that are not empty.
@@ -335,17 +380,7 @@ impl Builder<'_> {
                 }
                 _ => continue,
             };
-            let node = Node {
-                key: String::new(),
-                line,
-                shape,
-                text,
-                is_quoted,
-                children,
-                repeats_key: false,
-                is_read: Cell::new(false),
-                intended_key: OnceCell::new(),
-            };
+            let node = Node { line, shape, text, is_quoted, children, ..Node::default() };
             // The parser numbers anchors from 1.
             if anchor != 0 {
                 self.count_copy(&node, line, depth)?;

@@ -4,9 +4,10 @@
 //! A scenario saves them as `view.cursor` and `view.reached`.
 
 use netsplit_scenario::document::{Cursor, Semantics, TraceHash};
-use netsplit_scenario::{Duration, Scenario};
+use netsplit_scenario::{Duration, Scenario, to_value};
 
 use crate::catalog::declarations::ENGINE_SEMANTICS;
+use crate::catalog::redaction::shared_document;
 use crate::run::experiment::Experiment;
 use crate::run::experiment::pacing::SeekTarget;
 
@@ -78,11 +79,15 @@ pub fn saved_cursor(experiment: &Experiment) -> Option<u64> {
 /// Whether the trace hash saved in the scenario matches this run. Call it after
 /// [`Experiment::seek_to_opening`].
 ///
-/// Returns `None` if the scenario has no hash, or if its cursor was saved at a different time.
+/// Returns `None` if the scenario has no hash, or if its cursor was saved at a different time. A hash that differs
+/// also says nothing if the scenario is not redacted, because older links hashed the values that are now hidden.
 pub fn matches_saved_hash(experiment: &Experiment) -> Option<bool> {
     let saved_hash = experiment.scenario.view.trace_hash?;
     let is_comparable = saved_cursor(experiment).is_none_or(|time| time == experiment.now());
-    is_comparable.then(|| saved_hash.0 == short_trace_hash(experiment))
+    let is_redacted = || shared_document(&experiment.scenario) == to_value(&experiment.scenario);
+    is_comparable
+        .then(|| saved_hash.0 == short_trace_hash(experiment))
+        .filter(|is_same| *is_same || is_redacted())
 }
 
 /// The top 32 bits of the trace hash at the cursor.

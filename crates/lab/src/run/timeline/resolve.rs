@@ -261,7 +261,8 @@ impl Resolver<'_> {
     pub(crate) fn action(&self, spec: &Action, origin: Origin) -> Entry {
         let node = spec.node.as_deref().and_then(|name| self.node(name));
         let action = if is_kubectl_kind(&spec.kind) {
-            let command = on_demand!(part::KUBERNETES, kubernetes::engine_action(spec, self.simulation));
+            let command =
+                on_demand!(part::KUBERNETES, kubernetes::engine_action(spec, self.scenario, self.simulation));
             command.unwrap_or_else(|| node::Action { id: spec.kind.clone(), node, args: Vec::new() })
         } else {
             node::Action { id: spec.kind.clone(), node, args: self.action_args(spec) }

@@ -12,6 +12,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::batch::search::{Coverage, DEFAULT_RUNS, Query, Shrunk};
 use crate::catalog::declarations::ENGINE_SEMANTICS;
+use crate::catalog::redaction::{shared_document, shared_scenario};
 use crate::check::grade::Grade;
 use crate::present::share::link;
 use crate::run::setup::find_algorithm;
@@ -46,7 +47,7 @@ pub struct SearchReport {
 impl SearchReport {
     /// The report of a search that has not tried any seeds yet.
     pub fn new(scenario: &Scenario, query: &Query, coverage: Coverage, seeds: Seeds) -> Self {
-        let inputs = serde_json::json!([SEARCH_VERSION, scenario, query]);
+        let inputs = serde_json::json!([SEARCH_VERSION, shared_document(scenario), query]);
         Self {
             found: false,
             runs: 0,
@@ -138,7 +139,7 @@ impl Example {
             link: (fragment.len() <= limits::LINK_CHARS).then_some(fragment),
             steps: steps.collect(),
             headline: Some(explained.headline),
-            scenario: Some(explained.story),
+            scenario: Some(shared_scenario(&explained.story)),
             before: Some(Size::of(&shrunk.original)),
             after: Some(Size::of(&shrunk.scenario)),
             shrink_runs: shrunk.runs,

@@ -5,6 +5,7 @@ use netsplit_scenario::link::{encode_json, extract_json};
 use netsplit_scenario::record::{FieldVisitor, Record};
 use netsplit_scenario::{Scenario, from_value, json, to_value};
 
+use crate::catalog::redaction::redact;
 use crate::teach::lesson::{SavedRun, rules_hash};
 
 /// A learner's work on one step.
@@ -83,6 +84,12 @@ impl Attempt {
         let records = self.steps.iter().zip(&lesson.steps);
         let right = records.filter(|(record, step)| record.was_right(step) == Some(true)).count();
         (right, lesson.steps.iter().filter(|step| step.question.is_some()).count())
+    }
+
+    /// Returns the attempt as other people may see it. Its placeholders continue those in the link of the lesson's `document`.
+    #[must_use]
+    pub fn redacted(&self, document: &Scenario) -> Self {
+        from_value(&redact(vec![to_value(document), to_value(self)].into())[1]).unwrap_or_default()
     }
 
     /// Encodes the attempt as URL-safe text with a checksum.

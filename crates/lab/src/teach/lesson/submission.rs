@@ -8,8 +8,9 @@ use netsplit_scenario::link::{encode_json, extract_json};
 use netsplit_scenario::record::{FieldVisitor, Record};
 use netsplit_scenario::{BrokenLinkKind, Scenario, from_value, json, to_value};
 
+use crate::catalog::redaction::shared_scenario;
 use crate::present::share::link;
-use crate::teach::lesson::{Attempt, built_in_id};
+use crate::teach::lesson::{Attempt, built_in_id, from_scenario, rules_hash};
 
 /// The name of the URL parameter that holds a [`Submission`].
 pub const RESULT_PARAMETER: &str = "result";
@@ -41,6 +42,11 @@ impl Submission {
     /// Creates the submission of an attempt at the lesson in `document`.
     pub fn new(name: &str, document: &Scenario, lesson: &Lesson, attempt: Attempt) -> Self {
         let lesson_id = built_in_id(document, lesson).map(str::to_owned);
+        // The result link contains the redacted lesson.
+        let shared = shared_scenario(document);
+        let shared_lesson = from_scenario(&shared).filter(|_| attempt.rules == rules_hash(document, lesson));
+        let rules = shared_lesson.map_or(attempt.rules, |lesson| rules_hash(&shared, &lesson));
+        let attempt = Attempt { rules, ..attempt.redacted(document) };
         Self { name: name.trim().to_owned(), lesson_id, title: document.title.clone(), attempt }
     }
 

@@ -12,5 +12,6 @@ mod probes;
 mod random_schedules;
 mod rollouts;
 mod scaling;
+mod sharing;
 mod stories;
 mod support;
