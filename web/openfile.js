@@ -18,7 +18,7 @@ const RETRY_MS = 100;
 const ARCHIVE_SIGNATURES = [[0x50, 0x4b, 3, 4], [0x42, 0x5a, 0x68], [0xfd, 0x37, 0x7a], [0x28, 0xb5, 0x2f, 0xfd]];
 const GZIP_SIGNATURE = [0x1f, 0x8b];
 
-/** @typedef {{ text?: string, error?: string, traces?: File[] }} Content `error` is the id of a message in files.ftl. */
+/** @typedef {{ text?: string, error?: string, traces?: File[] }} Content `error` is the id of a message. */
 
 /**
  * @param {Uint8Array} bytes
@@ -43,14 +43,6 @@ async function readLimited(stream, maxBytes = MAX_FILE_BYTES, maxRecordingBytes 
   await reader.cancel();
   return new Uint8Array(await new Blob(chunks).arrayBuffer());
 }
-
-/**
- * Reads a scenario from another site for the app. The server may have compressed it.
- * @param {Response} response
- * @param {number} maxBytes
- */
-const netsplitReadBody = async ({ body }, maxBytes) => new Blob(body ? [await readLimited(body, maxBytes, maxBytes)] : []);
-Object.assign(globalThis, { netsplitReadBody });
 
 /**
  * Returns the encoding that a file's BOM names. `TextDecoder` drops a BOM, but does not choose the encoding by it.
@@ -79,6 +71,20 @@ function decodeText(bytes) {
     return { error: 'file-encoding' };
   }
 }
+
+/**
+ * Reads a scenario from another site for the app. The server may have compressed it.
+ * @param {Response} response
+ * @param {number} maxBytes
+ * @returns {Promise<Content>}
+ */
+async function netsplitReadBody({ body }, maxBytes) {
+  const bytes = body ? await readLimited(body, maxBytes, maxBytes) : new Uint8Array();
+  if (bytes.length > maxBytes) return { error: 'source-large' };
+  const { text } = decodeText(bytes);
+  return text ? { text } : { error: 'source-no-text' };
+}
+Object.assign(globalThis, { netsplitReadBody });
 
 /** @param {File} file */
 const isGzipped = async (file) => startsWith(await readLimited(file.stream(), SNIFF_BYTES, 0), GZIP_SIGNATURE);

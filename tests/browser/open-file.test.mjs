@@ -145,7 +145,7 @@ slowTest('an error names the file and the cause, and keeps the open lesson', asy
     ['huge.json', Buffer.alloc(2e7, ' '), /too large/],
     ['expands.json.gz', gzipSync(Buffer.alloc(2e7, ' ')), /too large/],
     ['cut.json.gz', gzipSync(json('x')).subarray(0, 40), /damaged/],
-    ['photo.png', Buffer.from('89504e470d0a1a0a0000000d', 'hex'), /binary/],
+    ['photo.png', Buffer.from('89504e470d0a1a0a0000000d', 'hex'), /not UTF-8 text/],
     ['lesson.zip', 'PK\x03\x04', /archive/],
     ['ansi.json', Buffer.from(json('Größe'), 'latin1'), /UTF-8/],
     ['no-bom.json', utf16(json('x')), /UTF-8/],

@@ -82,6 +82,7 @@ slowTest('an address opens a scenario from another site, or says why not', async
     '/good.json': { status: 200, body: scenario, headers: { 'access-control-allow-origin': '*' } },
     '/none.json': { status: 404, body: '', headers: { 'access-control-allow-origin': '*' } },
     '/odd.json': { status: 200, body: '{"version":1}', headers: { 'access-control-allow-origin': '*' } },
+    '/latin.json': { status: 200, body: Buffer.from(scenario.replace('elsewhere', 'Zürich'), 'latin1'), headers: { 'access-control-allow-origin': '*' } },
     '/huge.json': { status: 200, body: ' '.repeat(8 * 2 ** 20 + 1), headers: { 'access-control-allow-origin': '*' } },
   };
   const opens = async (path) => {
@@ -102,6 +103,7 @@ slowTest('an address opens a scenario from another site, or says why not', async
     ['/closed.json', /Access-Control-Allow-Origin/],
     ['/none.json', /status 404/],
     ['/odd.json', /is not a valid scenario/],
+    ['/latin.json', /save it as UTF-8/],
     ['/huge.json', /exceeds the [\d,]+ KiB limit/],
   ]) {
     const { page } = await opens(path);

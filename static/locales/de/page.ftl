@@ -181,7 +181,7 @@ source-silent = { $host } hat nicht geantwortet oder lässt andere Websites die 
 source-status = { $host } hat mit HTTP-Status { $number } geantwortet.
 source-broke-off = Der Download von { $host } wurde unterbrochen.
 source-large = Die Datei überschreitet das Limit von { $number } KiB für ein Szenario.
-source-no-text = Die Datei von { $host } ist keine Textdatei.
+source-no-text = Die Datei von { $host } ist leer oder kein UTF-8-Text. Wenn sie JSON oder YAML enthält, speichere sie als UTF-8.
 
 ## Copying, saving and downloading
 

@@ -176,7 +176,7 @@ source-silent = { $host } did not respond, or does not let other sites read the 
 source-status = { $host } responded with HTTP status { $number }.
 source-broke-off = The download from { $host } was interrupted.
 source-large = The file exceeds the { $number } KiB limit for a scenario.
-source-no-text = The file from { $host } is not a text file.
+source-no-text = The file from { $host } is empty, or is not UTF-8 text. If it is JSON or YAML, save it as UTF-8.
 
 ## Copying, saving and downloading
 

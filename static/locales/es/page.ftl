@@ -184,7 +184,7 @@ source-silent = { $host } no respondió o no permite que otros sitios lean el ar
 source-status = { $host } respondió con el estado HTTP { $number }.
 source-broke-off = Se interrumpió la descarga desde { $host }.
 source-large = El archivo supera el límite de { $number } KiB de un escenario.
-source-no-text = El archivo de { $host } no es de texto.
+source-no-text = El archivo de { $host } está vacío o no es texto UTF-8. Si es JSON o YAML, guárdalo como UTF-8.
 
 ## Copying, saving and downloading
 

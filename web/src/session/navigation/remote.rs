@@ -3,13 +3,12 @@
 
 use std::cell::RefCell;
 
-use js_sys::JsString;
 use netsplit_lab::catalog::{files, import};
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::limits;
 use netsplit_on_demand::{on_demand, part};
 use wasm_bindgen::JsCast;
-use web_sys::{Blob, RequestCredentials, RequestInit, Response};
+use web_sys::{RequestCredentials, RequestInit, Response};
 
 use super::request::{self, OpenRequest};
 use crate::session::intent::files::BadLink;
@@ -51,20 +50,14 @@ pub fn fetch(source: String, done: impl FnOnce() + 'static) {
         if !response.ok() {
             return finish(Err(error("source-status", response.status().into())));
         }
-        on_settled(&browser::read_body(&response, limits::DOCUMENT_BYTES), move |blob| {
-            let Some(blob) = blob.and_then(|blob| blob.dyn_into::<Blob>().ok()) else {
+        on_settled(&browser::read_body(&response, limits::DOCUMENT_BYTES), move |body| {
+            let Some(body) = body.map(JsCast::unchecked_into::<browser::Body>) else {
                 return finish(Err(error("source-broke-off", 0)));
             };
-            if blob.size() > limits::DOCUMENT_BYTES as f64 {
-                return finish(Err(error("source-large", limits::DOCUMENT_BYTES as u64 / 1024)));
+            match body.text() {
+                Some(text) => convert_to_json(text, url, finish),
+                None => finish(Err(error(&body.error(), limits::DOCUMENT_BYTES as u64 / 1024))),
             }
-            on_settled(blob.text().as_ref(), move |text| {
-                let text = text.and_then(|text| text.dyn_into::<JsString>().ok());
-                match text.map(String::from) {
-                    Some(text) => convert_to_json(text, url, finish),
-                    None => finish(Err(error("source-no-text", 0))),
-                }
-            });
         });
     });
 }

@@ -15,9 +15,16 @@ use super::window;
 
 #[wasm_bindgen]
 extern "C" {
-    /// Returns a promise of a `Blob` with a response's body, which ends soon after `max_bytes`. See `web/openfile.js`.
+    /// Returns a promise of a response's [`Body`]. It stops reading soon after `max_bytes`. See `web/openfile.js`.
     #[wasm_bindgen(js_name = netsplitReadBody)]
     pub fn read_body(response: &web_sys::Response, max_bytes: usize) -> JsValue;
+
+    /// The text of a response, or else the id of the message that says why it has none.
+    pub type Body;
+    #[wasm_bindgen(method, getter)]
+    pub fn text(this: &Body) -> Option<String>;
+    #[wasm_bindgen(method, getter)]
+    pub fn error(this: &Body) -> String;
 }
 
 /// Calls `done` with the promise's value, or with `None` if the promise is rejected.
