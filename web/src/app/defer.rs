@@ -10,12 +10,11 @@ use crate::session::context::ui::Choice;
 use crate::session::context::{Context, Timer};
 use crate::session::intent::mode::Mode;
 use crate::session::intent::overlay::{Toast, ToastKind};
-use crate::session::intent::route::Route;
 use crate::session::intent::selection::Selection;
 use crate::session::intent::setup::SetupMsg;
 use crate::session::intent::ui::UiMsg;
 use crate::session::loading::parts;
-use crate::session::navigation::history::{saved_link, share_link};
+use crate::session::navigation::history::share_link;
 use crate::session::simulation::document::LinkTarget;
 use crate::site::welcome::WelcomeMsg;
 use crate::ui::browser;
@@ -137,15 +136,11 @@ pub fn retry_download(cx: &mut Context) {
 
 /// Reloads the page to get the newest deployment, and keeps the run unless the URL has moved on.
 fn reload_with_run(cx: &mut Context) {
-    let is_at_run = Route::parse(&browser::url_fragment()).is_none()
-        && browser::saved_run().is_some_and(|saved| saved.history_id == cx.ui.history_id);
     if cx.ui.mode == Mode::Embed {
         // A frame in a shadow tree loses its history state. The old fragment may have options.
         browser::replace_fragment(
             &(share_link(cx, LinkTarget::Cursor) + &browser::url_fragment().replace('#', "&")),
         );
-    } else if is_at_run && cx.ui.mode != Mode::Welcome {
-        browser::save_run(&cx.ui.history_id, &saved_link(cx));
     }
     cx.show_toast(Toast::notice(translate("fetch-updated", &[]), FAILURE_NOTICE_MS));
     cx.ui.is_reloading = true;

@@ -89,7 +89,7 @@ pub(crate) fn leave_welcome_if_needed(cx: &mut Context, msg: &Msg) {
         | Msg::Stage(StageMsg::Zoom(_)) => true,
         Msg::Welcome(_) | Msg::Window(_) | Msg::Share(_) => true,
         // Opening another run leaves the home page by itself.
-        Msg::OpenGalleryScenario(_) => true,
+        Msg::OpenGalleryScenario(_) | Msg::EditGalleryScenario(_) | Msg::OpenSystem { .. } => true,
         // A click that hits something sends `OpenWorkbench`.
         Msg::Stage(StageMsg::Click(_)) => true,
         // Escape sends this.

@@ -60,7 +60,7 @@ use crate::session::intent::mode::{Mode, UrlOptions};
 use crate::session::intent::overlay::Dialog;
 use crate::session::loading::parts::{self, if_loaded};
 use crate::session::navigation::bookmarks;
-use crate::session::navigation::history::{restore_cursor, save_run_to_history};
+use crate::session::navigation::history::{begin_run, continue_run, restore_moment, save_run_to_history};
 use crate::session::navigation::lesson::enter_lesson;
 use crate::session::navigation::open::{open_paused, open_scenario, show_notes};
 use crate::session::navigation::request::OpenRequest;
@@ -140,8 +140,7 @@ impl Component for App {
             let link = ctx.link().clone();
             move |time| link.send_message(Msg::AnimationFrame(time))
         });
-        let mut ui = Ui::new(UrlOptions::parse(&browser::url_suffix(), iframe::is_small()));
-        ui.history_id = browser::saved_run().map_or_else(browser::new_history_id, |saved| saved.history_id);
+        let ui = Ui::new(UrlOptions::parse(&browser::url_suffix(), iframe::is_small()));
         let mut app = Self {
             _listeners: global_listeners(ctx.link(), &dispatch),
             stage_listeners: None,
@@ -283,10 +282,9 @@ impl App {
         self.offscreen &= self.cx.ui.mode == Mode::Embed;
     }
 
-    /// Opens the run that the URL or the history entry asks for, at its saved cursor position.
+    /// Opens the run that the URL or the history entry asks for, as the user left it.
     fn open_initial_run(&mut self) {
         let autoplay = self.cx.ui.options.autoplay;
-        let saved_cursor = browser::saved_run().and_then(|saved| saved.cursor);
         let (request, mode) = initial_request();
         self.cx.ui.mode = mode;
         if mode == Mode::Welcome {
@@ -298,9 +296,16 @@ impl App {
         }
         // This is the default scenario if the request contains none.
         let initial = initial_scenario(&request, mode);
+        let saved = browser::saved_run().filter(|_| matches!(request, OpenRequest::Scenario(_)));
+        if saved.is_none() {
+            begin_run(&mut self.cx);
+        }
         match request {
             OpenRequest::Scenario(scenario) => {
                 let scenario = enter_lesson(&mut self.cx, *scenario);
+                if let Some(saved) = &saved {
+                    continue_run(&mut self.cx, saved, &scenario);
+                }
                 // Pause if the link points at a particular time, or if a lesson has to be read first.
                 let links_to_cursor = scenario.view.cursor.is_some() && mode != Mode::Welcome;
                 let start_paused = links_to_cursor || self.cx.ui.lesson.is_some();
@@ -320,8 +325,8 @@ impl App {
             }
         }
         // A substitute must not be saved in place of the work that failed to open.
-        if self.cx.ui.dialog.is_some() || self.cx.run.session.is_none() {
-            self.cx.ui.history_id = browser::new_history_id();
+        if self.cx.run.session.is_none() {
+            begin_run(&mut self.cx);
         }
         if let Some(session) = self.cx.run.session.as_mut() {
             // A speed in the URL overrides the scenario's.
@@ -330,9 +335,10 @@ impl App {
                 session.playback.set_speed(speed);
             }
         }
+        if let Some(saved) = &saved {
+            restore_moment(&mut self.cx, saved);
+            if_loaded!(part::WORKBENCH, self.cx.run.refresh_undo_labels());
+        }
         save_run_to_history(&self.cx);
-        // A lesson resumes at its current step instead of the saved cursor.
-        let cursor = saved_cursor.filter(|_| self.cx.ui.lesson.is_none());
-        restore_cursor(&mut self.cx, cursor);
     }
 }

@@ -24,6 +24,7 @@ use crate::session::navigation::request::{self, OpenRequest, parts_for_request};
 use crate::session::navigation::routing::is_home_entry;
 use crate::session::navigation::story_link::gallery_url;
 use crate::session::navigation::welcome_scenarios;
+use crate::session::run::undo::HistoryStep;
 use crate::session::settings::difference::{self, Difference};
 use crate::session::simulation::Session;
 use crate::site::welcome::WelcomeMsg;
@@ -120,6 +121,8 @@ fn parts_to_open(cx: &Context, msg: &Msg) -> Vec<&'static str> {
         }
         Msg::OpenSystem { pattern, algorithm } => systems::for_algorithm(pattern, algorithm),
         Msg::Ui(UiMsg::SetDialog(Some(Dialog::Page(route)))) => vec![route.part()],
+        Msg::Ui(UiMsg::Undo) => cx.run.parts_for_step(HistoryStep::Undo),
+        Msg::Ui(UiMsg::Redo) => cx.run.parts_for_step(HistoryStep::Redo),
         Msg::Ui(UiMsg::GoHome) => parts_for_request(&welcome_scenarios::first_request()),
         Msg::Browser(BrowserMsg::UrlChanged) if is_home_entry(&browser::url_suffix()) => {
             parts_for_request(&welcome_scenarios::first_request())

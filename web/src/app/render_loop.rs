@@ -19,7 +19,7 @@ use crate::learn::lesson::update::{check_lesson_goal, draw_goal_preview};
 use crate::play::playback::indicators::draw_time_indicators;
 use crate::play::story::update::{advance_lookahead, offer_turn};
 use crate::play::verdict::guarantees::refresh_guarantees;
-use crate::session::context::Timer;
+use crate::session::context::{Command, SAVE_DEBOUNCE_MS, Timer};
 use crate::session::intent::mode::Mode;
 use crate::session::intent::overlay::{Sheet, Tab};
 use crate::session::intent::selection::Selection;
@@ -85,6 +85,12 @@ impl App {
         session.narration.is_visible = narrates;
         let was_resting = session.is_resting();
         let was_busy = session.playback.playing || session.seek_target.is_some() || session.is_catching_up();
+        // A link in the address bar follows the cursor whenever that comes to rest.
+        let is_still = !session.playback.playing && session.seek_target.is_none();
+        let has_settled = is_still && self.cx.run.last_cursor != session.now();
+        if has_settled && browser::url_fragment().starts_with("#s=") {
+            self.cx.commands.push(Command::StartTimer(Timer::SaveRun, SAVE_DEBOUNCE_MS));
+        }
         self.cx.run.last_cursor = session.now();
         // `None` keeps the link that was recorded earlier.
         browser::set_crash_context(None, self.cx.run.last_cursor);

@@ -29,7 +29,7 @@ use crate::session::intent::{FeatureMsg, Intent};
 use crate::session::loading::parts::if_loaded;
 use crate::session::navigation::edit::edit_run;
 use crate::session::navigation::lesson::suggest_next_lessons;
-use crate::session::navigation::open::{open_request, open_system};
+use crate::session::navigation::open::{open_in_new_entry, open_system};
 use crate::session::navigation::routing::{on_url_changed, resolve_saved_work};
 use crate::session::navigation::story_link::{gallery_url, story_url};
 use crate::session::navigation::{autosave, bookmarks, request};
@@ -210,20 +210,15 @@ impl App {
             Msg::Search(msg) => update_search(&mut self.search, &mut self.cx, msg),
             Msg::Lesson(msg) => update_lesson(&mut self.cx, &msg),
             Msg::OpenGalleryScenario(id) => {
-                // If the gallery page is open, closing it adds the history entry.
-                if self.cx.ui.dialog.is_none() {
-                    browser::push_run_url();
-                }
                 let link = story_url(&id);
-                open_request(&mut self.cx, request::from_url(&link), &link);
+                open_in_new_entry(&mut self.cx, request::from_url(&link), &link);
                 // On success, no dialog is left open.
                 if self.cx.ui.dialog.is_none() {
                     browser::replace_run_url(&gallery_url(&id));
                 }
             }
             Msg::EditGalleryScenario(id) => {
-                browser::push_run_url();
-                open_request(&mut self.cx, request::from_gallery(&id), "?story=0");
+                open_in_new_entry(&mut self.cx, request::from_gallery(&id), "?story=0");
             }
             Msg::OpenSystem { pattern, algorithm } => open_system(&mut self.cx, pattern, algorithm),
             Msg::Ui(msg) => update_shell(&mut self.cx, msg),

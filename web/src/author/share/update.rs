@@ -9,8 +9,9 @@ use crate::inspect::sheets::model::cap_systems;
 use crate::session::context::Context;
 use crate::session::intent::overlay::Dialog;
 use crate::session::intent::ui::UiMsg;
+use crate::session::navigation::address;
 use crate::session::navigation::dialog::set_dialog;
-use crate::session::navigation::history::share_link;
+use crate::session::navigation::history::{keeps_history, save_run_to_history, share_link};
 use crate::session::settings::params;
 use crate::session::simulation::document::LinkTarget;
 use crate::ui::browser::{self, StandaloneContents};
@@ -77,9 +78,11 @@ pub fn open_share_dialog(share_info: &mut Option<Box<ShareInfo>>, cx: &mut Conte
         tab,
         contents,
     };
-    // The next edit would make that address stale.
-    if !session.narration.is_edited {
-        browser::replace_run_url(&cursor_link);
+    // A draft keeps the address of its item.
+    if keeps_history(cx) && !session.narration.is_edited {
+        // The address follows the run from now on, because it matches the history entry.
+        save_run_to_history(cx);
+        address::show(&cursor_link);
     }
     *share_info = Some(Box::new(info));
     set_dialog(cx, Some(Dialog::Share));

@@ -20,9 +20,11 @@ use crate::session::intent::playback::PlaybackMsg;
 use crate::session::intent::selection::Selection;
 use crate::session::loading::{parts, systems};
 use crate::session::navigation::autosave::{self, DRAFT_ID_PREFIX, has_draft};
-use crate::session::navigation::history::{clear_run_url, restore_cursor, save_run_to_history};
+use crate::session::navigation::history::{
+    clear_run_url, push_history_entry, restore_cursor, save_run_to_history,
+};
 use crate::session::navigation::open::{open_paused, show_open_error};
-use crate::session::navigation::suspend::{push_history_entry, return_from_story, watch_story};
+use crate::session::navigation::suspend::{return_from_story, watch_story};
 use crate::session::run::title::run_title;
 use crate::session::run::undo::{HistoryStep, UndoHistory};
 use crate::session::work::item::Kind;

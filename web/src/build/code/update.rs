@@ -7,12 +7,11 @@ use super::draft::Draft;
 use super::model::{CONSOLE_PAGE, CodeMsg, CodeScreen, Workspace};
 use super::{editor, files, refresh};
 use crate::session::context::Context;
-use crate::session::intent::overlay::{Dialog, Drawer};
+use crate::session::intent::overlay::Drawer;
 use crate::session::intent::selection::Selection;
 use crate::session::navigation::address::requested_key;
 use crate::session::navigation::code::task::Task;
-use crate::session::navigation::history::save_run_to_history;
-use crate::session::navigation::open::{install_session, open_paused, open_request, show_open_error};
+use crate::session::navigation::open::{install_session, open_in_new_entry, open_paused, show_open_error};
 use crate::session::run::model::error_toast;
 use crate::session::simulation::playback::PlayState;
 use crate::ui::browser;
@@ -122,12 +121,7 @@ fn uncover_editor(cx: &mut Context) {
 /// Opens a task in a new history entry.
 pub(super) fn open_task(screen: &mut CodeScreen, cx: &mut Context, task: &Task) {
     let Some(request) = task.request() else { return };
-    // If a page is open, closing it adds the history entry.
-    if !matches!(cx.ui.dialog, Some(Dialog::Page(_))) {
-        save_run_to_history(cx);
-        browser::push_run_url();
-    }
-    open_request(cx, request, "");
+    open_in_new_entry(cx, request, "");
     browser::replace_run_url(&task.url());
     // A file may have replaced the open exercise with a new version of it.
     let revision = screen.workspace.take().map_or(0, |workspace| workspace.revision);

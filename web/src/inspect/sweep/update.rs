@@ -11,7 +11,6 @@ use crate::inspect::sheets::model::SheetMsg;
 use crate::session::context::Context;
 use crate::session::intent::overlay::{Sheet, Toast};
 use crate::session::loading::systems;
-use crate::session::navigation::history::clear_run_url;
 use crate::session::navigation::open::{open_paused, open_request};
 use crate::session::navigation::request;
 use crate::session::workers::job::RunnerSetup;
@@ -71,7 +70,6 @@ pub fn update_sweep(
             scenario.view.speed =
                 playback.filter(|playback| !playback.auto_speed).map(|playback| playback.speed);
             if open_paused(cx, scenario) {
-                clear_run_url();
                 let text = translate("anew-of-many", &[("seed", seed.to_string())]);
                 cx.show_toast(Toast::undoable(text, 6000.0));
                 cx.focus.pending_selector = Some(".play");

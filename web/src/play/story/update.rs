@@ -11,7 +11,7 @@ use crate::session::context::Context;
 use crate::session::intent::mode::Mode;
 use crate::session::intent::overlay::{Tab, Toast};
 use crate::session::intent::selection::Selection;
-use crate::session::navigation::history::clear_run_url;
+use crate::session::navigation::history::{begin_run, push_history_entry};
 use crate::session::navigation::modes::set_story_mode;
 use crate::session::navigation::open::{open_playing, show_open_error};
 use crate::session::simulation::Session;
@@ -37,10 +37,8 @@ pub fn update_story(cx: &mut Context, msg: StoryMsg) {
     previous.view.clear_cursor();
     // An embed's history belongs to its host page.
     if cx.ui.mode != Mode::Embed {
-        browser::save_cursor();
-        browser::push_run_url();
-        cx.ui.history_id = browser::new_history_id();
-        clear_run_url();
+        push_history_entry(cx);
+        begin_run(cx);
     }
     if !open_playing(cx, scenario) {
         return show_open_error(cx);

@@ -1,37 +1,77 @@
-//! Opens saved work from its address, `#work=KEY`, or from a history entry that belongs to it.
+//! Keeps the address bar in step with the open run, and opens saved work from its address, `#work=KEY`.
 //!
-//! The item's run is put into the history entry, from where the page opens it as it does after Back.
+//! To open an item, its run is put into the history entry, from where the page opens it as it does after Back.
 
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::json;
 use netsplit_lab::scenario::link::{encode_json, extract_json};
-use netsplit_lab::scenario::url_params::{UrlTarget, parameter, target};
+use netsplit_lab::scenario::url_params::parameter;
 use serde_json::Value;
 
-use super::autosave::{REFUSED_SUFFIX, item_id, new_history_id, saved_key};
+use super::autosave::{REFUSED_SUFFIX, has_draft, item_id, new_history_id, open_item, saved_key};
+use super::code::is_exercise_url;
+use super::history::share_link;
 use super::request::OpenRequest;
+use crate::session::context::Context;
 use crate::session::intent::files::BadLink;
+use crate::session::intent::overlay::Dialog;
 use crate::session::intent::route::Route;
+use crate::session::simulation::document::LinkTarget;
 use crate::session::work::item::{Item, Kind};
 use crate::session::work::{storage, store};
-use crate::ui::browser;
+use crate::ui::browser::{self, SavedRun};
 
 /// The URL fragment of the page that lists the user's work.
 pub(crate) const WORK_FRAGMENT: &str = "#work";
 /// The URL fragment that opens the last design, or else an empty canvas. `web/manual.html` has it too.
 pub(crate) const LAST_DESIGN_FRAGMENT: &str = "#build&last=1";
+/// The URL parameters that say which run to open and how, as opposed to options such as the theme.
+const RUN_PARAMETERS: [&str; 10] =
+    ["s", "work", "last", "result", "scenario", "src", "exercise", "workload", "story", "predict"];
 
 /// Returns the key in an item's address.
 pub(crate) fn requested_key(url: &str) -> Option<String> {
     parameter(&url[url.find("#work=")?..], "work").filter(|key| !key.is_empty())
 }
 
-/// Puts an item's address into the address bar.
-pub(super) fn show(item: &Item) {
-    let (query, fragment) = (browser::url_query(), browser::url_fragment());
-    if fragment != item.address() && Route::parse(&fragment).is_none() {
-        let options = if target(&query) == UrlTarget::Nothing { query } else { String::new() };
-        browser::replace_run_url(&(options + &item.address()));
+/// Updates the address after a change to the open run, which the history entry knew as `previous_link`.
+///
+/// Saved work has its item's address. Any other run keeps the address that opened it until it is edited or shared,
+/// and from then on has the link that Share would give.
+pub(super) fn follow(cx: &Context, previous_link: &str) {
+    if cx.ui.dialog == Some(Dialog::Share) {
+        return;
+    }
+    if let Some(item) = open_item(cx) {
+        return show(&item.address());
+    }
+    // The address of a lesson or an exercise opens the user's latest progress. No link contains a recording's file.
+    let keeps_address = cx.ui.lesson.is_some()
+        || (cx.run.scenario.system.runs_code() && is_exercise_url(&browser::url_suffix()))
+        || cx.run.is_recording()
+        || has_draft(&cx.ui);
+    // Only the views are compared, because the address lacks the run's secrets.
+    let view_in = |link: &str| document_in(link).map(|mut document| document["view"].take());
+    let showed_moment =
+        || view_in(&browser::url_fragment()).is_some_and(|it| Some(it) == view_in(previous_link));
+    if !(keeps_address || cx.run.history.is_empty()) || showed_moment() {
+        show(&share_link(cx, LinkTarget::Cursor));
+    }
+}
+
+/// Puts the fragment that opens the run into the address bar, unless a page covers the run. Options stay.
+pub(crate) fn show(fragment: &str) {
+    let current = browser::url_fragment();
+    if current != fragment && Route::parse(&current).is_none() {
+        let is_option =
+            |name: &str| name.bytes().all(|it| it.is_ascii_lowercase()) && !RUN_PARAMETERS.contains(&name);
+        let suffix = browser::url_suffix();
+        let pairs = suffix.trim_start_matches('?').split(['&', '#']);
+        let options: Vec<_> =
+            pairs.filter(|pair| pair.split_once('=').is_some_and(|(name, _)| is_option(name))).collect();
+        browser::replace_run_url(
+            &[if options.is_empty() { "" } else { "?" }, &options.join("&"), fragment].concat(),
+        );
     }
 }
 
@@ -42,8 +82,7 @@ pub(crate) fn resolve(open_history_id: &str) {
     let entry = entry.filter(|entry| item_id(&entry.history_id) == item.id);
     let seen = store::seen(&item.key());
     // A story's unfinished texts are only in its item.
-    let is_newer =
-        |entry: &browser::SavedRun| entry.history_id.ends_with(REFUSED_SUFFIX) && item.kind != Kind::Story;
+    let is_newer = |entry: &SavedRun| entry.history_id.ends_with(REFUSED_SUFFIX) && item.kind != Kind::Story;
     if seen.is_none() && entry.as_ref().is_some_and(is_newer) {
         return;
     }
@@ -57,15 +96,19 @@ pub(crate) fn resolve(open_history_id: &str) {
     };
     // Earlier versions kept the changes to a draft's run only in the entry.
     let is_old_draft = item.kind == Kind::Story && item.changed().is_none();
-    // The entry's own link also has the selection and the speed.
-    let link = entry.map(|entry| entry.link).filter(|link| is_old_draft || has_same_run(link, &document));
-    let link = link.unwrap_or_else(|| format!("#s={}&story=0", encode_json(&json::compact(&document))));
+    let cursor = entry.as_ref().filter(|entry| entry.history_id == history_id).and_then(|entry| entry.cursor);
+    // The entry's run also has the selection and the speed. Its undo steps do not lead back from any other version.
+    let (link, steps) = match entry.filter(|entry| is_old_draft || has_same_run(&entry.link, &document)) {
+        Some(entry) => (entry.link, entry.steps),
+        None => (format!("#s={}&story=0", encode_json(&json::compact(&document))), String::new()),
+    };
     store::open(&item);
     browser::set_history_state(&history_id, &link);
-    show(&item);
+    SavedRun { history_id, link, cursor, steps }.store();
+    show(&item.address());
 }
 
-fn requested_item(entry: Option<&browser::SavedRun>, open_history_id: &str) -> Option<Item> {
+fn requested_item(entry: Option<&SavedRun>, open_history_id: &str) -> Option<Item> {
     let fragment = browser::url_fragment();
     let item = if fragment == LAST_DESIGN_FRAGMENT && entry.is_none() {
         let open = Item::load(&Kind::Design.key(item_id(open_history_id)));

@@ -14,7 +14,7 @@ use serde_json::{Value, json};
 
 use super::address;
 use super::design::part_labels;
-use super::history::{save_run_to_history, saved_link};
+use super::history::{save_position, save_run_to_history, saved_link};
 use crate::session::context::Context;
 use crate::session::context::ui::Ui;
 use crate::session::course::settings;
@@ -22,6 +22,7 @@ use crate::session::intent::mode::Mode;
 use crate::session::intent::overlay::Toast;
 use crate::session::loading::systems::needs_screen;
 use crate::session::run::title::run_title;
+use crate::session::run::undo::Owner;
 use crate::session::work::item::{Item, Kind};
 use crate::session::work::{storage, store};
 use crate::ui::browser;
@@ -77,40 +78,38 @@ pub(crate) fn follow_run(cx: &mut Context) {
     } else if let Some(previous) = &previous {
         on_edit(cx, previous, &document);
     }
-    if item_id(&previous_id) != item_id(&cx.ui.history_id)
-        && let Some(previous) = previous
-    {
-        remember_earlier_run(cx, &previous, previous_id);
+    // The home page's run gets another id when it moves to the workbench.
+    if cx.ui.mode != Mode::Welcome {
+        let changed = open_item(cx).and_then(|item| item.changed());
+        cx.run.history.set_owner(Owner { item_id: item_id(&cx.ui.history_id).to_owned(), changed });
     }
 }
 
-/// Records the item of a run that was just left, so that undo can return to that item.
-fn remember_earlier_run(cx: &mut Context, document: &Rc<Scenario>, history_id: String) {
-    let runs = &mut cx.run.autosave.earlier_runs;
-    runs.retain(|(run, id)| run.strong_count() > 0 && item_id(id) != item_id(&cx.ui.history_id));
-    // A copy that was made because of another tab continues the same run.
-    if open_item(cx).is_none_or(|item| item.text("origin").is_empty()) {
-        cx.run.autosave.earlier_runs.push((Rc::downgrade(document), history_id));
+/// Continues with the item of the step that undo or redo is about to open. If that item has been changed or deleted
+/// since, the step continues as a run of its own.
+pub(super) fn return_to_owner(cx: &mut Context) {
+    let owner = cx.run.history.owner().filter(|owner| owner.item_id != item_id(&cx.ui.history_id));
+    let Some(owner) = owner.filter(|_| can_save(cx) && !has_draft(&cx.ui)).cloned() else { return };
+    let item = saved_key(&owner.item_id).and_then(|key| Item::load(&key));
+    if let Some(item) = item.filter(|item| item.changed() == owner.changed) {
+        store::open(&item);
+        let suffix = if storage::is_refused(&item.key()) { REFUSED_SUFFIX } else { "" };
+        cx.ui.history_id = new_history_id(&item.id) + suffix;
+    } else {
+        cx.ui.history_id = browser::new_history_id();
+        cx.run.history.replace_owner(&owner.item_id, &cx.ui.history_id);
     }
+    browser::replace_run_url("");
 }
 
 fn on_edit(cx: &mut Context, previous: &Scenario, document: &Rc<Scenario>) {
+    cx.run.autosave.typed_history_id.clear();
     if let Some(active) = &mut cx.ui.lesson {
         settings::save(active, document);
     }
     // The story editor saves its own changes.
     if cx.run.session.as_ref().is_some_and(|session| session.narration.is_edited) {
         return;
-    }
-    // If undo or redo has returned to an earlier run, continue with that run's item.
-    let earlier = cx.run.autosave.earlier_runs.iter().find(|(run, _)| run.as_ptr() == Rc::as_ptr(document));
-    if let Some((_, history_id)) = earlier.cloned()
-        && !has_draft(&cx.ui)
-        && can_save(cx)
-    {
-        detach(cx);
-        set_history_id(cx, history_id);
-        return open_item(cx).iter().for_each(address::show);
     }
     if !cx.run.continue_trial(previous, document) {
         save_edit(cx, previous, document);
@@ -145,9 +144,22 @@ pub(crate) fn detach(cx: &mut Context) {
     }
 }
 
+/// Returns whether the open run is saved work. An item that holds only text typed into an unedited run does not count.
+pub(crate) fn is_saved_work(cx: &Context) -> bool {
+    open_item(cx).is_some() && cx.run.autosave.typed_history_id != cx.ui.history_id
+}
+
+/// Makes the edit that follows at once create another item. Undo returns to the open one.
+pub(crate) fn start_new_item(cx: &mut Context) {
+    follow_run(cx);
+    save_position(cx);
+    detach(cx);
+    cx.run.autosave.history_id.clone_from(&cx.ui.history_id);
+}
+
 fn on_run_opened(cx: &mut Context) {
     if let Some(item) = open_item(cx) {
-        return address::show(&item);
+        return address::show(&item.address());
     }
     let was_requested = take(&mut cx.run.autosave.saves_next_run);
     let is_only_in_history = cx.ui.history_id.ends_with(REFUSED_SUFFIX);
@@ -193,6 +205,7 @@ pub(crate) fn save_input(cx: &mut Context, kind: Kind, mut fields: Value, summar
         save(cx, actual_kind, &fields);
     } else {
         save_run(cx, actual_kind, fields);
+        cx.run.autosave.typed_history_id.clone_from(&cx.ui.history_id);
     }
 }
 
@@ -207,10 +220,11 @@ pub(crate) fn save(cx: &mut Context, kind: Kind, fields: &Value) {
     if is_copy && !is_refused {
         cx.show_toast(Toast::notice(translate("work-both-kept", &[]), 12_000.0));
     }
-    address::show(&item);
+    address::show(&item.address());
 }
 
 fn set_history_id(cx: &mut Context, history_id: String) {
+    cx.run.history.replace_owner(item_id(&cx.ui.history_id), item_id(&history_id));
     cx.run.autosave.history_id.clone_from(&history_id);
     cx.ui.history_id = history_id;
     save_run_to_history(cx);

@@ -10,7 +10,6 @@ use super::suspend::resume_suspended_run;
 use crate::session::context::Context;
 use crate::session::intent::mode::Mode;
 use crate::session::run::model::SuspendedRun;
-use crate::ui::browser;
 
 pub(crate) fn is_suspended(cx: &Context) -> bool {
     // A lesson or the story editor would come back instead of the Build page.
@@ -34,16 +33,15 @@ pub(crate) fn return_to_design(cx: &mut Context) -> bool {
     if !has_hidden_design(cx) {
         return false;
     }
+    save_position(cx);
     if is_suspended(cx) {
         if let Some(close) = cx.run.screen_layout.on_leave.take() {
             cx.route(close);
         }
-        browser::save_cursor();
         cx.run.suspended.truncate(1);
         resume_suspended_run(cx);
     } else {
         // The screen belongs to the previous history id, so it closes.
-        save_position(cx);
         cx.ui.history_id = new_history_id(&cx.ui.history_id);
     }
     save_run_to_history(cx);

@@ -7,7 +7,7 @@ use netsplit_lab::scenario::Scenario;
 use netsplit_on_demand::{on_demand, part};
 
 use super::dialog::set_dialog;
-use super::history::{SEEK_BUDGET_MS, save_link_to_history, saved_link, share_link};
+use super::history::{SEEK_BUDGET_MS, save_run_to_history, share_link};
 use crate::session::context::{Command, Context};
 use crate::session::intent::edit::RunMsg;
 use crate::session::intent::mode::Mode;
@@ -110,9 +110,9 @@ pub fn on_run_changed(cx: &mut Context) -> bool {
             cx.ui.toast.take_if(|toast| toast.kind == ToastKind::Undoable);
         }
         let now = session.now();
+        save_run_to_history(cx);
         // The unedited welcome scenario needs no link of its own.
         let untouched = cx.ui.mode == Mode::Welcome && !cx.run.history.can_step(HistoryStep::Undo);
-        save_link_to_history(cx, &if untouched { browser::url_suffix() } else { saved_link(cx) });
         let link = if untouched { browser::url_suffix() } else { share_link(cx, LinkTarget::Cursor) };
         browser::set_crash_context(Some(link), now);
     }

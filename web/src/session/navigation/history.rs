@@ -1,16 +1,22 @@
-//! Saves the run with its browser history entry, so that reload, Back and Forward restore it.
+//! Keeps a run, its cursor, its undo history and its address together, so that reload, Back and Forward restore them.
+//!
+//! A run has a *history id*, under which every change to it is saved. An edit, undo or redo continues the run.
+//! Whatever the user opens is another run, with its own id and its own undo history. So save the open run before
+//! changing the id, and change the id before installing the next run.
 
 use netsplit_lab::scenario::Scenario;
 use netsplit_on_demand::{on_demand, part};
 
-use super::bookmarks;
 use super::story_link::STORY_SUFFIX;
+use super::{address, bookmarks};
 use crate::session::context::Context;
+use crate::session::context::ui::Choice;
 use crate::session::intent::mode::Mode;
 use crate::session::intent::route::Route;
 use crate::session::loading::parts::if_loaded;
+use crate::session::run::undo::UndoHistory;
 use crate::session::simulation::document::LinkTarget;
-use crate::ui::browser;
+use crate::ui::browser::{self, SavedRun};
 
 /// A history id with this prefix makes the reloaded app return to the home page.
 pub const WELCOME_HISTORY_PREFIX: &str = "first";
@@ -18,41 +24,74 @@ pub const WELCOME_HISTORY_PREFIX: &str = "first";
 /// The wall-clock time that restoring a cursor may take before the next frame is drawn.
 pub const SEEK_BUDGET_MS: f64 = 40.0;
 
-/// Saves `link` with the current history entry, and as a bookmark.
-///
-/// Does nothing in an embed, which its host controls, on the home page, which has no edits to lose,
-/// or under a page such as the gallery, which has its own entry.
-pub fn save_link_to_history(cx: &Context, link: &str) {
-    if_loaded!(part::WORKBENCH, bookmarks::save(cx, link));
-    // While a link waits for its download, the current entry is already that link's.
-    if !cx.ui.awaited_parts.is_empty() && browser::url_suffix() != browser::run_url_suffix() {
+/// Returns whether the open run is saved. An embed belongs to its host, and the home page always starts over.
+pub(crate) fn keeps_history(cx: &Context) -> bool {
+    matches!(cx.ui.mode, Mode::Workbench | Mode::Story)
+}
+
+/// Saves the run, and brings the current history entry and its address up to date.
+pub fn save_run_to_history(cx: &Context) {
+    if !keeps_history(cx) {
         return;
     }
-    if matches!(cx.ui.mode, Mode::Workbench | Mode::Story) && Route::parse(&browser::url_fragment()).is_none()
-    {
-        browser::save_run(&cx.ui.history_id, link);
+    let link = saved_link(cx);
+    store_run(cx, &link);
+    let state = browser::history_state();
+    // While Back or a link waits for its download, the current entry is already that of its destination.
+    let has_left = cx.ui.awaited_parts.iter().any(|(_, choice)| *choice == Some(Choice::Destination))
+        && (browser::url_suffix() != browser::run_url_suffix()
+            || state.as_ref().is_some_and(|(history_id, _)| *history_id != cx.ui.history_id));
+    // A page such as the gallery has its own entry.
+    if !has_left && Route::parse(&browser::url_fragment()).is_none() {
+        browser::set_history_state(&cx.ui.history_id, &link);
+        if_loaded!(part::WORKBENCH, address::follow(cx, &state.unwrap_or_default().1));
     }
 }
 
-/// Saves the run's current state with the current history entry.
-pub fn save_run_to_history(cx: &Context) {
-    if cx.ui.mode != Mode::Welcome {
-        save_link_to_history(cx, &saved_link(cx));
-    }
-}
-
-/// Records where the user is in the open run. Call this before leaving it.
+/// Saves the run before the user leaves it. The current history entry may already belong to another one.
 pub fn save_position(cx: &Context) {
-    browser::save_cursor();
-    if cx.ui.mode != Mode::Welcome {
-        if_loaded!(part::WORKBENCH, bookmarks::save(cx, &saved_link(cx)));
+    if keeps_history(cx) {
+        store_run(cx, &saved_link(cx));
     }
 }
 
-/// Saves a newly opened run under a new history id.
-pub fn save_as_new_history_entry(cx: &mut Context) {
+fn store_run(cx: &Context, link: &str) {
+    let cursor = cx.run.session.as_ref().map(|session| session.seek_target.unwrap_or(session.now()));
+    let steps = if_loaded!(part::WORKBENCH, {
+        bookmarks::save(cx, link);
+        cx.run.history.to_text()
+    });
+    SavedRun { history_id: cx.ui.history_id.clone(), link: link.to_owned(), cursor, steps }.store();
+}
+
+/// Leaves the open run behind in the browser's history. An embed's history belongs to its host page.
+pub fn push_history_entry(cx: &Context) {
+    if cx.ui.mode != Mode::Embed {
+        save_run_to_history(cx);
+        browser::set_run_url_suffix("");
+        browser::push_run_url();
+    }
+}
+
+/// Makes the scenario that is installed next a run of its own. Returns the undo history of the previous run.
+pub fn begin_run(cx: &mut Context) -> UndoHistory {
     cx.ui.history_id = browser::new_history_id();
-    save_run_to_history(cx);
+    if_loaded!(part::WORKBENCH, browser::drop_old_runs(&cx.ui.history_id));
+    std::mem::take(&mut cx.run.history)
+}
+
+/// Makes `scenario`, which is installed next, continue a saved run. A lesson restarts its step instead.
+pub fn continue_run(cx: &mut Context, saved: &SavedRun, scenario: &Scenario) {
+    cx.ui.history_id.clone_from(&saved.history_id);
+    let steps = if cx.ui.lesson.is_none() { &saved.steps } else { "" };
+    cx.run.history = if_loaded!(part::WORKBENCH, UndoHistory::from_text(steps, scenario));
+}
+
+/// Returns to the moment at which the user left the saved run that has just been installed.
+pub fn restore_moment(cx: &mut Context, saved: &SavedRun) {
+    // If the link has led to the same time, it has also led to the same event.
+    let now = cx.run.session.as_ref().map(|session| session.now());
+    restore_cursor(cx, saved.cursor.filter(|_| cx.ui.lesson.is_none() && saved.cursor != now));
 }
 
 /// Seeks to a saved cursor position, if there is one.

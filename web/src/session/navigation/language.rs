@@ -24,7 +24,7 @@ pub fn switch_language(cx: &Context, code: String) {
         }
         // A page such as the gallery has its own history entry, which must not store the run.
         if Route::parse(&browser::url_fragment()).is_none() {
-            browser::save_run(&history_id, &link);
+            browser::set_history_state(&history_id, &link);
         }
         language::reload_in(&code);
     });

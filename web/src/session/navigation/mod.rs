@@ -3,8 +3,8 @@
 //! - `request` turns a URL, a link or a gallery id into an `OpenRequest`, which `remote` completes if the scenario is
 //!   on another site. `file`, `code`, `design` and `result_link` recognize the other things that can be opened.
 //! - `startup` picks the first run, `open` installs a run, and `suspend` sets one aside while a story plays.
-//! - `edit` records each change to the run, `undo` reverts it, `autosave` saves it, and `address` reopens it.
-//! - `history` preserves runs across reload, Back and Forward, and `routing` reacts to URL changes.
+//! - `edit` records each change to the run, `undo` reverts it, and `autosave` saves it as work.
+//! - `history` preserves runs across reload, Back and Forward. `address` writes the URL, and `routing` reacts to it.
 //! - `bookmarks` chooses the lesson and the run for the home page's Continue strip.
 //! - `modes` and `dialog` change what covers or surrounds the run.
 

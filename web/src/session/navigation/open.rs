@@ -8,11 +8,10 @@ use netsplit_lab::scenario::Scenario;
 use netsplit_lab::{gallery, workbench_scenario};
 use netsplit_on_demand::{on_demand, part};
 
+use super::design::BUILD_FRAGMENT;
 use super::dialog::{set_dialog, show_run_title};
 use super::edit::{on_run_changed, reset_comparison, reset_for_new_branch};
-use super::history::{
-    SEEK_BUDGET_MS, clear_run_url, save_as_new_history_entry, save_position, save_run_to_history,
-};
+use super::history::{SEEK_BUDGET_MS, begin_run, clear_run_url, save_position, save_run_to_history};
 use super::lesson::{begin_lesson_step, enter_lesson};
 use super::modes::{choose_story_mode, leave_welcome};
 use super::request::{self, OpenRequest};
@@ -20,6 +19,7 @@ use super::{bookmarks, welcome_scenarios};
 use crate::session::context::{Command, Context};
 use crate::session::intent::mode::Mode;
 use crate::session::intent::overlay::{Dialog, Drawer, Tab, Toast};
+use crate::session::intent::route::has_fragment;
 use crate::session::intent::selection::Selection;
 use crate::session::loading::parts::if_loaded;
 use crate::session::run::model::error_toast;
@@ -139,31 +139,47 @@ pub fn open_request(cx: &mut Context, request: OpenRequest, link: &str) {
         OpenRequest::Remote(_) => browser::reload(),
         OpenRequest::Scenario(scenario) => {
             save_position(cx);
+            // To the user, New design is an edit that clears the canvas.
+            let can_undo =
+                has_fragment(link, BUILD_FRAGMENT) && cx.run.scenario.is_design() && cx.ui.lesson.is_none();
             leave_welcome(cx);
             let scenario = enter_lesson(cx, *scenario);
             let start_paused = scenario.view.cursor.is_some() || cx.ui.lesson.is_some();
             choose_story_mode(cx, link, &scenario);
-            if open_scenario(cx, scenario, PlayState::playing_if(!start_paused)) {
-                set_dialog(cx, None);
-                show_notes(cx);
-                clear_run_url();
-                save_as_new_history_entry(cx);
-            } else {
-                cx.ui.lesson = None;
-                show_open_error(cx);
+            match Session::open(scenario) {
+                Ok(session) => {
+                    let previous_steps = begin_run(cx);
+                    if can_undo {
+                        cx.run.history = previous_steps;
+                    }
+                    install_session(cx, session, PlayState::playing_if(!start_paused));
+                    set_dialog(cx, None);
+                    show_notes(cx);
+                    clear_run_url();
+                    save_run_to_history(cx);
+                }
+                Err(problems) => {
+                    cx.ui.lesson = None;
+                    cx.show_toast(error_toast(&problems));
+                }
             }
         }
         OpenRequest::Invalid(bad_link) => set_dialog(cx, Some(Dialog::BadLink(Rc::new(bad_link)))),
     }
 }
 
-/// Opens a system in the workbench with its default settings, under a new history entry.
-pub fn open_system(cx: &mut Context, pattern: &str, algorithm: &str) {
-    // If a page is open, closing it adds the history entry.
-    if cx.ui.dialog.is_none() {
+/// Like [`open_request`], but in a new history entry, so that Back returns to the open run.
+pub fn open_in_new_entry(cx: &mut Context, request: OpenRequest, link: &str) {
+    // Closing a page adds the entry anyway, and a broken link is not worth returning to.
+    if !matches!(cx.ui.dialog, Some(Dialog::Page(_) | Dialog::BadLink(_))) {
         browser::push_run_url();
     }
-    open_request(cx, OpenRequest::Scenario(Box::new(workbench_scenario(pattern, algorithm))), "");
+    open_request(cx, request, link);
+}
+
+/// Opens a system in the workbench with its default settings.
+pub fn open_system(cx: &mut Context, pattern: &str, algorithm: &str) {
+    open_in_new_entry(cx, OpenRequest::Scenario(Box::new(workbench_scenario(pattern, algorithm))), "");
 }
 
 /// Shows a toast with the reason why the last scenario failed to open.
@@ -220,7 +236,6 @@ pub fn go_home(cx: &mut Context) {
 pub fn return_to_welcome(cx: &mut Context) {
     save_position(cx);
     cx.ui.bookmarks = bookmarks::load();
-    cx.ui.history_id = browser::new_history_id();
     cx.ui.mode = Mode::Welcome;
     (cx.ui.dialog, cx.ui.drawer, cx.ui.toast, cx.ui.presenting) = (None, Drawer::Closed, None, false);
     let (pattern, _) = welcome_scenarios::first_visit();
@@ -232,6 +247,7 @@ pub fn open_welcome_scenario(cx: &mut Context, pattern: &str) {
     match request::from_gallery(welcome_scenarios::for_pattern(pattern)) {
         OpenRequest::Scenario(scenario) => {
             let scenario = enter_lesson(cx, *scenario);
+            begin_run(cx);
             open_playing(cx, scenario);
             clear_run_url();
         }

@@ -2,15 +2,17 @@
 //!
 //! The URL's fragment selects the page. A page covers the run, which stays unchanged beneath it.
 
+use netsplit_lab::scenario::Scenario;
 use netsplit_lab::scenario::url_params::{self, UrlTarget};
 
 use super::address::{self, LAST_DESIGN_FRAGMENT};
-use super::autosave::saved_key;
 use super::bookmarks;
 use super::code::is_exercise_url;
 use super::design::{BUILD_FRAGMENT, has_hidden_design, return_to_design};
 use super::dialog::set_dialog;
-use super::history::{WELCOME_HISTORY_PREFIX, restore_cursor, save_position};
+use super::history::{
+    WELCOME_HISTORY_PREFIX, begin_run, continue_run, restore_moment, save_position, save_run_to_history,
+};
 use super::lesson::enter_lesson;
 use super::modes::{choose_story_mode, leave_welcome};
 use super::open::{open_paused, open_request, return_to_welcome, show_open_error};
@@ -21,8 +23,7 @@ use crate::session::context::Context;
 use crate::session::intent::mode::{Mode, UrlOptions};
 use crate::session::intent::overlay::Dialog;
 use crate::session::intent::route::{Route, has_fragment};
-use crate::session::run::undo::UndoHistory;
-use crate::ui::browser;
+use crate::ui::browser::{self, SavedRun};
 
 /// Opens the page that the URL names at startup, if any.
 pub fn open_initial_route(cx: &mut Context) {
@@ -62,8 +63,11 @@ pub fn on_url_changed(cx: &mut Context) {
             return_to_welcome(cx);
         }
         browser::replace_run_url(&suffix);
-    } else if restore_from_history(cx) || (fragment == LAST_DESIGN_FRAGMENT && return_to_design(cx)) {
+    } else if let Some(saved) = browser::saved_run() {
         browser::set_run_url_suffix(&suffix);
+        restore(cx, &saved);
+    } else if fragment == LAST_DESIGN_FRAGMENT && return_to_design(cx) {
+        browser::set_run_url_suffix(&browser::url_suffix());
     } else if suffix != browser::run_url_suffix() {
         browser::set_run_url_suffix(&suffix);
         open_request(cx, request::from_url(&suffix), &suffix);
@@ -92,34 +96,32 @@ pub fn is_home_entry(suffix: &str) -> bool {
     }
 }
 
-/// Opens the run saved with the current history entry, unless it is already open. Returns whether the
-/// entry has a saved run.
-fn restore_from_history(cx: &mut Context) -> bool {
-    let Some(saved) = browser::saved_run() else { return false };
-    if cx.run.suspended.last().is_some_and(|run| run.history_id == saved.history_id) {
-        browser::save_cursor();
-        resume_suspended_run(cx);
-    } else if saved.history_id != cx.ui.history_id {
-        let request = request::from_link(&saved.link);
-        let OpenRequest::Scenario(scenario) = request else {
-            open_request(cx, request, "");
-            return true;
-        };
-        // Undo must not put the previous run in place of saved work.
-        if saved_key(&saved.history_id).is_some() {
-            cx.run.history = UndoHistory::default();
-        }
+/// Returns to the run of the current history entry.
+fn restore(cx: &mut Context, saved: &SavedRun) {
+    if saved.history_id != cx.ui.history_id {
         save_position(cx);
-        leave_welcome(cx);
-        cx.ui.history_id = saved.history_id;
-        let scenario = enter_lesson(cx, *scenario);
-        choose_story_mode(cx, &saved.link, &scenario);
-        if !open_paused(cx, scenario) {
-            cx.ui.history_id = browser::new_history_id();
-            show_open_error(cx);
+        if cx.run.suspended.last().is_some_and(|run| run.history_id == saved.history_id) {
+            resume_suspended_run(cx);
+        } else {
+            match request::from_link(&saved.link) {
+                OpenRequest::Scenario(scenario) => reopen(cx, saved, *scenario),
+                other => return open_request(cx, other, ""),
+            }
         }
-        // A lesson resumes at its current step instead of the saved cursor.
-        restore_cursor(cx, saved.cursor.filter(|_| cx.ui.lesson.is_none()));
     }
-    true
+    // The run may have changed in another entry since the user left this one.
+    save_run_to_history(cx);
+}
+
+fn reopen(cx: &mut Context, saved: &SavedRun, scenario: Scenario) {
+    leave_welcome(cx);
+    let scenario = enter_lesson(cx, scenario);
+    choose_story_mode(cx, &saved.link, &scenario);
+    continue_run(cx, saved, &scenario);
+    if open_paused(cx, scenario) {
+        restore_moment(cx, saved);
+    } else {
+        begin_run(cx);
+        show_open_error(cx);
+    }
 }

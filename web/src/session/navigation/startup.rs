@@ -47,8 +47,10 @@ pub fn initial_parts(request: &OpenRequest, mode: Mode) -> Vec<&'static str> {
         OpenRequest::Invalid(_) => true,
         _ => mode == Mode::Workbench,
     };
-    // Saved work opens from the store, even if its history entry has a link to a story.
-    let is_saved = browser::saved_run().is_some_and(|entry| saved_key(&entry.history_id).is_some());
+    // Saved work opens from the store, even if its history entry has a link to a story. The workbench also reads
+    // the undo steps.
+    let is_saved =
+        browser::saved_run().is_some_and(|run| !run.steps.is_empty() || saved_key(&run.history_id).is_some());
     if has_workbench || is_saved {
         required.push(part::WORKBENCH);
     }

@@ -5,7 +5,7 @@ use std::mem::take;
 use netsplit_lab::scenario::Scenario;
 
 use super::dialog::set_dialog;
-use super::history::{clear_run_url, restore_cursor, save_run_to_history};
+use super::history::{begin_run, push_history_entry, restore_cursor};
 use super::open::install_session;
 use crate::session::context::Context;
 use crate::session::intent::mode::Mode;
@@ -13,7 +13,6 @@ use crate::session::intent::overlay::Drawer;
 use crate::session::run::model::{SuspendedRun, error_toast};
 use crate::session::simulation::Session;
 use crate::session::simulation::playback::PlayState;
-use crate::ui::browser;
 
 /// Closes the dialog, suspends the open run, and plays `story`.
 pub fn watch_story(cx: &mut Context, story: Scenario) {
@@ -25,10 +24,11 @@ pub fn watch_story(cx: &mut Context, story: Scenario) {
     set_dialog(cx, None);
     push_history_entry(cx);
     let Some(session) = cx.run.session.take() else { return };
+    let (history_id, undo_history) = (cx.ui.history_id.clone(), begin_run(cx));
     cx.run.suspended.push(SuspendedRun {
-        history_id: std::mem::replace(&mut cx.ui.history_id, browser::new_history_id()),
+        history_id,
         session,
-        undo_history: take(&mut cx.run.history),
+        undo_history,
         lesson: cx.ui.lesson.take(),
         mode: cx.ui.mode,
         tab: take(&mut cx.ui.tab),
@@ -64,14 +64,4 @@ fn switch_to(cx: &mut Context, session: Session, play_state: PlayState) {
     install_session(cx, session, play_state);
     cx.focus.opener = None;
     cx.focus.pending_selector = Some(".taught .rail h2, .play");
-}
-
-/// Leaves the open run behind in the browser's history. An embed's history belongs to its host page.
-pub fn push_history_entry(cx: &mut Context) {
-    if cx.ui.mode != Mode::Embed {
-        save_run_to_history(cx);
-        browser::save_cursor();
-        browser::push_run_url();
-        clear_run_url();
-    }
 }

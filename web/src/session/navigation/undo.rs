@@ -4,7 +4,8 @@ use netsplit_lab::i18n::text::translate;
 use netsplit_lab::run::branches::diff::describe_edit;
 use netsplit_lab::scenario::Scenario;
 
-use super::history::SEEK_BUDGET_MS;
+use super::autosave::return_to_owner;
+use super::history::{SEEK_BUDGET_MS, save_run_to_history};
 use super::open::{open_scenario, show_outcome};
 use super::suspend::return_from_story;
 use crate::session::context::Context;
@@ -26,6 +27,7 @@ pub fn undo_or_redo(cx: &mut Context, step: HistoryStep) {
     let playback = session.playback.clone();
     let previous = session.document();
     let Some((document, saved_cursor)) = cx.run.history.step(step, now) else { return };
+    return_to_owner(cx);
     // If the setup is unchanged, keep the cursor and the selection.
     let same_setup = document.has_same_system(&previous)
         && document.workload == previous.workload
@@ -49,6 +51,7 @@ pub fn undo_or_redo(cx: &mut Context, step: HistoryStep) {
         if same_setup && !matches!(selection, Selection::Fault(_)) {
             cx.ui.selection = selection;
         }
+        save_run_to_history(cx);
     }
     let (before, after) = if is_undo { (&*document, &previous) } else { (&previous, &*document) };
     let description = describe_edit(before, after);

@@ -1,6 +1,6 @@
 //! The state of the open run that views read.
 
-use std::rc::{Rc, Weak};
+use std::rc::Rc;
 
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::i18n::text::{self, translate};
@@ -9,6 +9,7 @@ use netsplit_lab::run::branches::diff::describe_edit;
 use netsplit_lab::scenario::catalogue::{ActionDecl, Catalogue, FaultDecl};
 use netsplit_lab::scenario::{Problems, Scenario};
 use netsplit_lab::{Frame, MessageFrame};
+use netsplit_on_demand::part;
 
 use super::breakpoints::Breakpoints;
 use super::fault_drag::FaultDrag;
@@ -20,6 +21,7 @@ use crate::session::course::model::ActiveLesson;
 use crate::session::intent::mode::Mode;
 use crate::session::intent::overlay::{Tab, Toast};
 use crate::session::intent::selection::{Hit, Selection};
+use crate::session::loading::{parts, systems};
 use crate::session::settings::{faults, params};
 use crate::session::simulation::Session;
 use crate::session::simulation::panels::Panels;
@@ -187,10 +189,26 @@ impl Run {
         faults::available_faults(&self.catalog, &self.scenario).find(|decl| decl.kind == kind)
     }
 
+    /// Returns the parts that undo or redo needs. Once they have loaded, the answer may name more.
+    pub(crate) fn parts_for_step(&self, step: HistoryStep) -> Vec<&'static str> {
+        match self.history.peek(step) {
+            Some((_, target)) if target.is_design() && !parts::is_loaded(part::BUILD) => {
+                vec![part::DESIGN, part::BUILD]
+            }
+            Some((_, target)) => systems::for_scenario(target),
+            None => Vec::new(),
+        }
+    }
+
     /// Recomputes the descriptions on the undo and redo buttons.
     pub fn refresh_undo_labels(&mut self) {
         let describe = |step: HistoryStep| {
             let (current, target) = self.history.peek(step)?;
+            // After a reload, the step's system may not have loaded.
+            let is_other_system = current.system.algorithm != target.system.algorithm;
+            if is_other_system && !parts::missing(&self.parts_for_step(step)).is_empty() {
+                return None;
+            }
             let (before, after) =
                 if step == HistoryStep::Undo { (target, current) } else { (current, target) };
             Some(describe_edit(before, after)).filter(|description| !description.is_empty())
@@ -264,8 +282,8 @@ pub struct SuspendedRun {
 pub(crate) struct Autosave {
     pub history_id: String,
     pub document: Option<Rc<Scenario>>,
-    /// The last scenario of each run that undo or redo can return to, with its history id.
-    pub earlier_runs: Vec<(Weak<Scenario>, String)>,
+    /// The history id of the run whose item was created by typing, until that run is edited.
+    pub typed_history_id: String,
     /// Whether the user has changed the run since opening it.
     pub is_edited: bool,
     /// Whether the next run that opens is the user's work even before an edit.

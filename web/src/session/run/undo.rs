@@ -2,13 +2,19 @@
 //!
 //! A scenario's `view` holds display state, such as the playback speed. Changing it is not an edit.
 
+use std::cell::OnceCell;
 use std::rc::Rc;
 
-use netsplit_lab::scenario::Scenario;
+use netsplit_lab::gallery;
+use netsplit_lab::i18n::text::language;
 use netsplit_lab::scenario::document::View;
+use netsplit_lab::scenario::{Scenario, from_value, json, to_value};
+use serde_json::{Value, json};
 
 /// The maximum number of undo steps.
 const MAX_STEPS: usize = 64;
+/// The most text (bytes) that is saved of the undo steps, and again of the redo steps.
+const MAX_SAVED_BYTES: usize = 450_000;
 
 /// A direction in the undo history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -17,19 +23,65 @@ pub enum HistoryStep {
     Redo,
 }
 
+/// The item of saved work that a step belongs to, which need not exist yet. A paste or a change of system goes on
+/// with another item, and undo returns to this one.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Owner {
+    pub item_id: String,
+    /// The time of the item's last edit, when it held this step.
+    pub changed: Option<u64>,
+}
+
 /// A scenario, and the cursor's time (ns) when it stopped being the current one.
 #[derive(Clone, Debug)]
 struct Entry {
     document: Rc<Scenario>,
     cursor: u64,
+    owner: Option<Owner>,
+    /// The scenario as it is saved. Writing a design again would take a part that may not have loaded.
+    saved_document: OnceCell<Value>,
 }
 
 impl Entry {
+    fn new(document: Scenario) -> Self {
+        Self { document: Rc::new(document), cursor: 0, owner: None, saved_document: OnceCell::new() }
+    }
+
     /// Returns whether this entry equals `document`, whose view must already be cleared.
     fn matches(&self, document: &Scenario) -> bool {
         let mut stored = Scenario::clone(&self.document);
         stored.view = stored.view.cleared();
         stored == *document
+    }
+
+    /// Writes the entry as one line of JSON.
+    fn to_line(&self, step: HistoryStep) -> String {
+        json::compact(&json!({
+            "is_undo": step == HistoryStep::Undo,
+            "document": self.saved_document.get_or_init(|| to_value(&*self.document)),
+            "language": language(),
+            "cursor": self.cursor,
+            "item": self.owner.as_ref().map(|owner| &owner.item_id),
+            "changed": self.owner.as_ref().and_then(|owner| owner.changed),
+        })) + "\n"
+    }
+
+    /// Reads such a line. If the step is of the gallery's `story`, it gets the texts of the page's language.
+    fn from_line(line: &str, story: Option<&str>) -> Option<(HistoryStep, Self)> {
+        let fields = json::parse(line).ok()?;
+        let mut document: Scenario = from_value(&fields["document"]).ok()?;
+        let mut saved_document = OnceCell::from(fields["document"].clone());
+        if fields["language"] != language() && story.is_some() && document.view.story.as_deref() == story {
+            gallery::localize(&mut document);
+            saved_document.take();
+        }
+        let changed = fields["changed"].as_u64();
+        let owner = fields["item"].as_str().map(|id| Owner { item_id: id.to_owned(), changed });
+        let step = if fields["is_undo"] == true { HistoryStep::Undo } else { HistoryStep::Redo };
+        Some((
+            step,
+            Self { cursor: fields["cursor"].as_u64()?, owner, saved_document, ..Self::new(document) },
+        ))
     }
 }
 
@@ -42,6 +94,32 @@ pub struct UndoHistory {
 }
 
 impl UndoHistory {
+    /// Writes the steps that are nearest to the current scenario, as far as they fit. The text is empty without steps.
+    pub(crate) fn to_text(&self) -> String {
+        let mut text = String::new();
+        for (step, entries) in [(HistoryStep::Undo, &self.past), (HistoryStep::Redo, &self.future)] {
+            let limit = text.len() + MAX_SAVED_BYTES;
+            for line in entries.iter().rev().map(|entry| entry.to_line(step)) {
+                if text.len() + line.len() > limit {
+                    break;
+                }
+                text.push_str(&line);
+            }
+        }
+        text
+    }
+
+    /// Reads the steps around `opened`, which the next call of [`Self::record`] makes the current scenario.
+    pub(crate) fn from_text(text: &str, opened: &Scenario) -> Self {
+        let mut history = Self::default();
+        for (step, entry) in
+            text.lines().map_while(|line| Entry::from_line(line, opened.view.story.as_deref()))
+        {
+            if step == HistoryStep::Undo { &mut history.past } else { &mut history.future }.insert(0, entry);
+        }
+        history
+    }
+
     /// Records `document` as the current scenario, and saves `cursor` with the previous one. Returns whether
     /// this added an undo step, which a change to the view alone does not.
     pub fn record(&mut self, mut document: Scenario, cursor: u64) -> bool {
@@ -54,7 +132,7 @@ impl UndoHistory {
         if let Some(current) = self.current.as_mut().filter(|current| current.matches(&document)) {
             if current.document.view != restored_view {
                 document.view = restored_view;
-                current.document = Rc::new(document);
+                *current = Entry { owner: current.owner.take(), ..Entry::new(document) };
             }
             return false;
         }
@@ -65,9 +143,9 @@ impl UndoHistory {
             if self.past.len() > MAX_STEPS {
                 self.past.remove(0);
             }
+            self.future.clear();
         }
-        self.current = Some(Entry { document: Rc::new(document), cursor: 0 });
-        self.future.clear();
+        self.current = Some(Entry::new(document));
         true
     }
 
@@ -91,6 +169,30 @@ impl UndoHistory {
     /// Returns the current scenario. It is the same allocation until the next edit or step.
     pub(crate) fn current(&self) -> Option<&Rc<Scenario>> {
         Some(&self.current.as_ref()?.document)
+    }
+
+    /// Returns the owner of the current scenario.
+    pub(crate) fn owner(&self) -> Option<&Owner> {
+        self.current.as_ref()?.owner.as_ref()
+    }
+
+    pub(crate) fn set_owner(&mut self, owner: Owner) {
+        if let Some(current) = &mut self.current {
+            current.owner = Some(owner);
+        }
+    }
+
+    /// Hands the steps of an item over to the copy that continues it.
+    pub(crate) fn replace_owner(&mut self, item_id: &str, copy_id: &str) {
+        let entries = self.past.iter_mut().chain(&mut self.current).chain(&mut self.future);
+        for owner in entries.filter_map(|entry| entry.owner.as_mut()).filter(|it| it.item_id == item_id) {
+            copy_id.clone_into(&mut owner.item_id);
+        }
+    }
+
+    /// Returns whether there is no step in either direction.
+    pub(crate) fn is_empty(&self) -> bool {
+        self.past.is_empty() && self.future.is_empty()
     }
 
     /// Returns whether there is a step to undo or redo.
@@ -139,6 +241,52 @@ mod tests {
         history.record(run(4), 31);
         assert!(history.can_step(HistoryStep::Undo) && !history.can_step(HistoryStep::Redo));
         assert_eq!(seed(history.step(HistoryStep::Undo, 0)), Some(("2".to_owned(), 31)));
+    }
+
+    #[test]
+    fn saved_steps_come_back_around_the_reopened_scenario() {
+        let owner = Owner { item_id: "7".to_owned(), changed: Some(1_800_000_000_000) };
+        let mut history = UndoHistory::default();
+        history.record(run(1), 0);
+        assert_eq!(history.to_text(), "");
+        history.set_owner(owner.clone());
+        (2..=5).for_each(|index| assert!(history.record(run(index), index * 10)));
+        history.step(HistoryStep::Undo, 55);
+        history.step(HistoryStep::Undo, 45);
+
+        let mut restored = UndoHistory::from_text(&history.to_text(), &run(3));
+        restored.record(run(3), 0);
+        let steps = |step| {
+            let mut history = restored.clone();
+            let steps: Vec<_> = std::iter::from_fn(|| seed(history.step(step, 0))).collect();
+            (steps, history.owner().cloned())
+        };
+        assert_eq!(steps(HistoryStep::Undo), (vec![("2".to_owned(), 30), ("1".to_owned(), 20)], Some(owner)));
+        assert_eq!(steps(HistoryStep::Redo), (vec![("4".to_owned(), 45), ("5".to_owned(), 55)], None));
+        assert!(UndoHistory::from_text("{damaged", &run(3)).is_empty());
+    }
+
+    #[test]
+    fn every_gallery_scenario_is_saved_unchanged() {
+        for entry in gallery() {
+            let text = gallery::document(&entry.id).expect("the gallery has its documents");
+            let scenario = netsplit_lab::scenario::read(text, netsplit_lab::catalog()).expect("it is valid");
+            let saved = Entry::new(scenario);
+            let (_, read) = Entry::from_line(&saved.to_line(HistoryStep::Undo), None).expect("it is read");
+            assert_eq!(read.document, saved.document, "{}", entry.id);
+        }
+    }
+
+    #[test]
+    fn only_the_nearest_steps_of_a_large_scenario_are_saved() {
+        let mut history = UndoHistory::default();
+        for index in 1..=5 {
+            history.record(Scenario { notes: "x".repeat(MAX_SAVED_BYTES * 2 / 5), ..run(index) }, 0);
+        }
+        let mut restored = UndoHistory::from_text(&history.to_text(), &run(5));
+        let seeds: Vec<_> =
+            std::iter::from_fn(|| Some(seed(restored.step(HistoryStep::Undo, 0))?.0)).collect();
+        assert_eq!(seeds, ["4", "3"]);
     }
 
     #[test]

@@ -18,9 +18,9 @@ use crate::session::intent::files::{ChosenFile, FileError};
 use crate::session::intent::overlay::Dialog;
 use crate::session::navigation::code::opens_file;
 use crate::session::navigation::dialog::set_dialog;
-use crate::session::navigation::history::{restore_cursor, save_run_to_history};
+use crate::session::navigation::history::restore_cursor;
 use crate::session::navigation::lesson::resume_lesson;
-use crate::session::navigation::open::open_request;
+use crate::session::navigation::open::open_in_new_entry;
 use crate::session::navigation::request::OpenRequest;
 use crate::session::simulation::Session;
 use crate::site::pages::entry::import_work;
@@ -61,12 +61,7 @@ pub fn open_file(cx: &mut Context, file: &ChosenFile) {
     }
     match runnable_scenario(file) {
         Ok(scenario) => {
-            // If a page is open, closing it adds the history entry.
-            if !matches!(cx.ui.dialog, Some(Dialog::Page(_))) {
-                save_run_to_history(cx);
-                browser::push_run_url();
-            }
-            open_request(cx, OpenRequest::Scenario(scenario), file.link().unwrap_or_default());
+            open_in_new_entry(cx, OpenRequest::Scenario(scenario), file.link().unwrap_or_default());
             // A recording opens at its end, where its verdict is known.
             restore_cursor(cx, file.is_recording().then_some(cx.run.scenario.duration.0));
         }

@@ -25,15 +25,15 @@ pub fn show_startup_error(parts: &[&str]) {
 
 /// The information that the crash dialog needs to reproduce a panic.
 #[derive(Clone, Default)]
-pub(super) struct CrashContext {
+struct CrashContext {
     /// The suffix of the run's link.
     link: String,
     /// The cursor's time (ns) as of the latest frame.
-    pub(super) cursor: u64,
+    cursor: u64,
 }
 
 thread_local! {
-    pub(super) static CRASH_CONTEXT: RefCell<CrashContext> =
+    static CRASH_CONTEXT: RefCell<CrashContext> =
         const { RefCell::new(CrashContext { link: String::new(), cursor: 0 }) };
 }
 

@@ -13,6 +13,7 @@ mod download;
 mod events;
 mod fetch;
 pub mod iframe;
+mod saved_run;
 mod storage;
 mod style;
 
@@ -24,6 +25,7 @@ pub use dom::*;
 pub use download::*;
 pub use events::*;
 pub use fetch::*;
+pub use saved_run::*;
 pub use storage::*;
 pub use style::*;
 

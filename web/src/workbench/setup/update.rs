@@ -11,7 +11,7 @@ use crate::session::context::Context;
 use crate::session::intent::overlay::Toast;
 use crate::session::intent::selection::Selection;
 use crate::session::intent::setup::SetupMsg;
-use crate::session::navigation::history::{SEEK_BUDGET_MS, clear_run_url};
+use crate::session::navigation::history::{SEEK_BUDGET_MS, clear_run_url, save_run_to_history};
 use crate::session::navigation::open::{
     install_session, open_playing, open_scenario, show_open_error, show_outcome,
 };
@@ -146,7 +146,9 @@ fn switch_algorithm(cx: &mut Context, pattern: &str, algorithm: &str) {
     let seed_only = params::switch_algorithm(&current, "", "", defaults);
     let had_faults = cx.run.session.is_some() && !current.faults.is_empty();
     if open_playing(cx, next) || open_playing(cx, seed_only) {
+        // The address may be that of an exercise, which survives an edit.
         clear_run_url();
+        save_run_to_history(cx);
         if current.system.algorithm == algorithm {
             cx.show_toast(Toast::undoable(translate("settings-were-reset", &[]), 8000.0));
         } else if had_faults {
