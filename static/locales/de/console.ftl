@@ -32,6 +32,7 @@ script-paste-empty = Der Text enthält keine Anweisungen.
 script-paste-plain = Alle Anweisungen laufen in Sitzung { $session }, weil der Text keine zwei Sitzungen markiert.
 script-paste-lesson = Ein eingefügtes Skript kann das einer Lektion nicht ersetzen. Gib jede Anweisung in ihrer Sitzung ein.
 script-replaced = Das eingefügte Skript hat das bisherige ersetzt.
+script-pasted-as-new = Der eingefügte Text ist ein neues Skript. Das bisherige steht weiterhin unter „Deine Arbeiten“.
 script-statements = Anweisungen in der Reihenfolge, in der sie gesendet werden
 script-statement = Anweisung { $number }
 script-session-of = Sitzung von Anweisung { $number }

@@ -34,6 +34,7 @@ script-paste-empty = The text has no statements.
 script-paste-plain = All statements run in session { $session }, because the text does not mark two sessions.
 script-paste-lesson = A pasted script cannot replace a lesson’s own. Type each statement into its session.
 script-replaced = The pasted script has replaced the previous one.
+script-pasted-as-new = The pasted text is a new script. The previous one is still in Your work.
 script-statements = Statements, in the order in which they are sent
 script-statement = Statement { $number }
 script-session-of = Session of statement { $number }

@@ -32,6 +32,7 @@ script-paste-empty = El texto no contiene sentencias.
 script-paste-plain = Todas las sentencias se ejecutan en la sesión { $session }, porque el texto no marca dos sesiones.
 script-paste-lesson = Un script pegado no puede sustituir al de una lección. Escribe cada sentencia en su sesión.
 script-replaced = El script pegado ha sustituido al anterior.
+script-pasted-as-new = El texto pegado es un script nuevo. El anterior sigue en «Tu trabajo».
 script-statements = Sentencias, en el orden en que se envían
 script-statement = Sentencia { $number }
 script-session-of = Sesión de la sentencia { $number }

@@ -17,6 +17,7 @@ use crate::session::navigation::autosave;
 use crate::session::navigation::dialog::set_dialog;
 use crate::session::navigation::open::{install_session, show_outcome};
 use crate::session::run::model::error_toast;
+use crate::session::simulation::Session;
 use crate::session::simulation::playback::PlayState;
 use crate::ui::browser;
 use crate::ui::widgets::dom::El;
@@ -78,17 +79,25 @@ fn is_down_at_end(cx: &Context, node: &str) -> bool {
 }
 
 /// Opens `edited` in place of the run, at its end.
-fn replay(cx: &mut Context, mut edited: Scenario) -> Result<(), String> {
-    let Some(session) = &cx.run.session else { return Ok(()) };
+fn replay(cx: &mut Context, edited: Scenario) -> Result<(), String> {
+    reopen(cx, edited).map(|next| show_end(cx, next))
+}
+
+/// Starts a simulation of `edited`, and leaves the open one as it is.
+fn reopen(cx: &Context, mut edited: Scenario) -> Result<Session, String> {
+    let session = cx.run.session.as_ref().ok_or_else(|| translate("refused", &[]))?;
     if cx.ui.lesson.is_none() {
         forget_story(&mut edited);
     }
     edited.view.clear_cursor();
     edited.semantics = None;
     let next = session.reopen_with(&mut |scenario| scenario.clone_from(&edited));
-    install_session(cx, next.map_err(|problems| error_toast(&problems).text)?, PlayState::Paused);
+    next.map_err(|problems| error_toast(&problems).text)
+}
+
+fn show_end(cx: &mut Context, next: Session) {
+    install_session(cx, next, PlayState::Paused);
     show_outcome(cx);
-    Ok(())
 }
 
 impl Console {
@@ -117,7 +126,6 @@ impl Console {
                     cx.focus.pending_selector = Some(PASTE_INPUT);
                     return;
                 }
-                self.paste.clear();
                 set_dialog(cx, None);
             }
             Control::RecallOlder(index) => self.recall(index, 1, format, &scenario),
@@ -176,7 +184,7 @@ impl Console {
     ) -> Result<(), String> {
         let mut scenario = scenario.clone();
         if let Some(remarks) = format.read_whole(&mut scenario, &self.prompts[self.selected].text)? {
-            self.replace(format, scenario, remarks, cx)?;
+            self.replace(format, scenario, remarks, Field::Prompt(self.selected), cx)?;
             self.prompts[self.selected] = Prompt::default();
         }
         Ok(())
@@ -190,7 +198,7 @@ impl Console {
         cx: &mut Context,
     ) -> Result<(), String> {
         if let Some(remarks) = format.read_whole(&mut scenario, &self.paste)? {
-            return self.replace(format, scenario, remarks, cx);
+            return self.replace(format, scenario, remarks, Field::Paste, cx);
         }
         let texts = parse(format, &self.paste)?;
         let session = self.sessions.first().filter(|_| !texts.is_empty());
@@ -199,25 +207,41 @@ impl Console {
         format.set_statements(&mut scenario, &[], &[]);
         append(format, &mut scenario, &session.node, &texts, 0)?;
         let remark = translate("script-paste-plain", &[("session", session.label.clone())]);
-        self.replace(format, scenario, vec![remark], cx)
+        self.replace(format, scenario, vec![remark], Field::Paste, cx)
     }
 
+    /// Opens the script that was pasted into `source`. If the open script is saved, the pasted one becomes another item.
     fn replace(
         &mut self,
         format: ScriptFormat,
-        scenario: Scenario,
+        mut scenario: Scenario,
         remarks: Vec<String>,
+        source: Field,
         cx: &mut Context,
     ) -> Result<(), String> {
         if cx.ui.lesson.is_some() {
             return Err(translate("script-paste-lesson", &[]));
         }
         check_length(format.statements(&scenario).len())?;
-        replay(cx, scenario)?;
+        let is_new_item = autosave::is_saved_work(cx);
+        if is_new_item {
+            (scenario.title, scenario.notes) = Default::default();
+        }
+        let next = reopen(cx, scenario)?;
+        self.set(source, String::new());
+        if is_new_item {
+            // The old item has saved the pasted text as input.
+            self.save_input(cx);
+            autosave::start_new_item(cx);
+        }
+        show_end(cx, next);
+        self.editor = None;
+        self.save_input(cx);
         self.pasted_actions = cx.run.scenario.actions.clone();
         self.pasted_params = cx.run.scenario.system.params.clone();
         self.paste_remarks = remarks;
-        cx.show_toast(Toast::undoable(translate("script-replaced", &[]), 6000.0));
+        let notice_id = if is_new_item { "script-pasted-as-new" } else { "script-replaced" };
+        cx.show_toast(Toast::undoable(translate(notice_id, &[]), 6000.0));
         Ok(())
     }
 

@@ -87,10 +87,30 @@ pub(super) fn update(state: &mut KubectlState, cx: &mut Context, msg: ManifestMs
                 manifest.add_workers(&mut system);
                 state.panel = None;
                 set_dialog(cx, None);
-                cx.dispatch.emit(SetupMsg::SetManifest(text, system.nodes).into());
+                restart(cx, text, system.nodes);
             }
         }
     }
+}
+
+/// Starts a new cluster. A manifest that has no name in common with the saved one becomes another item.
+fn restart(cx: &mut Context, text: String, nodes: Option<u32>) {
+    let is_unrelated = |saved: &&str| !names(saved).any(|name| names(&text).any(|other| other == name));
+    let saved = manifest_of_run(&cx.run).filter(is_unrelated).map(str::to_owned);
+    if let Some(saved) = saved.filter(|_| autosave::is_saved_work(cx)) {
+        // The old item has saved the new text as input.
+        save_draft(cx, &saved);
+        autosave::start_new_item(cx);
+        save_draft(cx, &text);
+        cx.route(SetupMsg::SetManifest(text, nodes).into());
+    } else {
+        cx.dispatch.emit(SetupMsg::SetManifest(text, nodes).into());
+    }
+}
+
+/// Lists the values of a manifest's `name` fields.
+fn names(text: &str) -> impl Iterator<Item = &str> {
+    text.lines().filter_map(|line| Some(line.trim().strip_prefix("name:")?.trim()))
 }
 
 /// Returns the text that the sheet opens with: the first candidate that is not empty. `typed` is its last text.
@@ -129,8 +149,8 @@ fn save_draft(cx: &mut Context, text: &str) {
     storage::set_in_tab(TAB_KEY, text);
     storage::set_in_tab(&secret_key(cx), if has_secret(text) { text } else { "" });
     if !has_secret(text) {
-        let first_name = text.lines().find_map(|line| line.trim().strip_prefix("name:")).unwrap_or_default();
-        autosave::save_input(cx, Kind::Manifest, json!({ INPUT_FIELD: text }), first_name.trim());
+        let first_name = names(text).next().unwrap_or_default();
+        autosave::save_input(cx, Kind::Manifest, json!({ INPUT_FIELD: text }), first_name);
     }
 }
 
