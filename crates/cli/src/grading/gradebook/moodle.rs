@@ -120,17 +120,13 @@ pub(super) fn match_marks<'a>(
     let participant_count =
         submissions().filter(|(mark, name)| layout.slots.iter().any(|slot| is_own(slot, mark, name))).count();
     let groups = find_groups(table, layout, &names, participant_count)?;
-    // In any language, anonymous submissions share one name.
-    let is_anonymous = names.iter().all(|name| *name == names[0])
-        && marks.iter().any(|it| it.student.id != marks[0].student.id);
     let group_names: BTreeSet<&String> = groups.iter().filter(|group| !group.is_empty()).collect();
     let marks_of = |(index, slot): (usize, &Slot)| {
         let belongs = |(mark, name): &(&Mark, &String)| {
             if group_names.contains(name) {
                 groups[index] == **name
             } else {
-                mark.student.id == slot.id
-                    && (is_anonymous && groups.is_empty() || is_participant(slot, mark, name))
+                is_participant(slot, mark, name)
             }
         };
         submissions().filter(belongs).map(|(mark, _)| mark).collect()

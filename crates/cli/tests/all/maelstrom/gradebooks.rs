@@ -149,9 +149,16 @@ fn a_participant_needs_the_right_number_and_name() {
     let filled = fill_in(folder, &worksheet, "", &["match nobody in the gradebook:\n  Red (2)"]);
     assert_eq!(graded(&filled), ["参与者1", "参与者3"]);
 
-    let files = [1, 2].map(|number| format!("Deltaker_{number}_assignsubmission_file/echo.js"));
-    let folder = &class("gradebooks-anonymous", &files.each_ref().map(|file| (&**file, RIGHT)));
+    let files = |name: &str| [1, 2].map(|number| format!("{name}_{number}_assignsubmission_file/echo.js"));
+    let anonymous = files("参与者");
+    let folder = &class("gradebooks-anonymous", &anonymous.each_ref().map(|file| (&**file, RIGHT)));
     assert_eq!(graded(&fill_in(folder, &worksheet, "", &[])), ["参与者1", "参与者2"]);
+
+    // Folders that share any other name may be those of groups.
+    let teams = files("Team");
+    let folder = &class("gradebooks-one-name", &teams.each_ref().map(|file| (&**file, RIGHT)));
+    write(folder, "book.csv", &worksheet);
+    assert_output(&run(folder, COMMAND), 2, &["no column has their names as groups"]);
 }
 
 #[test]
