@@ -59,9 +59,12 @@ pub(crate) fn exit_if_pending() {
 
 fn install() -> io::Result<()> {
     let exits_at_once = Arc::new(AtomicBool::new(false));
-    // Closing the terminal sends SIGHUP. Under `nohup`, which redirects standard error, it has to stay ignored.
+    // Closing the terminal sends SIGHUP. Under `nohup`, which redirects both outputs, it has to stay ignored.
     #[cfg(unix)]
-    let hangup = io::IsTerminal::is_terminal(&io::stderr()).then_some(consts::SIGHUP);
+    let hangup = {
+        use io::IsTerminal as _;
+        (io::stdout().is_terminal() || io::stderr().is_terminal()).then_some(consts::SIGHUP)
+    };
     #[cfg(not(unix))]
     let hangup = None;
     // With any handler, exceeding `ulimit -f` fails the write instead of killing the command.
