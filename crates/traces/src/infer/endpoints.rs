@@ -1,6 +1,6 @@
 //! Merges the endpoints that differ only in an id, and the rarest ones of a service that has too many.
 
-use super::private_names::{is_route_segment, without_private_names};
+use super::private_names::{is_plural, is_route_segment, is_service, without_private_names};
 use crate::Caveat;
 use crate::join::graph::{Graph, Identity, Node};
 use crate::span::{Name, Names};
@@ -13,8 +13,10 @@ use std::collections::{BTreeMap, BTreeSet};
 const OTHER: &str = "*";
 /// The number of values that a path segment must have had only once each to count as an id.
 const MIN_UNIQUE_VALUES: usize = 20;
-/// The same for the members of a collection that have the same subpath, as in `/blogs/ann/posts`.
-const MIN_MEMBERS: usize = 3;
+/// The same for rare, unknown words that differ in nothing else, as in `/ann/orders` and `/wiki/Paxos`.
+const MIN_SIBLINGS: usize = 3;
+/// The most requests that a rare path has.
+const MAX_RARE_REQUESTS: usize = 3;
 
 pub(super) fn merge_rare(graph: &mut Graph, names: &mut Names) {
     let renamed: Vec<_> = graph.nodes.iter_mut().map(|node| new_names(node, names)).collect();
@@ -73,14 +75,15 @@ fn generalize(mut paths: Vec<(Vec<&str>, usize)>) -> Vec<String> {
             *values.entry(path[..depth].to_vec()).or_default().entry(path[depth]).or_default() += count;
         }
         values.retain(|_, counts| counts.values().filter(|count| **count == 1).count() >= MIN_UNIQUE_VALUES);
-        let mut members: BTreeMap<Vec<&str>, BTreeSet<&str>> = BTreeMap::new();
-        for (path, _) in &paths {
-            if let Some(pattern) = member_pattern(path, depth) {
-                members.entry(pattern).or_default().insert(path[depth]);
+        let patterns: Vec<_> = paths.iter().map(|(path, _)| sibling_pattern(path, depth)).collect();
+        let mut siblings: BTreeMap<_, BTreeSet<&str>> = BTreeMap::new();
+        for ((path, count), pattern) in paths.iter().zip(&patterns) {
+            if pattern.is_some() && *count <= MAX_RARE_REQUESTS && !is_plural(path[depth]) {
+                siblings.entry(pattern).or_default().insert(path[depth]);
             }
         }
-        for (path, count) in paths.iter_mut().filter(|(path, _)| path.len() > depth) {
-            let is_member = member_pattern(path, depth).is_some_and(|it| members[&it].len() >= MIN_MEMBERS);
+        for ((path, count), pattern) in paths.iter_mut().zip(&patterns).filter(|(it, _)| it.0.len() > depth) {
+            let is_member = siblings.get(pattern).is_some_and(|values| values.len() >= MIN_SIBLINGS);
             // At the top level, real routes stand beside mistyped ones.
             if is_member || values.contains_key(&path[..depth]) && (depth > 1 || *count == 1) {
                 path[depth] = "{id}";
@@ -90,10 +93,13 @@ fn generalize(mut paths: Vec<(Vec<&str>, usize)>) -> Vec<String> {
     paths.into_iter().map(|(path, _)| path.join("/")).collect()
 }
 
-/// Returns a path without its segment at `depth`, if that is an uncommon word between a plural and another word.
-fn member_pattern<'a>(path: &[&'a str], depth: usize) -> Option<Vec<&'a str>> {
-    let [collection, member, next, ..] = path.get(depth - 1..)? else { return None };
-    let is_member =
-        collection.ends_with('s') && !is_route_segment(member) && next.starts_with(char::is_alphabetic);
-    is_member.then(|| [&path[..depth], &["{id}"], &path[depth + 1..]].concat())
+/// Returns a path without its segment at `depth`, if that is an unknown word in a place where ids occur.
+fn sibling_pattern<'a>(path: &[&'a str], depth: usize) -> Option<Vec<&'a str>> {
+    let [parent, segment, rest @ ..] = path.get(depth - 1..)? else { return None };
+    // Routes look alike too: `/api/coupons` and `/api/hotels`, or `/coupons/{id}` and `/hotels/{id}`.
+    let is_likely = match rest.first() {
+        Some(next) => next.starts_with(char::is_lowercase),
+        None => depth > 1 && !is_route_segment(parent) && !is_service(parent),
+    };
+    (is_likely && !is_route_segment(segment)).then(|| [&path[..depth], &["{id}"], rest].concat())
 }

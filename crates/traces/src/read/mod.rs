@@ -5,6 +5,7 @@ mod command;
 mod formats;
 mod operation;
 mod splitter;
+pub(crate) mod token;
 
 use crate::{Error, Model, Repair};
 use flate2::write::GzDecoder;

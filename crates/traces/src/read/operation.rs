@@ -1,10 +1,12 @@
 //! Removes ids, hosts, quoted values and query strings from the name of an operation.
 
+use super::token::has_token;
 use netsplit_scenario::design::is_write_endpoint;
 
 /// The extensions of the files that users upload, and often name after themselves.
 const DOCUMENTS: [&str; 9] = ["csv", "doc", "docx", "jpeg", "jpg", "pdf", "png", "xlsx", "zip"];
-const MIN_RANDOM_CHARS: usize = 16;
+/// A token of this length is hidden even in `http.route`, where a webhook may have its secret.
+const MIN_TOKEN_LENGTH: usize = 16;
 
 /// Returns the endpoint's name for a span, whose `route` may be empty.
 pub(super) fn operation_name(name: &str, route: &str) -> String {
@@ -87,23 +89,10 @@ fn is_id(segment: &str) -> bool {
     digits >= 4
         || is_jwt
         || is_token
-        || segment.split(|c: char| !c.is_ascii_alphanumeric()).any(looks_random)
+        || has_token(segment, MIN_TOKEN_LENGTH)
         || segment.rsplit_once('.').is_some_and(|(_, it)| DOCUMENTS.contains(&&*it.to_ascii_lowercase()))
         || segment.contains(['@', '%'])
         || segment.split(['-', '_', ',']).any(is_number)
-}
-
-/// Tells random letters from joined words such as `ListRecommendations`, which have few clusters of consonants, few
-/// capitals close together, and few rare characters.
-fn looks_random(word: &str) -> bool {
-    let oddities = |window: &[u8]| {
-        let is_cluster = window.iter().all(|byte| !b"aeiouy".contains(&byte.to_ascii_lowercase()));
-        let is_rare = b"jqxz0123456789".contains(&window[0].to_ascii_lowercase())
-            || (window[0].is_ascii_uppercase() && window[2].is_ascii_uppercase());
-        usize::from(is_cluster) + usize::from(is_rare)
-    };
-    word.len() >= MIN_RANDOM_CHARS
-        && 3 * word.as_bytes().windows(3).map(oddities).sum::<usize>() >= word.len()
 }
 
 #[cfg(test)]

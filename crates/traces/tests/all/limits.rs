@@ -40,49 +40,6 @@ fn words_that_vary_like_ids_are_removed() {
     assert!(has_caveat(&model, "shop", Caveat::GuessedIds));
 }
 
-/// Returns the endpoints of a service that gets one request with each of these names.
-fn endpoints_of(names: &[&str]) -> Vec<String> {
-    let model =
-        traces(names.len() as i64, |trace| trace.spans[0]["name"] = names[trace.number as usize].into());
-    let mut endpoints = Vec::from_iter(part(&model, "shop").endpoints.into_iter().map(|it| it.name));
-    endpoints.sort();
-    endpoints
-}
-
-#[test]
-fn even_a_few_user_names_are_removed() {
-    for (names, endpoint) in [
-        (&["GET /users/ann/orders", "GET /users/James/orders"][..], "GET /users/{id}/orders"),
-        (&["GET /api/v1/customer/ann.lee", "GET /api/v1/customer/newton"], "GET /api/v1/customer/{id}"),
-        (&["GET /blogs/ann/posts", "GET /blogs/bob/posts", "GET /blogs/eve/posts"], "GET /blogs/{id}/posts"),
-        (&["GET /~ann", "GET /~bob"], "GET /{id}"),
-        (&["load session:ann", "load session:bob"], "load session:{id}"),
-    ] {
-        assert_eq!(endpoints_of(&[names, &["ping"]].concat()), [endpoint, "ping"]);
-    }
-}
-
-#[test]
-fn ordinary_routes_stay_apart() {
-    let routes = [
-        "GET /api/cart",
-        "GET /api/cart/items",
-        "GET /api/orders",
-        "GET /api/pricing/items",
-        "GET /api/shipping/items",
-        "GET /api/stock/items",
-        "GET /reports/daily",
-        "GET /reports/monthly",
-        "GET /reports/weekly",
-        "GET /users/:name",
-        "GET /users/me",
-        "POST /account/change-password",
-        "POST /users/login",
-        "Users/Rename",
-    ];
-    assert_eq!(endpoints_of(&routes), routes);
-}
-
 #[test]
 fn an_unnamed_service_loses_the_path_of_its_program() {
     let model = traces(2, |trace| {

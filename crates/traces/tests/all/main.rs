@@ -4,6 +4,7 @@ mod answers;
 mod conventions;
 mod joining;
 mod limits;
+mod names;
 mod reading;
 mod steps;
 mod support;
