@@ -68,6 +68,9 @@ slowTest('the counters stay beside a violation on a laptop', async () => {
     await page.locator('.verdict .counter', { hasText: 'Writes lost' }).waitFor();
     assert.ok(await page.locator('.verdict').evaluate((line) => line.scrollWidth <= line.clientWidth));
   }
+  await page.setViewportSize({ width: 1024, height: 900 });
+  await page.getByRole('button', { name: 'Partition', exact: true }).waitFor();
+  assert.ok(await page.locator('.key-settings').evaluate((row) => row.scrollWidth <= row.clientWidth), 'All settings fits');
   errors.none();
 });
 

@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { inflateRawSync } from 'node:zlib';
 import { axe } from './axe.mjs';
-import { linkTo } from './links.mjs';
+import { documentOf, linkTo } from './links.mjs';
 import { slowTest } from './slow.mjs';
 import { ready, skip, suite } from './support.mjs';
 import { menuItem, openSettings } from './workbench.mjs';
@@ -98,6 +98,21 @@ slowTest('a link and a download leave out the secrets that saved work keeps', as
   await ready(page);
   await openSheet();
   assert.equal(await editor.inputValue(), manifest);
+  errors.none();
+});
+
+slowTest('the address of a link with secrets is redacted, and the saved run is named after its manifest', async () => {
+  const manifest = readFileSync(new URL('../../crates/protocols/systems/kubernetes/tests/kubernetes/secrets.yaml', import.meta.url), 'utf8');
+  const { page, errors } = await site.open(`?autoplay=0${linkTo({ version: 1, system: { algorithm: 'kubernetes', manifest } })}`);
+  await page.waitForURL((url) => !JSON.stringify(documentOf(url.href)).includes('hunter2'));
+  await page.reload();
+  await page.locator('.kubectl-open').click();
+  await menuItem(page, 'Paste YAML').click();
+  assert.equal(await page.getByLabel('YAML manifest').inputValue(), manifest);
+  await page.getByRole('button', { name: 'Apply to this cluster' }).click();
+  await page.getByRole('link', { name: 'Saved' }).click();
+  await page.locator('.work-link b').getByText('web', { exact: true }).waitFor();
+  await page.locator('.work-link').getByText('Service web, Service store, Deployment shop').waitFor();
   errors.none();
 });
 

@@ -36,6 +36,7 @@ test('an objective can be added, violated, explained and removed', async () => {
   await form.getByLabel('Limit').fill('10');
   await page.keyboard.press('Enter');
   await status('Objective violated: GET /<b>: p99 < 10 ms');
+  assert.match(await page.locator('.status-summary').textContent(), /p99\u00a0<\u00a010\u00a0ms/);
   assert.deepEqual((await axe(page)).map(({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target)}`), []);
 
   await page.keyboard.press('Escape');

@@ -40,6 +40,7 @@ slowTest('a trial changes no saved design until it is kept', async () => {
   await page.getByRole('heading', { name: 'Mine', exact: true }).waitFor();
   await page.getByRole('link', { name: 'Saved' }).waitFor({ state: 'hidden' });
   await shot(page, 'trial');
+  assert.notEqual(await notice(page).evaluate((banner) => getComputedStyle(banner).marginBottom), '0px');
   assert.deepEqual((await axe(page)).map(({ id }) => id), []);
 
   await button(page, 'Compare').click();
@@ -67,6 +68,41 @@ slowTest('a trial changes no saved design until it is kept', async () => {
   await ready(page);
   await page.getByRole('heading', { name: 'Mine', exact: true }).waitFor();
   assert.equal(await notice(page).count(), 0);
+  errors.none();
+});
+
+slowTest('a trial comes back after a reload and after Back, with its moment and its undo steps', async () => {
+  const { page, errors, before } = await startTrial();
+  await page.locator('.time svg[role=slider]').press('End');
+  await page.locator('[data-playing=false]').waitFor({ state: 'attached' });
+  const moment = await page.locator('[data-time]').first().getAttribute('data-time');
+  assert.notEqual(moment, '0');
+  const visitAnotherRun = async () => {
+    await page.evaluate(() => { location.hash = '#scenario=five-servers'; });
+    await notice(page).waitFor({ state: 'detached' });
+    await page.goBack();
+  };
+  for (const comeBack of [() => page.reload(), visitAnotherRun]) {
+    await comeBack();
+    await notice(page).getByText(/^Trial with “HAProxy: .* The new settings are not saved/).waitFor();
+    await page.locator(`[data-time="${moment}"]`).waitFor({ state: 'attached' });
+    await page.keyboard.press('Control+z');
+    await notice(page).waitFor({ state: 'detached' });
+    await page.keyboard.press('Control+Shift+z');
+    await notice(page).waitFor();
+    assert.deepEqual(await savedDesigns(page), before);
+  }
+  await page.setViewportSize({ width: 390, height: 844 });
+  await shot(page, 'trial-phone');
+  await button(page, 'Discard').click();
+  await notice(page).waitFor({ state: 'detached' });
+  assert.deepEqual(await savedDesigns(page), before);
+  await page.keyboard.press('Control+z');
+  await notice(page).waitFor();
+  await page.reload();
+  await button(page, 'Keep').click();
+  await notice(page).waitFor({ state: 'detached' });
+  assert.deepEqual((await savedDesigns(page)).map(hasFix), [true]);
   errors.none();
 });
 

@@ -268,7 +268,7 @@ impl App {
             .class("main")
             .child(ui.presenting.then(|| el("h1").class("sr").child(displayed_title(run).title)))
             .child((ui.mode != Mode::Embed).then(|| if_loaded!(part::WORKBENCH, refusal_notice())).flatten())
-            .child(if_loaded!(part::FINDER, trial_notice(&self.cx)))
+            .child(if_loaded!(part::WORKBENCH, trial_notice(&self.cx)))
             .child(scenario_notes(run, ui, dispatch))
             .child(has_notices.then(|| operator_notices(run, ui, dispatch)))
             .child(

@@ -59,12 +59,16 @@ pub fn request_to_trace(page: &Page<'_>) -> Option<(Subject, &'static str)> {
 
 fn objective_guarantee(measured: &Measurement) -> Guarantee {
     let (id, name) = (measured.objective.to_string(), label(&measured.objective));
+    // A line must not break between the metric and its limit.
+    let operator_at = name.rfind(&format!(" {} ", measured.objective.operator()));
+    let (metric, limit) = name.split_at(operator_at.unwrap_or(name.len()));
+    let unbroken_name = [metric, &limit.replace(' ', "\u{a0}")].concat();
     let inquiry = Inquiry { question: Question::Promise(id.clone()), run_index: 0, evidence: None };
     Guarantee {
         id,
         grade: measured.grade,
         finding: measured.sentence(),
-        violation: translate("objective-violation", &[("name", name.clone())]),
+        violation: translate("objective-violation", &[("name", unbroken_name)]),
         statement: name,
         why: (measured.grade == Grade::Broken).then(|| inquiry.into()),
         // A violated objective outranks every finding, because the user set it. Most findings are allowed.

@@ -10,9 +10,10 @@ use super::model::WhyMsg;
 use crate::inspect::search::model::bare_run;
 use crate::session::context::Context;
 use crate::session::intent::overlay::Toast;
-use crate::session::navigation::history::restore_cursor;
+use crate::session::navigation::history::{restore_cursor, save_position, saved_link};
 use crate::session::navigation::modes::set_story_mode;
 use crate::session::navigation::open::{open_paused, open_playing, show_outcome};
+use crate::session::navigation::request::{self, OpenRequest};
 use crate::session::navigation::{autosave, design};
 use crate::session::run::trial::Trial;
 use crate::session::settings::params::{self, Section};
@@ -38,9 +39,9 @@ pub(super) fn start(cx: &mut Context, explanation: &Explanation, index: usize) {
         run = Scenario { title, branches: run.branches.clone(), ..bare_run(run) };
     }
     let run = Scenario { view, ending: None, ..run };
-    let (original, mut changes) = match cx.run.open_trial() {
-        Some(trial) => (Some(trial.original.clone()), trial.changes.clone()),
-        None => (cx.run.history.current().cloned(), Vec::new()),
+    let (original, mut changes) = match cx.run.history.trial() {
+        Some(trial) => (trial.original.clone(), changes_of(trial)),
+        None => (saved_link(cx), Vec::new()),
     };
     if !what_if.applied_to(&run).is_some_and(|fixed| open_playing(cx, fixed)) {
         return;
@@ -55,12 +56,17 @@ pub(super) fn start(cx: &mut Context, explanation: &Explanation, index: usize) {
     if is_work && autosave::can_save(cx) {
         changes.retain(|earlier| earlier.params.keys().any(|id| !what_if.params.contains_key(id)));
         changes.push(what_if.clone());
-        let scenarios = original.zip(cx.run.history.current().cloned());
-        cx.run.trials.extend(scenarios.map(|(original, replay)| Trial { original, replay, changes }));
+        let label = changes.iter().map(|change| change.label.as_str()).collect::<Vec<_>>().join(", ");
+        cx.run.history.set_trial(Trial { original, label, changes: serde_json::json!(changes) });
+        save_position(cx);
     } else {
         cx.show_toast(Toast::undoable(title, NOTICE_MS));
     }
     cx.focus.pending_selector = Some(".play");
+}
+
+fn changes_of(trial: &Trial) -> Vec<WhatIf> {
+    serde_json::from_value(trial.changes.clone()).unwrap_or_default()
 }
 
 /// Builds a comparison in which run B has the values that `what_if` replaces in `run`.
@@ -78,14 +84,15 @@ fn previous_settings(run: &Scenario, what_if: &WhatIf) -> Compare {
 }
 
 pub(super) fn keep(cx: &mut Context) {
-    let Some(trial) = cx.run.open_trial().cloned() else { return };
-    cx.run.trials.clear();
+    let Some(trial) = cx.run.history.trial().cloned() else { return };
+    cx.run.history.end_trials();
+    save_position(cx);
     if design::is_suspended(cx) {
         // The run comes from a review or a search, so the settings belong in the design behind it.
         design::return_to_design(cx);
         autosave::follow_run(cx);
         let design = cx.run.session.as_ref().map(Session::document_without_cursor);
-        let fixed = trial.changes.iter().fold(design, |design, change| change.applied_to(&design?));
+        let fixed = changes_of(&trial).iter().fold(design, |design, change| change.applied_to(&design?));
         if !fixed.is_some_and(|fixed| {
             open_paused(
                 cx,
@@ -97,33 +104,34 @@ pub(super) fn keep(cx: &mut Context) {
         }) {
             return cx.show_toast(Toast::notice(translate("refused", &[]), NOTICE_MS));
         }
-    } else {
-        autosave::save_edit(cx, &trial.original, &trial.replay);
+    } else if let Some(replay) = cx.run.history.current().cloned() {
+        autosave::save_edit(cx, &replay, &replay);
     }
-    cx.show_toast(Toast::undoable(translate("explain-trial-kept", &[]), NOTICE_MS));
+    cx.show_toast(Toast::undoable(translate("work-trial-kept", &[]), NOTICE_MS));
     cx.focus.pending_selector = Some(".play");
 }
 
 pub(super) fn discard(cx: &mut Context) {
-    let Some(original) = cx.run.open_trial().map(|trial| Scenario::clone(&trial.original)) else { return };
+    let original = cx.run.history.trial().map(|trial| request::from_link(&trial.original));
+    let Some(OpenRequest::Scenario(original)) = original else { return };
     let cursor = cx.run.session.as_ref().map(Session::now);
-    open_paused(cx, original);
+    open_paused(cx, *original);
     restore_cursor(cx, cursor);
     cx.focus.pending_selector = Some(".play");
 }
 
 /// Says that the open run is a trial, if it is one, and offers to keep or discard it.
 pub(crate) fn trial_notice(cx: &Context) -> Option<El> {
-    let labels: Vec<_> = cx.run.open_trial()?.changes.iter().map(|change| change.label.as_str()).collect();
+    let label = cx.run.history.trial()?.label.clone();
     let text = el("p")
         .announced()
-        .child(el("b").child(translate("explain-trial", &[("settings", labels.join(", "))])))
+        .child(el("b").child(translate("work-trial", &[("settings", label)])))
         .child(" ")
-        .child(raw_message("explain-trial-hint"));
+        .child(raw_message("work-trial-hint"));
     let button = |class, label_id, msg: WhyMsg| {
         el("button").class(class).emit_on_click(&cx.dispatch, msg).child(raw_message(label_id))
     };
-    let keep = button("btn solid sm", "explain-trial-keep", WhyMsg::KeepTrial);
-    let discard = button("btn line sm", "explain-trial-discard", WhyMsg::DiscardTrial);
+    let keep = button("btn solid sm", "work-trial-keep", WhyMsg::KeepTrial);
+    let discard = button("btn line sm", "work-trial-discard", WhyMsg::DiscardTrial);
     Some(el("div").class("notice trial").child(text).child(keep).child(discard))
 }

@@ -2,6 +2,7 @@
 //!
 //! To open an item, its run is put into the history entry, from where the page opens it as it does after Back.
 
+use netsplit_lab::catalog::redaction::redact;
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::json;
 use netsplit_lab::scenario::link::{encode_json, extract_json};
@@ -16,6 +17,7 @@ use crate::session::context::Context;
 use crate::session::intent::files::BadLink;
 use crate::session::intent::overlay::Dialog;
 use crate::session::intent::route::Route;
+use crate::session::run::trial::Trial;
 use crate::session::simulation::document::LinkTarget;
 use crate::session::work::item::{Item, Kind};
 use crate::session::work::{storage, store};
@@ -54,7 +56,10 @@ pub(super) fn follow(cx: &Context, previous_link: &str) {
     let view_in = |link: &str| document_in(link).map(|mut document| document["view"].take());
     let showed_moment =
         || view_in(&browser::url_fragment()).is_some_and(|it| Some(it) == view_in(previous_link));
-    if !(keeps_address || cx.run.history.is_empty()) || showed_moment() {
+    // A link that netsplit has not redacted, such as an old one, may contain secrets.
+    let shows_secrets = cx.run.scenario.has_manifest()
+        && document_in(&browser::url_fragment()).is_some_and(|it| redact(it.clone()) != it);
+    if !(keeps_address || cx.run.history.is_empty()) || showed_moment() || shows_secrets {
         show(&share_link(cx, LinkTarget::Cursor));
     }
 }
@@ -98,9 +103,14 @@ pub(crate) fn resolve(open_history_id: &str) {
     let is_old_draft = item.kind == Kind::Story && item.changed().is_none();
     let cursor = entry.as_ref().filter(|entry| entry.history_id == history_id).and_then(|entry| entry.cursor);
     // The entry's run also has the selection and the speed. Its undo steps do not lead back from any other version.
-    let (link, steps) = match entry.filter(|entry| is_old_draft || has_same_run(&entry.link, &document)) {
+    let item_link = format!("#s={}&story=0", encode_json(&json::compact(&document)));
+    let is_same_version = |entry: &SavedRun| {
+        let trial = Trial::open_in(&entry.steps);
+        has_same_run(trial.as_ref().map_or(&entry.link, |trial| &trial.original), &item_link)
+    };
+    let (link, steps) = match entry.filter(|entry| is_old_draft || is_same_version(entry)) {
         Some(entry) => (entry.link, entry.steps),
-        None => (format!("#s={}&story=0", encode_json(&json::compact(&document))), String::new()),
+        None => (item_link, String::new()),
     };
     store::open(&item);
     browser::set_history_state(&history_id, &link);
@@ -137,12 +147,12 @@ fn titled_document(item: &Item) -> Option<Value> {
     Some(document)
 }
 
-fn has_same_run(link: &str, document: &Value) -> bool {
+pub(super) fn has_same_run(link: &str, other_link: &str) -> bool {
     let without_view = |mut document: Value| {
         document["view"] = Value::Null;
         document
     };
-    document_in(link).map(without_view) == Some(without_view(document.clone()))
+    document_in(link).map(without_view) == document_in(other_link).map(without_view)
 }
 
 /// Explains why an item cannot be opened.

@@ -20,11 +20,13 @@ use crate::session::context::ui::Ui;
 use crate::session::course::settings;
 use crate::session::intent::mode::Mode;
 use crate::session::intent::overlay::Toast;
+use crate::session::loading::parts::if_loaded;
 use crate::session::loading::systems::needs_screen;
 use crate::session::run::title::run_title;
+use crate::session::run::trial::Trial;
 use crate::session::run::undo::Owner;
 use crate::session::work::item::{Item, Kind};
-use crate::session::work::{storage, store};
+use crate::session::work::{manifest, storage, store};
 use crate::ui::browser;
 
 /// Ends the id of a history entry whose run is newer than its item, because the browser refused to store it.
@@ -69,6 +71,7 @@ pub(crate) fn follow_run(cx: &mut Context) {
     let Some(document) = cx.run.history.current().cloned() else { return };
     let previous_id = replace(&mut cx.run.autosave.history_id, cx.ui.history_id.clone());
     let last_seen = cx.run.autosave.document.replace(document.clone());
+    let previous_trial = replace(&mut cx.run.autosave.trial, cx.run.history.trial().cloned());
     // This is `None` if the document has not changed.
     let previous = last_seen.filter(|it| !Rc::ptr_eq(it, &document));
     if previous_id != cx.ui.history_id {
@@ -76,7 +79,7 @@ pub(crate) fn follow_run(cx: &mut Context) {
         cx.run.autosave.is_edited &= previous.is_none();
         on_run_opened(cx);
     } else if let Some(previous) = &previous {
-        on_edit(cx, previous, &document);
+        on_edit(cx, previous, &document, previous_trial.as_deref());
     }
     // The home page's run gets another id when it moves to the workbench.
     if cx.ui.mode != Mode::Welcome {
@@ -102,7 +105,7 @@ pub(super) fn return_to_owner(cx: &mut Context) {
     browser::replace_run_url("");
 }
 
-fn on_edit(cx: &mut Context, previous: &Scenario, document: &Rc<Scenario>) {
+fn on_edit(cx: &mut Context, previous: &Scenario, document: &Scenario, previous_trial: Option<&Trial>) {
     cx.run.autosave.typed_history_id.clear();
     if let Some(active) = &mut cx.ui.lesson {
         settings::save(active, document);
@@ -111,8 +114,15 @@ fn on_edit(cx: &mut Context, previous: &Scenario, document: &Rc<Scenario>) {
     if cx.run.session.as_ref().is_some_and(|session| session.narration.is_edited) {
         return;
     }
-    if !cx.run.continue_trial(previous, document) {
-        save_edit(cx, previous, document);
+    let is_discarded = |trial: &Trial| address::has_same_run(&trial.original, &saved_link(cx));
+    if cx.run.history.trial().is_some() || previous_trial.is_some_and(is_discarded) {
+        return;
+    }
+    save_edit(cx, previous, document);
+    // An edit that builds on a trial has saved its settings too.
+    if previous_trial.is_some() && cx.run.autosave.is_edited {
+        cx.run.history.end_trials();
+        save_position(cx);
     }
 }
 
@@ -162,7 +172,7 @@ fn on_run_opened(cx: &mut Context) {
         return address::show(&item.address());
     }
     let was_requested = take(&mut cx.run.autosave.saves_next_run);
-    let is_only_in_history = cx.ui.history_id.ends_with(REFUSED_SUFFIX);
+    let is_only_in_history = cx.ui.history_id.ends_with(REFUSED_SUFFIX) && cx.run.history.trial().is_none();
     if (was_requested || is_only_in_history)
         && let Some(kind) = run_kind(cx).filter(|kind| *kind != Kind::Story)
     {
@@ -185,6 +195,8 @@ fn save_run(cx: &mut Context, kind: Kind, mut fields: Value) {
             return;
         }
         fields["summary"] = summary.into();
+    } else if kind == Kind::Manifest {
+        if_loaded!(part::MANIFEST, manifest::describe(&cx.run, &mut fields));
     }
     save(cx, kind, &fields);
 }

@@ -63,8 +63,6 @@ pub struct Run {
     pub timeline_frozen: bool,
     pub history: UndoHistory,
     pub(crate) autosave: Autosave,
-    /// The open trial, and those that undo or redo can return to.
-    pub(crate) trials: Vec<Trial>,
     /// The runs to return to after watching the result of a search, oldest first.
     pub suspended: Vec<SuspendedRun>,
     /// A description of the change that undo would revert.
@@ -101,7 +99,6 @@ impl Default for Run {
             timeline_frozen: false,
             history: UndoHistory::default(),
             autosave: Autosave::default(),
-            trials: Vec::new(),
             suspended: Vec::new(),
             undo_label: None,
             redo_label: None,
@@ -282,6 +279,7 @@ pub struct SuspendedRun {
 pub(crate) struct Autosave {
     pub history_id: String,
     pub document: Option<Rc<Scenario>>,
+    pub trial: Option<Rc<Trial>>,
     /// The history id of the run whose item was created by typing, until that run is edited.
     pub typed_history_id: String,
     /// Whether the user has changed the run since opening it.

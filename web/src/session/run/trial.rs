@@ -1,55 +1,45 @@
 //! A replay of the user's work with other settings, which is not saved until the user keeps it.
 
-use std::rc::Rc;
+use netsplit_lab::scenario::{Scenario, View, json};
+use serde_json::{Value, json};
 
-use netsplit_lab::scenario::{Scenario, View};
-use netsplit_lab::teach::explanation::WhatIf;
-
-use super::model::Run;
-
-/// Both scenarios are steps of the undo history, so undo leaves a trial and redo returns to it.
-#[derive(Clone)]
+/// Marks the undo steps that belong to a trial, so undo leaves a trial and redo returns to it.
+#[derive(Debug, PartialEq)]
 pub(crate) struct Trial {
-    /// The work as it is saved.
-    pub original: Rc<Scenario>,
-    /// The replay, with the faults that the user has tried on it.
-    pub replay: Rc<Scenario>,
-    pub changes: Vec<WhatIf>,
+    /// The link of the work as it is saved.
+    pub original: String,
+    /// The new settings, in words.
+    pub label: String,
+    /// The "What if" cards that were replayed. They are JSON, because only the part that replays them can read them.
+    pub changes: Value,
 }
 
-impl Run {
-    /// Returns the trial, if its replay is the open run.
-    pub(crate) fn open_trial(&self) -> Option<&Trial> {
-        let current = self.history.current()?;
-        self.trials.iter().find(|trial| Rc::ptr_eq(&trial.replay, current))
+impl Trial {
+    pub(super) fn to_json(&self) -> Value {
+        json!({ "original": self.original, "label": self.label, "changes": self.changes })
     }
 
-    /// Returns whether an edit stays within the trial, and so must not be saved. Faults and comparisons only test the
-    /// replay. Any other edit builds on it, which ends the trial and keeps its settings.
-    pub(crate) fn continue_trial(&mut self, previous: &Scenario, document: &Rc<Scenario>) -> bool {
-        if self.open_trial().is_some() {
-            return true;
-        }
-        let Some(trial) = self.trials.iter_mut().find(|it| std::ptr::eq(previous, &*it.replay)) else {
-            return false;
-        };
-        if without_tests(previous) == without_tests(document) {
-            trial.replay = document.clone();
-        } else if *document != trial.original {
-            self.trials.clear();
-        }
-        !self.trials.is_empty()
+    pub(super) fn from_json(fields: &Value) -> Option<Self> {
+        let text = |name: &str| fields[name].as_str().map(str::to_owned);
+        Some(Self { original: text("original")?, label: text("label")?, changes: fields["changes"].clone() })
+    }
+
+    /// Returns the trial that was open when the undo history was saved as `steps`, whose first line it then is.
+    pub(crate) fn open_in(steps: &str) -> Option<Self> {
+        Self::from_json(&json::parse(steps.lines().next()?).ok()?)
     }
 }
 
-fn without_tests(scenario: &Scenario) -> Scenario {
-    Scenario {
+/// Returns whether an edit stays within a trial. Faults and comparisons only test the replay. Any other edit builds on it.
+pub(super) fn only_tests(before: &Scenario, after: &Scenario) -> bool {
+    let without_tests = |scenario: &Scenario| Scenario {
         faults: Vec::new(),
         branches: Vec::new(),
         compare: None,
         view: View::default(),
         ..scenario.clone()
-    }
+    };
+    without_tests(before) == without_tests(after)
 }
 
 #[cfg(test)]
@@ -57,68 +47,57 @@ mod tests {
     use netsplit_lab::scenario::{Compare, Duration, Fault};
 
     use super::*;
-    use crate::session::run::undo::HistoryStep;
+    use crate::session::run::undo::{HistoryStep, UndoHistory};
 
-    fn current(run: &Run) -> Rc<Scenario> {
-        run.history.current().expect("a run is open").clone()
+    fn current(history: &UndoHistory) -> Scenario {
+        Scenario::clone(history.current().expect("a run is open"))
     }
 
-    /// Each of these returns whether the result is saved, and whether the trial is open.
-    fn edit(run: &mut Run, change: impl Fn(&mut Scenario)) -> (bool, bool) {
-        let previous = current(run);
-        let mut next = Scenario::clone(&previous);
+    /// Each of these returns whether a trial is open afterward.
+    fn edit(history: &mut UndoHistory, change: impl Fn(&mut Scenario)) -> bool {
+        let mut next = current(history);
         change(&mut next);
-        run.history.record(next, 0);
-        (!run.continue_trial(&previous, &current(run)), run.open_trial().is_some())
+        history.record(next, 0);
+        history.trial().is_some()
     }
 
-    fn step(run: &mut Run, step: HistoryStep) -> (bool, bool) {
-        let previous = current(run);
-        run.history.step(step, 0).expect("there is a step");
-        (!run.continue_trial(&previous, &current(run)), run.open_trial().is_some())
+    fn step(history: &mut UndoHistory, step: HistoryStep) -> bool {
+        history.step(step, 0).expect("there is a step");
+        history.trial().is_some()
     }
 
-    fn in_trial() -> Run {
-        let mut run = Run::default();
-        run.history.record(Scenario::new("leader_election", "raft"), 0);
-        let original = current(&run);
-        edit(&mut run, |it| it.system.nodes = Some(7));
-        run.trials.push(Trial { original, replay: current(&run), changes: Vec::new() });
-        run
-    }
-
-    #[test]
-    fn faults_comparisons_undo_and_redo_save_nothing() {
-        let run = &mut in_trial();
-        assert_eq!(edit(run, |it| it.faults.push(Fault::new(Duration(1), "crash"))), (false, true));
-        assert_eq!(edit(run, |it| it.compare = Some(Compare::default())), (false, true));
-        assert_eq!(
-            [(); 3].map(|()| step(run, HistoryStep::Undo)),
-            [(false, true), (false, true), (false, false)]
-        );
-        assert_eq!([(); 3].map(|()| step(run, HistoryStep::Redo)), [(false, true); 3]);
+    fn in_trial() -> UndoHistory {
+        let mut history = UndoHistory::default();
+        history.record(Scenario::new("leader_election", "raft"), 0);
+        edit(&mut history, |it| it.system.nodes = Some(7));
+        history.set_trial(Trial { original: "#s=1".into(), label: "7 nodes".into(), changes: json!([]) });
+        history
     }
 
     #[test]
-    fn undoing_a_second_replay_returns_to_the_first() {
-        let run = &mut in_trial();
-        run.history.record(Scenario::new("leader_election", "bully"), 0);
-        let second = Trial { replay: current(run), ..run.trials[0].clone() };
-        run.trials.push(second);
-        assert_eq!(step(run, HistoryStep::Undo), (false, true));
+    fn faults_and_comparisons_stay_in_the_trial_even_after_a_reload() {
+        let history = &mut in_trial();
+        assert!(edit(history, |it| it.faults.push(Fault::new(Duration(1), "crash"))));
+        assert!(edit(history, |it| it.compare = Some(Compare::default())));
+        let restored = &mut UndoHistory::from_text(&history.to_text(), &current(history));
+        restored.record(current(history), 0);
+        assert_eq!(restored.trial(), history.trial());
+        assert_eq!([(); 3].map(|()| step(restored, HistoryStep::Undo)), [true, true, false]);
+        assert_eq!([(); 3].map(|()| step(restored, HistoryStep::Redo)), [true; 3]);
     }
 
     #[test]
-    fn another_edit_ends_the_trial() {
-        let run = &mut in_trial();
-        assert_eq!(edit(run, |it| it.title = "Mine".to_owned()), (true, false));
-        assert_eq!(step(run, HistoryStep::Undo), (true, false));
+    fn another_edit_leaves_the_trial() {
+        let history = &mut in_trial();
+        assert!(!edit(history, |it| it.title = "Mine".to_owned()));
+        history.end_trials();
+        assert!(!step(history, HistoryStep::Undo));
     }
 
     #[test]
     fn making_the_same_change_by_hand_is_an_ordinary_edit() {
-        let run = &mut in_trial();
-        step(run, HistoryStep::Undo);
-        assert_eq!(edit(run, |it| it.system.nodes = Some(7)), (true, false));
+        let history = &mut in_trial();
+        step(history, HistoryStep::Undo);
+        assert!(!edit(history, |it| it.system.nodes = Some(7)));
     }
 }

@@ -11,6 +11,8 @@ use netsplit_lab::scenario::document::View;
 use netsplit_lab::scenario::{Scenario, from_value, json, to_value};
 use serde_json::{Value, json};
 
+use super::trial::{Trial, only_tests};
+
 /// The maximum number of undo steps.
 const MAX_STEPS: usize = 64;
 /// The most text (bytes) that is saved of the undo steps, and again of the redo steps.
@@ -38,13 +40,20 @@ struct Entry {
     document: Rc<Scenario>,
     cursor: u64,
     owner: Option<Owner>,
+    trial: Option<Rc<Trial>>,
     /// The scenario as it is saved. Writing a design again would take a part that may not have loaded.
     saved_document: OnceCell<Value>,
 }
 
 impl Entry {
     fn new(document: Scenario) -> Self {
-        Self { document: Rc::new(document), cursor: 0, owner: None, saved_document: OnceCell::new() }
+        Self {
+            document: Rc::new(document),
+            cursor: 0,
+            owner: None,
+            trial: None,
+            saved_document: OnceCell::new(),
+        }
     }
 
     /// Returns whether this entry equals `document`, whose view must already be cleared.
@@ -63,6 +72,7 @@ impl Entry {
             "cursor": self.cursor,
             "item": self.owner.as_ref().map(|owner| &owner.item_id),
             "changed": self.owner.as_ref().and_then(|owner| owner.changed),
+            "trial": self.trial.as_deref().map(Trial::to_json),
         })) + "\n"
     }
 
@@ -78,10 +88,8 @@ impl Entry {
         let changed = fields["changed"].as_u64();
         let owner = fields["item"].as_str().map(|id| Owner { item_id: id.to_owned(), changed });
         let step = if fields["is_undo"] == true { HistoryStep::Undo } else { HistoryStep::Redo };
-        Some((
-            step,
-            Self { cursor: fields["cursor"].as_u64()?, owner, saved_document, ..Self::new(document) },
-        ))
+        let (cursor, trial) = (fields["cursor"].as_u64()?, Trial::from_json(&fields["trial"]).map(Rc::new));
+        Some((step, Self { cursor, owner, trial, saved_document, ..Self::new(document) }))
     }
 }
 
@@ -91,12 +99,14 @@ pub struct UndoHistory {
     past: Vec<Entry>,
     current: Option<Entry>,
     future: Vec<Entry>,
+    /// The trial of a reopened run, until its scenario is recorded.
+    restored_trial: Option<Rc<Trial>>,
 }
 
 impl UndoHistory {
     /// Writes the steps that are nearest to the current scenario, as far as they fit. The text is empty without steps.
     pub(crate) fn to_text(&self) -> String {
-        let mut text = String::new();
+        let mut text = self.trial().map(|trial| json::compact(&trial.to_json()) + "\n").unwrap_or_default();
         for (step, entries) in [(HistoryStep::Undo, &self.past), (HistoryStep::Redo, &self.future)] {
             let limit = text.len() + MAX_SAVED_BYTES;
             for line in entries.iter().rev().map(|entry| entry.to_line(step)) {
@@ -111,10 +121,9 @@ impl UndoHistory {
 
     /// Reads the steps around `opened`, which the next call of [`Self::record`] makes the current scenario.
     pub(crate) fn from_text(text: &str, opened: &Scenario) -> Self {
-        let mut history = Self::default();
-        for (step, entry) in
-            text.lines().map_while(|line| Entry::from_line(line, opened.view.story.as_deref()))
-        {
+        let mut history = Self { restored_trial: Trial::open_in(text).map(Rc::new), ..Self::default() };
+        let lines = text.lines().skip(history.restored_trial.iter().len());
+        for (step, entry) in lines.map_while(|line| Entry::from_line(line, opened.view.story.as_deref())) {
             if step == HistoryStep::Undo { &mut history.past } else { &mut history.future }.insert(0, entry);
         }
         history
@@ -132,12 +141,18 @@ impl UndoHistory {
         if let Some(current) = self.current.as_mut().filter(|current| current.matches(&document)) {
             if current.document.view != restored_view {
                 document.view = restored_view;
-                *current = Entry { owner: current.owner.take(), ..Entry::new(document) };
+                *current = Entry {
+                    owner: current.owner.take(),
+                    trial: current.trial.take(),
+                    ..Entry::new(document)
+                };
             }
             return false;
         }
         document.view = restored_view;
+        let mut trial = self.restored_trial.take();
         if let Some(mut current) = self.current.take() {
+            trial = current.trial.clone().filter(|_| only_tests(&current.document, &document));
             current.cursor = cursor;
             self.past.push(current);
             if self.past.len() > MAX_STEPS {
@@ -145,7 +160,7 @@ impl UndoHistory {
             }
             self.future.clear();
         }
-        self.current = Some(Entry::new(document));
+        self.current = Some(Entry { trial, ..Entry::new(document) });
         true
     }
 
@@ -180,6 +195,22 @@ impl UndoHistory {
         if let Some(current) = &mut self.current {
             current.owner = Some(owner);
         }
+    }
+
+    /// Returns the trial that the current scenario belongs to.
+    pub(crate) fn trial(&self) -> Option<&Rc<Trial>> {
+        self.current.as_ref()?.trial.as_ref()
+    }
+
+    pub(crate) fn set_trial(&mut self, trial: Trial) {
+        if let Some(current) = &mut self.current {
+            current.trial = Some(Rc::new(trial));
+        }
+    }
+
+    /// Turns the steps of every trial into ordinary edits.
+    pub(crate) fn end_trials(&mut self) {
+        self.past.iter_mut().chain(&mut self.current).chain(&mut self.future).for_each(|it| it.trial = None);
     }
 
     /// Hands the steps of an item over to the copy that continues it.

@@ -14,8 +14,8 @@ use crate::session::context::{Context, Timer};
 use crate::session::intent::setup::SetupMsg;
 use crate::session::navigation::autosave;
 use crate::session::navigation::dialog::set_dialog;
-use crate::session::run::model::Run;
 use crate::session::work::item::Kind;
+use crate::session::work::manifest::{INPUT_FIELD, manifest_of_run};
 use crate::session::work::{storage, store};
 use crate::ui::browser;
 
@@ -23,9 +23,8 @@ pub(super) use self::report::notice;
 pub(super) use self::view::{sheet, unapplied_notice};
 
 const EDITOR_SELECTOR: &str = ".manifest textarea";
-/// The text's key in the tab's storage, and its field in the run's item.
+/// The text's key in the tab's storage.
 const TAB_KEY: &str = "manifest";
-const INPUT_FIELD: &str = "manifest_input";
 /// A longer text is checked only after a pause in typing.
 const MAX_BYTES_CHECKED_AT_ONCE: usize = 50_000;
 const TYPING_PAUSE_MS: f64 = 500.0;
@@ -124,13 +123,6 @@ fn text_to_open(cx: &Context, typed: String) -> String {
         .map(|item| item.text(INPUT_FIELD).to_owned());
     let candidates = [storage::get_in_tab(&secret_key(cx)), saved, in_tab, of_run, latest];
     candidates.into_iter().flatten().find(|text| !text.is_empty()).unwrap_or_default()
-}
-
-/// Returns the manifest that the run started from, or else the last one that it applied.
-fn manifest_of_run(run: &Run) -> Option<&str> {
-    let scenario = run.session.as_ref()?.experiment().document();
-    let applied = || scenario.actions.iter().rev().find_map(|action| action.params.get("manifest")?.as_str());
-    scenario.system.manifest.as_deref().or_else(applied)
 }
 
 /// Returns whether a text may define a Secret. Such a text stays out of permanent storage until it is applied.
