@@ -213,7 +213,7 @@ test('saved code survives a reload, Reset, a link and another tab', async () => 
   await other.goto(site.server.url + linkWith('// theirs'));
   await shows(other, '// theirs');
   await write(other, '// theirs, edited');
-  await button(other, 'Load my saved code').click();
+  await button(other, 'Switch to the other version').click();
   await shows(other, 'mine is unfinished');
   await write(other, '// second tab');
   await other.close();

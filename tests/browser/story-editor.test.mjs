@@ -205,3 +205,21 @@ slowTest('a clicker reveals the answer before it moves on', async () => {
   await restsAt(page, 3);
   errors.none();
 });
+
+slowTest('undo and redo keep their steps across a reload', async () => {
+  const { page, errors } = await editCopy('?scenario=leader-crash&autoplay=0');
+  const typed = page.locator('.author-card', { hasText: 'My caption' });
+  await field(page, 'Caption').fill('My caption');
+  await typed.waitFor();
+  await button(page, 'Delete').click();
+  await typed.waitFor({ state: 'detached' });
+  await page.reload();
+  await button(page, 'Undo').click();
+  await typed.waitFor();
+  assert.equal(await field(page, 'Caption').inputValue(), 'My caption');
+  await page.reload();
+  await typed.waitFor();
+  await button(page, 'Redo').click();
+  await typed.waitFor({ state: 'detached' });
+  errors.none();
+});

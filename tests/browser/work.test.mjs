@@ -432,8 +432,38 @@ slowTest('typed code survives the files that replace it', async () => {
   }
   await showWork(page);
   assert.deepEqual(await titles(page), ['Echo', 'Echo']);
-  await openRow(page, rows(page, 'Code').filter({ hasText: 'before you opened a file' }));
+  await openRow(page, rows(page, 'Code').filter({ hasText: 'before the code was replaced' }));
   assert.equal(await Code.read(page), 'typed');
+  errors.none();
+});
+
+slowTest('typed code survives a second Reset, and is kept only once', async () => {
+  const { page, errors } = await site.open('?autoplay=0#code');
+  await Code.write(page, 'typed');
+  for (const name of ['Reset', 'Previous version', 'Reset']) await button(page, name).click();
+  await page.locator('.cm-content').press('ControlOrMeta+End');
+  await page.keyboard.type('// x');
+  await button(page, 'Reset').click();
+  await showWork(page);
+  const versions = rows(page, 'Code').filter({ hasText: 'before the code was replaced' });
+  assert.equal(await versions.count(), 2);
+  await openRow(page, versions.last());
+  assert.equal(await Code.read(page), 'typed');
+  errors.none();
+});
+
+slowTest('typed code survives a reload after it was pasted over or deleted', async () => {
+  const { page, errors } = await site.open('?autoplay=0#code');
+  const editor = page.locator('.cm-content');
+  await Code.write(page, 'my own work');
+  for (const replace of [() => page.keyboard.insertText('// pasted'), () => page.keyboard.press('Delete')]) {
+    await editor.press('ControlOrMeta+a');
+    await replace();
+    await page.waitForFunction(() => !document.querySelector('code-editor').dataset.text.includes('my own work'));
+    await page.reload();
+    await button(page, 'Previous version').click();
+    await editor.filter({ hasText: 'my own work' }).waitFor();
+  }
   errors.none();
 });
 

@@ -76,7 +76,7 @@ pub(crate) fn item_link(item: &Item) -> El {
         let message_id = match item.text("origin") {
             "tab" => "work-changed-in-tab",
             "import" => "work-changed-in-import",
-            "file" => "work-changed-before-file",
+            "replaced" | "file" => "work-changed-before-replacement",
             _ => "work-changed",
         };
         translate(message_id, &[("time", time)])

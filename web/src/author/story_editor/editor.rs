@@ -7,8 +7,9 @@ use netsplit_lab::Frame;
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::run::branches::diff::earliest_difference;
 use netsplit_lab::scenario::record::{FieldVisitor, Record};
-use netsplit_lab::scenario::{Duration, Scenario};
+use netsplit_lab::scenario::{Duration, Scenario, from_value, json, to_value};
 use netsplit_lab::teach::story::MomentTime;
+use serde_json::{Value, json};
 
 use super::compose::{Composed, compose, is_too_late, shortened};
 use super::draft::{Draft, DraftMoment};
@@ -17,6 +18,8 @@ use super::outcome::Outcome;
 use crate::session::run::undo::HistoryStep;
 
 const MAX_UNDO_STEPS: usize = 200;
+/// The room in the tab's storage for the undo steps, and again for the redo steps.
+const MAX_STORED_BYTES: usize = 200_000;
 /// A moment stays this far from the end of the run, where the end card takes over (ns).
 const END_MARGIN: u64 = 1_000_000;
 
@@ -88,6 +91,38 @@ impl Editor {
             removed_nodes,
             is_open: self.is_open,
         }
+    }
+
+    /// Writes the draft and its nearest undo and redo steps, as one line of JSON each.
+    pub fn steps_to_text(&self) -> String {
+        let mut text = json::compact(&to_value(&self.draft));
+        for (stack, steps) in self.history.iter().enumerate() {
+            let limit = text.len() + MAX_STORED_BYTES;
+            for (draft, page) in steps.iter().rev() {
+                let page = match page {
+                    Page::Start => Value::Null,
+                    Page::Moment(index) => json!(index),
+                    Page::Ending => json!("ending"),
+                };
+                text.extend(["\n", &json::compact(&json!([stack, page, to_value(draft)]))]);
+                if text.len() > limit {
+                    break;
+                }
+            }
+        }
+        text
+    }
+
+    /// Reads [`Self::steps_to_text`], unless the draft has been changed elsewhere since.
+    pub fn restore_steps(&mut self, text: &str) -> Option<()> {
+        let mut lines = text.lines().filter_map(|line| json::parse(line).ok());
+        from_value::<Draft>(&lines.next()?).ok().filter(|draft| *draft == self.draft)?;
+        for step in lines.rev() {
+            let other_page = if step[1].is_null() { Page::Start } else { Page::Ending };
+            let page = step[1].as_u64().map_or(other_page, |index| Page::Moment(index as usize));
+            self.history.get_mut(step[0].as_u64()? as usize)?.push((from_value(&step[2]).ok()?, page));
+        }
+        Some(())
     }
 
     /// Switches to a run that may have changed, and flags what the change can affect. `frame` is one of its frames.

@@ -35,6 +35,8 @@ use crate::workbench::stage::board::available_boards;
 
 /// Turns a draft's history id into that of its preview, so that reloading a preview returns to the draft.
 const PREVIEW_SUFFIX: &str = "-preview";
+/// Turns a draft's item id into the history id under which the tab stores its undo steps.
+const STEPS_SUFFIX: &str = "-steps";
 const NOTICE_MS: f64 = 8000.0;
 /// Playback takes about this long to cross the timeline. A story's own pace would hurry past the unwritten part.
 const PLAYBACK_SECONDS: f64 = 20.0;
@@ -204,6 +206,8 @@ impl EditorScreen {
             netsplit_lab::private_link(self.workbench.as_ref().map_or(run, |(run, _)| run).clone()).into();
         autosave::save(cx, Kind::Story, &fields);
         self.id.clone_from(&cx.ui.history_id);
+        let steps = self.editor.steps_to_text();
+        browser::SavedRun { history_id: steps_id(cx), link: String::new(), cursor: None, steps }.store();
     }
 
     /// The time that the timeline has to include (ns).
@@ -265,6 +269,10 @@ impl EditorScreen {
     }
 }
 
+fn steps_id(cx: &Context) -> String {
+    [autosave::item_id(&cx.ui.history_id), STEPS_SUFFIX].concat()
+}
+
 /// Returns the saved draft of the open run.
 fn saved_draft(cx: &Context) -> Option<Saved> {
     let item = autosave::open_item(cx)?;
@@ -320,7 +328,8 @@ impl Screen for EditorScreen {
             let from_run = || {
                 Editor::new(without_story(session.current_branch_document()), Draft::of(&session.scenario))
             };
-            let editor = saved_draft(cx).map_or_else(from_run, Editor::restore);
+            let mut editor = saved_draft(cx).map_or_else(from_run, Editor::restore);
+            editor.restore_steps(&browser::stored_run(steps_id(cx), "").steps);
             *self = Self { id: cx.ui.history_id.clone(), editor, ..Self::default() };
         }
         if !self.editor.is_open {

@@ -12,6 +12,9 @@ use crate::session::work::item::{Item, Kind};
 use crate::session::work::{storage, store};
 use crate::ui::browser;
 
+/// Deleting less than this from a longer file is ordinary editing, even if the user has written little else.
+const MIN_REPLACED_BYTES: usize = 40;
+
 /// The reason why a draft is kept apart from its task's code.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Conflict {
@@ -100,7 +103,11 @@ impl Draft {
         self.saved_key().is_some_and(|key| storage::is_refused(&key))
     }
 
-    pub fn edit(&mut self, file: String, text: String) {
+    pub fn edit(&mut self, file: String, text: String, starter: Option<&Code>) {
+        let before = self.code.files.get(&file).map_or("", String::as_str);
+        if is_replacement(before, &text, starter.map_or("", Code::main_source)) {
+            self.keep_version(starter);
+        }
         self.code.files.insert(file, text);
         self.is_from_file = false;
         self.save();
@@ -113,33 +120,29 @@ impl Draft {
         }
     }
 
-    /// Replaces the code, and keeps the old code as the previous version.
-    pub fn replace(&mut self, code: Code) {
+    /// Replaces the code as a whole.
+    pub fn replace(&mut self, code: Code, is_from_file: bool, starter: Option<&Code>) {
         if code != self.code {
-            self.previous = Some(std::mem::replace(&mut self.code, code));
-            self.is_from_file = false;
+            self.keep_version(starter);
+            (self.code, self.is_from_file) = (code, is_from_file);
             self.save();
         }
     }
 
-    /// Replaces the code with that of a file. Code that the user typed remains as a copy, because the next file
-    /// replaces the previous version too.
-    pub fn replace_from_file(&mut self, code: Code, starter: Option<&Code>) {
-        if code == self.code {
-            return;
-        }
+    /// Makes the code the previous version. Code that the user typed also remains as a copy, because the next
+    /// replacement overwrites the previous version.
+    fn keep_version(&mut self, starter: Option<&Code>) {
+        self.previous = Some(self.code.clone());
+        let Some(mut copy) = self.saved_key().and_then(|key| store::seen(&key)) else { return };
         let is_typed = !self.is_from_file && Some(&self.code) != starter;
-        if let Some(mut copy) = self.saved_key().and_then(|key| store::seen(&key))
-            && is_typed
-        {
+        let is_blank = self.code.files.values().all(|text| text.trim().is_empty());
+        let is_copy = |item: &Item| item.id != copy.id && item.fields["code"] == copy.fields["code"];
+        if is_typed && !is_blank && !store::list(Kind::Code).iter().any(is_copy) {
             copy.assign_new_id();
-            copy.fields["origin"] = "file".into();
+            copy.fields["origin"] = "replaced".into();
             copy.fields["history_id"].take();
             copy.write();
         }
-        self.previous = Some(std::mem::replace(&mut self.code, code));
-        self.is_from_file = true;
-        self.save();
     }
 
     /// Makes the task open with this draft, or switches to the task's code. The other version remains as a copy.
@@ -183,5 +186,41 @@ impl Draft {
             self.conflict = Some(Conflict::OtherTab);
         }
         self.id = Some(item.id);
+    }
+}
+
+/// Returns whether one edit removes most of a file, or most of what the user has added to the starter code.
+fn is_replacement(before: &str, after: &str, starter: &str) -> bool {
+    let (old, new) = (before.as_bytes(), after.as_bytes());
+    let start = old.iter().zip(new).take_while(|(a, b)| a == b).count();
+    let end = old[start..].iter().rev().zip(new[start..].iter().rev()).take_while(|(a, b)| a == b).count();
+    let removed = String::from_utf8_lossy(&old[start..old.len() - end]);
+    let own_bytes = |text: &str, kept: &str| -> usize {
+        let is_own = |line: &&str| !starter.contains(line) && !kept.contains(line);
+        text.lines().map(str::trim).filter(is_own).map(str::len).sum()
+    };
+    // A line that is only moved or indented is not lost.
+    let lost = own_bytes(&removed, after);
+    let is_most_of_file = removed.chars().count() > 1 && 2 * removed.len() > before.len();
+    (lost > 0 && is_most_of_file) || (lost >= MIN_REPLACED_BYTES && 2 * lost > own_bytes(before, ""))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::is_replacement;
+
+    #[test]
+    fn only_an_edit_that_loses_most_of_the_users_code_is_a_replacement() {
+        let starter = "// A line of the starter code.\n".repeat(10);
+        let own = "const greeting = 'größer';\nnode.on('echo', (message) => reply(message));\n";
+        let code = format!("{starter}{own}");
+        for after in ["", "x", &starter] {
+            assert!(is_replacement(&code, after, &starter), "{after}");
+        }
+        for after in [code.replace('ö', "ü"), code.replace('\n', "\n  "), code.repeat(2), own.to_owned()] {
+            assert!(!is_replacement(&code, &after, &starter), "{after}");
+        }
+        assert!(!is_replacement(&starter, "", &starter));
+        assert!(!is_replacement("ö", "", &starter));
     }
 }

@@ -49,7 +49,7 @@ fn open_script(screen: &mut CodeScreen, cx: &mut Context, name: &str, text: &str
         existing.or_else(|| required_path(code.main_source(), name)).unwrap_or_else(|| code.main.clone());
     code.files.insert(path.clone(), text.to_owned());
     workspace.layout.offers_undo |= *draft.code() != code;
-    draft.replace_from_file(code, workspace.task.starter().as_ref());
+    draft.replace(code, true, workspace.task.starter().as_ref());
     workspace.reload_editor();
     workspace.select_file(&path);
     run(screen, cx);

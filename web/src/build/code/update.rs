@@ -35,7 +35,7 @@ pub fn update(screen: &mut CodeScreen, cx: &mut Context, msg: CodeMsg) {
         CodeMsg::Edit { file, text } => {
             layout.offers_undo = false;
             if let Some(draft) = &mut workspace.draft {
-                draft.edit(file, text);
+                draft.edit(file, text, workspace.task.starter().as_ref());
             }
         }
         CodeMsg::Run => run(screen, cx),
@@ -108,7 +108,7 @@ impl Workspace {
     pub(super) fn replace_code(&mut self, code: Option<Code>) {
         let Some((draft, code)) = self.draft.as_mut().zip(code) else { return };
         self.layout.offers_undo |= *draft.code() != code;
-        draft.replace(code);
+        draft.replace(code, false, self.task.starter().as_ref());
         self.reload_editor();
     }
 }

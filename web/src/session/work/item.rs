@@ -7,7 +7,7 @@
 //! | `summary` | A few words that tell untitled items apart |
 //! | `changed` | The time of the last edit, in milliseconds since 1970 |
 //! | `based_on` | That time of the version which this one replaced |
-//! | `origin` | `tab`, `import` or `file`, if the item was kept beside another version |
+//! | `origin` | `tab`, `import` or `replaced` (formerly `file`), if the item was kept beside another version |
 //! | `history_id` | The history entry in which code was last edited, so that a reload finds the same version |
 //! | `link` | The run, as a URL fragment |
 //!

@@ -64,12 +64,17 @@ pub fn set_history_state(history_id: &str, link: &str) {
 /// Returns the latest version of the current history entry's run.
 pub fn saved_run() -> Option<SavedRun> {
     let (history_id, entry_link) = history_state()?;
+    Some(stored_run(history_id, &entry_link))
+}
+
+/// Returns what is stored under a history id. `entry_link` stands in for a missing link.
+pub fn stored_run(history_id: String, entry_link: &str) -> SavedRun {
     let stored =
         tab_storage().and_then(|storage| storage.get_item(&[KEY_PREFIX, &history_id].concat()).ok()?);
     let stored = stored.unwrap_or_default();
     let (position, steps) = stored.split_once('\n').unwrap_or((&stored, ""));
-    let (cursor, link) = position.find('#').map_or((position, &*entry_link), |at| position.split_at(at));
-    Some(SavedRun { history_id, link: link.to_owned(), cursor: cursor.parse().ok(), steps: steps.to_owned() })
+    let (cursor, link) = position.find('#').map_or((position, entry_link), |at| position.split_at(at));
+    SavedRun { history_id, link: link.to_owned(), cursor: cursor.parse().ok(), steps: steps.to_owned() }
 }
 
 /// Returns the link of the saved run if there is one, or else the URL's suffix.
