@@ -7,9 +7,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
+import { EDITORS } from './editors.mjs';
 import { linkTo } from './links.mjs';
 import { slowTest } from './slow.mjs';
-import { BASE, CLI, ready, shot, story, suite, workersEnded } from './support.mjs';
+import { BASE, CLI, linkToGallery, ready, shot, story, suite, workersEnded } from './support.mjs';
 import { openSettings, runMenu } from './workbench.mjs';
 
 const HOST = `<!doctype html><meta charset="utf-8"><title>A sandbox</title>
@@ -238,5 +239,29 @@ slowTest('a varied setting has a row per value, which opens the same runs as the
   await page.locator(`[data-hash="${sweeps[1].seeds[seed - 1].trace_hash}"]`).waitFor({ state: 'attached' });
   await open(page);
   await sheet(page).getByText('Results for “8”').waitFor();
+  errors.none();
+});
+
+slowTest('opening a run of a saved design leaves the design as it is', async () => {
+  const { page, errors } = await site.open(linkToGallery('job-pipeline', [], '1s'));
+  const saved = () => page.evaluate(() => Object.entries(localStorage).filter(([key]) => key.includes('design-')));
+  await EDITORS.Designs.write(page, 'Mine');
+  await page.keyboard.press('Escape');
+  await page.getByRole('link', { name: 'Saved' }).waitFor();
+  await open(page);
+  await page.getByRole('combobox', { name: 'Number of seeds' }).selectOption({ index: 0 });
+  await page.getByRole('button', { name: 'Run sweep' }).click();
+  await told(page).getByText('Finished all').waitFor({ timeout: 180_000 });
+  const before = await saved();
+  await sheet(page).getByRole('toolbar').first().getByRole('button').last().click();
+  const back = page.getByRole('button', { name: /^Back to/ });
+  await back.waitFor();
+  await shot(page, 'sweep-design-run');
+  assert.deepEqual(await saved(), before);
+  await back.click();
+  await page.getByRole('link', { name: 'Saved' }).waitFor();
+  await open(page);
+  await told(page).getByText('Finished all').waitFor();
+  assert.deepEqual(await saved(), before);
   errors.none();
 });

@@ -50,7 +50,7 @@ pub enum SearchMsg {
     Watch,
     /// Plays that story with the settings that prevent the violation.
     WatchFix,
-    /// Returns from that story to the run that it replaced.
+    /// Returns from that story, or from a run of a sweep, to the run that it replaced.
     Return,
 }
 

@@ -25,13 +25,15 @@ const WATCH_BUTTON_SELECTOR: &str = ".find-result .solid";
 const RESULT_SELECTOR: &str = ".find-result";
 
 pub fn update(search: &mut Search, cx: &mut Context, msg: SearchMsg) {
-    if matches!(msg, SearchMsg::Open | SearchMsg::Simplify) {
-        open_sheet(search, cx, msg == SearchMsg::Simplify);
+    match msg {
+        SearchMsg::Open | SearchMsg::Simplify => open_sheet(search, cx, msg == SearchMsg::Simplify),
+        SearchMsg::Return => return_from_story(cx),
+        _ => {}
     }
     let Some(sheet) = search.sheet.as_deref_mut() else { return };
     let form = &mut sheet.form;
     match msg {
-        SearchMsg::Open => {}
+        SearchMsg::Open | SearchMsg::Return => {}
         SearchMsg::SelectTarget(index) => form.select(index),
         SearchMsg::ToggleFaults(index) => form.faults[index].is_allowed ^= true,
         SearchMsg::SetStartsNow(starts_now) => form.starts_now = starts_now,
@@ -84,7 +86,6 @@ pub fn update(search: &mut Search, cx: &mut Context, msg: SearchMsg) {
                 watch_story(cx, story);
             }
         }
-        SearchMsg::Return => return_from_story(cx),
     }
 }
 

@@ -11,14 +11,17 @@ use crate::inspect::sheets::model::SheetMsg;
 use crate::session::context::Context;
 use crate::session::intent::overlay::{Sheet, Toast};
 use crate::session::loading::systems;
+use crate::session::navigation::autosave::is_saved_work;
 use crate::session::navigation::open::{open_paused, open_request};
 use crate::session::navigation::request;
+use crate::session::navigation::suspend::watch_story;
 use crate::session::workers::job::RunnerSetup;
 use crate::session::workers::pool::{MAX_WORKERS, WorkerPool};
 use crate::ui::browser;
 
 /// Selects the button that starts or cancels the sweep.
 const START_BUTTON_SELECTOR: &str = ".sweepgo";
+const NOTICE_MS: f64 = 6_000.0;
 
 pub fn update_sweep(
     sweep: &mut Option<SweepSheet>,
@@ -69,9 +72,14 @@ pub fn update_sweep(
             let playback = cx.run.session.as_ref().map(|session| &session.playback);
             scenario.view.speed =
                 playback.filter(|playback| !playback.auto_speed).map(|playback| playback.speed);
-            if open_paused(cx, scenario) {
-                let text = translate("anew-of-many", &[("seed", seed.to_string())]);
-                cx.show_toast(Toast::undoable(text, 6000.0));
+            let text = translate("anew-of-many", &[("seed", seed.to_string())]);
+            // The run has another seed, perhaps another setting, and no branches, so it must not replace saved work.
+            if is_saved_work(cx) {
+                cx.ui.sheet = None;
+                watch_story(cx, scenario.without_story());
+                cx.show_toast(Toast::notice(text, NOTICE_MS));
+            } else if open_paused(cx, scenario) {
+                cx.show_toast(Toast::undoable(text, NOTICE_MS));
                 cx.focus.pending_selector = Some(".play");
             }
         }
