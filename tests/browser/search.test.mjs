@@ -69,8 +69,12 @@ test('a stale read is found, shrunk, watched and shared', async () => {
   for (const goBack of waysBack) {
     await button(page, 'Watch it').click();
     await page.locator('.app.story').getByRole('heading', { level: 1, name: headline }).waitFor();
+    const watched = await site.open(new URL(page.url()).hash);
+    await watched.page.locator('.app.story').getByRole('heading', { level: 1, name: headline }).waitFor();
+    await watched.page.close();
     await goBack();
     await page.locator('.app:not(.story)').getByRole('heading', { level: 1, name: 'My run' }).waitFor();
+    assert.match(page.url(), /#s=/);
     // The result is still there.
     await page.keyboard.press('y');
   }

@@ -16,6 +16,7 @@ script-examples = Beispiele
 script-edit = Skript bearbeiten
 script-clear = Skript leeren
 script-cleared = Das Skript wurde geleert.
+script-cleared-as-new = Das Skript wurde geleert. Das bisherige steht weiterhin unter „Deine Arbeiten“.
 script-session-down = Sitzung { $session } ist abgestürzt oder angehalten. Klicke im Bild auf ihren Namen, um sie zurückzuholen.
 script-session-removed = Die Sitzung wurde samt ihren Anweisungen entfernt.
 script-goal-unmet = Deine Anweisungen haben das Ziel noch nicht erreicht. Führe eine weitere aus oder starte den Schritt neu.

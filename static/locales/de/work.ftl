@@ -11,6 +11,7 @@ work-trial-keep = Übernehmen
 work-trial-discard = Verwerfen
 work-trial-kept = Die Einstellungen des Probelaufs gehören jetzt zu deiner Arbeit.
 work-download = Arbeiten herunterladen
+work-text-kept = Dieser Text wird als neuer Eintrag gespeichert. Der bisherige steht weiterhin unter „Deine Arbeiten“.
 work-both-kept = Das wurde auch in einem anderen Tab geändert, deshalb bearbeitest du jetzt eine Kopie. Beide Versionen stehen unter „Deine Arbeiten“.
 work-changed = Geändert: { $time }
 work-changed-in-tab = Version aus einem zweiten Tab, geändert: { $time }

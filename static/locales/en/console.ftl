@@ -18,6 +18,7 @@ script-examples = Examples
 script-edit = Edit script
 script-clear = Clear script
 script-cleared = The script has been cleared.
+script-cleared-as-new = The script has been cleared. The previous one is still in Your work.
 script-session-down = Session { $session } has crashed or is paused. Click its name in the picture to bring it back.
 script-session-removed = The session was removed, along with its statements.
 script-goal-unmet = Your statements have not reached the goal yet. Run another one, or restart the step.

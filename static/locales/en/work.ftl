@@ -13,6 +13,7 @@ work-trial-keep = Keep
 work-trial-discard = Discard
 work-trial-kept = The trial’s settings are now part of your work.
 work-download = Download your work
+work-text-kept = This text is saved as a new item. The previous one is still in Your work.
 work-both-kept = Another tab has also changed this item, so you are now editing a copy. Both versions are in Your work.
 work-changed = Changed { $time }
 work-changed-in-tab = Version from a second tab, changed { $time }

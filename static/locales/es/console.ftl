@@ -16,6 +16,7 @@ script-examples = Ejemplos
 script-edit = Editar script
 script-clear = Vaciar script
 script-cleared = Se ha vaciado el script.
+script-cleared-as-new = Se ha vaciado el script. El anterior sigue en «Tu trabajo».
 script-session-down = La sesión { $session } está caída o en pausa. Haz clic en su nombre en la imagen para recuperarla.
 script-session-removed = Se ha eliminado la sesión junto con sus sentencias.
 script-goal-unmet = Tus sentencias aún no han alcanzado el objetivo. Ejecuta otra o reinicia el paso.

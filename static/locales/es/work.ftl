@@ -11,6 +11,7 @@ work-trial-keep = Conservar
 work-trial-discard = Descartar
 work-trial-kept = Los ajustes de la prueba ya forman parte de tu trabajo.
 work-download = Descargar tu trabajo
+work-text-kept = Este texto se guarda como un elemento nuevo. El anterior sigue en «Tu trabajo».
 work-both-kept = Esto también se cambió en otra pestaña, así que ahora editas una copia. Las dos versiones están en «Tu trabajo».
 work-changed = Último cambio: { $time }
 work-changed-in-tab = Versión de una segunda pestaña, último cambio: { $time }

@@ -39,7 +39,7 @@ pub(crate) fn requested_key(url: &str) -> Option<String> {
 /// Updates the address after a change to the open run, which the history entry knew as `previous_link`.
 ///
 /// Saved work has its item's address. Any other run keeps the address that opened it until it is edited or shared,
-/// and from then on has the link that Share would give.
+/// and from then on has the link that Share would give. A run that is watched in place of another has that link at once.
 pub(super) fn follow(cx: &Context, previous_link: &str) {
     if cx.ui.dialog == Some(Dialog::Share) {
         return;
@@ -59,7 +59,8 @@ pub(super) fn follow(cx: &Context, previous_link: &str) {
     // A link that netsplit has not redacted, such as an old one, may contain secrets.
     let shows_secrets = cx.run.scenario.has_manifest()
         && document_in(&browser::url_fragment()).is_some_and(|it| redact(it.clone()) != it);
-    if !(keeps_address || cx.run.history.is_empty()) || showed_moment() || shows_secrets {
+    let is_as_opened = cx.run.history.is_empty() && cx.run.suspended.is_empty();
+    if !(keeps_address || is_as_opened) || showed_moment() || shows_secrets {
         show(&share_link(cx, LinkTarget::Cursor));
     }
 }

@@ -32,6 +32,8 @@ use crate::ui::browser;
 /// Ends the id of a history entry whose run is newer than its item, because the browser refused to store it.
 pub(super) const REFUSED_SUFFIX: &str = "-refused";
 const MAX_SUMMARY_CHARS: usize = 120;
+/// An edit that removes less text than this is a correction.
+const MIN_OVERWRITTEN_BYTES: usize = 20;
 
 pub(crate) fn item_id(history_id: &str) -> &str {
     history_id.split('-').next().unwrap_or_default()
@@ -81,8 +83,15 @@ pub(crate) fn follow_run(cx: &mut Context) {
     } else if let Some(previous) = &previous {
         on_edit(cx, previous, &document, previous_trial.as_deref());
     }
+    // If typing has left an item behind, undo still returns to it after the next edit.
+    let has_left_item = cx.run.autosave.typed_history_id == cx.ui.history_id
+        && cx
+            .run
+            .history
+            .owner()
+            .is_some_and(|it| it.changed.is_some() && it.item_id != item_id(&cx.ui.history_id));
     // The home page's run gets another id when it moves to the workbench.
-    if cx.ui.mode != Mode::Welcome {
+    if cx.ui.mode != Mode::Welcome && !has_left_item {
         let changed = open_item(cx).and_then(|item| item.changed());
         cx.run.history.set_owner(Owner { item_id: item_id(&cx.ui.history_id).to_owned(), changed });
     }
@@ -165,6 +174,18 @@ pub(crate) fn start_new_item(cx: &mut Context) {
     save_position(cx);
     detach(cx);
     cx.run.autosave.history_id.clone_from(&cx.ui.history_id);
+}
+
+/// Starts another item if one edit, such as a paste, replaces much of the `saved` text. Save the `new` text next.
+pub(crate) fn keep_overwritten_text(cx: &mut Context, saved: &str, new: &str) {
+    let prefix = saved.bytes().zip(new.bytes()).take_while(|(a, b)| a == b).count();
+    let suffix = saved.bytes().rev().zip(new.bytes().rev()).take_while(|(a, b)| a == b).count();
+    let removed = saved.len() - (prefix + suffix).min(saved.len()).min(new.len());
+    if removed >= MIN_OVERWRITTEN_BYTES.max(saved.len() / 4) && open_item(cx).is_some() && !has_draft(&cx.ui)
+    {
+        start_new_item(cx);
+        cx.show_toast(Toast::notice(translate("work-text-kept", &[]), 6000.0));
+    }
 }
 
 fn on_run_opened(cx: &mut Context) {

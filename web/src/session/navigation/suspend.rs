@@ -13,6 +13,7 @@ use crate::session::intent::overlay::Drawer;
 use crate::session::run::model::{SuspendedRun, error_toast};
 use crate::session::simulation::Session;
 use crate::session::simulation::playback::PlayState;
+use crate::ui::browser;
 
 /// Closes the dialog, suspends the open run, and plays `story`.
 pub fn watch_story(cx: &mut Context, story: Scenario) {
@@ -22,11 +23,13 @@ pub fn watch_story(cx: &mut Context, story: Scenario) {
     };
     cx.ui.resume_after_dialog = false;
     set_dialog(cx, None);
+    let url_suffix = browser::run_url_suffix();
     push_history_entry(cx);
     let Some(session) = cx.run.session.take() else { return };
     let (history_id, undo_history) = (cx.ui.history_id.clone(), begin_run(cx));
     cx.run.suspended.push(SuspendedRun {
         history_id,
+        url_suffix,
         session,
         undo_history,
         lesson: cx.ui.lesson.take(),
@@ -43,6 +46,9 @@ pub fn watch_story(cx: &mut Context, story: Scenario) {
 /// Returns to the suspended run in a new history entry, so that Back leads to the story.
 pub fn return_from_story(cx: &mut Context) {
     push_history_entry(cx);
+    if let Some(run) = cx.run.suspended.last().filter(|run| run.mode != Mode::Embed) {
+        browser::replace_run_url(&run.url_suffix);
+    }
     resume_suspended_run(cx);
 }
 

@@ -266,6 +266,7 @@ pub fn error_toast(problems: &Problems) -> Toast {
 pub struct SuspendedRun {
     /// The id of its browser history entry.
     pub history_id: String,
+    pub url_suffix: String,
     pub session: Session,
     pub undo_history: UndoHistory,
     pub lesson: Option<Box<ActiveLesson>>,

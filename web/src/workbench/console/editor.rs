@@ -1,4 +1,4 @@
-//! The draft of a script while its dialog is open.
+//! The draft of a script in the dialog that edits it.
 
 use netsplit_lab::run::script::{ScriptFormat, Statement};
 use netsplit_lab::scenario::Scenario;
@@ -13,12 +13,33 @@ pub struct Editor {
     pub error: Option<(Option<Field>, String)>,
     /// The index of the statement that has just been moved or added, or that has replaced a removed one.
     pub current: usize,
+    /// The run's setup and statements, which the draft is a change to.
+    base: (String, Vec<Statement>),
 }
 
 impl Editor {
     pub fn new(format: ScriptFormat, scenario: &Scenario) -> Self {
-        let statements = format.statements(scenario).into_iter().map(|(_, statement)| statement).collect();
-        Self { setup: format.setup(scenario).to_owned(), statements, error: None, current: 0 }
+        let statements = format.statements(scenario).into_iter().map(|(_, statement)| statement);
+        let base: (String, Vec<Statement>) = (format.setup(scenario).to_owned(), statements.collect());
+        Self { setup: base.0.clone(), statements: base.1.clone(), error: None, current: 0, base }
+    }
+
+    pub fn is_changed(&self) -> bool {
+        self.setup != self.base.0 || self.statements != self.base.1
+    }
+
+    /// Takes over the changes to the run's script that do not conflict with the draft, such as a further statement.
+    /// Returns whether the script has changed.
+    pub fn rebase(&mut self, format: ScriptFormat, scenario: &Scenario) -> bool {
+        let old = std::mem::replace(&mut self.base, Self::new(format, scenario).base);
+        if self.setup == old.0 {
+            self.setup.clone_from(&self.base.0);
+        }
+        let common = old.1.iter().zip(&self.base.1).take_while(|(a, b)| a == b).count();
+        if let Some(kept) = self.statements.strip_suffix(&old.1[common..]) {
+            self.statements = [kept, &self.base.1[common..]].concat();
+        }
+        old != self.base
     }
 
     pub fn field(&mut self, field: Field) -> Option<&mut String> {

@@ -55,7 +55,7 @@ pub struct Console {
     examples_setup: Option<String>,
     /// The statements that were typed into any session, oldest first.
     typed: Vec<String>,
-    /// The script editor's draft. It outlives a dialog that was dismissed without Cancel, until the run changes.
+    /// The script editor's draft. It outlives a dialog that was dismissed without Cancel.
     pub(super) editor: Option<Editor>,
     /// The history id of the run that the inputs belong to.
     pub(super) history_id: String,
@@ -102,7 +102,7 @@ fn show_end(cx: &mut Context, next: Session) {
 
 impl Console {
     fn press(&mut self, control: Control, format: ScriptFormat, cx: &mut Context) {
-        let Some(mut scenario) = cx.run.session.as_ref().map(|it| it.current_branch_document()) else {
+        let Some(scenario) = cx.run.session.as_ref().map(|it| it.current_branch_document()) else {
             return;
         };
         match control {
@@ -134,16 +134,30 @@ impl Console {
                 self.set(Field::Prompt(self.selected), self.examples.get(index).cloned().unwrap_or_default())
             }
             Control::Clear => {
-                scenario.faults.clear();
-                format.set_statements(&mut scenario, &[], &[]);
-                self.error = replay(cx, scenario).err().map(|reason| (self.selected, reason));
-                if self.error.is_none() {
-                    cx.show_toast(Toast::undoable(translate("script-cleared", &[]), 4000.0));
-                }
+                self.error = self.clear(format, scenario, cx).err().map(|reason| (self.selected, reason));
             }
+            Control::Cancel if cx.ui.dialog == Some(PASTE_DIALOG) => return set_dialog(cx, None),
             _ => return self.press_in_editor(control, format, scenario, cx),
         }
         cx.focus.pending_selector = Some(SELECTED_INPUT);
+    }
+
+    /// Removes the statements and the faults. If the script is saved, the empty one becomes another item.
+    fn clear(&self, format: ScriptFormat, mut scenario: Scenario, cx: &mut Context) -> Result<(), String> {
+        let is_new_item = self.has_saved_script(cx) && !format.statements(&scenario).is_empty();
+        if is_new_item {
+            (scenario.title, scenario.notes) = Default::default();
+        }
+        scenario.faults.clear();
+        format.set_statements(&mut scenario, &[], &[]);
+        let next = reopen(cx, scenario)?;
+        if is_new_item {
+            autosave::start_new_item(cx);
+        }
+        show_end(cx, next);
+        let notice_id = if is_new_item { "script-cleared-as-new" } else { "script-cleared" };
+        cx.show_toast(Toast::undoable(translate(notice_id, &[]), 6000.0));
+        Ok(())
     }
 
     fn set(&mut self, field: Field, text: String) {
@@ -223,8 +237,8 @@ impl Console {
             return Err(translate("script-paste-lesson", &[]));
         }
         check_length(format.statements(&scenario).len())?;
-        let is_new_item = autosave::is_saved_work(cx);
-        if is_new_item {
+        let is_new_item = self.has_saved_script(cx);
+        if autosave::open_item(cx).is_some() {
             (scenario.title, scenario.notes) = Default::default();
         }
         let next = reopen(cx, scenario)?;
@@ -305,6 +319,7 @@ impl Screen for Console {
     fn update(&mut self, msg: &dyn FeatureMsg, _stages: &Stages<'_>, cx: &mut Context) {
         match (msg.get().cloned(), editable_format(cx)) {
             (Some(ConsoleMsg::Type(field, text)), _) => {
+                self.keep_overwritten_text(field, &text, cx);
                 self.set(field, text);
                 self.save_input(cx);
             }
@@ -337,9 +352,11 @@ impl Screen for Console {
         let Some((format, session)) = format.zip(cx.run.session.as_ref()) else { return };
         self.sessions = script::sessions(session.experiment());
         self.prompts.resize(self.sessions.len().max(self.prompts.len()), Prompt::default());
-        self.restore_input(cx);
+        let document = session.experiment().document();
+        self.restore_input(format, document, cx);
+        let is_rebased = self.editor.as_mut().is_some_and(|editor| editor.rebase(format, document));
         self.selected = self.selected.min(self.sessions.len().saturating_sub(1));
-        let statements = format.statements(session.experiment().document());
+        let statements = format.statements(document);
         let setup = format.setup(&cx.run.scenario);
         let shows_examples = statements.is_empty() || self.examples_setup.is_some();
         if shows_examples && self.examples_setup.as_deref() != Some(setup) {
@@ -359,6 +376,9 @@ impl Screen for Console {
         // A lesson's step may ask for a prediction first.
         layout.reopens_at_end = cx.ui.lesson.is_none();
         (layout.hides_workload, layout.hides_client_count, layout.refuses_monitoring) = (true, true, true);
+        if is_rebased && autosave::open_item(cx).is_some() {
+            self.save_input(cx);
+        }
     }
 
     fn view(&self, region: Region<'_>, _stages: &Stages<'_>, cx: &Context) -> Option<El> {
@@ -378,6 +398,7 @@ impl Screen for Console {
     }
 
     fn invalidate(&mut self, _is_new_run: bool) {
-        (self.editor, self.error) = (None, None);
+        self.editor.take_if(|editor| !editor.is_changed());
+        self.error = None;
     }
 }

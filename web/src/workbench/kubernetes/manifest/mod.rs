@@ -3,6 +3,7 @@
 mod report;
 mod view;
 
+use netsplit_lab::catalog::manifest::Manifest;
 use serde_json::json;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlTextAreaElement;
@@ -55,6 +56,9 @@ pub(super) fn update(state: &mut KubectlState, cx: &mut Context, msg: ManifestMs
             save_draft(cx, &state.manifest_text);
         }
         ManifestMsg::Edit(text) => {
+            if unapplied_text(cx).is_some() {
+                autosave::keep_overwritten_text(cx, &state.manifest_text, &text);
+            }
             save_draft(cx, &text);
             (state.manifest_text, state.is_report_outdated) = (text, true);
             if state.manifest_text.len() > MAX_BYTES_CHECKED_AT_ONCE {
@@ -92,10 +96,11 @@ pub(super) fn update(state: &mut KubectlState, cx: &mut Context, msg: ManifestMs
     }
 }
 
-/// Starts a new cluster. A manifest that has no name in common with the saved one becomes another item.
+/// Starts a new cluster. It becomes another item if a manifest of the saved run has no object in common with `text`.
 fn restart(cx: &mut Context, text: String, nodes: Option<u32>) {
-    let is_unrelated = |saved: &&str| !names(saved).any(|name| names(&text).any(|other| other == name));
-    let saved = manifest_of_run(&cx.run).filter(is_unrelated).map(str::to_owned);
+    let (new_names, manifests) = (object_names(&text), applied_manifests(cx));
+    let is_unrelated = |saved: &&str| !object_names(saved).iter().any(|name| new_names.contains(name));
+    let saved = manifests.last().filter(|_| manifests.iter().any(is_unrelated)).map(|it| (*it).to_owned());
     if let Some(saved) = saved.filter(|_| autosave::is_saved_work(cx)) {
         // The old item has saved the new text as input.
         save_draft(cx, &saved);
@@ -105,6 +110,11 @@ fn restart(cx: &mut Context, text: String, nodes: Option<u32>) {
     } else {
         cx.dispatch.emit(SetupMsg::SetManifest(text, nodes).into());
     }
+}
+
+fn object_names(text: &str) -> Vec<String> {
+    let manifest = Manifest::parse_initial(text).or_else(|_| Manifest::parse_all(text));
+    manifest.iter().flat_map(|it| &it.objects).map(|object| object.name().to_owned()).collect()
 }
 
 /// Lists the values of a manifest's `name` fields.
@@ -156,13 +166,16 @@ pub(super) fn has_unsaved_secret(cx: &Context) -> bool {
     storage::get_in_tab(&secret_key(cx)).is_some_and(|text| is_unapplied(cx, &text))
 }
 
-fn is_unapplied(cx: &Context, text: &str) -> bool {
-    let Some(session) = &cx.run.session else { return false };
+/// Lists the manifest that the run started from and those that it applied, in this order.
+fn applied_manifests(cx: &Context) -> Vec<&str> {
+    let Some(session) = &cx.run.session else { return Vec::new() };
     let scenario = session.experiment().document();
     let applied = scenario.actions.iter().filter_map(|action| action.params.get("manifest")?.as_str());
-    let is_applied =
-        applied.chain(scenario.system.manifest.as_deref()).any(|other| other.trim() == text.trim());
-    !is_applied && !text.trim().is_empty()
+    scenario.system.manifest.as_deref().into_iter().chain(applied).collect()
+}
+
+fn is_unapplied(cx: &Context, text: &str) -> bool {
+    !text.trim().is_empty() && applied_manifests(cx).iter().all(|other| other.trim() != text.trim())
 }
 
 fn open(state: &mut KubectlState, cx: &mut Context, text: String) {
