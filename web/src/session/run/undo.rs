@@ -300,7 +300,7 @@ mod tests {
     #[test]
     fn every_gallery_scenario_is_saved_unchanged() {
         for entry in gallery() {
-            let text = gallery::document(&entry.id).expect("the gallery has its documents");
+            let text = gallery::document(entry.id).expect("the gallery has its documents");
             let scenario = netsplit_lab::scenario::read(text, netsplit_lab::catalog()).expect("it is valid");
             let saved = Entry::new(scenario);
             let (_, read) = Entry::from_line(&saved.to_line(HistoryStep::Undo), None).expect("it is read");
