@@ -18,7 +18,7 @@ const RETRY_MS = 100;
 const ARCHIVE_SIGNATURES = [[0x50, 0x4b, 3, 4], [0x42, 0x5a, 0x68], [0xfd, 0x37, 0x7a], [0x28, 0xb5, 0x2f, 0xfd]];
 const GZIP_SIGNATURE = [0x1f, 0x8b];
 
-/** @typedef {{ text?: string, error?: string, traces?: File[] }} Content `error` is the id of a message. */
+/** @typedef {{ text?: string, error?: string, traces?: File[] }} Content `error` is the id of a message in files.ftl. */
 
 /**
  * @param {Uint8Array} bytes
@@ -76,13 +76,11 @@ function decodeText(bytes) {
  * Reads a scenario from another site for the app. The server may have compressed it.
  * @param {Response} response
  * @param {number} maxBytes
- * @returns {Promise<Content>}
  */
 async function netsplitReadBody({ body }, maxBytes) {
   const bytes = body ? await readLimited(body, maxBytes, maxBytes) : new Uint8Array();
-  if (bytes.length > maxBytes) return { error: 'source-large' };
-  const { text } = decodeText(bytes);
-  return text ? { text } : { error: 'source-no-text' };
+  const isTooLarge = bytes.length > maxBytes;
+  return { isTooLarge, text: isTooLarge ? undefined : decodeText(bytes).text };
 }
 Object.assign(globalThis, { netsplitReadBody });
 

@@ -16,6 +16,7 @@ use crate::session::navigation::open::{open_paused, open_playing, show_outcome};
 use crate::session::navigation::request::{self, OpenRequest};
 use crate::session::navigation::{autosave, design};
 use crate::session::run::trial::Trial;
+use crate::session::settings::difference::{Difference, with_value};
 use crate::session::settings::params::{self, Section};
 use crate::session::simulation::Session;
 use crate::ui::widgets::dom::{El, el};
@@ -72,13 +73,10 @@ fn changes_of(trial: &Trial) -> Vec<WhatIf> {
 /// Builds a comparison in which run B has the values that `what_if` replaces in `run`.
 fn previous_settings(run: &Scenario, what_if: &WhatIf) -> Compare {
     let mut compare = Compare::default();
-    // The parameters of a design's comparison are overrides, and those of any other are complete.
-    if !run.is_design() {
-        compare.params.clone_from(&run.system.params);
-    }
     for decl in params::system_params(catalog(), run).iter().filter(|it| what_if.params.contains_key(&it.id))
     {
-        compare.params.insert(decl.id.clone(), params::get(run, Section::System, decl));
+        let value = params::get(run, Section::System, decl);
+        compare.params.extend(with_value(run, &Difference::Param(decl.id.clone()), &value).params);
     }
     compare
 }

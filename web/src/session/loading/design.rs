@@ -6,7 +6,7 @@ use netsplit_lab::scenario::Scenario;
 use netsplit_lab::scenario::design::Part;
 use netsplit_on_demand::{on_demand, part};
 
-use super::systems;
+use super::{parts, systems};
 
 /// Returns whether a document that has not been validated yet may contain a design.
 pub fn mentions_design(document: &str) -> bool {
@@ -48,4 +48,9 @@ pub fn systems_of(parts: &[Part]) -> Vec<&'static str> {
 fn algorithm_of(system: &str) -> Option<(&'static str, &'static str)> {
     let decl = designs().find(system)?;
     Some((decl.pattern.as_ref()?, &decl.algorithm.id))
+}
+
+/// Returns the parts that it takes to tell which systems a design has, unless they have loaded or this is no design.
+pub(crate) fn missing_readers(scenario: &Scenario) -> Option<Vec<&'static str>> {
+    (scenario.is_design() && !parts::is_loaded(part::BUILD)).then(|| vec![part::DESIGN, part::BUILD])
 }

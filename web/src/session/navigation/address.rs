@@ -10,7 +10,7 @@ use netsplit_lab::scenario::url_params::parameter;
 use serde_json::Value;
 
 use super::autosave::{REFUSED_SUFFIX, has_draft, item_id, new_history_id, open_item, saved_key};
-use super::code::is_exercise_url;
+use super::code::is_open_at_exercise_url;
 use super::history::share_link;
 use super::request::OpenRequest;
 use crate::session::context::Context;
@@ -48,10 +48,8 @@ pub(super) fn follow(cx: &Context, previous_link: &str) {
         return show(&item.address());
     }
     // The address of a lesson or an exercise opens the user's latest progress. No link contains a recording's file.
-    let keeps_address = cx.ui.lesson.is_some()
-        || (cx.run.scenario.system.runs_code() && is_exercise_url(&browser::url_suffix()))
-        || cx.run.is_recording()
-        || has_draft(&cx.ui);
+    let keeps_address =
+        cx.ui.lesson.is_some() || is_open_at_exercise_url(cx) || cx.run.is_recording() || has_draft(&cx.ui);
     // Only the views are compared, because the address lacks the run's secrets.
     let view_in = |link: &str| document_in(link).map(|mut document| document["view"].take());
     let showed_moment =

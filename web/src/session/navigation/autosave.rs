@@ -12,9 +12,9 @@ use netsplit_lab::scenario::Scenario;
 use netsplit_on_demand::part;
 use serde_json::{Value, json};
 
-use super::address;
 use super::design::part_labels;
 use super::history::{save_position, save_run_to_history, saved_link};
+use super::{address, manifest};
 use crate::session::context::Context;
 use crate::session::context::ui::Ui;
 use crate::session::course::settings;
@@ -26,7 +26,7 @@ use crate::session::run::title::run_title;
 use crate::session::run::trial::Trial;
 use crate::session::run::undo::Owner;
 use crate::session::work::item::{Item, Kind};
-use crate::session::work::{manifest, storage, store};
+use crate::session::work::{storage, store};
 use crate::ui::browser;
 
 /// Ends the id of a history entry whose run is newer than its item, because the browser refused to store it.

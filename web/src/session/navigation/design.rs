@@ -9,6 +9,7 @@ use super::history::{save_position, save_run_to_history};
 use super::suspend::resume_suspended_run;
 use crate::session::context::Context;
 use crate::session::intent::mode::Mode;
+use crate::session::intent::route::has_fragment;
 use crate::session::run::model::SuspendedRun;
 
 pub(crate) fn is_suspended(cx: &Context) -> bool {
@@ -46,6 +47,11 @@ pub(crate) fn return_to_design(cx: &mut Context) -> bool {
     }
     save_run_to_history(cx);
     true
+}
+
+/// Returns whether `link` replaces an open design with the empty canvas, which to the user is an edit.
+pub(super) fn clears_canvas(cx: &Context, link: &str) -> bool {
+    has_fragment(link, BUILD_FRAGMENT) && cx.run.scenario.is_design() && cx.ui.lesson.is_none()
 }
 
 /// The URL fragment that opens [`EMPTY_DESIGN`].

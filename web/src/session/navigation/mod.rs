@@ -19,6 +19,7 @@ pub(crate) mod file;
 pub mod history;
 pub(crate) mod language;
 pub(crate) mod lesson;
+pub(crate) mod manifest;
 pub mod manual;
 pub mod modes;
 pub mod open;

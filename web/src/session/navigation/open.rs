@@ -8,7 +8,7 @@ use netsplit_lab::scenario::Scenario;
 use netsplit_lab::{gallery, workbench_scenario};
 use netsplit_on_demand::{on_demand, part};
 
-use super::design::BUILD_FRAGMENT;
+use super::design::clears_canvas;
 use super::dialog::{set_dialog, show_run_title};
 use super::edit::{on_run_changed, reset_comparison, reset_for_new_branch};
 use super::history::{SEEK_BUDGET_MS, begin_run, clear_run_url, save_position, save_run_to_history};
@@ -19,7 +19,6 @@ use super::{bookmarks, welcome_scenarios};
 use crate::session::context::{Command, Context};
 use crate::session::intent::mode::Mode;
 use crate::session::intent::overlay::{Dialog, Drawer, Tab, Toast};
-use crate::session::intent::route::has_fragment;
 use crate::session::intent::selection::Selection;
 use crate::session::loading::parts::if_loaded;
 use crate::session::run::model::error_toast;
@@ -139,9 +138,7 @@ pub fn open_request(cx: &mut Context, request: OpenRequest, link: &str) {
         OpenRequest::Remote(_) => browser::reload(),
         OpenRequest::Scenario(scenario) => {
             save_position(cx);
-            // To the user, New design is an edit that clears the canvas.
-            let can_undo =
-                has_fragment(link, BUILD_FRAGMENT) && cx.run.scenario.is_design() && cx.ui.lesson.is_none();
+            let can_undo = clears_canvas(cx, link);
             leave_welcome(cx);
             let scenario = enter_lesson(cx, *scenario);
             let start_paused = scenario.view.cursor.is_some() || cx.ui.lesson.is_some();

@@ -56,7 +56,10 @@ pub fn fetch(source: String, done: impl FnOnce() + 'static) {
             };
             match body.text() {
                 Some(text) => convert_to_json(text, url, finish),
-                None => finish(Err(error(&body.error(), limits::DOCUMENT_BYTES as u64 / 1024))),
+                None if body.is_too_large() => {
+                    finish(Err(error("source-large", limits::DOCUMENT_BYTES as u64 / 1024)))
+                }
+                None => finish(Err(error("source-no-text", 0))),
             }
         });
     });

@@ -9,7 +9,6 @@ use netsplit_lab::run::branches::diff::describe_edit;
 use netsplit_lab::scenario::catalogue::{ActionDecl, Catalogue, FaultDecl};
 use netsplit_lab::scenario::{Problems, Scenario};
 use netsplit_lab::{Frame, MessageFrame};
-use netsplit_on_demand::part;
 
 use super::breakpoints::Breakpoints;
 use super::fault_drag::FaultDrag;
@@ -21,7 +20,7 @@ use crate::session::course::model::ActiveLesson;
 use crate::session::intent::mode::Mode;
 use crate::session::intent::overlay::{Tab, Toast};
 use crate::session::intent::selection::{Hit, Selection};
-use crate::session::loading::{parts, systems};
+use crate::session::loading::{design, parts, systems};
 use crate::session::settings::{faults, params};
 use crate::session::simulation::Session;
 use crate::session::simulation::panels::Panels;
@@ -189,10 +188,9 @@ impl Run {
     /// Returns the parts that undo or redo needs. Once they have loaded, the answer may name more.
     pub(crate) fn parts_for_step(&self, step: HistoryStep) -> Vec<&'static str> {
         match self.history.peek(step) {
-            Some((_, target)) if target.is_design() && !parts::is_loaded(part::BUILD) => {
-                vec![part::DESIGN, part::BUILD]
+            Some((_, target)) => {
+                design::missing_readers(target).unwrap_or_else(|| systems::for_scenario(target))
             }
-            Some((_, target)) => systems::for_scenario(target),
             None => Vec::new(),
         }
     }

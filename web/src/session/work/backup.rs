@@ -13,7 +13,7 @@ use crate::ui::browser;
 const VERSION_FIELD: &str = "netsplit_work";
 const VERSION: u64 = 1;
 
-/// What an import has changed.
+/// The changes that an import has made.
 #[derive(Debug, Default, PartialEq)]
 pub(crate) struct Imported {
     /// The number of items that were added or renamed.

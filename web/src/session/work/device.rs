@@ -1,4 +1,4 @@
-//! What saved work needs from the browser. Native tests replace this module with `device_for_tests.rs`.
+//! The browser functions that saved work needs. Native tests replace this module with `device_for_tests.rs`.
 
 use std::cell::Cell;
 

@@ -16,7 +16,6 @@ mod former_keys;
 pub(crate) mod item;
 pub(crate) mod kinds;
 pub(crate) mod lessons;
-pub(crate) mod manifest;
 pub(crate) mod merge;
 mod migrate;
 pub(crate) mod storage;

@@ -19,12 +19,12 @@ extern "C" {
     #[wasm_bindgen(js_name = netsplitReadBody)]
     pub fn read_body(response: &web_sys::Response, max_bytes: usize) -> JsValue;
 
-    /// The text of a response, or else the id of the message that says why it has none.
+    /// The contents of a response. It has no text if it is too large, empty or not validly encoded.
     pub type Body;
     #[wasm_bindgen(method, getter)]
     pub fn text(this: &Body) -> Option<String>;
-    #[wasm_bindgen(method, getter)]
-    pub fn error(this: &Body) -> String;
+    #[wasm_bindgen(method, getter = isTooLarge)]
+    pub fn is_too_large(this: &Body) -> bool;
 }
 
 /// Calls `done` with the promise's value, or with `None` if the promise is rejected.

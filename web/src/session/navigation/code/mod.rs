@@ -9,10 +9,12 @@ use netsplit_on_demand::{on_demand, part};
 
 use super::address::requested_key;
 use super::request::OpenRequest;
+use crate::session::context::Context;
 use crate::session::intent::files::ChosenFile;
 use crate::session::intent::route::has_fragment;
 use crate::session::loading::{exercises, parts, systems};
 use crate::session::work::item::Kind;
+use crate::ui::browser;
 
 /// The URL fragment that opens the exercise that the user last worked on.
 pub const CODE_FRAGMENT: &str = "#code";
@@ -38,6 +40,11 @@ pub fn is_exercise_url(url: &str) -> bool {
     let is_saved_code =
         requested_key(url).is_some_and(|key| matches!(Kind::split(&key), Some((Kind::Code, _))));
     is_saved_code || has_fragment(url, CODE_FRAGMENT) || (target(url) == UrlTarget::Nothing && names_task())
+}
+
+/// Returns whether the address is such a URL, and the open run still has code.
+pub(super) fn is_open_at_exercise_url(cx: &Context) -> bool {
+    cx.run.scenario.system.runs_code() && is_exercise_url(&browser::url_suffix())
 }
 
 /// Returns the request for such a URL, or `None` for any other.

@@ -15,8 +15,8 @@ use crate::session::context::{Context, Timer};
 use crate::session::intent::setup::SetupMsg;
 use crate::session::navigation::autosave;
 use crate::session::navigation::dialog::set_dialog;
+use crate::session::navigation::manifest::{INPUT_FIELD, manifest_of_run};
 use crate::session::work::item::Kind;
-use crate::session::work::manifest::{INPUT_FIELD, manifest_of_run};
 use crate::session::work::{storage, store};
 use crate::ui::browser;
 
