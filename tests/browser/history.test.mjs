@@ -284,6 +284,7 @@ spec:
   assert.match(await EDITORS['Kubernetes manifests'].read(page), /name: shop[^]*replicas: 3/);
   await siteMenu(page, 'Your work');
   await page.locator('.work').waitFor();
-  assert.deepEqual((await page.locator('.work-link span').allTextContents()).sort(), ['blog', 'shop']);
+  const summaries = await page.locator('.work-link span').allTextContents();
+  assert.deepEqual(summaries.map((summary) => summary.split(' ').at(-1)).sort(), ['blog', 'shop']);
   errors.none();
 });
