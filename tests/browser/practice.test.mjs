@@ -102,7 +102,7 @@ slowTest("a sheet's code opens its problems, whose result link is graded again",
   await page.getByLabel('Students, one identifier').fill('<i>Ann</i>\n007');
   await button(page, 'Make the sheets').click();
   await page.getByText('Sheets ready: 2 of 2.').waitFor();
-  await page.getByText('the same “For credit” setting').waitFor();
+  await page.locator('#app').getByText('the same “For credit” setting').waitFor();
   const download = page.waitForEvent('download');
   await button(page, 'Download the sheets').click();
   const sheets = readFileSync(await (await download).path(), 'utf8');
