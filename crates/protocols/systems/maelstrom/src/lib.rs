@@ -2,7 +2,7 @@
 //!
 //! A [`Testbed`] simulates three kinds of node, which exchange JSON messages:
 //!
-//! - The [servers](Server) `n0`, `n1` and so on each run one copy of the program.
+//! - The servers `n0`, `n1` and so on each run one copy of the program.
 //! - The services, such as `lin-kv`, store data for the servers.
 //! - The clients send the requests of a [`workload`] and record the replies, which `netsplit-lab` checks.
 //!
