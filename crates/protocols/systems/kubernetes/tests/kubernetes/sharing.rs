@@ -1,4 +1,4 @@
-//! What links and exports keep of a manifest.
+//! Tests the parts of a manifest that links and exports keep.
 
 use netsplit_lab::catalog::manifest::Manifest;
 use netsplit_lab::catalog::redaction::{redact, shared_document};
