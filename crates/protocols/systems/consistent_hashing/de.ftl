@@ -30,6 +30,8 @@ consistent-hashing-action-decommission = Austreten
 
 role-shard = Shard
 ring-joins = tritt dem Ring bei und beginnt, seine Schlüssel zu kopieren
+ring-joins-again = startet neu und kopiert die Schlüsselbereiche, die ihm noch nicht gehören
+ring-restarts = startet mit seinen Schlüsseln neu
 ring-hands-over = übergibt Schlüsselbereiche an { $joiner } (beim Kopieren geänderte Schlüssel: { $count })
 ring-takes-over = übernimmt Schlüsselbereiche von { $owner }
 ring-breach-owners = { $old } und { $new } bedienen beide die Schlüssel, die zwischen ihnen umziehen

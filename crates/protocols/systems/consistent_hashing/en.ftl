@@ -30,6 +30,8 @@ consistent-hashing-action-decommission = Leave the ring
 
 role-shard = Shard
 ring-joins = joins the ring and starts to copy its keys
+ring-joins-again = restarts, and copies the key ranges that it does not own yet
+ring-restarts = restarts with its keys
 ring-hands-over = hands over key ranges to { $joiner } (keys updated during the copy: { $count })
 ring-takes-over = takes over key ranges from { $owner }
 ring-breach-owners = { $old } and { $new } both serve the keys that are moving between them

@@ -30,6 +30,8 @@ consistent-hashing-action-decommission = Salir del anillo
 
 role-shard = Shard
 ring-joins = entra en el anillo y empieza a copiar sus claves
+ring-joins-again = se reinicia y copia los rangos de claves que aún no son suyos
+ring-restarts = se reinicia con sus claves
 ring-hands-over = traspasa rangos de claves a { $joiner } (claves modificadas durante la copia: { $count })
 ring-takes-over = asume rangos de claves de { $owner }
 ring-breach-owners = { $old } y { $new } sirven a la vez las claves que pasan de uno a otro

@@ -41,6 +41,10 @@ why-hash-ring-if-failover = Die Clients erreichen die Schlüssel der intakten Kn
 
 why-ring-joins =
     .rule = Ein neuer Knoten übernimmt nur die Bereiche, die an seinen Punkten auf dem Ring enden. Alle anderen Schlüssel bleiben, wo sie sind.
+why-ring-joins-again =
+    .rule = Ein neuer Knoten behält die Bereiche, die er übernommen hat. Die anderen kopiert er erneut von ihren alten Besitzern.
+why-ring-restarts =
+    .rule = Ein Knoten hat seine Schlüssel und Bereiche auf der Platte, also verschiebt ein Neustart keine Schlüssel.
 why-ring-leaves =
     .rule = Jeder Bereich eines austretenden Knotens geht an den nächsten im Uhrzeigersinn. Alle anderen Schlüssel bleiben, wo sie sind.
 why-ring-hands-over =

@@ -41,6 +41,10 @@ why-hash-ring-if-failover = Clients reach the keys on healthy nodes again, but t
 
 why-ring-joins =
     .rule = A new node takes over only the ranges that end at its own points on the ring. All other keys stay where they are.
+why-ring-joins-again =
+    .rule = A new node keeps the ranges that it has taken over. It copies the others again from their old owners.
+why-ring-restarts =
+    .rule = A node keeps its keys and its ranges on disk, so a restart moves no keys.
 why-ring-leaves =
     .rule = Each range of a leaving node goes to the next node clockwise. All other keys stay where they are.
 why-ring-hands-over =

@@ -41,6 +41,10 @@ why-hash-ring-if-failover = Los clientes vuelven a llegar a las claves de los no
 
 why-ring-joins =
     .rule = Un nodo nuevo solo asume los rangos que terminan en sus puntos del anillo. Las demás claves se quedan donde están.
+why-ring-joins-again =
+    .rule = Un nodo nuevo conserva los rangos que ya ha asumido. Los demás los copia otra vez de sus antiguos dueños.
+why-ring-restarts =
+    .rule = Un nodo guarda sus claves y sus rangos en disco, así que un reinicio no mueve ninguna clave.
 why-ring-leaves =
     .rule = Cada rango de un nodo que sale pasa al siguiente nodo en sentido horario. Las demás claves se quedan donde están.
 why-ring-hands-over =

@@ -192,6 +192,7 @@ impl Shard {
             return;
         }
         self.copied_keys += items.len() as u64;
+        ctx.add_for_scene(crate::view::KEYS_MOVED, items.len() as u64);
         let next = items.last().map_or(after, |(key, _)| key + 1);
         if last {
             if self.config.broken == PlantedBug::ServesBeforeHandover && self.ownership.is_joiner() {

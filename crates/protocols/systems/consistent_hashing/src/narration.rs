@@ -16,7 +16,8 @@ pub(crate) static NARRATOR: Narrator = Narrator::new(narrate, decide);
 
 fn decide(note: &Text, _: &Settings) -> Option<Reason> {
     Some(match note.id {
-        "ring-joins" | "ring-leaves" => Reason::decision(Decision::Repair),
+        "ring-joins" | "ring-joins-again" | "ring-leaves" => Reason::decision(Decision::Repair),
+        "ring-restarts" => Reason::decision(Decision::Recover),
         "ring-hands-over" | "ring-takes-over" | "ring-left" => Reason::decision(Decision::Reroute),
         _ => return None,
     })

@@ -231,7 +231,12 @@ impl Node for Shard {
         if self.ownership.me == joiner && !self.ownership.is_leaving() {
             let owners = (0..joiner).filter(|owner| !self.ownership.moved.contains(owner));
             self.transfers = owners.map(|owner| (owner, TransferPhase::Copying(0))).collect();
-            ctx.notable(|| Text::new("ring-joins"));
+            let note = match (ctx.incarnation(), self.transfers.is_empty()) {
+                (0, _) => "ring-joins",
+                (_, true) => "ring-restarts",
+                (_, false) => "ring-joins-again",
+            };
+            ctx.notable(|| Text::new(note));
             self.is_tick_set = true;
             self.timer(Tick, ctx);
         } else if self.ownership.is_leaving() {

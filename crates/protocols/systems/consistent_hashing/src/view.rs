@@ -16,9 +16,11 @@ use netsplit_parts::host::{ClientTotals, Overview};
 use netsplit_parts::measures;
 use netsplit_parts::names;
 
+pub(crate) const KEYS_MOVED: &str = "keys_moved";
+
 measures! {
     pub(crate) struct Measured {
-        /// The number of keys copied to new owners.
+        /// The number of keys copied to new owners. The total [`KEYS_MOVED`] supplies the value.
         keys_moved: gauge(),
         /// The share of preloaded keys that had to move.
         moved_share: gauge(),
@@ -128,11 +130,10 @@ impl Overview for Shard {
     fn overview(servers: &[(usize, &Self)], up: &[bool], _: ClientTotals) -> ClusterView {
         let Some((_, first)) = servers.first() else { return ClusterView::default() };
         let rings = &first.ownership.rings;
-        let joiner = servers
-            .iter()
-            .find(|(_, server)| server.ownership.me == rings.members)
-            .map(|(index, server)| (up[*index], *server));
-        let joined = joiner.is_some_and(|(up, server)| up || server.copied_keys > 0);
+        // A joiner that is down has joined if it has stored something, or if another server knows of it.
+        let joined = servers.iter().any(|(index, Shard { ownership, items, .. })| {
+            if ownership.is_joiner() { up[*index] || !items.is_empty() } else { ownership.joined }
+        });
         let mut view = ClusterView { ring: ring_arcs(servers, rings, joined), ..ClusterView::default() };
         let departed: Vec<u32> = servers
             .iter()
@@ -145,7 +146,6 @@ impl Overview for Shard {
             localized("phrase-shards", &[("number", &(members - departed.len() as u32))]),
             0,
         ));
-        let received: u64 = servers.iter().map(|(_, server)| server.copied_keys).sum();
         // Going from n to n - 1 servers, hash mod N leaves only one in n of the unmoved keys in place.
         let (mut moved, mut modulo) =
             if joined { (rings.moved_share, rings.modulo_share) } else { (0.0, 0.0) };
@@ -155,7 +155,7 @@ impl Overview for Shard {
             modulo = 1.0 - (1.0 - modulo) / f64::from(members - before as u32);
             theory += 1.0 / f64::from(members - before as u32);
         }
-        let measured = Measured { keys_moved: received as f64, moved_share: moved, modulo_share: modulo };
+        let measured = Measured { keys_moved: 0.0, moved_share: moved, modulo_share: modulo };
         view.values = measured.values();
         let present = servers
             .iter()
