@@ -170,8 +170,7 @@ fn sections(why: &Why, inquiry: &Inquiry, explanation: &Explanation, cx: &Contex
 }
 
 fn setting_name(setting: &SettingName) -> El {
-    let (text, is_code) = reference(setting);
-    el(if is_code { "code" } else { "span" }).attr("title", &setting.label).child(text)
+    el("span").attr("title", &setting.label).child(reference(setting))
 }
 
 fn rule_text(explanation: &Explanation, rule: &str, setting: Option<&SettingName>) -> El {

@@ -72,8 +72,6 @@ fn symbol(visible: &ShownCaption, cx: &Context) -> El {
 }
 
 fn setting_link(setting: &SettingName, cx: &Context) -> El {
-    let (text, is_code) = reference(setting);
-    let class = if is_code { "setting-name mono" } else { "setting-name" };
     // A design's settings are not in the drawer.
     let can_edit = cx.ui.offers_settings() && !cx.run.screen_layout.replaces_map;
     let link = match cx.ui.mode {
@@ -88,7 +86,7 @@ fn setting_link(setting: &SettingName, cx: &Context) -> El {
     } else {
         setting.label.clone()
     };
-    link.unwrap_or_else(|| el("span")).class(class).attr("title", title).child(text)
+    link.unwrap_or_else(|| el("span")).class("setting-name").attr("title", title).child(reference(setting))
 }
 
 fn report_button(cx: &Context) -> Option<El> {

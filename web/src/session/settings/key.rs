@@ -9,6 +9,7 @@ use netsplit_lab::scenario::product::ProductNames;
 
 use super::difference::Difference;
 use super::params;
+use crate::ui::widgets::dom::{El, el, fragment};
 
 const MAX_KEY_SETTINGS: usize = 4;
 
@@ -37,14 +38,14 @@ pub fn is_descriptive(real_name: &str) -> bool {
     real_name.chars().skip(1).any(|character| !character.is_ascii_lowercase())
 }
 
-/// Returns the text that refers to a setting, and whether it is code. A cryptic name follows the setting's label.
-pub fn reference(setting: &SettingName) -> (String, bool) {
+/// Renders the words that refer to a setting. A product's name for it is code, and a cryptic one follows the label.
+pub fn reference(setting: &SettingName) -> El {
     let SettingName { name, label, is_product_name, .. } = setting;
-    if name == label || is_descriptive(name) {
-        (name.clone(), *is_product_name)
-    } else {
-        (format!("{label}, {name}"), false)
-    }
+    let has_label = !is_product_name || (name != label && !is_descriptive(name));
+    fragment()
+        .child(has_label.then(|| label.clone()))
+        .child((has_label && *is_product_name).then_some(" "))
+        .child(is_product_name.then(|| el("code").child(name)))
 }
 
 #[cfg(test)]

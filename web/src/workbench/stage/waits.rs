@@ -6,10 +6,10 @@ use netsplit_lab::present::narration::{self, CaptionKind};
 use netsplit_lab::scene::{Note, Tone};
 use netsplit_lab::stage::{Snapshot, Status};
 
-/// A count follows a node's own state only if both together have at most this many characters.
+/// A badge follows a node's own state only if both together have at most this many characters.
 const MAX_STATE_CHARS: usize = 30;
 
-/// Gives each waiting node an arc with the time left, or its count. Other nodes then show no timer.
+/// Gives each waiting node an arc with the time left, or its badge. Other nodes then show no timer.
 pub(super) fn show_waits(experiment: &Experiment, snapshot: &mut Snapshot) {
     let caption = narration::caption(experiment);
     let waits = if caption.kind == CaptionKind::Wait { &caption.statement.waiting[..] } else { &[] };
@@ -28,7 +28,7 @@ pub(super) fn show_waits(experiment: &Experiment, snapshot: &mut Snapshot) {
         if has_deadline || actor.state.text.is_empty() {
             actor.state = Note::new(wait.label.clone(), Tone::Warning);
         } else if actor.state.tone == Tone::Good && actor.is_client {
-            // Its latest success is not what the count is about.
+            // Its latest success is not what the badge is about.
             actor.state =
                 Note::new(format!("{}, {}", raw_message("scene-client-waiting"), wait.label), Tone::Waiting);
         } else if actor.state.text.len() + wait.label.len() <= MAX_STATE_CHARS {
