@@ -36,12 +36,20 @@ why-single-leader-no-leader = { $node } { $node-count ->
  } auf Nachricht von einem Leader: { $elapsed } von { $limit }.
     .past = Kein Leader meldete sich, also lief bei { $node } der Failover-Timeout.
     .rule = Ein Server versucht erst nach einem ganzen Failover-Timeout ohne Heartbeat zu übernehmen.
-why-single-leader-poll = { $node } wartet auf die Log-Positionen der anderen Server: { $elapsed } von { $limit }.
-    .past = { $node } hat die anderen Server nach ihren Log-Positionen gefragt.
+why-single-leader-poll = { $node-count ->
+    [one] { $node } wartet auf die Log-Positionen der anderen Server: { $elapsed } von { $limit }.
+   *[other] { $node } warten auf die Log-Positionen der anderen Server: { $elapsed } von { $limit }.
+ }
+    .past = { $node-count ->
+        [one] { $node } hat die anderen Server nach ihren Log-Positionen gefragt.
+       *[other] { $node } haben die anderen Server nach ihren Log-Positionen gefragt.
+    }
+    .badge = startet Failover
     .rule = Vor der Übernahme sucht ein Server nach einem anderen Leader oder einem neueren Log. Er wartet, bis alle antworten oder die Zeit um ist.
 why-single-leader-manual = Die Clients haben keinen Leader, und kein Follower übernimmt, weil der Failover manuell ist.
     .rule = Schreibvorgänge schlagen fehl, bis der Leader zurück ist oder ein Operator einen Follower befördert.
 why-single-leader-no-quorum = { $node } erreicht, sich selbst mitgezählt, nur { $have } der { $total } Server, und ein Failover braucht { $need }.
+    .badge = erreicht { $have }, braucht { $need }
     .rule = Eine kleinere Gruppe könnte vom laufenden Leader getrennt sein oder bestätigte Daten nicht haben, also übernimmt sie nicht.
 why-single-leader-all-down = Kein Server läuft, also erhalten die Clients keine Antwort.
     .rule = Replikation hilft nur, solange mindestens ein Server läuft.

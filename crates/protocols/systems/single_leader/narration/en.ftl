@@ -36,12 +36,17 @@ why-single-leader-no-leader = { $node } { $node-count ->
  } to hear from a leader: { $elapsed } of { $limit }.
     .past = { $node } heard from no leader, and waited for the failover timeout.
     .rule = A server tries to take over only after a whole failover timeout without a heartbeat.
-why-single-leader-poll = { $node } waits for the other servers' log positions: { $elapsed } of { $limit }.
+why-single-leader-poll = { $node-count ->
+    [one] { $node } waits for the other servers' log positions: { $elapsed } of { $limit }.
+   *[other] { $node } wait for the other servers' log positions: { $elapsed } of { $limit }.
+ }
     .past = { $node } asked the other servers for their log positions.
+    .badge = starting failover
     .rule = Before it takes over, a server checks for another leader or a newer log. It waits until all answer or the time is up.
 why-single-leader-manual = Clients have no leader, and no follower takes over because failover is manual.
     .rule = Writes fail until the leader is back or an operator promotes a follower.
 why-single-leader-no-quorum = { $node } reaches only { $have } of the { $total } servers, including itself, and a failover needs { $need }.
+    .badge = reaches { $have }, needs { $need }
     .rule = A smaller group might be cut off from a working leader, or lack an acknowledged write, so it does not take over.
 why-single-leader-all-down = No server is running, so nothing can answer the clients.
     .rule = Replication helps only while at least one server is running.

@@ -36,12 +36,20 @@ why-single-leader-no-leader = { $node } { $node-count ->
  } noticias de un líder: { $elapsed } de { $limit }.
     .past = No hubo noticias de ningún líder, así que corrió el timeout de failover en { $node }.
     .rule = Un servidor solo intenta tomar el relevo tras un timeout de failover completo sin heartbeats.
-why-single-leader-poll = { $node } espera las posiciones de log de los demás servidores: { $elapsed } de { $limit }.
-    .past = { $node } pidió a los demás servidores sus posiciones de log.
+why-single-leader-poll = { $node-count ->
+    [one] { $node } espera las posiciones de log de los demás servidores: { $elapsed } de { $limit }.
+   *[other] { $node } esperan las posiciones de log de los demás servidores: { $elapsed } de { $limit }.
+ }
+    .past = { $node-count ->
+        [one] { $node } pidió a los demás servidores sus posiciones de log.
+       *[other] { $node } pidieron a los demás servidores sus posiciones de log.
+    }
+    .badge = inicia el failover
     .rule = Antes de tomar el relevo, un servidor busca otro líder o un log más nuevo. Espera a que respondan todos o se agote el tiempo.
 why-single-leader-manual = Los clientes no tienen líder, y ningún seguidor toma el relevo porque el failover es manual.
     .rule = Las escrituras fallan hasta que el líder vuelva o un operador promueva a un seguidor.
 why-single-leader-no-quorum = { $node } solo alcanza a { $have } de los { $total } servidores, contándose a sí mismo, y un failover necesita { $need }.
+    .badge = alcanza { $have }, necesita { $need }
     .rule = Un grupo menor podría estar aislado de un líder activo o carecer de una escritura confirmada, así que no toma el relevo.
 why-single-leader-all-down = No hay ningún servidor en marcha, así que los clientes no reciben respuesta.
     .rule = La replicación solo ayuda mientras haya al menos un servidor en marcha.

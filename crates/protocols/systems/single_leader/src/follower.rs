@@ -65,6 +65,7 @@ impl Server {
     ) {
         let AppendPosition { after, after_epoch, total, .. } = position;
         self.last_leader_contact = ctx.elapsed();
+        self.last_heartbeat.0 = ctx.elapsed();
         if !self.rules.is_classic {
             // The leader is not silent, and new entries would outdate the position that this server has reported.
             self.poll.take_if(|poll| !poll.is_manual);

@@ -126,6 +126,10 @@ pub struct Server {
     pub discarded_after_read: u64,
     /// The log position of the last write that this server acknowledged, even before a crash.
     pub(super) last_acknowledged: DisplayOnly<u64>,
+    /// The time of the latest message from a leader. Unlike `last_leader_contact`, a poll does not reset it.
+    pub(super) last_heartbeat: DisplayOnly<Nanos>,
+    /// Whether it has crashed as the leader, and not restarted since.
+    pub(super) crashed_as_leader: DisplayOnly<bool>,
     /// When the oldest unacknowledged write began to wait for followers, to within a round trip (elapsed ns).
     pub(crate) waiting_since: DisplayOnly<Nanos>,
     /// The entries that were last dropped from the log.
@@ -148,6 +152,8 @@ impl Server {
             values: Map::new(),
             acknowledged: Map::new(),
             last_acknowledged: DisplayOnly(0),
+            last_heartbeat: DisplayOnly(0),
+            crashed_as_leader: DisplayOnly(false),
             waiting_since: DisplayOnly(0),
             unconfirmed_reads: Map::new(),
             written: 0,
@@ -336,6 +342,7 @@ impl Node for Server {
             return;
         }
         self.recall(disk);
+        self.crashed_as_leader.0 = false;
         if ctx.incarnation() == 0 && self.me.0 == 0 {
             self.promote(ctx);
         } else if ctx.incarnation() == 0 {
@@ -353,6 +360,7 @@ impl Node for Server {
     }
 
     fn keep_display_state(&mut self, crashed: Self) {
+        self.crashed_as_leader.0 = crashed.leads() || crashed.crashed_as_leader.0;
         self.last_acknowledged = crashed.last_acknowledged;
     }
 

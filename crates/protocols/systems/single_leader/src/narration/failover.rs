@@ -53,10 +53,16 @@ impl Snapshot<'_, '_> {
     }
 
     fn poll(&self, candidates: &[&Server]) -> Option<Reason> {
-        let (server, poll) = candidates.iter().find_map(|server| Some((*server, server.poll.as_ref()?)))?;
-        let elapsed = self.context.since(server.me.0, poll.started_at);
-        let wait = Reason::blocking(Text::new("why-single-leader-poll"));
-        Some(wait.timer(server.me.0, elapsed, server.poll_timeout(poll)))
+        let polls = candidates.iter().filter_map(|server| Some((*server, server.poll.as_ref()?)));
+        let wait =
+            polls.fold(Reason::blocking(Text::new("why-single-leader-poll")), |wait, (server, poll)| {
+                wait.timer(
+                    server.me.0,
+                    self.context.since(server.me.0, poll.started_at),
+                    server.poll_timeout(poll),
+                )
+            });
+        (!wait.nodes.is_empty()).then_some(wait)
     }
 
     fn silence(&self, candidates: &[&Server]) -> Option<Reason> {

@@ -43,7 +43,7 @@ fn replication_mode(server: &Server) -> String {
 
 fn server_label(snapshot: &Snapshot<'_>, server: &Server) -> NodeLabel {
     let is_down = !snapshot.context.is_up(server.me.0);
-    if !(server.leads() || is_down && server.was_leader) {
+    if !(server.leads() || is_down && (server.was_leader || server.crashed_as_leader.0)) {
         return NodeLabel::new(server.me.0, text!("scene-sl-follower"))
             .state(follower_state(snapshot, server));
     }
@@ -59,7 +59,7 @@ fn server_label(snapshot: &Snapshot<'_>, server: &Server) -> NodeLabel {
 }
 
 fn follower_state(snapshot: &Snapshot<'_>, server: &Server) -> Note {
-    let silence = snapshot.context.status(server.me.0).elapsed.saturating_sub(server.last_leader_contact);
+    let silence = snapshot.context.status(server.me.0).elapsed.saturating_sub(server.last_heartbeat.0);
     match server.leader {
         _ if server.poll.is_some() => Note::new(text!("scene-sl-polling"), Tone::Waiting),
         None => Note::new(text!("scene-sl-no-leader"), Tone::Waiting),
