@@ -52,7 +52,6 @@ why-switch = { $state ->
    *[false] aus
  }
 why-time-left = noch { $left }
-why-tally = { $have } von { $need }
 caption-at = Bei { $time }:
 caption-what-happened = Was ist passiert?
 caption-setting = „{ $name }“ ändern

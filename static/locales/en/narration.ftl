@@ -62,7 +62,6 @@ why-switch = { $state ->
 ## On a waiting node
 
 why-time-left = { $left } left
-why-tally = { $have } of { $need }
 
 ## The caption
 

@@ -52,7 +52,6 @@ why-switch = { $state ->
    *[false] desactivado
  }
 why-time-left = quedan { $left }
-why-tally = { $have } de { $need }
 caption-at = En { $time }:
 caption-what-happened = Qué pasó
 caption-setting = Cambiar «{ $name }»

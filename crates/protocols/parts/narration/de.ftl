@@ -5,6 +5,7 @@ why-raft-no-majority = { $have ->
     [one] Nur einer der { $voters } stimmberechtigten Server läuft und ist verbunden. Eine Mehrheit braucht { $need }.
    *[other] Nur { $have } der { $voters } stimmberechtigten Server laufen und sind verbunden. Eine Mehrheit braucht { $need }.
  }
+    .badge = erreicht { $have }, braucht { $need }
     .rule = Raft braucht für jede Wahl und jeden Commit eine Mehrheit. Es wartet also, statt zwei Verläufe zu riskieren.
 why-raft-no-disks = { $leader } ist noch Leader, aber Schreiben auf die Platte gelingt auf { $have } von { $voters } Servern. Ein Commit braucht { $need }.
     .rule = Ein Server bestätigt einen Eintrag erst, wenn er auf der Platte steht. Heartbeats brauchen keine Platte und laufen weiter.
@@ -19,13 +20,16 @@ why-raft-no-leader = Kein Server ist Leader, und der nächste Election-Timeout l
 why-raft-unnoticed = Die Follower haben noch nicht bemerkt, dass ihr Leader fehlt.
     .rule = Sie starten erst eine Wahl, wenn der Fehlerdetektor den Leader als unerreichbar meldet.
 why-raft-votes = { $node } wartet in Term { $term } auf Stimmen und hat { $have } von { $need } nötigen.
+    .badge = { $have } von { $need } Stimmen
     .rule = Jeder Server stimmt einmal pro Term ab, und nur für einen Kandidaten, dessen Log mindestens so aktuell ist wie seines.
 why-raft-deaf-leader = { $node } sendet noch Heartbeats, hört aber nur { $have } der { $voters } Server, sich selbst eingerechnet.
+    .badge = erreicht { $have }, braucht { $need }
     .rule = { $check ->
         [on] Er kann nichts committen, und seine Heartbeats verhindern eine Wahl, bis CheckQuorum ihn zurücktreten lässt.
        *[off] Er kann nichts committen, und seine Heartbeats verhindern eine Wahl. Ohne CheckQuorum tritt er nie zurück.
     }
 why-raft-cut-off-leader = { $node } hält sich noch für den Leader von Term { $term }, erreicht aber nur { $have } der { $voters } Server, sich selbst eingerechnet.
+    .badge = erreicht { $have }, braucht { $need }
     .rule = { $check ->
         [on] Ohne Mehrheit kann er nichts committen. Mit CheckQuorum tritt er nach einem Election-Timeout zurück.
        *[off] Ohne Mehrheit kann er nichts committen, also warten seine Clients. Er tritt erst zurück, wenn er einen neueren Term sieht.

@@ -5,6 +5,7 @@ why-raft-no-majority = { $have ->
     [one] Only 1 of the { $voters } voters is running and connected, and a majority is { $need }.
    *[other] Only { $have } of the { $voters } voters are running and connected, and a majority is { $need }.
  }
+    .badge = reaches { $have }, needs { $need }
     .rule = Raft needs a majority both to elect a leader and to commit an entry, so it waits instead of risking two histories.
 why-raft-no-disks = { $leader } is still the leader, but { $have ->
     [0] none
@@ -25,13 +26,16 @@ why-raft-no-leader = No server is the leader, and the next election timeout expi
 why-raft-unnoticed = The followers have not yet noticed that their leader is gone.
     .rule = They start an election only once the failure detector reports the leader as unreachable.
 why-raft-votes = { $node } waits for votes in term { $term }: { $have } of the { $need } that it needs.
+    .badge = { $have } of { $need } votes
     .rule = Each server votes once per term, and only for a candidate whose log is at least as up to date as its own.
 why-raft-deaf-leader = { $node } still sends heartbeats, but hears from only { $have } of the { $voters } voters, including itself.
+    .badge = reaches { $have }, needs { $need }
     .rule = { $check ->
         [on] It cannot commit, and its heartbeats prevent an election until CheckQuorum makes it step down.
        *[off] It cannot commit, and its heartbeats prevent an election. Without CheckQuorum, it never steps down.
     }
 why-raft-cut-off-leader = { $node } still acts as the leader of term { $term }, but reaches only { $have } of the { $voters } voters, including itself.
+    .badge = reaches { $have }, needs { $need }
     .rule = { $check ->
         [on] It cannot commit without a majority. CheckQuorum makes it step down after an election timeout.
        *[off] It cannot commit without a majority, so its clients wait. It steps down only when it sees a newer term.

@@ -5,6 +5,7 @@ why-raft-no-majority = { $have ->
     [one] Solo 1 de los { $voters } votantes está en marcha y conectado, y la mayoría es { $need }.
    *[other] Solo { $have } de los { $voters } votantes están en marcha y conectados, y la mayoría es { $need }.
  }
+    .badge = alcanza { $have }, necesita { $need }
     .rule = Raft necesita una mayoría para elegir un líder y para confirmar una entrada, así que espera en vez de arriesgarse a tener dos historiales.
 why-raft-no-disks = { $leader } sigue siendo el líder, pero el disco funciona en { $have } de los { $voters } votantes, y un commit necesita { $need }.
     .rule = Un servidor solo confirma una entrada cuando está en disco. Los heartbeats no usan el disco, así que continúan.
@@ -19,13 +20,16 @@ why-raft-no-leader = Ningún servidor es el líder, y el próximo timeout de ele
 why-raft-unnoticed = Los seguidores aún no han notado que su líder ya no está.
     .rule = Solo inician una elección cuando el detector de fallos da al líder por inaccesible.
 why-raft-votes = { $node } espera votos en el mandato { $term }: tiene { $have } de los { $need } que necesita.
+    .badge = { $have } de { $need } votos
     .rule = Cada servidor vota una vez por mandato, y solo a un candidato cuyo log esté al menos tan actualizado como el suyo.
 why-raft-deaf-leader = { $node } aún envía heartbeats, pero solo oye a { $have } de los { $voters } votantes, contándose a sí mismo.
+    .badge = alcanza { $have }, necesita { $need }
     .rule = { $check ->
         [on] No puede confirmar nada, y sus heartbeats impiden una elección hasta que CheckQuorum lo hace renunciar.
        *[off] No puede confirmar nada, y sus heartbeats impiden una elección. Sin CheckQuorum, nunca renuncia.
     }
 why-raft-cut-off-leader = { $node } aún actúa como líder del mandato { $term }, pero solo alcanza a { $have } de los { $voters } votantes, contándose a sí mismo.
+    .badge = alcanza { $have }, necesita { $need }
     .rule = { $check ->
         [on] Sin mayoría no puede confirmar nada. CheckQuorum lo hace renunciar tras un timeout de elección.
        *[off] Sin mayoría no puede confirmar nada, así que sus clientes esperan. Solo renuncia al ver un mandato más reciente.

@@ -241,8 +241,8 @@ pub(crate) fn render_reason(experiment: &Experiment, located: &RunReason) -> Sta
         NodeWait { node: countdown.node, remaining: Some(remaining), label }
     };
     let mut waiting: Vec<NodeWait> = reason.countdowns.iter().map(timed).collect();
-    if waiting.is_empty() && reason.tally.is_some_and(|(have, need)| have < need) {
-        let label = render("why-tally", &args);
+    let label = attribute("badge", &args);
+    if waiting.is_empty() && !label.is_empty() {
         waiting.extend(reason.nodes.iter().map(|&node| NodeWait {
             node,
             remaining: None,

@@ -18,7 +18,7 @@
 //! | value | One sentence with the numbers. A decision may omit it, and then uses its note's sentence. |
 //! | `.rule` | One sentence with the rule that applies. |
 //! | `.past` | For a wait with a [timer](Reason::timer), the sentence to show once it has ended. |
-//! | `.badge` | Optionally, a few words to show on each node that has a timer. |
+//! | `.badge` | Optionally, a few words to show on each waiting node. A number in it says what it counts. |
 //!
 //! Each of them gets the arguments of the reason's text or note, and those that the methods of [`Reason`] name.
 //!

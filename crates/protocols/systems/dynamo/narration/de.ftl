@@ -14,6 +14,7 @@ why-dynamo-too-few = { $have ->
     [one] { $node } braucht ein Quorum von { $need }, aber für manche Warenkörbe antwortet nur ein Replikat.
    *[other] { $node } braucht ein Quorum von { $need }, aber für manche Warenkörbe antworten nur { $have } Replikate.
  }
+    .badge = { $have } von { $need } Antworten
     .rule = { $quorum ->
         [sloppy] Er erhält keine Antwort von { $awaited }. Jeder gesunde Knoten könnte einspringen, aber es sind zu wenige übrig.
        *[strict] Er erhält keine Antwort von { $awaited }, und ohne Hinted Handoff darf kein anderer Knoten einspringen.

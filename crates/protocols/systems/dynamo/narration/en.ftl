@@ -16,6 +16,7 @@ why-dynamo-too-few = { $have ->
     [one] { $node } needs a quorum of { $need }, but for some carts only one replica answers.
    *[other] { $node } needs a quorum of { $need }, but for some carts only { $have } replicas answer.
  }
+    .badge = { $have } of { $need } replies
     .rule = { $quorum ->
         [sloppy] It gets no answer from { $awaited }. Any healthy node could stand in, but too few are left.
        *[strict] It gets no answer from { $awaited }, and without hinted handoff no other node may stand in.

@@ -14,6 +14,7 @@ why-dynamo-too-few = { $have ->
     [one] { $node } necesita un quórum de { $need }, pero para algunos carritos solo responde una réplica.
    *[other] { $node } necesita un quórum de { $need }, pero para algunos carritos solo responden { $have } réplicas.
  }
+    .badge = { $have } de { $need } respuestas
     .rule = { $quorum ->
         [sloppy] No recibe respuesta de { $awaited }. Cualquier nodo sano podría hacer de sustituto, pero quedan muy pocos.
        *[strict] No recibe respuesta de { $awaited }, y sin hinted handoff ningún otro nodo puede hacer de sustituto.

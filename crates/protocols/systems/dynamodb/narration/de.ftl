@@ -14,6 +14,7 @@ why-dynamodb-no-majority = { $have ->
     [one] { $node } erreicht kein anderes Replikat von Partition { $partition }, und ein Schreibzugriff braucht { $need } von { $voters }.
    *[other] Nur { $have } der { $voters } Replikate von Partition { $partition } sind verbunden, und ein Schreibzugriff braucht { $need }.
  }
+    .badge = erreicht { $have }, braucht { $need }
     .rule = Schreibzugriffe, Leases und der Ersatz eines Replikats brauchen eine Mehrheit. Eventually Consistent Reads brauchen nur ein Replikat.
 why-dynamodb-no-disks = Ein Schreibzugriff auf Partition { $partition } braucht { $need } von { $voters }, lässt sich aber auf { $awaited } nicht speichern.
     .rule = Ein Replikat stimmt nur ab, wenn es eine vollständige Kopie hat und den Eintrag auf die Platte schreiben kann.

@@ -14,6 +14,7 @@ why-dynamodb-no-majority = { $have ->
     [one] { $node } reaches no other replica of partition { $partition }, and a write needs { $need } of { $voters }.
    *[other] Only { $have } of the { $voters } replicas of partition { $partition } are connected, and a write needs { $need }.
  }
+    .badge = reaches { $have }, needs { $need }
     .rule = Writes, leases and the replacement of a replica all need a majority. Eventually consistent reads need only one replica.
 why-dynamodb-no-disks = A write to partition { $partition } needs a majority, { $need } of { $voters }, but { $awaited } cannot store it.
     .rule = A replica votes only if it has a complete copy and can sync the record to disk.

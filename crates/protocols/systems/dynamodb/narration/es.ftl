@@ -14,6 +14,7 @@ why-dynamodb-no-majority = { $have ->
     [one] { $node } no alcanza a ninguna otra réplica de la partición { $partition }, y una escritura necesita { $need } de { $voters }.
    *[other] Solo { $have } de las { $voters } réplicas de la partición { $partition } están conectadas, y una escritura necesita { $need }.
  }
+    .badge = alcanza { $have }, necesita { $need }
     .rule = Las escrituras, los leases y la sustitución de una réplica necesitan una mayoría. Las lecturas eventuales solo necesitan una réplica.
 why-dynamodb-no-disks = Una escritura en la partición { $partition } necesita { $need } de { $voters }, pero no se puede guardar en { $awaited }.
     .rule = Una réplica solo vota si tiene una copia completa y puede escribir el registro en disco.

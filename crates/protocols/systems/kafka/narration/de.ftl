@@ -31,11 +31,13 @@ why-kafka-min-isr = { $node } lehnt Records für { $partition } ab, weil nur { $
     [one] ein Replikat in sync ist
    *[other] { $have } Replikate in sync sind
  } und das Minimum { $need } beträgt.
+    .badge = { $have } synchron, braucht { $need }
     .rule = Mit acks=all lehnt ein Leader einen Record lieber ab, als ihn auf weniger als { $need } Brokern zu speichern. Er wartet auf { $awaited }.
 why-kafka-min-isr-hidden = { $node } committet nichts in { $partition }, weil nur { $have ->
     [one] ein Replikat in sync ist
    *[other] { $have } Replikate in sync sind
  } und das Minimum { $need } beträgt.
+    .badge = { $have } synchron, braucht { $need }
     .rule = Ohne acks=all nimmt er weiter Records an. Consumer sehen sie aber erst, wenn { $need } Replikate in sync sind.
 why-kafka-leaderless = { $partition } hat keinen Leader und wartet, bis { $awaited-count ->
     [one] { $awaited }

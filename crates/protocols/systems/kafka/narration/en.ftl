@@ -31,11 +31,13 @@ why-kafka-min-isr = { $node } refuses writes to { $partition }, because only { $
     [one] one replica is
    *[other] { $have } replicas are
  } in sync and the minimum is { $need }.
+    .badge = { $have } in sync, needs { $need }
     .rule = With acks=all, a leader rejects a write rather than store it on fewer than { $need } brokers. It waits for { $awaited } to catch up.
 why-kafka-min-isr-hidden = { $node } commits nothing in { $partition }, because only { $have ->
     [one] one replica is
    *[other] { $have } replicas are
  } in sync and the minimum is { $need }.
+    .badge = { $have } in sync, needs { $need }
     .rule = Without acks=all, it still accepts writes. But consumers do not see them until { $need } replicas are in sync.
 why-kafka-leaderless = { $partition } has no leader, and waits for { $awaited-count ->
     [one] { $awaited }

@@ -31,11 +31,13 @@ why-kafka-min-isr = { $node } rechaza escrituras en { $partition } porque solo h
     [one] una réplica sincronizada
    *[other] { $have } réplicas sincronizadas
  } y el mínimo es { $need }.
+    .badge = { $have } al día, necesita { $need }
     .rule = Con acks=all, un líder rechaza una escritura antes que guardarla en menos de { $need } brokers. Espera a { $awaited }.
 why-kafka-min-isr-hidden = { $node } no hace commit en { $partition } porque solo hay { $have ->
     [one] una réplica sincronizada
    *[other] { $have } réplicas sincronizadas
  } y el mínimo es { $need }.
+    .badge = { $have } al día, necesita { $need }
     .rule = Sin acks=all, sigue aceptando escrituras. Pero los consumidores no las ven hasta que haya { $need } réplicas sincronizadas.
 why-kafka-leaderless = { $partition } no tiene líder y espera a que vuelva { $awaited-count ->
     [one] { $awaited }

@@ -52,6 +52,7 @@ why-leases-no-majority = { $have ->
     [one] Kein Lock-Server erreicht einen anderen, und Vergabe und Verlängerung brauchen { $need } der { $voters }.
    *[other] Nur { $have } der { $voters } Lock-Server sind verbunden, und Vergabe und Verlängerung brauchen { $need }.
  }
+    .badge = erreicht { $have }, braucht { $need }
     .rule = Der Lock-Service führt den Halter in einem Paxos-Log. Ohne Mehrheit wartet er, statt zwei Halter zu riskieren.
 why-leases-no-disks = { $have ->
     [0] Kein verbundener Lock-Server kann auf die Platte schreiben, also wird die Lease weder vergeben noch verlängert.

@@ -52,6 +52,7 @@ why-leases-no-majority = { $have ->
     [one] No lock server can reach another, and a grant or renewal needs { $need } of the { $voters }.
    *[other] Only { $have } of the { $voters } lock servers are connected, and a grant or renewal needs { $need }.
  }
+    .badge = reaches { $have }, needs { $need }
     .rule = The lock service keeps the holder in a Paxos log. Without a majority it waits, instead of risking two holders.
 why-leases-no-disks = { $have ->
     [0] No connected lock server can sync to disk, so the lease can be neither granted nor renewed.

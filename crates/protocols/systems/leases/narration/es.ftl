@@ -52,6 +52,7 @@ why-leases-no-majority = { $have ->
     [one] Ningún servidor de locks alcanza a otro, y conceder o renovar requiere { $need } de los { $voters }.
    *[other] Solo { $have } de los { $voters } servidores de locks están conectados, y conceder o renovar requiere { $need }.
  }
+    .badge = alcanza { $have }, necesita { $need }
     .rule = El servicio de locks guarda el titular en un log de Paxos. Sin mayoría espera, en vez de arriesgarse a tener dos titulares.
 why-leases-no-disks = { $have ->
     [0] Ningún servidor de locks conectado puede escribir en disco, así que el lease no se puede conceder ni renovar.

@@ -15,6 +15,7 @@ why-mongodb-silence = { $node } { $node-count ->
     .past = Kein Primary meldete sich, also lief bei { $node } der Election-Timeout.
     .rule = Ein Secondary startet eine Wahl erst nach dem Election-Timeout plus Zufallsanteil, auch wenn Heartbeats früher scheitern.
 why-mongodb-votes = { $node } wartet auf Stimmen: { $have } von { $need } nötigen.
+    .badge = { $have } von { $need } Stimmen
     .rule = Erst kommt eine Probewahl, dann die echte. Ein Mitglied stimmt nur für ein Oplog, das mindestens so neu ist wie sein eigenes.
 why-mongodb-no-quorum = Ohne { $awaited } hat das Replica Set { $have } von { $voters ->
     [one] { $voters } Stimme,

@@ -15,6 +15,7 @@ why-mongodb-silence = { $node } { $node-count ->
     .past = { $node } heard from no primary, and waited for the election timeout.
     .rule = A secondary calls an election only after the election timeout plus a random offset, even if heartbeats fail sooner.
 why-mongodb-votes = { $node } waits for votes: { $have } of the { $need } that it needs.
+    .badge = { $have } of { $need } votes
     .rule = A dry run comes first, and then the real election. A member votes only for an oplog at least as new as its own.
 why-mongodb-no-quorum = Without { $awaited }, the replica set has { $have } of { $voters ->
     [one] { $voters } vote,

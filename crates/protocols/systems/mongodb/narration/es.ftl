@@ -15,6 +15,7 @@ why-mongodb-silence = { $node } { $node-count ->
     .past = No hubo noticias de ningún primario, así que corrió el timeout de elección en { $node }.
     .rule = Un secundario solo convoca una elección tras el timeout de elección más un margen aleatorio, aunque los heartbeats fallen antes.
 why-mongodb-votes = { $node } espera votos: { $have } de los { $need } que necesita.
+    .badge = { $have } de { $need } votos
     .rule = Primero hay una elección de prueba y después la real. Un miembro solo vota por un oplog al menos tan nuevo como el suyo.
 why-mongodb-no-quorum = Sin { $awaited }, el replica set tiene { $have } de { $voters ->
     [one] { $voters } voto,

@@ -5,6 +5,7 @@ why-paxos-no-majority = { $have ->
     [one] Kein Acceptor erreicht einen anderen, und die Mehrheit liegt bei { $need } von { $voters }.
    *[other] Nur { $have } der { $voters } Acceptors laufen und sind verbunden, und die Mehrheit liegt bei { $need }.
  }
+    .badge = erreicht { $have }, braucht { $need }
     .rule = Beide Phasen brauchen eine Mehrheit. Paxos wartet also, statt zwei verschiedene Werte für einen Beschluss zu riskieren.
 why-paxos-no-disks = { $have ->
     [0] Kein verbundener Acceptor kann auf die Platte schreiben, und die Mehrheit liegt bei { $need } von { $voters }.
@@ -20,6 +21,7 @@ why-paxos-silent-server = { $node } { $node-count ->
 why-paxos-proposer-without-disk = { $node } kann nicht auf die Platte schreiben und deshalb die Befehle seiner Clients nicht vorschlagen.
     .rule = Ein Proposer speichert sein Ballot, bevor er Prepare sendet, damit er es nach einem Absturz nie erneut verwendet.
 why-paxos-cut-off-proposer = { $node } erhält samt seiner eigenen nur von { $have } der { $voters } Acceptors eine Antwort, braucht aber { $need }.
+    .badge = erreicht { $have }, braucht { $need }
     .rule = Beide Phasen brauchen eine Mehrheit, also laufen seine Clients in den Timeout. Proposer mit einer Mehrheit arbeiten weiter.
 why-paxos-backing-off = { $node } hat nicht rechtzeitig eine Mehrheit erhalten und pausiert vor dem nächsten Ballot: { $elapsed } von { $limit }.
     .past = { $node } hat vor dem nächsten Ballot pausiert, weil ein früheres in den Timeout gelaufen war.

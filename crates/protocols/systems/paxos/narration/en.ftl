@@ -5,6 +5,7 @@ why-paxos-no-majority = { $have ->
     [one] No acceptor can reach another, and a majority is { $need } of { $voters }.
    *[other] Only { $have } of the { $voters } acceptors are running and connected, and a majority is { $need }.
  }
+    .badge = reaches { $have }, needs { $need }
     .rule = Both phases need a majority, so Paxos waits instead of risking two different values for one decree.
 why-paxos-no-disks = { $have ->
     [0] No connected acceptor can sync to disk, and a majority is { $need } of { $voters }.
@@ -19,6 +20,7 @@ why-paxos-silent-server = { $node } { $node-count ->
 why-paxos-proposer-without-disk = { $node } cannot sync to disk, so it cannot propose its clients' commands.
     .rule = A proposer stores its ballot before it sends Prepare, so that it never reuses that ballot after a crash.
 why-paxos-cut-off-proposer = { $node } gets replies from only { $have } of the { $voters } acceptors, including itself, and needs { $need }.
+    .badge = reaches { $have }, needs { $need }
     .rule = Both phases need a majority, so its clients time out. Proposers that do reach a majority continue.
 why-paxos-backing-off = { $node } got no majority in time, and pauses before its next ballot: { $elapsed } of { $limit }.
     .past = { $node } paused before its next ballot, because an earlier one had timed out.

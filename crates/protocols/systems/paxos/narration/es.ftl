@@ -5,6 +5,7 @@ why-paxos-no-majority = { $have ->
     [one] Ningún aceptor alcanza a otro, y la mayoría es { $need } de { $voters }.
    *[other] Solo { $have } de los { $voters } aceptores están en marcha y conectados, y la mayoría es { $need }.
  }
+    .badge = alcanza { $have }, necesita { $need }
     .rule = Las dos fases necesitan una mayoría, así que Paxos espera en vez de arriesgarse a tener dos valores para un decreto.
 why-paxos-no-disks = { $have ->
     [0] Ningún aceptor conectado puede escribir en disco, y la mayoría es { $need } de { $voters }.
@@ -20,6 +21,7 @@ why-paxos-silent-server = { $node } { $node-count ->
 why-paxos-proposer-without-disk = { $node } no puede escribir en disco, así que no puede proponer los comandos de sus clientes.
     .rule = Un proponente guarda su ballot antes de enviar Prepare, para no reutilizarlo nunca tras una caída.
 why-paxos-cut-off-proposer = { $node } solo recibe respuesta de { $have } de los { $voters } aceptores, contándose a sí mismo, y necesita { $need }.
+    .badge = alcanza { $have }, necesita { $need }
     .rule = Las dos fases necesitan una mayoría, así que sus clientes agotan el timeout. Los proponentes que sí la alcanzan continúan.
 why-paxos-backing-off = { $node } no logró una mayoría a tiempo y hace una pausa antes del siguiente ballot: { $elapsed } de { $limit }.
     .past = { $node } hizo una pausa antes del siguiente ballot, porque uno anterior había agotado el timeout.

@@ -12,6 +12,7 @@ why-pbft-no-quorum = { $have ->
     [one] Kein Replikat erreicht ein anderes, und das Quorum liegt bei { $need } von { $replicas }.
    *[other] Nur { $have } der { $replicas } Replikate laufen und sind verbunden, und das Quorum liegt bei { $need }.
  }
+    .badge = erreicht { $have }, braucht { $need }
     .rule = Anfragen und View-Wechsel brauchen ein Quorum. Eine Mehrheit genügt nicht immer, weil einige ihrer Replikate lügen können.
 why-pbft-no-disks = { $have ->
     [0] Kein verbundenes Replikat kann auf die Platte schreiben, und das Quorum liegt bei { $need } von { $replicas }.
@@ -70,6 +71,7 @@ why-pbft-overlap = { $faulty ->
 why-pbft-detour = { $node } erreicht den Primary { $awaited } nicht und sendet jede Anfrage nach { $value } an alle Replikate.
     .rule = Die Backups leiten die Anfrage an den Primary weiter und antworten dem Client selbst.
 why-pbft-few-replies = { $node } braucht { $need } übereinstimmende Antworten, erreicht aber nur { $have } der Replikate.
+    .badge = { $have } von { $need } Antworten
     .rule = Ein Client traut einem Ergebnis erst, wenn f + 1 Replikate es gesendet haben, denn mindestens eines davon ist korrekt.
 
 ## Decisions

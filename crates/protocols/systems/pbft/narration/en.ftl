@@ -12,6 +12,7 @@ why-pbft-no-quorum = { $have ->
     [one] No replica can reach another, and a quorum is { $need } of { $replicas }.
    *[other] Only { $have } of the { $replicas } replicas are running and connected, and a quorum is { $need }.
  }
+    .badge = reaches { $have }, needs { $need }
     .rule = Both a request and a view change need a quorum. A majority is not always enough, because some of its replicas may lie.
 why-pbft-no-disks = { $have ->
     [0] No connected replica can sync to disk, and a quorum is { $need } of { $replicas }.
@@ -69,6 +70,7 @@ why-pbft-overlap = { $faulty ->
 why-pbft-detour = { $node } cannot reach the primary, { $awaited }, so it resends each request to all replicas after { $value }.
     .rule = The backups forward the request to the primary, and reply to the client themselves.
 why-pbft-few-replies = { $node } needs { $need } matching replies, but reaches only { $have } of the replicas.
+    .badge = { $have } of { $need } replies
     .rule = A client trusts a result only once f + 1 replicas have sent it, because at least one of those is correct.
 
 ## Decisions

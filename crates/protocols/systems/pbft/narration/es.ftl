@@ -12,6 +12,7 @@ why-pbft-no-quorum = { $have ->
     [one] Ninguna réplica alcanza a otra, y el quórum es { $need } de { $replicas }.
    *[other] Solo { $have } de las { $replicas } réplicas están en marcha y conectadas, y el quórum es { $need }.
  }
+    .badge = alcanza { $have }, necesita { $need }
     .rule = Tanto una petición como un cambio de vista necesitan un quórum. Una mayoría no siempre basta, porque algunas réplicas pueden mentir.
 why-pbft-no-disks = { $have ->
     [0] Ninguna réplica conectada puede escribir en disco, y el quórum es { $need } de { $replicas }.
@@ -70,6 +71,7 @@ why-pbft-overlap = { $faulty ->
 why-pbft-detour = { $node } no alcanza al primario, { $awaited }, así que reenvía cada petición a todas las réplicas tras { $value }.
     .rule = Los backups pasan la petición al primario, y responden ellos mismos al cliente.
 why-pbft-few-replies = { $node } necesita { $need } respuestas coincidentes, pero solo alcanza a { $have } de las réplicas.
+    .badge = { $have } de { $need } respuestas
     .rule = Un cliente solo se fía de un resultado cuando lo han enviado f + 1 réplicas, porque al menos una de ellas es correcta.
 
 ## Decisions

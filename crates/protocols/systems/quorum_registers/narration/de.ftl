@@ -12,12 +12,14 @@ why-quorum-too-few-reads = Bei { $node } { $have ->
     [one] kommt nur { $have } Antwort an,
    *[other] kommen nur { $have } Antworten an,
  } aber das Lesequorum ist R = { $need }.
+    .badge = { $have } von { $need } Antworten
     .rule = Ohne { $awaited } laufen Anfragen in den Timeout. Bei weniger als R Antworten könnte allen der letzte Write fehlen.
 why-quorum-too-few-writes = Bei { $node } { $have ->
     [0] kommt keine Bestätigung an,
     [one] kommt nur { $have } Bestätigung an,
    *[other] kommen nur { $have } Bestätigungen an,
  } aber das Schreibquorum ist W = { $need }.
+    .badge = { $have } von { $need } Antworten
     .rule = Ein Server bestätigt erst nach dem Sync. Ohne { $awaited } laufen Writes in den Timeout, doch die anderen Kopien bleiben bestehen.
 why-quorum-enough = Anfragen gelingen ohne { $awaited }, weil W = { $w } mit { $have } der { $n } Replikate noch erfüllt ist.
     .rule = Der Koordinator fragt alle Replikate und nutzt die ersten R = { $r } Antworten oder W = { $w } Bestätigungen. Er braucht keinen Failover.

@@ -12,12 +12,14 @@ why-quorum-too-few-reads = { $node } can get { $have ->
     [one] only { $have } response,
    *[other] only { $have } responses,
  } but a read quorum is R = { $need }.
+    .badge = { $have } of { $need } replies
     .rule = Without { $awaited }, requests time out. Fewer than R responses might all lack the latest write.
 why-quorum-too-few-writes = { $node } can get { $have ->
     [0] no acknowledgment,
     [one] only { $have } acknowledgment,
    *[other] only { $have } acknowledgments,
  } but a write quorum is W = { $need }.
+    .badge = { $have } of { $need } replies
     .rule = A server acknowledges a write once it is on disk. Without { $awaited }, writes time out, but the other copies are not undone.
 why-quorum-enough = Requests succeed without { $awaited }, because { $have } of the { $n } replicas can still meet W = { $w }.
     .rule = The coordinator asks all replicas, and uses the first R = { $r } responses or W = { $w } acknowledgments. It needs no failover.

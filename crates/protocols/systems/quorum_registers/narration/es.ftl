@@ -12,12 +12,14 @@ why-quorum-too-few-reads = A { $node } { $have ->
     [one] solo llega { $have } respuesta,
    *[other] solo llegan { $have } respuestas,
  } pero el quórum de lectura es R = { $need }.
+    .badge = { $have } de { $need } respuestas
     .rule = Sin { $awaited }, las peticiones agotan su timeout. Con menos de R respuestas, a todas podría faltarles la última escritura.
 why-quorum-too-few-writes = A { $node } { $have ->
     [0] no llega ninguna confirmación,
     [one] solo llega { $have } confirmación,
    *[other] solo llegan { $have } confirmaciones,
  } pero el quórum de escritura es W = { $need }.
+    .badge = { $have } de { $need } respuestas
     .rule = Un servidor confirma tras guardar en disco. Sin { $awaited }, las escrituras agotan su timeout, pero las otras copias no se deshacen.
 why-quorum-enough = Las peticiones funcionan sin { $awaited }, porque con { $have } de las { $n } réplicas aún se cumple W = { $w }.
     .rule = El coordinador pregunta a todas las réplicas y usa las primeras R = { $r } respuestas o W = { $w } confirmaciones. No necesita failover.

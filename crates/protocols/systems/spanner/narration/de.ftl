@@ -8,6 +8,7 @@ why-spanner-no-majority = { $have ->
     [one] Kein Server erreicht einen anderen, und jede Gruppe braucht für einen Commit { $need } ihrer { $voters } Replikate.
    *[other] Nur { $have } der { $voters } Server laufen und sind verbunden, und jede Gruppe braucht für einen Commit { $need }.
  }
+    .badge = erreicht { $have }, braucht { $need }
     .rule = Lease und Commit brauchen eine Mehrheit. Spanner wartet also, statt zwei verschiedene Historien zu riskieren.
 why-spanner-no-disks = { $have ->
     [0] Kein verbundener Server kann auf die Platte schreiben, und jede Gruppe braucht { $need } ihrer { $voters } Replikate.

@@ -8,6 +8,7 @@ why-spanner-no-majority = { $have ->
     [one] No server can reach another, and each group needs { $need } of its { $voters } replicas to commit.
    *[other] Only { $have } of the { $voters } servers are running and connected, and each group needs { $need } to commit.
  }
+    .badge = reaches { $have }, needs { $need }
     .rule = Both a lease and a commit need a majority, so Spanner waits instead of risking two histories.
 why-spanner-no-disks = { $have ->
     [0] No connected server can sync to disk, and each group needs { $need } of its { $voters } replicas to commit.

@@ -8,6 +8,7 @@ why-spanner-no-majority = { $have ->
     [one] Ningún servidor alcanza a otro, y cada grupo necesita { $need } de sus { $voters } réplicas para confirmar.
    *[other] Solo { $have } de los { $voters } servidores están en marcha y conectados, y cada grupo necesita { $need } para confirmar.
  }
+    .badge = alcanza { $have }, necesita { $need }
     .rule = Tanto un lease como un commit necesitan una mayoría, así que Spanner espera en vez de arriesgarse a tener dos historias.
 why-spanner-no-disks = { $have ->
     [0] Ningún servidor conectado puede escribir en disco, y cada grupo necesita { $need } de sus { $voters } réplicas.

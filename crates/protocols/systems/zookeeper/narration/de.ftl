@@ -19,6 +19,7 @@ why-zookeeper-no-quorum = { $have ->
     [one] Kein Server erreicht einen anderen, und ein Quorum braucht { $need } von { $servers }.
    *[other] Nur { $have } der { $servers } Server laufen und sind verbunden, und ein Quorum braucht { $need }.
  }
+    .badge = erreicht { $have }, braucht { $need }
     .rule = Jede Wahl und jeder Commit braucht ein Quorum. Ein Server, der seinen Leader aufgegeben hat, verweigert selbst Lesezugriffe.
 why-zookeeper-no-disks = { $have ->
     [0] Kein verbundener Server kann auf die Platte schreiben, und ein Quorum braucht { $need } von { $servers }.
@@ -44,11 +45,13 @@ why-zookeeper-resending = { $node } hat kein Quorum gefunden und wartet, bis er 
     .rule = Ein Server, der keine Antworten erhält, verdoppelt den Abstand zwischen seinen Stimmen, bis zu { $max }.
 why-zookeeper-synchronizing = { $node } hat die Wahl gewonnen und { $have } der { $need } nötigen Server synchronisiert.
     .past = { $node } hatte die Wahl gewonnen und wartete, bis sich ein Quorum synchronisiert hatte.
+    .badge = { $have } synchron, braucht { $need }
     .rule = Ein neuer Leader bedient Clients erst, wenn ein Quorum seinen Verlauf hat. Nach initLimit × tickTime = { $init } × { $tick } gibt er auf.
 why-zookeeper-epoch-unsaved = { $node } hat die Wahl gewonnen, kann aber seine neue Epoche nicht speichern: { $elapsed } von { $limit }.
     .past = { $node } hatte die Wahl gewonnen, konnte aber seine neue Epoche nicht speichern.
     .rule = Stimmen vergleichen Verläufe, nicht Platten. Nach initLimit × tickTime = { $init } × { $tick } kann derselbe Server wieder gewinnen.
 why-zookeeper-cut-off-leader = { $node } hält sich noch für den Leader, hat aber nur { $have } der { $need } Server, die ein Quorum braucht.
+    .badge = erreicht { $have }, braucht { $need }
     .rule = Er kann nichts committen und tritt zurück, sobald er seine stummen Follower getrennt hat, binnen syncLimit × tickTime = { $sync } × { $tick }.
 why-zookeeper-cut-off-follower = { $node } hört { $awaited } nicht, nimmt aber noch Clients an: { $elapsed } von { $limit }.
     .past = { $node } hörte { $awaited } nicht, nahm aber noch Clients an.

@@ -19,6 +19,7 @@ why-zookeeper-no-quorum = { $have ->
     [one] No server can reach another, and a quorum is { $need } of { $servers }.
    *[other] Only { $have } of the { $servers } servers are running and connected, and a quorum is { $need }.
  }
+    .badge = reaches { $have }, needs { $need }
     .rule = Both an election and a commit need a quorum. A server that has given up on its leader refuses even reads.
 why-zookeeper-no-disks = { $have ->
     [0] No connected server can sync to disk, and a quorum is { $need } of { $servers }.
@@ -44,11 +45,13 @@ why-zookeeper-resending = { $node } has found no quorum, and waits to send its v
     .rule = A server that gets no replies doubles the interval between its votes, up to { $max }.
 why-zookeeper-synchronizing = { $node } has won the election, and has { $have } of the { $need } servers that it needs in sync.
     .past = { $node } had won the election, and waited for a quorum to synchronize with it.
+    .badge = { $have } in sync, needs { $need }
     .rule = A new leader serves clients only once a quorum has its history. It gives up after initLimit × tickTime = { $init } × { $tick }.
 why-zookeeper-epoch-unsaved = { $node } has won the election, but cannot sync its new epoch to disk: { $elapsed } of { $limit }.
     .past = { $node } had won the election, but could not sync its new epoch to disk.
     .rule = Votes compare histories, not disks, so the same server can win again after initLimit × tickTime = { $init } × { $tick }.
 why-zookeeper-cut-off-leader = { $node } still acts as the leader, but has only { $have } of the { $need } servers that a quorum needs.
+    .badge = reaches { $have }, needs { $need }
     .rule = It cannot commit. It steps down once it has dropped its silent followers, within syncLimit × tickTime = { $sync } × { $tick }.
 why-zookeeper-cut-off-follower = { $node } cannot hear { $awaited }, but still accepts clients: { $elapsed } of { $limit }.
     .past = { $node } could not hear { $awaited }, but still accepted clients.

@@ -19,6 +19,7 @@ why-zookeeper-no-quorum = { $have ->
     [one] Ningún servidor alcanza a otro, y el quórum es { $need } de { $servers }.
    *[other] Solo { $have } de los { $servers } servidores están en marcha y conectados, y el quórum es { $need }.
  }
+    .badge = alcanza { $have }, necesita { $need }
     .rule = Tanto una elección como un commit necesitan quórum. Un servidor que ha dado por perdido a su líder rechaza hasta las lecturas.
 why-zookeeper-no-disks = { $have ->
     [0] Ningún servidor conectado puede guardar en disco, y el quórum es { $need } de { $servers }.
@@ -44,11 +45,13 @@ why-zookeeper-resending = { $node } no ha encontrado quórum y espera para reenv
     .rule = Un servidor que no recibe respuestas duplica el intervalo entre sus votos, hasta { $max }.
 why-zookeeper-synchronizing = { $node } ha ganado la elección y ha sincronizado { $have } de los { $need } servidores que necesita.
     .past = { $node } había ganado la elección y esperó a que se sincronizara un quórum.
+    .badge = { $have } al día, necesita { $need }
     .rule = Un líder nuevo solo atiende a los clientes cuando un quórum tiene su historial. Desiste tras initLimit × tickTime = { $init } × { $tick }.
 why-zookeeper-epoch-unsaved = { $node } ha ganado la elección, pero no puede guardar su nueva época en disco: { $elapsed } de { $limit }.
     .past = { $node } había ganado la elección, pero no pudo guardar su nueva época en disco.
     .rule = Los votos comparan historiales, no discos, así que el mismo servidor puede volver a ganar tras initLimit × tickTime = { $init } × { $tick }.
 why-zookeeper-cut-off-leader = { $node } aún actúa como líder, pero solo tiene { $have } de los { $need } servidores que exige el quórum.
+    .badge = alcanza { $have }, necesita { $need }
     .rule = No puede confirmar nada. Renuncia tras desconectar a los seguidores que callan, en un plazo de syncLimit × tickTime = { $sync } × { $tick }.
 why-zookeeper-cut-off-follower = { $node } no oye a { $awaited }, pero aún acepta clientes: { $elapsed } de { $limit }.
     .past = { $node } no oía a { $awaited }, pero aún aceptaba clientes.
