@@ -2,6 +2,7 @@
 
 use netsplit_lab::Experiment;
 use netsplit_lab::i18n::numbers::format_time;
+use netsplit_lab::present::narration::caption;
 use netsplit_lab::present::stage::stage_snapshot;
 use netsplit_lab::scenario::to_value;
 use netsplit_lab::stage::{Options, Picture, Snapshot, describe_board};
@@ -80,6 +81,89 @@ fn a_crashed_node_does_not_make_a_majority() {
     let snapshot = snapshot_at(&mut experiment, 300, "logs");
     let map = format!("{:?}", Picture::new(&snapshot, &Options::new(1200.0, 800.0)).map);
     assert!(map.contains("Minority, 1 of 3") && !map.contains("Majority"));
+}
+
+#[test]
+fn a_paused_node_does_not_make_a_majority() {
+    let mut experiment = single_leader(&json!([
+        {"at": "100ms", "kind": "pause", "node": "n1"},
+        {"at": "200ms", "kind": "partition", "groups": [["n2"]]},
+    ]));
+    let snapshot = snapshot_at(&mut experiment, 300, "logs");
+    let map = format!("{:?}", Picture::new(&snapshot, &Options::new(1200.0, 800.0)).map);
+    assert!(map.contains("Minority, 1 of 3") && !map.contains("Majority"));
+}
+
+fn workbench_with(id: &str, faults: Value) -> Experiment {
+    let mut document = to_value(&story(id));
+    (document["faults"], document["moments"]) = (faults, json!([]));
+    documents::open(&document)
+}
+
+#[test]
+fn a_count_on_a_waiting_node_says_what_it_counts() {
+    let mut experiment =
+        workbench_with("five-servers", json!([{"at": "2s", "kind": "crash", "nodes": ["n1", "n2", "n4"]}]));
+    documents::advance(&mut experiment, 2400 * MILLISECOND);
+    let labels = Vec::from_iter(caption(&experiment).statement.waiting.into_iter().map(|wait| wait.label));
+    assert_eq!(labels, ["reaches 2, needs 3"; 2]);
+}
+
+#[test]
+fn the_caption_names_every_follower_that_is_starting_a_failover() {
+    let mut experiment =
+        workbench_with("one-primary", json!([{"at": "3001ms", "kind": "crash", "node": "n1"}]));
+    documents::advance(&mut experiment, 6600 * MILLISECOND);
+    let statement = caption(&experiment).statement;
+    assert!(statement.text.starts_with("n2 and n3 wait for"), "{}", statement.text);
+    assert_eq!(Vec::from_iter(statement.waiting.iter().map(|wait| &wait.label)), ["starting failover"; 2]);
+}
+
+#[test]
+fn a_follower_does_not_follow_a_dead_leader_again_after_its_poll() {
+    let mut experiment = workbench_with("one-primary", json!([{"at": "3s", "kind": "crash", "node": "n1"}]));
+    assert_eq!(snapshot_at(&mut experiment, 6600, "logs").actor(2).unwrap().state.text, "no heartbeat");
+}
+
+#[test]
+fn a_crashed_primary_keeps_its_title() {
+    let document = json!({"duration": "5s", "system": {"algorithm": "async_primary_backup"}});
+    let [_, after] = around_crash(document, 1000, "logs");
+    assert!(describe_board(&after).join(" ").contains("Leader n1 (crashed)"));
+}
+
+#[test]
+fn a_paused_node_does_not_count_as_up_or_serving() {
+    for (algorithm, node, board, label) in [
+        ("consistent_hashing", "n1", "ring", "Nodes up"),
+        ("cassandra", "n1", "placement", "Nodes up"),
+        ("ceph", "n1", "placement", "OSDs (disks) up"),
+        ("hdfs", "n1", "placement", "DataNodes up"),
+        ("etcd_failover", "d3", "clocks", "Serving queries"),
+    ] {
+        let faults = json!([{"at": "500ms", "kind": "pause", "node": node}]);
+        let mut experiment = documents::open(&json!({"system": {"algorithm": algorithm}, "faults": faults}));
+        let [before, after] = [499, 501].map(|at| {
+            let value = counter(&snapshot_at(&mut experiment, at, board), label);
+            value.split(' ').next().unwrap().parse::<u32>().unwrap()
+        });
+        assert_eq!(after, before - 1, "{algorithm}");
+    }
+}
+
+#[test]
+fn keys_that_have_moved_stay_moved_when_their_new_owner_restarts() {
+    let mut document = to_value(&story("four-shards"));
+    document["actions"] = json!([{"at": "2s", "kind": "add_node", "node": "n5"}]);
+    document["faults"] = json!([{"at": "5s", "for": "1s", "kind": "crash", "node": "n5"}]);
+    let mut experiment = documents::open(&document);
+    let figures = [4900, 5500, 6200].map(|at| {
+        let share = counter(&snapshot_at(&mut experiment, at, "ring"), "Keys that move");
+        (share, results::counter(&experiment, "keys_moved"))
+    });
+    assert_eq!(figures[0].0, "22%");
+    assert!(figures[0].1 > 0 && figures.iter().all(|it| *it == figures[0]), "{figures:?}");
+    assert_eq!(caption(&experiment).statement.text, "n5 restarts with its keys.");
 }
 
 #[test]

@@ -28,7 +28,7 @@ bully-sent-answer = Answer gesendet
 bully-sent-coordinator = Coordinator gesendet
 invariant-bully-highest = Höchste ID gewinnt
 breach-bully-apart = { $node } erkennt { $highest } nicht als Koordinator an, obwohl { $highest } der höchste nicht abgestürzte Knoten ist
-breach-bully-highest = { $node } koordiniert, obwohl { $higher } höher ist und die ganze Zeit lief
+breach-bully-highest = { $node } koordiniert, obwohl { $higher } höher ist und nicht abgestürzt war
 members-bully = Jeder Knoten kennt alle anderen von Anfang an, also kommt später keiner dazu.
 
 kind-coordinator = Koordinator

@@ -28,7 +28,7 @@ bully-sent-answer = Answer sent
 bully-sent-coordinator = Coordinator sent
 invariant-bully-highest = highest ID wins
 breach-bully-apart = { $node } does not accept { $highest } as the coordinator, although { $highest } is the highest node that has not crashed
-breach-bully-highest = { $node } became the coordinator, although { $higher } has a higher ID and was running the whole time
+breach-bully-highest = { $node } became the coordinator, although { $higher } has a higher ID and had not crashed
 members-bully = The bully algorithm has a fixed membership, so no node can join later.
 
 phrase-follows-nobody = no coordinator

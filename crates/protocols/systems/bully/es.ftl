@@ -28,7 +28,7 @@ bully-sent-answer = Answer enviados
 bully-sent-coordinator = Coordinator enviados
 invariant-bully-highest = gana el ID más alto
 breach-bully-apart = { $node } no acepta a { $highest } como coordinador, aunque { $highest } es el nodo más alto que no se ha caído
-breach-bully-highest = { $node } coordina aunque { $higher } es más alto y estuvo activo todo el tiempo
+breach-bully-highest = { $node } coordina aunque { $higher } es más alto y no se había caído
 members-bully = Cada nodo conoce a todos los demás desde el principio, así que no entra ninguno después.
 
 kind-coordinator = Coordinador

@@ -219,8 +219,8 @@ pub(super) fn draw_labels(painter: &mut Painter<'_>, cuts: &[Cut], picture: &Pic
     }
 }
 
-/// Returns "Majority, 3 of 5" and so on, if the partition divides a single group of peers. Crashed peers count
-/// only toward the total.
+/// Returns "Majority, 3 of 5" and so on, if the partition divides a single group of peers. Crashed and paused
+/// peers count only toward the total.
 fn side_label(painter: &Painter<'_>, side: &[u32]) -> Option<String> {
     let snapshot = painter.snapshot;
     let circles = || snapshot.scene.columns.iter().filter(|group| group.arrangement == Arrangement::Circle);
@@ -230,8 +230,7 @@ fn side_label(painter: &Painter<'_>, side: &[u32]) -> Option<String> {
     let mut peers: Vec<u32> = circles().flat_map(Group::all_nodes).collect();
     peers.retain(|id| snapshot.actor(*id).is_some_and(|actor| !actor.is_client && actor.identity == *id));
     // A Byzantine server counts once on each side that has a copy of it.
-    let running =
-        side.iter().filter_map(|id| snapshot.actor(*id)).filter(|actor| actor.status != Status::Crashed);
+    let running = side.iter().filter_map(|id| snapshot.actor(*id)).filter(|actor| actor.status == Status::Up);
     let identities: Vec<u32> = running.map(|actor| actor.identity).collect();
     let count = peers.iter().filter(|peer| identities.contains(peer)).count();
     let id = match first.quorum {

@@ -25,7 +25,7 @@ impl<'a> Cluster<'a> {
     pub(crate) fn new(servers: &'a [(usize, &'a Server)], context: &'a SceneContext<'a>) -> Option<Self> {
         let mut live = vec![false; servers.last()?.0 + 1];
         for (index, server) in servers {
-            live[*index] = context.is_up(*index as u32) && server.halted.is_none();
+            live[*index] = context.is_running(*index as u32) && server.halted.is_none();
         }
         let ring = view::current_ring(servers, &live)?;
         Some(Self { servers, context, plan: &servers.first()?.1.plan, ring, live })

@@ -120,7 +120,7 @@ fn replica_chip(cluster: &Cluster<'_>, group: &GroupStatus, osd: &Osd) -> Option
 }
 
 fn counters(cluster: &Cluster<'_>, groups: &[GroupStatus]) -> Vec<Counter> {
-    let running = cluster.osds.iter().filter(|osd| cluster.context.is_up(osd.me)).count();
+    let running = cluster.osds.iter().filter(|osd| cluster.context.is_running(osd.me)).count();
     let degraded = groups.iter().filter(|group| group.live_replicas < cluster.plan.config.size).count();
     let blocked = groups.iter().filter(|group| group.is_blocked).count();
     vec![

@@ -147,7 +147,7 @@ fn counters(
         }
         (_, Some(moved)) => Counter::new(text!("scene-hash-ring-modulo"), percent(moved.modulo)),
         (_, None) => {
-            let up = servers.iter().filter(|server| context.is_up(server.ownership.me)).count();
+            let up = servers.iter().filter(|server| context.is_running(server.ownership.me)).count();
             Counter::part(text!("scene-hash-ring-nodes-up"), up as u64, servers.len() as u64)
         }
     };

@@ -47,7 +47,7 @@ pub(crate) fn build(
     }
     scene.board = Some(Board::Clocks(timeline::board(host, context)));
     scene.legend = timeline::legend();
-    let serving = host.containers.0.iter().filter(|container| container.is_serving()).count();
+    let serving = host.containers.0.iter().filter(|it| it.is_serving() && context.is_running(HOST.0)).count();
     // Docker's own count omits `docker restart`, so count the processes after the first.
     let initial_starts = if host.config.already_running { 0 } else { 1 };
     let web_restarts = context.total(WEB_STARTS).saturating_sub(initial_starts);

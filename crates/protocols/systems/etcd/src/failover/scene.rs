@@ -45,7 +45,7 @@ pub(super) fn build(nodes: &[(usize, &Node)], context: &SceneContext<'_>) -> Sce
         Chip::new(text!("role-replica")).hue(HUE).fill(Fill::Tinted),
         Chip::new(text!("scene-etcd-failover-legend-rebuild")).fill(Fill::Hatched).tone(Tone::Warning),
     ];
-    let serving = databases.iter().map(|(node, it)| (*node, !it.is_rebuilding));
+    let serving = databases.iter().map(|(node, it)| (*node, !it.is_rebuilding && context.is_running(*node)));
     scene.counters = vec![
         context.replica_counter(text!("scene-etcd-failover-serving"), serving),
         Counter::problem(text!("scene-etcd-failover-rejected"), context.total(REJECTED_QUERIES), Tone::Bad),

@@ -122,7 +122,7 @@ fn row_header(stored: &StoredBlock) -> Header {
 }
 
 fn counters(cluster: &Cluster<'_>, blocks: &[StoredBlock]) -> Vec<Counter> {
-    let up = cluster.datanodes().filter(|(node, _)| cluster.context.is_up(*node)).count();
+    let up = cluster.datanodes().filter(|(node, _)| cluster.context.is_running(*node)).count();
     // A file's first block is not short of replicas while its pipeline is still writing it.
     let settled = || blocks.iter().filter(|stored| stored.file.is_some() || stored.live_replicas > 0);
     let missing = settled().filter(|stored| stored.live_replicas == 0).count();

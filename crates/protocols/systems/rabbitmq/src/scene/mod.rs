@@ -97,7 +97,7 @@ impl<'a> Snapshot<'a> {
 }
 
 fn unavailable(snapshot: &Snapshot<'_>) -> Vec<Counter> {
-    let up = snapshot.brokers.iter().filter(|broker| snapshot.context.is_up(broker.me)).count();
+    let up = snapshot.brokers.iter().filter(|broker| snapshot.context.is_running(broker.me)).count();
     vec![
         Counter::new(text!("scene-rabbitmq-ready-total"), "?".to_owned()).tone(Tone::Warning),
         Counter::part(text!("scene-servers-up"), up as u64, snapshot.brokers.len() as u64),
