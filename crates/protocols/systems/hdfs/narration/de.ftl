@@ -1,5 +1,5 @@
 why-hdfs-rule = Der aktive NameNode wählt für jeden Block DataNodes aus, und der Client schreibt durch ihre Pipeline.
-    .rule = Der NameNode ersetzt die Replikate eines DataNodes erst nach { $dead } ohne Heartbeat. Ein Failover kann nur ein Operator auslösen.
+    .rule = Der NameNode ersetzt die Replikate eines DataNodes erst nach { $dead } ohne Heartbeat. Ein Failover kann standardmäßig nur ein Operator auslösen.
 
 ## NameNodes and JournalNodes
 
@@ -19,7 +19,7 @@ why-hdfs-no-journal-quorum = { $node } kann keine Edits committen: Er kann { $ha
 why-hdfs-safe-mode = { $node } ist nach einem Neustart im Safe Mode und lehnt Schreibzugriffe ab.
     .rule = Er muss von den DataNodes erfahren, wo die Blöcke liegen. Sind fast alle gemeldet, wartet er noch { $extension }.
 why-hdfs-safe-mode-disk = { $node } lehnt Schreibzugriffe ab, weil er wegen seiner vollen Platte in den Safe Mode gegangen ist.
-    .rule = Lesen funktioniert weiter. Auch wenn wieder Platz ist, kann nur ein Operator diesen Safe Mode beenden.
+    .rule = Lesen funktioniert weiter. Er prüft seine Platte alle { $interval } und verlässt den Safe Mode, sobald er freien Platz findet.
 why-hdfs-namenode-stalled = Schreibzugriffe warten, weil auf { $node } der Sync der eigenen Kopie des Edit-Logs hängt.
     .rule = Ein Edit muss auf der Platte des NameNodes und auf einer Mehrheit der JournalNodes liegen. Lesezugriffe brauchen kein Edit.
 why-hdfs-namenode-full = Die Platte von { $node } ist voll, aber er hat es noch nicht bemerkt und nimmt Schreibzugriffe an.
@@ -27,7 +27,7 @@ why-hdfs-namenode-full = Die Platte von { $node } ist voll, aber er hat es noch 
 why-hdfs-namenode-slow = { $node } ist langsam, und jeder Lese- und Schreibzugriff muss ihn aufrufen.
     .rule = Es ist immer nur ein NameNode aktiv, und einen langsamen ersetzt nichts.
 why-hdfs-silent-namenode = { $node } wartet auf den NameNode { $awaited }, der ihm nicht antwortet.
-    .rule = Ein Client versucht den nächsten NameNode erst nach { $timeout } Stille (ipc.client.connect.timeout), und ein Standby weist ihn ab.
+    .rule = In diesem Modell versucht ein Client nach { $timeout } Stille den nächsten NameNode. Hadoop wartet bei offener Verbindung länger. Ein Standby weist ihn ab.
 why-hdfs-two-active = { $node } verhält sich weiter als aktiver NameNode, obwohl { $awaited } übernommen hat.
     .rule = Die JournalNodes lehnen seine Edits ab. Lesezugriffe brauchen aber kein Edit, also kann er alte Dateien liefern, bis er es erfährt.
 why-hdfs-journal-missing = { $node } committet Edits ohne { $awaited }, weil { $have } der { $total } JournalNodes eine Mehrheit sind.
@@ -99,7 +99,9 @@ why-hdfs-gives-up =
 why-hdfs-no-datanode =
     .rule = Ein neuer Block braucht einen lebendigen DataNode, der Platz hat und bei diesem Schreibzugriff noch nicht ausgefallen ist.
 why-hdfs-out-of-space =
-    .rule = Im Safe Mode ist der Namespace schreibgeschützt. Nach einer vollen Platte kann ihn nur ein Operator beenden.
+    .rule = Im Safe Mode ist der Namespace schreibgeschützt, bis eine spätere Prüfung freien Platz findet.
+why-hdfs-has-space =
+    .rule = Seit Hadoop 3.4 beendet die Prüfung, die freien Platz findet, auch den Safe Mode. Ältere Versionen warten auf einen Operator.
 why-hdfs-missing =
     .rule = Ein Leser probiert jedes Replikat, das der NameNode nennt, und gibt auf, wenn mehrere Abfragen kein brauchbares ergeben haben.
 why-hdfs-copies =

@@ -1,5 +1,5 @@
 why-hdfs-rule = The active NameNode picks DataNodes for each block, and the client writes through them in a pipeline.
-    .rule = The NameNode replaces a DataNode's replicas only after { $dead } without a heartbeat. Only an operator can fail over to a standby.
+    .rule = The NameNode replaces a DataNode's replicas only after { $dead } without a heartbeat. By default, only an operator can fail over to a standby.
 
 ## NameNodes and JournalNodes
 
@@ -19,7 +19,7 @@ why-hdfs-no-journal-quorum = { $node } cannot commit edits: it can use { $have }
 why-hdfs-safe-mode = { $node } is in safe mode after a restart, so it refuses writes.
     .rule = It has to learn block locations from the DataNodes. Once they have reported nearly all blocks, it waits another { $extension }.
 why-hdfs-safe-mode-disk = { $node } refuses writes, because it entered safe mode when its disk was full.
-    .rule = Reads still work. Even after space is freed, only an operator can end this kind of safe mode.
+    .rule = Reads still work. It checks its disk every { $interval }, and leaves safe mode once it finds free space.
 why-hdfs-namenode-stalled = Writes wait, because { $node } cannot sync its own copy of the edit log.
     .rule = An edit must be on the NameNode's disk as well as on a majority of the JournalNodes. Reads need no edit.
 why-hdfs-namenode-full = { $node }'s disk is full, but it has not noticed yet and still accepts writes.
@@ -27,7 +27,7 @@ why-hdfs-namenode-full = { $node }'s disk is full, but it has not noticed yet an
 why-hdfs-namenode-slow = { $node } is slow, and every read and write has to call it.
     .rule = Only one NameNode is active at a time, and nothing replaces a slow one.
 why-hdfs-silent-namenode = { $node } waits for the NameNode { $awaited }, which does not answer it.
-    .rule = A client tries the next NameNode only after { $timeout } of silence (ipc.client.connect.timeout), and a standby refuses its calls.
+    .rule = In this model, a client tries the next NameNode after { $timeout } of silence. Hadoop waits longer on an open connection. A standby refuses its calls.
 why-hdfs-two-active = { $node } still acts as the active NameNode, although { $awaited } has taken over.
     .rule = The JournalNodes reject its edits. But reads need no edit, so it can return old files until it finds out.
 why-hdfs-journal-missing = { $node } commits edits without { $awaited }, because { $have } of the { $total } JournalNodes are a majority.
@@ -99,7 +99,9 @@ why-hdfs-gives-up =
 why-hdfs-no-datanode =
     .rule = A new block needs a live DataNode that has free space and has not already failed during this write.
 why-hdfs-out-of-space =
-    .rule = Safe mode makes the namespace read-only. After a full disk, only an operator can end it.
+    .rule = Safe mode makes the namespace read-only, until a later check finds free space.
+why-hdfs-has-space =
+    .rule = Since Hadoop 3.4, the check that finds free space also ends safe mode. Earlier versions wait for an operator.
 why-hdfs-missing =
     .rule = A reader tries every replica that the NameNode lists, and fails once several lookups have found none that works.
 why-hdfs-copies =

@@ -1,5 +1,5 @@
 why-hdfs-rule = El NameNode activo elige DataNodes para cada bloque, y el cliente escribe a través de ellos en un pipeline.
-    .rule = El NameNode solo repone las réplicas de un DataNode tras { $dead } sin heartbeats. Solo un operador puede hacer failover a un standby.
+    .rule = El NameNode solo repone las réplicas de un DataNode tras { $dead } sin heartbeats. Por defecto, solo un operador puede hacer failover a un standby.
 
 ## NameNodes and JournalNodes
 
@@ -19,7 +19,7 @@ why-hdfs-no-journal-quorum = { $node } no puede hacer commit de ediciones: puede
 why-hdfs-safe-mode = { $node } está en modo seguro tras un reinicio, así que rechaza las escrituras.
     .rule = Los DataNodes tienen que decirle dónde están los bloques. Cuando han notificado casi todos, espera { $extension } más.
 why-hdfs-safe-mode-disk = { $node } rechaza las escrituras porque entró en modo seguro cuando se llenó su disco.
-    .rule = Las lecturas siguen funcionando. Aunque se libere espacio, solo un operador puede terminar este modo seguro.
+    .rule = Las lecturas siguen funcionando. Revisa su disco cada { $interval }, y sale del modo seguro en cuanto encuentra espacio libre.
 why-hdfs-namenode-stalled = Las escrituras esperan porque { $node } no puede hacer sync de su copia del log de ediciones.
     .rule = Una edición debe estar en el disco del NameNode y en una mayoría de los JournalNodes. Las lecturas no necesitan ediciones.
 why-hdfs-namenode-full = El disco de { $node } está lleno, pero aún no lo ha notado y sigue aceptando escrituras.
@@ -27,7 +27,7 @@ why-hdfs-namenode-full = El disco de { $node } está lleno, pero aún no lo ha n
 why-hdfs-namenode-slow = { $node } va lento, y cada lectura y escritura tiene que llamarlo.
     .rule = Solo hay un NameNode activo a la vez, y nada sustituye a uno lento.
 why-hdfs-silent-namenode = { $node } espera al NameNode { $awaited }, que no le responde.
-    .rule = Un cliente solo prueba el siguiente NameNode tras { $timeout } de silencio (ipc.client.connect.timeout), y un standby rechaza sus llamadas.
+    .rule = En este modelo, un cliente prueba el siguiente NameNode tras { $timeout } de silencio. Hadoop espera más con una conexión abierta. Un standby rechaza sus llamadas.
 why-hdfs-two-active = { $node } sigue actuando como NameNode activo, aunque { $awaited } ha tomado el relevo.
     .rule = Los JournalNodes rechazan sus ediciones. Pero las lecturas no las necesitan, así que puede devolver archivos antiguos hasta que se entere.
 why-hdfs-journal-missing = { $node } hace commit de ediciones sin { $awaited } porque { $have } de los { $total } JournalNodes son mayoría.
@@ -99,7 +99,9 @@ why-hdfs-gives-up =
 why-hdfs-no-datanode =
     .rule = Un bloque nuevo necesita un DataNode vivo que tenga espacio y no haya fallado ya durante esta escritura.
 why-hdfs-out-of-space =
-    .rule = En modo seguro, el espacio de nombres es de solo lectura. Tras un disco lleno, solo un operador puede terminarlo.
+    .rule = En modo seguro, el espacio de nombres es de solo lectura hasta que una revisión posterior encuentra espacio libre.
+why-hdfs-has-space =
+    .rule = Desde Hadoop 3.4, la revisión que encuentra espacio libre también termina el modo seguro. Las versiones anteriores esperan a un operador.
 why-hdfs-missing =
     .rule = Un lector prueba cada réplica que indica el NameNode, y falla cuando varias consultas no dan con ninguna que funcione.
 why-hdfs-copies =

@@ -19,7 +19,7 @@
 //!   from a majority of the JournalNodes, recovers the edit log and continues it. A NameNode aborts if a
 //!   majority rejects its edits or does not reply for 20 s. It then refuses all calls until it is restarted.
 //! - Full disks: a DataNode reports a full disk in its heartbeats and gets no new blocks. A NameNode whose
-//!   disk is full enters safe mode within 5 s, and stays there until an operator ends it. It aborts if a
+//!   disk is full enters safe mode within 5 s, and leaves it within 5 s of having space again. It aborts if a
 //!   majority of the JournalNodes cannot write.
 //! - There is no automatic failover, so `operator` names the step that the cluster is waiting for.
 //!
@@ -93,7 +93,7 @@ static FAULT_MODEL: FaultModel = FaultModel {
 
 pub static HDFS: Algorithm = Algorithm {
     id: "hdfs",
-    semantics: 4,
+    semantics: 5,
     nodes: (3, 30, 6),
     params: Config::TABLE,
     aliases: aliases::ALIASES,

@@ -84,12 +84,10 @@ pub struct NameNode {
     pub(super) reconstructions: Map<u64, PendingReconstruction>,
     /// It is in safe mode, after a restart or because its disk was full.
     pub(crate) in_safe_mode: bool,
-    /// It entered safe mode because its disk was full, so only an operator can end that.
+    /// It entered safe mode because its disk was full, and no check has found space since.
     pub(super) ran_out_of_space: bool,
     /// The edits on its local disk, shown while it is down.
     pub(super) recalled_edits: u64,
-    /// The latest check found its disk full.
-    pub(super) disk_full: bool,
     /// The time of the latest full block report (ns of elapsed time).
     pub(super) last_block_report: Nanos,
     pub(super) draws: u64,
@@ -126,7 +124,6 @@ impl NameNode {
             in_safe_mode: false,
             ran_out_of_space: false,
             recalled_edits: 0,
-            disk_full: false,
             last_block_report: 0,
             draws: 0,
             former_replicas: DisplayOnly(Map::new()),
@@ -243,12 +240,16 @@ impl NameNode {
         }
     }
 
-    /// Puts the active NameNode into safe mode if its disk is full (`NameNodeResourceMonitor`).
+    /// Keeps the active NameNode in safe mode while its disk is full (`NameNodeResourceMonitor`). Leaving it also
+    /// ends the safe mode of a restart, as in Hadoop 3.4 (HDFS-17231, HDFS-17402).
     fn check_resources(&mut self, ctx: &mut Ctx<'_, Member>) {
-        self.disk_full = ctx.disk_is_full();
-        if self.disk_full && self.is_active() && !self.ran_out_of_space {
+        let is_full = ctx.disk_is_full();
+        if is_full && self.is_active() && !self.ran_out_of_space {
             (self.in_safe_mode, self.ran_out_of_space) = (true, true);
             ctx.notable(|| Text::new("hdfs-out-of-space"));
+        } else if !is_full && self.ran_out_of_space {
+            (self.in_safe_mode, self.ran_out_of_space) = (false, false);
+            ctx.notable(|| Text::new("hdfs-has-space"));
         }
         ctx.set_timer(self.plan.config.resource_check_interval(), Timer::ResourceCheck);
     }

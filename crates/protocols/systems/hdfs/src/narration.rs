@@ -34,7 +34,9 @@ fn decide(note: &Text, settings: &Settings) -> Option<Reason> {
         "hdfs-missing" => about_replication(decision(Decision::Refuse)),
         "hdfs-copies" => decision(Decision::Repair).setting("replication"),
         "hdfs-replaces" | "hdfs-resends-log" => decision(Decision::Repair),
-        "hdfs-leaves-safe-mode" | "hdfs-forced-out-of-safe-mode" => decision(Decision::Recover),
+        "hdfs-leaves-safe-mode" | "hdfs-has-space" | "hdfs-forced-out-of-safe-mode" => {
+            decision(Decision::Recover)
+        }
         _ => return None,
     })
 }
@@ -130,20 +132,20 @@ impl Cluster<'_> {
         let blocking = |id| Reason::blocking(Text::new(id));
         let journals = count_journals(blocking("why-hdfs-no-journal-quorum"), context, node, active);
         let disk = &context.core.nodes[node as usize];
+        let interval = Arg::Time(self.plan.config.resource_check_interval());
         let wait = if journals.tally.is_some_and(|(have, need)| have < need) {
             let more = WhatIf::new("why-hdfs-if-journals").set("journalnodes", Value::Int(5));
             let wait = journals.with("timeout", Arg::Time(QUORUM_TIMEOUT)).what_if(more);
             let Some(oldest) = active.pending_calls.front() else { return Some(wait.by([node])) };
             return Some(wait.timer(node, context.since(node, oldest.arrived_at), QUORUM_TIMEOUT));
         } else if active.ran_out_of_space {
-            blocking("why-hdfs-safe-mode-disk")
+            blocking("why-hdfs-safe-mode-disk").with("interval", interval)
         } else if active.in_safe_mode {
             blocking("why-hdfs-safe-mode")
                 .with("extension", Arg::Time(self.plan.config.safe_mode_extension()))
         } else if disk.is_disk_stalled {
             blocking("why-hdfs-namenode-stalled")
         } else if disk.is_disk_full {
-            let interval = Arg::Time(self.plan.config.resource_check_interval());
             Reason::tolerated(Text::new("why-hdfs-namenode-full")).with("interval", interval)
         } else if context.is_slow(node) {
             Reason::degrading(Text::new("why-hdfs-namenode-slow"))

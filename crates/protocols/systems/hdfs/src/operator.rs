@@ -23,7 +23,7 @@ pub(super) fn remedy(nodes: &[(usize, &Member)], up: &[bool]) -> Option<Remedy> 
     };
     let active = namenodes().filter(|(_, node)| node.is_active()).max_by_key(|(_, node)| node.epoch);
     if let Some((index, node)) = active {
-        return safe_mode_cause(node, up).map(|text| remedy(text, LEAVE_SAFE_MODE, index));
+        return misses_blocks(node, up).then(|| remedy("hdfs-remedy-missing-blocks", LEAVE_SAFE_MODE, index));
     }
     let taking_over =
         namenodes().any(|(_, node)| matches!(node.state, State::Fencing(_) | State::Claiming(_)));
@@ -41,14 +41,11 @@ pub(super) fn remedy(nodes: &[(usize, &Member)], up: &[bool]) -> Option<Remedy> 
     }
 }
 
-/// Why the active NameNode will not leave safe mode on its own, if it will not and leaving would help.
-fn safe_mode_cause(node: &NameNode, up: &[bool]) -> Option<&'static str> {
-    if node.ran_out_of_space {
-        return (!node.disk_full).then_some("hdfs-remedy-disk-space");
-    }
+/// Whether missing blocks keep the active NameNode in safe mode, so that forcing it out would help.
+fn misses_blocks(node: &NameNode, up: &[bool]) -> bool {
     // A DataNode that is running but has not reported yet may still have the missing blocks.
     let reported = |datanode: &NodeId| node.nodes.get(datanode).is_some_and(|descriptor| descriptor.is_live);
     let mut running = node.plan.datanodes.iter().filter(|datanode| up[datanode.index()]).peekable();
     let all_reported = running.peek().is_some() && running.all(reported);
-    (node.in_safe_mode && all_reported && !node.has_enough_blocks()).then_some("hdfs-remedy-missing-blocks")
+    node.in_safe_mode && !node.ran_out_of_space && all_reported && !node.has_enough_blocks()
 }

@@ -116,17 +116,16 @@ fn a_hung_namenode_disk_blocks_writes_until_it_recovers() {
 }
 
 #[test]
-fn a_full_namenode_stays_in_safe_mode_until_an_operator_ends_it() {
+fn a_full_namenode_leaves_safe_mode_at_the_first_check_that_finds_space() {
     let document =
         writers(&json!({}), &json!([{"at": "2s", "for": "10s", "kind": "disk_full", "node": "nn1"}]));
-    assert!(
-        documents::run_until(&document, 11 * SECOND).checks().remedy().is_none(),
-        "leaving safe mode does not help while the disk is full"
-    );
-    let mut experiment = documents::run_until(&document, 50 * SECOND);
-    assert_eq!(results::successes(&experiment, 6..50), 0);
-    take_remedy(&mut experiment, "leave_safe_mode", "nn1", 10);
-    assert!(results::successes(&experiment, 50..60) > 10);
+    let mut experiment = documents::open(&document);
+    for second in [11, 14, 20] {
+        documents::advance(&mut experiment, second * SECOND);
+        assert!(experiment.checks().remedy().is_none(), "no operator is needed at {second} s");
+    }
+    assert_eq!(results::successes(&experiment, 6..15), 0);
+    assert!(results::successes(&experiment, 15..20) > 5);
     results::assert_no_broken_promise(&experiment);
 }
 
