@@ -260,6 +260,13 @@ impl<M: Message, T: Copy, W> Context<'_, M, T, W> {
         self.core.refuses_connections(self.me, peer)
     }
 
+    /// Returns true if a TCP handshake with `peer` would succeed now. The kernel completes it, so a paused
+    /// process accepts connections too.
+    pub fn can_connect(&self, peer: NodeId) -> bool {
+        let core = &self.core;
+        core.nodes[peer.index()].up && !core.is_cut(self.me, peer) && !core.is_cut(peer, self.me)
+    }
+
     /// Returns the `(in_service, waiting)` job counts: those of the node's workers, or those last passed to
     /// [`Context::report_load`].
     pub fn load(&self) -> (u32, u32) {

@@ -15,7 +15,7 @@ why-spark-driver-paused = { $node } ist angehalten, deshalb kann kein neuer Task
     .rule = Nur der Driver startet Tasks und erlaubt Commits. Er behält seinen Zustand und bearbeitet die Meldungen der Executors danach.
 why-spark-heartbeat = Der Driver wartet auf einen Heartbeat von { $awaited }: { $elapsed } von { $limit }.
     .past = Der Driver wartete auf einen Heartbeat von { $awaited }.
-    .rule = Er wiederholt die Tasks eines Executors erst, wenn die Verbindung abbricht oder seine Prüfung alle { $interval } eine Stille von { $limit } findet.
+    .rule = Ohne Meldung des Cluster-Managers wiederholt er die Tasks eines Executors erst, wenn die Verbindung abbricht oder seine Prüfung alle { $interval } eine Stille von { $limit } findet.
 why-spark-fetch = { $count ->
     [one] 1 Task wartet auf seine Shuffle-Blöcke von { $awaited }.
    *[other] { $count } Tasks warten auf ihre Shuffle-Blöcke von { $awaited }.
@@ -26,18 +26,18 @@ why-spark-fetch = { $count ->
        *[other] Map-Ausgaben haben keine Kopie. Ein Abruf scheitert nach { $value } und wird vor der Neuberechnung bis zu { $retries }-mal wiederholt.
     }
 why-spark-output = Tasks der letzten Stage können ihre Ausgabe nicht nach { $awaited } schreiben.
-    .rule = Ein Task scheitert, wenn das Schreiben abgelehnt wird oder { $timeout } ohne Antwort bleibt. { $value ->
+    .rule = In diesem Modell scheitert ein Task, wenn das Schreiben abgelehnt wird oder { $timeout } ohne Antwort bleibt. { $value ->
         [one] Der erste Fehlschlag eines Tasks bricht den Job ab.
        *[other] Der Job wird abgebrochen, sobald ein Task { $value }-mal gescheitert ist.
     }
 why-spark-output-later = Executors können nicht nach { $awaited } schreiben, aber noch braucht das kein laufender Task.
     .rule = Nur die letzte Stage schreibt in den Ausgabespeicher. Die früheren schreiben auf die Platten ihrer Hosts.
 why-spark-job-commit = Alle Tasks sind fertig, und der Driver wartet darauf, dass { $awaited } den Job-Commit bestätigt.
-    .rule = Der Job-Commit veröffentlicht alle Dateien. Lehnt der Speicher ihn ab oder schweigt er { $value } lang, bricht der Driver den Job ab.
+    .rule = Der Job-Commit veröffentlicht alle Dateien. Lehnt der Speicher ihn ab oder schweigt er { $value } lang, bricht der Driver in diesem Modell den Job ab.
 why-spark-stalled-disk = Tasks auf { $node } werden nicht fertig, weil ihre Shuffle-Ausgabe die Platte nicht erreicht.
     .rule = { $speculation ->
-        [on] Die Heartbeats laufen weiter, also greift kein Timeout. Der Driver kopiert einen hängenden Task erst, wenn genug andere fertig sind.
-       *[off] Die Heartbeats laufen weiter, also greift kein Timeout. Ohne Spekulation wartet die Stage so lange wie die Platte.
+        [on] In diesem Modell wartet ein Task auf seinen Sync, und kein Timeout greift. Der Driver kopiert einen hängenden Task erst, wenn genug andere fertig sind.
+       *[off] In diesem Modell wartet ein Task auf seinen Sync, und kein Timeout greift. Ohne Spekulation wartet die Stage so lange wie die Platte.
     }
 why-spark-full-disk = Tasks auf { $node } scheitern, weil für ihre Shuffle-Ausgabe kein Plattenplatz frei ist.
     .rule = Der Driver wiederholt einen Task auf irgendeinem freien Kern, auch auf demselben Host. { $value ->
@@ -86,7 +86,7 @@ why-spark-stage-limit = Der Job wurde abgebrochen, weil die Stage { $stage } { $
     }
     .rule = Nach jedem gescheiterten Versuch berechnet der Driver die fehlende Eingabe neu, bis die Stage ihre Versuche verbraucht hat.
 why-spark-commit-failed = Der Job wurde abgebrochen, weil der Ausgabespeicher den Job-Commit nicht bestätigt hat.
-    .rule = Der Driver wiederholt keinen Job-Commit, der abgelehnt wird, seine Verbindung verliert oder { $value } ohne Antwort bleibt.
+    .rule = In diesem Modell wiederholt der Driver keinen Job-Commit, der abgelehnt wird, seine Verbindung verliert oder { $value } ohne Antwort bleibt.
 
 ## Entscheidungen
 
@@ -97,7 +97,7 @@ why-spark-executor-disconnected =
 why-spark-executor-replaced =
     .rule = Ein Host ohne Strom schließt keine Verbindungen. Der Driver erfährt vom Verlust also vielleicht erst durch einen neuen Executor.
 why-spark-gives-up-fetch =
-    .rule = Ein Task gibt auf, wenn die Dateien fehlen, ihr Executor als tot bekannt ist oder die Wiederholungen verbraucht sind.
+    .rule = Ein Task gibt auf, wenn die Dateien fehlen, die Wiederholungen verbraucht sind oder keine Verbindung entsteht und der Executor als tot gilt.
 why-spark-fails-stage =
     .rule = Ein gescheiterter Abruf liegt an der fehlenden Eingabe, nicht am Task. Der Driver wiederholt daher die Tasks, die sie erzeugt haben.
 why-spark-forgets-output =

@@ -15,7 +15,7 @@ why-spark-driver-paused = { $node } is paused, so no new task can start.
     .rule = Only the driver launches tasks and allows commits. It keeps its state, and handles the executors' reports when it resumes.
 why-spark-heartbeat = The driver waits for a heartbeat from { $awaited }: { $elapsed } of { $limit }.
     .past = The driver waited for a heartbeat from { $awaited }.
-    .rule = It reruns an executor's tasks only if the connection closes, or if its check every { $interval } finds { $limit } of silence.
+    .rule = Without word from the cluster manager, it reruns an executor's tasks only if the connection closes, or if its check every { $interval } finds { $limit } of silence.
 why-spark-fetch = { $count ->
     [one] 1 task waits for its shuffle blocks from { $awaited }.
    *[other] { $count } tasks wait for their shuffle blocks from { $awaited }.
@@ -26,18 +26,18 @@ why-spark-fetch = { $count ->
        *[other] Map output has no copy. A fetch times out after { $value }, and is retried up to { $retries } times before that output is recomputed.
     }
 why-spark-output = Tasks of the last stage cannot write their output to { $awaited }.
-    .rule = A task fails if its write is refused or gets no reply for { $timeout }. { $value ->
+    .rule = In this model, a task fails if its write is refused or gets no reply for { $timeout }. { $value ->
         [one] The first failure of a task aborts the job.
        *[other] The job is aborted once one task has failed { $value } times.
     }
 why-spark-output-later = Executors cannot write to { $awaited }, but no running task needs it yet.
     .rule = Only the last stage writes to the output store. The earlier ones write to their hosts' disks.
 why-spark-job-commit = All tasks have finished, and the driver waits for { $awaited } to confirm the job commit.
-    .rule = The job commit publishes all files. The driver aborts the job if the store refuses it, or does not reply within { $value }.
+    .rule = The job commit publishes all files. In this model, the driver aborts the job if the store refuses it, or does not reply within { $value }.
 why-spark-stalled-disk = Tasks on { $node } cannot finish, because their shuffle output does not reach the disk.
     .rule = { $speculation ->
-        [on] Heartbeats continue, so no timeout applies. The driver copies a stuck task only once enough other tasks have finished.
-       *[off] Heartbeats continue, so no timeout applies. Without speculation, the stage waits for as long as the disk does.
+        [on] In this model, a task waits for its disk sync, and no timeout applies. The driver copies a stuck task only once enough other tasks have finished.
+       *[off] In this model, a task waits for its disk sync, and no timeout applies. Without speculation, the stage waits for as long as the disk does.
     }
 why-spark-full-disk = Tasks on { $node } fail, because there is no disk space for their shuffle output.
     .rule = The driver retries a task on any free core, even on the same host. { $value ->
@@ -86,7 +86,7 @@ why-spark-stage-limit = The job was aborted, because the stage { $stage } { $cou
     }
     .rule = After each failed attempt, the driver recomputes the missing input, until the stage has used up its attempts.
 why-spark-commit-failed = The job was aborted, because the output store did not confirm the job commit.
-    .rule = The driver does not retry a job commit that is refused, loses its connection, or gets no reply within { $value }.
+    .rule = In this model, the driver does not retry a job commit that is refused, loses its connection, or gets no reply within { $value }.
 
 ## Decisions
 
@@ -97,7 +97,7 @@ why-spark-executor-disconnected =
 why-spark-executor-replaced =
     .rule = A host that loses power closes no connections, so the driver may learn of the loss only when a new executor registers.
 why-spark-gives-up-fetch =
-    .rule = A task gives up if the files are gone, if their executor is known to be dead, or if it has used up its retries.
+    .rule = A task gives up if the files are gone, if it has used up its retries, or if it cannot connect and the executor is known to be dead.
 why-spark-fails-stage =
     .rule = A fetch failure blames the missing input instead of the task, so the driver reruns the tasks that produced it.
 why-spark-forgets-output =

@@ -15,7 +15,7 @@ why-spark-driver-paused = { $node } está en pausa, así que no puede empezar ni
     .rule = Solo el driver lanza tareas y autoriza commits. Conserva su estado, y atiende los informes de los ejecutores al reanudarse.
 why-spark-heartbeat = El driver espera un heartbeat de { $awaited }: { $elapsed } de { $limit }.
     .past = El driver esperó un heartbeat de { $awaited }.
-    .rule = Solo repite las tareas de un ejecutor si se cierra la conexión, o si su comprobación cada { $interval } encuentra { $limit } de silencio.
+    .rule = Sin aviso del gestor del clúster, solo repite las tareas de un ejecutor si se cierra la conexión, o si su comprobación cada { $interval } encuentra { $limit } de silencio.
 why-spark-fetch = { $count ->
     [one] 1 tarea espera sus bloques de shuffle de { $awaited }.
    *[other] { $count } tareas esperan sus bloques de shuffle de { $awaited }.
@@ -26,18 +26,18 @@ why-spark-fetch = { $count ->
        *[other] La salida de map no tiene copia. Una descarga caduca tras { $value }, y se reintenta hasta { $retries } veces antes de recalcularla.
     }
 why-spark-output = Las tareas de la última etapa no pueden escribir su salida en { $awaited }.
-    .rule = Una tarea falla si su escritura se rechaza o pasa { $timeout } sin respuesta. { $value ->
+    .rule = En este modelo, una tarea falla si su escritura se rechaza o pasa { $timeout } sin respuesta. { $value ->
         [one] El primer fallo de una tarea aborta el trabajo.
        *[other] El trabajo se aborta cuando una tarea ha fallado { $value } veces.
     }
 why-spark-output-later = Los ejecutores no pueden escribir en { $awaited }, pero ninguna tarea en curso lo necesita aún.
     .rule = Solo la última etapa escribe en el almacén de salida. Las anteriores escriben en los discos de sus hosts.
 why-spark-job-commit = Todas las tareas han terminado, y el driver espera a que { $awaited } confirme el commit del trabajo.
-    .rule = Ese commit publica todos los archivos. El driver aborta el trabajo si el almacén lo rechaza o no responde en { $value }.
+    .rule = Ese commit publica todos los archivos. En este modelo, el driver aborta el trabajo si el almacén lo rechaza o no responde en { $value }.
 why-spark-stalled-disk = Las tareas de { $node } no pueden terminar, porque su salida de shuffle no llega al disco.
     .rule = { $speculation ->
-        [on] Los heartbeats siguen, así que no vence ningún timeout. El driver solo copia una tarea atascada cuando han terminado suficientes.
-       *[off] Los heartbeats siguen, así que no vence ningún timeout. Sin especulación, la etapa espera tanto como el disco.
+        [on] En este modelo, una tarea espera a sincronizar su disco, y no vence ningún timeout. El driver solo copia una tarea atascada cuando han terminado suficientes.
+       *[off] En este modelo, una tarea espera a sincronizar su disco, y no vence ningún timeout. Sin especulación, la etapa espera tanto como el disco.
     }
 why-spark-full-disk = Las tareas de { $node } fallan, porque no queda espacio en disco para su salida de shuffle.
     .rule = El driver reintenta una tarea en cualquier núcleo libre, incluso en el mismo host. { $value ->
@@ -86,7 +86,7 @@ why-spark-stage-limit = El trabajo se abortó porque la etapa { $stage } { $coun
     }
     .rule = Tras cada intento fallido, el driver recalcula la entrada que falta, hasta que la etapa agota sus intentos.
 why-spark-commit-failed = El trabajo se abortó porque el almacén de salida no confirmó el commit del trabajo.
-    .rule = El driver no reintenta un commit del trabajo que se rechaza, pierde su conexión o no recibe respuesta en { $value }.
+    .rule = En este modelo, el driver no reintenta un commit del trabajo que se rechaza, pierde su conexión o no recibe respuesta en { $value }.
 
 ## Decisiones
 
@@ -97,7 +97,7 @@ why-spark-executor-disconnected =
 why-spark-executor-replaced =
     .rule = Un host sin corriente no cierra sus conexiones, así que el driver puede enterarse solo cuando se registra un ejecutor nuevo.
 why-spark-gives-up-fetch =
-    .rule = Una tarea desiste si los archivos no están, si se sabe que su ejecutor ha muerto o si ha agotado sus reintentos.
+    .rule = Una tarea desiste si los archivos no están, si agota sus reintentos, o si no puede conectarse y se sabe que el ejecutor ha muerto.
 why-spark-fails-stage =
     .rule = Un fallo de descarga se atribuye a la entrada que falta y no a la tarea, así que el driver repite las tareas que la produjeron.
 why-spark-forgets-output =

@@ -73,7 +73,7 @@ const MAX_HOSTS: u32 = 100;
 /// A Spark cluster that runs a word count or a join.
 pub static SPARK: Algorithm = Algorithm {
     id: "spark",
-    semantics: 2,
+    semantics: 3,
     pattern: DATA_PROCESSING,
     nodes: (1, MAX_HOSTS, 4),
     params: Config::TABLE,

@@ -90,6 +90,11 @@ impl Driver {
             if let Some(executor) = &mut self.executors[executor.host.index()] {
                 executor.free_cores |= 1 << running.core;
             }
+            // Spark offers the core at once, while another thread decodes the failure (`TaskResultGetter`). So the
+            // next pending task gets it, before the failed one is queued again or its stage attempt ends.
+            if !matches!(end, TaskEnd::Success { .. }) && self.job.state == JobState::Running {
+                self.launch_on(executor.host.index(), ctx);
+            }
             self.end_task(running, end, ctx);
         } else if let TaskEnd::Success { rows } = end
             && self.job.is_running(task.job)

@@ -21,6 +21,8 @@ pub(super) struct Fetcher {
     fetched: u32,
     /// The number of retries for the current source.
     retries: u32,
+    /// Whether the current try has opened its connection.
+    is_connected: bool,
 }
 
 impl Fetcher {
@@ -55,13 +57,14 @@ impl Task {
 
     pub(super) fn start_fetching(&mut self, sources: Arc<[Source]>, ctx: &mut Context<'_>) -> Step {
         let first = draw::below(ctx.draw(FIRST_SOURCE, self.description.id), sources.len() as u32);
-        self.fetcher = Fetcher { sources, first, fetched: 0, retries: 0 };
+        self.fetcher = Fetcher { sources, first, ..Fetcher::default() };
         self.fetch(ctx)
     }
 
     pub(super) fn fetch(&mut self, ctx: &mut Context<'_>) -> Step {
         let Some(source) = self.source().cloned() else { return Step::Continue };
         let host = source.executor.host;
+        self.fetcher.is_connected = ctx.can_connect(host);
         let request =
             Message::FetchShuffleBlocks { task: self.description, index: self.fetcher.fetched, source };
         self.ask(host, request, Wait::Blocks, ctx)
@@ -92,9 +95,16 @@ impl Task {
         }
     }
 
-    /// Handles a refused connection or a timeout. Retries are pointless if the files were served by an executor
-    /// that is dead, so the task first asks the driver. The driver knows nothing about the shuffle service.
+    /// Handles a timeout or a reset. A host that has accepted the connection is tried again, even if the driver has
+    /// given up on its executor.
     pub(super) fn handle_io_error(&mut self, ctx: &mut Context<'_>) -> Step {
+        if self.fetcher.is_connected { self.retry_fetch(ctx) } else { self.handle_failed_connect(ctx) }
+    }
+
+    /// Handles a connection that could not be opened. Retries are pointless if the files were served by an executor
+    /// that is dead, so the task first asks the driver (`NettyBlockTransferService.fetchBlocks`). The driver knows
+    /// nothing about the shuffle service.
+    pub(super) fn handle_failed_connect(&mut self, ctx: &mut Context<'_>) -> Step {
         match self.source() {
             Some(source) if !self.env.config.shuffle_service => {
                 let request = Message::IsExecutorAlive(self.description.id, source.executor);

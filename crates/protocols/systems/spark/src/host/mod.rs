@@ -174,7 +174,9 @@ impl Role<Member> for Host {
                 self.drive(task, ctx, |task, ctx| task.handle_fetch_error(index, Task::give_up_fetch, ctx));
             }
             Message::ConnectionRefused { task, index } => {
-                self.drive(task, ctx, |task, ctx| task.handle_fetch_error(index, Task::handle_io_error, ctx));
+                self.drive(task, ctx, |task, ctx| {
+                    task.handle_fetch_error(index, Task::handle_failed_connect, ctx)
+                });
             }
             Message::ExecutorLiveness(id, is_alive) => {
                 self.drive(id, ctx, |task, ctx| task.receive_liveness(is_alive, ctx));

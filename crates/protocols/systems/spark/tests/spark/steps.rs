@@ -168,6 +168,32 @@ fn each_try_of_a_fetch_from_a_silent_host_gets_the_whole_timeout() {
 }
 
 #[test]
+fn a_task_skips_its_retries_only_if_it_cannot_connect_to_a_lost_executor() {
+    let params = json!({"network_timeout": "10s", "heartbeat": "1s", "timeout_interval": "1s"});
+    // The driver loses host3, which has map output but no reduce task, before the first fetch from it times out.
+    let first_failure = |fault: Value| {
+        let experiment = run(&with(small_job(70, params.clone()), "faults", fault));
+        let gave_up = times(&experiment, "gives up fetching")[0];
+        assert!(times(&experiment, "without a heartbeat")[0] < gave_up);
+        (gave_up, times(&experiment, "(retry 3 of 3)").len())
+    };
+    let (gave_up, last_retries) = first_failure(json!({"at": "2100ms", "kind": "pause", "node": "host3"}));
+    assert!((57.0..60.0).contains(&gave_up) && last_retries > 0, "four tries, 5 s apart: {gave_up}");
+    let (gave_up, last_retries) =
+        first_failure(json!({"at": "2100ms", "kind": "crash", "host": true, "node": "host3"}));
+    assert!((12.0..15.0).contains(&gave_up) && last_retries == 0, "one try: {gave_up}");
+}
+
+#[test]
+fn the_core_of_a_failed_task_goes_to_the_next_pending_task() {
+    let full = json!({"at": "0s", "kind": "disk_full", "node": "host1"});
+    let experiment = run(&with(cluster(1, 10, json!({"cores": 1, "map_time": "1s"})), "faults", full));
+    // m0 and m1 take turns, so m0 fails for the fourth time in the seventh round.
+    assert_steps(&experiment, &["launches m0", "launches m1", "m0 has failed 4 times"]);
+    assert_eq!(["tasks_failed", "jobs_failed"].map(|id| counter(&experiment, id)), [7, 1]);
+}
+
+#[test]
 fn a_task_that_never_started_does_not_count_as_failed() {
     // The second round of map tasks is launched at 1.004 s.
     for (lost_at, failures) in [("1003500us", 0), ("1500ms", 1)] {
