@@ -8,7 +8,7 @@ why-zookeeper-local-reads = Jeder Server beantwortet Lesezugriffe aus seinem eig
 why-zookeeper-synced-reads = Ein sync wartet auf den Leader des Servers, aber nicht auf ein Quorum.
     .rule = Ein abgelöster Leader weiß das womöglich noch nicht. Selbst ein Lesezugriff nach einem sync kann daher veraltet sein.
 why-zookeeper-two-holders = Die Sperre geht an den nächsten Client, wenn die Session ihres Halters abläuft.
-    .rule = Ein pausierter oder abgeschnittener Halter erfährt das nicht. So können sich zwei Clients zugleich auf die Sperre verlassen.
+    .rule = Ein pausierter oder abgeschnittener Halter gibt die Sperre erst später auf. So können sich zwei Clients zugleich auf sie verlassen.
 why-zookeeper-lost-disks = ZooKeeper setzt voraus, dass ein Server behält, was er auf die Platte geschrieben hat.
     .rule = Ein Server, der seine Platte verloren hat, kann einen Leader mitwählen, dem eine committete Transaktion fehlt.
 
@@ -74,12 +74,12 @@ why-zookeeper-slow-leader = { $node } ist langsam, bleibt aber Leader, solange s
 ## The waits of clients
 
 why-zookeeper-silent-server = { $node } wartet auf eine Antwort von { $awaited }, aber es kommt keine.
-    .rule = Ein Client bleibt bei einem Server, bis seine Anfrage in den Timeout läuft oder die Verbindung abbricht. Dann versucht er den nächsten.
+    .rule = In diesem Modell versucht ein Client den nächsten Server, wenn seine Anfrage in den Timeout läuft. Ein echter Client tut das nach 2/3 seines Session-Timeouts ohne Antwort.
 why-zookeeper-session = { $node } erhält keine Pings für die Session von { $awaited } und wartet auf ihren Ablauf: { $elapsed } von { $limit }.
     .past = { $node } erhielt keine Pings für die Session von { $awaited } und wartete auf ihren Ablauf.
     .rule = Ein ephemerer Znode lebt so lange wie seine Session. Die Clients hinter ihm in der Warteschlange müssen also warten.
 why-zookeeper-expired-holder = { $node } glaubt noch, die Sperre zu halten, obwohl seine Session abgelaufen ist.
-    .rule = Nur ein Server kann einem Client sagen, dass seine Session abgelaufen ist. Er erfährt es also erst beim Neuverbinden.
+    .rule = Ein Client erfährt es beim Neuverbinden oder gibt die Session selbst auf, wenn er 4/3 des Session-Timeouts lang keinen Server erreicht.
 
 ## Decisions
 
@@ -99,6 +99,8 @@ why-zk-expires =
     .rule = Der Leader kann einen ausgefallenen Client nicht von einem langsamen unterscheiden. Er löscht dessen ephemere Znodes und gibt so die Sperre frei.
 why-zk-told-expired =
     .rule = Eine abgelaufene Session lässt sich nicht fortsetzen. Der Client öffnet eine neue und stellt sich wieder hinten an.
+why-zk-expires-itself =
+    .rule = Seit ZooKeeper 3.9.3 beendet der Java-Client seine Session nach 4/3 des Session-Timeouts ohne Kontakt selbst.
 why-zk-elected =
     .rule = Der Server mit dem neuesten Verlauf gewinnt: Stimmen vergleichen die Epoche, dann die letzte zxid, dann die Server-ID.
 why-zk-leads =
@@ -110,7 +112,7 @@ why-zk-refuses-epoch =
 why-zk-truncates =
     .rule = Der Verlauf des Leaders gilt. Ein Follower verwirft die Transaktionen, die nicht dazugehören.
 why-zk-snapshot =
-    .rule = Der Leader sendet einen Snapshot, wenn die letzten { $value } Transaktionen nicht reichen, um das Log eines Followers zu reparieren.
+    .rule = In diesem Modell sendet der Leader einen Snapshot, wenn seine letzten { $value } Transaktionen das Log eines Followers nicht reparieren können. Ein echter Leader versucht erst sein Log auf der Platte.
 why-zk-in-sync =
     .rule = Ein Follower bedient Clients erst, wenn er den Verlauf des Leaders erhalten und auf die Platte geschrieben hat.
 

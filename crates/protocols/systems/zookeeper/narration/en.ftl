@@ -8,7 +8,7 @@ why-zookeeper-local-reads = Each server answers reads from its own state, withou
 why-zookeeper-synced-reads = A sync waits for the server's own leader, but not for a quorum.
     .rule = A leader that has been replaced may not know it yet, so even a read after a sync can be stale.
 why-zookeeper-two-holders = The lock passes to the next client when the holder's session expires.
-    .rule = A holder that is paused or cut off cannot learn of that, so two clients can rely on the lock at once.
+    .rule = A holder that is paused or cut off gives up the lock only later, so two clients can rely on it at once.
 why-zookeeper-lost-disks = ZooKeeper assumes that a server keeps what it has synced to disk.
     .rule = A server that has lost its disk can help elect a leader that lacks a committed transaction.
 
@@ -74,12 +74,12 @@ why-zookeeper-slow-leader = { $node } is slow, but it stays the leader as long a
 ## The waits of clients
 
 why-zookeeper-silent-server = { $node } waits for a reply from { $awaited }, which does not answer.
-    .rule = A client stays with one server until its request times out or its connection breaks. Then it tries the next.
+    .rule = In this model, a client tries the next server when its request times out. A real client does so after 2/3 of its session timeout without a reply.
 why-zookeeper-session = { $node } gets no pings for { $awaited }'s session, and waits for it to expire: { $elapsed } of { $limit }.
     .past = { $node } got no pings for { $awaited }'s session, and waited for it to expire.
     .rule = An ephemeral znode lasts as long as its session, so the clients behind it in the lock's queue have to wait.
 why-zookeeper-expired-holder = { $node } still believes that it holds the lock, although its session has expired.
-    .rule = Only a server can tell a client that its session has expired, so the client finds out when it reconnects.
+    .rule = A client finds out when it reconnects, or gives up the session itself after 4/3 of the session timeout without reaching a server.
 
 ## Decisions
 
@@ -99,6 +99,8 @@ why-zk-expires =
     .rule = The leader cannot tell a failed client from a slow one. It deletes the session's ephemeral znodes, which frees any lock.
 why-zk-told-expired =
     .rule = An expired session cannot be resumed. The client opens a new one, and joins the end of the lock's queue.
+why-zk-expires-itself =
+    .rule = Since ZooKeeper 3.9.3, the Java client expires its own session after 4/3 of the session timeout without contact.
 why-zk-elected =
     .rule = The server with the most recent history wins: votes compare the epoch, then the last zxid, then the server id.
 why-zk-leads =
@@ -110,7 +112,7 @@ why-zk-refuses-epoch =
 why-zk-truncates =
     .rule = The leader's history wins. A follower discards the transactions that are not part of it.
 why-zk-snapshot =
-    .rule = The leader sends a snapshot if the last { $value } transactions are not enough to repair a follower's log.
+    .rule = In this model, the leader sends a snapshot if its last { $value } transactions cannot repair a follower's log. A real leader first tries its log on disk.
 why-zk-in-sync =
     .rule = A follower serves clients only after it has received the leader's history and synced it to disk.
 

@@ -8,7 +8,7 @@ why-zookeeper-local-reads = Cada servidor responde a las lecturas con su propio 
 why-zookeeper-synced-reads = Un sync espera al líder de ese servidor, pero no a un quórum.
     .rule = Un líder que ha sido sustituido quizá aún no lo sepa, así que hasta una lectura tras un sync puede estar obsoleta.
 why-zookeeper-two-holders = El lock pasa al siguiente cliente cuando vence la sesión de quien lo tiene.
-    .rule = Un cliente en pausa o aislado no puede enterarse, así que dos clientes pueden confiar en el lock a la vez.
+    .rule = Un cliente en pausa o aislado suelta el lock más tarde, así que dos clientes pueden confiar en él a la vez.
 why-zookeeper-lost-disks = ZooKeeper supone que un servidor conserva lo que ha guardado en disco.
     .rule = Un servidor que ha perdido su disco puede ayudar a elegir un líder al que le falta una transacción confirmada.
 
@@ -74,12 +74,12 @@ why-zookeeper-slow-leader = { $node } va lento, pero sigue siendo el líder mien
 ## The waits of clients
 
 why-zookeeper-silent-server = { $node } espera una respuesta de { $awaited }, que no contesta.
-    .rule = Un cliente sigue con un servidor hasta que su petición agota el timeout o se corta la conexión. Entonces prueba con el siguiente.
+    .rule = En este modelo, un cliente prueba el siguiente servidor cuando su petición agota el timeout. Un cliente real lo hace tras 2/3 de su timeout de sesión sin respuesta.
 why-zookeeper-session = { $node } no recibe pings de la sesión de { $awaited } y espera a que venza: { $elapsed } de { $limit }.
     .past = { $node } no recibió pings de la sesión de { $awaited } y esperó a que venciera.
     .rule = Un znode efímero dura lo que su sesión, así que los clientes que van detrás en la cola del lock tienen que esperar.
 why-zookeeper-expired-holder = { $node } aún cree que tiene el lock, aunque su sesión ha vencido.
-    .rule = Solo un servidor puede decirle a un cliente que su sesión ha vencido, así que se entera al reconectarse.
+    .rule = Un cliente se entera al reconectarse, o abandona él mismo la sesión tras 4/3 del timeout de sesión sin alcanzar un servidor.
 
 ## Decisions
 
@@ -99,6 +99,8 @@ why-zk-expires =
     .rule = El líder no distingue un cliente caído de uno lento. Borra los znodes efímeros de la sesión, lo que libera el lock si lo tenía.
 why-zk-told-expired =
     .rule = Una sesión vencida no se puede reanudar. El cliente abre otra y se pone al final de la cola del lock.
+why-zk-expires-itself =
+    .rule = Desde ZooKeeper 3.9.3, el cliente Java da por vencida su sesión tras 4/3 del timeout de sesión sin contacto.
 why-zk-elected =
     .rule = Gana el servidor con el historial más reciente: los votos comparan la época, luego el último zxid y luego el id del servidor.
 why-zk-leads =
@@ -110,7 +112,7 @@ why-zk-refuses-epoch =
 why-zk-truncates =
     .rule = Prevalece el historial del líder. Un seguidor descarta las transacciones que no forman parte de él.
 why-zk-snapshot =
-    .rule = El líder envía un snapshot si las últimas { $value } transacciones no bastan para reparar el log de un seguidor.
+    .rule = En este modelo, el líder envía un snapshot si sus últimas { $value } transacciones no reparan el log de un seguidor. Un líder real prueba antes con su log en disco.
 why-zk-in-sync =
     .rule = Un seguidor solo atiende a los clientes tras recibir el historial del líder y guardarlo en disco.
 

@@ -7,7 +7,8 @@
 //!
 //! The client pings every third of its session timeout. It moves to another server after two thirds without a
 //! reply or, while connecting, after the timeout divided by the number of servers (ClientCnxn's readTimeout
-//! and connectTimeout). Only a server can tell a client that its session has expired.
+//! and connectTimeout). It learns from a server that its session has expired, or expires the session itself
+//! after four thirds of the timeout without contact (expirationTimeout, ZOOKEEPER-4508, since 3.9.3).
 
 use std::sync::Arc;
 
@@ -16,7 +17,7 @@ use netsplit_sim::digest::Digest;
 use netsplit_sim::draw::{self, Purpose};
 use netsplit_sim::node::Context;
 use netsplit_sim::scene::DisplayOnly;
-use netsplit_sim::time::{Nanos, SECOND};
+use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::Text;
 
 use super::disk::Write;
@@ -87,12 +88,13 @@ pub struct Contender {
     lock: Lock,
     /// The watched znode, and the zxid at which the watch was set (0 until the server confirms it).
     pub(crate) watches: Option<(Path, u64)>,
+    /// When a server last replied or accepted a TCP connection (ns of elapsed time).
     last_heard: Nanos,
     /// The number of watch events received.
     pub events: u64,
     /// How many times the client acquired the lock.
     pub acquisitions: u64,
-    /// How many times the client was told that its session had expired.
+    /// How many times the client has lost its session to expiry.
     pub expired: u64,
     /// Whether a server has ever replied with a lower zxid than the client had seen.
     pub(crate) regressed: bool,
@@ -171,22 +173,27 @@ impl Contender {
         self.connected = false;
         self.step = Step::Disconnected;
         self.watches = None;
-        self.last_heard = ctx.elapsed();
-        self.send(
-            SessionMessage::Connect {
-                session: self.session,
-                zxid: self.zxid,
-                attempt: self.attempt,
-                number: self.last_request_number,
-            },
-            ctx,
-        );
+        // A handshake counts as contact (`ClientCnxnSocketNIO.doTransport`), so a session outlasts a long election.
+        if ctx.can_connect(self.server()) {
+            self.last_heard = ctx.elapsed();
+        }
+        let request = SessionMessage::Connect {
+            session: self.session,
+            zxid: self.zxid,
+            attempt: self.attempt,
+            number: self.last_request_number,
+        };
         let timeout = self.config.timeout / self.config.servers.len() as u64;
+        // An abandoned attempt must not open a session when a partition heals.
+        ctx.send_within(self.server(), Envelope::Server(Zk::Session(request)), timeout);
         ctx.set_timer(timeout, Timer::ConnectTimeout(self.attempt));
     }
 
     /// Disconnects, and tries the next server after a random delay of up to a second.
     fn switch_server(&mut self, ctx: &mut Ctx<'_>) {
+        if self.connected {
+            self.set_expiry_timer(ctx);
+        }
         self.server_index = (self.server_index + 1) % self.config.servers.len();
         self.attempt += 1;
         self.connected = false;
@@ -194,7 +201,20 @@ impl Contender {
         self.watches = None;
         let pause = u64::from(draw::below(ctx.draw(RECONNECT_DELAY, u64::from(self.attempt)), SECOND as u32));
         ctx.set_timer(pause, Timer::Reconnect(self.attempt));
-        self.last_heard = ctx.elapsed();
+    }
+
+    fn set_expiry_timer(&self, ctx: &mut Ctx<'_>) {
+        let expires_at = self.last_heard + self.config.timeout * 4 / 3;
+        ctx.set_timer(expires_at.saturating_sub(ctx.elapsed()), Timer::Expiry(self.last_heard));
+    }
+
+    /// Gives up the session and the lock, and asks for a new session.
+    fn expire_session(&mut self, note: &'static str, ctx: &mut Ctx<'_>) {
+        let session = std::mem::take(&mut self.session);
+        ctx.notable(|| Text::new(note).with("session", session));
+        self.expired += 1;
+        self.reset_lock();
+        self.connect(ctx);
     }
 
     fn send_request(&mut self, request: SessionRequest, step: Step, ctx: &mut Ctx<'_>) {
@@ -217,12 +237,22 @@ impl Contender {
         match timer {
             Timer::Session => {
                 let silence = ctx.elapsed().saturating_sub(self.last_heard);
-                if self.connected && silence >= self.config.timeout * 2 / 3 {
+                let until_timeout = (self.config.timeout * 2 / 3).saturating_sub(silence);
+                let mut delay = self.config.timeout / 3;
+                if self.connected && until_timeout == 0 {
                     self.switch_server(ctx);
                 } else if self.connected {
                     self.send(SessionMessage::Ping(0), ctx);
+                    delay = delay.min(until_timeout.max(MILLISECOND));
                 }
-                ctx.set_timer(self.config.timeout / 3, Timer::Session);
+                ctx.set_timer(delay, Timer::Session);
+            }
+            Timer::Expiry(last_heard) if !self.connected && self.session != 0 => {
+                if last_heard == self.last_heard {
+                    self.expire_session("zk-expires-itself", ctx);
+                } else {
+                    self.set_expiry_timer(ctx);
+                }
             }
             Timer::ConnectTimeout(attempt) if attempt == self.attempt && !self.connected => {
                 self.switch_server(ctx)
@@ -248,13 +278,7 @@ impl Contender {
             SessionMessage::Connected { attempt, session } if attempt == self.attempt => {
                 self.last_heard = ctx.elapsed();
                 if session == 0 {
-                    let old = self.session;
-                    ctx.notable(|| Text::new("zk-told-expired").with("session", old));
-                    self.expired += 1;
-                    self.session = 0;
-                    self.reset_lock();
-                    self.connect(ctx);
-                    return;
+                    return self.expire_session("zk-told-expired", ctx);
                 }
                 self.connected = true;
                 if self.session == 0 {

@@ -82,7 +82,7 @@ pub static ZOOKEEPER: Algorithm = Algorithm {
     id: "zookeeper",
     pattern: LEADER_ELECTION,
     other_patterns: &[REPLICATION],
-    semantics: 5,
+    semantics: 6,
     params: Config::TABLE,
     aliases: aliases::ALIASES,
     leader: netsplit_parts::record::Leader::Marked("server"),

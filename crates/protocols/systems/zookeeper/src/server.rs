@@ -44,6 +44,8 @@ pub enum Timer {
     Reconnect(u32),
     /// A contender releases the lock.
     ReleaseLock(u64),
+    /// A disconnected contender expires its session, unless it has had contact since this time.
+    Expiry(Nanos),
 }
 
 pub(super) type ZkCtx<'a> = Context<'a, Envelope<Zk>, Timer, Write>;

@@ -24,7 +24,7 @@ fn decide(note: &Text, settings: &Settings) -> Option<Reason> {
         "zk-expires" => about_session(decision(Decision::Detect)),
         "zk-elected" | "zk-leads" => decision(Decision::Elect),
         "zk-behind" | "zk-refuses-epoch" => decision(Decision::Refuse),
-        "zk-truncates" | "zk-told-expired" => decision(Decision::Discard),
+        "zk-truncates" | "zk-told-expired" | "zk-expires-itself" => decision(Decision::Discard),
         "zk-snapshot" => decision(Decision::Repair).setting("kept"),
         "zk-in-sync" => decision(Decision::Recover),
         _ => return None,

@@ -158,6 +158,33 @@ fn a_connection_attempt_times_out_after_its_share_of_the_session_timeout() {
     }
 }
 
+/// A client leaves a silent server after 2/3 of the session timeout, which leaves time to resume the session elsewhere.
+#[test]
+fn a_session_survives_the_loss_of_its_server() {
+    let session = 6 * SECOND;
+    let mut sim = connected_ensemble(3, 1, session, 0, 3600 * SECOND);
+    let cut_at = run_until(&mut sim, 20 * SECOND, |sim| count_arrivals(sim, "Session ping", 0) == 2);
+    sim.schedule_fault(faults::on_link(cut_at + 1, 3600 * SECOND, FaultKind::Cut, 3, 1));
+    let waited = run_until(&mut sim, 40 * SECOND, |sim| !contenders(sim)[0].connected()) - cut_at;
+    assert!(waited.abs_diff(session * 2 / 3) <= 2 * MILLISECOND, "{waited} ns");
+    sim.run(cut_at + 3 * session, u64::MAX);
+    assert!(contenders(&sim)[0].holds && contenders(&sim)[0].expired == 0);
+}
+
+/// A server without a quorum still accepts TCP connections, so the client keeps its session until there is a leader.
+#[test]
+fn a_session_outlasts_the_loss_of_the_quorum() {
+    let mut sim = connected_ensemble(3, 1, 6 * SECOND, 0, SECOND);
+    let start = run_until(&mut sim, 20 * SECOND, |sim| contenders(sim)[0].holds);
+    for (a, b) in [(0, 1), (0, 2), (1, 2)] {
+        sim.schedule_fault(faults::on_link(start + 1, 30 * SECOND, FaultKind::Cut, a, b));
+    }
+    sim.run(start + 29 * SECOND, u64::MAX);
+    assert!(!contenders(&sim)[0].connected());
+    run_until(&mut sim, start + 120 * SECOND, |sim| contenders(sim)[0].connected());
+    assert!(contenders(&sim)[0].holds && contenders(&sim)[0].expired == 0);
+}
+
 /// Sequence numbers start at 0 and are never reused.
 #[test]
 fn the_first_sequential_child_is_number_0() {
@@ -184,8 +211,8 @@ fn a_follower_that_acknowledges_nothing_is_disconnected() {
     run_until(&mut sim, stalled + 40 * SECOND, |sim| servers(sim).iter().all(|server| server.serving));
 }
 
-/// A disconnected client keeps its ephemeral znode until the leader expires its session. It believes that it
-/// holds the lock until it reaches a server again.
+/// A disconnected client keeps its ephemeral znode until the leader expires its session. It gives up the lock
+/// only after 4/3 of the session timeout.
 #[test]
 fn a_session_expires_at_the_leader_first() {
     let mut setup = baseline().seed(5).nodes(3).build();
@@ -203,14 +230,16 @@ fn a_session_expires_at_the_leader_first() {
     // the cut.
     sim.run(2 * SECOND + timeout * 2 / 3 - 60 * MILLISECOND, u64::MAX);
     assert_eq!(servers(&sim).iter().map(|server| server.tree.expired).max(), Some(0));
-    sim.run(3 * SECOND + 500 * MILLISECOND, u64::MAX);
+    run_until(&mut sim, 3 * SECOND, |sim| contenders(sim)[1 - holder].holds);
     let both: Vec<bool> = contenders(&sim).iter().map(|client| client.holds).collect();
     assert_eq!(both, [true, true], "the old holder cannot know");
     assert!(!contenders(&sim)[holder].connected());
     assert_eq!(contenders(&sim)[holder].expired, 0);
     assert!(servers(&sim).iter().all(|server| server.tree.expired == 1 && server.tree.sessions.len() == 1));
+    let gave_up = run_until(&mut sim, 4 * SECOND, |sim| !contenders(sim)[holder].holds) - 2 * SECOND;
+    assert!((timeout..=timeout * 4 / 3).contains(&gave_up), "{gave_up} ns after the cut");
     sim.run(7 * SECOND, u64::MAX);
-    assert_eq!(contenders(&sim)[holder].expired, 1, "it was told");
+    assert_eq!(contenders(&sim)[holder].expired, 1);
     assert_eq!(contenders(&sim).iter().filter(|client| client.holds).count(), 1);
     assert!(servers(&sim).iter().all(|server| server.tree.sessions.len() == 2));
 }

@@ -36,14 +36,16 @@ fn only_watching_the_holder_causes_a_herd_effect() {
 }
 
 #[test]
-fn a_session_expires_while_its_client_cannot_know() {
+fn a_client_expires_its_session_later_than_the_leader_does() {
     let experiment = run_to_end(&story("zookeeper-session-expires"));
     let expired = logged_at(&experiment, "expires session").expect("it expires");
     let holds = experiment.event_log().entries(0, usize::MAX);
     let second = holds.iter().filter(|line| line.sentence.contains("acquires the lock")).nth(1).expect("p2");
-    let notified = logged_at(&experiment, "learns that its session").expect("told");
-    println!("expired {expired}, next holder {}, told {notified}", seconds(second.time));
-    assert!((8.0..12.0).contains(&expired) && seconds(second.time) < expired + 0.5 && notified > 20.0);
+    let gave_up = logged_at(&experiment, "gives up session").expect("p1 expires it too");
+    let overlap = gave_up - seconds(second.time);
+    assert!((14.2..14.23).contains(&expired) && (16.5..16.6).contains(&gave_up), "{expired}, {gave_up}");
+    assert!((2.2..2.3).contains(&overlap), "{overlap}");
+    assert_eq!(results::counter(&experiment, "expired"), 1);
 }
 
 #[test]
