@@ -32,7 +32,8 @@ pub enum Status {
     Joining,
     /// Owns its tokens.
     Normal,
-    /// Owns its tokens but has lost its disk, so it receives writes but no reads.
+    /// Owns its tokens but has lost its disk. It replaces itself at the same address, so it hibernates: peers keep it
+    /// marked as down, and store hints for it (`StorageService.isReplacingSameAddress`, CASSANDRA-8523).
     Rebuilding,
     /// Decommissioning: owns its tokens until its rows have been streamed to other nodes.
     Leaving,
@@ -314,7 +315,7 @@ impl Server {
             }
             peer.record_heartbeat(now, &config);
             peer.state = *state;
-            if state.status == Status::Left {
+            if matches!(state.status, Status::Left | Status::Rebuilding) {
                 peer.alive = false;
             } else if !peer.alive {
                 echo_targets.push(*node);

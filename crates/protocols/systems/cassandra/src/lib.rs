@@ -102,7 +102,7 @@ static FAULT_MODEL: FaultModel = FaultModel {
 /// The declaration of Cassandra: its parameters, messages and promises.
 pub static CASSANDRA: Algorithm = Algorithm {
     id: "cassandra",
-    semantics: 3,
+    semantics: 4,
     pattern: SHARDING,
     other_patterns: &[REPLICATION, EVENTUAL_CONSISTENCY],
     nodes: netsplit_parts::ranges::CASSANDRA_NODES,

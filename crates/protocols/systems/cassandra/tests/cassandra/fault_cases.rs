@@ -323,3 +323,17 @@ fn transactions_on_a_hot_row_may_starve_each_other() {
     assert_eq!(results::successes(&experiment, 1..12), 0);
     results::assert_no_broken_promise(&experiment);
 }
+
+#[test]
+fn a_node_that_has_lost_its_disk_counts_as_down_until_it_has_its_data() {
+    let lost = json!([{"at": "4s", "kind": "disk_lost", "node": "n2"}]);
+    let mut document = writing(&json!({}), &lost);
+    document["duration"] = json!("60s");
+    let experiment = documents::run(&document);
+    let (streamed_at, _) = results::first_logged(&experiment, "n2", "after streaming").expect("it rebuilds");
+    for peer in ["n1", "n3"] {
+        let (up_at, _) = results::first_logged(&experiment, peer, "marks n2 as up").expect("it returns");
+        assert!((streamed_at..streamed_at + 4.0).contains(&up_at), "{up_at} s, {streamed_at} s");
+    }
+    results::assert_no_broken_promise(&experiment);
+}
