@@ -1,7 +1,7 @@
 spanner = Spanner
     .summary = Führt Transaktionen über mehrere Paxos-Gruppen aus und ordnet sie mit TrueTime, einer Uhr mit bekannter Fehlerschranke.
 spanner-param-groups = Paxos-Gruppen
-    .help = Die Anzahl der Gruppen, auf die die Schlüssel verteilt sind. Jeder Server hat ein Replikat jeder Gruppe. Anfangs führt n1 Gruppe A, n2 Gruppe B und so weiter.
+    .help = Die Anzahl der Gruppen, auf die die Schlüssel verteilt sind. In diesem Modell hat jeder Server ein Replikat jeder Gruppe. Anfangs führt n1 Gruppe A, n2 Gruppe B und so weiter.
 spanner-param-lease = Leader-Lease
     .help = Wie lange eine Mehrheit zusagt, keinen anderen Leader zu wählen. Jeder Schreibzugriff verlängert die Lease.
 spanner-param-advance = Safe-Time-Intervall

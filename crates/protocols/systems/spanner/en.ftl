@@ -1,7 +1,7 @@
 spanner = Spanner
     .summary = Runs transactions across several Paxos groups, and orders them with TrueTime, a clock with a known error bound.
 spanner-param-groups = Paxos groups
-    .help = The number of groups that the keys are sharded across. Every server has a replica of each group. At first n1 leads group A, n2 leads B, and so on.
+    .help = The number of groups that the keys are sharded across. In this model, every server has a replica of each group. At first n1 leads group A, n2 leads B, and so on.
 spanner-param-lease = Leader lease
     .help = How long a leader's lease lasts. During this time, a majority of the replicas will not vote for another leader. Every write extends the lease.
 spanner-param-advance = Safe time interval

@@ -1,7 +1,7 @@
 spanner = Spanner
     .summary = Ejecuta transacciones entre varios grupos Paxos y las ordena con TrueTime, un reloj con una cota de error conocida.
 spanner-param-groups = Grupos Paxos
-    .help = El número de grupos entre los que se reparten las claves. Cada servidor tiene una réplica de cada grupo. Al principio n1 lidera el grupo A, n2 el B, etc.
+    .help = El número de grupos entre los que se reparten las claves. En este modelo, cada servidor tiene una réplica de cada grupo. Al principio n1 lidera el grupo A, n2 el B, etc.
 spanner-param-lease = Lease del líder
     .help = Cuánto tiempo se compromete una mayoría a no votar por otro líder. Cada escritura prolonga el lease.
 spanner-param-advance = Intervalo de safe time

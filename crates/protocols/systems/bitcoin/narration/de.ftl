@@ -40,7 +40,7 @@ why-bitcoin-behind = { $count ->
  }
     .rule = Jeder Knoten hat eine Kopie der Kette, deshalb kann er herunterladen und prüfen, was er verpasst oder verloren hat.
 why-bitcoin-full = Die Platte von { $node } ist voll, deshalb fährt er herunter, sobald er einen Block speichern muss.
-    .rule = Er wird jedes Mal nach { $delay } neu gestartet, kann der Kette aber erst folgen, wenn die Platte wieder Platz hat.
+    .rule = In diesem Modell wird er jedes Mal nach { $delay } neu gestartet, kann der Kette aber erst folgen, wenn die Platte wieder Platz hat.
 why-bitcoin-stalled = { $node } kann nicht auf die Platte synchronisieren, folgt der Kette aber weiter.
     .rule = Ein Knoten wartet auf keinen Sync, bevor er einen Block weitergibt oder darauf aufbaut, denn verlorene Blöcke könnte er erneut laden.
 why-bitcoin-shop-stalled = Der Shop { $node } folgt der Kette weiter, kann aber nicht liefern, solange seine Platte hängt.
@@ -55,7 +55,7 @@ why-bitcoin-not-final = { $count ->
     .rule = Bekommt eine Kette ohne die Zahlung mehr Arbeit, wechselt jeder Knoten, der sie sieht, zu ihr, und die Zahlung ist aufgehoben.
 
 why-bitcoin-disconnected =
-    .rule = Ein Knoten arbeitet mit seinen anderen Peers weiter und versucht jede Minute, sich wieder zu verbinden.
+    .rule = Ein Knoten arbeitet mit seinen anderen Peers weiter. In diesem Modell sind die Peers fest wie mit -addnode, also versucht er jede Minute, sich wieder zu verbinden.
 why-bitcoin-connected =
     .rule = Peers, die sich verbinden, tauschen ihre Block-Header aus, um herauszufinden, wer die Kette mit mehr Arbeit hat.
 why-bitcoin-downloads =

@@ -42,7 +42,7 @@ why-bitcoin-behind = { $count ->
  }
     .rule = Every node has a copy of the chain, so it can download and verify whatever it has missed or lost.
 why-bitcoin-full = The disk of { $node } is full, so it shuts down whenever it has to store a block.
-    .rule = It is restarted after { $delay } each time, but it cannot keep up with the chain until the disk has room.
+    .rule = In this model, it is restarted after { $delay } each time, but it cannot keep up with the chain until the disk has room.
 why-bitcoin-stalled = { $node } cannot sync to disk, but it keeps following the chain.
     .rule = A node does not wait for a sync before it relays or builds on a block, because it could download lost blocks again.
 why-bitcoin-shop-stalled = The shop, { $node }, keeps following the chain, but cannot ship while its disk is stalled.
@@ -59,7 +59,7 @@ why-bitcoin-not-final = { $count ->
 ## Decisions
 
 why-bitcoin-disconnected =
-    .rule = A node keeps working with its other peers, and tries to reconnect every minute.
+    .rule = A node keeps working with its other peers. In this model, peers are fixed, as with -addnode, so it tries to reconnect every minute.
 why-bitcoin-connected =
     .rule = Peers that connect exchange their block headers, to find out which of them has the chain with more work.
 why-bitcoin-downloads =

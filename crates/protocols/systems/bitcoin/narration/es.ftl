@@ -40,7 +40,7 @@ why-bitcoin-behind = { $count ->
  }
     .rule = Cada nodo tiene una copia de la cadena, así que puede descargar y verificar lo que le falte o haya perdido.
 why-bitcoin-full = El disco de { $node } está lleno, así que se apaga cada vez que tiene que guardar un bloque.
-    .rule = Se reinicia cada vez tras { $delay }, pero no puede seguir la cadena hasta que haya espacio en el disco.
+    .rule = En este modelo, se reinicia cada vez tras { $delay }, pero no puede seguir la cadena hasta que haya espacio en el disco.
 why-bitcoin-stalled = { $node } no puede sincronizar con el disco, pero continúa siguiendo la cadena.
     .rule = Un nodo no espera a un sync para retransmitir un bloque o construir sobre él, porque podría volver a descargar los que pierda.
 why-bitcoin-shop-stalled = La tienda, { $node }, continúa siguiendo la cadena, pero no puede hacer envíos con el disco bloqueado.
@@ -55,7 +55,7 @@ why-bitcoin-not-final = { $count ->
     .rule = Si una cadena sin el pago acumula más trabajo, cada nodo que la ve se pasa a ella, y el pago se deshace.
 
 why-bitcoin-disconnected =
-    .rule = Un nodo sigue trabajando con sus otros pares e intenta reconectarse cada minuto.
+    .rule = Un nodo sigue trabajando con sus otros pares. En este modelo los pares son fijos, como con -addnode, así que intenta reconectarse cada minuto.
 why-bitcoin-connected =
     .rule = Los pares que se conectan intercambian sus cabeceras de bloque, para saber cuál tiene la cadena con más trabajo.
 why-bitcoin-downloads =

@@ -48,7 +48,7 @@ why-dynamo-lost-disks = { $n ->
  }
     .rule = Ein Knoten mit leerer Platte zählt zudem sofort zu den Quoren, sodass ein get einen Write verpassen kann, den ein anderes Replikat noch hat.
 why-dynamo-buffered = Replikate bestätigen ein put, während es noch in einem Puffer im Speicher liegt.
-    .rule = Der Puffer wird einmal pro Sekunde geschrieben, und bei einem Absturz davor geht der Write auf diesem Knoten verloren.
+    .rule = In diesem Modell wird der Puffer einmal pro Sekunde geschrieben, und bei einem Absturz davor geht der Write auf diesem Knoten verloren.
 why-dynamo-last-write = Von zwei Versionen eines Warenkorbs bleibt nur die mit dem höheren Zeitstempel erhalten.
     .rule = Waren die puts nebenläufig oder ging eine Uhr falsch, sind die Artikel verloren, die nur die andere Version hatte.
 why-dynamo-plain-clocks = Eine einfache Vektoruhr kann zwei nebenläufige puts über denselben Knoten nicht unterscheiden.
@@ -61,7 +61,7 @@ why-dynamo-no-repair = Ohne Anti-Entropie vergleicht nichts die Replikate im Hin
     .rule = Ein Replikat, das ein put verpasst hat, kann veraltet bleiben, bis ein Client diesen Warenkorb wieder nutzt.
 
 why-dynamo-suspects =
-    .rule = Jeder Knoten entscheidet das selbst, nach einem Timeout oder Verbindungsabbruch. Er überspringt den Peer dann und prüft ihn jede Sekunde.
+    .rule = Jeder Knoten entscheidet das selbst, nach einem Timeout oder Verbindungsabbruch. Er überspringt den Peer dann und prüft ihn in diesem Modell jede Sekunde.
 why-dynamo-back =
     .rule = Jede Nachricht eines Peers markiert ihn als gesund, und er nimmt seinen Platz in den Präferenzlisten wieder ein.
 why-dynamo-hands-over =

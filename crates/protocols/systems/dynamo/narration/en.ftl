@@ -52,7 +52,7 @@ why-dynamo-lost-disks = { $n ->
  }
     .rule = A node with an empty disk also counts toward quorums at once, so a get can miss a write that another replica still has.
 why-dynamo-buffered = Replicas acknowledge a put while it is still in a buffer in memory.
-    .rule = The buffer is flushed once a second, and a crash before then loses the write on that node.
+    .rule = In this model, the buffer is flushed once a second, and a crash before then loses the write on that node.
 why-dynamo-last-write = Of two versions of a cart, only the one with the higher timestamp is kept.
     .rule = If the puts were concurrent or a clock was wrong, the items that only the other version had are lost.
 why-dynamo-plain-clocks = A plain vector clock cannot tell apart two concurrent puts through the same node.
@@ -67,7 +67,7 @@ why-dynamo-no-repair = Without anti-entropy, nothing compares the replicas in th
 ## Decisions
 
 why-dynamo-suspects =
-    .rule = Each node decides this for itself, after a timeout or a broken connection. It then skips the peer, and probes it every second.
+    .rule = Each node decides this for itself, after a timeout or a broken connection. It then skips the peer, and in this model probes it every second.
 why-dynamo-back =
     .rule = Any message from a peer marks it as healthy, and it takes its place in the preference lists again.
 why-dynamo-hands-over =

@@ -48,7 +48,7 @@ why-dynamo-lost-disks = { $n ->
  }
     .rule = Además, un nodo con el disco vacío cuenta de inmediato para los quórums, y un get puede no ver una escritura que otra réplica conserva.
 why-dynamo-buffered = Las réplicas confirman un put cuando aún está en un búfer en memoria.
-    .rule = El búfer se vuelca una vez por segundo, y una caída antes de eso pierde la escritura en ese nodo.
+    .rule = En este modelo, el búfer se vuelca una vez por segundo, y una caída antes de eso pierde la escritura en ese nodo.
 why-dynamo-last-write = De dos versiones de un carrito, solo se conserva la que tiene la marca de tiempo más alta.
     .rule = Si los puts eran concurrentes o un reloj iba mal, se pierden los artículos que solo tenía la otra versión.
 why-dynamo-plain-clocks = Un reloj vectorial simple no distingue dos puts concurrentes que pasan por el mismo nodo.
@@ -61,7 +61,7 @@ why-dynamo-no-repair = Sin antientropía, nada compara las réplicas en segundo 
     .rule = Una réplica que no recibió un put puede seguir obsoleta hasta que un cliente vuelva a usar ese carrito.
 
 why-dynamo-suspects =
-    .rule = Cada nodo lo decide por sí mismo, tras un timeout o una conexión rota. Luego omite a ese par y lo sondea cada segundo.
+    .rule = Cada nodo lo decide por sí mismo, tras un timeout o una conexión rota. Luego omite a ese par y, en este modelo, lo sondea cada segundo.
 why-dynamo-back =
     .rule = Cualquier mensaje de un par lo marca como sano, y vuelve a ocupar su lugar en las listas de preferencia.
 why-dynamo-hands-over =

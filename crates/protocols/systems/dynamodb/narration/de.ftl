@@ -5,7 +5,7 @@ why-dynamodb-rule = Der Leader einer Partition bestätigt einen Schreibzugriff, 
        *[eventual] Eventually Consistent Reads gehen an ein beliebiges Replikat. Sie können veraltet sein, brauchen aber keinen Leader.
     }
 why-dynamodb-global-rule = Jede Region committet auf ihren eigenen Replikaten und sendet die Änderungen asynchron an die anderen.
-    .rule = Keine Region wartet auf eine andere. Schreiben zwei Regionen nebenläufig dasselbe Item, gewinnt der spätere Zeitstempel.
+    .rule = Standardmäßig wartet keine Region auf eine andere. Schreiben zwei Regionen nebenläufig dasselbe Item, gewinnt der spätere Zeitstempel.
 
 ## Failover
 
@@ -62,11 +62,11 @@ why-dynamodb-silent-router = { $awaited } { $awaited-count ->
     [one] antwortet nicht, also wechseln seine Clients zu einem anderen Router.
    *[other] antworten nicht, also wechseln ihre Clients zu einem anderen Router.
  }
-    .rule = Router speichern keine Daten und sind austauschbar. Ein Client wechselt nach einem Fehler oder Timeout.
+    .rule = Router speichern keine Daten und sind austauschbar. In diesem Modell wechselt ein Client nach einem Fehler oder Timeout.
 why-dynamodb-own-router = { $node } nutzt nur den Router { $awaited }, der nicht antwortet.
     .rule = Ein Client einer globalen Tabelle bleibt beim Router seiner Region. Der Failover in eine andere Region ist Sache der Anwendung.
 why-dynamodb-slow-router = { $node } ist langsam, also dauert jede Anfrage länger, die er weiterleitet.
-    .rule = Ein Client bleibt bei seinem Router, solange dieser rechtzeitig antwortet.
+    .rule = In diesem Modell bleibt ein Client bei seinem Router, solange dieser rechtzeitig antwortet.
 why-dynamodb-cached-map = { $node } leitet Anfragen weiter, ohne auf den Metadatendienst { $awaited } zu warten.
     .rule = Ein Router nutzt die Karte in seinem Cache und seine letzte Kapazitätszuteilung. Das geht gut, bis ein Leader wechselt.
 why-dynamodb-stale-map = { $node } findet den Leader von Partition { $partition } nicht, weil er von { $awaited } keine Updates erhält.
@@ -74,12 +74,12 @@ why-dynamodb-stale-map = { $node } findet den Leader von Partition { $partition 
 why-dynamodb-unreachable-leader = { $node } erreicht { $awaited }, den Leader von Partition { $partition }, nicht.
     .rule = Schreibzugriffe und Strongly Consistent Reads brauchen den Leader. Er bleibt Leader, solange er eine Mehrheit der Replikate erreicht.
 why-dynamodb-silent-replica = { $node } sendet Lesezugriffe auf Partition { $partition } noch an { $awaited } und wechselt nach { $delay } das Replikat.
-    .rule = Ein Router wählt zufällig ein Replikat aus seiner Karte. Daraus verschwindet ein Replikat erst, wenn der Leader es als stumm meldet.
+    .rule = In diesem Modell wählt ein Router zufällig ein Replikat aus seiner Karte. Daraus verschwindet ein Replikat erst, wenn der Leader es als stumm meldet.
 
 ## Capacity
 
 why-dynamodb-hot-partition = { $node } drosselt Schreibzugriffe, weil Partition { $partition } { $units } Schreibeinheiten pro Sekunde erreicht hat.
-    .rule = Dieses feste Limit gilt für jede Partition, egal wie viel Kapazität die Tabelle noch hat.
+    .rule = Dieses feste Limit gilt für jede Partition, egal wie viel Kapazität die Tabelle noch hat. DynamoDB kann eine heiße Partition teilen, dieses Modell nicht.
 why-dynamodb-write-capacity = { $node } drosselt Schreibzugriffe, weil sein Anteil an der Schreibkapazität der Tabelle aufgebraucht ist.
     .rule = Das Limit der Tabelle in Schreibeinheiten pro Sekunde liegt bei { $value }. Die Admission Control verteilt es auf die Router.
 why-dynamodb-read-capacity = { $node } drosselt Lesezugriffe, weil sein Anteil an der Lesekapazität der Tabelle aufgebraucht ist.

@@ -5,7 +5,7 @@ why-dynamodb-rule = Each partition's leader acknowledges a write once a majority
        *[eventual] Eventually consistent reads go to any replica, so they can be stale, but they do not need a leader.
     }
 why-dynamodb-global-rule = Each region commits writes on its own replicas, and sends them to the others asynchronously.
-    .rule = A region never waits for another. If two regions write the same item concurrently, the later timestamp wins.
+    .rule = By default, a region never waits for another. If two regions write the same item concurrently, the later timestamp wins.
 
 ## Failover
 
@@ -62,11 +62,11 @@ why-dynamodb-silent-router = { $awaited } { $awaited-count ->
     [one] does not answer, so its clients move to another router.
    *[other] do not answer, so their clients move to another router.
  }
-    .rule = Routers store no data and are interchangeable. A client switches once a request has failed or timed out.
+    .rule = Routers store no data and are interchangeable. In this model, a client switches once a request has failed or timed out.
 why-dynamodb-own-router = { $node } uses only the router { $awaited }, which does not answer.
     .rule = A client of a global table stays with its region's router. Failing over to another region is up to the application.
 why-dynamodb-slow-router = { $node } is slow, so every request that it forwards takes longer.
-    .rule = A client stays with its router as long as that router answers in time.
+    .rule = In this model, a client stays with its router as long as that router answers in time.
 why-dynamodb-cached-map = { $node } keeps routing requests without waiting for the metadata service, { $awaited }.
     .rule = A router uses its cached partition map and reuses its last capacity grant, which works until a leader changes.
 why-dynamodb-stale-map = { $node } cannot find the leader of partition { $partition }, because it gets no updates from { $awaited }.
@@ -74,12 +74,12 @@ why-dynamodb-stale-map = { $node } cannot find the leader of partition { $partit
 why-dynamodb-unreachable-leader = { $node } cannot reach { $awaited }, the leader of partition { $partition }.
     .rule = Writes and strongly consistent reads need the leader. It keeps its role as long as it reaches a majority of the replicas.
 why-dynamodb-silent-replica = { $node } still lists { $awaited } for reads of partition { $partition }, and tries another replica after { $delay }.
-    .rule = A router picks a random replica from its cached map, which drops a replica only once the leader has reported it as silent.
+    .rule = In this model, a router picks a random replica from its cached map, which drops a replica only once the leader has reported it as silent.
 
 ## Capacity
 
 why-dynamodb-hot-partition = { $node } throttles writes, because partition { $partition } has reached { $units } write units per second.
-    .rule = Each partition has this fixed limit, however much capacity the table has left.
+    .rule = Each partition has this fixed limit, however much capacity the table has left. DynamoDB may split a hot partition, but this model does not.
 why-dynamodb-write-capacity = { $node } throttles writes, because its share of the table's write capacity is used up.
     .rule = The table's limit in write units per second is { $value }. Admission control divides it among the routers.
 why-dynamodb-read-capacity = { $node } throttles reads, because its share of the table's read capacity is used up.

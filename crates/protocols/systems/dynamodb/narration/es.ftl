@@ -5,7 +5,7 @@ why-dynamodb-rule = El líder de cada partición confirma una escritura cuando u
        *[eventual] Las lecturas eventuales van a cualquier réplica, así que pueden ser obsoletas, pero no necesitan un líder.
     }
 why-dynamodb-global-rule = Cada región confirma las escrituras en sus propias réplicas, y las envía a las demás de forma asíncrona.
-    .rule = Una región nunca espera a otra. Si dos regiones escriben a la vez el mismo elemento, gana el timestamp posterior.
+    .rule = Por defecto, una región nunca espera a otra. Si dos regiones escriben a la vez el mismo elemento, gana el timestamp posterior.
 
 ## Failover
 
@@ -62,11 +62,11 @@ why-dynamodb-silent-router = { $awaited } { $awaited-count ->
     [one] no responde, así que sus clientes pasan a otro router.
    *[other] no responden, así que sus clientes pasan a otro router.
  }
-    .rule = Los routers no guardan datos y son intercambiables. Un cliente cambia cuando una petición falla o agota su timeout.
+    .rule = Los routers no guardan datos y son intercambiables. En este modelo, un cliente cambia cuando una petición falla o agota su timeout.
 why-dynamodb-own-router = { $node } solo usa el router { $awaited }, que no responde.
     .rule = Un cliente de una tabla global se queda con el router de su región. El failover a otra región depende de la aplicación.
 why-dynamodb-slow-router = { $node } va lento, así que toda petición que reenvía tarda más.
-    .rule = Un cliente se queda con su router mientras este responda a tiempo.
+    .rule = En este modelo, un cliente se queda con su router mientras este responda a tiempo.
 why-dynamodb-cached-map = { $node } sigue enrutando peticiones sin esperar al servicio de metadatos, { $awaited }.
     .rule = Un router usa el mapa de su caché y reutiliza su última asignación de capacidad, lo que funciona hasta que cambia un líder.
 why-dynamodb-stale-map = { $node } no encuentra al líder de la partición { $partition }, porque no recibe novedades de { $awaited }.
@@ -74,12 +74,12 @@ why-dynamodb-stale-map = { $node } no encuentra al líder de la partición { $pa
 why-dynamodb-unreachable-leader = { $node } no alcanza a { $awaited }, el líder de la partición { $partition }.
     .rule = Las escrituras y las lecturas fuertes necesitan al líder, que conserva su puesto mientras alcance a una mayoría de las réplicas.
 why-dynamodb-silent-replica = { $node } aún envía lecturas de la partición { $partition } a { $awaited }, y prueba otra réplica tras { $delay }.
-    .rule = Un router elige al azar una réplica de su mapa, del que una réplica solo desaparece cuando el líder informa de que no responde.
+    .rule = En este modelo, un router elige al azar una réplica de su mapa, del que una réplica solo desaparece cuando el líder informa de que no responde.
 
 ## Capacity
 
 why-dynamodb-hot-partition = { $node } limita las escrituras, porque la partición { $partition } ha llegado a { $units } unidades de escritura por segundo.
-    .rule = Cada partición tiene este límite fijo, por mucha capacidad que le quede a la tabla.
+    .rule = Cada partición tiene este límite fijo, por mucha capacidad que le quede a la tabla. DynamoDB puede dividir una partición caliente, pero este modelo no.
 why-dynamodb-write-capacity = { $node } limita las escrituras, porque ha agotado su parte de la capacidad de escritura de la tabla.
     .rule = El límite de la tabla en unidades de escritura por segundo es { $value }. El control de admisión lo reparte entre los routers.
 why-dynamodb-read-capacity = { $node } limita las lecturas, porque ha agotado su parte de la capacidad de lectura de la tabla.

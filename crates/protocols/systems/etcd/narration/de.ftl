@@ -8,12 +8,12 @@ why-etcd-serializable = Jedes Member beantwortet serialisierbare Lesezugriffe au
 why-etcd-two-holders = Die Sperre geht an den nächsten Client, wenn die Lease ihres Halters abläuft.
     .rule = Ein pausierter Halter kann das nicht bemerken. Die geschützte Ressource muss deshalb die Revision als Fencing-Token prüfen.
 why-etcd-lost-disks = etcd setzt voraus, dass ein Member behält, was es auf die Platte geschrieben hat.
-    .rule = Ohne seine Platte vergisst ein Member Stimmen und Einträge. So kann es einen Leader mitwählen, dem ein committeter Eintrag fehlt.
+    .rule = In diesem Modell kehrt ein Member nach dem Verlust seiner Platte ohne Stimmen und Einträge zurück. So kann es einen Leader mitwählen, dem ein committeter Eintrag fehlt.
 
 ## Waits
 
 why-etcd-silent-member = { $node } wartet auf eine Antwort von { $awaited }, aber es kommt keine.
-    .rule = Ein Client bleibt bei einem Member, bis seine Anfrage in den Timeout läuft oder die Verbindung abbricht. Dann versucht er das nächste.
+    .rule = In diesem Modell bleibt ein Client bei einem Member, bis eine Anfrage in den Timeout läuft oder die Verbindung abbricht. Der Go-Client von etcd nutzt Round Robin.
 why-etcd-member-behind = { $node } wartet auf { $awaited }, das das Log des Leaders nicht anwendet.
     .rule = Ein Member beantwortet Schreib- und linearisierbare Lesezugriffe erst, wenn es den Leader eingeholt hat. Die Anfrage läuft also in den Timeout.
 why-etcd-lease = { $node } erhält keine Keep-alives für die Lease von { $awaited } und wartet auf ihren Ablauf: { $elapsed } von { $limit }.

@@ -8,12 +8,12 @@ why-etcd-serializable = Each member answers serializable reads from its own stat
 why-etcd-two-holders = The lock passes to the next client when the holder's lease expires.
     .rule = A paused holder cannot notice that, so the protected resource must check the revision as a fencing token.
 why-etcd-lost-disks = etcd assumes that a member keeps what it has synced to disk.
-    .rule = A member that has lost its disk forgets its votes and entries, so it can help elect a leader that lacks a committed entry.
+    .rule = In this model, a member that has lost its disk rejoins without its votes and entries, so it can help elect a leader that lacks a committed entry.
 
 ## Waits
 
 why-etcd-silent-member = { $node } waits for a reply from { $awaited }, which does not answer.
-    .rule = A client stays with one member until its request times out or its connection breaks. Then it tries the next.
+    .rule = In this model, a client stays with one member until a request times out or its connection breaks. etcd's Go client uses round robin.
 why-etcd-member-behind = { $node } waits for { $awaited }, which is not applying the leader's log.
     .rule = A member answers a write or a linearizable read only after it has caught up with the leader, so the request times out.
 why-etcd-lease = { $node } gets no keep-alives for { $awaited }'s lease, and waits for it to expire: { $elapsed } of { $limit }.

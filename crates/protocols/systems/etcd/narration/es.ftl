@@ -8,12 +8,12 @@ why-etcd-serializable = Cada miembro responde a las lecturas serializables con s
 why-etcd-two-holders = El lock pasa al siguiente cliente cuando vence el lease de quien lo tiene.
     .rule = Un cliente en pausa no puede notarlo, así que el recurso protegido debe comprobar la revisión como fencing token.
 why-etcd-lost-disks = etcd supone que un miembro conserva lo que ha guardado en disco.
-    .rule = Un miembro que pierde su disco olvida sus votos y entradas, y puede ayudar a elegir un líder al que le falta una entrada confirmada.
+    .rule = En este modelo, un miembro que pierde su disco vuelve sin sus votos ni entradas, y puede ayudar a elegir un líder al que le falta una entrada confirmada.
 
 ## Waits
 
 why-etcd-silent-member = { $node } espera una respuesta de { $awaited }, que no contesta.
-    .rule = Un cliente sigue con un miembro hasta que su petición agota el timeout o se corta la conexión. Entonces prueba con el siguiente.
+    .rule = En este modelo, un cliente sigue con un miembro hasta un timeout o un corte de la conexión. El cliente Go de etcd usa round robin.
 why-etcd-member-behind = { $node } espera a { $awaited }, que no está aplicando el log del líder.
     .rule = Un miembro solo responde a una escritura o a una lectura linealizable tras alcanzar al líder, así que la petición agota el timeout.
 why-etcd-lease = { $node } no recibe keep-alives del lease de { $awaited } y espera a que venza: { $elapsed } de { $limit }.

@@ -32,7 +32,7 @@ why-flink-no-manager = Kein Task läuft, und { $awaited } antwortet nicht.
     .rule = Nur der JobManager kann die Tasks starten, und dieser Cluster hat keinen JobManager in Reserve.
 why-flink-task-delay = Nach einem Ausfall bei { $awaited } versucht der JobManager in { $left }, den Job neu zu starten.
     .past = Nach einem Ausfall bei { $awaited } wartete der JobManager vor dem Neustart des Jobs.
-    .rule = Ein Ausfall startet alle Tasks neu, damit ihre Zustände zusammenpassen. Die Neustartstrategie bestimmt die Wartezeit.
+    .rule = Alle Tasks dieses Jobs hängen zusammen, also startet ein Ausfall alle neu. Die Neustartstrategie bestimmt die Wartezeit.
 why-flink-checkpoint-delay = Nach zu vielen gescheiterten Checkpoints versucht der JobManager in { $left }, den Job neu zu starten.
     .past = Nach zu vielen gescheiterten Checkpoints wartete der JobManager vor dem Neustart des Jobs.
     .rule = Ein Job, der keine Checkpoints anlegen kann, gilt als ausgefallen. Die Neustartstrategie bestimmt die Wartezeit.
@@ -40,7 +40,7 @@ why-flink-slots = { $have ->
     [0] Noch ist kein TaskManager bereit, deshalb kann der Job nicht starten.
    *[other] Der Job hat { $have } der { $need } nötigen TaskManager und wartet auf { $awaited }.
  }
-    .rule = Jeder Task braucht seinen eigenen Slot, und es gibt keine Reserve. Ein TaskManager meldet sich beim Start und bei jedem Heartbeat ({ $value }).
+    .rule = In diesem Modell braucht jeder Task seinen eigenen Slot, und es gibt keine Reserve. Ein TaskManager meldet sich beim Start und bei jedem Heartbeat ({ $value }).
 why-flink-heartbeat = Der JobManager wartet auf einen Heartbeat von { $awaited }: { $elapsed } von { $limit }.
     .past = Der JobManager wartete auf einen Heartbeat von { $awaited }.
     .rule = Das Timeout zählt ab dem letzten Heartbeat. Der Job startet erst danach oder nach einem gemeldeten Ausfall neu. Bis dahin wird kein neuer Checkpoint fertig.
@@ -68,7 +68,7 @@ why-flink-bottleneck = { $node } ist zu { $percent } % ausgelastet und begrenzt 
 why-flink-headroom = { $node } ist langsam, aber nur zu { $percent } % ausgelastet.
     .rule = Ein Task hält den Job nur auf, wenn er ständig ausgelastet ist. Ein langsamer Task beantwortet Heartbeats weiter, also startet nichts neu.
 why-flink-no-disk = Der Job wartet nicht auf die Platte von { $node }.
-    .rule = Tasks halten ihren Zustand im Arbeitsspeicher. Der Job wartet nur auf den Checkpoint-Speicher beim JobManager und den Ausgabespeicher.
+    .rule = In diesem Modell halten Tasks ihren Zustand im Arbeitsspeicher. Der Job wartet nur auf den Checkpoint-Speicher beim JobManager und den Ausgabespeicher.
 why-flink-no-work = { $node } zu verlangsamen hat keine Wirkung, weil in diesem Modell nur Tasks CPU-Zeit brauchen.
     .rule = Quellen, Zähler und Senken erledigen die gesamte Arbeit an den Datensätzen.
 why-flink-clock = Die falsche Uhr auf { $node } verschiebt keinen Datensatz in ein anderes Fenster.

@@ -32,7 +32,7 @@ why-flink-no-manager = No task is running, and { $awaited } does not answer.
     .rule = Only the JobManager can deploy the tasks, and this cluster has no standby JobManager.
 why-flink-task-delay = After a failure at { $awaited }, the JobManager will try to restart the job in { $left }.
     .past = The JobManager waited before it restarted the job, after a failure at { $awaited }.
-    .rule = One failure restarts all tasks, so that their states fit together. The restart strategy sets the delay.
+    .rule = All tasks of this job are connected, so one failure restarts them all. The restart strategy sets the delay.
 why-flink-checkpoint-delay = After too many failed checkpoints, the JobManager will try to restart the job in { $left }.
     .past = The JobManager waited before it restarted the job, after too many failed checkpoints.
     .rule = A job that cannot take checkpoints counts as failed. The restart strategy sets the delay.
@@ -40,7 +40,7 @@ why-flink-slots = { $have ->
     [0] No TaskManager is ready yet, so the job cannot start.
    *[other] The job has { $have } of the { $need } TaskManagers that it needs, and waits for { $awaited }.
  }
-    .rule = Every task needs its own slot, and there is no spare. A TaskManager reports when it starts, and at each heartbeat ({ $value }).
+    .rule = In this model, every task needs its own slot, and there is no spare. A TaskManager reports when it starts, and at each heartbeat ({ $value }).
 why-flink-heartbeat = The JobManager waits for a heartbeat from { $awaited }: { $elapsed } of { $limit }.
     .past = The JobManager waited for a heartbeat from { $awaited }.
     .rule = The timeout counts from the last heartbeat. The job restarts only after it or a reported failure, and no new checkpoint completes meanwhile.
@@ -68,7 +68,7 @@ why-flink-bottleneck = { $node } is busy { $percent }% of the time, so it limits
 why-flink-headroom = { $node } is slow, but it is busy only { $percent }% of the time.
     .rule = A task holds up the job only if it is busy all the time. A slow task still answers heartbeats, so nothing restarts.
 why-flink-no-disk = The job does not wait for the disk of { $node }.
-    .rule = Tasks keep their state in memory. The job waits only for the checkpoint storage at the JobManager, and for the output store.
+    .rule = In this model, tasks keep their state in memory. The job waits only for the checkpoint storage at the JobManager, and for the output store.
 why-flink-no-work = Slowing down { $node } has no effect, because only tasks take CPU time in this model.
     .rule = The sources, counters and sinks do all of the work on records.
 why-flink-clock = The wrong clock on { $node } moves no record to another window.

@@ -32,7 +32,7 @@ why-flink-no-manager = No hay ninguna tarea en marcha, y { $awaited } no respond
     .rule = Solo el JobManager puede desplegar las tareas, y este clúster no tiene un JobManager de reserva.
 why-flink-task-delay = Tras un fallo en { $awaited }, el JobManager intentará reiniciar el job dentro de { $left }.
     .past = El JobManager esperó antes de reiniciar el job, tras un fallo en { $awaited }.
-    .rule = Un fallo reinicia todas las tareas, para que sus estados encajen. La estrategia de reinicio fija la espera.
+    .rule = Todas las tareas de este job están conectadas, así que un fallo las reinicia todas. La estrategia de reinicio fija la espera.
 why-flink-checkpoint-delay = Tras demasiados checkpoints fallidos, el JobManager intentará reiniciar el job dentro de { $left }.
     .past = El JobManager esperó antes de reiniciar el job, tras demasiados checkpoints fallidos.
     .rule = Un job que no puede hacer checkpoints cuenta como fallido. La estrategia de reinicio fija la espera.
@@ -40,7 +40,7 @@ why-flink-slots = { $have ->
     [0] Aún no hay ningún TaskManager listo, así que el job no puede empezar.
    *[other] El job tiene { $have } de los { $need } TaskManagers que necesita, y espera a { $awaited }.
  }
-    .rule = Cada tarea necesita su propio slot, y no sobra ninguno. Un TaskManager informa al arrancar y en cada heartbeat ({ $value }).
+    .rule = En este modelo, cada tarea necesita su propio slot, y no sobra ninguno. Un TaskManager informa al arrancar y en cada heartbeat ({ $value }).
 why-flink-heartbeat = El JobManager espera un heartbeat de { $awaited }: { $elapsed } de { $limit }.
     .past = El JobManager esperó un heartbeat de { $awaited }.
     .rule = El timeout cuenta desde el último heartbeat. El job solo se reinicia al vencer este o tras un fallo notificado, y entretanto no se completan checkpoints nuevos.
@@ -68,7 +68,7 @@ why-flink-bottleneck = { $node } está ocupada el { $percent } % del tiempo, as�
 why-flink-headroom = { $node } va lenta, pero solo está ocupada el { $percent } % del tiempo.
     .rule = Una tarea solo frena el job si está siempre ocupada. Una tarea lenta sigue respondiendo a los heartbeats, así que nada se reinicia.
 why-flink-no-disk = El job no espera al disco de { $node }.
-    .rule = Las tareas guardan su estado en memoria. El job solo espera al almacén de checkpoints del JobManager y al almacén de salida.
+    .rule = En este modelo, las tareas guardan su estado en memoria. El job solo espera al almacén de checkpoints del JobManager y al almacén de salida.
 why-flink-no-work = Ralentizar { $node } no tiene efecto, porque en este modelo solo las tareas consumen CPU.
     .rule = Las fuentes, los contadores y los sumideros hacen todo el trabajo con los registros.
 why-flink-clock = El reloj erróneo en { $node } no mueve ningún registro a otra ventana.

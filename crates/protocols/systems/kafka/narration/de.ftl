@@ -57,7 +57,7 @@ why-kafka-slow-broker = { $node } { $node-count ->
  } aber unter den In-Sync-Replikaten (ISR).
     .rule = Ein Commit wartet auf das langsamste Mitglied der ISR. Ein Follower wird erst entfernt, wenn er { $value } lang zurückliegt.
 why-kafka-stalled-broker = Auf { $node } hängen die Disk-Syncs, aber Schreibvorgänge warten auf keinen Sync.
-    .rule = Broker schreiben Records in den Page Cache. Kafka sichert sie durch Replikation statt durch fsync.
+    .rule = Kafka setzt auf Replikation statt auf fsync. Broker schreiben Records in den Page Cache, der in diesem Modell nie voll wird.
 
 ## Controllers
 
@@ -162,7 +162,7 @@ why-kafka-rebalances =
 why-kafka-expels =
     .rule = Nach { $value } ohne Heartbeat verliert ein Mitglied seine Partitionen. Der nächste Consumer beginnt bei den committeten Offsets.
 why-kafka-expels-dead =
-    .rule = Ein neu gestarteter Consumer ist ein neues Mitglied. Seine alten Partitionen werden erst nach { $value } ohne Heartbeat frei.
+    .rule = Ohne group.instance.id ist ein neu gestarteter Consumer ein neues Mitglied. Seine alten Partitionen werden erst nach { $value } ohne Heartbeat frei.
 why-kafka-resumes =
     .rule = Ein Consumer beginnt beim committeten Offset seiner Gruppe. Was nach diesem Commit verarbeitet wurde, wird erneut verarbeitet.
 why-kafka-slow =

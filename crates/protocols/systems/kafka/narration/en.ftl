@@ -57,7 +57,7 @@ why-kafka-slow-broker = { $node } { $node-count ->
  } in the in-sync replicas (ISR).
     .rule = A commit waits for the slowest member of the ISR. A follower is removed only after it has lagged for { $value }.
 why-kafka-stalled-broker = { $node } cannot sync to disk, but writes do not wait for a sync.
-    .rule = Brokers append records to the page cache. Kafka relies on replication for durability, instead of fsync.
+    .rule = Kafka relies on replication instead of fsync. Brokers append records to the page cache, which in this model never fills up.
 
 ## Controllers
 
@@ -162,7 +162,7 @@ why-kafka-rebalances =
 why-kafka-expels =
     .rule = After { $value } without a heartbeat, a member loses its partitions. Their next owner starts at the last committed offsets.
 why-kafka-expels-dead =
-    .rule = A restarted consumer joins as a new member, so its old partitions are free only after { $value } without a heartbeat.
+    .rule = Without group.instance.id, a restarted consumer joins as a new member, so its old partitions are free only after { $value } without a heartbeat.
 why-kafka-resumes =
     .rule = A consumer starts at its group's committed offset, so records that were processed after that commit are processed again.
 why-kafka-slow =

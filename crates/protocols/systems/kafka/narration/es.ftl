@@ -57,7 +57,7 @@ why-kafka-slow-broker = { $node } { $node-count ->
  } entre las réplicas sincronizadas (ISR).
     .rule = Un commit espera al miembro más lento del ISR. Un seguidor solo sale cuando lleva { $value } atrasado.
 why-kafka-stalled-broker = Los syncs a disco de { $node } no terminan, pero las escrituras no los esperan.
-    .rule = Los brokers añaden los registros a la caché de páginas. Kafka confía la durabilidad a la replicación, no a fsync.
+    .rule = Kafka confía en la replicación, no en fsync. Los brokers añaden los registros a la caché de páginas, que en este modelo nunca se llena.
 
 ## Controllers
 
@@ -162,7 +162,7 @@ why-kafka-rebalances =
 why-kafka-expels =
     .rule = Tras { $value } sin heartbeats, un miembro pierde sus particiones. El siguiente consumidor empieza en los offsets confirmados.
 why-kafka-expels-dead =
-    .rule = Un consumidor reiniciado es un miembro nuevo, así que sus particiones anteriores solo se liberan tras { $value } sin heartbeats.
+    .rule = Sin group.instance.id, un consumidor reiniciado es un miembro nuevo, así que sus particiones anteriores solo se liberan tras { $value } sin heartbeats.
 why-kafka-resumes =
     .rule = Un consumidor empieza en el offset confirmado de su grupo, así que lo procesado después de ese commit se procesa otra vez.
 why-kafka-slow =

@@ -127,7 +127,7 @@ why-lb-back-in =
 why-lb-front-changed =
     .rule = Ein Router hasht jeden Client auf die Balancer, die seine Checks beantworten. Ändert sich diese Menge, wandern Clients.
 why-lb-joined =
-    .rule = Ein Backend kommt in die Rotation, wenn es sich beim Balancer registriert.
+    .rule = In diesem Modell kommt ein Backend in die Rotation, wenn es sich beim Balancer registriert.
 why-lb-left =
     .rule = Ein Backend im Draining beendet seine laufenden Anfragen und erhält keine neuen.
 

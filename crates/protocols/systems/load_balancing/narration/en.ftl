@@ -136,7 +136,7 @@ why-lb-back-in =
 why-lb-front-changed =
     .rule = A router hashes each client over the balancers that answer its probes, so clients move when that set changes.
 why-lb-joined =
-    .rule = A backend enters the rotation when it registers with the balancer.
+    .rule = In this model, a backend enters the rotation when it registers with the balancer.
 why-lb-left =
     .rule = A draining backend finishes the requests that it has, and gets no new ones.
 

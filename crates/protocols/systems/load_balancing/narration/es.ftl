@@ -127,7 +127,7 @@ why-lb-back-in =
 why-lb-front-changed =
     .rule = Un router reparte los clientes por hash entre los balanceadores que responden a sus sondeos. Si estos cambian, se mueven clientes.
 why-lb-joined =
-    .rule = Un backend entra en la rotación cuando se registra en el balanceador.
+    .rule = En este modelo, un backend entra en la rotación cuando se registra en el balanceador.
 why-lb-left =
     .rule = Un backend en drenaje termina las peticiones que tiene y no recibe nuevas.
 

@@ -67,7 +67,7 @@ why-mongodb-silent-source = Schreibvorgänge warten auf { $node }, der auf seine
     .past = Schreibvorgänge warteten auf { $node }, dessen Sync-Quelle { $awaited } verstummt war.
     .rule = Ein Secondary versucht es bei einer stummen Sync-Quelle noch einmal und wählt erst nach dem zweiten Timeout eine andere.
 why-mongodb-no-source = Schreibvorgänge warten auf { $node }, der keine Sync-Quelle für das Oplog hat.
-    .rule = Heartbeats müssen ihm ein Mitglied zeigen, das weiter ist. Eine ausgefallene Quelle meidet er einen Election-Timeout lang.
+    .rule = Heartbeats müssen ihm ein Mitglied zeigen, das weiter ist. Eine ausgefallene Quelle meidet er in diesem Modell einen Election-Timeout lang.
 why-mongodb-no-secondary = Kein Secondary ist verfügbar, also warten Lesezugriffe, obwohl der Primary antworten könnte.
     .rule = Die Read Preference „secondary“ weicht nie auf den Primary aus.
 why-mongodb-slow-primary = { $node } ist langsam, bleibt aber Primary, solange er Heartbeats rechtzeitig beantwortet.
@@ -80,11 +80,11 @@ why-mongodb-slow-secondary = { $node } braucht { $awaited } für eine Bestätigu
 ## Sharded clusters
 
 why-mongodb-other-router = Über { $node } laufen keine Anfragen mehr, also nutzen die Clients einen anderen Router.
-    .rule = Router speichern keine Daten. Ein Client wechselt nach einer abgelehnten Verbindung oder einem Timeout zum nächsten.
+    .rule = Router speichern keine Daten. In diesem Modell wechselt ein Client nach einer abgelehnten Verbindung oder einem Timeout zum nächsten.
 why-mongodb-no-router = Kein Router kann Anfragen weiterleiten, also erreichen die Clients die Shards nicht.
     .rule = Clients verbinden sich nur mit Routern, die wissen, welchem Shard jeder Schlüssel gehört.
 why-mongodb-slow-router = Die Anfragen, die über { $node } laufen, sind langsamer.
-    .rule = Ein Client bleibt bei seinem Router, bis eine Anfrage in den Timeout läuft oder die Verbindung scheitert.
+    .rule = In diesem Modell bleibt ein Client bei seinem Router, bis eine Anfrage in den Timeout läuft oder die Verbindung scheitert.
 why-mongodb-empty-shard = Shard { $shard } nimmt keine Schreibvorgänge an, besitzt aber keinen Bereich und wird nicht gebraucht.
     .rule = Ein Shard erhält nur Anfragen für die Bereiche, die ihm die Routing-Tabelle zuweist.
 why-mongodb-cached-table = Die Config-Server können nichts committen, aber die Router nutzen ihre Routing-Tabellen im Cache.

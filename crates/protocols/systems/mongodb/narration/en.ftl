@@ -67,7 +67,7 @@ why-mongodb-silent-source = Writes wait for { $node }, which waits for its sync 
     .past = Writes waited for { $node }, whose sync source, { $awaited }, had gone silent.
     .rule = A secondary retries a silent sync source once, and chooses another only after that attempt has timed out too.
 why-mongodb-no-source = Writes wait for { $node }, which has no sync source to fetch the oplog from.
-    .rule = It needs heartbeats that show a member ahead of it, and avoids a source that has failed for one election timeout.
+    .rule = It needs heartbeats that show a member ahead of it. In this model, it avoids a failed source for one election timeout.
 why-mongodb-no-secondary = No secondary is available, so reads wait although the primary could answer them.
     .rule = The read preference “secondary” never falls back to the primary.
 why-mongodb-slow-primary = { $node } is slow, but it remains the primary as long as it answers heartbeats in time.
@@ -80,11 +80,11 @@ why-mongodb-slow-secondary = { $node } does not need { $awaited } to acknowledge
 ## Sharded clusters
 
 why-mongodb-other-router = { $node } cannot route requests, so clients use another router.
-    .rule = Routers store no data. A client moves to the next one after a refused connection or a timeout.
+    .rule = Routers store no data. In this model, a client moves to the next one after a refused connection or a timeout.
 why-mongodb-no-router = No router can forward requests, so clients cannot reach the shards.
     .rule = Clients connect only to routers, which know the shard that owns each key.
 why-mongodb-slow-router = The requests that pass through { $node } are slower.
-    .rule = A client stays with its router until a request times out or the connection fails.
+    .rule = In this model, a client stays with its router until a request times out or the connection fails.
 why-mongodb-empty-shard = Shard { $shard } cannot accept writes, but it owns no range, so no request needs it.
     .rule = A shard receives requests only for the ranges that the routing table assigns to it.
 why-mongodb-cached-table = The config servers cannot commit changes, but the routers use their cached routing tables.

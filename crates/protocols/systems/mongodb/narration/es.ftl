@@ -67,7 +67,7 @@ why-mongodb-silent-source = Las escrituras esperan a { $node }, que espera a su 
     .past = Las escrituras esperaron a { $node }, cuya fuente de sincronización, { $awaited }, había dejado de responder.
     .rule = Un secundario reintenta una vez con una fuente que calla, y solo elige otra cuando ese intento también agota su timeout.
 why-mongodb-no-source = Las escrituras esperan a { $node }, que no tiene una fuente de la que obtener el oplog.
-    .rule = Necesita heartbeats que muestren un miembro más avanzado, y evita una fuente que ha fallado durante un timeout de elección.
+    .rule = Necesita heartbeats que muestren un miembro más avanzado. En este modelo, evita una fuente que ha fallado durante un timeout de elección.
 why-mongodb-no-secondary = No hay ningún secundario disponible, así que las lecturas esperan aunque el primario podría responder.
     .rule = La read preference «secondary» nunca recurre al primario.
 why-mongodb-slow-primary = { $node } va lento, pero sigue siendo el primario mientras responda a tiempo a los heartbeats.
@@ -80,11 +80,11 @@ why-mongodb-slow-secondary = { $node } no necesita a { $awaited } para confirmar
 ## Sharded clusters
 
 why-mongodb-other-router = Por { $node } ya no pasan peticiones, así que los clientes usan otro router.
-    .rule = Los routers no guardan datos. Un cliente pasa al siguiente tras una conexión rechazada o un timeout.
+    .rule = Los routers no guardan datos. En este modelo, un cliente pasa al siguiente tras una conexión rechazada o un timeout.
 why-mongodb-no-router = Ningún router puede reenviar peticiones, así que los clientes no llegan a los shards.
     .rule = Los clientes solo se conectan a los routers, que saben a qué shard pertenece cada clave.
 why-mongodb-slow-router = Las peticiones que pasan por { $node } son más lentas.
-    .rule = Un cliente sigue con su router hasta que una petición agota su timeout o falla la conexión.
+    .rule = En este modelo, un cliente sigue con su router hasta que una petición agota su timeout o falla la conexión.
 why-mongodb-empty-shard = El shard { $shard } no acepta escrituras, pero no tiene ningún rango y ninguna petición lo necesita.
     .rule = Un shard solo recibe peticiones para los rangos que le asigna la tabla de enrutamiento.
 why-mongodb-cached-table = Los config servers no pueden hacer commit, pero los routers usan sus tablas de enrutamiento en caché.

@@ -1,6 +1,6 @@
 ## Standing rules
 
-why-rabbitmq-rule-quorum = Eine Quorum Queue bestätigt eine Nachricht, sobald eine Mehrheit der Broker sie auf der Platte hat.
+why-rabbitmq-rule-quorum = Eine Quorum Queue bestätigt eine Nachricht, sobald eine Mehrheit ihrer Replikate sie auf der Platte hat.
     .rule = Die Queue behält jede Nachricht, bis ein Consumer sie bestätigt, und stellt sie erneut zu, wenn dessen Verbindung abbricht.
 why-rabbitmq-rule-classic = Eine Classic Queue liegt auf einem einzigen Broker, der Nachrichten ohne fsync bestätigt.
     .rule = Die anderen Broker leiten nur an ihn weiter. Die Queue behält jede Nachricht, bis ein Consumer sie bestätigt.
@@ -25,7 +25,7 @@ why-rabbitmq-memory-alarm = Die Publisher sind blockiert, weil { $node } einen S
 why-rabbitmq-host-down = Die Queue ist nicht verfügbar, weil sie nur auf { $host } liegt und dieser Broker sie nicht bedient.
     .rule = Eine Classic Queue hat keine Replikate, also kann kein anderer Broker übernehmen.
 why-rabbitmq-host-full = { $host } kann keine persistenten Nachrichten speichern, weil seine Platte voll ist.
-    .rule = Eine Classic Queue schreibt jede persistente Nachricht, bevor sie sie bestätigt. Scheitert das, stürzt der Broker ab.
+    .rule = Eine Classic Queue schreibt jede persistente Nachricht, bevor sie sie bestätigt. Scheitert das, stürzt in diesem Modell der ganze Broker ab.
 why-rabbitmq-host-slow = { $host } ist langsam, und jede Nachricht läuft über ihn.
     .rule = Eine Classic Queue hat kein Replikat, das übernehmen könnte. Kommt sie nicht nach, bremst Flow Control die Publisher.
 why-rabbitmq-host-stalled = Auf { $host } hängen die Disk-Syncs, aber er bestätigt weiter Nachrichten.
@@ -75,7 +75,7 @@ why-rabbitmq-cancelled =
 why-rabbitmq-reloads =
     .rule = Eine Classic Queue hat kein Replikat zum Kopieren. Nur persistente Nachrichten, die noch auf dieser Platte liegen, kommen zurück.
 why-rabbitmq-write-failed =
-    .rule = Eine Classic Queue muss eine persistente Nachricht vor der Bestätigung schreiben, und ein Schreibfehler beendet den Broker.
+    .rule = Eine Classic Queue muss eine persistente Nachricht vor der Bestätigung schreiben. In diesem Modell beendet ein Schreibfehler den ganzen Broker.
 
 ## Risks
 
@@ -84,7 +84,7 @@ why-rabbitmq-risk-redelivery = RabbitMQ stellt jede Nachricht mindestens einmal 
 why-rabbitmq-risk-dropped = Die Queue gibt eine Nachricht auf, die abgelehnt wird oder das Delivery Limit überschreitet.
     .rule = Nur At-least-once-Dead-Lettering in einer Quorum Queue behält die Nachricht, bis eine andere Queue sie bestätigt hat.
 why-rabbitmq-risk-disks = Eine Quorum Queue setzt voraus, dass jeder Broker behält, was er auf die Platte geschrieben hat.
-    .rule = Ein Broker, der seine Platte verloren hat, kann einen Leader mitwählen, dem bestätigte Nachrichten fehlen.
+    .rule = In diesem Modell stimmt ein Broker nach dem Verlust seiner Platte wieder mit ab und kann so einen Leader mitwählen, dem bestätigte Nachrichten fehlen.
 why-rabbitmq-risk-no-fsync = Eine Classic Queue hat nur eine Kopie einer Nachricht und bestätigt sie ohne fsync.
     .rule = Bei einem Stromausfall oder Plattenverlust auf diesem Broker gehen deshalb bestätigte Nachrichten verloren.
 why-rabbitmq-risk-transient = Eine Classic Queue hält transiente Nachrichten nur im Speicher.
@@ -94,7 +94,7 @@ why-rabbitmq-risk-transient = Eine Classic Queue hält transiente Nachrichten nu
 
 why-rabbitmq-if-transient = Das gibt die Dauerhaftigkeit auf: Nachrichten liegen nur im Speicher eines Brokers und gehen bei jedem Neustart verloren.
 why-rabbitmq-if-persistent = Jede Nachricht wird auf die Platte geschrieben, und ein Stromausfall kann die neuesten trotzdem löschen.
-why-rabbitmq-if-quorum = Jede Bestätigung wartet auf ein fsync bei einer Mehrheit der Broker.
+why-rabbitmq-if-quorum = Jede Bestätigung wartet auf ein fsync bei einer Mehrheit der Replikate.
 why-rabbitmq-if-dead-letters = Dead Letters belegen Platz in der ursprünglichen Queue, bis die Dead-Letter-Queue sie bestätigt.
 why-rabbitmq-if-memory = Die Broker brauchen mehr Speicher, und ein stetig wachsender Backlog löst den Alarm nur später aus.
 why-rabbitmq-if-own-connection = Jeder Consumer braucht eine zweite Verbindung, und seine Antworten warten während eines Alarms trotzdem.

@@ -1,6 +1,6 @@
 ## Standing rules
 
-why-rabbitmq-rule-quorum = A quorum queue confirms a message once a majority of the brokers has it on disk.
+why-rabbitmq-rule-quorum = A quorum queue confirms a message once a majority of its replicas has it on disk.
     .rule = The queue keeps each message until a consumer acknowledges it, and delivers it again if that consumer's connection closes.
 why-rabbitmq-rule-classic = A classic queue lives on one broker, which confirms messages without an fsync.
     .rule = The other brokers only forward to it. The queue keeps each message until a consumer acknowledges it.
@@ -25,7 +25,7 @@ why-rabbitmq-memory-alarm = Publishers are blocked, because { $node } has raised
 why-rabbitmq-host-down = The queue is unavailable, because it exists only on { $host }, which is not serving it.
     .rule = A classic queue has no replicas, so no other broker can take over.
 why-rabbitmq-host-full = { $host } cannot store persistent messages, because its disk is full.
-    .rule = A classic queue writes each persistent message to disk before it confirms it. If that write fails, the broker crashes.
+    .rule = A classic queue writes each persistent message to disk before it confirms it. In this model, a failed write crashes the whole broker.
 why-rabbitmq-host-slow = { $host } is slow, and every message passes through it.
     .rule = A classic queue has no replica that could take over. If it falls behind, flow control slows down the publishers.
 why-rabbitmq-host-stalled = { $host } cannot sync to disk, but it keeps confirming messages.
@@ -75,7 +75,7 @@ why-rabbitmq-cancelled =
 why-rabbitmq-reloads =
     .rule = A classic queue has no replica to copy from. Only persistent messages that are still on this disk come back.
 why-rabbitmq-write-failed =
-    .rule = A classic queue must write a persistent message before it confirms it, and a failed write stops the broker.
+    .rule = A classic queue must write a persistent message before it confirms it. In this model, a failed write stops the whole broker.
 
 ## Risks
 
@@ -84,7 +84,7 @@ why-rabbitmq-risk-redelivery = RabbitMQ delivers each message at least once.
 why-rabbitmq-risk-dropped = The queue gives up on a message that is rejected or exceeds the delivery limit.
     .rule = Only at-least-once dead-lettering, on a quorum queue, keeps the message until another queue has confirmed it.
 why-rabbitmq-risk-disks = A quorum queue assumes that each broker keeps what it has synced to disk.
-    .rule = A broker that has lost its disk can help elect a leader that lacks confirmed messages.
+    .rule = In this model, a broker that has lost its disk rejoins as a voter, so it can help elect a leader that lacks confirmed messages.
 why-rabbitmq-risk-no-fsync = A classic queue has only one copy of a message, and confirms it without an fsync.
     .rule = A power failure or a lost disk on that broker therefore loses confirmed messages.
 why-rabbitmq-risk-transient = A classic queue keeps transient messages only in memory.
@@ -94,7 +94,7 @@ why-rabbitmq-risk-transient = A classic queue keeps transient messages only in m
 
 why-rabbitmq-if-transient = This gives up durability: messages exist only in one broker's memory, and any restart loses them.
 why-rabbitmq-if-persistent = Every message is written to disk, and a power failure can still lose the newest ones.
-why-rabbitmq-if-quorum = Every confirm waits for an fsync on a majority of the brokers.
+why-rabbitmq-if-quorum = Every confirm waits for an fsync on a majority of the replicas.
 why-rabbitmq-if-dead-letters = Dead letters use space in the original queue until the dead-letter queue confirms them.
 why-rabbitmq-if-memory = Brokers need more memory, and a backlog that keeps growing only raises the alarm later.
 why-rabbitmq-if-own-connection = Each consumer needs a second connection, and its replies still wait during an alarm.

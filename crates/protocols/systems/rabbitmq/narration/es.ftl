@@ -1,6 +1,6 @@
 ## Standing rules
 
-why-rabbitmq-rule-quorum = Una quorum queue confirma un mensaje cuando una mayoría de los brokers lo tiene en disco.
+why-rabbitmq-rule-quorum = Una quorum queue confirma un mensaje cuando una mayoría de sus réplicas lo tiene en disco.
     .rule = La cola conserva cada mensaje hasta que un consumidor lo confirma, y lo entrega de nuevo si se cierra la conexión de ese consumidor.
 why-rabbitmq-rule-classic = Una classic queue vive en un solo broker, que confirma los mensajes sin fsync.
     .rule = Los demás brokers solo le reenvían mensajes. La cola conserva cada mensaje hasta que un consumidor lo confirma.
@@ -25,7 +25,7 @@ why-rabbitmq-memory-alarm = Los publicadores están bloqueados porque { $node } 
 why-rabbitmq-host-down = La cola no está disponible porque solo existe en { $host }, que no la está atendiendo.
     .rule = Una classic queue no tiene réplicas, así que ningún otro broker puede tomar el relevo.
 why-rabbitmq-host-full = { $host } no puede guardar mensajes persistentes porque su disco está lleno.
-    .rule = Una classic queue escribe cada mensaje persistente antes de confirmarlo. Si esa escritura falla, el broker se cae.
+    .rule = Una classic queue escribe cada mensaje persistente antes de confirmarlo. En este modelo, si esa escritura falla, se cae todo el broker.
 why-rabbitmq-host-slow = { $host } va lento, y todos los mensajes pasan por él.
     .rule = Una classic queue no tiene réplicas que puedan relevarla. Si no da abasto, el control de flujo frena a los publicadores.
 why-rabbitmq-host-stalled = { $host } no puede hacer sync a disco, pero sigue confirmando mensajes.
@@ -75,7 +75,7 @@ why-rabbitmq-cancelled =
 why-rabbitmq-reloads =
     .rule = Una classic queue no tiene réplicas de las que copiar. Solo vuelven los mensajes persistentes que sigan en este disco.
 why-rabbitmq-write-failed =
-    .rule = Una classic queue debe escribir un mensaje persistente antes de confirmarlo, y una escritura fallida detiene el broker.
+    .rule = Una classic queue debe escribir un mensaje persistente antes de confirmarlo. En este modelo, una escritura fallida detiene todo el broker.
 
 ## Risks
 
@@ -84,7 +84,7 @@ why-rabbitmq-risk-redelivery = RabbitMQ entrega cada mensaje al menos una vez.
 why-rabbitmq-risk-dropped = La cola abandona un mensaje que se rechaza o que supera el límite de entregas.
     .rule = Solo la estrategia at-least-once, en una quorum queue, conserva el mensaje hasta que otra cola lo confirma.
 why-rabbitmq-risk-disks = Una quorum queue supone que cada broker conserva lo que ha guardado en disco.
-    .rule = Un broker que ha perdido su disco puede ayudar a elegir un líder al que le faltan mensajes confirmados.
+    .rule = En este modelo, un broker que ha perdido su disco vuelve con voto, y puede ayudar a elegir un líder al que le faltan mensajes confirmados.
 why-rabbitmq-risk-no-fsync = Una classic queue solo tiene una copia de cada mensaje, y lo confirma sin fsync.
     .rule = Por eso un corte de luz o un disco perdido en ese broker hace perder mensajes confirmados.
 why-rabbitmq-risk-transient = Una classic queue solo guarda los mensajes transitorios en memoria.
@@ -94,7 +94,7 @@ why-rabbitmq-risk-transient = Una classic queue solo guarda los mensajes transit
 
 why-rabbitmq-if-transient = Se renuncia a la durabilidad: los mensajes solo están en la memoria de un broker y se pierden con cualquier reinicio.
 why-rabbitmq-if-persistent = Cada mensaje se escribe en disco, y un corte de luz aún puede hacer perder los más recientes.
-why-rabbitmq-if-quorum = Cada confirmación espera un fsync en una mayoría de los brokers.
+why-rabbitmq-if-quorum = Cada confirmación espera un fsync en una mayoría de las réplicas.
 why-rabbitmq-if-dead-letters = Las dead letters ocupan espacio en la cola original hasta que la cola de dead letters las confirma.
 why-rabbitmq-if-memory = Los brokers necesitan más memoria, y una cola que no deja de crecer solo activa la alarma más tarde.
 why-rabbitmq-if-own-connection = Cada consumidor necesita una segunda conexión, y sus respuestas siguen esperando durante una alarma.

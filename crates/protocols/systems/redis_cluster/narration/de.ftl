@@ -61,7 +61,7 @@ why-redis-cluster-broken-link = { $node } erhält keine Antworten von { $awaited
 why-redis-cluster-memory = { $node } arbeitet aus dem Arbeitsspeicher weiter, obwohl es nicht auf die Platte synchronisieren kann.
     .rule = { $policy ->
         [no] Die Append-only-Datei ist aus, daher braucht es die Platte nur bei einer Änderung der Cluster-Konfiguration oder einem Resync.
-        [everysec] Ein Hintergrund-Thread synchronisiert die Append-only-Datei, daher hängen Befehle nur von der Platte ab, wenn sie voll ist.
+        [everysec] Ein Hintergrund-Thread synchronisiert die Append-only-Datei. In diesem Modell hängen Befehle nur von der Platte ab, wenn sie voll ist.
        *[always] Es synchronisiert die Append-only-Datei nach jedem Schreibvorgang, daher wird der nächste es anhalten.
     }
 why-redis-cluster-frozen = { $node } beantwortet nichts, nicht einmal Pings, weil es auf seine hängende Platte wartet.
@@ -74,7 +74,7 @@ why-redis-cluster-misconf = { $node } lehnt Schreibvorgänge ab, weil seine Plat
 why-redis-cluster-async = Ein Master führt einen Schreibvorgang aus, bevor seine Replikate ihn haben.
     .rule = Ein Failover kann ein Replikat befördern, dem bestätigte Schreibvorgänge fehlen. WAIT macht das seltener, schließt es aber nicht aus.
 why-redis-cluster-restarted-empty = { $node } startete vor einem Failover neu und behielt daher seine Slots, aber nur mit den Daten auf seiner Platte.
-    .rule = Ohne Append-only-Datei sind das keine. Seine Replikate kopieren es dann und verwerfen die Schreibvorgänge, die sie noch hatten.
+    .rule = Dieses Modell hat keine RDB-Snapshots, also sind das ohne Append-only-Datei keine. Seine Replikate kopieren es dann und verwerfen die Schreibvorgänge, die sie noch hatten.
 
 why-redis-suspects =
     .rule = PFAIL ist nur der Verdacht eines Knotens, nachdem ein Ping { $value } lang unbeantwortet blieb.
@@ -97,7 +97,7 @@ why-redis-steps-down =
 why-redis-discards =
     .rule = Ein Full Resync ersetzt die Daten eines Replikats durch die seines Masters, auch wenn das Replikat neuere Schreibvorgänge hatte.
 why-redis-exits =
-    .rule = Redis hält an, wenn es seine Cluster-Konfiguration oder einen zu protokollierenden Schreibvorgang nicht speichern kann. Ein Supervisor startet es neu.
+    .rule = Redis hält an, wenn es seine Cluster-Konfiguration oder einen zu protokollierenden Schreibvorgang nicht speichern kann. In diesem Modell startet ein Supervisor es neu.
 why-redis-cli-stops =
     .rule = redis-cli steuert die Migration und bricht beim ersten Fehler ab. Der Cluster beendet sie nicht von selbst.
 why-redis-up =
@@ -109,4 +109,4 @@ why-redis-cluster-if-any-age = Ein Replikat mit sehr alten oder gar keinen Daten
 why-redis-cluster-if-wait = Jeder Schreibvorgang wartet auf ein Replikat und läuft in einen Timeout, solange sein Master keines hat.
 why-redis-cluster-if-no-wait = Ein Failover verliert eher bestätigte Schreibvorgänge.
 why-redis-cluster-if-aof = Jeder Schreibvorgang wartet auf einen Platten-Sync, und eine hängende Platte friert den Server ein.
-why-redis-cluster-if-no-aof = Ein Server, der neu startet, kommt leer zurück.
+why-redis-cluster-if-no-aof = Ein Server, der neu startet, kommt leer zurück, weil dieses Modell keine RDB-Snapshots hat.

@@ -67,7 +67,7 @@ why-redis-cluster-broken-link = { $node } gets no answers from { $awaited }, but
 why-redis-cluster-memory = { $node } keeps working from memory, although it cannot sync to disk.
     .rule = { $policy ->
         [no] The append-only file is off, so it needs its disk only when the cluster's configuration changes or it must resync.
-        [everysec] A background thread syncs the append-only file, so commands do not wait for the disk unless it is full.
+        [everysec] A background thread syncs the append-only file. In this model, commands do not wait for the disk unless it is full.
        *[always] It syncs the append-only file after every write, so the next write will stop it.
     }
 why-redis-cluster-frozen = { $node } answers nothing, not even pings, because it waits for its stalled disk.
@@ -82,7 +82,7 @@ why-redis-cluster-misconf = { $node } refuses writes, because its disk has no ro
 why-redis-cluster-async = A master executes a write before its replicas have it.
     .rule = A failover can promote a replica that lacks acknowledged writes. WAIT makes that less likely, but does not rule it out.
 why-redis-cluster-restarted-empty = { $node } restarted before any failover, so it kept its slots with only the data on its disk.
-    .rule = Without an append-only file, that is nothing. Its replicas then copy it, and discard the writes that they still had.
+    .rule = This model has no RDB snapshots, so without an append-only file that is nothing. Its replicas then copy it, and discard the writes that they still had.
 
 ## Decisions
 
@@ -107,7 +107,7 @@ why-redis-steps-down =
 why-redis-discards =
     .rule = A full resync replaces a replica's data with its master's, even if the replica had newer writes.
 why-redis-exits =
-    .rule = Redis stops if it cannot save its cluster configuration, or a write that it must log. A supervisor restarts it.
+    .rule = Redis stops if it cannot save its cluster configuration, or a write that it must log. In this model, a supervisor restarts it.
 why-redis-cli-stops =
     .rule = redis-cli drives the migration and stops at the first error. The cluster does not finish it on its own.
 why-redis-up =
@@ -121,4 +121,4 @@ why-redis-cluster-if-any-age = A replica with very old data, or with none, can b
 why-redis-cluster-if-wait = Every write waits for a replica, and times out while its master has none.
 why-redis-cluster-if-no-wait = A failover is more likely to lose acknowledged writes.
 why-redis-cluster-if-aof = Every write waits for a disk sync, and a stalled disk freezes the server.
-why-redis-cluster-if-no-aof = A server that restarts comes back empty.
+why-redis-cluster-if-no-aof = A server that restarts comes back empty, because this model has no RDB snapshots.

@@ -61,7 +61,7 @@ why-redis-cluster-broken-link = { $node } no recibe respuestas de { $awaited }, 
 why-redis-cluster-memory = { $node } sigue trabajando desde la memoria, aunque no puede sincronizar con el disco.
     .rule = { $policy ->
         [no] El archivo append-only está desactivado, así que solo necesita el disco si cambia la configuración del clúster o debe resincronizarse.
-        [everysec] Un hilo en segundo plano sincroniza el archivo append-only, así que los comandos no dependen del disco salvo que esté lleno.
+        [everysec] Un hilo en segundo plano sincroniza el archivo append-only. En este modelo, los comandos no dependen del disco salvo que esté lleno.
        *[always] Sincroniza el archivo append-only tras cada escritura, así que la próxima lo detendrá.
     }
 why-redis-cluster-frozen = { $node } no responde a nada, ni siquiera a los pings, porque espera a su disco bloqueado.
@@ -74,7 +74,7 @@ why-redis-cluster-misconf = { $node } rechaza las escrituras, porque su disco no
 why-redis-cluster-async = Un master ejecuta una escritura antes de que sus réplicas la tengan.
     .rule = Un failover puede promover una réplica a la que le faltan escrituras confirmadas. WAIT lo hace menos probable, pero no lo impide.
 why-redis-cluster-restarted-empty = { $node } se reinició antes de un failover, así que conservó sus slots solo con los datos de su disco.
-    .rule = Sin archivo append-only, no hay ninguno. Sus réplicas lo copian entonces y descartan las escrituras que aún tenían.
+    .rule = Este modelo no tiene snapshots RDB, así que sin archivo append-only no hay ninguno. Sus réplicas lo copian entonces y descartan las escrituras que aún tenían.
 
 why-redis-suspects =
     .rule = PFAIL es solo la sospecha de un nodo, después de que un ping lleve { $value } sin respuesta.
@@ -97,7 +97,7 @@ why-redis-steps-down =
 why-redis-discards =
     .rule = Una resincronización completa sustituye los datos de una réplica por los de su master, aunque la réplica tuviera escrituras más recientes.
 why-redis-exits =
-    .rule = Redis se detiene si no puede guardar su configuración de clúster o una escritura que debe registrar. Un supervisor lo reinicia.
+    .rule = Redis se detiene si no puede guardar su configuración de clúster o una escritura que debe registrar. En este modelo, un supervisor lo reinicia.
 why-redis-cli-stops =
     .rule = redis-cli dirige la migración y se detiene en el primer error. El clúster no la termina por sí solo.
 why-redis-up =
@@ -109,4 +109,4 @@ why-redis-cluster-if-any-age = Una réplica con datos muy antiguos, o sin datos,
 why-redis-cluster-if-wait = Cada escritura espera a una réplica, y agota su timeout mientras su master no tenga ninguna.
 why-redis-cluster-if-no-wait = Es más probable que un failover pierda escrituras confirmadas.
 why-redis-cluster-if-aof = Cada escritura espera a que se sincronice el disco, y un disco bloqueado congela el servidor.
-why-redis-cluster-if-no-aof = Un servidor que se reinicia vuelve vacío.
+why-redis-cluster-if-no-aof = Un servidor que se reinicia vuelve vacío, porque este modelo no tiene snapshots RDB.

@@ -4,13 +4,13 @@ why-search-rule = Die Root schickt jede Suche an ein Leaf jedes Shards, daher be
        *[none] Sie führt die Treffer zusammen, sobald jeder Shard geantwortet hat oder gescheitert ist. Einen eigenen Timeout hat sie nicht.
     }
 why-search-no-root = Clients erhalten keine Antwort von { $awaited }, und jede Suche muss über diesen Knoten laufen.
-    .rule = Nur die Root kennt die Shards und führt ihre Treffer zusammen. Die Leaves sind repliziert, die Root aber nicht.
+    .rule = Nur die Root kennt die Shards und führt ihre Treffer zusammen. In diesem Modell sind die Leaves repliziert, die Root aber nicht.
 why-search-failover = { $node } bekommt keine Verbindung zu { $awaited } und fragt daher sofort ein anderes Leaf desselben Shards.
     .rule = Eine abgelehnte Verbindung ist ein klarer Fehler, daher muss die Root nicht warten. Alle Leaves eines Shards haben dieselben Dokumente.
 why-search-silent = Jede Suche, die { $node } an { $awaited } schickt, wartet auf eine Antwort, die nicht kommt.
     .rule = { $deadline ->
-        [timeout] Schweigen löst keinen Failover aus, daher wartet die Root ihren Timeout von { $value } ab und gibt diesen Shard dann auf.
-       *[none] Schweigen löst keinen Failover aus, und kein Such-Timeout läuft rechtzeitig ab, daher wartet die Root, bis der Client aufgibt.
+        [timeout] In diesem Modell löst Schweigen keinen Failover aus, daher wartet die Root ihren Timeout von { $value } ab und gibt diesen Shard dann auf.
+       *[none] In diesem Modell löst Schweigen keinen Failover aus, und kein Such-Timeout läuft rechtzeitig ab, daher wartet die Root, bis der Client aufgibt.
     }
 why-search-silent-shard = Jede Suche wartet auf einen Shard, in dem kein Leaf antwortet: { $awaited }.
     .rule = Die Root kann ein stummes Leaf nicht von einem langsamen unterscheiden. Ohne rechtzeitigen Such-Timeout wartet sie, bis der Client aufgibt.

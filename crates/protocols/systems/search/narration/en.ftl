@@ -4,13 +4,13 @@ why-search-rule = The root sends each search to one leaf of every shard, so the 
        *[none] It merges the hits once every shard has answered or failed. It has no timeout of its own.
     }
 why-search-no-root = Clients get no answer from { $awaited }, and every search has to go through it.
-    .rule = Only the root knows the shards and merges their hits. The leaves are replicated, but the root is not.
+    .rule = Only the root knows the shards and merges their hits. In this model, the leaves are replicated, but the root is not.
 why-search-failover = { $node } cannot connect to { $awaited }, so it queries another leaf of the same shard at once.
     .rule = A refused connection is a clear failure, so the root need not wait. Every leaf of a shard has the same documents.
 why-search-silent = Each search that { $node } sends to { $awaited } waits for an answer that does not come.
     .rule = { $deadline ->
-        [timeout] Silence causes no failover, so the root waits for its timeout of { $value } and then gives up on that shard.
-       *[none] Silence causes no failover, and no search timeout expires in time, so the root waits until the client gives up.
+        [timeout] In this model, silence causes no failover, so the root waits for its timeout of { $value } and then gives up on that shard.
+       *[none] In this model, silence causes no failover, and no search timeout expires in time, so the root waits until the client gives up.
     }
 why-search-silent-shard = Every search waits for a shard in which no leaf answers: { $awaited }.
     .rule = The root cannot tell a silent leaf from a slow one. No search timeout expires in time, so it waits until the client gives up.

@@ -4,13 +4,13 @@ why-search-rule = La raíz envía cada búsqueda a una hoja de cada shard, así 
        *[none] Combina los resultados cuando todos los shards han respondido o fallado. No tiene un timeout propio.
     }
 why-search-no-root = Los clientes no reciben respuesta de { $awaited }, y todas las búsquedas tienen que pasar por ahí.
-    .rule = Solo la raíz conoce los shards y combina sus resultados. Las hojas están replicadas, pero la raíz no.
+    .rule = Solo la raíz conoce los shards y combina sus resultados. En este modelo, las hojas están replicadas, pero la raíz no.
 why-search-failover = { $node } no puede conectar con { $awaited }, así que consulta de inmediato otra hoja del mismo shard.
     .rule = Una conexión rechazada es un fallo claro, así que la raíz no necesita esperar. Todas las hojas de un shard tienen los mismos documentos.
 why-search-silent = Cada búsqueda que { $node } envía a { $awaited } espera una respuesta que no llega.
     .rule = { $deadline ->
-        [timeout] El silencio no provoca un failover, así que la raíz espera su timeout de { $value } y después renuncia a ese shard.
-       *[none] El silencio no provoca un failover, y ningún timeout de búsqueda vence a tiempo, así que la raíz espera hasta que el cliente desiste.
+        [timeout] En este modelo, el silencio no provoca un failover, así que la raíz espera su timeout de { $value } y después renuncia a ese shard.
+       *[none] En este modelo, el silencio no provoca un failover, y ningún timeout de búsqueda vence a tiempo, así que la raíz espera hasta que el cliente desiste.
     }
 why-search-silent-shard = Todas las búsquedas esperan a un shard en el que no responde ninguna hoja: { $awaited }.
     .rule = La raíz no distingue una hoja muda de una lenta. Ningún timeout de búsqueda vence a tiempo, así que espera hasta que el cliente desiste.

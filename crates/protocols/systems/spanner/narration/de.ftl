@@ -20,13 +20,13 @@ why-spanner-lease = Gruppe { $group } wartet, bis die Lease ihres Leaders { $awa
     .past = Gruppe { $group } hat gewartet, bis die Lease von { $awaited } ablief.
     .rule = Aus Sicht der Replikate könnte { $awaited } noch Lesezugriffe bedienen. Sie wählen erst neu, wenn die Lease laut TrueTime vorbei ist.
 why-spanner-no-candidate = Gruppe { $group } hat keinen Leader und wartet, bis das nächste Replikat um die Lease bittet.
-    .rule = Die Replikate fragen der Reihe nach im Abstand von { $value }, damit sich die Stimmen selten aufteilen.
+    .rule = In diesem Modell fragen die Replikate der Reihe nach im Abstand von { $value }, damit sich die Stimmen selten aufteilen.
 why-spanner-votes = { $node } bittet um die Lease von Gruppe { $group } und braucht die Stimmen von { $need } Replikaten.
     .rule = Ein Replikat stimmt erst für einen neuen Leader, wenn seine vorige Stimme abgelaufen oder freigegeben ist.
 why-spanner-taking-over = { $node } hat die Lease von Gruppe { $group } und stellt erst ihr Log wieder her, bevor er Anfragen bedient.
     .rule = Ein neuer Leader führt Phase 1 von Paxos aus, wendet das ganze Log an und setzt die Sperren vorbereiteter Transaktionen neu.
 why-spanner-holder-without-disk = { $node } hat die Lease von Gruppe { $group }, kann aber nicht führen, weil er nicht auf die Platte schreiben kann.
-    .rule = Phase 1 von Paxos beginnt mit einem Schreibzugriff auf die eigene Platte. Er verlängert die Lease trotzdem, also übernimmt kein anderer.
+    .rule = Phase 1 von Paxos beginnt mit einem Schreibzugriff auf die eigene Platte. In diesem Modell verlängert er die Lease trotzdem, also übernimmt kein anderer.
 
 ## Transactions
 
@@ -70,7 +70,7 @@ why-spanner-stands =
 why-spanner-forgotten =
     .rule = Das Log des Koordinators enthält keinen Commit der Transaktion. Er kann sie also gefahrlos abbrechen und ihre Sperren freigeben.
 why-spanner-starts-empty =
-    .rule = Er lernt jedes Log von dessen Leader neu. Er stimmt aber sofort ab, und Paxos ist nur sicher, wenn Replikate nichts vergessen.
+    .rule = Er lernt jedes Log von dessen Leader neu. In diesem Modell stimmt er aber sofort ab, und Paxos ist nur sicher, wenn Replikate nichts vergessen.
 
 why-spanner-if-lease = Ein Leader verliert seine Lease jetzt schon nach { $value } ohne Mehrheit, und untätige Leader verlängern sie öfter.
 why-spanner-if-timeout = Ein Client, der nur langsam ist, verliert seine Sperren jetzt nach { $value } und muss es erneut versuchen.

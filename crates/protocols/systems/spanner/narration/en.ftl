@@ -19,13 +19,13 @@ why-spanner-lease = Group { $group } waits for the lease of its leader, { $await
     .past = Group { $group } waited for { $awaited }'s lease to expire.
     .rule = For all the replicas know, { $awaited } still serves reads, so none votes for another leader until TrueTime says that the lease is over.
 why-spanner-no-candidate = Group { $group } has no leader, and waits for the next replica to ask for the lease.
-    .rule = The replicas ask in turn, { $value } apart, so that their votes rarely split.
+    .rule = In this model, the replicas ask in turn, { $value } apart, so that their votes rarely split.
 why-spanner-votes = { $node } asks for the lease of group { $group }, and needs the votes of { $need } replicas.
     .rule = A replica votes for a new leader only once its previous vote has expired or been released.
 why-spanner-taking-over = { $node } has the lease of group { $group }, and recovers the group's log before it serves.
     .rule = A new leader runs Paxos phase 1, applies the whole log, and restores the locks of prepared transactions.
 why-spanner-holder-without-disk = { $node } has the lease of group { $group }, but cannot lead because it cannot sync to disk.
-    .rule = Paxos phase 1 starts with a write to its own disk. It still renews the lease, so no other replica can take over.
+    .rule = Paxos phase 1 starts with a write to its own disk. In this model, it still renews the lease, so no other replica can take over.
 
 ## Transactions
 
@@ -69,7 +69,7 @@ why-spanner-stands =
 why-spanner-forgotten =
     .rule = The coordinator's log has no commit record for the transaction, so it is safe to abort it and release its locks.
 why-spanner-starts-empty =
-    .rule = It learns each log from its leader again. But it votes at once, and Paxos is safe only if replicas never forget.
+    .rule = It learns each log from its leader again. But in this model it votes at once, and Paxos is safe only if replicas never forget.
 
 why-spanner-if-lease = A leader that reaches no majority for { $value } now loses its lease, and idle leaders renew more often.
 why-spanner-if-timeout = A client that is merely slow now loses its locks after { $value }, and has to retry.

@@ -20,13 +20,13 @@ why-spanner-lease = El grupo { $group } espera a que caduque el lease de su líd
     .past = El grupo { $group } esperó a que caducara el lease de { $awaited }.
     .rule = Para las réplicas, { $awaited } aún podría atender lecturas, así que no votan a otro hasta que TrueTime dice que el lease ha terminado.
 why-spanner-no-candidate = El grupo { $group } no tiene líder, y espera a que la siguiente réplica pida el lease.
-    .rule = Las réplicas lo piden por turnos, con { $value } de separación, para que los votos rara vez se dividan.
+    .rule = En este modelo, las réplicas lo piden por turnos, con { $value } de separación, para que los votos rara vez se dividan.
 why-spanner-votes = { $node } pide el lease del grupo { $group }, y necesita los votos de { $need } réplicas.
     .rule = Una réplica solo vota a un nuevo líder cuando su voto anterior ha caducado o ha sido liberado.
 why-spanner-taking-over = { $node } tiene el lease del grupo { $group }, y recupera el log del grupo antes de atender.
     .rule = Un nuevo líder ejecuta la fase 1 de Paxos, aplica todo el log y restaura los locks de las transacciones preparadas.
 why-spanner-holder-without-disk = { $node } tiene el lease del grupo { $group }, pero no puede liderar porque no puede escribir en disco.
-    .rule = La fase 1 de Paxos empieza escribiendo en su propio disco. Aun así renueva el lease, y ninguna otra réplica puede relevarlo.
+    .rule = La fase 1 de Paxos empieza escribiendo en su propio disco. En este modelo sigue renovando el lease, y ninguna otra réplica puede relevarlo.
 
 ## Transactions
 
@@ -70,7 +70,7 @@ why-spanner-stands =
 why-spanner-forgotten =
     .rule = El log del coordinador no tiene ningún commit de la transacción, así que es seguro abortarla y liberar sus locks.
 why-spanner-starts-empty =
-    .rule = Vuelve a recibir cada log de su líder. Pero vota de inmediato, y Paxos solo es seguro si las réplicas nunca olvidan.
+    .rule = Vuelve a recibir cada log de su líder. Pero en este modelo vota de inmediato, y Paxos solo es seguro si las réplicas nunca olvidan.
 
 why-spanner-if-lease = Un líder sin mayoría durante { $value } pierde ahora su lease, y los líderes inactivos lo renuevan más a menudo.
 why-spanner-if-timeout = Un cliente que solo va lento pierde ahora sus locks tras { $value }, y tiene que reintentar.
