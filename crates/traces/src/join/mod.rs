@@ -35,7 +35,7 @@ pub(crate) fn join(mut spans: Vec<Span>, summary: &mut Summary) -> Graph {
     let mut traces: Vec<&[Span]> = spans.chunk_by(|a, b| a.trace == b.trace).collect();
     traces.sort_by_cached_key(|trace| trace.iter().map(|span| span.start).min());
 
-    let orphan_votes = orphan_votes(&traces);
+    let orphan_votes = orphan_votes(&traces, summary.repaired.contains_key(&Repair::Truncated));
     let is_entry = |span: &Span| {
         span.parent == 0
             || span.is_overhead()
@@ -104,11 +104,19 @@ pub(crate) fn join(mut spans: Vec<Span>, summary: &mut Summary) -> Graph {
 
 /// Counts each operation's server spans without a parent, minus those with one. This tells a caller that is never
 /// traced, such as a proxy, from a span that got lost.
-fn orphan_votes(traces: &[&[Span]]) -> BTreeMap<(Name, Name), i64> {
+///
+/// Services export their spans in batches. So in a truncated file, an orphan has probably lost its parent to the cut if
+/// its trace has a request from users, or if it starts after the last such request. It then does not count.
+fn orphan_votes(traces: &[&[Span]], is_truncated: bool) -> BTreeMap<(Name, Name), i64> {
+    let is_request = |span: &&Span| span.kind == Kind::Server && span.parent == 0;
+    let last_request = traces.iter().copied().flatten().filter(is_request).map(|span| span.start).max();
     let mut votes = BTreeMap::new();
     for trace in traces {
+        let has_request = trace.iter().any(|span| is_request(&span));
         for span in trace.iter().filter(|span| span.kind == Kind::Server) {
-            let vote = if tree::parent_of(trace, span).is_none() { 1 } else { -1 };
+            let is_late = last_request.is_some_and(|last| span.start > last);
+            let is_cut_off = is_truncated && span.parent != 0 && (has_request || is_late);
+            let vote = if tree::parent_of(trace, span).is_none() { i64::from(!is_cut_off) } else { -1 };
             *votes.entry((span.service, span.operation)).or_default() += vote;
         }
     }

@@ -116,7 +116,8 @@ impl Collector {
         if has("spanId") {
             self.add_span(&otlp(&record), 0);
         } else if has("spanID") {
-            self.add_span(&jaeger(&record), hash(text(&record["processID"]).bytes()) as u32);
+            let process = if record["process"].is_object() { "" } else { text(&record["processID"]) };
+            self.add_span(&jaeger(&record), hash(process.bytes()) as u32);
         } else if has("traceId") && !has("binaryAnnotations") {
             self.add_span(&zipkin(&record), 0);
         } else if has("resource") || has("scopeSpans") {
@@ -215,6 +216,10 @@ impl Collector {
     }
 
     pub(crate) fn finish(mut self) -> (Vec<Span>, Names, Summary) {
+        // Jaeger lists a trace's processes after its spans. If a file breaks off before them, the spans' tags may
+        // still name a service, but differently than the other traces do.
+        let is_truncated = self.summary.repaired.contains_key(&Repair::Truncated);
+        self.spans.retain(|span| !is_truncated || span.process.is_none_or(|key| key == 0));
         for _ in self.spans.extract_if(.., |span| span.service == Name::NONE) {
             self.summary.count(Repair::Unreadable);
         }

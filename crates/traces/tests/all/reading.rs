@@ -1,5 +1,5 @@
 use crate::support::*;
-use netsplit_traces::{Error, Format, Reader, Repair};
+use netsplit_traces::{Error, Format, Reader, Repair, Skip};
 use serde_json::{Value, json};
 use std::io::Write;
 
@@ -79,6 +79,39 @@ fn a_line_that_breaks_off_anywhere_keeps_its_complete_spans() {
         assert_eq!(model.summary().spans, 4 + span_ends.iter().filter(|end| **end <= cut).count(), "{cut}");
         assert_eq!(model.summary().repaired, [(Repair::Truncated, 1)].into());
     }
+}
+
+#[test]
+fn a_jaeger_trace_that_breaks_off_before_its_processes_adds_no_service() {
+    let mut trace = jaeger()["data"][0].clone();
+    trace["spans"][1]["tags"] =
+        json!([{"key": "service.name", "value": "shop"}, {"key": "service.namespace", "value": "eu"}]);
+    let spans = trace["spans"].to_string().replace(r#""a""#, r#""b""#);
+    let file = format!(r#"{{"data": [{trace}, {{"traceID": "b", "spans": {spans}, "proc"#);
+    let model = read(&[file.as_bytes()], 4096).unwrap();
+    assert_eq!(
+        guessed(&model).scenario,
+        guessed(&read(&[trace.to_string().as_bytes()], 4096).unwrap()).scenario
+    );
+    assert_eq!(model.summary().repaired, [(Repair::Truncated, 1)].into());
+}
+
+#[test]
+fn spans_whose_callers_were_cut_off_are_no_requests_from_users() {
+    let mut spans = Vec::new();
+    for number in 0..10 {
+        let mut trace = Trace { number, spans: Vec::new() };
+        trace.span(None, "SERVER", "shop", 0..100);
+        trace.call(0, "stock", 10..30);
+        let lost = [0..0, 1..2, 1..2, 0..2, 0..2][number as usize / 2].clone();
+        trace.spans.drain(lost);
+        spans.extend(trace.spans);
+    }
+    let file = Value::from(spans).to_string();
+    let model = read(&[file.trim_end_matches(']').as_bytes()], 4096).unwrap();
+    assert_eq!(outline(&model, "shop"), "call stock");
+    assert_eq!(model.summary().repaired, [(Repair::Truncated, 1)].into());
+    assert_eq!(model.summary().skipped, [(Skip::MissingParent, 8)].into());
 }
 
 #[test]
