@@ -111,18 +111,25 @@ fn check_with(
     mut records: RecordReader<'_>,
     options: &Options,
 ) -> Result<Report, Error> {
+    let (mut has_write, mut has_value) = (false, false);
     while let Some((line, record)) = records.next_record()? {
         match record {
             None => collector.clients().skipped_records += 1,
             Some(record) if is_for_another_model(&record, options.model) => {}
             Some(record @ Value::Map(_)) => {
                 collector.add_record(&record, line).map_err(|message| Error::at_line(line, message))?;
+                has_write |= matches!(record::function_name(&record), Some("write" | "put"));
+                has_value |= record.get("value").is_some();
             }
             Some(_) => return Err(Error::at_line(line, "expected a JSON object or an EDN map")),
         }
     }
     if collector.is_empty() {
         return Err(Error::new(collector.clients().explain_empty_history()));
+    }
+    // Every order of such operations would be valid.
+    if has_write && !has_value {
+        return Err(Error::new("no write or read has a value; check that the field is called \"value\""));
     }
     Ok(collector.finish(options, records.lines_read()))
 }

@@ -200,3 +200,11 @@ fn a_failed_cas_is_blamed_only_if_it_cannot_have_found_another_value() {
     assert_eq!(hints(&history(3)), single_hint("failed_was_seen", 6));
     assert_eq!(hints(&history(5)), []);
 }
+
+#[test]
+fn a_history_whose_values_are_in_another_field_is_refused() {
+    let history = json_lines(&[write(0, json!(1)), read(1, json!(2))].concat()).replace("value", "val");
+    let output = check(history.as_bytes(), &["--model", "register"]);
+    assert_eq!(output.status.code(), Some(2));
+    assert!(String::from_utf8_lossy(&output.stderr).contains("no write or read has a value"));
+}
