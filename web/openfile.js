@@ -1,6 +1,7 @@
 // Lets the user pick or drop a scenario file, decodes it, and passes its text to the app (web/src/site/open_file).
 // It accepts the same encodings as the command line: UTF-8, or UTF-16 with a byte order mark (BOM), optionally gzipped.
 // Trace files in UTF-8 go to the app unread, which streams them (web/src/build/trace_import).
+// A list or a table goes into the field that takes one, if the screen has such a field (web/src/learn/practice/class.rs).
 // `cargo xtask build` prepends this script to boot.js, which saves a request.
 
 /** The size of the largest valid scenario (8 MiB in UTF-8) when it is saved as UTF-16 with a BOM. */
@@ -97,6 +98,7 @@ async function decompress(file) {
  * @returns {Promise<Content>}
  */
 async function readContent(file) {
+  if (/\.(xlsx?|ods|numbers)$/i.test(file.name)) return { error: 'file-workbook' };
   try {
     return decodeText(await readLimited(await decompress(file)));
   } catch {
@@ -158,6 +160,11 @@ async function openFiles(files, areTraces = false) {
   const name = files.slice(0, 3).map((file) => file.name).join(', ') + (files.length > 3 ? ', …' : '');
   /** @type {Content} */
   const { text, error, traces } = await (areTraces ? readTraces(files) : readFiles(files));
+  const field = document.querySelector('textarea[data-takes-table]');
+  if (field && text && /\.(csv|tsv|txt)$/i.test(name)) {
+    if (choice === latestChoice) Object.assign(field, { value: text }).dispatchEvent(new InputEvent('input', { bubbles: true }));
+    return;
+  }
   const deliver = () => {
     const event = new CustomEvent('netsplit-file', { detail: [name, text, error, traces], cancelable: true });
     // The app cancels the event to acknowledge it.

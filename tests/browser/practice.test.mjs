@@ -97,6 +97,17 @@ slowTest('the snippet embeds the same problem without the top bar', async () => 
   errors.none();
 });
 
+slowTest('a class list can be opened from a file', async () => {
+  const { page, errors } = await site.open('#practice/sheets');
+  const chooser = page.waitForEvent('filechooser');
+  await page.locator('.practice [data-open-file]').click();
+  await (await chooser).setFiles({ name: 'class.csv', mimeType: 'text/csv', buffer: Buffer.from('Name,ID\r\nAnn,s1\r\nBo,s2\r\n') });
+  await page.waitForFunction(() => document.querySelector('.practice textarea').value.includes('Bo,s2'));
+  await button(page, 'Make the sheets').click();
+  await page.getByText('Sheets ready: 2 of 2.').waitFor();
+  errors.none();
+});
+
 slowTest("a sheet's code opens its problems, whose result link is graded again", async () => {
   const { page, errors } = await site.open('#practice/sheets');
   await page.getByLabel('Students, one identifier').fill('<i>Ann</i>\n007');
@@ -143,9 +154,9 @@ slowTest('the course and a lesson download no problems', async () => {
   errors.none();
 });
 
-slowTest('Tab after each number leads to Check, even if a full number has moved the focus already', async () => {
+slowTest('Tab after each number leads to Check, also after decimals', async () => {
   const { page, errors } = await site.page();
-  for (const [seed, numbers] of [[1, ['84', '13']], [2, ['-106', '12']]]) {
+  for (const [seed, numbers] of [[1, ['84', '13']], [2, ['-106.0', '12.0']]]) {
     await page.goto(`${site.server.url}#practice/clock-offset/${seed}`);
     await page.locator('[data-number="0"]').click();
     for (const number of numbers) {

@@ -15,6 +15,9 @@ use netsplit_lab::scenario::{self, Decoded, Scenario, limits};
 
 use crate::{Failure, duplicate_keys, hints, output_file};
 
+/// How the files of spreadsheets start: `.xlsx` and `.ods`, which are zip archives, and `.xls`.
+const WORKBOOK_SIGNATURES: [&[u8]; 2] = [b"PK\x03\x04", b"\xd0\xcf\x11\xe0"];
+
 /// A valid scenario.
 pub(crate) struct LoadedScenario {
     pub scenario: Scenario,
@@ -127,6 +130,15 @@ pub(crate) fn read_text(path: &str) -> Result<String, Failure> {
         return Err(hints::for_contents(path, &text).unwrap_or_else(|| Failure::with_context(path, reason)));
     }
     Ok(text)
+}
+
+/// Reads a class list or a gradebook.
+pub(crate) fn read_table(path: &str) -> Result<String, Failure> {
+    if peek(Path::new(path), 4).is_some_and(|start| WORKBOOK_SIGNATURES.contains(&&start[..])) {
+        let reason = "this is a workbook or an archive. Save the table as a CSV file in UTF-8.";
+        return Err(Failure::with_context(path, reason));
+    }
+    read_text(path)
 }
 
 /// Converts YAML, a Kubernetes manifest or a Prometheus rule file to a JSON document.

@@ -13,7 +13,7 @@ pub struct Mark {
     pub is_right: bool,
     /// The student's value in words.
     pub given: String,
-    /// A valid value in words. If the student's is valid, it is that one.
+    /// A valid value in words. If the student's is valid and not just close enough, it is that one.
     pub correct: String,
 }
 

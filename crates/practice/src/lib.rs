@@ -15,6 +15,7 @@
 //! | `canvas` | The shapes that the pictures share |
 //! | `progress` | Mastery, and the choice of kinds for a review |
 //! | `set`, `sheet` | Sets of problems with their codes, and printed sheets |
+//! | [`spreadsheet`], [`class_list`] | The rows of a CSV file, and the students in them |
 
 /// Translates a message, as in `say!("practice-raft-votes-task", voter = name)`.
 macro_rules! say {
@@ -25,6 +26,7 @@ macro_rules! say {
 
 mod attempt;
 mod canvas;
+pub mod class_list;
 mod dice;
 mod explanation;
 mod kinds;
@@ -33,6 +35,7 @@ mod progress;
 mod question;
 mod set;
 mod sheet;
+pub mod spreadsheet;
 
 pub use attempt::{Attempt, Submission};
 pub use canvas::{Phase, Target, View};
@@ -40,6 +43,6 @@ pub use explanation::{Check, Explanation, Mark};
 pub use kinds::{KINDS, Kind};
 pub use problem::{Error, Problem};
 pub use progress::{MASTERY_STREAK, Progress};
-pub use question::{Answer, Choice, Field, Input, Question, Table};
+pub use question::{Answer, Choice, Field, Input, Question, Table, parse_whole_number};
 pub use set::ProblemSet;
 pub use sheet::{Class, Sheets};

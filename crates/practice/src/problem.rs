@@ -101,12 +101,15 @@ impl Problem {
         let mark = |field: &crate::Field| {
             let is_asked = field.applies_to(answer) && field.applies_to(&solution);
             let is_right = is_asked && field.is_filled_in(answer) && self.case.accepts(field, answer);
+            // A number has one exact value, even if others count as right.
+            let is_close = is_right && field.choices().is_empty() && !field.is_same(answer, &solution);
+            let given = field.format(answer);
             Mark {
                 field: field.id.clone(),
                 label: field.label.clone(),
                 is_right,
-                given: field.format(answer),
-                correct: field.format(if is_right { answer } else { &solution }),
+                given: if is_close { say!("practice-close-enough", answer = given) } else { given },
+                correct: field.format(if is_right && !is_close { answer } else { &solution }),
             }
         };
         fields.map(mark).collect()

@@ -1,6 +1,5 @@
 //! A problem's question and its answers.
 
-use netsplit_lab::i18n::numbers::normalize_input;
 use serde::Serialize;
 use serde_json::{Map, Value};
 
@@ -62,7 +61,7 @@ pub enum Input {
         /// The heading of each number. That of a single number is its unit, and may be empty.
         labels: Vec<String>,
         is_signed: bool,
-        /// The number of digits that is enough for any problem of the kind. After that many, typing moves on.
+        /// The number of digits that is enough for any problem of the kind. After that many, typing can move on.
         digits: usize,
     },
 }
@@ -176,6 +175,25 @@ pub(crate) fn format_numbers(numbers: &[i64]) -> String {
     numbers.iter().map(|number| number.to_string().replace('-', "−")).collect::<Vec<_>>().join(", ")
 }
 
+/// Reads a whole number as people type it, such as `−42.0`, `+7`, `± 13 ms`, or the `3,` or `3]` of a vector.
+///
+/// The result is the same in every language, because a result link may be graded in another one.
+pub fn parse_whole_number(text: &str) -> Option<i64> {
+    let to_ascii = |character: char| match character {
+        '−' | '–' | '—' => '-',
+        // Input methods for Chinese and Japanese give full-width forms.
+        '！'..='～' => char::from((character as u32 - 0xfee0) as u8),
+        _ => character,
+    };
+    let text: String = text.chars().map(to_ascii).collect::<String>().to_lowercase();
+    let text = text.trim().trim_end_matches("ms").trim_end_matches([' ', ';', ']', ')']);
+    let text = ["±", "+/-", "+-", "+"].iter().find_map(|sign| text.strip_prefix(sign)).unwrap_or(text);
+    let (whole, decimals) = text.split_once(['.', ',']).unwrap_or((text, ""));
+    // Three zeros may be thousands.
+    let is_whole = decimals.len() != 3 && decimals.bytes().all(|digit| digit == b'0');
+    whole.trim_start().replace("- ", "-").parse().ok().filter(|_| is_whole)
+}
+
 /// The values of a question's fields, by id. A value is a list of choices' ids, or of numbers as they were typed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Answer(Vec<(String, Vec<String>)>);
@@ -192,10 +210,7 @@ impl Answer {
 
     /// Returns a field's values as integers, unless one of them is something else.
     pub fn numbers(&self, field: &str) -> Option<Vec<i64>> {
-        self.get(field)
-            .iter()
-            .map(|text| normalize_input(text.trim()).replace('−', "-").parse().ok())
-            .collect()
+        self.get(field).iter().map(|text| parse_whole_number(text)).collect()
     }
 
     /// Replaces a field's values.

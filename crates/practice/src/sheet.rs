@@ -8,6 +8,7 @@ use netsplit_lab::stage::svg::{self, escape};
 use netsplit_sim::draw;
 
 use crate::canvas::{Phase, View};
+use crate::class_list;
 use crate::problem::{Error, Problem};
 use crate::question::{Answer, Field, Input};
 use crate::set::ProblemSet;
@@ -23,7 +24,7 @@ const STYLE: &str = include_str!("sheet.css");
 pub struct Class(Vec<(String, ProblemSet)>);
 
 impl Class {
-    /// Reads a list with one identifier per line. A student's problems depend on their identifier, on `template`, and
+    /// Reads a list or a table of students. A student's problems depend on their identifier, on `template`, and
     /// on whether the sheets are for credit, because a practice sheet's code opens its solutions.
     ///
     /// # Errors
@@ -31,12 +32,8 @@ impl Class {
     pub fn new(list: &str, template: &ProblemSet, is_for_credit: bool) -> Result<Self, Error> {
         let seed = if is_for_credit { draw::join(template.seed(), CREDIT_SALT) } else { template.seed() };
         let mut students: Vec<(String, ProblemSet)> = Vec::new();
-        let list = list.replace("\r\n", "\n");
-        for (line, text) in (1..).zip(list.split(['\n', '\r'])) {
-            let student = identifier(text);
-            if student.is_empty() {
-                continue;
-            } else if student.chars().any(char::is_control) {
+        for (line, student) in class_list::identifiers(list)? {
+            if student.chars().any(char::is_control) {
                 return Err(Error(say!("practice-error-student-binary", line = line)));
             } else if student.chars().count() > MAX_IDENTIFIER_CHARS {
                 return Err(Error(say!(
@@ -56,33 +53,13 @@ impl Class {
             }
             students.push((student, set));
         }
-        match &students[..] {
-            [] => Err(Error(say!("practice-error-no-students"))),
-            // One comma can be part of a name.
-            [_] if list.trim_matches(is_padding).matches([',', ';', '\t']).count() > 1 => {
-                Err(Error(say!("practice-error-students-one-line")))
-            }
-            _ => Ok(Self(students)),
-        }
+        if students.is_empty() { Err(Error(say!("practice-error-no-students"))) } else { Ok(Self(students)) }
     }
 
     /// Returns each student's identifier and problems.
     pub fn students(&self) -> &[(String, ProblemSet)] {
         &self.0
     }
-}
-
-fn is_padding(character: char) -> bool {
-    character.is_whitespace() || matches!(character, ',' | ';')
-}
-
-/// Returns a line without extra white space, and without the empty columns and the quotes that a spreadsheet adds.
-fn identifier(line: &str) -> String {
-    let line = line.trim_matches(is_padding);
-    let quoted = line.strip_prefix('"').and_then(|rest| rest.strip_suffix('"'));
-    let cell = quoted.filter(|cell| !cell.replace("\"\"", "").contains('"'));
-    let text = cell.map_or_else(|| line.to_owned(), |cell| cell.replace("\"\"", "\""));
-    text.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
 /// Two HTML documents that grow by one student at a time: the sheets and their answer keys.

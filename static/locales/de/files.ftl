@@ -9,6 +9,7 @@ file-invalid = Die Datei enthält Fehler. Korrigiere Folgendes und öffne sie er
 file-too-large = Die Datei ist zu groß. Die Obergrenze liegt bei 8 MB.
 file-empty = Die Datei ist leer.
 file-archive = Das ist ein komprimiertes Archiv. Entpacke es und öffne dann die enthaltene JSON- oder YAML-Datei.
+file-workbook = Das ist die Arbeitsmappe einer Tabellenkalkulation. Speichere sie als „CSV UTF-8“ und öffne dann diese Datei.
 file-bad-gzip = Die gzip-Datei ist beschädigt oder unvollständig.
 file-encoding = Diese Datei ist kein UTF-8-Text. Wenn sie JSON oder YAML enthält, speichere sie als UTF-8 und versuche es noch einmal.
 file-unreadable = Der Browser konnte die Datei nicht lesen. Prüfe, ob es sich um einen Ordner handelt oder ob sie verschoben wurde.

@@ -11,6 +11,7 @@ file-invalid = The file has errors. Fix the following and open it again.
 file-too-large = The file is too large. The limit is 8 MB.
 file-empty = The file is empty.
 file-archive = This is a compressed archive. Extract it, then open the JSON or YAML file inside.
+file-workbook = This is a spreadsheet’s workbook. Save it as “CSV UTF-8”, then open that file.
 file-bad-gzip = The gzip file is damaged or incomplete.
 file-encoding = This file is not UTF-8 text. If it is JSON or YAML, save it as UTF-8 and try again.
 file-unreadable = The browser could not read the file. Check that it is not a folder and that it has not been moved.

@@ -9,6 +9,7 @@ file-invalid = El archivo tiene errores. Corrige lo siguiente y vuelve a abrirlo
 file-too-large = El archivo es demasiado grande. El límite es de 8 MB.
 file-empty = El archivo está vacío.
 file-archive = Es un archivo comprimido. Descomprímelo y abre el archivo JSON o YAML que contiene.
+file-workbook = Es un libro de una hoja de cálculo. Guárdalo como «CSV UTF-8» y abre ese archivo.
 file-bad-gzip = El archivo gzip está dañado o incompleto.
 file-encoding = Este archivo no es texto UTF-8. Si es JSON o YAML, guárdalo como UTF-8 y vuelve a intentarlo.
 file-unreadable = El navegador no pudo leerlo. Comprueba que sea un archivo, no una carpeta, y que no se haya movido.

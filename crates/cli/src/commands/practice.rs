@@ -47,7 +47,7 @@ pub(crate) enum PracticeCommand {
     },
     /// Write a different sheet for each student, and the answer keys, as HTML files to print.
     Sheets {
-        /// A text file with one identifier on each line, or `-` for standard input.
+        /// A text file with one identifier on each line, a CSV file with a heading, or `-` for standard input.
         students: String,
         #[command(flatten)]
         set: SetArgs,
@@ -197,7 +197,7 @@ fn format_table(table: &Table) -> String {
 }
 
 fn write_sheets(students: &str, set: &ProblemSet, is_for_credit: bool, out: &Path) -> Result<(), Failure> {
-    let class = Class::new(&input::read_text(students)?, set, is_for_credit);
+    let class = Class::new(&input::read_table(students)?, set, is_for_credit);
     let class =
         class.map_err(|error| Failure::with_context(students, output::printable(&error.to_string())))?;
     let folder = OutputFolder::claim("--out", out, [SHEETS_FILE, KEYS_FILE].map(str::to_owned))?;

@@ -4,6 +4,7 @@ use std::io::Read;
 use std::path::{Path, PathBuf};
 
 use netsplit_history::encoding::{self, InvalidText};
+use netsplit_practice::class_list;
 
 use super::scan::find_result_links;
 use super::submissions::{self, ReadOptions, Submission, names};
@@ -68,7 +69,7 @@ fn read_path<T: PartialEq>(
     let source = path.display().to_string();
     if !path.is_dir() && !names::is_archive(&source) {
         return Ok(match read_text(input::open(&source)?) {
-            Ok(text) if is_list(&text) => list_entries(&source, &text, decode),
+            Ok(text) if is_list(path, &text) => list_entries(&source, &text, decode),
             text => file_entries(&Student::unknown(&source), &source, text, decode),
         });
     }
@@ -112,19 +113,24 @@ fn read_text(file: impl Read) -> Result<String, String> {
     Ok(text)
 }
 
-/// Whether `text` has result links on several lines, and is not an HTML page.
-fn is_list(text: &str) -> bool {
+/// Whether a file has result links on several lines, and is not an HTML page. A table's cells may have HTML.
+fn is_list(path: &Path, text: &str) -> bool {
+    let is_table =
+        path.extension().is_some_and(|it| it.eq_ignore_ascii_case("csv") || it.eq_ignore_ascii_case("tsv"));
     let links = find_result_links(text);
     let has_several_lines =
         links.first().zip(links.last()).is_some_and(|(first, last)| first.line != last.line);
-    has_several_lines && !text.contains("</")
+    has_several_lines && (is_table || !text.contains("</"))
 }
 
-/// Returns an entry for each link in a list, and one for each line without a link.
+/// Returns an entry for each link in a list, and one for each line below the heading that has none.
 fn list_entries<T>(source: &str, text: &str, decode: Decoder<T>) -> Vec<Entry<T>> {
-    let mut links = find_result_links(text).into_iter().peekable();
+    let mut links = find_result_links(text);
+    // HTML has each link twice.
+    links.dedup();
+    let mut links = links.into_iter().peekable();
     let mut entries = Vec::new();
-    let mut next_free_line = 0;
+    let mut next_free_line = class_list::find_heading(text).map_or(0, |heading| heading.line);
     for (index, line) in text.lines().enumerate() {
         let entry = |submission| {
             let (source, label) = (format!("{source}:{}", index + 1), label(line));
@@ -137,7 +143,8 @@ fn list_entries<T>(source: &str, text: &str, decode: Decoder<T>) -> Vec<Entry<T>
             next_free_line = if submission.is_ok() { link.last_line } else { index } + 1;
             entries.push(entry(submission));
         }
-        let is_comment = line.trim().is_empty() || line.starts_with("# ");
+        let is_comment =
+            line.chars().all(|c| c.is_whitespace() || c == ',' || c == ';') || line.starts_with("# ");
         if index >= next_free_line && !is_comment {
             entries.push(entry(Err(explain_missing_link(line))));
         }

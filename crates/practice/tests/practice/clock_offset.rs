@@ -2,7 +2,7 @@
 
 use netsplit_lab::Experiment;
 use netsplit_lab::present::stage::stage_snapshot;
-use netsplit_practice::{Answer, Problem};
+use netsplit_practice::{Answer, Problem, parse_whole_number};
 
 use crate::suite::{Shown, Solved, kind, suite};
 
@@ -41,6 +41,26 @@ fn a_mistake_is_named_only_if_it_gives_the_answer() {
         assert_eq!(mistake(-offset, bound), Some("sign"));
         assert_eq!(mistake(t2 - t1, bound), Some("one-way"));
         assert_eq!(mistake(i64::MIN, 99), None);
+    }
+}
+
+#[test]
+fn a_close_answer_is_right_and_is_shown_the_exact_one() {
+    let marks = Problem::new(kind("clock-offset"), 1).unwrap().grade(&answer(85, 13));
+    let marks = Vec::from_iter(marks.iter().map(|mark| (mark.is_right, &*mark.given, &*mark.correct)));
+    assert_eq!(marks, [(true, "85 ms (close enough)", "84 ms"), (true, "13 ms", "13 ms")]);
+}
+
+#[test]
+fn a_whole_number_can_be_typed_in_many_ways() {
+    for text in ["-42", "-42.0", "-42,00", "-42.", "−42", "– 42", " -042 ms", "-42.0ms", "－４２"] {
+        assert_eq!(parse_whole_number(text), Some(-42), "{text}");
+    }
+    for text in ["+42", "± 42", "+/-42", "+-42 ms"] {
+        assert_eq!(parse_whole_number(text), Some(42), "{text}");
+    }
+    for text in ["", "-", ".0", "4.2", "4,2", "4 2", "42,000", "84/2", "4e1", "42 s", "40-2"] {
+        assert_eq!(parse_whole_number(text), None, "{text}");
     }
 }
 

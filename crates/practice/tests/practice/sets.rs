@@ -53,11 +53,31 @@ fn a_printed_code_keeps_its_problems() {
     assert_eq!(links(&Class::new("ann", &template, false).unwrap().students()[0].1), links(&printed));
 }
 
+fn identifiers(list: &str) -> Vec<String> {
+    let class = Class::new(list, &template(), false).unwrap_or_else(|error| panic!("{list:?}: {error}"));
+    class.students().iter().map(|(name, _)| name.clone()).collect()
+}
+
 #[test]
 fn a_spreadsheets_quotes_and_empty_columns_are_no_part_of_an_identifier() {
-    let class = Class::new("s1,,\n,,\n\"Doe, \"\"J\"\"\";\n\"a\",\"b\"", &template(), false).unwrap();
-    let names = Vec::from_iter(class.students().iter().map(|(name, _)| name));
-    assert_eq!(names, ["s1", "Doe, \"J\"", "\"a\",\"b\""]);
+    assert_eq!(identifiers("s1,,\n,,\n\"Doe, \"\"J\"\"\";\n\"a,b\""), ["s1", "Doe, \"J\"", "a,b"]);
+}
+
+#[test]
+fn a_table_gives_its_best_column_without_the_heading() {
+    for list in [
+        "Name,Student ID,Email\r\nAda L,s1,a@x\r\n\"Chen, Bo\",007,b@x\r\n",
+        "Name\tSTUDENT_ID\nL, Ada\ts1\nChen, Bo\t 007 \n",
+        "sep=;\nE-Mail;Matrikel-Nr.;Name\na@x;s1;\"Ada\nL\"\n;;\nb@x;007;Chen, Bo",
+        "Spring term,,\n,,\nID, Student ID, Name\n1, s1, Ada\n2, 007, Bo",
+        "ID number,Email address,Grade\n,s1,A\n,007,B",
+        "Student ID\rs1\r007",
+        "sep=,\ns1\n007",
+    ] {
+        assert_eq!(identifiers(list), ["s1", "007"], "{list:?}");
+    }
+    assert_eq!(identifiers("Last name,First name,Email\nL,Ada,a@x\nChen,Bo,b@x"), ["Ada L", "Bo Chen"]);
+    assert_eq!(identifiers("Name\nL, Ada\nChen, Bo"), ["L, Ada", "Chen, Bo"]);
 }
 
 #[test]
@@ -67,6 +87,13 @@ fn a_bad_list_of_students_is_refused_with_its_line() {
         ("a\nb\na", "Line 3"),
         ("s1, s2, s3", "only one line"),
         ("s1\ts2\ts3", "only one line"),
+        ("Ada\ts1\nBo\ts2", "Line 1 of the list of students has several columns"),
+        ("Nom,Numéro\nAda,1", "Line 1 of the list of students has several columns"),
+        ("学号\n1001\n1002", "“学号”, looks like a heading"),
+        ("Spring term\nName\nAda", "Line 2 of the list of students, “Name”"),
+        ("Name,ID\nAda,1\n\nBo,", "Line 4 of the list of students has nothing in the column “ID”"),
+        ("Name,ID\nChen, Bo,2", "Line 2 of the list of students has more columns"),
+        ("Name,ID\n", "empty"),
         ("a\nPK\u{3}", "Line 2"),
         (&"x".repeat(81), "80 characters"),
     ] {

@@ -242,6 +242,9 @@ impl ClassPage {
         });
         let students =
             el("textarea").class("field").attr("rows", "6").value(&self.texts[Text::Students as usize]);
+        // `web/openfile.js` handles the button, and puts the file's text into the field.
+        let students = students.attr("data-takes-table", "");
+        let open = el("button").class("btn line").attr("data-open-file", "").child(raw_message("file-open"));
         let numbers = [
             self.input(Text::Count, "practice-sheets-count", dispatch),
             self.input(Text::Seed, "practice-sheets-seed", dispatch),
@@ -262,6 +265,7 @@ impl ClassPage {
                     .child(raw_message("practice-sheets-students"))
                     .child(students.on_input(on_students)),
             )
+            .child(open)
             .child(checkbox(translate("practice-sheets-credit", &[]), self.is_for_credit, Msg::ToggleCredit))
             .child(self.is_for_credit.then(|| el("p").child(raw_message("practice-sheets-credit-note"))))
             .child(self.task_button(Task::MakeSheets, "practice-sheets-make", dispatch))

@@ -13,7 +13,7 @@ use crate::ui::widgets::dom::{El, el};
 use crate::ui::widgets::icons::icon;
 
 /// Returns whether the page has its own digit keys, because the system's keyboard would cover the picture.
-fn has_digit_keys() -> bool {
+pub(super) fn has_digit_keys() -> bool {
     browser::media_matches("(pointer:coarse)")
 }
 
@@ -45,6 +45,9 @@ pub(super) fn form(
     let (boxes, active) = (series.number_boxes(), active_number(series, ui));
     let group = |field: &Field| {
         let own_boxes = boxes.iter().enumerate().filter(|(_, it)| it.field == field.id);
+        let request = own_boxes.clone().any(|(_, it)| it.is_invalid()).then(|| {
+            el("div").class("c-bad").attr("role", "alert").child(raw_message("practice-whole-number"))
+        });
         let controls = match &field.input {
             Input::Numbers { labels, .. } => el("div")
                 .class(if labels.len() == 1 { "practice-numbers single" } else { "practice-numbers" })
@@ -61,6 +64,7 @@ pub(super) fn form(
             .child(el("legend").child(&field.label))
             .child((!hint.trim().is_empty()).then(|| el("p").child(hint)))
             .child(controls)
+            .child(request)
     };
     // People who type Tab after every number would otherwise land on "Show the solution".
     let has_advanced = ui.has_advanced;

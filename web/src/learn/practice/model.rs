@@ -1,7 +1,10 @@
 //! A series of problems with the student's attempts at them.
 
-use netsplit_practice::{Attempt, Input, Problem, Question, Submission};
+use netsplit_practice::{Attempt, Input, Kind, Problem, Question, Submission, parse_whole_number};
 use serde_json::{Value, json};
+
+/// The most characters that a box keeps.
+const MAX_NUMBER_CHARS: usize = 16;
 
 /// Where a series comes from.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -29,8 +32,8 @@ pub(super) enum Action {
     Check,
     GiveUp,
     Continue,
-    /// Replaces the current problem with the one of its kind that has this seed.
-    Replace(u64),
+    /// Goes on with an extra problem of the same kind, which has this seed. The current one still counts.
+    AddAnother(u64),
     /// Goes to a problem, or to the summary that follows the last one.
     GoTo(usize),
 }
@@ -48,6 +51,28 @@ pub(super) struct NumberBox {
 impl NumberBox {
     pub(super) fn is_full(&self) -> bool {
         self.text.trim_start_matches('-').len() >= self.digits
+    }
+
+    /// Returns whether a number of a vector is complete, so that typing can move on to the next one.
+    pub(super) fn ends_entry(&self) -> bool {
+        parse_whole_number(&self.text).is_some() && (self.is_full() || self.text.ends_with([',', ';', ' ']))
+    }
+
+    /// Returns whether the text is more than a sign, but no whole number.
+    pub(super) fn is_invalid(&self) -> bool {
+        self.text.contains(char::is_alphanumeric) && parse_whole_number(&self.text).is_none()
+    }
+
+    /// Returns the text after a press of one of the page's keys. In a full box, a digit starts the number again.
+    pub(super) fn text_after_key(&self, key: &str) -> String {
+        let (sign, digits) = self.text.split_at(usize::from(self.text.starts_with('-')));
+        match key {
+            "" => self.text.chars().take(self.text.chars().count().saturating_sub(1)).collect(),
+            "-" if sign.is_empty() => format!("-{digits}"),
+            "-" => digits.to_owned(),
+            _ if self.is_full() => [sign, key].concat(),
+            _ => [&self.text, key].concat(),
+        }
     }
 }
 
@@ -124,11 +149,7 @@ impl Series {
             Action::Check if attempt.can_check(&question) => attempt.check(),
             Action::GiveUp => attempt.give_up(&question),
             Action::Continue => attempt.continue_with_next_step(&question),
-            Action::Replace(seed) => {
-                if let Ok(other) = Problem::new(problem.kind(), seed) {
-                    (*attempt, self.problems[self.index]) = (Attempt::default(), other);
-                }
-            }
+            Action::AddAnother(seed) => return self.add_another(problem.kind(), seed),
             Action::Check | Action::GoTo(_) => {}
         }
         if *attempt != before {
@@ -137,6 +158,14 @@ impl Series {
             // The previous change may come from a computer whose clock is ahead.
             times[step] = now.max(times[step].saturating_add(1));
         }
+    }
+
+    fn add_another(&mut self, kind: &'static Kind, seed: u64) {
+        let Ok(problem) = Problem::new(kind, seed) else { return };
+        self.index += 1;
+        self.problems.insert(self.index, problem);
+        self.attempts.insert(self.index, Attempt::default());
+        self.times.insert(self.index, Vec::new());
     }
 
     /// Returns the answers to a set, to hand in.
@@ -180,7 +209,7 @@ impl Series {
     }
 }
 
-/// Keeps the sign and the digits of what was typed. In a full box, a further digit starts the number again.
+/// Keeps what was typed, apart from a vector's opening bracket and the separator before a number.
 fn type_number(
     attempt: &mut Attempt,
     question: &Question,
@@ -189,10 +218,9 @@ fn type_number(
     text: &str,
 ) {
     let Some(target) = boxes.get_mut(index) else { return };
-    let digits: String = text.chars().filter(char::is_ascii_digit).collect();
-    let digits = if digits.len() > target.digits { &digits[digits.len() - 1..] } else { &digits };
-    let sign = if target.is_signed && text.matches(['-', '−']).count() == 1 { "-" } else { "" };
-    target.text = [sign, digits].concat();
+    let text = text.trim_start_matches(['[', '(', ' ']);
+    let text = if target.index > 0 { text.trim_start_matches([',', ';', ' ']) } else { text };
+    target.text = text.chars().take(MAX_NUMBER_CHARS).collect();
     let field = target.field.clone();
     attempt.fill_in(
         question,
@@ -203,8 +231,6 @@ fn type_number(
 
 #[cfg(test)]
 mod tests {
-    use netsplit_practice::Kind;
-
     use super::*;
 
     fn series(seed: u64) -> Series {
@@ -217,11 +243,60 @@ mod tests {
         for index in 0..3 {
             series.apply(Action::Check, 0);
             assert_eq!(series.outcomes(), [None]);
-            series.apply(Action::Type(index, "-x19".to_owned()), 0);
+            series.apply(Action::Type(index, ["[9", ", 9", "9]"][index].to_owned()), 0);
         }
-        assert!(series.number_boxes().iter().all(|it| it.text == "9"));
+        assert!(series.number_boxes().iter().all(|it| it.ends_entry() && it.text.starts_with('9')));
         series.apply(Action::Check, 0);
         assert_eq!(series.outcomes(), [Some(false)]);
+    }
+
+    fn offsets(origin: Origin) -> Series {
+        let problem = |seed| Problem::new(Kind::find("clock-offset").unwrap(), seed).unwrap();
+        Series::new(origin, vec![problem(2), problem(3)])
+    }
+
+    fn answer(series: &mut Series, numbers: [&str; 2]) {
+        for (index, number) in numbers.into_iter().enumerate() {
+            for key in number.chars() {
+                let text = format!("{}{key}", series.number_boxes()[index].text);
+                series.apply(Action::Type(index, text), 0);
+            }
+        }
+        series.apply(Action::Check, 0);
+    }
+
+    #[test]
+    fn a_number_is_graded_as_it_was_typed() {
+        for (numbers, outcome) in [
+            (["-106.0", "12,0"], Some(true)),
+            (["−106 ms", "±12"], Some(true)),
+            (["-1060", "-12"], Some(false)),
+            (["-10.6", "1.2"], None),
+        ] {
+            let mut series = offsets(Origin::Single);
+            answer(&mut series, numbers);
+            assert_eq!(series.outcomes()[0], outcome, "{numbers:?}");
+            assert_eq!(series.number_boxes().iter().any(NumberBox::is_invalid), outcome.is_none());
+        }
+    }
+
+    #[test]
+    fn the_digit_keys_toggle_the_sign_and_restart_a_full_number() {
+        let mut number = offsets(Origin::Single).number_boxes().remove(0);
+        let texts = ["1", "-", "0", "6", "7", "-", ""].map(|key| {
+            number.text = number.text_after_key(key);
+            number.text.clone()
+        });
+        assert_eq!(texts, ["1", "-1", "-10", "-106", "-7", "7", ""]);
+    }
+
+    #[test]
+    fn a_miss_still_counts_after_another_problem() {
+        let mut series = offsets(Origin::Review);
+        series.apply(Action::GiveUp, 0);
+        series.apply(Action::AddAnother(1), 0);
+        answer(&mut series, ["84", "13"]);
+        assert_eq!(series.outcomes(), [Some(false), Some(true), None]);
     }
 
     #[test]

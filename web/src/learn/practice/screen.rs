@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use super::model::{Action, Origin, Series};
 use super::open::{self, Opened, Refusal};
-use super::{progress, random_seed, saved, view};
+use super::{form, progress, random_seed, saved, view};
 use crate::session::intent::Intent;
 use crate::session::intent::ui::UiMsg;
 use crate::session::loading::parts;
@@ -29,8 +29,8 @@ pub(super) enum Msg {
     Open,
     DownloadFailed,
     Act(Action),
-    /// Replaces the current problem of a review with another one of its kind.
-    Replace,
+    /// Adds another problem of the current kind to a review.
+    AddAnother,
     /// Presses one of the digit keys on the page. An empty key deletes.
     PressKey(&'static str),
     /// Makes one of the open numbers the target of those keys.
@@ -107,7 +107,7 @@ impl Component for Practice {
             Msg::DownloadFailed => self.content = Some(Err(Refusal::new("practice-error-download"))),
             Msg::Open => self.open(ctx),
             Msg::Act(action) => self.act(ctx, action),
-            Msg::Replace => self.act(ctx, Action::Replace(random_seed())),
+            Msg::AddAnother => self.act(ctx, Action::AddAnother(random_seed())),
             Msg::PressKey(key) => self.press_key(ctx, key),
             Msg::FocusNumber(index) => {
                 // The digit keys may appear where the number is.
@@ -183,6 +183,12 @@ impl Practice {
         series.apply(action, device::now());
         self.ui.has_advanced = false;
         let (boxes, current) = (series.number_boxes(), series.current());
+        // On a keyboard, decimals or a unit may still follow a single number, so only a vector moves on.
+        let moves_on = |index: &usize| match boxes.get(*index..) {
+            Some([number, _, ..]) if form::has_digit_keys() => number.is_full(),
+            Some([number, next, ..]) => number.field == next.field && number.ends_entry(),
+            _ => false,
+        };
         if before != current.map(|(_, attempt)| (series.index, attempt.phase())) {
             self.ui.active_number = None;
             self.pending_focus = Some(match current {
@@ -190,7 +196,7 @@ impl Practice {
                 Some((_, attempt)) if attempt.step() > 0 => view::number_selector(0),
                 _ => view::HEADING.to_owned(),
             });
-        } else if let Some(index) = typed.filter(|index| index + 1 < boxes.len() && boxes[*index].is_full()) {
+        } else if let Some(index) = typed.filter(moves_on) {
             (self.ui.active_number, self.ui.has_advanced) = (Some(index + 1), true);
             self.pending_focus = Some(view::number_selector(index + 1));
         }
@@ -204,12 +210,7 @@ impl Practice {
         if key.is_empty() && boxes.get(index).is_some_and(|it| it.text.is_empty()) {
             index = index.saturating_sub(1);
         }
-        let Some(mut text) = boxes.get(index).map(|it| it.text.clone()) else { return };
-        if key.is_empty() {
-            text.truncate(text.len().saturating_sub(1))
-        } else {
-            text += key
-        }
+        let Some(text) = boxes.get(index).map(|it| it.text_after_key(key)) else { return };
         (self.ui.active_number, self.pending_focus) = (Some(index), Some(view::number_selector(index)));
         self.act(ctx, Action::Type(index, text));
     }

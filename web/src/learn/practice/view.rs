@@ -114,7 +114,7 @@ fn class_link(series: &Series, problem: &Problem) -> String {
     }
 }
 
-fn offers_replacement(series: &Series, problem: &Problem, attempt: &Attempt) -> bool {
+fn offers_another(series: &Series, problem: &Problem, attempt: &Attempt) -> bool {
     series.origin == Origin::Review && attempt.outcome(problem) == Some(false)
 }
 
@@ -138,7 +138,7 @@ fn header(series: &Series, problem: &Problem, attempt: &Attempt, ui: &Ui, dispat
         // After a mistake in a review, the footer offers another problem of the kind instead of the next one.
         let label_id = match attempt.is_finished(&problem.question()) {
             false => Some("practice-skip"),
-            true => offers_replacement(series, problem, attempt).then_some("practice-next"),
+            true => offers_another(series, problem, attempt).then_some("practice-next"),
         };
         let next = el("button").class("btn").emit_on_click(dispatch, Action::GoTo(series.index + 1));
         fragment()
@@ -269,9 +269,9 @@ fn buttons(series: &Series, problem: &Problem, attempt: &Attempt, ui: &Ui, dispa
             let address = format!("{}/{}", progress::link(problem.kind()), ui.next_seed);
             el("a").class("btn solid").attr("href", address).child(raw_message("practice-another"))
         }
-        _ if offers_replacement(series, problem, attempt) => el("button")
+        _ if offers_another(series, problem, attempt) => el("button")
             .class("btn solid")
-            .emit_on_click(dispatch, Msg::Replace)
+            .emit_on_click(dispatch, Msg::AddAnother)
             .child(raw_message("practice-another")),
         _ if series.index + 1 == series.problems.len() => next("practice-finish"),
         _ => next("practice-next"),

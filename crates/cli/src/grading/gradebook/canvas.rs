@@ -3,29 +3,40 @@
 //! This follows `lib/gradebook_exporter.rb` and `lib/gradebook_importer.rb` in instructure/canvas-lms. The headings
 //! are never translated. The importer finds a student by the `ID` column, and has no column for comments. It takes
 //! every cell that differs from the current one for a change, even an empty cell, so the other columns are left out.
+//! It also needs the columns that identify a student in their original order and spelling, so the copy restores both.
 
 use super::table::{Table, keep_as_text};
 use super::{Grades, Layout, Platform, Slot};
 
-pub(super) fn is_gradebook(table: &Table) -> bool {
-    id_column(table).is_some()
-}
+const STUDENT_HEADINGS: [&str; 9] = [
+    "Student",
+    "LastName",
+    "FirstName",
+    "ID",
+    "SIS User ID",
+    "SIS Login ID",
+    "Integration ID",
+    "Root Account",
+    "Section",
+];
 
-fn id_column(table: &Table) -> Option<usize> {
-    match &table.headings().iter().map(|heading| heading.trim()).collect::<Vec<_>>()[..] {
-        ["Student", "ID", ..] => Some(1),
-        ["LastName", "FirstName", "ID", ..] => Some(2),
-        _ => None,
-    }
+pub(super) fn is_gradebook(table: &Table) -> bool {
+    table.column(&["Student", "LastName"]).is_some() && table.column(&["ID"]).is_some()
 }
 
 /// Finds the students and the assignment's column, and prepares the table for the importer.
 pub(super) fn layout(table: &mut Table, assignment: Option<&str>) -> Result<Layout, String> {
     let missing = |what: &str| format!("{what} is missing. Export the gradebook from Canvas again.");
-    let id_column = id_column(table).ok_or_else(|| missing("the column ID"))?;
-    let section_column = table.headings().iter().position(|heading| heading.trim() == "Section");
-    let section_column = section_column.ok_or_else(|| missing("the column Section"))?;
-    let points_row = table.rows.iter().position(|row| row[0].trim() == "Points Possible");
+    let mut columns = Vec::new();
+    for heading in STUDENT_HEADINGS {
+        if let Some(column) = table.column(&[heading]) {
+            heading.clone_into(&mut table.rows[0][column]);
+            columns.push(column);
+        }
+    }
+    table.column(&["Section"]).ok_or_else(|| missing("the column Section"))?;
+    let is_points_row = |row: &Vec<String>| row[columns[0]].split_whitespace().eq(["Points", "Possible"]);
+    let points_row = table.rows.iter().position(is_points_row);
     let points_row = points_row.ok_or_else(|| missing("the row Points Possible"))?;
     let points = &table.rows[points_row];
     let grade_column = choose_assignment(table.headings(), points, assignment)?;
@@ -33,13 +44,11 @@ pub(super) fn layout(table: &mut Table, assignment: Option<&str>) -> Result<Layo
         format!("\"{}\" is worth no points. Set its points in Canvas.", table.headings()[grade_column])
     })?;
 
-    // The columns that identify a student end with the section.
-    for cells in &mut table.rows {
-        *cells = [&cells[..=section_column], &cells[grade_column..=grade_column]].concat();
-    }
-    let grade_column = section_column + 1;
+    table.select_columns(&[&columns[..], &[grade_column]].concat());
+    let grade_column = columns.len();
+    let id_column = table.column(&["ID"]).ok_or_else(|| missing("the column ID"))?;
     // The importer knows only commas and semicolons.
-    if table.separator == b'\t' {
+    if table.separator != b';' {
         table.separator = b',';
     }
     let mut slots = Vec::new();
@@ -47,7 +56,7 @@ pub(super) fn layout(table: &mut Table, assignment: Option<&str>) -> Result<Layo
     for (row, cells) in
         table.rows.iter_mut().enumerate().skip(1).filter(|(_, cells)| !cells[id_column].trim().is_empty())
     {
-        for cell in &mut cells[..=section_column] {
+        for cell in &mut cells[..grade_column] {
             // Canvas wraps a name that starts with `=` in a formula, from which a quote in the name would escape.
             if let Some(name) = cell.strip_prefix("=\"").and_then(|rest| rest.strip_suffix('"')) {
                 *cell = name.to_owned();
@@ -59,7 +68,9 @@ pub(super) fn layout(table: &mut Table, assignment: Option<&str>) -> Result<Layo
             "N/A" => Some("the assignment is not assigned to the student, or is still anonymous"),
             _ => None,
         };
-        let (id, name) = (cells[id_column].trim().to_owned(), cells[..id_column].join(", "));
+        // pandas writes 7 as 7.0 in a column that has an empty cell.
+        cells[id_column] = cells[id_column].trim().trim_end_matches(".0").to_owned();
+        let (id, name) = (cells[id_column].clone(), cells[..id_column].join(", "));
         slots.push(Slot { row, id, name, lock });
     }
     Ok(Layout {

@@ -6,7 +6,8 @@
 //!
 //! The headings are in the lecturer's language, so the columns are found by their contents and their order: the
 //! identifier, details of the student, the grade, its maximum or scale, the workflow state if there is one, whether the
-//! grade can be changed, the submission, the time of the last grading, and the feedback.
+//! grade can be changed, the submission, the time of the last grading, and the feedback. If the headings are known,
+//! that order is restored first. The importer accepts any.
 //!
 //! In a download (`mod/assign/classes/downloader.php`), a group's folder looks like a student's, and its number may equal
 //! an unrelated participant's. So a number alone never matches a submission to a row.
@@ -20,14 +21,50 @@ use super::table::{Table, keep_as_text};
 use super::{Grades, Layout, Mark, Platform, Slot};
 
 const NOT_A_GRADEBOOK: &str = "this is neither Moodle's grading worksheet nor Canvas's gradebook export. In Moodle, \
-                               choose \"Download grading worksheet\" in the assignment, not the course's export.";
+                               choose \"Download grading worksheet\" in the assignment, not the course's export, \
+                               and keep its columns in their order.";
+const NO_MAXIMUM: &str = "it states no maximum grade and no scale that fits every row. Check that the assignment has a \
+                          grade type, that each grade is valid or empty, and that the columns are in Moodle's order.";
 /// "No" in common languages. In others, it is Moodle that skips a locked grade.
 const NO: &str = "no nein non não nee nei nej nie ne nem nu ei hayır нет ні не όχι לא لا 否 いいえ 아니요 아니오 không tidak";
 /// "Group" in common languages. The heading only decides between several columns that have the groups' names.
 const GROUP: &str = "group gruppe grupo groupe gruppo groep grupp grupa grup";
 
+/// The columns that have a fixed place, each with its English, German and Spanish headings.
+const IDENTIFIER: &[&str] = &["Identifier", "ID", "Identificador"];
+const NAME: &[&str] = &["Full name", "Vollständiger Name", "Nombre completo"];
+const GRADE: &[&str] = &["Grade", "Bewertung", "Calificación"];
+const MAXIMUM: &[&str] = &["Maximum grade", "Scale", "Bestwertung", "Skala", "Calificación máxima", "Escala"];
+const WORKFLOW: &[&str] = &["Marking workflow state"];
+const LOCK: &[&str] =
+    &["Grade can be changed", "Bewertung kann geändert werden", "La calificación puede ser cambiada"];
+const SUBMITTED: &[&str] =
+    &["Last modified (submission)", "Zuletzt geändert (Abgabe)", "Última modificación (entrega)"];
+const ONLINE_TEXT: &[&str] = &["Online text", "Texteingabe online", "Texto en línea"];
+const GRADED: &[&str] =
+    &["Last modified (grade)", "Zuletzt geändert (Bewertung)", "Última modificación (calificación)"];
+const FEEDBACK: &[&str] =
+    &["Feedback comments", "Feedback als Kommentar", "Comentarios de retroalimentación"];
+
+/// Puts the columns in Moodle's order, if their headings are known. Any others join the details of the student.
+fn restore_order(table: &mut Table) {
+    if [IDENTIFIER, GRADE, MAXIMUM, LOCK, GRADED].iter().any(|headings| table.column(headings).is_none()) {
+        return;
+    }
+    let find = |all: &[&[&str]]| Vec::from_iter(all.iter().filter_map(|headings| table.column(headings)));
+    let first = find(&[IDENTIFIER, NAME]);
+    let mut last = find(&[GRADE, MAXIMUM, WORKFLOW, LOCK, SUBMITTED, ONLINE_TEXT, GRADED]);
+    let is_other = |column: &usize, last: &[usize]| !first.contains(column) && !last.contains(column);
+    // A site can give the feedback another heading.
+    let after_time = table.column(GRADED).map(|column| column + 1).filter(|it| *it < table.headings().len());
+    last.extend(table.column(FEEDBACK).or(after_time.filter(|column| is_other(column, &last))));
+    let others = (0..table.headings().len()).filter(|column| is_other(column, &last)).collect();
+    table.select_columns(&[first, others, last].concat());
+}
+
 /// Finds the students and the columns, and prepares the table for the importer.
 pub(super) fn layout(table: &mut Table) -> Result<Layout, String> {
+    restore_order(table);
     let students: Vec<&Vec<String>> =
         table.rows[1..].iter().filter(|row| participant(&row[0]).is_some()).collect();
     if students.is_empty() {
@@ -43,7 +80,7 @@ pub(super) fn layout(table: &mut Table) -> Result<Layout, String> {
     let (grade_column, grades) = (2..time_column.saturating_sub(1))
         .rev()
         .find_map(|column| Some((column, accepted_grades(&students, column)?)))
-        .ok_or("it states no maximum grade and no scale. Use the assignment's grading worksheet, with a grade type.")?;
+        .ok_or(NO_MAXIMUM)?;
     let feedback_column = Some(time_column + 1).filter(|column| *column < headings.len());
     // With anonymous submissions, the status follows the identifier. The name is only for messages.
     let has_names = (1..grade_column).filter(|&column| !is_one_of(&headings[column], GROUP)).count() > 1;

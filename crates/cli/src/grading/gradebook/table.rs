@@ -2,6 +2,8 @@
 
 use std::path::Path;
 
+use netsplit_practice::spreadsheet::{self, Row};
+
 use crate::grading::escape_formulas;
 use crate::{Failure, input};
 
@@ -18,37 +20,41 @@ pub(super) struct Table {
 impl Table {
     pub(super) fn read(path: &Path) -> Result<Self, Failure> {
         let invalid = |reason: &str| Failure::with_context(path.display(), reason);
-        let start = input::peek(path, 3).unwrap_or_default();
-        if start.starts_with(b"PK") {
-            return Err(invalid(
-                "this is a workbook or an archive, but --gradebook needs the platform's CSV file",
-            ));
-        }
-        let text = input::read_text(&path.to_string_lossy())?;
-        let first_line = text.lines().next().ok_or_else(|| invalid("the file is empty"))?;
-        let separator = [b'\t', b';', b',']
-            .into_iter()
-            .max_by_key(|separator| first_line.bytes().filter(|byte| byte == separator).count())
-            .unwrap_or(b',');
-        let rows = parse(&text, separator).map_err(|error| {
-            let line = error.position().map_or(1, csv::Position::line);
+        let text = input::read_table(&path.to_string_lossy())?;
+        let separator = spreadsheet::separator(&text);
+        let mut rows = parse(&text, separator).map_err(|line| {
             invalid(&format!(
-                "line {line} has a different number of columns than the first. Use the file as the platform exported it."
+                "line {line} has a different number of columns than the heading. Use the file as the platform exported it."
             ))
         })?;
-        if rows.is_empty() {
-            return Err(invalid("the file is empty"));
+        for heading in rows.first_mut().ok_or_else(|| invalid("the file is empty"))? {
+            *heading = heading.trim().to_owned();
         }
         Ok(Self {
             rows,
             separator,
-            has_crlf: text[first_line.len()..].starts_with('\r'),
-            has_byte_order_mark: start == BYTE_ORDER_MARK.as_bytes(),
+            has_crlf: text.split('\n').next().is_some_and(|line| line.ends_with('\r')),
+            has_byte_order_mark: input::peek(path, 3)
+                .is_some_and(|start| start == BYTE_ORDER_MARK.as_bytes()),
         })
     }
 
     pub(super) fn headings(&self) -> &[String] {
         &self.rows[0]
+    }
+
+    /// Returns the first column that has one of these headings, in any letter case.
+    pub(super) fn column(&self, headings: &[&str]) -> Option<usize> {
+        let is_wanted =
+            |own: &String| headings.iter().any(|heading| heading.to_lowercase() == own.to_lowercase());
+        self.headings().iter().position(is_wanted)
+    }
+
+    /// Keeps only these columns, in this order.
+    pub(super) fn select_columns(&mut self, columns: &[usize]) {
+        for cells in &mut self.rows {
+            *cells = columns.iter().map(|&column| std::mem::take(&mut cells[column])).collect();
+        }
     }
 
     /// Whether another file starts with the same first three headings.
@@ -71,11 +77,16 @@ impl Table {
 }
 
 /// Reads standard CSV, or that of PHP's `fputcsv`, which by default does not double a quote after a backslash.
-fn parse(text: &str, separator: u8) -> csv::Result<Vec<Vec<String>>> {
-    let read = |text: &str| -> csv::Result<Vec<Vec<String>>> {
-        let mut reader =
-            csv::ReaderBuilder::new().has_headers(false).delimiter(separator).from_reader(text.as_bytes());
-        reader.deserialize().collect()
+/// Fails with the line of a row that does not fit the heading.
+fn parse(text: &str, separator: u8) -> Result<Vec<Vec<String>>, usize> {
+    let read = |text: &str| -> Result<Vec<Vec<String>>, usize> {
+        let mut rows: Vec<Row> = spreadsheet::rows(text, separator).collect();
+        // A title fills fewer cells than the heading, which has at least four.
+        rows.drain(..rows.iter().position(|row| row.filled_cells() >= 4).unwrap_or(0));
+        match rows.iter().find(|row| row.cells.len() != rows[0].cells.len()) {
+            Some(row) => Err(row.line),
+            None => Ok(rows.into_iter().map(|row| row.cells).collect()),
+        }
     };
     let read_php = || read(&text.replace("\\\"", "\\\"\""));
     // In standard CSV, a quote is doubled or ends its cell.

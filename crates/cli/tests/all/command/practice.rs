@@ -25,7 +25,9 @@ fn every_listed_kind_shows_a_problem_and_its_answer() {
 #[test]
 fn bad_input_is_refused_with_its_cause() {
     let twice = temp_file("twice.txt", "ann\nbob\nann\n");
-    let cases: [(&[&str], &str); 7] = [
+    let workbook = temp_file("students.xlsx", "PK\x03\x04");
+    let cases: [(&[&str], &str); 8] = [
+        (&["sheets", &workbook], "workbook"),
         (&["show", "raft"], "raft-votes"),
         (&["show", "raft-votes", "--seed", "-1"], "“-1” is not a seed"),
         (&["code", "K7Q4"], "this one has 4"),
@@ -76,6 +78,13 @@ fn result_links_are_graded_from_their_answers() {
     let rows: Vec<&str> = grades.lines().collect();
     assert!(rows[1].ends_with(&format!("'=Ann,{code},1,2,,{links}:1,'=Ann,50")), "{grades}");
     assert!(rows[2].contains(",,,This link is for another set of problems.,"), "{grades}");
+
+    let ann = link("Ann", &code).trim_end().to_owned();
+    let table =
+        format!("sep=,\nName,Link\nAnn,<a href='{ann}'>{ann}</a>\n,\nCy,\nBob,{}", link("Bob", &code));
+    let grades = stdout(&netsplit(&["practice", "grade", &temp_file("practice-links.csv", &table)]));
+    let lines = Vec::from_iter(grades.lines().filter_map(|row| row.split_once(".csv:")?.1.chars().next()));
+    assert_eq!(lines, ['3', '5', '6'], "{grades}");
 
     let submission =
         temp_file("ann_7_text.html", &format!("<p>{}</p>", link("Ann", &other) + &link("Ann", &code)));

@@ -203,6 +203,31 @@ fn canvas_gets_the_grades_of_one_assignment() {
 }
 
 #[test]
+fn a_gradebook_that_was_saved_again_gives_the_same_copy() {
+    let files = ["ada_7_501_echo.js", "Ada_11_assignsubmission_file/echo.js"];
+    let canvas = "Student,ID,SIS Login ID,Section,Echo (32)\nPoints Possible,,,,10\nAda,7,ada,A,GRADE\n";
+    let moodle = format!("{WORKSHEET}\nParticipant 11,Ada,a@x,Submitted,GRADE,10,Yes,-,,-,FEEDBACK\n");
+    for (file, clean, order) in
+        [(files[0], canvas, &[4, 3, 2, 1, 0][..]), (files[1], &moodle, &[10, 9, 5, 2, 3, 4, 1, 0, 8, 6, 7])]
+    {
+        let folder = &class("gradebooks-saved-again", &[(file, RIGHT)]);
+        let expected = clean.replace("GRADE", "10.00").replace("FEEDBACK", PASSED);
+        let clean = clean.replace("GRADE", "").replace("FEEDBACK", "");
+        let reorder = |line: &str| {
+            let cells: Vec<&str> = line.split(',').collect();
+            Vec::from_iter(order.iter().map(|&column| cells[column])).join(",") + "\n"
+        };
+        for saved in [
+            format!("sep=,\n{}", clean.lines().map(reorder).collect::<String>()),
+            format!("Spring term\n,,\n{}", clean.replace('\n', "\n  \n")),
+            clean.replace("Student,ID", "STUDENT, id ").replace(",7,", ",7.0,"),
+        ] {
+            assert_eq!(fill_in(folder, &saved, "", &[]), expected, "{saved}");
+        }
+    }
+}
+
+#[test]
 fn a_wrong_gradebook_is_refused_with_its_cause() {
     let folder = &class("gradebooks-refused", &[("anon_Ab3xZ_501_echo.js", RIGHT)]);
     let canvas = "Student,ID,Section,Echo (32)\nPoints Possible,,,10\nAda,7,A,N/A\n";
