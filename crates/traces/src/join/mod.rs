@@ -11,7 +11,7 @@ use crate::{Repair, Skip, Summary};
 use broken::KnownEntries;
 use graph::Graph;
 use netsplit_scenario::Duration;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use tree::Tree;
 
 /// Sorts the spans by trace and id, and removes those that were reported twice.
@@ -105,20 +105,23 @@ pub(crate) fn join(mut spans: Vec<Span>, summary: &mut Summary) -> Graph {
 /// Counts each operation's server spans without a parent, minus those with one. This tells a caller that is never
 /// traced, such as a proxy, from a span that got lost.
 ///
-/// Services export their spans in batches. So in a truncated file, an orphan has probably lost its parent to the cut if
-/// its trace has a request from users, or if it starts after the last such request. It then does not count.
+/// Services export their spans in batches, so a truncated file has many orphans. They do not count if they start after
+/// the last request from users, or if any such request leads to their operation.
 fn orphan_votes(traces: &[&[Span]], is_truncated: bool) -> BTreeMap<(Name, Name), i64> {
     let is_request = |span: &&Span| span.kind == Kind::Server && span.parent == 0;
     let last_request = traces.iter().copied().flatten().filter(is_request).map(|span| span.start).max();
-    let mut votes = BTreeMap::new();
+    let (mut votes, mut called) = (BTreeMap::new(), BTreeSet::new());
     for trace in traces {
         let has_request = trace.iter().any(|span| is_request(&span));
         for span in trace.iter().filter(|span| span.kind == Kind::Server) {
-            let is_late = last_request.is_some_and(|last| span.start > last);
-            let is_cut_off = is_truncated && span.parent != 0 && (has_request || is_late);
-            let vote = if tree::parent_of(trace, span).is_none() { i64::from(!is_cut_off) } else { -1 };
+            let is_late = is_truncated && last_request.is_some_and(|last| span.start > last);
+            let vote = if tree::parent_of(trace, span).is_none() { i64::from(!is_late) } else { -1 };
             *votes.entry((span.service, span.operation)).or_default() += vote;
+            if is_truncated && has_request && span.parent != 0 {
+                called.insert((span.service, span.operation));
+            }
         }
     }
+    votes.extend(called.into_iter().map(|operation| (operation, 0)));
     votes
 }

@@ -103,7 +103,7 @@ fn spans_whose_callers_were_cut_off_are_no_requests_from_users() {
         let mut trace = Trace { number, spans: Vec::new() };
         trace.span(None, "SERVER", "shop", 0..100);
         trace.call(0, "stock", 10..30);
-        let lost = [0..0, 1..2, 1..2, 0..2, 0..2][number as usize / 2].clone();
+        let lost = [0..0, 0..2, 0..2, 1..2, 0..2][number as usize / 2].clone();
         trace.spans.drain(lost);
         spans.extend(trace.spans);
     }
