@@ -10,6 +10,9 @@ use serde_json::json;
 use crate::parse::{Value, parse_json};
 use crate::record::TimeOrder;
 
+/// Why a history without observations is undecided.
+pub(crate) const NOTHING_OBSERVED: &str = "no completed operation returned a value";
+
 /// Something that the user should rule out before trusting the verdict.
 pub(crate) struct Hint {
     /// A stable identifier for scripts.
@@ -44,9 +47,9 @@ impl Hint {
         hints
     }
 
-    /// No completed operation observed the state, so the history passes trivially.
+    /// No completed operation observed the state, so nothing can contradict the model.
     pub(crate) fn nothing_observed() -> Self {
-        let message = "no completed operation returned a value, so there was nothing to check".to_owned();
+        let message = format!("{NOTHING_OBSERVED}, so there was nothing to check");
         Self { id: "nothing_seen", line: None, message }
     }
 

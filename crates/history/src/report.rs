@@ -9,8 +9,8 @@ pub enum Verdict {
     Holds,
     /// The history is incorrect.
     Violated,
-    /// The check reached a limit, such as [`Options::max_steps`](crate::Options::max_steps), before it could
-    /// decide.
+    /// The check reached a limit, such as [`Options::max_steps`](crate::Options::max_steps), or the history has
+    /// too little information to decide.
     Undecided,
 }
 

@@ -8,7 +8,7 @@ use serde_json::{Map, Value, json};
 use super::amount::format_amount;
 use super::collector::{BankCollector, Counts, InvalidRead, Snapshot, Transfer};
 use crate::Model;
-use crate::hints::{Hint, write_hints};
+use crate::hints::{Hint, NOTHING_OBSERVED, write_hints};
 use crate::html::{escape, page};
 use crate::plural::counted;
 use crate::record::{Clients, Symbols};
@@ -30,7 +30,7 @@ pub(super) struct BankReport {
 impl BankReport {
     pub(super) fn new(collector: BankCollector, line_count: u64) -> Self {
         let BankCollector { clients, symbols, checker, counts, invalid_reads, .. } = collector;
-        let hints = Hint::general(&clients.time_order, counts.successful_reads);
+        let hints = Hint::general(&clients.time_order, counts.accounts as u64);
         Self { clients, symbols, counts, expected_total: checker.total(), invalid_reads, line_count, hints }
     }
 
@@ -42,10 +42,10 @@ impl BankReport {
             .map_or_else(String::new, |total| format!(", expected total {}", format_amount(total)));
         let size =
             format!("{} of {}{total}", counted(successful_reads, "read"), counted(accounts, "account"));
-        if invalid_reads == 0 {
-            format!("balanced: {size}")
-        } else {
-            format!("not balanced: {}; {size}", counted(invalid_reads, "invalid read"))
+        match self.verdict() {
+            Verdict::Holds => format!("balanced: {size}"),
+            Verdict::Violated => format!("not balanced: {}; {size}", counted(invalid_reads, "invalid read")),
+            Verdict::Undecided => format!("undecided: {NOTHING_OBSERVED}; {size}"),
         }
     }
 
@@ -156,7 +156,11 @@ impl BankReport {
 
 impl ModelReport for BankReport {
     fn verdict(&self) -> Verdict {
-        if self.counts.invalid_reads > 0 { Verdict::Violated } else { Verdict::Holds }
+        match self.counts {
+            Counts { invalid_reads: 1.., .. } => Verdict::Violated,
+            Counts { accounts: 0, .. } => Verdict::Undecided,
+            _ => Verdict::Holds,
+        }
     }
 
     fn to_text(&self) -> String {

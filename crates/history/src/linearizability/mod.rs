@@ -13,7 +13,7 @@ use std::fmt::Write as _;
 use serde_json::{Value, json};
 
 use crate::Model;
-use crate::hints::{Hint, write_hints};
+use crate::hints::{Hint, NOTHING_OBSERVED, write_hints};
 use crate::plural::counted;
 use crate::record::{Clients, RecordType};
 use crate::report::{ModelReport, Verdict, json_or_string};
@@ -162,6 +162,9 @@ impl LinearizabilityReport {
             Verdict::Violated => {
                 format!("not linearizable: {} of {keys}; {size}", self.violations.len())
             }
+            Verdict::Undecided if self.undecided.is_empty() => {
+                format!("undecided: {NOTHING_OBSERVED}; {size}")
+            }
             Verdict::Undecided => format!("undecided: {} of {keys}; {size}", self.undecided.len()),
             Verdict::Holds => format!("linearizable: {size}"),
         }
@@ -244,7 +247,7 @@ impl ModelReport for LinearizabilityReport {
     fn verdict(&self) -> Verdict {
         if !self.violations.is_empty() {
             Verdict::Violated
-        } else if !self.undecided.is_empty() {
+        } else if !self.undecided.is_empty() || self.counts.observations == 0 {
             Verdict::Undecided
         } else {
             Verdict::Holds

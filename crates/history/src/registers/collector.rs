@@ -27,6 +27,7 @@ pub(crate) struct RegisterCollector {
     /// Processes whose last operation has an unknown outcome.
     processes_in_doubt: BTreeSet<u64>,
     counts: OperationCounts,
+    has_deletes: bool,
 }
 
 struct KeyChecker {
@@ -59,6 +60,7 @@ impl RegisterCollector {
             pending: BTreeMap::new(),
             processes_in_doubt: BTreeSet::new(),
             counts: OperationCounts::default(),
+            has_deletes: false,
         }
     }
 
@@ -80,6 +82,11 @@ impl RegisterCollector {
             Function::Read => Request::Read,
             Function::Write => {
                 argument = self.encode_value(&value, function)?;
+                Request::Write(argument.as_deref())
+            }
+            Function::Delete => {
+                self.has_deletes = true;
+                argument = self.encode_value(&Value::Null, function)?;
                 Request::Write(argument.as_deref())
             }
             Function::Append => {
@@ -131,6 +138,7 @@ impl RegisterCollector {
                 Response::Read(observed.as_deref())
             }
             (RecordType::Ok, Function::Cas) if record.cas_matched == Some(false) => Response::CasMismatch,
+            (RecordType::Ok, Function::Delete) => Response::Done,
             (RecordType::Ok, _) if acknowledges(&record.value, &pending.value) => Response::Done,
             (RecordType::Ok, _) => {
                 return Err(format!(
@@ -165,7 +173,9 @@ impl RegisterCollector {
         match (self.kind, value) {
             (Kind::Register, value) => Ok(Some(value.to_text()).filter(|text| *text != self.initial)),
             (Kind::Kv, Value::String(text)) => Ok(Some(text.clone())),
-            (Kind::Kv, Value::Null) if function == Function::Read => Ok(Some(String::new())),
+            (Kind::Kv, Value::Null) if matches!(function, Function::Read | Function::Delete) => {
+                Ok(Some(String::new()))
+            }
             (Kind::Kv, other) => Err(format!(
                 "the value of this {} is {}; expected a string",
                 function.name(self.kind),
@@ -205,7 +215,7 @@ impl Collector for RegisterCollector {
     }
 
     fn finish(self, _: &Options, line_count: u64) -> Report {
-        let Self { kind, initial, limits, keys, clients, pending, mut counts, .. } = self;
+        let Self { kind, initial, limits, keys, clients, pending, mut counts, has_deletes, .. } = self;
         counts.unknown += pending.len() as u64;
         let mut violation_count = 0;
         let mut findings = Vec::new();
@@ -218,7 +228,8 @@ impl Collector for RegisterCollector {
             findings.push(KeyFinding { key, finding });
         }
         Report::new(
-            Findings { kind, initial, limits, counts, clients, keys: findings }.into_report(line_count),
+            Findings { kind, initial, limits, counts, clients, has_deletes, keys: findings }
+                .into_report(line_count),
         )
     }
 }

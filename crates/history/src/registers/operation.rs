@@ -13,6 +13,8 @@ pub(super) enum Function {
     /// Compare-and-set. Its value is `[expected, new]`.
     Cas,
     Append,
+    /// Writes null to a register, or the empty string to a `kv` key.
+    Delete,
 }
 
 impl Function {
@@ -23,10 +25,11 @@ impl Function {
             (Kind::Register, "write") | (Kind::Kv, "put") => Ok(Self::Write),
             (Kind::Register, "cas") => Ok(Self::Cas),
             (Kind::Kv, "append") => Ok(Self::Append),
+            (_, "delete") => Ok(Self::Delete),
             (Kind::Register, _) => {
-                Err(format!("f is {name:?}; the register model supports read, write and cas"))
+                Err(format!("f is {name:?}; the register model supports delete, read, write and cas"))
             }
-            (Kind::Kv, _) => Err(format!("f is {name:?}; the kv model supports get, put and append")),
+            (Kind::Kv, _) => Err(format!("f is {name:?}; the kv model supports delete, get, put and append")),
         }
     }
 
@@ -38,6 +41,7 @@ impl Function {
             (Self::Write, Kind::Kv) => "put",
             (Self::Cas, _) => "cas",
             (Self::Append, _) => "append",
+            (Self::Delete, _) => "delete",
         }
     }
 }
@@ -95,7 +99,7 @@ fn split_inline_key(pair: &Value, function: Function) -> Option<(&Value, &Value)
     let (key, value) = pair.as_pair()?;
     let has_inline_key = match function {
         Function::Cas => value.as_pair().is_some(),
-        Function::Read | Function::Write | Function::Append => true,
+        Function::Read | Function::Write | Function::Append | Function::Delete => true,
     };
     has_inline_key.then_some((key, value))
 }

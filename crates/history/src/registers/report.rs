@@ -30,6 +30,8 @@ pub(super) struct Findings {
     pub limits: Limits,
     pub counts: OperationCounts,
     pub clients: Clients,
+    /// Whether the history has the function `delete`. If so, every write of what a delete writes is shown as one.
+    pub has_deletes: bool,
     /// The keys in order of first use.
     pub keys: Vec<KeyFinding>,
 }
@@ -130,7 +132,11 @@ impl Findings {
     fn describe(&self, action: Action, values: &Interner) -> Description {
         let text = |id: u32| self.value_text(id, values);
         let json = |id: u32| json_or_string(&text(id));
+        let deleted = if self.kind == Kind::Kv { r#""""# } else { "null" };
         match action {
+            Action::Write(value) if self.has_deletes && text(value) == deleted => {
+                Description::write("delete", json!(null), "delete".to_owned())
+            }
             Action::Read(value) => {
                 let function = Function::Read.name(self.kind);
                 Description::read(function, json(value), format!("{function} -> {}", text(value)))

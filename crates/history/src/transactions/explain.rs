@@ -22,7 +22,7 @@ pub(super) fn define_anomaly(anomaly: Anomaly) -> String {
     let definition = match anomaly.kind {
         Kind::DuplicateElements => "a list contains the same element twice",
         Kind::CyclicVersions => {
-            "the inferred order of a key's versions has a cycle, which contradicts --keys"
+            "the inferred order of a key's versions has a cycle, which contradicts --keys or the required model"
         }
         Kind::G0 => "a cycle of write-write dependencies (write cycle)",
         Kind::IncompatibleOrder => "two reads of a list disagree about the order of its elements",

@@ -16,8 +16,8 @@ pub(super) fn find_hints(history: &History, findings: &Findings) -> Vec<Hint> {
     candidates.into_iter().flatten().collect()
 }
 
-/// Detects a history in which no committed transaction read anything, so that it passes trivially.
-fn no_committed_reads(history: &History) -> Option<Hint> {
+/// Detects a history in which no committed transaction read anything.
+pub(super) fn no_committed_reads(history: &History) -> Option<Hint> {
     let transactions = &history.transactions;
     let has_committed_read = (0..transactions.len() as u32).any(|id| {
         transactions.info(id).outcome == Outcome::Committed
@@ -26,10 +26,10 @@ fn no_committed_reads(history: &History) -> Option<Hint> {
     (!has_committed_read).then(Hint::nothing_observed)
 }
 
-/// Detects a history without start times, in which process order and real-time order cannot be checked.
+/// Detects committed transactions without start times, whose process order and real-time order cannot be checked.
 fn no_invocations(history: &History) -> Option<Hint> {
-    let message = "no transaction has an invoke event with a process ID, so process order and real-time order are unknown. Only data dependencies were checked.";
-    let applies = history.counts.ok > 0 && history.counts.ok_with_start == 0;
+    let message = "some committed transactions have no invoke event with a process ID, so their process order and real-time order are unknown. A model such as --consistency serializable needs neither.";
+    let applies = history.counts.ok_with_start < history.counts.ok;
     applies.then(|| Hint { id: "no_invocations", line: None, message: message.to_owned() })
 }
 

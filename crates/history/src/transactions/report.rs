@@ -7,13 +7,13 @@ use std::fmt::Write as _;
 
 use netsplit_checker::transactions::{
     self, Anomaly, Cases, Dependency, KeyAssumption, Level, Link, MicroOp, Object, Outcome,
-    Report as Findings, Witness,
+    Report as Findings, RuledOut, Witness,
 };
 use serde_json::{Value, json};
 
 use super::collector::{History, TransactionCounts};
 use super::explain::{Explainer, define_anomaly};
-use super::hints::find_hints;
+use super::hints::{find_hints, no_committed_reads};
 use super::html;
 use crate::hints::{Hint, write_hints};
 use crate::plural::counted;
@@ -43,9 +43,46 @@ impl TransactionReport {
             Some(KeyOrder::Linearizable) => KeyAssumption::Linearizable,
         };
         let Consistency(required_level) = options.consistency;
-        let findings = transactions::check(&history.transactions, key_order, options.max_steps);
+        let check = |key_order| transactions::check(&history.transactions, key_order, options.max_steps);
+        let mut findings = check(key_order);
+        if let Some(implied) = implied_key_order(required_level)
+            && history.object == Object::Register
+            && findings.ruled_out.allows(required_level)
+        {
+            let implied_findings = check(implied);
+            // These anomalies assume the required level, so they say nothing about the weaker ones.
+            if !implied_findings.ruled_out.allows(required_level) {
+                let ruled_out =
+                    RuledOut::from_levels(&[findings.ruled_out.weakest(), vec![required_level]].concat());
+                findings = Findings { ruled_out, ..implied_findings };
+            }
+        }
         let hints = find_hints(&history, &findings);
         Self { history, findings, hints, required_level, max_steps: options.max_steps, line_count }
+    }
+
+    /// The reason why the check cannot confirm the required level, if there is one.
+    fn missing_evidence(&self) -> Option<&'static str> {
+        let TransactionCounts { ok, ok_with_start, .. } = self.history.counts;
+        let Findings { ruled_out, is_budget_spent, unwritten, ambiguous, .. } = &self.findings;
+        // Consistent view forbids cycles with exactly one read-write dependency (G-single). If the search found a
+        // cycle with several but ran out of steps, it may have overlooked a cycle with just one.
+        let may_have_missed_g_single = *is_budget_spent && !ruled_out.allows(Level::SnapshotIsolation);
+        // The levels after this one constrain process order or real-time order.
+        let needs_start_times = self.required_level > Level::Serializable;
+        Some(if ok == 0 {
+            "no transaction committed"
+        } else if no_committed_reads(&self.history).is_some() {
+            "no committed transaction read anything"
+        } else if unwritten.count + ambiguous.count > 0 {
+            "some reads cannot be traced to one write"
+        } else if needs_start_times && ok_with_start < ok {
+            "some transactions have no known start"
+        } else if self.required_level == Level::ConsistentView && may_have_missed_g_single {
+            "the search reached its step limit"
+        } else {
+            return None;
+        })
     }
 
     /// The one-line summary.
@@ -61,10 +98,10 @@ impl TransactionReport {
         let anomalies =
             self.findings.anomalies.keys().map(|anomaly| anomaly.id()).collect::<Vec<_>>().join(", ");
         let level = self.required_level.id();
-        match self.verdict() {
-            Verdict::Violated => format!("not {level}: {anomalies}; {size}"),
-            Verdict::Undecided => format!("undecided whether {level}: {anomalies}; {size}"),
-            Verdict::Holds => format!("{level}: {size}"),
+        match (self.verdict(), self.missing_evidence()) {
+            (Verdict::Violated, _) => format!("not {level}: {anomalies}; {size}"),
+            (_, Some(reason)) => format!("undecided whether {level}: {reason}; {size}"),
+            (_, None) => format!("{level}: {size}"),
         }
     }
 
@@ -111,11 +148,16 @@ impl TransactionReport {
     }
 
     fn anomaly_json(&self, anomaly: Anomaly, cases: &Cases) -> Value {
+        // An anomaly that assumes the required level rules out only that one.
+        let confirmed =
+            |level: &Level| if self.findings.ruled_out.allows(*level) { self.required_level } else { *level };
+        let mut levels = level_ids(anomaly.rules_out().iter().map(confirmed));
+        levels.dedup();
         json!({
             "name": anomaly.id(),
             "about": define_anomaly(anomaly),
             "count": cases.count,
-            "rules_out": level_ids(anomaly.rules_out().iter().copied()),
+            "rules_out": levels,
             "beside": cases.is_redundant,
             "witnesses": cases.witnesses.iter().map(|witness| self.witness_json(witness)).collect::<Value>(),
         })
@@ -175,15 +217,9 @@ impl TransactionReport {
 
 impl ModelReport for TransactionReport {
     fn verdict(&self) -> Verdict {
-        let ruled_out = self.findings.ruled_out;
-        if !ruled_out.allows(self.required_level) {
-            return Verdict::Violated;
-        }
-        // Consistent view forbids cycles with exactly one read-write dependency (G-single). If the search found a
-        // cycle with several but ran out of steps, it may have overlooked a cycle with just one.
-        let may_have_missed_g_single =
-            self.findings.is_budget_spent && !ruled_out.allows(Level::SnapshotIsolation);
-        if self.required_level == Level::ConsistentView && may_have_missed_g_single {
+        if !self.findings.ruled_out.allows(self.required_level) {
+            Verdict::Violated
+        } else if self.missing_evidence().is_some() {
             Verdict::Undecided
         } else {
             Verdict::Holds
@@ -255,6 +291,17 @@ impl ModelReport for TransactionReport {
 
     fn to_html(&self, history_name: &str) -> String {
         html::render(self, history_name)
+    }
+}
+
+/// The consistency that each register has on its own in every history that satisfies `level`.
+fn implied_key_order(level: Level) -> Option<KeyAssumption> {
+    match level {
+        Level::StrictSerializable | Level::StrongSnapshotIsolation => Some(KeyAssumption::Linearizable),
+        Level::StrongSessionSerializable | Level::StrongSessionSnapshotIsolation => {
+            Some(KeyAssumption::Sequential)
+        }
+        _ => None,
     }
 }
 

@@ -37,7 +37,10 @@ fn a_history_without_client_operations_is_an_error() {
         (" \n\n", "no record"),
         ("[]", "no record"),
         (r#"{"process":"nemesis","type":"info","f":"start"}"#, "nemesis"),
-        (r#"{"process":"a","type":"invoke","f":"get"}"#, "the register model supports read, write and cas"),
+        (
+            r#"{"process":"a","type":"invoke","f":"get"}"#,
+            "the register model supports delete, read, write and cas",
+        ),
         ("{:process :nemesis, :type :info, :f :start}", "nemesis"),
         ("INFO  jepsen.core - Worker 0 starting\n", "no line has"),
     ] {

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::check;
+use super::{check, json_lines};
 
 /// Returns the JSON report and the exit code.
 fn report(history: &str, arguments: &[&str]) -> (Value, Option<i32>) {
@@ -178,7 +178,7 @@ fn infers_the_version_order_of_registers() {
     );
     let (report, _) = registers(lost, &[]);
     assert_eq!(report["hints"][0]["id"], json!("initial"), "{report}");
-    // The read is stale, but that only shows if each key is assumed to be linearizable.
+    // The read is stale, which shows if each key is linearizable. Strict serializability implies that.
     let stale = r#"{"process":0,"type":"invoke","value":[["w","x",1]]}
 {"process":0,"type":"ok","value":[["w","x",1]]}
 {"process":1,"type":"invoke","value":[["w","x",2]]}
@@ -186,7 +186,10 @@ fn infers_the_version_order_of_registers() {
 {"process":2,"type":"invoke","value":[["r","x",null]]}
 {"process":2,"type":"ok","value":[["r","x",1]]}
 "#;
-    assert_eq!(registers(stale, &[]).1, Some(0));
+    assert_eq!(registers(stale, &["--consistency", "serializable"]).1, Some(0));
+    let (report, status) = registers(stale, &[]);
+    assert_eq!((&report["ruled_out"], status), (&json!(["strict-serializable"]), Some(1)));
+    assert_eq!(report["anomalies"][0]["rules_out"], report["ruled_out"]);
     let (report, status) = registers(stale, &["--keys", "linearizable"]);
     assert_eq!((anomaly_names(&report), status), (vec!["cyclic-versions".to_owned()], Some(1)));
 }
@@ -202,13 +205,15 @@ fn anonymous_transactions_have_no_real_time_order() {
 {"type":"ok","value":[["r","x",[]]]}
 "#;
     let (report, status) = report(reads, &["--model", "list-append"]);
-    assert_eq!((anomaly_names(&report), status), (vec![], Some(0)));
+    assert_eq!((anomaly_names(&report), status), (vec![], Some(3)));
+    let serializable = check(reads.as_bytes(), &["--model", "list-append", "--consistency", "serializable"]);
+    assert_eq!(serializable.status.code(), Some(0));
     assert_eq!(
         (&report["operations"]["ok"], &report["hints"][0]["id"]),
         (&json!(3), &json!("no_invocations"))
     );
     // Single steps without a list around them are matched too.
-    assert_eq!(check_lists(&reads.replace("[[", "[").replace("]}", "}")), (vec![], Some(0)));
+    assert_eq!(check_lists(&reads.replace("[[", "[").replace("]}", "}")), (vec![], Some(3)));
     // It is unknown which of the two appends failed, so the read is not an aborted read.
     let failed = r#"{"type":"invoke","value":[["append","x",1]]}
 {"type":"invoke","value":[["append","x",2]]}
@@ -216,7 +221,7 @@ fn anonymous_transactions_have_no_real_time_order() {
 {"type":"invoke","value":[["r","x",null]]}
 {"type":"ok","value":[["r","x",[1]]]}
 "#;
-    assert_eq!(check_lists(failed), (vec![], Some(0)));
+    assert_eq!(check_lists(failed), (vec![], Some(3)));
     let alone = failed.replace("{\"type\":\"invoke\",\"value\":[[\"append\",\"x\",2]]}\n", "");
     assert_eq!(check_lists(&alone), (vec!["G1a".to_owned()], Some(1)));
 }
@@ -243,16 +248,16 @@ fn the_initial_value_can_be_written_again() {
         let rewrite = transaction(1, json!([["w", "x", rewritten_value]]));
         assert_eq!(
             check(&[first.clone(), rewrite.clone(), read.clone()]),
-            (vec![], Some(0)),
+            (vec![], Some(3)),
             "{initial} {rewritten_value}"
         );
         // The same holds within one transaction, and if the write comes after the read in a history without invocations.
         let both = transaction(1, json!([["w", "x", rewritten_value], ["r", "x", seen]]));
-        assert_eq!(check(&[first.clone(), both]), (vec![], Some(0)), "{initial} {rewritten_value}");
+        assert_eq!(check(&[first.clone(), both]), (vec![], Some(3)), "{initial} {rewritten_value}");
         let mixed = transaction(2, json!([["r", "x", seen], ["r", "y", 1]]));
         let completions = [transaction(0, json!([["w", "x", 1], ["w", "y", 1]])), mixed, rewrite].concat();
         let completions: Vec<&str> = completions.lines().filter(|line| line.contains("\"ok\"")).collect();
-        assert_eq!(check(&[completions.join("\n")]), (vec![], Some(0)), "{initial} {rewritten_value}");
+        assert_eq!(check(&[completions.join("\n")]), (vec![], Some(3)), "{initial} {rewritten_value}");
         // If the initial value is not written again, the read is stale.
         assert_eq!(check(&[first, read]), (vec!["G-single-realtime".to_owned()], Some(1)));
     }
@@ -272,7 +277,7 @@ fn a_completion_must_include_every_invoked_write() {
     let extra = history
         .replace("[[\"append\",\"x\",1],", "[")
         .replace("\"ok\",\"value\":[", "\"ok\",\"value\":[[\"append\",\"x\",1],");
-    assert_eq!(check_lists(&extra), (vec![], Some(0)));
+    assert_eq!(check_lists(&extra), (vec![], Some(3)));
 }
 
 #[test]
@@ -354,6 +359,31 @@ fn rejects_invalid_records_with_their_line() {
         (&["--model", "bank", "--total", "much"], "--total much"),
     ] {
         assert!(rejection_message(appends, arguments).contains(expected_message), "{expected_message}");
+    }
+}
+
+#[test]
+fn a_history_that_cannot_be_checked_is_undecided_and_says_why() {
+    let nothing = "undecided: no completed operation returned a value";
+    for (model, f, value, end, reason) in [
+        ("list-append", "txn", json!([["r", "x", null]]), "fail", "no transaction committed"),
+        ("rw-register", "txn", json!([["w", "x", 1]]), "ok", "no committed transaction read anything"),
+        ("rw-register", "txn", json!([["r", "x", 7]]), "ok", "some reads cannot be traced to one write"),
+        ("bank", "read", json!(null), "info", nothing),
+        ("bank", "read", json!(null), "ok", nothing),
+        ("register", "write", json!(1), "ok", nothing),
+        ("kv", "get", json!(null), "fail", nothing),
+        ("queue", "dequeue", json!(null), "info", nothing),
+        ("log", "poll", json!(null), "fail", nothing),
+        ("set", "add", json!(1), "ok", nothing),
+        ("counter", "read", json!(null), "fail", nothing),
+        ("mutex", "acquire", json!(null), "fail", nothing),
+    ] {
+        let history = json_lines(&[(0, "invoke", f, value.clone()), (0, end, f, value)]);
+        let output = check(history.as_bytes(), &["--model", model]);
+        let text = String::from_utf8_lossy(&output.stdout);
+        assert!(text.lines().next().is_some_and(|title| title.contains(reason)), "{model}: {text}");
+        assert_eq!(output.status.code(), Some(3), "{model}");
     }
 }
 

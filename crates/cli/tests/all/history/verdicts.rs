@@ -224,3 +224,17 @@ fn checks_a_history_that_netsplit_recorded() {
         .collect();
     assert_verdict(&changed.join("\n"), &[], VIOLATED);
 }
+
+#[test]
+fn a_delete_empties_the_key_and_is_shown_as_a_delete() {
+    for (model, write, read) in [("register", "write", "read"), ("kv", "put", "get")] {
+        let output = |seen: Value| {
+            let operations = [(write, json!("a")), ("delete", Value::Null), (read, seen)];
+            let records = operations.map(|(f, value)| [(0, "invoke", f, value.clone()), (0, "ok", f, value)]);
+            check(json_lines(&records.concat()).as_bytes(), &["--model", model])
+        };
+        assert_eq!(output(Value::Null).status.code(), Some(0), "{model}");
+        let text = String::from_utf8_lossy(&output(json!("a")).stdout).into_owned();
+        assert!(text.contains("process 0, line 3: delete, completed on line 4"), "{text}");
+    }
+}
