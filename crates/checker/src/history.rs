@@ -45,7 +45,8 @@ pub enum Call {
 }
 
 impl Call {
-    /// The value that a deletion writes. Later reads find the key absent.
+    /// The value that a deletion writes. Later reads find the key absent. The checkers also reserve the values
+    /// whose upper half is `0xffff_fffe`.
     pub const DELETED: u64 = u64::MAX;
 
     /// The key of the register that the call accesses, if any.

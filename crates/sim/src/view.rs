@@ -422,6 +422,9 @@ pub struct StoredData {
 }
 
 impl StoredData {
+    /// The entry that a delete leaves in [`Self::versions`]. Unlike a value, it can occur many times.
+    pub const TOMBSTONE: u64 = u64::MAX;
+
     /// Builds the version history from `(key, value)` writes in the order in which they were applied.
     ///
     /// Written values are unique, so a repeated value is a retry that was applied again. Only its last
@@ -439,7 +442,7 @@ impl StoredData {
                 // Filter in reverse, so that the last occurrence of each value survives.
                 let mut seen: Set<u64> = Set::new();
                 values.reverse();
-                values.retain(|value| seen.add(*value));
+                values.retain(|value| *value == Self::TOMBSTONE || seen.add(*value));
                 values.reverse();
             }
         }

@@ -52,6 +52,7 @@ entry-answered-read = { $client } las { $key } = { $value }
 entry-answered-write = { $client } schrieb { $key } = { $value }, bestätigt
 entry-answered-delete = { $client } löschte { $key }, bestätigt
 entry-answered-differs = { $client } konnte { $key } nicht auf { $value } setzen: Compare-and-Set fand einen anderen Wert vor
+value-deleted = gelöscht
 value-none = nichts
 entry-operation-failed = { $client } wollte { $what }, aber das schlug fehl: { $cause }
 entry-operation-unknown = { $client } wollte { $what }, aber der Ausgang ist unbekannt: { $cause }
@@ -222,6 +223,7 @@ judged-undecided-values = Derselbe Wert wurde mehrmals geschrieben. Daher ist un
 judged-undecided-nowhere = Ein Lesezugriff lieferte einen Wert, den kein Client geschrieben hat. Daher ist unklar, wie alt er ist.
 judged-undecided-session = Ein Client hat in einer Session zwei Operationen gleichzeitig ausgeführt. Ihre Reihenfolge ist daher unbekannt.
 judged-undecided-order = Die Server haben keine vollständige Aufzeichnung der Reihenfolge, in der jeder Schlüssel geschrieben wurde. Diese Prüfung braucht sie.
+judged-undecided-deletes = Die Aufzeichnungen der Server zeigen nicht, wann jedes Löschen wirksam wurde. Diese Prüfung braucht das.
 judged-undecided-which = Eine Session-Garantie wurde verletzt, aber die Historie zeigt nicht, welche.
 judged-undecided-empty = Diese Prüfung braucht erfolgreiche Client-Operationen, und es sind keine aufgezeichnet.
 judged-undecided-waiting = Eine Anfrage hat länger als 10 s gewartet, und ob das für alle anderen auch galt, lässt sich nicht feststellen.
@@ -347,6 +349,7 @@ unreached = { unreached.headline }: { unreached.detail }
 
 finding-stale-read = Stale Read bei { $time }
 finding-stale-read-sentence = { $action ->
+    [delete] { $client } las { $what }, obwohl das Löschen von { $key } schon bestätigt war.
     [read] { $client } las { $what }, obwohl ein früherer Read schon den neueren Wert { $newer } geliefert hatte.
    *[write] { $client } las { $what }, obwohl der neuere Write { $newer } schon bestätigt war.
 }
@@ -395,6 +398,9 @@ finding-checked = Geprüft { $all ->
 
 shown-write = { $client } schrieb { $what }, bestätigt bei { $to }.
 shown-write-open = { $client } wollte bei { $from } { $what } schreiben. Der Write ist nicht bestätigt, kann aber wirksam geworden sein.
+shown-delete = { $client } löschte { $key }, bestätigt bei { $to }.
+shown-delete-open = { $client } wollte bei { $from } { $key } löschen. Das Löschen ist nicht bestätigt, kann aber wirksam geworden sein.
+shown-mismatch = Ein Compare-and-Set von { $client } zwischen { $from } und { $to } schlug fehl, weil es { $key } = { $value } nicht vorfand.
 shown-read = { $client } las { $what } zwischen { $from } und { $to }.
 shown-request-open = { $client } sendete bei { $from } eine Anfrage und erhielt keine erfolgreiche Antwort.
 shown-read-after = { $client } begann bei { $from } zu lesen, nach dem Ende von Operation { $other }, und erhielt { $what } bei { $to }.

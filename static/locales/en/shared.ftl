@@ -56,6 +56,7 @@ entry-answered-write = { $client } wrote { $key } = { $value }, acknowledged
 entry-answered-delete = { $client } deleted { $key }, acknowledged
 entry-answered-differs = { $client } could not set { $key } to { $value }: the compare-and-set found a different value
 # The value of a key that does not exist, as in "x = nothing".
+value-deleted = deleted
 value-none = nothing
 # $what is an operation-… message, and $cause is a cause-… message.
 entry-operation-failed = { $client } could not { $what }: { $cause }
@@ -232,6 +233,7 @@ judged-undecided-values = The same value was written more than once, so the chec
 judged-undecided-nowhere = A read returned a value that no client wrote, so the checker cannot tell how old it is.
 judged-undecided-session = A client ran two operations at once in one session, so their order is unknown.
 judged-undecided-order = The servers have no complete record of the order of each key's writes, which this check needs.
+judged-undecided-deletes = The servers' records do not show when each delete took effect, which this check needs.
 judged-undecided-which = A session guarantee was violated, but the history does not show which one.
 judged-undecided-empty = This check needs successful client operations, and none are recorded.
 judged-undecided-waiting = A request waited more than 10 s, and the checker cannot tell whether all others did too.
@@ -359,6 +361,7 @@ unreached = { unreached.headline }: { unreached.detail }
 # $what and $newer look like "x = 3". $last and $other are the numbers of operations in the list.
 finding-stale-read = Stale read at { $time }
 finding-stale-read-sentence = { $action ->
+    [delete] { $client } read { $what }, although the deletion of { $key } had already been acknowledged.
     [read] { $client } read { $what }, although an earlier read had already returned the newer { $newer }.
    *[write] { $client } read { $what }, although the newer write { $newer } had already been acknowledged.
 }
@@ -412,6 +415,9 @@ finding-checked = The checker examined { $all ->
 
 shown-write = { $client } wrote { $what }, acknowledged at { $to }.
 shown-write-open = { $client } tried to write { $what } at { $from }. The write has not been acknowledged, but it may have taken effect.
+shown-delete = { $client } deleted { $key }, acknowledged at { $to }.
+shown-delete-open = { $client } tried to delete { $key } at { $from }. The delete has not been acknowledged, but it may have taken effect.
+shown-mismatch = A compare-and-set by { $client } between { $from } and { $to } failed, because it did not find { $key } = { $value }.
 shown-read = { $client } read { $what } between { $from } and { $to }.
 shown-request-open = { $client } sent a request at { $from } and got no successful response.
 shown-read-after = { $client } started a read at { $from }, after operation { $other } had finished, and got { $what } at { $to }.

@@ -52,6 +52,7 @@ entry-answered-read = { $client } leyó { $key } = { $value }
 entry-answered-write = { $client } escribió { $key } = { $value }, con confirmación
 entry-answered-delete = { $client } borró { $key }, con confirmación
 entry-answered-differs = { $client } no pudo cambiar { $key } a { $value }: el compare-and-set encontró otro valor
+value-deleted = borrado
 value-none = nada
 entry-operation-failed = { $client } no pudo { $what }: { $cause }
 entry-operation-unknown = { $client } intentó { $what }, pero se desconoce el resultado: { $cause }
@@ -222,6 +223,7 @@ judged-undecided-values = El mismo valor se escribió más de una vez, así que 
 judged-undecided-nowhere = Una lectura devolvió un valor que ningún cliente escribió, así que no se sabe su antigüedad.
 judged-undecided-session = Un cliente ejecutó dos operaciones a la vez en una sesión, así que se desconoce su orden.
 judged-undecided-order = Los servidores no tienen un registro completo del orden de las escrituras de cada clave, y esta comprobación lo necesita.
+judged-undecided-deletes = Los registros de los servidores no muestran cuándo surtió efecto cada borrado, y esta comprobación lo necesita.
 judged-undecided-which = Se violó una garantía de sesión, pero el historial no muestra cuál.
 judged-undecided-empty = Esta comprobación necesita operaciones de cliente exitosas, y no hay ninguna registrada.
 judged-undecided-waiting = Una petición esperó más de 10 s, y no se puede saber si todas las demás también.
@@ -346,6 +348,7 @@ unreached = { unreached.headline }: { unreached.detail }
 
 finding-stale-read = Lectura obsoleta a los { $time }
 finding-stale-read-sentence = { $action ->
+    [delete] { $client } leyó { $what }, aunque el borrado de { $key } ya estaba confirmado.
     [read] { $client } leyó { $what }, aunque una lectura anterior ya había devuelto el valor más reciente { $newer }.
    *[write] { $client } leyó { $what }, aunque la escritura más reciente { $newer } ya estaba confirmada.
 }
@@ -394,6 +397,9 @@ finding-checked = { $all ->
 
 shown-write = { $client } escribió { $what }, con confirmación a los { $to }.
 shown-write-open = { $client } intentó escribir { $what } a los { $from }. La escritura no se ha confirmado, pero puede haber surtido efecto.
+shown-delete = { $client } borró { $key }, con confirmación a los { $to }.
+shown-delete-open = { $client } intentó borrar { $key } a los { $from }. El borrado no se ha confirmado, pero puede haber surtido efecto.
+shown-mismatch = Un compare-and-set de { $client } entre los { $from } y los { $to } falló porque no encontró { $key } = { $value }.
 shown-read = { $client } leyó { $what } entre los { $from } y los { $to }.
 shown-request-open = { $client } envió una petición a los { $from } y no recibió ninguna respuesta satisfactoria.
 shown-read-after = { $client } empezó una lectura a los { $from }, cuando la operación { $other } ya había terminado, y obtuvo { $what } a los { $to }.

@@ -11,7 +11,7 @@
 //!
 //! A *step* is an operation of the [`Problem`], and *program order* is the order of one process's steps.
 
-use super::{Precondition, Problem, Step};
+use super::{Origin, Precondition, Problem, Step};
 
 /// The limit on steps times processes. Larger histories are searched without clocks.
 const MAX_CLOCK_ENTRIES: usize = 1 << 24;
@@ -49,12 +49,11 @@ fn partition_point_near(items: &[u32], hint: usize, is_before: impl Fn(&u32) -> 
 }
 
 impl VectorClocks {
-    /// Infers the clocks. Returns `None` if a value was written twice or the history is too large.
+    /// Infers the clocks. Returns `None` if the history is too large.
     ///
     /// If the budget runs out, the result is incomplete but still sound.
     pub(crate) fn infer(problem: &Problem, budget: &mut u64) -> Result<Option<Self>, Cycle> {
         let processes = problem.processes.len();
-        let Some(writers) = &problem.writers else { return Ok(None) };
         if problem.steps.len() * processes > MAX_CLOCK_ENTRIES {
             return Ok(None);
         }
@@ -86,7 +85,7 @@ impl VectorClocks {
         };
         for step_id in required_steps() {
             if let Precondition::Is(value) = problem.steps[step_id as usize].precondition
-                && let Some(writer) = writers[value as usize]
+                && let Origin::Step(writer) = problem.origins[value as usize]
             {
                 if *budget == 0 {
                     return Ok(Some(clocks));
@@ -102,6 +101,11 @@ impl VectorClocks {
             for step_id in required_steps() {
                 let step = problem.steps[step_id as usize];
                 let Precondition::Is(value) = step.precondition else { continue };
+                let writer = match problem.origins[value as usize] {
+                    Origin::Step(writer) => Some(writer),
+                    Origin::Initial | Origin::Unwritten => None,
+                    Origin::Several => continue,
+                };
                 for (process, writes) in writes[step.key as usize].iter().enumerate() {
                     if writes.is_empty() {
                         continue;
@@ -113,7 +117,6 @@ impl VectorClocks {
                     if comparisons % COMPARISONS_PER_BUDGET_STEP == 0 {
                         *budget -= 1;
                     }
-                    let writer = writers[value as usize];
                     // This process's last write before the read must precede the write that was read.
                     let preceding = clocks.before[step_id as usize * processes + process];
                     let hint = &mut hints[step.key as usize][process];

@@ -9,8 +9,9 @@
 //!
 //! The check has two phases:
 //!
-//! 1. If all values written to a key are distinct, `clocks` infers the orderings that every legal sequence
-//!    must contain. A cycle among them is a violation. This finds nearly all violations without a search.
+//! 1. From the reads of values that have one writer, `clocks` infers the orderings that every legal sequence
+//!    must contain. A cycle among them is a violation. This finds nearly all violations without a search. A
+//!    delete writes the initial value again.
 //! 2. `search` looks for a legal sequence that respects those orderings. The problem is NP-complete, so the
 //!    search has a budget and may end undecided.
 //!
@@ -19,7 +20,7 @@
 mod clocks;
 mod search;
 
-use crate::history::Record;
+use crate::history::{Call, Record};
 use crate::operations::{Effect, Operation, Operations};
 use crate::table::{IntMap, IntTable};
 use crate::versions::VersionSet;
@@ -80,20 +81,26 @@ fn start_of(ops: &[Operation], len: usize) -> Vec<Operation> {
     let (first, later) = ops.split_at(len);
     let values_read = values_read(first);
     let sources = later.iter().filter_map(|op| {
-        let value = op.effect.value_written().filter(|value| values_read.contains(op.key, *value))?;
+        let value = op.effect.value_written().filter(|_| is_seen(op, &values_read))?;
         Some(Operation { effect: Effect::Write(value), ..*op })
     });
     first.iter().filter(|op| !matches!(op.effect, Effect::Differs(_))).copied().chain(sources).collect()
 }
 
+/// The values that `ops` read, with [`Call::DELETED`] for an absent key.
 fn values_read(ops: &[Operation]) -> VersionSet {
     let mut values = VersionSet::default();
     for op in ops {
-        if let Some(Some(value)) = op.effect.value_read() {
-            values.insert(op.key, value);
+        if let Some(value) = op.effect.value_read() {
+            values.insert(op.key, value.unwrap_or(Call::DELETED));
         }
     }
     values
+}
+
+/// Whether `op` writes one of the [`values_read`].
+fn is_seen(op: &Operation, values_read: &VersionSet) -> bool {
+    op.effect.result().is_some_and(|value| values_read.contains(op.key, value.unwrap_or(Call::DELETED)))
 }
 
 /// Shrinks a violation to a small set of operations, and returns the indexes of their invocation records.
@@ -127,8 +134,8 @@ pub fn witness(operations: &Operations, mut budget: u64) -> Option<Vec<usize>> {
             compared_keys.sort_unstable();
             let is_removable = |op: &Operation| match op.effect {
                 Effect::Read(_) | Effect::Differs(_) => true,
-                Effect::Write(value) | Effect::Cas { new: value, .. } => {
-                    !values_read.contains(op.key, value) && compared_keys.binary_search(&op.key).is_err()
+                Effect::Write(_) | Effect::Cas { .. } => {
+                    !is_seen(op, &values_read) && compared_keys.binary_search(&op.key).is_err()
                 }
             };
             let candidate: Vec<Operation> = (kept.iter().enumerate())
@@ -154,6 +161,17 @@ pub(crate) enum Precondition {
     Any,
     Is(u32),
     Not(u32),
+}
+
+/// How a key can come to hold a value.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Origin {
+    Unwritten,
+    Initial,
+    /// Only this step writes it.
+    Step(u32),
+    /// It has several origins, so a read of it implies no ordering.
+    Several,
 }
 
 /// An operation with dense IDs. A value ID identifies a key and a value together.
@@ -182,10 +200,10 @@ pub(crate) struct Problem {
     pub initial: Vec<u32>,
     /// For each value, the number of required steps that read it.
     pub reader_counts: Vec<u32>,
-    /// The step that wrote each value. `None` if some value was written twice.
-    pub writers: Option<Vec<Option<u32>>>,
-    /// For each key, whether a comparison on it failed.
-    has_failed_cas: Vec<bool>,
+    /// The origin of each value.
+    pub origins: Vec<Origin>,
+    /// For each key, whether an operation on it may have seen any of several writes.
+    has_ambiguous_reads: Vec<bool>,
     /// Whether a required step read a value that no step wrote.
     reads_unwritten_value: bool,
 }
@@ -234,7 +252,7 @@ impl Problem {
             let effect = op.effect;
             let compared = if let Effect::Differs(value) = effect { Some(value) } else { None };
             let initial = Some(None);
-            let mentioned = [effect.value_read(), effect.value_written().map(Some), compared, initial];
+            let mentioned = [effect.value_read(), effect.result(), compared, initial];
             for value in mentioned.into_iter().flatten() {
                 values.add(key, value);
             }
@@ -242,9 +260,9 @@ impl Problem {
         let key_of = |op: &Operation| keys.get(op.key).unwrap_or(0);
         problem.initial = (0..keys.len()).map(|key| values.get(key, None)).collect();
         problem.reader_counts = vec![0; values.count as usize];
-        problem.has_failed_cas = vec![false; keys.len() as usize];
+        problem.has_ambiguous_reads = vec![false; keys.len() as usize];
         for op in ops.iter().filter(|op| matches!(op.effect, Effect::Differs(_))) {
-            problem.has_failed_cas[key_of(op) as usize] = true;
+            problem.has_ambiguous_reads[key_of(op) as usize] = true;
         }
         for op in ops {
             if let Some(value) = op.effect.value_read()
@@ -262,14 +280,17 @@ impl Problem {
         }
         // Convert the operations to steps.
         let mut process_ids = IntTable::default();
-        let mut writers: Option<Vec<Option<u32>>> = Some(vec![None; values.count as usize]);
+        problem.origins = vec![Origin::Unwritten; values.count as usize];
+        for value in &problem.initial {
+            problem.origins[*value as usize] = Origin::Initial;
+        }
         for op in ops {
             let key = key_of(op);
-            let writes = op.effect.value_written().map(|value| values.get(key, Some(value)));
+            let writes = op.effect.result().map(|value| values.get(key, value));
             // Drop a pending write whose value is never read, unless it could explain a failed comparison.
             let is_pending = op.completion.is_none();
             let may_be_read = |value: u32| possible_reader_counts[value as usize] > 0;
-            if is_pending && !writes.is_some_and(may_be_read) && !problem.has_failed_cas[key as usize] {
+            if is_pending && !writes.is_some_and(may_be_read) && !problem.has_ambiguous_reads[key as usize] {
                 continue;
             }
             let next_process = process_ids.len();
@@ -294,35 +315,26 @@ impl Problem {
             // The search tries pending steps last.
             let completion = op.completion.unwrap_or(usize::MAX);
             problem.steps.push(Step { process, program_index, key, precondition, writes, completion });
-            if let (Some(by_value), Some(value)) = (&mut writers, writes)
-                && by_value[value as usize].replace(step).is_some()
-            {
-                writers = None;
+            if let Some(value) = writes {
+                let origin = &mut problem.origins[value as usize];
+                *origin = if *origin == Origin::Unwritten { Origin::Step(step) } else { Origin::Several };
+                problem.has_ambiguous_reads[key as usize] |= *origin == Origin::Several;
             }
         }
-        problem.resolve_pending(writers);
+        problem.resolve_pending();
         problem
     }
 
     /// Detects reads of unwritten values, and decides which pending steps must have taken effect.
-    fn resolve_pending(&mut self, writers: Option<Vec<Option<u32>>>) {
-        let mut written = vec![false; self.reader_counts.len()];
-        let writes = self.steps.iter().filter_map(|step| step.writes);
-        for value in writes.chain(self.initial.iter().copied()) {
-            written[value as usize] = true;
-        }
-        self.reads_unwritten_value =
-            self.reader_counts.iter().zip(&written).any(|(readers, written)| *readers > 0 && !written);
-        self.writers = writers;
-        let Some(writers) = &self.writers else { return };
-        // A pending write took effect if a required step read its value. If it is a CAS, its own read then
-        // becomes required too.
+    fn resolve_pending(&mut self) {
+        // A pending write took effect if a required step read a value that only it wrote. If it is a CAS, its
+        // own read then becomes required too.
         loop {
             let mut promoted = None;
             for (process, steps) in self.processes.iter().enumerate() {
                 let Some(last) = steps.get(self.required[process] as usize) else { continue };
                 let step = self.steps[*last as usize];
-                if step.writes.is_some_and(|value| self.reader_counts[value as usize] > 0) {
+                if step.writes.is_some_and(|value| self.unique_readers(&self.reader_counts, value) > 0) {
                     promoted = Some((process, step.precondition));
                     break;
                 }
@@ -331,20 +343,26 @@ impl Problem {
             self.required[process] += 1;
             if let Precondition::Is(value) = precondition {
                 self.reader_counts[value as usize] += 1;
-                self.reads_unwritten_value |=
-                    writers[value as usize].is_none() && !self.initial.contains(&value);
             }
         }
-        // Drop the remaining pending steps, unless they could explain a failed comparison.
+        let mut values = self.reader_counts.iter().zip(&self.origins);
+        self.reads_unwritten_value =
+            values.any(|(readers, origin)| *readers > 0 && *origin == Origin::Unwritten);
+        // Drop the remaining pending steps, unless they could explain an ambiguous read.
         for (process, steps) in self.processes.iter_mut().enumerate() {
             let required = self.required[process] as usize;
             if steps
                 .get(required)
-                .is_some_and(|last| !self.has_failed_cas[self.steps[*last as usize].key as usize])
+                .is_some_and(|last| !self.has_ambiguous_reads[self.steps[*last as usize].key as usize])
             {
                 steps.truncate(required);
             }
         }
+    }
+
+    /// The entry of `reader_counts` for `value`, or 0 if the value has several origins.
+    fn unique_readers(&self, reader_counts: &[u32], value: u32) -> u32 {
+        if self.origins[value as usize] == Origin::Several { 0 } else { reader_counts[value as usize] }
     }
 
     /// Returns whether the sequence must include `step`.

@@ -152,13 +152,12 @@ impl<'a> Search<'a> {
             Precondition::Is(value) => value == current_value,
             Precondition::Not(value) => value != current_value,
         };
-        // If values are unique, overwriting one that a remaining step must read is a dead end.
+        // Overwriting a value that a remaining step must read is a dead end, unless it can be written again.
         let own_reads = u32::from(
             step.precondition == Precondition::Is(current_value) && self.problem.is_required(&step),
         );
-        let hides_needed_value = self.problem.writers.is_some()
-            && step.writes.is_some()
-            && self.reader_counts[current_value as usize] > own_reads;
+        let hides_needed_value = step.writes.is_some()
+            && self.problem.unique_readers(&self.reader_counts, current_value) > own_reads;
         let predecessors_taken = |clocks: &VectorClocks| {
             clocks.before(step_id).iter().zip(&self.progress).all(|(required, taken)| required <= taken)
         };

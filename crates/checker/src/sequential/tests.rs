@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::*;
 use crate::history::{Call, Cause, History, Outcome};
 use crate::operations::Effect;
-use crate::testing::{Rng, TestOp, read, sequential_history, write};
+use crate::testing::{Rng, TestOp, delete, read, sequential_history, write};
 
 /// Tries every interleaving of the processes.
 fn brute_force(list: &[Operation]) -> bool {
@@ -26,8 +26,8 @@ fn brute_force(list: &[Operation]) -> bool {
                 continue;
             }
             taken[index] = true;
-            if let Some(value) = op.effect.value_written() {
-                store.insert(op.key, Some(value));
+            if let Some(value) = op.effect.result() {
+                store.insert(op.key, value);
             }
             let found = extend(list, taken, store);
             store.insert(op.key, current);
@@ -45,7 +45,7 @@ fn brute_force(list: &[Operation]) -> bool {
 /// some histories, reads return arbitrary values.
 fn random_history(rng: &mut Rng) -> History {
     let (processes, keys) = (2 + rng.below(2), 1 + rng.below(2));
-    let unique = rng.below(3) > 0;
+    let (unique, has_deletes) = (rng.below(3) > 0, rng.below(2) == 0);
     let (arbitrary_reads, has_timeouts) = (rng.below(4) == 0, rng.below(3) == 0);
     let mut copies = vec![BTreeMap::<u64, Option<u64>>::new(); processes as usize];
     let mut ops = Vec::new();
@@ -63,6 +63,7 @@ fn random_history(rng: &mut Rng) -> History {
         let times_out = has_timeouts && rng.below(4) == 0;
         let (call, mut outcome) = match rng.below(8) {
             0..4 => (Call::Read { key }, Outcome::Ok(current)),
+            4 if has_deletes => (Call::Write { key, value: Call::DELETED }, Outcome::Ok(None)),
             4..7 => (Call::Write { key, value: new_value }, Outcome::Ok(None)),
             _ => {
                 let old = if rng.below(2) == 0 { current } else { any };
@@ -75,9 +76,10 @@ fn random_history(rng: &mut Rng) -> History {
             retired[process as usize] = true;
         }
         if changes {
+            let is_delete = matches!(call, Call::Write { value: Call::DELETED, .. });
             for (other, copy) in copies.iter_mut().enumerate() {
                 if other as u64 == process || rng.below(3) > 0 {
-                    copy.insert(key, Some(new_value));
+                    copy.insert(key, (!is_delete).then_some(new_value));
                 }
             }
         }
@@ -114,6 +116,14 @@ fn stale_reads_are_allowed_but_non_monotonic_reads_are_not() {
 }
 
 #[test]
+fn a_delete_makes_the_key_absent_again() {
+    let verdict = |ops: &[TestOp]| check(sequential_history(ops).records(), BUDGET);
+    assert_eq!(verdict(&[write(1, 0, 1), delete(1, 0), read(1, 0, None)]), Verdict::Consistent);
+    assert_eq!(verdict(&[write(1, 0, 1), delete(1, 0), read(1, 0, 1)]), Verdict::Violated);
+    assert_eq!(verdict(&[write(1, 0, 1), read(1, 0, None), delete(1, 0)]), Verdict::Violated);
+}
+
+#[test]
 fn a_small_budget_or_an_overlapping_process_is_undecided() {
     let both = [write(1, 0, 1), read(1, 1, None), write(2, 1, 1), read(2, 0, Some(1))];
     assert_eq!(check(sequential_history(&both).records(), 1), Verdict::Undecided);
@@ -144,11 +154,12 @@ fn agrees_with_brute_force() {
             for index in 0..witness_ops.len() {
                 let mut fewer = witness_ops.clone();
                 let removed = fewer.remove(index);
-                let is_read = removed.effect.value_written().is_some_and(|value| {
-                    witness_ops
-                        .iter()
-                        .any(|op| op.key == removed.key && op.effect.value_read() == Some(Some(value)))
-                });
+                let may_have_seen = |op: &Operation| match op.effect {
+                    Effect::Differs(_) => true,
+                    effect => effect.value_read() == removed.effect.result(),
+                };
+                let is_read = removed.effect.result().is_some()
+                    && witness_ops.iter().any(|op| op.key == removed.key && may_have_seen(op));
                 assert!(is_read || brute_force(&fewer), "{removed:?} is not needed in {witness_ops:#?}");
             }
             witnesses += 1;

@@ -26,7 +26,11 @@
 //! no newer than version B" to an `order_graph`. The set is violated if `cycle` finds two versions on a
 //! common cycle. The first pass assumes all four guarantees. Only the keys that fail it are then checked
 //! against every subset, smallest first, to find the minimal violated sets.
+//!
+//! A read of an absent key may have seen the initial value or any delete, and a failed CAS any other version.
+//! The replay guesses which. A cycle counts only if `attribution` finds no other guesses that avoid it.
 
+mod attribution;
 mod cycle;
 mod frontier;
 mod order_graph;
@@ -42,6 +46,9 @@ use propagation::Propagation;
 type GuaranteeSet = u8;
 
 const ALL_GUARANTEES: GuaranteeSet = 0b1111;
+
+/// The number of times that the keys are checked again because a guess has changed.
+const MAX_ROUNDS: usize = 8;
 
 /// The default budget, in steps. It amounts to a few seconds at most.
 pub const BUDGET: u64 = 50_000_000;
@@ -183,32 +190,49 @@ fn find_violations(
     budget: &mut u64,
     violations: &mut Vec<Violation>,
 ) -> Result<(), Undecidable> {
-    let propagation = Propagation::new(operations, versions)?;
+    let mut propagation = Propagation::new(operations, versions)?;
+    // A guess that is changed for the sake of one key can cause a cycle in another.
+    for _ in 0..MAX_ROUNDS {
+        let guesses = propagation.accessed.clone();
+        // A key that satisfies all four guarantees together also satisfies every subset.
+        let mut keys = cycle::keys_with_cycles(&propagation.constraints(ALL_GUARANTEES, None, budget)?);
+        for violation in violations.iter() {
+            keys.remove(&violation.key);
+        }
+        for key in keys {
+            check_key(&mut propagation, key, budget, violations)?;
+        }
+        if propagation.accessed == guesses {
+            return Ok(());
+        }
+    }
+    Err(Undecidable::Budget)
+}
+
+/// Adds a violation for each minimal set of guarantees that `key` violates.
+fn check_key(
+    propagation: &mut Propagation,
+    key: u64,
+    budget: &mut u64,
+    violations: &mut Vec<Violation>,
+) -> Result<(), Undecidable> {
     let mut sets: Vec<GuaranteeSet> = (0..=ALL_GUARANTEES).collect();
     sort::by_key(&mut sets, |set| u64::from(set.count_ones()));
-    // A key that satisfies all four guarantees together also satisfies every subset.
-    for key in cycle::keys_with_cycles(&propagation.constraints(ALL_GUARANTEES, None, budget)?) {
-        let mut violated_sets: Vec<GuaranteeSet> = Vec::new();
-        for set in &sets {
-            // Only minimal sets are reported, so skip the supersets of a violated set.
-            if violated_sets.iter().any(|smaller| smaller & set == *smaller) {
-                continue;
-            }
-            let graph = propagation.constraints(*set, Some(key), budget)?.for_key(key);
-            let Some(cycle) = cycle::earliest(&graph) else { continue };
-            // The cycle exists without assuming any guarantee, so the version order itself is at fault.
-            if *set == 0 {
-                return Err(Undecidable::NoOrder);
-            }
-            violated_sets.push(*set);
-            let guarantees =
-                Guarantee::ALL.into_iter().filter(|guarantee| set & guarantee.bit() != 0).collect();
-            let mut invocations: Vec<usize> =
-                cycle.iter().map(|op| operations.list[*op as usize].invoke).collect();
-            sort::by_key(&mut invocations, |invoke| *invoke as u64);
-            invocations.dedup();
-            violations.push(Violation { guarantees, key, operations: invocations });
+    let mut violated_sets: Vec<GuaranteeSet> = Vec::new();
+    for set in sets {
+        // Only minimal sets are reported, so skip the supersets of a violated set.
+        if violated_sets.iter().any(|smaller| smaller & set == *smaller) {
+            continue;
         }
+        let Some(witness) = propagation.contradiction(set, key, &mut Vec::new(), budget)? else { continue };
+        // The cycle exists without assuming any guarantee, so the version order itself is at fault.
+        if set == 0 {
+            return Err(Undecidable::NoOrder);
+        }
+        violated_sets.push(set);
+        let guarantees = Guarantee::ALL.into_iter().filter(|guarantee| set & guarantee.bit() != 0).collect();
+        let operations = witness.iter().map(|op| propagation.operations.list[*op as usize].invoke).collect();
+        violations.push(Violation { guarantees, key, operations });
     }
     Ok(())
 }

@@ -27,21 +27,24 @@ struct WriteFrontiers {
 }
 
 /// The graph nodes of the versions that an operation accessed.
-#[derive(Clone, Copy)]
-struct AccessedVersions {
-    /// `None` if the operation read nothing, or a value that no operation wrote.
-    read: Option<u32>,
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) struct AccessedVersions {
+    /// `None` if the operation read nothing, or a value that no operation wrote. It is a guess if the operation
+    /// has several [`Propagation::candidates`].
+    pub read: Option<u32>,
     written: Option<u32>,
 }
 
 /// A history prepared for replay under any set of guarantees.
 pub(super) struct Propagation<'a> {
-    operations: &'a Operations,
+    pub operations: &'a Operations,
     /// The versions, and the constraints that hold regardless of any guarantee.
     base_graph: OrderGraph,
     /// One entry for each operation.
-    accessed: Vec<AccessedVersions>,
-    /// For each version, whether any operation read it.
+    pub accessed: Vec<AccessedVersions>,
+    /// The initial version of each key.
+    initial_versions: IntTable,
+    /// For each version, whether any operation may have read it.
     is_read: Vec<bool>,
 }
 
@@ -79,7 +82,8 @@ impl<'a> Propagation<'a> {
             None => initial_versions.get(key),
             Some(value) => accessed[writers.get(key, value)?].written,
         };
-        let mut is_read = vec![false; base_graph.nodes.len()];
+        let has_guesses = operations.list.iter().any(|op| !operations.sources(op).is_empty());
+        let mut is_read = vec![has_guesses; base_graph.nodes.len()];
         for (op_index, op) in operations.list.iter().enumerate() {
             let read = op.effect.value_read().and_then(|value| version_of(&accessed, op.key, value));
             accessed[op_index].read = read;
@@ -98,7 +102,30 @@ impl<'a> Propagation<'a> {
             }
             Versions::RealTime => add_real_time_order(operations, &accessed, &mut base_graph),
         }
-        Ok(Self { operations, base_graph, accessed, is_read })
+        let mut propagation = Self { operations, base_graph, accessed, initial_versions, is_read };
+        for op_index in 0..operations.list.len() {
+            let guess = propagation.candidates(op_index).next();
+            let read = &mut propagation.accessed[op_index].read;
+            *read = guess.or(*read);
+        }
+        Ok(propagation)
+    }
+
+    /// The versions that an operation may have seen, newest first, unless its result names a value.
+    pub(super) fn candidates(&self, op_index: usize) -> impl Iterator<Item = u32> {
+        let op = &self.operations.list[op_index];
+        let fits = move |value: Option<u64>| match op.effect {
+            Effect::Differs(expected) => value != expected,
+            effect => effect.value_read() == Some(value),
+        };
+        let written = self.operations.sources(op).iter().rev().filter_map(move |source| {
+            let (effect, accessed) =
+                (self.operations.list[source.op_index].effect, self.accessed[source.op_index]);
+            // A CAS that expected an unwritten value cannot have taken effect.
+            let is_possible = effect.value_read().is_none() || accessed.read.is_some();
+            accessed.written.filter(|_| is_possible && effect.result().is_some_and(fits))
+        });
+        written.chain(self.initial_versions.get(op.key).filter(|_| fits(None)))
     }
 
     fn version_read(&self, op_index: usize) -> Result<u32, Undecidable> {
@@ -184,11 +211,11 @@ impl Replay<'_> {
                         self.complete(op.process, &read, &written, op_index)?;
                     }
                 }
-                (Effect::Read(value), true) => {
-                    let read = self.read(op_index, value)?;
+                (Effect::Read(_) | Effect::Differs(_), true) => {
+                    let read = self.read(op_index)?;
                     self.complete(op.process, &read, &Frontier::default(), op_index)?;
                 }
-                (Effect::Read(_), false) | (Effect::Differs(_), _) => {}
+                (Effect::Read(_) | Effect::Differs(_), false) => {}
             }
         }
         Ok(self.graph)
@@ -208,7 +235,7 @@ impl Replay<'_> {
     fn resolve_write(&mut self, op_index: usize) -> Result<(), Undecidable> {
         let mut chain = vec![op_index];
         while let Some(last) = chain.last()
-            && let Some(Some(_)) = self.history.operations.list[*last].effect.value_read()
+            && self.history.operations.list[*last].effect.value_read().is_some()
             && self.is_unresolved(*last)
         {
             let version = self.history.version_read(*last)?;
@@ -233,8 +260,8 @@ impl Replay<'_> {
         Ok(())
     }
 
-    /// Adds the constraints for reading `value`, and returns the read's frontier.
-    fn read(&mut self, op_index: usize, value: Option<u64>) -> Result<Frontier, Undecidable> {
+    /// Adds the constraints for a read, and returns its frontier.
+    fn read(&mut self, op_index: usize) -> Result<Frontier, Undecidable> {
         let op = self.history.operations.list[op_index];
         let cause = Some(op_index as u32);
         let version = self.history.version_read(op_index)?;
@@ -256,10 +283,11 @@ impl Replay<'_> {
         if let Some(bound) = frontier.get(op.key) {
             self.graph.add_edge(bound, version, cause);
         }
-        if value.is_some() {
-            let inherited =
-                self.dependencies[version as usize].as_ref().ok_or(Undecidable::UnwrittenValue)?;
-            frontier.join(inherited, &mut self.graph, cause, explain);
+        match &self.dependencies[version as usize] {
+            Some(inherited) => frontier.join(inherited, &mut self.graph, cause, explain),
+            None if op.effect.value_read().flatten().is_some() => return Err(Undecidable::UnwrittenValue),
+            // The initial value, or a guess at a write that has not been invoked yet.
+            None => {}
         }
         self.include(&mut frontier, op.key, version, op_index);
         self.spend(&frontier)?;
@@ -271,7 +299,7 @@ impl Replay<'_> {
         let op = self.history.operations.list[op_index];
         let cause = Some(op_index as u32);
         let (read, old) = match op.effect.value_read() {
-            Some(value) => (self.read(op_index, value)?, Some(self.history.version_read(op_index)?)),
+            Some(_) => (self.read(op_index)?, Some(self.history.version_read(op_index)?)),
             None => (Frontier::default(), None),
         };
         let version = self.history.accessed[op_index].written.ok_or(Undecidable::UnwrittenValue)?;

@@ -5,7 +5,10 @@ use crate::history::{Call, Cause, History, Outcome};
 use crate::live::LiveChecker;
 use crate::operations::{Effect, Operation};
 use crate::staleness::{self, UpdateScope};
-use crate::testing::{Rng, TestOp, cas, read, sequential_history, write};
+use crate::testing::{
+    Rng, TestOp, attributions, cas, delete, failed_cas, read, sequential_history, stale_ops_with_deletes,
+    write,
+};
 use Guarantee::{MonotonicReads, MonotonicWrites, ReadYourWrites, WritesFollowReads};
 
 fn check_ops(ops: &[TestOp], versions: Versions) -> Report {
@@ -267,6 +270,52 @@ fn agrees_with_brute_force() {
     }
     println!("{kept} kept, {violated} violated, {joint} violated only in combination");
     assert!(kept > 5_000 && violated > 1_000 && joint > 1_000);
+}
+
+#[test]
+fn deletes_and_failed_comparisons_are_checked() {
+    const GONE: u64 = Call::DELETED;
+    let violated = |ops: &[TestOp], values: &[u64]| {
+        let operations = Operations::from_records(sequential_history(ops).records());
+        let order = operations.version_order(&[(0, values.to_vec())]).expect("all different");
+        violations(&check_operations(&operations, Versions::Known(&order), BUDGET))
+    };
+    let returns = [write(1, 0, 1), delete(1, 0), read(1, 0, 1)];
+    assert_eq!(violated(&returns, &[1, GONE]), [(vec![ReadYourWrites], vec![0, 1, 2])]);
+    let observed = [write(1, 0, 1), delete(1, 0), read(2, 0, 1), read(2, 0, None), read(2, 0, 1)];
+    assert_eq!(violated(&observed, &[1, GONE])[0].0, [MonotonicReads]);
+    let between = [delete(1, 0), write(1, 0, 1), read(1, 0, None), delete(1, 0)];
+    assert_eq!(violated(&between, &[GONE, 1, GONE]), [(vec![ReadYourWrites], vec![0, 1, 2])]);
+    assert_eq!(violated(&[write(1, 0, 1), failed_cas(1, 0, 1)], &[1]), [(vec![ReadYourWrites], vec![0, 1])]);
+    // A lagging reader sees the initial absence first, and the delete last.
+    let lagging = [write(1, 0, 1), delete(1, 0), read(2, 0, None), read(2, 0, 1), read(2, 0, None)];
+    assert_eq!(violated(&lagging, &[1, GONE]), []);
+    // The clock of the second delete is behind, so the first tombstone is not that of the first delete.
+    assert_eq!(violated(&[write(1, 0, 1), delete(1, 0), delete(2, 0)], &[GONE, 1, GONE]), []);
+}
+
+#[test]
+fn agrees_with_brute_force_on_deletes() {
+    let mut rng = Rng(17);
+    let mut violated = 0;
+    for _ in 0..3_000 {
+        let ops = stale_ops_with_deletes(&mut rng);
+        let operations = Operations::from_records(sequential_history(&ops).records());
+        let attributions = attributions(&operations.list);
+        let report = check_operations(&operations, Versions::Unknown, BUDGET);
+        assert_eq!(report.undecidable, None, "{ops:?}");
+        for set in 1..16_u8 {
+            let is_subset = |violation: &Violation| violation.guarantees.iter().all(|it| set & it.bit() != 0);
+            let is_possible = attributions.iter().any(|list| brute_force(list, set));
+            assert_eq!(
+                report.violations.iter().any(is_subset),
+                !is_possible,
+                "{set:04b}: {ops:?} {report:?}"
+            );
+        }
+        violated += usize::from(!report.violations.is_empty());
+    }
+    assert!((300..2_700).contains(&violated), "{violated}");
 }
 
 #[test]

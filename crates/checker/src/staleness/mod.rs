@@ -53,6 +53,21 @@ struct AckedVersion {
     ack_time: u64,
 }
 
+/// The rank of the `value` that `op` read. For an absent key, this is the newest delete below `limit` that
+/// it may have seen. Returns `None` if that version is missing from `order`.
+fn rank_read(
+    operations: &Operations,
+    order: &Order,
+    op: &Operation,
+    value: Option<u64>,
+    limit: u32,
+) -> Option<u32> {
+    // The deletes in `order` are in invocation order.
+    let deletes = operations.sources(op).iter().rev().map(|source| operations.list[source.op_index].effect);
+    let mut ranks = deletes.map(|delete| order.rank(op.key, delete.value_written()));
+    ranks.find(|rank| *rank < Some(limit)).unwrap_or_else(|| order.rank(op.key, value))
+}
+
 /// Measures how stale each read was. A successful CAS also counts as a read.
 ///
 /// A read is stale if a version that is later in `order` had been acknowledged before the read was invoked.
@@ -80,7 +95,7 @@ pub fn staleness(operations: &Operations, order: &Order) -> Option<Staleness> {
     let mut result = Staleness::default();
     for op in ops.iter().filter(|op| op.completion.is_some()) {
         let Some(value) = op.effect.value_read() else { continue };
-        let Some(rank) = order.rank(op.key, value) else {
+        let Some(rank) = rank_read(operations, order, op, value, u32::MAX) else {
             result.unknown += 1;
             continue;
         };
@@ -107,7 +122,8 @@ pub fn staleness(operations: &Operations, order: &Order) -> Option<Staleness> {
 /// Measures a lower bound on each read's staleness, using only real time.
 ///
 /// A version counts as newer than another if its write was invoked after the other write completed. This is
-/// the order that clients perceive, although a store that orders writes by timestamp may disagree.
+/// the order that clients perceive, although a store that orders writes by timestamp may disagree. A failed
+/// CAS counts as a read too. If a read may have seen several writes, it gets the benefit of the doubt.
 ///
 /// Returns `None` if two operations wrote the same value to a key.
 pub fn lower_bound(operations: &Operations) -> Option<Staleness> {
@@ -120,24 +136,22 @@ pub fn lower_bound(operations: &Operations) -> Option<Staleness> {
     }
     let mut result = Staleness::default();
     for op in ops.iter().filter(|op| op.completion.is_some()) {
-        let Some(value) = op.effect.value_read() else { continue };
-        let writer_completion = match value.map(|value| writers.get(op.key, value)) {
-            // The read returned the initial value, which has no writer.
-            None => 0,
-            // A pending write may have taken effect at any time, so no write is provably newer.
-            Some(Some(writer)) => ops[writer].completion.unwrap_or(usize::MAX),
-            // No operation wrote the value.
-            Some(None) => {
-                result.unknown += 1;
-                continue;
+        let writer_completion = match op.effect {
+            Effect::Write(_) => continue,
+            Effect::Read(Some(value)) | Effect::Cas { old: Some(value), .. } => {
+                let Some(writer) = writers.get(op.key, value) else {
+                    result.unknown += 1;
+                    continue;
+                };
+                // A pending write may have taken effect at any time, so no write is provably newer.
+                ops[writer].completion.unwrap_or(usize::MAX)
             }
+            // Without a source, the read saw the initial value.
+            _ => operations.sources(op).last().map_or(0, |source| source.last_completion),
         };
         result.reads += 1;
         let key_writes = writes.get(op.key).map_or(&[][..], Vec::as_slice);
-        let first_newer = match value {
-            None => 0,
-            Some(_) => key_writes.partition_point(|write| write.invoke <= writer_completion),
-        };
+        let first_newer = key_writes.partition_point(|write| write.invoke < writer_completion);
         let newer = key_writes[first_newer..].iter().take_while(|write| write.invoke < op.invoke);
         let mut versions = 0;
         let mut first_ack_time = u64::MAX;
@@ -221,7 +235,8 @@ pub fn lost_updates(
     };
     let rank_of = |op: &Operation| order.rank(op.key, Some(op.effect.value_written()?));
     for (op, base) in updates_with_base(ops, scope) {
-        let (Some(base), Some(own_rank)) = (order.rank(op.key, base), rank_of(op)) else { continue };
+        let Some(own_rank) = rank_of(op) else { continue };
+        let Some(base) = rank_read(operations, order, op, base, own_rank) else { continue };
         // The update overwrote every version between its base and its own.
         // `values` omits the initial value, so the version of rank `r` is at index `r - 1`.
         let between = order.values(op.key).get(base as usize..own_rank.saturating_sub(1) as usize);

@@ -2,7 +2,9 @@
 
 use super::*;
 use crate::history::{Call, Cause, History, Outcome};
-use crate::testing::{Rng, TestOp, cas, read, sequential_history, write};
+use crate::testing::{
+    Rng, TestOp, attributions, cas, delete, read, sequential_history, stale_ops_with_deletes, write,
+};
 
 fn order(values: &[u64]) -> Order {
     Order::new([(0, values.to_vec())]).expect("all different")
@@ -18,6 +20,58 @@ fn lost(ops: &[TestOp], order: &Order, scope: UpdateScope, replicas: &[Replica])
         lost_updates(&Operations::from_records(sequential_history(ops).records()), order, scope, replicas)
             .expect("values are different");
     result.iter().map(|lost| (lost.write / 2, lost.loss)).collect()
+}
+
+#[test]
+fn a_read_is_stale_if_it_is_whichever_delete_it_saw() {
+    let mut rng = Rng(19);
+    let mut stale_count = 0;
+    for _ in 0..3_000 {
+        let ops = stale_ops_with_deletes(&mut rng);
+        let operations = Operations::from_records(sequential_history(&ops).records());
+        let attributions = attributions(&operations.list);
+        let is_stale = |list: &Vec<Operation>, index: usize| {
+            let mut earlier = list[..index].iter().rev().filter(|op| op.key == list[index].key);
+            let latest = earlier.find_map(|op| op.effect.value_written());
+            list[index].effect.value_read().is_some_and(|version| version != latest)
+        };
+        let mut expected: Vec<usize> =
+            (0..ops.len()).filter(|index| attributions.iter().all(|list| is_stale(list, *index))).collect();
+        let indexes = |report: Option<Staleness>| -> Vec<usize> {
+            report.expect("all different").stale.iter().map(|stale| stale.read / 2).collect()
+        };
+        assert_eq!(indexes(lower_bound(&operations)), expected, "{ops:?}");
+        stale_count += expected.len();
+
+        let values = |key| {
+            let results =
+                operations.list.iter().filter(|op| op.key == key).filter_map(|op| op.effect.result());
+            (key, results.map(|value| value.unwrap_or(Call::DELETED)).collect())
+        };
+        let order = operations.version_order(&[values(0), values(1)]).expect("all different");
+        assert!(operations.has_all_deletes(&order));
+        assert!(expected.is_empty() || !operations.took_effect_in(&order), "{ops:?}");
+        expected.retain(|index| !matches!(operations.list[*index].effect, Effect::Differs(_)));
+        assert_eq!(indexes(staleness(&operations, &order)), expected, "{ops:?}");
+        // An update is lost exactly if a CAS was based on an outdated version.
+        let has_stale_cas =
+            expected.iter().any(|index| operations.list[*index].effect.value_written().is_some());
+        let lost = lost_updates(&operations, &order, UpdateScope::Comparisons, &[]).expect("all different");
+        assert_eq!(!lost.is_empty(), has_stale_cas, "{ops:?}");
+    }
+    assert!(stale_count > 1_000, "{stale_count}");
+}
+
+#[test]
+fn deletes_have_no_place_if_the_tombstones_do_not_match_them() {
+    const GONE: u64 = Call::DELETED;
+    let ops = [delete(1, 0), write(1, 0, 1), delete(2, 0)];
+    let operations = Operations::from_records(sequential_history(&ops).records());
+    let is_placed = |values: &[u64]| {
+        operations.has_all_deletes(&operations.version_order(&[(0, values.to_vec())]).expect("all different"))
+    };
+    assert!(is_placed(&[GONE, 1, GONE]));
+    assert!(!is_placed(&[1, GONE]) && !is_placed(&[GONE, GONE, 1]) && !is_placed(&[GONE, 1, GONE, GONE]));
 }
 
 #[test]

@@ -83,6 +83,7 @@ pub(super) fn consistency(experiment: &Experiment) -> Option<Consistency> {
     };
     let operations = total(|summary| summary.operations) as u64;
     let unknown = total(|summary| summary.unknown) as u64;
+    let grade = if operations == 0 && grade == Grade::Kept { Grade::Undecided } else { grade };
 
     // The generic messages talk about reads and writes, so other objects use the system's own description.
     let describe_promise = |register_message: &str| match object_index {

@@ -23,7 +23,7 @@ use netsplit_sim::view::StoredData;
 
 use crate::check::disruptions::disruptions;
 use crate::check::latest_values::has_latest_values;
-use crate::check::promises::Evidence;
+use crate::check::promises::{Evidence, Gist};
 use crate::i18n::numbers::{format_duration, format_time};
 use crate::i18n::text::translate;
 use crate::run::experiment::Experiment;
@@ -104,7 +104,8 @@ impl<'a> ModelChecker<'a> {
 
     /// The order of each key's versions, if the system reports it.
     fn version_order(&self) -> Option<&Order> {
-        self.version_order.get_or_init(|| self.data().versions.clone().and_then(Order::new)).as_ref()
+        let order = || self.operations().version_order(self.data().versions.as_ref()?);
+        self.version_order.get_or_init(order).as_ref()
     }
 
     fn operations(&self) -> &Operations {
@@ -204,9 +205,6 @@ impl<'a> ModelChecker<'a> {
 
     /// Checks that the writes are linearizable, whatever the reads returned.
     pub(super) fn check_linearizable_writes(&self, step_budget: u64) -> Evidence {
-        if self.answered_count == 0 {
-            return Evidence::no_operations();
-        }
         if self.is_linearizable(step_budget) {
             return self.kept();
         }
@@ -343,18 +341,15 @@ impl<'a> ModelChecker<'a> {
     fn check_fresh_reads(&self) -> Evidence {
         let by_version =
             self.version_order().and_then(|order| staleness::staleness(self.operations(), order));
-        let report = match by_version {
-            Some(report) if !report.stale.is_empty() => Some(report),
-            // A lost write is missing from the version order, so only real time reveals the reads that missed
-            // it.
-            Some(report) => staleness::lower_bound(self.operations())
-                .filter(|bound| !bound.stale.is_empty())
-                .or(Some(report)),
-            None => staleness::lower_bound(self.operations()),
+        // A lost write is missing from the version order, so only real time reveals the reads that missed it.
+        let by_version = by_version.filter(|report| !report.stale.is_empty());
+        let Some(report) = by_version.or_else(|| staleness::lower_bound(self.operations())) else {
+            return Evidence::undecided("values");
         };
-        let Some(report) = report else { return Evidence::undecided("values") };
         // `time` is how long the value had been out of date (ns).
-        let Some(stalest) = report.stale.iter().max_by_key(|stale| stale.time) else { return self.kept() };
+        let Some(stalest) = report.stale.iter().max_by_key(|stale| stale.time) else {
+            return if report.unknown > 0 { Evidence::undecided("nowhere") } else { self.kept() };
+        };
         let args = [
             ("reads", report.reads.to_string()),
             ("longest", format_duration(stalest.time)),
@@ -372,7 +367,10 @@ impl<'a> ModelChecker<'a> {
         // A write that is `Gone` is a durability problem, not a lost update.
         let lost_updates: Vec<usize> =
             losses.iter().filter(|loss| loss.loss != Loss::Missing).map(|loss| loss.write).collect();
-        let Some(&first_write) = lost_updates.first() else { return self.kept() };
+        let Some(&first_write) = lost_updates.first() else {
+            let is_complete = self.operations().has_all_deletes(order);
+            return if is_complete { self.kept() } else { Evidence::undecided("deletes") };
+        };
         Evidence {
             first: self.event_and_time(first_write),
             ..self.evidence("lost-updates", lost_updates.len() as u64, lost_updates, &[])
@@ -456,7 +454,7 @@ impl<'a> ModelChecker<'a> {
     /// Counts the acknowledged writes that were lost in any way. Returns `None` if that cannot be determined.
     pub(super) fn lost_write_count(&self) -> Option<u64> {
         let durability = self.check_durability();
-        if durability.undecided {
+        if durability.undecided && durability.gist != Some(Gist::NoOperations) {
             return None;
         }
         let mut writes = durability.operations;
@@ -496,6 +494,9 @@ impl<'a> ModelChecker<'a> {
     }
 
     fn kept(&self) -> Evidence {
+        if self.answered_count == 0 {
+            return Evidence::no_operations();
+        }
         let sentence = translate("judged-kept", &[("count", self.answered_count.to_string())]);
         Evidence { sentence, ..Evidence::default() }
     }

@@ -148,8 +148,13 @@ impl Evidence {
     }
 
     /// Combines two checks of the same promise. The counts add up, and the description comes from the worse
-    /// result, or from the earlier violation.
+    /// result, or from the earlier violation. A kind of object that the clients have not used does not count.
     fn merge(self, other: Self) -> Self {
+        if self.gist == Some(Gist::NoOperations) {
+            return other;
+        } else if other.gist == Some(Gist::NoOperations) {
+            return self;
+        }
         let count = self.count + other.count;
         let undecided = count == 0 && (self.undecided || other.undecided);
         // A violation is worse than an undecided result, which is worse than a kept promise.
@@ -286,10 +291,9 @@ fn check_promises(experiment: &Experiment, request: CheckRequest<'_>) -> Vec<Che
             continue;
         }
         let evidence = promise_evidence(experiment, &model_checker, promise, step_budget);
-        let is_kept = evidence.count == 0 && !evidence.undecided;
-        results.push(grade_evidence(experiment, promise.id, promise.aspect, Some(promise), evidence));
+        results.push(grade_evidence(experiment, promise.id, promise.aspect, Some(promise), evidence.clone()));
         if with_weaker_levels {
-            results.extend(check_weaker_isolation_levels(experiment, promise, is_kept));
+            results.extend(check_weaker_isolation_levels(experiment, promise, &evidence));
         }
     }
     results
@@ -361,12 +365,13 @@ fn lack_of_evidence(experiment: &Experiment, promise: &Promise) -> Evidence {
 }
 
 /// Checks the run's transactions against each isolation level that is weaker than the one in `promise`. They all
-/// hold if that promise `is_kept`.
+/// hold if that promise does, according to its evidence `strongest`.
 fn check_weaker_isolation_levels(
     experiment: &Experiment,
     promise: &Promise,
-    is_kept: bool,
+    strongest: &Evidence,
 ) -> Vec<CheckResult> {
+    let is_kept = strongest.count == 0 && !strongest.undecided;
     let records = experiment.instance().history().records();
     let grade_level = |level: IsolationResult| {
         // A violation is dated at the last completion in its witness.
@@ -386,6 +391,7 @@ fn check_weaker_isolation_levels(
             operations: level.witness,
             ..Evidence::default()
         };
+        let evidence = if strongest.gist == Some(Gist::NoOperations) { strongest.clone() } else { evidence };
         grade_evidence(
             experiment,
             &level.model.replace('-', "_"),
@@ -410,6 +416,9 @@ fn object_evidence(experiment: &Experiment, promise_id: &str, step_budget: u64) 
     let caught_up = checkers.feed(history, step_budget.saturating_add(history.records().len() as u64));
     let to_evidence = |summary: &ObjectSummary| {
         let Some(first) = summary.first else {
+            if summary.operations == 0 && caught_up {
+                return Evidence::no_operations();
+            }
             let undecided = summary.undecided || !caught_up;
             let message_id = if undecided { "judged-undecided-budget" } else { "judged-kept" };
             let sentence = translate(message_id, &[("count", summary.operations.to_string())]);

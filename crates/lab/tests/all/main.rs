@@ -15,6 +15,7 @@ mod clutter;
 mod compare;
 mod counterexample;
 mod deciding_rules;
+mod deletes;
 mod design_verdicts;
 mod designs;
 mod election_stories;

@@ -39,6 +39,11 @@ pub(super) fn describe_operation(experiment: &Experiment, invoke: usize) -> Stri
     };
     // `shown-write-open` describes a write that has no successful response.
     let (value, message_id) = match call {
+        Call::Write { value: Call::DELETED, .. } => {
+            (None, if answered_at.is_some() { "shown-delete" } else { "shown-delete-open" })
+        }
+        // A compare-and-set returns 0 if its comparison failed.
+        Call::Cas { old, .. } if returned_value == Some(0) => (*old, "shown-mismatch"),
         Call::Write { value, .. } | Call::Cas { new: value, .. } => {
             (Some(*value), if answered_at.is_some() { "shown-write" } else { "shown-write-open" })
         }
@@ -51,6 +56,8 @@ pub(super) fn describe_operation(experiment: &Experiment, invoke: usize) -> Stri
     let args = [
         ("client", experiment.process_name(record.process)),
         ("what", format!("{key} = {value}")),
+        ("key", key),
+        ("value", value),
         ("from", format_time(record.time)),
         ("to", answered_at.map_or_else(String::new, format_time)),
     ];

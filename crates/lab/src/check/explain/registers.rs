@@ -23,6 +23,9 @@ use crate::run::experiment::Experiment;
 /// The step budget for each linearizability check during the search for a witness.
 pub(crate) const WITNESS_STEP_BUDGET: u64 = 100_000;
 
+/// A delete, which writes the key's initial state.
+const DELETE: Action = Action::Write(0);
+
 /// Classifies a violation by its culprit, and returns the id of a [`FindingKind`]. This needs no witness, so
 /// it is cheap enough to call for every violation.
 pub(crate) fn finding_kind(records: &[Record], violation: &Violation) -> &'static str {
@@ -107,6 +110,7 @@ impl KeyHistory {
     /// Formats the value that an operation read or wrote, without the key.
     pub(crate) fn label(&self, action: Action) -> String {
         match action {
+            DELETE => translate("value-deleted", &[]),
             Action::Read(value) | Action::Write(value) | Action::Append(value) => self.format_value(value),
             Action::Cas(old, new) => format!("{} → {}", self.format_value(old), self.format_value(new)),
             Action::CasMismatch(value) => format!("≠ {}", self.format_value(value)),
@@ -133,12 +137,14 @@ impl KeyHistory {
             let to = op.end.position().map(time_of);
             let client = experiment.process_name(op.process);
             let summary = match op.action {
+                DELETE => translate("operation-delete", &[("key", self.key.clone())]),
                 Action::CasMismatch(_) => format!("{} {}", self.key, self.label(op.action)),
                 _ => format!("{} = {}", self.key, self.label(op.action)),
             };
             let args = [
                 ("client", client.clone()),
                 ("what", summary.clone()),
+                ("key", self.key.clone()),
                 ("from", format_time(from)),
                 ("to", to.map(format_time).unwrap_or_default()),
                 ("other", conflict.map_or_else(String::new, |conflict| (conflict + 1).to_string())),
@@ -147,6 +153,8 @@ impl KeyHistory {
             let is_write = !is_read_only;
             let is_culprit = index == culprit;
             let message_id = match to {
+                Some(_) if op.action == DELETE => "shown-delete",
+                None if op.action == DELETE => "shown-delete-open",
                 Some(_) if is_write => "shown-write",
                 None if is_write => "shown-write-open",
                 _ if is_culprit && conflict.is_some() => "shown-read-after",
@@ -169,8 +177,8 @@ fn find_conflict(ops: &[Op], culprit: usize) -> Option<usize> {
             return false;
         };
         let completed_earlier = matches!(op.end, End::Done(record) if record < read.begin);
-        // Value id 0 is the initial state, which cannot be newer than what the culprit read.
-        completed_earlier && value != 0 && value != read_value
+        // A read of value id 0 may have seen the initial state, which cannot be newer than what the culprit read.
+        completed_earlier && op.action != Action::Read(0) && value != read_value
     };
     (0..ops.len()).filter(|index| conflicts(&ops[*index])).max_by_key(|index| ops[*index].end.position())
 }
@@ -239,11 +247,16 @@ pub(crate) fn register_finding(
     let conflict_number = conflict_index.map_or_else(String::new, |index| (index + 1).to_string());
     let checked_in_total = format_count(checker.as_of(violation.event).operations as u64);
     let checked_on_key = format_count(key_history.as_ref().map_or(0, KeyHistory::answered_count));
+    let conflict_action = match witness.as_ref().zip(conflict_index) {
+        Some((witness, index)) if witness.ops.list()[index].action == DELETE => "delete",
+        _ if conflict.is_some_and(|op| op.write) => "write",
+        _ => "read",
+    };
     let args = [
         ("client", client),
         ("what", culprit_label),
         ("newer", conflict_label),
-        ("action", if conflict.is_some_and(|op| op.write) { "write" } else { "read" }.to_owned()),
+        ("action", conflict_action.to_owned()),
         ("time", format_time(violation.time)),
         ("last", culprit_number),
         ("other", conflict_number),

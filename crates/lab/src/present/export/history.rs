@@ -142,9 +142,8 @@ pub fn history_line(experiment: &Experiment, record: &Record) -> String {
     let named = |number| to_json(experiment, number);
     let (name, value) = match call {
         Call::Read { .. } => ("read", json!(outcome.flatten().map(named))),
-        Call::Write { value, .. } => {
-            ("write", json!(Some(*value).filter(|value| *value != Call::DELETED).map(named)))
-        }
+        Call::Write { value: Call::DELETED, .. } => ("delete", Value::Null),
+        Call::Write { value, .. } => ("write", named(*value)),
         Call::Cas { old, new, .. } => ("cas", json!([old.map(named), named(*new)])),
         Call::Work => ("call", Value::Null),
         Call::Other(object_call) => {

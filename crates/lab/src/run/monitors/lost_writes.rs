@@ -4,7 +4,7 @@
 //! During a run, [`LostWriteMonitor`] reports them as violations of [`ACKED_WRITES_SURVIVE`] once no running
 //! replica holds them either.
 
-use netsplit_checker::History;
+use netsplit_checker::{Call, History};
 use netsplit_protocols::parts::names;
 use netsplit_protocols::registry::Algorithm;
 use netsplit_sim::Simulation;
@@ -14,6 +14,7 @@ use netsplit_sim::small::Map;
 use netsplit_sim::view::Text;
 use netsplit_sim::watch::Violation;
 
+use crate::i18n::text::translate;
 use crate::run::experiment::Experiment;
 use crate::run::monitors::loss_log::{Access, LossLog, MissingValue, filter_by_access, losses_at_cursor};
 use crate::run::monitors::survivors::written_version;
@@ -133,7 +134,11 @@ impl LostWriteMonitor {
         lost.retain(|write| write.is_settled && !self.reported.contains_key(&write.invoke));
         let describe = |write: &MissingValue| {
             let (key, value) = written_version(history.call(&history.records()[write.invoke])?)?;
-            Some(format!("{} = {}", names::format_key(key), names::format_value(value)))
+            let key = names::format_key(key);
+            Some(match value {
+                Call::DELETED => translate("operation-delete", &[("key", key)]),
+                _ => format!("{key} = {}", names::format_value(value)),
+            })
         };
         let listed: Vec<String> = lost.iter().take(MAX_LISTED_WRITES).filter_map(describe).collect();
         if listed.is_empty() {

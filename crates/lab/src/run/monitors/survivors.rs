@@ -1,11 +1,15 @@
 //! Compares a history with a system's *surviving versions*: the values of each key in its currently
 //! authoritative history. An acknowledged write that is not among them is lost.
+//!
+//! Tombstones look alike, so they are counted: a key's third delete survives if the key has three tombstones.
 
 use netsplit_checker::versions::VersionSet;
 use netsplit_checker::{Call, Event, Outcome, Record};
 use netsplit_sim::Simulation;
-use netsplit_sim::small::{self, Set};
+use netsplit_sim::small::{self, Map};
 use netsplit_sim::view::StoredData;
+
+const _: () = assert!(StoredData::TOMBSTONE == Call::DELETED);
 
 /// The surviving values of each key, oldest first, as in `StoredData::versions`.
 pub(crate) type VersionLists = Vec<(u64, Vec<u64>)>;
@@ -16,7 +20,7 @@ pub(crate) type VersionLists = Vec<(u64, Vec<u64>)>;
 /// are processed.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Survivors {
-    /// The versions at the last update, sorted by key.
+    /// The versions at the last update, sorted by key, and with numbered tombstones.
     lists: VersionLists,
     versions: VersionSet,
     records_seen: usize,
@@ -25,8 +29,14 @@ pub(crate) struct Survivors {
     missing_reads: Vec<Version>,
     /// The values that have been in `missing_reads`.
     read_values: VersionSet,
-    /// Like the checker, this skips keys that were ever deleted: their versions have no known order.
-    deleted_keys: Set<u64>,
+    /// For each key, the number of tombstones that its acknowledged deletes must have left, and the history index
+    /// of the acknowledgment that last raised it.
+    deletes: Map<u64, (u64, usize)>,
+}
+
+/// The value that stands for a key's tombstone with this number, counting from 1.
+fn tombstone(number: u64) -> u64 {
+    Call::DELETED - number
 }
 
 /// The version that an operation wrote or read.
@@ -48,6 +58,11 @@ impl Survivors {
     /// Replaces the versions. `records` must begin with the records of the previous update.
     pub(crate) fn update(&mut self, mut lists: VersionLists, records: &[Record]) {
         small::sort_by_key(&mut lists, |(key, _)| *key);
+        for (_, values) in &mut lists {
+            for (value, number) in values.iter_mut().filter(|value| **value == Call::DELETED).zip(1..) {
+                *value = tombstone(number);
+            }
+        }
         // If a version has disappeared, any earlier record may be affected, so start over.
         if !contains_all(&lists, &self.lists) {
             *self = Self::default();
@@ -62,10 +77,8 @@ impl Survivors {
         for missing in [&mut self.missing, &mut self.missing_reads] {
             missing.retain(|version| !self.versions.contains(version.key, version.value));
         }
-        for record in &records[self.records_seen..] {
-            if let Event::Invoke(Call::Write { key, value: Call::DELETED }) = record.entry {
-                self.deleted_keys.add(key);
-            } else if let Some(write) = acknowledged_write(records, record)
+        for (index, record) in records.iter().enumerate().skip(self.records_seen) {
+            if let Some(write) = acknowledged_write(records, record).map(|write| self.numbered(write, index))
                 && !self.versions.contains(write.key, write.value)
             {
                 self.missing.push(write);
@@ -77,7 +90,19 @@ impl Survivors {
             }
         }
         self.records_seen = records.len();
-        self.missing.retain(|write| !self.deleted_keys.contains(&write.key));
+    }
+
+    /// Gives a delete that was acknowledged at history index `acked_at` the value of its tombstone.
+    fn numbered(&mut self, write: Version, acked_at: usize) -> Version {
+        if write.value != Call::DELETED {
+            return write;
+        }
+        let (count, counted_at) = self.deletes.get_or_insert_with(write.key, || (0, 0));
+        // Concurrent deletes can have the same timestamp, and then share a tombstone.
+        if write.invoke >= *counted_at {
+            (*count, *counted_at) = (*count + 1, acked_at);
+        }
+        Version { value: tombstone(*count), ..write }
     }
 
     pub(crate) fn contains(&self, key: u64, value: u64) -> bool {
@@ -157,7 +182,7 @@ mod tests {
     fn an_update_finds_the_same_writes_as_a_fresh_comparison() {
         // Each step acknowledges a write `(key, value)`. It then gives the versions of keys 1 and 0, and the
         // history indices of the missing writes.
-        let steps: [((u64, u64), [&[u64]; 2], &[usize]); 7] = [
+        let steps: [((u64, u64), [&[u64]; 2], &[usize]); 8] = [
             ((0, 1), [&[], &[1]], &[]),
             ((0, 2), [&[], &[1]], &[2]),
             // A missing write turns up, and a new version is ordered before the old ones.
@@ -166,9 +191,10 @@ mod tests {
             ((1, 4), [&[4], &[3, 2]], &[0]),
             // The order changes, and another key loses everything.
             ((0, 5), [&[], &[2, 3, 5]], &[0, 6]),
-            // A deletion exempts its key.
-            ((0, Call::DELETED), [&[], &[]], &[6]),
-            ((1, 6), [&[4, 6], &[]], &[]),
+            // A delete does not hide an earlier loss, and each delete needs a tombstone.
+            ((0, Call::DELETED), [&[4], &[2, 3, 5, Call::DELETED]], &[0]),
+            ((0, Call::DELETED), [&[4], &[2, 3, 5, Call::DELETED]], &[0, 12]),
+            ((1, 6), [&[4, 6], &[2, 3, 5, Call::DELETED, Call::DELETED]], &[0]),
         ];
         let mut history = History::new();
         let mut survivors = Survivors::default();

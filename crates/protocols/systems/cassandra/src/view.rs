@@ -12,6 +12,7 @@ use super::cells::Cell;
 use super::gossip::Status;
 use super::halt::{self, HaltReason};
 use super::moves::Stage;
+use super::params::PlantedBug;
 use super::ring::{Ring, RingRange, ring_position};
 use super::server::{PendingRequest, RequestState, Server};
 use super::write::format_cell;
@@ -41,9 +42,6 @@ measures! {
 
 /// The number of rows that fit on a node's card.
 const MAX_VISIBLE_ROWS: usize = 12;
-
-/// The value that the checkers use for a deleted row: `Call::DELETED`.
-const NOTHING: u64 = u64::MAX;
 
 /// A cell's color, which is the same for equal values on all nodes.
 fn hue(cell: &Cell) -> u32 {
@@ -309,7 +307,11 @@ impl Overview for Server {
                 replica.extend(values.map(|value| (key, value)));
             }
         }
-        let write = |(key, cell): &(u64, Cell)| (*key, cell.live_value().unwrap_or(NOTHING));
+        // Without tombstones, nothing records when a row was deleted.
+        if nodes.iter().any(|(_, node)| node.config.broken == PlantedBug::NoTombstone) {
+            return StoredData { versions: None, replicas };
+        }
+        let write = |(key, cell): &(u64, Cell)| (*key, cell.live_value().unwrap_or(StoredData::TOMBSTONE));
         StoredData { replicas, ..StoredData::from_writes(writes.iter().map(write).collect()) }
     }
 

@@ -39,8 +39,8 @@ fn majority_writes(region: u32, partition: u32, running: &[(usize, &Server)]) ->
         let applied = table.apply(record);
         if let Record::Local(_) = record
             && let Some(change) = applied.change
-            && let Some(value) = change.value
         {
+            let value = change.value.unwrap_or(StoredData::TOMBSTONE);
             writes.push(ClientWrite { stamp: change.stamp, key: change.key, value });
         }
     }
