@@ -169,13 +169,9 @@ pub(crate) fn check(scenario: &mut Scenario) -> Result<(), Problems> {
     exempt_saved_manifests(scenario);
     if let Some(text) = scenario.system.manifest.as_deref() {
         let manifest = parse_manifest("system", text)?;
-        let services = on_demand!(part::MANIFEST, Manifest::services(&manifest));
-        if let Some(name) =
-            scenario.system.service.as_deref().filter(|name| !services.iter().any(|known| known == name))
+        if let Some(name) = scenario.system.service.as_deref()
+            && let Some(text) = on_demand!(part::MANIFEST, Manifest::uncallable_service(&manifest, name))
         {
-            let message_id =
-                if services.is_empty() { "manifest-no-services" } else { "manifest-unknown-service" };
-            let text = translate(message_id, &[("name", name.to_owned()), ("names", list(&services, ", "))]);
             return Err(Problems::one(problem("unknown_name", "system.service", &text)));
         }
     }

@@ -35,7 +35,7 @@ use self::entry::Candidate;
 use self::field::Field;
 use self::ports::TargetPort;
 pub(crate) use self::redactor::Redactor;
-use self::services::IgnoredWorkload;
+use self::services::{IgnoredService, IgnoredWorkload};
 use self::stand_in::StandIns;
 pub(super) use self::stand_in::serves_requests;
 use crate::catalog::action_params::role_of;
@@ -93,8 +93,10 @@ pub struct Manifest {
     ignored_workloads: Vec<IgnoredWorkload>,
     /// The kinds of custom resource for which an operator may create further pods, whose labels are unknown.
     custom_kinds: Vec<Note>,
-    /// The first remark about a missing `---`, which hides the object before it.
-    missing_separator: Option<Note>,
+    /// The Services that are not simulated.
+    ignored_services: Vec<IgnoredService>,
+    /// The first remark about a mistake that hides an object, such as a missing `---`.
+    hidden_object: Option<Note>,
     /// The objects that hold Prometheus rules.
     rule_files: Vec<Note>,
     /// The kinds of all objects, in the order of the text and without repetitions.
@@ -171,11 +173,18 @@ impl Manifest {
 
     fn parse_objects(text: &str, is_lenient: bool) -> Result<Self, Note> {
         let manifest = Self::read(&parse_documents(text)?, StandIns::None, is_lenient)?;
-        if manifest.objects.is_empty() {
-            Err(manifest.lacks("manifest-nothing-to-apply"))
-        } else {
-            Ok(manifest)
+        if !manifest.objects.is_empty() {
+            return Ok(manifest);
         }
+        let error = manifest.lacks("manifest-nothing-to-apply");
+        Err(match (manifest.hidden_object, manifest.remarks.last()) {
+            (Some(cause), _) => cause,
+            // A remark, such as one about a misspelled `selector`, may or may not be the cause.
+            (None, Some(remark)) => {
+                Note { line: remark.line, text: format!("{} {}", error.text, remark.text) }
+            }
+            (None, None) => error,
+        })
     }
 
     /// Reads the documents as `kubectl apply` does, or as `kubectl create` does if that leads to fewer errors.
@@ -221,7 +230,7 @@ impl Manifest {
 
     /// Returns the error for a manifest without a simulated workload.
     fn lacks_workload(&self) -> Note {
-        match (&self.missing_separator, self.custom_kinds.first()) {
+        match (&self.hidden_object, self.custom_kinds.first()) {
             (Some(remark), _) => remark.clone(),
             (None, Some(first)) => {
                 let kinds: Vec<&str> = self.custom_kinds.iter().map(|note| note.text.as_str()).collect();
@@ -235,11 +244,9 @@ impl Manifest {
     fn lacks(&self, message_id: &str) -> Note {
         let lines =
             self.ignored.iter().map(|note| note.line).chain(self.sources.iter().map(|source| source.line));
-        match (self.remarks.last(), lines.min()) {
-            // A remark may explain why nothing is simulated. For example, a missing `---` hides every object but the last.
-            (Some(remark), _) if self.objects.is_empty() => remark.clone(),
-            (_, Some(line)) => Note::new(line, message_id, &[("kinds", list(&self.kinds, ", "))]),
-            (_, None) => Note::new(1, "manifest-empty", &[]),
+        match lines.min() {
+            Some(line) => Note::new(line, message_id, &[("kinds", list(&self.kinds, ", "))]),
+            None => Note::new(1, "manifest-empty", &[]),
         }
     }
 
@@ -258,10 +265,17 @@ impl Manifest {
         if kind.is_empty() {
             return Err(document.missing("kind"));
         }
-        if let Some(repeated) = document.children().iter().find(|field| field.node.repeats_key) {
-            let remark = repeated.error("manifest-separator", &[("name", repeated.path.clone())]);
-            self.missing_separator.get_or_insert_with(|| remark.clone());
-            self.remarks.push(remark);
+        let repeated = document.children().into_iter().find(|field| field.node.repeats_key);
+        let separator =
+            repeated.map(|field| field.error("manifest-separator", &[("name", field.path.clone())]));
+        // Custom resources may reuse a kind, but not in Kubernetes' own API groups.
+        let wrong_group = (objects::can_simulate(kind) && version.contains(".k8s.io/")).then(|| {
+            let args = [("kind", kind.to_owned()), ("version", version.to_owned())];
+            Note::new(document.line(), "manifest-wrong-group", &args)
+        });
+        for remark in separator.iter().chain(&wrong_group) {
+            self.hidden_object.get_or_insert_with(|| remark.clone());
+            self.remarks.push(remark.clone());
         }
         if let Some(item_kind) = kind.strip_suffix("List")
             && document.peek_list("items").iter().all(|item| item.node.shape == yaml::Shape::Map)
@@ -276,7 +290,9 @@ impl Manifest {
         if self.kinds.iter().all(|known| known != kind) {
             self.kinds.push(kind.to_owned());
         }
-        let Some(object) = objects::read(kind, version, document, stand_ins, &mut self.remarks)? else {
+        // A field that seems to be missing may be in a definition that a repeated key has replaced.
+        let read = objects::read(kind, version, document, stand_ins, &mut self.remarks);
+        let Some(object) = read.map_err(|error| separator.unwrap_or(error))? else {
             self.add_ignored_object(kind, version, document, routine);
             return Ok(());
         };
@@ -316,6 +332,7 @@ impl Manifest {
         }
         let text = format!("{kind} {}", document.peek_text("metadata.name")).trim_end().to_owned();
         self.ignored_workloads.extend(IgnoredWorkload::of(kind, &text, document));
+        self.ignored_services.extend((kind == "Service").then(|| IgnoredService::of(version, document)));
         if rule_files::has_rules(kind, document.node) {
             self.rule_files.push(Note { line, text: text.clone() });
         }
@@ -459,6 +476,7 @@ impl Manifest {
     pub fn warnings(&self) -> Vec<Note> {
         let mut notes = self.own_warnings();
         notes.extend(self.items().filter_map(|(object, source)| self.unmatched(object, source.line)));
+        notes.extend(self.exposed_without_selector());
         notes
     }
 }

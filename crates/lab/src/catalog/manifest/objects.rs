@@ -10,6 +10,7 @@ use netsplit_sim::time::SECOND;
 use super::field::{Field, resembles};
 use super::ports::TargetPort;
 use super::stand_in::{self, StandIns};
+use super::yaml::Shape;
 use super::{Note, entry, placement, pod, validation};
 
 /// Reads an object from its `spec`. Returns `None` for a variant that is not simulated.
@@ -195,6 +196,9 @@ fn service(metadata: Metadata, spec: &Field<'_>) -> Result<Option<Object>, Note>
     let target_port = entry::called_port(spec).and_then(|port| TargetPort::of(&port)?.into_name());
     // These fields decide which Service users call.
     ["type", "clusterIP", "ports"].iter().for_each(|path| spec.mark_read(path));
+    if let Some(nested) = spec.peek("selector.matchLabels").filter(|it| it.node.shape == Shape::Map) {
+        return Err(nested.error("manifest-service-match-labels", &[]));
+    }
     let selector = spec.read("selector", Field::labels)?.filter(|labels| !labels.is_empty());
     let Metadata { name, namespace, .. } = metadata;
     Ok(selector

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use netsplit_protocols::systems::kubernetes::spec::{Labels, Object, Service, selects_pod, shares_namespace};
 use netsplit_scenario::System;
 
-use super::entry::Exposure;
+use super::entry::{Candidate, Exposure};
 use super::field::{Field, resembles};
 use super::{Manifest, Note, Source, list, replicas};
 use crate::i18n::text::translate;
@@ -32,6 +32,24 @@ impl IgnoredWorkload {
             namespace: object.peek_text("metadata.namespace").to_owned(),
             labels,
         })
+    }
+}
+
+/// A Service that users cannot call, because it has no selector or is a custom resource.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct IgnoredService {
+    name: String,
+    exposure: Exposure,
+    reason: Note,
+}
+
+impl IgnoredService {
+    pub(crate) fn of(version: &str, service: &Field<'_>) -> Self {
+        let name = service.peek_text("metadata.name").to_owned();
+        let id = if version.contains('.') { "manifest-custom-service" } else { "manifest-no-selector" };
+        let reason =
+            Note::new(service.line(), id, &[("name", name.clone()), ("version", version.to_owned())]);
+        Self { name, exposure: Candidate::of(service).exposure, reason }
     }
 }
 
@@ -124,6 +142,30 @@ impl Manifest {
         let message_id = if titles.is_empty() { "manifest-unmatched" } else { "manifest-matches-ignored" };
         let name = format!("{} {}", object.kind(), object.name());
         Some(Note::new(line, message_id, &[("name", name), ("names", list(&titles, ", "))]))
+    }
+
+    /// Warns about each Service that is meant for users but leads nowhere, unless the manifest lists endpoints itself.
+    pub(super) fn exposed_without_selector(&self) -> impl Iterator<Item = Note> {
+        let has_endpoints =
+            self.kinds.iter().any(|kind| matches!(kind.as_str(), "Endpoints" | "EndpointSlice"));
+        let exposed = self
+            .ignored_services
+            .iter()
+            .filter(move |it| it.exposure >= Exposure::NodePort && !has_endpoints);
+        exposed.map(|service| service.reason.clone())
+    }
+
+    /// Says why users cannot call the Service `name`. Returns `None` if they can.
+    pub fn uncallable_service(&self, name: &str) -> Option<String> {
+        let services = self.services();
+        if services.iter().any(|known| known == name) {
+            return None;
+        }
+        let ignored = self.ignored_services.iter().find(|service| service.name == name);
+        let unknown = || translate("manifest-unknown-service", &[("name", name.to_owned())]);
+        let reason = ignored.map_or_else(unknown, |service| service.reason.text.clone());
+        let id = if services.is_empty() { "manifest-no-services" } else { "manifest-callable-services" };
+        Some(format!("{reason} {}", translate(id, &[("names", list(&services, ", "))])))
     }
 
     /// Gives the first workload with pods a Service if no Service has pods. If no workload has any either, the first

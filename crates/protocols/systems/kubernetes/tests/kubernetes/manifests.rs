@@ -97,6 +97,50 @@ fn errors_name_their_line_and_cause() {
 }
 
 #[test]
+fn a_service_that_users_cannot_call_gets_its_true_reason() {
+    let service = |version: &str, spec: &str| {
+        let text = format!(
+            "{SHOP}\n---\n{{apiVersion: {version}, kind: Service, metadata: {{name: door}}, spec: {spec}}}"
+        );
+        Manifest::parse(&text)
+    };
+    let manifest = service("v1", "{type: LoadBalancer, ports: [{port: 80}]}").unwrap();
+    let reason = manifest.uncallable_service("door").unwrap();
+    assert!(reason.starts_with("The Service door has no selector"), "{reason}");
+    assert!(reason.starts_with(&manifest.warnings()[0].text));
+    assert!(manifest.uncallable_service("gate").unwrap().contains("has no Service named “gate”"));
+    assert_eq!(manifest.uncallable_service(&manifest.services()[0]), None);
+
+    let reason = service("serving.knative.dev/v1", "{}").unwrap().uncallable_service("door").unwrap();
+    assert!(reason.contains("is a custom resource"), "{reason}");
+    let error = service("v1", "{selector: {matchLabels: {app: shop}}, ports: [{port: 80}]}").unwrap_err();
+    assert!(error.text.contains("has no matchLabels"), "{error}");
+}
+
+#[test]
+fn a_manifest_without_a_workload_names_the_mistake_that_hides_it() {
+    let metadata = "metadata: {name: web}";
+    for (text, cause) in [
+        (format!("apiVersion: apps.k8s.io/v1\nkind: Deployment\n{metadata}"), "Check its apiVersion"),
+        (
+            format!(
+                "apiVersion: apps/v1\nkind: Deployment\n{metadata}\nspec: {{template: {{}}}}\nspec: {{}}"
+            ),
+            "defined twice",
+        ),
+        (
+            format!(
+                "apiVersion: v1\nkind: Service\n{metadata}\nspec: {{typ: NodePort, ports: [{{port: 80}}]}}"
+            ),
+            "only these kinds",
+        ),
+    ] {
+        let errors = Manifest::parse_initial(&text).unwrap_err();
+        assert!(errors[0].text.contains(cause), "{errors:?}");
+    }
+}
+
+#[test]
 fn size_depth_and_alias_expansion_are_bounded() {
     let doubling = (1..60).map(|level| format!("a{level}: &a{level} [*a{0}, *a{0}]\n", level - 1));
     for (text, cause) in [
