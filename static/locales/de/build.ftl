@@ -39,6 +39,25 @@ build-connected = Verbunden.
 build-wiring = Wähle die Komponente, an die { $from } sendet. Mögliche Ziele sind gestrichelt umrandet.
 build-cancel = Abbrechen
 build-full = Dieser Entwurf hat die Höchstzahl an Komponenten erreicht ({ $count }).
+build-now-drops = { $part } verwirft eine Nachricht jetzt nach dem letzten Versuch. Mit 0 als maximaler Zahl der Versuche wird sie stattdessen weiter versucht.
+build-outbox-removed = { $part } veröffentlicht nicht mehr über eine Outbox.
+build-fallback-removed = { $part } hat einen Fallback verloren.
+build-calls-redirected = Die Aufrufe von { $part } an diesen Endpunkt nennen keinen Endpunkt mehr und gehen deshalb an den ersten.
+build-also-changed = Dabei wurde auch die Einstellung „{ $setting }“ von { $part } geändert.
+build-also-removed-part = Dabei wurde auch { $part } samt Einstellungen entfernt.
+build-also-removed-objectives = Dabei { $count ->
+    [one] wurde auch 1 Ziel
+   *[other] wurden auch { $count } Ziele
+} entfernt.
+build-also-removed-faults = Dabei { $count ->
+    [one] wurde auch 1 Fehler oder Eingriff
+   *[other] wurden auch { $count } Fehler oder Eingriffe
+} entfernt.
+build-also-removed-branches = Dabei { $count ->
+    [one] wurde auch 1 Zweig
+   *[other] wurden auch { $count } Zweige
+} entfernt.
+build-also-removed-comparison = Dabei wurde auch der Vergleich entfernt.
 build-refused = Diese Änderung ist nicht möglich: { $why }.
 build-next-users = Beginne mit den Nutzern, die die Anfragen senden.
 build-next-balancer = Füge als Nächstes einen Load Balancer hinzu, der die Anfragen verteilt.

@@ -39,6 +39,25 @@ build-connected = Connected.
 build-wiring = Choose the part that { $from } sends to. The dashed outlines show where it can connect.
 build-cancel = Cancel
 build-full = This design has reached the maximum number of parts ({ $count }).
+build-now-drops = { $part } now drops a message after its last attempt. To keep retrying instead, set its maximum attempts to 0.
+build-outbox-removed = { $part } no longer publishes through an outbox.
+build-fallback-removed = { $part } has lost a fallback.
+build-calls-redirected = The calls from { $part } to that endpoint no longer name an endpoint, so they go to the first one.
+build-also-changed = This also changed the setting “{ $setting }” of { $part }.
+build-also-removed-part = This also removed { $part } and its settings.
+build-also-removed-objectives = This also removed { $count ->
+    [one] 1 objective
+   *[other] { $count } objectives
+}.
+build-also-removed-faults = This also removed { $count ->
+    [one] 1 fault or action
+   *[other] { $count } faults or actions
+}.
+build-also-removed-branches = This also removed { $count ->
+    [one] 1 branch
+   *[other] { $count } branches
+}.
+build-also-removed-comparison = This also removed the comparison.
 build-refused = That change is not possible: { $why }.
 build-next-users = Start with the users who send the requests.
 build-next-balancer = Next, add a load balancer to spread the requests.

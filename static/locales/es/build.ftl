@@ -39,6 +39,25 @@ build-connected = Conectado.
 build-wiring = Elige el componente al que envía { $from }. Los destinos posibles tienen un borde discontinuo.
 build-cancel = Cancelar
 build-full = Este diseño ha alcanzado el número máximo de componentes ({ $count }).
+build-now-drops = { $part } descarta ahora un mensaje tras su último intento. Para que siga reintentando, pon su máximo de intentos en 0.
+build-outbox-removed = { $part } ya no publica a través de un outbox.
+build-fallback-removed = { $part } ha perdido un destino de respaldo.
+build-calls-redirected = Las llamadas de { $part } a ese endpoint ya no indican ninguno, así que van al primero.
+build-also-changed = También ha cambiado el ajuste «{ $setting }» de { $part }.
+build-also-removed-part = También se ha quitado { $part } con sus ajustes.
+build-also-removed-objectives = También se { $count ->
+    [one] ha quitado 1 objetivo
+   *[other] han quitado { $count } objetivos
+}.
+build-also-removed-faults = También se { $count ->
+    [one] ha quitado 1 fallo o acción
+   *[other] han quitado { $count } fallos o acciones
+}.
+build-also-removed-branches = También se { $count ->
+    [one] ha quitado 1 rama
+   *[other] han quitado { $count } ramas
+}.
+build-also-removed-comparison = También se ha quitado la comparación.
 build-refused = Ese cambio no es posible: { $why }.
 build-next-users = Empieza con los usuarios que envían las peticiones.
 build-next-balancer = Ahora añade un balanceador de carga que reparta las peticiones.

@@ -383,6 +383,7 @@ fn forget(scenario: &mut Scenario, is_gone: &dyn Fn(&String) -> bool) {
         _ => true,
     });
     scenario.actions.retain(|action| !action.node.as_ref().is_some_and(is_gone));
+    scenario.topology.links.retain(|link| !is_gone(&link.from) && !is_gone(&link.to));
     scenario.expect.retain(|guarantee| !is_gone(guarantee));
     scenario.moments.clear();
     scenario.branches.clear();

@@ -3,6 +3,7 @@
 //! - `model` holds the editor's state, and `update` handles its messages.
 //! - `edit` changes a design, `guide` suggests the next change, and `kinds` lists the parts on offer.
 //! - `service_edit` changes endpoints and steps, and `deploy` moves a service onto Kubernetes.
+//! - `side_effects` says what else an edit has changed.
 //! - `graph` and `layout` arrange the cards and wires, `status` reads the run, and `map` draws them.
 //! - `palette` and `inspector` are the two side panels, `tools` fills the tool row and the menus, and `verdict` is the
 //!   status line.
@@ -41,6 +42,7 @@ mod placement;
 #[cfg(test)]
 mod screen_tests;
 mod service_edit;
+mod side_effects;
 pub mod status;
 #[cfg(test)]
 mod tests;

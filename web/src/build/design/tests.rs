@@ -203,3 +203,39 @@ fn a_lag_threshold_puts_the_consumer_in_a_group() {
     assert_eq!(scenario.design().expect("a design").parts[0].params["sharing"], "eager");
     run_for(&scenario, 1);
 }
+
+#[test]
+fn an_edit_reports_what_else_it_changes() {
+    let before = open(
+        r#"{"systems": [{"name": "users", "system": "users", "calls": "lb"},
+            {"name": "lb", "title": "HAProxy", "system": "haproxy", "calls": "shop"},
+            {"name": "shop", "title": "Shop", "system": "service", "steps": [{"do": "outbox", "to": "db", "queue": "jobs"}]},
+            {"name": "db", "system": "postgresql"}, {"name": "jobs", "system": "kafka"}, {"name": "dead", "system": "kafka"},
+            {"name": "worker", "title": "Worker", "system": "service",
+             "steps": [{"do": "consume", "to": "jobs", "queue": "dead", "max_attempts": 10}]}],
+            "objectives": ["lag of jobs < 10"], "faults": [{"at": "1s", "kind": "crash", "node": "jobs"}]}"#,
+    );
+    let effects = |edit: Edit| {
+        let mut after = before.clone();
+        edit.apply(&mut after).expect("it is valid");
+        super::side_effects::describe(&edit, &before, &after)
+    };
+    let set = |key: &str, value: serde_json::Value| Edit::Set { key: key.to_owned(), value };
+    for edit in [Edit::Remove("dead".to_owned()), set("worker.1.queue", serde_json::Value::Null)] {
+        assert!(effects(edit).concat().starts_with("Worker now drops a message after its last attempt."));
+    }
+    assert_eq!(
+        effects(Edit::Remove("jobs".to_owned())),
+        [
+            "Shop no longer publishes through an outbox.",
+            "This also removed 1 objective.",
+            "This also removed 1 fault or action."
+        ]
+    );
+    let offer = offers(Category::Cluster).next().expect("an offer");
+    let deployed = effects(Edit::Add { offer, caller: Some("shop".to_owned()) });
+    assert_eq!(deployed[0], "This also removed HAProxy and its settings.");
+    assert!(deployed[1].starts_with("Shop now runs in pods") && deployed[2].contains("CPU"), "{deployed:?}");
+    assert_eq!(effects(set("worker.lag_threshold", 10.into())).len(), 1);
+    assert_eq!(effects(set("shop.workers", 3.into())), [""; 0]);
+}

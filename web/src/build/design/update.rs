@@ -1,10 +1,9 @@
 //! Handles the Build page's messages, and keeps the editor up to date with the run.
 
-use netsplit_lab::catalog::design::designs;
 use netsplit_lab::i18n::text::{problem_sentence, translate};
 use netsplit_lab::run::design::member_names;
 use netsplit_lab::scenario::Scenario;
-use netsplit_lab::scenario::design::{Design, StepPath};
+use netsplit_lab::scenario::design::StepPath;
 use netsplit_on_demand::{on_demand, part};
 
 use super::edit::Edit;
@@ -16,7 +15,7 @@ use super::model::{BuildMsg, Editor, can_edit};
 use super::service_edit::ServiceEdit;
 use super::trace::update::TraceMsg;
 use super::verdict::grade_part;
-use super::{forecast, trace};
+use super::{forecast, side_effects, trace};
 use crate::session::context::{Command, Context};
 use crate::session::intent::overlay::{DRAWER_BESIDE_MAP_QUERY, Drawer, Tab, Toast};
 use crate::session::intent::selection::{Hit, Selection};
@@ -135,7 +134,8 @@ fn select(editor: &mut Editor, cx: &mut Context, name: String) {
 /// Reopens the run with `edit` applied, or says why that is not possible. `msg` is the message that asks for it.
 fn apply_edit(editor: &mut Editor, cx: &mut Context, edit: &Edit, msg: &BuildMsg) {
     let Some(session) = cx.run.session.as_ref() else { return };
-    let mut edited = session.document_without_cursor();
+    let before = session.document_without_cursor();
+    let mut edited = before.clone();
     let endpoint = editor.open_endpoint.as_ref();
     let new_path = match edit.apply_at(&mut edited, endpoint) {
         Ok(path) => path,
@@ -163,9 +163,7 @@ fn apply_edit(editor: &mut Editor, cx: &mut Context, edit: &Edit, msg: &BuildMsg
     // An earlier refusal no longer applies.
     cx.ui.toast = None;
     let is_wiring = matches!(edit, Edit::Add { .. } | Edit::Connect { .. });
-    let selection = editor.selected_part().map(|(_, part)| part.label());
-    let removed = translate("build-removed", &[("part", selection.unwrap_or_default().to_owned())]);
-    let deployed = deployment_notice(editor.design(), &edited);
+    let mut notices = side_effects::describe(edit, &before, &edited);
     install_session(cx, next, PlayState::playing_if(was_playing || is_wiring));
     if let Some((session, time)) = cx.run.session.as_mut().zip(kept_time) {
         session.seek(time);
@@ -188,10 +186,14 @@ fn apply_edit(editor: &mut Editor, cx: &mut Context, edit: &Edit, msg: &BuildMsg
             select(editor, cx, from.clone());
             (editor.open_step, editor.adding_to) = (None, None);
         }
-        Edit::Remove(_) => cx.show_toast(Toast::undoable(removed, NOTICE_MS)),
+        Edit::Remove(name) => {
+            let design = before.design().unwrap_or_default();
+            let title = design.part(name).map_or(name.as_str(), |part| part.label());
+            notices.insert(0, translate("build-removed", &[("part", title.to_owned())]));
+        }
         Edit::Service { part, path, edit } => {
             if *edit == ServiceEdit::RemoveEndpoint {
-                cx.show_toast(Toast::undoable(translate("build-endpoint-removed", &[]), NOTICE_MS));
+                notices.insert(0, translate("build-endpoint-removed", &[]));
             }
             cx.focus.pending_selector = follow_edit(editor, part, edit, new_path.unwrap_or(*path.clone()));
         }
@@ -202,18 +204,9 @@ fn apply_edit(editor: &mut Editor, cx: &mut Context, edit: &Edit, msg: &BuildMsg
         | Edit::ZoneLatency(_)
         | Edit::Objective(..) => {}
     }
-    if let Some(notice) = deployed {
-        cx.show_toast(Toast::undoable(notice, NOTICE_MS));
+    if !notices.is_empty() {
+        cx.show_toast(Toast::undoable(notices.join(" "), NOTICE_MS * notices.len().min(2) as f64));
     }
-}
-
-/// Announces the service that an edit has deployed on Kubernetes, if any.
-fn deployment_notice(old: &Design, edited: &Scenario) -> Option<String> {
-    let new = edited.design()?;
-    let is_deployed = |design: &Design, name: &str| design.cluster_of(designs(), name).is_some();
-    let service =
-        new.parts.iter().find(|part| is_deployed(&new, &part.name) && !is_deployed(old, &part.name))?;
-    Some(translate("build-deployed", &[("part", service.label().to_owned())]))
 }
 
 fn refusal(reason: &str) -> Toast {
