@@ -129,6 +129,7 @@ const ALWAYS_PLURAL: &[&str] = &[
     "breach-lease-holders",
     "breach-spark-files",
     "breach-spark-result-extra-file",
+    "design-pools-exceed-limit",
     "dynamo-merges",
     "finding-proof",
     "gallery-more-of",

@@ -66,6 +66,19 @@ review-capacity-background = Der Entwurf erfüllt seine Ziele bis **{ $load } An
     [today] schon bei der heutigen Last
    *[other] oberhalb von etwa **{ $sustained } Anfragen pro Sekunde**
 } ausgelastet, was die Ziele nicht zeigen.
+review-capacity-unread = Der Entwurf erfüllt seine Ziele bis **{ $load } Anfragen pro Sekunde**, aber nichts liest aus **{ $part }**, sodass die Nachrichten dort nie verarbeitet werden.
+review-capacity-losing = Der Entwurf erfüllt seine Ziele bis **{ $load } Anfragen pro Sekunde**, aber oberhalb von etwa **{ $sustained } Anfragen pro Sekunde** schlägt mehr Arbeit für **{ $part }** fehl, was die Ziele nicht zeigen.
+review-lost-messages = Bei der heutigen Last und ohne Ausfall werden **{ $share } der Nachrichten für { $part }** { $fate ->
+        [dead-lettered] an eine Dead-Letter-Queue gesendet
+        [dropped] verworfen
+        [skipped] übersprungen
+       *[both] an eine Dead-Letter-Queue gesendet oder verworfen
+    }.
+review-lost-calls = Bei der heutigen Last und ohne Ausfall schlagen **{ $share } der Aufrufe von { $part }** fehl. Die Ziele zählen keine Aufrufe, die optional sind oder im Hintergrund laufen.
+review-partly-undecided = Die Läufe haben **zu wenige Anfragen**, um { $count ->
+        [one] ein Ziel
+       *[other] { $count } Ziele
+    } zu beurteilen ({ $objectives }). Die Ergebnisse gelten deshalb nur für die übrigen.
 review-capacity-unlimited = Der Entwurf erfüllt seine Ziele bis **mindestens { $load } Anfragen pro Sekunde**. Die doppelte Last ist für die Simulation zu groß.
 review-capacity-unsettled = Die tatsächliche Grenze kann niedriger sein, weil die langfristige Trefferquote von { $part } nur grob geschätzt ist.
 review-capacity-summary = Die höchste geprüfte Last, bei der { $count ->
@@ -200,6 +213,7 @@ review-failed-messages = { $count } { $count ->
     } { $fate ->
         [dead-lettered] an eine Dead-Letter-Queue gesendet
         [dropped] verworfen
+        [skipped] übersprungen
        *[both] an eine Dead-Letter-Queue gesendet oder verworfen
     } ({ $share }, gegenüber { $usual } ohne Ausfall).
 review-with-warnings = { $result }; { $count } { $count ->

@@ -70,6 +70,19 @@ review-capacity-background = The design meets its objectives up to **{ $load } r
     [today] is already saturated at today’s load
    *[other] saturates above about **{ $sustained } requests a second**
 }, which the objectives do not show.
+review-capacity-unread = The design meets its objectives up to **{ $load } requests a second**, but nothing consumes from **{ $part }**, so its messages are never processed.
+review-capacity-losing = The design meets its objectives up to **{ $load } requests a second**, but above about **{ $sustained } requests a second**, more of the work for **{ $part }** fails, which the objectives do not show.
+review-lost-messages = At today’s load and without a failure, **{ $share } of the messages for { $part }** are { $fate ->
+        [dead-lettered] dead-lettered
+        [dropped] dropped
+        [skipped] skipped
+       *[both] dead-lettered or dropped
+    }.
+review-lost-calls = At today’s load and without a failure, **{ $share } of the calls to { $part }** fail. The objectives do not count calls that are optional or run in the background.
+review-partly-undecided = The runs have **too few requests** to decide { $count ->
+        [one] one objective
+       *[other] { $count } objectives
+    } ({ $objectives }), so the findings cover only the rest.
 review-capacity-unlimited = The design meets its objectives up to **at least { $load } requests a second**. Twice that load is too much to simulate.
 review-capacity-unsettled = The real limit may be lower, because the long-term hit rate of { $part } is only a rough estimate.
 review-capacity-summary = The highest tested load at which { $count ->
@@ -206,6 +219,7 @@ review-failed-messages = { $count } { $count ->
     } { $fate ->
         [dead-lettered] dead-lettered
         [dropped] dropped
+        [skipped] skipped
        *[both] dead-lettered or dropped
     } ({ $share }, compared with { $usual } without a failure).
 review-with-warnings = { $result }; { $count } { $count ->

@@ -66,6 +66,19 @@ review-capacity-background = El diseño cumple sus objetivos hasta **{ $load } p
     [today] ya se satura con la carga actual
    *[other] se satura por encima de unas **{ $sustained } peticiones por segundo**
 }, algo que los objetivos no muestran.
+review-capacity-unread = El diseño cumple sus objetivos hasta **{ $load } peticiones por segundo**, pero nada consume de **{ $part }**, así que sus mensajes nunca se procesan.
+review-capacity-losing = El diseño cumple sus objetivos hasta **{ $load } peticiones por segundo**, pero por encima de unas **{ $sustained } peticiones por segundo** falla más trabajo para **{ $part }**, algo que los objetivos no muestran.
+review-lost-messages = Con la carga actual y sin ningún fallo, el **{ $share } de los mensajes para { $part }** { $fate ->
+        [dead-lettered] acaba en una cola de dead letters
+        [dropped] se descarta
+        [skipped] se omite
+       *[both] acaba en una cola de dead letters o se descarta
+    }.
+review-lost-calls = Con la carga actual y sin ningún fallo, el **{ $share } de las llamadas a { $part }** falla. Los objetivos no cuentan las llamadas opcionales ni las que se ejecutan en segundo plano.
+review-partly-undecided = Las ejecuciones tienen **muy pocas peticiones** para decidir { $count ->
+        [one] un objetivo
+       *[other] { $count } objetivos
+    } ({ $objectives }), así que los resultados solo cubren el resto.
 review-capacity-unlimited = El diseño cumple sus objetivos hasta **al menos { $load } peticiones por segundo**. El doble de esa carga es demasiado para simularlo.
 review-capacity-unsettled = El límite real puede ser menor, porque la tasa de aciertos de { $part } a largo plazo es solo una estimación aproximada.
 review-capacity-summary = La mayor carga probada con la que { $count ->
@@ -200,6 +213,7 @@ review-failed-messages = { $count } { $count ->
     } { $fate ->
         [dead-lettered] en una cola de dead letters
         [dropped] por descartarse
+        [skipped] por omitirse
        *[both] en una cola de dead letters o por descartarse
     } ({ $share }, frente a { $usual } sin ningún fallo).
 review-with-warnings = { $result }; { $count } { $count ->

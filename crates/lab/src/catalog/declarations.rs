@@ -287,17 +287,20 @@ fn without_unknown_params(mut preset: PresetDecl, algorithm: &Algorithm) -> Pres
     preset
 }
 
-fn declare_preset(algorithm: &Algorithm, preset: &Preset) -> PresetDecl {
-    let declare_value = |value: &PresetValue| PresetValueDecl {
+pub(super) fn declare_preset_value(value: &PresetValue) -> PresetValueDecl {
+    PresetValueDecl {
         param: value.param.to_owned(),
         value: value_to_json(&value.value),
         source: value.source.to_owned(),
-    };
+    }
+}
+
+fn declare_preset(algorithm: &Algorithm, preset: &Preset) -> PresetDecl {
     PresetDecl {
         id: preset.id.to_owned(),
         label: labels::preset(algorithm, preset),
         summary: labels::preset_summary(algorithm, preset),
-        values: preset.values.iter().map(declare_value).collect(),
+        values: preset.values.iter().map(declare_preset_value).collect(),
     }
 }
 

@@ -12,7 +12,7 @@ use netsplit_scenario::catalogue::{
 use netsplit_scenario::design::{Category, DesignCatalog, PATTERN, PartDecl};
 use netsplit_sim::declare::Param;
 
-use crate::catalog::declarations::{declare_algorithm, declare_pattern, product_names};
+use crate::catalog::declarations::{declare_algorithm, declare_pattern, declare_preset_value, product_names};
 use crate::catalog::params::declare_param;
 use crate::i18n::{labels, text};
 
@@ -67,6 +67,11 @@ fn declare_member(algorithm: &'static Algorithm) -> Option<PartDecl> {
     let build = move || {
         let mut decl = declare_algorithm(algorithm);
         decl.params.extend(declare_params(category.id(), &added_params(algorithm)));
+        for (ids, value) in rules.preset_values {
+            for preset in decl.presets.iter_mut().filter(|preset| ids.split(' ').any(|id| id == preset.id)) {
+                preset.values.push(declare_preset_value(value));
+            }
+        }
         decl.roles.retain(|role| !rules.replaced_roles.contains(&role.id.as_str()));
         // A design has a fixed set of nodes, and a load balancer's actions add and remove backends.
         decl.actions.retain(|action| action.node != NodeUse::New && category != Category::Balancer);

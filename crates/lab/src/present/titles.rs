@@ -8,6 +8,11 @@ use crate::run::timeline::entry::Origin;
 use crate::run::timeline::faults::{chaos_faults, fault_description, names_mut};
 use crate::run::timeline::leader::with_leader_resolved;
 
+/// Returns what the map calls a part or a node.
+pub(crate) fn title_or_name(experiment: &Experiment, name: &str) -> String {
+    presenter(experiment).title(experiment, name).unwrap_or_else(|| name.to_owned())
+}
+
 /// Returns `faults` with the titles of a design's parts in their labels, as in "Crash PostgreSQL n1".
 pub fn with_titles(experiment: &Experiment, mut faults: Vec<FaultBlock>) -> Vec<FaultBlock> {
     faults.iter_mut().for_each(|fault| presenter(experiment).relabel(experiment, fault));
@@ -22,7 +27,7 @@ pub fn fault_descriptions(experiment: &Experiment) -> Vec<String> {
     let descriptions = faults.map(|(fault, origin)| {
         let mut fault = with_leader_resolved(experiment, fault, origin);
         for name in names_mut(&mut fault.target) {
-            *name = presenter(experiment).title(experiment, name).unwrap_or_else(|| name.clone());
+            *name = title_or_name(experiment, name);
         }
         fault_description(&fault)
     });

@@ -4,6 +4,7 @@ use netsplit_sim::history::{Observation, ObservationKind, Outcome};
 use netsplit_sim::small;
 use netsplit_sim::trace::Kind;
 
+use crate::check::design::part_title;
 use crate::i18n::labels;
 use crate::i18n::numbers::format_time;
 use crate::i18n::text::translate;
@@ -114,7 +115,7 @@ impl TraceWindow {
         if record.kind == Kind::Timer && record.cause > 0 && instance.name() != source.name() {
             let (id, part) =
                 if record.is_nested() { ("step-to-part", instance) } else { ("step-from-part", source) };
-            return translate(id, &[("part", part.name().to_owned())]);
+            return translate(id, &[("part", part_title(experiment, part.name()))]);
         }
         let id = match record.kind {
             Kind::Served if record.peer == NO_NODE => "step-work",

@@ -36,7 +36,7 @@ impl Header {
     }
 }
 
-/// A signal between a design and a load balancer or a cluster. A backend's notices carry the request's body.
+/// A signal between a design and a load balancer, a cluster or a queue. A backend's notices carry the request's body.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Notice {
     /// From the backend: nobody is waiting for the response.
@@ -49,6 +49,8 @@ pub enum Notice {
     InService(u32),
     /// From the service to a worker node: the container with this key has used this much more CPU time.
     CpuUsed(u64, Nanos),
+    /// From the service to its consumer: it polls before another attempt at a message.
+    Polled,
 }
 
 impl Notice {
@@ -60,6 +62,7 @@ impl Notice {
             Self::Started(number) => [2, number, 0, 0, 0],
             Self::InService(count) => [3, count as u64, 0, 0, 0],
             Self::CpuUsed(container, time) => [4, container, time, 0, 0],
+            Self::Polled => [5, 0, 0, 0, 0],
         }
     }
 
@@ -70,6 +73,7 @@ impl Notice {
             1 => Self::Watch(number),
             3 => Self::InService(number as u32),
             4 => Self::CpuUsed(number, time),
+            5 => Self::Polled,
             _ => Self::Started(number),
         }
     }

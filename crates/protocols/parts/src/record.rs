@@ -150,6 +150,7 @@ pub struct Preset {
 }
 
 /// One value of a preset.
+#[derive(Debug)]
 pub struct PresetValue {
     /// The parameter's id.
     pub param: &'static str,

@@ -144,6 +144,8 @@ design-store-cores = CPU-Kerne
     .help = Die Anzahl der Abfragen, die jeder Server gleichzeitig ausführt. Weitere Abfragen warten auf einen freien Kern.
 design-store-max-connections = Maximale Verbindungen
     .help = Ein Server lehnt weitere Verbindungen ab. Ungenutzte Verbindungen in Pools zählen mit. Der Standard ist 100 bei PostgreSQL und 151 bei MySQL. 0 bedeutet kein Limit.
+design-store-superuser-reserved-connections = Für Superuser reservierte Verbindungen
+    .help = So viele der maximalen Verbindungen können Dienste nicht nutzen. Der Standard bei PostgreSQL ist 3. MySQL reserviert keine, weil es einen Administrator über das Maximum hinaus zulässt.
 design-api-workers = Gleichzeitige Aufrufe
     .help = Die Anzahl der Aufrufe, die die API gleichzeitig bearbeitet.
 design-api-queue-limit = Queue-Limit
@@ -550,8 +552,19 @@ design-no-backend = { $part } weist Aufrufe ab, weil die Health Checks alle Inst
     .past = { $part } wies Aufrufe ab, weil die Health Checks alle Instanzen von { $service } aus der Rotation hielten.
 design-limit-throttles = { $part } ist der Engpass: Aufrufe über { $setting } ({ $value }) oder über die feste Kapazität einer Partition hinaus werden gedrosselt.
     .past = { $part } war der Engpass: Aufrufe über { $setting } ({ $value }) oder über die feste Kapazität einer Partition hinaus wurden gedrosselt.
-design-limit-connections = { $part } ist der Engpass: Neue Verbindungen werden abgelehnt, weil die Pools der Aufrufer { $setting } ({ $value }) schon ausschöpfen.
-    .past = { $part } war der Engpass: Neue Verbindungen wurden abgelehnt, weil die Pools der Aufrufer { $setting } ({ $value }) schon ausschöpften.
+design-limit-connections = { $part } ist der Engpass: Neue Verbindungen werden abgelehnt, weil die Pools der Aufrufer { $setting } ({ $value }) schon ausschöpfen{ $reserved ->
+        [0] .
+       *[other] , bis auf die Reserve von { $reserved } für Superuser.
+    }
+    .past = { $part } war der Engpass: Neue Verbindungen wurden abgelehnt, weil die Pools der Aufrufer { $setting } ({ $value }) schon ausschöpften{ $reserved ->
+        [0] .
+       *[other] , bis auf die Reserve von { $reserved } für Superuser.
+    }
+design-pools-exceed-limit = Die Pools für { $part } können { $count } Verbindungen halten, aber max_connections ist dort { $value }{ $reserved ->
+        [0] .
+       *[other] , einschließlich einer Reserve von { $reserved } für Superuser.
+    } Pools, die sich wie standardmäßig bei HikariCP auch im Leerlauf füllen, würden bei jeder Last abgewiesen. Senke pool_size oder erhöhe max_connections.
+design-connections-all-reserved = { $part } würde nicht starten, weil superuser_reserved_connections kleiner als max_connections ({ $value }) sein muss. In diesem Lauf erhalten die Dienste eine Verbindung.
 design-limit-abandons-writes = { $part } ist die Ursache: { $setting } ({ $value }) läuft ab, bevor Schreibzugriffe repliziert sind.
     .past = { $part } war die Ursache: { $setting } ({ $value }) lief ab, bevor Schreibzugriffe repliziert waren.
 design-limit-or-outage = Aufrufe von { $part } scheitern an { $setting } ({ $value }). Es ist unklar, ob dieser Wert zu niedrig ist oder ob es am Ausfall eines Followers liegt.

@@ -144,6 +144,8 @@ design-store-cores = CPU cores
     .help = The number of queries that each server runs at the same time. Further queries wait for a free core.
 design-store-max-connections = Maximum connections
     .help = A server refuses further connections. Idle connections in pools count too. PostgreSQL’s default is 100, and MySQL’s is 151. With 0, there is no limit.
+design-store-superuser-reserved-connections = Connections reserved for superusers
+    .help = Services cannot use this many of the maximum connections. PostgreSQL’s default is 3. MySQL reserves none, because it admits an administrator beyond its maximum.
 design-api-workers = Concurrent calls
     .help = The number of calls that the API processes at the same time.
 design-api-queue-limit = Queue limit
@@ -560,8 +562,19 @@ design-no-backend = { $part } rejects calls because its health checks keep every
     .past = { $part } rejected calls because its health checks kept every instance of { $service } out of rotation.
 design-limit-throttles = { $part } is the bottleneck: it throttles the calls beyond its { $setting } of { $value }, or beyond the fixed capacity of one partition.
     .past = { $part } was the bottleneck: it throttled the calls beyond its { $setting } of { $value }, or beyond the fixed capacity of one partition.
-design-limit-connections = { $part } is the bottleneck: it refuses new connections, because its callers’ pools already hold its { $setting } of { $value }.
-    .past = { $part } was the bottleneck: it refused new connections, because its callers’ pools already held its { $setting } of { $value }.
+design-limit-connections = { $part } is the bottleneck: it refuses new connections, because its callers’ pools already hold its { $setting } of { $value }{ $reserved ->
+        [0] .
+       *[other] , apart from { $reserved } reserved for superusers.
+    }
+    .past = { $part } was the bottleneck: it refused new connections, because its callers’ pools already held its { $setting } of { $value }{ $reserved ->
+        [0] .
+       *[other] , apart from { $reserved } reserved for superusers.
+    }
+design-pools-exceed-limit = The pools that connect to { $part } can hold { $count } connections, but its max_connections is { $value }{ $reserved ->
+        [0] .
+       *[other] , including { $reserved } reserved for superusers.
+    } Pools that fill up while idle, as HikariCP’s do by default, would be refused at any load. Lower pool_size, or raise max_connections.
+design-connections-all-reserved = { $part } would not start, because superuser_reserved_connections must be less than its max_connections of { $value }. In this run, services get one connection.
 design-limit-abandons-writes = { $part } is the root cause: its { $setting } of { $value } expires before writes are replicated.
     .past = { $part } was the root cause: its { $setting } of { $value } expired before writes were replicated.
 design-limit-or-outage = Calls to { $part } fail at its { $setting } of { $value }. It is unclear whether that setting is too low or an outage of a follower is to blame.

@@ -144,6 +144,8 @@ design-store-cores = Núcleos de CPU
     .help = El número de consultas que cada servidor ejecuta a la vez. Las demás esperan a que quede un núcleo libre.
 design-store-max-connections = Máximo de conexiones
     .help = Un servidor rechaza más conexiones. Las conexiones inactivas de los pools también cuentan. El valor por defecto es 100 en PostgreSQL y 151 en MySQL. Con 0 no hay límite.
+design-store-superuser-reserved-connections = Conexiones reservadas para superusuarios
+    .help = Los servicios no pueden usar esta parte del máximo de conexiones. El valor por defecto de PostgreSQL es 3. MySQL no reserva ninguna, porque admite a un administrador por encima de su máximo.
 design-api-workers = Llamadas simultáneas
     .help = El número de llamadas que la API procesa a la vez.
 design-api-queue-limit = Límite de la cola
@@ -547,8 +549,19 @@ design-no-backend = { $part } rechaza llamadas porque sus health checks mantiene
     .past = { $part } rechazaba llamadas porque sus health checks mantenían todas las instancias de { $service } fuera de la rotación.
 design-limit-throttles = { $part } es el cuello de botella: limita las llamadas que superan su { $setting } de { $value } o la capacidad fija de una partición.
     .past = { $part } fue el cuello de botella: limitaba las llamadas que superaban su { $setting } de { $value } o la capacidad fija de una partición.
-design-limit-connections = { $part } es el cuello de botella: rechaza conexiones nuevas, porque los pools de sus clientes ya ocupan su { $setting } de { $value }.
-    .past = { $part } fue el cuello de botella: rechazaba conexiones nuevas, porque los pools de sus clientes ya ocupaban su { $setting } de { $value }.
+design-limit-connections = { $part } es el cuello de botella: rechaza conexiones nuevas, porque los pools de sus clientes ya ocupan su { $setting } de { $value }{ $reserved ->
+        [0] .
+       *[other] , salvo una reserva de { $reserved } para superusuarios.
+    }
+    .past = { $part } fue el cuello de botella: rechazaba conexiones nuevas, porque los pools de sus clientes ya ocupaban su { $setting } de { $value }{ $reserved ->
+        [0] .
+       *[other] , salvo una reserva de { $reserved } para superusuarios.
+    }
+design-pools-exceed-limit = Los pools que se conectan a { $part } pueden mantener { $count } conexiones, pero su max_connections es { $value }{ $reserved ->
+        [0] .
+       *[other] , incluida una reserva de { $reserved } para superusuarios.
+    } Los pools que se llenan aun estando inactivos, como los de HikariCP por defecto, serían rechazados con cualquier carga. Baja pool_size o sube max_connections.
+design-connections-all-reserved = { $part } no arrancaría, porque superuser_reserved_connections debe ser menor que su max_connections de { $value }. En esta ejecución, los servicios reciben una conexión.
 design-limit-abandons-writes = { $part } es la causa: su { $setting } de { $value } vence antes de que las escrituras se repliquen.
     .past = { $part } fue la causa: su { $setting } de { $value } vencía antes de que las escrituras se replicaran.
 design-limit-or-outage = Las llamadas a { $part } fallan por su { $setting } de { $value }. No está claro si ese valor es demasiado bajo o si se debe a la caída de un seguidor.

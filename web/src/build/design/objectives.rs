@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use netsplit_lab::check::objectives::{Measurement, label, measure, measure_all, metric_label};
+use netsplit_lab::check::objectives::{Measurement, measure, measure_all, metric_label};
 use netsplit_lab::i18n::numbers::normalize_input;
 use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::scenario::design::{Category, Design, Metric, Objective, Part};
@@ -56,7 +56,7 @@ pub fn objective_chips(run: &Run, ui: &Ui, dispatch: &Callback<Intent>) -> Optio
             Grade::Undecided => "verdict-undecided",
             _ => "objective-violated",
         });
-        let name = label(&it.objective);
+        let name = it.label();
         menu_button(Menu::Objective(index), ui, dispatch)
             .class("setting-chip objective-chip")
             .optional_attr("aria-label", is_graded.then(|| format!("{name}, {grade}")))

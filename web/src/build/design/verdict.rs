@@ -1,6 +1,6 @@
 //! The status line of a design, and the verdicts of single parts.
 
-use netsplit_lab::check::objectives::{Measurement, label, measure_all};
+use netsplit_lab::check::objectives::{Measurement, measure_all};
 use netsplit_lab::check::promises::check_declared;
 use netsplit_lab::i18n::labels::promise_outcome;
 use netsplit_lab::i18n::text::{lookup, raw_message, translate, translate_count};
@@ -58,7 +58,7 @@ pub fn request_to_trace(page: &Page<'_>) -> Option<(Subject, &'static str)> {
 }
 
 fn objective_guarantee(measured: &Measurement) -> Guarantee {
-    let (id, name) = (measured.objective.to_string(), label(&measured.objective));
+    let (id, name) = (measured.objective.to_string(), measured.label());
     // A line must not break between the metric and its limit.
     let operator_at = name.rfind(&format!(" {} ", measured.objective.operator()));
     let (metric, limit) = name.split_at(operator_at.unwrap_or(name.len()));

@@ -9,7 +9,6 @@ use super::report::{Assumption, Assumptions};
 use super::subject::{Subject, design_catalog, is_any};
 use super::text::{message, millis, number, percent};
 use crate::catalog::params::to_sim_distribution;
-use crate::check::objectives;
 use crate::i18n::numbers::format_duration;
 use crate::i18n::text::translate;
 
@@ -211,7 +210,7 @@ fn notes(subject: &Subject) -> Vec<String> {
             "objectives",
             subject.objectives[subject.first_default..]
                 .iter()
-                .map(objectives::label)
+                .map(|objective| subject.objective_label(objective))
                 .collect::<Vec<_>>()
                 .join(", "),
         ),

@@ -15,7 +15,7 @@ pub(super) struct Calls {
     pub part: String,
     pub whole_run: Count,
     pub at_end: Count,
-    /// For a consumer's messages, what became of the bad ones: "dead-lettered", "dropped" or "both".
+    /// For a consumer's messages, what became of the bad ones: "dead-lettered", "dropped", "skipped", or "both" for a mix.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub fate: String,
 }
@@ -44,27 +44,34 @@ impl Calls {
     }
 }
 
-/// Counts each part's messages that have been dead-lettered or dropped, including those of the warm-up.
-pub(super) fn given_up(run: Run<'_>) -> Vec<u64> {
-    let messages = (0..run.design().parts.len()).map(|part| run.failed_messages(part));
-    messages.map(|it| it.dead_lettered + it.dropped).collect()
+/// Counts each part's messages that have been given up and those that have been skipped, including in the warm-up.
+pub(super) fn given_up(run: Run<'_>) -> Vec<[u64; 2]> {
+    let messages =
+        (0..run.design().parts.len()).map(|part| (run.failed_messages(part), run.skipped_by(part)));
+    messages.map(|(failed, skipped)| [failed.dead_lettered + failed.dropped, skipped]).collect()
 }
 
 /// Lists the consumers for which [`given_up`] has risen since the end of the warm-up, when it was `before`.
-pub(super) fn failed_messages(run: Run<'_>, before: &[u64]) -> Vec<Calls> {
-    let counts = given_up(run).into_iter().zip(before).map(|(now, before)| now.saturating_sub(*before));
-    let consumers = counts.enumerate().filter(|(_, bad)| *bad > 0).map(|(part, bad)| {
-        let totals = run.stats(part).totals;
-        let whole_run = Count { good: totals.calls.saturating_sub(totals.retries + bad), bad };
-        let messages = run.failed_messages(part);
-        let fate = match (messages.dead_lettered, messages.dropped) {
-            (_, 0) => "dead-lettered",
-            (0, _) => "dropped",
-            _ => "both",
-        };
-        let part = run.design().parts[part].name.clone();
-        Calls { part, whole_run, at_end: Count::default(), fate: fate.to_owned() }
-    });
+pub(super) fn failed_messages(run: Run<'_>, before: &[[u64; 2]]) -> Vec<Calls> {
+    let counts = given_up(run)
+        .into_iter()
+        .zip(before)
+        .map(|(now, before)| [0, 1].map(|at| now[at].saturating_sub(before[at])));
+    let consumers =
+        counts.enumerate().filter(|(_, counts)| *counts != [0, 0]).map(|(part, [failed, skipped])| {
+            let totals = run.stats(part).totals;
+            let whole_run =
+                Count { good: totals.calls.saturating_sub(totals.retries + failed), bad: failed + skipped };
+            let messages = run.failed_messages(part);
+            let fate = match (messages.dead_lettered, messages.dropped) {
+                _ if failed == 0 => "skipped",
+                (_, 0) => "dead-lettered",
+                (0, _) => "dropped",
+                _ => "both",
+            };
+            let part = run.design().parts[part].name.clone();
+            Calls { part, whole_run, at_end: Count::default(), fate: fate.to_owned() }
+        });
     consumers.collect()
 }
 

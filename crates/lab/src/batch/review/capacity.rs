@@ -4,7 +4,7 @@
 //! verdicts, so reviews with different seeds try mostly the same ones, and merging them takes few extra runs. In the
 //! bisection, a violation with the first seed decides a load, so the other seeds do not run there.
 
-use super::endpoints;
+use super::calls::Calls;
 use super::job::{Case, Fixed, JobResult, Load};
 use super::report::{Capacity, Headline, LoadPoint, Saturation, Tone};
 use super::results::{Lookup, Runs};
@@ -12,7 +12,7 @@ use super::saturation::{MEASURABLE, SATURATED};
 use super::subject::Subject;
 use super::text::{Sentence, message, number, share};
 use super::usage::RATE_LIMIT;
-use crate::check::objectives::label;
+use super::{endpoints, lost_work};
 use crate::i18n::text::translate;
 
 /// The search ends when the loads on both sides of the limit are within this ratio, or agree to two digits.
@@ -51,6 +51,8 @@ struct Search<'a> {
     kept_up: Option<Load>,
     /// The load that the consumers handled while they were behind.
     consumed: Option<Load>,
+    /// The work that is lost at today's load, with the first seed.
+    usual_losses: Vec<Calls>,
     points: Vec<LoadPoint>,
     is_done: bool,
     seed_count: usize,
@@ -59,6 +61,8 @@ struct Search<'a> {
 impl<'a> Search<'a> {
     fn run(subject: &Subject, today: &Runs<'a>, lookup: &mut Lookup<'a>) -> Self {
         let mut search = Self { seed_count: lookup.seed_count() as usize, ..Self::default() };
+        search.usual_losses =
+            today.finished.iter().take(1).flat_map(|it| lost_work::find(subject, it)).cloned().collect();
         let mut is_decided = search.add(subject, subject.load, today);
         let mut steps = 0;
         while is_decided && let Some(load) = search.next_load(subject.load) {
@@ -137,15 +141,20 @@ impl<'a> Search<'a> {
                 runs.spread(&|it| Some(it.goodput.get() * it.backlog.as_ref()?.consumed_share.get()));
             self.consumed = consumed.map(|spread| Load::new(spread.median).rounded());
         }
-        match (queue, saturated) {
-            (Some(queue), _) => {
-                self.behind = Some(Lag { load, part: queue, message_id: "review-capacity-behind" })
-            }
-            (None, Some(part)) => {
-                self.behind = Some(Lag { load, part, message_id: "review-capacity-background" })
-            }
-            (None, None) => self.kept_up = Some(load),
-        }
+        let loses_more = |result: &&'a JobResult| {
+            let loss = lost_work::find(subject, result).find(|it| it.have_failed(&self.usual_losses))?;
+            Some(loss.part.as_str())
+        };
+        let is_read =
+            |queue: &str| subject.design.parts.iter().any(|it| it.input().is_some_and(|name| name == queue));
+        let (part, message_id) = match (queue, saturated, results().map(loses_more).min().flatten()) {
+            (Some(queue), ..) if is_read(queue) => (queue, "review-capacity-behind"),
+            (Some(queue), ..) => (queue, "review-capacity-unread"),
+            (_, Some(part), _) => (part, "review-capacity-background"),
+            (.., Some(part)) => (part, "review-capacity-losing"),
+            _ => return self.kept_up = Some(load),
+        };
+        self.behind = Some(Lag { load, part, message_id });
     }
 
     /// Finds the load above today's from which a part no longer keeps up. Returns false while runs are missing.
@@ -315,7 +324,14 @@ pub(super) fn find<'a>(
     let is_harmless = |row: &Saturation| {
         row.resource == RATE_LIMIT && row.is_saturated && today.first_violation().is_none()
     };
-    let headline = search.headline(subject, saturation.iter().find(|row| !is_harmless(row)));
+    let mut headline = search.headline(subject, saturation.iter().find(|row| !is_harmless(row)));
+    if let Some((_, names)) =
+        search.met.filter(|(_, names)| !names.is_empty() && !subject.is_undecided(names))
+    {
+        let args = [("count", names.len().to_string()), ("objectives", names.join(", "))];
+        headline.lead_with(Tone::Warning, Sentence::new("review-partly-undecided", &args));
+    }
+    lost_work::mention(subject, &search.usual_losses, &mut headline);
     let highest_load = search.highest(subject).map(Load::per_second);
     let summary = match highest_load {
         _ if !search.is_done => message("review-capacity-pending"),
@@ -351,10 +367,10 @@ fn violated_objectives(subject: &Subject, runs: &Runs<'_>, violating_seeds: usiz
     let names = subject.objectives.iter().enumerate().filter_map(|(index, objective)| {
         match runs.finished.iter().filter(|result| result.violated.contains(&index)).count() {
             0 => None,
-            count if count >= violating_seeds => Some(label(objective)),
+            count if count >= violating_seeds => Some(subject.objective_label(objective)),
             count => Some(translate(
                 "review-objective-seeds",
-                &[("objective", label(objective)), ("count", count.to_string())],
+                &[("objective", subject.objective_label(objective)), ("count", count.to_string())],
             )),
         }
     });

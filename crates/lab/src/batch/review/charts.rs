@@ -139,7 +139,7 @@ impl<'a> Plot<'a> {
         }
         let [from, to] = ends.map(|sample| self.axes.point(sample));
         let places = (0..=LABEL_PLACES).map(|step| from.mix(to, f64::from(step) / f64::from(LABEL_PLACES)));
-        let label = translate("review-chart-objective", &[("name", objectives::label(objective))]);
+        let label = translate("review-chart-objective", &[("name", objectives::label(objective, None))]);
         self.objective = Some((label, places.collect()));
     }
 

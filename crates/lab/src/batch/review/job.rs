@@ -162,7 +162,7 @@ pub struct JobResult {
     /// The parts to which any call failed.
     #[serde(default)]
     pub(super) calls: Vec<Calls>,
-    /// The consumers whose messages were dead-lettered or dropped, which count as the bad calls.
+    /// The consumers whose messages were dead-lettered, dropped or skipped, which count as the bad calls.
     #[serde(default)]
     pub(super) failed_messages: Vec<Calls>,
     /// The parts that have a leader.

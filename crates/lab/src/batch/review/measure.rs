@@ -20,7 +20,7 @@ use super::violations::{Assessment, RECOVERED_SECONDS, Tally};
 use super::warm_ups::{WarmUps, shared_scenario};
 use super::{endpoints, guarantees};
 use crate::check::grade::Grade;
-use crate::check::objectives::{format_value, label, measure, measure_all};
+use crate::check::objectives::{format_value, measure, measure_all};
 use crate::i18n::text::{render_attribute, render_text, translate};
 use crate::run::design::{PAID_SHIPPED, Run, SpanKind, member_names, part_leader};
 use crate::run::experiment::{Experiment, Options};
@@ -54,7 +54,7 @@ struct Samples {
     impact: ImpactMeter,
     usage: UsageMeter,
     calls: CallMeter,
-    given_up_in_warm_up: Vec<u64>,
+    given_up_in_warm_up: Vec<[u64; 2]>,
     /// The waiting messages of each queue at each sample.
     queues: BTreeMap<usize, Vec<u32>>,
     /// The last sample at which a global balancer avoided a region, and that region's entry point.
@@ -219,10 +219,7 @@ impl JobRunner {
         let verdicts = measure_all(experiment);
         let graded = |grade| verdicts.iter().filter(move |verdict| verdict.grade == grade);
         let violation = graded(Grade::Broken).next().map(|verdict| {
-            translate(
-                "review-violation",
-                &[("name", label(&verdict.objective)), ("verdict", verdict.sentence())],
-            )
+            translate("review-violation", &[("name", verdict.label()), ("verdict", verdict.sentence())])
         });
         let is_violated = |second: &usize| assessments.iter().any(|it| it.violated[*second]);
         let violated_seconds: Vec<usize> = (0..samples.seconds as usize).filter(is_violated).collect();
@@ -241,7 +238,7 @@ impl JobRunner {
         let lag = graded(Grade::Broken).next().filter(|_| is_only_lag).map(|verdict| {
             let figures = [verdict.value.unwrap_or_default(), verdict.objective.limit];
             let figures = figures.map(|value| format_value(Metric::Lag, value));
-            let args = [("name", label(&verdict.objective)), ("value", figures[0].clone())];
+            let args = [("name", verdict.label()), ("value", figures[0].clone())];
             (translate("review-why-lag", &args), figures)
         });
         let (lag_violation, lag_and_limit) = lag.unzip();
@@ -269,7 +266,7 @@ impl JobRunner {
             lag_violation,
             lag_and_limit,
             violated,
-            undecided: graded(Grade::Undecided).map(|verdict| label(&verdict.objective)).collect(),
+            undecided: graded(Grade::Undecided).map(|verdict| verdict.label()).collect(),
             p99_ms: figure(Metric::Latency(99.0)),
             goodput: Fixed::new(samples.successes / samples.seconds.max(1) as f64),
             error_percent: figure(Metric::Errors).unwrap_or_default(),

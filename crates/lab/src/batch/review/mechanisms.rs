@@ -96,7 +96,7 @@ impl FailureRun<'_> {
         self.result.causes().find(is_new).or_else(|| self.result.causes().find(|it| it.kind != "errors"))
     }
 
-    /// Describes each consumer for which clearly more messages were dead-lettered or dropped than without the failure.
+    /// Describes each consumer for which clearly more messages were dead-lettered, dropped or skipped than without the failure.
     pub(crate) fn warnings(&self) -> Vec<String> {
         let usual = &self.baseline.failed_messages;
         let consumers = self.result.failed_messages.iter().filter(|it| it.have_failed(usual));

@@ -32,6 +32,7 @@ mod failures;
 mod guarantees;
 mod impact;
 mod job;
+mod lost_work;
 mod measure;
 mod mechanisms;
 mod reasons;
@@ -53,7 +54,6 @@ use netsplit_scenario::design::Objective;
 use netsplit_scenario::{Problems, Scenario};
 use serde::{Deserialize, Serialize};
 
-use crate::check::objectives;
 use crate::i18n::text::problem_sentence;
 use crate::run::validation::validate;
 use results::{Lookup, Results, State};
@@ -203,7 +203,11 @@ impl Review {
         let report = Report {
             title: subject.document.title.clone(),
             load: subject.load.per_second(),
-            objectives: subject.objectives.iter().map(objectives::label).collect(),
+            objectives: subject
+                .objectives
+                .iter()
+                .map(|objective| subject.objective_label(objective))
+                .collect(),
             seeds: lookup.seed_count(),
             runs: lookup.finished,
             expected_runs: lookup.finished + lookup.unfinished + lookup.foreseen,

@@ -30,7 +30,7 @@ pub struct Report {
     pub expected_runs: usize,
     /// Whether every run has finished.
     pub is_complete: bool,
-    /// One sentence about capacity, and one about failures.
+    /// The finding about capacity, and the one about failures.
     pub headlines: [Headline; 2],
     /// How the design behaves as its load grows.
     pub capacity: Capacity,
@@ -50,6 +50,16 @@ pub struct Headline {
     pub tone: Tone,
     /// The finding.
     pub text: Sentence,
+}
+
+impl Headline {
+    /// Puts a caveat in front of the finding, which is then no better than `tone`.
+    pub(super) fn lead_with(&mut self, tone: Tone, caveat: Sentence) {
+        self.text.prepend(caveat);
+        if self.tone != Tone::Bad {
+            self.tone = tone;
+        }
+    }
 }
 
 /// How good a result is.

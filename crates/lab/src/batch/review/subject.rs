@@ -155,6 +155,10 @@ impl Subject {
         self.design.part(part).map_or(part, Part::label).to_owned()
     }
 
+    pub(crate) fn objective_label(&self, objective: &Objective) -> String {
+        label(objective, objective.part.as_ref().map(|name| self.label(name)))
+    }
+
     /// Returns a part's nodes or pods, as the design states them. Users have none.
     pub(crate) fn instances(&self, part: &Part) -> Option<u32> {
         if is_any(part, &[Category::Users]) {
@@ -177,7 +181,7 @@ impl Subject {
     fn violated_names(&self, results: &[&JobResult], first: usize) -> String {
         let violated = (first..self.objectives.len())
             .filter(|index| results.iter().any(|it| it.violated.contains(index)));
-        violated.map(|index| label(&self.objectives[index])).collect::<Vec<_>>().join(", ")
+        violated.map(|index| self.objective_label(&self.objectives[index])).collect::<Vec<_>>().join(", ")
     }
 
     /// Adds to a headline which of the violated objectives are only defaults.
@@ -191,7 +195,7 @@ impl Subject {
     /// Whether these undecided objectives leave no verdict. A default cannot stand in for the document's own.
     pub(crate) fn is_undecided(&self, names: &[String]) -> bool {
         let count = if self.first_default > 0 { self.first_default } else { self.objectives.len() };
-        self.objectives[..count].iter().all(|objective| names.contains(&label(objective)))
+        self.objectives[..count].iter().all(|objective| names.contains(&self.objective_label(objective)))
     }
 
     pub(crate) fn flows_to<'a>(&'a self, part: &'a str) -> impl Iterator<Item = &'a Flow> {

@@ -28,8 +28,17 @@ impl Sentence {
     /// Adds a further sentence, without emphasis.
     pub(super) fn append(&mut self, id: &str, args: &[(&str, String)]) {
         if let Some(last) = self.0.last_mut() {
-            *last = format!("{last} {}", translate(id, args));
+            *last = format!("{last} {}", Self::new(id, args));
         }
+    }
+
+    /// Puts another sentence in front.
+    pub(super) fn prepend(&mut self, Self(mut spans): Self) {
+        // Both meet in a plain span, so the spans still alternate.
+        if let (Some(last), Some(first)) = (spans.pop(), self.0.first_mut()) {
+            *first = format!("{last} {first}");
+        }
+        self.0.splice(..0, spans);
     }
 
     pub(super) fn plain(text: &str) -> Self {

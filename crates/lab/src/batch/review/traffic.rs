@@ -22,6 +22,8 @@ pub(super) struct Flow {
     pub is_rough: bool,
     /// Whether the users' requests succeed without it.
     pub is_optional: bool,
+    /// Whether a step on its path ignores its failure, so that the work is never done.
+    pub is_best_effort: bool,
     /// The caller's timeout in seconds, and whether it retries at `to`. Both apply only to users and services.
     pub timeout: f64,
     pub has_retries: bool,
@@ -149,6 +151,7 @@ impl Walk<'_> {
             let rounds = number("probability") * (fewest + most) as f64 / 2.0 / number("shards");
             // A group of steps that waits for only some of them can lose any one.
             let waits_for_some = (1..step.steps.len()).contains(&(number("wait_for") as usize));
+            let ignores_failure = value("background") == true || value("on_failure") == "continue";
             let flow = Flow {
                 to: step.to.clone(),
                 kind: step.kind,
@@ -157,9 +160,9 @@ impl Walk<'_> {
                 is_optional: outer.is_optional
                     || matches!(step.kind, StepKind::LookAside | StepKind::CheckMarker)
                     || step.fallback.is_some()
-                    || value("background") == true
-                    || value("on_failure") == "continue"
+                    || ignores_failure
                     || waits_for_some,
+                is_best_effort: outer.is_best_effort || ignores_failure,
                 timeout: number("timeout"),
                 has_retries: number("retries") > 0.0 && step.fallback.is_none(),
                 write_share,

@@ -22,11 +22,15 @@ use crate::run::design::{
 };
 use crate::run::experiment::Experiment;
 
+/// Returns what the map calls the part `name`.
+pub(crate) fn part_title(design: &Experiment, name: &str) -> String {
+    let part = design.design().and_then(|run| run.design().parts.iter().find(|part| part.name == name));
+    part.map_or(name, |part| &part.title).to_owned()
+}
+
 /// Puts the title of the part `name` in front of the title of one of its checks, or of a sentence about it.
 pub(crate) fn with_part_title(design: &Experiment, name: &str, text: String) -> String {
-    let part = design.design().and_then(|run| run.design().parts.iter().find(|part| part.name == name));
-    let title = part.map_or(name, |part| &part.title);
-    translate("design-part-text", &[("part", title.to_owned()), ("text", text)])
+    translate("design-part-text", &[("part", part_title(design, name)), ("text", text)])
 }
 
 /// Returns the display name of a part's check. A guarantee without a `title` of its own is named by a short statement.
@@ -105,7 +109,7 @@ fn lost_request_evidence(design: &Experiment) -> Evidence {
     let Some(first) = lost.first() else {
         for name in graded_members(design) {
             if design.part(name).is_some_and(|part| may_have_lost_writes(&part)) {
-                let sentence = translate("design-lost-unknown", &[("part", name.to_owned())]);
+                let sentence = translate("design-lost-unknown", &[("part", part_title(design, name))]);
                 return Evidence { undecided: true, sentence, ..Evidence::default() };
             }
         }
@@ -114,7 +118,7 @@ fn lost_request_evidence(design: &Experiment) -> Evidence {
     let args = [
         ("count", lost.len().to_string()),
         ("request", first.request.to_string()),
-        ("part", first.part.clone()),
+        ("part", part_title(design, &first.part)),
         ("time", format_time(first.time)),
     ];
     Evidence {
@@ -144,7 +148,8 @@ pub(super) fn part_remedy(design: &Experiment) -> Option<Remedy> {
 pub(super) fn part_warnings(design: &Experiment) -> Vec<String> {
     let mut warnings = missing_shard_warnings(design);
     if let Some(run) = design.design() {
-        warnings.extend(run.design().job_warnings().iter().map(|text| render_text(text, |_| String::new())));
+        let texts = [run.design().job_warnings(), run.design().connection_warnings()].concat();
+        warnings.extend(texts.iter().map(|text| render_text(text, |_| String::new())));
     }
     for name in member_names(design) {
         let own = design.part(name).map(|part| part.diagnostics().setting_warnings()).unwrap_or_default();

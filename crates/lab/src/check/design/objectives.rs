@@ -6,6 +6,7 @@
 
 use netsplit_scenario::design::{Metric, Objective};
 
+use super::part_title;
 use crate::check::grade::Grade;
 use crate::check::promises::{CheckResult, PropertyKind};
 use crate::i18n::numbers::{decimal_separator, format_count, format_decimal, format_duration};
@@ -24,6 +25,8 @@ const MIN_ALLOWANCE: f64 = 3.0;
 #[derive(Clone, Debug, PartialEq)]
 pub struct Measurement {
     pub objective: Objective,
+    /// The title of the users or the queue that the objective names.
+    part_title: Option<String>,
     /// [`Grade::Kept`], [`Grade::Broken`], or [`Grade::Undecided`] if there are too few requests.
     pub grade: Grade,
     /// The latency of the successful requests (ms) or the share of errors (percent), unless there are none to measure.
@@ -119,6 +122,7 @@ pub fn measure(experiment: &Experiment, objective: &Objective) -> Measurement {
     let warm_up_end = Some(experiment.metrics().warm_up).filter(|end| experiment.now() < *end);
     let unmeasured = Measurement {
         objective: objective.clone(),
+        part_title: objective.part.as_ref().map(|name| part_title(experiment, name)),
         grade: Grade::Undecided,
         value: None,
         requests: 0,
@@ -184,6 +188,11 @@ fn measure_requests(experiment: &Experiment, unmeasured: Measurement) -> Measure
 }
 
 impl Measurement {
+    /// Returns the objective's display name.
+    pub fn label(&self) -> String {
+        label(&self.objective, self.part_title.clone())
+    }
+
     /// States the measured value, or the reason that there is no verdict yet.
     pub fn sentence(&self) -> String {
         let Objective { metric, limit, .. } = self.objective;
@@ -208,7 +217,7 @@ impl Measurement {
                 ),
             ),
             ("count", (value as u64).to_string()),
-            ("queue", self.objective.part.clone().unwrap_or_default()),
+            ("queue", self.part_title.clone().unwrap_or_default()),
             ("limit", format_value(metric, limit)),
             ("late", format_count(self.unanswered + self.slow)),
             ("unanswered", format_count(self.unanswered)),
@@ -254,12 +263,12 @@ pub fn metric_label(metric: Metric) -> String {
     }
 }
 
-/// The display name of an objective, such as "GET /product: p99 < 300 ms".
-pub fn label(objective: &Objective) -> String {
-    let Objective { endpoint, part, metric, limit, .. } = objective;
+/// The display name of an objective, such as "GET /product: p99 < 300 ms". `part_title` is that of the part that it names.
+pub(crate) fn label(objective: &Objective, part_title: Option<String>) -> String {
+    let Objective { endpoint, metric, limit, .. } = objective;
     let prefix = endpoint.as_ref().map(|name| format!("{name}: ")).unwrap_or_default();
-    let subject = match part {
-        Some(part) => translate("objective-of", &[("metric", metric_label(*metric)), ("part", part.clone())]),
+    let subject = match part_title {
+        Some(part) => translate("objective-of", &[("metric", metric_label(*metric)), ("part", part)]),
         None => metric_label(*metric),
     };
     format!("{prefix}{subject} {} {}", objective.operator(), format_value(*metric, *limit))
@@ -292,7 +301,7 @@ pub(in crate::check) fn results(experiment: &Experiment, only_id: Option<&str>) 
             } else {
                 0
             },
-            title: translate("objective-title", &[("name", label(objective))]),
+            title: translate("objective-title", &[("name", measured.label())]),
             has_name: true,
             sentence: measured.sentence(),
             ..CheckResult::default()
@@ -305,5 +314,5 @@ pub(in crate::check) fn results(experiment: &Experiment, only_id: Option<&str>) 
 pub(in crate::check) fn warnings(experiment: &Experiment) -> Vec<String> {
     let measured = if experiment.finished() { measure_all(experiment) } else { Vec::new() };
     let undecided = measured.iter().filter(|it| it.grade == Grade::Undecided);
-    undecided.map(|it| translate("objective-undecided", &[("name", label(&it.objective))])).collect()
+    undecided.map(|it| translate("objective-undecided", &[("name", it.label())])).collect()
 }

@@ -7,7 +7,7 @@ use netsplit_sim::small;
 
 use super::draft::{Draft, Topic};
 use super::violation::Violation;
-use crate::check::objectives::{covers, label, parse};
+use crate::check::objectives::{covers, measure, parse};
 use crate::check::promises::CheckResult;
 use crate::i18n::numbers::format_duration;
 use crate::i18n::text::{render_attribute, translate};
@@ -19,7 +19,8 @@ const MAX_INCIDENTS: usize = 2;
 /// Returns `None` if the result is not that of an objective.
 pub(super) fn violated_objective(experiment: &Experiment, result: &CheckResult) -> Option<Violation> {
     let (run, objective) = (experiment.design()?, parse(experiment, &result.id)?);
-    let text = |id| translate(id, &[("name", label(&objective))]);
+    let name = measure(experiment, &objective).label();
+    let text = |id| translate(id, &[("name", name.clone())]);
     let mut operations = incidents(experiment, run, objective.metric);
     operations.extend(slow_request(run, &objective));
     small::sort_by_key(&mut operations, |draft| draft.at);

@@ -13,6 +13,7 @@ use crate::i18n::labels;
 use crate::i18n::numbers::{decimal_separator, format_count, format_decimal};
 use crate::i18n::text::lookup;
 use crate::present::narration::statement::capitalize;
+use crate::present::titles::title_or_name;
 use crate::run::design::{algorithm_at, part_leader};
 use crate::run::experiment::Experiment;
 use crate::run::numbering::message_label;
@@ -197,8 +198,9 @@ fn describe_action(experiment: &Experiment, action: &Action) -> Draft {
     let declared = algorithm.actions.iter().find(|declared| declared.id == action.kind);
     let label = declared.map_or_else(|| action.kind.clone(), |declared| labels::action(algorithm, declared));
     let mut subjects = Vec::from_iter(action.node.clone());
-    let args = [("action", label.clone()), ("node", subjects.concat())];
-    let (sentence, label) = match subjects.first() {
+    let target = action.node.as_ref().map(|name| title_or_name(experiment, name));
+    let args = [("action", label.clone()), ("node", target.clone().unwrap_or_default())];
+    let (sentence, label) = match target {
         Some(node) => (phrase("action-on", &args), format!("{label}: {node}")),
         // A system may have its own sentence, for an action that is not an operator's.
         None => {

@@ -3,7 +3,7 @@
 use netsplit_wiring::SystemRecord;
 
 use super::ignored::Rule;
-use crate::record::Algorithm;
+use crate::record::{Algorithm, PresetValue};
 
 /// How a system behaves as a part of a design. Start from [`Self::DEFAULT`].
 #[derive(Clone, Copy, Debug)]
@@ -12,6 +12,8 @@ pub struct PartRules {
     pub replaced_roles: &'static [&'static str],
     /// The parameters that describe those nodes, and that a design therefore cannot set.
     pub replaced_params: &'static [&'static str],
+    /// The values that presets give to the parameters that a design adds, each after the ids of those presets.
+    pub preset_values: &'static [(&'static str, PresetValue)],
     /// The conditions under which its other parameters have no effect.
     pub ignored: &'static [Rule],
     /// Whether it can also be a look-aside cache.
@@ -29,6 +31,7 @@ impl PartRules {
     pub const DEFAULT: Self = Self {
         replaced_roles: &[],
         replaced_params: &[],
+        preset_values: &[],
         ignored: &[],
         can_cache: false,
         has_connectors: false,

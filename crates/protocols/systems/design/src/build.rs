@@ -191,7 +191,7 @@ impl Builder<'_> {
             let route = part.calls.map(|target| Route::new(self.target(target, node), policy));
             Caller::new(route.into_iter().collect())
         };
-        let stand_in = || Role::StandIn(Listener::new(settings.int("max_connections") as u32));
+        let stand_in = || Role::StandIn(Listener::new(part.usable_connections()));
         let salt = draw::join(self.seed, draw::hash_bytes(part.name.as_bytes()));
         match part.category {
             Category::Users => {
@@ -305,7 +305,9 @@ impl Builder<'_> {
             let policy = StepConfig { timeout: step.config.timeout, ..StepConfig::of(&Settings::default()) };
             let dead_letter_route = step.queue.map(|_| routes.len());
             routes.extend(step.queue.map(|queue| route(0, queue, &policy)));
-            ErrorHandler::of(&step.config, &program, dead_letter_route)
+            let limits_polls = self.layout.design.parts[step.to].settings.get("poll_interval").is_some();
+            let polled_member = self.layout.members[step.to].filter(|_| limits_polls);
+            ErrorHandler::of(&step.config, &program, dead_letter_route, polled_member)
         });
         let (config, mut caller) = (ServiceConfig::of(&part.settings), Caller::new(routes));
         caller.connections = Connections::new(config.pool_size, config.pool_timeout);

@@ -14,6 +14,7 @@
 mod autoscaler;
 mod build;
 mod capabilities;
+mod connection_limits;
 mod consumers;
 mod endpoint;
 mod ledger;

@@ -159,6 +159,8 @@ parameters! {
     pub struct PrimaryConfig {
         /// The most connections that a server accepts, or 0 for no limit. PostgreSQL's default is 100, and MySQL's 151.
         max_connections: u32 = count(0, 0, 100_000),
+        /// How many of those only an administrator can use.
+        superuser_reserved_connections: u32 = count(0, 0, 100_000),
     }
 }
 

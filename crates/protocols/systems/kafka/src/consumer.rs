@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use netsplit_sim::composite::Signal;
 use netsplit_sim::digest::Digest;
 use netsplit_sim::history::{Function, Operation, Outcome};
 use netsplit_sim::node::{Action, Ctx, NodeId, NodeStatus};
@@ -22,6 +23,7 @@ use super::{Commits, Config, Member, Plan, Sharing, Timer, envelope, first_reque
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
 use netsplit_parts::names;
+use netsplit_parts::proxy::Notice;
 
 /// auto.commit.interval.ms.
 const AUTO_COMMIT_INTERVAL: Nanos = 5 * SECOND;
@@ -529,7 +531,12 @@ impl Role<Member> for Consumer {
 
     fn act(&mut self, action: &Action, ctx: &mut Ctx<'_, Member>) -> bool {
         self.read.clear();
-        self.handle_scaling(action, ctx)
+        match Signal::from_action(action).map(|signal| Notice::decode(signal.words)) {
+            Some(Notice::InService(count)) => self.handle_scaling(count, ctx),
+            Some(Notice::Polled) => self.reset_poll_timer(ctx),
+            _ => return false,
+        }
+        true
     }
 
     fn connection_lost(&mut self, peer: NodeId, ctx: &mut Ctx<'_, Member>) {

@@ -146,6 +146,13 @@ impl Consumer {
         self.may_read()
     }
 
+    /// Handles a poll that only returns a failed record again, which restarts max.poll.interval.ms.
+    pub(super) fn reset_poll_timer(&mut self, ctx: &Ctx<'_, Member>) {
+        if let Some(membership) = &mut self.membership {
+            membership.last_poll_time = ctx.elapsed();
+        }
+    }
+
     /// Commits the offsets and gives up the partitions, if the consumer is a member.
     fn leave_group(&mut self, ctx: &mut Ctx<'_, Member>) {
         let Some(membership) = self.membership.as_mut().filter(|it| it.state != MembershipState::Unjoined)

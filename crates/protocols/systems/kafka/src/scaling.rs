@@ -4,10 +4,8 @@
 //! that it is in service. One that is taken out of service finishes its poll, commits its offsets and leaves the
 //! group, as in `KafkaConsumer.close`.
 
-use netsplit_parts::proxy::Notice;
-use netsplit_sim::composite::Signal;
 use netsplit_sim::declare::Settings;
-use netsplit_sim::node::{Action, Ctx};
+use netsplit_sim::node::Ctx;
 
 use super::Member;
 use super::consumer::Consumer;
@@ -19,16 +17,13 @@ pub(super) fn scaled_groups(settings: &Settings) -> u64 {
 }
 
 impl Consumer {
-    /// Handles the autoscaler's notice, and returns false for any other action.
-    pub(super) fn handle_scaling(&mut self, action: &Action, ctx: &mut Ctx<'_, Member>) -> bool {
-        let notice = Signal::from_action(action).map(|signal| Notice::decode(signal.words));
-        let Some(Notice::InService(count)) = notice else { return false };
+    /// Handles the autoscaler's notice that the group's first `count` consumers are in service.
+    pub(super) fn handle_scaling(&mut self, count: u32, ctx: &mut Ctx<'_, Member>) {
         let first_consumer = self.plan.brokers + self.plan.config.controllers;
         let (_, index) = self.plan.locate_consumer(ctx.me().0 - first_consumer);
         self.is_in_service = index < count;
         if ctx.incarnation() > 0 || ctx.elapsed() >= self.join_delay() {
             self.poll(ctx);
         }
-        true
     }
 }

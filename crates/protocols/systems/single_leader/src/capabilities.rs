@@ -1,16 +1,17 @@
 //! Declares this system's capabilities for shared code.
 
-use netsplit_parts::capabilities::ignored::Condition::{Because, Is};
+use netsplit_parts::capabilities::ignored::Condition::{Because, Is, Off};
 use netsplit_parts::capabilities::ignored::{Fact, NO_READS, NO_WRITES, Rule};
 use netsplit_parts::capabilities::{Capabilities, PartRules, Vocabulary};
 use netsplit_parts::narrator_on_demand;
 
 use crate::narration::NARRATOR;
+use crate::presets::PART_VALUES;
 
 pub(crate) static CAPABILITIES: Capabilities = Capabilities {
     narrator: Some(narrator_on_demand!(NARRATOR)),
     key_settings: "replication failover reads fencing",
-    as_part: &PartRules { ignored: IGNORED_PARAMS, ..PartRules::DEFAULT },
+    as_part: &PartRules { preset_values: PART_VALUES, ignored: IGNORED_PARAMS, ..PartRules::DEFAULT },
     ..Capabilities::DEFAULT
 };
 
@@ -29,6 +30,7 @@ const IGNORED_PARAMS: &[Rule] = &[
         Because("design-ignored-one-node", Fact::OneNode),
     ),
     ("reads", NO_READS),
+    ("superuser_reserved_connections", Off("max_connections")),
     (
         "replication confirm tells own_disk wal_writer_delay commit cancel_on_timeout fallback apply",
         NO_WRITES,

@@ -90,3 +90,14 @@ pub(super) static PRESETS: &[Preset] = &[
     },
     Preset { id: "postgres_remote_apply", values: &[BY_HAND, UNFENCED, ANY, APPLY, EACH_STEP, PANIC] },
 ];
+
+/// The values that apply only in a design. MySQL reserves none of its `max_connections`, because it admits an
+/// administrator beyond them (`Connection_handler_manager::check_and_incr_conn_count`).
+pub(super) const PART_VALUES: &[(&str, PresetValue)] = &[(
+    "postgres_local postgres_off postgres_remote_write postgres_on postgres_first postgres_remote_apply",
+    value(
+        "superuser_reserved_connections",
+        Value::Int(3),
+        "superuser_reserved_connections: 3; src/backend/utils/init/postinit.c, InitPostgres",
+    ),
+)];

@@ -6,7 +6,10 @@
 //! its attempts start over (`resetStateOnRecoveryFailure`). Spring AMQP's stateless retry with a
 //! `RepublishMessageRecovererWithConfirms` does the same for RabbitMQ.
 //!
-//! The message stays unacknowledged throughout, so it holds up a Kafka consumer's next poll, and a crash makes the queue
+//! After each pause, Spring Kafka seeks back to the record and polls again (`SeekUtils.seekOrRecover`), so only one attempt
+//! and one pause count toward `max.poll.interval.ms`.
+//!
+//! The message stays unacknowledged throughout, so a Kafka consumer takes no new ones, and a crash makes the queue
 //! deliver it again. The count of attempts is only in memory. RabbitMQ's own `delivery-limit` (20 by default) counts
 //! deliveries, and so does not see these attempts.
 //!
@@ -17,6 +20,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use netsplit_parts::proxy::Notice;
 use netsplit_sim::composite::JobId;
 use netsplit_sim::time::Nanos;
 
@@ -64,6 +68,8 @@ pub(crate) struct ErrorHandler {
     retry_delay: Nanos,
     /// The caller's route to the dead-letter queue.
     dead_letter_route: Option<usize>,
+    /// The queue's member, if that limits the time between two polls.
+    polled_member: Option<u32>,
     deliveries: BTreeMap<DeliveryId, Delivery>,
     last_id: DeliveryId,
 }
@@ -74,12 +80,14 @@ impl ErrorHandler {
         config: &StepConfig,
         program: &Arc<Program>,
         dead_letter_route: Option<usize>,
+        polled_member: Option<u32>,
     ) -> Option<Self> {
         config.handles_errors().then(|| Self {
             program: Arc::clone(program),
             max_attempts: config.max_attempts,
             retry_delay: config.retry_delay,
             dead_letter_route,
+            polled_member,
             deliveries: BTreeMap::new(),
             last_id: 0,
         })
@@ -116,7 +124,12 @@ impl ErrorHandler {
         caller: &mut Caller,
         io: &mut Io<'_, '_>,
     ) {
-        let Event::TaskEnded { stage, span, succeeded } = event else { return self.attempt(id, pool, io) };
+        let Event::TaskEnded { stage, span, succeeded } = event else {
+            if let Some(member) = self.polled_member {
+                io.ctx.signal_member(member, Notice::Polled.encode(), None);
+            }
+            return self.attempt(id, pool, io);
+        };
         match (stage, succeeded) {
             (Stage::Attempt(_), true) => self.finish(id, true, io),
             (Stage::Attempt(_), false) => self.attempt_failed(id, span, pool, caller, io),

@@ -20,7 +20,7 @@ const ROLE_CHECK_INTERVAL: Nanos = 10 * MILLISECOND;
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Listener {
-    /// The most connections, or 0 for no limit.
+    /// The most connections that services get, or 0 for no limit.
     max_connections: u32,
     is_primary: bool,
     /// The client of each open connection, by the connection's id.

@@ -35,6 +35,11 @@ impl Run<'_> {
         }
     }
 
+    /// Returns the messages that a consuming service has moved past without processing them.
+    pub fn skipped_by(&self, consumer: usize) -> u64 {
+        self.ledger().backlogs.of_consumer(consumer).map_or(0, |it| it.skipped().into())
+    }
+
     fn given_up_by_consumer(&self, consumer: usize) -> FailedMessages {
         let count = self.ledger().backlogs.of_consumer(consumer).map_or(0, |it| it.given_up().into());
         match self.design().parts[consumer].consume_step().and_then(|step| step.queue) {

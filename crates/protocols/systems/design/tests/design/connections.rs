@@ -64,7 +64,7 @@ fn a_server_never_runs_more_queries_than_it_accepts_connections() {
     served.retain(|it| it.ending == Ending::Ok);
     let at_once =
         |time: Nanos| served.iter().filter(|it| it.start + 3 * MILLISECOND <= time && time < it.end).count();
-    assert_eq!(served.iter().map(|it| at_once(it.start + 3 * MILLISECOND)).max(), Some(100));
+    assert_eq!(served.iter().map(|it| at_once(it.start + 3 * MILLISECOND)).max(), Some(97));
     assert!(ends(&experiment, Ending::TooManyConnections).len() > 100);
     assert_diagnosis(&experiment, "db", "design-limit-connections");
 }
@@ -72,9 +72,45 @@ fn a_server_never_runs_more_queries_than_it_accepts_connections() {
 #[test]
 fn pools_that_add_up_to_the_limit_are_never_refused() {
     // The server also has to notice that the connections of a crashed instance are gone.
-    let experiment = five_pools(20, json!([{"at": "3s", "kind": "crash", "node": "web.n1", "for": "1s"}]));
+    let experiment = five_pools(19, json!([{"at": "3s", "kind": "crash", "node": "web.n1", "for": "1s"}]));
     assert_eq!(ends(&experiment, Ending::TooManyConnections).len(), 0);
     assert!(ends(&experiment, Ending::Ok).len() > 1500);
+}
+
+#[test]
+fn only_postgresql_reserves_connections() {
+    let most_queries = |system: &str, db: Value| {
+        let mut systems = shop(100, json!({}), json!([write("10s")]), db);
+        systems[1]["steps"][0]["timeout"] = "20s".into();
+        systems[2]["system"] = system.into();
+        let experiment = documents::run(&design("1s", systems, json!([])));
+        run_of(&experiment)
+            .open_spans()
+            .filter(|it| it.kind == SpanKind::Attempt && it.start < SECOND / 2)
+            .count()
+    };
+    // Each query also keeps its user's attempt open.
+    assert_eq!(most_queries("postgresql", json!({"max_connections": 6})), 2 * 3);
+    assert_eq!(most_queries("mysql", json!({"max_connections": 6})), 2 * 6);
+    assert_eq!(
+        most_queries("postgresql", json!({"max_connections": 6, "superuser_reserved_connections": 1})),
+        2 * 5
+    );
+}
+
+#[test]
+fn pools_that_can_outgrow_the_server_get_a_warning_at_any_load() {
+    let warnings = |web: Value, max_connections: u32| {
+        let systems = shop(1, web, json!([write("1ms")]), json!({"max_connections": max_connections}));
+        documents::open(&design("1s", systems, json!([]))).diagnostics().setting_warnings().concat()
+    };
+    assert_eq!(warnings(json!({"pool_size": 97}), 100), "");
+    let text = warnings(json!({"pool_size": 49, "max_instances": 2}), 100);
+    assert!(
+        text.contains("hold 98 connections, but its max_connections is 100, including 3 reserved"),
+        "{text}"
+    );
+    assert!(warnings(json!({}), 3).starts_with("db would not start"));
 }
 
 #[test]

@@ -168,6 +168,22 @@ fn a_retry_delay_outlasts_an_outage_that_immediate_retries_do_not() {
 }
 
 #[test]
+fn only_one_attempt_and_one_delay_count_toward_the_poll_interval() {
+    let leaves_group = |consume: Value| {
+        let mut document = saga(&("kafka", json!({"sharing": "eager", "poll_interval": "2s"})), &consume);
+        document["systems"][0]["params"] = json!({"rate": 2, "write_share": 1});
+        document["systems"][5]["params"]["decline_share"] = 1.into();
+        document["duration"] = "14s".into();
+        let experiment = run(&document);
+        assert!(totals(&experiment, "saga").retries > 0);
+        let log = experiment.event_log().entries(0, usize::MAX);
+        log.iter().any(|entry| entry.sentence.contains("has not polled within"))
+    };
+    assert!(!leaves_group(json!({"max_attempts": 10, "retry_delay": "1s"})));
+    assert!(leaves_group(json!({"max_attempts": 2, "retry_delay": "6s"})));
+}
+
+#[test]
 fn a_saga_survives_a_crash_of_its_consumer_at_any_time() {
     let cases = (0..60).flat_map(|index| brokers().map(|broker| (broker, 300 + 29 * index, index % 2)));
     let mut interrupted = 0;

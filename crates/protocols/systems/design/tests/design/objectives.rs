@@ -214,6 +214,7 @@ fn an_objective_for_lag_limits_the_peak_after_the_warm_up() {
     // About 100 messages arrive while the consumer is down.
     let crash = json!([{"at": "2s", "kind": "crash", "node": "mailer", "for": "10s"}]);
     let mut document = mailer(json!(["lag of jobs < 50", "Lag of jobs<=200"]), crash);
+    document["systems"][2]["title"] = "Mail queue".into();
     let mut run = documents::run(&document);
     assert_eq!(grades(&run), [Grade::Broken, Grade::Kept]);
     assert!(part_stats(&run)[2].queued < 5, "the queue has drained");
@@ -221,8 +222,9 @@ fn an_objective_for_lag_limits_the_peak_after_the_warm_up() {
     assert!((70.0..140.0).contains(&peak), "{peak}");
     assert_eq!(
         measure_all(&run)[0].sentence(),
-        format!("The highest sampled lag of jobs is {peak} messages.")
+        format!("The highest sampled lag of Mail queue is {peak} messages.")
     );
+    assert_eq!(measure_all(&run)[0].label(), "lag of Mail queue < 50");
     run.seek(3 * SECOND);
     assert_eq!(grades(&run), [Grade::Kept; 2]);
 

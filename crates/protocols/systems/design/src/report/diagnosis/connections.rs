@@ -45,11 +45,11 @@ impl Evidence<'_> {
             .setting(setting)
     }
 
-    /// Suggests that no pool be larger than an even share of a database's `max_connections`.
+    /// Suggests that no pool be larger than an even share of the connections that a database grants.
     pub(super) fn smaller_pools(&self, store: usize) -> WhatIf {
         let callers = self.callers_of(store);
         let pools: i64 = callers.clone().map(|part| i64::from(self.run.workers(part).instances)).sum();
-        let size = (self.spec(store).settings.int("max_connections") / pools.max(1)).max(1);
+        let size = (i64::from(self.spec(store).usable_connections()) / pools.max(1)).max(1);
         // A `pool_size` of 0 means no limit.
         let too_large =
             callers.filter(|part| !(1..=size).contains(&self.spec(*part).settings.int("pool_size")));

@@ -218,6 +218,7 @@ impl Evidence<'_> {
             Text::new(id).with("setting", setting.to_owned()).with("value", self.value_of(part, setting));
         let text = text.with("service", self.title(service)).with("maxconn", self.value_of(part, "maxconn"));
         let text = text.with("count", self.queue_length(part));
+        let text = text.with("reserved", self.spec(part).reserved_connections());
         match caller {
             Some((caller, timeout)) => {
                 text.with("caller", self.title(caller)).with("timeout", Arg::Time(timeout))

@@ -3,6 +3,7 @@
 mod dead_letters;
 mod document;
 mod guarantees;
+mod lost_work;
 mod objectives;
 mod reasons;
 mod shortcuts;
