@@ -235,6 +235,9 @@ type Disk struct {
 	mu     sync.Mutex
 	file   *os.File
 	values map[string]json.RawMessage
+
+	// netsplit simulates a power failure by cutting the data to the length of this file.
+	synced *os.File
 }
 
 func openDisk() *Disk {
@@ -245,6 +248,8 @@ func openDisk() *Disk {
 		must(err)
 	}
 	disk := &Disk{values: map[string]json.RawMessage{}}
+	disk.synced, err = os.OpenFile(filepath.Join(folder, "disk.jsonl.synced"), os.O_RDWR|os.O_CREATE, 0o600)
+	must(err)
 	disk.file, err = os.OpenFile(filepath.Join(folder, "disk.jsonl"), os.O_RDWR|os.O_CREATE, 0o600)
 	must(err)
 	data, err := io.ReadAll(disk.file)
@@ -283,7 +288,27 @@ func (d *Disk) Set(key string, value any) {
 
 // Sync makes all earlier writes durable.
 func (d *Disk) Sync() {
+	d.mu.Lock()
+	size, err := d.file.Seek(0, io.SeekCurrent)
+	d.mu.Unlock()
+	must(err)
+	for diskIsStalled() {
+		time.Sleep(5 * time.Millisecond)
+	}
 	must(d.file.Sync())
+
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	synced, err := d.synced.Stat()
+	must(err)
+	if size > synced.Size() {
+		must(d.synced.Truncate(size))
+	}
+}
+
+func diskIsStalled() bool {
+	_, err := os.Stat(os.Getenv("NETSPLIT_STALL_FILE"))
+	return err == nil
 }
 
 // must crashes the node after an error from which it cannot recover.

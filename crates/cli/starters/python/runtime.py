@@ -53,6 +53,9 @@ class Disk:
 
     def __init__(self, folder: str) -> None:
         self._path = Path(folder, "disk.jsonl")
+        # netsplit simulates a power failure by cutting the data to the length of this file.
+        self._synced = Path(folder, "disk.jsonl.synced")
+        self._synced.touch()
         self._path.touch()
         # A crash can leave the last line incomplete.
         lines = self._path.read_bytes().split(b"\n")[:-1]
@@ -71,7 +74,11 @@ class Disk:
 
     async def sync(self) -> None:
         """Make all earlier writes durable."""
+        size = self._path.stat().st_size
+        while os.path.exists(os.environ.get("NETSPLIT_STALL_FILE", "")):
+            await asyncio.sleep(0.005)
         await asyncio.to_thread(self._fsync)
+        os.truncate(self._synced, max(size, self._synced.stat().st_size))
 
     def _fsync(self) -> None:
         with self._path.open("ab") as file:

@@ -106,7 +106,11 @@ fn report(exercise: &Exercise, outcome: &Outcome) -> String {
             .mark
             .zip(result.value)
             .map(|(mark, value)| format!(": {}", mark.measure.format_with_unit(value)));
-        let status = if result.status == GoalStatus::Passed { "  passed  " } else { "  FAILED  " };
+        let status = match result.status {
+            GoalStatus::Passed => "  passed  ",
+            GoalStatus::Undecided => "UNDECIDED ",
+            GoalStatus::Failed | GoalStatus::Pending => "  FAILED  ",
+        };
         out += &wrap(
             status,
             &format!("{}{} (goal: {})", goal.title, value.unwrap_or_default(), goal.description),

@@ -98,11 +98,12 @@ impl Processes {
         run: &Run,
         folder: &Path,
     ) -> Result<Attempt, Failure> {
-        let live::Recorded { recording, warnings, crash_stderr } =
+        let live::Recorded { recording, warnings, untested, crash_stderr } =
             self.runner.record(executable, &run.scenario_without_code(), folder)?;
         let path = folder.join("recording.jsonl");
         store::write_recording(&path, &recording)?;
-        Ok(Attempt { result: evaluate(&recording.load()), recording: path, warnings, crash_stderr })
+        let result = evaluate(&recording.load()).with_untested_fault(untested);
+        Ok(Attempt { result, recording: path, warnings, crash_stderr })
     }
 }
 

@@ -179,20 +179,3 @@ fn a_symbolic_link_does_not_borrow_a_solution() {
     }
     assert_output(&run(folder, "exercise grade echo ."), 0, &["1 passed, 0 failed, 2 unreadable"]);
 }
-
-#[cfg(unix)]
-#[test]
-fn a_power_failure_of_real_processes_warns_that_fsync_is_not_tested() {
-    let folder = &temp_dir("exercise-fsync");
-    write(folder, "program", "#!/bin/sh\n");
-    for cuts_power in [false, true] {
-        let mut document: Value = serde_json::from_str(documented_example()).unwrap();
-        document["starter"] = G_SET.into();
-        document["runs"][0]["faults"] =
-            json!([{ "at": "1s", "kind": "crash", "node": "n0", "host": cuts_power }]);
-        write(folder, "task.json", document.to_string());
-        let output = run(folder, "exercise check task.json program --process --command true --json");
-        assert_eq!(json_report(&output, 1)["warnings"].to_string().contains("missing fsync"), cuts_power);
-        assert_eq!(String::from_utf8_lossy(&output.stderr).contains("missing fsync"), cuts_power);
-    }
-}

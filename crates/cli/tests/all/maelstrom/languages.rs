@@ -152,6 +152,47 @@ mod with_tools {
         });
     }
 
+    /// Checks the counter's solution, with one `edit`, against a power failure during a disk stall.
+    fn check_power_failure(name: &str, extension: &str, edit: (&str, &str), expected: &str) {
+        let folder = &temp_dir(&format!("power-{name}-{extension}"));
+        let mut exercise = short_exercise("pn-counter");
+        exercise["test"]["time_limit"] = 2.into();
+        exercise["test"]["recovery_time"] = 4.into();
+        exercise["test"]["rate"] = 30.into();
+        exercise["runs"][0]["faults"] = json!([
+            { "at": "0.5s", "kind": "disk_stalled", "all": true, "for": "0.6s" },
+            { "at": "1s", "kind": "crash", "all": true, "host": true, "for": "0.2s" },
+        ]);
+        write(folder, "task.json", exercise.to_string());
+        let (file, solution) = (format!("counter.{extension}"), solve(folder, "counter", extension));
+        assert!(solution.contains(edit.0));
+        write(folder, &file, solution.replace(edit.0, edit.1));
+        // On an overloaded computer, a lost update is reported on standard error, with another exit code.
+        let output = run(folder, &format!("exercise check task.json {file} --process --init-timeout 120"));
+        let text = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
+        assert!(text.contains(expected) && output.status.success() == (edit.0 == edit.1), "{name}: {text}");
+    }
+
+    #[test]
+    fn a_power_failure_erases_the_unsynced_writes_of_a_process() {
+        thread::scope(|scope| {
+            for extension in extensions() {
+                let (sync, background) = match *extension {
+                    "py" => ("await node.disk.sync()", "node.spawn(node.disk.sync())"),
+                    _ => ("node.Disk.Sync()", "go node.Disk.Sync()"),
+                };
+                for (name, edit, expected) in [
+                    ("synced", (sync, sync), "1 of 1"),
+                    ("unsynced", (sync, ""), "additions"),
+                    ("early-reply", (sync, background), "additions"),
+                    ("unreported", ("disk.jsonl.synced", "other"), "UNDECIDED"),
+                ] {
+                    scope.spawn(move || check_power_failure(name, extension, edit, expected));
+                }
+            }
+        });
+    }
+
     #[test]
     fn go_is_built_from_the_files_that_belong_to_the_program() {
         if !is_installed("go") {

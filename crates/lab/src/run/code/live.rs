@@ -1,5 +1,6 @@
 //! The simulated side of a run whose nodes are real processes. The caller owns the processes and the wall clock.
 
+use std::collections::VecDeque;
 use std::rc::Rc;
 
 use netsplit_protocols::systems::maelstrom::Testbed;
@@ -7,12 +8,21 @@ pub use netsplit_protocols::systems::maelstrom::external::ProcessInput;
 use netsplit_protocols::systems::maelstrom::external::Tape;
 use netsplit_scenario::{Duration, Problems, Scenario};
 use netsplit_sim::cluster::Stop;
+use netsplit_sim::fault::FaultKind;
 use netsplit_sim::time::MILLISECOND;
 use netsplit_sim::{NodeId, Simulation};
 
 use super::recording::{OutputKind, Recording};
 use crate::catalog::ids::FaultType;
 use crate::run::experiment::{Experiment, Options};
+use crate::run::timeline::leader::engine_faults;
+
+/// The data that a fault erases from a node's disk.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum DataLoss {
+    UnsyncedWrites,
+    Everything,
+}
 
 /// A run that is being recorded. Nodes are identified by their indices, and times are in nanoseconds.
 pub struct LiveRun {
@@ -20,6 +30,8 @@ pub struct LiveRun {
     testbed: Testbed,
     /// The inputs that wait for the processes, and the outputs that they have written.
     tape: Rc<Tape>,
+    /// The data losses that the caller has yet to apply, in order, each with its time and its node.
+    data_losses: VecDeque<(u64, usize, DataLoss)>,
     has_hit_limit: bool,
 }
 
@@ -40,15 +52,30 @@ impl LiveRun {
         for entry in &experiment.timeline.entries {
             entry.prepare(&experiment, &testbed).schedule(&mut testbed);
         }
-        Ok(Self { scenario: scenario.clone(), testbed, tape, has_hit_limit: false })
+        let mut data_losses = VecDeque::new();
+        for fault in engine_faults(&experiment) {
+            let loss = match fault.kind {
+                FaultKind::Crash { host: true } | FaultKind::LoseUnsynced => DataLoss::UnsyncedWrites,
+                FaultKind::LoseDisk => DataLoss::Everything,
+                _ => continue,
+            };
+            let nodes = testbed.core().selected(&fault.from);
+            data_losses.extend(nodes.into_iter().map(|node| (fault.at, node.index(), loss)));
+        }
+        Ok(Self { scenario: scenario.clone(), testbed, tape, data_losses, has_hit_limit: false })
     }
 
-    /// Whether the scenario has a power failure. A real process keeps its unsynced writes through one.
-    pub fn has_power_failure(&self) -> bool {
-        self.scenario.faults.iter().any(|fault| {
-            fault.kind == FaultType::UnsyncedLost.id()
-                || fault.params.get("host").is_some_and(|host| *host == true)
-        })
+    /// Returns the kind of a fault in the scenario that cannot affect a real process, if there is one.
+    pub fn unsupported_fault(&self) -> Option<&'static str> {
+        use FaultType::{ClockDrift, ClockJump, ClockOffset, DiskFull, Slow};
+        let kinds = [ClockDrift, ClockJump, ClockOffset, DiskFull, Slow].map(FaultType::id);
+        kinds.into_iter().find(|kind| self.scenario.faults.iter().any(|fault| fault.kind == *kind))
+    }
+
+    /// Returns the next data loss that has happened by now, and its node.
+    pub fn take_data_loss(&mut self) -> Option<(usize, DataLoss)> {
+        self.data_losses.front().filter(|(time, ..)| *time <= self.testbed.now())?;
+        self.data_losses.pop_front().map(|(_, node, loss)| (node, loss))
     }
 
     /// Simulates up to `time`, and returns what the processes must get.
@@ -105,6 +132,11 @@ impl LiveRun {
     /// Returns whether a node's process should be paused.
     pub fn is_paused(&self, node: usize) -> bool {
         self.testbed.core().nodes[node].paused()
+    }
+
+    /// Returns whether a node's syncs should wait.
+    pub fn is_disk_stalled(&self, node: usize) -> bool {
+        self.testbed.core().nodes[node].is_disk_stalled
     }
 
     /// Returns whether a program has failed, which makes the run invalid.

@@ -74,9 +74,17 @@ pub struct RunResult {
     pub(super) hint: Option<String>,
     #[serde(default)]
     could_not_run: bool,
+    /// Why the run cannot show that a goal is met, even if it has no failure.
+    pub(super) untested: Option<RunFailure>,
 }
 
 impl RunResult {
+    /// Records why one of the run's faults was not applied, if there is such a reason.
+    #[must_use]
+    pub fn with_untested_fault(self, reason: Option<String>) -> Self {
+        Self { untested: reason.map(|reason| RunFailure::new("undecided", &[("reason", reason)])), ..self }
+    }
+
     /// Whether the program failed before it got a request, or needs something that the interpreter lacks. Such a run
     /// does not show whether the algorithm is correct.
     pub fn could_not_run(&self) -> bool {
@@ -96,6 +104,7 @@ impl RunResult {
             used_services: Vec::new(),
             hint: None,
             could_not_run: false,
+            untested: None,
         }
     }
 
@@ -134,6 +143,7 @@ impl RunResult {
             used_services: used_services.map(|(name, _)| (*name).to_owned()).collect(),
             hint: results.hints.first().cloned(),
             could_not_run: is_silent || load_crash.is_some(),
+            untested: None,
         }
     }
 

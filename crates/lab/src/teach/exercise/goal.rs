@@ -59,6 +59,8 @@ pub enum GoalStatus {
     Passed,
     /// At least one run does not meet the goal.
     Failed,
+    /// No run has failed, but one of them did not get all of its faults. This is not a pass.
+    Undecided,
 }
 
 /// The outcome of a goal.
@@ -70,7 +72,7 @@ pub struct GoalResult {
     pub value: Option<f64>,
     /// The index of the first invalid run, or else of the run with the worst value.
     pub run: Option<usize>,
-    /// The reason why the goal failed.
+    /// The reason why the goal failed or is undecided.
     pub failure: Option<RunFailure>,
 }
 
@@ -206,6 +208,12 @@ impl Goal {
             outcome.status = GoalStatus::Failed;
             let hint = outcome.run.and_then(|run| results[run].as_ref()?.hint.as_deref());
             outcome.failure = Some(RunFailure::new("missed_mark", &args).with_hint(hint));
+        }
+        let untested = |run: &usize| Some((*run, results.get(*run)?.as_ref()?.untested.clone()?));
+        if outcome.status == GoalStatus::Passed
+            && let Some((run, reason)) = self.runs.iter().find_map(untested)
+        {
+            (outcome.status, outcome.run, outcome.failure) = (GoalStatus::Undecided, Some(run), Some(reason));
         }
         outcome
     }

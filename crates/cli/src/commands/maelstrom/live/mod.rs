@@ -3,6 +3,7 @@
 
 #![allow(clippy::disallowed_types, reason = "real processes run in wall-clock time")]
 
+mod disk;
 #[cfg_attr(unix, path = "group_unix.rs")]
 #[cfg_attr(windows, path = "group_windows.rs")]
 mod group;
@@ -14,6 +15,7 @@ pub(crate) mod tool;
 
 use std::collections::VecDeque;
 use std::fs::{self, File};
+use std::io;
 use std::path::Path;
 use std::sync::Arc;
 use std::sync::mpsc::{self, Receiver, Sender};
@@ -26,6 +28,7 @@ use netsplit_lab::scenario::Scenario;
 use super::logs;
 use super::program::Executable;
 use crate::{Failure, interrupt};
+use disk::Disk;
 use pipes::{Budget, Event, Pipes};
 use process::Process;
 
@@ -37,8 +40,6 @@ const MAX_STEP: Duration = Duration::from_millis(100);
 const MAX_LAG: Duration = Duration::from_millis(500);
 /// The lines of standard error that are kept for a crash. After a fatal error, Go lists every goroutine.
 const MAX_CRASH_LINES: usize = 1000;
-const FSYNC_WARNING: &str = "A missing fsync was not tested. A simulated power failure kills a real process, but does \
-    not erase the writes that it has not synced.";
 
 /// Runs executables. Several threads may record at the same time.
 pub(crate) struct Runner {
@@ -50,6 +51,8 @@ pub(crate) struct Runner {
 pub(crate) struct Recorded {
     pub recording: Recording,
     pub warnings: Vec<String>,
+    /// Why a fault could not be applied to the processes, so that the run does not show whether they survive it.
+    pub untested: Option<String>,
     /// The end of the standard error of the first process that failed, if one did.
     pub crash_stderr: Option<Vec<String>>,
 }
@@ -67,6 +70,12 @@ impl Runner {
         folder: &Path,
     ) -> Result<Recorded, Failure> {
         let run = LiveRun::start(scenario).map_err(|problems| Failure::BadInput(problems.to_string()))?;
+        let disk =
+            |node| Disk::create(std::path::absolute(folder.join("node-data").join(run.node_name(node)))?);
+        let disks = (0..run.node_count()).map(disk).collect::<io::Result<_>>();
+        let disks = disks.map_err(|error| Failure::from_io(folder.display(), &error))?;
+        let untested =
+            run.unsupported_fault().map(|kind| format!("The fault {kind} cannot affect a real process."));
         interrupt::postpone_during(|| {
             #[cfg(target_os = "linux")]
             let _reaper = orphans::OrphanReaper::new(folder);
@@ -78,6 +87,8 @@ impl Runner {
                 processes: (0..run.node_count()).map(|_| None).collect(),
                 stderr_tails: vec![VecDeque::new(); run.node_count()],
                 crash_stderr: None,
+                disks,
+                untested,
                 run,
                 budget: Arc::new(Budget::new(scenario.workload.rate)),
                 sender,
@@ -102,6 +113,8 @@ struct Session<'a> {
     /// The latest lines that each node has written to standard error.
     stderr_tails: Vec<VecDeque<String>>,
     crash_stderr: Option<Vec<String>>,
+    disks: Vec<Disk>,
+    untested: Option<String>,
     budget: Arc<Budget>,
     sender: Sender<Event>,
     events: Receiver<Event>,
@@ -155,7 +168,9 @@ impl Session<'_> {
 
     /// Simulates up to `clock`, and does to the processes what has happened to their nodes.
     fn advance(&mut self, clock: Duration) -> Result<(), Failure> {
-        for (node, input) in self.run.advance(clock.as_nanos() as u64) {
+        let inputs = self.run.advance(clock.as_nanos() as u64);
+        self.apply_disk_faults().map_err(|error| Failure::from_io(self.folder.display(), &error))?;
+        for (node, input) in inputs {
             match (input, &mut self.processes[node]) {
                 (ProcessInput::Start, _) => self.start(node)?,
                 (ProcessInput::Line(line), Some(process)) => process.write(line),
@@ -169,6 +184,26 @@ impl Session<'_> {
             }
         }
         Ok(())
+    }
+
+    fn apply_disk_faults(&mut self) -> io::Result<()> {
+        while let Some((node, loss)) = self.run.take_data_loss() {
+            // Clients and services have no disk here.
+            if node >= self.disks.len() {
+                continue;
+            }
+            self.kill(node);
+            if let Some(file) = self.disks[node].lose(loss)? {
+                self.untested = Some(format!(
+                    "A missing fsync was not tested, because netsplit cannot tell which writes to {file} were synced \
+                     before the power failed. Use the disk of the current starter code, or report each sync in \
+                     {file}.synced, as the manual describes."
+                ));
+            }
+        }
+        (0..)
+            .zip(&mut self.disks)
+            .try_for_each(|(node, disk)| disk.set_stalled(self.run.is_disk_stalled(node)))
     }
 
     fn deliver(&mut self, event: Event) {
@@ -215,18 +250,16 @@ impl Session<'_> {
         self.stderr_tails[node].clear();
         let name = self.run.node_name(node);
         let file_error = |error| Failure::from_io(self.folder.display(), &error);
-        let data_folder =
-            std::path::absolute(self.folder.join("node-data").join(name)).map_err(file_error)?;
         let log_folder = self.folder.join("node-logs");
-        fs::create_dir_all(&data_folder)
-            .and_then(|()| fs::create_dir_all(&log_folder))
-            .map_err(file_error)?;
+        fs::create_dir_all(&log_folder).map_err(file_error)?;
         let log_path = log_folder.join(format!("{name}.log"));
         let log = File::options().create(true).append(true).open(log_path).map_err(file_error)?;
 
         let executable = self.executable;
         let pipes = Pipes::new(node, self.budget.clone(), self.sender.clone());
-        let process = Process::spawn(executable.command().env("NETSPLIT_DATA_DIR", data_folder), pipes, log);
+        let mut command = executable.command();
+        self.disks[node].attach(&mut command);
+        let process = Process::spawn(&mut command, pipes, log);
         self.processes[node] = Some(process.map_err(|error| executable.start_failure(&error))?);
         Ok(())
     }
@@ -243,9 +276,7 @@ impl Session<'_> {
 
     fn finish(mut self) -> Result<Recorded, Failure> {
         (0..self.processes.len()).for_each(|node| self.kill(node));
-        if self.run.has_power_failure() {
-            self.warnings.push(FSYNC_WARNING.to_owned());
-        }
+        self.warnings.extend(self.untested.clone());
         if self.max_lag > MAX_LAG && !self.run.has_failed() {
             self.warnings.push(format!(
                 "This machine could not keep up with the nodes, which delayed messages by up to {} ms. Try a lower --rate.",
@@ -253,6 +284,11 @@ impl Session<'_> {
             ));
         }
         let recording = self.run.finish().map_err(|problems| Failure::BadInput(problems.to_string()))?;
-        Ok(Recorded { recording, warnings: self.warnings, crash_stderr: self.crash_stderr })
+        Ok(Recorded {
+            recording,
+            warnings: self.warnings,
+            untested: self.untested,
+            crash_stderr: self.crash_stderr,
+        })
     }
 }
