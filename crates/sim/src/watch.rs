@@ -74,6 +74,11 @@ pub trait Watch<N>: Clone + Default + 'static {
         None
     }
 
+    /// Says why the watch has skipped a check of this invariant, if it has. The invariant's promise is then undecided.
+    fn skipped_check(&self, _invariant: &str) -> Option<Text> {
+        None
+    }
+
     /// Estimates the heap bytes that a clone allocates. Leave out shared data; a few kilobytes can be
     /// ignored.
     fn heap_bytes(&self) -> usize {

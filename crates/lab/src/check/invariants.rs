@@ -158,7 +158,12 @@ pub(super) fn evidence_for_promise(experiment: &Experiment, promise_id: &str) ->
         .filter(|record| record.event <= experiment.events() && record.violation.invariant == invariant.id)
         .collect();
     let Some(first) = records.first() else {
-        return Some(Evidence { sentence: translate("judged-watched", &[]), ..Evidence::default() });
+        let skipped = experiment.simulation.skipped_check(invariant.id);
+        let sentence = match &skipped {
+            Some(reason) => text::render_text(reason, |node| experiment.node_name(node)),
+            None => translate("judged-watched", &[]),
+        };
+        return Some(Evidence { sentence, undecided: skipped.is_some(), ..Evidence::default() });
     };
     Some(Evidence {
         count: records.len() as u64,

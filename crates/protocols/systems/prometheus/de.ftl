@@ -62,6 +62,7 @@ invariant-prometheus-staleness = Behandlung veralteter Zeitreihen
 invariant-prometheus-pending = Wartezeit von Alerts
 breach-prometheus-resets = Prometheus berechnet für { $instance } eine negative Anfragerate
 breach-prometheus-staleness = Abfragen liefern noch alte Werte von { $instance }, obwohl der Scrape fehlschlug
+prometheus-check-skipped = Eine Abfrage, die diese Prüfung braucht, ist fehlgeschlagen.
 breach-prometheus-pending = { $alert } löst aus, nachdem die Bedingung { $held } statt { $required } lang galt
 
 scene-prometheus-application = Anwendung

@@ -59,6 +59,7 @@ invariant-prometheus-staleness = staleness handling
 invariant-prometheus-pending = pending period
 breach-prometheus-resets = Prometheus computes a negative request rate for { $instance }
 breach-prometheus-staleness = queries still return old values of { $instance }, although its scrape failed
+prometheus-check-skipped = A query that this check needs has failed.
 breach-prometheus-pending = { $alert } fires after its condition has held for { $held } instead of { $required }
 
 scene-prometheus-application = Application

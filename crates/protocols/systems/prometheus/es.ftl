@@ -62,6 +62,7 @@ invariant-prometheus-staleness = gestión de series obsoletas
 invariant-prometheus-pending = periodo de espera
 breach-prometheus-resets = Prometheus calcula una tasa de peticiones negativa para { $instance }
 breach-prometheus-staleness = las consultas aún devuelven valores antiguos de { $instance }, aunque su scrape falló
+prometheus-check-skipped = Ha fallado una consulta que esta comprobación necesita.
 breach-prometheus-pending = { $alert } se dispara tras cumplirse su condición durante { $held } en vez de { $required }
 
 scene-prometheus-application = Aplicación

@@ -39,7 +39,7 @@ use crate::node::{Action, Ctx, Message, Node, NodeId};
 use crate::scene::{Scene, SceneContext};
 use crate::time::Nanos;
 use crate::trace::Kind;
-use crate::view::{ClusterView, Detail, KeyLocation, NodeView, StoredData};
+use crate::view::{ClusterView, Detail, KeyLocation, NodeView, StoredData, Text};
 use crate::watch::Watch;
 use lifecycle::Engine;
 use nodes::{AnyNodes, Nodes, Payload, identity};
@@ -94,6 +94,10 @@ pub trait Simulation {
     /// Turns invariant checking on or off. A [`Watch`] can depend on all earlier events,
     /// so turn it on at the start of the run. It works independently of [`Simulation::record_details`].
     fn watch_invariants(&mut self, watching: bool);
+    /// See [`Watch::skipped_check`].
+    fn skipped_check(&self, _invariant: &str) -> Option<Text> {
+        None
+    }
     /// Moves the observations recorded since the last call to the end of `into`.
     fn drain(&mut self, into: &mut Vec<Observation>);
     /// Describes a node for display. See [`Node::observe`].
@@ -443,6 +447,10 @@ impl<N: Node> Simulation for Cluster<N> {
 
     fn watch_invariants(&mut self, watching: bool) {
         self.core.watching = watching;
+    }
+
+    fn skipped_check(&self, invariant: &str) -> Option<Text> {
+        self.nodes.watch.skipped_check(invariant)
     }
 
     fn drain(&mut self, into: &mut Vec<Observation>) {

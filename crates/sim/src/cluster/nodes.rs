@@ -61,7 +61,7 @@ pub(super) struct Nodes<N: Node> {
     initial_states: Arc<[N]>,
     pub(super) payloads: Vec<Payload<N::Message, N::Timer>>,
     pub(super) disks: Vec<DiskState<N::Disk>>,
-    watch: N::Watch,
+    pub(super) watch: N::Watch,
     /// Which nodes are running, in the form that the watch takes.
     up: Vec<bool>,
 }

@@ -32,7 +32,7 @@ use crate::instance::NestedObservation;
 use crate::node::{Action, Ctx, Node, NodeId};
 use crate::scene::{Scene, SceneContext};
 use crate::time::{MICROSECOND, Nanos};
-use crate::view::{ClusterView, Detail, KeyLocation, NodeView, StoredData};
+use crate::view::{ClusterView, Detail, KeyLocation, NodeView, StoredData, Text};
 use crate::watch::Violation;
 
 pub(crate) use exchange::Finished;
@@ -71,6 +71,10 @@ pub trait Host: Node {
     }
     /// Updates the journal after an event of the front, and returns the invariants that are now violated.
     fn record(journal: &mut Self::Journal, nodes: &mut [Self], core: &Core) -> Vec<Violation>;
+    /// See [`Simulation::skipped_check`].
+    fn skipped_check(_journal: &Self::Journal, _invariant: &str) -> Option<Text> {
+        None
+    }
     /// Runs after [`Self::record`], so that the journal can also note the state of the members.
     fn after_event(_composite: &mut Composite<Self>) {}
     /// Lets the journal drop what only request traces need. See [`Simulation::disable_tracing`].
@@ -289,6 +293,10 @@ impl<N: Host> Simulation for Composite<N> {
     /// The members' invariants are checked in their [replays](Member::replay).
     fn watch_invariants(&mut self, watching: bool) {
         self.front.watch_invariants(watching);
+    }
+
+    fn skipped_check(&self, invariant: &str) -> Option<Text> {
+        N::skipped_check(&self.journal, invariant)
     }
 
     fn drain(&mut self, into: &mut Vec<Observation>) {

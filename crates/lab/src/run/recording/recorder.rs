@@ -367,8 +367,13 @@ impl Recorder {
             ObservationKind::Lost(receiver, kind) => Some(LogEvent::Lost { to: receiver.0, kind }),
             ObservationKind::Violation(violation) => {
                 let text = violation.text.clone();
+                // An invariant without a record would count as kept, so its first violation is exempt from the limit.
                 if self.invariant_violations.len() < MAX_INVARIANT_VIOLATIONS
                     || violation.invariant == ACKED_WRITES_SURVIVE
+                    || self
+                        .invariant_violations
+                        .iter()
+                        .all(|it| it.violation.invariant != violation.invariant)
                 {
                     self.invariant_violations.push(ViolationRecord { event, time, violation });
                 }

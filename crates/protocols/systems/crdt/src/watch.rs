@@ -110,6 +110,12 @@ impl<N: AsServer<Replica>> watch::Watch<N> for Watch {
         self.pending.pop_front()
     }
 
+    fn skipped_check(&self, invariant: &str) -> Option<Text> {
+        let is_skipped = invariant == INVARIANTS[MATCHES_SPECIFICATION]
+            && self.updates.values().any(|updates| updates.len() > MAX_CHECKED_UPDATES);
+        is_skipped.then(|| Text::new("crdt-check-skipped").with("limit", MAX_CHECKED_UPDATES as u64))
+    }
+
     fn heap_bytes(&self) -> usize {
         self.updates.values().map(|updates| 40 + 8 * updates.len()).sum()
     }

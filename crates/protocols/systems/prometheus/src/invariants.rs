@@ -1,6 +1,6 @@
 //! Checks the answers of the running server. The journal checks the pending period of alerts.
 
-use netsplit_promql::{Query, Sample};
+use netsplit_promql::{Error, Query, Sample};
 use netsplit_sim::view::Text;
 
 use crate::monitoring::metrics::REQUESTS;
@@ -11,26 +11,24 @@ pub(crate) const COUNTER_RESETS: &str = "prometheus_resets";
 pub(crate) const STALENESS: &str = "prometheus_staleness";
 pub(crate) const PENDING_PERIOD: &str = "prometheus_pending";
 
-/// Evaluates an instant query. A query that fails, such as by exceeding the cost limit, returns no samples, so its
-/// check reports no violation.
-fn evaluate(server: &Server, query: &str, time: i64) -> Vec<Sample> {
-    let evaluate = |query: Query| query.instant_vector(&server.store, time, &server.config.query_options());
-    Query::parse(query).and_then(evaluate).unwrap_or_default()
+/// Evaluates an instant query.
+fn evaluate(server: &Server, query: &str, time: i64) -> Result<Vec<Sample>, Error> {
+    Query::parse(query)?.instant_vector(&server.store, time, &server.config.query_options())
 }
 
 /// Checks that no counter has a negative rate.
-pub(crate) fn check_rates(server: &Server, time: i64) -> Option<Text> {
+pub(crate) fn check_rates(server: &Server, time: i64) -> Result<Option<Text>, Error> {
     // Grafana's `$__rate_interval` grows with a graph's step. An instant query has no step, and passing 0 gives the
     // minimum range of four scrape intervals.
     let range = to_millis(server.config.rate_interval(0));
-    let negative = evaluate(server, &format!("rate({REQUESTS}[{range}ms]) < 0"), time);
-    let instance = negative.first()?.labels.get("instance");
-    Some(Text::new("breach-prometheus-resets").with("instance", instance.to_owned()))
+    let negative = evaluate(server, &format!("rate({REQUESTS}[{range}ms]) < 0"), time)?;
+    let instance = negative.first().map(|sample| sample.labels.get("instance"));
+    Ok(instance.map(|instance| Text::new("breach-prometheus-resets").with("instance", instance)))
 }
 
 /// Checks that queries no longer return the series of an instance whose scrape has failed.
-pub(crate) fn check_staleness(server: &Server, instance: &str, time: i64) -> Option<Text> {
+pub(crate) fn check_staleness(server: &Server, instance: &str, time: i64) -> Result<Option<Text>, Error> {
     let is_returned =
-        evaluate(server, REQUESTS, time).iter().any(|sample| sample.labels.get("instance") == instance);
-    is_returned.then(|| Text::new("breach-prometheus-staleness").with("instance", instance.to_owned()))
+        evaluate(server, REQUESTS, time)?.iter().any(|sample| sample.labels.get("instance") == instance);
+    Ok(is_returned.then(|| Text::new("breach-prometheus-staleness").with("instance", instance)))
 }

@@ -2,7 +2,7 @@
 //!
 //! The servers only queue [`Report`]s. After each event, [`Journal::record`] turns them into history, in true time.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::rc::Rc;
 use std::sync::Arc;
@@ -118,6 +118,8 @@ pub(crate) struct Journal {
     pub(super) running: Chunked<(Nanos, u32)>,
     /// The latest failure of each rule and of each of its templates.
     pub(super) failures: BTreeMap<(u32, Option<String>), RuleFailure>,
+    /// The invariants for which a query has failed, so that they could not be checked.
+    pub(super) skipped_checks: BTreeSet<&'static str>,
     /// For each open period, its index in `alerts` and its start on the server's clock.
     open: BTreeMap<(u32, Labels), (usize, Nanos)>,
 }
@@ -133,6 +135,7 @@ impl Journal {
             targets: Targets::default(),
             running: Chunked::default(),
             failures: BTreeMap::new(),
+            skipped_checks: BTreeSet::new(),
             open: BTreeMap::new(),
         }
     }
@@ -191,9 +194,12 @@ impl Journal {
                 Report::Started => self.lose_periods(core.now),
                 // Another system's verdicts do not cover its monitoring.
                 Report::ScrapesFinished(_) | Report::TargetLost(..) if self.reality.is_none() => {}
-                Report::ScrapesFinished(time) => report(COUNTER_RESETS, check_rates(server, time)),
+                Report::ScrapesFinished(time) => {
+                    report(COUNTER_RESETS, self.unless_skipped(COUNTER_RESETS, check_rates(server, time)))
+                }
                 Report::TargetLost(target, time) => {
-                    report(STALENESS, check_staleness(server, target.get("instance"), time))
+                    let check = check_staleness(server, target.get("instance"), time);
+                    report(STALENESS, self.unless_skipped(STALENESS, check));
                 }
                 Report::Evaluated { rule, clock, active } => {
                     self.close_periods(core.now, &|other, labels| {
@@ -226,6 +232,18 @@ impl Journal {
             }
         }
         violations
+    }
+
+    /// Returns the violation that a check found. If its query failed, records the check as skipped.
+    fn unless_skipped(
+        &mut self,
+        invariant: &'static str,
+        check: Result<Option<Text>, Error>,
+    ) -> Option<Text> {
+        if check.is_err() {
+            self.skipped_checks.insert(invariant);
+        }
+        check.ok()?
     }
 
     fn record_delivery(&mut self, key: &(u32, Labels), is_notified: bool, now: Nanos) {

@@ -23,7 +23,7 @@ use netsplit_sim::scene::{Group, Scene, SceneContext};
 use netsplit_sim::small::Set;
 use netsplit_sim::telemetry::{self, Measured, Measurement};
 use netsplit_sim::time::Nanos;
-use netsplit_sim::view::{ClusterView, Detail, KeyLocation, NodeView, StoredData};
+use netsplit_sim::view::{ClusterView, Detail, KeyLocation, NodeView, StoredData, Text};
 use netsplit_sim::{Cluster, NodeId, Simulation, text};
 
 use super::exporter::Exporter;
@@ -351,6 +351,9 @@ impl Simulation for Monitored {
     }
     fn watch_invariants(&mut self, watching: bool) {
         self.system.watch_invariants(watching);
+    }
+    fn skipped_check(&self, invariant: &str) -> Option<Text> {
+        self.system.skipped_check(invariant)
     }
     fn overview(&self) -> ClusterView {
         self.system.overview()

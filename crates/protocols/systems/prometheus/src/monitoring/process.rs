@@ -11,7 +11,7 @@ use netsplit_sim::core::Core;
 use netsplit_sim::node::{Action, NodeStatus};
 use netsplit_sim::scene::{Scene, SceneContext};
 use netsplit_sim::time::Nanos;
-use netsplit_sim::view::{ClusterView, Detail, NodeView};
+use netsplit_sim::view::{ClusterView, Detail, NodeView, Text};
 use netsplit_sim::watch::Violation;
 use netsplit_sim::{Ctx, Node, NodeId, digest};
 
@@ -194,6 +194,10 @@ impl Host for Process {
 
     fn record(journal: &mut Journal, nodes: &mut [Self], core: &Core) -> Vec<Violation> {
         journal.record(nodes, core)
+    }
+
+    fn skipped_check(journal: &Journal, invariant: &str) -> Option<Text> {
+        journal.skipped_checks.contains(invariant).then(|| Text::new("prometheus-check-skipped"))
     }
 
     fn journal_heap(journal: &Journal) -> usize {
