@@ -41,4 +41,3 @@ invariant-read-committed = Nur committete Ergebnisse werden gelesen
 kind-link-ack = Link-Ack
 process-disk-full = verwirft eine Nachricht oder Anfrage, weil die volle Platte sie nicht speichern kann
 process-state-lost = bleibt außer Betrieb, weil er ohne den Zustand auf seiner Platte nicht wieder teilnehmen kann
-process-warning-override = Die Einstellungen für { $node } haben keine Wirkung, weil alle Knoten dieses Systems dieselben Einstellungen nutzen.

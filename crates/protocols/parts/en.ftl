@@ -40,4 +40,3 @@ invariant-read-committed = only committed results are read
 # Processes with reliable links.
 process-disk-full = drops a message or a request, because its disk is too full to log it
 process-state-lost = stays down, because it cannot rejoin without the state on its disk
-process-warning-override = The settings for { $node } have no effect, because all nodes of this system use the same settings.

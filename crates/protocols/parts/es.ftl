@@ -41,4 +41,3 @@ invariant-read-committed = solo se leen resultados confirmados
 kind-link-ack = Ack del enlace
 process-disk-full = descarta un mensaje o una petición porque su disco está lleno y no puede registrarlo
 process-state-lost = sigue caído porque no puede reincorporarse sin el estado de su disco
-process-warning-override = Los ajustes de { $node } no tienen efecto porque todos los nodos de este sistema usan los mismos ajustes.

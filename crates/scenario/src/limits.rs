@@ -48,7 +48,7 @@ pub const PART_NAME_CHARS: usize = 32;
 /// The number of clients in a workload.
 pub const CLIENTS: u32 = 1_000;
 /// The number of faults in one timeline.
-pub(crate) const FAULTS: usize = 10_000;
+pub const FAULTS: usize = 10_000;
 /// The number of actions in one timeline.
 pub(crate) const ACTIONS: usize = 10_000;
 /// The number of scripted operations in one timeline.

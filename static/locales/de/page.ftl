@@ -42,6 +42,7 @@ measured-operations-failed = Fehlgeschlagene Anfragen
 measured-operations-timed-out = Anfragen mit Timeout
 measured-operations-unanswered = Unbeantwortete Anfragen
 measured-longest-write-outage-ms = Längster Schreibausfall (ms)
+measured-faults-without-leader = Störungen, die keinen Leader fanden
 measured-latency-by-outcome-ms-ok-p50 = Median der Latenz bei Erfolg (ms)
 measured-latency-by-outcome-ms-ok-p99 = p99-Latenz bei Erfolg (ms)
 measured-latency-by-outcome-ms-failed-p50 = Median der Latenz bei Fehlschlag (ms)

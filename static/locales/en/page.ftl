@@ -45,6 +45,7 @@ measured-operations-failed = Failed requests
 measured-operations-timed-out = Timed-out requests
 measured-operations-unanswered = Unanswered requests
 measured-longest-write-outage-ms = Longest write outage (ms)
+measured-faults-without-leader = Faults that found no leader
 measured-latency-by-outcome-ms-ok-p50 = Median latency of successes (ms)
 measured-latency-by-outcome-ms-ok-p99 = p99 latency of successes (ms)
 measured-latency-by-outcome-ms-failed-p50 = Median latency of failures (ms)

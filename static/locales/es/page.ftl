@@ -45,6 +45,7 @@ measured-operations-failed = Peticiones fallidas
 measured-operations-timed-out = Peticiones con timeout
 measured-operations-unanswered = Peticiones sin respuesta
 measured-longest-write-outage-ms = Mayor interrupción de escrituras (ms)
+measured-faults-without-leader = Fallos que no encontraron líder
 measured-latency-by-outcome-ms-ok-p50 = Latencia mediana de los éxitos (ms)
 measured-latency-by-outcome-ms-ok-p99 = Latencia p99 de los éxitos (ms)
 measured-latency-by-outcome-ms-failed-p50 = Latencia mediana de los fallos (ms)

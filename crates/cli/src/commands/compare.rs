@@ -70,12 +70,20 @@ impl CompareArgs {
 
 pub(crate) fn run(args: &CompareArgs) -> Result<(), Failure> {
     let (mut pair, [setup_a, setup_b]) = args.open()?;
-    for run in [&mut pair.a, &mut pair.b] {
+    for (letter, run) in [("A", &mut pair.a), ("B", &mut pair.b)] {
         progress::simulate(run, args.options.stop_time());
+        let warnings = [run.diagnostics().document_warnings(), run.diagnostics().run_warnings()].concat();
+        output::print_warnings(&Vec::from_iter(warnings.iter().map(|it| format!("run {letter}: {it}"))));
     }
 
     let settings = pair.comparison().settings();
-    let notes = caveats(pair.a.document(), pair.b.document());
+    let mut notes = match args.other {
+        Some(_) => caveats(pair.a.document(), pair.b.document()),
+        None => pair.comparison().dropped_settings(),
+    };
+    let missed_faults = pair.comparison().missed_faults();
+    notes.extend(missed_faults.iter().flatten().cloned());
+    let has_missed_fault = missed_faults.map(|missed| missed.is_some());
     let (title_a, title_b) = &pair.titles;
     let metrics = pair.comparison().rows();
     let divergence = pair.comparison().divergence();
@@ -99,16 +107,15 @@ pub(crate) fn run(args: &CompareArgs) -> Result<(), Failure> {
     rows.extend(metrics.iter().map(metric_row));
     for (verdict, outcomes) in verdicts {
         let [a, b] = [verdict.a, verdict.b].map(|grade| grade.map_or("-", output::grade_label).to_owned());
-        rows.push([verdict.promise, a, b, describe_outcomes(outcomes).to_owned()]);
+        rows.push([verdict.promise, a, b, describe_outcomes(outcomes, has_missed_fault).to_owned()]);
     }
     let width = |column: usize| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0);
     let (label_width, value_width) = (width(0), width(1).max(width(2)));
     let mut out = format!("A: {setup_a}\nB: {setup_b}\n");
-    if args.other.is_some() {
-        for line in settings.iter().map(describe_setting).chain(notes.into_iter().map(str::to_owned)) {
-            let _ = writeln!(out, "{line}");
-        }
-        out.push('\n');
+    let listed_settings = settings.iter().filter(|_| args.other.is_some());
+    let lines: String = listed_settings.map(describe_setting).chain(notes).map(|line| line + "\n").collect();
+    if args.other.is_some() || !lines.is_empty() {
+        let _ = writeln!(out, "{lines}");
     }
     for [label, a, b, difference] in &rows {
         let line = format!("  {label:<label_width$}  {a:>value_width$}  {b:>value_width$}  {difference}");
@@ -126,13 +133,18 @@ pub(crate) fn run(args: &CompareArgs) -> Result<(), Failure> {
 }
 
 /// Says which runs violated a property, or left it undecided.
-fn describe_outcomes(outcomes: [Option<Grade>; 2]) -> &'static str {
+fn describe_outcomes(
+    outcomes: [Option<Grade>; 2],
+    [a_missed_fault, b_missed_fault]: [bool; 2],
+) -> &'static str {
     use Grade::{Kept, Undecided};
     match outcomes {
         [None | Some(Kept), None | Some(Kept)] => "",
         [Some(Undecided), Some(Undecided)] => "undecided in both",
         [Some(Undecided), None | Some(Kept)] => "undecided in A",
         [None | Some(Kept), Some(Undecided)] => "undecided in B",
+        [_, None | Some(Kept)] if b_missed_fault => "violated in A, but B did not get every fault",
+        [None | Some(Kept), _] if a_missed_fault => "violated in B, but A did not get every fault",
         [_, None | Some(Kept)] => "violated only in A",
         [None | Some(Kept), _] => "violated only in B",
         [_, Some(Undecided)] => "violated in A, undecided in B",
@@ -142,13 +154,13 @@ fn describe_outcomes(outcomes: [Option<Grade>; 2]) -> &'static str {
 }
 
 /// The reasons, other than the systems, why the results can differ.
-fn caveats(a: &Scenario, b: &Scenario) -> Vec<&'static str> {
+fn caveats(a: &Scenario, b: &Scenario) -> Vec<String> {
     let caveats = [
         (a.seed.value() != b.seed.value(), "The seeds differ, so some differences may be due to chance."),
         (a.duration != b.duration, "The durations differ, so compare rates instead of counts."),
         (a.faults != b.faults, "The faults differ, so the systems do not face the same failures."),
     ];
-    caveats.into_iter().filter_map(|(applies, text)| applies.then_some(text)).collect()
+    caveats.into_iter().filter_map(|(applies, text)| applies.then(|| text.to_owned())).collect()
 }
 
 fn describe_setting(setting: &SettingDifference) -> String {

@@ -9,7 +9,7 @@ use crate::check::consistency::{self, Consistency};
 use crate::check::grade::Grade;
 use crate::check::promises::{self, CheckRequest, CheckResult, Evidence};
 use crate::check::remedy::{self, Remedy};
-use crate::check::{code, design, explain, liveness, warnings};
+use crate::check::{code, design, explain, ignored, liveness, warnings};
 use crate::run::checker::ViolationMark;
 use crate::run::checker::finding::Finding;
 use crate::run::experiment::Experiment;
@@ -88,8 +88,8 @@ pub(crate) trait Grader {
     }
 
     /// Warns about the settings that have no effect.
-    fn ignored_settings(&self, _run: &Experiment) -> Vec<String> {
-        Vec::new()
+    fn ignored_settings(&self, run: &Experiment) -> Vec<String> {
+        ignored::settings(run)
     }
 }
 
@@ -147,7 +147,10 @@ impl Grader for DesignGrader {
     }
 
     fn ignored_settings(&self, run: &Experiment) -> Vec<String> {
-        on_demand!(part::DESIGN, design::ignored::warnings(&run.scenario))
+        on_demand!(part::DESIGN, {
+            let of_parts = design::warnings_of_parts(run, ignored::settings);
+            [design::ignored::warnings(&run.scenario), of_parts].concat()
+        })
     }
 }
 

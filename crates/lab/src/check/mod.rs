@@ -33,6 +33,7 @@ pub mod failures;
 pub mod grade;
 pub(crate) mod grader;
 mod hindsight;
+mod ignored;
 pub mod invariants;
 mod latest_values;
 pub(crate) mod liveness;

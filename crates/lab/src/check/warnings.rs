@@ -9,6 +9,7 @@ use crate::catalog::action_params::accepts_target;
 use crate::catalog::declarations::{capabilities_of, runs_as_current_engine};
 use crate::catalog::defaults::step_interval;
 use crate::check::grader::grader;
+use crate::check::ignored;
 use crate::i18n::text;
 use crate::run::design::{algorithm_at, member_names};
 use crate::run::experiment::Experiment;
@@ -50,7 +51,8 @@ impl Diagnostics<'_> {
 
     /// The warnings that only the run so far can reveal, such as pods that use more CPU than their node has.
     pub fn run_warnings(&self) -> Vec<String> {
-        grader(self.experiment).run_warnings(self.experiment)
+        [grader(self.experiment).run_warnings(self.experiment), ignored::refused_entries(self.experiment)]
+            .concat()
     }
 
     /// One sentence for each combination of settings that the system warns about, and one for a run that is too short.
@@ -58,10 +60,11 @@ impl Diagnostics<'_> {
         grader(self.experiment).setting_warnings(self.experiment)
     }
 
-    /// One sentence for each setting, step or connected part of a design that has no effect. Unlike
-    /// [`Self::setting_warnings`], these cannot explain a violation.
+    /// One sentence for each setting, chaos entry, or step or connected part of a design that does not take full effect.
+    /// Unlike [`Self::setting_warnings`], these cannot explain a violation.
     pub fn ignored_settings(&self) -> Vec<String> {
-        grader(self.experiment).ignored_settings(self.experiment)
+        let settings = grader(self.experiment).ignored_settings(self.experiment);
+        [settings, ignored::random_faults(&self.experiment.scenario)].concat()
     }
 }
 

@@ -75,6 +75,11 @@ pub(crate) fn param(algorithm: &Algorithm, param: &Param) -> String {
     literal_or_message(param.label, algorithm, &format!("param-{}", slug(param.id)))
 }
 
+/// The label of the parameter with this id, or else the id.
+pub(crate) fn param_named(algorithm: &Algorithm, id: &str) -> String {
+    algorithm.params.iter().find(|it| it.id == id).map_or_else(|| id.to_owned(), |it| param(algorithm, it))
+}
+
 pub(crate) fn param_help(algorithm: &Algorithm, param: &Param) -> String {
     literal_or_message(param.help, algorithm, &format!("param-{}.help", slug(param.id)))
 }

@@ -54,7 +54,7 @@ pub struct Report {
     /// The verdicts on the algorithm's declared promises, followed by those on violated invariants. In a
     /// design, the verdicts of its parts come last, with ids such as `db.durable`.
     pub verdicts: Vec<Verdict>,
-    /// The labels of the faults and actions that had no target.
+    /// The labels of the faults that had no effect.
     pub no_effect: Vec<String>,
     /// The faults that targeted `"leader"` while there was a leader.
     #[serde(skip_serializing_if = "Vec::is_empty")]

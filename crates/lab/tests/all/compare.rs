@@ -245,3 +245,28 @@ fn runs_that_differ_only_in_message_contents_diverge() {
         .find(|row| row.promise == "linearizable");
     assert_eq!(linearizable.and_then(|row| row.a), Some(Grade::Broken));
 }
+
+#[test]
+fn a_comparison_names_the_faults_and_settings_that_one_run_did_not_get() {
+    let pair = |algorithm: &str| {
+        let mut pair = Pair::open(&netsplit_testkit::documents::validate(&serde_json::json!({
+            "duration": "1s",
+            "system": {"algorithm": "single_leader", "nodes": 9, "params": {"confirmations": 2}},
+            "faults": [{"at": "500ms", "kind": "crash", "node": "leader"}],
+            "compare": {"algorithm": algorithm},
+        })))
+        .expect("valid");
+        assert_eq!(pair.comparison().missed_faults(), [None, None]);
+        while !pair.advance(END, 1000).done {}
+        pair
+    };
+    assert_eq!(pair("chain").comparison().missed_faults(), [None, None]);
+    let leaderless = pair("quorum_registers");
+    let [None, Some(missed)] = leaderless.comparison().missed_faults() else { panic!("B has no leader") };
+    assert!(missed.contains("leader") && missed.contains("found no target in run B"), "{missed}");
+    let dropped = pair("multi_leader").comparison().dropped_settings().concat();
+    assert!(
+        dropped.contains("Required acknowledgments") && dropped.contains("9 in run A, but 7 in run B"),
+        "{dropped}"
+    );
+}

@@ -2,7 +2,7 @@
 
 use netsplit_lab::catalog::declarations;
 use netsplit_lab::scenario::{BreakpointSpec, Duration, read};
-use netsplit_lab::{Experiment, Options, gallery};
+use netsplit_lab::{Experiment, Grade, Options, gallery};
 use netsplit_testkit::{documents, stories};
 use serde_json::json;
 
@@ -123,4 +123,104 @@ fn no_story_or_lesson_gets_a_warning() {
         );
     }
     assert!(warnings.is_empty(), "{warnings:#?}");
+}
+
+fn ignored_settings(document: &serde_json::Value) -> Vec<String> {
+    documents::open(document).diagnostics().ignored_settings()
+}
+
+#[test]
+fn a_count_that_the_cluster_cannot_provide_gets_a_warning() {
+    for (algorithm, nodes, param, max, expected) in [
+        ("redis_cluster", 6, "replicas", 1, "6 nodes are too few"),
+        (
+            "cache_servers",
+            3,
+            "copies",
+            3,
+            "is set to 4, but the number of nodes and the other settings allow only 3",
+        ),
+        ("hdfs", 4, "replication", 4, "allow only 4"),
+        ("kafka", 3, "replication", 3, "allow only 3"),
+        ("kafka", 4, "offsets_replication", 4, "allow only 4"),
+        ("dynamo", 4, "copies", 4, "allow only 4"),
+        ("dynamo", 6, "write", 3, "allow only 3"),
+        ("quorum_registers", 5, "r", 3, "allow only 3"),
+        ("single_leader", 3, "confirmations", 2, "allow only 2"),
+        ("ceph", 6, "size", 3, "allow only 3"),
+        ("ceph", 6, "min_size", 3, "allow only 3"),
+        ("search", 8, "replicas", 2, "the last shard gets only 2"),
+        ("mongodb_sharded", 6, "members", 3, "the last shard gets only 2"),
+    ] {
+        let warnings = |value: u32| {
+            ignored_settings(
+                &json!({"system": {"algorithm": algorithm, "nodes": nodes, "params": {param: value}}}),
+            )
+        };
+        assert_eq!(warnings(max), [""; 0], "{algorithm} {param}");
+        let found = warnings(max + 1);
+        assert!(matches!(&found[..], [only] if only.contains(expected)), "{algorithm} {param}: {found:?}");
+    }
+}
+
+#[test]
+fn a_shared_setting_that_one_node_overrides_gets_a_warning() {
+    let warnings = |algorithm: &str, params| {
+        ignored_settings(&json!({"system": {"algorithm": algorithm, "overrides": {"n1": params}}}))
+    };
+    assert!(warnings("hdfs", json!({"replication": 2}))[0].contains("for n1 has no effect"));
+    assert_eq!(warnings("ceph", json!({"weight": 2, "size": 2})).len(), 1);
+    assert_eq!(warnings("raft", json!({"heartbeat": "20ms"})).len(), 0);
+}
+
+#[test]
+fn random_faults_that_reach_their_limit_get_a_warning() {
+    let warnings = |lasts: &str| {
+        let chaos = json!({"at": "100s", "kind": "chaos", "kinds": ["crash"], "rate": 5, "for": lasts});
+        ignored_settings(&json!({"system": "raft", "duration": "1h", "faults": [chaos]})).concat()
+    };
+    assert_eq!(warnings("30m"), "");
+    let warning = warnings("40m");
+    assert!(warning.contains("at most 10,000") && warning.contains("at about 2100 s"), "{warning}");
+}
+
+#[test]
+fn an_action_or_operation_that_no_node_performs_gets_a_warning() {
+    let mut run = documents::open(&json!({
+        "system": {"algorithm": "raft", "nodes": 1},
+        "duration": "300ms",
+        "faults": [{"at": "100ms", "kind": "crash", "nodes": ["n1", "c1"]}],
+        "actions": [{"at": "200ms", "kind": "transfer_leadership"}],
+        "operations": [{"at": "200ms", "client": "c1", "f": "read"}, {"at": "200ms", "client": "c2", "f": "read"}],
+    }));
+    assert!(run.diagnostics().run_warnings().is_empty());
+    run.advance(run.duration(), u64::MAX);
+    let warnings = run.diagnostics().run_warnings();
+    assert!(
+        matches!(&warnings[..], [operation, action] if operation.contains("of c1") && action.contains("had no effect")),
+        "{warnings:?}"
+    );
+}
+
+#[test]
+fn a_sweep_counts_the_faults_that_found_no_leader() {
+    let faults = json!([{"at": "1ms", "kind": "crash", "node": "leader"}]);
+    let scenario = documents::validate(&json!({"system": "raft", "duration": "10ms", "faults": faults}));
+    let result = netsplit_lab::batch::sweep::run_seed(&scenario, 0).expect("valid");
+    assert_eq!(result.values.get("faults_without_leader"), Some(&1.0));
+}
+
+#[test]
+fn a_promise_whose_check_stops_at_a_limit_is_undecided() {
+    let grade = |duration: &str| {
+        let workload = json!({"mode": "open", "rate": 200, "keys": 1, "read_share": 0});
+        let mut run =
+            documents::open(&json!({"system": "crdt_counter", "duration": duration, "workload": workload}));
+        run.advance(run.duration(), u64::MAX);
+        netsplit_lab::check::promises::check_one(&run, "as_specified", 1000).expect("a promise")
+    };
+    assert_eq!(grade("1s").grade, Grade::Kept);
+    let result = grade("4s");
+    assert_eq!(result.grade, Grade::Undecided);
+    assert!(result.sentence.contains("first 500 updates"), "{}", result.sentence);
 }

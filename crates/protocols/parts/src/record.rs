@@ -112,6 +112,10 @@ pub struct Algorithm {
     /// Returns warnings about settings that are valid individually but make no sense together. The run still
     /// opens.
     pub warnings: fn(&Setup) -> Vec<Text>,
+    /// Returns the counts that the number of nodes or another setting limits. A higher value gets a warning.
+    pub caps: fn(&Setup) -> Vec<Cap>,
+    /// The only parameters that a single node can override, or `None` if nodes read all that concern them.
+    pub node_params: Option<&'static [&'static str]>,
     /// Builds a simulation from a setup that has been validated against this record.
     pub build: fn(&Setup) -> Box<dyn Simulation>,
 }
@@ -127,6 +131,27 @@ macro_rules! build_on_demand {
             })
         }
     };
+}
+
+/// The highest value of a count, such as a replication factor, that a setup can provide.
+pub struct Cap {
+    /// The parameter's id.
+    pub param: &'static str,
+    pub max: u32,
+    /// The id of the warning about a higher value. Its arguments are `setting`, `value`, `max` and `nodes`.
+    pub warning: &'static str,
+}
+
+impl Cap {
+    pub const fn new(param: &'static str, max: u32) -> Self {
+        Self { param, max, warning: "warning-capped" }
+    }
+
+    /// The cap on the size of a shard, if shards are filled with nodes in order.
+    pub fn last_shard(param: &'static str, setup: &Setup) -> Self {
+        let size = setup.settings.int(param) as u32;
+        Self { param, max: (setup.nodes - 1) % size + 1, warning: "warning-last-shard" }
+    }
 }
 
 /// A plot of one series against another, next to the curve that theory predicts.
@@ -196,6 +221,8 @@ impl Algorithm {
         promises: |_| Vec::new(),
         invariants: &[],
         warnings: |_| Vec::new(),
+        caps: |_| Vec::new(),
+        node_params: None,
         build: |_| unreachable!("every record must set `build`"),
     };
 

@@ -20,7 +20,6 @@ chord-param-broken =
     .unchecked_successor = Übernimmt einen ungeprüften Nachfolger
     .stale_list = Behält veraltete Listen in einem kleinen Ring
 chord-warning-small = Mit Nachfolgerlisten dieser Länge gelten die Garantien von Chord erst ab { $needed } Knoten.
-chord-warning-overrides = Alle Knoten eines Chord-Rings teilen ihre Einstellungen. Einstellungen für einzelne Knoten haben deshalb keine Wirkung.
 
 chord-action-lookup = Schlüssel suchen
     .entry = Schlüssel { $key } von { $node } aus suchen

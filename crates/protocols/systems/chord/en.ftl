@@ -20,7 +20,6 @@ chord-param-broken =
     .unchecked_successor = Adopts an unchecked successor
     .stale_list = Keeps stale lists in a small ring
 chord-warning-small = With successor lists of this length, Chord's guarantees need a ring of at least { $needed } nodes.
-chord-warning-overrides = All nodes of a Chord ring share their settings, so the settings for single nodes have no effect.
 
 chord-action-lookup = Look up a key
     .entry = Look up key { $key } from { $node }

@@ -20,7 +20,6 @@ chord-param-broken =
     .unchecked_successor = Adopta un sucesor sin comprobarlo
     .stale_list = Conserva listas obsoletas en un anillo pequeño
 chord-warning-small = Con listas de sucesores de esta longitud, las garantías de Chord requieren al menos { $needed } nodos.
-chord-warning-overrides = Todos los nodos de un anillo Chord comparten sus ajustes, así que los de nodos concretos no tienen efecto.
 
 chord-action-lookup = Buscar una clave
     .entry = Buscar la clave { $key } desde { $node }

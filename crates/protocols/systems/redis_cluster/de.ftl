@@ -99,6 +99,7 @@ redis-cli-moved = migrierte Slots
 redis-remedy-failover = { $master } ist ausgefallen, und sein Replikat { $replica } ist zu veraltet, um von selbst zu übernehmen. Es hilft ein Neustart von { $master } oder ein erzwungener Failover, bei dem verloren geht, was { $replica } fehlt.
 redis-remedy-open-slots = Eine Slot-Migration wurde unterbrochen, und { $source } verweist Clients an einen Server, der diese Slots nicht mehr importiert. redis-cli --cluster fix schließt die Migration ab.
 redis-warning-wait = WAIT verlangt mehr Replikate, als manche Master haben. Jeder Schreibzugriff auf diese Master läuft daher in den Timeout.
+redis-warning-replicas = Ein Cluster braucht mindestens drei Master. { $nodes } Knoten reichen daher nicht, um jedem Master die eingestellte Zahl an Replikaten ({ $value }) zu geben. Mindestens ein Master bekommt { $max }, und redis-cli würde diesen Cluster nicht anlegen. Füge Knoten hinzu oder senke den Wert.
 redis-breach-owners = { $one } und { $other } besitzen beide Slot { $slot } in Epoche { $epoch }
 redis-breach-places = { $key } liegt sowohl auf { $source } als auch auf { $target }
 

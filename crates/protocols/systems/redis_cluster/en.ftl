@@ -99,6 +99,7 @@ redis-cli-moved = slots moved
 redis-remedy-failover = { $master } is down, and its replica { $replica } is too stale to take over on its own. Restart { $master }, or force a failover and lose the writes that { $replica } lacks.
 redis-remedy-open-slots = A slot migration was interrupted, and { $source } redirects clients to a server that no longer imports those slots. Run redis-cli --cluster fix to finish the migration.
 redis-warning-wait = WAIT asks for more replicas than some masters have, so every write to those masters times out.
+redis-warning-replicas = A cluster needs at least three masters, so { $nodes } nodes are too few to give each master the number of replicas that you set ({ $value }). At least one master gets { $max }, and redis-cli would refuse to create this cluster. Add nodes or lower the setting.
 redis-breach-owners = { $one } and { $other } both own slot { $slot } in epoch { $epoch }
 redis-breach-places = { $key } exists on both { $source } and { $target }
 

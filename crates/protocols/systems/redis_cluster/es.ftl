@@ -99,6 +99,7 @@ redis-cli-moved = slots movidos
 redis-remedy-failover = { $master } está caído, y su réplica { $replica } está demasiado desactualizada para relevarlo por sí sola. Reinicia { $master }, o fuerza un failover y pierde las escrituras que le faltan a { $replica }.
 redis-remedy-open-slots = Una migración de slots se interrumpió, y { $source } redirige a los clientes a un servidor que ya no importa esos slots. Ejecuta redis-cli --cluster fix para terminar la migración.
 redis-warning-wait = WAIT pide más réplicas de las que tienen algunos masters, así que toda escritura en esos masters agota su timeout.
+redis-warning-replicas = Un clúster necesita al menos tres maestros, así que { $nodes } nodos no bastan para dar a cada maestro el número de réplicas configurado ({ $value }). Al menos un maestro recibe { $max }, y redis-cli se negaría a crear este clúster. Añade nodos o reduce el valor.
 redis-breach-owners = { $one } y { $other } son los dos dueños del slot { $slot } en la época { $epoch }
 redis-breach-places = { $key } existe tanto en { $source } como en { $target }
 

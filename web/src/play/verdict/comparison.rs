@@ -10,10 +10,17 @@ pub const RUN_LETTERS: [&str; 2] = ["A", "B"];
 
 /// Sums up both runs. The text has the most important finding, and the detail has the next one.
 ///
-/// Violations come first, then failing `requests`, and then the guarantees that only one run makes.
-pub fn comparison_status(runs: &[Guarantees; 2], requests: [Status; 2]) -> Status {
-    let mut findings = violation_findings(runs);
-    let mut requests = request_findings(requests);
+/// Violations come first, then failing `requests`, and then the guarantees that only one run makes. If a run has
+/// `missed_faults`, the detail says so, and no finding is called exclusive to one run.
+pub fn comparison_status(
+    runs: &[Guarantees; 2],
+    requests: [Status; 2],
+    missed_faults: &[Option<String>; 2],
+) -> Status {
+    let missed_fault = missed_faults.iter().flatten().next();
+    let exclusive_id = if missed_fault.is_some() { "versus-run" } else { "versus-only" };
+    let mut findings = violation_findings(runs, exclusive_id);
+    let mut requests = request_findings(requests, exclusive_id);
     if let ([_], [first, _]) = (&findings[..], &mut requests[..]) {
         // Only one more sentence fits, and it must not single out run A.
         first.text = translate("versus-requests", &[]);
@@ -27,7 +34,9 @@ pub fn comparison_status(runs: &[Guarantees; 2], requests: [Status; 2]) -> Statu
             translate("versus-no-violation", &[]),
         )
     });
-    if let Some(next) = findings.next() {
+    if let Some(missed_fault) = missed_fault {
+        status.detail.clone_from(missed_fault);
+    } else if let Some(next) = findings.next() {
         status.detail = next.text;
     } else if status.detail.is_empty() {
         let extra_guarantee = |index: usize| {
@@ -43,9 +52,9 @@ pub fn comparison_status(runs: &[Guarantees; 2], requests: [Status; 2]) -> Statu
 }
 
 /// Describes the main violation of each run, the more serious one first.
-fn violation_findings(runs: &[Guarantees; 2]) -> Vec<Status> {
+fn violation_findings(runs: &[Guarantees; 2], exclusive_id: &str) -> Vec<Status> {
     let describe = |(index, violation): (usize, &Guarantee)| {
-        let id = if runs[1 - index].has_kept(&violation.id) { "versus-only" } else { "versus-run" };
+        let id = if runs[1 - index].has_kept(&violation.id) { exclusive_id } else { "versus-run" };
         Status { text: about_run(id, index, &violation.violation), ..violation.status() }
     };
     let mut main: Vec<_> = (0..2).filter_map(|index| Some((index, runs[index].main_violation()?))).collect();
@@ -68,7 +77,7 @@ fn violation_findings(runs: &[Guarantees; 2]) -> Vec<Status> {
 }
 
 /// Describes the runs whose requests are failing or overdue.
-fn request_findings(requests: [Status; 2]) -> Vec<Status> {
+fn request_findings(requests: [Status; 2], exclusive_id: &str) -> Vec<Status> {
     let is_failing = |status: &Status| status.tone == Tone::Warn;
     let finding = |id, index, status: Status| Status {
         text: about_run(id, index, &status.text),
@@ -79,8 +88,8 @@ fn request_findings(requests: [Status; 2]) -> Vec<Status> {
     match (is_failing(&a), is_failing(&b)) {
         (_, true) if a.text == b.text => vec![finding("versus-both", 1, b)],
         (true, true) => vec![finding("versus-run", 0, a), finding("versus-run", 1, b)],
-        (true, false) if a.text != b.text => vec![finding("versus-only", 0, a)],
-        (false, true) => vec![finding("versus-only", 1, b)],
+        (true, false) if a.text != b.text => vec![finding(exclusive_id, 0, a)],
+        (false, true) => vec![finding(exclusive_id, 1, b)],
         _ => Vec::new(),
     }
 }

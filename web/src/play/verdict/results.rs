@@ -49,13 +49,21 @@ pub fn comparison_results(run: &Run, comparison: &Comparison, location: ResultsL
         let axis = if needs_axis { TimeAxis::Visible } else { TimeAxis::Hidden };
         comparison_chart(run, chart, &results.chart_values[index], plot_height(chart), axis)
     });
+    let mut notes: Vec<String> = results.missed_faults.iter().flatten().cloned().collect();
+    if notes.is_empty() {
+        notes.push(format!("{}.", raw_message("label-same")));
+    }
+    notes.extend_from_slice(&results.dropped_settings);
+    let second_run = run.session.as_ref()?.second_run()?.experiment();
+    let ignored = second_run.diagnostics().ignored_settings();
+    notes.extend(ignored.into_iter().map(|what| translate("compare-run-b", &[("what", what)])));
     let numbers = el("div")
         .class("numbers")
         .attr("role", "region")
         .attr("tabindex", "0")
         .attr("aria-label", raw_message("compare-numbers"))
         .child(results_table(run, results))
-        .child(el("p").class("hint").child(raw_message("label-same")).child("."));
+        .children(notes.into_iter().map(|note| el("p").class("hint").child(note)));
     let period = el("p").class("hint period").child(raw_message("compare-period"));
     let time_series = el("div").class("over").child(period).children(charts);
     let latency = results.charts.iter().any(|chart| chart.id == "p99").then(|| latency_chart(results));
@@ -174,7 +182,7 @@ pub fn comparison_verdict(
     let second = run.session.as_ref()?.second_run()?.experiment();
     let requests = [run.panels.operations, operation_counts(second, failures::startup(second))]
         .map(|it| availability(&it));
-    let mut status = comparison_status(&run.guarantees, requests);
+    let mut status = comparison_status(&run.guarantees, requests, &results.missed_faults);
     let p99_row = results.rows.iter().find(|row| row.id == "latency_ms.p99" && row.a.and(row.b).is_some());
     if results.is_pending {
         status = Status::new(Grade::Undecided, translate("compare-catching", &[]));

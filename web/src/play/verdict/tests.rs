@@ -137,7 +137,8 @@ fn compared_line(param: &str, value: serde_json::Value, time: u64) -> (String, S
         line_at(&mut guarantees, &mut run, time, false);
         guarantees
     });
-    let status = comparison_status(&runs, [OperationCounts::default(); 2].map(|it| availability(&it)));
+    let status =
+        comparison_status(&runs, [OperationCounts::default(); 2].map(|it| availability(&it)), &[None, None]);
     (status.text, status.detail)
 }
 
@@ -157,6 +158,16 @@ fn a_comparison_says_whether_the_change_mattered() {
 }
 
 #[test]
+fn a_comparison_gives_no_credit_for_a_fault_that_missed() {
+    let counts =
+        [1, 0].map(|window_failed| OperationCounts { window_ok: 1, window_failed, ..Default::default() });
+    let missed = [None, Some("It missed B.".to_owned())];
+    let status = comparison_status(&Default::default(), counts.map(|it| availability(&it)), &missed);
+    assert!(status.text.starts_with("Run A: 50%"), "{}", status.text);
+    assert_eq!(status.detail, "It missed B.");
+}
+
+#[test]
 fn a_comparison_names_the_run_whose_requests_fail() {
     let text = |failures: [u64; 2]| {
         let counts = failures.map(|window_failed| OperationCounts {
@@ -164,7 +175,7 @@ fn a_comparison_names_the_run_whose_requests_fail() {
             window_failed,
             ..Default::default()
         });
-        comparison_status(&Default::default(), counts.map(|it| availability(&it))).text
+        comparison_status(&Default::default(), counts.map(|it| availability(&it)), &[None, None]).text
     };
     assert!(text([0, 1]).starts_with("Only in run B: 50%"));
     assert!(text([1, 1]).starts_with("Both runs: 50%"));

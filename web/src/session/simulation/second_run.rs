@@ -324,6 +324,8 @@ impl Session {
             violations: EventMark::from_pairs(both.b.checks().violations()),
             invariant_violations: EventMark::from_pairs(both.b.checks().invariant_violation_marks()),
             grades: Grades::of(both.b),
+            missed_faults: both.missed_faults(),
+            dropped_settings: both.dropped_settings(),
             compared_until: both.a.now(),
             is_pending,
         })
@@ -356,6 +358,10 @@ pub struct ComparisonResults {
     pub invariant_violations: Vec<EventMark>,
     /// The grades of `violations` and `invariant_violations`.
     pub grades: Grades,
+    /// For each run, a sentence about a fault that hit only the other run.
+    pub missed_faults: [Option<String>; 2],
+    /// Sentences about the settings that the second run lacks.
+    pub dropped_settings: Vec<String>,
     /// The time up to which the results count both runs.
     pub compared_until: u64,
     /// Whether the second run has yet to reach that time, so that its figures cannot be compared.

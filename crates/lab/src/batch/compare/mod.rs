@@ -6,6 +6,7 @@
 
 mod divergence;
 mod documents;
+mod omissions;
 
 use netsplit_protocols::registry::Algorithm;
 use netsplit_scenario::{Problems, Scenario};

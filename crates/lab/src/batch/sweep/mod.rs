@@ -153,6 +153,9 @@ fn seed_result(experiment: &Experiment, seed: u64) -> SeedResult {
             }
         }
     }
+    if let missed @ 1.. = experiment.timeline.faults_without_leader() {
+        record("faults_without_leader", missed as f64);
+    }
     for (name, value) in &metrics.system_series {
         record(name, *value);
     }

@@ -151,8 +151,15 @@ pub(super) fn part_warnings(design: &Experiment) -> Vec<String> {
         let texts = [run.design().job_warnings(), run.design().connection_warnings()].concat();
         warnings.extend(texts.iter().map(|text| render_text(text, |_| String::new())));
     }
+    warnings.extend(warnings_of_parts(design, |part| part.diagnostics().setting_warnings()));
+    warnings
+}
+
+/// Collects the warnings that `warn` has about each part, under the part's title.
+pub(super) fn warnings_of_parts(design: &Experiment, warn: fn(&Experiment) -> Vec<String>) -> Vec<String> {
+    let mut warnings = Vec::new();
     for name in member_names(design) {
-        let own = design.part(name).map(|part| part.diagnostics().setting_warnings()).unwrap_or_default();
+        let own = design.part(name).map(|part| warn(&part)).unwrap_or_default();
         warnings.extend(own.into_iter().map(|warning| with_part_title(design, name, warning)));
     }
     warnings

@@ -16,7 +16,7 @@ pub(crate) mod spans;
 
 use netsplit_sim::NodeId;
 
-use entry::{Entry, Origin};
+use entry::{Entry, EntryKind, Origin};
 pub use faults::{FaultBlock, expanded_scenario};
 use resolve::{Resolver, resolve_entries};
 
@@ -68,6 +68,14 @@ impl Timeline {
     /// more than one.
     fn leaders_hit(&self, entry: usize) -> Vec<NodeId> {
         self.leader_hits.iter().filter(|(hit, _)| *hit == entry).map(|(_, node)| *node).collect()
+    }
+
+    /// The number of faults so far that targeted a leader while there was none.
+    pub(crate) fn faults_without_leader(&self) -> usize {
+        let has_missed = |index: &usize| {
+            matches!(self.entries[*index].kind, EntryKind::OnLeader(_)) && self.leaders_hit(*index).is_empty()
+        };
+        (0..self.scheduled).filter(has_missed).count()
     }
 
     /// Whether the entry with this index only completes the previous one, because their fault takes several entries.

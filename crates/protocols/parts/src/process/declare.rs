@@ -2,10 +2,9 @@
 
 use netsplit_sim::declare::{Aspect, Promise};
 use netsplit_sim::network::Transport;
-use netsplit_sim::view::Text;
 
 use crate::node_roles::SERVER;
-use crate::record::{Algorithm, Invariant, Setup, TIME, Uses};
+use crate::record::{Algorithm, Invariant, TIME, Uses};
 
 /// The defaults for a fixed group of equal nodes, which exchange datagrams and have no clients.
 pub const DEFAULTS: Algorithm = Algorithm {
@@ -14,7 +13,7 @@ pub const DEFAULTS: Algorithm = Algorithm {
     operations: &[],
     transport: Transport::Datagram,
     uses: |_| Uses { clients: false, keys: false, work: false, ..Uses::DATA },
-    warnings,
+    node_params: Some(&[]),
     ..Algorithm::DEFAULTS
 };
 
@@ -31,10 +30,4 @@ pub const fn promise(id: &'static str) -> Promise {
 /// Declares a promise that depends on the settings. `denial` names the sentence for when it is not made.
 pub const fn promise_if(id: &'static str, promised: bool, denial: &'static str) -> Promise {
     Promise { promised, sentence: if promised { "" } else { denial }, ..promise(id) }
-}
-
-/// Warns about settings for individual nodes, in a system whose nodes all use the common ones.
-pub fn warnings(setup: &Setup) -> Vec<Text> {
-    let nodes = setup.overrides.iter();
-    nodes.map(|(node, _)| Text::new("process-warning-override").with("node", node.as_str())).collect()
 }

@@ -27,7 +27,7 @@ use netsplit_sim::view::{ClusterView, Detail, NodeView, Text};
 use netsplit_sim::watch::Watch;
 use netsplit_sim::{Cluster, NodeId};
 
-pub use declare::{DEFAULTS, invariant, promise, promise_if, warnings};
+pub use declare::{DEFAULTS, invariant, promise, promise_if};
 pub use host::{Backlog, Host};
 pub use state::Outbox;
 

@@ -144,11 +144,7 @@ fn promises(settings: &Settings) -> Vec<Promise> {
 fn warnings(setup: &Setup) -> Vec<Text> {
     let config = Config::of(&setup.settings);
     let is_bug_unused = config.broken == PlantedBug::SenderEntryOnly && config.mode != Mode::Causal;
-    let mut warnings = process::warnings(setup);
-    if is_bug_unused {
-        warnings.push(Text::new("broadcast-warning-bug"));
-    }
-    warnings
+    Vec::from_iter(is_bug_unused.then(|| Text::new("broadcast-warning-bug")))
 }
 
 fn build(setup: &Setup) -> Box<dyn Simulation> {

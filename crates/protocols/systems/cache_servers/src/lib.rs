@@ -49,7 +49,7 @@ use netsplit_parts::host::{Envelope, Hosted, library_cluster};
 use netsplit_parts::names;
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::placement::{Placement, Strategy};
-use netsplit_parts::record::{Algorithm, Hues, Invariant, SHARDING, Setup, System};
+use netsplit_parts::record::{Algorithm, Cap, Hues, Invariant, SHARDING, Setup, System};
 use netsplit_parts::{build_on_demand, parameters, roles};
 
 /// Everything that this crate registers.
@@ -84,6 +84,8 @@ pub static CACHE_SERVERS: Algorithm = Algorithm {
     actions: &[ActionKind::on_system("add_node"), ActionKind::on_roles("decommission", &["cache"])],
     promises,
     invariants: &[Invariant::equivalent_to("fresh", "no_old_value")],
+    caps: |setup| vec![Cap::new("copies", setup.nodes)],
+    node_params: Some(&[]),
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };

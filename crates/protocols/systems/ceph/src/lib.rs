@@ -56,7 +56,7 @@ use netsplit_sim::time::SECOND;
 use netsplit_sim::view::Text;
 
 use capabilities::{CAPABILITIES, VOCABULARY};
-use crush::Crush;
+use crush::{Crush, Level};
 use group::Pg;
 use map::{Fullness, Maps, OsdMap, OsdState};
 use message::Ceph;
@@ -75,7 +75,7 @@ use netsplit_parts::fault_model::{Dependency, FaultModel, Harm, HarmfulAction};
 use netsplit_parts::host::{Envelope, Hosted, library_cluster};
 use netsplit_parts::names;
 use netsplit_parts::node_roles::CLIENT;
-use netsplit_parts::record::{Algorithm, Hues, Invariant, Leader, REPLICATION, SHARDING, Setup, System};
+use netsplit_parts::record::{Algorithm, Cap, Hues, Invariant, Leader, REPLICATION, SHARDING, Setup, System};
 use netsplit_parts::roles;
 
 /// Everything that this crate registers.
@@ -129,6 +129,8 @@ static CEPH: Algorithm = Algorithm {
         Invariant::implied_by("durable", "whole_log"),
     ],
     warnings,
+    caps,
+    node_params: Some(&["weight"]),
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };
@@ -271,6 +273,23 @@ fn warnings(setup: &Setup) -> Vec<Text> {
         return Vec::new();
     }
     vec![Text::new("ceph-warning-min-size").with("required", required).with("placed", placed)]
+}
+
+fn caps(setup: &Setup) -> Vec<Cap> {
+    let config = Config::of(&setup.settings);
+    let (hosts, racks) = hosts_and_racks(setup, &config);
+    let [hosts, racks] = [hosts, racks].map(|places| places.into_iter().max().map_or(0, |last| last + 1));
+    let domains = match config.level() {
+        Level::Host => hosts,
+        Level::Rack => racks,
+        Level::Disk | Level::Root => setup.nodes,
+    };
+    vec![
+        Cap::new("size", domains),
+        Cap::new("min_size", config.size),
+        Cap::new("racks", hosts),
+        Cap::new("per_host", setup.nodes / 3),
+    ]
 }
 
 /// Builds the cluster with its concrete type, so that tests can inspect the nodes.

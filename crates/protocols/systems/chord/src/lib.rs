@@ -66,6 +66,7 @@ static CHORD: Algorithm = Algorithm {
     promises: watch::promises,
     invariants: watch::INVARIANTS,
     warnings,
+    node_params: Some(&[]),
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };
@@ -121,8 +122,7 @@ impl Config {
 fn warnings(setup: &Setup) -> Vec<Text> {
     let needed = Config::of(&setup.settings).min_principals();
     let too_small = (setup.nodes < needed).then(|| Text::new("chord-warning-small").with("needed", needed));
-    let overrides = (!setup.overrides.is_empty()).then(|| Text::new("chord-warning-overrides"));
-    too_small.into_iter().chain(overrides).collect()
+    Vec::from_iter(too_small)
 }
 
 fn cluster(setup: &Setup) -> Cluster<Peer> {

@@ -60,7 +60,7 @@ use netsplit_parts::fault_model::{Dependency, FaultModel, Harm, HarmfulAction};
 use netsplit_parts::host::{Hosted, library_cluster};
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{
-    Algorithm, EVENTUAL_CONSISTENCY, Hues, Invariant, REPLICATION, SHARDING, Setup, Start, System, Uses,
+    Algorithm, Cap, EVENTUAL_CONSISTENCY, Hues, Invariant, REPLICATION, SHARDING, Setup, Start, System, Uses,
 };
 
 /// Everything that this crate registers.
@@ -114,6 +114,10 @@ static DYNAMO: Algorithm = Algorithm {
         Invariant::equivalent_to("overlap", "gets_meet_puts"),
         Invariant::equivalent_to("durable", "acknowledged_there"),
     ],
+    caps: |setup| {
+        let copies = Config::of(&setup.settings).copies.min(setup.nodes);
+        vec![Cap::new("copies", setup.nodes), Cap::new("read", copies), Cap::new("write", copies)]
+    },
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };

@@ -136,6 +136,7 @@ pub static DYNAMODB: Algorithm = Algorithm {
         Invariant::equivalent_to("concurrent_kept", "no_write_dropped"),
     ],
     warnings: params::warnings,
+    node_params: Some(&["reads"]),
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };

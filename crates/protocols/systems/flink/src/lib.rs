@@ -97,6 +97,7 @@ static FLINK: Algorithm = Algorithm {
     promises: invariants::promises,
     invariants: invariants::INVARIANTS,
     warnings: params::warnings,
+    node_params: Some(&["record_time"]),
     build: build_on_demand!(build),
     ..Algorithm::DEFAULTS
 };

@@ -66,7 +66,7 @@ use netsplit_parts::declare::{concat_kinds, count, switch};
 use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::host::{Envelope, Hosted, library_cluster};
 use netsplit_parts::node_roles::CLIENT;
-use netsplit_parts::record::{Algorithm, Invariant, Leader, Setup, Start, System};
+use netsplit_parts::record::{Algorithm, Cap, Invariant, Leader, Setup, Start, System};
 use netsplit_parts::{build_on_demand, choices, parameters, roles};
 
 /// Everything that this crate registers.
@@ -128,6 +128,8 @@ pub static HDFS: Algorithm = Algorithm {
         Invariant::equivalent_to("pipeline", "pipeline_full"),
         Invariant::implied_by("durable", "last_replica"),
     ],
+    caps: |setup| vec![Cap::new("replication", setup.nodes)],
+    node_params: Some(&[]),
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };

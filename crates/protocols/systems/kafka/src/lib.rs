@@ -163,6 +163,7 @@ pub static KAFKA: Algorithm = Algorithm {
         Invariant::equivalent_to("all_at_once", "all_at_once"),
     ],
     warnings: params::warnings,
+    caps: params::caps,
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };

@@ -7,7 +7,7 @@ use netsplit_sim::view::{Arg, Text};
 
 use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
 use netsplit_parts::declare::{concat, count, duration, switch};
-use netsplit_parts::record::Setup;
+use netsplit_parts::record::{Cap, Setup};
 use netsplit_parts::{choices, parameters};
 
 use crate::offset_reset::{GroupStart, StartConfig};
@@ -203,6 +203,15 @@ pub(crate) fn warnings(setup: &Setup) -> Vec<Text> {
     let refused = Limits::of(&setup.settings).refusal("kafka-warning-transaction-max", &config);
     let heartbeats = Heartbeats::of(&setup.settings).warnings(&config);
     (config.min_insync > replicas).then(too_few).into_iter().chain(refused).chain(heartbeats).collect()
+}
+
+/// A partition has at most one replica on each broker.
+pub(crate) fn caps(setup: &Setup) -> Vec<Cap> {
+    // With their defaults, the internal topics adapt to a small cluster.
+    let defaults = Settings::defaults(InternalTopics::TABLE);
+    let internal = InternalTopics::TABLE.iter().map(|param| param.id);
+    let changed = internal.filter(|id| setup.settings.get(id) != defaults.get(id));
+    changed.chain(["replication"]).map(|id| Cap::new(id, setup.nodes)).collect()
 }
 
 impl Limits {

@@ -42,7 +42,7 @@ use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::declare::{concat_kinds, count, distribution, duration, switch};
 use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::host::{Hosted, hosted_cluster, library_cluster};
-use netsplit_parts::record::{Algorithm, Invariant, Setup, System, Uses};
+use netsplit_parts::record::{Algorithm, Cap, Invariant, Setup, System, Uses};
 use netsplit_parts::workload::Arrivals;
 use netsplit_parts::{build_on_demand, choices, parameters};
 
@@ -80,6 +80,10 @@ pub static QUORUM_REGISTERS: Algorithm = Algorithm {
     promises,
     warnings,
     invariants: &[Invariant::implied_by("linearizable", "tags_rise")],
+    caps: |setup| {
+        let copies = Config::of(&setup.settings).copies.min(setup.nodes);
+        vec![Cap::new("copies", setup.nodes), Cap::new("r", copies), Cap::new("w", copies)]
+    },
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };

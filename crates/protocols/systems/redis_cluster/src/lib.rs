@@ -108,6 +108,8 @@ static REDIS_CLUSTER: Algorithm = Algorithm {
         Invariant::equivalent_to("one_owner", "one_owner"),
         Invariant::equivalent_to("one_place", "one_place"),
     ],
+    caps: params::caps,
+    node_params: Some(&["sync"]),
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };

@@ -7,7 +7,7 @@ use netsplit_sim::view::Text;
 
 use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
 use netsplit_parts::declare::{count, duration, switch};
-use netsplit_parts::record::Setup;
+use netsplit_parts::record::{Cap, Setup};
 use netsplit_parts::{choices, parameters};
 
 parameters! {
@@ -60,12 +60,23 @@ impl Config {
     pub(super) fn masters(&self, servers: u32) -> u32 {
         (servers / (self.replicas + 1)).max(3).min(servers)
     }
+
+    /// The fewest replicas that any master has in a new cluster of this size.
+    fn fewest_replicas(&self, servers: u32) -> u32 {
+        servers / self.masters(servers) - 1
+    }
+}
+
+/// `redis-cli --cluster create` refuses to create fewer than three masters.
+pub(super) fn caps(setup: &Setup) -> Vec<Cap> {
+    let max = Config::of(&setup.settings).fewest_replicas(setup.nodes);
+    vec![Cap { param: "replicas", max, warning: "redis-warning-replicas" }]
 }
 
 /// Warns if WAIT asks for more replicas than some master has.
 pub(super) fn warnings(setup: &Setup) -> Vec<Text> {
     let config = Config::of(&setup.settings);
-    let fewest_replicas = setup.nodes / config.masters(setup.nodes) - 1;
+    let fewest_replicas = config.fewest_replicas(setup.nodes);
     if config.wait > fewest_replicas { vec![Text::new("redis-warning-wait")] } else { Vec::new() }
 }
 

@@ -53,7 +53,7 @@ use netsplit_parts::host::{Envelope, Hosted, hosted_cluster};
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::operations::Object;
 use netsplit_parts::record::{
-    Algorithm, Hues, Invariant, LOAD_BALANCING, SHARDING, Setup, Start, System, Uses,
+    Algorithm, Cap, Hues, Invariant, LOAD_BALANCING, SHARDING, Setup, Start, System, Uses,
 };
 use netsplit_parts::{build_on_demand, choices, parameters, roles};
 
@@ -95,6 +95,8 @@ static SEARCH: Algorithm = Algorithm {
         Invariant::equivalent_to("exact", "best_hits"),
         Invariant::equivalent_to("complete", "all_hits"),
     ],
+    caps: |setup| vec![Cap::last_shard("replicas", setup)],
+    node_params: Some(&[]),
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };

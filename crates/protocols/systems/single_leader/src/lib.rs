@@ -49,7 +49,7 @@ use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
 use netsplit_parts::declare::{concat_kinds, count, duration, message_kind, switch};
 use netsplit_parts::fault_model::{Dependency, FaultModel, minority};
 use netsplit_parts::host::{Hosted, hosted_cluster};
-use netsplit_parts::record::{Algorithm, Invariant, Setup, System};
+use netsplit_parts::record::{Algorithm, Cap, Invariant, Setup, System};
 use netsplit_parts::{build_on_demand, choices, parameters};
 
 /// Everything that this crate registers.
@@ -95,6 +95,8 @@ pub static SINGLE_LEADER: Algorithm = Algorithm {
         Invariant::implied_by("durable", "acknowledged_is_copied"),
         Invariant::equivalent_to("read_lasts", "read_is_kept"),
     ],
+    // One node needs no confirmation, but the setting cannot be 0.
+    caps: |setup| vec![Cap::new("confirmations", (setup.nodes - 1).max(1))],
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };

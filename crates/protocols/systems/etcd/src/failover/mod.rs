@@ -46,6 +46,7 @@ pub(crate) static FAILOVER: Algorithm = Algorithm {
     lanes: &[("leaders", ""), ("primaries", "")],
     uses: |_| Uses { keys: false, ..Uses::DATA },
     promises: |_| vec![Promise::not_promised("live", Aspect::Liveness)],
+    node_params: Some(&["election", "pre_vote"]),
     build: build_on_demand!(build),
     ..Algorithm::DEFAULTS
 };

@@ -65,7 +65,7 @@ use netsplit_parts::host::{Envelope, Hosted, hosted_cluster};
 use netsplit_parts::keyhash::{Bson, mongodb_hashed};
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{Algorithm, Hues, Invariant, Leader, SHARDING, Setup, Start};
+use netsplit_parts::record::{Algorithm, Cap, Hues, Invariant, Leader, SHARDING, Setup, Start};
 use netsplit_parts::{build_on_demand, choices, parameters, roles};
 
 pub static SHARDED: Algorithm = Algorithm {
@@ -96,6 +96,8 @@ pub static SHARDED: Algorithm = Algorithm {
         Invariant::equivalent_to("durable", "moved_whole"),
     ],
     warnings,
+    caps: |setup| vec![Cap::last_shard("members", setup)],
+    node_params: Some(&[]),
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
     ..Algorithm::DEFAULTS
 };
