@@ -5,9 +5,10 @@ import { resolve } from 'node:path';
 import { isDeepStrictEqual, parseArgs } from 'node:util';
 
 import { randomScript } from './generator.js';
+import { ForeignKeyGenerator, IndexGenerator } from './keys.js';
 import { MAX_SESSIONS, sessionNames, withRecorder } from './recording.js';
 import { LEVELS, SERVERS } from './servers.js';
-import { randomTableScript } from './tables.js';
+import { randomTableScript, TableGenerator } from './tables.js';
 
 /** @import { Script } from './recording.js' */
 
@@ -20,6 +21,8 @@ and creates and drops a database of its own.
   --seeds START..END  Record random scripts, up to but not including END
   --wide              Draw them from a wider grammar
   --tables            Give them tables of their own, with unique keys, upserts and LIMIT
+  --indexes           Give them a table with indexes that are not unique
+  --foreign-keys      Give them tables with foreign keys
   --scripts FILE      Record the steps of this file's cases instead
   --repeat N          Print N runs of each script. By default, a script runs twice,
                       and is printed once if the runs agree`;
@@ -28,10 +31,15 @@ const OPTIONS = /** @type {const} */ ({
   seeds: { type: 'string' },
   wide: { type: 'boolean' },
   tables: { type: 'boolean' },
+  indexes: { type: 'boolean' },
+  'foreign-keys': { type: 'boolean' },
   scripts: { type: 'string' },
   repeat: { type: 'string' },
   help: { type: 'boolean', short: 'h' },
 });
+
+/** The generators of scripts with their own tables, by their option. */
+const GENERATORS = { tables: TableGenerator, indexes: IndexGenerator, 'foreign-keys': ForeignKeyGenerator };
 
 /** @param {unknown} error */
 function messageOf(error) {
@@ -87,14 +95,20 @@ function readScripts(path, server) {
 
 /**
  * @param {string} server
- * @param {{ seeds?: string, scripts?: string, wide?: boolean, tables?: boolean }} options
+ * @param {{ seeds?: string, scripts?: string, wide?: boolean }} options
  * @returns {Script[]}
  */
-function selectScripts(server, { seeds, scripts, wide = false, tables = false }) {
-  if (seeds && !scripts && tables && !wide) return parseSeeds(seeds).map((seed) => randomTableScript(seed, server));
-  if (seeds && !scripts && !tables) return parseSeeds(seeds).map((seed) => randomScript(seed, SERVERS[server].levels, wide));
-  if (scripts && !seeds && !wide && !tables) return readScripts(scripts, server);
-  throw new Error('use either --seeds, optionally with --wide or --tables, or --scripts');
+function selectScripts(server, options) {
+  const { seeds, scripts, wide = false } = options;
+  const families = Object.entries(GENERATORS).filter(([family]) => family in options);
+  const styles = families.length + Number(wide);
+  if (scripts && !seeds && styles === 0) return readScripts(scripts, server);
+  if (!seeds || scripts || styles > 1) {
+    throw new Error('use either --scripts, or --seeds with at most one of --wide, --tables, --indexes and --foreign-keys');
+  }
+  return parseSeeds(seeds).map((seed) =>
+    families.length > 0 ? randomTableScript(...families[0], seed, server) : randomScript(seed, SERVERS[server].levels, wide),
+  );
 }
 
 async function main() {

@@ -116,7 +116,9 @@ class Recorder {
       if (this.server.resetSession) await connection.query(this.server.resetSession);
       await connection.query(`${this.server.setLevel} ${level}`);
     }
-    for (const name of await this.#tableNames()) await this.monitor.query(`DROP TABLE ${name}`);
+    // One statement can drop tables that refer to each other.
+    const names = await this.#tableNames();
+    if (names.length > 0) await this.monitor.query(`DROP TABLE ${names.join(', ')}`);
     const example = [`CREATE TABLE t (id int PRIMARY KEY, value int) ${this.server.tableOptions}`];
     if (initial.length > 0) example.push(`INSERT INTO t VALUES ${initial.map((row) => `(${row})`)}`);
     for (const sql of setup ?? example) await this.monitor.query(sql);

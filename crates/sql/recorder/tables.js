@@ -19,16 +19,17 @@ import { SERVERS } from './servers.js';
  * @property {Column[]} columns
  * @property {string[]} primaryKey
  * @property {string[][]} unique
+ * @property {string[][]} [indexes] The indexes that are not unique.
  */
 
-const IDS = ['1', '2', '3', '4', '6', '8'];
-const NAMES = ["'ann'", "'Bob'", "'cem'", "'dee'", "'eva'", "'gil'"];
+export const IDS = ['1', '2', '3', '4', '6', '8'];
+export const NAMES = ["'ann'", "'Bob'", "'cem'", "'dee'", "'eva'", "'gil'"];
 const DAYS = ["'2024-02-28'", "'2024-02-29'", "'2024-03-01'"];
 
 /** @type {Column} */
-const SERIAL_ID = { name: 'id', type: 'serial', values: IDS };
+export const SERIAL_ID = { name: 'id', type: 'serial', values: IDS };
 /** @type {Column} */
-const VISITS = { name: 'visits', type: 'int NOT NULL DEFAULT 0', values: ['0', '1', '5'], updates: ['visits + 1'] };
+export const VISITS = { name: 'visits', type: 'int NOT NULL DEFAULT 0', values: ['0', '1', '5'], updates: ['visits + 1'] };
 
 /** @type {Table[]} */
 const TABLES = [
@@ -119,7 +120,7 @@ function keysOf({ primaryKey, unique }) {
   return [primaryKey, ...unique].filter((key) => key.length > 0);
 }
 
-class TableGenerator extends Random {
+export class TableGenerator extends Random {
   tables = this.shuffled(TABLES).slice(0, this.pick(1, 1, 2));
 
   /**
@@ -169,7 +170,8 @@ class TableGenerator extends Random {
 
   /** @param {Table} table */
   where(table) {
-    const key = this.pick(...keysOf(table), ...keysOf(table), [table.columns[0].name]);
+    const keys = [...keysOf(table), ...(table.indexes ?? [])];
+    const key = this.pick(...keys, ...keys, [table.columns[0].name]);
     const columns = table.columns.filter(({ name }) => key.includes(name));
     const lookup = columns.map((column) => this.comparison(column, '=')).join(' AND ');
     const any = () => this.comparison(this.pick(...table.columns), this.pick('=', '=', '=', '<', '>=', '>', '<>'));
@@ -200,11 +202,16 @@ class TableGenerator extends Random {
     return ` ORDER BY ${this.pick(key, key, descending, [...new Set([column, ...key])]).join(', ')}`;
   }
 
+  /** @returns {string} */
+  lockStrength() {
+    return this.pick('UPDATE', 'UPDATE', 'SHARE');
+  }
+
   /** @param {Table} table */
   select(table) {
     const { name } = this.pick(...table.columns);
     const from = `FROM ${table.name}${this.where(table)}`;
-    const lock = ` FOR ${this.pick('UPDATE', 'UPDATE', 'SHARE')}${this.pick('', '', ' NOWAIT', ' SKIP LOCKED')}`;
+    const lock = ` FOR ${this.lockStrength()}${this.pick('', '', ' NOWAIT', ' SKIP LOCKED')}`;
     const limit = `${this.order(table)} LIMIT ${this.pick(1, 1, 2)}`;
     const aggregate = this.pick('count(*)', `count(${name})`, name === 'on_call' ? 'count(*)' : `max(${name})`);
     return this.pick(
@@ -238,6 +245,10 @@ class TableGenerator extends Random {
     return `INSERT ${into} ON CONFLICT ${this.pick(update, update, 'DO NOTHING', `${target} DO NOTHING`)}${this.returning()}`;
   }
 
+  setup() {
+    return this.tables.flatMap((table) => [this.definition(table), this.initialRows(table)]);
+  }
+
   returning() {
     return this.isMySql ? '' : this.pick('', '', ' RETURNING *');
   }
@@ -259,17 +270,19 @@ class TableGenerator extends Random {
 }
 
 /**
+ * @param {string} family The start of the script's name.
+ * @param {typeof TableGenerator} Generator
  * @param {number} seed Consecutive seeds cycle through the server's levels.
  * @param {string} server
  * @returns {Script}
  */
-export function randomTableScript(seed, server) {
-  const generator = new TableGenerator(seed, server === 'mysql');
+export function randomTableScript(family, Generator, seed, server) {
+  const generator = new Generator(seed, server === 'mysql');
   const { levels } = SERVERS[server];
   return {
-    name: `tables_${seed}`,
+    name: `${family}_${seed}`,
     level: levels[seed % levels.length],
-    setup: generator.tables.flatMap((table) => [generator.definition(table), generator.initialRows(table)]),
+    setup: generator.setup(),
     steps: generator.interleaving(() => generator.session()),
   };
 }
