@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 
+use crate::engine::insertion_sort;
+use crate::foreign_key::Reference;
 use crate::query::Query;
 use crate::syntax::{self, SchemaChange};
 use crate::value::{Rank, Type};
@@ -77,6 +79,8 @@ pub(crate) struct Catalog {
     pub product: Product,
     /// A table keeps its place when it is dropped.
     pub tables: Vec<StoredTable>,
+    /// The foreign keys of the tables that exist, in the order in which the product checks them.
+    pub references: Vec<Reference>,
     /// The seconds that `now()` has advanced: one for each write to a table with timestamps.
     pub clock: u32,
     pub saved_clock: u32,
@@ -154,7 +158,7 @@ impl Catalog {
                     Some(_) => return Err(Error::TableExists(definition.name.clone())),
                     None => {}
                 }
-                if self.existing().filter(|&it| !self.tables[it].definition.is_example).count() == MAX_TABLES
+                if self.existing().filter(|&it| !self.tables[it].definition.is_example).count() >= MAX_TABLES
                 {
                     return Err(Error::TooManyTables);
                 }
@@ -162,27 +166,74 @@ impl Catalog {
             }
             SchemaChange::Constrain(added) => {
                 let old = self.find(&added.name).ok_or_else(|| Error::UnknownTable(added.name.clone()))?;
-                let table = bind::constrained(&self.tables[old].definition, added, self.product)?;
+                let StoredTable { definition, rows, next_id, .. } = &self.tables[old];
+                let mut table = bind::constrained(definition, added, self.product)?;
+                let builds_index = table.indexes != definition.indexes;
+                table.counted_rows = if builds_index { rows.len() } else { definition.counted_rows };
+                self.tables.push(StoredTable::new(table.into(), *next_id));
                 self.drop_table(old);
-                self.tables.push(StoredTable::new(table.into(), self.tables[old].next_id));
             }
-            SchemaChange::Drop { tables, if_exists } => {
-                for name in tables {
-                    match self.find(name) {
-                        Some(table) => self.drop_table(table),
-                        None if *if_exists => {}
-                        None => return Err(Error::NoTableToDrop(name.clone())),
+            SchemaChange::Drop { tables, if_exists, cascades } => {
+                let find = |name: &String| self.find(name).ok_or_else(|| Error::NoTableToDrop(name.clone()));
+                let found = tables.iter().map(find).filter(|table| table.is_ok() || !if_exists);
+                let dropped = found.collect::<Result<Vec<_>, _>>()?;
+                while let Some(child) = self.other_child(&dropped) {
+                    let mut table = Table::clone(&self.tables[child].definition);
+                    if !cascades || self.product == Product::MySql {
+                        return Err(Error::DropOfParent(table.name));
                     }
+                    let keys = &mut table.source.foreign_keys;
+                    keys.retain(|key| {
+                        self.find(&key.parent).is_some_and(|parent| !dropped.contains(&parent))
+                    });
+                    self.tables[child].definition = table.into();
+                    self.link()?;
+                }
+                dropped.into_iter().for_each(|table| self.drop_table(table));
+            }
+            SchemaChange::Truncate { tables, restarts_ids, cascades } => {
+                let find = |name: &String| self.find(name).ok_or_else(|| Error::UnknownTable(name.clone()));
+                let mut emptied = tables.iter().map(find).collect::<Result<Vec<_>, _>>()?;
+                while let Some(child) = self.other_child(&emptied) {
+                    if !cascades {
+                        return Err(Error::TruncationOfParent(self.tables[child].definition.name.clone()));
+                    }
+                    emptied.push(child);
+                }
+                for old in self.existing().filter(|table| emptied.contains(table)).collect::<Vec<_>>() {
+                    let StoredTable { definition, next_id, .. } = &self.tables[old];
+                    let next_id = if *restarts_ids || self.product == Product::MySql { 1 } else { *next_id };
+                    let table = Table { counted_rows: 0, ..Table::clone(definition) };
+                    self.drop_table(old);
+                    self.tables.push(StoredTable::new(table.into(), next_id));
                 }
             }
-            SchemaChange::Truncate { table, restarts_ids } => {
-                let old = self.find(table).ok_or_else(|| Error::UnknownTable(table.clone()))?;
-                let StoredTable { definition, next_id, .. } = self.tables[old].clone();
-                let next_id = if *restarts_ids || self.product == Product::MySql { 1 } else { next_id };
-                self.drop_table(old);
-                self.tables.push(StoredTable::new(definition, next_id));
+        }
+        self.link()
+    }
+
+    /// Another table with a foreign key to one of these.
+    fn other_child(&self, tables: &[TableId]) -> Option<TableId> {
+        let mut references = self.references.iter();
+        references
+            .find(|it| tables.contains(&it.parent.table) && !tables.contains(&it.child))
+            .map(|it| it.child)
+    }
+
+    /// Looks up the foreign keys. Each change to the schema needs this, because a changed table has a new number.
+    pub(crate) fn link(&mut self) -> Result<(), Error> {
+        let mut references = Vec::new();
+        for child in self.existing() {
+            for key in &self.tables[child].definition.source.foreign_keys {
+                references.push(Reference::new(self, child, key)?);
             }
         }
+        // InnoDB goes by the names of the constraints, which start with that of the child by default.
+        if self.product == Product::MySql {
+            let name = |reference: &Reference| &self.tables[reference.child].definition.name;
+            insertion_sort(&mut references, |left, right| name(left).cmp(name(right)));
+        }
+        self.references = references;
         Ok(())
     }
 

@@ -115,7 +115,9 @@ impl Dump {
     pub(crate) fn load(&self, product: Product) -> Store {
         let tables =
             self.tables.iter().map(|it| StoredTable::new(it.definition.clone(), it.next_id)).collect();
-        let mut store = Store::new(Catalog { product, tables, clock: self.clock, saved_clock: self.clock });
+        let (references, clock) = (Vec::new(), self.clock);
+        let mut store = Store::new(Catalog { product, tables, references, clock, saved_clock: clock });
+        store.catalog.link().expect("the foreign keys were valid in the dumped database");
         for (id, table) in self.tables.iter().enumerate() {
             store.load(id, &table.rows);
         }

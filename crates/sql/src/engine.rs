@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use crate::condition::Condition;
 use crate::query::{Action, Order, Query, compare};
-use crate::store::Store;
+use crate::store::{Store, View};
 use crate::{Error, Lock, Product, Reply, Row, SessionId, TxnId, Value, VersionId, Wait, reads};
 
 pub(crate) trait Engine {
@@ -53,6 +53,10 @@ pub(crate) struct Execution {
     pub session: SessionId,
     /// The query's own versions have at least this number.
     pub first_version: VersionId,
+    /// The snapshot in which PostgreSQL finds the query's rows.
+    pub view: View,
+    /// The number of rows that foreign keys have changed on the query's behalf.
+    pub cascaded_writes: usize,
     /// The versions that the query examined.
     pub version_set: Vec<VersionId>,
     /// The versions that it matched, in the order of its result.
@@ -76,6 +80,8 @@ impl Execution {
             txn,
             session: store.txn(txn).session,
             first_version: store.versions.len(),
+            view: store.view(txn),
+            cascaded_writes: 0,
             version_set: Vec::new(),
             matched: Vec::new(),
             results: Vec::new(),
@@ -161,8 +167,8 @@ impl Execution {
         let rows: Vec<&[Value]> = self.results.iter().map(|row| &row[..]).collect();
         let project =
             |rows| query.outputs.iter().map(|it| it.expr.output(rows, query.arithmetic())).collect();
-        let writes =
-            store.txn(self.txn).writes.iter().filter(|&&version| version >= self.first_version).count();
+        let writes = store.txn(self.txn).writes.iter().filter(|&&version| version >= self.first_version);
+        let writes = writes.count() - self.cascaded_writes;
         let reply = if query.is_aggregate() {
             let result: Result<_, _> = project(&rows[..]);
             let row = result?;

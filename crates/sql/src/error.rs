@@ -69,10 +69,10 @@ pub enum Error {
     TableExists(String),
     /// `DROP TABLE` names a table that does not exist.
     NoTableToDrop(String),
-    /// There would be more than [`MAX_TABLES`](crate::MAX_TABLES). This and the errors below are refusals.
+    /// There would be more than [`MAX_TABLES`](crate::MAX_TABLES).
     TooManyTables,
     /// The table would exceed [`MAX_COLUMNS`](crate::MAX_COLUMNS) or
-    /// [`MAX_UNIQUE_CONSTRAINTS`](crate::MAX_UNIQUE_CONSTRAINTS).
+    /// [`MAX_INDEXES`](crate::MAX_INDEXES).
     TableTooWide,
     /// A column has this type, which is not supported.
     UnknownType(String),
@@ -97,12 +97,32 @@ pub enum Error {
     GeneratedColumn(String),
     /// The statement changes this column, which is a part of the key that identifies a row.
     KeyChange(String),
-    /// The statement creates an index that is not unique. The locks of such indexes are not simulated.
-    SecondaryIndex,
+    /// A foreign key names columns that are not a unique key of this table.
+    NoReferencedKey(String),
     /// The statement creates, drops or truncates a table during a transaction. Table locks are not simulated.
     SchemaChangeInTransaction,
     /// MySQL might lock this statement's rows through several indexes at once, which is not simulated.
     IndexMerge,
+    /// A comparison or a foreign key combines columns with different collations.
+    MixedCollations,
+    /// PostgreSQL's upsert reads this column without saying from which row.
+    AmbiguousColumn(String),
+    /// A foreign key's parent table has no row with this key.
+    MissingParent {
+        table: String,
+        key: String,
+    },
+    /// A foreign key's child table still has a row with the key that was deleted or changed.
+    RemainingChild {
+        table: String,
+        key: String,
+    },
+    /// A cascade on MySQL is nested too deeply.
+    CascadeTooDeep,
+    /// The table with this name has a foreign key to one that `DROP TABLE` names.
+    DropOfParent(String),
+    /// The table with this name has a foreign key to one that `TRUNCATE` names.
+    TruncationOfParent(String),
 }
 
 impl Error {
@@ -135,7 +155,10 @@ impl Error {
             Self::ValueTooLong(_) => "22001",
             Self::CheckViolation(_) => "23514",
             Self::LockNotAvailable => "55P03",
-            Self::LockedAggregate => "0A000",
+            Self::MissingParent { .. } | Self::RemainingChild { .. } => "23503",
+            Self::DropOfParent(_) => "2BP01",
+            Self::AmbiguousColumn(_) => "42702",
+            Self::LockedAggregate | Self::TruncationOfParent(_) => "0A000",
             Self::RowAffectedTwice => "21000",
             Self::TableExists(_) => "42P07",
             Self::NoTableToDrop(_) => "42P01",
@@ -157,6 +180,11 @@ impl Error {
             Self::NoDefault(_) => (1364, "HY000"),
             Self::ValueTooLong(_) => (1406, "22001"),
             Self::CheckViolation(_) => (3819, "HY000"),
+            Self::MissingParent { .. } => (1452, "23000"),
+            Self::RemainingChild { .. } => (1451, "23000"),
+            Self::CascadeTooDeep => (3008, "HY000"),
+            Self::DropOfParent(_) => (3730, "HY000"),
+            Self::TruncationOfParent(_) => (1701, "42000"),
             Self::LockNotAvailable => (3572, "HY000"),
             Self::TableExists(_) => (1050, "42S01"),
             Self::NoTableToDrop(_) => (1051, "42S02"),

@@ -66,7 +66,7 @@ impl Predicate {
 
     /// Whether the condition asks for one row by a unique key, and for nothing else.
     pub(crate) fn is_lookup(&self) -> bool {
-        self.query.table.indexes.iter().any(|columns| {
+        self.query.table.unique_indexes().iter().any(|columns| {
             self.condition.conjuncts().len() == columns.len()
                 && columns.iter().all(|&column| self.condition.required(column, self.query.product).is_some())
         })

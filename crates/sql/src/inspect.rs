@@ -56,8 +56,8 @@ impl Database {
     /// [key columns](Table::key_columns), whose ids count from 1 instead.
     pub fn key(&self, index: IndexId, id: i32) -> Vec<(&str, &Value)> {
         let table = &self.store.catalog.tables[index.table];
-        let columns =
-            table.definition.indexes[index.number].iter().filter_map(|&it| table.definition.columns.get(it));
+        let columns = table.definition.search_columns(index.number).into_iter();
+        let columns = columns.filter_map(|it| table.definition.columns.get(it));
         let values = table.key(index.number, id).map_or(&[][..], |key| &key.values);
         columns.map(|column| &*column.name).zip(values).collect()
     }
@@ -173,6 +173,12 @@ impl Database {
 fn includes(held: Lock, lock: Lock) -> bool {
     match held.target {
         LockTarget::NextKey { id, .. } if lock == (Lock { target: LockTarget::Row(id), ..held }) => true,
+        // The implicit lock on an updated row is no stronger than the one that the update took.
+        _ if held.mode == LockMode::NoKeyExclusive
+            && lock == (Lock { mode: LockMode::Exclusive, ..held }) =>
+        {
+            true
+        }
         _ => held == lock,
     }
 }

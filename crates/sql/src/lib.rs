@@ -26,6 +26,7 @@ mod dump;
 mod engine;
 mod error;
 mod expr;
+mod foreign_key;
 mod history;
 mod inspect;
 mod lock;
@@ -42,6 +43,7 @@ mod statement;
 mod store;
 mod syntax;
 mod table;
+mod text;
 mod value;
 
 pub use database::Database;
@@ -56,13 +58,15 @@ pub use settings::{Level, PlantedBug, Product};
 pub use statement::{Statement, StatementKind};
 pub use store::{Status, Transaction, Version};
 pub use table::{IndexId, Table};
+pub use text::Text;
 pub use value::{Row, Value};
 
 pub const MAX_SESSIONS: usize = 3;
 /// The limit on tables, apart from the example table.
 pub const MAX_TABLES: usize = 4;
 pub const MAX_COLUMNS: usize = 24;
-pub const MAX_UNIQUE_CONSTRAINTS: usize = 4;
+/// The limit on a table's `UNIQUE` constraints, other indexes and foreign keys together.
+pub const MAX_INDEXES: usize = 12;
 /// The limit on a table's rows, including deleted ones. The model assumes that a table fits on one page.
 pub const MAX_ROWS: usize = 64;
 pub const MAX_STATEMENT_CHARS: usize = 8000;

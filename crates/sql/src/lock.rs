@@ -11,11 +11,18 @@ pub enum LockMode {
     InsertIntention,
     /// PostgreSQL's record of a serializable read. It never blocks.
     Siread,
+    /// PostgreSQL's `FOR KEY SHARE`, which only keeps a row from being deleted or from changing a unique key.
+    KeyShared,
+    /// PostgreSQL's `FOR NO KEY UPDATE`, which is also the lock of an `UPDATE` that changes no unique key.
+    NoKeyExclusive,
 }
 
 impl LockMode {
     pub(crate) fn conflicts_with(self, other: Self) -> bool {
-        self != Self::Shared || other != Self::Shared
+        match (self, other) {
+            (Self::KeyShared, mode) | (mode, Self::KeyShared) => mode == Self::Exclusive,
+            modes => modes != (Self::Shared, Self::Shared),
+        }
     }
 }
 
@@ -68,4 +75,6 @@ pub struct Wait {
     pub index: IndexId,
     pub target: LockTarget,
     pub mode: LockMode,
+    /// Whether the statement needs the lock to check or apply a foreign key.
+    pub is_for_foreign_key: bool,
 }

@@ -41,6 +41,8 @@ pub(crate) struct Conflict {
     pub indexes: Vec<usize>,
     /// The change to the existing row, and the condition for it. Without one, the new row is skipped.
     pub update: Option<(Assignments, Box<Condition>)>,
+    /// A column for which PostgreSQL rejects the statement.
+    pub ambiguous_column: Option<String>,
 }
 
 /// A locking read's handling of a row that another transaction has locked.

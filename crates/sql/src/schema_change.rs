@@ -3,7 +3,9 @@
 use crate::catalog::Catalog;
 use crate::expr::Arithmetic;
 use crate::syntax::SchemaChange;
-use crate::{Database, Error, MAX_SESSIONS, Product, Row, SessionId, TableId, Transaction};
+use crate::{
+    Database, Error, MAX_SESSIONS, Product, Row, SessionId, TableId, Transaction, Value, foreign_key,
+};
 
 impl Database {
     /// Runs as a transaction of its own. MySQL commits the session's open transaction first, even if the change fails.
@@ -11,11 +13,12 @@ impl Database {
         let mut catalog = self.store.catalog.clone();
         let result = catalog.change(change);
         let removes_table = self.tables().into_iter().any(|table| catalog.tables[table].is_dropped);
-        // A removal waits for the table's users. On MySQL, an older snapshot also cannot read a new table.
+        let links_tables = catalog.references.len() > self.store.catalog.references.len();
+        // A removal or a new foreign key waits for the table's users. On MySQL, an older snapshot also cannot read a new table.
         let is_in_the_way = |txn: &Transaction| match self.product() {
             product if txn.session == session => product == Product::Postgres,
             product => {
-                (removes_table && txn.has_queried)
+                ((removes_table || links_tables) && txn.has_queried)
                     || (product == Product::MySql && self.has_snapshot(txn.session))
             }
         };
@@ -54,6 +57,17 @@ impl Database {
                 {
                     return Err(table.duplicate_key_error(index, row));
                 }
+            }
+        }
+        for reference in catalog.references.iter().filter(|it| it.child == catalog.tables.len() - 1) {
+            let parent = reference.parent.table;
+            let parents = self.store.committed_cells(if parent == reference.child { old } else { parent });
+            let ranks = |key: &[Value]| foreign_key::ranks(key, product);
+            let keys = parents.iter().filter_map(|row| foreign_key::key(row, &reference.parent_columns));
+            let keys: Vec<_> = keys.map(|key| ranks(&key)).collect();
+            let mut wanted = rows.iter().filter_map(|row| foreign_key::key(row, &reference.columns));
+            if let Some(key) = wanted.find(|key| !keys.contains(&ranks(key))) {
+                return Err(reference.missing_parent(catalog, &key));
             }
         }
         Ok(rows)

@@ -30,7 +30,7 @@ pub enum StatementKind {
     Truncate,
     /// A question about the isolation level, or a `SELECT` without a table.
     Show,
-    /// `CREATE UNIQUE INDEX`, or `ALTER TABLE … ADD` with a constraint.
+    /// `CREATE INDEX`, or `ALTER TABLE … ADD` with a constraint or an index.
     AddConstraint,
     /// `sleep` or `pg_sleep`.
     Sleep,

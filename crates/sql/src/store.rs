@@ -58,7 +58,7 @@ pub struct Transaction {
 }
 
 /// The changes that a reader sees.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Debug)]
 pub(crate) struct View {
     pub reader: Option<TxnId>,
     pub commits: u32,
@@ -165,6 +165,11 @@ impl Store {
 
     pub(crate) fn view(&self, txn: TxnId) -> View {
         View { reader: Some(txn), commits: self.txn(txn).snapshot.unwrap_or(self.commits) }
+    }
+
+    /// The view of a snapshot that is taken now.
+    pub(crate) fn latest_view(&self, txn: TxnId) -> View {
+        View { reader: Some(txn), commits: self.commits }
     }
 
     pub(crate) fn sees(&self, view: View, writer: TxnId) -> bool {

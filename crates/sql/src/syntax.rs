@@ -6,6 +6,7 @@ use crate::condition::Condition;
 use crate::expr::{Expr, Name};
 use crate::query::{OnLocked, Order, Output};
 use crate::table::Column;
+use crate::text::Collation;
 use crate::{Level, LockMode};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -36,15 +37,17 @@ pub(crate) enum Scope {
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) enum SchemaChange {
     Create(Definition),
-    /// `CREATE UNIQUE INDEX` or `ALTER TABLE … ADD`, as a definition without columns.
+    /// `CREATE INDEX` or `ALTER TABLE … ADD`, as a definition without columns.
     Constrain(Definition),
     Drop {
         tables: Vec<String>,
         if_exists: bool,
+        cascades: bool,
     },
     Truncate {
-        table: String,
+        tables: Vec<String>,
         restarts_ids: bool,
+        cascades: bool,
     },
 }
 
@@ -56,9 +59,32 @@ pub(crate) struct Definition {
     pub columns: Vec<Column>,
     pub primary_key: Option<Vec<String>>,
     pub unique: Vec<Vec<String>>,
+    /// The indexes that are not unique.
+    pub indexes: Vec<Vec<String>>,
+    pub foreign_keys: Vec<ForeignKey>,
     pub checks: Vec<Condition>,
+    pub collation: Option<Collation>,
     /// MySQL's table option `AUTO_INCREMENT`.
     pub first_id: Option<u32>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct ForeignKey {
+    pub columns: Vec<String>,
+    pub parent: String,
+    /// There are none if it refers to the primary key.
+    pub parent_columns: Vec<String>,
+    pub on_delete: OnChange,
+    pub on_update: OnChange,
+}
+
+/// A foreign key's rule for the rows that refer to a deleted or changed key.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(crate) enum OnChange {
+    NoAction,
+    Restrict,
+    Cascade,
+    SetNull,
 }
 
 #[derive(Debug, PartialEq, Eq)]
@@ -94,6 +120,8 @@ pub(crate) struct Conflict {
     pub alias: Option<String>,
     /// The change to the existing row, and the condition for it.
     pub update: Option<(Assignments, Box<Condition>)>,
+    /// A column that `ON CONFLICT DO UPDATE` reads without saying from which of the two rows.
+    pub ambiguous_column: Option<String>,
 }
 
 /// The name of the proposed row in an upsert.

@@ -2,9 +2,11 @@
 
 use crate::condition::Condition;
 use crate::expr::{Arithmetic, Expr};
+use crate::ranges::Range;
 use crate::syntax::Definition;
+use crate::text::Collation;
 use crate::value::{Rank, Type};
-use crate::{Error, Product, Row, TableId, Value};
+use crate::{Error, Product, Row, TableId, Text, Value, foreign_key};
 
 /// The name of the table that a database starts with.
 const EXAMPLE_NAME: &str = "t";
@@ -13,9 +15,13 @@ const EXAMPLE_NAME: &str = "t";
 pub struct Table {
     pub(crate) name: String,
     pub(crate) columns: Vec<Column>,
-    /// The columns of each unique index. The first identifies the rows. A table without such a key gets a hidden row
+    /// The columns of each index. The first identifies the rows. A table without such a key gets a hidden row
     /// number, which follows the columns in each row.
     pub(crate) indexes: Vec<Vec<usize>>,
+    /// The number of unique indexes, which come before the others.
+    pub(crate) unique_count: usize,
+    /// The number of rows that it had when an index was last built, which PostgreSQL's planner then knows.
+    pub(crate) counted_rows: usize,
     pub(crate) checks: Vec<Condition>,
     pub(crate) is_example: bool,
     /// The statement that created it, with the constraints that were added later.
@@ -29,6 +35,8 @@ pub(crate) struct Column {
     pub is_nullable: bool,
     pub default: Option<Expr>,
     pub generation: Option<Generation>,
+    /// The one that it declares, instead of the table's.
+    pub collation: Option<Collation>,
 }
 
 /// The way in which a column declares generated ids.
@@ -42,11 +50,11 @@ pub(crate) enum Generation {
     Always,
 }
 
-/// One of a table's unique indexes.
+/// One of a table's indexes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct IndexId {
     pub table: TableId,
-    /// 0 for the index that identifies the rows, and from 1 for the `UNIQUE` constraints.
+    /// 0 for the index that identifies the rows, and from 1 for the others.
     pub number: usize,
 }
 
@@ -59,7 +67,14 @@ impl IndexId {
 
 impl Column {
     pub(crate) fn new(name: &str, kind: Type) -> Self {
-        Self { name: name.to_owned(), kind, is_nullable: true, default: None, generation: None }
+        Self {
+            name: name.to_owned(),
+            kind,
+            is_nullable: true,
+            default: None,
+            generation: None,
+            collation: None,
+        }
     }
 
     /// Rounds a value to the column's type, or fails if it does not fit.
@@ -78,13 +93,13 @@ impl Column {
             }
             (Type::Decimal(None), _) => number.map(Value::Decimal),
             (Type::Float, _) => number.map(|number| Value::Decimal(number.without_trailing_zeros())),
-            (Type::Text(length, is_padded), _) => {
+            (Type::Text(length, is_padded, collation), _) => {
                 let text = value.to_string();
                 let text = if is_padded { text.trim_end_matches(' ') } else { &text };
                 if length.is_some_and(|length| text.chars().count() > length as usize) {
                     return Err(Error::ValueTooLong(self.name.clone()));
                 }
-                Some(Value::Text(text.into()))
+                Some(Value::Text(Text { content: text.into(), collation }))
             }
             (kind, Value::Date(date)) => Some(Value::date_as(date, kind)),
             _ => Some(value),
@@ -97,13 +112,17 @@ impl Table {
     /// `t (id int PRIMARY KEY, value int)`.
     pub(crate) fn example() -> Self {
         let id = Column { is_nullable: false, ..Column::new("id", Type::INT) };
+        let (name, columns) = (EXAMPLE_NAME.to_owned(), vec![id, Column::new("value", Type::INT)]);
+        let primary_key = Some(vec![columns[0].name.clone()]);
         Self {
-            name: EXAMPLE_NAME.to_owned(),
-            columns: vec![id, Column::new("value", Type::INT)],
+            name: name.clone(),
+            columns: columns.clone(),
             indexes: vec![vec![0]],
+            unique_count: 1,
+            counted_rows: 0,
             checks: Vec::new(),
             is_example: true,
-            source: Definition::default(),
+            source: Definition { name, columns, primary_key, ..Definition::default() },
         }
     }
 
@@ -125,6 +144,25 @@ impl Table {
     /// Whether it is the table `t (id, value)` that a database starts with.
     pub fn is_example(&self) -> bool {
         self.is_example
+    }
+
+    /// The number of indexes, including the one that identifies the rows.
+    pub fn index_count(&self) -> usize {
+        self.indexes.len()
+    }
+
+    /// Whether the index with this number is unique.
+    pub fn is_unique(&self, index: usize) -> bool {
+        index < self.unique_count
+    }
+
+    /// Whether a range is one value of a unique index.
+    pub(crate) fn is_point(&self, index: usize, range: &Range) -> bool {
+        self.is_unique(index) && range.is_point(self.indexes[index].len())
+    }
+
+    pub(crate) fn unique_indexes(&self) -> &[Vec<usize>] {
+        &self.indexes[..self.unique_count]
     }
 
     /// Whether a statement can use this name for it, if no table has the name itself. Hermitage's scripts say `test`.
@@ -157,8 +195,8 @@ impl Table {
 
     /// The values that must be unique in an index. There are none if one is NULL, because NULLs never clash.
     pub(crate) fn unique_key(&self, index: usize, row: &[Value], product: Product) -> Option<Vec<Rank>> {
-        let rank = |&column: &usize| (!row[column].is_null()).then(|| row[column].rank(product));
-        self.indexes[index].iter().map(rank).collect()
+        let key = foreign_key::key(row, self.unique_indexes().get(index)?)?;
+        Some(foreign_key::ranks(&key, product))
     }
 
     /// The columns of an index's records. Those of a secondary index end with the key of their row.
@@ -168,14 +206,27 @@ impl Table {
         columns
     }
 
+    /// The columns that tell an index's live records apart.
+    pub(crate) fn search_columns(&self, index: usize) -> Vec<usize> {
+        if self.is_unique(index) { self.indexes[index].clone() } else { self.record_columns(index) }
+    }
+
     pub(crate) fn duplicate_key_error(&self, index: usize, row: &[Value]) -> Error {
         if self.is_example
             && let Some(id) = row[0].as_int()
         {
             return Error::DuplicateKey(id);
         }
-        let term = |&column: &usize| format!("{} = {}", self.columns[column].name, row[column].literal());
-        Error::UniqueViolation(self.indexes[index].iter().map(term).collect::<Vec<_>>().join(", "))
+        let key: Vec<_> = self.indexes[index].iter().map(|&column| row[column].clone()).collect();
+        Error::UniqueViolation(self.equations(&self.indexes[index], &key))
+    }
+
+    /// Writes a key as `a = 1, b = 'x'`.
+    pub(crate) fn equations(&self, columns: &[usize], key: &[Value]) -> String {
+        let term = |(&column, value): (&usize, &Value)| {
+            format!("{} = {}", self.columns[column].name, value.literal())
+        };
+        columns.iter().zip(key).map(term).collect::<Vec<_>>().join(", ")
     }
 
     /// Applies a `SET` list. `proposed` is the row that an upsert could not insert.

@@ -3,7 +3,8 @@
 use std::fmt;
 use std::sync::Arc;
 
-use crate::{Decimal, Product};
+use crate::text::Collation;
+use crate::{Decimal, Product, Text};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Value {
@@ -12,7 +13,7 @@ pub enum Value {
     Integer(i64),
     /// An exact number with a fraction.
     Decimal(Decimal),
-    Text(Arc<str>),
+    Text(Text),
     /// PostgreSQL's `true` or `false`.
     Boolean(bool),
     /// A date, as `2024-02-29` or `2024-02-29 13:00:00`.
@@ -33,7 +34,7 @@ pub(crate) enum Type {
     /// A floating-point number, which the model keeps exact.
     Float,
     /// The greatest length, and whether the column is `char(n)`.
-    Text(Option<u32>, bool),
+    Text(Option<u32>, bool, Collation),
     Boolean,
     Date,
     Timestamp,
@@ -42,7 +43,7 @@ pub(crate) enum Type {
 impl Type {
     pub(crate) const INT: Self = Self::signed(32);
     pub(crate) const BIGINT: Self = Self::signed(64);
-    pub(crate) const TEXT: Self = Self::Text(None, false);
+    pub(crate) const TEXT: Self = Self::Text(None, false, Collation::DEFAULT);
 
     pub(crate) const fn signed(bits: u32) -> Self {
         Self::Integer { bits, is_unsigned: false }
@@ -50,6 +51,10 @@ impl Type {
 
     pub(crate) fn is_number(self) -> bool {
         matches!(self, Self::Integer { .. } | Self::Decimal(_) | Self::Float)
+    }
+
+    pub(crate) fn collation(self) -> Option<Collation> {
+        if let Self::Text(.., collation) = self { Some(collation) } else { None }
     }
 
     /// The type's name in SQL, which is the same for all types whose values can be compared.
@@ -81,7 +86,7 @@ impl Value {
     /// The value as SQL, with quotes if it needs them.
     pub fn literal(&self) -> String {
         match self {
-            Self::Text(text) | Self::Date(text) => format!("'{}'", text.replace('\'', "''")),
+            Self::Text(_) | Self::Date(_) => format!("'{}'", self.to_string().replace('\'', "''")),
             _ => self.to_string(),
         }
     }
@@ -147,13 +152,12 @@ impl Value {
             Self::Integer(_) if self.as_int().is_some() => Type::INT,
             Self::Integer(_) => Type::BIGINT,
             Self::Decimal(_) => Type::Decimal(None),
-            Self::Text(_) => Type::TEXT,
+            Self::Text(text) => Type::Text(None, false, text.collation),
             Self::Boolean(_) => Type::Boolean,
             Self::Date(_) => Type::Timestamp,
         })
     }
 
-    /// Text follows MySQL's default collation, `utf8mb4_0900_ai_ci`, or PostgreSQL with the locale `en-US`.
     pub(crate) fn rank(&self, product: Product) -> Rank {
         match self {
             Self::Null if product == Product::MySql => Rank::NullFirst,
@@ -162,30 +166,9 @@ impl Value {
             Self::Decimal(number) => Rank::Number(number.parts().0, number.parts().1),
             Self::Boolean(truth) => Rank::Number((*truth).into(), 0),
             Self::Date(date) => Rank::Text(date.trim_end_matches(MIDNIGHT).to_owned(), String::new()),
-            Self::Text(text) if product == Product::MySql => Rank::Text(fold(text), String::new()),
-            Self::Text(text) => Rank::Text(fold(text), text.chars().map(swap_case).collect()),
+            Self::Text(text) => text.rank(product),
         }
     }
-}
-
-/// Removes case, and the accents of Western European letters.
-fn fold(text: &str) -> String {
-    let without_accent = |letter| match letter {
-        'à'..='å' => 'a',
-        'ç' => 'c',
-        'è'..='ë' => 'e',
-        'ì'..='ï' => 'i',
-        'ñ' => 'n',
-        'ò'..='ö' | 'ø' => 'o',
-        'ù'..='ü' => 'u',
-        'ý' | 'ÿ' => 'y',
-        _ => letter,
-    };
-    text.to_lowercase().replace('ß', "ss").chars().map(without_accent).collect()
-}
-
-fn swap_case(letter: char) -> char {
-    if letter.is_ascii_lowercase() { letter.to_ascii_uppercase() } else { letter.to_ascii_lowercase() }
 }
 
 impl fmt::Display for Value {
@@ -194,7 +177,8 @@ impl fmt::Display for Value {
             Self::Null => formatter.write_str("NULL"),
             Self::Integer(number) => number.fmt(formatter),
             Self::Decimal(number) => number.fmt(formatter),
-            Self::Text(text) | Self::Date(text) => formatter.write_str(text),
+            Self::Text(text) => formatter.write_str(text),
+            Self::Date(date) => formatter.write_str(date),
             Self::Boolean(truth) => truth.fmt(formatter),
         }
     }

@@ -174,6 +174,7 @@ fn every_fragment_of_a_statement_gets_one_answer() {
         "SELECT t.id AS \"é\", -value/2 FROM t WHERE NOT (id IN (1,10) OR id>9223372036854775807) ORDER BY 1 DESC FOR SHARE",
         "INSERT INTO `t` (id,value) VALUES (1%0,'ü') /* x */",
         "INSERT INTO t VALUES (10,-2.5),(10,DEFAULT) AS n ON CONFLICT (id) DO UPDATE SET value = n.value/0.3 RETURNING *, NOT id",
+        "CREATE TABLE a (b int REFERENCES t ON DELETE SET NULL, KEY k (b) COMMENT 'c', FOREIGN KEY (b) REFERENCES a (b))",
         "CREATE TABLE \"a\"\"\" (b serial, c decimal(4,2) DEFAULT '1' CHECK (c IS NOT NULL), UNIQUE KEY k (b,c)) ENGINE=InnoDB",
     ] {
         let cuts: Vec<_> = sql.char_indices().map(|(index, _)| index).chain([sql.len()]).collect();

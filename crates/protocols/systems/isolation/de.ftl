@@ -191,6 +191,9 @@ isolation-waits = { $form ->
     [gap] { $session } wartet in { $table } auf die Lückensperre von { $blocker }
     [unique_gap] { $session } wartet in einem eindeutigen Index von { $table } auf die Lückensperre von { $blocker }
     [unique] { $session } wartet auf den eindeutigen Schlüssel { $equations }, den { $blocker } sperrt
+    [index_gap] { $session } wartet in einem Index von { $table } auf die Lückensperre von { $blocker }
+    [index] { $session } wartet in { $table } auf die Sperre von { $blocker } auf dem Indexeintrag { $equations }
+    [foreign_key] { $session } wartet wegen eines Fremdschlüssels auf die Sperre von { $blocker } auf der Zeile mit { $condition } in { $table }
    *[other] { $session } wartet in { $table } auf Zeile { $row }, die { $blocker } sperrt
     }
 isolation-error-duplicate = Fehler { $code }: id { $row } existiert bereits
@@ -214,6 +217,11 @@ isolation-error-no-table = Fehler { $code }: Die Tabelle { $name } existiert nic
 isolation-error-nowait = Fehler { $code }: Eine Zeile ist gesperrt, und NOWAIT verbietet das Warten
 isolation-error-locked-aggregate = Fehler { $code }: Eine Abfrage mit einem Aggregat wie count(*) kann keine Zeilen sperren
 isolation-error-affected-twice = Fehler { $code }: ON CONFLICT DO UPDATE würde dieselbe Zeile zweimal ändern
+isolation-error-missing-parent = Fehler { $code }: Der Fremdschlüssel ist verletzt, weil { $name } keine Zeile mit { $equations } hat
+isolation-error-remaining-child = Fehler { $code }: Der Fremdschlüssel ist verletzt, weil { $name } noch eine Zeile mit { $equations } hat
+isolation-error-referenced = Fehler { $code }: { $name } hat einen Fremdschlüssel, der auf diese Tabelle verweist
+isolation-error-cascade-depth = Fehler { $code }: Die Fremdschlüssel kaskadieren über zu viele Ebenen
+isolation-error-ambiguous = Fehler { $code }: Die Spalte { $name } ist mehrdeutig, weil davor der Tabellenname oder „excluded“ fehlt
 
 # Texts on the board.
 scene-isolation-statements = Anweisungen
@@ -244,6 +252,7 @@ scene-isolation-columns = { $count ->
 scene-isolation-new-rows = Tabellenende
 scene-isolation-all-keys = Ganzer Index
 scene-isolation-unique-index = eindeutiger Index
+scene-isolation-index = Index
 scene-isolation-row = Zeile { $id }
 scene-isolation-deleted = gelöscht
 scene-isolation-xmin-uncommitted = xmin { $xmin }, ohne Commit
@@ -259,6 +268,7 @@ scene-isolation-page = Tabellenseite
 scene-isolation-index-page = Indexseite
 scene-isolation-lock-exclusive = { $sessions }: Sperre
 scene-isolation-lock-shared = { $sessions }: Lesesperre
+scene-isolation-lock-key-shared = { $sessions }: Schlüssel-Lesesperre
 scene-isolation-lock-siread = gelesen von { $sessions } (SIREAD)
 scene-isolation-lock-gap = { $sessions }: Lückensperre
 scene-isolation-lock-waits = { $session } wartet
@@ -292,6 +302,9 @@ scene-isolation-past-wait = { $form ->
     [gap] { $session } wartete in { $table } auf die Lückensperre von { $blocker }
     [unique_gap] { $session } wartete in einem eindeutigen Index von { $table } auf die Lückensperre von { $blocker }
     [unique] { $session } wartete auf den eindeutigen Schlüssel { $equations }, den { $blocker } sperrte
+    [index_gap] { $session } wartete in einem Index von { $table } auf die Lückensperre von { $blocker }
+    [index] { $session } wartete in { $table } auf die Sperre von { $blocker } auf dem Indexeintrag { $equations }
+    [foreign_key] { $session } wartete wegen eines Fremdschlüssels auf die Sperre von { $blocker } auf der Zeile mit { $condition } in { $table }
    *[other] { $session } wartete in { $table } auf Zeile { $row }, die { $blocker } sperrte
     }
 scene-isolation-lock-lasts = Eine Sperre gilt bis zum Ende ihrer Transaktion.
@@ -366,9 +379,10 @@ isolation-syntax-values = { $count ->
    *[other] Jede Zeile braucht { $count } Werte, aber eine hat { $values }.
  }
 isolation-syntax-tables = Die simulierte Datenbank fasst höchstens { $max } Tabellen.
-isolation-syntax-wide = Eine Tabelle kann höchstens { $max } Spalten und { $unique } UNIQUE-Constraints haben.
-isolation-syntax-index = Ein nicht eindeutiger Index wird nicht unterstützt, weil seine Sperren nicht simuliert werden.
-isolation-syntax-schema-change = Eine Tabelle während einer Transaktion anzulegen, zu löschen oder zu leeren wird nicht unterstützt, weil Tabellensperren nicht simuliert werden.
+isolation-syntax-wide = Eine Tabelle kann höchstens { $max } Spalten und insgesamt { $indexes } Indizes, UNIQUE-Constraints und Fremdschlüssel haben.
+isolation-syntax-referenced-key = Ein Fremdschlüssel muss auf alle Spalten des Primärschlüssels oder eines UNIQUE-Constraints von „{ $text }“ verweisen.
+isolation-syntax-collations = Spalten mit verschiedenen Kollationen zu kombinieren wird nicht unterstützt.
+isolation-syntax-schema-change = Eine Tabelle oder einen Index während einer Transaktion anzulegen, zu ändern oder zu löschen wird nicht unterstützt, weil Tabellensperren nicht simuliert werden.
 isolation-syntax-index-merge = Diese Bedingung wird nicht unterstützt, weil MySQL ihre Zeilen über mehrere Indizes zugleich sperren könnte.
 isolation-syntax-setting = Eine Einstellung an dieser Stelle würde die Sitzungen nicht erreichen. Führe sie stattdessen in jeder Sitzung aus.
 isolation-syntax-setup = Die Vorbereitung scheitert bei „{ $statement }“. { $sentence }

@@ -191,6 +191,9 @@ isolation-waits = { $form ->
     [gap] { $session } waits for { $blocker }’s gap lock in { $table }
     [unique_gap] { $session } waits for { $blocker }’s gap lock in a unique index of { $table }
     [unique] { $session } waits for { $blocker }’s lock on the unique key { $equations }
+    [index_gap] { $session } waits for { $blocker }’s gap lock in an index of { $table }
+    [index] { $session } waits for { $blocker }’s lock on the index entry { $equations } of { $table }
+    [foreign_key] { $session } waits for { $blocker }’s lock on the row in { $table } where { $condition }, because of a foreign key
    *[other] { $session } waits for { $blocker }’s lock on row { $row } in { $table }
     }
 isolation-error-duplicate = Error { $code }: id { $row } already exists
@@ -214,6 +217,11 @@ isolation-error-no-table = Error { $code }: the table { $name } does not exist
 isolation-error-nowait = Error { $code }: a row is locked, and NOWAIT forbids waiting
 isolation-error-locked-aggregate = Error { $code }: a query with an aggregate such as count(*) cannot lock rows
 isolation-error-affected-twice = Error { $code }: ON CONFLICT DO UPDATE would change the same row twice
+isolation-error-missing-parent = Error { $code }: the foreign key is violated, because { $name } has no row with { $equations }
+isolation-error-remaining-child = Error { $code }: the foreign key is violated, because { $name } still has a row with { $equations }
+isolation-error-referenced = Error { $code }: { $name } has a foreign key that refers to this table
+isolation-error-cascade-depth = Error { $code }: the foreign keys cascade through too many levels
+isolation-error-ambiguous = Error { $code }: the column { $name } is ambiguous, so write the table’s name or “excluded” before it
 
 # Texts on the board.
 scene-isolation-statements = Statements
@@ -244,6 +252,7 @@ scene-isolation-columns = { $count ->
 scene-isolation-new-rows = End of the table
 scene-isolation-all-keys = Whole index
 scene-isolation-unique-index = unique index
+scene-isolation-index = index
 scene-isolation-row = Row { $id }
 scene-isolation-deleted = deleted
 scene-isolation-xmin-uncommitted = xmin { $xmin }, uncommitted
@@ -259,6 +268,7 @@ scene-isolation-page = Table page
 scene-isolation-index-page = Index page
 scene-isolation-lock-exclusive = locked by { $sessions }
 scene-isolation-lock-shared = { $sessions }: shared lock
+scene-isolation-lock-key-shared = { $sessions }: key share lock
 scene-isolation-lock-siread = read by { $sessions } (SIREAD)
 scene-isolation-lock-gap = { $sessions }: gap lock
 scene-isolation-lock-waits = { $session } waits
@@ -292,6 +302,9 @@ scene-isolation-past-wait = { $form ->
     [gap] { $session } waited for { $blocker }’s gap lock in { $table }
     [unique_gap] { $session } waited for { $blocker }’s gap lock in a unique index of { $table }
     [unique] { $session } waited for { $blocker }’s lock on the unique key { $equations }
+    [index_gap] { $session } waited for { $blocker }’s gap lock in an index of { $table }
+    [index] { $session } waited for { $blocker }’s lock on the index entry { $equations } of { $table }
+    [foreign_key] { $session } waited for { $blocker }’s lock on the row in { $table } where { $condition }, because of a foreign key
    *[other] { $session } waited for { $blocker }’s lock on row { $row } in { $table }
     }
 scene-isolation-lock-lasts = A lock is held until its transaction ends.
@@ -368,9 +381,10 @@ isolation-syntax-values = { $count ->
    *[other] Each row needs { $count } values, but one has { $values }.
  }
 isolation-syntax-tables = The simulated database holds at most { $max } tables.
-isolation-syntax-wide = A table can have at most { $max } columns and { $unique } UNIQUE constraints.
-isolation-syntax-index = An index that is not unique is not supported, because its locks are not simulated.
-isolation-syntax-schema-change = Creating, dropping or truncating a table during a transaction is not supported, because table locks are not simulated.
+isolation-syntax-wide = A table can have at most { $max } columns, and { $indexes } indexes, UNIQUE constraints and foreign keys in total.
+isolation-syntax-referenced-key = A foreign key must refer to all the columns of the primary key or of a UNIQUE constraint of “{ $text }”.
+isolation-syntax-collations = Combining columns with different collations is not supported.
+isolation-syntax-schema-change = Creating, changing or removing a table or an index during a transaction is not supported, because table locks are not simulated.
 isolation-syntax-index-merge = This condition is not supported, because MySQL might lock its rows through several indexes at once.
 isolation-syntax-setting = A setting here would not reach the sessions. Run it in each session instead.
 isolation-syntax-setup = The setup fails at “{ $statement }”. { $sentence }

@@ -191,6 +191,9 @@ isolation-waits = { $form ->
     [gap] { $session } espera el lock de hueco de { $blocker } en { $table }
     [unique_gap] { $session } espera el lock de hueco de { $blocker } en un índice único de { $table }
     [unique] { $session } espera el lock de { $blocker } en la clave única { $equations }
+    [index_gap] { $session } espera el lock de hueco de { $blocker } en un índice de { $table }
+    [index] { $session } espera el lock de { $blocker } en la entrada { $equations } de un índice de { $table }
+    [foreign_key] { $session } espera, por una clave foránea, el lock de { $blocker } en la fila de { $table } donde { $condition }
    *[other] { $session } espera el lock de { $blocker } en la fila { $row } de { $table }
     }
 isolation-error-duplicate = Error { $code }: el id { $row } ya existe
@@ -214,6 +217,11 @@ isolation-error-no-table = Error { $code }: la tabla { $name } no existe
 isolation-error-nowait = Error { $code }: una fila está bloqueada, y NOWAIT prohíbe esperar
 isolation-error-locked-aggregate = Error { $code }: una consulta con un agregado como count(*) no puede bloquear filas
 isolation-error-affected-twice = Error { $code }: ON CONFLICT DO UPDATE cambiaría dos veces la misma fila
+isolation-error-missing-parent = Error { $code }: se viola la clave foránea, porque { $name } no tiene ninguna fila con { $equations }
+isolation-error-remaining-child = Error { $code }: se viola la clave foránea, porque { $name } aún tiene una fila con { $equations }
+isolation-error-referenced = Error { $code }: { $name } tiene una clave foránea que hace referencia a esta tabla
+isolation-error-cascade-depth = Error { $code }: las claves foráneas se propagan en cascada por demasiados niveles
+isolation-error-ambiguous = Error { $code }: la columna { $name } es ambigua, porque le falta delante el nombre de la tabla o «excluded»
 
 # Texts on the board.
 scene-isolation-statements = Sentencias
@@ -244,6 +252,7 @@ scene-isolation-columns = { $count ->
 scene-isolation-new-rows = Final de la tabla
 scene-isolation-all-keys = Todo el índice
 scene-isolation-unique-index = índice único
+scene-isolation-index = índice
 scene-isolation-row = Fila { $id }
 scene-isolation-deleted = eliminada
 scene-isolation-xmin-uncommitted = xmin { $xmin }, sin confirmar
@@ -259,6 +268,7 @@ scene-isolation-page = Página de tabla
 scene-isolation-index-page = Página de índice
 scene-isolation-lock-exclusive = lock de { $sessions }
 scene-isolation-lock-shared = { $sessions }: lock de lectura
+scene-isolation-lock-key-shared = { $sessions }: lock de lectura de clave
 scene-isolation-lock-siread = leída por { $sessions } (SIREAD)
 scene-isolation-lock-gap = { $sessions }: lock de hueco
 scene-isolation-lock-waits = { $session } espera
@@ -292,6 +302,9 @@ scene-isolation-past-wait = { $form ->
     [gap] { $session } esperaba el lock de hueco de { $blocker } en { $table }
     [unique_gap] { $session } esperaba el lock de hueco de { $blocker } en un índice único de { $table }
     [unique] { $session } esperaba el lock de { $blocker } en la clave única { $equations }
+    [index_gap] { $session } esperaba el lock de hueco de { $blocker } en un índice de { $table }
+    [index] { $session } esperaba el lock de { $blocker } en la entrada { $equations } de un índice de { $table }
+    [foreign_key] { $session } esperaba, por una clave foránea, el lock de { $blocker } en la fila de { $table } donde { $condition }
    *[other] { $session } esperaba el lock de { $blocker } en la fila { $row } de { $table }
     }
 scene-isolation-lock-lasts = Un lock dura hasta el final de su transacción.
@@ -366,9 +379,10 @@ isolation-syntax-values = { $count ->
    *[other] Cada fila necesita { $count } valores, pero una tiene { $values }.
  }
 isolation-syntax-tables = La base de datos simulada admite como máximo { $max } tablas.
-isolation-syntax-wide = Una tabla puede tener como máximo { $max } columnas y { $unique } restricciones UNIQUE.
-isolation-syntax-index = No se admite un índice que no sea único, porque sus locks no se simulan.
-isolation-syntax-schema-change = No se admite crear, eliminar ni vaciar una tabla durante una transacción, porque los locks de tabla no se simulan.
+isolation-syntax-wide = Una tabla puede tener como máximo { $max } columnas y un total de { $indexes } índices, restricciones UNIQUE y claves foráneas.
+isolation-syntax-referenced-key = Una clave foránea debe hacer referencia a todas las columnas de la clave primaria o de una restricción UNIQUE de «{ $text }».
+isolation-syntax-collations = No se admite combinar columnas con intercalaciones distintas.
+isolation-syntax-schema-change = No se admite crear, modificar ni eliminar una tabla o un índice durante una transacción, porque los locks de tabla no se simulan.
 isolation-syntax-index-merge = No se admite esta condición, porque MySQL podría bloquear sus filas a través de varios índices a la vez.
 isolation-syntax-setting = Un ajuste aquí no llegaría a las sesiones. Ejecútalo en cada sesión.
 isolation-syntax-setup = La preparación falla en «{ $statement }». { $sentence }

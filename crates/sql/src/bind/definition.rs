@@ -5,17 +5,21 @@ use crate::engine::insertion_sort;
 use crate::expr::Expr;
 use crate::syntax::Definition;
 use crate::table::Generation;
+use crate::text::{Collation, Letters};
 use crate::value::Type;
-use crate::{Error, MAX_COLUMNS, MAX_UNIQUE_CONSTRAINTS, Product, Table};
+use crate::{Error, MAX_COLUMNS, MAX_INDEXES, Product, Table};
 
 pub(crate) fn table(definition: &Definition, product: Product) -> Result<Table, Error> {
-    if definition.columns.len() > MAX_COLUMNS || definition.unique.len() > MAX_UNIQUE_CONSTRAINTS {
+    let indexes = definition.unique.len() + definition.indexes.len() + definition.foreign_keys.len();
+    if definition.columns.len() > MAX_COLUMNS || indexes > MAX_INDEXES {
         return Err(Error::TableTooWide);
     }
     let mut table = Table {
         name: definition.name.clone(),
         columns: definition.columns.clone(),
         indexes: Vec::new(),
+        unique_count: 0,
+        counted_rows: 0,
         checks: Vec::new(),
         is_example: false,
         source: definition.clone(),
@@ -24,8 +28,8 @@ pub(crate) fn table(definition: &Definition, product: Product) -> Result<Table, 
     if table.columns.iter().filter(|column| column.generation.is_some()).count() > 1 {
         return Err(Error::unsupported("serial, serial"));
     }
-    if product == Product::MySql {
-        table.columns.iter_mut().for_each(|column| column.kind = mysql_type(column.kind));
+    for column in &mut table.columns {
+        column.kind = stored_type(column.kind, column.collation.or(definition.collation), product);
     }
     add_indexes(&mut table, definition, product)?;
 
@@ -47,24 +51,34 @@ pub(crate) fn table(definition: &Definition, product: Product) -> Result<Table, 
     Ok(Table { columns, checks, ..table })
 }
 
-/// The table with further constraints.
+/// The table with further constraints or indexes. The example table becomes an ordinary one.
 pub(crate) fn constrained(old: &Table, added: &Definition, product: Product) -> Result<Table, Error> {
     let mut definition = old.source.clone();
     if old.is_example {
-        return Err(Error::unsupported("ALTER TABLE t"));
-    } else if definition.primary_key.is_some() && added.primary_key.is_some() {
+        definition.name.clone_from(&added.name);
+    }
+    if definition.primary_key.is_some() && added.primary_key.is_some() {
         return Err(Error::unsupported("PRIMARY KEY, PRIMARY KEY"));
     }
     definition.primary_key = definition.primary_key.or(added.primary_key.clone());
     definition.unique.extend_from_slice(&added.unique);
+    definition.indexes.extend_from_slice(&added.indexes);
+    definition.foreign_keys.extend_from_slice(&added.foreign_keys);
     definition.checks.extend_from_slice(&added.checks);
     table(&definition, product)
 }
 
-fn mysql_type(kind: Type) -> Type {
-    match kind {
-        Type::Boolean => Type::signed(8),
-        Type::Decimal(None) => Type::Decimal(Some((10, 0))),
+/// PostgreSQL keeps its own collation where a script names one of MySQL's, unless that compares code points.
+fn stored_type(kind: Type, collation: Option<Collation>, product: Product) -> Type {
+    match (kind, collation, product) {
+        (Type::Boolean, _, Product::MySql) => Type::signed(8),
+        (Type::Decimal(None), _, Product::MySql) => Type::Decimal(Some((10, 0))),
+        (Type::Text(length, is_padded, _), Some(collation), Product::MySql) => {
+            Type::Text(length, is_padded, collation)
+        }
+        (Type::Text(length, is_padded, _), Some(Collation { letters: Letters::CodePoints, .. }), _) => {
+            Type::Text(length, is_padded, Collation { letters: Letters::CodePoints, pads: false })
+        }
         _ => kind,
     }
 }
@@ -98,5 +112,16 @@ fn add_indexes(table: &mut Table, definition: &Definition, product: Product) -> 
     }
     table.indexes = vec![primary.unwrap_or(vec![table.columns.len()])];
     table.indexes.append(&mut unique);
+    table.unique_count = table.indexes.len();
+    for names in &definition.indexes {
+        table.indexes.push(distinct_columns(table, names)?);
+    }
+    // InnoDB needs an index to find the children of a row.
+    for key in definition.foreign_keys.iter().filter(|_| product == Product::MySql) {
+        let columns = distinct_columns(table, &key.columns)?;
+        if !table.indexes.iter().any(|index| index.starts_with(&columns)) {
+            table.indexes.push(columns);
+        }
+    }
     Ok(())
 }

@@ -4,7 +4,7 @@ use crate::condition::Condition;
 use crate::expr::{Aggregate, Expr, Name, Operator};
 use crate::table::Column;
 use crate::value::Type;
-use crate::{Error, Product, Table, Value};
+use crate::{Error, Product, Table, Text, Value};
 
 /// The date of `now()`. The database has no real clock.
 const TODAY: &str = "2025-01-01";
@@ -114,6 +114,13 @@ impl Binder<'_> {
 
     /// Converts a literal, and refuses any other expression of the wrong type.
     fn coerce(&self, expr: Expr, kind: Type) -> Result<Expr, Error> {
+        if let (Expr::Literal(Value::Text(text)), Some(collation)) = (&expr, kind.collation()) {
+            return Ok(Expr::Literal(Value::Text(Text { collation, ..text.clone() })));
+        }
+        let collations = expr.kind(self.product).and_then(Type::collation).zip(kind.collation());
+        if collations.is_some_and(|(own, other)| own != other) {
+            return Err(Error::MixedCollations);
+        }
         let Some(found) = expr.kind(self.product).filter(|found| found.family() != kind.family()) else {
             return Ok(expr);
         };

@@ -12,7 +12,7 @@ use crate::condition::Condition;
 use crate::expr::{Arithmetic, Expr};
 use crate::query::{Action, Assignments, Conflict, Order, Output, Query, bits};
 use crate::table::Generation;
-use crate::{Error, Product, Table, TableId, Value, syntax};
+use crate::{Error, LockMode, Product, Table, TableId, Value, syntax};
 
 /// The most combinations of constants that a condition can have for the columns of one index. Each can be a range.
 const MAX_COMBINATIONS: usize = 1000;
@@ -41,6 +41,11 @@ pub(crate) fn query(
     let condition = Arc::new(binder.condition(&syntax.condition)?);
     check_combinations(table, &condition)?;
     let syntax::Query { limit, lock, on_locked, .. } = *syntax;
+    let lock = match (lock, product) {
+        (Some(LockMode::KeyShared), Product::MySql) => Some(LockMode::Shared),
+        (Some(LockMode::NoKeyExclusive), Product::MySql) => Some(LockMode::Exclusive),
+        _ => lock,
+    };
     Ok(Query {
         product,
         table_id,
@@ -68,15 +73,15 @@ fn check_combinations(table: &Table, condition: &Condition) -> Result<(), Error>
     let expressions = condition.expressions();
     let uses =
         |&column: &usize| expressions.iter().filter(|expr| expr.column() == Some(column)).count().max(1);
-    let combinations = |index: &Vec<usize>| index.iter().map(uses).fold(1, usize::saturating_mul);
-    if table.indexes.iter().any(|index| combinations(index) > MAX_COMBINATIONS) {
+    let combinations = |index| table.record_columns(index).iter().map(uses).fold(1, usize::saturating_mul);
+    if (0..table.indexes.len()).any(|index| combinations(index) > MAX_COMBINATIONS) {
         return Err(Error::TooComplex);
     }
     Ok(())
 }
 
 /// Looks up a list of columns, in which none may occur twice.
-fn distinct_columns(table: &Table, names: &[String]) -> Result<Vec<usize>, Error> {
+pub(crate) fn distinct_columns(table: &Table, names: &[String]) -> Result<Vec<usize>, Error> {
     let mut columns = Vec::new();
     for name in names {
         let column = table.find_column(name)?;
@@ -156,21 +161,21 @@ impl Binder<'_> {
         let target = bits(distinct_columns(self.table, &conflict.target)?);
         let has_target = target != 0;
         let is_target = |&index: &usize| !has_target || bits(self.table.indexes[index].clone()) == target;
-        let indexes: Vec<_> = self.table.declared_indexes().filter(is_target).collect();
+        let unique = self.table.declared_indexes().filter(|&index| self.table.is_unique(index));
+        let indexes: Vec<_> = unique.clone().filter(is_target).collect();
         if indexes.is_empty() && has_target {
             return Err(Error::NoUniqueConstraint(conflict.target.join(", ")));
         }
         let binder = Binder { proposed: conflict.alias.as_deref().or(Some(syntax::PROPOSED_ROW)), ..*self };
         // MySQL has no conflict target, so a duplicate in any index counts.
-        let indexes =
-            if self.product == Product::MySql { self.table.declared_indexes().collect() } else { indexes };
+        let indexes = if self.product == Product::MySql { unique.collect() } else { indexes };
         let update = match &conflict.update {
             Some((set, condition)) => {
                 Some((binder.assignments(set, &indexes)?, binder.condition(condition)?.into()))
             }
             None => None,
         };
-        Ok(Conflict { indexes, update })
+        Ok(Conflict { indexes, update, ambiguous_column: conflict.ambiguous_column.clone() })
     }
 
     /// `conflicts` are the indexes in which the row can equal the one that an upsert proposed.

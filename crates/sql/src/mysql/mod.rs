@@ -1,5 +1,6 @@
 //! MySQL with InnoDB: consistent reads from a snapshot, and locking reads and writes on the newest versions.
 
+mod foreign_keys;
 mod indexes;
 mod lock_table;
 mod plan;
@@ -10,13 +11,14 @@ use indexes::{IndexRecord, Indexes};
 use lock_table::{LockTable, Record, Request, Span};
 use plan::{Plan, Planner, Scan};
 use scan::Scanner;
-use write::Insertion;
+use write::{Insertion, Step};
 
 use crate::engine::{Engine, Execution, Stop, sort, sort_by_index};
 use crate::query::{Action, Query};
 use crate::store::{Store, View};
 use crate::{
-    Error, IndexId, Level, Lock, LockMode, LockTarget, MAX_SESSIONS, Reply, TableId, TxnId, VersionId, Wait,
+    Error, IndexId, Level, Lock, LockMode, LockTarget, MAX_SESSIONS, PlantedBug, Reply, TableId, TxnId,
+    VersionId, Wait,
 };
 
 /// The state of a session's query.
@@ -28,10 +30,12 @@ struct Progress {
     /// The number of matched rows that it has returned or changed.
     processed: usize,
     insertion: Insertion,
-    /// An update or delete that has yet to reach the secondary indexes.
-    unfinished: Option<VersionId>,
-    /// Whether it has locked a record to check for a duplicate key.
-    checks_duplicate: bool,
+    /// The remaining steps of its current write, with the next one last.
+    steps: Vec<Step>,
+    /// Whether it has locked a record to check a unique or foreign key.
+    has_checked_key: bool,
+    /// Whether its current step is for a foreign key.
+    checks_foreign_key: bool,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -50,6 +54,10 @@ pub(crate) fn visible(store: &Store, view: View, table: TableId, level: Level) -
     } else {
         store.visible(view, table)
     }
+}
+
+fn locks_gaps(store: &Store, txn: TxnId) -> bool {
+    store.is_repeatable(txn) && !store.bugs.contains(&PlantedBug::NoGapLocks)
 }
 
 fn lock_mode(store: &Store, execution: &Execution) -> Option<LockMode> {
@@ -209,7 +217,9 @@ impl Engine for MySql {
 
     fn advance(&mut self, store: &mut Store, execution: &mut Execution) -> Result<Reply, Stop> {
         let (session, query) = (execution.session, execution.query.clone());
-        self.finish_write(store, execution)?;
+        if !matches!(self.progress[session].insertion, Insertion::Written(_)) {
+            self.finish_write(store, execution)?;
+        }
         while let Some(row) = execution.new_row(store)? {
             self.insert(store, execution, &row)?;
             self.finish_write(store, execution)?;
@@ -258,7 +268,8 @@ impl Engine for MySql {
     fn wait(&self, store: &Store, txn: TxnId) -> Option<Wait> {
         let (id, blocker, request, record) = self.locks.wait(txn)?;
         let Lock { index, target, mode, .. } = self.describe(store, request, record);
-        Some(Wait { id, blocker: store.txn(blocker).session, index, target, mode })
+        let is_for_foreign_key = self.progress[store.txn(txn).session].checks_foreign_key;
+        Some(Wait { id, blocker: store.txn(blocker).session, index, target, mode, is_for_foreign_key })
     }
 
     fn wait_expired(&mut self, _: &Store, _: TxnId) -> Option<Error> {

@@ -37,6 +37,8 @@ pub(crate) struct Plan {
     pub is_covering: bool,
     /// Whether the optimizer looks up a `SELECT`'s only row itself, without comparing costs (`const` in `EXPLAIN`).
     pub is_constant: bool,
+    /// Whether a `SELECT` looks up an equality (`ref` in `EXPLAIN`).
+    pub is_reference: bool,
 }
 
 /// A way to find the rows.
@@ -68,9 +70,9 @@ impl Planner<'_> {
         }
         let constant =
             query.table.declared_indexes().find(|&index| query.is_select() && self.is_lookup(index));
-        let Access { index, mut ranges, .. } =
-            constant.map_or_else(|| self.choose(), |index| self.access(index));
-        let is_single = matches!(&ranges[..], [range] if range.is_point(query.table.indexes[index].len()));
+        let access = constant.map_or_else(|| self.choose(), |index| self.access(index));
+        let (is_reference, Access { index, mut ranges, .. }) = (self.is_reference(&access), access);
+        let is_single = matches!(&ranges[..], [range] if query.table.is_point(index, range));
         // `get_index_for_order`: a write without a range or a limit sorts its rows, even if an index has their order.
         let has_no_bounds = !query.is_select() && query.limit.is_none() && ranges == [Range::all()];
         let direction = if is_single {
@@ -84,13 +86,15 @@ impl Planner<'_> {
         if is_backward {
             ranges.reverse();
         }
+        // One value of an index is read forward, unless the order goes on to the primary key.
+        let columns = &query.table.indexes[index];
+        let needs_no_more = query.table.is_unique(index) || query.direction(columns, &query.order).is_some();
         let scan = |range: Range| {
-            let descending = is_backward && !range.is_point(query.table.indexes[index].len());
+            let descending = is_backward && !(needs_no_more && range.is_point(columns.len()));
             Scan { descending, ..self.scan(index, range) }
         };
-        let is_constant = constant.is_some();
-        let plan =
-            Plan { index, is_sorted: direction.is_some(), is_covering: self.is_covering(index), is_constant };
+        let (is_constant, is_covering) = (constant.is_some(), self.is_covering(index));
+        let plan = Plan { index, is_sorted: direction.is_some(), is_covering, is_constant, is_reference };
         (plan, ranges.into_iter().map(scan).collect())
     }
 
@@ -104,7 +108,9 @@ impl Planner<'_> {
     }
 
     fn access(&self, index: usize) -> Access {
-        let ranges = ranges::of(&self.query.condition, &self.query.table.indexes[index], Product::MySql);
+        // `use_index_extensions`: the primary key narrows the ranges of an index that is not unique.
+        let columns = self.query.table.search_columns(index);
+        let ranges = ranges::of(&self.query.condition, &columns, Product::MySql);
         let records = self.indexes.records(self.store, IndexId { table: self.query.table_id, number: index });
         let count =
             |range: &Range| records.iter().filter(|record| range.contains(&record.key.ranks)).count().max(1);
@@ -193,9 +199,8 @@ impl Planner<'_> {
     }
 
     fn is_lookup(&self, index: usize) -> bool {
-        self.query.table.indexes[index]
-            .iter()
-            .all(|&column| lookup_key(&self.query.condition, column).is_some())
+        let has_value = |&column: &usize| lookup_key(&self.query.condition, column).is_some();
+        self.query.table.is_unique(index) && self.query.table.indexes[index].iter().all(has_value)
     }
 
     /// `min` and `max` read one row each, if the condition only bounds their column and fixes the ones before it.

@@ -1,15 +1,15 @@
 //! The locking scan of `UPDATE`, `DELETE` and locking reads, after `row_search_mvcc` in
 //! `storage/innobase/row/row0sel.cc`. It ignores the snapshot, and reads each record's newest version.
 
-use super::MySql;
 use super::indexes::IndexRecord;
 use super::lock_table::{Record, Request, Span};
 use super::plan::{Plan, Scan};
+use super::{MySql, locks_gaps};
 use crate::engine::{Execution, Stop};
 use crate::query::{Action, OnLocked, bits};
 use crate::ranges::Position;
 use crate::store::{Store, View};
-use crate::{Error, IndexId, LockMode, PlantedBug, VersionId};
+use crate::{Error, IndexId, LockMode, VersionId};
 
 enum Locked {
     Newly,
@@ -44,7 +44,7 @@ impl Scanner<'_> {
     }
 
     fn is_point(&self) -> bool {
-        self.scan.range.is_point(self.execution.query.table.indexes[self.scan.index.number].len())
+        self.execution.query.table.is_point(self.scan.index.number, &self.scan.range)
     }
 
     /// Whether no later record can have the key that the scan looks up.
@@ -88,22 +88,28 @@ impl Scanner<'_> {
             self.scan.is_done = true;
             return Ok(None);
         };
+        // InnoDB knows that it looks for an equality only until it has returned the first row.
+        if self.is_backward_lookup() && self.execution.version_set.is_empty() && !self.is_in_range(record) {
+            self.scan.is_done = true;
+            return self.lock_gap(record.record()).map(|()| None);
+        }
         self.scan.cursor = Some(Position::above(&record.key.ranks));
         let found = self.visit(record, Span::NextKey)?;
         self.scan.cursor = Some(Position::below(&record.key.ranks));
         Ok(found)
     }
 
+    /// Whether a `SELECT` reads the records of an equality from the last one.
+    fn is_backward_lookup(&self) -> bool {
+        self.scan.descending && self.plan.is_reference && self.scan.range.prefix().is_some()
+    }
+
     fn is_in_range(&self, record: &IndexRecord) -> bool {
         self.scan.range.contains(&record.key.ranks)
     }
 
-    fn locks_gaps(&self) -> bool {
-        self.is_repeatable() && !self.store.bugs.contains(&PlantedBug::NoGapLocks)
-    }
-
     fn lock_gap(&mut self, before: Record) -> Result<(), Stop> {
-        if self.locks_gaps() {
+        if locks_gaps(self.store, self.execution.txn) {
             self.lock(before, Span::Gap)?;
         }
         Ok(())
@@ -113,7 +119,7 @@ impl Scanner<'_> {
         Request {
             txn: self.execution.txn,
             mode: self.mode,
-            span: if self.locks_gaps() { span } else { Span::Record },
+            span: if locks_gaps(self.store, self.execution.txn) { span } else { Span::Record },
         }
     }
 
@@ -174,11 +180,14 @@ impl Scanner<'_> {
         let available = bits(query.table.record_columns(record.index.number));
         let row = self.store.row(record.version).map_or(&[][..], |row| row);
         for term in query.condition.conjuncts().iter().filter(|term| term.columns() & !available == 0) {
-            if !self.plan.is_constant && !self.scan.descending && !term.matches(row, query.arithmetic())? {
+            if !self.plan.is_constant
+                && !self.is_backward_lookup()
+                && !term.matches(row, query.arithmetic())?
+            {
                 return Ok(false);
             }
         }
-        Ok(self.is_in_range(record) || self.scan.descending)
+        Ok(self.is_in_range(record) || self.is_backward_lookup())
     }
 
     /// Below Repeatable Read, an `UPDATE` passes a locked row if its last committed version does not match. InnoDB calls

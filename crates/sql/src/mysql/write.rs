@@ -1,14 +1,14 @@
 //! Inserts, updates and deletes, and their undoing, after `row0ins.cc`, `row0upd.cc` and `write_record` in `sql_insert.cc`.
 //!
-//! A write changes the clustered index first, and then each secondary index. Any of those steps can wait.
-
-use std::sync::Arc;
+//! A write changes the clustered index first, and then each secondary index. Any of those steps can wait,
+//! and a foreign key can put further writes between them.
 
 use super::MySql;
 use super::indexes::IndexRecord;
 use super::lock_table::{Record, Request, Span};
 use crate::catalog::Key;
 use crate::engine::{Execution, Stop};
+use crate::foreign_key::changes;
 use crate::query::Action;
 use crate::ranges::Position;
 use crate::store::Store;
@@ -25,11 +25,63 @@ pub(crate) enum Insertion {
     Clashed(i32),
 }
 
-/// A duplicate key.
-struct Duplicate {
-    index: usize,
-    /// A version of the row that already has the key.
-    other: VersionId,
+/// A part of the work that follows a change to the clustered index.
+#[derive(Clone, Debug)]
+pub(crate) struct Step {
+    pub task: Task,
+    pub version: VersionId,
+    /// The writes whose cascade led to this version, oldest first.
+    pub causes: Vec<VersionId>,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) enum Task {
+    /// Marks the row's old record in an index as deleted.
+    Remove(IndexId),
+    /// Applies the rule of the foreign key with this number to the children, from a position in their index on.
+    Children(usize, Option<Position>),
+    /// Adds the row's new record to an index. A cascade gives the number of its foreign key.
+    Add(IndexId, Option<usize>),
+}
+
+impl Step {
+    /// The steps of a write, in order.
+    pub(super) fn all(
+        store: &Store,
+        version: VersionId,
+        causes: Vec<VersionId>,
+        key: Option<usize>,
+    ) -> Vec<Self> {
+        let (table, old, new) =
+            (store.versions[version].table, store.previous_row(version), store.row(version));
+        let mut tasks = Vec::new();
+        for (number, columns) in store.catalog.tables[table].definition.indexes.iter().enumerate() {
+            let index = IndexId { table, number };
+            if old.is_some() && changes(old, new, columns) {
+                let references =
+                    store.catalog.references.iter().enumerate().filter(|(_, it)| it.parent == index);
+                tasks.extend((number > 0).then_some(Task::Remove(index)));
+                tasks.extend(references.map(|(reference, _)| Task::Children(reference, None)));
+            }
+            if new.is_some() && number > 0 && changes(old, new, columns) {
+                tasks.push(Task::Add(index, key));
+            }
+        }
+        tasks.into_iter().map(|task| Self { task, version, causes: causes.clone() }).collect()
+    }
+}
+
+/// The reason why a row cannot enter an index.
+enum Obstacle {
+    /// The error, and a version of the row that already has the key.
+    Duplicate(Error, VersionId),
+    Stop(Stop),
+}
+
+impl From<Stop> for Obstacle {
+    fn from(stop: Stop) -> Self {
+        Self::Stop(stop)
+    }
 }
 
 impl MySql {
@@ -41,36 +93,33 @@ impl MySql {
         row: &Row,
     ) -> Result<(), Stop> {
         let (session, query) = (execution.session, execution.query.clone());
-        let is_ignoring = query.skips_conflicts();
         let is_inserted = loop {
-            let duplicate = match self.progress[session].insertion {
-                Insertion::NotBegun => {
-                    match query.table.check(row, query.arithmetic()) {
-                        Err(Error::CheckViolation(_)) if is_ignoring => break false,
-                        result => result?,
-                    }
-                    self.locks.lock_table(execution.txn, query.table_id, LockMode::Exclusive);
-                    let Some(duplicate) = self.insert_clustered(store, execution, row)? else { continue };
-                    duplicate
-                }
-                Insertion::Written(version) => {
-                    let Some(duplicate) = self.update_secondary(store, execution, version)? else {
-                        break true;
-                    };
-                    self.undo(store, execution.txn, Some(version));
-                    duplicate
-                }
+            let insertion = self.progress[session].insertion;
+            let result = match insertion {
+                Insertion::NotBegun => self.insert_clustered(store, execution, row),
+                Insertion::Written(_) => self.run_steps(store, execution),
                 Insertion::Clashed(id) => {
                     self.update_instead(store, execution, id)?;
                     break false;
                 }
             };
-            if is_ignoring {
-                break false;
-            } else if query.conflict().is_none() {
-                return Err(query.table.duplicate_key_error(duplicate.index, row).into());
+            let (error, other) = match result {
+                Ok(()) if insertion == Insertion::NotBegun => continue,
+                Ok(()) => break true,
+                Err(Obstacle::Duplicate(error, other)) => (error, Some(other)),
+                Err(Obstacle::Stop(Stop::Failed(error))) => (error, None),
+                Err(Obstacle::Stop(stop)) => return Err(stop),
+            };
+            if let Insertion::Written(version) = insertion {
+                self.undo(store, execution.txn, Some(version));
             }
-            self.progress[session].insertion = Insertion::Clashed(store.versions[duplicate.other].id);
+            match other {
+                _ if query.skips_conflicts() => break false,
+                Some(other) if query.is_upsert() => {
+                    self.progress[session].insertion = Insertion::Clashed(store.versions[other].id);
+                }
+                _ => return Err(error.into()),
+            }
         };
         self.progress[session].insertion = Insertion::NotBegun;
         execution.finish_new_row(store, is_inserted);
@@ -86,7 +135,18 @@ impl MySql {
         span: Span,
     ) -> Result<(), Stop> {
         let mode = if execution.query.is_upsert() { LockMode::Exclusive } else { LockMode::Shared };
-        self.progress[execution.session].checks_duplicate = true;
+        self.lock_for_check(store, execution, record, mode, span)
+    }
+
+    pub(super) fn lock_for_check(
+        &mut self,
+        store: &Store,
+        execution: &Execution,
+        record: Record,
+        mode: LockMode,
+        span: Span,
+    ) -> Result<(), Stop> {
+        self.progress[execution.session].has_checked_key = true;
         self.expose_writer(store, record);
         self.locks.lock(Request { txn: execution.txn, mode, span }, record).map(drop)
     }
@@ -108,51 +168,87 @@ impl MySql {
         store: &mut Store,
         execution: &Execution,
         row: &Row,
-    ) -> Result<Option<Duplicate>, Stop> {
-        let index = IndexId::primary(execution.query.table_id);
+    ) -> Result<(), Obstacle> {
+        let (query, index) = (&execution.query, IndexId::primary(execution.query.table_id));
+        query.table.check(row, query.arithmetic()).map_err(Stop::Failed)?;
+        self.locks.lock_table(execution.txn, index.table, LockMode::Exclusive);
+        self.check_parents(store, execution, index, row, None)?;
         let key = store.catalog.key_of(index, row);
         if let Some(existing) = store.newest(index.table, key.id) {
             self.lock_duplicate(store, execution, Record { index, id: Some(key.id) }, Span::Record)?;
             if store.row(existing).is_some() {
-                return Ok(Some(Duplicate { index: 0, other: existing }));
+                return Err(Obstacle::Duplicate(query.table.duplicate_key_error(0, row), existing));
             }
         }
         self.make_room(store, execution.txn, index, &key)?;
         self.count_row(index.table, 1);
-        self.progress[execution.session].insertion =
-            Insertion::Written(store.write(execution.txn, index.table, row.clone()));
-        Ok(None)
+        let version = store.write(execution.txn, index.table, row.clone());
+        self.progress[execution.session].insertion = Insertion::Written(version);
+        self.schedule(store, execution, version);
+        Ok(())
     }
 
-    /// Brings the secondary indexes in line with a new version. It skips the steps that it has already taken.
-    fn update_secondary(
+    fn schedule(&mut self, store: &Store, execution: &Execution, version: VersionId) {
+        self.progress[execution.session].steps =
+            Step::all(store, version, Vec::new(), None).into_iter().rev().collect();
+    }
+
+    /// Runs the remaining steps of the session's write. After a wait, a search for children starts over.
+    fn run_steps(&mut self, store: &mut Store, execution: &mut Execution) -> Result<(), Obstacle> {
+        let session = execution.session;
+        while let Some(mut step) = self.progress[session].steps.pop() {
+            self.progress[session].checks_foreign_key =
+                !step.causes.is_empty() || matches!(step.task, Task::Children(..));
+            match self.run_step(store, execution, &step) {
+                Ok(further) => self.progress[session].steps.extend(further.into_iter().rev()),
+                Err(Obstacle::Stop(Stop::Blocked)) => {
+                    if let Task::Children(_, position) = &mut step.task {
+                        *position = None;
+                    }
+                    self.progress[session].steps.push(step);
+                    return Err(Stop::Blocked.into());
+                }
+                Err(obstacle) => {
+                    self.progress[session].steps.clear();
+                    return Err(obstacle);
+                }
+            }
+        }
+        self.progress[session].checks_foreign_key = false;
+        Ok(())
+    }
+
+    /// Returns the steps that have to run next.
+    fn run_step(
         &mut self,
         store: &mut Store,
-        execution: &Execution,
-        version: VersionId,
-    ) -> Result<Option<Duplicate>, Stop> {
-        let rows = [store.previous_row(version).cloned(), store.row(version).cloned()];
-        for number in 1..execution.query.table.indexes.len() {
-            let index = IndexId { table: execution.query.table_id, number };
-            let [old, new] =
-                rows.each_ref().map(|row| row.as_ref().map(|row| store.catalog.key_of(index, row)));
-            let is_live = |engine: &Self, key: &Arc<Key>| {
-                engine.indexes.get(store, Record { index, id: Some(key.id) }).is_some_and(|it| it.is_live)
-            };
-            let new_id = new.as_ref().map(|key| key.id);
-            if let Some(key) = old.filter(|key| Some(key.id) != new_id && is_live(self, key)) {
+        execution: &mut Execution,
+        step: &Step,
+    ) -> Result<Vec<Step>, Obstacle> {
+        let version = step.version;
+        match step.task {
+            Task::Children(key, ref after) => {
+                return Ok(self.change_next_child(store, execution, step, key, after.as_ref())?);
+            }
+            Task::Remove(index) => {
+                let row = store.previous_row(version).cloned().unwrap_or_default();
+                let key = store.catalog.key_of(index, &row);
                 self.locks.lock_implicitly(execution.txn, Record { index, id: Some(key.id) })?;
                 self.indexes.change(IndexRecord { index, key, is_live: false, version });
             }
-            if let Some((key, row)) = new.filter(|key| !is_live(self, key)).zip(rows[1].as_ref()) {
-                if let Some(other) = self.find_duplicate(store, execution, index, row)? {
-                    return Ok(Some(Duplicate { index: number, other }));
+            Task::Add(index, cause) => {
+                let row = store.row(version).cloned().unwrap_or_default();
+                let key = store.catalog.key_of(index, &row);
+                self.check_parents(store, execution, index, &row, cause)?;
+                if let Some(other) = self.find_duplicate(store, execution, index, &row)? {
+                    let table = &store.catalog.tables[index.table].definition;
+                    return Err(Obstacle::Duplicate(table.duplicate_key_error(index.number, &row), other));
                 }
                 self.make_room(store, execution.txn, index, &key)?;
                 self.indexes.change(IndexRecord { index, key, is_live: true, version });
             }
         }
-        Ok(None)
+        Ok(Vec::new())
     }
 
     /// `row_ins_scan_sec_index_for_duplicate`: if any record has the key, even a deleted one, it locks each such record
@@ -165,7 +261,8 @@ impl MySql {
         row: &Row,
     ) -> Result<Option<VersionId>, Stop> {
         let query = &execution.query;
-        let Some(key) = query.table.unique_key(index.number, row, query.product) else { return Ok(None) };
+        let table = &store.catalog.tables[index.table].definition;
+        let Some(key) = table.unique_key(index.number, row, query.product) else { return Ok(None) };
         let mut records = self.indexes.records(store, index);
         records.retain(|record| record.key.ranks.starts_with(&key));
         for record in &records {
@@ -206,12 +303,15 @@ impl MySql {
         execution: &mut Execution,
         version: VersionId,
     ) -> Result<(), Error> {
+        // A cascade from an earlier row may have changed or deleted this one.
+        let Version { table, id, .. } = store.versions[version];
+        let version = store.newest(table, id).filter(|_| !execution.query.is_select()).unwrap_or(version);
         let Some(row) = store.row(version).cloned() else { return Ok(()) };
         match execution.query.action {
             Action::Update(_) => return self.update(store, execution, version, execution.updated_row(&row)?),
             Action::Delete => {
-                self.count_row(execution.query.table_id, -1);
-                self.progress[execution.session].unfinished = Some(store.delete(execution.txn, version));
+                let tombstone = self.replace(store, execution.txn, version, None);
+                self.schedule(store, execution, tombstone);
             }
             _ => {}
         }
@@ -229,12 +329,29 @@ impl MySql {
     ) -> Result<(), Error> {
         if store.row(old) != Some(&row) {
             execution.query.table.check(&row, execution.query.arithmetic())?;
-            let version = store.write(execution.txn, execution.query.table_id, row.clone());
-            self.move_if_resized(store, version);
-            self.progress[execution.session].unfinished = Some(version);
+            let version = self.replace(store, execution.txn, old, Some(row.clone()));
+            self.schedule(store, execution, version);
         }
         execution.results.push(row);
         Ok(())
+    }
+
+    /// Updates a locked row in the clustered index, or deletes it if there is no new one.
+    pub(super) fn replace(
+        &mut self,
+        store: &mut Store,
+        txn: TxnId,
+        old: VersionId,
+        new: Option<Row>,
+    ) -> VersionId {
+        let table = store.versions[old].table;
+        let Some(row) = new else {
+            self.count_row(table, -1);
+            return store.delete(txn, old);
+        };
+        let version = store.write(txn, table, row);
+        self.move_if_resized(store, version);
+        version
     }
 
     /// An update, or its undoing, happens in place only if every column keeps its size.
@@ -249,17 +366,12 @@ impl MySql {
         }
     }
 
-    /// Updates the secondary indexes for the session's latest update or delete.
-    pub(super) fn finish_write(&mut self, store: &mut Store, execution: &Execution) -> Result<(), Stop> {
-        let Some(version) = self.progress[execution.session].unfinished else { return Ok(()) };
-        let duplicate = self.update_secondary(store, execution, version)?;
-        self.progress[execution.session].unfinished = None;
-        match duplicate.zip(store.row(version)) {
-            Some((Duplicate { index, .. }, row)) => {
-                Err(execution.query.table.duplicate_key_error(index, row).into())
-            }
-            None => Ok(()),
-        }
+    /// Completes the session's latest update or delete.
+    pub(super) fn finish_write(&mut self, store: &mut Store, execution: &mut Execution) -> Result<(), Stop> {
+        self.run_steps(store, execution).map_err(|obstacle| match obstacle {
+            Obstacle::Duplicate(error, _) => error.into(),
+            Obstacle::Stop(stop) => stop,
+        })
     }
 
     /// Undoes a transaction's writes, or only those from the version `since` on.
@@ -281,8 +393,8 @@ impl MySql {
         }
     }
 
-    /// The locks on a record that disappears become gap locks. Below Repeatable Read, that holds only during a check for
-    /// duplicates. `owner` is a transaction that continues, and whose implicit lock therefore becomes one too.
+    /// The locks on a record that disappears become gap locks. Below Repeatable Read, that holds only during a check of
+    /// a key. `owner` is a transaction that continues, and whose implicit lock therefore becomes one too.
     fn remove_if_gone(&mut self, store: &Store, index: IndexId, key: &Key, owner: Option<TxnId>) {
         let record = Record { index, id: Some(key.id) };
         if self.indexes.get(store, record).is_some() {
@@ -292,7 +404,7 @@ impl MySql {
             self.locks.make_explicit(owner, record);
         }
         let is_inherited = |lock: Request| {
-            store.is_repeatable(lock.txn) || self.progress[store.txn(lock.txn).session].checks_duplicate
+            store.is_repeatable(lock.txn) || self.progress[store.txn(lock.txn).session].has_checked_key
         };
         let successor = self.indexes.successor(store, index, &Position::above(&key.ranks));
         self.locks.inherit(record, successor, &is_inherited);

@@ -5,6 +5,7 @@ use crate::Error;
 use crate::decimal::MAX_SCALE;
 use crate::syntax::{Definition, SchemaChange};
 use crate::table::{Column, Generation};
+use crate::text::Collation;
 use crate::value::Type;
 
 /// The longer of two names with the same start comes first.
@@ -17,7 +18,7 @@ const TYPES: [(&[&str], Type); 11] = [
     (&["decimal", "numeric", "dec"], Type::Decimal(None)),
     (&["double precision", "double", "float", "float4", "float8", "real"], Type::Float),
     (&["varchar", "character varying", "nvarchar", "text", "tinytext", "mediumtext", "longtext"], Type::TEXT),
-    (&["char", "character"], Type::Text(Some(1), true)),
+    (&["char", "character"], Type::Text(Some(1), true, Collation::DEFAULT)),
     (&["boolean", "bool"], Type::Boolean),
     (&["date"], Type::Date),
 ];
@@ -31,37 +32,26 @@ const GENERATIONS: [(&str, Generation); 3] = [
 
 impl Parser<'_> {
     pub(super) fn schema_change(&mut self) -> Result<Option<SchemaChange>, Error> {
-        if self.is_at(0, "create index") {
-            return Err(Error::SecondaryIndex);
-        }
-        let change = if self.accept("create table") {
+        Ok(Some(if self.accept("create table") {
             SchemaChange::Create(self.definition()?)
-        } else if self.accept("create unique index") {
-            SchemaChange::Constrain(self.unique_index()?)
+        } else if let Some(is_unique) = self.choose(&[("create index", false), ("create unique index", true)])
+        {
+            SchemaChange::Constrain(self.index(is_unique)?)
         } else if self.accept_any(&["alter table only", "alter table"]) {
             SchemaChange::Constrain(self.added_constraints()?)
         } else if self.accept("drop table") {
-            SchemaChange::Drop { if_exists: self.accept("if exists"), tables: self.list(Self::table)? }
+            let (if_exists, tables) = (self.accept("if exists"), self.list(Self::table)?);
+            SchemaChange::Drop { if_exists, tables, cascades: self.cascades() }
         } else if self.accept_any(&["truncate table", "truncate"]) {
-            SchemaChange::Truncate { table: self.table()?, restarts_ids: self.accept("restart identity") }
+            let (tables, restarts_ids) = (self.list(Self::table)?, self.accept("restart identity"));
+            SchemaChange::Truncate { tables, restarts_ids, cascades: self.cascades() }
         } else {
             return Ok(None);
-        };
-        // Without foreign keys, nothing depends on a table.
-        self.accept_any(&["cascade", "restrict"]);
-        Ok(Some(change))
+        }))
     }
 
-    fn unique_index(&mut self) -> Result<Definition, Error> {
-        if !self.accept("on") {
-            self.identifier()?;
-            self.expect("on")?;
-        }
-        let name = self.table()?;
-        self.accept("using btree");
-        let unique = vec![self.key_columns(None)?];
-        self.refuse("where", "CREATE UNIQUE INDEX … WHERE")?;
-        Ok(Definition { name, unique, ..Definition::default() })
+    fn cascades(&mut self) -> bool {
+        !self.accept("restrict") && self.accept("cascade")
     }
 
     fn added_constraints(&mut self) -> Result<Definition, Error> {
@@ -87,59 +77,6 @@ impl Parser<'_> {
         Ok(definition)
     }
 
-    /// Parses a constraint of a column or of the table, if one comes next.
-    fn constraint(&mut self, definition: &mut Definition, column: Option<&str>) -> Result<bool, Error> {
-        if self.accept("constraint")
-            && !["primary", "unique", "check"].iter().any(|it| self.is_at(self.next, it))
-        {
-            self.identifier()?;
-        }
-        self.refuse("references", "FOREIGN KEY")?;
-        if self.accept("primary key") {
-            let columns = self.key_columns(column)?;
-            if definition.primary_key.is_some() {
-                return Err(Error::unsupported("PRIMARY KEY, PRIMARY KEY"));
-            }
-            definition.primary_key = Some(columns);
-        } else if self.accept_any(&["unique key", "unique index", "unique"]) {
-            definition.unique.push(self.key_columns(column)?);
-        } else if self.accept("check (") {
-            definition.checks.push(self.row_condition()?);
-            self.expect(")")?;
-        } else if self.is_at_plain_index() {
-            return Err(Error::SecondaryIndex);
-        } else {
-            return Ok(false);
-        }
-        Ok(true)
-    }
-
-    /// PostgreSQL allows a column called `key`, as in `key varchar(10)`.
-    fn is_at_plain_index(&self) -> bool {
-        let opens_columns = |index| self.is_at(index, "(") && self.text(index + 1).parse::<u32>().is_err();
-        ["key", "index", "fulltext"].iter().any(|word| self.is_at(self.next, word))
-            && (opens_columns(self.next + 1) || opens_columns(self.next + 2))
-    }
-
-    fn key_columns(&mut self, column: Option<&str>) -> Result<Vec<String>, Error> {
-        if let Some(column) = column {
-            return Ok(vec![column.to_owned()]);
-        }
-        // The index's name.
-        if !self.is_at(self.next, "(") {
-            self.identifier()?;
-        }
-        let columns = self.enclosed_list(|parser| {
-            let name = parser.identifier()?;
-            parser.refuse("(", &format!("UNIQUE ({}(…))", excerpt(&name)))?;
-            parser.refuse("desc", "UNIQUE (… DESC)")?;
-            parser.accept("asc");
-            Ok(name)
-        });
-        self.accept("using btree");
-        columns
-    }
-
     fn column(&mut self, definition: &mut Definition) -> Result<(), Error> {
         let name = self.identifier()?;
         let is_serial = self.text(self.next).to_ascii_lowercase().ends_with("serial");
@@ -157,7 +94,7 @@ impl Parser<'_> {
                 column.default = Some(default);
             } else if !self.constraint(definition, Some(&name))? {
                 self.refuse("generated", "GENERATED ALWAYS AS (…)")?;
-                self.harmless_option()?;
+                self.option(&mut column.collation)?;
             }
         }
         if column.generation.is_some() {
@@ -187,7 +124,9 @@ impl Parser<'_> {
                 Type::Decimal(Some((digits, scale)))
             }
             (Type::Decimal(_), &[digits]) if !is_unsigned => Type::Decimal(Some((digits, 0))),
-            (Type::Text(_, is_padded), &[length]) => Type::Text(Some(length), is_padded),
+            (Type::Text(_, is_padded, collation), &[length]) => {
+                Type::Text(Some(length), is_padded, collation)
+            }
             (_, []) | (Type::Timestamp, [0]) if !is_unsigned => kind,
             _ => return Err(Error::UnknownType(excerpt(self.text_since(start)))),
         })
@@ -201,27 +140,28 @@ impl Parser<'_> {
         }
         self.refuse("with", "CREATE TABLE … WITH")?;
         self.accept("default");
-        self.harmless_option()
+        self.option(&mut definition.collation)
     }
 
-    /// Skips an option of a table or a column, unless its value would change what is locked or what counts as equal.
-    fn harmless_option(&mut self) -> Result<(), Error> {
+    /// Parses an option of a table or a column. It is refused if its effect on locks or comparisons is not simulated.
+    fn option(&mut self, collation: &mut Option<Collation>) -> Result<(), Error> {
         let start = self.next;
-        let is_harmless: fn(&str) -> bool = if self.accept("engine") {
-            |value| value == "innodb"
-        } else if self.accept("collate") {
-            |value| value.ends_with("_ci")
-        } else if self.accept_any(&["charset", "character set"]) {
-            |value| value != "binary"
-        } else if self.accept_any(&["comment", "row_format"]) {
-            |_| true
-        } else {
+        if !self.accept_any(&["engine", "collate", "charset", "character set", "comment", "row_format"]) {
             return Err(self.unexpected());
-        };
+        }
         self.accept("=");
         let value = self.tokens.get(self.next).ok_or_else(|| self.unexpected())?.text;
         self.next += 1;
         let value = value.trim_matches(['\'', '"', '`']).to_ascii_lowercase();
-        if is_harmless(&value) { Ok(()) } else { Err(Error::unsupported(&excerpt(self.text_since(start)))) }
+        let refusal = || Error::unsupported(&excerpt(self.text_since(start)));
+        match &*self.text(start).to_ascii_lowercase() {
+            "engine" if value != "innodb" => return Err(refusal()),
+            "collate" => *collation = Some(Collation::named(&value).ok_or_else(refusal)?),
+            "charset" | "character" => {
+                *collation = collation.or(Some(Collation::of_character_set(&value).ok_or_else(refusal)?));
+            }
+            _ => {}
+        }
+        Ok(())
     }
 }

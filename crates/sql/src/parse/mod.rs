@@ -5,6 +5,7 @@
 //! A WebAssembly module that only calls `sqlparser` 0.64's `parse_sql` is 452 KB after gzip, with `opt-level = "z"`,
 //! LTO and only the `std` feature. A part of the page may be at most 300 KB. That module also takes 44 s of CPU time to build.
 
+mod constraints;
 mod definitions;
 mod expressions;
 mod queries;
@@ -28,10 +29,10 @@ const MAX_QUOTED_CHARS: usize = 40;
 const MAX_NAME_CHARS: usize = 64;
 
 /// Features outside the subset. If a statement cannot be parsed, the error names the first one that it contains.
-const UNSUPPORTED: &str = "JOIN,FOREIGN KEY,GROUP BY,HAVING,OFFSET,DISTINCT,UNION,\
-    INTERSECT,EXCEPT,OVER,FILTER,USING,NULLS,LIKE,ILIKE,CASE,ANY,ALL,XOR,INTERVAL,FOR KEY SHARE,SAVEPOINT,\
+const UNSUPPORTED: &str = "JOIN,GROUP BY,HAVING,OFFSET,DISTINCT,UNION,\
+    INTERSECT,EXCEPT,OVER,FILTER,USING,NULLS,LIKE,ILIKE,CASE,ANY,ALL,XOR,INTERVAL,SAVEPOINT,\
     ROLLBACK TO,AND CHAIN,READ ONLY,DEFERRABLE,PREPARED,LOCK TABLE,LOCK TABLES,ON CONSTRAINT,EXCLUDE,PARTITION BY,\
-    TEMPORARY,FORCE INDEX,USE INDEX,IGNORE INDEX,::,||,&&,&,|,^,~,@";
+    TEMPORARY,FULLTEXT,FORCE INDEX,USE INDEX,IGNORE INDEX,::,||,&&,&,|,^,~,@";
 /// Statements outside the subset, by their first word.
 const UNSUPPORTED_VERBS: &str = "with release prepare xa lock unlock create alter drop replace merge copy explain \
     analyze vacuum show describe desc use grant revoke call do declare reset delimiter table \\";
@@ -117,7 +118,9 @@ impl<'a> Parser<'a> {
     }
 
     fn unexpected(&self) -> Error {
-        Error::Syntax { near: excerpt(self.text(self.next.max(self.furthest))) }
+        let text = self.text(self.next.max(self.furthest));
+        let control = text.chars().next().filter(|first| first.is_control());
+        Error::Syntax { near: control.map_or_else(|| excerpt(text), |it| format!("U+{:04X}", u32::from(it))) }
     }
 
     /// Fails with `feature` if the phrase comes next.
@@ -126,7 +129,7 @@ impl<'a> Parser<'a> {
     }
 
     fn unsupported_feature(&self) -> Option<&'static str> {
-        (0..self.tokens.len()).find_map(|index| {
+        (0..self.tokens.len()).filter(|&index| !self.is_at(index, "using btree")).find_map(|index| {
             let subquery = self.is_at(index, "( select").then_some("(SELECT …)");
             subquery.or_else(|| UNSUPPORTED.split(',').find(|phrase| self.is_at(index, phrase)))
         })

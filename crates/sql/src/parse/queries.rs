@@ -7,10 +7,10 @@ use crate::query::{OnLocked, Order, Output};
 use crate::syntax::{Action, Assignments, Conflict, Query};
 use crate::{Error, LockMode};
 
-/// `FOR NO KEY UPDATE` differs from `FOR UPDATE` only for foreign keys and `FOR KEY SHARE`.
-const LOCKS: [(&str, LockMode); 4] = [
+const LOCKS: [(&str, LockMode); 5] = [
     ("for update", LockMode::Exclusive),
-    ("for no key update", LockMode::Exclusive),
+    ("for no key update", LockMode::NoKeyExclusive),
+    ("for key share", LockMode::KeyShared),
     ("for share", LockMode::Shared),
     ("lock in share mode", LockMode::Shared),
 ];
@@ -202,18 +202,26 @@ impl Parser<'_> {
         let alias = self.accept("as").then(|| self.identifier()).transpose()?;
         if self.accept("on duplicate key update") {
             let update = Some((self.assignments()?, Condition::TRUE.into()));
-            return Ok(Some(Conflict { target: Vec::new(), alias, update }));
+            return Ok(Some(Conflict { alias, update, ..Conflict::default() }));
         } else if !self.accept("on conflict") {
             return Ok(None);
         }
         let target =
             if self.is_at(self.next, "(") { self.enclosed_list(Self::identifier)? } else { Vec::new() };
-        let update = if self.accept("do nothing") {
-            None
-        } else {
-            self.expect("do update set")?;
-            Some((self.assignments()?, self.where_clause()?.into()))
-        };
-        Ok(Some(Conflict { target, alias, update }))
+        if self.accept("do nothing") {
+            return Ok(Some(Conflict { target, alias, ..Conflict::default() }));
+        }
+        self.expect("do update set")?;
+        let (assignments, condition) = (self.assignments()?, self.where_clause()?);
+        let ambiguous_column =
+            assignments.iter().map(|it| &it.1).chain(condition.expressions()).find_map(unqualified_column);
+        Ok(Some(Conflict { target, alias, update: Some((assignments, condition.into())), ambiguous_column }))
+    }
+}
+
+fn unqualified_column(expr: &Expr) -> Option<String> {
+    match expr {
+        Expr::Name(name) if name.table.is_none() => Some(name.column.clone()),
+        _ => expr.operands().into_iter().find_map(unqualified_column),
     }
 }

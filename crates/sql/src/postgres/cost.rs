@@ -7,8 +7,8 @@ use crate::expr::Expr;
 use crate::query::Query;
 use crate::value::Type;
 
-/// The planner assumes that such a table has ten full pages.
-const PAGES: f64 = 10.0;
+/// The planner assumes that a table has ten full pages, unless building an index has counted its rows.
+const ASSUMED_PAGES: f64 = 10.0;
 const USABLE_PAGE_BYTES: u32 = 8168;
 const TUPLE_OVERHEAD_BYTES: u32 = 28;
 /// The metapage and the only leaf.
@@ -45,6 +45,7 @@ impl Cost {
 pub(crate) struct Estimator<'a> {
     pub query: &'a Query,
     tuples: f64,
+    pages: f64,
 }
 
 /// `get_typavgwidth`, for UTF-8.
@@ -53,9 +54,9 @@ fn width(kind: Type) -> u32 {
     match kind {
         Type::Integer { bits, .. } => bits / 8,
         Type::Decimal(Some((digits, _))) => variable(8 + 2 * ((digits.min(1000) + 6) / 4)),
-        Type::Text(Some(length), true) => 4 + 4 * length.min(1000),
-        Type::Text(Some(length), false) => variable(4 + 4 * length.min(1000)),
-        Type::Decimal(None) | Type::Text(None, _) => 32,
+        Type::Text(Some(length), true, _) => 4 + 4 * length.min(1000),
+        Type::Text(Some(length), false, _) => variable(4 + 4 * length.min(1000)),
+        Type::Decimal(None) | Type::Text(None, ..) => 32,
         Type::Boolean => 1,
         Type::Date => 4,
         Type::Float | Type::Timestamp => 8,
@@ -96,7 +97,11 @@ fn pages_fetched(reads: f64, pages: f64) -> f64 {
 impl<'a> Estimator<'a> {
     pub(crate) fn new(query: &'a Query) -> Self {
         let bytes = TUPLE_OVERHEAD_BYTES + query.table.columns.iter().map(|it| width(it.kind)).sum::<u32>();
-        Self { query, tuples: PAGES * f64::from((USABLE_PAGE_BYTES / bytes).max(1)) }
+        let assumed = ASSUMED_PAGES * f64::from((USABLE_PAGE_BYTES / bytes).max(1));
+        match query.table.counted_rows {
+            0 => Self { query, tuples: assumed, pages: ASSUMED_PAGES },
+            rows => Self { query, tuples: rows as f64, pages: 1.0 },
+        }
     }
 
     fn rows(&self, selectivity: f64) -> f64 {
@@ -113,14 +118,17 @@ impl<'a> Estimator<'a> {
     }
 
     pub(crate) fn sequential_scan(&self) -> Cost {
-        Cost { startup: 0.0, total: PAGES + self.tuples * Self::tuple_cost(operators(&self.query.condition)) }
+        Cost {
+            startup: 0.0,
+            total: self.pages + self.tuples * Self::tuple_cost(operators(&self.query.condition)),
+        }
     }
 
     /// `btcostestimate`: the part of a scan that reads the index.
     fn index_access(&self, (index, keys): &Lookup) -> Cost {
         // Only the keys up to the first column without an equality bound the scan.
         let mut bounds = Vec::new();
-        let mut is_unique = true;
+        let mut is_unique = self.query.table.is_unique(*index);
         for &column in &self.query.table.indexes[*index] {
             let terms: Vec<_> =
                 keys.conjuncts().iter().filter(|it| it.columns() == 1 << column).cloned().collect();
@@ -148,7 +156,7 @@ impl<'a> Estimator<'a> {
         let (access, rows) = (self.index_access(lookup), self.rows(self.selectivity(&lookup.1)));
         let per_tuple = Self::tuple_cost(operators(&self.query.condition) - operators(&lookup.1));
         Cost {
-            total: access.total + RANDOM_PAGE_COST * pages_fetched(rows, PAGES) + rows * per_tuple,
+            total: access.total + RANDOM_PAGE_COST * pages_fetched(rows, self.pages) + rows * per_tuple,
             ..access
         }
     }
@@ -157,8 +165,8 @@ impl<'a> Estimator<'a> {
         let bitmap_cost = 0.1 * CPU_OPERATOR_COST * self.result_rows();
         let startup: f64 = lookups.iter().map(|lookup| self.index_access(lookup).total + bitmap_cost).sum();
         let rows = self.rows(lookups.iter().map(|lookup| self.selectivity(&lookup.1)).sum::<f64>().min(1.0));
-        let pages = pages_fetched(rows, PAGES);
-        let discount = if pages < 2.0 { 0.0 } else { (RANDOM_PAGE_COST - 1.0) * (pages / PAGES).sqrt() };
+        let pages = pages_fetched(rows, self.pages);
+        let discount = if pages < 2.0 { 0.0 } else { (RANDOM_PAGE_COST - 1.0) * (pages / self.pages).sqrt() };
         let per_tuple = Self::tuple_cost(operators(&self.query.condition));
         Cost { startup, total: startup + pages * (RANDOM_PAGE_COST - discount) + rows * per_tuple }
     }
@@ -190,7 +198,9 @@ impl<'a> Estimator<'a> {
                 let column = condition.bound(Product::Postgres).map(|bound| bound.0);
                 let equal = 1.0
                     / match column {
-                        Some(column) if self.query.table.indexes.contains(&vec![column]) => self.tuples,
+                        Some(column) if self.query.table.unique_indexes().contains(&vec![column]) => {
+                            self.tuples
+                        }
                         _ => DISTINCT_VALUES.min(self.tuples),
                     };
                 match (condition.constant(Product::Postgres), *comparison) {

@@ -1,6 +1,7 @@
 //! PostgreSQL's executor: it finds rows in a snapshot, and then locks or changes their newest versions.
 
 mod cost;
+mod foreign_keys;
 mod plan;
 mod row_locks;
 mod scan;
@@ -10,10 +11,11 @@ mod write;
 use std::collections::VecDeque;
 use std::mem;
 
+use foreign_keys::Triggers;
 use row_locks::{Request, RowLocks};
 use scan::Slot;
 use ssi::{Ssi, Target};
-use write::Unfinished;
+use write::{Unfinished, update_mode};
 
 use crate::engine::{Engine, Execution, Stop};
 use crate::query::{Action, OnLocked, Query};
@@ -45,11 +47,26 @@ pub(crate) struct Postgres {
     heap: Vec<Slot>,
     unfinished: [Option<Unfinished>; MAX_SESSIONS],
     cursors: [Cursor; MAX_SESSIONS],
+    triggers: [Triggers; MAX_SESSIONS],
     pub(crate) row_locks: RowLocks,
     pub(crate) ssi: Ssi,
 }
 
 impl Postgres {
+    /// Runs a statement or a trigger's query, up to its own triggers.
+    fn run(&mut self, store: &mut Store, execution: &mut Execution) -> Result<(), Stop> {
+        self.finish_indexes(store, execution)?;
+        while let Some(row) = execution.new_row(store)? {
+            self.insert(store, execution, &row)?;
+            self.finish_indexes(store, execution)?;
+        }
+        let mut cursor = mem::take(&mut self.cursors[execution.session]);
+        let result = self.run_cursor(store, execution, &mut cursor);
+        // After a wait, the scan continues from here.
+        self.cursors[execution.session] = cursor;
+        result
+    }
+
     fn run_cursor(
         &mut self,
         store: &mut Store,
@@ -82,13 +99,7 @@ impl Postgres {
         candidate: &mut Candidate,
     ) -> Result<(), Stop> {
         let txn = execution.txn;
-        // The new row is computed and checked first, so an error in it does not wait for the lock.
-        if let (Action::Update(_), Some(row)) = (&execution.query.action, store.row(candidate.found)) {
-            execution.query.table.check(&execution.updated_row(row)?, execution.query.arithmetic())?;
-        }
-        if let Some(mode) = execution.query.lock {
-            self.lock_latest(store, execution, candidate, mode)?;
-        }
+        self.lock_row(store, execution, candidate, candidate.found)?;
         // Read Committed evaluates the query again on the latest version (EvalPlanQual).
         let is_rechecked = !store.is_repeatable(txn) || store.row(candidate.latest).is_none();
         let source = if is_rechecked { candidate.latest } else { candidate.found };
@@ -98,6 +109,13 @@ impl Postgres {
             None => execution.version_set.push(source),
         }
         let Some(row) = execution.matching_row(store, source)? else { return Ok(()) };
+        // The new values can need a stronger lock than those that were computed from the snapshot.
+        if source != candidate.found {
+            self.lock_row(store, execution, candidate, source)?;
+            if candidate.latest != source {
+                return self.process(store, execution, candidate);
+            }
+        }
         execution.matched.push(source);
         match execution.query.action {
             Action::Update(_) => {
@@ -105,11 +123,38 @@ impl Postgres {
             }
             Action::Delete => {
                 self.ssi.write(store, txn, Target::Tuple(candidate.latest))?;
-                store.delete(txn, candidate.latest);
+                let tombstone = store.delete(txn, candidate.latest);
+                self.row_locks.replace(txn, candidate.latest, tombstone);
+                self.triggers[execution.session].add(store, tombstone);
             }
             _ => {}
         }
         execution.results.push(row);
+        Ok(())
+    }
+
+    /// Takes the lock that the query needs, given the values in the version `source`.
+    fn lock_row(
+        &mut self,
+        store: &Store,
+        execution: &Execution,
+        candidate: &mut Candidate,
+        source: VersionId,
+    ) -> Result<(), Stop> {
+        let query = &execution.query;
+        let Some(mut mode) = query.lock else { return Ok(()) };
+        // The new row is computed and checked first, so an error in it does not wait for the lock.
+        if let (Action::Update(_), Some(old)) = (&query.action, store.row(source)) {
+            let new = execution.updated_row(old)?;
+            query.table.check(&new, query.arithmetic())?;
+            mode = update_mode(query, |column| old[column] != new[column]);
+        }
+        self.lock_latest(store, execution, candidate, mode)?;
+        // The crosscheck: a cascade finds rows outside the transaction's snapshot, but must not change them.
+        let is_in_snapshot = store.sees(store.view(execution.txn), store.versions[source].xmin);
+        if !is_in_snapshot && !query.is_select() && store.is_repeatable(execution.txn) {
+            return Err(Error::ConcurrentUpdate.into());
+        }
         Ok(())
     }
 
@@ -128,9 +173,18 @@ impl Postgres {
         while store.row(candidate.latest).is_some() {
             let request = Request { txn, version: candidate.latest, mode };
             self.row_locks.await_turn(request, execution.query.on_locked)?;
-            // The chain starts with the version itself, so its second element is the update that replaced it.
-            let Some(&next) = scan::chain(store, candidate.latest, false).get(1) else {
-                self.row_locks.mark(request);
+            // `FOR KEY SHARE` passes the updates that keep the key, and locks their tuples too, whatever `NOWAIT` says.
+            let mut chain = scan::chain(store, candidate.latest, false);
+            let is_passed =
+                |it: &&VersionId| mode == LockMode::KeyShared && !self.row_locks.key_changes.contains(it);
+            let rest = chain.split_off(1 + chain[1..].iter().take_while(is_passed).count());
+            for request in chain[1..].iter().map(|&version| Request { version, ..request }) {
+                if let Some(holder) = self.row_locks.holder(request) {
+                    return Err(self.row_locks.block(request, Some(holder)));
+                }
+            }
+            let Some(&next) = rest.first() else {
+                chain.into_iter().for_each(|version| self.row_locks.mark(Request { version, ..request }));
                 break;
             };
             let is_deleted = store.row(next).is_none();
@@ -155,6 +209,7 @@ impl Postgres {
 
     fn release(&mut self, store: &Store, txn: TxnId) {
         self.unfinished[store.txn(txn).session] = None;
+        self.triggers[store.txn(txn).session] = Triggers::default();
         self.row_locks.release(txn);
         self.ssi.clean_up(store);
     }
@@ -173,30 +228,26 @@ impl Engine for Postgres {
         let query = execution.query.clone();
         if query.is_aggregate() && query.lock.is_some() {
             return Err(Error::LockedAggregate);
+        } else if let Some(column) = query.conflict().and_then(|conflict| conflict.ambiguous_column.clone()) {
+            return Err(Error::AmbiguousColumn(column));
         }
         store.take_snapshot(execution.txn);
+        execution.view = store.view(execution.txn);
         execution.filter = plan::cheapest_first(&query.condition).into();
         let plan = plan::plan(&query)?;
         self.cursors[execution.session] = Cursor::default();
         if query.new_rows().is_empty() {
-            execution.version_set = store.visible(store.view(execution.txn), query.table_id);
+            execution.version_set = store.visible(execution.view, query.table_id);
             self.cursors[execution.session] = self.open_cursor(store, execution, plan)?;
         }
         Ok(())
     }
 
     fn advance(&mut self, store: &mut Store, execution: &mut Execution) -> Result<Reply, Stop> {
-        self.finish_indexes(store, execution)?;
-        while let Some(row) = execution.new_row(store)? {
-            self.insert(store, execution, &row)?;
-            self.finish_indexes(store, execution)?;
+        if self.triggers[execution.session].waiting.is_none() {
+            self.run(store, execution)?;
         }
-        let mut cursor = mem::take(&mut self.cursors[execution.session]);
-        if let Err(stop) = self.run_cursor(store, execution, &mut cursor) {
-            // After a wait, the scan continues from here.
-            self.cursors[execution.session] = cursor;
-            return Err(stop);
-        }
+        self.fire_triggers(store, execution)?;
         Ok(execution.finish(store)?)
     }
 
@@ -217,7 +268,8 @@ impl Engine for Postgres {
     }
 
     fn wait(&self, store: &Store, txn: TxnId) -> Option<Wait> {
-        self.row_locks.wait(store, txn)
+        let is_for_foreign_key = self.triggers[store.txn(txn).session].waiting.is_some();
+        Some(Wait { is_for_foreign_key, ..self.row_locks.wait(store, txn)? })
     }
 
     fn wait_expired(&mut self, store: &Store, txn: TxnId) -> Option<Error> {

@@ -85,7 +85,8 @@ fn cheapest<T>(paths: impl IntoIterator<Item = (T, Cost)>) -> Option<(T, Cost)> 
 /// The cheapest lookups that find all rows of a condition. Only a bitmap scan can use indexes for `OR`.
 fn bitmap(estimator: &Estimator<'_>, condition: &Condition) -> Option<(Vec<Lookup>, Cost)> {
     let query = estimator.query;
-    let lookups = query.table.declared_indexes().map(|index| (index, index_keys(query, index, condition)));
+    let lookups =
+        query.table.declared_indexes().rev().map(|index| (index, index_keys(query, index, condition)));
     let single = lookups.filter(|lookup| lookup.1 != Condition::TRUE).map(|lookup| vec![lookup]);
     let unions = condition.conjuncts().iter().filter_map(|term| {
         let Condition::Or(arms) = term else { return None };

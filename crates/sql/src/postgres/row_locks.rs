@@ -38,6 +38,8 @@ pub(crate) struct RowLocks {
     /// The holders of tuple locks and their waiters, in order of arrival.
     tuple_locks: Vec<Request>,
     waiters: Vec<Waiter>,
+    /// The versions that were written under a `FOR UPDATE` lock, which counts as a change of key (`HEAP_KEYS_UPDATED`).
+    pub key_changes: Vec<VersionId>,
     /// The open transactions in the order of their real ids, which they get when they first write or lock.
     xid_order: Vec<TxnId>,
     wait_count: u32,
@@ -50,11 +52,28 @@ impl RowLocks {
         }
     }
 
-    /// Waits until no open transaction has a conflicting mark on the tuple. With `NOWAIT` or `SKIP LOCKED`, it fails instead.
-    pub(crate) fn await_turn(&mut self, request: Request, on_locked: OnLocked) -> Result<(), Stop> {
+    /// The first open transaction that has a conflicting mark on the tuple.
+    pub(crate) fn holder(&self, request: Request) -> Option<TxnId> {
         let conflicts =
             |txn: &TxnId| self.marks.iter().any(|mark| mark.txn == *txn && mark.conflicts_with(request));
-        let Some(holder) = self.xid_order.iter().copied().find(conflicts) else {
+        self.xid_order.iter().copied().find(conflicts)
+    }
+
+    /// Notes that a transaction has replaced a tuple that it locked. The `FOR KEY SHARE` locks stay with the row.
+    pub(crate) fn replace(&mut self, txn: TxnId, old: VersionId, new: VersionId) {
+        if self.marks.contains(&Request { txn, version: old, mode: LockMode::Exclusive }) {
+            self.key_changes.push(new);
+        }
+        for mark in
+            self.marks.clone().into_iter().filter(|it| it.version == old && it.mode == LockMode::KeyShared)
+        {
+            self.marks.push(Request { version: new, ..mark });
+        }
+    }
+
+    /// Waits until no open transaction has a conflicting mark on the tuple. With `NOWAIT` or `SKIP LOCKED`, it fails instead.
+    pub(crate) fn await_turn(&mut self, request: Request, on_locked: OnLocked) -> Result<(), Stop> {
+        let Some(holder) = self.holder(request) else {
             self.tuple_locks.retain(|lock| lock.txn != request.txn);
             return Ok(());
         };
@@ -62,7 +81,8 @@ impl RowLocks {
             return Err(Error::LockNotAvailable.into());
         }
         // An upgrade skips the queue, because the transactions in it wait for this one.
-        let is_upgrade = self.marks.contains(&Request { mode: LockMode::Shared, ..request });
+        let is_upgrade =
+            self.marks.iter().any(|mark| mark.txn == request.txn && mark.version == request.version);
         if !is_upgrade && !self.tuple_locks.contains(&request) {
             self.tuple_locks.push(request);
         }
@@ -110,7 +130,7 @@ impl RowLocks {
         let blocker = store.txn(self.blocker(store, txn)?).session;
         let Lock { index, target, mode, .. } = store.row_lock(txn, request.version, request.mode);
         let (index, target) = key.map_or((index, target), |(index, id)| (index, LockTarget::Row(id)));
-        Some(Wait { id, blocker, index, target, mode })
+        Some(Wait { id, blocker, index, target, mode, is_for_foreign_key: false })
     }
 
     pub(crate) fn wake(&mut self, store: &Store) -> Option<TxnId> {

@@ -42,10 +42,11 @@ pub(crate) fn chain(store: &Store, first: VersionId, is_hot_only: bool) -> Vec<V
     chain
 }
 
-/// A tuple is in the snapshot if its writer is, and the transaction that replaced it is not.
-fn is_visible(store: &Store, txn: TxnId, version: VersionId) -> bool {
-    let (Version { xmin, xmax, undone, .. }, view) = (store.versions[version], store.view(txn));
-    !undone && store.sees(view, xmin) && !xmax.is_some_and(|xmax| store.sees(view, xmax))
+/// A tuple is in the snapshot if its writer is, and the transaction that replaced it is not. A query does not see its own writes.
+fn is_visible(store: &Store, execution: &Execution, version: VersionId) -> bool {
+    let (Version { xmin, xmax, undone, .. }, view) = (store.versions[version], execution.view);
+    let exists = !undone && version < execution.first_version;
+    exists && store.sees(view, xmin) && !xmax.is_some_and(|xmax| store.sees(view, xmax))
 }
 
 /// The transaction whose change to a tuple a reader may have missed.
@@ -60,11 +61,11 @@ impl Postgres {
         execution: &Execution,
         plan: Plan,
     ) -> Result<Cursor, Error> {
-        let (txn, query) = (execution.txn, &*execution.query);
+        let query = &*execution.query;
         let (mut roots, mut tuples) = (Vec::new(), Vec::new());
         match plan {
             Plan::Nothing => {}
-            Plan::Sequential => tuples = self.scan_heap(store, txn, query.table_id)?,
+            Plan::Sequential => tuples = self.scan_heap(store, execution)?,
             Plan::Bitmap(lookups) => {
                 for lookup in &lookups {
                     roots.extend(self.scan_index(store, execution, lookup, Direction::Forward));
@@ -87,7 +88,7 @@ impl Postgres {
             }
         }
         for root in roots {
-            tuples.extend(self.fetch(store, txn, root)?);
+            tuples.extend(self.fetch(store, execution, root)?);
         }
         sort(store, &mut tuples, query);
         Ok(Cursor { tuples: tuples.into(), ..Cursor::default() })
@@ -105,7 +106,7 @@ impl Postgres {
                     return Ok(Some(tuple));
                 }
             } else if let Some(root) = cursor.roots.pop_front() {
-                cursor.tuples.extend(self.fetch(store, execution.txn, root)?);
+                cursor.tuples.extend(self.fetch(store, execution, root)?);
             } else {
                 return Ok(None);
             }
@@ -132,14 +133,15 @@ impl Postgres {
         }
     }
 
-    fn scan_heap(&mut self, store: &Store, txn: TxnId, table: TableId) -> Result<Vec<VersionId>, Error> {
+    fn scan_heap(&mut self, store: &Store, execution: &Execution) -> Result<Vec<VersionId>, Error> {
+        let (txn, table) = (execution.txn, execution.query.table_id);
         self.lock_predicate(store, txn, Target::Table(table));
         let mut tuples = Vec::new();
         for &slot in &self.heap {
             let writer = match slot {
                 Slot::Unindexed(writer, other) if other == table => Some(writer),
                 Slot::Tuple(version) if store.versions[version].table == table => {
-                    let is_visible = is_visible(store, txn, version);
+                    let is_visible = is_visible(store, execution, version);
                     if is_visible {
                         self.ssi.lock(store, txn, Target::Tuple(version));
                         tuples.push(version);
@@ -178,9 +180,15 @@ impl Postgres {
     }
 
     /// Follows a chain from its root to the tuple in the snapshot.
-    fn fetch(&mut self, store: &Store, txn: TxnId, root: VersionId) -> Result<Option<VersionId>, Error> {
+    fn fetch(
+        &mut self,
+        store: &Store,
+        execution: &Execution,
+        root: VersionId,
+    ) -> Result<Option<VersionId>, Error> {
+        let txn = execution.txn;
         for version in chain(store, root, true).into_iter().filter(|&version| store.row(version).is_some()) {
-            let is_visible = is_visible(store, txn, version);
+            let is_visible = is_visible(store, execution, version);
             self.ssi.read(store, txn, unseen_writer(store, version, is_visible))?;
             if is_visible {
                 self.ssi.lock(store, txn, Target::Tuple(version));

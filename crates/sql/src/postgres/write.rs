@@ -5,7 +5,7 @@ use super::row_locks::Request;
 use super::scan::{Slot, chain, is_root};
 use super::ssi::Target;
 use crate::engine::{Execution, Stop};
-use crate::query::OnLocked;
+use crate::query::{OnLocked, Query};
 use crate::store::Store;
 use crate::{Error, IndexId, LockMode, Row, TxnId, Value, VersionId};
 
@@ -14,6 +14,12 @@ use crate::{Error, IndexId, LockMode, Row, TxnId, Value, VersionId};
 pub(crate) struct Unfinished {
     pub version: VersionId,
     pub index: usize,
+}
+
+/// The lock of an update, which is weaker unless it changes a column of a unique index.
+pub(super) fn update_mode(query: &Query, is_changed: impl Fn(usize) -> bool) -> LockMode {
+    let changes_key = query.table.unique_indexes().iter().flatten().any(|&column| is_changed(column));
+    if changes_key { LockMode::Exclusive } else { LockMode::NoKeyExclusive }
 }
 
 impl Postgres {
@@ -46,6 +52,7 @@ impl Postgres {
         self.add_index_entry(store, txn, IndexId::primary(query.table_id), row)?;
         let version = store.write(txn, query.table_id, row.clone());
         self.heap[slot] = Slot::Tuple(version);
+        self.triggers[execution.session].add(store, version);
         self.unfinished[execution.session] = Some(Unfinished { version, index: 1 });
         execution.finish_new_row(store, true);
         Ok(())
@@ -63,7 +70,11 @@ impl Postgres {
             if store.versions[existing].xmin == txn && existing >= execution.first_version {
                 return Err(Error::RowAffectedTwice.into());
             }
-            let request = Request { txn, version: existing, mode: LockMode::Exclusive };
+            // `ExecUpdateLockMode` goes by the `SET` list, because the new values are not known yet.
+            let mode = update_mode(&execution.query, |column| {
+                execution.query.assignments().iter().any(|it| it.0 == column)
+            });
+            let request = Request { txn, version: existing, mode };
             self.row_locks.await_turn(request, OnLocked::Wait)?;
             self.row_locks.mark(request);
         }
@@ -90,6 +101,8 @@ impl Postgres {
         self.ssi.write(store, execution.txn, Target::Tuple(old))?;
         let version = store.write(execution.txn, execution.query.table_id, row.clone());
         self.heap.push(Slot::Tuple(version));
+        self.row_locks.replace(execution.txn, old, version);
+        self.triggers[execution.session].add(store, version);
         self.unfinished[execution.session] =
             is_root(store, version).then_some(Unfinished { version, index: 0 });
         execution.results.push(row);

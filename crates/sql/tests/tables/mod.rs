@@ -7,7 +7,8 @@ use netsplit_sql::*;
 
 use crate::{failed, run};
 
-pub const RECORDED: &str = include_str!("../cases/tables.jsonl");
+pub const RECORDED: &str =
+    concat!(include_str!("../cases/tables.jsonl"), include_str!("../cases/keys.jsonl"));
 
 const STAFF: &str = "CREATE TABLE staff (name varchar(9) PRIMARY KEY, on_call boolean, pager int UNIQUE);
                      INSERT INTO staff VALUES ('Ida', true, 1), ('Max', true, 2)";
@@ -31,21 +32,29 @@ fn what_would_change_a_wait_is_refused_by_name() {
     let unsupported = |feature: &str| Error::Unsupported { feature: feature.to_owned() };
     let mut db = with_setup(MySql, RepeatableRead, STAFF);
     for (sql, error) in [
-        ("CREATE TABLE a (id int, b int, KEY by_b (b))", Error::SecondaryIndex),
-        ("CREATE TABLE a (id int, b int, INDEX (b))", Error::SecondaryIndex),
-        ("CREATE INDEX by_call ON staff (on_call)", Error::SecondaryIndex),
-        ("CREATE TABLE a (b text REFERENCES staff)", unsupported("FOREIGN KEY")),
+        ("CREATE TABLE a (b text, KEY by_b (b(4)) USING BTREE)", unsupported("INDEX (b(…))")),
+        ("CREATE TABLE a (b text, FULLTEXT KEY (b))", unsupported("FULLTEXT")),
+        ("CREATE INDEX by_call ON staff (on_call DESC)", unsupported("INDEX (… DESC)")),
+        ("CREATE INDEX by_call ON staff USING hash (on_call)", unsupported("USING")),
+        ("CREATE TABLE a (b text REFERENCES staff ON DELETE SET DEFAULT)", unsupported("SET DEFAULT")),
+        ("CREATE TABLE a (b text REFERENCES staff DEFERRABLE INITIALLY DEFERRED)", unsupported("DEFERRABLE")),
+        ("CREATE TABLE a (b int REFERENCES staff (on_call))", Error::NoReferencedKey("staff".to_owned())),
+        ("CREATE TABLE a (b int REFERENCES crew)", Error::UnknownTable("crew".to_owned())),
         (
-            "CREATE TABLE a (b int, CONSTRAINT c FOREIGN KEY (b) REFERENCES staff (pager))",
-            unsupported("FOREIGN KEY"),
+            "CREATE TABLE a (b int REFERENCES staff)",
+            Error::TypeMismatch { found: "b".to_owned(), expected: "text" },
+        ),
+        ("CREATE TABLE a (b text REFERENCES staff) CHARSET=latin1", Error::MixedCollations),
+        (
+            "CREATE TABLE a (b int PRIMARY KEY REFERENCES staff (pager) ON UPDATE CASCADE)",
+            Error::KeyChange("b".to_owned()),
         ),
         ("CREATE TABLE a (b int) ENGINE=MyISAM", unsupported("ENGINE=MyISAM")),
-        ("CREATE TABLE a (b text COLLATE utf8mb4_bin)", unsupported("COLLATE utf8mb4_bin")),
+        ("CREATE TABLE a (b text COLLATE utf8mb4_turkish_ci)", unsupported("COLLATE utf8mb4_turkish_ci")),
         ("CREATE TABLE a (b int UNIQUE DEFERRABLE)", unsupported("DEFERRABLE")),
         ("CREATE TABLE a (b uuid)", Error::UnknownType("uuid".to_owned())),
         ("ALTER TABLE staff ADD age int", unsupported("ALTER TABLE")),
-        ("ALTER TABLE staff ADD INDEX (on_call)", Error::SecondaryIndex),
-        ("CREATE UNIQUE INDEX u ON staff (pager) WHERE on_call", unsupported("CREATE UNIQUE INDEX … WHERE")),
+        ("CREATE UNIQUE INDEX u ON staff (pager) WHERE on_call", unsupported("CREATE INDEX … WHERE")),
         ("SELECT * FROM staff, t", unsupported("JOIN")),
         ("DELETE FROM staff WHERE name = 'Ida' OR pager = 2", Error::IndexMerge),
         ("INSERT IGNORE INTO staff (name) VALUES (NULL)", unsupported("INSERT IGNORE (invalid value)")),
@@ -59,7 +68,32 @@ fn what_would_change_a_wait_is_refused_by_name() {
     }
     run(&mut db, "B BEGIN; B DELETE FROM staff");
     assert_eq!(db.execute(0, "DROP TABLE staff"), [failed(0, Error::SchemaChangeInTransaction)]);
+    let child = "CREATE TABLE a (b text REFERENCES staff)";
+    assert_eq!(db.execute(0, child), [failed(0, Error::SchemaChangeInTransaction)]);
     assert_eq!(names(&db), ["staff"]);
+}
+
+#[test]
+fn the_example_table_can_have_an_index_and_children() {
+    let mut db = Database::new(MySql, RepeatableRead, &[(1, 10), (2, 20)]).unwrap();
+    run(&mut db, "A CREATE TABLE c (id int REFERENCES t ON DELETE CASCADE); A INSERT INTO c VALUES (1), (2)");
+    run(&mut db, "A CREATE INDEX by_value ON t (value); A DELETE FROM t WHERE value = 10");
+    let mut db = Database::restore(MySql, RepeatableRead, &db.dump());
+    assert_eq!(rows(&mut db, "SELECT * FROM c"), "2");
+    let error = Error::MissingParent { table: "t".to_owned(), key: "id = 1".to_owned() };
+    assert_eq!(db.execute(0, "INSERT INTO c VALUES (1)"), [failed(0, error)]);
+}
+
+#[test]
+fn each_product_takes_the_other_s_spellings_of_keys_and_upserts() {
+    let setup = "CREATE TABLE a (id int PRIMARY KEY, key varchar(3), n int, KEY (n), INDEX i USING BTREE (key));
+                 ALTER TABLE a ADD INDEX (key, n), ADD CONSTRAINT FOREIGN KEY f (n) REFERENCES a (id) NOT DEFERRABLE;
+                 INSERT INTO a VALUES (1, 'x', 1), (2, 'y', 1)";
+    for (product, upsert) in [(Postgres, "DUPLICATE KEY UPDATE"), (MySql, "CONFLICT (id) DO UPDATE SET")] {
+        let mut db = with_setup(product, ReadCommitted, setup);
+        run(&mut db, &format!("A INSERT INTO a VALUES (1, 'z', 1) ON {upsert} n = n + 1"));
+        assert_eq!(rows(&mut db, "SELECT key FROM a WHERE n = 2 FOR KEY SHARE"), "'x'");
+    }
 }
 
 #[test]
@@ -217,7 +251,10 @@ fn rows_of_different_tables_are_different_rows() {
 #[test]
 fn recorded_scripts_show_only_the_anomalies_that_their_level_allows() {
     let mut found = 0;
-    for line in RECORDED.lines().filter(|line| line.contains("\"tables_")) {
+    for line in RECORDED
+        .lines()
+        .filter(|line| ["\"tables_", "\"indexes_", "\"foreign-keys_"].iter().any(|it| line.contains(it)))
+    {
         let case: serde_json::Value = serde_json::from_str(line).unwrap();
         let setup: Vec<String> = serde_json::from_value(case["setup"].clone()).unwrap();
         for (product, level) in

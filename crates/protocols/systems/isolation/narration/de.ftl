@@ -33,6 +33,9 @@ why-isolation-lock = { $form ->
     [gap] Sitzung { $session } ({ $node }) wartet in { $table } auf die Lückensperre von { $blocker }.
     [unique_gap] Sitzung { $session } ({ $node }) wartet in einem eindeutigen Index von { $table } auf die Lückensperre von { $blocker }.
     [unique] Sitzung { $session } ({ $node }) wartet auf den eindeutigen Schlüssel { $equations } in { $table }, den { $blocker } sperrt.
+    [index_gap] Sitzung { $session } ({ $node }) wartet in einem Index von { $table } auf die Lückensperre von { $blocker }.
+    [index] Sitzung { $session } ({ $node }) wartet in { $table } auf die Sperre von { $blocker } auf dem Indexeintrag { $equations }.
+    [foreign_key] Sitzung { $session } ({ $node }) wartet wegen eines Fremdschlüssels auf die Sperre von { $blocker } auf der Zeile mit { $condition } in { $table }.
     [key] Sitzung { $session } ({ $node }) wartet auf die Zeile mit { $condition } in { $table }, die { $blocker } sperrt.
    *[number] Sitzung { $session } ({ $node }) wartet auf Zeile { $row } in { $table }, die { $blocker } sperrt.
  }
@@ -44,6 +47,9 @@ why-isolation-timed-lock = { $form ->
     [gap] Sitzung { $session } ({ $node }) wartet in { $table } auf die Lückensperre von { $blocker }: { $elapsed } von { $limit }.
     [unique_gap] Sitzung { $session } ({ $node }) wartet in einem eindeutigen Index von { $table } auf die Lückensperre von { $blocker }: { $elapsed } von { $limit }.
     [unique] Sitzung { $session } ({ $node }) wartet auf den eindeutigen Schlüssel { $equations } in { $table }, den { $blocker } sperrt: { $elapsed } von { $limit }.
+    [index_gap] Sitzung { $session } ({ $node }) wartet in einem Index von { $table } auf die Lückensperre von { $blocker }: { $elapsed } von { $limit }.
+    [index] Sitzung { $session } ({ $node }) wartet in { $table } auf die Sperre von { $blocker } auf dem Indexeintrag { $equations }: { $elapsed } von { $limit }.
+    [foreign_key] Sitzung { $session } ({ $node }) wartet wegen eines Fremdschlüssels auf die Sperre von { $blocker } auf der Zeile mit { $condition } in { $table }: { $elapsed } von { $limit }.
     [key] Sitzung { $session } ({ $node }) wartet auf die Zeile mit { $condition } in { $table }, die { $blocker } sperrt: { $elapsed } von { $limit }.
    *[number] Sitzung { $session } ({ $node }) wartet auf Zeile { $row } in { $table }, die { $blocker } sperrt: { $elapsed } von { $limit }.
  }

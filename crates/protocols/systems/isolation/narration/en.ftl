@@ -33,6 +33,9 @@ why-isolation-lock = { $form ->
     [gap] Session { $session } ({ $node }) waits for { $blocker }'s gap lock in { $table }.
     [unique_gap] Session { $session } ({ $node }) waits for { $blocker }'s gap lock in a unique index of { $table }.
     [unique] Session { $session } ({ $node }) waits for { $blocker }'s lock on the unique key { $equations } of { $table }.
+    [index_gap] Session { $session } ({ $node }) waits for { $blocker }'s gap lock in an index of { $table }.
+    [index] Session { $session } ({ $node }) waits for { $blocker }'s lock on the index entry { $equations } of { $table }.
+    [foreign_key] Session { $session } ({ $node }) waits for { $blocker }'s lock on the row in { $table } where { $condition }, because of a foreign key.
     [key] Session { $session } ({ $node }) waits for { $blocker }'s lock on the row in { $table } where { $condition }.
    *[number] Session { $session } ({ $node }) waits for { $blocker }'s lock on row { $row } in { $table }.
  }
@@ -44,6 +47,9 @@ why-isolation-timed-lock = { $form ->
     [gap] Session { $session } ({ $node }) waits for { $blocker }'s gap lock in { $table }: { $elapsed } of { $limit }.
     [unique_gap] Session { $session } ({ $node }) waits for { $blocker }'s gap lock in a unique index of { $table }: { $elapsed } of { $limit }.
     [unique] Session { $session } ({ $node }) waits for { $blocker }'s lock on the unique key { $equations } of { $table }: { $elapsed } of { $limit }.
+    [index_gap] Session { $session } ({ $node }) waits for { $blocker }'s gap lock in an index of { $table }: { $elapsed } of { $limit }.
+    [index] Session { $session } ({ $node }) waits for { $blocker }'s lock on the index entry { $equations } of { $table }: { $elapsed } of { $limit }.
+    [foreign_key] Session { $session } ({ $node }) waits for { $blocker }'s lock on the row in { $table } where { $condition }, because of a foreign key: { $elapsed } of { $limit }.
     [key] Session { $session } ({ $node }) waits for { $blocker }'s lock on the row in { $table } where { $condition }: { $elapsed } of { $limit }.
    *[number] Session { $session } ({ $node }) waits for { $blocker }'s lock on row { $row } in { $table }: { $elapsed } of { $limit }.
  }

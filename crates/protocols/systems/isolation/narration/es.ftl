@@ -33,6 +33,9 @@ why-isolation-lock = { $form ->
     [gap] La sesión { $session } ({ $node }) espera el lock de hueco de { $blocker } en { $table }.
     [unique_gap] La sesión { $session } ({ $node }) espera el lock de hueco de { $blocker } en un índice único de { $table }.
     [unique] La sesión { $session } ({ $node }) espera el lock de { $blocker } en la clave única { $equations } de { $table }.
+    [index_gap] La sesión { $session } ({ $node }) espera el lock de hueco de { $blocker } en un índice de { $table }.
+    [index] La sesión { $session } ({ $node }) espera el lock de { $blocker } en la entrada { $equations } de un índice de { $table }.
+    [foreign_key] La sesión { $session } ({ $node }) espera, por una clave foránea, el lock de { $blocker } en la fila de { $table } donde { $condition }.
     [key] La sesión { $session } ({ $node }) espera el lock de { $blocker } en la fila de { $table } donde { $condition }.
    *[number] La sesión { $session } ({ $node }) espera el lock de { $blocker } en la fila { $row } de { $table }.
  }
@@ -44,6 +47,9 @@ why-isolation-timed-lock = { $form ->
     [gap] La sesión { $session } ({ $node }) espera el lock de hueco de { $blocker } en { $table }: { $elapsed } de { $limit }.
     [unique_gap] La sesión { $session } ({ $node }) espera el lock de hueco de { $blocker } en un índice único de { $table }: { $elapsed } de { $limit }.
     [unique] La sesión { $session } ({ $node }) espera el lock de { $blocker } en la clave única { $equations } de { $table }: { $elapsed } de { $limit }.
+    [index_gap] La sesión { $session } ({ $node }) espera el lock de hueco de { $blocker } en un índice de { $table }: { $elapsed } de { $limit }.
+    [index] La sesión { $session } ({ $node }) espera el lock de { $blocker } en la entrada { $equations } de un índice de { $table }: { $elapsed } de { $limit }.
+    [foreign_key] La sesión { $session } ({ $node }) espera, por una clave foránea, el lock de { $blocker } en la fila de { $table } donde { $condition }: { $elapsed } de { $limit }.
     [key] La sesión { $session } ({ $node }) espera el lock de { $blocker } en la fila de { $table } donde { $condition }: { $elapsed } de { $limit }.
    *[number] La sesión { $session } ({ $node }) espera el lock de { $blocker } en la fila { $row } de { $table }: { $elapsed } de { $limit }.
  }

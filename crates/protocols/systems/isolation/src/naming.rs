@@ -47,10 +47,10 @@ pub(crate) fn equations(cells: &[(&str, &Value)]) -> String {
     cells.iter().map(equation).collect::<Vec<_>>().join(", ")
 }
 
-/// A row, or a key in a unique index.
+/// A row, or a key in another index.
 #[derive(Clone)]
 pub(crate) struct RowName {
-    /// The variant that a message selects: `example`, `number`, `key` or `unique`.
+    /// The variant that a message selects: `example`, `number`, `key`, `unique` or `index`.
     pub form: &'static str,
     pub table: String,
     /// The values of its key, or else its number.
@@ -69,7 +69,8 @@ impl RowName {
             _ if table.is_example() => "example",
             _ if key.is_empty() => "number",
             0 => "key",
-            _ => "unique",
+            number if table.is_unique(number) => "unique",
+            _ => "index",
         };
         let short = if key.is_empty() { id.to_string() } else { tuple(&values) };
         let condition = key.chunks(1).map(equations).collect::<Vec<_>>().join(" AND ");

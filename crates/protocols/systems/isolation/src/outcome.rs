@@ -187,6 +187,8 @@ pub(crate) fn error_cause(error: &Error) -> &'static str {
 
 pub(crate) fn error_text(error: &Error, product: Product) -> Text {
     let naming = |id, name: &str| Text::new(id).with("name", naming::name(name));
+    // A key is SQL already, so its quotes separate the texts from the names.
+    let equations = |key: &str| key.split('\'').map(naming::name).collect::<Vec<_>>().join("'");
     let text = match error {
         Error::DuplicateKey(id) => Text::new("isolation-error-duplicate").with("row", i64::from(*id)),
         Error::ConcurrentUpdate => Text::new("isolation-error-concurrent-update"),
@@ -199,9 +201,18 @@ pub(crate) fn error_text(error: &Error, product: Product) -> Text {
         Error::OutOfRange | Error::ArithmeticOverflow => Text::new("isolation-error-range"),
         Error::DivisionByZero => Text::new("isolation-error-division"),
         Error::ConnectionLost => Text::new("isolation-error-connection"),
-        // The key is SQL already, so its quotes separate the texts from the names.
-        Error::UniqueViolation(key) => Text::new("isolation-error-unique")
-            .with("equations", key.split('\'').map(naming::name).collect::<Vec<_>>().join("'")),
+        Error::UniqueViolation(key) => Text::new("isolation-error-unique").with("equations", equations(key)),
+        Error::MissingParent { table, key } => {
+            naming("isolation-error-missing-parent", table).with("equations", equations(key))
+        }
+        Error::RemainingChild { table, key } => {
+            naming("isolation-error-remaining-child", table).with("equations", equations(key))
+        }
+        Error::DropOfParent(table) | Error::TruncationOfParent(table) => {
+            naming("isolation-error-referenced", table)
+        }
+        Error::CascadeTooDeep => Text::new("isolation-error-cascade-depth"),
+        Error::AmbiguousColumn(column) => naming("isolation-error-ambiguous", column),
         Error::NullValue(column) => naming("isolation-error-null", column),
         Error::NoDefault(column) => naming("isolation-error-no-default", column),
         Error::ValueTooLong(column) => naming("isolation-error-too-long", column),
@@ -217,7 +228,7 @@ pub(crate) fn error_text(error: &Error, product: Product) -> Text {
 }
 
 /// Returns a message about a wait of this kind of statement. Its `$form` is that of a [`RowName`], or else `duplicate`,
-/// `gap`, `unique_gap` or `example_gap`.
+/// `foreign_key`, `gap`, `unique_gap`, `index_gap` or `example_gap`.
 pub(crate) fn wait_text(
     id: &'static str,
     database: &Database,
@@ -228,15 +239,22 @@ pub(crate) fn wait_text(
     let row = match wait.target {
         LockTarget::Row(id) | LockTarget::NextKey { id, .. } if wait.mode != LockMode::InsertIntention => {
             let row = RowName::new(database, wait.index, id);
-            // An INSERT waits for a row only if their keys clash.
-            let is_duplicate = kind == Some(StatementKind::Insert) && matches!(row.form, "key" | "number");
-            if is_duplicate { RowName { form: "duplicate", ..row } } else { row }
+            let form = match row.form {
+                "key" | "unique" | "index" if wait.is_for_foreign_key => "foreign_key",
+                // Otherwise, an INSERT waits for a row only if their keys clash.
+                "key" | "number" if kind == Some(StatementKind::Insert) && !wait.is_for_foreign_key => {
+                    "duplicate"
+                }
+                form => form,
+            };
+            RowName { form, ..row }
         }
         _ => {
             let form = match wait.index.number {
                 _ if database.table(wait.index.table).is_example() => "example_gap",
                 0 => "gap",
-                _ => "unique_gap",
+                number if database.table(wait.index.table).is_unique(number) => "unique_gap",
+                _ => "index_gap",
             };
             RowName { form, ..RowName::new(database, wait.index, 0) }
         }

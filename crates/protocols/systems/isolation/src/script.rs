@@ -112,7 +112,9 @@ impl Script for Sql {
     }
 
     fn preamble_length(&self, statements: &[(&str, &str)]) -> usize {
-        let creates = |(_, text): &(&str, &str)| kind_of(text) == Some(StatementKind::CreateTable);
+        let creates = |(_, text): &(&str, &str)| {
+            matches!(kind_of(text), Some(StatementKind::CreateTable | StatementKind::AddConstraint))
+        };
         let Some(last) = statements.iter().rposition(creates) else { return 0 };
         // Without autocommit, an INSERT begins a transaction.
         let mut autocommits = true;

@@ -2,8 +2,8 @@
 
 use netsplit_sim::view::Text;
 use netsplit_sql::{
-    Dump, Error, MAX_COLUMNS, MAX_ROWS, MAX_TABLES, MAX_UNIQUE_CONSTRAINTS, Product, Statement,
-    StatementKind, split_statements,
+    Dump, Error, MAX_COLUMNS, MAX_INDEXES, MAX_ROWS, MAX_TABLES, Product, Statement, StatementKind,
+    split_statements,
 };
 
 use crate::outcome::error_text;
@@ -41,8 +41,9 @@ pub(crate) fn refusal(error: &Error) -> Text {
         Error::TooManyTables => Text::new("isolation-syntax-tables").with("max", MAX_TABLES as u64),
         Error::TableTooWide => Text::new("isolation-syntax-wide")
             .with("max", MAX_COLUMNS as u64)
-            .with("unique", MAX_UNIQUE_CONSTRAINTS as u64),
-        Error::SecondaryIndex => Text::new("isolation-syntax-index"),
+            .with("indexes", MAX_INDEXES as u64),
+        Error::NoReferencedKey(name) => about("isolation-syntax-referenced-key", name),
+        Error::MixedCollations => Text::new("isolation-syntax-collations"),
         Error::SchemaChangeInTransaction => Text::new("isolation-syntax-schema-change"),
         Error::IndexMerge => Text::new("isolation-syntax-index-merge"),
         Error::OutOfRange | Error::ArithmeticOverflow => Text::new("isolation-syntax-range"),

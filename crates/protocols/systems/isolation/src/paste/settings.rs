@@ -30,7 +30,8 @@ const DIALECTS: [Dialect; 2] = [
         product: Product::Postgres,
         id: "postgresql",
         prompt_endings: "=#,=>,*#,*>,!#",
-        phrases: "serial,bigserial,on conflict,returning,begin isolation,begin transaction,pg_sleep,pg_locks",
+        phrases: "serial,bigserial,on conflict,returning,begin isolation,begin transaction,pg_sleep,pg_locks,\
+         for key share,for no key update",
     },
 ];
 

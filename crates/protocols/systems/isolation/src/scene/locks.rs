@@ -13,14 +13,16 @@ use crate::naming::{self, RowName};
 /// A chip's message, its abbreviation, and the modes that it stands for.
 type Style = (&'static str, &'static str, &'static [LockMode]);
 
-const EXCLUSIVE: Style = ("scene-isolation-lock-exclusive", "X", &[LockMode::Exclusive]);
+const EXCLUSIVE: Style =
+    ("scene-isolation-lock-exclusive", "X", &[LockMode::Exclusive, LockMode::NoKeyExclusive]);
 const SHARED: Style = ("scene-isolation-lock-shared", "S", &[LockMode::Shared]);
+const KEY_SHARED: Style = ("scene-isolation-lock-key-shared", "KS", &[LockMode::KeyShared]);
 const SIREAD: Style = ("scene-isolation-lock-siread", "SIREAD", &[LockMode::Siread]);
 const GAP: Style = ("scene-isolation-lock-gap", "GAP", &[LockMode::Shared, LockMode::Exclusive]);
 
 pub(super) fn on_row(locks: &[Lock], row: i32) -> Vec<Chip> {
     let covers = |lock: &Lock| matches!(lock.target, LockTarget::Row(id) | LockTarget::NextKey { id, .. } if id == row);
-    chips(locks, &covers, &[EXCLUSIVE, SHARED, SIREAD])
+    chips(locks, &covers, &[EXCLUSIVE, SHARED, KEY_SHARED, SIREAD])
 }
 
 /// Returns the gap before a row, or at the end of the table, if it is locked.
@@ -48,7 +50,7 @@ pub(super) fn gap_before(database: &Database, locks: &[Lock], row: Option<i32>) 
         {
             return None;
         }
-        // A deleted record and a new one can have the same unique key.
+        // Neighboring records can have the same key, even in a unique index if one is deleted.
         (Some(low), Some(high)) if values(low) == values(high) => format!("{name} = {}", values(low)),
         (Some(low), Some(high)) => format!("{} < {name} < {}", values(low), values(high)),
         (Some(low), None) => format!("{name} > {}", values(low)),
@@ -71,8 +73,8 @@ pub(super) fn coarse_rows(locks: &[Lock]) -> Vec<VersionRow> {
     units.into_iter().filter_map(row).collect()
 }
 
-/// Returns the locked keys, gaps and page of a unique index.
-pub(super) fn in_unique_index(database: &Database, index: IndexId, locks: &[Lock]) -> Vec<VersionRow> {
+/// Returns the locked keys, gaps and page of an index other than the primary key.
+pub(super) fn in_secondary_index(database: &Database, index: IndexId, locks: &[Lock]) -> Vec<VersionRow> {
     let mut rows = coarse_rows(locks);
     for id in database.ids(index) {
         rows.extend(gap_before(database, locks, Some(id)));
@@ -80,8 +82,10 @@ pub(super) fn in_unique_index(database: &Database, index: IndexId, locks: &[Lock
         rows.extend(locked_range(header, on_row(locks, id)));
     }
     rows.extend(gap_before(database, locks, None));
+    let is_unique = database.table(index.table).is_unique(index.number);
     for row in &mut rows {
-        row.description = text!("scene-isolation-unique-index");
+        row.description =
+            text!(if is_unique { "scene-isolation-unique-index" } else { "scene-isolation-index" });
     }
     rows
 }

@@ -4,8 +4,8 @@ use netsplit_sim::scene::transactions::{VersionRow, VersionTable};
 use netsplit_sim::scene::{Chip, Fill, Header};
 use netsplit_sim::{small, text};
 use netsplit_sql::{
-    Database, IndexId, Level, Lock, MAX_SESSIONS, MAX_UNIQUE_CONSTRAINTS, Op, Product, SessionId, Status,
-    TableId, TxnId, Version, VersionId,
+    Database, IndexId, Level, Lock, MAX_SESSIONS, Op, Product, SessionId, Status, TableId, TxnId, Version,
+    VersionId,
 };
 
 use super::columns::ScriptWords;
@@ -105,11 +105,11 @@ impl<'a> Source<'a> {
             rows.insert(0, row);
         }
         rows.extend(locks::gap_before(database, &locks, None));
-        for number in 1..=MAX_UNIQUE_CONSTRAINTS {
+        for number in 1..database.table(table).index_count() {
             index.number = number;
             let locks = self.locks_in(index);
             if !locks.is_empty() {
-                rows.extend(locks::in_unique_index(database, index, &locks));
+                rows.extend(locks::in_secondary_index(database, index, &locks));
             }
         }
         rows

@@ -15,7 +15,9 @@ const USERS: &str = "CREATE TABLE users (id serial PRIMARY KEY, email varchar(40
     INSERT INTO users (email) VALUES ('a@x'), ('k@x')";
 
 fn with_setup(product: &str, level: &str, setup: &str, statements: &str) -> Experiment {
-    let mut document = script(&json!({"product": product, "level": level}), statements, &json!([]));
+    let sessions = if statements.split(';').any(|it| it.trim().starts_with("C ")) { 3 } else { 2 };
+    let mut document =
+        script(&json!({"product": product, "level": level, "sessions": sessions}), statements, &json!([]));
     document["duration"] = json!("30s");
     let actions = document["actions"].as_array_mut().expect("a list");
     actions.insert(0, json!({"at": "0s", "kind": "setup", "sql": setup}));
@@ -130,6 +132,49 @@ fn a_wait_on_a_unique_key_says_so() {
             ],
         );
     }
+}
+
+#[test]
+fn a_wait_for_a_foreign_key_says_so() {
+    let setup = format!("{USERS}; CREATE TABLE posts (id int PRIMARY KEY, author int REFERENCES users)");
+    let statements = "A BEGIN; A DELETE FROM users WHERE id = 1; B INSERT INTO posts VALUES (1, 1);
+        C INSERT INTO posts VALUES (2, 7); C INSERT INTO posts VALUES (3, 2); C DELETE FROM users WHERE id = 2";
+    for (product, missing, remaining) in [("mysql", 1452, 1451), ("postgresql", 23503, 23503)] {
+        assert_shows(
+            &with_setup(product, "read_committed", &setup, statements),
+            &[
+                ("3.", "B waits for A’s lock on the row in users where id = 1, because of a foreign key"),
+                (
+                    "4.",
+                    &format!("{missing}: the foreign key is violated, because users has no row with id = 7"),
+                ),
+                (
+                    "6.",
+                    &format!(
+                        "{remaining}: the foreign key is violated, because posts still has a row with author = 2"
+                    ),
+                ),
+            ],
+        );
+    }
+    let run = with_setup("postgresql", "default", &setup, "A BEGIN; A INSERT INTO posts VALUES (1, 2)");
+    assert_shows(&run, &[("id = 2", "A: key share lock")]);
+}
+
+#[test]
+fn the_entries_of_a_plain_index_end_with_the_key_of_their_row() {
+    let setup = "CREATE TABLE runs (id int PRIMARY KEY, lap int, pace int, KEY (lap));
+        INSERT INTO runs VALUES (1, 10, 0), (2, 20, 0), (3, 30, 0)";
+    let statements = "A BEGIN; A DELETE FROM runs WHERE lap = 20; B INSERT INTO runs VALUES (4, 10, 0);
+        C SELECT * FROM runs WHERE lap = 20 FOR SHARE";
+    assert_shows(
+        &with_setup("mysql", "default", setup, statements),
+        &[
+            ("(10, 1) < (lap, id) < (20, 2) (index)", "A: gap lock; B waits"),
+            ("3.", "gap lock in an index of runs"),
+            ("4.", "lock on the index entry lap = 20, id = 2 of runs"),
+        ],
+    );
 }
 
 #[test]
