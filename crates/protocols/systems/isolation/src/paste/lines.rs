@@ -16,6 +16,19 @@ const CLAUSES: &str =
 /// The languages of code blocks that may hold statements, apart from those with "sql" in their name.
 const PLAIN_LANGUAGES: &str = "text txt plain plaintext console postgres mariadb";
 
+/// Removes the escape sequences that color a terminal's text.
+pub(super) fn without_colors(text: &str) -> String {
+    let (mut plain, mut start) = (String::new(), 0);
+    for (index, escape) in text.match_indices("\u{1b}[") {
+        let end = text[index + escape.len()..].trim_start_matches(|c: char| c.is_ascii_digit() || c == ';');
+        if let Some(rest) = end.strip_prefix('m') {
+            plain.push_str(&text[start..index]);
+            start = text.len() - rest.len();
+        }
+    }
+    plain + &text[start..]
+}
+
 pub(super) fn is_fence(line: &str) -> bool {
     ["```", "~~~"].iter().any(|fence| line.trim_start().starts_with(fence))
 }
@@ -78,6 +91,23 @@ pub(super) fn is_rule(line: &str) -> bool {
     let line = line.trim();
     line.chars().count() > 2
         && line.chars().all(|c| !c.is_alphanumeric() && (!c.is_ascii() || "=-+*_".contains(c)))
+}
+
+/// Returns the bold or underlined heading that starts a text, and its number of lines, if it has a verb or an apostrophe.
+pub(super) fn title(text: &str) -> Option<(&str, usize)> {
+    let mut lines = text.lines().map(str::trim);
+    let line = lines.next().filter(|line| !line.contains([';', '=']))?;
+    if let Some(bold) = line.strip_prefix("**").and_then(|rest| rest.strip_suffix("**")) {
+        return has_verb(bold).then_some((bold, 1));
+    }
+    let rule = lines.next().filter(|rule| is_rule(rule))?;
+    // A rule can also separate statements, but then it rarely has their length, and they are rarely written like prose.
+    let fits = rule.chars().count() == line.chars().count();
+    let is_prose = line.starts_with(char::is_uppercase) && first_word(line).contains(char::is_lowercase);
+    let is_title = if Statement::parse(line).is_ok() { fits && is_prose } else { fits || is_prose };
+    let misleads =
+        has_verb(line) || (line.contains('\'') && !starts_statement(line) && split_label(line).is_none());
+    (is_title && misleads).then_some((line, 2))
 }
 
 /// Whether a line cannot start a statement, even one with a typing mistake.

@@ -8,7 +8,8 @@ use super::columns::{Column, Table};
 use super::housekeeping::{self, Housekeeping};
 use super::lines::{
     VERBS, comment_length, ends_with_statement, first_word, has_verb, is_fence, is_not_sql, is_rule,
-    other_code_height, output_height, resembles_sql, split_label, split_prompt, starts_clause,
+    other_code_height, output_height, resembles_sql, split_label, split_prompt, starts_clause, title,
+    without_colors,
 };
 use super::markers::{self, Clarity, Mark, Target, is_among};
 
@@ -60,7 +61,7 @@ pub(super) struct Scanner {
 
 impl Scanner {
     pub(crate) fn scan(text: &str) -> Self {
-        let text = text.replace("\r\n", "\n");
+        let text = without_colors(&text.replace("\r\n", "\n"));
         let mut scanner = Self { in_prose: text.lines().any(is_fence), ..Self::default() };
         scanner.read_lines(&text);
         scanner
@@ -96,7 +97,7 @@ impl Scanner {
         {
             return Some(height);
         }
-        let table = Table::read(text)?;
+        let Some(table) = Table::read(text) else { return self.read_title(text) };
         if self.is_mid_statement() {
             return None;
         }
@@ -110,6 +111,20 @@ impl Scanner {
             self.heading = Some(Mark::new(Target::Other, Clarity::Mention));
         }
         Some(table.height)
+    }
+
+    /// Reads a heading that would otherwise pass for SQL, and returns its number of lines.
+    fn read_title(&mut self, text: &str) -> Option<usize> {
+        let (title, height) = title(text)?;
+        if self.is_mid_statement() || (self.is_open && starts_clause(title)) {
+            return None;
+        }
+        (self.is_open, self.in_transcript) = (false, true);
+        self.note_heading(markers::find(title));
+        if Statement::parse(title).is_ok() {
+            self.doubtful_lines.push((self.line, title.to_owned()));
+        }
+        Some(height)
     }
 
     fn read_column(&mut self, column: &Column) {

@@ -314,6 +314,41 @@ fn headings_and_results_need_no_prompt() {
 }
 
 #[test]
+fn a_search_leaves_indexes_and_the_rows_after_them_in_place() {
+    let texts = ["CREATE TABLE a (b int)", "CREATE INDEX i ON a (b)", "INSERT INTO a VALUES (1)", "BEGIN"];
+    let scenario = scenario_for(SETUP).expect("a setup").0;
+    assert_eq!(format(&scenario).script.preamble_length(&texts.map(|text| ("s1", text))), 3);
+}
+
+#[test]
+fn a_terminal_s_colors_are_ignored_and_other_control_characters_are_named() {
+    let text = format!("{SETUP}-- T1\n\u{1b}[1;32mBEGIN;\u{1b}[0m\n-- T2\n\u{1b}[1mmysql>\u{1b}[m COMMIT;");
+    assert_eq!(read(&text).0, "A BEGIN; B COMMIT");
+    let reason = scenario_for(&format!("{SETUP}-- T1\nBEGIN;\0\nCOMMIT;")).expect_err("a refusal");
+    assert!(reason.to_string().contains("U+0000"), "{reason}");
+}
+
+#[test]
+fn a_heading_may_start_with_a_word_of_sql() {
+    let script = |heading| format!("{SETUP}-- T1\nBEGIN\n{heading}\n-- T2\nDELETE FROM pots;");
+    for heading in [
+        "Update conflicts\n================",
+        "Create a deadlock\n---",
+        "SELECT FOR UPDATE\n-----------------",
+        "Why it doesn't wait\n=====",
+        "**Insert a row**",
+        "Rollback\n========",
+    ] {
+        let (statements, remarks) = read(&script(heading));
+        assert_eq!(statements, "A BEGIN; B DELETE FROM pots", "{heading}");
+        assert_eq!(remarks.contains("does not run"), heading.starts_with("Rollback"), "{remarks}");
+    }
+    assert_eq!(read(&script("COMMIT\n------")).0, "A BEGIN; A COMMIT; B DELETE FROM pots");
+    let interrupted = script("UPDATE pots\n---\nSET tea = NULL;");
+    assert_eq!(read(&interrupted).0, "A BEGIN; A UPDATE pots SET tea = NULL; B DELETE FROM pots");
+}
+
+#[test]
 fn the_level_setting_follows_the_script() {
     let level_after = |text: &str| {
         let mut scenario = scenario_for(SETUP).expect("a setup").0;
