@@ -10,6 +10,7 @@
 
 use super::graph::{Graph, GraphBuilder, RW, SESSION, WR, WW};
 use super::history::{NONE, Outcome, SEVERAL, StoredOp, Transactions, Txn};
+use super::level::Level;
 use super::witness::{Dependency, Witness};
 use crate::table::IntTable;
 
@@ -24,6 +25,19 @@ pub enum KeyAssumption {
     Sequential,
     /// Each key is linearizable: all processes see its versions in real-time order.
     Linearizable,
+}
+
+impl KeyAssumption {
+    /// The consistency that each register has on its own in every history that satisfies `level`.
+    pub fn implied_by(level: Level) -> Option<Self> {
+        match level {
+            Level::StrictSerializable | Level::StrongSnapshotIsolation => Some(Self::Linearizable),
+            Level::StrongSessionSerializable | Level::StrongSessionSnapshotIsolation => {
+                Some(Self::Sequential)
+            }
+            _ => None,
+        }
+    }
 }
 
 /// The externally visible part of a transaction's operations on one key.

@@ -45,7 +45,7 @@ impl TransactionReport {
         let Consistency(required_level) = options.consistency;
         let check = |key_order| transactions::check(&history.transactions, key_order, options.max_steps);
         let mut findings = check(key_order);
-        if let Some(implied) = implied_key_order(required_level)
+        if let Some(implied) = KeyAssumption::implied_by(required_level)
             && history.object == Object::Register
             && findings.ruled_out.allows(required_level)
         {
@@ -291,17 +291,6 @@ impl ModelReport for TransactionReport {
 
     fn to_html(&self, history_name: &str) -> String {
         html::render(self, history_name)
-    }
-}
-
-/// The consistency that each register has on its own in every history that satisfies `level`.
-fn implied_key_order(level: Level) -> Option<KeyAssumption> {
-    match level {
-        Level::StrictSerializable | Level::StrongSnapshotIsolation => Some(KeyAssumption::Linearizable),
-        Level::StrongSessionSerializable | Level::StrongSessionSnapshotIsolation => {
-            Some(KeyAssumption::Sequential)
-        }
-        _ => None,
     }
 }
 

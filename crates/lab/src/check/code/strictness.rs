@@ -25,6 +25,7 @@ pub(super) fn of_violation(checker: &CodeChecker, violation: &Violation) -> Opti
         Kind::UnexpectedValue => "unexpected-value",
         Kind::LostValue if !is_missing_everywhere(checker, violation) => "lost-value",
         Kind::MalformedReply => malformed_rule(checker, &checker.operations[violation.culprit])?,
+        Kind::Anomaly if violation.assumes_write_order => "write-order",
         Kind::Anomaly if is_anomaly(transactions::Kind::GarbageRead) => "unexpected-value",
         Kind::Anomaly if is_anomaly(transactions::Kind::G0) => "write-cycle",
         _ => return None,

@@ -185,8 +185,20 @@ impl Isolation {
         forbidden((from_data(transactions::Kind::G0), cycle))
     }
 
+    /// An anomaly that shows only in the order of writes that a level itself implies, such as a stale read.
+    fn find_order_anomaly(&self) -> Option<(Level, Anomaly, Witness)> {
+        self.levels.iter().filter(|_| self.object == Object::Register).find_map(|&level| {
+            let order = KeyAssumption::implied_by(level)?;
+            let report = transactions::check(self.checker.history(), order, CYCLE_SEARCH_STEPS);
+            let (anomaly, cases) = report.anomalies.iter().find(|(anomaly, _)| forbids(level, **anomaly))?;
+            Some((level, *anomaly, cases.witnesses.first()?.clone()))
+        })
+    }
+
     fn find_violation(&mut self, operations: &[Operation]) -> Option<Violation> {
-        let (level, anomaly, evidence) = self.find_anomaly()?;
+        let found = self.find_anomaly();
+        let assumes_write_order = found.is_none();
+        let (level, anomaly, evidence) = found.or_else(|| self.find_order_anomaly())?;
         let witness: Vec<usize> = evidence.transactions().iter().map(|id| *id as usize).collect();
         let commit_position = |index: &usize| self.checker.history().span(*index as u32).1;
         let culprit = witness.iter().copied().max_by_key(commit_position).unwrap_or(operations.len() - 1);
@@ -200,7 +212,7 @@ impl Isolation {
             .with("level", level.id())
             .with("name", anomaly.id())
             .with("reason", reason);
-        Some(Violation { witness, links, ..violation })
+        Some(Violation { witness, links, assumes_write_order, ..violation })
     }
 
     /// Explains the link at index `from` of a cycle.

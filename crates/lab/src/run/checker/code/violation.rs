@@ -79,6 +79,8 @@ pub(crate) struct Violation {
     pub links: Vec<Dependency>,
     /// The number of occurrences that this one stands for.
     pub count: u64,
+    /// Whether it is an anomaly only in the order of writes that its isolation level implies.
+    pub assumes_write_order: bool,
 }
 
 impl Violation {
@@ -88,7 +90,17 @@ impl Violation {
         witness.sort_unstable();
         witness.dedup();
         let (args, servers, links) = Default::default();
-        Self { kind, case: "sentence", args, culprit, witness, servers, links, count: 1 }
+        Self {
+            kind,
+            case: "sentence",
+            args,
+            culprit,
+            witness,
+            servers,
+            links,
+            count: 1,
+            assumes_write_order: false,
+        }
     }
 
     pub(super) fn case(self, case: &'static str) -> Self {

@@ -67,6 +67,7 @@ code-stricter = Maelstrom akzeptiert das möglicherweise.
     .lost-record = Maelstrom akzeptiert das möglicherweise, weil dort eine Nachricht erst als verloren gilt, wenn ein Poll eine spätere liefert.
     .unexpected-value = Maelstrom akzeptiert das möglicherweise, weil es nicht prüft, ob jeder gelesene Wert von einem Client stammt.
     .lost-value = Maelstrom akzeptiert das möglicherweise, weil es nur den allerletzten Lesezugriff prüft und nicht den jedes Knotens.
+    .write-order = Maelstrom akzeptiert das möglicherweise, weil es die Schreibvorgänge eines Schlüssels weder nach Zeit noch nach Client ordnet.
     .write-cycle = Maelstrom akzeptiert das möglicherweise, weil es weniger Schreibzyklen erkennt.
     .no-match = Maelstrom akzeptiert das möglicherweise, weil es Anfragen nicht prüft, die mit Fehler 20 oder 22 enden.
     .any-value = Maelstrom akzeptiert das möglicherweise, weil sein Schema hier Werte jedes Typs erlaubt.

@@ -67,6 +67,7 @@ code-stricter = Maelstrom may accept this.
     .lost-record = Maelstrom may accept this, because it calls a message lost only if a poll returns a later one.
     .unexpected-value = Maelstrom may accept this, because it does not check that a client wrote every value that is read.
     .lost-value = Maelstrom may accept this, because it checks only the very last read, and not that of every node.
+    .write-order = Maelstrom may accept this, because it does not order the writes to a key by time or by client.
     .write-cycle = Maelstrom may accept this, because it detects fewer write cycles.
     .no-match = Maelstrom may accept this, because it does not check requests that end with error 20 or 22.
     .any-value = Maelstrom may accept this, because its schema allows values of any type here.

@@ -67,6 +67,7 @@ code-stricter = Puede que Maelstrom lo acepte.
     .lost-record = Puede que Maelstrom lo acepte, porque solo da un mensaje por perdido si un poll devuelve otro posterior.
     .unexpected-value = Puede que Maelstrom lo acepte, porque no comprueba que cada valor leído lo haya escrito un cliente.
     .lost-value = Puede que Maelstrom lo acepte, porque solo comprueba la última lectura de todas, y no la de cada nodo.
+    .write-order = Puede que Maelstrom lo acepte, porque no ordena las escrituras de una clave por tiempo ni por cliente.
     .write-cycle = Puede que Maelstrom lo acepte, porque detecta menos ciclos de escritura.
     .no-match = Puede que Maelstrom lo acepte, porque no comprueba las peticiones que terminan con el error 20 o 22.
     .any-value = Puede que Maelstrom lo acepte, porque su esquema admite aquí valores de cualquier tipo.

@@ -161,6 +161,27 @@ fn the_consistency_models_decide_which_anomalies_count() {
 }
 
 #[test]
+fn a_stale_register_is_not_strictly_serializable() {
+    let code = Code::single(
+        "const first = {};
+        node.on('txn', (message) => {
+            const [[f, k, v]] = message.body.txn;
+            if (f === 'w') first[k] ??= v;
+            node.reply(message, { txn: [[f, k, f === 'w' ? v : first[k] ?? null]] });
+        });",
+    );
+    let check = |level: &str| {
+        let options = json!({
+            "node_count": 1, "concurrency": 1, "key_count": 1, "max_txn_length": 1, "consistency_models": [level],
+        });
+        run(&scenario("txn-rw-register", options, &code))
+    };
+    assert_valid(&check("serializable"));
+    let note = assert_fails(&check("strict-serializable"), "anomaly").maelstrom_note;
+    assert!(note.unwrap().contains("order the writes"));
+}
+
+#[test]
 fn interleaved_writes_violate_read_uncommitted() {
     let code = Code::single(
         "const data = {};
