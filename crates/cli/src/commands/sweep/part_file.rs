@@ -24,9 +24,9 @@ use crate::{Failure, input};
 const FORMAT_VERSION: u32 = 1;
 /// The version of the rules that turn a run into metrics and verdicts. Raise it when they give another result for the
 /// same trace, and list the affected metrics in [`REDEFINED_METRICS`].
-pub(crate) const ANALYSIS_VERSION: u32 = 8;
+pub(crate) const ANALYSIS_VERSION: u32 = 9;
 /// The metrics and groups of metrics that each analysis version has redefined, separated by spaces.
-const REDEFINED_METRICS: [(u32, &str); 3] = [
+const REDEFINED_METRICS: [(u32, &str); 4] = [
     (
         1,
         "latency_ms latency_from_intended_ms longest_write_outage_ms operations.unanswered lost_writes dropped",
@@ -37,6 +37,7 @@ const REDEFINED_METRICS: [(u32, &str); 3] = [
          preempted redirects results results_again revision shadowed stale throttled watch_events",
     ),
     (8, "dropped lost_writes"),
+    (9, "faults_without_leader keys_moved lost_writes modulo_share moved_share"),
 ];
 /// The longest line of a part file, and the largest result of a search. Each can contain a whole scenario.
 pub(crate) const MAX_RECORD_BYTES: usize = 4 * limits::DOCUMENT_BYTES;
