@@ -7,6 +7,7 @@ warning-capped = „{ $setting }“ steht auf { $value }, aber die Zahl der Knot
 warning-last-shard = „{ $setting }“ steht auf { $value }, aber die Zahl der Knoten ({ $nodes }) ist kein Vielfaches davon. Der letzte Shard bekommt daher nur { $max }.
 warning-override = Der Wert von „{ $setting }“ für { $node } hat keine Wirkung, weil alle Knoten diese Einstellung teilen.
 warning-chaos-limit = { $path } kann höchstens { $limit } zufällige Störungen ziehen. Bei dieser Rate ist die Grenze bei etwa { $at } erreicht, und danach gibt es keine Störungen mehr. Senke die Rate oder teile den Eintrag in mehrere kürzere auf.
+warning-value-replaced = { $path } ist { $value }, was der Client durch einen anderen Wert ersetzt. Möglich sind Text und ganze Zahlen ab 1.
 warning-action-refused = Die Aktion { $kind } bei { $at } blieb ohne Wirkung, weil ihr Knoten nicht lief oder sie nicht ausführen konnte.
 warning-operation-refused = Die Operation von { $client } bei { $at } wurde nie gesendet, weil dieser Client nicht lief oder sie nicht ausführen konnte.
 warning-action-node = { $path } bleibt ohne Wirkung, weil { $kind } nicht für { $node } gilt.

@@ -7,6 +7,7 @@ warning-capped = “{ $setting }” is set to { $value }, but the number of node
 warning-last-shard = “{ $setting }” is set to { $value }, but the number of nodes ({ $nodes }) is not a multiple of that, so the last shard gets only { $max }.
 warning-override = The value of “{ $setting }” for { $node } has no effect, because all nodes share this setting.
 warning-chaos-limit = { $path } can draw at most { $limit } random faults. At its rate, it reaches that limit at about { $at } and injects no faults after that. Lower its rate, or split it into several shorter entries.
+warning-value-replaced = { $path } is { $value }, which the client replaces with another value. Use text, or a whole number from 1 up.
 warning-action-refused = The action { $kind } at { $at } had no effect, because its node was not running or could not perform it.
 warning-operation-refused = The operation of { $client } at { $at } was never sent, because that client was not running or could not perform it.
 warning-action-node = { $path } has no effect, because { $kind } does not apply to { $node }.

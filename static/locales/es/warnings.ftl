@@ -7,6 +7,7 @@ warning-capped = «{ $setting }» vale { $value }, pero el número de nodos y lo
 warning-last-shard = «{ $setting }» vale { $value }, pero el número de nodos ({ $nodes }) no es múltiplo de ese valor, así que el último shard solo recibe { $max }.
 warning-override = El valor de «{ $setting }» para { $node } no tiene efecto porque todos los nodos comparten este ajuste.
 warning-chaos-limit = { $path } puede generar como máximo { $limit } fallos aleatorios. Con su tasa, alcanza ese límite hacia { $at } y después no inyecta más fallos. Reduce la tasa o divide la entrada en varias más cortas.
+warning-value-replaced = { $path } es { $value }, y el cliente lo sustituye por otro valor. Usa texto o un número entero a partir de 1.
 warning-action-refused = La acción { $kind } en { $at } no tuvo efecto porque su nodo no estaba en marcha o no pudo realizarla.
 warning-operation-refused = La operación de { $client } en { $at } nunca se envió porque ese cliente no estaba en marcha o no pudo realizarla.
 warning-action-node = { $path } no tiene efecto porque { $kind } no se aplica a { $node }.

@@ -5,6 +5,7 @@
 use netsplit_protocols::parts::record::Cap;
 use netsplit_scenario::{Fault, Scenario, limits};
 use netsplit_sim::small::Map;
+use serde_json::Value;
 
 use crate::i18n::labels;
 use crate::i18n::numbers::{format_count, format_duration, format_time};
@@ -59,6 +60,22 @@ pub(super) fn random_faults(scenario: &Scenario) -> Vec<String> {
         })
     };
     scenario.faults.iter().enumerate().filter_map(warning).collect()
+}
+
+/// Warns about the first scripted operation whose value the clients replace, because it is neither text nor a count.
+pub(super) fn replaced_value(scenario: &Scenario) -> Option<String> {
+    fn is_unencodable(value: &Value) -> bool {
+        match value {
+            Value::Array(items) => items.iter().any(is_unencodable),
+            _ => value.is_boolean() || value.is_number() && !value.is_u64(),
+        }
+    }
+    scenario.operations.iter().enumerate().find_map(|(index, operation)| {
+        // Clients take 0 as a request for a value of their own.
+        let value = operation.value.as_ref().filter(|it| it.as_u64() == Some(0) || is_unencodable(it))?;
+        let args = [("path", format!("operations[{index}].value")), ("value", value.to_string())];
+        Some(translate("warning-value-replaced", &args))
+    })
 }
 
 /// Warns about the actions and operations that no node performed. Each kind of action and each client gets one warning.

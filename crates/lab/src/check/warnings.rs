@@ -63,8 +63,10 @@ impl Diagnostics<'_> {
     /// One sentence for each setting, chaos entry, or step or connected part of a design that does not take full effect.
     /// Unlike [`Self::setting_warnings`], these cannot explain a violation.
     pub fn ignored_settings(&self) -> Vec<String> {
-        let settings = grader(self.experiment).ignored_settings(self.experiment);
-        [settings, ignored::random_faults(&self.experiment.scenario)].concat()
+        let mut warnings = grader(self.experiment).ignored_settings(self.experiment);
+        warnings.extend(ignored::random_faults(&self.experiment.scenario));
+        warnings.extend(ignored::replaced_value(&self.experiment.scenario));
+        warnings
     }
 }
 

@@ -185,6 +185,18 @@ fn random_faults_that_reach_their_limit_get_a_warning() {
 }
 
 #[test]
+fn a_scripted_value_that_the_client_replaces_gets_a_warning() {
+    for (value, is_replaced) in
+        [("-1", true), ("0", true), ("1.5", true), ("true", true), ("7", false), ("\"-1\"", false)]
+    {
+        let value: serde_json::Value = value.parse().unwrap();
+        let write = json!({"at": "1s", "client": "c1", "f": "write", "key": "x", "value": value});
+        let warnings = ignored_settings(&json!({"system": "raft", "operations": [write]})).concat();
+        assert_eq!(warnings.contains("operations[0].value"), is_replaced, "{value}");
+    }
+}
+
+#[test]
 fn an_action_or_operation_that_no_node_performs_gets_a_warning() {
     let mut run = documents::open(&json!({
         "system": {"algorithm": "raft", "nodes": 1},
