@@ -41,11 +41,39 @@ why-backlog = { $node } kommt nicht nach: In seiner Warteschlange { $count ->
     [one] wartet { $count } Auftrag.
    *[other] warten { $count } Aufträge.
  }
-    .rule = Kommt Arbeit schneller an, als ein Server sie erledigt, wächst seine Warteschlange, und jede Anfrage wartet länger.
+    .rule = Kommt Arbeit schneller an, als ein Server sie erledigt, wächst seine Warteschlange, und mit ihr die Wartezeit jedes Auftrags.
 why-loss = { $percent } % der Nachrichten auf den betroffenen Verbindungen gehen verloren.
     .rule = Der Absender erfährt nichts vom Verlust. Er merkt nur, dass keine Antwort kommt, und sendet dann erneut oder gibt auf.
 why-latency = Jede Nachricht auf den betroffenen Verbindungen braucht { $delay } länger.
     .rule = Die Verzögerungen aufeinanderfolgender Nachrichten addieren sich. Ein Timeout unterscheidet eine späte Antwort nicht von keiner.
+why-fault-no-work = { $node } hat seit der Verlangsamung keine Rechenzeit gebraucht.
+    .rule = Eine Verlangsamung vervielfacht nur die Rechenzeit. Timer, Platten und das Netz betrifft sie nicht.
+why-fault-little-work = Die Verlangsamung von { $node } fällt kaum auf: Ein mittlerer Auftrag von { $demand } dauert nur { $delay } länger.
+    .rule = Sie vervielfacht nur die Rechenzeit, und die ist neben der Netzlatenz noch immer klein. Probiere einen größeren Faktor.
+why-fault-slow = { $node } ist langsam: Ein mittlerer Auftrag von { $demand } dauert jetzt { $delay } länger.
+    .rule = Eine Verlangsamung vervielfacht die Rechenzeit. Jeder Auftrag hält auch die auf, die hinter ihm warten.
+why-fault-no-writes = { $node } hat nichts auf seine Platte geschrieben und bemerkt die Störung daher nicht.
+    .rule = Eine hängende oder volle Platte betrifft nur Schreibvorgänge.
+why-fault-disk = { $node } läuft weiter, obwohl er nichts auf seiner Platte sichern kann.
+    .rule = Eine hängende oder volle Platte hält nur Arbeit auf, die auf einen Schreibvorgang warten muss.
+why-fault-clock = Die Uhr von { $node } geht um { $error } falsch.
+    .rule = Das betrifft nur die Zeitstempel, die er abliest. Timer nutzen die monotone Uhr und laufen daher ab wie zuvor.
+why-fault-drift = Die Uhr von { $node } driftet und geht jetzt um { $error } falsch.
+    .rule = Seine Timer laufen im selben falschen Tempo. Das zählt nur, wenn der Fehler den Spielraum eines Timeouts oder einer Lease übersteigt.
+why-fault-unused-links = Bisher ging keine Nachricht verloren, weil keine eine Verbindung brauchte, während sie getrennt war.
+    .rule = Ein Knoten bemerkt eine getrennte Verbindung erst, wenn eine erwartete Nachricht ausbleibt.
+why-fault-no-loss = Bisher ging keine Nachricht verloren, weil kaum eine die gestörten Verbindungen benutzt hat.
+    .rule = Jede Nachricht geht zufällig verloren. Eine wenig genutzte Verbindung kann daher lange ohne Verlust bleiben.
+why-fault-one-key = Die Clients benutzen ohnehin nur einen Schlüssel, daher ändert die Störung nichts.
+    .rule = Sie lenkt Anfragen von den anderen Schlüsseln auf einen um, erzeugt aber keine zusätzlichen.
+why-fault-hot-key = Mindestens { $percent } % der Anfragen gehen jetzt an einen Schlüssel.
+    .rule = Das zählt nur, wenn Anfragen für denselben Schlüssel in Konflikt geraten oder nur manche Server für ihn zuständig sind.
+why-fault-bandwidth = Jede betroffene Verbindung überträgt höchstens { $limit } B/s.
+    .rule = Eine Nachricht braucht umso länger, je größer sie ist, und wartet, bis die früheren gesendet sind.
+why-fault-duplicates = Jedes Datagramm auf den betroffenen Verbindungen kann doppelt ankommen.
+    .rule = Ein Duplikat schadet nicht, wenn der Empfänger es erkennt oder die erneute Verarbeitung nichts ändert.
+why-fault-reordering = Jedes Datagramm auf den betroffenen Verbindungen kann sich verspäten.
+    .rule = Die Reihenfolge ändert sich nur, wenn eine spätere Nachricht auf derselben Verbindung es überholt.
 why-planted-bug = Dieser Lauf hat den eingebauten Fehler „{ $bug }“, daher bricht das System eine seiner eigenen Regeln.
 why-switch = { $state ->
     [true] an

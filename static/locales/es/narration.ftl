@@ -41,11 +41,39 @@ why-backlog = { $node } no da abasto: en su cola { $count ->
     [one] espera { $count } trabajo.
    *[other] esperan { $count } trabajos.
  }
-    .rule = Si el trabajo llega más rápido de lo que un servidor lo completa, su cola crece y cada petición espera más.
+    .rule = Si el trabajo llega más rápido de lo que un servidor lo completa, su cola crece y, con ella, la espera de cada tarea.
 why-loss = Se pierde el { $percent } % de los mensajes en los enlaces afectados.
     .rule = Nadie avisa al emisor de un mensaje perdido. Solo nota que no llega respuesta, y entonces lo reenvía o se rinde.
 why-latency = Cada mensaje en los enlaces afectados tarda { $delay } más.
     .rule = Los retrasos de los mensajes sucesivos se suman. Un timeout no distingue una respuesta tardía de ninguna.
+why-fault-no-work = { $node } no ha necesitado tiempo de CPU desde que se ralentizó.
+    .rule = La ralentización solo multiplica el tiempo de procesamiento. No afecta a los temporizadores, los discos ni la red.
+why-fault-little-work = Ralentizar { $node } apenas se nota: solo añade { $delay } a una tarea media de { $demand }.
+    .rule = Solo se multiplica el tiempo de procesamiento, que sigue siendo pequeño frente a la latencia de la red. Prueba un factor mayor.
+why-fault-slow = { $node } va lento: una tarea media de { $demand } tarda ahora { $delay } más.
+    .rule = La ralentización multiplica el tiempo de procesamiento. Cada tarea retrasa además las que esperan detrás.
+why-fault-no-writes = { $node } no ha escrito nada en su disco, así que no nota el fallo.
+    .rule = Un disco atascado o lleno solo afecta a las escrituras.
+why-fault-disk = { $node } sigue funcionando, aunque no puede guardar nada en su disco.
+    .rule = Un disco atascado o lleno solo detiene el trabajo que tiene que esperar a una escritura.
+why-fault-clock = El reloj de { $node } tiene un error de { $error }.
+    .rule = Eso solo afecta a las marcas de tiempo que lee. Los temporizadores usan el reloj monótono, así que vencen igual que antes.
+why-fault-drift = El reloj de { $node } deriva y ya tiene un error de { $error }.
+    .rule = Sus temporizadores van al mismo ritmo erróneo. Eso solo importa si el error supera el margen de un timeout o de un lease.
+why-fault-unused-links = Aún no se ha perdido ningún mensaje, porque ninguno ha necesitado un enlace mientras estaba cortado.
+    .rule = Un nodo solo nota un enlace cortado cuando no llega un mensaje que espera.
+why-fault-no-loss = Aún no se ha perdido ningún mensaje, porque pocos o ninguno han usado los enlaces afectados.
+    .rule = Cada mensaje se pierde al azar, así que un enlace con poco tráfico puede pasar mucho tiempo sin pérdidas.
+why-fault-one-key = Los clientes ya usan una sola clave, así que el fallo no cambia nada.
+    .rule = El fallo desvía peticiones de las demás claves a una sola. No añade peticiones.
+why-fault-hot-key = Al menos el { $percent } % de las peticiones va ahora a una sola clave.
+    .rule = Eso solo importa si las peticiones a la misma clave entran en conflicto o si solo algunos servidores la atienden.
+why-fault-bandwidth = Cada enlace afectado transmite como máximo { $limit } B/s.
+    .rule = Un mensaje tarda más cuanto mayor es, y espera a que el enlace haya enviado los anteriores.
+why-fault-duplicates = Cualquier datagrama de los enlaces afectados puede llegar dos veces.
+    .rule = Un duplicado no hace daño si el receptor lo reconoce o si procesarlo otra vez no cambia nada.
+why-fault-reordering = Cualquier datagrama de los enlaces afectados puede retrasarse.
+    .rule = El orden solo cambia si lo adelanta un mensaje posterior del mismo enlace.
 why-planted-bug = Esta ejecución tiene el error intencionado «{ $bug }», así que el sistema incumple una de sus propias reglas.
 why-switch = { $state ->
     [true] activado

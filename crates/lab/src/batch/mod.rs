@@ -1,5 +1,6 @@
 //! Analyses that take several runs: a [`sweep`] over seeds, a [`search`] for failures, a side-by-side
-//! comparison ([`compare`]), and the trade-off between consistency and availability ([`cap`]).
+//! comparison ([`compare`]), and the trade-off between consistency and availability ([`cap`]). Short trial runs
+//! choose the [`strength`] of a fault.
 //!
 //! For designs, [`review`] measures capacity, sizing and single failures, and [`trace_import`] builds one from traces.
 
@@ -7,6 +8,7 @@ pub mod cap;
 pub mod compare;
 pub mod review;
 pub mod search;
+pub mod strength;
 pub mod sweep;
 pub mod trace_import;
 

@@ -20,6 +20,7 @@ mod node_state;
 pub(crate) mod port;
 mod processor;
 mod send;
+mod slowed_work;
 mod stream;
 mod twins;
 mod work;
@@ -46,6 +47,7 @@ pub(crate) use event::{Event, EventKind};
 pub use node_state::NodeMeta;
 use node_state::NodeState;
 pub use send::InFlight;
+pub use slowed_work::SlowedWork;
 
 /// Marks the absence of a slot or node number.
 pub(crate) const NONE: u32 = u32::MAX;

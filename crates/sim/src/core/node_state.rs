@@ -10,7 +10,7 @@
 use super::clock::Clock;
 use super::disk::Disk;
 use super::work::SharedCores;
-use super::{LinkEffect, NONE};
+use super::{LinkEffect, NONE, SlowedWork};
 use crate::distribution::Distribution;
 use crate::draw;
 use crate::time::{MILLISECOND, Nanos};
@@ -172,6 +172,7 @@ pub(crate) struct Machine {
     pub disk: Disk,
     /// The factor by which faults multiply the duration of work.
     pub slowdown: f64,
+    pub slowed_work: SlowedWork,
     /// A copy of [`NodeMeta::queue_limit`].
     pub queue_limit: u32,
     /// The first slot in the linked list of messages that are waiting for a worker.
@@ -201,6 +202,7 @@ impl Machine {
             clock: Clock::default(),
             disk: Disk::default(),
             slowdown: 1.0,
+            slowed_work: SlowedWork::default(),
             queue_limit: meta.queue_limit,
             queue_head: NONE,
             queue_tail: NONE,

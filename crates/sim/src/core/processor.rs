@@ -114,7 +114,7 @@ impl Core {
             waiting.pop_front();
             self.nodes[node.index()].queued -= 1;
             // An earlier message can take longer, for example if it started during a slow-CPU fault.
-            *last_message_end = self.end_of_work(slot, node).max(last_message_end.saturating_add(1));
+            *last_message_end = self.begin_message(slot, node).max(last_message_end.saturating_add(1));
             core.message = Some(slot);
             core.query_end = core.query_end.saturating_add(*last_message_end - self.now);
             self.queue.push(*last_message_end, slot);
@@ -122,15 +122,18 @@ impl Core {
         for core in cores.iter_mut().filter(|core| core.is_idle()) {
             let Some(slot) = self.pop_waiting(node) else { break };
             core.query = Some(slot);
-            core.query_end = self.end_of_work(slot, node);
+            core.query_end = self.begin_message(slot, node);
             self.queue.push(core.query_end, slot);
         }
         self.nodes[node.index()].busy = cores.iter().filter(|core| !core.is_idle()).count() as u32;
         self.processors[node.index()] = processor;
     }
 
-    fn end_of_work(&self, slot: u32, node: NodeId) -> Nanos {
-        self.now.saturating_add(self.work_duration(node, self.slots[slot as usize].aux))
+    /// Starts work on a message, and returns the time at which it ends.
+    fn begin_message(&mut self, slot: u32, node: NodeId) -> Nanos {
+        let demand = self.slots[slot as usize].aux;
+        self.machines[node.index()].count_job(&self.nodes[node.index()], demand);
+        self.now.saturating_add(self.work_duration(node, demand))
     }
 
     /// Frees the cores of a process that has ended, and returns the slots of its waiting protocol messages.

@@ -11,7 +11,7 @@
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
-use super::{Core, Event, EventKind, NONE};
+use super::{Core, Event, EventKind, NONE, SlowedWork};
 use crate::node::{NodeId, WorkId};
 use crate::queue::SLOT_BITS;
 use crate::time::Nanos;
@@ -127,6 +127,7 @@ impl Core {
         let slot = self.allocate();
         let event = Event { aux: demand, ..self.local_event(EventKind::JobDone, node) };
         let cores = self.meta[node.index()].cores;
+        self.machines[node.index()].count_job(&self.nodes[node.index()], demand);
         // With 0 cores configured, every job gets a dedicated one.
         if cores == 0 {
             let end = self.now.saturating_add(self.work_duration(node, demand));
@@ -190,10 +191,17 @@ impl Core {
         let machine = &mut self.machines[node as usize];
         let old_slowdown = std::mem::replace(&mut machine.slowdown, slowdown);
         #[expect(clippy::float_cmp, reason = "the same faults give exactly the same factor")]
-        if old_slowdown != slowdown
-            && let Some(shared) = &mut machine.shared_cores
-        {
+        if old_slowdown == slowdown {
+            return;
+        }
+        machine.slowed_work = SlowedWork::default();
+        if let Some(mut shared) = machine.shared_cores.take() {
             shared.advance(self.now, self.meta[node as usize].cores, old_slowdown);
+            for Reverse(job) in &shared.jobs {
+                let remaining = job.finish.saturating_sub(shared.progress) >> FRACTION_BITS;
+                machine.count_slowed_job(&self.nodes[node as usize], remaining as Nanos);
+            }
+            machine.shared_cores = Some(shared);
             self.reschedule_completion(node);
         }
     }

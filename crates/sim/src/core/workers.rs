@@ -58,9 +58,10 @@ impl Core {
 
 /// Starts processing a message, and returns the time at which the worker finishes.
 #[inline(always)]
-fn start_service(event: &mut Event, state: &NodeState, machine: &Machine, now: Nanos) -> Nanos {
+fn start_service(event: &mut Event, state: &NodeState, machine: &mut Machine, now: Nanos) -> Nanos {
     event.incarnation = state.incarnation;
     let demand = event.aux;
+    machine.count_job(state, demand);
     now.saturating_add(apply_slowdown(state, machine, demand))
 }
 

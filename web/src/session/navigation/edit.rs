@@ -21,7 +21,12 @@ use crate::session::simulation::document::LinkTarget;
 use crate::ui::browser;
 
 /// Applies an edit to the run. Returns the index of the fault that it injected, if any.
-pub fn edit_run(cx: &mut Context, msg: RunMsg) -> Option<usize> {
+pub fn edit_run(cx: &mut Context, mut msg: RunMsg) -> Option<usize> {
+    if let RunMsg::InjectFault(fault) = &mut msg
+        && fault.params.is_empty()
+    {
+        fault.params = cx.run.fault_strength(cx.ui.lesson.is_some(), &fault.kind, &fault.target);
+    }
     let mut effects = if cx.run.screen_layout.accepts_statements && cx.ui.lesson.is_none() {
         on_demand!(part::CONSOLE, edit_scripted_run(&mut cx.run, msg))
     } else {

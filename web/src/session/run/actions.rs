@@ -1,9 +1,11 @@
 //! Messages that edit the run, and the [`Effects`] that an edit has on the rest of the page.
 
+use netsplit_lab::batch::strength::visible_strength;
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::present::stage::clients_pinned_to;
 use netsplit_lab::scenario::twins::BYZANTINE;
-use netsplit_lab::scenario::{Fault, Problems};
+use netsplit_lab::scenario::{Fault, Params, Problems, Target};
+use netsplit_on_demand::{on_demand, part};
 
 use super::model::{Run, error_toast};
 use crate::session::intent::edit::RunMsg;
@@ -113,6 +115,14 @@ impl Run {
             }
         });
         Effects { new_fault, ..effects }
+    }
+
+    /// Returns the parameters that make a fault visible in this run. A lesson's steps are written for the defaults, so it gets none.
+    pub fn fault_strength(&self, is_lesson: bool, kind: &str, target: &Target) -> Params {
+        let session = self.session.as_ref().filter(|_| !is_lesson);
+        let strength =
+            |it: &Session| on_demand!(part::WORKBENCH, visible_strength(it.experiment(), kind, target));
+        session.map(strength).unwrap_or_default()
     }
 
     /// Returns the names of the clients that use only this server.

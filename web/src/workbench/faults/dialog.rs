@@ -56,8 +56,18 @@ impl FaultTargets {
             messages.retain(|other| other != id);
             messages.insert(0, id.clone());
         }
-        let faults =
+        let mut faults: Vec<FaultDecl> =
             available_faults(&run.catalog, &run.scenario).filter(|decl| ui.allows(&decl.kind)).collect();
+        // The form starts with the strengths of the initial target's menu, or else those for the first node.
+        let sample = initial.map(Hit::node_names).filter(|names| !names.is_empty());
+        let sample = sample.unwrap_or_else(|| Vec::from_iter(nodes.first().cloned()));
+        for decl in &mut faults {
+            let Some(target) = resolve_target(decl, &sample, "") else { continue };
+            let strength = run.fault_strength(ui.lesson.is_some(), &decl.kind, &target);
+            for param in &mut decl.params {
+                param.default = strength.get(&param.id).unwrap_or(&param.default).clone();
+            }
+        }
         Self { faults, nodes, messages, initial: initial.cloned() }
     }
 }
@@ -146,12 +156,13 @@ pub fn fault_dialog(
             .child(&fault.label);
         el("li").child(button)
     };
+    let value_of = |param: &ParamDecl| form.params.get(&param.id).unwrap_or(&param.default).clone();
     let param_field = |decl: &ParamDecl| {
         let (on_param_edit, id) = (on_edit.clone(), decl.id.clone());
         param_control(ParamControl {
             decl,
             real_name: None,
-            value: form.params.get(&decl.id).unwrap_or(&decl.default).clone(),
+            value: value_of(decl),
             key: format!("{}-{}", form.kind, decl.id),
             on_change: Callback::from(move |value| {
                 on_param_edit.emit(FaultFormMsg::SetParam { id: id.clone(), value })
@@ -193,7 +204,7 @@ pub fn fault_dialog(
             lasts: duration.filter(|_| decl.has_duration),
             kind: decl.kind.clone(),
             target,
-            params: form.params.clone(),
+            params: decl.params.iter().map(|param| (param.id.clone(), value_of(param))).collect(),
         };
         apply_button = apply_button.emit_on_click(&props.dispatch, RunMsg::InjectFault(fault));
     }

@@ -1,12 +1,14 @@
 //! Lists the faults, repairs and operator actions that apply to a node, a link, a box or a message.
 
 use netsplit_lab::catalog::action_params::{accepts_role, is_kubectl_kind};
+use netsplit_lab::i18n::numbers::format_count;
 use netsplit_lab::i18n::text::{lookup, translate};
 use netsplit_lab::present::frame::NodeStatus;
 use netsplit_lab::scenario::catalogue::{ActionDecl, FaultDecl, NodeUse, ParamDecl, ParamKind, TargetKind};
 use netsplit_lab::scenario::twins::{BYZANTINE, identity, twin_name};
 use netsplit_lab::scenario::{Action, Duration, Fault, Target};
 use netsplit_lab::{FaultType, NodeFrame, no_op_reason};
+use serde_json::Value;
 
 use super::featured::{find_featured, is_available};
 use crate::session::context::ui::Ui;
@@ -48,7 +50,7 @@ pub fn offers(run: &Run, ui: &Ui, hit: &Hit) -> Vec<Offer> {
         |decl: &FaultDecl| ui.lesson.is_some() || no_op_reason(&run.scenario, &decl.kind).is_none();
     let mut offers: Vec<Offer> = available_faults(&run.catalog, &run.scenario)
         .filter(has_effect)
-        .filter_map(|decl| fault_offer(run, &decl, hit))
+        .filter_map(|decl| fault_offer(run, ui, &decl, hit))
         .collect();
     offers.extend(separation_offer(run, hit));
     add_heal_offers(run, ui, hit, &mut offers);
@@ -83,7 +85,7 @@ fn is_named(node: &str, name: &str) -> bool {
 }
 
 /// Applies a kind of fault to `hit`, unless it does not fit that target or would change nothing.
-fn fault_offer(run: &Run, decl: &FaultDecl, hit: &Hit) -> Option<Offer> {
+fn fault_offer(run: &Run, ui: &Ui, decl: &FaultDecl, hit: &Hit) -> Option<Offer> {
     use FaultType::*;
     let kind = decl.kind.as_str();
     let mut label = decl.label.clone();
@@ -131,6 +133,10 @@ fn fault_offer(run: &Run, decl: &FaultDecl, hit: &Hit) -> Option<Offer> {
         (Hit::Message(id), TargetKind::Message) => Some(Target::Message(id.parse().ok()?)),
         _ => return None,
     };
+    let strength = |target| run.fault_strength(ui.lesson.is_some(), kind, target);
+    let params = target.as_ref().map(strength).unwrap_or_default();
+    let first_param =
+        decl.params.first().map(|param| (param, params.get(&param.id).unwrap_or(&param.default)));
     let detail = match &target {
         Some(Target::Link(link)) if !link.both => {
             translate("label-way", &[("from", link.from.clone()), ("to", link.to.clone())])
@@ -138,12 +144,16 @@ fn fault_offer(run: &Run, decl: &FaultDecl, hit: &Hit) -> Option<Offer> {
         Some(_) if !pinned_clients.is_empty() => {
             translate("effect-partition-with-clients", &[("count", pinned_clients.len().to_string())])
         }
+        Some(_) if fault_type == Slow => {
+            translate("effect-slow", &[("factor", format_count(first_param?.1.as_f64()? as u64))])
+        }
         Some(_) => lookup(&format!("effect-{}", kind.replace('_', "-")))
-            .or_else(|| decl.params.first().map(describe_default))
+            .or_else(|| first_param.map(|(param, value)| describe_strength(param, value)))
             .unwrap_or_default(),
         None => String::new(),
     };
-    let edit = target.map(|target| RunMsg::InjectFault(Fault { target, ..Fault::new(Duration::ZERO, kind) }));
+    let edit = target
+        .map(|target| RunMsg::InjectFault(Fault { target, params, ..Fault::new(Duration::ZERO, kind) }));
     Some(Offer { kind: kind.to_owned(), group, icon: fault_icon(kind), label, detail, edit })
 }
 
@@ -180,10 +190,10 @@ fn is_cut(run: &Run, from: &str, to: &str) -> bool {
 }
 
 /// Describes the value that a fault gets from the menu. A number that cannot exceed 1 is a probability.
-fn describe_default(param: &ParamDecl) -> String {
-    match (&param.kind, param.default.as_f64()) {
+fn describe_strength(param: &ParamDecl, value: &Value) -> String {
+    match (&param.kind, value.as_f64()) {
         (ParamKind::Real { max, .. }, Some(share)) if *max <= 1.0 => format::percent(share),
-        _ => params::describe_value(param, &param.default),
+        _ => params::describe_value(param, value),
     }
 }
 
@@ -310,6 +320,16 @@ mod tests {
         choose(&mut run, &link("n1", "n2"), "cut");
         assert_eq!(offered(&run, &link("n2", "n1"), Group::Repair), ["heal"]);
         assert!(offered(&run, &link("n1", "n3"), Group::Repair).is_empty());
+    }
+
+    #[test]
+    fn the_label_of_a_slowdown_states_the_factor_that_it_injects() {
+        let offers = offers(&raft(), &Ui::new(UrlOptions::parse("", false)), &Hit::Node("n1".to_owned()));
+        let offer = offers.into_iter().find(|offer| offer.kind == "slow").expect("offered");
+        let Some(RunMsg::InjectFault(fault)) = offer.edit else { panic!("not a fault") };
+        let factor = fault.params.get("factor").and_then(Value::as_f64).expect("explicit");
+        assert!(factor > 8.0);
+        assert_eq!(offer.detail, translate("effect-slow", &[("factor", format_count(factor as u64))]));
     }
 
     #[test]

@@ -1,13 +1,14 @@
 //! Chooses the one thing that is most worth saying at the cursor.
 //!
 //! In order, that is a recent violation, a wait that blocks clients, a recent decision, a state that degrades the service,
-//! an older decision, a fault that the system tolerates, and the system's standing rule.
+//! an older decision, a fault that the system tolerates, any other fault, and the system's standing rule.
 
 use netsplit_protocols::parts::narration::{Progress, ReasonKind};
 use netsplit_sim::declare::Aspect;
 use netsplit_sim::fault::{Entry, FaultKind};
 use netsplit_sim::time::SECOND;
 
+use super::quiet_faults::quiet_fault;
 use super::reasons::RunReason;
 use super::statement::Statement;
 use crate::i18n::labels;
@@ -88,6 +89,7 @@ pub(crate) fn caption_where(experiment: &Experiment, is_wanted: &dyn Fn(&RunReas
         .or_else(|| state(CaptionKind::Wait, ReasonKind::Degrading))
         .or_else(|| decided_within(max_age))
         .or_else(|| state(CaptionKind::Coping, ReasonKind::Tolerated))
+        .or_else(|| quiet_fault(experiment).map(|reason| caption(CaptionKind::Coping, None, &reason)))
         .or_else(|| state(CaptionKind::Rule, ReasonKind::StandingRule))
         .unwrap_or_else(|| {
             let text = labels::system_summary(experiment.instance().algorithm());

@@ -3,7 +3,8 @@
 use netsplit_protocols::parts::narration::{NarrationContext, Reason};
 use netsplit_protocols::registry::Algorithm;
 use netsplit_scenario::Mode;
-use netsplit_sim::fault::{Entry, FaultKind};
+use netsplit_sim::core::Core;
+use netsplit_sim::fault::{Entry, Fault, FaultKind};
 use netsplit_sim::view::{Arg, Text};
 
 use crate::run::experiment::Experiment;
@@ -19,12 +20,17 @@ pub(crate) fn is_fallback(id: &str) -> bool {
     [CLIENTS_WAIT, LOSS, LATENCY].contains(&id)
 }
 
+/// Whether the network has cut off or lost any message since a fault began.
+pub(super) fn has_lost_messages(core: &Core, fault: &Fault) -> bool {
+    core.first_blocked_times().last().is_some_and(|time| *time >= fault.at)
+}
+
 /// Describes the newest fault that makes links lossy or slow.
 pub(super) fn network_wait(context: &NarrationContext<'_>) -> Option<Reason> {
     let describe = |index: &_| {
         let Entry::Fault(fault) = &context.core.entries[*index as usize] else { return None };
         match fault.kind {
-            FaultKind::Loss(share) => {
+            FaultKind::Loss(share) if has_lost_messages(context.core, fault) => {
                 Some(Text::new(LOSS).with("percent", ((share * 100.0).round() as u64).max(1)))
             }
             FaultKind::Latency(delay) => Some(Text::new(LATENCY).with("delay", Arg::Time(delay))),

@@ -2,10 +2,12 @@
 //! [`Service`] that clients experience.
 //!
 //! Both depend only on the cursor, so rewinding restores them. `reasons` collects what the systems of a run say, and
-//! `common` adds what is true of any system. `statement` renders one reason, for captions and for explanations alike.
+//! `common` adds what is true of any system. `quiet_faults` covers the faults that no system mentions.
+//! `statement` renders one reason, for captions and for explanations alike.
 
 mod caption;
 pub(crate) mod common;
+mod quiet_faults;
 pub(crate) mod reasons;
 pub(crate) mod service;
 pub(crate) mod statement;

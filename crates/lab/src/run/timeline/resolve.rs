@@ -46,7 +46,7 @@ pub(crate) struct Resolver<'a> {
     pub scenario: &'a Scenario,
 }
 
-pub(super) fn resolver(experiment: &Experiment) -> Resolver<'_> {
+pub(crate) fn resolver(experiment: &Experiment) -> Resolver<'_> {
     Resolver {
         simulation: experiment.simulation.as_ref(),
         instances: experiment.instances(),

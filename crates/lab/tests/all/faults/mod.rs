@@ -8,6 +8,7 @@
 //! - `figures`: collects the systems' measurements of real products for that page.
 //! - `late`: faults that come too late, or are too small, to excuse a violation.
 //! - `matrix`: every kind of node against every kind of fault, and random faults over random settings.
+//! - `menu`: every fault of the menu has a visible effect, or a caption that says why not.
 //! - `twins`: Byzantine servers in documents, edits, verdicts and searches.
 
 mod active;
@@ -18,4 +19,5 @@ mod fidelity;
 mod figures;
 mod late;
 mod matrix;
+mod menu;
 mod twins;

@@ -11,6 +11,9 @@ use netsplit_sim::{Cluster, Node, NodeId, Simulation};
 use crate::client::Client;
 use crate::host::Hosted;
 
+/// The mean delay per job from which a slowdown is noticeable, as a fraction of the fastest link's latency.
+const MIN_NOTICEABLE_DELAY: f64 = 0.25;
+
 /// A simulation at one instant. It has all the methods of a [`SceneContext`].
 ///
 /// A narrator may use what no node knows, such as whether a silent peer has really crashed. That lets it report only the
@@ -92,8 +95,16 @@ impl<'a> NarrationContext<'a> {
         !state.is_disk_stalled && !state.is_disk_full
     }
 
-    /// Returns whether a fault slows down a node's work.
+    /// Returns whether a fault slows down a node's work enough to notice beside the network's latency.
     pub fn is_slow(&self, node: u32) -> bool {
+        let work = self.core.slowed_work(NodeId(node));
+        let latencies = self.core.network.profiles.iter().map(|link| link.latency.mean());
+        self.has_slow_fault(node)
+            && work.delay > work.jobs as f64 * latencies.fold(f64::MAX, f64::min) * MIN_NOTICEABLE_DELAY
+    }
+
+    /// Returns whether a `slow` fault is active on a node, even if the node has too little work to be [slow](Self::is_slow).
+    pub fn has_slow_fault(&self, node: u32) -> bool {
         self.slow.contains(&NodeId(node))
     }
 

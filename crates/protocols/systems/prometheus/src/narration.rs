@@ -177,7 +177,9 @@ impl Deployment<'_> {
             ),
             (
                 "why-prometheus-no-work",
-                (self.prometheus..=self.alertmanager).filter(|node| self.context.is_slow(*node)).collect(),
+                (self.prometheus..=self.alertmanager)
+                    .filter(|node| self.context.has_slow_fault(*node))
+                    .collect(),
             ),
         ];
         let cases = cases.into_iter().filter(|(_, nodes)| !nodes.is_empty());

@@ -127,7 +127,7 @@ impl Snapshot<'_, '_> {
             let monitor = self.plan.monitor.0;
             return self
                 .context
-                .is_slow(monitor)
+                .has_slow_fault(monitor)
                 .then(|| Reason::tolerated(Text::new("why-ceph-slow-monitors")).by([monitor]));
         }
         Some(self.holding_up("why-ceph-slow", self.groups_on(&slow)).by(slow).at_most_degrading())

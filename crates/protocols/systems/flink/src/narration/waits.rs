@@ -252,7 +252,7 @@ impl<'a> Waits<'a> {
             ("why-flink-no-disk", nodes(&|node| !context.can_sync(node) && !uses_disk(node))),
             (
                 "why-flink-no-work",
-                nodes(&|node| [MANAGER, log, store].contains(&node) && context.is_slow(node)),
+                nodes(&|node| [MANAGER, log, store].contains(&node) && context.has_slow_fault(node)),
             ),
             ("why-flink-clock", nodes(&|node| node != log && self.clock_error(node).is_some())),
         ];

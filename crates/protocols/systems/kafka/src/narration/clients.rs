@@ -24,7 +24,8 @@ impl Cluster<'_> {
         if self.is_any_broker_running() {
             let readers =
                 self.members().filter(|(_, member)| member.reader().is_some()).map(|(node, _)| node);
-            let impaired = readers.filter(|node| !self.is_online(*node) || self.context.is_slow(*node));
+            let impaired =
+                readers.filter(|node| !self.is_online(*node) || self.context.has_slow_fault(*node));
             waits.extend(about_nodes(Reason::tolerated(Text::new("why-kafka-reader")), impaired));
         }
         waits

@@ -62,11 +62,12 @@ impl Cluster<'_> {
         {
             waits.push(tolerated("why-kubernetes-stale-proxy", topology.service));
         }
-        if !self.are_connected(topology.admin, topology.api) || self.context.is_slow(topology.admin.0) {
+        if !self.are_connected(topology.admin, topology.api) || self.context.has_slow_fault(topology.admin.0)
+        {
             waits.push(tolerated("why-kubernetes-no-admin", topology.admin));
         }
         let slow = [topology.api, topology.controller, topology.scheduler];
-        let slow = slow.into_iter().find(|node| self.context.is_slow(node.0));
+        let slow = slow.into_iter().find(|node| self.context.has_slow_fault(node.0));
         waits.extend(slow.map(|node| tolerated("why-kubernetes-slow-control", node)));
         waits
     }

@@ -150,7 +150,7 @@ impl<'a> Service<'a> {
             tolerated("why-leases-standby")
                 .by(workers().filter(|node| has_lock_service && is_impaired(node)))
                 .with_nodes("holder", [holder]),
-            tolerated("why-leases-slow-server").by(servers().filter(|node| context.is_slow(*node))),
+            tolerated("why-leases-slow-server").by(servers().filter(|node| context.has_slow_fault(*node))),
             tolerated("why-leases-wrong-clock").by(workers().filter(has_wrong_clock)).setting("clock"),
         ];
         waits.retain(|wait| !wait.nodes.is_empty());

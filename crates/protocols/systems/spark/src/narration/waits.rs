@@ -218,7 +218,8 @@ impl<'a> RunningJob<'a> {
     fn harmless_faults(&self) -> impl Iterator<Item = Reason> {
         let unused_disks =
             self.executors(|host| !self.context.can_sync(host)).filter(|_| !self.writes_shuffle_files());
-        let slow = [self.driver_node, self.store_node].into_iter().filter(|node| self.context.is_slow(*node));
+        let slow =
+            [self.driver_node, self.store_node].into_iter().filter(|node| self.context.has_slow_fault(*node));
         let cases = [
             ("why-spark-unused-disk", unused_disks.unwrap_or_default()),
             (
