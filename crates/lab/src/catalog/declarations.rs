@@ -192,11 +192,13 @@ pub(super) fn product_names(algorithm: &Algorithm) -> ProductNames {
         param: alias.param.to_owned(),
         unit: alias.unit.to_owned(),
         values: alias.values.iter().map(|(text, value)| ((*text).to_owned(), value_to_json(value))).collect(),
+        unlisted: alias.unlisted.map(value_to_json),
         nonzero: alias.nonzero,
     };
+    let has_param = |alias: &&Alias| algorithm.params.iter().any(|param| param.id == alias.param);
     ProductNames {
         products: algorithm.products.iter().map(product).collect(),
-        aliases: algorithm.aliases.iter().map(alias).collect(),
+        aliases: algorithm.aliases.iter().filter(has_param).map(alias).collect(),
     }
 }
 

@@ -8,7 +8,8 @@ use netsplit_sim::declare::Value;
 /// A product's name for a parameter. A product setting that affects several parameters has one entry for
 /// each.
 ///
-/// If the name is the parameter's own id, the entry only adds the product's spelling of values.
+/// If the name is the parameter's own id, the entry only adds the product's spelling of values. A system's algorithms
+/// can share a list, and each accepts the names of the parameters that it has.
 #[derive(Debug)]
 pub struct Alias {
     /// The product's name, such as `min.insync.replicas`.
@@ -18,15 +19,17 @@ pub struct Alias {
     /// The unit of a duration that is written as a bare number; empty if the product requires a unit.
     pub unit: &'static str,
     /// Pairs of a product's value and the equivalent parameter value. Empty if both spell their values the
-    /// same way.
+    /// same way. In `N`, `N%`, `NKiB` and `name:N`, the `N` matches any count, which a numeric parameter receives.
     pub values: &'static [(&'static str, Value)],
+    /// If the product's value is a list of words, the parameter's value when none of `values` is listed.
+    pub unlisted: Option<&'static Value>,
     /// Whether zero is rejected, because it has a special meaning in the product.
     pub nonzero: bool,
 }
 
 /// Creates an alias that accepts the same values as the parameter.
 pub const fn alias(name: &'static str, param: &'static str) -> Alias {
-    Alias { name, param, unit: "", values: &[], nonzero: false }
+    Alias { name, param, unit: "", values: &[], unlisted: None, nonzero: false }
 }
 
 impl Alias {
@@ -40,6 +43,13 @@ impl Alias {
     #[must_use]
     pub const fn values(self, values: &'static [(&'static str, Value)]) -> Self {
         Self { values, ..self }
+    }
+
+    /// Translates a list of words, such as `error timeout`. The last of `values` that is listed applies, or else
+    /// `unlisted`.
+    #[must_use]
+    pub const fn list(self, values: &'static [(&'static str, Value)], unlisted: &'static Value) -> Self {
+        Self { values, unlisted: Some(unlisted), ..self }
     }
 
     /// Rejects zero.

@@ -2,7 +2,7 @@
 
 use super::{object, param_schema, params};
 use crate::catalogue::{AlgorithmDecl, ParamDecl, ParamKind};
-use crate::product::ProductNames;
+use crate::product::{LIST_SEPARATORS, ProductNames, split_at_count};
 use crate::validate::distinct;
 use serde_json::{Value, json};
 
@@ -41,6 +41,7 @@ fn product_setting(name: &str, decl: &ParamDecl, names: &ProductNames) -> Value 
     let aliases = names.aliases.iter().filter(|alias| alias.name == name);
     // An entry without values accepts the parameter's own.
     let has_own_values = is_id || aliases.clone().any(|alias| alias.values.is_empty());
+    let is_list = aliases.clone().any(|alias| alias.unlisted.is_some());
     let mut choices: Vec<&str> =
         aliases.flat_map(|alias| &alias.values).map(|(text, _)| text.as_str()).collect();
     if has_own_values {
@@ -53,16 +54,19 @@ fn product_setting(name: &str, decl: &ParamDecl, names: &ProductNames) -> Value 
         schema["type"] = json!(["string", "number"]);
     }
     // The pattern decides. The `enum` only makes the error message readable.
-    schema["if"] = json!({"pattern": format!("^({})$", patterns.join("|"))});
+    let choice = patterns.join("|");
+    let pattern =
+        if is_list { format!("^(({choice})([{LIST_SEPARATORS}]+|$))+$") } else { format!("^({choice})$") };
+    schema["if"] = json!({"pattern": pattern});
     schema["else"] = json!({"enum": choices});
     schema["examples"] = json!(choices);
     schema
 }
 
-/// Returns a regular expression that matches `choice` in any case. A final `:N` stands for a count.
+/// Returns a regular expression that matches `choice` in any case.
 fn choice_pattern(choice: &str) -> String {
-    if let Some(name) = choice.strip_suffix(":N") {
-        return choice_pattern(name) + ":[0-9]+";
+    if let Some((name, unit)) = split_at_count(choice) {
+        return choice_pattern(name) + "[0-9]+" + unit;
     }
     let char_pattern = |c: char| match c {
         'a'..='z' | 'A'..='Z' => format!("[{}{}]", c.to_ascii_lowercase(), c.to_ascii_uppercase()),

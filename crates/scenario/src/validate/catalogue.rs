@@ -124,7 +124,8 @@ fn check_product_names(validator: &mut Validator<'_>, path: &str, algorithm: &La
         if !alias.unit.is_empty() && !matches!(param.kind, ParamKind::Duration { .. }) {
             report(validator, "wrong_type", &path, "only a duration can have a unit");
         }
-        alias.values.iter().for_each(|(_, value)| validator.check_param(&path, param, value));
+        let values = alias.values.iter().map(|(_, value)| value).chain(&alias.unlisted);
+        values.for_each(|value| validator.check_param(&path, param, value));
     }
 }
 

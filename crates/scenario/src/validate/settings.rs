@@ -10,7 +10,7 @@ use super::conversions::quoted_number;
 use super::format::{distinct, field_path};
 use super::validator::Validator;
 use crate::catalogue::{ParamDecl, ParamKind};
-use crate::product::AliasDecl;
+use crate::product::{AliasDecl, list_words};
 use crate::units::{Unit, parse_config_duration};
 use crate::{LazyAlgorithm, json};
 use serde_json::{Map, Value};
@@ -70,15 +70,18 @@ impl Validator<'_> {
             None => json::to_integer(value).map_or_else(|| json::compact(value), |whole| whole.to_string()),
         };
         // First try the aliases' value tables, which can map one setting to several parameters.
-        let translate = |alias: &&'d AliasDecl| {
-            let value = alias
-                .values
-                .iter()
-                .find_map(|(product_value, value)| match_value(product_value, value, &text))?;
-            Some((alias.param.as_str(), value))
+        let product_values =
+            aliases.iter().flat_map(|alias| &alias.values).map(|(product_value, _)| product_value.as_str());
+        let is_unknown = |word: &&str| !product_values.clone().any(|known| known.eq_ignore_ascii_case(word));
+        let is_list = aliases.iter().any(|alias| alias.unlisted.is_some());
+        let unknown_word = match list_words(&text).next() {
+            _ if !is_list => None,
+            Some(_) => list_words(&text).find(is_unknown),
+            None => Some(""),
         };
+        let translate = |alias: &&'d AliasDecl| Some((alias.param.as_str(), alias.translate(&text)?));
         let translated: Vec<(&str, Value)> = aliases.iter().filter_map(translate).collect();
-        if !translated.is_empty() {
+        if !translated.is_empty() && unknown_word.is_none() {
             return Some(translated);
         }
         if let Some(decl) = find_param(name) {
@@ -101,15 +104,11 @@ impl Validator<'_> {
         // The name can only be an alias. If it has a value table, the value was not in it.
         let alias = aliases.first()?;
         if !alias.values.is_empty() {
-            let product_values = aliases
-                .iter()
-                .flat_map(|alias| &alias.values)
-                .map(|(product_value, _)| product_value.as_str());
             self.report_unknown(
                 "unknown_name",
                 path,
                 "problem-a-choice",
-                &text,
+                unknown_word.unwrap_or(&text),
                 &distinct(product_values.collect()),
             );
             return Some(Vec::new());
@@ -147,17 +146,6 @@ impl Validator<'_> {
         let aliases = algorithm.names().aliases.iter().map(|alias| alias.name.as_str());
         self.check_params_with_aliases(path, &algorithm.params, &aliases.collect::<Vec<_>>(), value);
     }
-}
-
-/// Returns the value of an entry in a value table, if `text` matches it. A product value that ends in `:N`, such as
-/// Docker's `on-failure:N`, matches any count, and passes that count on to a numeric parameter.
-fn match_value(product_value: &str, value: &Value, text: &str) -> Option<Value> {
-    let Some(name) = product_value.strip_suffix(":N") else {
-        return product_value.eq_ignore_ascii_case(text).then(|| value.clone());
-    };
-    let count: u32 =
-        text.split_once(':').filter(|(start, _)| start.eq_ignore_ascii_case(name))?.1.parse().ok()?;
-    Some(if value.is_number() { count.into() } else { value.clone() })
 }
 
 fn is_choice(decl: &ParamDecl) -> bool {

@@ -78,6 +78,7 @@ fn store() -> PartDecl {
             param: "heartbeat".to_owned(),
             unit: "ms".to_owned(),
             values: vec![],
+            unlisted: None,
             nonzero: false,
         }],
     };

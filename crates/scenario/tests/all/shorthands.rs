@@ -28,6 +28,7 @@ fn catalogue() -> Catalogue {
         name: name.to_owned(),
         param: param.to_owned(),
         unit: unit.to_owned(),
+        unlisted: None,
         nonzero: unit == "ms",
         values: values.iter().map(|(text, value)| ((*text).to_owned(), value.clone())).collect(),
     };

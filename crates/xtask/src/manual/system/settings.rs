@@ -111,6 +111,10 @@ fn preset_row(preset: &Value) -> [String; 2] {
 fn alias_row(alias: &Value) -> [String; 3] {
     let mapping = |pair: &Value| format!("{} means {}.", code(&literal(&pair[0])), code(&literal(&pair[1])));
     let mut notes: Vec<String> = list(&alias["values"]).iter().map(mapping).collect();
+    if !alias["unlisted"].is_null() {
+        notes.insert(0, "It takes a list of words.".to_owned());
+        notes.push(format!("Any other list means {}.", code(&literal(&alias["unlisted"]))));
+    }
     let unit = text(&alias["unit"]);
     notes.extend((!unit.is_empty()).then(|| format!("The default unit is {}.", code(unit))));
     notes.extend((alias["nonzero"] == true).then(|| "It cannot be 0.".to_owned()));
