@@ -159,6 +159,12 @@ conditions! {
     EnoughReachable("enough-reachable", DelaysAnd(&[])),
     /// The client can reach at least one running node.
     OneReachable("one-reachable", DelaysAnd(&[])),
+    /// The coordinator can reach a replica in its own datacenter.
+    LocalReplicaReachable("local-replica-reachable", DelaysAnd(&[])),
+    /// In every datacenter, a majority of the replicas is up and connected.
+    MajorityInEachDatacenter("majority-in-each-datacenter", DelaysAnd(&[])),
+    /// The key's owner is connected to as many replicas as it needs to accept writes.
+    EnoughReplicas("enough-replicas", DelaysAnd(&[])),
     /// The key's owner is up and reachable.
     OwnerReachable("owner-reachable", DelaysAnd(&[])),
     /// Crashes leave each node of a ring a live successor, and enough nodes are skipped by no successor list.

@@ -336,7 +336,7 @@ pub struct ServerShare {
     pub requests: u64,
 }
 
-/// The fraction of keys that changed owner since the start. Each membership change adds between 0 and 1.
+/// The fraction of keys that changed owner since the start. A key counts once, however often it moves.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct KeyMovement {
     /// The fraction that moved, or had to move, in this run.

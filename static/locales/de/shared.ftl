@@ -718,6 +718,9 @@ condition-out-of-safe-mode = der NameNode ist nicht im Safe Mode
 condition-writes-stop = die Clients hören irgendwann auf zu schreiben
 condition-enough-reachable = genug Knoten für ein Quorum laufen und sind erreichbar
 condition-one-reachable = der Client erreicht einen laufenden Knoten
+condition-local-replica-reachable = der Koordinator erreicht ein Replikat im eigenen Rechenzentrum
+condition-majority-in-each-datacenter = in jedem Rechenzentrum läuft eine Mehrheit der Replikate und ist verbunden
+condition-enough-replicas = der Besitzer des Schlüssels ist mit genug Replikaten verbunden, um Schreibzugriffe anzunehmen
 condition-owner-reachable = der Besitzer des Schlüssels läuft und ist erreichbar
 
 ## Startup and crashes. The boot-… messages cannot use selectors.

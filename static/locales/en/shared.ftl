@@ -744,6 +744,9 @@ condition-out-of-safe-mode = the NameNode is not in safe mode
 condition-writes-stop = clients eventually stop writing
 condition-enough-reachable = enough nodes are up and reachable to form a quorum
 condition-one-reachable = the client can reach a running node
+condition-local-replica-reachable = the coordinator can reach a replica in its own datacenter
+condition-majority-in-each-datacenter = a majority of the replicas in every datacenter is up and connected
+condition-enough-replicas = the key's owner is connected to enough replicas to accept writes
 condition-owner-reachable = the key's owner is up and reachable
 
 ## Startup and crashes. The boot-… messages cannot use selectors.

@@ -717,6 +717,9 @@ condition-out-of-safe-mode = el NameNode no está en modo seguro
 condition-writes-stop = los clientes acaban dejando de escribir
 condition-enough-reachable = hay suficientes nodos activos y accesibles para un quórum
 condition-one-reachable = el cliente puede llegar a un nodo activo
+condition-local-replica-reachable = el coordinador alcanza a una réplica de su propio centro de datos
+condition-majority-in-each-datacenter = en cada centro de datos, la mayoría de las réplicas está activa y conectada
+condition-enough-replicas = el dueño de la clave está conectado a suficientes réplicas para aceptar escrituras
 condition-owner-reachable = el propietario de la clave está activo y accesible
 
 ## Startup and crashes. The boot-… messages cannot use selectors.

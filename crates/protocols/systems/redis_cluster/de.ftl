@@ -13,6 +13,10 @@ redis-cluster-param-validity = Gültigkeitsfaktor der Replikate
     .help = Ein Replikat übernimmt nicht, wenn es mehr als so viele Node-Timeouts von seinem Master getrennt war oder sich seit seinem Start nicht synchronisiert hat. 0 schaltet die Prüfung ab. (cluster-replica-validity-factor)
 redis-cluster-param-wait = Auf Replikate warten
     .help = Nach jedem Schreibzugriff wartet der Client bis zu 1 s darauf, dass diese Anzahl an Replikaten ihn bestätigt (WAIT).
+redis-cluster-param-min-replicas = Mindestzahl an Replikaten zum Schreiben
+    .help = Ein Master lehnt Schreibzugriffe mit NOREPLICAS ab, solange er weniger gute Replikate hat (min-replicas-to-write). Er bedient weiter Lesezugriffe und wartet nicht auf Replikate. 0 schaltet die Prüfung ab.
+redis-cluster-param-max-lag = Maximaler Replikat-Rückstand
+    .help = Ein verbundenes Replikat gilt als gut, wenn seine letzte Bestätigung höchstens so alt ist (min-replicas-max-lag). Replikate senden jede Sekunde eine. 0 schaltet die Prüfung ab.
 redis-cluster-param-tags = Hash-Tags
     .help = Gibt jedem Schlüssel einen von vier Hash-Tags. Schlüssel mit demselben Tag landen im selben Slot.
 redis-cluster-param-slots-at-once = Slots pro Migrationsschritt
@@ -42,6 +46,7 @@ redis-cluster-promise-one-owner = Ein Slot hat pro Config-Epoche höchstens eine
 redis-cluster-promise-one-place = Während ein Slot migriert wird, nimmt das Ziel keinen Schreibzugriff auf einen Schlüssel an, der die Quelle noch nicht verlassen hat.
 redis-cluster-promise-durable = Ein Schreibzugriff wird vor der Replikation bestätigt und kann daher bei einem Failover verloren gehen.
 redis-cluster-promise-live = Auch wenn einzelne Slots nicht verfügbar sind, dauert kein Totalausfall länger als 10 s.
+redis-cluster-promise-live-too-few-replicas = Ein Master mit weniger Replikaten als min-replicas-to-write lehnt jeden Schreibzugriff ab.
 
 role-redis-master = Master
 role-redis-replica = Replikat
@@ -67,6 +72,9 @@ redis-steps-down = wird nach dem Verlust aller Slots zum Replikat von { $master 
 redis-up = nimmt wieder Befehle an, weil der Cluster-Zustand ok ist
 redis-down-minority = lehnt alle Befehle ab, weil keine Mehrheit der Master erreichbar ist
 redis-down-slots = lehnt alle Befehle ab, weil manche Slots keinen funktionierenden Master haben
+redis-no-replicas = lehnt Schreibzugriffe mit NOREPLICAS ab (gute Replikate: { $good }, nötig: { $needed })
+redis-enough-replicas = nimmt wieder Schreibzugriffe an (gute Replikate: { $good }, nötig: { $needed })
+redis-warning-min-replicas = min-replicas-to-write verlangt mehr Replikate, als manche Master haben. Diese Master lehnen daher jeden Schreibzugriff ab.
 redis-will-stand = fordert in { $delay } ms Stimmen an, weil { $rank ->
     [one] { $rank } anderes Replikat aktueller ist
    *[other] { $rank } andere Replikate aktueller sind
@@ -136,6 +144,7 @@ scene-redis-key-slot = { $key }, Slot { $slot }
     .marker = Der Schlüssel { $key } liegt in Slot { $slot }.
 scene-redis-slot-count = { $slots } Slots
 scene-redis-refuses = lehnt Befehle ab
+scene-redis-refuses-writes = nur Lesezugriffe
 scene-redis-only-here =
     { $count ->
         [one] { $count } bestätigter Write liegt nur hier

@@ -13,6 +13,10 @@ redis-cluster-param-validity = Replica validity factor
     .help = A replica does not take over if it has been disconnected from its master for longer than this factor times the node timeout, or if it has not synchronized since it started (cluster-replica-validity-factor). 0 disables the check.
 redis-cluster-param-wait = Wait for replicas
     .help = After each write, the client waits up to 1 s for this number of replicas to acknowledge it (WAIT).
+redis-cluster-param-min-replicas = Minimum replicas to write
+    .help = A master refuses writes with NOREPLICAS while it has fewer good replicas than this (min-replicas-to-write). It still serves reads, and does not wait for replicas. 0 disables the check.
+redis-cluster-param-max-lag = Maximum replica lag
+    .help = A connected replica counts as good if its last acknowledgment is at most this old (min-replicas-max-lag). Replicas send one every second. 0 disables the check.
 redis-cluster-param-tags = Hash tags
     .help = Gives each key one of four hash tags. Keys with the same tag hash to the same slot.
 redis-cluster-param-slots-at-once = Slots migrated at once
@@ -42,6 +46,7 @@ redis-cluster-promise-one-owner = A slot has at most one owner in each config ep
 redis-cluster-promise-one-place = While a slot is migrating, the target accepts no write to a key that has yet to leave the source.
 redis-cluster-promise-durable = A write is acknowledged before it is replicated, so a failover can lose it.
 redis-cluster-promise-live = Although some slots may be unavailable, no total outage lasts more than 10 s.
+redis-cluster-promise-live-too-few-replicas = A master with fewer replicas than min-replicas-to-write refuses every write.
 
 role-redis-master = Master
 role-redis-replica = Replica
@@ -67,6 +72,9 @@ redis-steps-down = becomes a replica of { $master } because it has lost all of i
 redis-up = accepts commands again because its cluster state is ok
 redis-down-minority = refuses all commands because it cannot reach a majority of the masters
 redis-down-slots = refuses all commands because some slots have no working master
+redis-no-replicas = refuses writes with NOREPLICAS (good replicas: { $good }, required: { $needed })
+redis-enough-replicas = accepts writes again (good replicas: { $good }, required: { $needed })
+redis-warning-min-replicas = min-replicas-to-write asks for more replicas than some masters have, so those masters refuse every write.
 redis-will-stand = will request votes in { $delay } ms ({ $rank ->
     [one] { $rank } other replica is
    *[other] { $rank } other replicas are
@@ -129,6 +137,7 @@ scene-redis-key-slot = { $key }, slot { $slot }
     .marker = The key { $key } is in slot { $slot }.
 scene-redis-slot-count = { $slots } slots
 scene-redis-refuses = refuses commands
+scene-redis-refuses-writes = refuses writes
 scene-redis-only-here =
     { $count ->
         [one] { $count } acknowledged write is only here

@@ -13,6 +13,10 @@ redis-cluster-param-validity = Factor de validez de réplicas
     .help = Una réplica no toma el relevo si lleva más timeouts de nodo que estos desconectada de su master, o si no se ha sincronizado desde que arrancó. 0 desactiva la comprobación. (cluster-replica-validity-factor)
 redis-cluster-param-wait = Esperar a réplicas
     .help = Tras cada escritura, el cliente espera hasta 1 s a que la confirme este número de réplicas (WAIT).
+redis-cluster-param-min-replicas = Mínimo de réplicas para escribir
+    .help = Un master rechaza las escrituras con NOREPLICAS mientras tiene menos réplicas válidas que este número (min-replicas-to-write). Sigue atendiendo lecturas y no espera a las réplicas. 0 desactiva la comprobación.
+redis-cluster-param-max-lag = Retraso máximo de una réplica
+    .help = Una réplica conectada es válida si su última confirmación tiene como mucho esta antigüedad (min-replicas-max-lag). Las réplicas envían una cada segundo. 0 desactiva la comprobación.
 redis-cluster-param-tags = Hash tags
     .help = Da a cada clave uno de cuatro hash tags. Las claves con el mismo tag van al mismo slot.
 redis-cluster-param-slots-at-once = Slots migrados a la vez
@@ -42,6 +46,7 @@ redis-cluster-promise-one-owner = Un slot tiene como máximo un dueño en cada �
 redis-cluster-promise-one-place = Mientras se migra un slot, el destino no acepta escrituras en una clave que aún no ha salido del origen.
 redis-cluster-promise-durable = Una escritura se confirma antes de replicarse, así que puede perderse en un failover.
 redis-cluster-promise-live = Aunque algunos slots pueden no estar disponibles, ninguna interrupción total dura más de 10 s.
+redis-cluster-promise-live-too-few-replicas = Un master con menos réplicas que min-replicas-to-write rechaza todas las escrituras.
 
 role-redis-master = Master
 role-redis-replica = Réplica
@@ -67,6 +72,9 @@ redis-steps-down = pasa a ser réplica de { $master } porque ha perdido todos su
 redis-up = vuelve a aceptar comandos porque el estado del clúster es ok
 redis-down-minority = rechaza todos los comandos porque no alcanza a la mayoría de los masters
 redis-down-slots = rechaza todos los comandos porque algunos slots no tienen un master operativo
+redis-no-replicas = rechaza las escrituras con NOREPLICAS (réplicas válidas: { $good }, necesarias: { $needed })
+redis-enough-replicas = vuelve a aceptar escrituras (réplicas válidas: { $good }, necesarias: { $needed })
+redis-warning-min-replicas = min-replicas-to-write pide más réplicas de las que tienen algunos masters, así que esos masters rechazan todas las escrituras.
 redis-will-stand = pedirá votos dentro de { $delay } ms porque hay { $rank ->
     [one] { $rank } réplica más actualizada
    *[other] { $rank } réplicas más actualizadas
@@ -136,6 +144,7 @@ scene-redis-key-slot = { $key }, slot { $slot }
     .marker = La clave { $key } está en el slot { $slot }.
 scene-redis-slot-count = { $slots } slots
 scene-redis-refuses = rechaza comandos
+scene-redis-refuses-writes = rechaza escrituras
 scene-redis-only-here =
     { $count ->
         [one] { $count } escritura confirmada solo está aquí

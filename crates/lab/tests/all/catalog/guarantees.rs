@@ -17,7 +17,7 @@ fn a_guarantee_names_the_settings_that_it_depends_on() {
     assert_eq!(settings("leader_election", "raft", "live"), ["election_min < 300ms, election_max ≥ 300ms"]);
     assert!(
         settings("sharding", "cassandra", "overlap")[0]
-            .starts_with("write=quorum or local_quorum or all, read=quorum")
+            .starts_with("write=quorum or local_quorum or all or each_quorum, read=quorum")
     );
     // Lease reads also assume that clock drift is bounded.
     assert_eq!(settings("leader_election", "raft", "linearizable")[1], "reads=lease");

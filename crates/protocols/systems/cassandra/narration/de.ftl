@@ -24,15 +24,32 @@ why-cassandra-too-few-ready = { $have ->
         [read] Er kann { $awaited } nicht nutzen. Ein Replikat bedient Reads nur, wenn es erreichbar und so markiert ist und seine Daten hat.
        *[other] Er kann { $awaited } nicht nutzen. Ein Replikat zählt nur, wenn es erreichbar und so markiert ist und weder auf Platte noch Daten wartet.
     }
-why-cassandra-too-few-nodes = { $level } braucht { $need } von { $copies } Replikaten, aber manche Zeilen haben dafür nur { $have }.
+why-cassandra-too-few-in-datacenter = { $have ->
+    [0] { $level } braucht { $need } von { $copies } Replikaten je Rechenzentrum, aber in einem kann { $node } keines nutzen.
+   *[other] { $level } braucht { $need } von { $copies } Replikaten je Rechenzentrum, aber in einem kann { $node } nur { $have } nutzen.
+ }
+    .rule = Andere Rechenzentren können nicht einspringen. Ohne { $awaited } scheitern Anfragen dieser Stufe für { $percent } % des Rings.
+why-cassandra-too-few-nodes = { $scope ->
+    [each] { $level } braucht { $need } von { $copies } Replikaten je Rechenzentrum, aber manche Zeilen haben dafür nur { $have }.
+   *[all] { $level } braucht { $need } von { $copies } Replikaten, aber manche Zeilen haben dafür nur { $have }.
+ }
     .rule = Die Stufe wird aus dem Replikationsfaktor berechnet, auch wenn es für so viele Replikate zu wenige Knoten gibt.
 why-cassandra-no-coordinator = Kein Knoten nimmt Clients an.
     .rule = Ein Knoten koordiniert Anfragen nur, wenn er läuft, seine Daten hat und sich Gossip nach einem Neustart beruhigt hat.
-why-cassandra-enough = Die Koordinatoren kommen ohne { $awaited } aus, weil { $level } nur { $required } der { $copies } Replikate braucht.
+why-cassandra-enough = { $scope ->
+    [each] Die Koordinatoren kommen ohne { $awaited } aus, weil { $level } nur { $required } der { $copies } Replikate je Rechenzentrum braucht.
+   *[all] Die Koordinatoren kommen ohne { $awaited } aus, weil { $level } nur { $required } der { $copies } Replikate braucht.
+ }
     .rule = Ein Client, dessen Koordinator nicht mehr antwortet, verliert seine offenen Anfragen. In diesem Modell wechselt er dann zum nächsten Knoten.
-why-cassandra-slow-replica = Andere Koordinatoren müssen nicht auf { $node } warten, weil { $level } nur { $required } der { $copies } Replikate braucht.
+why-cassandra-slow-replica = { $scope ->
+    [each] Andere Koordinatoren müssen nicht auf { $node } warten, weil { $level } nur { $required } der { $copies } Replikate je Rechenzentrum braucht.
+   *[all] Andere Koordinatoren müssen nicht auf { $node } warten, weil { $level } nur { $required } der { $copies } Replikate braucht.
+ }
     .rule = Die schnellsten Replikate erfüllen die Stufe. Ein langsamer Knoten bremst aber, was er koordiniert, und Reads, die ihn zuerst fragen.
-why-cassandra-slow-needed = Manche Anfragen warten auf { $node }, weil { $level } { $required } von { $copies } Replikaten braucht.
+why-cassandra-slow-needed = { $scope ->
+    [each] Manche Anfragen warten auf { $node }, weil { $level } { $required } von { $copies } Replikaten je Rechenzentrum braucht.
+   *[all] Manche Anfragen warten auf { $node }, weil { $level } { $required } von { $copies } Replikaten braucht.
+ }
     .rule = Eine Anfrage ist so langsam wie das langsamste Replikat, das ihre Konsistenzstufe braucht.
 
 why-cassandra-silent = { $node } wartet auf einen Heartbeat, bevor er { $awaited } als ausgefallen markiert: { $elapsed } von { $limit }.

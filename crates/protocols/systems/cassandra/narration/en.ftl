@@ -28,15 +28,32 @@ why-cassandra-too-few-ready = { $have ->
         [read] It cannot use { $awaited }. A replica serves reads only if it is reachable, is marked as up, and is not rebuilding.
        *[other] It cannot use { $awaited }. A replica counts only if it is reachable, is marked as up, and is not waiting for its disk or its data.
     }
-why-cassandra-too-few-nodes = { $level } needs { $need } of { $copies } replicas, but some rows have only { $have } that can count.
+why-cassandra-too-few-in-datacenter = { $have ->
+    [0] { $level } needs { $need } of { $copies } replicas in each datacenter, but in one of them { $node } can use none.
+   *[other] { $level } needs { $need } of { $copies } replicas in each datacenter, but in one of them { $node } can use only { $have }.
+ }
+    .rule = Other datacenters cannot stand in for it. Without { $awaited }, requests at this level fail for { $percent }% of the ring.
+why-cassandra-too-few-nodes = { $scope ->
+    [each] { $level } needs { $need } of { $copies } replicas in each datacenter, but some rows have only { $have } that can count.
+   *[all] { $level } needs { $need } of { $copies } replicas, but some rows have only { $have } that can count.
+ }
     .rule = The level is computed from the replication factor, even if too few nodes exist to hold that many replicas.
 why-cassandra-no-coordinator = No node is accepting clients.
     .rule = A node coordinates requests only while it is running, has its data, and has let gossip settle after a restart.
-why-cassandra-enough = Coordinators continue without { $awaited }, because { $level } needs only { $required } of the { $copies } replicas.
+why-cassandra-enough = { $scope ->
+    [each] Coordinators continue without { $awaited }, because { $level } needs only { $required } of the { $copies } replicas in each datacenter.
+   *[all] Coordinators continue without { $awaited }, because { $level } needs only { $required } of the { $copies } replicas.
+ }
     .rule = A client whose coordinator stops answering loses its pending requests. In this model, it then moves on to the next node.
-why-cassandra-slow-replica = Other coordinators need not wait for { $node }, because { $level } needs only { $required } of the { $copies } replicas.
+why-cassandra-slow-replica = { $scope ->
+    [each] Other coordinators need not wait for { $node }, because { $level } needs only { $required } of the { $copies } replicas in each datacenter.
+   *[all] Other coordinators need not wait for { $node }, because { $level } needs only { $required } of the { $copies } replicas.
+ }
     .rule = The fastest replicas satisfy the level. A slow node still delays the requests that it coordinates, and reads that ask it first.
-why-cassandra-slow-needed = Some requests wait for { $node }, because { $level } needs { $required } of { $copies } replicas.
+why-cassandra-slow-needed = { $scope ->
+    [each] Some requests wait for { $node }, because { $level } needs { $required } of { $copies } replicas in each datacenter.
+   *[all] Some requests wait for { $node }, because { $level } needs { $required } of { $copies } replicas.
+ }
     .rule = A request is as slow as the slowest replica that its consistency level needs.
 
 ## Gossip

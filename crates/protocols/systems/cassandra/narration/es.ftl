@@ -24,15 +24,32 @@ why-cassandra-too-few-ready = { $have ->
         [read] No puede usar { $awaited }. Una réplica solo atiende lecturas si es accesible, está marcada como activa y no se está reconstruyendo.
        *[other] No puede usar { $awaited }. Una réplica solo cuenta si es accesible, está marcada como activa y no espera a su disco ni a sus datos.
     }
-why-cassandra-too-few-nodes = { $level } necesita { $need } de { $copies } réplicas, pero para ello algunas filas solo tienen { $have }.
+why-cassandra-too-few-in-datacenter = { $have ->
+    [0] { $level } necesita { $need } de { $copies } réplicas en cada centro de datos, pero en uno { $node } no puede usar ninguna.
+   *[other] { $level } necesita { $need } de { $copies } réplicas en cada centro de datos, pero en uno { $node } solo puede usar { $have }.
+ }
+    .rule = Los demás centros no pueden suplirlo. Sin { $awaited }, las peticiones con este nivel fallan en el { $percent } % del anillo.
+why-cassandra-too-few-nodes = { $scope ->
+    [each] { $level } necesita { $need } de { $copies } réplicas en cada centro de datos, pero para ello algunas filas solo tienen { $have }.
+   *[all] { $level } necesita { $need } de { $copies } réplicas, pero para ello algunas filas solo tienen { $have }.
+ }
     .rule = El nivel se calcula a partir del factor de replicación, aunque no haya nodos suficientes para tantas réplicas.
 why-cassandra-no-coordinator = Ningún nodo acepta clientes.
     .rule = Un nodo solo coordina peticiones si está en marcha, tiene sus datos y el gossip se ha estabilizado tras un reinicio.
-why-cassandra-enough = Los coordinadores prescinden de { $awaited }, porque { $level } solo necesita { $required } de las { $copies } réplicas.
+why-cassandra-enough = { $scope ->
+    [each] Los coordinadores prescinden de { $awaited }, porque { $level } solo necesita { $required } de las { $copies } réplicas en cada centro de datos.
+   *[all] Los coordinadores prescinden de { $awaited }, porque { $level } solo necesita { $required } de las { $copies } réplicas.
+ }
     .rule = Un cliente cuyo coordinador deja de responder pierde sus peticiones pendientes. En este modelo, pasa luego al siguiente nodo.
-why-cassandra-slow-replica = Los demás coordinadores no tienen que esperar a { $node }, porque { $level } solo necesita { $required } de las { $copies } réplicas.
+why-cassandra-slow-replica = { $scope ->
+    [each] Los demás coordinadores no tienen que esperar a { $node }, porque { $level } solo necesita { $required } de las { $copies } réplicas en cada centro de datos.
+   *[all] Los demás coordinadores no tienen que esperar a { $node }, porque { $level } solo necesita { $required } de las { $copies } réplicas.
+ }
     .rule = Las réplicas más rápidas cumplen el nivel. Un nodo lento aún retrasa lo que coordina y las lecturas que le preguntan primero.
-why-cassandra-slow-needed = Algunas peticiones esperan a { $node }, porque { $level } necesita { $required } de { $copies } réplicas.
+why-cassandra-slow-needed = { $scope ->
+    [each] Algunas peticiones esperan a { $node }, porque { $level } necesita { $required } de { $copies } réplicas en cada centro de datos.
+   *[all] Algunas peticiones esperan a { $node }, porque { $level } necesita { $required } de { $copies } réplicas.
+ }
     .rule = Una petición es tan lenta como la réplica más lenta que necesita su nivel de consistencia.
 
 why-cassandra-silent = { $node } espera un heartbeat de { $awaited } antes de marcarlo como caído: { $elapsed } de { $limit }.

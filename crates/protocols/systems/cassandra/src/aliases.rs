@@ -20,4 +20,17 @@ pub(super) const ALIASES: &[Alias] = &[
     alias("read_repair", "read_repair"),
     alias("read", "read"),
     alias("write", "write"),
+    alias("hinted_handoff_throttle", "hint_throttle").values(&[("NKiB", Value::Int(1))]),
+    alias("strategy", "strategy").values(&[
+        ("NetworkTopologyStrategy", Value::Choice("network_topology")),
+        ("SimpleStrategy", Value::Choice("simple")),
+    ]),
+    alias("allocate_tokens_for_local_replication_factor", "allocate_tokens")
+        .values(&[("N", Value::Bool(true))]),
+    alias("cassandra.replace_address_first_boot", "replace"),
+    alias("timestamp-generator", "timestamps").values(&[
+        ("AtomicTimestampGenerator", Value::Choice("client")),
+        ("ThreadLocalTimestampGenerator", Value::Choice("client")),
+        ("ServerSideTimestampGenerator", Value::Choice("coordinator")),
+    ]),
 ];

@@ -32,6 +32,7 @@ mod message;
 mod moves;
 mod narration;
 mod params;
+mod quota;
 mod read;
 mod repair;
 mod replica;
@@ -60,7 +61,7 @@ pub use gossip::{State, Status};
 pub use lwt::{Ballot, Paxos};
 pub use message::{Cassandra, Gossip, Lwt, Repair, Row, Stream};
 pub use moves::Moves;
-pub(crate) use params::{Config, Level, Strategy, Timestamps, Zones};
+pub(crate) use params::{Config, Strategy, Timestamps, Zones};
 pub(crate) use ring::Plan;
 pub use ring::{Ring, Tokens, ring_position};
 pub use server::{Server, Timer};
@@ -176,7 +177,7 @@ fn warnings(setup: &Setup) -> Vec<Text> {
                 .with("nodes", nodes),
         );
     }
-    let is_local = config.read == Level::LocalQuorum || config.write == Level::LocalQuorum;
+    let is_local = config.read.is_local() || config.write.is_local();
     if config.strategy == Strategy::Simple && sizes.len() > 1 && is_local {
         warnings.push(Text::new("cassandra-warning-simple-strategy"));
     }

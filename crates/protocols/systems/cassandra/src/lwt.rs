@@ -12,7 +12,7 @@ use netsplit_sim::view::Text;
 use super::cells::{Cell, Change};
 use super::message::{Cassandra, Lwt};
 use super::params::Level;
-use super::read::Unavailable;
+use super::quota::Unavailable;
 use super::ring::ring_position;
 use super::server::{CompletedOperation, PendingRequest, RequestState, Server, Timer};
 use super::write::{AfterWrite, PendingWrite};
@@ -136,7 +136,9 @@ impl Server {
         let nodes: Vec<NodeId> = replicas.into_iter().filter(|node| self.is_up(*node)).collect();
         // With more than one pending replica, quorums might not overlap.
         if nodes.len() < quorum || pending.len() > 1 {
-            return self.reply_unavailable(&request, nodes.len(), quorum, ctx);
+            let unavailable =
+                Unavailable { live_count: nodes.len(), block_for: quorum, total_required: quorum };
+            return self.reply_unavailable(&request, &unavailable, ctx);
         }
         let id = self.open_request(request, RequestState::Paxos, ctx);
         let round = Round {
@@ -247,9 +249,9 @@ impl Server {
                 }
                 self.send_read_requests(id, ctx);
             }
-            Err(Unavailable { live_count, block_for }) => {
+            Err(unavailable) => {
                 self.close(id);
-                self.reply_unavailable(&request, live_count, block_for, ctx);
+                self.reply_unavailable(&request, &unavailable, ctx);
             }
         }
     }
@@ -364,13 +366,12 @@ impl Server {
         let pending = self.ring.pending(position);
         let replicas: Vec<NodeId> =
             self.ring.current.replicas(position).chain(pending.iter().copied()).collect();
-        let block_for = self.plan.block_for(self.config.write) + pending.len();
+        let quotas = self.plan.quotas(self.config.write, self.me, &pending);
         let (live, down_nodes): (Vec<NodeId>, Vec<NodeId>) =
             replicas.into_iter().partition(|node| self.is_up(*node));
         let Some(in_flight) = self.in_flight.get_mut(&id) else { return };
         in_flight.next_phase();
-        in_flight.state =
-            RequestState::Write(PendingWrite::new(cell, block_for, live.clone(), false, after_write));
+        in_flight.state = RequestState::Write(PendingWrite::new(cell, quotas, live.clone(), after_write));
         let tag = in_flight.tag(id);
         if after_write != AfterWrite::Prepare {
             for node in down_nodes {

@@ -51,7 +51,7 @@ fn add_risks(config: &Config, reasons: &mut Vec<Reason>) {
         let fix = WhatIf::new("why-cassandra-if-lwt").turn_on("lwt");
         reasons.push(risk(Aspect::Consistency, "why-cassandra-timestamps", "timestamps").what_if(fix));
     }
-    if matches!(config.write, Level::One | Level::Any) {
+    if matches!(config.write, Level::One | Level::LocalOne | Level::Any) {
         let risk = risk(Aspect::Durability, "why-cassandra-one-copy", "write");
         reasons.push(risk.with("write", config.write.name()).what_if(quorums()));
     }

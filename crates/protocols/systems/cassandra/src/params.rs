@@ -62,6 +62,10 @@ choices! {
         All = "all",
         /// One replica, or a hint on the coordinator.
         Any = "any",
+        /// A majority of the replicas in every datacenter.
+        EachQuorum = "each_quorum",
+        /// One replica in the coordinator's datacenter.
+        LocalOne = "local_one",
     }
 }
 
@@ -76,12 +80,19 @@ choices! {
 }
 
 impl Level {
+    /// Whether only replicas in the coordinator's datacenter count.
+    pub(super) fn is_local(self) -> bool {
+        matches!(self, Self::LocalOne | Self::LocalQuorum)
+    }
+
     /// The level as CQL spells it.
     pub(super) fn name(self) -> &'static str {
         match self {
             Self::One => "ONE",
+            Self::LocalOne => "LOCAL_ONE",
             Self::Quorum => "QUORUM",
             Self::LocalQuorum => "LOCAL_QUORUM",
+            Self::EachQuorum => "EACH_QUORUM",
             Self::All => "ALL",
             Self::Any => "ANY",
         }
@@ -89,8 +100,14 @@ impl Level {
 }
 
 /// The consistency levels for reads, which exclude ANY.
-const READ_LEVELS: Parameter<Level> =
-    choice(&[("one", ""), ("quorum", ""), ("local_quorum", ""), ("all", "")]);
+const READ_LEVELS: Parameter<Level> = choice(&[
+    ("one", ""),
+    ("quorum", ""),
+    ("local_quorum", ""),
+    ("all", ""),
+    ("each_quorum", ""),
+    ("local_one", ""),
+]);
 
 choices! {
     /// The read repair mode, which applies when replicas disagree.
@@ -162,14 +179,26 @@ impl Config {
             Level::LocalQuorum => self.replication / 2 + 1,
             Level::Quorum => self.promised_replicas() / 2 + 1,
             Level::All => self.promised_replicas(),
-            Level::One => 1,
+            Level::EachQuorum => self.promised_replicas() / self.replication * (self.replication / 2 + 1),
+            Level::One | Level::LocalOne => 1,
             Level::Any => 0,
         }
     }
 
     /// Whether every read quorum overlaps every write quorum.
     pub(crate) fn reads_overlap_writes(&self) -> bool {
-        self.promised_responses(self.read) + self.promised_responses(self.write) > self.promised_replicas()
+        let share_a_datacenter = matches!(
+            (self.read, self.write),
+            (Level::LocalQuorum, Level::EachQuorum) | (Level::EachQuorum, Level::LocalQuorum)
+        );
+        share_a_datacenter
+            || self.promised_responses(self.read) + self.promised_responses(self.write)
+                > self.promised_replicas()
+    }
+
+    /// Whether a slow read asks another replica. At EACH_QUORUM it never does (`AbstractReadExecutor.getReadExecutor`).
+    pub(crate) fn speculates(&self) -> bool {
+        self.speculative_retry && self.read != Level::EachQuorum
     }
 
     /// Whether any two read quorums overlap.
@@ -233,14 +262,16 @@ impl Config {
 /// How many disks can be lost without losing an acknowledged write.
 pub(super) fn spare_copies(settings: &Settings, nodes: u32) -> u32 {
     let config = Config::of(settings);
-    config.promised_responses(config.write).min(nodes / 2 + 1).saturating_sub(1)
+    // There may be only one datacenter.
+    let level = if config.write == Level::EachQuorum { Level::LocalQuorum } else { config.write };
+    config.promised_responses(level).min(nodes / 2 + 1).saturating_sub(1)
 }
 
 /// How long reads can keep waiting for a dead replica, unless they speculate. The failure detector convicts it
 /// after the threshold times ln 10 heartbeat intervals, and estimates an interval at up to two rounds of gossip.
 pub(super) fn detection_time(settings: &Settings) -> Nanos {
     let config = Config::of(settings);
-    let speculates = config.speculative_retry && !config.lwt;
+    let speculates = config.speculates() && !config.lwt;
     if speculates {
         0
     } else {
@@ -271,6 +302,10 @@ pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
     let liveness_conditions: &[Condition] = match (config.read, config.write) {
         (Level::All, _) | (_, Level::All) => &[Condition::AllReachable],
         (Level::One, Level::One | Level::Any) => &[Condition::OneReachable],
+        (Level::EachQuorum, _) | (_, Level::EachQuorum) => &[Condition::MajorityInEachDatacenter],
+        (Level::One | Level::LocalOne, Level::One | Level::LocalOne | Level::Any) => {
+            &[Condition::LocalReplicaReachable]
+        }
         _ => &[Condition::MajorityConnected],
     };
     // Transactions always read at QUORUM.

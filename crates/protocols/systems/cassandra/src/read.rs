@@ -12,6 +12,7 @@ use netsplit_sim::view::{Arg, Text};
 use super::cells::Cell;
 use super::message::{Cassandra, Row};
 use super::params::{Level, PlantedBug, ReadRepair};
+use super::quota::Unavailable;
 use super::ring::ring_position;
 use super::scene::HeldUp;
 use super::server::{CompletedOperation, PendingRequest, RequestState, Server, Timer};
@@ -35,12 +36,6 @@ pub(crate) enum Phase {
 pub(super) enum ReadResponse {
     Data(Option<Cell>),
     Digest(u64),
-}
-
-/// The reason why a read cannot start: too few replicas are up for its consistency level.
-pub(super) struct Unavailable {
-    pub live_count: usize,
-    pub block_for: usize,
 }
 
 #[derive(Clone, Debug)]
@@ -71,17 +66,15 @@ impl Server {
                 self.send_read_requests(id, ctx);
                 self.arm_deadline_timers(ctx);
             }
-            Err(Unavailable { live_count, block_for }) => {
-                self.reply_unavailable(&request, live_count, block_for, ctx)
-            }
+            Err(unavailable) => self.reply_unavailable(&request, &unavailable, ctx),
         }
     }
 
     /// Lists the replicas that count toward a level: this node, then its rack, then its datacenter. Ties keep
-    /// their order.
+    /// their order. EACH_QUORUM uses only a quorum of each datacenter, which leaves none for a speculative retry.
     pub(super) fn nearest_first(&self, replicas: impl Iterator<Item = NodeId>, level: Level) -> Vec<NodeId> {
         let own_location = self.plan.location(self.me);
-        let is_local = level == Level::LocalQuorum;
+        let is_local = level.is_local();
         let mut candidates: Vec<NodeId> =
             replicas.filter(|node| !is_local || self.plan.datacenter(*node) == own_location.0).collect();
         let distance = |node: &NodeId| {
@@ -91,21 +84,26 @@ impl Server {
                 + u64::from(other.0 != own_location.0)
         };
         netsplit_sim::small::sort_by_key(&mut candidates, distance);
+        if level == Level::EachQuorum {
+            let mut quotas = self.plan.quotas(level, self.me, &[]);
+            candidates.retain(|node| {
+                let quota =
+                    quotas.iter_mut().find(|quota| quota.required > 0 && quota.includes(*node, &self.plan));
+                quota.map(|quota| quota.required -= 1).is_some()
+            });
+        }
         candidates
     }
 
     pub(super) fn plan_read(&self, key: u64, level: Level) -> Result<PendingRead, Unavailable> {
         let live = self.ring.current.replicas(ring_position(key)).filter(|node| self.serves_reads(*node));
         let candidates = self.nearest_first(live, level);
-        let block_for = self.plan.block_for(level);
-        if candidates.len() < block_for {
-            return Err(Unavailable { live_count: candidates.len(), block_for });
-        }
+        self.plan.check_available(&self.plan.quotas(level, self.me, &[]), &candidates)?;
         let (rows, digests) = (Vec::new(), Vec::new());
         Ok(PendingRead {
             candidates,
             contacted: 0,
-            required: block_for,
+            required: self.plan.block_for(level),
             phase: Phase::Digests,
             rows,
             digests,

@@ -29,7 +29,8 @@ pub(crate) struct Plan {
     pub zones: Vec<u16>,
     /// Each node's tokens as ring positions, including those of nodes that may join later.
     pub tokens: Vec<Vec<u64>>,
-    pub datacenters: u32,
+    /// The datacenters of the initial members.
+    pub datacenters: Vec<u16>,
 }
 
 impl Plan {
@@ -58,7 +59,7 @@ impl Plan {
         let mut member_zones: Vec<u16> = zones[..members as usize].to_vec();
         sort(&mut member_zones);
         member_zones.dedup();
-        let datacenters = if config.zones == Zones::Racks { 1 } else { member_zones.len() as u32 };
+        let datacenters = if config.zones == Zones::Racks { vec![0] } else { member_zones };
         Self { config, members, zones, tokens, datacenters }
     }
 
@@ -75,7 +76,7 @@ impl Plan {
     /// The total number of replicas of a row.
     pub(crate) fn copies(&self) -> u32 {
         match self.config.strategy {
-            Strategy::NetworkTopology => self.config.replication * self.datacenters,
+            Strategy::NetworkTopology => self.config.replication * self.datacenters.len() as u32,
             Strategy::Simple => self.config.replication,
         }
     }
@@ -83,9 +84,10 @@ impl Plan {
     /// The number of responses that a consistency level requires.
     pub(crate) fn block_for(&self, level: Level) -> usize {
         let required = match level {
-            Level::Any | Level::One => 1,
+            Level::Any | Level::One | Level::LocalOne => 1,
             Level::Quorum => self.copies() / 2 + 1,
             Level::LocalQuorum => self.config.replication / 2 + 1,
+            Level::EachQuorum => self.copies() / self.config.replication * (self.config.replication / 2 + 1),
             Level::All => self.copies(),
         };
         required as usize

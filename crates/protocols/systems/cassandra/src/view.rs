@@ -194,19 +194,21 @@ fn partitioning(nodes: &[(usize, &Server)], ring: &Ring) -> Partitioning {
     for (_, node) in nodes {
         let has_joined = node.own.status == Status::Normal && node.me.0 >= first.plan.members;
         let fair_share = |count: u32| 1.0 / f64::from(count.max(1));
-        if has_joined && node.own.tokens != node.me.0 {
+        let (theory, modulo) = if has_joined && node.own.tokens != node.me.0 {
             // A replacement takes over one node's share, and the number of nodes stays the same.
-            moved.theory += fair_share(count);
-            moved.modulo += fair_share(count);
+            (fair_share(count), fair_share(count))
         } else if has_joined {
             count += 1;
-            moved.theory += fair_share(count);
-            moved.modulo = moved.modulo + 1.0 - fair_share(count);
+            (fair_share(count), 1.0 - fair_share(count))
         } else if node.own.status == Status::Left {
-            moved.theory += fair_share(count);
-            moved.modulo = moved.modulo + 1.0 - fair_share(count);
             count -= 1;
-        }
+            (fair_share(count + 1), 1.0 - fair_share(count + 1))
+        } else {
+            continue;
+        };
+        // A key that has already moved does not count again.
+        moved.theory += (1.0 - moved.theory) * theory;
+        moved.modulo += (1.0 - moved.modulo) * modulo;
     }
     if moved.theory > 0.0 {
         let (before, after) = (&first.initial_ring.current, &ring.current);

@@ -11,6 +11,7 @@ use super::gossip::Status;
 use super::lwt;
 use super::message::{Cassandra, Row};
 use super::params::Level;
+use super::quota::{self, Quota, Unavailable};
 use super::ring::ring_position;
 use super::scene::HeldUp;
 use super::server::{CompletedOperation, PendingRequest, RequestState, Server, Timer};
@@ -38,21 +39,23 @@ pub(crate) struct PendingWrite {
     pub acks: usize,
     /// Replicas that have not answered.
     pub silent: Vec<NodeId>,
-    /// Whether only acknowledgments from the coordinator's datacenter count.
-    is_local: bool,
+    /// The acknowledgments that are still missing.
+    missing: Vec<Quota>,
     after_write: AfterWrite,
     pub answered: bool,
 }
 
 impl PendingWrite {
-    pub(super) fn new(
-        cell: Cell,
-        block_for: usize,
-        silent: Vec<NodeId>,
-        is_local: bool,
-        after_write: AfterWrite,
-    ) -> Self {
-        Self { cell, required: block_for, acks: 0, silent, is_local, after_write, answered: false }
+    pub(super) fn new(cell: Cell, quotas: Vec<Quota>, silent: Vec<NodeId>, after_write: AfterWrite) -> Self {
+        Self {
+            cell,
+            required: quota::total(&quotas),
+            acks: 0,
+            silent,
+            missing: quotas,
+            after_write,
+            answered: false,
+        }
     }
 }
 
@@ -71,20 +74,15 @@ impl Server {
         let pending = self.ring.pending(position);
         let replicas: Vec<NodeId> =
             self.ring.current.replicas(position).chain(pending.iter().copied()).collect();
-        let (local_datacenter, is_local) = (self.plan.datacenter(self.me), level == Level::LocalQuorum);
-        let counts_for_level = |node: &&NodeId| !is_local || self.plan.datacenter(**node) == local_datacenter;
-        // Each pending replica adds a required acknowledgment, so that quorums overlap whether or not the
-        // move completes.
-        let pending_acks =
-            if level == Level::Any { 0 } else { pending.iter().filter(counts_for_level).count() };
-        let block_for = self.plan.block_for(level) + pending_acks;
+        let quotas = self.plan.quotas(level, self.me, if level == Level::Any { &[] } else { &pending });
         let (live, down_nodes): (Vec<NodeId>, Vec<NodeId>) =
             replicas.into_iter().partition(|node| self.is_up(*node));
-        let live_count = live.iter().filter(counts_for_level).count();
-        if level != Level::Any && live_count < block_for {
-            return self.reply_unavailable(&request, live_count, block_for, ctx);
+        if level != Level::Any
+            && let Err(unavailable) = self.plan.check_available(&quotas, &live)
+        {
+            return self.reply_unavailable(&request, &unavailable, ctx);
         }
-        let write = PendingWrite::new(cell, block_for, live.clone(), is_local, AfterWrite::Answer(None));
+        let write = PendingWrite::new(cell, quotas, live.clone(), AfterWrite::Answer(None));
         let id = self.open_request(request, RequestState::Write(write), ctx);
         self.write_deadlines.push(ctx.elapsed().saturating_add(TIMEOUT), id, 0);
         for node in down_nodes {
@@ -125,18 +123,21 @@ impl Server {
     /// Counts a replica's acknowledgment, or a stored hint if `from` is `None`.
     pub(super) fn count_ack(&mut self, tag: u64, from: Option<NodeId>, ctx: &mut Ctx<'_, Self>) {
         let id = PendingRequest::id_of_tag(tag);
-        let local_datacenter = self.plan.datacenter(self.me);
-        let is_from_local_datacenter = from.is_none_or(|node| self.plan.datacenter(node) == local_datacenter);
         let Some(in_flight) = PendingRequest::find(&mut self.in_flight, tag) else { return };
         let request = in_flight.request;
         let RequestState::Write(write) = &mut in_flight.state else { return };
-        let (tracked, counts) = ((request.operation.key, id), is_from_local_datacenter || !write.is_local);
+        let quota =
+            write.missing.iter_mut().find(|quota| quota.includes(from.unwrap_or(self.me), &self.plan));
+        // A datacenter that has its quorum cannot make up for another one.
+        let quota = quota.filter(|quota| quota.required > 0 || write.answered);
+        let (tracked, counts) = ((request.operation.key, id), quota.is_some());
         if let Some(from) = from {
             let Some(index) = write.silent.iter().position(|node| *node == from) else { return };
             write.silent.remove(index);
             self.requests.0.respond(tracked, from, counts);
         }
-        if counts {
+        if let Some(quota) = quota {
+            quota.required = quota.required.saturating_sub(1);
             write.acks += 1;
         }
         let (cell, is_complete) = (write.cell, write.silent.is_empty());
@@ -195,15 +196,14 @@ impl Server {
     pub(super) fn reply_unavailable(
         &mut self,
         request: &Request,
-        live_count: usize,
-        block_for: usize,
+        unavailable: &Unavailable,
         ctx: &mut Ctx<'_, Self>,
     ) {
         let key = request.operation.key;
-        self.track_rejection(request, block_for, ctx);
+        self.track_rejection(request, unavailable.total_required, ctx);
         ctx.note(|| {
             let text = Text::new("cassandra-unavailable").with("key", names::format_key(key));
-            text.with("up", live_count as u64).with("needs", block_for as u64)
+            text.with("up", unavailable.live_count as u64).with("needs", unavailable.block_for as u64)
         });
         request.reply(Answer::Refused(Cause::Unavailable), ctx);
     }

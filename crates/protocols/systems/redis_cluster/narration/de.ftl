@@ -51,6 +51,11 @@ why-redis-cluster-wait = { $have ->
    *[other] Schreibvorgänge auf { $node } laufen in einen Timeout, weil nur { $have } Replikate erreichbar sind und WAIT { $need } verlangt.
  }
     .rule = WAIT verzögert nur die Antwort. Der Master hat den Schreibvorgang schon ausgeführt und macht ihn nicht rückgängig.
+why-redis-cluster-no-replicas = { $have ->
+    [0] { $node } lehnt Schreibvorgänge ab, weil er kein gutes Replikat hat und { $need } braucht.
+   *[other] { $node } lehnt Schreibvorgänge ab, weil er nur { $have } der { $need } nötigen guten Replikate hat.
+ }
+    .rule = Ein gutes Replikat ist verbunden und hat kürzlich eine Bestätigung gesendet. Lesevorgänge bedient der Master weiter.
 why-redis-cluster-slow-master = { $node } ist langsam, bleibt aber Master, solange es Pings innerhalb des Node-Timeouts beantwortet.
     .rule = Ein einziger Thread führt alle Befehle für seine Slots aus, und Redis ersetzt nur einen Master, der schweigt.
 why-redis-cluster-slow-replica = { $awaited } ist langsam, aber sein Master { $node } führt Schreibvorgänge aus, ohne darauf zu warten.
@@ -102,6 +107,10 @@ why-redis-cli-stops =
     .rule = redis-cli steuert die Migration und bricht beim ersten Fehler ab. Der Cluster beendet sie nicht von selbst.
 why-redis-up =
     .rule = Ein Knoten bedient Befehle, solange er die Mehrheit der Master erreicht und, falls verlangt, jeder Slot einen funktionierenden Master hat.
+why-redis-no-replicas =
+    .rule = Ein Master mit zu wenigen guten Replikaten lehnt Schreibvorgänge ab. Das begrenzt, wie viele ein Failover verlieren kann.
+why-redis-enough-replicas =
+    .rule = Ein Master nimmt Schreibvorgänge an, solange die Zahl seiner guten Replikate mindestens { $value } beträgt.
 
 why-redis-cluster-if-timeout = Schon eine Pause von etwas mehr als { $value } löst jetzt einen Failover aus, der Schreibvorgänge verlieren kann.
 why-redis-cluster-if-partial = Anwendungen müssen damit umgehen, dass manche Schlüssel nicht verfügbar sind, während andere funktionieren.

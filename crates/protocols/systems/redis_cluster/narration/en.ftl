@@ -55,6 +55,11 @@ why-redis-cluster-wait = { $have ->
    *[other] Writes to { $node } time out, because it reaches only { $have } replicas, and WAIT asks for { $need }.
  }
     .rule = WAIT only delays the reply. The master has already executed the write, and does not undo it.
+why-redis-cluster-no-replicas = { $have ->
+    [0] { $node } refuses writes, because it has no good replica and needs { $need }.
+   *[other] { $node } refuses writes, because it has only { $have } of the { $need } good replicas that it needs.
+ }
+    .rule = A good replica is connected and has sent a recent acknowledgment. The master still serves reads.
 why-redis-cluster-slow-master = { $node } is slow, but it stays a master as long as it answers pings within the node timeout.
     .rule = One thread runs all commands for its slots, and Redis replaces only a master that is silent.
 why-redis-cluster-slow-replica = { $awaited } is slow, but its master { $node } executes writes without waiting for it.
@@ -112,6 +117,10 @@ why-redis-cli-stops =
     .rule = redis-cli drives the migration and stops at the first error. The cluster does not finish it on its own.
 why-redis-up =
     .rule = A node serves commands while it reaches a majority of the masters and, if required, every slot has a working master.
+why-redis-no-replicas =
+    .rule = A master with too few good replicas refuses writes, which limits how many a failover can lose.
+why-redis-enough-replicas =
+    .rule = A master accepts writes while its number of good replicas is at least { $value }.
 
 ## Trade-offs
 

@@ -51,6 +51,11 @@ why-redis-cluster-wait = { $have ->
    *[other] Las escrituras en { $node } agotan su timeout, porque solo alcanza a { $have } réplicas y WAIT pide { $need }.
  }
     .rule = WAIT solo retrasa la respuesta. El master ya ha ejecutado la escritura y no la deshace.
+why-redis-cluster-no-replicas = { $have ->
+    [0] { $node } rechaza las escrituras, porque no tiene ninguna réplica válida y necesita { $need }.
+   *[other] { $node } rechaza las escrituras, porque solo tiene { $have } de las { $need } réplicas válidas que necesita.
+ }
+    .rule = Una réplica válida está conectada y ha enviado una confirmación reciente. El master sigue atendiendo lecturas.
 why-redis-cluster-slow-master = { $node } va lento, pero sigue siendo master mientras responda a los pings dentro del timeout de nodo.
     .rule = Un solo hilo ejecuta todos los comandos de sus slots, y Redis solo sustituye a un master que no responde.
 why-redis-cluster-slow-replica = { $awaited } va lento, pero su master { $node } ejecuta las escrituras sin esperarlo.
@@ -102,6 +107,10 @@ why-redis-cli-stops =
     .rule = redis-cli dirige la migración y se detiene en el primer error. El clúster no la termina por sí solo.
 why-redis-up =
     .rule = Un nodo atiende comandos mientras alcanza a la mayoría de los masters y, si se exige, cada slot tiene un master operativo.
+why-redis-no-replicas =
+    .rule = Un master con pocas réplicas válidas rechaza las escrituras, lo que limita cuántas puede perder un failover.
+why-redis-enough-replicas =
+    .rule = Un master acepta escrituras mientras su número de réplicas válidas es al menos { $value }.
 
 why-redis-cluster-if-timeout = Ahora basta una pausa de algo más de { $value } para provocar un failover, que puede perder escrituras.
 why-redis-cluster-if-partial = Las aplicaciones deben tolerar que unas claves no estén disponibles mientras otras funcionan.

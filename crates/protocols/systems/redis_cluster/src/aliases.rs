@@ -12,4 +12,11 @@ pub(super) const ALIASES: &[Alias] = &[
     // Naming a sync policy implies `appendonly yes`. The model has no counterpart of `appendfsync no`.
     alias("appendfsync", "appendonly")
         .values(&[("everysec", Value::Choice("everysec")), ("always", Value::Choice("always"))]),
+    alias("appendonly", "appendonly").values(&[("yes", Value::Choice("everysec"))]),
+    alias("min-replicas-to-write", "min_replicas"),
+    alias("min-replicas-max-lag", "max_lag").unit("s"),
+    // The names before Redis 5, which it still accepts.
+    alias("min-slaves-to-write", "min_replicas"),
+    alias("min-slaves-max-lag", "max_lag").unit("s"),
+    alias("cluster-slave-validity-factor", "validity"),
 ];

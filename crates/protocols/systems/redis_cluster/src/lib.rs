@@ -3,7 +3,8 @@
 //!
 //! - **Writes** (`serve`, `replicate`): the master of the key's slot executes the write, replies and sends it
 //!   to its replicas. It does not wait for them unless the client uses WAIT. Any other server replies MOVED
-//!   with the owner that it knows.
+//!   with the owner that it knows. With `min-replicas-to-write`, a master that has too few good replicas
+//!   replies NOREPLICAS (`good_replicas`).
 //! - **Clients** fetch the whole slot map when they start, and again after MOVED, CLUSTERDOWN, a reset connection
 //!   or a timeout, as Jedis (`ClusterCommandExecutor`) and redis-py (`cluster.py`) do between them.
 //! - **Failover** (`bus`, `failover`): each server pings one other every second, and any that it has not
@@ -27,6 +28,7 @@ mod bus;
 mod capabilities;
 mod disk;
 mod failover;
+mod good_replicas;
 mod message;
 mod migrate;
 mod narration;
@@ -76,8 +78,12 @@ pub const SYSTEM: System = System {
 
 /// A master stays marked as failed for two node timeouts, even if it is reachable again
 /// (`CLUSTER_FAIL_UNDO_TIME_MULT` in Redis's source).
-static FAULT_MODEL: FaultModel =
-    FaultModel { failure_timeout: &["timeout"], reply_timeout: Some("timeout"), ..FaultModel::DEFAULT };
+static FAULT_MODEL: FaultModel = FaultModel {
+    failure_timeout: &["timeout"],
+    reply_timeout: Some("timeout"),
+    size_limits: params::size_limits,
+    ..FaultModel::DEFAULT
+};
 
 static REDIS_CLUSTER: Algorithm = Algorithm {
     id: "redis_cluster",

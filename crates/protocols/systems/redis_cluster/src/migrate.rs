@@ -122,8 +122,10 @@ impl Server {
     ) {
         let items = keys.iter().filter_map(|key| Some((*key, self.data.items.get(key)?.clone())));
         let items: Vec<(u64, Vec<u64>)> = items.collect();
-        if items.is_empty() || self.key_migration.is_some() {
-            return send(from, Redis::StatusReply(command_number, self.key_migration.is_none()), ctx);
+        // MIGRATE and RESTORE are write commands, so `min-replicas-to-write` applies to them.
+        let may_start = self.key_migration.is_none() && !self.lacks_replicas;
+        if items.is_empty() || !may_start {
+            return send(from, Redis::StatusReply(command_number, may_start), ctx);
         }
         let keys = items.iter().map(|(key, _)| *key).collect();
         self.key_migration = Some(KeyMigration {
@@ -149,7 +151,9 @@ impl Server {
         };
         let is_importing =
             |(key, _): &(u64, Vec<u64>)| self.importing.owner(self.plan.slot_of(*key)).is_some();
-        let succeeded = self.leads() && items.iter().all(|item| has_no_conflict(item) && is_importing(item));
+        let succeeded = self.leads()
+            && !self.lacks_replicas
+            && items.iter().all(|item| has_no_conflict(item) && is_importing(item));
         if succeeded {
             for (key, values) in items {
                 self.execute(Change::Restore(*key, values.as_slice().into()), ctx);

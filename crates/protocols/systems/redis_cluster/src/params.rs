@@ -23,6 +23,10 @@ parameters! {
         validity: u32 = count(10, 0, 1000),
         /// The number of replicas to WAIT for after each write, with a timeout of 1 s.
         wait: u32 = count(0, 0, 5).in_group("commands"),
+        /// min-replicas-to-write.
+        min_replicas: u32 = count(0, 0, 5).in_group("commands"),
+        /// min-replicas-max-lag (ns).
+        max_lag: Nanos = duration(10 * SECOND, 0, 3600 * SECOND).in_group("commands"),
         /// Keys have hash tags.
         tags: bool = switch(false).in_group("commands"),
         /// Slots that redis-cli moves at once.
@@ -56,6 +60,11 @@ choices! {
 }
 
 impl Config {
+    /// The good replicas that a master needs to accept writes. Either setting turns the check off with 0.
+    pub(super) fn required_replicas(&self) -> u32 {
+        if self.max_lag == 0 { 0 } else { self.min_replicas }
+    }
+
     /// The number of masters in a new cluster of this size.
     pub(super) fn masters(&self, servers: u32) -> u32 {
         (servers / (self.replicas + 1)).max(3).min(servers)
@@ -73,23 +82,39 @@ pub(super) fn caps(setup: &Setup) -> Vec<Cap> {
     vec![Cap { param: "replicas", max, warning: "redis-warning-replicas" }]
 }
 
-/// Warns if WAIT asks for more replicas than some master has.
+/// Warns if WAIT or `min-replicas-to-write` asks for more replicas than some master has.
 pub(super) fn warnings(setup: &Setup) -> Vec<Text> {
     let config = Config::of(&setup.settings);
     let fewest_replicas = config.fewest_replicas(setup.nodes);
-    if config.wait > fewest_replicas { vec![Text::new("redis-warning-wait")] } else { Vec::new() }
+    let needs =
+        [(config.wait, "redis-warning-wait"), (config.required_replicas(), "redis-warning-min-replicas")];
+    needs.into_iter().filter(|(count, _)| *count > fewest_replicas).map(|(_, id)| Text::new(id)).collect()
+}
+
+/// Withdraws the promise of liveness if some master starts with too few replicas to accept writes.
+pub(super) fn size_limits(settings: &Settings, nodes: u32, promises: &mut [Promise]) {
+    let config = Config::of(settings);
+    if config.required_replicas() > config.fewest_replicas(nodes)
+        && let Some(promise) = promises.iter_mut().find(|promise| promise.aspect == Aspect::Liveness)
+    {
+        (promise.promised, promise.sentence) = (false, "live-too-few-replicas");
+    }
 }
 
 /// The conditions for a slot migration without faults.
 const QUIET_MOVE: &[Condition] = &[Condition::NoCrashInMove, Condition::NoMessageLost, Condition::NoPauses];
 
 /// Redis Cluster promises no more than its documentation: no strong consistency, and acknowledged writes may be lost.
-pub(super) fn promises(_: &Settings) -> Vec<Promise> {
+pub(super) fn promises(settings: &Settings) -> Vec<Promise> {
+    let liveness_conditions: &[Condition] = match Config::of(settings).required_replicas() {
+        0 => &[Condition::OwnerReachable],
+        _ => &[Condition::OwnerReachable, Condition::EnoughReplicas],
+    };
     vec![
         Promise::not_promised("linearizable", Aspect::Consistency),
         Promise::new("one_owner", Aspect::Consistency, QUIET_MOVE),
         Promise::new("one_place", Aspect::Consistency, QUIET_MOVE),
         Promise::not_promised("durable", Aspect::Durability),
-        Promise::new("live", Aspect::Liveness, &[Condition::OwnerReachable]),
+        Promise::new("live", Aspect::Liveness, liveness_conditions),
     ]
 }

@@ -32,6 +32,13 @@ pub(crate) enum Link {
     Up,
 }
 
+/// A replica's latest acknowledgment, or else its PSYNC.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct ReplicaProgress {
+    offset: u64,
+    pub(super) acked_at: Nanos,
+}
+
 /// The data and its replication state.
 #[derive(Clone, Debug)]
 pub(crate) struct Dataset {
@@ -43,8 +50,8 @@ pub(crate) struct Dataset {
     /// The previous replication ID, and the offset up to which it is valid.
     previous_replication: (u64, u64),
     pub(super) backlog: Backlog,
-    /// On a master, the offset that each connected replica has acknowledged.
-    pub(super) replicas: Map<u32, u64>,
+    /// On a master, the connected replicas.
+    pub(super) replicas: Map<u32, ReplicaProgress>,
     pub(super) link: Link,
     /// On a replica, the time of the last message from its master or of the disconnection.
     pub(super) last_contact: Nanos,
@@ -62,7 +69,7 @@ impl Dataset {
             replication_id: u64::from(master + 1) << 40,
             previous_replication: (0, 0),
             backlog: Backlog::default(),
-            replicas: replicas.map(|replica| (replica, 0)).collect(),
+            replicas: replicas.map(|replica| (replica, ReplicaProgress::default())).collect(),
             link: Link::Up,
             last_contact: 0,
             has_synced: true,
@@ -176,7 +183,7 @@ impl Server {
                 }))
             }
         };
-        self.data.replicas.insert(from, acked_offset);
+        self.data.replicas.insert(from, ReplicaProgress { offset: acked_offset, acked_at: ctx.elapsed() });
         ctx.send(NodeId(from), Envelope::Server(message));
     }
 
@@ -263,12 +270,12 @@ impl Server {
     }
 
     pub(super) fn handle_ack(&mut self, from: u32, offset: u64, ctx: &mut ServerCtx<'_>) {
-        let Some(acked_offset) = self.data.replicas.get_mut(&from) else {
+        let Some(progress) = self.data.replicas.get_mut(&from) else {
             // The replica is using a connection that this server has closed or lost in a restart. TCP would reset it.
             return ctx.send(NodeId(from), Envelope::Server(Redis::NoMasterLink));
         };
-        *acked_offset = offset.max(*acked_offset);
-        let acks: Vec<u64> = self.data.replicas.values().copied().collect();
+        *progress = ReplicaProgress { offset: offset.max(progress.offset), acked_at: ctx.elapsed() };
+        let acks: Vec<u64> = self.data.replicas.values().map(|replica| replica.offset).collect();
         let is_satisfied = |write: &WaitingWrite| {
             acks.iter().filter(|offset| **offset >= write.offset).count() >= self.plan.config.wait as usize
         };

@@ -65,12 +65,13 @@ impl Server {
 
     fn serve(&mut self, request: Request, ctx: &mut ServerCtx<'_>) {
         let operation = request.operation;
+        let may_write = !self.disk.has_write_error() && self.check_good_replicas(ctx);
         match operation.function {
             Function::Read => {
                 let value = self.data.items.get(&operation.key).and_then(|values| values.last().copied());
                 self.run_after_sync(AfterSync::Reply(request, Answer::Ok(value)), ctx);
             }
-            Function::Write if !self.disk.has_write_error() => {
+            Function::Write if may_write => {
                 self.execute(Change::Set { key: operation.key, value: operation.value }, ctx);
                 self.last_set_key = Some(operation.key);
                 if self.plan.config.wait > 0 {

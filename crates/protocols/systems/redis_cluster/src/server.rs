@@ -126,6 +126,8 @@ pub(crate) struct Server {
     pub(super) blocked_commands: Vec<Request>,
     /// Writes that wait for replicas.
     pub(super) waiting_writes: Vec<WaitingWrite>,
+    /// Whether it is a master that refuses writes because of `min-replicas-to-write`.
+    pub(super) lacks_replicas: bool,
     pub(super) served: u64,
     /// The number of MOVED and ASK replies.
     pub(super) redirected: u64,
@@ -172,6 +174,7 @@ impl Server {
             key_migration: None,
             blocked_commands: Vec::new(),
             waiting_writes: Vec::new(),
+            lacks_replicas: false,
             served: 0,
             redirected: 0,
             refused: 0,
@@ -288,6 +291,7 @@ impl Server {
         }
         self.expire_blocked_commands(ctx);
         self.handle_replica_failover(ctx);
+        self.check_good_replicas(ctx);
         if changed || !self.is_cluster_ok {
             self.update_cluster_state(ctx);
         }

@@ -57,7 +57,7 @@ impl Coordinator<'_> {
         if !slow.is_empty() {
             let fast = self.nodes_where(|other| self.reaches(other) && !is_slow(other));
             let (fewest, _) = self.availability(level, &fast);
-            let wait = if fewest >= self.server.plan.block_for(level) {
+            let wait = if fewest >= self.required(level) {
                 Reason::tolerated(Text::new("why-cassandra-slow-replica"))
             } else {
                 Reason::degrading(Text::new("why-cassandra-slow-needed"))
@@ -75,13 +75,15 @@ impl Coordinator<'_> {
             self.reaches(other) && self.server.is_up(other.me) && has_data && acknowledges
         };
         let ready = self.nodes_where(is_ready);
-        let ((have, share), need) = (self.availability(level, &ready), self.server.plan.block_for(level));
+        let ((have, share), need) = (self.availability(level, &ready), self.required(level));
         if have >= need {
             return None;
         }
         let missing = self.owners_except(&ready);
         let id = if missing.is_empty() {
             "why-cassandra-too-few-nodes"
+        } else if self.server.plan.is_per_datacenter(level) {
+            "why-cassandra-too-few-in-datacenter"
         } else if ready == self.nodes_where(|other| self.reaches(other)) {
             "why-cassandra-too-few-up"
         } else {
@@ -91,7 +93,9 @@ impl Coordinator<'_> {
         let wait = self.counted(Reason::blocking(Text::new(id)), level).tally(have as u64, need as u64);
         let wait = wait.by([self.server.me.0]).awaiting(missing).with("percent", percent);
         let mut wait = wait.with("operation", setting).setting(setting);
-        if setting != "lwt" && need > 1 {
+        if self.server.plan.is_per_datacenter(level) {
+            wait = wait.what_if(WhatIf::new("why-cassandra-if-lower").choose(setting, "local_quorum"));
+        } else if setting != "lwt" && need > 1 {
             let lower = if level == Level::All && have > need / 2 { "quorum" } else { "one" };
             wait = wait.what_if(WhatIf::new("why-cassandra-if-lower").choose(setting, lower));
         } else if need == 1 {
@@ -116,7 +120,7 @@ impl Coordinator<'_> {
             wait.timer(me, silence, peer.tolerated_silence(config)).setting("phi_convict_threshold")
         };
         let mut wait = wait.awaiting([node]);
-        if has_enough && !config.speculative_retry {
+        if has_enough && !config.speculates() {
             wait.kind = ReasonKind::Degrading;
             let retry = WhatIf::new("why-cassandra-if-speculation").turn_on("speculative_retry");
             let sooner = WhatIf::new("why-cassandra-if-phi").scale("phi_convict_threshold", 0.5);
@@ -125,18 +129,21 @@ impl Coordinator<'_> {
         Some(wait.with("reads", if has_enough { "retry" } else { "short" }))
     }
 
-    /// Returns the fewest replicas that any range has among `nodes`, and the share of the ring that has too few.
+    /// The replicas that a level needs. For EACH_QUORUM, that is the number in each datacenter.
+    fn required(&self, level: Level) -> usize {
+        let plan = &self.server.plan;
+        plan.block_for(if plan.is_per_datacenter(level) { Level::LocalQuorum } else { level })
+    }
+
+    /// Returns the fewest replicas that any range has among `nodes` for one quota, and the share of the ring that has
+    /// too few.
     fn availability(&self, level: Level, nodes: &[u32]) -> (usize, f64) {
         let (plan, ring) = (&self.server.plan, &self.server.ring.current);
-        let datacenter = plan.datacenter(self.server.me);
-        let mut counts = vec![false; plan.zones.len()];
-        for node in nodes {
-            counts[*node as usize] =
-                level != Level::LocalQuorum || plan.datacenter(NodeId(*node)) == datacenter;
-        }
-        let (need, mut fewest, mut share) = (plan.block_for(level), usize::MAX, 0.0);
+        let quotas = plan.quotas(level, self.server.me, &[]);
+        let (need, mut fewest, mut share) = (self.required(level), usize::MAX, 0.0);
         for (index, (range, _)) in ring.spans().enumerate() {
-            let count = ring.replicas_at(index).filter(|node| counts[node.index()]).count();
+            let replicas = ring.replicas_at(index).filter(|node| nodes.binary_search(&node.0).is_ok());
+            let count = quotas.iter().map(|quota| quota.count(replicas.clone(), plan)).min().unwrap_or(0);
             fewest = fewest.min(count);
             if count < need {
                 share += share_of(&range);
@@ -148,14 +155,18 @@ impl Coordinator<'_> {
     /// Adds a level's name, the replicas that count toward it, and how many of them it needs.
     fn counted(&self, reason: Reason, level: Level) -> Reason {
         let plan = &self.server.plan;
-        let copies = if level == Level::LocalQuorum { plan.config.replication } else { plan.copies() };
+        let is_each = plan.is_per_datacenter(level);
+        let copies = if level.is_local() || is_each { plan.config.replication } else { plan.copies() };
         let setting = match level {
             _ if level == plan.config.write => "write",
             _ if plan.config.lwt => "lwt",
             _ => "read",
         };
         let reason = reason.with("level", level.name()).with("copies", copies);
-        reason.with("required", plan.block_for(level) as u64).setting(setting)
+        reason
+            .with("required", self.required(level) as u64)
+            .with("scope", if is_each { "each" } else { "all" })
+            .setting(setting)
     }
 
     fn reaches(&self, other: &Server) -> bool {

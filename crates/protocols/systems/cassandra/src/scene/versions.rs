@@ -80,17 +80,17 @@ fn quorum_section(cluster: &Cluster<'_>, row: &FocusRow<'_>) -> Section {
         .map_or(config, |server| &server.config);
     let level = if matches!(kind, Some(RequestKind::Read(_))) { config.read } else { config.write };
     let name = if kind == Some(RequestKind::Other) { "SERIAL" } else { level.name() };
-    let total =
-        if level == Level::LocalQuorum { config.replication as usize } else { row.followed.holders.len() };
+    let total = if level.is_local() { config.replication as usize } else { row.followed.holders.len() };
     let section = TrackedRequest::quorum_section(request, name.to_owned(), total, cluster.context);
     let live = row.followed.holders.iter().filter(|node| cluster.is_live(**node)).count();
     match kind {
         Some(RequestKind::Other) => section.remark(text!("scene-cassandra-uses-paxos")),
+        _ if cluster.plan.is_per_datacenter(level) => {
+            section.remark(text!("scene-cassandra-each-datacenter", count = config.replication / 2 + 1))
+        }
         _ if section.headline.tone == Tone::Bad => section,
         // With these levels, it matters which replicas are down, or not at all.
-        _ if matches!(level, Level::LocalQuorum | Level::Any) || live == row.followed.holders.len() => {
-            section
-        }
+        _ if level.is_local() || level == Level::Any || live == row.followed.holders.len() => section,
         Some(RequestKind::Read(needed) | RequestKind::Write(needed)) if live <= needed => {
             section.remark(if live == needed {
                 text!("scene-cassandra-no-spare")

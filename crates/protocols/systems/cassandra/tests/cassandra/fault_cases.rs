@@ -1,7 +1,8 @@
 //! Scenario documents that test Cassandra under specific faults and settings.
 
-use netsplit_checker::Outcome;
+use netsplit_checker::{Event, Outcome};
 use netsplit_lab::present::frame::locate_key;
+use netsplit_lab::present::narration::caption;
 use netsplit_lab::present::stage::stage_snapshot;
 use netsplit_lab::{Experiment, Grade};
 use netsplit_sim::time::SECOND;
@@ -46,6 +47,9 @@ fn levels_count_the_replicas_of_all_datacenters() {
         ("network_topology", "one", "quorum", false),
         ("network_topology", "local_quorum", "quorum", false),
         ("network_topology", "local_quorum", "local_quorum", false),
+        ("network_topology", "each_quorum", "local_quorum", true),
+        ("network_topology", "local_quorum", "each_quorum", true),
+        ("network_topology", "local_quorum", "local_one", false),
         ("simple", "quorum", "one", true),
     ] {
         let params = &mut document["system"]["params"];
@@ -336,4 +340,55 @@ fn a_node_that_has_lost_its_disk_counts_as_down_until_it_has_its_data() {
         assert!((streamed_at..streamed_at + 4.0).contains(&up_at), "{up_at} s, {streamed_at} s");
     }
     results::assert_no_broken_promise(&experiment);
+}
+
+/// Two datacenters, in which clients use only n1. The nodes `down` crash at 1 s, and are marked as down by 15 s.
+fn two_datacenters(level: &str, replication: u32, function: &str, down: &[&str]) -> Experiment {
+    let params = json!({"zones": "datacenters", "replication": replication, "write": level, "read": level, "scale": 2});
+    let operation = |(at, key): (u32, u32)| {
+        let mut operation = json!({"at": format!("{at}s"), "client": "c1", "f": function, "key": format!("k{key}"), "node": "n1"});
+        if function == "write" {
+            operation["value"] = json!(at);
+        }
+        operation
+    };
+    let operations = Value::from_iter([(2, 0)].into_iter().chain((20..26).zip(0..)).map(operation));
+    documents::run(&json!({
+        "duration": "27s", "network": {"latency": "2ms"}, "operations": operations,
+        "system": {"algorithm": "cassandra", "nodes": 6, "params": params},
+        "topology": {"zones": [{"name": "a", "nodes": ["n1", "n2", "n3", "c1"]}, {"name": "b", "nodes": ["n4", "n5", "n6"]}]},
+        "workload": {"clients": 1, "think": "1h", "start": "27s", "timeout": "6s"},
+        "faults": [{"at": "1s", "kind": "crash", "nodes": down, "host": true}],
+    }))
+}
+
+/// How many of the scripted operations succeeded.
+fn scripted_successes(experiment: &Experiment) -> usize {
+    let records = experiment.instance().history().records().iter();
+    records.filter(|record| matches!(record.entry, Event::Complete { outcome: Outcome::Ok(_), .. })).count()
+}
+
+#[test]
+fn each_quorum_needs_a_quorum_in_every_datacenter() {
+    for function in ["write", "read"] {
+        // The first read asks n3 before it is marked as down, and does not speculate.
+        let expected = if function == "read" { 6 } else { 7 };
+        assert_eq!(scripted_successes(&two_datacenters("EACH_QUORUM", 3, function, &["n3"])), expected);
+        // Four replicas are up, which is enough for QUORUM, and as many as the two quorums together.
+        for down in [["n4", "n5"], ["n4", "n6"], ["n5", "n6"]] {
+            let experiment = two_datacenters("EACH_QUORUM", 3, function, &down);
+            assert_eq!(scripted_successes(&experiment), 0);
+            let caption = caption(&experiment).statement.text;
+            assert!(caption.contains("needs 2 of 3 replicas in each datacenter"), "{caption}");
+        }
+    }
+}
+
+#[test]
+fn local_one_does_not_use_another_datacenter() {
+    for function in ["write", "read"] {
+        let successes = |level, down: &[&str]| scripted_successes(&two_datacenters(level, 1, function, down));
+        assert_eq!(successes("LOCAL_ONE", &["n4", "n5", "n6"]), 7);
+        assert!(successes("LOCAL_ONE", &["n2", "n3"]) < 6 && successes("ONE", &["n2", "n3"]) >= 6);
+    }
 }

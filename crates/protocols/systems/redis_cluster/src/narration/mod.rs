@@ -23,6 +23,8 @@ fn decide(note: &Text, _: &Settings) -> Option<Reason> {
         "redis-takes-over" => decision(Decision::Elect),
         "redis-steps-down" => decision(Decision::Reroute),
         "redis-discards" | "redis-exits" | "redis-cli-stops" => decision(Decision::Discard),
+        "redis-no-replicas" => decision(Decision::Refuse).setting("min_replicas"),
+        "redis-enough-replicas" => decision(Decision::Recover).setting("min_replicas"),
         "redis-up" => decision(Decision::Recover),
         _ => return None,
     })

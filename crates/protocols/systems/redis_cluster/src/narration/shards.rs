@@ -41,6 +41,7 @@ impl Survey<'_> {
 
     pub(super) fn shard_waits(&self) -> Vec<Reason> {
         let mut waits = Vec::from_iter(self.servers.iter().filter_map(|server| self.cut_off_master(server)));
+        waits.extend(self.servers.iter().filter_map(|server| self.refused_writes(server)));
         if self.voters.len() >= self.quorum() {
             for master in &self.voters {
                 waits.extend(self.start_up_delay(master));
@@ -56,7 +57,10 @@ impl Survey<'_> {
     fn cut_off_master(&self, server: &Server) -> Option<Reason> {
         let context = self.context;
         let is_serving = server.leads() && server.is_cluster_ok && server.slots.count(server.id) > 0;
-        if !is_serving || !is_responsive(context, server) || context.are_connected(server.id, self.center.id)
+        if !is_serving
+            || server.lacks_replicas
+            || !is_responsive(context, server)
+            || context.are_connected(server.id, self.center.id)
         {
             return None;
         }
@@ -64,6 +68,20 @@ impl Survey<'_> {
         let wait =
             Reason::degrading(Text::new("why-redis-cluster-cut-off")).by([server.id]).setting("timeout");
         clients.any(|client| context.are_connected(client, server.id)).then_some(wait)
+    }
+
+    /// Reports a master that has fewer good replicas than `min-replicas-to-write`.
+    fn refused_writes(&self, master: &Server) -> Option<Reason> {
+        let is_serving = master.is_cluster_ok && master.slots.count(master.id) > 0;
+        (master.lacks_replicas && is_serving && is_responsive(self.context, master)).then(|| {
+            let good = master.good_replicas(self.context.status(master.id).elapsed);
+            let fewer =
+                WhatIf::new("why-redis-cluster-if-no-wait").set("min_replicas", Value::Int(good.into()));
+            let wait = Reason::degrading(Text::new("why-redis-cluster-no-replicas")).by([master.id]);
+            wait.tally(good.into(), master.plan.config.min_replicas.into())
+                .setting("min_replicas")
+                .what_if(fewer)
+        })
     }
 
     /// Reports a master that waits for news before it accepts commands again.
@@ -106,7 +124,8 @@ impl Survey<'_> {
         };
         let missing = Vec::from_iter(self.servers.iter().filter(is_missing).map(|server| server.id));
         let wait = Reason::tolerated(Text::new("why-redis-cluster-missing-replica")).by([master.id]);
-        (!missing.is_empty()).then(|| wait.awaiting(missing).with("replicas", connected))
+        (!missing.is_empty() && !master.lacks_replicas)
+            .then(|| wait.awaiting(missing).with("replicas", connected))
     }
 
     fn broken_link(&self, master: &Server) -> Option<Reason> {

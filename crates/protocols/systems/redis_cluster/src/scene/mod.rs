@@ -169,6 +169,7 @@ fn server_state(cluster: &Cluster<'_>, server: &Server) -> Note {
         None if !has_slots => text!("scene-redis-no-slots").into(),
         None if cluster.is_replaced(server) => Note::new(text!("scene-redis-old-master"), Tone::Warning),
         None if !server.is_cluster_ok => Note::new(text!("scene-redis-refuses"), Tone::Bad),
+        None if server.lacks_replicas => Note::new(text!("scene-redis-refuses-writes"), Tone::Bad),
         None if cluster.servers.iter().any(is_predecessor) => text!("scene-redis-new-master").into(),
         None => text!("scene-redis-master").into(),
     }

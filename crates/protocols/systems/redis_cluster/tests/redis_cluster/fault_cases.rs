@@ -157,3 +157,34 @@ fn a_server_that_must_sync_exits_when_its_disk_is_full() {
         (0, "crashed")
     );
 }
+
+#[test]
+fn a_master_without_good_replicas_refuses_writes() {
+    let run = |kind: &str, max_lag: u64, read_share: u64| {
+        documents::run(&json!({
+            "duration": "12s", "workload": {"mode": "open", "rate": 30, "keys": 50, "read_share": read_share},
+            "system": {"algorithm": "redis_cluster", "params": {"min-replicas-to-write": 1, "min-replicas-max-lag": max_lag}},
+            "faults": [{"at": "2s", "for": "6s", "kind": kind, "node": "n4"}],
+        }))
+    };
+    // A closed connection counts at once, and a silent one after the maximum lag.
+    for (kind, refuses_from) in [("crash", 2.0..2.5), ("pause", 4.0..5.2)] {
+        let experiment = run(kind, 2, 0);
+        let (time, _) = results::first_logged(&experiment, "n1", "NOREPLICAS").expect("refused");
+        assert!(refuses_from.contains(&time), "{kind}: {time}");
+        let (successes, failures) = results::successes_and_failures(&experiment, 6..8);
+        assert!(successes > 20 && failures > 5, "only one shard is affected: {successes}, {failures}");
+        assert_eq!(results::successes_and_failures(&experiment, 11..12).1, 0);
+    }
+    assert_eq!(results::errors(&run("crash", 2, 1)), 0, "reads are served");
+    assert_eq!(results::errors(&run("crash", 0, 0)), 0, "a lag of 0 disables the check");
+}
+
+#[test]
+fn masters_that_never_have_enough_replicas_promise_no_liveness() {
+    let system = json!({"algorithm": "redis_cluster", "params": {"min-replicas-to-write": 2}});
+    let experiment =
+        documents::run(&json!({"duration": "1s", "system": system, "workload": {"read_share": 0}}));
+    assert_eq!(results::successes(&experiment, 0..1), 0);
+    assert!(!results::verdict(&experiment, "live").promised);
+}
