@@ -90,6 +90,13 @@ why-lb-overload = Ohne { $awaited } schaffen die Backends etwa { $capacity } Anf
     .rule = Die Last eines entfernten Backends geht an die anderen. Fehlt ihnen Reserve, wachsen ihre Warteschlangen, bis Anfragen fehlschlagen.
 why-lb-backlog = { $node } hat einen Rückstau von { $count } Anfragen, also etwa { $work } Arbeit.
     .rule = Es kommen weiter neue Anfragen, daher baut nur die freie Kapazität einen Rückstau ab. Deshalb überdauert er den Fehler.
+why-lb-affinity = { $node } lässt Anfragen auf { $awaited } warten, dessen Verbindungslimit von { $connections } erreicht ist.
+    .rule = Eine Anfrage wartet auf das Backend, das ihr Hash oder ihre Session wählt, auch wenn andere frei sind.
+why-lb-backups = { $node } hat kein primäres Backend in der Rotation und weicht daher auf { $awaited } aus.
+    .rule = { $policy ->
+        [first] Nur das erste gesunde Backup erhält Anfragen, bis ein primäres Backend wieder in der Rotation ist.
+       *[other] Die gesunden Backups teilen sich die Anfragen, bis ein primäres Backend wieder in der Rotation ist.
+    }
 
 why-lb-no-entry = Die Clients erreichen { $awaited } nicht und haben keinen anderen Weg zu den Backends.
     .rule = Ein Balancer schützt vor dem Ausfall eines Backends, aber der Einstiegspunkt selbst ist ein Single Point of Failure.
@@ -130,6 +137,10 @@ why-lb-joined =
     .rule = In diesem Modell kommt ein Backend in die Rotation, wenn es sich beim Balancer registriert.
 why-lb-left =
     .rule = Ein Backend im Draining beendet seine laufenden Anfragen und erhält keine neuen.
+why-lb-backup-serves =
+    .rule = Backup-Server kommen in die Rotation, wenn dort kein primäres Backend mehr ist.
+why-lb-primary-serves =
+    .rule = Backup-Server verlassen die Rotation, sobald ein primäres Backend zurück ist.
 
 why-lb-if-checks = Health Checks erzeugen Verkehr, und ein Backend, das einige verpasst, wird entfernt, auch wenn es noch funktioniert.
 why-lb-if-deep-checks = Tiefe Health Checks kosten echte Arbeit und können bei Überlast jedes Backend entfernen.
@@ -139,6 +150,7 @@ why-lb-if-hedge = Die Kopien erhöhen die Last, und eine Anfrage kann zweimal au
 why-lb-if-eject-more = Eine Häufung von Fehlern kann mehr Backends ausschließen und die übrigen überlasten.
 why-lb-if-panic = Im Panikmodus gehen Anfragen auch an Backends, die wirklich ausgefallen sind.
 why-lb-if-workers = Die Reserve kostet Geld und liegt brach, bis ein Backend ausfällt.
+why-lb-if-skip-full = Anfragen erreichen Backends, denen ihre Session oder ihre gecachten Daten fehlen.
 why-lb-if-deadline = Jede Schicht muss die Deadline weitergeben, und fast fertige Arbeit wird verworfen.
 why-lb-if-router = Es braucht mehr Maschinen, und jetzt ist der Router der Single Point of Failure.
 why-lb-if-balancers = Es braucht mehr Maschinen, und jeder Balancer sieht nur seinen eigenen Anteil der Last.

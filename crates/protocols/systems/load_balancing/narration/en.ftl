@@ -95,6 +95,13 @@ why-lb-overload = Without { $awaited }, the backends can serve about { $capacity
     .rule = Removing a backend moves its load to the others. If they lack spare capacity, their queues grow until requests fail.
 why-lb-backlog = { $node } has a backlog of { $count } requests, which is about { $work } of work.
     .rule = New requests keep arriving, so only the spare capacity works off a backlog. That is why it outlasts the fault.
+why-lb-affinity = { $node } queues requests for { $awaited }, which is at its connection limit of { $connections }.
+    .rule = A request waits for the backend that its hash or its session selects, even if other backends are idle.
+why-lb-backups = { $node } has no primary backend in rotation, so it falls back to { $awaited }.
+    .rule = { $policy ->
+        [first] Only the first healthy backup gets requests, until a primary is back in rotation.
+       *[other] The healthy backups share the requests, until a primary is back in rotation.
+    }
 
 ## Routers, balancers and the database
 
@@ -139,6 +146,10 @@ why-lb-joined =
     .rule = In this model, a backend enters the rotation when it registers with the balancer.
 why-lb-left =
     .rule = A draining backend finishes the requests that it has, and gets no new ones.
+why-lb-backup-serves =
+    .rule = Backup servers enter the rotation when no primary backend is left in it.
+why-lb-primary-serves =
+    .rule = Backup servers leave the rotation as soon as one primary backend is back in it.
 
 ## Trade-offs
 
@@ -150,6 +161,7 @@ why-lb-if-hedge = The copies add load, and a request may run twice.
 why-lb-if-eject-more = A burst of errors can eject more backends, and overload the rest.
 why-lb-if-panic = In panic mode, requests also go to backends that really are down.
 why-lb-if-workers = The spare capacity costs money, and is idle until a backend fails.
+why-lb-if-skip-full = Requests reach backends that do not have their session or their cached data.
 why-lb-if-deadline = Every tier has to pass on the deadline, and work that is almost done is thrown away.
 why-lb-if-router = It takes more machines, and the router is now the single point of failure.
 why-lb-if-balancers = It takes more machines, and each balancer sees only its own share of the load.

@@ -90,6 +90,13 @@ why-lb-overload = Sin { $awaited }, los backends pueden atender unas { $capacity
     .rule = La carga de un backend retirado pasa a los demás. Si no tienen capacidad de sobra, sus colas crecen hasta que las peticiones fallan.
 why-lb-backlog = { $node } tiene { $count } peticiones acumuladas, que suponen unos { $work } de trabajo.
     .rule = Siguen llegando peticiones, así que solo la capacidad sobrante reduce lo acumulado. Por eso dura más que el fallo.
+why-lb-affinity = { $node } encola peticiones para { $awaited }, que está en su límite de conexiones de { $connections }.
+    .rule = Una petición espera al backend que elige su hash o su sesión, aunque otros estén libres.
+why-lb-backups = { $node } no tiene ningún backend primario en rotación, así que recurre a { $awaited }.
+    .rule = { $policy ->
+        [first] Solo el primer respaldo sano recibe peticiones, hasta que un primario vuelve a la rotación.
+       *[other] Los respaldos sanos se reparten las peticiones, hasta que un primario vuelve a la rotación.
+    }
 
 why-lb-no-entry = Los clientes no alcanzan a { $awaited }, y no tienen otro camino hacia los backends.
     .rule = Un balanceador protege del fallo de un backend, pero el propio punto de entrada es un punto único de fallo.
@@ -130,6 +137,10 @@ why-lb-joined =
     .rule = En este modelo, un backend entra en la rotación cuando se registra en el balanceador.
 why-lb-left =
     .rule = Un backend en drenaje termina las peticiones que tiene y no recibe nuevas.
+why-lb-backup-serves =
+    .rule = Los servidores de respaldo entran en la rotación cuando no queda en ella ningún backend primario.
+why-lb-primary-serves =
+    .rule = Los servidores de respaldo salen de la rotación en cuanto vuelve un backend primario.
 
 why-lb-if-checks = Los health checks añaden tráfico, y un backend que falla unos pocos se retira aunque siga funcionando.
 why-lb-if-deep-checks = Los health checks profundos cuestan trabajo real, y con sobrecarga pueden retirar todos los backends.
@@ -139,6 +150,7 @@ why-lb-if-hedge = Las copias añaden carga, y una petición puede ejecutarse dos
 why-lb-if-eject-more = Una ráfaga de errores puede expulsar a más backends y sobrecargar al resto.
 why-lb-if-panic = En modo pánico, las peticiones también van a backends que de verdad están caídos.
 why-lb-if-workers = La capacidad sobrante cuesta dinero y no se usa hasta que falla un backend.
+why-lb-if-skip-full = Las peticiones llegan a backends que no tienen su sesión ni sus datos en caché.
 why-lb-if-deadline = Cada capa tiene que propagar el plazo, y se descarta trabajo casi terminado.
 why-lb-if-router = Hacen falta más máquinas, y ahora el punto único de fallo es el router.
 why-lb-if-balancers = Hacen falta más máquinas, y cada balanceador solo ve su parte de la carga.

@@ -122,8 +122,8 @@ impl Rule for BoundedHash {
         self.last_pick = Some(LastPick { pick, skipped, bound: bound(pick) });
         Some(pick)
     }
-    fn hashes_clients(&self) -> bool {
-        self.config.hash_on == HashOn::Client
+    fn hash_on(&self) -> Option<HashOn> {
+        Some(self.config.hash_on)
     }
     fn backend_of(&self, hash: u64, _: &View<'_>) -> Option<u32> {
         let next = self.ring.partition_point(|(position, _)| *position < hash);

@@ -36,6 +36,7 @@ const BACKEND_PARAMS: &[&str] = &[
     "service",
     "workers",
     "queue_limit",
+    "backup",
     "discipline",
     "warm_up",
     "cold_factor",
@@ -55,6 +56,7 @@ const ONLY_WRITES: Condition = Because("design-ignored-only-writes", Fact::OnlyW
 /// The algorithms that do not lower a backend's share while it starts.
 const WITHOUT_SLOW_START: Fact =
     Fact::Runs("round_robin random join_idle_queue source_hash bounded_hash maglev");
+const HASHING: Fact = Fact::Runs("source_hash bounded_hash maglev");
 /// The algorithms that compare the backends' active requests.
 const WITH_LOAD_COUNTS: Fact =
     Fact::Runs("least_connections two_choices least_response_time peak_ewma bounded_hash");
@@ -62,7 +64,7 @@ const WITH_LOAD_COUNTS: Fact =
 /// Each rule lists parameters and the condition under which they have no effect. One string can hold
 /// several parameter ids, or several values, separated by spaces.
 const IGNORED_PARAMS: &[Rule] = &[
-    ("weight", Because("design-ignored-same-for-all", Fact::Always)),
+    ("weight backup_policy", Because("design-ignored-same-for-all", Fact::Always)),
     (
         "max_fails fail_timeout hedge hedge_after sticky ranking choices ewma_decay hash_on points table_size",
         Because("design-ignored-one-backend", Fact::OneBackend),
@@ -79,6 +81,9 @@ const IGNORED_PARAMS: &[Rule] = &[
     ("panic_threshold slow_start", NO_HEALTH_CHECKS),
     ("slow_start_least", Off("slow_start")),
     ("retry_on retry_elsewhere retry_once retry_backoff retry_pause retry_open retry_budget", Off("retries")),
+    ("retry_refused retry_connect_timeout retry_reset retry_response_timeout", Off("retries")),
+    ("retry_refused retry_connect_timeout", Off("connect_timeout")),
+    ("retry_reset retry_response_timeout", Is("retry_on", "connect")),
     ("non_idempotent retry_non_idempotent", Both(&Off("retries"), &NO_HEDGING)),
     ("non_idempotent retry_non_idempotent", Both(&Is("retry_on", "connect"), &NO_HEDGING)),
     ("non_idempotent", Is("retry_non_idempotent", "true")),
@@ -86,7 +91,11 @@ const IGNORED_PARAMS: &[Rule] = &[
     ("retry_non_idempotent", Both(&ONLY_READS, &Off("non_idempotent"))),
     ("non_idempotent", ONLY_WRITES),
     ("hedge_after", NO_HEDGING),
-    ("queue_max queue_timeout", Off("maxconn")),
+    ("queue_max queue_timeout preserve_affinity", Off("maxconn")),
+    (
+        "preserve_affinity",
+        Both(&Is("sticky", "off"), &Because("design-ignored-algorithm", Fact::Not(&HASHING))),
+    ),
     ("view_sync", Because("design-ignored-algorithm", Fact::Not(&WITH_LOAD_COUNTS))),
     ("spread front_check", Off("routers")),
     ("view_sync spread", Is("balancers", "1")),

@@ -83,8 +83,8 @@ impl Rule for Maglev {
         self.last_pick = Some((pick, entry as u32));
         Some(pick)
     }
-    fn hashes_clients(&self) -> bool {
-        self.hash_on == HashOn::Client
+    fn hash_on(&self) -> Option<HashOn> {
+        Some(self.hash_on)
     }
     fn backend_of(&self, hash: u64, _: &View<'_>) -> Option<u32> {
         self.table.get((hash % u64::from(self.size)) as usize).copied()

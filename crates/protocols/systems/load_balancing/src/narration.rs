@@ -23,6 +23,9 @@ fn decide(note: &Text, _: &Settings) -> Option<Reason> {
         "lb-returned" => recover.setting("fail_timeout"),
         "lb-back-in" => recover.setting("outlier_ejection"),
         "lb-front-changed" => Reason::decision(Decision::Reroute).setting("spread"),
+        "lb-backup-serves" | "lb-primary-serves" => {
+            Reason::decision(Decision::Reroute).setting("backup_policy")
+        }
         "lb-joined" | "lb-left" => Reason::decision(Decision::Reroute),
         _ => return None,
     })

@@ -29,7 +29,7 @@ pub struct RequestInfo {
 
 choices! {
     /// The request property that a hashing rule hashes.
-    pub(crate) enum HashOn {
+    pub enum HashOn {
         /// The requested key.
         Key = "key",
         /// The client's identity.
@@ -147,9 +147,9 @@ pub trait Rule: Debug {
 
     /// Picks an eligible backend. Returns `None` only if there is none.
     fn pick(&mut self, request: &RequestInfo, view: &View<'_>) -> Option<u32>;
-    /// Whether the rule picks a backend by the hash of the client.
-    fn hashes_clients(&self) -> bool {
-        false
+    /// The property of a request whose hash picks the backend, if the rule hashes.
+    fn hash_on(&self) -> Option<HashOn> {
+        None
     }
     /// For a rule that hashes, the backend that it tries first for this hash, as of its latest pick.
     fn backend_of(&self, _hash: u64, _view: &View<'_>) -> Option<u32> {

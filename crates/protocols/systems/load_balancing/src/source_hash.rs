@@ -8,7 +8,7 @@
 use netsplit_sim::declare::Settings;
 use netsplit_sim::view::Text;
 
-use super::rule::{RequestInfo, Rule, View};
+use super::rule::{HashOn, RequestInfo, Rule, View};
 use super::system::declare;
 use netsplit_parts::build_on_demand;
 use netsplit_parts::record::Algorithm;
@@ -50,8 +50,8 @@ impl Rule for SourceHash {
         self.last_pick = Some((pick, view.usable.len() as u32));
         Some(pick)
     }
-    fn hashes_clients(&self) -> bool {
-        true
+    fn hash_on(&self) -> Option<HashOn> {
+        Some(HashOn::Client)
     }
     fn backend_of(&self, hash: u64, view: &View<'_>) -> Option<u32> {
         position_of(hash, view).map(|position| view.usable[position])

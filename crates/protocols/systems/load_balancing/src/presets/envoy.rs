@@ -36,7 +36,7 @@ pub(super) const ENVOY: &[PresetValue] = &[
     value(
         "outlier_interval",
         Value::Duration(10 * SECOND),
-        "interval: 10 s if outlier_detection is enabled; \
+        "outlier_detection.interval: 10 s if outlier_detection is enabled; \
          https://www.envoyproxy.io/docs/envoy/v1.39.0/api-v3/config/cluster/v3/outlier_detection.proto",
     ),
     value(
@@ -80,7 +80,7 @@ pub(super) const ENVOY: &[PresetValue] = &[
     value(
         "request_timeout",
         Value::Duration(15 * SECOND),
-        "timeout (route): 15 s, including retries; \
+        "route.timeout: 15 s, including retries; \
          https://www.envoyproxy.io/docs/envoy/v1.39.0/faq/configuration/timeouts",
     ),
     value(

@@ -135,6 +135,18 @@ pub(super) const HAPROXY: &[PresetValue] = &[
          https://docs.haproxy.org/3.2/configuration.html#5.2-maxconn",
     ),
     value(
+        "preserve_affinity",
+        Value::Bool(true),
+        "hash-preserve-affinity: always, so a request waits for its hashed server; \
+         https://docs.haproxy.org/3.2/configuration.html#4.2-hash-preserve-affinity",
+    ),
+    value(
+        "backup_policy",
+        Value::Choice("first"),
+        "option allbackups: off, so only the first backup is used; \
+         https://docs.haproxy.org/3.2/configuration.html#4.2-option%20allbackups",
+    ),
+    value(
         "queue_max",
         Value::Int(0),
         "maxqueue (server): 0, meaning unlimited; \

@@ -41,7 +41,7 @@ pub(crate) fn build_with_idle_reports(setup: &Setup, rule: Make) -> Box<dyn Simu
 pub(crate) const BASE: Algorithm = Algorithm {
     pattern: LOAD_BALANCING,
     message_prefix: "load_balancing",
-    semantics: 5,
+    semantics: 6,
     nodes: (1, 10_000, 4),
     spares: 4,
     params: &with::<SHARED>(&[]),
@@ -142,7 +142,7 @@ pub(crate) fn size_limits(settings: &Settings, backends: u32, promises: &mut [Pr
 fn promises(settings: &Settings) -> Vec<Promise> {
     let balancing = BalancerSettings::of(settings);
     let ejects = promises_ejection(&balancing);
-    let retries = balancing.retries > 0;
+    let retries = balancing.retries_any_failure();
     let ejects_all = can_eject_all(&balancing);
     vec![
         Promise {

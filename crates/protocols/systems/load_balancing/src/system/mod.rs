@@ -80,6 +80,7 @@ pub fn cluster_with(setup: &Setup, rule: Make, reports_idle: bool) -> Cluster<Ho
         // A design whose service autoscales attaches the initial number of instances.
         present: settings.attachment().get(1).map_or(setup.nodes, |count| *count as u32),
         weights: (0..backends).map(|index| overrides(&backend_name(index)).weight).collect(),
+        is_backup: (0..backends).map(|index| overrides(&backend_name(index)).backup).collect(),
         flows,
         first_client,
         client_timeout: setup.workload.timeout,
@@ -112,6 +113,7 @@ pub fn cluster_with(setup: &Setup, rule: Make, reports_idle: bool) -> Cluster<Ho
             workers: overrides.database_workers,
             queue_limit: 0,
             weight: 1,
+            backup: false,
             discipline: Discipline::Queue,
             warm_up: 0,
             cold_factor: 1.0,

@@ -31,6 +31,7 @@ parameters! {
         /// The queue capacity, or 0 for no limit.
         queue_limit: u32 = count(100, 0, 1_000_000),
         weight: u32 = count(1, 1, 1000).in_group("backends"),
+        backup: bool = switch(false).in_group("backends"),
         discipline: Discipline = Discipline::OPTION.in_group("backends"),
         /// The time that caches take to warm up, or 0 for no warm-up.
         warm_up: Nanos = optional_duration().in_group("backends"),
@@ -63,11 +64,17 @@ parameters! {
         outlier_max_percent: u32 = percent(10).in_group("checks"),
         /// The percentage of healthy backends below which health is ignored.
         panic_threshold: u32 = percent(0).in_group("checks"),
+        backup_policy: BackupPolicy = BackupPolicy::OPTION.in_group("checks"),
         connect_timeout: Nanos = optional_duration().in_group("retries"),
         response_timeout: Nanos = duration(60 * SECOND, MILLISECOND, HOUR).in_group("retries"),
         request_timeout: Nanos = optional_duration().in_group("retries"),
         retries: u32 = optional_count(10).in_group("retries"),
         retry_on: RetryOn = RetryOn::OPTION.in_group("retries"),
+        /// Each of these four can exclude one kind of failure that `retry_on` includes.
+        retry_refused: bool = switch(true).in_group("retries"),
+        retry_connect_timeout: bool = switch(true).in_group("retries"),
+        retry_reset: bool = switch(true).in_group("retries"),
+        retry_response_timeout: bool = switch(true).in_group("retries"),
         retry_elsewhere: bool = switch(true).in_group("retries"),
         retry_once: bool = switch(false).in_group("retries"),
         retry_backoff: Nanos = optional_duration().in_group("retries"),
@@ -80,6 +87,8 @@ parameters! {
         hedge: Hedge = Hedge::OPTION.in_group("retries"),
         hedge_after: Nanos = duration(50 * MILLISECOND, 0, HOUR).in_group("retries"),
         maxconn: u32 = optional_count(100_000).in_group("limits"),
+        /// Whether a request waits for a full backend that its hash or its sticky session selects.
+        preserve_affinity: bool = switch(false).in_group("limits"),
         queue_max: u32 = optional_count(1_000_000).in_group("limits"),
         queue_timeout: Nanos = optional_duration().in_group("limits"),
         max_open: u32 = optional_count(1_000_000).in_group("limits"),
@@ -164,6 +173,18 @@ choices! {
 }
 
 choices! {
+    /// When backup servers get requests.
+    pub(crate) enum BackupPolicy {
+        /// They share the requests that no primary can take, because each is out of rotation, full or already tried.
+        PerRequest = "per_request",
+        /// The first healthy one gets all requests while no primary is in rotation.
+        First = "first",
+        /// They share all requests while no primary is in rotation.
+        All = "all",
+    }
+}
+
+choices! {
     /// Whether and how a second copy of a request is sent.
     pub(crate) enum Hedge {
         /// No copy is sent.
@@ -210,6 +231,16 @@ choices! {
 }
 
 impl BalancerSettings {
+    pub(super) fn retries_any_failure(&self) -> bool {
+        let after_connecting =
+            self.retry_on == RetryOn::Timeout && (self.retry_reset || self.retry_response_timeout);
+        self.retries > 0
+            && (self.retry_refused
+                || self.retry_connect_timeout
+                || after_connecting
+                || self.retry_on == RetryOn::Error)
+    }
+
     pub(super) fn detects_outliers(&self) -> bool {
         self.outlier_errors > 0 || self.outlier_success > 0
     }

@@ -1,6 +1,7 @@
 //! Integration tests of load balancing.
 
 mod basics;
+mod directives;
 mod fault_cases;
 mod features;
 mod figures;

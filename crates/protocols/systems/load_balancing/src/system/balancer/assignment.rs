@@ -2,7 +2,7 @@
 
 use netsplit_sim::time::Nanos;
 
-use crate::rule::{Rule, View};
+use crate::rule::{HashOn, Rule, View};
 
 /// A balancer with more clients than this does not record their backends.
 pub(in crate::system) const MAX_ASSIGNED_CLIENTS: usize = 48;
@@ -36,7 +36,7 @@ impl Assignment {
             return;
         }
         self.generation = view.generation;
-        if !rule.hashes_clients() || hashes.len() > MAX_ASSIGNED_CLIENTS {
+        if rule.hash_on() != Some(HashOn::Client) || hashes.len() > MAX_ASSIGNED_CLIENTS {
             return;
         }
         let before = std::mem::take(&mut self.clients);

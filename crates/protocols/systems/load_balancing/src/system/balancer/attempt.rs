@@ -151,6 +151,7 @@ impl Balancer {
         }
         if is_success {
             self.ledger.tries_answered += 1;
+            self.log_backup_change(attempt.backend, ctx);
             if let Some(loser) = self.calls.get(number).and_then(|call| call.in_flight().next()) {
                 self.peers.streaks[loser.backend as usize].withdraw();
             }
@@ -248,18 +249,27 @@ impl Balancer {
         }
         let Some(call) = self.calls.get(number) else { return false };
         let config = &self.config;
-        let class = match outcome {
-            AttemptOutcome::Refused | AttemptOutcome::NoConnection => RetryOn::Connect,
-            AttemptOutcome::ConnectionReset | AttemptOutcome::TimedOut => RetryOn::Timeout,
-            AttemptOutcome::Answered(_) => RetryOn::Error,
+        let (class, is_enabled) = match outcome {
+            AttemptOutcome::Refused => (RetryOn::Connect, config.settings.retry_refused),
+            AttemptOutcome::NoConnection => (RetryOn::Connect, config.settings.retry_connect_timeout),
+            AttemptOutcome::ConnectionReset => (RetryOn::Timeout, config.settings.retry_reset),
+            AttemptOutcome::TimedOut => (RetryOn::Timeout, config.settings.retry_response_timeout),
+            AttemptOutcome::Answered(_) => (RetryOn::Error, true),
         };
         let is_safe_to_resend = class == RetryOn::Connect || self.may_resend(&call.request, ctx);
         let tries_left = call.retries < config.settings.retries && call.tries < (1 << ATTEMPT_BITS) - 2;
         let has_untried_backend = || {
-            !config.settings.retry_once || self.peers.usable.iter().any(|index| !call.tried.contains(index))
+            !config.settings.retry_once
+                || self
+                    .peers
+                    .usable
+                    .iter()
+                    .chain(&self.peers.overflow)
+                    .any(|index| !call.tried.contains(index))
         };
         tries_left
             && class <= config.settings.retry_on
+            && is_enabled
             && is_safe_to_resend
             && ctx.elapsed() < call.expires
             && has_untried_backend()

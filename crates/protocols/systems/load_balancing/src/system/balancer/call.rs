@@ -170,6 +170,8 @@ pub(super) enum Selection {
     Backend(u32),
     /// The backends that could take the request are at their connection limit.
     Full,
+    /// The request has to wait for this backend, which is at its limit.
+    WaitFor(u32),
     NoBackend,
 }
 
@@ -239,22 +241,24 @@ impl Balancer {
     pub(super) fn dispatch(&mut self, number: u64, ctx: &mut Ctx<'_, Tier>) {
         let Some(call) = self.calls.get(number).copied() else { return };
         match self.select_backend(&call, ctx) {
-            Selection::Backend(backend) => {
-                if self.config.settings.hedge == Hedge::Tied
-                    && call.tries == 0
-                    && self.may_resend(&call.request, ctx)
-                {
-                    self.choose_twin(number, backend, ctx);
-                }
-                self.start_attempt(number, backend, ctx);
-            }
-            Selection::Full => self.enqueue(number, ctx),
+            Selection::Backend(backend) => self.send_to(number, &call, backend, ctx),
+            Selection::Full => self.enqueue(number, None, ctx),
+            Selection::WaitFor(backend) => self.enqueue(number, Some(backend), ctx),
             Selection::NoBackend => {
                 ctx.note(|| Text::new("lb-none-left"));
                 self.limits.add(Limit::NoBackend);
                 self.finish_call(number, Some(Answer::Refused(Cause::Unavailable)), ctx);
             }
         }
+    }
+
+    /// Starts a call's next attempt, and plans its tied copy.
+    pub(super) fn send_to(&mut self, number: u64, call: &Call, backend: u32, ctx: &mut Ctx<'_, Tier>) {
+        if self.config.settings.hedge == Hedge::Tied && call.tries == 0 && self.may_resend(&call.request, ctx)
+        {
+            self.choose_twin(number, backend, ctx);
+        }
+        self.start_attempt(number, backend, ctx);
     }
 
     pub(super) fn select_backend(&mut self, call: &Call, ctx: &Ctx<'_, Tier>) -> Selection {
@@ -273,8 +277,7 @@ impl Balancer {
             // Without `option redispatch`, HAProxy retries the same backend even if it is down
             // (stream_choose_redispatch in src/stream.c).
             let last = call.tried[(call.tries as usize + MAX_TRIED_BACKENDS - 1) % MAX_TRIED_BACKENDS];
-            let has_capacity = self.config.settings.maxconn == 0
-                || self.peers.all[last as usize].open < self.config.settings.maxconn;
+            let has_capacity = self.peers.all[last as usize].has_capacity(&self.config);
             return if has_capacity { Selection::Backend(last) } else { Selection::Full };
         }
         if self.peers.usable.is_empty() {
@@ -282,12 +285,24 @@ impl Balancer {
         }
         let mut untried = std::mem::take(&mut self.untried);
         untried.clear();
-        let has_tried = call.tries > 0;
-        if has_tried {
-            untried.extend(self.peers.ready.iter().copied().filter(|index| !call.tried.contains(index)));
+        // HAProxy ignores the connection limit when a hash or a cookie selects the backend, and queues the request there
+        // (assign_server_and_queue in src/backend.c). NGINX skips a full backend.
+        let is_bound = self
+            .sticky_backends
+            .get(client)
+            .is_some_and(|index| self.peers.usable.binary_search(index).is_ok());
+        let has_affinity =
+            self.config.settings.preserve_affinity && (is_bound || self.rule.hash_on().is_some());
+        let candidates = if has_affinity { &self.peers.usable } else { &self.peers.ready };
+        let is_untried = |index: &u32| !call.tried.contains(index);
+        if call.tries > 0 {
+            untried.extend(candidates.iter().copied().filter(is_untried));
+        }
+        if candidates.is_empty() || (call.tries > 0 && untried.is_empty()) {
+            untried.extend(self.peers.ready_overflow(&self.config).filter(is_untried));
         }
         let allows_repeat = untried.is_empty() && !(call.retrying && self.config.settings.retry_once);
-        let ready: &[u32] = if allows_repeat { &self.peers.ready } else { &untried };
+        let ready: &[u32] = if allows_repeat { candidates } else { &untried };
         let sticky =
             self.sticky_backends.get(client).copied().filter(|index| ready.binary_search(index).is_ok());
         let selection = if ready.is_empty() {
@@ -298,7 +313,8 @@ impl Balancer {
             Selection::Backend(backend)
         } else {
             let view = self.peers.view(ready, now, &self.config);
-            match self.rule.pick(&request_info, &view) {
+            // A rule that hashes has no place for the backups on standby.
+            match self.rule.pick(&request_info, &view).or_else(|| view.any(request_info.word)) {
                 Some(backend) => {
                     self.last_pick = Some(LastPick { clock: ctx.clock(), sticky: None });
                     self.assignment.0.update(&*self.rule, &view, &self.config.flows);
@@ -314,7 +330,12 @@ impl Balancer {
             }
         };
         self.untried = untried;
-        selection
+        match selection {
+            Selection::Backend(backend) if !self.peers.all[backend as usize].has_capacity(&self.config) => {
+                Selection::WaitFor(backend)
+            }
+            selection => selection,
+        }
     }
 
     /// Picks the backend for the second tied copy up front, so that each copy can identify the other.

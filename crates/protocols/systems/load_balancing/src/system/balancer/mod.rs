@@ -7,6 +7,7 @@
 
 pub(super) mod assignment;
 mod attempt;
+mod backups;
 mod call;
 mod handshake;
 pub(super) mod health;
@@ -28,6 +29,7 @@ use netsplit_sim::composite::Signal;
 use netsplit_sim::digest::Digest;
 use netsplit_sim::node::{Action, Ctx, NodeStatus};
 use netsplit_sim::scene::DisplayOnly;
+use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Detail, NodeView, Text};
 
@@ -66,6 +68,7 @@ pub(crate) struct BalancerConfig {
     pub present: u32,
     /// The weight of each backend.
     pub weights: Vec<u32>,
+    pub is_backup: Vec<bool>,
     /// The hash of each client, in node order from `first_client`.
     pub flows: Arc<Vec<u64>>,
     pub first_client: u32,
@@ -118,7 +121,9 @@ pub struct Balancer {
     serial: u64,
     /// Calls queued for a backend, oldest first. Some may have ended already.
     waiting: VecDeque<u64>,
-    /// The number of calls in `waiting` that have not ended.
+    /// Calls queued for one particular backend, in the same form.
+    backend_queues: Map<u32, VecDeque<u64>>,
+    /// The number of queued calls that have not ended.
     waiting_count: u32,
     retries_open: u32,
     connect_deadlines: Deadlines,
@@ -134,6 +139,8 @@ pub struct Balancer {
     sticky_backends: Vec<u32>,
     /// A scratch list of the eligible backends that a call has not tried.
     untried: Vec<u32>,
+    /// Whether the latest success from a backend in rotation came from a backup.
+    uses_backups: bool,
     ledger: Ledger,
     limits: LimitCounts,
     last_pick: Option<LastPick>,
@@ -163,6 +170,7 @@ impl Balancer {
             fan_outs: Slab::default(),
             serial: 0,
             waiting: VecDeque::new(),
+            backend_queues: Map::new(),
             waiting_count: 0,
             retries_open: 0,
             connect_deadlines: Deadlines::default(),
@@ -174,6 +182,7 @@ impl Balancer {
             reported_loads,
             sticky_backends,
             untried: Vec::new(),
+            uses_backups: false,
             ledger: Ledger::default(),
             limits: LimitCounts::default(),
             last_pick: None,
@@ -413,7 +422,10 @@ impl Role<Tier> for Balancer {
             &self.queue_deadlines,
             &self.request_deadlines,
         ];
-        let words = (self.waiting.len() + self.latencies.0.len()) * 2
+        let words = (self.waiting.len()
+            + self.backend_queues.values().map(VecDeque::len).sum::<usize>()
+            + self.latencies.0.len())
+            * 2
             + self.reported_loads.len() * 4
             + self.sticky_backends.len()
             + self.untried.len();

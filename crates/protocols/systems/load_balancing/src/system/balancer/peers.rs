@@ -4,7 +4,7 @@ use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::time::Nanos;
 
 use super::super::super::rule::View;
-use super::super::params::PlantedBug;
+use super::super::params::{BackupPolicy, PlantedBug};
 use super::super::rate::Rate;
 use super::BalancerConfig;
 use super::outlier::Outlier;
@@ -35,6 +35,11 @@ pub struct Peer {
 }
 
 impl Peer {
+    /// Whether the backend is below its connection limit.
+    pub(super) fn has_capacity(&self, config: &BalancerConfig) -> bool {
+        config.settings.maxconn == 0 || self.open < config.settings.maxconn
+    }
+
     /// Whether any health check excludes the backend. NGINX's passive checks never exclude a `lone` backend.
     pub(super) fn is_out(&self, now: Nanos, lone: bool, config: &BalancerConfig) -> bool {
         let passive =
@@ -59,6 +64,8 @@ pub(super) struct Peers {
     pub load: Vec<u32>,
     /// The backends in rotation, in ascending order.
     pub usable: Vec<u32>,
+    /// The backups on standby that take a request if no backend in rotation can, in ascending order.
+    pub overflow: Vec<u32>,
     is_in_rotation: Vec<bool>,
     /// The total load of the backends in rotation.
     pub open: u64,
@@ -108,6 +115,7 @@ impl Peers {
             all: (0..config.weights.len() as u32).map(peer).collect(),
             load: vec![0; config.weights.len()],
             usable: Vec::new(),
+            overflow: Vec::new(),
             is_in_rotation: vec![false; config.weights.len()],
             open: 0,
             weight: 0,
@@ -141,9 +149,7 @@ impl Peers {
         if self.is_ready_stale {
             self.is_ready_stale = false;
             self.ready.clear();
-            let has_capacity = |index: &&u32| {
-                config.settings.maxconn == 0 || self.all[**index as usize].open < config.settings.maxconn
-            };
+            let has_capacity = |index: &&u32| self.all[**index as usize].has_capacity(config);
             self.ready.extend(self.usable.iter().filter(has_capacity));
         }
     }
@@ -168,6 +174,9 @@ impl Peers {
         if panic {
             usable = members().collect();
         }
+        let (usable, standby) = config.split_standby(usable);
+        self.overflow =
+            if config.settings.backup_policy == BackupPolicy::PerRequest { standby } else { Vec::new() };
         self.panic = panic;
         self.rotation_version += 1;
         self.recomputed_at = now;
@@ -252,6 +261,11 @@ impl Peers {
     pub(super) fn enter_rotation(&mut self, backend: u32, now: Nanos) {
         self.all[backend as usize].entered_rotation_at = now;
         self.is_usable_stale = true;
+    }
+
+    /// The backups on standby that could take a request now.
+    pub(super) fn ready_overflow(&self, config: &BalancerConfig) -> impl Iterator<Item = u32> {
+        self.overflow.iter().copied().filter(|index| self.all[*index as usize].has_capacity(config))
     }
 
     /// The member backends with their indexes.

@@ -5,6 +5,7 @@ use netsplit_sim::time::{MILLISECOND, Nanos};
 use super::assignment::{Assignment, MAX_ASSIGNED_CLIENTS};
 use super::call::ATTEMPT_BITS;
 use super::{Balancer, BalancerConfig};
+use crate::rule::HashOn;
 
 /// A connection attempt that takes longer than this is shown as unanswered.
 const SLOW_CONNECT: Nanos = 300 * MILLISECOND;
@@ -20,7 +21,7 @@ impl Balancer {
 
     /// Returns each client's backend, if the client's hash decides it and there are few enough clients.
     pub(in crate::system) fn assignment(&self) -> Option<&Assignment> {
-        let is_hashed = self.rule.hashes_clients() && self.sticky_backends.is_empty();
+        let is_hashed = self.rule.hash_on() == Some(HashOn::Client) && self.sticky_backends.is_empty();
         (is_hashed && self.config.flows.len() <= MAX_ASSIGNED_CLIENTS).then_some(&self.assignment.0)
     }
 
@@ -34,6 +35,11 @@ impl Balancer {
         let is_ejected =
             |peer: &super::Peer| peer.member && !self.peers.panic && peer.is_out(now, lone, &self.config);
         self.peers.all.iter().map(is_ejected).collect()
+    }
+
+    /// Returns the full backend with the longest queue of its own.
+    pub(in crate::system) fn most_awaited_backend(&self) -> Option<usize> {
+        self.backend_queues.iter().max_by_key(|(_, queue)| queue.len()).map(|(backend, _)| *backend as usize)
     }
 
     /// Returns the failures that passive health checks have counted for a backend.

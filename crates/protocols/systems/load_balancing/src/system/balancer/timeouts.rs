@@ -1,5 +1,7 @@
 //! The balancer's request queue, timeouts and hedge delays.
 
+use std::collections::VecDeque;
+
 use netsplit_sim::history::Cause;
 use netsplit_sim::node::Ctx;
 use netsplit_sim::view::{Arg, Text};
@@ -19,8 +21,8 @@ pub(super) fn arm(deadlines: &mut Deadlines, timer: BalancerTimer, ctx: &mut Ctx
 }
 
 impl Balancer {
-    /// Queues a call until a backend is below its connection limit, or rejects it if the queue is full.
-    pub(super) fn enqueue(&mut self, number: u64, ctx: &mut Ctx<'_, Tier>) {
+    /// Queues a call until `backend`, or else any backend, is below its connection limit, or rejects it if the queue is full.
+    pub(super) fn enqueue(&mut self, number: u64, backend: Option<u32>, ctx: &mut Ctx<'_, Tier>) {
         let (queue_max, timeout) = (self.config.settings.queue_max, self.config.settings.queue_timeout);
         if queue_max > 0 && self.waiting_count >= queue_max {
             ctx.note(|| Text::new("lb-balancer-full").with("limit", queue_max));
@@ -32,7 +34,10 @@ impl Balancer {
         call.phase = Phase::Waiting;
         self.waiting_count += 1;
         self.limits.add(Limit::Maxconn);
-        self.waiting.push_back(number);
+        match backend {
+            Some(backend) => self.backend_queues.get_or_insert_with(backend, VecDeque::new).push_back(number),
+            None => self.waiting.push_back(number),
+        }
         if timeout > 0 {
             self.queue_deadlines.push(ctx.elapsed().saturating_add(timeout), number, call.tries);
             arm(&mut self.queue_deadlines, BalancerTimer::QueueTimeout, ctx);
@@ -41,13 +46,16 @@ impl Balancer {
 
     /// Dispatches queued calls while backends have capacity.
     pub(super) fn serve_waiting(&mut self, ctx: &mut Ctx<'_, Tier>) {
+        for backend in Vec::from_iter(self.backend_queues.keys().copied()) {
+            self.serve_backend_queue(backend, ctx);
+        }
         // Visit each call only once, because one that needs a particular backend may be queued again.
         for _ in 0..self.waiting.len() {
             if self.waiting_count == 0 {
                 break;
             }
             self.peers.refresh(ctx.elapsed(), &self.config);
-            if self.peers.ready.is_empty() {
+            if self.peers.ready.is_empty() && self.peers.ready_overflow(&self.config).next().is_none() {
                 return;
             }
             let Some(number) = self.waiting.pop_front() else { return };
@@ -62,6 +70,28 @@ impl Balancer {
         if self.waiting_count == 0 {
             self.waiting.clear();
         }
+    }
+
+    /// Sends a backend its queued calls while it has capacity. If it has left the rotation, they move to other backends
+    /// only with `option redispatch` (pendconn_redistribute in HAProxy's src/queue.c).
+    fn serve_backend_queue(&mut self, backend: u32, ctx: &mut Ctx<'_, Tier>) {
+        while let Some(number) = self.backend_queues.get(&backend).and_then(|queue| queue.front().copied()) {
+            self.peers.refresh(ctx.elapsed(), &self.config);
+            let has_left =
+                !self.peers.usable.is_empty() && self.peers.usable.binary_search(&backend).is_err();
+            let moves = has_left && self.config.settings.retry_elsewhere;
+            let call = self.calls.get_mut(number);
+            if call.is_some() && !moves && !self.peers.all[backend as usize].has_capacity(&self.config) {
+                return;
+            }
+            self.backend_queues.get_mut(&backend).and_then(VecDeque::pop_front);
+            let Some(call) = call else { continue };
+            call.phase = Phase::InFlight;
+            self.waiting_count -= 1;
+            let call = *call;
+            if moves { self.dispatch(number, ctx) } else { self.send_to(number, &call, backend, ctx) }
+        }
+        self.backend_queues.remove(&backend);
     }
 
     /// Fails the attempts whose connect or response timeout has expired.

@@ -26,8 +26,9 @@ fn for_settings(pool: &Pool<'_>, demand: &Demand) -> Counter {
         let moved = pool.router().map_or(0, |router| router.moved);
         Counter::problem(text!("scene-lb-clients-moved"), moved, Tone::Warning)
     } else if pool.has_health_checks() {
-        let in_rotation =
-            pool.present().filter(|backend| !pool.is_ejected(backend) && !backend.server.draining);
+        let in_rotation = pool.present().filter(|backend| {
+            !pool.is_ejected(backend) && !pool.is_on_standby(backend) && !backend.server.draining
+        });
         Counter::part(
             text!("scene-lb-in-rotation"),
             in_rotation.count() as u64,

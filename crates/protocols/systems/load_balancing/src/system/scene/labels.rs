@@ -35,7 +35,12 @@ pub(super) fn all(pool: &Pool<'_>, clients: &[(usize, &Client)]) -> Vec<NodeLabe
     }
     for backend in pool.present() {
         let hue = if pool.is_ejected(backend) || backend.server.draining { 0 } else { REQUEST_HUE };
-        let label = NodeLabel::new(backend.node, text!("scene-lb-backend")).hue(hue);
+        let kind = if backend.server.config.settings.backup {
+            text!("scene-lb-backup")
+        } else {
+            text!("scene-lb-backend")
+        };
+        let label = NodeLabel::new(backend.node, kind).hue(hue);
         labels.push(label.state(state(pool, backend)).queued(backend.jobs.queued));
     }
     for backend in pool.backends.iter().filter(|backend| pool.is_out_of_service(backend)) {
@@ -62,7 +67,11 @@ pub(super) fn state(pool: &Pool<'_>, member: &Member<'_>) -> Note {
     } else if member.undelivered_attempts > 0 {
         bad(text!("scene-lb-unanswered", count = count(member.undelivered_attempts)))
     } else if !pool.context.is_up(member.node) {
-        if server.is_database() { Note::default() } else { bad(text!("scene-lb-still-in-rotation")) }
+        if server.is_database() || pool.is_on_standby(member) {
+            Note::default()
+        } else {
+            bad(text!("scene-lb-still-in-rotation"))
+        }
     } else if server.failing {
         bad(text!("scene-lb-failing", count = count(jobs.recent_errors)))
     } else if jobs.running_abandoned * 2 > jobs.running && jobs.queued_abandoned > 0 {
@@ -102,6 +111,8 @@ fn load(pool: &Pool<'_>, member: &Member<'_>) -> Note {
         Note::new(text!("scene-lb-slow-request", time = duration(jobs.oldest)), Tone::Warning)
     } else if jobs.running > 0 {
         text!("scene-lb-serving", count = count(jobs.running)).into()
+    } else if pool.is_on_standby(member) {
+        text!("scene-lb-standby").into()
     } else {
         text!("scene-lb-idle").into()
     }

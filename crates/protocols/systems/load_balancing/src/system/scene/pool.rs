@@ -18,6 +18,8 @@ pub(super) struct Member<'a> {
     pub jobs: Jobs,
     /// The balancers that have taken it out of rotation.
     pub ejected_by: Vec<u32>,
+    /// The number of balancers that keep it on standby, as a backup.
+    standby_count: usize,
     /// The number of attempts that balancers are waiting for, but that have not reached this server, because
     /// it is unreachable or has not accepted the connection. The scene labels them as unanswered.
     pub undelivered_attempts: u64,
@@ -76,7 +78,15 @@ impl<'a> Pool<'a> {
     fn member(&self, node: u32, server: &'a Backend) -> Member<'a> {
         let jobs =
             server.jobs(self.context.status(node).elapsed, &|from, ticket| self.is_awaited(from, ticket));
-        Member { node, server, jobs, ejected_by: Vec::new(), undelivered_attempts: 0, recent_attempts: 0 }
+        Member {
+            node,
+            server,
+            jobs,
+            ejected_by: Vec::new(),
+            standby_count: 0,
+            undelivered_attempts: 0,
+            recent_attempts: 0,
+        }
     }
 
     /// Returns whether a client still needs the result of a balancer's request or a backend's query.
@@ -109,6 +119,9 @@ impl<'a> Pool<'a> {
             if !context.can_reach(node, backend.node) {
                 backend.undelivered_attempts += u64::from(peer.open).saturating_sub(backend.jobs.total());
             }
+        }
+        for index in balancer.standby(now) {
+            self.backends[index as usize].standby_count += 1;
         }
         // An attempt can also be stuck connecting to a reachable backend. Unreachable backends are skipped
         // here, because the loop above has already counted their attempts.
@@ -154,6 +167,11 @@ impl<'a> Pool<'a> {
     /// Returns whether every balancer has taken this backend out of rotation.
     pub(super) fn is_ejected(&self, backend: &Member<'_>) -> bool {
         !backend.ejected_by.is_empty() && backend.ejected_by.len() == self.live_balancers
+    }
+
+    /// Returns whether a backup is on standby at every balancer that has not ejected it.
+    pub(super) fn is_on_standby(&self, backend: &Member<'_>) -> bool {
+        backend.standby_count > 0 && backend.standby_count + backend.ejected_by.len() == self.live_balancers
     }
 
     /// Returns a backend's percentage of the last second's traffic, unless there was too little.

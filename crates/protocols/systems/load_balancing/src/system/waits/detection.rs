@@ -49,7 +49,7 @@ impl Rotation<'_> {
         let settings = &config.settings;
         let counts_errors = settings.retries > 0 && settings.retry_on == RetryOn::Error;
         let is_passive = settings.max_fails > 0
-            && self.included.len() + self.excluded.len() > 1
+            && self.included.len() + self.excluded.len() + self.standby.len() > 1
             && (symptom != Symptom::Errors || counts_errors);
         let is_outlier = settings.outlier_errors > 0 && self.balancer.may_eject();
         if !is_passive && !is_outlier {

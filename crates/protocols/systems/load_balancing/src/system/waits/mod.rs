@@ -58,7 +58,7 @@ pub(crate) fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>)
     waits.extend(tiers.backlog());
     reasons.extend(front_waits.into_iter().chain(waits));
     reasons.push(tiers.standing_rule());
-    if tiers.config.settings.retries == 0 {
+    if !tiers.config.settings.retries_any_failure() {
         let risk = Reason::risk(Aspect::Durability, Text::new("why-lb-no-retries"));
         reasons.push(risk.setting("retries").what_if(retry_elsewhere("why-lb-if-retry")));
     }

@@ -11,7 +11,7 @@ use netsplit_sim::view::{Arg, Text};
 use super::{Tiers, retry_elsewhere};
 use crate::system::balancer::Balancer;
 use crate::system::balancer::health::Exclusion;
-use crate::system::params::{Hedge, RetryOn};
+use crate::system::params::{BackupPolicy, Hedge, RetryOn};
 
 /// The most backends that get a wait of their own, both in and out of rotation.
 const MAX_NAMED_BACKENDS: usize = 3;
@@ -55,6 +55,8 @@ pub(super) struct Rotation<'a> {
     now: Nanos,
     pub included: Vec<usize>,
     pub excluded: Vec<usize>,
+    /// The healthy backups that are not in rotation.
+    pub standby: Vec<u32>,
 }
 
 impl<'a> Rotation<'a> {
@@ -62,8 +64,10 @@ impl<'a> Rotation<'a> {
         let now = tiers.context.status(node).elapsed;
         let is_excluded = balancer.ejections(now);
         let members = (0..is_excluded.len()).filter(|backend| balancer.peers()[*backend].member);
-        let (excluded, included) = members.partition(|backend| is_excluded[*backend]);
-        Self { tiers, balancer, node, now, included, excluded }
+        let (excluded, mut included): (Vec<_>, Vec<_>) = members.partition(|backend| is_excluded[*backend]);
+        let standby = balancer.standby(now);
+        included.retain(|backend| standby.binary_search(&(*backend as u32)).is_err());
+        Self { tiers, balancer, node, now, included, excluded, standby }
     }
 
     pub(super) fn waits(&self) -> Vec<Reason> {
@@ -73,7 +77,7 @@ impl<'a> Rotation<'a> {
         let mut waits = Vec::new();
         if self.included.is_empty() {
             waits.push(self.empty_rotation());
-        } else if failing.len() == self.included.len() {
+        } else if failing.len() == self.included.len() && self.standby.is_empty() {
             let wait = Reason::blocking(Text::new("why-lb-all-failing")).by([self.node]);
             waits.push(wait.awaiting(failing.iter().map(|(backend, _)| self.node_of(*backend))));
         } else {
@@ -83,6 +87,8 @@ impl<'a> Rotation<'a> {
         if waits.is_empty() {
             waits.extend(self.overload());
         }
+        waits.extend(self.full_backend());
+        waits.extend(self.backups_in_use());
         let excluded = self.excluded.iter().take(MAX_NAMED_BACKENDS);
         waits.extend(excluded.filter_map(|backend| self.left_out(*backend)));
         waits
@@ -108,6 +114,28 @@ impl<'a> Rotation<'a> {
         }
     }
 
+    /// Reports the longest queue of requests that wait for one particular backend.
+    fn full_backend(&self) -> Option<Reason> {
+        let backend = self.balancer.most_awaited_backend()?;
+        let wait =
+            Reason::degrading(Text::new("why-lb-affinity")).by([self.node]).awaiting([self.node_of(backend)]);
+        let skip = WhatIf::new("why-lb-if-skip-full").set("preserve_affinity", Value::Bool(false));
+        Some(
+            wait.with("connections", self.tiers.config.settings.maxconn)
+                .setting("preserve_affinity")
+                .what_if(skip),
+        )
+    }
+
+    fn backups_in_use(&self) -> Option<Reason> {
+        self.tiers.config.is_backup[*self.included.first()?].then(|| {
+            let wait = Reason::tolerated(Text::new("why-lb-backups")).by([self.node]);
+            let wait = wait.awaiting(self.included.iter().map(|backend| self.node_of(*backend)));
+            wait.with("policy", self.tiers.context.settings().choice("backup_policy"))
+                .setting("backup_policy")
+        })
+    }
+
     fn empty_rotation(&self) -> Reason {
         let wait = Reason::blocking(Text::new("why-lb-empty-rotation")).by([self.node]);
         if self.excluded.is_empty() {
@@ -120,10 +148,17 @@ impl<'a> Rotation<'a> {
     /// Says how the algorithm treats a faulty backend that is in rotation, and what will remove it.
     fn still_used(&self, backend: usize, symptom: Symptom, failing_count: usize) -> Reason {
         let settings = &self.tiers.config.settings;
-        let is_hedged = settings.hedge != Hedge::Off && settings.non_idempotent == 0 && failing_count <= 1;
+        let has_alternative =
+            failing_count < self.included.len() || settings.backup_policy == BackupPolicy::PerRequest;
+        let is_hedged = has_alternative
+            && settings.hedge != Hedge::Off
+            && settings.non_idempotent == 0
+            && failing_count <= 1;
         let text = |case: &str| Text::new("why-lb-in-rotation").with("case", case);
         let wait = match symptom {
-            Symptom::Refuses if self.retries_refusals(failing_count) => Reason::tolerated(text("retried")),
+            Symptom::Refuses if has_alternative && self.retries_refusals(failing_count) => {
+                Reason::tolerated(text("retried"))
+            }
             Symptom::Silent | Symptom::Frozen if is_hedged => Reason::tolerated(text("hedged")),
             _ => Reason::degrading(text(&symptom.case(self.tiers.policy()))),
         };
@@ -145,8 +180,10 @@ impl<'a> Rotation<'a> {
         let settings = &self.tiers.config.settings;
         // Without a connect timeout, connections count as open, so a refusal is a reset after the request was sent.
         let may_resend = settings.non_idempotent == 0 || self.tiers.config.retries_non_idempotent;
-        let is_retried =
-            settings.connect_timeout > 0 || (settings.retry_on >= RetryOn::Timeout && may_resend);
+        let is_retried = match settings.connect_timeout {
+            0 => settings.retry_on >= RetryOn::Timeout && settings.retry_reset && may_resend,
+            _ => settings.retry_refused,
+        };
         let is_limited = settings.retry_open > 0 || settings.retry_budget > 0;
         is_retried && !is_limited && settings.retry_elsewhere && settings.retries as usize >= failing_count
     }
