@@ -48,6 +48,7 @@ mod plain_labels;
 mod planted_bugs;
 mod playback;
 mod products;
+mod quoted_settings;
 mod random_settings;
 mod readable_names;
 mod released;

@@ -31,6 +31,32 @@ fn settings_are_converted_from_their_products_units_and_values() {
             json!({"min_insync": 2, "acks": "all", "lag": "10s"}),
         ),
         ("single_leader", json!({"wal_sender_timeout": 5000}), json!({"wal_sender_timeout": "5s"})),
+        ("bounded_hash", json!({"hash-balance-factor": 150}), json!({"load_bound": 150})),
+        ("round_robin", json!({"proxy_next_upstream_tries": 3}), json!({"retries": 2})),
+        ("round_robin", json!({"retry_on": "connect-failure,5xx"}), json!({"retry_on": "error"})),
+        ("round_robin", json!({"retry_on": "timeout"}), json!({"retry_on": "timeout"})),
+        (
+            "round_robin",
+            json!({"proxy_next_upstream": "http_503 error non_idempotent;"}),
+            json!({"retry_on": "error", "retry_refused": true, "retry_reset": true, "retry_connect_timeout": false,
+                "retry_response_timeout": false, "retry_non_idempotent": true}),
+        ),
+        (
+            "cache_servers",
+            json!({"auto_eject_hosts": true, "server_retry_timeout": 2000}),
+            json!({"eject": true, "retry_timeout": "2s"}),
+        ),
+        (
+            "single_leader",
+            json!({"rpl_semi_sync_master_enabled": 1, "rpl_semi_sync_master_timeout": 1000}),
+            json!({"replication": "semi_synchronous", "fallback": "1s"}),
+        ),
+        (
+            "kubernetes",
+            json!({"maxSurge": "50%", "maxUnavailable": 0}),
+            json!({"max_surge": 50, "max_unavailable": 0}),
+        ),
+        ("cassandra", json!({"hinted_handoff_throttle": "512KiB"}), json!({"hint_throttle": 512})),
         ("kafka", json!({"acks": 1}), json!({"acks": "1"})),
         (
             "redis",
@@ -64,6 +90,19 @@ fn settings_are_converted_from_their_products_units_and_values() {
             json!(system(json!({"system": {"algorithm": name, "params": written}})).params),
             canonical
         );
+    }
+}
+
+#[test]
+fn a_value_with_another_meaning_is_refused() {
+    for (system, params, named) in [
+        ("round_robin", json!({"proxy_next_upstream": "error http_999"}), "\"http_999\""),
+        ("round_robin", json!({"retry-on": ""}), "\"\""),
+        ("kubernetes", json!({"maxSurge": 2}), "\"2\""),
+    ] {
+        let document = json!({"system": {"algorithm": system, "params": params}});
+        let problem = validate(document, declarations::catalog()).unwrap_err().to_string();
+        assert!(problem.contains(named), "{problem}");
     }
 }
 

@@ -18,7 +18,11 @@ cache-servers-param-warm-up = Cache-Warm-up
 cache-servers-param-leases = Leases
     .help = Ein Miss liefert eine Lease, die beim Invalidieren des Schlüssels verfällt. Der Client darf den Cache nur mit gültiger Lease füllen.
 cache-servers-param-eject = Server automatisch ausschließen
-    .help = Nach zwei Fehlern in Folge nimmt ein Client den Server für 30 s aus seiner Liste (twemproxy auto_eject_hosts).
+    .help = Nach Fehlern in Folge nimmt ein Client den Server für eine Weile aus seiner Liste (twemproxy auto_eject_hosts).
+cache-servers-param-failure-limit = Fehlerlimit
+    .help = Beim automatischen Ausschließen entfernt ein Client einen Server nach so vielen Fehlern in Folge (twemproxy server_failure_limit).
+cache-servers-param-retry-timeout = Ausschlussdauer
+    .help = Wie lange ein ausgeschlossener Server in der Liste eines Clients fehlt (twemproxy server_retry_timeout).
 cache-servers-param-silence = Cache-Timeout
     .help = Wie lange ein Client auf einen Cache-Server wartet. Danach liest er aus der Datenbank.
 cache-servers-param-query = Abfragedauer
@@ -52,7 +56,10 @@ cache-database-restarts = startet mit den Schreibvorgängen neu, die auf ihrer P
 cache-leaves = verlässt die Serverliste und benachrichtigt alle Clients
 cache-has-left = aus der Liste entfernt
 cache-places = verteilt die Schlüssel jetzt auf { $servers } Server, wodurch { $share } % wandern
-cache-ejects = schließt { $server } nach zwei Fehlern in Folge aus
+cache-ejects = schließt { $server } nach { $failures ->
+    [one] einem Fehler
+   *[other] { $failures } Fehlern in Folge
+ } aus
 cache-refuses = lehnt einen veralteten Wert von { $key } ab, weil der Schlüssel nach dem Lesen geschrieben wurde
 cache-breach-old = { $server } speichert den Wert von { $key } aus Schreibzugriff { $made }, nachdem Schreibzugriff { $told } ihn invalidiert hat
 cache-list = Server

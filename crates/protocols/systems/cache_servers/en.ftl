@@ -18,7 +18,11 @@ cache-servers-param-warm-up = Cache warm-up
 cache-servers-param-leases = Leases
     .help = On a miss, the client gets a lease, which is revoked if the key is invalidated. The client can store a value in the cache only while its lease is valid.
 cache-servers-param-eject = Auto-eject servers
-    .help = After two consecutive failures, a client removes a server from its list for 30 s (twemproxy auto_eject_hosts).
+    .help = After consecutive failures, a client removes a server from its list for a while (twemproxy auto_eject_hosts).
+cache-servers-param-failure-limit = Failure limit
+    .help = With auto-eject, a client ejects a server after this many consecutive failures (twemproxy server_failure_limit).
+cache-servers-param-retry-timeout = Ejection time
+    .help = How long an ejected server stays out of a client's list (twemproxy server_retry_timeout).
 cache-servers-param-silence = Cache timeout
     .help = How long a client waits for a cache server. A read that times out falls back to the database.
 cache-servers-param-query = Query time
@@ -55,7 +59,10 @@ cache-places = now hashes keys to { $servers ->
         [one] { $servers } server
        *[other] { $servers } servers
     }, which moves { $share }% of the keys
-cache-ejects = ejects { $server } after two consecutive failures
+cache-ejects = ejects { $server } after { $failures ->
+    [one] one failure
+   *[other] { $failures } consecutive failures
+ }
 cache-refuses = rejects a stale value of { $key } because the key was written after the value was read
 cache-breach-old = { $server } caches the value of { $key } from write { $made } after write { $told } invalidated that value
 cache-list = servers

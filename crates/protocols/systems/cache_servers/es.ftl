@@ -18,7 +18,11 @@ cache-servers-param-warm-up = Calentamiento de caché
 cache-servers-param-leases = Leases
     .help = Un fallo de caché devuelve un lease, que se revoca al invalidar la clave. El cliente solo puede llenar la caché con un lease válido.
 cache-servers-param-eject = Expulsar servidores automáticamente
-    .help = Tras dos fallos seguidos, un cliente quita el servidor de su lista durante 30 s (twemproxy auto_eject_hosts).
+    .help = Tras varios fallos seguidos, un cliente quita el servidor de su lista durante un tiempo (twemproxy auto_eject_hosts).
+cache-servers-param-failure-limit = Límite de fallos
+    .help = Con la expulsión automática, un cliente expulsa a un servidor tras este número de fallos seguidos (twemproxy server_failure_limit).
+cache-servers-param-retry-timeout = Tiempo de expulsión
+    .help = Cuánto tiempo queda un servidor expulsado fuera de la lista de un cliente (twemproxy server_retry_timeout).
 cache-servers-param-silence = Timeout de caché
     .help = Cuánto espera un cliente a un servidor de caché. Después, la lectura recurre a la base de datos.
 cache-servers-param-query = Tiempo de consulta
@@ -55,7 +59,10 @@ cache-places = reparte ahora las claves en { $servers ->
         [one] { $servers } servidor
        *[other] { $servers } servidores
     }, lo que mueve el { $share } %
-cache-ejects = expulsa a { $server } tras dos fallos seguidos
+cache-ejects = expulsa a { $server } tras { $failures ->
+    [one] un fallo
+   *[other] { $failures } fallos seguidos
+ }
 cache-refuses = rechaza un valor obsoleto de { $key } porque la clave se escribió después de leerlo
 cache-breach-old = { $server } guarda el valor de { $key } de la escritura { $made } después de que la escritura { $told } lo invalidara
 cache-list = servidores

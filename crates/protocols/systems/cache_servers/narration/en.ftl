@@ -10,7 +10,7 @@ why-cache-servers-database-slow = { $awaited } is slow, so writes and cache miss
     .rule = Only cache hits avoid the database. It runs a limited number of queries at once, and the rest queue.
 why-cache-servers-refuses = { $awaited } refuses connections, so the reads that hash to it go straight to the database.
     .rule = { $eject ->
-        [on] After { $failures } failures in a row, a client ejects the server and hashes its keys to the others.
+        [on] Once the failures in a row reach { $failures }, a client ejects the server and hashes its keys to the others.
        *[off] Auto-eject is off, so clients keep hashing keys to it, and each of those reads adds to the database's load.
     }
 why-cache-servers-silent = { $awaited } does not answer, so each request that needs it first waits for a timeout of { $timeout }.

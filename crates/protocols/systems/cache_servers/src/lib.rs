@@ -1,8 +1,8 @@
 //! Look-aside cache servers in front of a database. Each client has the server list and hashes a key to find
 //! its server.
 //!
-//! The hashing schemes are in [`netsplit_parts::placement`]. A client can eject a server for 30 s after 2
-//! consecutive failures.
+//! The hashing schemes are in [`netsplit_parts::placement`]. A client can eject a server for a while after
+//! consecutive failures, with the defaults of twemproxy.
 //!
 //! - A read asks a cache server. On a miss, the client queries the database and stores the value in the
 //!   cache. With leases, the store succeeds only if the key has not been invalidated since the miss.
@@ -20,6 +20,7 @@ mod capabilities;
 mod database;
 mod library;
 mod message;
+mod moved_keys;
 mod narration;
 mod scene;
 mod view;
@@ -40,6 +41,7 @@ pub use library::Library;
 pub use message::Cached;
 pub use watch::Watch;
 
+use netsplit_parts::aliases::{Alias, alias};
 use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
 use netsplit_parts::declare::{concat_kinds, count, duration, switch};
@@ -72,6 +74,7 @@ pub static CACHE_SERVERS: Algorithm = Algorithm {
     nodes: (1, 20, 4),
     spares: 8,
     params: Config::TABLE,
+    aliases: ALIASES,
     roles: &[
         NodeRole { id: "cache", prefix: "n", tier: 2, client: false },
         NodeRole { id: "database", prefix: "d", tier: 1, client: false },
@@ -90,6 +93,13 @@ pub static CACHE_SERVERS: Algorithm = Algorithm {
     ..Algorithm::DEFAULTS
 };
 
+/// The names of these settings in twemproxy.
+const ALIASES: &[Alias] = &[
+    alias("auto_eject_hosts", "eject"),
+    alias("server_failure_limit", "failure_limit"),
+    alias("server_retry_timeout", "retry_timeout").unit("ms"),
+];
+
 parameters! {
     pub(crate) struct Config {
         placement: Strategy = Strategy::OPTION,
@@ -98,6 +108,8 @@ parameters! {
         warm_up: bool = switch(false),
         leases: bool = switch(true),
         eject: bool = switch(false),
+        failure_limit: u32 = count(2, 1, 1000),
+        retry_timeout: Nanos = duration(30 * SECOND, MILLISECOND, 3600 * SECOND),
         silence: Nanos = duration(400 * MILLISECOND, MILLISECOND, 60 * SECOND),
         query: Nanos = duration(5 * MILLISECOND, 0, 10 * SECOND).in_group("database"),
         connections: u32 = count(1, 1, 1000).in_group("database"),

@@ -9,21 +9,19 @@ use netsplit_sim::history::{Cause, Function};
 use netsplit_sim::node::{Ctx, NodeId, NodeStatus};
 use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::small::{Map, Set};
-use netsplit_sim::time::{Nanos, SECOND};
-use netsplit_sim::view::{Body, Detail, Item, KeyMovement, NodeView, Text};
+use netsplit_sim::time::Nanos;
+use netsplit_sim::view::{Body, Detail, Item, NodeView, Text};
 
 use super::database::Disk;
 use super::message::{Cached, Row};
+use super::moved_keys::MovedKeys;
 use super::{Member, SharedConfig, Timer, hash};
 use netsplit_parts::client::{Answer, ClientMessage, Request};
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
-use netsplit_parts::placement::{Placement, modulo_moved_fraction};
+use netsplit_parts::placement::Placement;
 
 const COPY: Purpose = Purpose::named("cache.copy");
-/// `server_failure_limit` and `server_retry_timeout` of twemproxy.
-pub(super) const FAILURE_LIMIT: u32 = 2;
-pub(super) const RETRY_TIMEOUT: Nanos = 30 * SECOND;
 /// The number of keys sampled to estimate how many a membership change moves.
 const SAMPLED_KEYS: u64 = 2_000;
 
@@ -66,7 +64,7 @@ pub struct Library {
     /// The placement before the last change of the list.
     previous_placement: Arc<Placement>,
     failures: Map<u32, u32>,
-    pub(super) moved: KeyMovement,
+    pub(super) moved: MovedKeys,
     pending: Map<u64, PendingOperation>,
     last_id: u64,
 }
@@ -80,7 +78,7 @@ impl Library {
             placement: Arc::clone(&shared.placement),
             previous_placement: Arc::clone(&shared.placement),
             failures: Map::new(),
-            moved: KeyMovement { share: 0.0, theory: 0.0, modulo: 0.0 },
+            moved: MovedKeys::default(),
             pending: Map::new(),
             last_id: 0,
             shared,
@@ -95,12 +93,9 @@ impl Library {
         }
         let placement = Arc::new(self.shared.placement(&new));
         if !old.is_empty() && !new.is_empty() {
-            let share =
-                self.placement.moved_fraction(&placement, (0..self.shared.keys.min(SAMPLED_KEYS)).map(hash));
-            let (fewer, more) = (old.len().min(new.len()) as f64, old.len().max(new.len()) as f64);
-            self.moved.share += share;
-            self.moved.theory += 1.0 - fewer / more;
-            self.moved.modulo += modulo_moved_fraction(old.len(), new.len());
+            let hashes = Vec::from_iter((0..self.shared.keys.min(SAMPLED_KEYS)).map(hash));
+            self.moved.record(&hashes, &old, &new, [&self.placement, &placement]);
+            let share = self.placement.moved_fraction(&placement, hashes.into_iter());
             let percent = (share * 100.0).round() as u64;
             ctx.note(|| Text::new("cache-places").with("servers", new.len() as u64).with("share", percent));
         }
@@ -234,9 +229,12 @@ impl Library {
     fn record_failure(&mut self, server: u32, ctx: &mut Ctx<'_, Member>) {
         let failures = self.failures.get_or_insert_with(server, || 0);
         *failures += 1;
-        if self.shared.config.eject && *failures == FAILURE_LIMIT {
-            ctx.notable(|| Text::new("cache-ejects").with("server", NodeId(server)));
-            ctx.set_timer(RETRY_TIMEOUT, Timer::EjectionExpired(server));
+        if self.shared.config.eject && *failures == self.shared.config.failure_limit {
+            let failures = *failures;
+            ctx.notable(|| {
+                Text::new("cache-ejects").with("server", NodeId(server)).with("failures", failures)
+            });
+            ctx.set_timer(self.shared.config.retry_timeout, Timer::EjectionExpired(server));
             self.ejected_at.0.insert(server, ctx.elapsed());
             let old = self.active_servers();
             self.ejected.add(server);

@@ -5,7 +5,6 @@ use netsplit_sim::NodeId;
 use netsplit_sim::declare::{Aspect, Settings, Value};
 use netsplit_sim::view::{Arg, Text};
 
-use crate::library::{FAILURE_LIMIT, RETRY_TIMEOUT};
 use crate::{Config, Library, Member, SharedConfig};
 
 pub(crate) static NARRATOR: Narrator =
@@ -79,7 +78,7 @@ fn cache_wait(
         let ejections = listing().filter(|(_, library)| library.ejected.contains(&cache.0));
         let add_timer = |wait: Reason, (client, library): &(u32, &Library)| {
             let start = library.ejected_at.0.get(&cache.0).copied().unwrap_or(0);
-            wait.timer(*client, context.since(*client, start), RETRY_TIMEOUT)
+            wait.timer(*client, context.since(*client, start), config.retry_timeout)
         };
         let ejected = ejections.fold(Reason::tolerated(Text::new("why-cache-servers-ejected")), add_timer);
         if !ejected.nodes.is_empty() {
@@ -92,7 +91,7 @@ fn cache_wait(
     } else if context.refuses_connections(cache.0) {
         let wait = Reason::tolerated(Text::new("why-cache-servers-refuses")).by(cut_off);
         let wait = wait.with("eject", if config.eject { "on" } else { "off" });
-        wait.with("failures", FAILURE_LIMIT).setting("eject").what_if(eject)
+        wait.with("failures", config.failure_limit).setting("eject").what_if(eject)
     } else {
         let give_up_sooner = WhatIf::new("why-cache-servers-if-timeout").scale("silence", 0.25);
         let wait = Reason::degrading(Text::new("why-cache-servers-silent")).by(cut_off);

@@ -25,7 +25,7 @@ measures! {
         misses: total().in_chart("cache"),
         /// Queries and updates that the database received.
         queries: total(),
-        /// The fraction of keys moved, summed over all changes of the server list.
+        /// The fraction of keys that have changed their server at least once.
         moved_share: gauge(),
     }
 }
@@ -107,9 +107,9 @@ impl Overview for Member {
             ..Partitioning::default()
         };
         if let Some(library) = library(nodes) {
-            measured.moved_share = library.moved.share;
             view.ring = ring(library);
-            view.partitioning.moved = (library.moved.theory > 0.0).then_some(library.moved);
+            view.partitioning.moved = library.moved.shares();
+            measured.moved_share = view.partitioning.moved.map_or(0.0, |moved| moved.share);
         }
         view.values = measured.values();
         view

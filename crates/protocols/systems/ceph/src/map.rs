@@ -5,6 +5,7 @@ use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
 use netsplit_sim::small::Map;
+use netsplit_sim::small::Set;
 
 use super::Plan;
 use super::crush::ONE;
@@ -107,15 +108,16 @@ impl OsdMap {
         }
     }
 
-    /// The fraction of replicas that moved since the map `before`.
-    pub(super) fn moved_fraction(&self, before: &Self) -> f64 {
-        if Arc::ptr_eq(&self.crush_result, &before.crush_result) {
-            return 0.0;
-        }
+    /// The fraction of the replicas that any of the `later` maps has moved to another OSD.
+    pub(super) fn moved_fraction(&self, later: &[Arc<Self>]) -> f64 {
+        let mut results = Vec::from_iter(later.iter().map(|map| &map.crush_result));
+        results.dedup_by(|a, b| Arc::ptr_eq(a, b));
         let (mut moved, mut total) = (0, 0);
-        for (new, old) in self.crush_result.iter().zip(before.crush_result.iter()) {
-            moved += new.iter().filter(|osd| !old.contains(osd)).count();
-            total += new.len();
+        for (group, old) in self.crush_result.iter().enumerate() {
+            let osds = results.iter().flat_map(|result| result[group].iter());
+            let new: Set<u32> = osds.filter(|osd| !old.contains(osd)).map(|osd| (*osd, ())).collect();
+            moved += new.len().min(old.len());
+            total += old.len();
         }
         moved as f64 / total.max(1) as f64
     }

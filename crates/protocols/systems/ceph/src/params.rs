@@ -32,6 +32,10 @@ parameters! {
         scale: u64 = count(1, 1, 10_000),
         /// Whether the monitors mark down OSDs out automatically. Turning it off is like setting `noout`.
         marks_out: bool = switch(true).in_group("repair"),
+        /// osd_heartbeat_grace (ns). It has to exceed the time between two pings, which is up to 6 s.
+        grace: Nanos = duration(20 * SECOND, 10 * SECOND, 600 * SECOND).in_group("repair"),
+        /// mon_osd_down_out_interval (ns).
+        out_after: Nanos = duration(600 * SECOND, SECOND, 86_400 * SECOND).in_group("repair"),
         /// osd_max_backfills.
         backfills: u32 = count(1, 1, 100).in_group("repair"),
         /// osd_recovery_max_active_hdd.
@@ -76,7 +80,7 @@ impl Config {
     }
 }
 
-/// Ceph's default intervals and timeouts, divided by `scale`.
+/// Ceph's intervals and timeouts, divided by `scale`.
 impl Config {
     /// Divides a duration (ns) by `scale`.
     pub(crate) fn scaled(&self, duration: Nanos) -> Nanos {
@@ -84,15 +88,15 @@ impl Config {
     }
     /// osd_heartbeat_grace.
     pub(super) fn heartbeat_grace(&self) -> Nanos {
-        self.scaled(20 * SECOND)
+        self.scaled(self.grace)
     }
     /// osd_heartbeat_grace and osd_pool_default_read_lease_ratio.
     pub(super) fn read_lease(&self) -> Nanos {
-        self.scaled(16 * SECOND)
+        self.scaled(self.grace / 5 * 4)
     }
     /// mon_osd_down_out_interval.
     pub(super) fn down_out_interval(&self) -> Nanos {
-        self.scaled(600 * SECOND)
+        self.scaled(self.out_after)
     }
     /// osd_beacon_report_interval.
     pub(super) fn beacon_interval(&self) -> Nanos {

@@ -254,21 +254,21 @@ impl ClusterState<'_> {
 /// The data moved by marking OSDs in or out. The theoretical minimum is the share that those OSDs gain or
 /// lose.
 fn data_movement(maps: &Maps, plan: &Plan) -> KeyMovement {
-    let mut moved = KeyMovement { share: 0.0, theory: 0.0, modulo: 0.0 };
-    for pair in maps.after(0).windows(2) {
-        let share = pair[1].moved_fraction(&pair[0]);
-        if share > 0.0 {
-            let in_osds = |map: &OsdMap| {
-                let marked_in = map.osds.iter().zip(&plan.capacities).filter(|(osd, _)| osd.is_in());
-                (marked_in.clone().count(), marked_in.map(|(_, capacity)| *capacity as f64).sum::<f64>())
-            };
-            let ((from, before), (to, after)) = (in_osds(&pair[0]), in_osds(&pair[1]));
-            moved.share += share;
-            moved.theory += (after - before).abs() / before.max(after).max(1.0);
-            moved.modulo += modulo_moved_fraction(from, to);
-        }
+    let maps = maps.after(0);
+    let Some(first) = maps.first() else { return KeyMovement { share: 0.0, theory: 0.0, modulo: 0.0 } };
+    let (mut changed, mut total) = (0.0, 0.0);
+    for (osd, capacity) in plan.capacities.iter().enumerate() {
+        let times_in = maps.iter().filter(|map| map.osds[osd].is_in()).count();
+        total += if times_in > 0 { *capacity as f64 } else { 0.0 };
+        changed += if (1..maps.len()).contains(&times_in) { *capacity as f64 } else { 0.0 };
     }
-    moved
+    let count_in = |map: &OsdMap| map.osds.iter().filter(|osd| osd.is_in()).count();
+    let by_modulo = maps.iter().map(|map| modulo_moved_fraction(count_in(first), count_in(map)));
+    KeyMovement {
+        share: first.moved_fraction(maps),
+        theory: changed / f64::max(total, 1.0),
+        modulo: by_modulo.fold(0.0, f64::max),
+    }
 }
 
 impl Overview for Member {

@@ -79,4 +79,8 @@ pub(crate) const ALIASES: &[Alias] = &[
     alias("heartbeat.rpc-failure-threshold", "heartbeat_failures"),
     alias("heartbeat.rpc-failure-threshold", "heartbeat_failures").values(NO_THRESHOLD),
     time("slot.request.timeout", "slot_timeout"),
+    // The methods of the DataStream API.
+    time("forBoundedOutOfOrderness", "out_of_orderness"),
+    time("allowedLateness", "allowed_lateness"),
+    time("withIdleness", "idle_timeout").nonzero(),
 ];

@@ -29,4 +29,7 @@ pub(super) const ALIASES: &[Alias] = &[
     alias("offsets.topic.replication.factor", "offsets_replication"),
     alias("transaction.state.log.replication.factor", "transaction_replication"),
     alias("replica.lag.time.max.ms", "lag").unit("ms"),
+    // The classic protocol's default assignor, `RangeAssignor`, rebalances eagerly.
+    alias("group.protocol", "sharing")
+        .values(&[("classic", Value::Choice("eager")), ("consumer", Value::Choice("consumer"))]),
 ];

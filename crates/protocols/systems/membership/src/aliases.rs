@@ -14,4 +14,7 @@ pub(super) const ALIASES: &[Alias] = &[
     alias("failure-detector.heartbeat-interval", "period").unit("ms"),
     alias("failure-detector.min-std-deviation", "deviation").unit("ms"),
     alias("failure-detector.acceptable-heartbeat-pause", "pause").unit("ms"),
+    alias("heartbeat-interval", "period").unit("ms"),
+    alias("min-std-deviation", "deviation").unit("ms"),
+    alias("acceptable-heartbeat-pause", "pause").unit("ms"),
 ];

@@ -9,6 +9,7 @@ pub(super) const ALIASES: &[Alias] = &[
     alias("readConcernLevel", "read_concern"),
     alias("electionTimeoutMillis", "election").unit("ms"),
     alias("heartbeatIntervalMillis", "heartbeat").unit("ms"),
+    alias("heartbeatTimeoutSecs", "silence").unit("s"),
     alias("j", "journaled"),
     alias("wtimeout", "wtimeout").unit("ms"),
     alias("wtimeoutMS", "wtimeout").unit("ms"),

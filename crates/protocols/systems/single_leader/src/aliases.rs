@@ -4,6 +4,17 @@ use netsplit_sim::declare::Value;
 
 use netsplit_parts::aliases::{Alias, alias};
 
+const SEMI_SYNC_ENABLED: &[(&str, Value)] = &[
+    ("ON", Value::Choice("semi_synchronous")),
+    ("1", Value::Choice("semi_synchronous")),
+    ("true", Value::Choice("semi_synchronous")),
+    ("OFF", Value::Choice("asynchronous")),
+    ("0", Value::Choice("asynchronous")),
+    ("false", Value::Choice("asynchronous")),
+];
+const WAIT_POINTS: &[(&str, Value)] =
+    &[("AFTER_SYNC", Value::Choice("after_copies")), ("AFTER_COMMIT", Value::Choice("before_copies"))];
+
 pub(super) const ALIASES: &[Alias] = &[
     // As in PostgreSQL, a commit waits for a standby only if `synchronous_standby_names` asks for one.
     alias("synchronous_commit", "confirm").values(&[
@@ -44,18 +55,13 @@ pub(super) const ALIASES: &[Alias] = &[
     ]),
     alias("wal_sender_timeout", "wal_sender_timeout").unit("ms"),
     alias("wal_writer_delay", "wal_writer_delay").unit("ms"),
-    alias("rpl_semi_sync_source_enabled", "replication").values(&[
-        ("ON", Value::Choice("semi_synchronous")),
-        ("1", Value::Choice("semi_synchronous")),
-        ("true", Value::Choice("semi_synchronous")),
-        ("OFF", Value::Choice("asynchronous")),
-        ("0", Value::Choice("asynchronous")),
-        ("false", Value::Choice("asynchronous")),
-    ]),
+    alias("rpl_semi_sync_source_enabled", "replication").values(SEMI_SYNC_ENABLED),
     alias("rpl_semi_sync_source_timeout", "fallback").unit("ms").nonzero(),
     alias("rpl_semi_sync_source_wait_for_replica_count", "confirmations"),
-    alias("rpl_semi_sync_source_wait_point", "commit").values(&[
-        ("AFTER_SYNC", Value::Choice("after_copies")),
-        ("AFTER_COMMIT", Value::Choice("before_copies")),
-    ]),
+    alias("rpl_semi_sync_source_wait_point", "commit").values(WAIT_POINTS),
+    // The names in MariaDB, and in MySQL before 8.0.26.
+    alias("rpl_semi_sync_master_enabled", "replication").values(SEMI_SYNC_ENABLED),
+    alias("rpl_semi_sync_master_timeout", "fallback").unit("ms").nonzero(),
+    alias("rpl_semi_sync_master_wait_for_slave_count", "confirmations"),
+    alias("rpl_semi_sync_master_wait_point", "commit").values(WAIT_POINTS),
 ];

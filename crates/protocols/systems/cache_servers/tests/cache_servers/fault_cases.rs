@@ -40,3 +40,18 @@ fn a_restarted_cache_client_still_invalidates_a_server_that_was_down_at_its_star
     );
     assert!(matches!(reads[..], [Outcome::Ok(None), Outcome::Ok(Some(_))]), "{reads:?}");
 }
+
+#[test]
+fn a_key_that_moves_back_and_forth_counts_once() {
+    let params = json!({"auto_eject_hosts": true, "server_retry_timeout": 1000, "server_failure_limit": 1});
+    let document = json!({
+        "duration": "8s", "system": {"algorithm": "cache_servers", "nodes": 3, "params": params},
+        "workload": {"mode": "open", "rate": 40, "clients": 1, "keys": 300},
+        "faults": [{"at": "1s", "kind": "crash", "node": "n1"}],
+    });
+    let (early, late) = (documents::run_until(&document, 1_900_000_000), documents::run(&document));
+    let log = late.event_log().entries(0, usize::MAX);
+    assert!(log.iter().filter(|entry| entry.sentence.contains("ejects n1 after one failure")).count() > 3);
+    let share = results::metric(&late, "moved_share");
+    assert!((0.2..0.5).contains(&share) && share == results::metric(&early, "moved_share"), "{share}");
+}

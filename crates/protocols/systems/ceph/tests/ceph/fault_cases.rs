@@ -163,3 +163,15 @@ fn an_osd_that_reboots_before_it_is_marked_down_serves_again() {
             {"at": "200ms", "kind": "unsynced_lost", "node": "leader"}]}));
     assert!(netsplit_testkit::results::successes(&experiment, 12..15) > 0);
 }
+
+#[test]
+fn the_grace_period_and_the_down_out_interval_can_be_set() {
+    let mut document = cluster(&json!([{"at": "1s", "kind": "pause", "node": "n3"}]));
+    (document["duration"], document["workload"]["warm_up"]) = (json!("6s"), json!("0s"));
+    let has_moved =
+        |document: &Value| documents::run(document).frame().sharding.expect("shards").moved.is_some();
+    document["system"]["params"]["mon_osd_down_out_interval"] = json!(10);
+    assert!(has_moved(&document));
+    document["system"]["params"]["osd_heartbeat_grace"] = json!(60);
+    assert!(!has_moved(&document));
+}

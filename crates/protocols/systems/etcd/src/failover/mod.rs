@@ -38,6 +38,7 @@ pub(crate) static FAILOVER: Algorithm = Algorithm {
     pattern: LEADER_ELECTION,
     nodes: (1, 7, 3),
     params: Config::TABLE,
+    aliases: crate::aliases::ALIASES,
     leader: Leader::Marked("server"),
     roles: &[SERVER, NodeRole { id: "database", prefix: "d", tier: 0, client: false }, CLIENT],
     operations: &[Object::WORK],
