@@ -160,7 +160,7 @@ fn caveats(a: &Scenario, b: &Scenario) -> Vec<String> {
         (a.duration != b.duration, "The durations differ, so compare rates instead of counts."),
         (a.faults != b.faults, "The faults differ, so the systems do not face the same failures."),
     ];
-    caveats.into_iter().filter_map(|(applies, text)| applies.then(|| text.to_owned())).collect()
+    caveats.into_iter().filter(|(applies, _)| *applies).map(|(_, text)| text.to_owned()).collect()
 }
 
 fn describe_setting(setting: &SettingDifference) -> String {

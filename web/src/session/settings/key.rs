@@ -41,11 +41,13 @@ pub fn is_descriptive(real_name: &str) -> bool {
 /// Renders the words that refer to a setting. A product's name for it is code, and a cryptic one follows the label.
 pub fn reference(setting: &SettingName) -> El {
     let SettingName { name, label, is_product_name, .. } = setting;
-    let has_label = !is_product_name || (name != label && !is_descriptive(name));
-    fragment()
-        .child(has_label.then(|| label.clone()))
-        .child((has_label && *is_product_name).then_some(" "))
-        .child(is_product_name.then(|| el("code").child(name)))
+    if !is_product_name {
+        fragment().child(label)
+    } else if name == label || is_descriptive(name) {
+        el("code").child(name)
+    } else {
+        fragment().child(label).child(" ").child(el("code").child(name))
+    }
 }
 
 #[cfg(test)]
