@@ -40,7 +40,10 @@ why-single-leader-poll = { $node-count ->
     [one] { $node } waits for the other servers' log positions: { $elapsed } of { $limit }.
    *[other] { $node } wait for the other servers' log positions: { $elapsed } of { $limit }.
  }
-    .past = { $node } asked the other servers for their log positions.
+    .past = { $node-count ->
+        [one] { $node } asked the other servers for their log positions.
+       *[other] { $node } each asked the other servers for their log positions.
+    }
     .badge = starting failover
     .rule = Before it takes over, a server checks for another leader or a newer log. It waits until all answer or the time is up.
 why-single-leader-manual = Clients have no leader, and no follower takes over because failover is manual.
