@@ -374,6 +374,7 @@ anomaly-cycle = Diese Abhängigkeiten bilden einen Zyklus, also gibt es keine se
    *[other] { $name }
  }).
 anomaly-cycle-in-real-time = Diese Abhängigkeiten bilden einen Zyklus, also passt keine serielle Reihenfolge der Transaktionen zur Echtzeit ({ $name }).
+anomaly-versions = Keine Reihenfolge der Writes eines Schlüssels passt zugleich zu seinen Reads und zur Reihenfolge der Transaktionen ({ $name }).
 anomaly-failed = Ein Write einer abgebrochenen Transaktion wurde sichtbar ({ $name }).
 anomaly-garbage = Eine Transaktion las einen Wert, der für sie nie hätte sichtbar sein dürfen ({ $name }).
 anomaly-duplicate = Ein Element, das einmal angehängt wurde, steht zweimal in einer Liste ({ $name }).

@@ -389,6 +389,7 @@ anomaly-cycle = These dependencies form a cycle, so no serial order of the trans
    *[other] { $name }
  }).
 anomaly-cycle-in-real-time = These dependencies form a cycle, so no serial order of the transactions respects real time ({ $name }).
+anomaly-versions = No order of the writes to one key fits both its reads and the order in which the transactions ran ({ $name }).
 anomaly-failed = A write from an aborted transaction became visible ({ $name }).
 anomaly-garbage = A transaction read a value that should never have been visible to it ({ $name }).
 anomaly-duplicate = An element that was appended once appears twice in a list ({ $name }).

@@ -373,6 +373,7 @@ anomaly-cycle = Estas dependencias forman un ciclo, así que no existe ningún o
    *[other] { $name }
  }).
 anomaly-cycle-in-real-time = Estas dependencias forman un ciclo, así que ningún orden en serie de las transacciones respeta el tiempo real ({ $name }).
+anomaly-versions = Ningún orden de las escrituras de una clave encaja a la vez con sus lecturas y con el orden de las transacciones ({ $name }).
 anomaly-failed = Se hizo visible una escritura de una transacción abortada ({ $name }).
 anomaly-garbage = Una transacción leyó un valor que nunca debió ser visible para ella ({ $name }).
 anomaly-duplicate = Un elemento que se añadió una vez aparece dos veces en una lista ({ $name }).

@@ -202,7 +202,8 @@ pub(super) fn forbids(level: Level, anomaly: Anomaly) -> bool {
 pub(super) fn message_suffix(witness: &Witness) -> &'static str {
     match witness {
         Witness::Cycle(cycle) if has_real_time_link(cycle) => "cycle-in-real-time",
-        Witness::Cycle(_) | Witness::Versions { .. } => "cycle",
+        Witness::Cycle(_) => "cycle",
+        Witness::Versions { .. } => "versions",
         Witness::Failed { .. } | Witness::Dirty { .. } => "failed",
         Witness::Intermediate { .. } | Witness::Garbage { .. } | Witness::Future { .. } => "garbage",
         Witness::Duplicate { .. } => "duplicate",

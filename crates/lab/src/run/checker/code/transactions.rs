@@ -199,7 +199,7 @@ impl Isolation {
         let found = self.find_anomaly();
         let assumes_write_order = found.is_none();
         let (level, anomaly, evidence) = found.or_else(|| self.find_order_anomaly())?;
-        let witness: Vec<usize> = evidence.transactions().iter().map(|id| *id as usize).collect();
+        let witness = self.witness_of(&evidence, operations);
         let commit_position = |index: &usize| self.checker.history().span(*index as u32).1;
         let culprit = witness.iter().copied().max_by_key(commit_position).unwrap_or(operations.len() - 1);
         let links = match &evidence {
@@ -213,6 +213,22 @@ impl Isolation {
             .with("name", anomaly.id())
             .with("reason", reason);
         Some(Violation { witness, links, assumes_write_order, ..violation })
+    }
+
+    /// The operations that show an anomaly. For a cycle of versions, those are the writers and the latest operation.
+    fn witness_of(&self, evidence: &Witness, operations: &[Operation]) -> Vec<usize> {
+        let Witness::Versions { key, values } = evidence else {
+            return evidence.transactions().iter().map(|id| *id as usize).collect();
+        };
+        let values: Vec<u64> = values.iter().map(|id| self.values.value(*id)).collect();
+        let is_writer = |index: &usize| {
+            matches!(&operations[*index].request, Request::Txn(steps)
+                if steps.iter().any(|step| step.key as u32 == *key && values.contains(&step.append)))
+        };
+        let latest = self.endpoints.last().map(|(Endpoint::Start(index) | Endpoint::End(index))| *index);
+        let writers =
+            (0..self.checker.history().len()).filter(|index| Some(*index) != latest && is_writer(index));
+        writers.chain(latest).collect()
     }
 
     /// Explains the link at index `from` of a cycle.
