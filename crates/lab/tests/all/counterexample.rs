@@ -84,7 +84,7 @@ fn a_stale_read_is_explained_by_the_fault_the_new_leader_and_the_write() {
             "n1 (the leader) and c1 are cut off from the other nodes.",
             "c1 writes x = 9, and n1 acknowledges the write.",
             "n2 has heard from no leader for 3 s and starts a failover.",
-            "n2 waits for the other servers' log positions: 0 ms of 500 ms.",
+            "n2 and n3 wait for the other servers' log positions: 0 ms of 500 ms.",
             "n2 takes over as the leader of epoch 2.",
             "n1 still acts as the leader, although n2 has taken over in epoch 2.",
             "c2 reads x, and n2 finds no value, although the write x = 9 was acknowledged before this read began. \

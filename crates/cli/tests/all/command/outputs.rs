@@ -114,6 +114,7 @@ fn commands_do_not_open_files_themselves() {
         "src/output_file.rs",
         "src/interrupt.rs",
         "submissions/unpack.rs",
+        "live/disk.rs",
         "live/mod.rs",
         "live/tool.rs",
         "live/orphans.rs",

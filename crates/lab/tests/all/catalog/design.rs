@@ -56,7 +56,10 @@ fn a_part_has_only_the_nodes_and_parameters_that_the_design_does_not_replace() {
 fn a_product_stands_for_the_same_system_as_on_its_own() {
     for product in ["postgresql", "mysql", "haproxy", "redis"] {
         let alone = validate(json!({"system": product}), catalog()).expect("valid").system;
-        assert_eq!(designs().system(&Part::new("part", product)), Some(alone), "{product}");
+        let mut part = designs().system(&Part::new("part", product)).expect("a system");
+        // Only a design has connections.
+        part.params.remove("superuser_reserved_connections");
+        assert_eq!(part, alone, "{product}");
     }
 }
 

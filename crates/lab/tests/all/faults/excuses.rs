@@ -145,7 +145,7 @@ fn drifts_that_add_up_to_a_stopped_clock_excuse_a_stall() {
 #[test]
 fn a_crash_that_loses_no_unsynced_write_excuses_nothing() {
     // The last one comes after the commit log's sync marker has passed the first write.
-    for (at, node, host) in [("0s", "n2", false), ("1ms", "n2", true), ("1500ms", "n3", false)] {
+    for (at, node, host) in [("0s", "n2", false), ("200ms", "n2", true), ("1500ms", "n3", false)] {
         let crash = json!({"at": at, "for": "10ms", "kind": "crash", "node": node, "host": host});
         assert_eq!(grade_with("broken-cassandra-no-tombstone", "overlap", crash), Broken, "{at}");
     }
