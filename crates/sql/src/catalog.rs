@@ -166,6 +166,11 @@ impl Catalog {
             }
             SchemaChange::Constrain(added) => {
                 let old = self.find(&added.name).ok_or_else(|| Error::UnknownTable(added.name.clone()))?;
+                match added.index_names().find(|name| added.is_create_index && self.is_taken(name, old)) {
+                    Some(_) if added.if_not_exists => return Ok(()),
+                    Some(name) => return Err(Error::IndexExists(name.clone())),
+                    None => {}
+                }
                 let StoredTable { definition, rows, next_id, .. } = &self.tables[old];
                 let mut table = bind::constrained(definition, added, self.product)?;
                 let builds_index = table.indexes != definition.indexes;
@@ -210,6 +215,16 @@ impl Catalog {
             }
         }
         self.link()
+    }
+
+    /// Whether a new index of a table cannot have this name. On PostgreSQL, all tables and indexes share their names.
+    fn is_taken(&self, name: &str, table: TableId) -> bool {
+        let is_shared = self.product == Product::Postgres;
+        self.existing().filter(|&other| is_shared || other == table).any(|other| {
+            let other = &self.tables[other].definition;
+            let own_name = (is_shared && !other.is_example).then_some(&other.name);
+            other.source.index_names().chain(own_name).any(|it| it.eq_ignore_ascii_case(name))
+        })
     }
 
     /// Another table with a foreign key to one of these.

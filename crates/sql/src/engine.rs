@@ -195,8 +195,11 @@ pub(crate) fn sort(store: &Store, versions: &mut [VersionId], query: &Query) {
 
 /// Sorts the versions of rows into the order of one of the table's indexes.
 pub(crate) fn sort_by_index(store: &Store, versions: &mut [VersionId], query: &Query, index: usize) {
-    let ascending = |&column: &usize| Order { expr: query.table.column_expr(column), descending: false };
-    let order: Vec<_> = query.table.indexes[index].iter().map(ascending).collect();
+    let by_column = |&column: &usize| Order {
+        expr: query.table.column_expr(column),
+        descending: query.table.descending.contains(&(index, column)),
+    };
+    let order: Vec<_> = query.table.indexes[index].iter().map(by_column).collect();
     sort_by(store, versions, &order, query.product);
 }
 

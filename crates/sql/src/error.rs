@@ -123,6 +123,10 @@ pub enum Error {
     DropOfParent(String),
     /// The table with this name has a foreign key to one that `TRUNCATE` names.
     TruncationOfParent(String),
+    /// A new index has this name, which is taken.
+    IndexExists(String),
+    /// On MySQL, this column of a foreign key has another type than the one that it refers to.
+    IncompatibleForeignKey(String),
 }
 
 impl Error {
@@ -160,7 +164,7 @@ impl Error {
             Self::AmbiguousColumn(_) => "42702",
             Self::LockedAggregate | Self::TruncationOfParent(_) => "0A000",
             Self::RowAffectedTwice => "21000",
-            Self::TableExists(_) => "42P07",
+            Self::TableExists(_) | Self::IndexExists(_) => "42P07",
             Self::NoTableToDrop(_) => "42P01",
             Self::ConcurrentUpdate | Self::ConcurrentDelete | Self::ReadWriteDependencies => "40001",
             Self::Deadlock => "40P01",
@@ -187,6 +191,8 @@ impl Error {
             Self::TruncationOfParent(_) => (1701, "42000"),
             Self::LockNotAvailable => (3572, "HY000"),
             Self::TableExists(_) => (1050, "42S01"),
+            Self::IndexExists(_) => (1061, "42000"),
+            Self::IncompatibleForeignKey(_) => (3780, "HY000"),
             Self::NoTableToDrop(_) => (1051, "42S02"),
             Self::Deadlock => (1213, "40001"),
             Self::LockWaitTimeout => (1205, "HY000"),

@@ -4,7 +4,8 @@ use crate::catalog::Catalog;
 use crate::expr::Expr;
 use crate::query::{Assignments, bits};
 use crate::syntax::{ForeignKey, OnChange};
-use crate::value::Rank;
+use crate::table::{Column, Generation};
+use crate::value::{Rank, Type};
 use crate::{Error, IndexId, Product, Row, TableId, Value, bind};
 
 #[derive(Clone, Debug)]
@@ -15,6 +16,7 @@ pub(crate) struct Reference {
     pub parent: IndexId,
     /// That index's columns, in the order of `columns`.
     pub parent_columns: Vec<usize>,
+    pub is_validated: bool,
     on_delete: OnChange,
     on_update: OnChange,
 }
@@ -31,6 +33,19 @@ pub(crate) fn ranks(key: &[Value], product: Product) -> Vec<Rank> {
 /// Whether a write changes these columns. A row that is missing was inserted or deleted.
 pub(crate) fn changes(old: Option<&Row>, new: Option<&Row>, columns: &[usize]) -> bool {
     old.zip(new).is_none_or(|(old, new)| columns.iter().any(|&column| old[column] != new[column]))
+}
+
+/// InnoDB compares the bytes of keys, so integers need the same size and sign. `serial` matches any integer, because
+/// its size differs between the products.
+fn is_stored_alike(child: &Column, parent: &Column) -> bool {
+    match (child.kind, parent.kind) {
+        (Type::Integer { .. }, Type::Integer { .. }) => {
+            child.kind == parent.kind
+                || [child, parent].iter().any(|it| it.generation == Some(Generation::Serial))
+        }
+        (Type::Integer { .. }, _) | (_, Type::Integer { .. }) => false,
+        _ => true,
+    }
 }
 
 impl Reference {
@@ -57,9 +72,11 @@ impl Reference {
                 return Err(Error::TypeMismatch { found: column.name.clone(), expected: kind.family() });
             } else if column.kind.collation() != kind.collation() {
                 return Err(Error::MixedCollations);
+            } else if catalog.product == Product::MySql && !is_stored_alike(column, &parent.columns[other]) {
+                return Err(Error::IncompatibleForeignKey(column.name.clone()));
             }
         }
-        let ForeignKey { on_delete, on_update, .. } = *declared;
+        let ForeignKey { on_delete, on_update, is_validated, .. } = *declared;
         // No statement changes the key that identifies a parent's row, so only a change to another key can cascade.
         if let Some(&column) = columns.iter().find(|column| table.indexes[0].contains(column))
             && on_update == OnChange::Cascade
@@ -72,6 +89,7 @@ impl Reference {
             columns,
             parent: IndexId { table: id, number },
             parent_columns,
+            is_validated,
             on_delete,
             on_update,
         })

@@ -30,7 +30,7 @@ impl Database {
         }
         result?;
         let rows = match change {
-            SchemaChange::Constrain(added) => {
+            SchemaChange::Constrain(added) if catalog.tables.len() > self.store.catalog.tables.len() => {
                 self.store.catalog.find(&added.name).map(|old| self.rows_for(old, &catalog))
             }
             _ => None,
@@ -59,7 +59,9 @@ impl Database {
                 }
             }
         }
-        for reference in catalog.references.iter().filter(|it| it.child == catalog.tables.len() - 1) {
+        for reference in
+            catalog.references.iter().filter(|it| it.is_validated && it.child == catalog.tables.len() - 1)
+        {
             let parent = reference.parent.table;
             let parents = self.store.committed_cells(if parent == reference.child { old } else { parent });
             let ranks = |key: &[Value]| foreign_key::ranks(key, product);

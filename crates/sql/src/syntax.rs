@@ -6,7 +6,7 @@ use crate::condition::Condition;
 use crate::expr::{Expr, Name};
 use crate::query::{OnLocked, Order, Output};
 use crate::table::Column;
-use crate::text::Collation;
+use crate::text::DeclaredCollation;
 use crate::{Level, LockMode};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -56,16 +56,31 @@ pub(crate) enum SchemaChange {
 pub(crate) struct Definition {
     pub name: String,
     pub if_not_exists: bool,
+    pub is_create_index: bool,
     pub columns: Vec<Column>,
     pub primary_key: Option<Vec<String>>,
-    pub unique: Vec<Vec<String>>,
+    pub unique: Vec<Index>,
     /// The indexes that are not unique.
-    pub indexes: Vec<Vec<String>>,
+    pub indexes: Vec<Index>,
     pub foreign_keys: Vec<ForeignKey>,
     pub checks: Vec<Condition>,
-    pub collation: Option<Collation>,
+    pub collation: Option<DeclaredCollation>,
     /// MySQL's table option `AUTO_INCREMENT`.
     pub first_id: Option<u32>,
+}
+
+impl Definition {
+    pub(crate) fn index_names(&self) -> impl Iterator<Item = &String> {
+        self.unique.iter().chain(&self.indexes).filter_map(|index| index.name.as_ref())
+    }
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub(crate) struct Index {
+    pub name: Option<String>,
+    pub columns: Vec<String>,
+    /// Those of the columns that have `DESC`.
+    pub descending: Vec<String>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -76,6 +91,8 @@ pub(crate) struct ForeignKey {
     pub parent_columns: Vec<String>,
     pub on_delete: OnChange,
     pub on_update: OnChange,
+    /// Whether the rows that the table already has must satisfy it, as they must without `NOT VALID`.
+    pub is_validated: bool,
 }
 
 /// A foreign key's rule for the rows that refer to a deleted or changed key.

@@ -4,7 +4,7 @@ use crate::condition::Condition;
 use crate::expr::{Arithmetic, Expr};
 use crate::ranges::Range;
 use crate::syntax::Definition;
-use crate::text::Collation;
+use crate::text::DeclaredCollation;
 use crate::value::{Rank, Type};
 use crate::{Error, Product, Row, TableId, Text, Value, foreign_key};
 
@@ -20,6 +20,8 @@ pub struct Table {
     pub(crate) indexes: Vec<Vec<usize>>,
     /// The number of unique indexes, which come before the others.
     pub(crate) unique_count: usize,
+    /// The columns that an index sorts in descending order, as `(index, column)`. Only PostgreSQL has any.
+    pub(crate) descending: Vec<(usize, usize)>,
     /// The number of rows that it had when an index was last built, which PostgreSQL's planner then knows.
     pub(crate) counted_rows: usize,
     pub(crate) checks: Vec<Condition>,
@@ -36,7 +38,7 @@ pub(crate) struct Column {
     pub default: Option<Expr>,
     pub generation: Option<Generation>,
     /// The one that it declares, instead of the table's.
-    pub collation: Option<Collation>,
+    pub collation: Option<DeclaredCollation>,
 }
 
 /// The way in which a column declares generated ids.
@@ -119,6 +121,7 @@ impl Table {
             columns: columns.clone(),
             indexes: vec![vec![0]],
             unique_count: 1,
+            descending: Vec::new(),
             counted_rows: 0,
             checks: Vec::new(),
             is_example: true,

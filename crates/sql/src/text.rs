@@ -16,9 +16,12 @@ pub struct Text {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Collation {
     pub letters: Letters,
-    /// Whether it ignores trailing spaces (`PAD SPACE`), as those from before MySQL 8 do.
+    /// Whether it ignores trailing spaces (`PAD SPACE`), as MariaDB's and those from before MySQL 8 do.
     pub pads: bool,
 }
+
+/// The collation that a table or a column declares, or its name if it is not simulated.
+pub(crate) type DeclaredCollation = Result<Collation, String>;
 
 /// A way to compare letters. `Unicode` and the ones after it differ from `Default` only in a few letters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -38,27 +41,28 @@ pub(crate) enum Letters {
 impl Collation {
     pub(crate) const DEFAULT: Self = Self { letters: Letters::Default, pads: false };
 
-    pub(crate) fn named(name: &str) -> Option<Self> {
+    pub(crate) fn named(name: &str) -> DeclaredCollation {
         let (character_set, rest) = name.split_once('_').unwrap_or(("", name));
         let letters = match (character_set, rest) {
-            (_, "0900_ai_ci" | "unicode_520_ci") => Letters::Default,
-            (_, "0900_as_ci") | ("latin1", "general_ci") => Letters::AccentSensitive,
-            (_, "0900_as_cs") => Letters::CaseSensitive,
+            ("", "default") | ("en", "us" | "us.utf8" | "us.utf-8") => return Ok(Self::DEFAULT),
+            (_, "0900_ai_ci" | "uca1400_ai_ci" | "unicode_520_ci") => Letters::Default,
+            (_, "0900_as_ci" | "uca1400_as_ci") | ("latin1", "general_ci") => Letters::AccentSensitive,
+            (_, "0900_as_cs" | "uca1400_as_cs") => Letters::CaseSensitive,
             (_, "0900_bin" | "bin") | ("", "c" | "posix") => Letters::CodePoints,
             (_, "unicode_ci") => Letters::Unicode,
             (_, "general_ci" | "chinese_ci") => Letters::General,
             ("latin1", "swedish_ci") => Letters::Swedish,
             (_, "spanish_ci") => Letters::Spanish,
             (_, "german2_ci") => Letters::Phonebook,
-            _ => return None,
+            _ => return Err(name.to_owned()),
         };
-        Some(Self { letters, pads: !character_set.is_empty() && !rest.starts_with("0900") })
+        Ok(Self { letters, pads: !character_set.is_empty() && !rest.starts_with("0900") })
     }
 
-    pub(crate) fn of_character_set(name: &str) -> Option<Self> {
+    pub(crate) fn of_character_set(name: &str) -> DeclaredCollation {
         match name {
-            "binary" => None,
-            "utf8mb4" => Some(Self::DEFAULT),
+            "binary" => Err(name.to_owned()),
+            "utf8mb4" => Ok(Self::DEFAULT),
             "latin1" => Self::named("latin1_swedish_ci"),
             _ => Self::named("utf8mb3_general_ci"),
         }

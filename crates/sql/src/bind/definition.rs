@@ -3,7 +3,8 @@
 use super::{Binder, distinct_columns};
 use crate::engine::insertion_sort;
 use crate::expr::Expr;
-use crate::syntax::Definition;
+use crate::parse::excerpt;
+use crate::syntax::{Definition, Index};
 use crate::table::Generation;
 use crate::text::{Collation, Letters};
 use crate::value::Type;
@@ -19,6 +20,7 @@ pub(crate) fn table(definition: &Definition, product: Product) -> Result<Table, 
         columns: definition.columns.clone(),
         indexes: Vec::new(),
         unique_count: 0,
+        descending: Vec::new(),
         counted_rows: 0,
         checks: Vec::new(),
         is_example: false,
@@ -29,7 +31,21 @@ pub(crate) fn table(definition: &Definition, product: Product) -> Result<Table, 
         return Err(Error::unsupported("serial, serial"));
     }
     for column in &mut table.columns {
-        column.kind = stored_type(column.kind, column.collation.or(definition.collation), product);
+        let declared = column.collation.as_ref().or(definition.collation.as_ref());
+        let collation = match declared.filter(|_| column.kind.collation().is_some()) {
+            Some(Ok(collation)) => Some(*collation),
+            // MySQL's case-insensitive collations have no effect on PostgreSQL.
+            Some(Err(name)) if product == Product::MySql || !name.ends_with("_ci") => {
+                return Err(Error::unsupported(&format!("COLLATE {}", excerpt(name))));
+            }
+            _ => None,
+        };
+        column.kind = stored_type(column.kind, collation, product);
+    }
+    for (count, name) in definition.index_names().enumerate() {
+        if definition.index_names().take(count).any(|other| other.eq_ignore_ascii_case(name)) {
+            return Err(Error::IndexExists(name.clone()));
+        }
     }
     add_indexes(&mut table, definition, product)?;
 
@@ -83,6 +99,17 @@ fn stored_type(kind: Type, collation: Option<Collation>, product: Product) -> Ty
     }
 }
 
+/// On MySQL, a descending column would change which gaps are locked, which is not simulated.
+fn add_directions(table: &mut Table, number: usize, index: &Index, product: Product) -> Result<(), Error> {
+    for name in &index.descending {
+        if product == Product::MySql {
+            return Err(Error::unsupported("INDEX (… DESC)"));
+        }
+        table.descending.push((number, table.find_column(name)?));
+    }
+    Ok(())
+}
+
 /// Adds the indexes in the order in which the product checks them.
 fn add_indexes(table: &mut Table, definition: &Definition, product: Product) -> Result<(), Error> {
     let mut primary =
@@ -95,11 +122,12 @@ fn add_indexes(table: &mut Table, definition: &Definition, product: Product) -> 
         let serial = table.columns.iter().position(|column| column.generation == Some(Generation::Serial));
         unique.extend(serial.map(|column| vec![column]));
     }
-    for names in &definition.unique {
-        let index = distinct_columns(table, names)?;
+    for declared in &definition.unique {
+        let index = distinct_columns(table, &declared.columns)?;
         // PostgreSQL creates no index for a repeated constraint.
         if product == Product::MySql || !primary.iter().chain(&unique).any(|other| *other == index) {
             unique.push(index);
+            add_directions(table, unique.len(), declared, product)?;
         }
     }
     if product == Product::MySql {
@@ -113,8 +141,9 @@ fn add_indexes(table: &mut Table, definition: &Definition, product: Product) -> 
     table.indexes = vec![primary.unwrap_or(vec![table.columns.len()])];
     table.indexes.append(&mut unique);
     table.unique_count = table.indexes.len();
-    for names in &definition.indexes {
-        table.indexes.push(distinct_columns(table, names)?);
+    for declared in &definition.indexes {
+        add_directions(table, table.indexes.len(), declared, product)?;
+        table.indexes.push(distinct_columns(table, &declared.columns)?);
     }
     // InnoDB needs an index to find the children of a row.
     for key in definition.foreign_keys.iter().filter(|_| product == Product::MySql) {

@@ -2,7 +2,7 @@
 
 use super::{Parser, excerpt};
 use crate::Error;
-use crate::syntax::{Definition, ForeignKey, OnChange};
+use crate::syntax::{Definition, ForeignKey, Index, OnChange};
 
 const RULES: [(&str, OnChange); 4] = [
     ("no action", OnChange::NoAction),
@@ -15,15 +15,17 @@ impl Parser<'_> {
     /// The rest of `CREATE INDEX`.
     pub(super) fn index(&mut self, is_unique: bool) -> Result<Definition, Error> {
         self.accept("concurrently");
-        self.accept("if not exists");
+        let (if_not_exists, mut name) = (self.accept("if not exists"), None);
         if !self.accept("on") {
-            self.identifier()?;
+            name = Some(self.identifier()?);
             self.accept("using btree");
             self.expect("on")?;
         }
-        let mut definition = Definition { name: self.table()?, ..Definition::default() };
+        let mut definition =
+            Definition { name: self.table()?, if_not_exists, is_create_index: true, ..Definition::default() };
         let indexes = if is_unique { &mut definition.unique } else { &mut definition.indexes };
-        indexes.push(self.key_columns(None)?);
+        indexes.push(self.key(name, None)?);
+        self.accept("tablespace pg_default");
         self.refuse("where", "CREATE INDEX … WHERE")?;
         Ok(definition)
     }
@@ -34,27 +36,30 @@ impl Parser<'_> {
         definition: &mut Definition,
         column: Option<&str>,
     ) -> Result<bool, Error> {
+        let mut name = None;
         if self.accept("constraint")
             && !["primary", "unique", "check", "foreign"].iter().any(|it| self.is_at(self.next, it))
         {
-            self.identifier()?;
+            name = Some(self.identifier()?);
         }
         if self.accept("primary key") {
-            let columns = self.key_columns(column)?;
-            if definition.primary_key.is_some() {
+            let Index { columns, descending, .. } = self.key(None, column)?;
+            if !descending.is_empty() {
+                return Err(Error::unsupported("PRIMARY KEY (… DESC)"));
+            } else if definition.primary_key.is_some() {
                 return Err(Error::unsupported("PRIMARY KEY, PRIMARY KEY"));
             }
             definition.primary_key = Some(columns);
         } else if self.accept_any(&["unique key", "unique index", "unique"]) {
-            definition.unique.push(self.key_columns(column)?);
+            definition.unique.push(self.key(name, column)?);
         } else if self.accept("check (") {
             definition.checks.push(self.row_condition()?);
             self.expect(")")?;
         } else if self.accept("foreign key") || (column.is_some() && self.is_at(self.next, "references")) {
-            let columns = self.key_columns(column)?;
+            let columns = self.key(None, column)?.columns;
             definition.foreign_keys.push(self.foreign_key(columns)?);
         } else if column.is_none() && self.is_at_plain_index() && self.accept_any(&["key", "index"]) {
-            definition.indexes.push(self.key_columns(None)?);
+            definition.indexes.push(self.key(None, None)?);
         } else {
             return Ok(false);
         }
@@ -68,27 +73,32 @@ impl Parser<'_> {
         starts_index(self.next + 1) || starts_index(self.next + 2)
     }
 
-    fn key_columns(&mut self, column: Option<&str>) -> Result<Vec<String>, Error> {
+    /// The rest of a key. A name that comes next replaces that of the constraint.
+    fn key(&mut self, mut name: Option<String>, column: Option<&str>) -> Result<Index, Error> {
+        let mut descending = Vec::new();
         if let Some(column) = column {
-            return Ok(vec![column.to_owned()]);
+            return Ok(Index { name, columns: vec![column.to_owned()], descending });
         }
-        // The index's name.
         if self.peek_identifier().is_some() {
-            self.identifier()?;
+            name = Some(self.identifier()?);
         }
         self.accept("using btree");
         let columns = self.enclosed_list(|parser| {
             let name = parser.identifier()?;
             parser.refuse("(", &format!("INDEX ({}(…))", excerpt(&name)))?;
-            parser.refuse("desc", "INDEX (… DESC)")?;
-            parser.accept("asc");
+            if parser.accept_any(&["desc nulls first", "desc"]) {
+                descending.push(name.clone());
+            } else {
+                parser.accept_any(&["asc nulls last", "asc"]);
+            }
             Ok(name)
         })?;
         self.accept("using btree");
         if self.is_at(self.next, "comment") && self.text(self.next + 1).starts_with('\'') {
             self.next += 2;
         }
-        Ok(columns)
+        self.accept("visible");
+        Ok(Index { name, columns, descending })
     }
 
     /// The part of a foreign key from `REFERENCES` on.
@@ -107,6 +117,14 @@ impl Parser<'_> {
         }
         self.accept("not deferrable");
         self.accept("initially immediate");
-        Ok(ForeignKey { columns, parent, parent_columns, on_delete: rules[0], on_update: rules[1] })
+        let is_validated = !self.accept("not valid");
+        Ok(ForeignKey {
+            columns,
+            parent,
+            parent_columns,
+            on_delete: rules[0],
+            on_update: rules[1],
+            is_validated,
+        })
     }
 }

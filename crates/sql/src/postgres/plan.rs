@@ -63,7 +63,12 @@ fn paths(estimator: &Estimator<'_>, order: &[Order], limit: Option<usize>) -> Ve
     // The planner considers the newest index first.
     for index in query.table.declared_indexes().rev() {
         let (keys, columns) = (index_keys(query, index, &query.condition), &query.table.indexes[index]);
-        let direction = query.direction(columns, order);
+        let is_reversed = |column| query.table.descending.contains(&(index, column));
+        let relative = |order: &Order| Order {
+            descending: order.descending != order.expr.column().is_some_and(is_reversed),
+            ..order.clone()
+        };
+        let direction = query.direction(columns, &order.iter().map(relative).collect::<Vec<_>>());
         if keys != Condition::TRUE || (direction.is_some() && !order.is_empty()) {
             let lookup = (index, keys);
             paths.push((Plan::Index { lookup: lookup.clone(), direction }, estimator.index_scan(&lookup)));

@@ -51,6 +51,7 @@ fn what_would_change_a_wait_is_refused_by_name() {
         ),
         ("CREATE TABLE a (b int) ENGINE=MyISAM", unsupported("ENGINE=MyISAM")),
         ("CREATE TABLE a (b text COLLATE utf8mb4_turkish_ci)", unsupported("COLLATE utf8mb4_turkish_ci")),
+        ("CREATE TABLE a (b text) COLLATE=utf8_turkish_ci", unsupported("COLLATE utf8_turkish_ci")),
         ("CREATE TABLE a (b int UNIQUE DEFERRABLE)", unsupported("DEFERRABLE")),
         ("CREATE TABLE a (b uuid)", Error::UnknownType("uuid".to_owned())),
         ("ALTER TABLE staff ADD age int", unsupported("ALTER TABLE")),
@@ -94,6 +95,126 @@ fn each_product_takes_the_other_s_spellings_of_keys_and_upserts() {
         run(&mut db, &format!("A INSERT INTO a VALUES (1, 'z', 1) ON {upsert} n = n + 1"));
         assert_eq!(rows(&mut db, "SELECT key FROM a WHERE n = 2 FOR KEY SHARE"), "'x'");
     }
+}
+
+/// The error of a script's last statement, as its SQLSTATE and its number.
+fn last_error(product: Product, script: &str) -> Option<(Option<&'static str>, Option<u16>)> {
+    let (index, error) = Dump::from_script(product, script).err()?;
+    assert_eq!(index + 1, split_statements(script).len(), "{script}: {error:?}");
+    Some((error.sqlstate(product), error.code(product)))
+}
+
+#[test]
+fn an_unknown_collation_matters_only_to_a_text_column_that_takes_it() {
+    for (product, table) in [
+        (MySql, "(id int PRIMARY KEY) CHARSET=utf8 COLLATE=utf8_turkish_ci"),
+        (MySql, "(id int PRIMARY KEY) CHARSET=binary"),
+        (MySql, "(b text COLLATE utf8_bin) COLLATE=utf8_turkish_ci"),
+        (Postgres, "(b text) COLLATE=utf8_turkish_ci"),
+    ] {
+        assert_eq!(last_error(product, &format!("CREATE TABLE a {table}")), None, "{table}");
+    }
+    assert_eq!(last_error(Postgres, r#"CREATE TABLE a (b text COLLATE "sv_SE")"#), Some((None, None)));
+}
+
+#[test]
+fn the_collations_of_mariadb_and_pgadmin_decide_which_texts_are_equal() {
+    for (product, collation, count) in [
+        (MySql, "utf8mb4_uca1400_ai_ci", "3"),
+        (MySql, "utf8mb4_uca1400_as_ci", "2"),
+        (MySql, "utf8mb4_uca1400_as_cs", "1"),
+        (Postgres, r#"pg_catalog."default""#, "1"),
+        (Postgres, r#""en_US.utf8""#, "1"),
+    ] {
+        let setup =
+            format!("CREATE TABLE a (b text COLLATE {collation}); INSERT INTO a VALUES ('e'), ('E'), ('é')");
+        let mut db = with_setup(product, ReadCommitted, &setup);
+        assert_eq!(rows(&mut db, "SELECT count(*) FROM a WHERE b = 'e'"), count, "{collation}");
+    }
+}
+
+#[test]
+fn the_indexes_that_workbench_and_pgadmin_write_are_accepted() {
+    let workbench =
+        "CREATE TABLE a (s varchar(9), INDEX (s ASC) VISIBLE, UNIQUE INDEX u (s ASC) COMMENT 'x' VISIBLE)";
+    assert_eq!(last_error(MySql, workbench), None);
+    let pgadmin = "CREATE TABLE a (b int) TABLESPACE pg_default;
+                   CREATE INDEX i ON public.a USING btree (b ASC NULLS LAST) TABLESPACE pg_default";
+    assert_eq!(last_error(Postgres, pgadmin), None);
+}
+
+#[test]
+fn postgres_scans_a_descending_index_in_its_order() {
+    for kind in ["INDEX", "UNIQUE INDEX"] {
+        let setup = format!(
+            "CREATE TABLE a (id int, b int, c int); CREATE {kind} i ON a (b, c DESC);
+             INSERT INTO a VALUES (1, 1, 2), (2, 1, 3), (3, 1, 1), (4, 2, 5)"
+        );
+        let mut db = with_setup(Postgres, ReadCommitted, &setup);
+        for (tail, expected) in [
+            ("WHERE b = 1 LIMIT 1", "2"),
+            ("WHERE b = 1 ORDER BY c LIMIT 1", "3"),
+            ("WHERE b = 1 ORDER BY c DESC LIMIT 1", "2"),
+            ("ORDER BY b, c DESC LIMIT 2", "2, 1"),
+            ("ORDER BY b, c LIMIT 2", "3, 1"),
+            ("ORDER BY b DESC, c LIMIT 2", "4, 3"),
+        ] {
+            assert_eq!(
+                rows(&mut db, &format!("SELECT id FROM a {tail} FOR UPDATE")),
+                expected,
+                "{kind} {tail}"
+            );
+        }
+        assert_eq!(rows(&mut db, "SELECT min(c), max(c) FROM a WHERE b = 1"), "1 3");
+    }
+}
+
+#[test]
+fn not_valid_spares_only_the_existing_rows() {
+    let setup =
+        "CREATE TABLE c (p int); INSERT INTO c VALUES (9); ALTER TABLE c ADD FOREIGN KEY (p) REFERENCES t";
+    let violation = Some((Some("23503"), None));
+    assert_eq!(last_error(Postgres, setup), violation);
+    let script =
+        format!("{setup} NOT VALID; CREATE INDEX ON c (p); UPDATE c SET p = 9; INSERT INTO c VALUES (9)");
+    assert_eq!(last_error(Postgres, &script), violation);
+}
+
+#[test]
+fn an_index_needs_a_free_name() {
+    let setup = "CREATE TABLE a (n int, KEY k (n)); INSERT INTO a VALUES (1), (1); CREATE INDEX i ON a (n);
+                 CREATE TABLE b (n int, KEY k (n))";
+    for (product, taken) in [(Postgres, (Some("42P07"), None)), (MySql, (Some("42000"), Some(1061)))] {
+        for (sql, fails) in [
+            ("CREATE INDEX I ON a (n)", true),
+            ("CREATE INDEX k ON a (n)", true),
+            ("ALTER TABLE a ADD CONSTRAINT i UNIQUE (n)", true),
+            ("CREATE INDEX i ON b (n)", product == Postgres),
+            ("CREATE INDEX a ON b (n)", product == Postgres),
+            ("DROP TABLE a; CREATE INDEX i ON b (n)", false),
+        ] {
+            assert_eq!(last_error(product, &format!("{setup}; {sql}")), fails.then_some(taken), "{sql}");
+        }
+        let skipped = format!("{setup}; CREATE UNIQUE INDEX IF NOT EXISTS i ON a (n)");
+        assert_eq!(Dump::from_script(product, &skipped).unwrap(), Dump::from_script(product, setup).unwrap());
+    }
+}
+
+#[test]
+fn a_foreign_key_on_mysql_needs_the_integer_type_of_its_parent() {
+    for (parent, child, fails) in [
+        ("int", "bigint", true),
+        ("int unsigned", "int", true),
+        ("int", "decimal(5)", true),
+        ("int(11)", "integer", false),
+        ("serial", "bigint unsigned", false),
+        ("varchar(5)", "varchar(9)", false),
+    ] {
+        let script =
+            format!("CREATE TABLE p (id {parent} PRIMARY KEY); CREATE TABLE c (p {child} REFERENCES p (id))");
+        assert_eq!(last_error(MySql, &script), fails.then_some((Some("HY000"), Some(3780))), "{script}");
+    }
+    assert_eq!(last_error(Postgres, "CREATE TABLE c (p bigint REFERENCES t)"), None);
 }
 
 #[test]

@@ -218,6 +218,8 @@ pub(crate) fn error_text(error: &Error, product: Product) -> Text {
         Error::ValueTooLong(column) => naming("isolation-error-too-long", column),
         Error::CheckViolation(table) => naming("isolation-error-check", table),
         Error::TableExists(table) => naming("isolation-error-table-exists", table),
+        Error::IndexExists(index) => naming("isolation-error-index-exists", index),
+        Error::IncompatibleForeignKey(column) => naming("isolation-error-key-type", column),
         Error::NoTableToDrop(table) => naming("isolation-error-no-table", table),
         Error::LockNotAvailable => Text::new("isolation-error-nowait"),
         Error::LockedAggregate => Text::new("isolation-error-locked-aggregate"),
