@@ -143,6 +143,13 @@ pub(crate) fn violation_grades(experiment: &Experiment) -> Vec<Grade> {
     experiment.recorder.invariant_violations.iter().map(grade).collect()
 }
 
+/// The undecided result of an invariant that its watch has not checked in full.
+pub(super) fn skipped_check(experiment: &Experiment, invariant: &str) -> Option<Evidence> {
+    let reason = experiment.simulation.skipped_check(invariant)?;
+    let sentence = text::render_text(&reason, |node| experiment.node_name(node));
+    Some(Evidence { sentence, undecided: true, ..Evidence::default() })
+}
+
 /// Checks a promise that is equivalent to an invariant. Returns `None` if there is no such invariant, or if
 /// invariants are not being monitored.
 pub(super) fn evidence_for_promise(experiment: &Experiment, promise_id: &str) -> Option<Evidence> {
@@ -158,12 +165,8 @@ pub(super) fn evidence_for_promise(experiment: &Experiment, promise_id: &str) ->
         .filter(|record| record.event <= experiment.events() && record.violation.invariant == invariant.id)
         .collect();
     let Some(first) = records.first() else {
-        let skipped = experiment.simulation.skipped_check(invariant.id);
-        let sentence = match &skipped {
-            Some(reason) => text::render_text(reason, |node| experiment.node_name(node)),
-            None => translate("judged-watched", &[]),
-        };
-        return Some(Evidence { sentence, undecided: skipped.is_some(), ..Evidence::default() });
+        let kept = || Evidence { sentence: translate("judged-watched", &[]), ..Evidence::default() };
+        return Some(skipped_check(experiment, invariant.id).unwrap_or_else(kept));
     };
     Some(Evidence {
         count: records.len() as u64,

@@ -319,7 +319,10 @@ fn promise_evidence(
     let has_violated_namesake =
         violations.any(|it| it.event <= experiment.events() && it.violation.invariant == promise.id);
     let evidence = match promise.aspect {
-        Aspect::Liveness => liveness_evidence(experiment, promise),
+        Aspect::Liveness => liveness_evidence(experiment, promise).map(|evidence| match evidence.count {
+            0 => super::invariants::skipped_check(experiment, promise.id).unwrap_or(evidence),
+            _ => evidence,
+        }),
         // An invariant with the promise's id shares its result, and describes a violation better than the history can.
         _ if has_violated_namesake => from_grader(),
         // Two names for the promise that a write is never lost once a client has read it.

@@ -358,6 +358,7 @@ lb-flows-by-balancer = Clients pro Balancer
 invariant-left-out-unused = Ausschluss defekter Backends
 invariant-open-counted = Zählung aktiver Anfragen
 invariant-survives-backend-failure = Entfernen ausgefallener Backends
+lb-ejection-pending = { $backend } schlägt weiter fehl, und { $node } schickt ihm noch Anfragen, aber die Zeit, die die Health Checks brauchen dürfen, ist noch nicht um.
 breach-lb-failing = { $node } lässt { $backend } nach { $count } erfolglosen Anfragen in Folge in der Rotation
 breach-lb-failing-limit = { $node } lässt { $backend } nach { $count } erfolglosen Anfragen in Folge in der Rotation. Ein Ausschluss würde max_ejection_percent überschreiten, also { $percent } % bei einer Poolgröße von { $total }
 breach-lb-failing-panic = { $node } lässt { $backend } nach { $count } erfolglosen Anfragen in Folge in der Rotation. Weniger als { $percent } % der Backends sind gesund, daher ignoriert der Panikmodus die Health Checks

@@ -361,6 +361,7 @@ lb-flows-by-balancer = clients by balancer
 invariant-left-out-unused = exclusion of unhealthy backends
 invariant-open-counted = count of active requests
 invariant-survives-backend-failure = removal of failing backends
+lb-ejection-pending = { $backend } keeps failing and { $node } still sends it requests, but the time that the health checks may take has not passed yet.
 breach-lb-failing = { $node } keeps { $backend } in rotation after { $count } requests in a row without a success
 breach-lb-failing-limit = { $node } keeps { $backend } in rotation after { $count } requests in a row without a success. Ejecting it would exceed max_ejection_percent, which is { $percent }% of a pool of { $total }
 breach-lb-failing-panic = { $node } keeps { $backend } in rotation after { $count } requests in a row without a success. Fewer than { $percent }% of the backends are healthy, so panic mode ignores the health checks

@@ -361,6 +361,7 @@ lb-flows-by-balancer = clientes por balanceador
 invariant-left-out-unused = exclusión de backends no sanos
 invariant-open-counted = recuento de peticiones activas
 invariant-survives-backend-failure = retirada de backends defectuosos
+lb-ejection-pending = { $backend } sigue fallando y { $node } aún le envía peticiones, pero todavía no ha pasado el tiempo que pueden tardar los health checks.
 breach-lb-failing = { $node } mantiene a { $backend } en la rotación tras { $count } peticiones seguidas sin éxito
 breach-lb-failing-limit = { $node } mantiene a { $backend } en la rotación tras { $count } peticiones seguidas sin éxito. Expulsarlo superaría max_ejection_percent, que es el { $percent } % de un grupo de { $total }
 breach-lb-failing-panic = { $node } mantiene a { $backend } en la rotación tras { $count } peticiones seguidas sin éxito. Menos del { $percent } % de los backends está sano, así que el modo pánico ignora los health checks

@@ -6,6 +6,7 @@ use netsplit_sim::watch;
 use netsplit_sim::watch::Violation;
 
 use super::balancer::Balancer;
+use super::declare::SURVIVES_BACKEND_FAILURE;
 use super::tier::Tier;
 use netsplit_parts::host::AsServer;
 
@@ -21,6 +22,8 @@ pub struct Watch {
     reported_left_out: bool,
     reported_open_count: bool,
     reported_missed_ejection: bool,
+    /// A balancer, and a failing backend that it has not taken out of rotation yet.
+    awaited_ejection: Option<(NodeId, NodeId)>,
 }
 
 impl Watch {
@@ -42,6 +45,9 @@ impl Watch {
 
     /// `survives_backend_failure`: a backend that keeps failing leaves the rotation.
     fn check_ejections(&mut self, node_id: NodeId, balancer: &Balancer) -> Option<Violation> {
+        if self.awaited_ejection.is_none_or(|(waiting, _)| waiting == node_id) {
+            self.awaited_ejection = balancer.awaited_ejection().map(|backend| (node_id, backend));
+        }
         if self.reported_missed_ejection {
             return None;
         }
@@ -74,5 +80,11 @@ impl<N: AsServer<Tier>> watch::Watch<N> for Watch {
         self.check_rotation(node_id, balancer)
             .or_else(|| self.check_open_counts(node_id, balancer))
             .or_else(|| self.check_ejections(node_id, balancer))
+    }
+
+    fn skipped_check(&self, invariant: &str) -> Option<Text> {
+        let (node, backend) = self.awaited_ejection?;
+        (invariant == SURVIVES_BACKEND_FAILURE && !self.reported_missed_ejection)
+            .then(|| Text::new("lb-ejection-pending").with("node", node).with("backend", backend))
     }
 }

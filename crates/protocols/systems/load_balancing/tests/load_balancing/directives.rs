@@ -67,6 +67,15 @@ fn only_the_listed_failures_are_retried() {
 }
 
 #[test]
+fn the_removal_of_a_failing_backend_is_undecided_while_it_is_still_in_rotation() {
+    let mut document = pool("haproxy", 0, &json!({}), &json!([]));
+    document["duration"] = json!("10s");
+    document["system"]["overrides"] = json!({"b1": {"error_from": "1s"}});
+    let verdict = results::verdict(&documents::run(&document), "survives_backend_failure");
+    assert_eq!(verdict.verdict, netsplit_lab::Grade::Undecided, "{verdict:?}");
+}
+
+#[test]
 fn a_backup_stands_by_while_a_primary_works() {
     let experiment = documents::run(&pool("nginx", 1, &json!({}), &crash_b1()));
     assert_eq!(used(&experiment), [true, true, false]);

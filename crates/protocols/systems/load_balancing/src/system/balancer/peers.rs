@@ -95,6 +95,8 @@ pub(super) struct Peers {
     pub streaks: Vec<Streak>,
     /// A backend whose streak has outlasted the time that health checks need.
     pub failing_in_rotation: Option<u32>,
+    /// The latest backend that got an attempt while its streak showed it to be failing.
+    pub last_failing: Option<u32>,
 }
 
 impl Peers {
@@ -131,6 +133,7 @@ impl Peers {
             recent_attempts: DisplayOnly(vec![Rate::default(); config.weights.len()]),
             streaks: vec![Streak::default(); config.weights.len()],
             failing_in_rotation: None,
+            last_failing: None,
         }
     }
 
@@ -219,6 +222,9 @@ impl Peers {
         self.recent_attempts.0[index].record(now);
         if self.is_in_rotation[index] && self.streaks[index].extend(peer.open, now, config) {
             self.failing_in_rotation = Some(backend);
+        }
+        if self.streaks[index].is_failing {
+            self.last_failing = Some(backend);
         }
         self.load[index] += 1;
         if self.is_in_rotation[index] {

@@ -21,6 +21,8 @@ pub(super) struct Streak {
     length: u32,
     /// The time at which it became long.
     long_since: Nanos,
+    /// Whether it has gone on for long enough to show that the backend is failing.
+    pub(super) is_failing: bool,
 }
 
 impl Streak {
@@ -41,7 +43,8 @@ impl Streak {
         // A check that began before the failure may still pass.
         let checks = if settings.check_interval > 0 { settings.check_fall + 1 } else { 0 };
         let detection_time = u64::from(checks) * (settings.check_interval + settings.check_timeout);
-        have_failed && duration > detection_time.max(MIN_DURATION) && promises_ejection(settings)
+        self.is_failing = have_failed && duration > MIN_DURATION && promises_ejection(settings);
+        self.is_failing && duration > detection_time
     }
 
     /// Takes back an attempt that lost to another copy of its request, which is not a failure.
@@ -51,6 +54,12 @@ impl Streak {
 }
 
 impl Balancer {
+    /// Returns a backend that keeps failing, and is still in rotation.
+    pub(in crate::system) fn awaited_ejection(&self) -> Option<NodeId> {
+        let is_failing = |backend: &u32| self.peers.streaks[*backend as usize].is_failing;
+        self.peers.last_failing.filter(is_failing).map(|backend| self.node(backend))
+    }
+
     /// Describes the failing backend that this balancer has kept in rotation, if there is one. That is excused unless the
     /// balancer has ignored its own health checks.
     pub(in crate::system) fn missed_ejection(&self, me: NodeId) -> Option<Violation> {
