@@ -13,6 +13,9 @@ pub struct ProductNames {
     /// The products' names for its parameters.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub aliases: Vec<AliasDecl>,
+    /// The values that a product's setting gives to other parameters, unless the document sets those too.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub defaults: Vec<AliasDecl>,
 }
 
 /// A product, such as `haproxy`, as a name for an algorithm with a preset.

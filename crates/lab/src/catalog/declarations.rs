@@ -196,9 +196,19 @@ pub(super) fn product_names(algorithm: &Algorithm) -> ProductNames {
         nonzero: alias.nonzero,
     };
     let has_param = |alias: &&Alias| algorithm.params.iter().any(|param| param.id == alias.param);
+    let declared = |is_default: bool| {
+        algorithm
+            .aliases
+            .iter()
+            .filter(has_param)
+            .filter(|it| it.is_default == is_default)
+            .map(alias)
+            .collect()
+    };
     ProductNames {
         products: algorithm.products.iter().map(product).collect(),
-        aliases: algorithm.aliases.iter().filter(has_param).map(alias).collect(),
+        aliases: declared(false),
+        defaults: declared(true),
     }
 }
 

@@ -25,11 +25,13 @@ pub struct Alias {
     pub unlisted: Option<&'static Value>,
     /// Whether zero is rejected, because it has a special meaning in the product.
     pub nonzero: bool,
+    /// Whether it only gives the parameter a default, which applies if one of `values` is listed.
+    pub is_default: bool,
 }
 
 /// Creates an alias that accepts the same values as the parameter.
 pub const fn alias(name: &'static str, param: &'static str) -> Alias {
-    Alias { name, param, unit: "", values: &[], unlisted: None, nonzero: false }
+    Alias { name, param, unit: "", values: &[], unlisted: None, nonzero: false, is_default: false }
 }
 
 impl Alias {
@@ -50,6 +52,12 @@ impl Alias {
     #[must_use]
     pub const fn list(self, values: &'static [(&'static str, Value)], unlisted: &'static Value) -> Self {
         Self { values, unlisted: Some(unlisted), ..self }
+    }
+
+    /// Sets the parameter if one of these words is listed, unless the document sets it too.
+    #[must_use]
+    pub const fn defaults(self, values: &'static [(&'static str, Value)]) -> Self {
+        Self { values, is_default: true, ..self }
     }
 
     /// Rejects zero.

@@ -48,6 +48,12 @@ impl Validator<'_> {
                 }
             }
         }
+        for alias in &algorithm.names().defaults {
+            let text = written.get(&alias.name).and_then(Value::as_str).unwrap_or_default();
+            if let Some(value) = list_words(text).find_map(|word| alias.translate(word)) {
+                canonical.entry(alias.param.clone()).or_insert(value);
+            }
+        }
         *params = canonical.into();
     }
 

@@ -72,6 +72,7 @@ fn store() -> PartDecl {
         values,
     });
     let names = || ProductNames {
+        defaults: Vec::new(),
         products: vec![ProductDecl { name: "postgresql".to_owned(), preset: "local".to_owned() }],
         aliases: vec![AliasDecl {
             name: "heartbeat.ms".to_owned(),

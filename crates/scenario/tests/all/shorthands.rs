@@ -33,6 +33,7 @@ fn catalogue() -> Catalogue {
         values: values.iter().map(|(text, value)| ((*text).to_owned(), value.clone())).collect(),
     };
     let names = ProductNames {
+        defaults: Vec::new(),
         products: vec![ProductDecl { name: "acme".to_owned(), preset: "acme_3".to_owned() }],
         aliases: vec![
             alias("heartbeat.ms", "heartbeat", "ms", &[]),

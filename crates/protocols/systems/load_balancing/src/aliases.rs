@@ -33,6 +33,12 @@ const ENVOY_RETRY_ON: &[(&str, Value)] = &[
     ("connect-failure", CONNECT), ("refused-stream", CONNECT), ("reset-before-request", CONNECT), ("retriable-4xx", CONNECT),
     ("reset", TIMEOUT), ("gateway-error", ERROR), ("5xx", ERROR),
 ];
+/// A route with a retry policy has one retry, unless it sets `num_retries`.
+#[rustfmt::skip]
+const ENVOY_RETRIES: &[(&str, Value)] = &[
+    ("connect-failure", Value::Int(1)), ("reset-before-request", Value::Int(1)), ("reset", Value::Int(1)),
+    ("gateway-error", Value::Int(1)), ("5xx", Value::Int(1)),
+];
 const ALL_ERRORS: &str = "all-retryable-errors";
 const HAPROXY_CONNECT: &[(&str, Value)] = &[("conn-failure", ON), (ALL_ERRORS, ON)];
 /// These two failures have to be excluded only if another condition raises `retry_on` far enough to include them.
@@ -96,6 +102,7 @@ pub(super) const ALIASES: &[Alias] = &[
     ]),
     // Envoy
     alias("retry_on", "retry_on").list(ENVOY_RETRY_ON, &CONNECT),
+    alias("retry_on", "retries").defaults(ENVOY_RETRIES),
     alias("route.timeout", "request_timeout"),
     alias("outlier_detection.interval", "outlier_interval"),
     alias("hash_balance_factor", "load_bound"),

@@ -76,6 +76,16 @@ fn the_removal_of_a_failing_backend_is_undecided_while_it_is_still_in_rotation()
 }
 
 #[test]
+fn envoys_retry_policy_has_one_retry_unless_it_sets_another_number() {
+    for (params, retries) in
+        [(json!({"retry_on": "5xx,reset"}), 1), (json!({"retry_on": "5xx", "num_retries": 3}), 3)]
+    {
+        let scenario = documents::validate(&pool("envoy", 0, &params, &json!([])));
+        assert_eq!(scenario.system.params["retries"], json!(retries), "{params}");
+    }
+}
+
+#[test]
 fn a_backup_stands_by_while_a_primary_works() {
     let experiment = documents::run(&pool("nginx", 1, &json!({}), &crash_b1()));
     assert_eq!(used(&experiment), [true, true, false]);
