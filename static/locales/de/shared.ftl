@@ -225,7 +225,7 @@ judged-undecided-session = Ein Client hat in einer Session zwei Operationen glei
 judged-undecided-order = Die Server haben keine vollständige Aufzeichnung der Reihenfolge, in der jeder Schlüssel geschrieben wurde. Diese Prüfung braucht sie.
 judged-undecided-deletes = Die Aufzeichnungen der Server zeigen nicht, wann jedes Löschen wirksam wurde. Diese Prüfung braucht das.
 judged-undecided-which = Eine Session-Garantie wurde verletzt, aber die Historie zeigt nicht, welche.
-judged-undecided-empty = Diese Prüfung braucht erfolgreiche Client-Operationen, und es sind keine aufgezeichnet.
+judged-undecided-empty = Diese Prüfung braucht erfolgreiche Client-Operationen der geprüften Art, und es sind keine aufgezeichnet.
 judged-undecided-waiting = Eine Anfrage hat länger als 10 s gewartet, und ob das für alle anderen auch galt, lässt sich nicht feststellen.
 judged-undecided-unchecked = Keine Prüfung in diesem Lauf deckt die ganze Garantie ab.
 judged-linearizable = { $count ->
@@ -250,7 +250,7 @@ judged-session-monotonic-reads = { $client } hat nach einem neueren Wert einen �
     [one] { $count } Verletzung
    *[other] { $count } Verletzungen
  } in diesem Lauf).
-judged-session-monotonic-writes = { $client } hat die Writes eines Clients in falscher Reihenfolge gesehen ({ $count ->
+judged-session-monotonic-writes = Die Writes eines Clients wurden in falscher Reihenfolge wirksam ({ $count ->
     [one] { $count } Verletzung
    *[other] { $count } Verletzungen
  } in diesem Lauf).

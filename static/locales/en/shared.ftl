@@ -235,7 +235,7 @@ judged-undecided-session = A client ran two operations at once in one session, s
 judged-undecided-order = The servers have no complete record of the order of each key's writes, which this check needs.
 judged-undecided-deletes = The servers' records do not show when each delete took effect, which this check needs.
 judged-undecided-which = A session guarantee was violated, but the history does not show which one.
-judged-undecided-empty = This check needs successful client operations, and none are recorded.
+judged-undecided-empty = This check needs successful client operations of the kind that it covers, and none are recorded.
 judged-undecided-waiting = A request waited more than 10 s, and the checker cannot tell whether all others did too.
 judged-undecided-unchecked = No checker in this run covers the whole guarantee.
 judged-linearizable = { $count ->
@@ -260,7 +260,7 @@ judged-session-monotonic-reads = { $client } read an older value after it had se
     [one] { $count } violation
    *[other] { $count } violations
  } in this run).
-judged-session-monotonic-writes = { $client } saw the writes of a single client out of order ({ $count ->
+judged-session-monotonic-writes = The writes of a single client took effect out of order ({ $count ->
     [one] { $count } violation
    *[other] { $count } violations
  } in this run).

@@ -225,7 +225,7 @@ judged-undecided-session = Un cliente ejecutó dos operaciones a la vez en una s
 judged-undecided-order = Los servidores no tienen un registro completo del orden de las escrituras de cada clave, y esta comprobación lo necesita.
 judged-undecided-deletes = Los registros de los servidores no muestran cuándo surtió efecto cada borrado, y esta comprobación lo necesita.
 judged-undecided-which = Se violó una garantía de sesión, pero el historial no muestra cuál.
-judged-undecided-empty = Esta comprobación necesita operaciones de cliente exitosas, y no hay ninguna registrada.
+judged-undecided-empty = Esta comprobación necesita operaciones de cliente exitosas del tipo que cubre, y no hay ninguna registrada.
 judged-undecided-waiting = Una petición esperó más de 10 s, y no se puede saber si todas las demás también.
 judged-undecided-unchecked = Ninguna comprobación de esta ejecución cubre toda la garantía.
 judged-linearizable = { $count ->
@@ -250,7 +250,7 @@ judged-session-monotonic-reads = { $client } leyó un valor más antiguo despué
     [one] { $count } violación
    *[other] { $count } violaciones
  } en esta ejecución).
-judged-session-monotonic-writes = { $client } vio desordenadas las escrituras de un cliente ({ $count ->
+judged-session-monotonic-writes = Las escrituras de un cliente surtieron efecto en otro orden ({ $count ->
     [one] { $count } violación
    *[other] { $count } violaciones
  } en esta ejecución).

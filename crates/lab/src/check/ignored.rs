@@ -17,14 +17,14 @@ use crate::run::timeline::entry::Origin;
 /// Random faults arrive as a Poisson process, so they can reach their limit this much earlier than on average.
 const CHAOS_MARGIN: f64 = 0.96;
 
-/// Warns about each count above its cap, and about each setting that a single node cannot override.
+/// Warns about each count that the scenario sets above its cap, and about each setting that a single node cannot override.
 pub(super) fn settings(experiment: &Experiment) -> Vec<String> {
     let algorithm = experiment.instance().algorithm();
     let setup = system_setup(&experiment.scenario, algorithm);
     let mut warnings = Vec::new();
     for Cap { param, max, warning } in (algorithm.caps)(&setup) {
         let value = setup.settings.int(param);
-        if value > i64::from(max) {
+        if value > i64::from(max) && experiment.scenario.system.params.contains_key(param) {
             let args = [
                 ("setting", labels::param_named(algorithm, param)),
                 ("value", value.to_string()),

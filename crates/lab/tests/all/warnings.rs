@@ -130,6 +130,11 @@ fn ignored_settings(document: &serde_json::Value) -> Vec<String> {
 }
 
 #[test]
+fn a_default_that_a_small_cluster_cannot_provide_gets_no_warning() {
+    assert_eq!(ignored_settings(&json!({"system": {"algorithm": "redis_cluster", "nodes": 3}})), [""; 0]);
+}
+
+#[test]
 fn a_count_that_the_cluster_cannot_provide_gets_a_warning() {
     for (algorithm, nodes, param, max, expected) in [
         ("redis_cluster", 6, "replicas", 1, "6 nodes are too few"),
