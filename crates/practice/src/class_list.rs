@@ -44,7 +44,11 @@ pub(crate) fn identifiers(list: &str) -> Result<Vec<(usize, String)>, Error> {
     let mut rows = spreadsheet::rows(&list, spreadsheet::separator(&list));
     match find_heading(&list) {
         Some(heading) if heading.filled_cells() > 1 => {
-            read_table(&heading, &rows.filter(|row| row.line > heading.line).collect::<Vec<_>>())
+            // Canvas exports a row with each assignment's points below the heading.
+            let is_points_row =
+                |row: &Row| row.cells.iter().any(|cell| heading_key(cell) == "pointspossible");
+            let students = rows.filter(|row| row.line > heading.line && !is_points_row(row));
+            read_table(&heading, &students.collect::<Vec<_>>())
         }
         Some(heading) => read_lines(&list, heading.line + 1),
         None => read_lines(&list, rows.next().map_or(usize::MAX, |row| row.line)).and_then(refuse_headings),

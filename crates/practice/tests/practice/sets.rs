@@ -72,6 +72,7 @@ fn a_table_gives_its_best_column_without_the_heading() {
         "Spring term,,\n,,\nID, Student ID, Name\n1, s1, Ada\n2, 007, Bo",
         "ID number,Email address,Grade\n,s1,A\n,007,B",
         "Student ID\rs1\r007",
+        "Student,ID,SIS User ID\n    Points Possible,,\nAda,1,s1\nBo,2,007",
         "sep=,\ns1\n007",
     ] {
         assert_eq!(identifiers(list), ["s1", "007"], "{list:?}");
