@@ -36,6 +36,7 @@ const BACKEND_PARAMS: &[&str] = &[
     "service",
     "workers",
     "queue_limit",
+    "backups",
     "backup",
     "discipline",
     "warm_up",

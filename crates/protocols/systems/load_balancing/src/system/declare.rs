@@ -16,7 +16,7 @@ pub(crate) use super::params::{HOUR, SHARED, with};
 use super::{cluster, cluster_with};
 use netsplit_parts::build_on_demand;
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{Algorithm, Invariant, LOAD_BALANCING, Setup, Start, Uses};
+use netsplit_parts::record::{Algorithm, Cap, Invariant, LOAD_BALANCING, Setup, Start, Uses};
 
 // Indexes into `BASE.roles`.
 pub(super) const BALANCER: u8 = 0;
@@ -67,6 +67,7 @@ pub(crate) const BASE: Algorithm = Algorithm {
     promises,
     invariants: &[Invariant::implied_by(SURVIVES_BACKEND_FAILURE, SURVIVES_BACKEND_FAILURE)],
     warnings,
+    caps: |setup| vec![Cap::new("backups", setup.nodes - 1)],
     build: build_on_demand!(|setup| build(setup, super::super::round_robin::make)),
     ..Algorithm::DEFAULTS
 };

@@ -61,8 +61,11 @@ pub fn cluster_with(setup: &Setup, rule: Make, reports_idle: bool) -> Cluster<Ho
     let hash = |name: String| draw::mix(draw::hash_bytes(name.as_bytes()));
     let flows: Arc<Vec<u64>> = Arc::new((1..=clients).map(|n| hash(format!("c{n}"))).collect());
     let backend_name = |index: u32| format!("b{}", index + 1);
-    let overrides =
-        |name: &str| BackendSettings { abandoned, ..BackendSettings::of(setup.settings_of(name)) };
+    let backups = setup.nodes.saturating_sub(BackendSettings::of(settings).backups).max(1)..setup.nodes;
+    let overrides = |index: u32| {
+        let own = BackendSettings::of(setup.settings_of(&backend_name(index)));
+        BackendSettings { abandoned, backup: own.backup || backups.contains(&index), ..own }
+    };
     let router_config = Arc::new(RouterConfig {
         balancers: Arc::clone(&balancers),
         maglev: tiers.spread == Spread::Maglev,
@@ -79,8 +82,8 @@ pub fn cluster_with(setup: &Setup, rule: Make, reports_idle: bool) -> Cluster<Ho
         first: balancer_count,
         // A design whose service autoscales attaches the initial number of instances.
         present: settings.attachment().get(1).map_or(setup.nodes, |count| *count as u32),
-        weights: (0..backends).map(|index| overrides(&backend_name(index)).weight).collect(),
-        is_backup: (0..backends).map(|index| overrides(&backend_name(index)).backup).collect(),
+        weights: (0..backends).map(|index| overrides(index).weight).collect(),
+        is_backup: (0..backends).map(|index| overrides(index).backup).collect(),
         flows,
         first_client,
         client_timeout: setup.workload.timeout,
@@ -93,7 +96,7 @@ pub fn cluster_with(setup: &Setup, rule: Make, reports_idle: bool) -> Cluster<Ho
     }
     for index in 0..backends {
         let config = BackendConfig {
-            settings: overrides(&backend_name(index)),
+            settings: overrides(index),
             balancers: Arc::clone(&balancers),
             registers: index >= setup.nodes,
             reports_idle,
@@ -113,6 +116,7 @@ pub fn cluster_with(setup: &Setup, rule: Make, reports_idle: bool) -> Cluster<Ho
             workers: overrides.database_workers,
             queue_limit: 0,
             weight: 1,
+            backups: 0,
             backup: false,
             discipline: Discipline::Queue,
             warm_up: 0,

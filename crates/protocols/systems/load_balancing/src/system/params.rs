@@ -31,6 +31,8 @@ parameters! {
         /// The queue capacity, or 0 for no limit.
         queue_limit: u32 = count(100, 0, 1_000_000),
         weight: u32 = count(1, 1, 1000).in_group("backends"),
+        /// The number of backends, counted from the last, that are backups whatever their own `backup` says.
+        backups: u32 = count(0, 0, 100).in_group("backends"),
         backup: bool = switch(false).in_group("backends"),
         discipline: Discipline = Discipline::OPTION.in_group("backends"),
         /// The time that caches take to warm up, or 0 for no warm-up.

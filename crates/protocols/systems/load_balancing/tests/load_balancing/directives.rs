@@ -86,6 +86,12 @@ fn envoys_retry_policy_has_one_retry_unless_it_sets_another_number() {
 }
 
 #[test]
+fn the_last_backends_can_be_backups_without_overrides() {
+    let experiment = documents::run(&pool("haproxy", 0, &json!({"backups": 2}), &json!([])));
+    assert_eq!(used(&experiment), [true, false, false]);
+}
+
+#[test]
 fn a_backup_stands_by_while_a_primary_works() {
     let experiment = documents::run(&pool("nginx", 1, &json!({}), &crash_b1()));
     assert_eq!(used(&experiment), [true, true, false]);
