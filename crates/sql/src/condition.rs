@@ -135,7 +135,10 @@ impl Condition {
         // One false term decides an `AND`, and one true term decides an `OR`.
         let (terms, decisive) = match self {
             Self::Compare(comparison, [left, right]) => {
-                let operands = [left.evaluate(row, arithmetic)?, right.evaluate(row, arithmetic)?];
+                let mut operands = [left.evaluate(row, arithmetic)?, right.evaluate(row, arithmetic)?];
+                if let [Value::Text(left), Value::Text(right)] = &mut operands {
+                    [left.collation, right.collation] = [left.collation.common(right.collation); 2];
+                }
                 let [left, right] = operands.each_ref().map(|value| value.rank(arithmetic.product()));
                 return Ok(!operands.contains(&Value::Null) && comparison.holds(left.cmp(&right)));
             }

@@ -1,5 +1,6 @@
 //! A database's committed content, from which another one can start.
 
+use std::mem::discriminant;
 use std::sync::Arc;
 
 use crate::catalog::{Catalog, StoredTable};
@@ -8,6 +9,9 @@ use crate::syntax::Command;
 use crate::{
     Database, Error, Event, MAX_ROWS, Product, Row, Statement, StatementKind, Table, Value, split_statements,
 };
+
+/// The index of a statement in a script, and its error.
+type Failure = (usize, Error);
 
 /// The tables of a database, with their committed rows. The default has no tables at all.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -45,11 +49,32 @@ impl Dump {
     ///
     /// # Errors
     /// Returns the index of the statement that failed, among those of [`split_statements`], and its error.
-    pub fn from_script(product: Product, script: &str) -> Result<Self, (usize, Error)> {
+    pub fn from_script(product: Product, script: &str) -> Result<Self, Failure> {
+        Self::run_script(product, script, &[])
+    }
+
+    /// Like [`Self::from_script`], but it tolerates a repeated index name, an ambiguous upsert, and rows that violate a
+    /// constraint only under a declared collation. It also returns the first failure of each kind that it tolerated.
+    pub fn from_setup(product: Product, script: &str) -> Result<(Self, Vec<Failure>), Failure> {
+        let mut tolerated = Vec::new();
+        loop {
+            let failure = match Self::run_script(product, script, &tolerated) {
+                Ok(dump) => return Ok((dump, tolerated)),
+                Err(failure) => failure,
+            };
+            if let Some(first) = tolerated.iter().find(|it| discriminant(&it.1) == discriminant(&failure.1)) {
+                return Err(first.clone());
+            }
+            tolerated.push(failure);
+        }
+    }
+
+    fn run_script(product: Product, script: &str, tolerated: &[Failure]) -> Result<Self, Failure> {
         let mut database =
             Database::new(product, product.default_level(), &[]).map_err(|error| (0, error))?;
         for (index, sql) in split_statements(script).into_iter().enumerate() {
-            let statement = Statement::parse(sql).map_err(|error| (index, error))?;
+            let mut statement = Statement::parse(sql).map_err(|error| (index, error))?;
+            tolerated.iter().for_each(|(_, error)| statement.relax(error));
             let result = match statement.kind() {
                 StatementKind::Begin | StatementKind::Commit | StatementKind::Set => continue,
                 StatementKind::Rollback => return Err((index, Error::unsupported("ROLLBACK"))),
@@ -82,8 +107,14 @@ impl Dump {
         statements: &[Statement],
     ) -> Result<(), (usize, Error, Vec<String>)> {
         let mut catalog = self.load(product).catalog;
-        for (index, Statement(command)) in statements.iter().enumerate() {
-            let (result, table) = match command {
+        for (index, mut statement) in statements.iter().cloned().enumerate() {
+            // A taken name fails when the statement runs, and must not invalidate the later uses of its table or index.
+            if let Command::Schema(change) = &statement.0
+                && let Err(error @ Error::IndexExists(_)) = catalog.clone().change(change)
+            {
+                statement.relax(&error);
+            }
+            let (result, table) = match &statement.0 {
                 Command::Query(query) => (catalog.bind(query).map(drop), catalog.find(&query.table)),
                 Command::Schema(change) => (catalog.change(change), None),
                 _ => continue,

@@ -103,7 +103,7 @@ pub enum Error {
     SchemaChangeInTransaction,
     /// MySQL might lock this statement's rows through several indexes at once, which is not simulated.
     IndexMerge,
-    /// A comparison or a foreign key combines columns with different collations.
+    /// A foreign key combines columns with different collations.
     MixedCollations,
     /// PostgreSQL's upsert reads this column without saying from which row.
     AmbiguousColumn(String),

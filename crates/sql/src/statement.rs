@@ -91,6 +91,37 @@ impl Statement {
         if let Command::Sleep(millis) = self.0 { Some(millis) } else { None }
     }
 
+    /// The collation of a new text column, if the nearest simulated one takes its place.
+    pub fn unknown_collation(&self) -> Option<&str> {
+        let Command::Schema(change) = &self.0 else { return None };
+        let SchemaChange::Create(table) = &**change else { return None };
+        let mut texts = table.columns.iter().filter(|column| column.kind.collation().is_some());
+        texts
+            .find_map(|it| Some(it.collation.as_ref().or(table.collation.as_ref())?.as_ref().err()?.as_str()))
+    }
+
+    /// Removes what can cause this kind of error: the names of indexes, an upsert's ambiguity, or collations.
+    pub(crate) fn relax(&mut self, error: &Error) {
+        match (&mut self.0, error) {
+            (Command::Query(query), Error::AmbiguousColumn(_)) => {
+                if let Action::Insert { conflict: Some(conflict), .. } = &mut Arc::make_mut(query).action {
+                    conflict.ambiguous_column = None;
+                }
+            }
+            (Command::Schema(change), _) => match (Arc::make_mut(change), error) {
+                (SchemaChange::Create(table) | SchemaChange::Constrain(table), Error::IndexExists(_)) => {
+                    table.unique.iter_mut().chain(&mut table.indexes).for_each(|index| index.name = None);
+                }
+                (SchemaChange::Create(table), Error::UniqueViolation(_) | Error::CheckViolation(_)) => {
+                    table.collation = None;
+                    table.columns.iter_mut().for_each(|column| column.collation = None);
+                }
+                _ => {}
+            },
+            _ => {}
+        }
+    }
+
     fn on_example(&self) -> Option<Query> {
         let Command::Query(query) = &self.0 else { return None };
         let table = Some(Arc::new(Table::example())).filter(|table| table.has_alias(&query.table))?;

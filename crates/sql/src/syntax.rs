@@ -34,7 +34,7 @@ pub(crate) enum Scope {
     SessionCharacteristics,
 }
 
-#[derive(Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum SchemaChange {
     Create(Definition),
     /// `CREATE INDEX` or `ALTER TABLE … ADD`, as a definition without columns.
@@ -104,7 +104,7 @@ pub(crate) enum OnChange {
     SetNull,
 }
 
-#[derive(Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Query {
     pub table: String,
     pub alias: Option<String>,
@@ -120,7 +120,7 @@ pub(crate) struct Query {
 
 pub(crate) type Assignments = Vec<(Name, Expr)>;
 
-#[derive(Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Action {
     Select,
     Insert { columns: Option<Vec<String>>, rows: Vec<Vec<Expr>>, conflict: Option<Conflict> },
@@ -129,7 +129,7 @@ pub(crate) enum Action {
 }
 
 /// `ON CONFLICT`, `ON DUPLICATE KEY UPDATE` or `IGNORE`.
-#[derive(Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Conflict {
     /// The columns of one unique index, or none for all indexes.
     pub target: Vec<String>,

@@ -1,5 +1,6 @@
 //! Texts, and the collations that decide which of them are equal.
 
+use std::cmp;
 use std::ops::Deref;
 use std::sync::Arc;
 
@@ -57,6 +58,24 @@ impl Collation {
             _ => return Err(name.to_owned()),
         };
         Ok(Self { letters, pads: !character_set.is_empty() && !rest.starts_with("0900") })
+    }
+
+    /// The stand-in for a collation that is not simulated, by the suffix of its name.
+    pub(crate) fn nearest(name: &str) -> Self {
+        let letters = match name.rsplit('_').next() {
+            Some("bin" | "binary") => Letters::CodePoints,
+            Some("cs" | "ks") => Letters::CaseSensitive,
+            _ if name.ends_with("_as_ci") => Letters::AccentSensitive,
+            _ => Letters::Default,
+        };
+        Self { letters, pads: !["0900", "nopad", "binary"].iter().any(|it| name.contains(it)) }
+    }
+
+    /// The collation of a comparison between two columns. A binary one wins, and then that of the wider character set.
+    pub(crate) fn common(self, other: Self) -> Self {
+        cmp::min_by_key(self, other, |it| {
+            (it.letters != Letters::CodePoints, it.pads, it.letters == Letters::Swedish, it.letters as u8)
+        })
     }
 
     pub(crate) fn of_character_set(name: &str) -> DeclaredCollation {

@@ -3,7 +3,6 @@
 use super::{Binder, distinct_columns};
 use crate::engine::insertion_sort;
 use crate::expr::Expr;
-use crate::parse::excerpt;
 use crate::syntax::{Definition, Index};
 use crate::table::Generation;
 use crate::text::{Collation, Letters};
@@ -32,14 +31,7 @@ pub(crate) fn table(definition: &Definition, product: Product) -> Result<Table, 
     }
     for column in &mut table.columns {
         let declared = column.collation.as_ref().or(definition.collation.as_ref());
-        let collation = match declared.filter(|_| column.kind.collation().is_some()) {
-            Some(Ok(collation)) => Some(*collation),
-            // MySQL's case-insensitive collations have no effect on PostgreSQL.
-            Some(Err(name)) if product == Product::MySql || !name.ends_with("_ci") => {
-                return Err(Error::unsupported(&format!("COLLATE {}", excerpt(name))));
-            }
-            _ => None,
-        };
+        let collation = declared.map(|it| it.clone().unwrap_or_else(|name| Collation::nearest(&name)));
         column.kind = stored_type(column.kind, collation, product);
     }
     for (count, name) in definition.index_names().enumerate() {

@@ -114,12 +114,8 @@ impl Binder<'_> {
 
     /// Converts a literal, and refuses any other expression of the wrong type.
     fn coerce(&self, expr: Expr, kind: Type) -> Result<Expr, Error> {
-        if let (Expr::Literal(Value::Text(text)), Some(collation)) = (&expr, kind.collation()) {
-            return Ok(Expr::Literal(Value::Text(Text { collation, ..text.clone() })));
-        }
-        let collations = expr.kind(self.product).and_then(Type::collation).zip(kind.collation());
-        if collations.is_some_and(|(own, other)| own != other) {
-            return Err(Error::MixedCollations);
+        if let (Some(Value::Text(text)), Some(collation)) = (expr.constant(self.product), kind.collation()) {
+            return Ok(Expr::Literal(Value::Text(Text { collation, ..text })));
         }
         let Some(found) = expr.kind(self.product).filter(|found| found.family() != kind.family()) else {
             return Ok(expr);

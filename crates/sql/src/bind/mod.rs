@@ -73,7 +73,7 @@ fn check_combinations(table: &Table, condition: &Condition) -> Result<(), Error>
     let expressions = condition.expressions();
     let uses =
         |&column: &usize| expressions.iter().filter(|expr| expr.column() == Some(column)).count().max(1);
-    let combinations = |index| table.record_columns(index).iter().map(uses).fold(1, usize::saturating_mul);
+    let combinations = |index| table.search_columns(index).iter().map(uses).fold(1, usize::saturating_mul);
     if (0..table.indexes.len()).any(|index| combinations(index) > MAX_COMBINATIONS) {
         return Err(Error::TooComplex);
     }

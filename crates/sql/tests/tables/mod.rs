@@ -50,8 +50,6 @@ fn what_would_change_a_wait_is_refused_by_name() {
             Error::KeyChange("b".to_owned()),
         ),
         ("CREATE TABLE a (b int) ENGINE=MyISAM", unsupported("ENGINE=MyISAM")),
-        ("CREATE TABLE a (b text COLLATE utf8mb4_turkish_ci)", unsupported("COLLATE utf8mb4_turkish_ci")),
-        ("CREATE TABLE a (b text) COLLATE=utf8_turkish_ci", unsupported("COLLATE utf8_turkish_ci")),
         ("CREATE TABLE a (b int UNIQUE DEFERRABLE)", unsupported("DEFERRABLE")),
         ("CREATE TABLE a (b uuid)", Error::UnknownType("uuid".to_owned())),
         ("ALTER TABLE staff ADD age int", unsupported("ALTER TABLE")),
@@ -106,20 +104,67 @@ fn last_error(product: Product, script: &str) -> Option<(Option<&'static str>, O
 
 #[test]
 fn an_unknown_collation_matters_only_to_a_text_column_that_takes_it() {
-    for (product, table) in [
-        (MySql, "(id int PRIMARY KEY) CHARSET=utf8 COLLATE=utf8_turkish_ci"),
-        (MySql, "(id int PRIMARY KEY) CHARSET=binary"),
-        (MySql, "(b text COLLATE utf8_bin) COLLATE=utf8_turkish_ci"),
-        (Postgres, "(b text) COLLATE=utf8_turkish_ci"),
+    for (table, expected) in [
+        ("(id int PRIMARY KEY) CHARSET=utf8 COLLATE=utf8_turkish_ci", None),
+        ("(b text COLLATE utf8_bin) COLLATE=utf8_turkish_ci", None),
+        ("(b text) COLLATE=utf8_turkish_ci", Some("utf8_turkish_ci")),
+        ("(b text COLLATE utf8_danish_ci) COLLATE=utf8_bin", Some("utf8_danish_ci")),
     ] {
-        assert_eq!(last_error(product, &format!("CREATE TABLE a {table}")), None, "{table}");
+        assert_eq!(
+            Statement::parse(&format!("CREATE TABLE a {table}")).unwrap().unknown_collation(),
+            expected
+        );
     }
-    assert_eq!(last_error(Postgres, r#"CREATE TABLE a (b text COLLATE "sv_SE")"#), Some((None, None)));
 }
 
 #[test]
-fn the_collations_of_mariadb_and_pgadmin_decide_which_texts_are_equal() {
+fn columns_with_different_collations_are_compared_in_one_of_them() {
+    for (product, left, right, expected) in [
+        (MySql, "", "COLLATE utf8mb4_bin", "1"),
+        (MySql, "", "CHARACTER SET latin1", "1, 2, 3"),
+        (MySql, "CHARACTER SET utf8", "CHARACTER SET latin1", "1, 2, 3"),
+        (Postgres, "", r#"COLLATE "C""#, "1"),
+    ] {
+        let setup = format!(
+            "CREATE TABLE a (id int, b text {left}, c text {right});
+             INSERT INTO a VALUES (1, 'e', 'e'), (2, 'e', 'E'), (3, 'u', 'ü'), (4, 'y', 'ü')"
+        );
+        let mut db = with_setup(product, ReadCommitted, &setup);
+        for condition in ["b = c", "c = b"] {
+            assert_eq!(rows(&mut db, &format!("SELECT id FROM a WHERE {condition}")), expected, "{setup}");
+        }
+    }
+}
+
+#[test]
+fn a_setup_keeps_its_rows_and_indexes_despite_a_tolerated_failure() {
+    let setup = "CREATE TABLE a (b int, n int); CREATE UNIQUE INDEX u ON a (n); CREATE UNIQUE INDEX u ON a (b);
+                 INSERT INTO a VALUES (1, 5); INSERT INTO a VALUES (1, 0) ON CONFLICT (b) DO UPDATE SET n = n + 1";
+    let (dump, tolerated) = Dump::from_setup(Postgres, setup).unwrap();
+    assert_eq!(tolerated, [(2, Error::IndexExists("u".into())), (4, Error::AmbiguousColumn("n".into()))]);
+    assert_eq!(rows(&mut Database::restore(Postgres, ReadCommitted, &dump), "SELECT * FROM a"), "1 6");
+
+    let padded = "CREATE TABLE a (b varchar(3) UNIQUE) CHARSET=utf8; INSERT INTO a VALUES ('x'), ('x ')";
+    let (dump, tolerated) = Dump::from_setup(MySql, padded).unwrap();
+    assert_eq!((dump.tables().next().unwrap().1.len(), tolerated.len()), (2, 1));
+    assert!(Dump::from_setup(MySql, &format!("{padded}, ('x')")).is_err());
+}
+
+#[test]
+fn a_taken_index_name_leaves_the_later_statements_valid() {
+    let script = ["CREATE TABLE a (b int, c int, UNIQUE KEY u (b), UNIQUE KEY u (c))", "SELECT b FROM a"];
+    assert_eq!(Dump::default().check_names(MySql, &script.map(|sql| Statement::parse(sql).unwrap())), Ok(()));
+}
+
+#[test]
+fn a_collation_or_the_nearest_simulated_one_decides_which_texts_are_equal() {
     for (product, collation, count) in [
+        (MySql, "utf8mb4_turkish_ci", "3"),
+        (MySql, "utf8mb4_cs_0900_ai_ci", "3"),
+        (MySql, "utf8mb4_uca1400_polish_as_ci", "2"),
+        (MySql, "utf8mb4_tr_0900_as_cs", "1"),
+        (MySql, "utf8mb4_nopad_bin", "1"),
+        (Postgres, r#""sv_SE""#, "1"),
         (MySql, "utf8mb4_uca1400_ai_ci", "3"),
         (MySql, "utf8mb4_uca1400_as_ci", "2"),
         (MySql, "utf8mb4_uca1400_as_cs", "1"),

@@ -237,9 +237,13 @@ pub fn sessions(experiment: &Experiment) -> Vec<SessionState> {
 
 /// Returns what the user should know about the script, such as that it overrides a setting, in the active language.
 pub fn remark(experiment: &Experiment) -> Option<String> {
-    let format = ScriptFormat::of(experiment.document())?;
-    let statements = format.statements(experiment.document());
-    statements.iter().find_map(|(_, it)| format.script.remark(&it.text)).map(|text| render(&text))
+    let scenario = experiment.document();
+    let format = ScriptFormat::of(scenario)?;
+    let settings = resolve_settings(format.algorithm.params, &[&scenario.system.params]);
+    let statements = format.statements(scenario);
+    let texts: Vec<&str> = statements.iter().map(|(_, it)| it.text.as_str()).collect();
+    let remarks = format.script.remarks(&settings, format.setup(scenario), &texts);
+    (!remarks.is_empty()).then(|| remarks.iter().map(render).collect::<Vec<_>>().join(" "))
 }
 
 /// Returns a label such as "A: BEGIN", if the action is a statement.

@@ -67,9 +67,9 @@ pub trait Script: Sync {
         0
     }
 
-    /// Returns what the user should know about a valid statement, such as that it overrides a setting.
-    fn remark(&self, _statement: &str) -> Option<Text> {
-        None
+    /// Returns what the user should know about a valid script, such as that it overrides a setting.
+    fn remarks(&self, _settings: &Settings, _setup: &str, _statements: &[&str]) -> Vec<Text> {
+        Vec::new()
     }
 
     /// Splits typed or pasted text into statements.

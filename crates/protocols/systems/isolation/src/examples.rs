@@ -6,7 +6,7 @@ use crate::syntax;
 
 /// Returns statements on the setup's first table, or `None` if the setup is invalid.
 pub(crate) fn for_setup(setup: &str) -> Option<Vec<String>> {
-    let load = |product| Some((product, Dump::from_script(product, setup).ok()?));
+    let load = |product| Some((product, Dump::from_setup(product, setup).ok()?.0));
     let (product, data) = load(Product::Postgres).or_else(|| load(Product::MySql))?;
     let (table, rows) = data.tables().next()?;
     let (name, columns) = (table.name(), table.columns());

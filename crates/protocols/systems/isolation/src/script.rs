@@ -45,7 +45,7 @@ pub(crate) fn parse_rows(text: &str) -> Result<Dump, Error> {
 pub(crate) fn initial_data(product: Product, action: &Action) -> Option<Dump> {
     match action.id.as_str() {
         SET_ROWS => parse_rows(&text_of(action)).ok(),
-        SETUP => Dump::from_script(product, &text_of(action)).ok(),
+        SETUP => Dump::from_setup(product, &text_of(action)).ok().map(|(dump, _)| dump),
         _ => None,
     }
 }
@@ -129,8 +129,8 @@ impl Script for Sql {
         last + 1 + preparing.count()
     }
 
-    fn remark(&self, statement: &str) -> Option<Text> {
-        syntax::remark(statement)
+    fn remarks(&self, settings: &Settings, setup: &str, statements: &[&str]) -> Vec<Text> {
+        syntax::remarks(Config::of(settings).product(), setup, statements)
     }
 
     fn split(&self, text: &str) -> Vec<String> {

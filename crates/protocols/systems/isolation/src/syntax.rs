@@ -80,7 +80,7 @@ pub(crate) fn load(product: Product, setup: &str) -> Result<Dump, Text> {
     if !is_sql(setup) {
         return load_rows(setup);
     }
-    Dump::from_script(product, setup).map_err(|(index, error)| {
+    Dump::from_setup(product, setup).map(|(dump, _)| dump).map_err(|(index, error)| {
         let statements = split_statements(setup);
         let reason = match check_names(product, &Dump::default(), &statements[..=index]) {
             _ if !error.is_refusal() => error_text(&error, product),
@@ -121,6 +121,22 @@ pub(crate) fn check_names(product: Product, data: &Dump, texts: &[&str]) -> Resu
     })
 }
 
-pub(crate) fn remark(statement: &str) -> Option<Text> {
-    Statement::parse(statement).ok()?.level().map(|_| Text::new("isolation-syntax-own-level"))
+pub(crate) fn remarks(product: Product, setup: &str, statements: &[&str]) -> Vec<Text> {
+    let parse = |texts: &[&str]| texts.iter().flat_map(|text| Statement::parse(text)).collect::<Vec<_>>();
+    let setup_texts = split_statements(setup);
+    let (preparing, running) = (parse(&setup_texts), parse(statements));
+    let level = running.iter().find_map(Statement::level).map(|_| Text::new("isolation-syntax-own-level"));
+    let collation = preparing.iter().chain(&running).find_map(Statement::unknown_collation);
+    let collation =
+        collation.map(|it| Text::new("isolation-syntax-nearest-collation").with("text", excerpt(it)));
+    let failures = Dump::from_setup(product, setup).into_iter().flat_map(|(_, failures)| failures);
+    let tolerated = failures.map(|(index, error)| {
+        let id = match error {
+            Error::IndexExists(_) => "isolation-syntax-tolerated-name",
+            Error::AmbiguousColumn(_) => "isolation-syntax-tolerated-upsert",
+            _ => "isolation-syntax-tolerated-rows",
+        };
+        Text::new(id).with("statement", excerpt(setup_texts[index]))
+    });
+    level.into_iter().chain(collation).chain(tolerated).collect()
 }

@@ -306,3 +306,17 @@ fn a_phone_has_room_for_the_awaited_row() {
         assert_eq!(drawing.contains("Row versions"), drawing.contains("B waits<"), "{height}");
     }
 }
+
+#[test]
+fn a_setup_that_runs_differently_from_a_real_server_opens_with_a_remark() {
+    let setup =
+        "CREATE TABLE a (b varchar(3) COLLATE utf8mb4_turkish_ci, c int, UNIQUE KEY u (b), UNIQUE KEY u (c));
+        INSERT INTO a VALUES ('x', 7)";
+    let run = with_setup("mysql", "default", setup, "A SELECT c FROM a WHERE b = 'X'");
+    assert_shows(&run, &[("1.", "returns 7")]);
+    let remark = netsplit_lab::run::script::remark(&run).unwrap();
+    assert!(
+        remark.contains("utf8mb4_turkish_ci is not simulated") && remark.contains("already in use"),
+        "{remark}"
+    );
+}
