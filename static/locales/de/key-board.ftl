@@ -61,22 +61,22 @@ scene-key-waiting = { $action ->
    *[other] { $count } Replikate.
 }
 scene-key-replicas-disagree = Die Replikate weichen voneinander ab, daher folgt eine weitere Runde.
-scene-key-hint-suffices = Der Schreibzugriff gelingt allein mit einem Hint.
+scene-key-hint-suffices = Der Schreibzugriff gelang allein mit einem Hint.
 scene-key-read = { $count ->
-    [one] 1 Replikat hat geantwortet, also gelingt das Lesen.
-   *[other] { $count } Replikate haben geantwortet, also gelingt das Lesen.
+    [one] 1 Replikat hat geantwortet, also gelang das Lesen.
+   *[other] { $count } Replikate haben geantwortet, also gelang das Lesen.
 }
 scene-key-written = { $count ->
-    [one] 1 Replikat hat bestätigt, also gelingt das Schreiben.
-   *[other] { $count } Replikate haben bestätigt, also gelingt das Schreiben.
+    [one] 1 Replikat hat bestätigt, also gelang das Schreiben.
+   *[other] { $count } Replikate haben bestätigt, also gelang das Schreiben.
 }
 scene-key-failed = { $action ->
-    [read] Zu wenige Replikate haben geantwortet, also scheitert das Lesen.
-   *[write] Zu wenige Replikate haben bestätigt, also erhält der Client einen Fehler.
+    [read] Zu wenige Replikate haben geantwortet, also scheiterte das Lesen.
+   *[write] Zu wenige Replikate haben bestätigt, also erhielt der Client einen Fehler.
 }
 scene-key-rejected = { $action ->
-    [read] { $node } lehnt das Lesen ab, weil zu wenige Replikate verfügbar sind.
-   *[write] { $node } lehnt das Schreiben ab, weil zu wenige Replikate verfügbar sind.
+    [read] { $node } lehnte das Lesen ab, weil zu wenige Replikate verfügbar waren.
+   *[write] { $node } lehnte das Schreiben ab, weil zu wenige Replikate verfügbar waren.
 }
 scene-key-abandoned = { $action ->
     [read] { $node } ist beim Lesen abgestürzt.

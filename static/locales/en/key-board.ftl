@@ -73,22 +73,22 @@ scene-key-waiting = { $action ->
    *[other] { $count } more replicas.
 }
 scene-key-replicas-disagree = The replicas disagree, so the read takes another round.
-scene-key-hint-suffices = The write succeeds with only a hint.
+scene-key-hint-suffices = The write succeeded with only a hint.
 scene-key-read = { $count ->
-    [one] 1 replica answered, so the read succeeds.
-   *[other] { $count } replicas answered, so the read succeeds.
+    [one] 1 replica answered, so the read succeeded.
+   *[other] { $count } replicas answered, so the read succeeded.
 }
 scene-key-written = { $count ->
-    [one] 1 replica confirmed, so the write succeeds.
-   *[other] { $count } replicas confirmed, so the write succeeds.
+    [one] 1 replica confirmed, so the write succeeded.
+   *[other] { $count } replicas confirmed, so the write succeeded.
 }
 scene-key-failed = { $action ->
-    [read] Too few replicas answered, so the read fails.
-   *[write] Too few replicas confirmed, so the client gets an error.
+    [read] Too few replicas answered, so the read failed.
+   *[write] Too few replicas confirmed, so the client got an error.
 }
 scene-key-rejected = { $action ->
-    [read] { $node } rejects the read, because too few replicas are available.
-   *[write] { $node } rejects the write, because too few replicas are available.
+    [read] { $node } rejected the read, because too few replicas were available.
+   *[write] { $node } rejected the write, because too few replicas were available.
 }
 scene-key-abandoned = { $action ->
     [read] { $node } crashed during the read.

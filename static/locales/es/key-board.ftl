@@ -61,22 +61,22 @@ scene-key-waiting = { $action ->
    *[other] { $count } réplicas más.
 }
 scene-key-replicas-disagree = Las réplicas discrepan, así que la lectura necesita otra ronda.
-scene-key-hint-suffices = La escritura tiene éxito solo con un hint.
+scene-key-hint-suffices = La escritura tuvo éxito solo con un hint.
 scene-key-read = { $count ->
-    [one] 1 réplica respondió, así que la lectura tiene éxito.
-   *[other] { $count } réplicas respondieron, así que la lectura tiene éxito.
+    [one] 1 réplica respondió, así que la lectura tuvo éxito.
+   *[other] { $count } réplicas respondieron, así que la lectura tuvo éxito.
 }
 scene-key-written = { $count ->
-    [one] 1 réplica confirmó, así que la escritura tiene éxito.
-   *[other] { $count } réplicas confirmaron, así que la escritura tiene éxito.
+    [one] 1 réplica confirmó, así que la escritura tuvo éxito.
+   *[other] { $count } réplicas confirmaron, así que la escritura tuvo éxito.
 }
 scene-key-failed = { $action ->
-    [read] Respondieron muy pocas réplicas, así que la lectura falla.
-   *[write] Confirmaron muy pocas réplicas, así que el cliente recibe un error.
+    [read] Respondieron muy pocas réplicas, así que la lectura falló.
+   *[write] Confirmaron muy pocas réplicas, así que el cliente recibió un error.
 }
 scene-key-rejected = { $action ->
-    [read] { $node } rechaza la lectura, porque hay muy pocas réplicas disponibles.
-   *[write] { $node } rechaza la escritura, porque hay muy pocas réplicas disponibles.
+    [read] { $node } rechazó la lectura, porque había muy pocas réplicas disponibles.
+   *[write] { $node } rechazó la escritura, porque había muy pocas réplicas disponibles.
 }
 scene-key-abandoned = { $action ->
     [read] { $node } se cayó durante la lectura.

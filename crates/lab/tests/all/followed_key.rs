@@ -122,11 +122,24 @@ fn cassandra_shows_the_quorum_and_the_hint_of_a_write_that_a_replica_missed() {
     for phrase in [
         "n6 (first), n1 (second), n2 (third)",
         "marked as down, so n4 sent it nothing",
-        "2 replicas confirmed, so the write succeeds",
+        "2 replicas confirmed, so the write succeeded",
         "If another replica goes down",
         "x = Lima (on n4)",
         "1 write is waiting for n2.",
     ] {
         assert!(text.contains(phrase), "{phrase}: {text}");
     }
+}
+
+#[test]
+fn each_quorum_counts_every_replica_that_confirmed() {
+    let write = json!({"at": "1s", "client": "c1", "f": "write", "key": "x", "value": "Oslo", "node": "n1"});
+    let params = json!({"write": "EACH_QUORUM", "zones": "datacenters"});
+    let mut document = documents::with_params(document("cassandra", 6, json!([]), json!([write])), &params);
+    document["topology"] = json!({"zones": [
+        {"name": "east", "nodes": ["n1", "n2", "n3", "c1"]}, {"name": "west", "nodes": ["n4", "n5", "n6"]},
+    ]});
+    let text = describe_board(&snapshot(&documents::run_until(&document, 2 * SECOND), &[], None)).join(" ");
+    assert!(text.contains("6 replicas confirmed, so the write succeeded"), "{text}");
+    assert!(text.contains("2 in each datacenter") && !text.contains("4 of 6"), "{text}");
 }

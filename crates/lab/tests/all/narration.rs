@@ -265,3 +265,17 @@ fn a_report_of_lost_writes_first_offers_what_saves_them() {
         "{report}"
     );
 }
+
+#[test]
+fn a_slow_kafka_leader_is_not_explained_as_a_follower() {
+    for (node, id) in [("b1", "why-kafka-slow-leader"), ("b2", "why-kafka-slow-broker")] {
+        let document = json!({
+            "duration": "10s", "system": {"algorithm": "kafka", "nodes": 3, "params": {"partitions": 1}},
+            "network": {"latency": "10ms"}, "workload": {"clients": 1, "mode": "open", "rate": 20},
+            "faults": [{"at": "2s", "kind": "slow", "node": node, "factor": 500}],
+        });
+        let caption = narration::caption(&netsplit_testkit::documents::run_until(&document, 4 * SECOND));
+        assert_eq!(caption.id, id, "{caption:?}");
+        assert_is_rendered(&caption.statement.text, node);
+    }
+}

@@ -162,6 +162,7 @@ scene-zk-leader = Leader, Epoche { $epoch }
 scene-zk-leader-silent = ohne Leader
 scene-zk-follower = Follower
 scene-zk-expired-holder = glaubt das Lock zu halten
+scene-zk-past-expired-holder = glaubte das Lock zu halten
 scene-zk-holds = hält das Lock
 scene-zk-held = hielt das Lock
 scene-zk-expired = Session abgelaufen

@@ -156,6 +156,7 @@ scene-zk-leader = leader, epoch { $epoch }
 scene-zk-leader-silent = lost its leader
 scene-zk-follower = follower
 scene-zk-expired-holder = thinks it holds the lock
+scene-zk-past-expired-holder = thought it held the lock
 scene-zk-holds = holds the lock
 scene-zk-held = held the lock
 scene-zk-expired = session expired

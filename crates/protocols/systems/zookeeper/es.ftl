@@ -162,6 +162,7 @@ scene-zk-leader = líder, época { $epoch }
 scene-zk-leader-silent = no oye al líder
 scene-zk-follower = seguidor
 scene-zk-expired-holder = cree tener el lock
+scene-zk-past-expired-holder = creía tener el lock
 scene-zk-holds = tiene el lock
 scene-zk-held = tuvo el lock
 scene-zk-expired = sesión expirada

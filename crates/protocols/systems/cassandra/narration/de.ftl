@@ -25,10 +25,11 @@ why-cassandra-too-few-ready = { $have ->
        *[other] Er kann { $awaited } nicht nutzen. Ein Replikat zählt nur, wenn es erreichbar und so markiert ist und weder auf Platte noch Daten wartet.
     }
 why-cassandra-too-few-in-datacenter = { $have ->
-    [0] { $level } braucht { $need } von { $copies } Replikaten je Rechenzentrum, aber in einem kann { $node } keines nutzen.
-   *[other] { $level } braucht { $need } von { $copies } Replikaten je Rechenzentrum, aber in einem kann { $node } nur { $have } nutzen.
+    [0] Ein Rechenzentrum hat kein Replikat für { $level }.
+    [one] Ein Rechenzentrum hat nur 1 Replikat für { $level }.
+   *[other] Ein Rechenzentrum hat nur { $have } Replikate für { $level }.
  }
-    .rule = Andere Rechenzentren können nicht einspringen. Ohne { $awaited } scheitern Anfragen dieser Stufe für { $percent } % des Rings.
+    .rule = Nötig sind { $need } von { $copies } Replikaten je Rechenzentrum. { $node } kann { $awaited } nicht nutzen, also scheitern Anfragen für { $percent } % des Rings.
 why-cassandra-too-few-nodes = { $scope ->
     [each] { $level } braucht { $need } von { $copies } Replikaten je Rechenzentrum, aber manche Zeilen haben dafür nur { $have }.
    *[all] { $level } braucht { $need } von { $copies } Replikaten, aber manche Zeilen haben dafür nur { $have }.

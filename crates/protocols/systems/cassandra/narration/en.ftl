@@ -29,10 +29,11 @@ why-cassandra-too-few-ready = { $have ->
        *[other] It cannot use { $awaited }. A replica counts only if it is reachable, is marked as up, and is not waiting for its disk or its data.
     }
 why-cassandra-too-few-in-datacenter = { $have ->
-    [0] { $level } needs { $need } of { $copies } replicas in each datacenter, but in one of them { $node } can use none.
-   *[other] { $level } needs { $need } of { $copies } replicas in each datacenter, but in one of them { $node } can use only { $have }.
+    [0] One datacenter has no replica available for { $level }.
+    [one] One datacenter has only 1 replica available for { $level }.
+   *[other] One datacenter has only { $have } replicas available for { $level }.
  }
-    .rule = Other datacenters cannot stand in for it. Without { $awaited }, requests at this level fail for { $percent }% of the ring.
+    .rule = This level needs { $need } of { $copies } replicas in each datacenter. { $node } cannot use { $awaited }, so requests fail for { $percent }% of the ring.
 why-cassandra-too-few-nodes = { $scope ->
     [each] { $level } needs { $need } of { $copies } replicas in each datacenter, but some rows have only { $have } that can count.
    *[all] { $level } needs { $need } of { $copies } replicas, but some rows have only { $have } that can count.

@@ -25,10 +25,11 @@ why-cassandra-too-few-ready = { $have ->
        *[other] No puede usar { $awaited }. Una réplica solo cuenta si es accesible, está marcada como activa y no espera a su disco ni a sus datos.
     }
 why-cassandra-too-few-in-datacenter = { $have ->
-    [0] { $level } necesita { $need } de { $copies } réplicas en cada centro de datos, pero en uno { $node } no puede usar ninguna.
-   *[other] { $level } necesita { $need } de { $copies } réplicas en cada centro de datos, pero en uno { $node } solo puede usar { $have }.
+    [0] Un centro de datos no tiene réplicas para { $level }.
+    [one] Un centro de datos solo tiene 1 réplica para { $level }.
+   *[other] Un centro de datos solo tiene { $have } réplicas para { $level }.
  }
-    .rule = Los demás centros no pueden suplirlo. Sin { $awaited }, las peticiones con este nivel fallan en el { $percent } % del anillo.
+    .rule = Hacen falta { $need } de { $copies } réplicas en cada centro. { $node } no puede usar { $awaited }, así que fallan las peticiones del { $percent } % del anillo.
 why-cassandra-too-few-nodes = { $scope ->
     [each] { $level } necesita { $need } de { $copies } réplicas en cada centro de datos, pero para ello algunas filas solo tienen { $have }.
    *[all] { $level } necesita { $need } de { $copies } réplicas, pero para ello algunas filas solo tienen { $have }.

@@ -128,9 +128,9 @@ impl Server {
         let RequestState::Write(write) = &mut in_flight.state else { return };
         let quota =
             write.missing.iter_mut().find(|quota| quota.includes(from.unwrap_or(self.me), &self.plan));
+        let (tracked, counts) = ((request.operation.key, id), quota.is_some());
         // A datacenter that has its quorum cannot make up for another one.
         let quota = quota.filter(|quota| quota.required > 0 || write.answered);
-        let (tracked, counts) = ((request.operation.key, id), quota.is_some());
         if let Some(from) = from {
             let Some(index) = write.silent.iter().position(|node| *node == from) else { return };
             write.silent.remove(index);

@@ -51,6 +51,11 @@ why-kafka-stalled-takeover = { $node } ist zum Leader von { $partition } gewähl
     .rule = Ein neuer Leader schreibt zuerst seine Leader-Epoche auf die Platte. Seine Heartbeats laufen weiter, also ersetzt ihn der Controller nicht.
 why-kafka-reduced-isr = { $node } führt { $partition } ohne { $awaited }: { $have } von { $total } Replikaten in sync, bei einem Minimum von { $need }.
     .rule = Ein Record ist committet, sobald die In-Sync-Replikate (ISR) ihn haben. Ein Replikat kehrt in die ISR zurück, wenn es aufgeholt hat.
+why-kafka-slow-leader = { $node } { $node-count ->
+    [one] ist langsam, bleibt
+   *[other] sind langsam, bleiben
+ } aber Partitions-Leader.
+    .rule = Jeder Schreibvorgang läuft über den Leader. Der Controller ersetzt einen langsamen Leader erst nach { $value } ohne Heartbeat.
 why-kafka-slow-broker = { $node } { $node-count ->
     [one] ist langsam, bleibt
    *[other] sind langsam, bleiben

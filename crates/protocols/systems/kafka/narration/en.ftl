@@ -51,6 +51,11 @@ why-kafka-stalled-takeover = { $node } has been elected to lead { $partition }, 
     .rule = A new leader first syncs its leader epoch to disk. Its heartbeats continue, so the controller does not replace it.
 why-kafka-reduced-isr = { $node } leads { $partition } without { $awaited }: { $have } of { $total } replicas in sync, with a minimum of { $need }.
     .rule = A record is committed once the in-sync replicas (ISR) have it. A replica can rejoin the ISR after it returns and catches up.
+why-kafka-slow-leader = { $node } { $node-count ->
+    [one] is slow, but remains a partition leader.
+   *[other] are slow, but remain partition leaders.
+ }
+    .rule = Every write to a partition goes through its leader. The controller replaces a slow leader only after { $value } without a heartbeat.
 why-kafka-slow-broker = { $node } { $node-count ->
     [one] is slow, but stays
    *[other] are slow, but stay

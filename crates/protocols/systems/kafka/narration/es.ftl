@@ -51,6 +51,11 @@ why-kafka-stalled-takeover = { $node } ha sido elegido líder de { $partition },
     .rule = Un nuevo líder guarda primero su época en disco. Sus heartbeats continúan, así que el controlador no lo sustituye.
 why-kafka-reduced-isr = { $node } lidera { $partition } sin { $awaited }: { $have } de { $total } réplicas sincronizadas, con un mínimo de { $need }.
     .rule = Un registro tiene commit cuando lo tienen las réplicas sincronizadas (ISR). Una réplica vuelve al ISR cuando regresa y se pone al día.
+why-kafka-slow-leader = { $node } { $node-count ->
+    [one] va lento, pero sigue siendo líder de partición.
+   *[other] van lentos, pero siguen siendo líderes de partición.
+ }
+    .rule = Toda escritura pasa por el líder de su partición. El controlador solo sustituye a un líder lento tras { $value } sin heartbeats.
 why-kafka-slow-broker = { $node } { $node-count ->
     [one] va lento, pero sigue
    *[other] van lentos, pero siguen

@@ -81,12 +81,19 @@ fn quorum_section(cluster: &Cluster<'_>, row: &FocusRow<'_>) -> Section {
     let level = if matches!(kind, Some(RequestKind::Read(_))) { config.read } else { config.write };
     let name = if kind == Some(RequestKind::Other) { "SERIAL" } else { level.name() };
     let total = if level.is_local() { config.replication as usize } else { row.followed.holders.len() };
-    let section = TrackedRequest::quorum_section(request, name.to_owned(), total, cluster.context);
+    let mut section = TrackedRequest::quorum_section(request, name.to_owned(), total, cluster.context);
     let live = row.followed.holders.iter().filter(|node| cluster.is_live(**node)).count();
     match kind {
         Some(RequestKind::Other) => section.remark(text!("scene-cassandra-uses-paxos")),
         _ if cluster.plan.is_per_datacenter(level) => {
-            section.remark(text!("scene-cassandra-each-datacenter", count = config.replication / 2 + 1))
+            let count = config.replication / 2 + 1;
+            section.header.note = text!("scene-cassandra-needs-each", count = count).into();
+            // No total number of responses is enough, so the tally has no threshold.
+            section.form = SectionForm::Quorum(0);
+            if matches!(kind, Some(RequestKind::Write(_))) && section.headline.tone == Tone::Waiting {
+                section.headline.text = text!("scene-cassandra-awaits-datacenters");
+            }
+            section.remark(text!("scene-cassandra-each-datacenter", count = count))
         }
         _ if section.headline.tone == Tone::Bad => section,
         // With these levels, it matters which replicas are down, or not at all.

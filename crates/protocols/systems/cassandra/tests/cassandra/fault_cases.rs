@@ -379,7 +379,7 @@ fn each_quorum_needs_a_quorum_in_every_datacenter() {
             let experiment = two_datacenters("EACH_QUORUM", 3, function, &down);
             assert_eq!(scripted_successes(&experiment), 0);
             let caption = caption(&experiment).statement.text;
-            assert!(caption.contains("needs 2 of 3 replicas in each datacenter"), "{caption}");
+            assert!(caption.contains("One datacenter has only 1 replica available"), "{caption}");
         }
     }
 }

@@ -60,7 +60,8 @@ fn contender_row(node: u32, session: &Session, hue: u32, context: &SceneContext<
     };
     track.push(held.hue(hue).label(label));
     let expired = Span::bar(deadline, end).id("expired").fill(Fill::Hatched).tone(Tone::Bad);
-    track.push(expired.label(text!("scene-etcd-unaware")));
+    let label = if session.holds { text!("scene-etcd-unaware") } else { text!("scene-etcd-was-unaware") };
+    track.push(expired.label(label));
     if session.holds {
         track.push(
             Span::bar(now, deadline).id(format!("lock-{}", context.name(node))).hue(hue).fill(Fill::Pending),

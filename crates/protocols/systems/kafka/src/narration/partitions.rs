@@ -159,14 +159,24 @@ impl Cluster<'_> {
             self.is_serving(*broker) && self.image.partitions.iter().any(|it| it.isr.contains(broker))
         };
         let silent = self.active.zip(brokers().find(|broker| self.is_silent(*broker)));
-        let slow = brokers().filter(|broker| self.context.is_slow(*broker)).filter(in_isr);
+        let (slow_leaders, slow_followers): (Vec<u32>, Vec<u32>) = brokers()
+            .filter(|broker| self.context.is_slow(*broker))
+            .filter(in_isr)
+            .partition(|broker| self.image.partitions.iter().any(|it| it.leader == Some(*broker)));
         let stalled = brokers()
             .filter(|broker| self.context.core.nodes[*broker as usize].is_disk_stalled)
             .filter(in_isr);
         let waits = [
             silent.map(|(active, broker)| self.session_wait(Reason::tolerated, active, broker, "other")),
             (0..self.plan.config.partitions).find_map(|number| self.reduced_isr(number)),
-            about_nodes(Reason::degrading(Text::new("why-kafka-slow-broker")).setting("lag"), slow),
+            about_nodes(
+                Reason::degrading(Text::new("why-kafka-slow-leader")).setting("session"),
+                slow_leaders.into_iter(),
+            ),
+            about_nodes(
+                Reason::degrading(Text::new("why-kafka-slow-broker")).setting("lag"),
+                slow_followers.into_iter(),
+            ),
             about_nodes(Reason::tolerated(Text::new("why-kafka-stalled-broker")), stalled),
         ];
         waits.into_iter().flatten()

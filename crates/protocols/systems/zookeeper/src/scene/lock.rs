@@ -11,14 +11,12 @@ use super::LOCK_HUE;
 use super::ensemble::Ensemble;
 use crate::Contender;
 
-/// The board scrolls by this many hold times, or session timeouts if the lock is never released.
-const STEP: u64 = 3;
-
 pub(super) fn add_board(scene: &mut Scene, ensemble: &Ensemble<'_>) {
     let (now, config) = (ensemble.context.now(), &ensemble.latest.1.config);
-    let step = STEP * if config.hold > 0 { config.hold } else { config.session_timeout() };
-    let from = (now / step).saturating_sub(1) * step;
-    let mut tracks = Tracks::new(text!("scene-zk-lock"), from, from + 2 * step);
+    // The axis spans six hold times, or three session timeouts if the lock is never released.
+    let (step, steps) = if config.hold > 0 { (3 * config.hold, 2) } else { (config.session_timeout(), 3) };
+    let from = (now / step).saturating_sub(steps - 1) * step;
+    let mut tracks = Tracks::new(text!("scene-zk-lock"), from, from + steps * step);
     let expiry = last_expiry(ensemble);
     tracks.rows =
         ensemble.contenders.iter().map(|(node, contender)| row(ensemble, *node, contender, expiry)).collect();
@@ -71,7 +69,12 @@ fn row(ensemble: &Ensemble<'_>, node: u32, contender: &Contender, expiry: Option
         let label = if is_over { text!("scene-zk-held") } else { text!("scene-zk-holds") };
         track.push(Span::bar(from, valid_until).hue(LOCK_HUE).label(label));
         let overstay = Span::bar(valid_until, to).id("expired-holder").fill(Fill::Hatched).tone(Tone::Bad);
-        track.push(overstay.label(text!("scene-zk-expired-holder")));
+        let label = if tenure.to.is_some() {
+            text!("scene-zk-past-expired-holder")
+        } else {
+            text!("scene-zk-expired-holder")
+        };
+        track.push(overstay.label(label));
     }
     for at in &contender.recent.0.wakeups {
         track.push(Span::point(ensemble.true_time(node, *at)).id("wakeups").tone(Tone::Warning));
