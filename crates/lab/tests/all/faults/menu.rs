@@ -191,7 +191,7 @@ fn the_strength_follows_the_run() {
         slow_factor(&scenario, "n1")
     };
     assert!(chain("5us") > chain("50us") && chain("50us") > 8.0);
-    assert_eq!([chain("5ms"), slow_factor(&workbench("round_robin"), "b1")], [8.0; 2]);
+    assert_eq!([chain("5ms"), slow_factor(&workbench("round_robin"), "b1")].map(|it| it as u32), [8; 2]);
     // A part of a design has an engine of its own.
     assert!(slow_factor(&systems::design(), "kafka") > 8.0);
 

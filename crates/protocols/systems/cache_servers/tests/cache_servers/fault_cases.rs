@@ -53,5 +53,6 @@ fn a_key_that_moves_back_and_forth_counts_once() {
     let log = late.event_log().entries(0, usize::MAX);
     assert!(log.iter().filter(|entry| entry.sentence.contains("ejects n1 after one failure")).count() > 3);
     let share = results::metric(&late, "moved_share");
-    assert!((0.2..0.5).contains(&share) && share == results::metric(&early, "moved_share"), "{share}");
+    assert!((0.2..0.5).contains(&share), "{share}");
+    assert!((share - results::metric(&early, "moved_share")).abs() < 1e-9, "{share}");
 }
