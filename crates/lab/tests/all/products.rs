@@ -33,7 +33,11 @@ fn settings_are_converted_from_their_products_units_and_values() {
         ("single_leader", json!({"wal_sender_timeout": 5000}), json!({"wal_sender_timeout": "5s"})),
         ("bounded_hash", json!({"hash-balance-factor": 150}), json!({"load_bound": 150})),
         ("round_robin", json!({"proxy_next_upstream_tries": 3}), json!({"retries": 2})),
-        ("round_robin", json!({"retry_on": "connect-failure,5xx"}), json!({"retry_on": "error"})),
+        (
+            "round_robin",
+            json!({"retry_on": "connect-failure,5xx"}),
+            json!({"retry_on": "error", "retries": 1}),
+        ),
         ("round_robin", json!({"retry_on": "timeout"}), json!({"retry_on": "timeout"})),
         (
             "round_robin",
