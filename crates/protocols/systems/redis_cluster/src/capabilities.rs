@@ -33,6 +33,6 @@ pub(crate) static VOCABULARY: Vocabulary = Vocabulary::EMPTY
 /// several parameter ids, or several values, separated by spaces.
 const IGNORED_PARAMS: &[Rule] = &[
     ("validity", Off("replicas")),
-    ("wait appendonly min_replicas max_lag", NO_WRITES),
+    ("wait appendonly", NO_WRITES),
     ("max_lag", Off("min_replicas")),
 ];
