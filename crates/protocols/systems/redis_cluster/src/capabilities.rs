@@ -31,8 +31,5 @@ pub(crate) static VOCABULARY: Vocabulary = Vocabulary::EMPTY
 
 /// Each rule lists parameters and the condition under which they have no effect. One string can hold
 /// several parameter ids, or several values, separated by spaces.
-const IGNORED_PARAMS: &[Rule] = &[
-    ("validity", Off("replicas")),
-    ("wait appendonly", NO_WRITES),
-    ("max_lag", Off("min_replicas")),
-];
+const IGNORED_PARAMS: &[Rule] =
+    &[("validity", Off("replicas")), ("wait appendonly", NO_WRITES), ("max_lag", Off("min_replicas"))];
