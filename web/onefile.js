@@ -116,7 +116,7 @@ export async function make(run, systems, galleryId) {
   const { lang } = document.documentElement;
   const languages = globalThis.netsplitLanguages;
   const parts = ['bg', 'finder', 'pages', 'sheets', 'glossary', 'lecture', ...systems.split(' ')].flatMap((name) => globalThis.netsplitParts?.withBases(name) ?? name);
-  if (parts.includes('build')) parts.push('lecture_design');
+  if (parts.includes('build')) parts.push('lecture_design', 'design_checks');
   if (parts.includes('dashboard')) parts.push('lecture_chart');
   const wanted = (/** @type {string} */ address) => {
     if (/^(interpreter\.wasm|code-editor\.js|exercises\.json)/.test(address)) return parts.includes('interpreter');

@@ -23,7 +23,7 @@ pub const NARRATION: &str = "narration";
 pub const NARRATION_SUFFIX: &str = "_narration";
 /// Changes or inspects a run: dialogs, settings and lessons.
 pub const WORKBENCH: &str = "workbench";
-/// The workbench's menus and its Details drawer.
+/// The workbench's menus, its Details drawer, the space-time diagram and exports.
 pub const PANELS: &str = "panels";
 /// The records of all systems. A design reads them all, but needs only the messages of its own parts.
 pub const DECLARATIONS: &str = "declarations";
@@ -50,6 +50,8 @@ pub const STORY_EDITOR: &str = "story_editor";
 pub const CHECKERS: &str = "checkers";
 /// Reads and runs designs.
 pub const DESIGN: &str = "design";
+/// Checks a design, which the gallery's stories do not need. It has to load with [`VALIDATOR`] if a design is open.
+pub const DESIGN_CHECKS: &str = "design_checks";
 /// Draws a design.
 pub const BUILD: &str = "build";
 /// The palette, the inspector and their edits.

@@ -67,7 +67,7 @@ impl App {
                 self.comparison.reset(self.stage.renderer.theme());
                 self.stage.overlay.dragged_line = None;
             }
-            Command::TabSelected => if_loaded!(part::WORKBENCH, {
+            Command::TabSelected => if_loaded!(part::PANELS, {
                 reveal_in_diagram(&mut self.diagram, &mut self.cx);
                 reveal_in_event_log(&mut self.event_log, &self.cx);
             }),

@@ -33,7 +33,10 @@ use crate::workbench::compare::model::CompareMsg;
 use crate::workbench::stage::model::{PointerPhase, StageMsg};
 
 /// The parts that any change to a run needs. Menus and settings offer other systems, which takes the catalog.
-const EDITING_PARTS: [&str; 4] = [part::WORKBENCH, part::PANELS, part::CATALOG, part::TWINS];
+fn editing_parts(cx: &Context) -> Vec<&'static str> {
+    let checks = cx.run.scenario.is_design().then_some(part::DESIGN_CHECKS);
+    [part::WORKBENCH, part::PANELS, part::CATALOG, part::TWINS].into_iter().chain(checks).collect()
+}
 
 /// Starts loading any missing parts that `msg` needs. Returns whether it deferred the message, which is
 /// then dispatched again after loading.
@@ -71,15 +74,15 @@ fn required_parts(cx: &Context, msg: &Msg) -> Vec<&'static str> {
         Msg::Stage(StageMsg::Pointer(pointer)) if pointer.phase != PointerPhase::Up => Vec::new(),
         Msg::Story(msg) => on_demand!(part::VIEWER, {
             let scenario = cx.run.session.as_ref().and_then(|session| msg.scenario(session));
-            scenario.map_or_else(|| EDITING_PARTS.to_vec(), |scenario| systems::for_scenario(&scenario))
+            scenario.map_or_else(|| editing_parts(cx), |scenario| systems::for_scenario(&scenario))
         }),
         // The host's commands must not overtake each other.
         Msg::Browser(BrowserMsg::HostMessage(text)) => {
-            cx.ui.awaited_parts.iter().map(|(part, _)| *part).chain(parts_for_host(text)).collect()
+            cx.ui.awaited_parts.iter().map(|(part, _)| *part).chain(parts_for_host(cx, text)).collect()
         }
         Msg::Welcome(WelcomeMsg::RunAction) | Msg::ReportProgress(_) => vec![part::WORKBENCH],
         _ if msg.feature_msg().is_some_and(FeatureMsg::sets_field_text) => vec![part::WORKBENCH],
-        _ if !EDITING_PARTS.into_iter().all(parts::is_loaded) => EDITING_PARTS.to_vec(),
+        _ if !editing_parts(cx).into_iter().all(parts::is_loaded) => editing_parts(cx),
         _ => on_demand!(part::WORKBENCH, {
             let mut feature_parts = msg.feature_msg().map(FeatureMsg::parts).unwrap_or_default();
             if feature_parts.contains(&part::FINDER) {
@@ -90,17 +93,17 @@ fn required_parts(cx: &Context, msg: &Msg) -> Vec<&'static str> {
     }
 }
 
-fn parts_for_host(text: &str) -> Vec<&'static str> {
+fn parts_for_host(cx: &Context, text: &str) -> Vec<&'static str> {
     if !parts::is_loaded(part::VIEWER) {
         return vec![part::VIEWER];
     }
     on_demand!(
         part::VIEWER,
         match protocol::parse_request(text).command {
-            Ok(HostCommand::Open(request)) => [parts_for_request(&request), EDITING_PARTS.to_vec()].concat(),
+            Ok(HostCommand::Open(request)) => [parts_for_request(&request), editing_parts(cx)].concat(),
             Ok(HostCommand::SetPlaying(_) | HostCommand::Seek(_) | HostCommand::SetSpeed(_)) | Err(_) =>
                 Vec::new(),
-            Ok(_) => EDITING_PARTS.to_vec(),
+            Ok(_) => editing_parts(cx),
         }
     )
 }

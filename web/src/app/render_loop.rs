@@ -199,12 +199,13 @@ impl App {
     /// Returns whether any of them has something new to show.
     fn run_background_work(&mut self, wall_ms: f64, budget_ms: f64, budget_scale: f64) -> bool {
         // `|` does not short-circuit, so every task gets its turn.
-        if_loaded!(part::WORKBENCH, self.poll_tools(wall_ms, budget_ms))
+        if_loaded!(part::PANELS, self.advance_diagram(wall_ms))
+            | if_loaded!(part::WORKBENCH, self.poll_tools(budget_ms))
             | self.poll_screens(wall_ms, budget_ms)
             | advance_lookahead(&mut self.cx, budget_scale)
     }
 
-    fn poll_tools(&mut self, wall_ms: f64, budget_ms: f64) -> bool {
+    fn advance_diagram(&mut self, wall_ms: f64) -> bool {
         let diagram_moved = poll_diagram(&mut self.diagram, &mut self.diagram_canvas, &self.cx, wall_ms);
         draw_diagram_if_open(
             &mut self.diagram,
@@ -214,7 +215,10 @@ impl App {
             &self.cx,
         );
         diagram_moved
-            | advance_cap_analysis(&mut self.sheets, &self.cx, budget_ms)
+    }
+
+    fn poll_tools(&mut self, budget_ms: f64) -> bool {
+        advance_cap_analysis(&mut self.sheets, &self.cx, budget_ms)
             | poll_sweep(&mut self.sweep, &mut self.sweep_workers, &self.cx, budget_ms)
             | self.why.poll(&self.cx, budget_ms)
             | poll_search(&mut self.search, &mut self.cx, budget_ms)
@@ -310,7 +314,7 @@ impl App {
             if_loaded!(part::VIEWER, notify_host(&mut self.host, &self.cx));
         }
         if has_panels {
-            if_loaded!(part::WORKBENCH, self.refresh_details());
+            if_loaded!(part::PANELS, self.refresh_details());
             on_demand!(part::VIEWER, refresh_guarantees(&mut self.cx.run, &self.cx.ui));
         }
         self.announce_latest_event();

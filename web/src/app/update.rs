@@ -16,6 +16,7 @@ use crate::inspect::charts::model::ChartMsg;
 use crate::inspect::event_log::update::update_event_log;
 use crate::inspect::search::entry::update_search;
 use crate::inspect::sheets::update::update_sheets;
+use crate::inspect::spacetime::model::DiagramMsg;
 use crate::inspect::spacetime::update::{on_diagram_wheel, update_diagram};
 use crate::inspect::sweep::update::update_sweep;
 use crate::learn::lesson::update::update_lesson;
@@ -112,17 +113,12 @@ impl App {
         match msg {
             Msg::Charts(msg) => self.charts.update(msg, &mut self.cx.run.chart_window_secs),
             Msg::Diagram(msg) => {
-                update_diagram(&mut self.diagram, &mut self.diagram_canvas, &mut self.cx, &msg);
+                self.update_diagram(&msg);
                 false
             }
             Msg::Browser(BrowserMsg::DiagramWheel(event)) => {
-                on_diagram_wheel(
-                    &mut self.diagram,
-                    &mut self.diagram_canvas,
-                    &self.surfaces,
-                    &mut self.cx,
-                    &event,
-                );
+                let Self { diagram, diagram_canvas, surfaces, cx, .. } = self;
+                on_demand!(part::PANELS, on_diagram_wheel(diagram, diagram_canvas, surfaces, cx, &event));
                 false
             }
             Msg::Browser(BrowserMsg::ContextMenu(event)) => {
@@ -200,10 +196,8 @@ impl App {
             Msg::Stage(msg) => update_stage(&mut self.stage, &mut self.cx, msg),
             Msg::Charts(msg) => drop(self.charts.update(msg, &mut self.cx.run.chart_window_secs)),
             Msg::EventLog(msg) => update_event_log(&mut self.event_log, &mut self.cx, msg),
-            Msg::Export(format) => self.export(format),
-            Msg::Diagram(msg) => {
-                update_diagram(&mut self.diagram, &mut self.diagram_canvas, &mut self.cx, &msg)
-            }
+            Msg::Export(format) => on_demand!(part::PANELS, self.export(format)),
+            Msg::Diagram(msg) => self.update_diagram(&msg),
             Msg::Sheets(msg) => update_sheets(&mut self.sheets, &mut self.cx, msg),
             Msg::Sweep(msg) => update_sweep(&mut self.sweep, &mut self.sweep_workers, &mut self.cx, msg),
             Msg::Why(msg) => self.why.update(&mut self.cx, msg),
@@ -235,6 +229,13 @@ impl App {
         if let Msg::Screen(msg) = msg {
             self.screens.update(&*msg, &stages, &mut self.cx);
         }
+    }
+
+    fn update_diagram(&mut self, msg: &DiagramMsg) {
+        on_demand!(
+            part::PANELS,
+            update_diagram(&mut self.diagram, &mut self.diagram_canvas, &mut self.cx, msg)
+        );
     }
 
     fn export(&mut self, format: ExportFormat) {

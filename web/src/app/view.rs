@@ -298,7 +298,7 @@ impl App {
             .child(ui.sheet.map(sheet))
             .child(
                 ui.shows_diagram()
-                    .then(|| once_loaded!(part::WORKBENCH, diagram_view(&self.diagram, refs, dispatch)))
+                    .then(|| once_loaded!(part::PANELS, diagram_view(&self.diagram, refs, dispatch)))
                     .flatten(),
             )
             .child(self.view_region(Region::AboveVerdict))

@@ -13,6 +13,11 @@ pub fn mentions_design(document: &str) -> bool {
     document.contains("\"systems\"") || document.contains("\"architecture\"")
 }
 
+/// Returns the part that checks a design, once the page has begun to check every scenario.
+pub fn design_checks(is_design: bool) -> Option<&'static str> {
+    (is_design && parts::is_loaded(part::VALIDATOR)).then_some(part::DESIGN_CHECKS)
+}
+
 /// Returns the existing systems that a design has as parts. That includes those of its comparison.
 pub fn member_systems(scenario: &Scenario) -> Vec<&'static str> {
     let find = |scenario: &Scenario| {

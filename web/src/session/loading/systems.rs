@@ -9,7 +9,7 @@ use netsplit_lab::scenario::Scenario;
 use netsplit_lab::scenario::twins::BYZANTINE;
 use netsplit_on_demand::part;
 
-use super::design::{member_systems, mentions_design, parts_for_systems};
+use super::design::{design_checks, member_systems, mentions_design, parts_for_systems};
 use super::parts;
 use super::words::{parts_of_document, stories_of};
 
@@ -39,13 +39,15 @@ pub fn awaited_by_document(text: &str) -> Vec<&'static str> {
         let systems = required.iter().map(|part| if *part == part::BUILD { part::DESIGN } else { part });
         required.extend(systems.filter_map(stories_of).collect::<Vec<_>>());
     }
-    required.push(part::VALIDATOR);
+    required.push(if mentions_design(text) { part::DESIGN_CHECKS } else { part::VALIDATOR });
     parts::missing(&required)
 }
 
 /// Like [`awaited_by_document`], for one of the gallery's stories.
 pub fn awaited_by_story(text: &str) -> Vec<&'static str> {
-    parts::missing(&for_document(text, parts::is_loaded(part::CATALOG)))
+    let mut required = for_document(text, parts::is_loaded(part::CATALOG));
+    required.extend(design_checks(mentions_design(text)));
+    parts::missing(&required)
 }
 
 fn for_document(text: &str, has_catalog: bool) -> Vec<&'static str> {
@@ -110,6 +112,7 @@ pub fn for_scenario(scenario: &Scenario) -> Vec<&'static str> {
             parts.extend(for_algorithm(pattern, other));
         }
     }
+    parts.extend(design_checks(scenario.is_design()));
     let screens = SCREEN_PARTS.iter().filter(|(is_needed, _)| is_needed(scenario));
     let members = if needs_screen(scenario, part::BUILD) { member_systems(scenario) } else { Vec::new() };
     for part in screens.flat_map(|(_, parts)| parts.iter().copied()).chain(members) {

@@ -43,7 +43,7 @@ pub(super) fn expand(validator: &mut Validator<'_>, document: &mut Value) {
 
 /// Checks the design in the document's `system`, and puts its names in scope.
 pub(super) fn check(validator: &mut Validator<'_>, document: &Value, run_end: Duration) {
-    on_demand!(part::DESIGN, check_document(validator, document, run_end));
+    on_demand!(part::DESIGN_CHECKS, check_document(validator, document, run_end));
 }
 
 fn check_document(validator: &mut Validator<'_>, document: &Value, run_end: Duration) {
