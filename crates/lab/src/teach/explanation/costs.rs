@@ -120,8 +120,8 @@ fn figures(observed: &Observed) -> Vec<Figure> {
 
 fn series_figure(Observed { run, window, .. }: &Observed, cost: SeriesCost) -> Option<Figure> {
     let (id, form) = match cost {
-        SeriesCost::Peak(id) | SeriesCost::Lowest(id) => (id, "worst"),
-        SeriesCost::Increase(id) => (id, "increase"),
+        SeriesCost::Peak(id) | SeriesCost::Lowest(id) | SeriesCost::Divergence(id) => (id, "worst"),
+        SeriesCost::Increase(id) | SeriesCost::Output(id) => (id, "increase"),
     };
     let algorithm = run.instance().algorithm();
     let index = algorithm.series.iter().position(|series| series.id == id)?;

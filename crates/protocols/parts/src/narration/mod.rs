@@ -18,28 +18,34 @@
 //! | value | One sentence with the numbers. A decision may omit it, and then uses its note's sentence. |
 //! | `.rule` | One sentence with the rule that applies. |
 //! | `.past` | For a wait with a [timer](Reason::timer), the sentence to show once it has ended. |
+//! | `.phase` | For a decision, the system's name for the phase of a recovery that it ends, such as "Election". |
 //! | `.badge` | Optionally, a few words to show on each waiting node. A number in it says what it counts. |
 //!
 //! Each of them gets the arguments of the reason's text or note, and those that the methods of [`Reason`] name.
 //!
+//! The message `tradeoff-SYSTEM-SETTING` says what a fix gives up. `SYSTEM` is the system's folder, both names have hyphens
+//! for underscores, and `$value` is the new value. Its attribute `.higher`, `.lower`, `.on`, `.off` or an option's id is
+//! used if it matches the change, and otherwise the message's own text, if it has any. A number that leaves 0 is `.on` or else
+//! `.higher`, and one that becomes 0 is `.off` or else `.lower`.
+//!
 //! # Example
 //!
 //! ```
-//! use netsplit_parts::narration::{Decision, NarrationContext, Narrator, Reason, WhatIf};
+//! use netsplit_parts::narration::{Decision, NarrationContext, Narrator, Reason};
 //! use netsplit_sim::view::Text;
 //!
 //! const PRIMARY: u32 = 0;
 //! const BACKUP: u32 = 1;
 //!
 //! static NARRATOR: Narrator = Narrator::new(narrate, |note, _settings| match note.id {
-//!     "backup-takes-over" => Some(Reason::decision(Decision::Elect).setting("timeout")),
+//!     "backup-takes-over" => Some(Reason::decision(Decision::Elect).adjustable("timeout")),
 //!     _ => None,
 //! });
 //!
 //! fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
 //!     if !context.can_reach(PRIMARY, BACKUP) {
 //!         let wait = Reason::blocking(Text::new("why-backup-silent")).by([PRIMARY]).awaiting([BACKUP]);
-//!         reasons.push(wait.what_if(WhatIf::new("why-backup-async").turn_on("asynchronous")));
+//!         reasons.push(wait.vary("asynchronous"));
 //!     }
 //!     reasons.push(Reason::standing_rule(Text::new("why-backup-rule")));
 //! }
@@ -47,6 +53,7 @@
 
 mod context;
 mod reason;
+mod variation;
 mod what_if;
 
 use netsplit_sim::declare::Settings;
@@ -54,6 +61,7 @@ use netsplit_sim::view::Text;
 
 pub use context::NarrationContext;
 pub use reason::{Countdown, Decision, Progress, Reason, ReasonKind};
+pub use variation::Variation;
 pub use what_if::{Change, WhatIf};
 
 /// A system's explanations of itself. [`Capabilities::narrator`](crate::capabilities::Capabilities::narrator)
@@ -93,6 +101,10 @@ pub enum Cost {
     Lowest(&'static str),
     /// The growth of a count of something undesirable, such as aborted tasks.
     Increase(&'static str),
+    /// The growth of a count of finished work, in a system without clients. A fault that lowers it has slowed the work.
+    Output(&'static str),
+    /// The highest value of something that is 0 when the replicas agree. A report says when it was back to normal.
+    Divergence(&'static str),
 }
 
 /// Wraps a static [`Narrator`], so that the page downloads it separately from its system.

@@ -4,7 +4,7 @@ use netsplit_sim::declare::Aspect;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Arg, Text};
 
-use super::WhatIf;
+use super::{Variation, WhatIf};
 
 /// The part that a [`Reason`] plays in an explanation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -90,6 +90,10 @@ pub struct Reason {
     pub setting: Option<String>,
     /// The changes of settings that are worth a replay, the most promising first.
     pub what_ifs: Vec<WhatIf>,
+    /// The settings that could remove the harm that it does.
+    pub variations: Vec<Variation>,
+    /// The ids of the guarantees and invariants whose violations it explains.
+    pub explained_ids: &'static [&'static str],
 }
 
 impl Reason {
@@ -104,6 +108,8 @@ impl Reason {
             tally: None,
             setting: None,
             what_ifs: Vec::new(),
+            variations: Vec::new(),
+            explained_ids: &[],
         }
     }
 
@@ -194,8 +200,49 @@ impl Reason {
     /// Suggests other settings. They are offered only after a replay, and skipped if the run has them already.
     #[must_use]
     pub fn what_if(mut self, what_if: WhatIf) -> Self {
-        self.what_ifs.push(what_if);
+        self.what_ifs.push(what_if.clone());
+        self.vary_together(what_if.changes.into_iter().map(|(id, _)| id))
+    }
+
+    /// Names a setting that matters here. The search for a fix tries both directions, several sizes and each option.
+    ///
+    /// Name only what an operator could change, not what describes the workload or the hardware. The standing rule's
+    /// settings are tried for any harm, after those of the other reasons.
+    #[must_use]
+    pub fn vary(self, id: impl Into<String>) -> Self {
+        self.vary_together([id])
+    }
+
+    /// Combines [`Self::setting`] and [`Self::vary`].
+    #[must_use]
+    pub fn adjustable(self, id: impl Into<String> + Clone) -> Self {
+        self.setting(id.clone()).vary(id)
+    }
+
+    /// Names settings that depend on each other. Those of the same type move in step, such as the two ends of a range or
+    /// the levels of reads and writes. Otherwise each combination is tried.
+    #[must_use]
+    pub fn vary_together(mut self, ids: impl IntoIterator<Item = impl Into<String>>) -> Self {
+        self.variations
+            .push(Variation { ids: ids.into_iter().map(Into::into).collect(), options: Vec::new() });
         self
+    }
+
+    /// Limits the choices that were named last to these options, such as those that the chosen product has.
+    #[must_use]
+    pub fn among(mut self, options: impl IntoIterator<Item = &'static str>) -> Self {
+        if let Some(variation) = self.variations.last_mut() {
+            variation.options.extend(options);
+        }
+        self
+    }
+
+    /// Makes this the deciding rule for violations of these guarantees or invariants, and for no others.
+    ///
+    /// A wait or a decision that has occurred takes precedence over a risk, which only says what could occur.
+    #[must_use]
+    pub fn explains(self, explained_ids: &'static [&'static str]) -> Self {
+        Self { explained_ids, ..self }
     }
 
     /// Turns a blocking wait into a degrading one, for a component on which only some requests depend.
