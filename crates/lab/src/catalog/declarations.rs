@@ -316,14 +316,18 @@ fn declare_preset(algorithm: &Algorithm, preset: &Preset) -> PresetDecl {
     }
 }
 
-/// Returns the product's name for a parameter, such as `min.insync.replicas`, if that name sets nothing else and takes
-/// the same values.
+/// Returns the first of a parameter's exact names, such as `min.insync.replicas`.
 pub fn real_name<'a>(names: &'a ProductNames, param: &str) -> Option<&'a str> {
-    let is_exact = |alias: &&AliasDecl| {
+    exact_names(names, param).next()
+}
+
+/// Returns the products' names for a parameter that set nothing else and take the same values.
+pub(crate) fn exact_names<'a>(names: &'a ProductNames, param: &str) -> impl Iterator<Item = &'a str> {
+    let is_exact = move |alias: &&AliasDecl| {
         let sets_others = names.aliases.iter().any(|other| other.name == alias.name && other.param != param);
         alias.param == param && !sets_others && (alias.values.is_empty() || alias.name == param)
     };
-    names.aliases.iter().find(is_exact).map(|alias| alias.name.as_str())
+    names.aliases.iter().filter(is_exact).map(|alias| alias.name.as_str())
 }
 
 #[cfg(test)]

@@ -4,8 +4,8 @@
 //! values, and [`gallery`] holds ready-made scenarios. [`advice`] and [`no_op_faults`] point out settings and
 //! faults that are unlikely to do what the user wants. [`ids`] maps the string ids in frames and reports to
 //! enums, and [`design`] lists the parts that a design can have. [`files`] and [`import`] turn YAML, Kubernetes
-//! manifests and Prometheus rule files into scenarios. [`guarantees`] says which settings a guarantee needs, and
-//! [`redaction`] prepares a document for sharing.
+//! manifests and Prometheus rule files into scenarios. [`guarantees`] says which settings a guarantee needs,
+//! [`products`] names a setting as the chosen product does, and [`redaction`] prepares a document for sharing.
 
 pub mod action_params;
 pub mod advice;
@@ -20,6 +20,7 @@ pub mod import;
 pub mod manifest;
 pub mod no_op_faults;
 pub mod params;
+pub mod products;
 mod promises;
 pub mod redaction;
 pub mod twins;

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_lab::catalog::declarations::catalog;
+use netsplit_lab::catalog::products::leading_name;
 use netsplit_lab::scenario::{AlgorithmDecl, ParamKind};
 use netsplit_protocols::registry;
 
@@ -70,12 +71,6 @@ fn quoted_names(text: &str) -> Vec<&str> {
         after_product.or((is_one_name || name.starts_with("option ")).then(|| name.trim_start_matches('-')))
     });
     identifiers.chain(in_parentheses).collect()
-}
-
-/// The setting that the source of a preset's value starts with, as in `maxconn (server): 0`.
-fn leading_name(source: &str) -> Option<&str> {
-    let name = source.split_once(": ")?.0.split(" (").next()?;
-    (name.split(' ').count() <= 2).then_some(name)
 }
 
 fn names_in(algorithm: &AlgorithmDecl, narration: &str) -> Vec<String> {

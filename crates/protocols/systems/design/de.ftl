@@ -820,6 +820,7 @@ design-ignored-consume = { $setting } hat keine Wirkung, weil die Einstellung ni
 design-ignored-no-effects = { $setting } hat keine Wirkung, weil nur eine externe API mit Seiteneffekt den Schlüssel prüft und dieser Schritt keine erreicht.
 design-ignored-nothing-to-undo = { $setting } hat keine Wirkung, weil ein Schritt, der nur liest, nichts rückgängig zu machen hat.
 design-ignored-lookup-failure = { $setting } hat keine Wirkung, weil eine fehlgeschlagene Cache-Abfrage immer als Miss zählt.
+design-ignored-only-names = { $setting } hat keine Wirkung, weil es nur die Namen in Erklärungen wählt. Das Verhalten des Produkts legt ein Preset fest.
 design-ignored-same-for-all = { $setting } hat keine Wirkung, weil in einem Entwurf jeder Knoten denselben Wert hat.
 design-ignored-one-backend = { $setting } hat keine Wirkung, weil der Dienst nur eine Instanz hat.
 design-ignored-no-ejection = { $setting } hat keine Wirkung, weil schon der Ausschluss einer Instanz outlier_max_percent überschreiten würde.

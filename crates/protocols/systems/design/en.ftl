@@ -830,6 +830,7 @@ design-ignored-consume = { $setting } has no effect, because it does not apply t
 design-ignored-no-effects = { $setting } has no effect, because only an external API with a side effect checks the key, and this step reaches none.
 design-ignored-nothing-to-undo = { $setting } has no effect, because a step that only reads has nothing to undo.
 design-ignored-lookup-failure = { $setting } has no effect, because a failed cache lookup always counts as a miss.
+design-ignored-only-names = { $setting } has no effect, because it only selects the names in explanations. Use a preset for the product's behavior.
 design-ignored-same-for-all = { $setting } has no effect, because every node has the same value in a design.
 design-ignored-one-backend = { $setting } has no effect, because the service has only one instance.
 design-ignored-no-ejection = { $setting } has no effect, because ejecting even one instance would exceed outlier_max_percent.

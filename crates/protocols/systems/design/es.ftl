@@ -817,6 +817,7 @@ design-ignored-consume = { $setting } no tiene efecto, porque no se aplica a un 
 design-ignored-no-effects = { $setting } no tiene efecto, porque solo una API externa con efectos secundarios comprueba la clave, y este paso no llega a ninguna.
 design-ignored-nothing-to-undo = { $setting } no tiene efecto, porque un paso que solo lee no tiene nada que deshacer.
 design-ignored-lookup-failure = { $setting } no tiene efecto, porque una consulta fallida a la caché siempre cuenta como un fallo de caché.
+design-ignored-only-names = { $setting } no tiene efecto, porque solo elige los nombres de las explicaciones. El comportamiento del producto lo fija un preset.
 design-ignored-same-for-all = { $setting } no tiene efecto, porque en un diseño todos los nodos tienen el mismo valor.
 design-ignored-one-backend = { $setting } no tiene efecto, porque el servicio solo tiene una instancia.
 design-ignored-no-ejection = { $setting } no tiene efecto, porque expulsar una sola instancia ya superaría outlier_max_percent.

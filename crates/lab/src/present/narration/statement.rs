@@ -2,7 +2,6 @@
 
 use netsplit_protocols::parts::names;
 use netsplit_protocols::parts::narration::Countdown;
-use netsplit_protocols::registry::Algorithm;
 use netsplit_sim::declare::{Kind, Param, Value};
 use netsplit_sim::time::SECOND;
 use netsplit_sim::view::{Arg, Text};
@@ -10,7 +9,7 @@ use netsplit_sim::watch::Violation;
 use serde::{Deserialize, Serialize};
 
 use super::reasons::RunReason;
-use crate::catalog::declarations::{catalog, real_name};
+use crate::catalog::products;
 use crate::i18n::numbers::{HOUR, decimal_separator, format_count, format_duration};
 use crate::i18n::text::{has_message, render_text, translate};
 use crate::i18n::{labels, nodes};
@@ -108,10 +107,8 @@ fn countdown_args(countdown: &Countdown) -> Args {
 }
 
 /// Returns the product's name for a parameter. A single letter says too little without its label.
-fn product_name(algorithm: &Algorithm, param: &str) -> Option<&'static str> {
-    let declared =
-        catalog().pattern(algorithm.pattern.id)?.algorithms.iter().find(|it| it.id == algorithm.id)?;
-    real_name(declared.names(), param).filter(|name| name.len() > 1)
+fn product_name(instance: &Instance, param: &str) -> Option<&'static str> {
+    products::setting_name(instance.algorithm(), instance.settings(), param).filter(|name| name.len() > 1)
 }
 
 fn describe_value(instance: &Instance, param: &Param) -> Option<String> {
@@ -203,9 +200,9 @@ pub(crate) fn find_param<'a>(experiment: &'a Experiment, id: &str) -> Option<(&'
 
 /// Names the setting with this id. That of a design's service or step has no other name than its id.
 pub(crate) fn setting_name(experiment: &Experiment, id: &str) -> SettingName {
-    let (label, real_name) =
-        find_param(experiment, id).map_or((id.to_owned(), Some(id)), |(instance, param)| {
-            (labels::param(instance.algorithm(), param), product_name(instance.algorithm(), param.id))
+    let (label, real_name) = find_param(experiment, id)
+        .map_or((id.to_owned(), Some(id)), |(instance, param)| {
+            (labels::param(instance.algorithm(), param), product_name(instance, param.id))
         });
     let name = real_name.unwrap_or(&label).to_owned();
     SettingName { id: id.to_owned(), name, is_product_name: real_name.is_some(), label }

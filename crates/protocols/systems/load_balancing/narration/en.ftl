@@ -52,6 +52,7 @@ why-lb-in-rotation = { $case ->
     [slow-sticky] { $awaited } is slow, but its sticky clients stay with it.
     [slow-blind] { $awaited } is slow, but the algorithm ignores load and keeps picking it.
     [retried] { $awaited } refuses connections, so { $node } retries those requests on another backend.
+    [retried-in-place] { $awaited } refuses connections, and { $node } retries those requests on the same backend.
    *[hedged] { $awaited } does not answer, but { $node } sends a copy of each overdue request to another backend.
  }{ $share ->
     [none] { "" }
@@ -91,10 +92,17 @@ why-lb-unavailable = { $node } leaves { $awaited } out of rotation because it fa
 why-lb-ejection = { $node } has ejected { $awaited } as an outlier: { $elapsed } of { $limit }.
     .past = { $node } kept { $awaited } ejected as an outlier.
     .rule = The backend returns at the first sweep after that time, even if it still fails. Repeated ejections last longer.
-why-lb-overload = Without { $awaited }, the backends can serve about { $capacity } requests per second, but clients send { $demand }.
-    .rule = Removing a backend moves its load to the others. If they lack spare capacity, their queues grow until requests fail.
+why-lb-overload = { $awaited-count ->
+    [0] The backends can serve about { $capacity } requests per second, but clients send { $demand }.
+   *[other] Without { $awaited }, the backends can serve about { $capacity } requests per second, but clients send { $demand }.
+ }
+    .rule = A balancer adds no capacity. If the backends in rotation have too little, their queues grow until requests fail.
 why-lb-backlog = { $node } has a backlog of { $count } requests, which is about { $work } of work.
-    .rule = New requests keep arriving, so only the spare capacity works off a backlog. That is why it outlasts the fault.
+    .rule = New requests keep arriving, so only a backend's spare capacity works off its backlog. That can take long after the cause has gone.
+why-lb-short-timeout = A response from { $awaited } takes { $time } on average, and the balancer waits only { $value } for it.
+    .rule = An attempt that exceeds the timeout fails even if the backend is healthy. A retry repeats the work under the same limit.
+why-lb-not-resent = { $node } does not retry the requests that fail on { $awaited } if they are not idempotent.
+    .rule = The backend may already have run such a request, for example a POST. Sending it to another backend could run it twice.
 why-lb-affinity = { $node } queues requests for { $awaited }, which is at its connection limit of { $connections }.
     .rule = A request waits for the backend that its hash or its session selects, even if other backends are idle.
 why-lb-backups = { $node } has no primary backend in rotation, so it falls back to { $awaited }.
@@ -153,16 +161,95 @@ why-lb-primary-serves =
 
 ## Trade-offs
 
-why-lb-if-checks = Health checks add traffic, and a backend that misses a few is removed even if it still works.
-why-lb-if-deep-checks = Deep health checks cost real work, and under overload they can remove every backend.
-why-lb-if-check-often = There are more health checks, and a shorter glitch is enough to remove a backend.
-why-lb-if-retry = Retries add load when backends are already failing, and a request may run twice.
-why-lb-if-hedge = The copies add load, and a request may run twice.
-why-lb-if-eject-more = A burst of errors can eject more backends, and overload the rest.
-why-lb-if-panic = In panic mode, requests also go to backends that really are down.
-why-lb-if-workers = The spare capacity costs money, and is idle until a backend fails.
-why-lb-if-skip-full = Requests reach backends that do not have their session or their cached data.
-why-lb-if-deadline = Every tier has to pass on the deadline, and work that is almost done is thrown away.
-why-lb-if-router = It takes more machines, and the router is now the single point of failure.
-why-lb-if-balancers = It takes more machines, and each balancer sees only its own share of the load.
-why-lb-if-probe-often = A shorter pause of a balancer is now enough to move its clients.
+tradeoff-load-balancing-algorithm =
+    .least_connections = A backend that fails fast looks idle, so it attracts requests. Clients do not stay with one backend.
+    .peak_ewma = The balancer has to track latencies, and avoids a backend for a while after one slow response.
+tradeoff-load-balancing-check-interval =
+    .on = Health checks add traffic, and a backend that misses a few is removed even if it still works.
+    .lower = There are more health checks, and a shorter glitch is enough to remove a backend.
+    .higher = A backend that really fails stays in rotation for longer.
+    .off = No health check removes a backend that really is down.
+tradeoff-load-balancing-check-kind =
+    .deep = Deep health checks cost real work, and under overload they can remove every backend.
+    .shallow = Every backend needs an HTTP endpoint for the health check.
+tradeoff-load-balancing-check-fall =
+    .lower = A shorter glitch is now enough to remove a backend.
+    .higher = A backend that really fails stays in rotation for longer.
+tradeoff-load-balancing-check-rise =
+    .lower = A backend that still fails gets requests again sooner.
+    .higher = A backend that has recovered stays out of rotation for longer.
+tradeoff-load-balancing-max-fails =
+    .on = A few failed requests can now remove a healthy backend, or all of them at once.
+    .lower = A shorter glitch is now enough to remove a backend.
+    .higher = A backend that really fails stays in rotation for longer.
+    .off = Failed requests no longer take a backend out of rotation, even if it is dead.
+tradeoff-load-balancing-fail-timeout =
+    .lower = A backend that still fails gets requests again sooner.
+    .higher = A backend that has recovered stays out of rotation for longer.
+tradeoff-load-balancing-outlier-errors =
+    .lower = A shorter glitch is now enough to remove a backend.
+    .higher = A backend that really fails stays in rotation for longer.
+    .off = Failed requests no longer take a backend out of rotation, even if it is dead.
+tradeoff-load-balancing-outlier-ejection =
+    .lower = A backend that still fails gets requests again sooner.
+    .higher = A backend that has recovered stays out of rotation for longer.
+tradeoff-load-balancing-outlier-max-percent =
+    .higher = A burst of errors can eject more backends, and overload the rest.
+    .lower = A failing backend stays in rotation if ejecting it would exceed the limit.
+tradeoff-load-balancing-panic-threshold =
+    .higher = In panic mode, requests also go to backends that really are down.
+    .lower = The few backends that are still healthy get all the load, which can overload them.
+tradeoff-load-balancing-connect-timeout =
+    .lower = A healthy backend that needs longer than { $value } now counts as failed.
+    .higher = A request to a backend that hangs now waits up to { $value }.
+    .off = This timeout no longer ends the wait for a backend that hangs.
+tradeoff-load-balancing-response-timeout =
+    .lower = A healthy backend that needs longer than { $value } now counts as failed.
+    .higher = A request to a backend that hangs now waits up to { $value }.
+tradeoff-load-balancing-request-timeout =
+    .lower = A healthy backend that needs longer than { $value } now counts as failed.
+    .higher = A request to a backend that hangs now waits up to { $value }.
+    .off = This timeout no longer ends the wait for a backend that hangs.
+tradeoff-load-balancing-retries =
+    .higher = Retries add load when backends are already failing, and a request may run twice.
+    .lower = More requests fail that another backend could have served.
+tradeoff-load-balancing-retry-on = Retries add load when backends are already failing, and a request may run twice.
+tradeoff-load-balancing-retry-open =
+    .higher = Retries add load when backends are already failing, and a request may run twice.
+    .off = Retries add load when backends are already failing, and a request may run twice.
+    .lower = More requests fail that another backend could have served.
+tradeoff-load-balancing-retry-elsewhere =
+    .on = A retried request can reach a backend that does not have its session.
+tradeoff-load-balancing-retry-non-idempotent =
+    .on = A request that is not idempotent, such as a payment, may now run twice.
+tradeoff-load-balancing-hedge =
+    .hedged = The copies add load, and a request may run twice.
+tradeoff-load-balancing-sticky =
+    .off = Requests reach backends that do not have their session or their cached data.
+tradeoff-load-balancing-preserve-affinity =
+    .off = Requests reach backends that do not have their session or their cached data.
+tradeoff-load-balancing-maxconn =
+    .lower = A shorter burst is now enough for requests to be rejected.
+    .higher = Under overload, more requests pile up at the backends.
+    .off = Under overload, more requests pile up at the backends.
+tradeoff-load-balancing-max-open =
+    .lower = A shorter burst is now enough for requests to be rejected.
+    .higher = Under overload, more requests pile up at the backends.
+    .off = Under overload, more requests pile up at the backends.
+tradeoff-load-balancing-queue-limit =
+    .lower = A shorter burst is now enough for requests to be rejected.
+    .higher = Under overload, more requests pile up at the backends.
+    .off = Under overload, more requests pile up at the backends.
+    .on = A shorter burst is now enough for requests to be rejected.
+tradeoff-load-balancing-abandoned =
+    .deadline = Every tier has to pass on the deadline, and work that is almost done is thrown away.
+    .cancel = A backend has to be able to stop a request halfway.
+tradeoff-load-balancing-workers =
+    .higher = The spare capacity costs money, and is idle until a backend fails.
+tradeoff-load-balancing-routers =
+    .higher = It takes more machines, and the router is now the single point of failure.
+tradeoff-load-balancing-balancers =
+    .higher = It takes more machines, and each balancer sees only its own share of the load.
+tradeoff-load-balancing-front-check =
+    .lower = A shorter pause of a balancer is now enough to move its clients.
+    .higher = A router takes longer to notice a dead balancer.

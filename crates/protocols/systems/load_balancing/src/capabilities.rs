@@ -65,6 +65,7 @@ const WITH_LOAD_COUNTS: Fact =
 /// Each rule lists parameters and the condition under which they have no effect. One string can hold
 /// several parameter ids, or several values, separated by spaces.
 const IGNORED_PARAMS: &[Rule] = &[
+    ("product", Because("design-ignored-only-names", Fact::Always)),
     ("weight backup_policy", Because("design-ignored-same-for-all", Fact::Always)),
     (
         "max_fails fail_timeout hedge hedge_after sticky ranking choices ewma_decay hash_on points table_size",

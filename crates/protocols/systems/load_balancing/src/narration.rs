@@ -1,20 +1,18 @@
 //! Says how the balancers pick backends, and what they decide. Their waits are in [`crate::system::waits`].
 
-use netsplit_parts::narration::{Cost, Decision, Narrator, Reason, WhatIf};
+use netsplit_parts::narration::{Cost, Decision, Narrator, Reason};
 use netsplit_sim::declare::Settings;
 use netsplit_sim::view::Text;
 
-use crate::system::waits::narrate;
+use crate::system::waits::{narrate, restrict_to_product};
 
 pub(crate) static NARRATOR: Narrator =
     Narrator::new(narrate, decide).with_costs(&[Cost::Peak("imbalance"), Cost::Peak("ejected")]);
 
-fn decide(note: &Text, _: &Settings) -> Option<Reason> {
+fn decide(note: &Text, settings: &Settings) -> Option<Reason> {
     let (detect, recover) = (Reason::decision(Decision::Detect), Reason::decision(Decision::Recover));
-    Some(match note.id {
-        "lb-check-down" => detect
-            .setting("check_fall")
-            .what_if(WhatIf::new("why-lb-if-check-often").scale("check_interval", 0.5)),
+    let reason = match note.id {
+        "lb-check-down" => detect.adjustable("check_fall").vary("check_interval"),
         "lb-check-dead" => detect.setting("check_interval"),
         "lb-left-out" => detect.setting("max_fails"),
         "lb-ejected" => detect.setting("outlier_errors"),
@@ -28,5 +26,6 @@ fn decide(note: &Text, _: &Settings) -> Option<Reason> {
         }
         "lb-joined" | "lb-left" => Reason::decision(Decision::Reroute),
         _ => return None,
-    })
+    };
+    Some(restrict_to_product(reason, settings))
 }

@@ -9,6 +9,7 @@ use netsplit_parts::record::PresetValue;
 // Omits check_rise, check_fall and check_timeout, which Envoy requires but has no defaults for. Also omits
 // retry_on, which a retry policy must specify, and fail_timeout.
 pub(super) const ENVOY: &[PresetValue] = &[
+    value("product", Value::Choice("envoy"), "not a setting; https://www.envoyproxy.io/docs/envoy/v1.39.0/"),
     value(
         "check_interval",
         Value::Duration(0),

@@ -9,6 +9,11 @@ use netsplit_parts::record::PresetValue;
 // Omits fail_timeout and the details of outlier detection and hedging, which HAProxy does not have.
 pub(super) const HAPROXY: &[PresetValue] = &[
     value(
+        "product",
+        Value::Choice("haproxy"),
+        "not a setting; https://docs.haproxy.org/3.2/configuration.html",
+    ),
+    value(
         "check_interval",
         Value::Duration(2 * SECOND),
         "inter: 2000 ms. Health checks run only on servers with the check option; \

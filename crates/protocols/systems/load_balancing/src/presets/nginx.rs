@@ -9,6 +9,7 @@ use netsplit_parts::record::PresetValue;
 // Omits check_rise, check_fall and check_timeout, because open source NGINX has no active health checks. It
 // has no outlier detection or hedging either, so their details are omitted too.
 pub(super) const NGINX: &[PresetValue] = &[
+    value("product", Value::Choice("nginx"), "not a setting; https://nginx.org/en/docs/"),
     value(
         "check_interval",
         Value::Duration(0),

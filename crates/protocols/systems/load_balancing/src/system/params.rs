@@ -127,6 +127,23 @@ parameters! {
     }
 }
 
+parameters! {
+    /// The settings that only explanations read.
+    pub(crate) struct ProductSettings {
+        product: Product = Product::OPTION.in_group("tiers"),
+    }
+}
+
+choices! {
+    /// The product that the balancers stand for. Its preset sets this.
+    pub(crate) enum Product {
+        Generic = "generic",
+        Nginx = "nginx",
+        Haproxy = "haproxy",
+        Envoy = "envoy",
+    }
+}
+
 choices! {
     /// A backend's queueing discipline.
     pub(crate) enum Discipline {
@@ -257,6 +274,7 @@ impl BalancerSettings {
 pub(crate) const SHARED: usize = BackendSettings::TABLE.len()
     + BalancerSettings::TABLE.len()
     + ResendSettings::TABLE.len()
+    + ProductSettings::TABLE.len()
     + TierSettings::TABLE.len();
 
 /// Concatenates a rule's own parameters and the shared ones.
@@ -266,6 +284,7 @@ pub(crate) const fn with<const ALL: usize>(rule_params: &[Param]) -> [Param; ALL
         BackendSettings::TABLE,
         BalancerSettings::TABLE,
         ResendSettings::TABLE,
+        ProductSettings::TABLE,
         TierSettings::TABLE,
     ])
 }

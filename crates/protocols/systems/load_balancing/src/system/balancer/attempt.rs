@@ -206,8 +206,8 @@ impl Balancer {
             let left_out = peer.passive.failed(now, config.settings.max_fails, config.settings.fail_timeout);
             let fails = peer.passive.fails;
             self.peers.invalidate();
-            if left_out {
-                self.ledger.ejections += 1;
+            self.ledger.ejections += u64::from(left_out);
+            if left_out && !self.peers.is_lone() {
                 ctx.notable(|| {
                     let text = Text::new("lb-left-out").with("node", node).with("fails", fails);
                     text.with("span", Arg::Time(config.settings.fail_timeout))
@@ -229,7 +229,9 @@ impl Balancer {
         if max_fails > 0 && self.peers.all[backend as usize].passive.succeeded(max_fails) {
             self.peers.enter_rotation(backend, ctx.elapsed());
             let node = self.node(backend);
-            ctx.notable(|| Text::new("lb-returned").with("node", node));
+            if !self.peers.is_lone() {
+                ctx.notable(|| Text::new("lb-returned").with("node", node));
+            }
         }
     }
 

@@ -258,7 +258,7 @@ impl Peers {
 
     /// Finds a backend that a health check excluded at the last recomputation, but that is in rotation.
     pub(super) fn excluded_in_rotation(&self, config: &BalancerConfig) -> Option<u32> {
-        let lone = self.members().count() == 1;
+        let lone = self.is_lone();
         let is_excluded = |index: &u32| self.all[*index as usize].is_out(self.recomputed_at, lone, config);
         self.usable.iter().copied().find(|index| !self.panic && is_excluded(index))
     }
@@ -277,6 +277,11 @@ impl Peers {
     /// The member backends with their indexes.
     pub(super) fn members(&self) -> impl Iterator<Item = (u32, &Peer)> {
         self.all.iter().enumerate().filter(|(_, peer)| peer.member).map(|(index, peer)| (index as u32, peer))
+    }
+
+    /// Whether there is only one backend, which passive checks never exclude.
+    pub(super) fn is_lone(&self) -> bool {
+        self.members().count() == 1
     }
 
     /// Builds the rule's view for a request whose eligible backends are `ready`.

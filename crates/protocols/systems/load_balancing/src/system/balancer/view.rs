@@ -39,7 +39,7 @@ impl Balancer {
                 view.items.push(Item::Queue(0, self.waiting_count, self.config.settings.queue_max));
                 view.items.push(Item::Fact("lb-waiting", self.waiting_count.to_string()));
             }
-            let lone = self.peers.members().count() == 1;
+            let lone = self.peers.is_lone();
             let rows = self.peers.members().map(|(index, peer)| {
                 let is_excluded = peer.is_out(status.elapsed, lone, &self.config);
                 (self.node(index).0, peer.open.to_string(), u32::from(is_excluded))

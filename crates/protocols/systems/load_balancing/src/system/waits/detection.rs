@@ -1,19 +1,13 @@
 //! Says which health check will remove a faulty backend, or why none will.
 
-use netsplit_parts::narration::{Reason, WhatIf};
-use netsplit_sim::declare::Value;
-use netsplit_sim::time::{MILLISECOND, Nanos};
+use netsplit_parts::narration::Reason;
 use netsplit_sim::view::Arg;
 
 use super::rotation::{Rotation, Symptom};
-use crate::system::params::{Abandoned, Check, RetryOn};
-
-const SUGGESTED_CHECK_INTERVAL: Value = Value::Duration(500 * MILLISECOND);
-/// The maximum ejection percentage that is suggested.
-const SUGGESTED_EJECTION_PERCENT: i64 = 50;
+use crate::system::params::{Abandoned, Check};
 
 impl Rotation<'_> {
-    /// Adds the arguments of the rule, the setting that decides, and a way to detect the fault sooner.
+    /// Adds the arguments of the rule, the setting that decides, and those that could detect the fault sooner.
     pub(super) fn with_detection(&self, wait: Reason, backend: usize, symptom: Symptom) -> Reason {
         let settings = &self.tiers.config.settings;
         let checks_see_it = match symptom {
@@ -24,22 +18,22 @@ impl Rotation<'_> {
         let has_checks = settings.check_interval > 0;
         if self.balancer.is_in_panic() {
             let wait = wait.with("detection", "panic").with("percent", settings.panic_threshold);
-            wait.setting("panic_threshold")
+            wait.adjustable("panic_threshold")
         } else if has_checks && checks_see_it {
             let (failed, needed) = self.balancer.check_progress(backend);
             let wait = wait.with("detection", "active").tally(failed.into(), needed.into());
-            let check_often = WhatIf::new("why-lb-if-check-often").scale("check_interval", 0.5);
-            wait.setting("check_interval").what_if(check_often)
+            wait.adjustable("check_interval").vary("check_fall")
         } else if settings.watches_requests() {
-            self.with_passive_detection(wait, backend, symptom).what_if(suggest_checks(symptom))
+            vary_checks(self.with_passive_detection(wait, backend, symptom), symptom)
         } else if has_checks {
             let detection = if symptom == Symptom::Frozen { "tcp" } else { "shallow" };
-            wait.with("detection", detection).setting("check_kind").what_if(suggest_checks(symptom))
+            vary_checks(wait.with("detection", detection).setting("check_kind"), symptom)
         } else {
             let looks_busy = matches!(symptom, Symptom::Silent | Symptom::Frozen | Symptom::Slow)
                 && matches!(self.tiers.policy(), "load" | "time");
             let detection = if looks_busy { "avoided" } else { "off" };
-            wait.with("detection", detection).setting("check_interval").what_if(suggest_checks(symptom))
+            vary_checks(wait.with("detection", detection).setting("check_interval"), symptom)
+                .vary("max_fails")
         }
     }
 
@@ -47,7 +41,8 @@ impl Rotation<'_> {
     fn with_passive_detection(&self, wait: Reason, backend: usize, symptom: Symptom) -> Reason {
         let config = self.tiers.config;
         let settings = &config.settings;
-        let counts_errors = settings.retries > 0 && settings.retry_on == RetryOn::Error;
+        let counts_errors =
+            self.tiers.retries(Symptom::Errors) && !self.tiers.withholds_resends(Symptom::Errors);
         let is_passive = settings.max_fails > 0
             && self.included.len() + self.excluded.len() + self.standby.len() > 1
             && (symptom != Symptom::Errors || counts_errors);
@@ -56,52 +51,35 @@ impl Rotation<'_> {
             if settings.outlier_errors == 0 {
                 return wait.with("detection", "none");
             }
-            let eject_more = WhatIf::new("why-lb-if-eject-more")
-                .set("outlier_max_percent", Value::Int(SUGGESTED_EJECTION_PERCENT));
             let wait = wait.with("detection", "capped").with("percent", settings.outlier_max_percent);
-            return wait.setting("outlier_max_percent").what_if(eject_more);
+            return wait.adjustable("outlier_max_percent");
         }
         if matches!(symptom, Symptom::Silent | Symptom::Frozen | Symptom::Slow) {
-            let (setting, timeout) = self.attempt_timeout(symptom);
+            let (setting, timeout) = self.tiers.attempt_timeout(symptom);
             let client_is_first = (1..timeout).contains(&config.client_timeout);
             let (detection, timeout) = match config.abandoned {
                 Abandoned::Cancel if client_is_first => ("canceled", timeout),
                 Abandoned::Deadline if client_is_first => ("timeout", config.client_timeout),
                 _ => ("timeout", timeout),
             };
-            wait.with("detection", detection).with("timeout", Arg::Time(timeout)).setting(setting)
+            wait.with("detection", detection).with("timeout", Arg::Time(timeout)).adjustable(setting)
         } else if is_passive {
-            wait.with("detection", "passive").with("fails", settings.max_fails).setting("max_fails")
+            wait.with("detection", "passive").with("fails", settings.max_fails).adjustable("max_fails")
         } else {
             let failures = self.balancer.consecutive_failures(backend);
             let wait =
                 wait.with("detection", "outlier").tally(failures.into(), settings.outlier_errors.into());
-            wait.setting("outlier_errors")
-        }
-    }
-
-    /// Returns the balancer's first timeout to expire for an unanswered request, with the id of its parameter.
-    fn attempt_timeout(&self, symptom: Symptom) -> (&'static str, Nanos) {
-        let settings = &self.tiers.config.settings;
-        let (id, timeout) = if symptom == Symptom::Silent && settings.connect_timeout > 0 {
-            ("connect_timeout", settings.connect_timeout)
-        } else {
-            ("response_timeout", settings.response_timeout)
-        };
-        if (1..timeout).contains(&settings.request_timeout) {
-            ("request_timeout", settings.request_timeout)
-        } else {
-            (id, timeout)
+            wait.adjustable("outlier_errors")
         }
     }
 }
 
-/// Suggests the simplest active health check that sees this symptom.
-fn suggest_checks(symptom: Symptom) -> WhatIf {
-    let checks = |trade_off| WhatIf::new(trade_off).set("check_interval", SUGGESTED_CHECK_INTERVAL);
-    match symptom {
-        Symptom::Refuses | Symptom::Silent => checks("why-lb-if-checks"),
-        Symptom::Frozen => checks("why-lb-if-checks").choose("check_kind", "shallow"),
-        Symptom::Errors | Symptom::Slow => checks("why-lb-if-deep-checks").choose("check_kind", "deep"),
-    }
+/// Names the simplest active health check that sees this symptom.
+fn vary_checks(wait: Reason, symptom: Symptom) -> Reason {
+    let kind = match symptom {
+        Symptom::Refuses | Symptom::Silent => return wait.vary("check_interval"),
+        Symptom::Frozen => "shallow",
+        Symptom::Errors | Symptom::Slow => "deep",
+    };
+    wait.vary_together(["check_interval", "check_kind"]).among([kind])
 }

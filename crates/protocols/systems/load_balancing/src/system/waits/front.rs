@@ -1,7 +1,6 @@
 //! The waits between the clients and the balancers.
 
-use netsplit_parts::narration::{Reason, WhatIf};
-use netsplit_sim::declare::Value;
+use netsplit_parts::narration::Reason;
 use netsplit_sim::view::{Arg, Text};
 
 use super::Tiers;
@@ -48,13 +47,11 @@ fn entry_wait(tiers: &Tiers<'_>) -> Option<Reason> {
         _ => Reason::degrading(Text::new("why-lb-entry-missing")),
     };
     let wait = wait.awaiting(missing);
-    if !tiers.routers.is_empty() {
-        return Some(wait.setting("routers"));
-    }
-    let balancers = Value::Int(tiers.config.tiers.balancers.max(2).into());
-    let add_router =
-        WhatIf::new("why-lb-if-router").set("routers", Value::Int(1)).set("balancers", balancers);
-    Some(wait.what_if(add_router))
+    Some(if tiers.routers.is_empty() {
+        wait.vary_together(["routers", "balancers"])
+    } else {
+        wait.setting("routers")
+    })
 }
 
 /// Says what a router does about the balancers that do not answer it.
@@ -66,14 +63,12 @@ fn router_wait(tiers: &Tiers<'_>, node: u32, router: &Router) -> Option<Reason> 
     let wait = if silent.is_empty() {
         return None;
     } else if silent.len() == tiers.balancers.len() {
-        let add_balancer = WhatIf::new("why-lb-if-balancers").scale("balancers", 2.0);
-        Reason::blocking(Text::new("why-lb-no-balancer")).awaiting(silent).what_if(add_balancer)
+        Reason::blocking(Text::new("why-lb-no-balancer")).awaiting(silent).vary("balancers")
     } else if in_use.is_empty() {
         Reason::tolerated(Text::new("why-lb-balancer-bypassed")).awaiting(silent)
     } else {
-        let probe_often = WhatIf::new("why-lb-if-probe-often").scale("front_check", 0.25);
         let wait = Reason::degrading(Text::new("why-lb-balancer-unnoticed")).awaiting(in_use);
-        wait.with("probes", MAX_MISSED_PROBES - 1).setting("front_check").what_if(probe_often)
+        wait.with("probes", MAX_MISSED_PROBES - 1).adjustable("front_check")
     };
     let wait = wait.by([node]).with("interval", Arg::Time(tiers.config.tiers.front_check));
     Some(if tiers.routers.len() > 1 { wait.at_most_degrading() } else { wait })

@@ -3,12 +3,15 @@
 
 mod detection;
 mod front;
+mod product;
+mod retries;
 mod rotation;
 
 use netsplit_parts::host::Hosted;
-use netsplit_parts::narration::{NarrationContext, Reason, WhatIf};
+use netsplit_parts::narration::{NarrationContext, Reason, Variation};
 use netsplit_parts::workload::Workload;
-use netsplit_sim::declare::{Aspect, Value};
+use netsplit_sim::declare::Aspect;
+use netsplit_sim::draw;
 use netsplit_sim::fault::Entry;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Arg, Text};
@@ -18,12 +21,15 @@ use super::backend::Backend;
 use super::balancer::{Balancer, BalancerConfig};
 use super::params::{PlantedBug, Sticky};
 use super::router::Router;
-use rotation::Rotation;
+pub(crate) use product::restrict_to_product;
+use rotation::{Rotation, Symptom};
 
 /// Fewer requests than this are never a backlog.
 const MIN_BACKLOG: u64 = 10;
-/// A queue is a backlog once this many of them would add up to the clients' timeout.
+/// After a fault, a queue is a backlog once this many of them would add up to the clients' timeout.
 const BACKLOGS_PER_TIMEOUT: u64 = 3;
+/// The percentage of responses that have to miss a timeout for it to be too short.
+const MIN_LATE_PERCENT: usize = 5;
 
 /// All nodes by role, with their node indices.
 struct Tiers<'a> {
@@ -42,7 +48,7 @@ pub(crate) fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>)
     let Some(tiers) = Tiers::new(context) else { return };
     let front_waits = front::waits(&tiers);
     let serving = || tiers.balancers.iter().filter(|(node, _)| front::gets_requests(&tiers, *node));
-    let mut waits = Vec::from_iter(tiers.database_wait());
+    let mut waits = Vec::from_iter(tiers.database_wait().into_iter().chain(tiers.short_timeout()));
     // With this bug, the health checks no longer decide which backends get requests.
     if tiers.config.tiers.broken != PlantedBug::PicksUnhealthyBackends {
         let is_alone = serving().count() == 1;
@@ -56,20 +62,12 @@ pub(crate) fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>)
         }
     }
     waits.extend(tiers.backlog());
-    reasons.extend(front_waits.into_iter().chain(waits));
-    reasons.push(tiers.standing_rule());
+    waits.push(tiers.standing_rule());
     if !tiers.config.settings.retries_any_failure() {
-        let risk = Reason::risk(Aspect::Durability, Text::new("why-lb-no-retries"));
-        reasons.push(risk.setting("retries").what_if(retry_elsewhere("why-lb-if-retry")));
+        waits.push(Reason::risk(Aspect::Durability, Text::new("why-lb-no-retries")).setting("retries"));
     }
-}
-
-/// Suggests sending a request that fails or times out to another backend.
-fn retry_elsewhere(trade_off: &'static str) -> WhatIf {
-    WhatIf::new(trade_off)
-        .set("retries", Value::Int(2))
-        .choose("retry_on", "timeout")
-        .turn_on("retry_elsewhere")
+    reasons
+        .extend(front_waits.into_iter().chain(waits).map(|it| restrict_to_product(it, context.settings())));
 }
 
 impl<'a> Tiers<'a> {
@@ -135,14 +133,50 @@ impl<'a> Tiers<'a> {
             _ => "active",
         };
         let rule = Reason::standing_rule(Text::new("why-lb-rule")).with("algorithm", algorithm);
-        rule.with("checks", checks).with("interval", Arg::Time(settings.check_interval))
+        let mut rule = rule.with("checks", checks).with("interval", Arg::Time(settings.check_interval));
+        let has_shed = self.balancers.iter().any(|(_, balancer)| balancer.ledger().shed() > 0);
+        for (id, limit) in [("maxconn", settings.maxconn), ("max_open", settings.max_open)] {
+            if has_shed && limit > 0 {
+                rule = rule.vary(id);
+            }
+        }
+        if settings.retries == 0 { self.vary_retries(rule, Symptom::Refuses) } else { rule }
     }
 
-    /// Reports the longest queue, if it may be the aftermath of a fault and makes clients wait noticeably.
+    /// Names the algorithms that avoid a busy backend, if there is another backend to go to.
+    fn vary_algorithm(&self, wait: Reason) -> Reason {
+        match self.policy() {
+            _ if self.backends.iter().filter(|(node, _)| self.context.is_present(*node)).count() < 2 => wait,
+            "sticky" => wait.vary("sticky"),
+            "time" => wait,
+            _ => wait.vary(Variation::ALGORITHM).among(["least_connections", "peak_ewma"]),
+        }
+    }
+
+    /// Reports a timeout that is too short for the slowest backends, even if they are healthy and idle.
+    fn short_timeout(&self) -> Option<Reason> {
+        let present = self.backends.iter().filter(|(node, _)| self.context.is_present(*node));
+        let services = present.map(|(node, backend)| (*node, &backend.config.settings.service));
+        let (_, slowest) = services.clone().max_by_key(|(_, service)| service.mean() as Nanos)?;
+        let latencies = self.context.core.network.profiles.iter().map(|link| link.latency.mean() as Nanos);
+        let round_trip = 2 * latencies.min()?;
+        let (setting, timeout) = self.attempt_timeout(Symptom::Slow);
+        let is_late = |index: &u64| slowest.sample(draw::mix(*index)).saturating_add(round_trip) > timeout;
+        let late_percent = (1..=100).filter(is_late).count();
+        if late_percent < MIN_LATE_PERCENT || (1..timeout).contains(&self.config.client_timeout) {
+            return None;
+        }
+        let is_total = late_percent == 100 && services.clone().all(|(_, service)| service == slowest);
+        let wait = Reason::blocking(Text::new("why-lb-short-timeout")).adjustable(setting);
+        let wait = wait.with("time", Arg::Time(slowest.mean() as Nanos + round_trip));
+        let wait = wait.awaiting(services.filter(|(_, service)| *service == slowest).map(|(node, _)| node));
+        Some(if is_total { wait } else { wait.at_most_degrading() })
+    }
+
+    /// Reports the longest queue if it makes clients time out, or wait noticeably in the aftermath of a fault.
     fn backlog(&self) -> Option<Reason> {
         let context = self.context;
-        let has_begun = |entry: &Entry| matches!(entry, Entry::Fault(fault) if fault.at <= context.now());
-        if !context.core.active.is_empty() || !context.core.entries.iter().any(has_begun) {
+        if !context.core.active.is_empty() {
             return None;
         }
         let queues = self.backends.iter().map(|(node, backend)| {
@@ -151,12 +185,12 @@ impl<'a> Tiers<'a> {
             (*node, count, (count as f64 * settings.service.mean() / f64::from(settings.workers)) as Nanos)
         });
         let (node, count, work) = queues.max_by_key(|(_, _, work)| *work)?;
-        let is_long =
-            count >= MIN_BACKLOG && work.saturating_mul(BACKLOGS_PER_TIMEOUT) >= self.config.client_timeout;
-        is_long.then(|| {
+        let has_begun = |entry: &Entry| matches!(entry, Entry::Fault(fault) if fault.at <= context.now());
+        let backlogs = if context.core.entries.iter().any(has_begun) { BACKLOGS_PER_TIMEOUT } else { 1 };
+        (count >= MIN_BACKLOG && work.saturating_mul(backlogs) >= self.config.client_timeout).then(|| {
             let wait = Reason::degrading(Text::new("why-lb-backlog")).by([node]);
-            let wait = wait.with("count", count).with("work", Arg::Time(work));
-            wait.what_if(WhatIf::new("why-lb-if-deadline").choose("abandoned", "deadline"))
+            let wait = self.vary_algorithm(wait.with("count", count).with("work", Arg::Time(work)));
+            wait.vary("abandoned").among(["cancel", "deadline"]).vary("queue_limit")
         })
     }
 

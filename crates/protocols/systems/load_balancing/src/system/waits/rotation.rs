@@ -1,24 +1,22 @@
 //! The waits of one balancer: failing backends that it still uses, and those that it leaves out.
 
-use netsplit_parts::narration::{Reason, ReasonKind, WhatIf};
+use netsplit_parts::narration::{Reason, ReasonKind};
 use netsplit_parts::workload::Arrivals;
 use netsplit_sim::NodeId;
-use netsplit_sim::declare::Value;
 use netsplit_sim::fault::Entry;
 use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::view::{Arg, Text};
 
-use super::{Tiers, retry_elsewhere};
+use super::Tiers;
 use crate::system::balancer::Balancer;
 use crate::system::balancer::health::Exclusion;
-use crate::system::params::{BackupPolicy, Hedge, RetryOn};
+use crate::system::declare::SURVIVES_BACKEND_FAILURE;
+use crate::system::params::{BackupPolicy, Hedge};
 
 /// The most backends that get a wait of their own, both in and out of rotation.
 const MAX_NAMED_BACKENDS: usize = 3;
 /// Shares of the traffic mean little below this many attempts per second.
 const MIN_ATTEMPTS_FOR_SHARES: u64 = 10;
-/// Envoy's default panic threshold, in percent.
-const PANIC_THRESHOLD: i64 = 50;
 
 /// How a backend's fault appears to a balancer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -81,6 +79,7 @@ impl<'a> Rotation<'a> {
             let wait = Reason::blocking(Text::new("why-lb-all-failing")).by([self.node]);
             waits.push(wait.awaiting(failing.iter().map(|(backend, _)| self.node_of(*backend))));
         } else {
+            waits.extend(failing.iter().find_map(|(backend, symptom)| self.not_resent(*backend, *symptom)));
             let faulty = failing.iter().chain(&slow).take(MAX_NAMED_BACKENDS);
             waits.extend(faulty.map(|(backend, symptom)| self.still_used(*backend, *symptom, failing.len())));
         }
@@ -119,12 +118,7 @@ impl<'a> Rotation<'a> {
         let backend = self.balancer.most_awaited_backend()?;
         let wait =
             Reason::degrading(Text::new("why-lb-affinity")).by([self.node]).awaiting([self.node_of(backend)]);
-        let skip = WhatIf::new("why-lb-if-skip-full").set("preserve_affinity", Value::Bool(false));
-        Some(
-            wait.with("connections", self.tiers.config.settings.maxconn)
-                .setting("preserve_affinity")
-                .what_if(skip),
-        )
+        Some(wait.with("connections", self.tiers.config.settings.maxconn).adjustable("preserve_affinity"))
     }
 
     fn backups_in_use(&self) -> Option<Reason> {
@@ -138,11 +132,27 @@ impl<'a> Rotation<'a> {
 
     fn empty_rotation(&self) -> Reason {
         let wait = Reason::blocking(Text::new("why-lb-empty-rotation")).by([self.node]);
-        if self.excluded.is_empty() {
-            return wait;
-        }
-        let panic = WhatIf::new("why-lb-if-panic").set("panic_threshold", Value::Int(PANIC_THRESHOLD));
-        wait.setting("panic_threshold").what_if(panic)
+        let wait = match self.excluded.first().and_then(|backend| self.balancer.exclusion(*backend, self.now))
+        {
+            None => return wait,
+            Some(Exclusion::Down) => wait.adjustable("check_rise").vary("check_fall").vary("check_interval"),
+            Some(Exclusion::Unavailable { .. }) => wait.adjustable("fail_timeout").vary("max_fails"),
+            Some(Exclusion::Ejected { .. }) => {
+                wait.adjustable("outlier_max_percent").vary("outlier_ejection")
+            }
+        };
+        wait.vary("panic_threshold")
+    }
+
+    /// Reports failures that the balancer would retry, if the requests were idempotent.
+    fn not_resent(&self, backend: usize, symptom: Symptom) -> Option<Reason> {
+        let (config, (_, timeout)) = (self.tiers.config, self.tiers.attempt_timeout(symptom));
+        let fails_in_time = matches!(symptom, Symptom::Refuses | Symptom::Errors)
+            || !(1..timeout).contains(&config.client_timeout);
+        (fails_in_time && self.tiers.retries(symptom) && self.tiers.withholds_resends(symptom)).then(|| {
+            let wait = Reason::degrading(Text::new("why-lb-not-resent")).by([self.node]);
+            wait.awaiting([self.node_of(backend)]).adjustable("retry_non_idempotent")
+        })
     }
 
     /// Says how the algorithm treats a faulty backend that is in rotation, and what will remove it.
@@ -156,8 +166,11 @@ impl<'a> Rotation<'a> {
             && failing_count <= 1;
         let text = |case: &str| Text::new("why-lb-in-rotation").with("case", case);
         let wait = match symptom {
-            Symptom::Refuses if has_alternative && self.retries_refusals(failing_count) => {
+            Symptom::Refuses if has_alternative && self.tiers.rescues_refusals(failing_count) => {
                 Reason::tolerated(text("retried"))
+            }
+            Symptom::Refuses if self.tiers.retries(symptom) && !settings.retry_elsewhere => {
+                Reason::degrading(text("retried-in-place"))
             }
             Symptom::Silent | Symptom::Frozen if is_hedged => Reason::tolerated(text("hedged")),
             _ => Reason::degrading(text(&symptom.case(self.tiers.policy()))),
@@ -165,27 +178,11 @@ impl<'a> Rotation<'a> {
         let wait = wait.by([self.node]).awaiting([self.node_of(backend)]);
         let share = if wait.kind == ReasonKind::Degrading { self.share(backend) } else { None };
         let wait = wait.with("share", share.map_or(Arg::from("none"), Arg::from));
-        let wait = self.with_detection(wait, backend, symptom);
-        wait.what_if(match symptom {
-            Symptom::Refuses => retry_elsewhere("why-lb-if-retry"),
-            Symptom::Errors => {
-                WhatIf::new("why-lb-if-retry").set("retries", Value::Int(2)).choose("retry_on", "error")
-            }
-            _ => WhatIf::new("why-lb-if-hedge").choose("hedge", "hedged"),
-        })
-    }
-
-    /// Returns whether every refused request is retried until it has reached a working backend.
-    fn retries_refusals(&self, failing_count: usize) -> bool {
-        let settings = &self.tiers.config.settings;
-        // Without a connect timeout, connections count as open, so a refusal is a reset after the request was sent.
-        let may_resend = settings.non_idempotent == 0 || self.tiers.config.retries_non_idempotent;
-        let is_retried = match settings.connect_timeout {
-            0 => settings.retry_on >= RetryOn::Timeout && settings.retry_reset && may_resend,
-            _ => settings.retry_refused,
-        };
-        let is_limited = settings.retry_open > 0 || settings.retry_budget > 0;
-        is_retried && !is_limited && settings.retry_elsewhere && settings.retries as usize >= failing_count
+        let wait = self.with_detection(wait, backend, symptom).explains(&[SURVIVES_BACKEND_FAILURE]);
+        match symptom {
+            Symptom::Refuses | Symptom::Errors => self.tiers.vary_retries(wait, symptom),
+            _ => self.tiers.vary_algorithm(wait).vary("hedge").among(["hedged"]),
+        }
     }
 
     /// Returns a backend's percentage of this balancer's attempts in the last second, unless that second had few
@@ -222,13 +219,13 @@ impl<'a> Rotation<'a> {
         Some(wait.awaiting([self.node_of(backend)]))
     }
 
-    /// Reports that the backends left in rotation cannot carry an open workload.
+    /// Reports that the backends in rotation cannot carry an open workload.
     fn overload(&self) -> Option<Reason> {
         let (context, workload) = (self.tiers.context, self.tiers.workload?);
         let is_sending = workload.arrivals == Arrivals::Open
             && (workload.start..workload.stop).contains(&context.now())
             && self.tiers.clients.iter().all(|client| context.is_running(*client));
-        if self.excluded.is_empty() || !is_sending {
+        if !is_sending {
             return None;
         }
         let spike = 1.0 + f64::from(context.core.traffic.extra_permille) / 1000.0;
@@ -242,7 +239,7 @@ impl<'a> Rotation<'a> {
             let wait = Reason::degrading(Text::new("why-lb-overload")).by([self.node]);
             let wait = wait.awaiting(self.excluded.iter().map(|backend| self.node_of(*backend)));
             let wait = wait.with("capacity", capacity).with("demand", demand);
-            wait.setting("workers").what_if(WhatIf::new("why-lb-if-workers").scale("workers", 2.0))
+            wait.adjustable("workers")
         })
     }
 }
