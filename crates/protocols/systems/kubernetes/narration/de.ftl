@@ -20,7 +20,7 @@ why-kubernetes-frozen = { $obstacle ->
     [controller] Die Pods auf { $worker } können nicht antworten, bleiben aber im Service, weil kein Controller aktiv ist.
    *[proxy] { $node } erreicht den API-Server nicht und leitet weiter an Pods auf { $worker }, die nicht antworten können.
  }
-    .rule = Kein Timeout hilft, denn das Entfernen eines Endpoints braucht den Controller, den API-Server und einen Write in etcd.
+    .rule = Zum Entfernen eines Endpoints braucht es den Controller, den API-Server und einen Write in etcd, daher hilft auch eine kürzere Grace Period nicht.
 why-kubernetes-unseen-cut = { $node } erreicht { $awaited } nicht, sodass von { $dead } der { $total } Endpoints keine Antwort kommt.
     .rule = Das Kubelet prüft seine Pods lokal und sendet weiter Heartbeats. Kubernetes sieht also keinen Fehler.
 why-kubernetes-stale-endpoints = Die Proxys sind noch nicht auf dem Stand, sodass von { $dead } der { $total } Endpoints keine Antwort kommt.
@@ -132,12 +132,41 @@ why-kubernetes-pod-ready =
 
 ## Trade-offs
 
-why-kubernetes-if-grace-period = Schon eine kürzere Verzögerung der Heartbeats nimmt nun die Pods eines gesunden Knotens aus dem Service.
-why-kubernetes-if-toleration = Auch die Pods eines nur kurz unerreichbaren Knotens werden nun ersetzt, während die alten womöglich noch laufen.
-why-kubernetes-if-retry = Wiederholungen erhöhen die Last, und eine wiederholte Anfrage dauert bis zu { $value } länger.
-why-kubernetes-if-pre-stop = Jeder Pod braucht { $value } länger zum Stoppen, was Rollouts und Drains verlangsamt.
-why-kubernetes-if-readiness = Ein neuer Pod erhält erst nach seiner nächsten Probe Anfragen, also dauern Rollouts länger.
-why-kubernetes-if-no-liveness = Nichts startet einen Container neu, der wirklich hängt.
-why-kubernetes-if-process-probes = Ein Pod, der seine eigene Verbindung zur Datenbank verloren hat, bleibt nun im Service.
-why-kubernetes-if-replicas = Die zusätzlichen Pods reservieren auch im Leerlauf CPU.
-why-kubernetes-if-fencing = Die Datenbank muss das höchste Token speichern und bei jedem Write prüfen.
+tradeoff-kubernetes-node-monitor-grace-period =
+    .lower = Schon eine kürzere Verzögerung der Heartbeats nimmt nun die Pods eines gesunden Knotens aus dem Service.
+    .higher = Die Pods eines toten Knotens bleiben länger im Service.
+tradeoff-kubernetes-toleration =
+    .lower = Auch die Pods eines nur kurz unerreichbaren Knotens werden nun ersetzt, während die alten womöglich noch laufen.
+    .higher = Die Pods eines toten Knotens werden erst nach { $value } ersetzt.
+tradeoff-kubernetes-retry-after = Wiederholungen erhöhen die Last, und eine wiederholte Anfrage dauert bis zu { $value } länger.
+    .off = Eine Anfrage, die einen toten Pod erreicht, schlägt nun fehl.
+tradeoff-kubernetes-pre-stop =
+    .higher = Jeder Pod braucht { $value } länger zum Stoppen, was Rollouts und Drains verlangsamt.
+    .lower = Ein Pod kann stoppen, während Proxys ihm noch Anfragen senden.
+tradeoff-kubernetes-readiness-probe = Ein Pod erhält Anfragen, sobald sein Prozess die Probe beantwortet, auch wenn er seine Datenbank verloren hat.
+tradeoff-kubernetes-liveness-probe =
+    .none = Nichts startet einen Container neu, der wirklich hängt.
+    .process = Nichts startet einen Container neu, der seine eigene Verbindung zur Datenbank verloren hat.
+tradeoff-kubernetes-startup-probe =
+    .on = Ein Container, der beim Start hängt, wird später neu gestartet.
+tradeoff-kubernetes-failure-threshold =
+    .higher = Ein hängender Pod erhält länger Anfragen und wird später neu gestartet.
+    .lower = Schon ein kürzerer Hänger lässt die Probes eines Pods nun fehlschlagen.
+tradeoff-kubernetes-probe-timeout =
+    .higher = Ein hängender Pod erhält länger Anfragen und wird später neu gestartet.
+    .lower = Schon ein kürzerer Hänger lässt die Probes eines Pods nun fehlschlagen.
+tradeoff-kubernetes-probe-period =
+    .higher = Ein hängender Pod erhält länger Anfragen und wird später neu gestartet.
+    .lower = Schon ein kürzerer Hänger lässt die Probes eines Pods nun fehlschlagen.
+tradeoff-kubernetes-replicas =
+    .higher = Die zusätzlichen Pods reservieren auch im Leerlauf CPU.
+tradeoff-kubernetes-min-replicas =
+    .higher = Die zusätzlichen Pods reservieren auch im Leerlauf CPU.
+tradeoff-kubernetes-target-utilization =
+    .lower = Die zusätzlichen Pods reservieren auch im Leerlauf CPU.
+    .higher = Die Pods haben weniger Reserve für eine Lastspitze.
+tradeoff-kubernetes-max-unavailable =
+    .lower = Ein Rollout dauert länger, weil er weniger Pods zugleich ersetzt.
+    .higher = Während eines Rollouts bedienen weniger Pods Anfragen.
+tradeoff-kubernetes-database-writes =
+    .fenced = Die Datenbank muss das höchste Token speichern und bei jedem Write prüfen.

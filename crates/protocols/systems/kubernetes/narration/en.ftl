@@ -20,7 +20,7 @@ why-kubernetes-frozen = { $obstacle ->
     [controller] The pods on { $worker } cannot answer, but stay in the Service because no controller is active.
    *[proxy] { $node } cannot reach the API server, so it keeps routing to pods on { $worker } that cannot answer.
  }
-    .rule = No timeout helps, because removing an endpoint takes the controller, the API server and a write to etcd.
+    .rule = Removing an endpoint takes the controller, the API server and a write to etcd, so a shorter grace period would not help.
 why-kubernetes-unseen-cut = { $node } cannot reach { $awaited }, so { $dead } of the { $total } endpoints cannot answer.
     .rule = The kubelet probes its pods locally and still sends heartbeats, so Kubernetes sees nothing wrong.
 why-kubernetes-stale-endpoints = The proxies have not caught up yet, so { $dead } of the { $total } endpoints cannot answer.
@@ -132,12 +132,41 @@ why-kubernetes-pod-ready =
 
 ## Trade-offs
 
-why-kubernetes-if-grace-period = A shorter delay of the heartbeats is now enough to take a healthy node's pods out of the Service.
-why-kubernetes-if-toleration = A node that is only briefly unreachable now has its pods replaced, while the old ones may still run.
-why-kubernetes-if-retry = Retries add load, and a request that is retried takes up to { $value } longer.
-why-kubernetes-if-pre-stop = Every pod takes { $value } longer to stop, which slows down rollouts and drains.
-why-kubernetes-if-readiness = A new pod gets requests only after its next probe, so rollouts take longer.
-why-kubernetes-if-no-liveness = Nothing restarts a container that really hangs.
-why-kubernetes-if-process-probes = A pod that has lost its own connection to the database now stays in the Service.
-why-kubernetes-if-replicas = The additional pods reserve CPU even when they are idle.
-why-kubernetes-if-fencing = The database has to store the highest token and check it on every write.
+tradeoff-kubernetes-node-monitor-grace-period =
+    .lower = A shorter delay of the heartbeats is now enough to take a healthy node's pods out of the Service.
+    .higher = The pods of a dead node stay in the Service for longer.
+tradeoff-kubernetes-toleration =
+    .lower = A node that is only briefly unreachable now has its pods replaced, while the old ones may still run.
+    .higher = The pods of a dead node are replaced only after { $value }.
+tradeoff-kubernetes-retry-after = Retries add load, and a request that is retried takes up to { $value } longer.
+    .off = A request that reaches a dead pod now fails.
+tradeoff-kubernetes-pre-stop =
+    .higher = Every pod takes { $value } longer to stop, which slows down rollouts and drains.
+    .lower = A pod may stop while proxies still send it requests.
+tradeoff-kubernetes-readiness-probe = A pod gets requests whenever its process answers the probe, even if it has lost its database.
+tradeoff-kubernetes-liveness-probe =
+    .none = Nothing restarts a container that really hangs.
+    .process = Nothing restarts a container that has lost its own connection to the database.
+tradeoff-kubernetes-startup-probe =
+    .on = A container that hangs while it starts is restarted later.
+tradeoff-kubernetes-failure-threshold =
+    .higher = A pod that hangs gets requests for longer, and is restarted later.
+    .lower = A shorter stall is now enough for a pod to fail its probes.
+tradeoff-kubernetes-probe-timeout =
+    .higher = A pod that hangs gets requests for longer, and is restarted later.
+    .lower = A shorter stall is now enough for a pod to fail its probes.
+tradeoff-kubernetes-probe-period =
+    .higher = A pod that hangs gets requests for longer, and is restarted later.
+    .lower = A shorter stall is now enough for a pod to fail its probes.
+tradeoff-kubernetes-replicas =
+    .higher = The additional pods reserve CPU even when they are idle.
+tradeoff-kubernetes-min-replicas =
+    .higher = The additional pods reserve CPU even when they are idle.
+tradeoff-kubernetes-target-utilization =
+    .lower = The additional pods reserve CPU even when they are idle.
+    .higher = The pods have less spare capacity for a burst.
+tradeoff-kubernetes-max-unavailable =
+    .lower = A rollout takes longer, because it replaces fewer pods at a time.
+    .higher = Fewer pods serve requests during a rollout.
+tradeoff-kubernetes-database-writes =
+    .fenced = The database has to store the highest token and check it on every write.

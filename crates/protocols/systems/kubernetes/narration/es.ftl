@@ -20,7 +20,7 @@ why-kubernetes-frozen = { $obstacle ->
     [controller] Los pods de { $worker } no pueden responder, pero siguen en el Service porque no hay ningún controlador activo.
    *[proxy] { $node } no alcanza al servidor de API, así que sigue enviando peticiones a pods de { $worker } que no pueden responder.
  }
-    .rule = Ningún timeout ayuda, porque quitar un endpoint requiere el controlador, el servidor de API y una escritura en etcd.
+    .rule = Quitar un endpoint requiere el controlador, el servidor de API y una escritura en etcd, así que un periodo de gracia más corto no ayudaría.
 why-kubernetes-unseen-cut = { $node } no alcanza a { $awaited }, así que no hay respuesta de { $dead } de los { $total } endpoints.
     .rule = El kubelet sondea sus pods en local y sigue enviando heartbeats, así que Kubernetes no ve ningún problema.
 why-kubernetes-stale-endpoints = Los proxies aún no están al día, así que no hay respuesta de { $dead } de los { $total } endpoints.
@@ -132,12 +132,41 @@ why-kubernetes-pod-ready =
 
 ## Trade-offs
 
-why-kubernetes-if-grace-period = Ahora basta un retraso más corto de los heartbeats para sacar del Service los pods de un nodo sano.
-why-kubernetes-if-toleration = Ahora se sustituyen los pods de un nodo inaccesible solo un momento, mientras los antiguos quizá sigan en marcha.
-why-kubernetes-if-retry = Los reintentos añaden carga, y una petición reintentada tarda hasta { $value } más.
-why-kubernetes-if-pre-stop = Cada pod tarda { $value } más en detenerse, lo que ralentiza los despliegues y los drenados.
-why-kubernetes-if-readiness = Un pod nuevo solo recibe peticiones tras su siguiente sonda, así que los despliegues tardan más.
-why-kubernetes-if-no-liveness = Nada reinicia un contenedor que de verdad se cuelga.
-why-kubernetes-if-process-probes = Un pod que ha perdido su propia conexión con la base de datos sigue ahora en el Service.
-why-kubernetes-if-replicas = Los pods adicionales reservan CPU incluso cuando están ociosos.
-why-kubernetes-if-fencing = La base de datos tiene que guardar el token más alto y comprobarlo en cada escritura.
+tradeoff-kubernetes-node-monitor-grace-period =
+    .lower = Ahora basta un retraso más corto de los heartbeats para sacar del Service los pods de un nodo sano.
+    .higher = Los pods de un nodo caído siguen más tiempo en el Service.
+tradeoff-kubernetes-toleration =
+    .lower = Ahora se sustituyen los pods de un nodo inaccesible solo un momento, mientras los antiguos quizá sigan en marcha.
+    .higher = Los pods de un nodo caído solo se sustituyen tras { $value }.
+tradeoff-kubernetes-retry-after = Los reintentos añaden carga, y una petición reintentada tarda hasta { $value } más.
+    .off = Una petición que llega a un pod caído falla ahora.
+tradeoff-kubernetes-pre-stop =
+    .higher = Cada pod tarda { $value } más en detenerse, lo que ralentiza los despliegues y los drenados.
+    .lower = Un pod puede detenerse mientras los proxies aún le envían peticiones.
+tradeoff-kubernetes-readiness-probe = Un pod recibe peticiones siempre que su proceso responde a la sonda, aunque haya perdido su base de datos.
+tradeoff-kubernetes-liveness-probe =
+    .none = Nada reinicia un contenedor que de verdad se cuelga.
+    .process = Nada reinicia un contenedor que ha perdido su propia conexión con la base de datos.
+tradeoff-kubernetes-startup-probe =
+    .on = Un contenedor que se cuelga al arrancar se reinicia más tarde.
+tradeoff-kubernetes-failure-threshold =
+    .higher = Un pod colgado recibe peticiones durante más tiempo, y se reinicia más tarde.
+    .lower = Ahora basta un atasco más breve para que un pod falle sus sondas.
+tradeoff-kubernetes-probe-timeout =
+    .higher = Un pod colgado recibe peticiones durante más tiempo, y se reinicia más tarde.
+    .lower = Ahora basta un atasco más breve para que un pod falle sus sondas.
+tradeoff-kubernetes-probe-period =
+    .higher = Un pod colgado recibe peticiones durante más tiempo, y se reinicia más tarde.
+    .lower = Ahora basta un atasco más breve para que un pod falle sus sondas.
+tradeoff-kubernetes-replicas =
+    .higher = Los pods adicionales reservan CPU incluso cuando están ociosos.
+tradeoff-kubernetes-min-replicas =
+    .higher = Los pods adicionales reservan CPU incluso cuando están ociosos.
+tradeoff-kubernetes-target-utilization =
+    .lower = Los pods adicionales reservan CPU incluso cuando están ociosos.
+    .higher = Los pods tienen menos capacidad de sobra para una ráfaga.
+tradeoff-kubernetes-max-unavailable =
+    .lower = Un despliegue tarda más, porque sustituye menos pods a la vez.
+    .higher = Menos pods atienden peticiones durante un despliegue.
+tradeoff-kubernetes-database-writes =
+    .fenced = La base de datos tiene que guardar el token más alto y comprobarlo en cada escritura.

@@ -7,8 +7,10 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 use netsplit_parts::client::next_number;
+use netsplit_sim::scene::DisplayOnly;
 use netsplit_sim::small::Map;
 use netsplit_sim::time::{Nanos, SECOND};
+use netsplit_sim::view::Text;
 use netsplit_sim::{NodeId, digest};
 
 use crate::member::{Context, Timer};
@@ -57,6 +59,7 @@ struct PendingWrite<T> {
     tag: T,
     write: Write,
     sent_at: Nanos,
+    notes: DisplayOnly<Vec<Text>>,
 }
 
 #[derive(Clone, Debug)]
@@ -120,7 +123,15 @@ impl<T: Copy + PartialEq> ApiClient<T> {
     pub(crate) fn write(&mut self, tag: T, write: Write, ctx: &mut Context<'_>) {
         self.last_request = next_number(self.last_request, ctx.incarnation());
         send(self.topology.api, Message::request(self.last_request, write.clone()), ctx);
-        self.pending.insert(self.last_request, PendingWrite { tag, write, sent_at: ctx.elapsed() });
+        let pending = PendingWrite { tag, write, sent_at: ctx.elapsed(), notes: DisplayOnly::default() };
+        self.pending.insert(self.last_request, pending);
+    }
+
+    /// Holds back the notes about the latest write until it has taken effect, which it may never do.
+    pub(crate) fn note_on_success(&mut self, notes: impl IntoIterator<Item = Text>) {
+        if let Some(pending) = self.pending.get_mut(&self.last_request) {
+            pending.notes.0.extend(notes);
+        }
     }
 
     pub(crate) fn is_writing(&self, tag: T) -> bool {
@@ -141,7 +152,10 @@ impl<T: Copy + PartialEq> ApiClient<T> {
     pub(crate) fn receive(&mut self, message: Message, ctx: &mut Context<'_>) -> Option<Completion<T>> {
         match message {
             Message::Response { request, status, revision } => {
-                let PendingWrite { tag, write, .. } = self.pending.remove(&request)?;
+                let PendingWrite { tag, write, notes, .. } = self.pending.remove(&request)?;
+                if status == Status::Ok {
+                    notes.0.into_iter().for_each(|note| ctx.notable(|| note));
+                }
                 if revision > self.cache.revision {
                     self.unobserved.push((tag, revision));
                 }

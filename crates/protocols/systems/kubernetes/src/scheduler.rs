@@ -11,8 +11,8 @@ use netsplit_sim::view::Text;
 
 use crate::client::ApiClient;
 use crate::member::{Component, Context, LEADER_LEASE, Timer};
-use crate::message::{Message, Write};
-use crate::objects::{Pod, Scope};
+use crate::message::{Message, Status, Write};
+use crate::objects::{Object, Pod, Scope};
 use crate::placement::{Allocation, Obstacle};
 use crate::topology::Topology;
 
@@ -64,7 +64,6 @@ impl Scheduler {
                     continue;
                 }
             };
-            ctx.note(|| pod.meta.text("kubernetes-binds").with("node", node));
             allocation.add(&pod, node);
             self.assumed.insert(uid, node);
             self.client.write(uid, Write::Update(Pod { node: Some(node), ..Pod::clone(&pod) }.into()), ctx);
@@ -84,6 +83,11 @@ impl Component for Scheduler {
 
     fn receive(&mut self, _: NodeId, message: Message, ctx: &mut Context<'_>) {
         let Some(done) = self.client.receive(message, ctx) else { return };
+        if let (Status::Ok, Write::Update(Object::Pod(pod))) = (done.status, &done.write)
+            && let Some(node) = pod.node
+        {
+            ctx.note(|| pod.meta.text("kubernetes-binds").with("node", node));
+        }
         if !self.client.is_awaiting(done.tag) {
             self.schedule(ctx);
         }

@@ -6,6 +6,7 @@
 use netsplit_parts::host::Envelope;
 use netsplit_sim::small::Map;
 use netsplit_sim::time::{Nanos, SECOND};
+use netsplit_sim::view::Text;
 
 use super::{ControllerManager, Task};
 use crate::member::{Context, Timer};
@@ -22,8 +23,8 @@ pub(super) struct Autoscaling {
     /// The CPU usage in millicores, by pod UID.
     pub usage: Map<u64, u32>,
     stabilizers: Map<Key, Stabilizer>,
-    /// Each autoscaler's decision that has not been stored yet, as `(current, desired)` replicas.
-    decisions: Map<Key, (u32, u32)>,
+    /// Each autoscaler's decision that has not been stored yet, as `(current, desired)` replicas and its note.
+    decisions: Map<Key, (u32, u32, Text)>,
 }
 
 impl Autoscaling {
@@ -82,13 +83,13 @@ impl ControllerManager {
             };
             if desired != current {
                 let text = |id| text(id).with("from", current).with("to", desired);
-                ctx.notable(|| match utilization {
+                let note = match utilization {
                     Some(usage) if limited == current => text("kubernetes-autoscales")
                         .with("usage", usage)
                         .with("target", spec.target_utilization),
                     _ => text("kubernetes-autoscales-to-limit"),
-                });
-                self.autoscaling.decisions.insert(key, (current, desired));
+                };
+                self.autoscaling.decisions.insert(key, (current, desired, note));
                 self.queue.add(task);
             }
             if utilization != autoscaler.utilization {
@@ -100,10 +101,11 @@ impl ControllerManager {
     /// Stores an autoscaler's decision. This is repeated after a conflict, unless the replicas have changed.
     pub(super) fn apply_recommendation(&mut self, autoscaler: &Autoscaler, ctx: &mut Context<'_>) {
         let key = autoscaler.meta.key;
-        let Some(&(current, desired)) = self.autoscaling.decisions.get(&key) else { return };
+        let Some((current, desired, note)) = self.autoscaling.decisions.get(&key).cloned() else { return };
         match self.client.cache.target_of(autoscaler) {
             Some(workload) if workload.replicas == current => {
-                self.update(Task::Sync(key), workload.scaled(desired), ctx)
+                self.update(Task::Sync(key), workload.scaled(desired), ctx);
+                self.client.note_on_success([note]);
             }
             _ => {
                 self.autoscaling.decisions.remove(&key);

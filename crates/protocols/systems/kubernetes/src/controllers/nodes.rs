@@ -80,8 +80,9 @@ impl ControllerManager {
                 continue;
             }
             let text = |id| Text::new(id).with("node", cached.id);
+            let mut notes = Vec::new();
             if cached.is_ready && !is_ready {
-                ctx.notable(|| text("kubernetes-node-unknown").with("silence", Arg::Time(silence)));
+                notes.push(text("kubernetes-node-unknown").with("silence", Arg::Time(silence)));
             }
             let mut is_tainted = cached.is_tainted && !is_ready && is_any_ready;
             let mut is_spared = false;
@@ -100,12 +101,14 @@ impl ControllerManager {
             }
             let health = self.monitor.health.get_or_insert_with(cached.id, NodeHealth::default);
             if is_spared && !health.is_spared {
-                ctx.notable(|| text("kubernetes-evictions-stopped"));
+                notes.push(text("kubernetes-evictions-stopped"));
             }
             health.is_spared = is_spared;
             if (is_ready, is_tainted) != (cached.is_ready, cached.is_tainted) {
                 self.update(task, Node { is_ready, is_tainted, ..Node::clone(cached) }, ctx);
+                self.client.note_on_success(notes);
             } else if !is_ready {
+                notes.into_iter().for_each(|note| ctx.notable(|| note));
                 self.queue.add(task);
             }
         }
@@ -127,8 +130,8 @@ impl ControllerManager {
         for pod in pods {
             // If the node is deleted, or is silent and out of service, no kubelet will remove the pod.
             let Some(node) = node.as_ref().filter(|node| node.is_ready || !node.is_out_of_service) else {
-                ctx.notable(|| pod.meta.text("kubernetes-collects-pod").with("node", id));
                 self.client.write(task, Write::force_remove(&pod.meta), ctx);
+                self.client.note_on_success([pod.meta.text("kubernetes-collects-pod").with("node", id)]);
                 continue;
             };
             if !pod.is_active() {
@@ -144,7 +147,6 @@ impl ControllerManager {
                 pod.status.is_ready = false;
                 self.update(task, pod, ctx);
             } else if evict_at.is_some_and(|at| at <= now) {
-                ctx.notable(|| pod.meta.text("kubernetes-evicts").with("node", id));
                 let skips_kubelet =
                     self.topology.config.broken == PlantedBug::StatefulPodReplaced && pod.is_stateful();
                 let write = if skips_kubelet {
@@ -153,6 +155,7 @@ impl ControllerManager {
                     Write::terminate(&pod.meta, DeletionCause::NodeLost)
                 };
                 self.client.write(task, write, ctx);
+                self.client.note_on_success([pod.meta.text("kubernetes-evicts").with("node", id)]);
             } else if let Some(at) = evict_at {
                 self.requeue_after(task, at - now, ctx);
             }

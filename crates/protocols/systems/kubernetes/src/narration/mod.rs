@@ -8,7 +8,7 @@ mod traffic;
 
 use netsplit_parts::etcd::narration as etcd;
 use netsplit_parts::host::Hosted;
-use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason, WhatIf};
+use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason};
 use netsplit_parts::raft::narration::RaftSettings;
 use netsplit_sim::NodeId;
 use netsplit_sim::declare::{Aspect, Settings};
@@ -16,7 +16,7 @@ use netsplit_sim::view::{Arg, Text};
 
 use crate::api::ETCD_TIMEOUT;
 use crate::member::{Components, Member};
-use crate::params::{Config, DatabaseWrites};
+use crate::params::Config;
 
 /// No parameter of this system configures etcd's Raft.
 const RAFT_SETTINGS: RaftSettings = RaftSettings::new(&[]);
@@ -30,32 +30,26 @@ pub(crate) static NARRATOR: Narrator = Narrator::new(narrate, decide).with_costs
 fn decide(note: &Text, _: &Settings) -> Option<Reason> {
     let decision = Reason::decision;
     Some(match note.id {
-        "kubernetes-node-unknown" => about_grace_period(decision(Decision::Detect)),
-        "kubernetes-readiness-failed" => decision(Decision::Detect).setting("failure_threshold"),
+        "kubernetes-node-unknown" => decision(Decision::Detect).adjustable("node_monitor_grace_period"),
+        "kubernetes-readiness-failed" => {
+            decision(Decision::Detect).adjustable("failure_threshold").vary("probe_timeout")
+        }
         "kubernetes-rollout-stalled" => decision(Decision::Detect).setting("progress_deadline"),
         "kubernetes-etcd-failover" => decision(Decision::Reroute).with("timeout", Arg::Time(ETCD_TIMEOUT)),
         "kubernetes-routes" => decision(Decision::Reroute).setting("proxy_delay"),
         "kubernetes-evictions-stopped" | "kubernetes-write-fenced" => decision(Decision::Refuse),
         "kubernetes-eviction-refused" => decision(Decision::Refuse).setting("min_available"),
-        "kubernetes-evicts" => about_toleration(decision(Decision::Discard)),
+        "kubernetes-evicts" => decision(Decision::Discard).adjustable("toleration"),
         "kubernetes-collects-pod" => decision(Decision::Discard),
         "kubernetes-liveness-failed" => decision(Decision::Repair)
-            .setting("failure_threshold")
-            .what_if(WhatIf::new("why-kubernetes-if-no-liveness").choose("liveness_probe", "none")),
+            .adjustable("failure_threshold")
+            .vary("liveness_probe")
+            .vary("startup_probe"),
         "kubernetes-binds" | "kubernetes-startup-failed" => decision(Decision::Repair),
-        "kubernetes-autoscales" => decision(Decision::Repair).setting("target_utilization"),
+        "kubernetes-autoscales" => decision(Decision::Repair).adjustable("target_utilization"),
         "kubernetes-node-ready" | "kubernetes-pod-ready" => decision(Decision::Recover),
         _ => return etcd::decide(note, &RAFT_SETTINGS),
     })
-}
-
-fn about_grace_period(reason: Reason) -> Reason {
-    let shorter = WhatIf::new("why-kubernetes-if-grace-period").scale("node_monitor_grace_period", 0.4);
-    reason.setting("node_monitor_grace_period").what_if(shorter)
-}
-
-fn about_toleration(reason: Reason) -> Reason {
-    reason.setting("toleration").what_if(WhatIf::new("why-kubernetes-if-toleration").scale("toleration", 0.1))
 }
 
 fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
@@ -74,14 +68,11 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     reasons.extend(cluster.node_waits());
     reasons.extend(cluster.control_plane_waits());
 
-    reasons
-        .push(Reason::standing_rule(Text::new("why-kubernetes-rule")).setting("node_monitor_grace_period"));
+    let rule = Reason::standing_rule(Text::new("why-kubernetes-rule")).setting("node_monitor_grace_period");
+    reasons.push(rule.vary("retry_after"));
     let risk = Reason::risk(Aspect::Consistency, Text::new("why-kubernetes-two-copies"));
-    reasons.push(if config.database_writes == DatabaseWrites::Unfenced {
-        risk.what_if(WhatIf::new("why-kubernetes-if-fencing").choose("database_writes", "fenced"))
-    } else {
-        risk
-    });
+    reasons
+        .push(risk.explains(&["single_writer", "forced_identity"]).vary("database_writes").among(["fenced"]));
 }
 
 /// The state that the waits are derived from.

@@ -4,7 +4,7 @@ use netsplit_parts::narration::Reason;
 use netsplit_sim::NodeId;
 use netsplit_sim::view::Text;
 
-use super::{Cluster, about_grace_period, about_toleration};
+use super::Cluster;
 use crate::objects::{Key, Kind, Node, Phase, Pod};
 use crate::worker::Container;
 
@@ -39,12 +39,8 @@ impl Cluster<'_> {
         }
         let silence =
             self.context.since(topology.controller.0, controller.monitor.health.get(&worker)?.heartbeat_at);
-        let wait = wait(text).awaiting([worker.0]);
-        Some(about_grace_period(wait.timer(
-            topology.controller.0,
-            silence,
-            self.config.node_monitor_grace_period,
-        )))
+        let wait = wait(text).awaiting([worker.0]).adjustable("node_monitor_grace_period");
+        Some(wait.timer(topology.controller.0, silence, self.config.node_monitor_grace_period))
     }
 
     /// Explains what happens to the pods of a `NotReady` node.
@@ -58,7 +54,9 @@ impl Cluster<'_> {
         let wait = |id| Reason::tolerated(Text::new(id)).awaiting([node.id.0]);
         if let Some((since, toleration)) = health.tainted_at.zip(toleration) {
             let elapsed = self.context.since(controller_node, since);
-            about_toleration(wait("why-kubernetes-toleration").timer(controller_node, elapsed, toleration))
+            wait("why-kubernetes-toleration")
+                .timer(controller_node, elapsed, toleration)
+                .adjustable("toleration")
         } else if let Some(pod) = pods().find(|pod| is_irreplaceable(pod)) {
             wait("why-kubernetes-stateful").with("name", &*pod.meta.name)
         } else if health.is_spared {
@@ -85,6 +83,6 @@ impl Cluster<'_> {
             _ => "why-kubernetes-starting",
         };
         let wait = Reason::tolerated(container.pod.meta.text(id)).by([node]);
-        Some(if id == "why-kubernetes-unprobed" { wait.setting("probe_period") } else { wait })
+        Some(if id == "why-kubernetes-unprobed" { wait.adjustable("probe_period") } else { wait })
     }
 }

@@ -1,19 +1,14 @@
 //! The waits on the path of users' requests: the entry point, the endpoints, and the probes that decide them.
 
-use netsplit_parts::narration::{Reason, WhatIf};
+use netsplit_parts::narration::Reason;
 use netsplit_sim::NodeId;
-use netsplit_sim::declare::Value;
-use netsplit_sim::time::{MILLISECOND, Nanos};
 use netsplit_sim::view::{Arg, Text};
 
 use super::Cluster;
 use crate::member::Member;
 use crate::objects::Endpoint;
-use crate::params::{Entry, ProbeTarget};
+use crate::params::Entry;
 use crate::service::{HEALTH_CHECK_INTERVAL, UNHEALTHY_THRESHOLD};
-
-/// A retry timeout that leaves time for a second attempt before users give up.
-const SUGGESTED_RETRY: Nanos = 250 * MILLISECOND;
 
 impl Cluster<'_> {
     pub(super) fn traffic_waits(&self) -> Vec<Reason> {
@@ -31,8 +26,12 @@ impl Cluster<'_> {
             let listed = self.components.api.cache.entry_service().is_some_and(|it| !it.endpoints.is_empty());
             let is_behind =
                 listed && self.components.api.is_ready || !self.components.service.client.is_synced;
-            let id = if is_behind { "why-kubernetes-empty-proxy" } else { "why-kubernetes-no-ready-pods" };
-            waits.push(Reason::blocking(Text::new(id)).by([entry.0]));
+            let wait = |id| Reason::blocking(Text::new(id)).by([entry.0]);
+            waits.push(if is_behind {
+                wait("why-kubernetes-empty-proxy")
+            } else {
+                wait("why-kubernetes-no-ready-pods").vary("replicas").vary("max_unavailable")
+            });
         }
         waits.extend(self.unchecked_worker());
         waits.extend(self.dead_endpoints(endpoints));
@@ -77,26 +76,14 @@ impl Cluster<'_> {
         } else if self.are_connected(worker, topology.api) && !self.are_connected(worker, topology.service) {
             wait("why-kubernetes-unseen-cut")
         } else {
-            let outlast_proxies = Value::Duration(2 * self.config.proxy_delay);
-            let pre_stop = WhatIf::new("why-kubernetes-if-pre-stop").set("pre_stop", outlast_proxies);
-            let probe = WhatIf::new("why-kubernetes-if-readiness").choose("readiness_probe", "process");
             let container = self.components.workers.get(worker.index())?.containers.get(&dead[0].uid);
             if container.is_some_and(|it| it.status.is_ready && !it.is_listening) {
-                wait("why-kubernetes-ready-too-soon").what_if(probe)
+                wait("why-kubernetes-ready-too-soon").vary("readiness_probe").among(["process"])
             } else {
-                wait("why-kubernetes-stale-endpoints").setting("proxy_delay").what_if(pre_stop)
+                wait("why-kubernetes-stale-endpoints").setting("proxy_delay").vary("pre_stop")
             }
         };
-        Some(self.suggest_retries(wait))
-    }
-
-    fn suggest_retries(&self, wait: Reason) -> Reason {
-        if self.config.retry_after > 0 {
-            return wait;
-        }
-        wait.what_if(
-            WhatIf::new("why-kubernetes-if-retry").set("retry_after", Value::Duration(SUGGESTED_RETRY)),
-        )
+        Some(wait)
     }
 
     /// Describes a silent worker that the load balancer in front of the NodePorts still uses.
@@ -107,7 +94,7 @@ impl Cluster<'_> {
             topology.workers().filter(is_used).find(|it| !self.are_connected(topology.service, *it))?;
         let text = Text::new("why-kubernetes-node-port").with("checks", UNHEALTHY_THRESHOLD);
         let wait = Reason::degrading(text.with("interval", Arg::Time(HEALTH_CHECK_INTERVAL)));
-        Some(self.suggest_retries(wait.by([topology.service.0]).awaiting([worker.0])))
+        Some(wait.by([topology.service.0]).awaiting([worker.0]))
     }
 
     /// Describes a pod that has more requests than it can answer in time, or else one on a slow worker.
@@ -119,8 +106,11 @@ impl Cluster<'_> {
         if let Some(endpoint) = endpoints.iter().find(is_overloaded) {
             let wait =
                 Reason::degrading(Text::new("why-kubernetes-overloaded").with("name", &*endpoint.name));
-            let more = WhatIf::new("why-kubernetes-if-replicas").scale("replicas", 2.0);
-            return Some(wait.by([endpoint.node.0]).what_if(more));
+            return Some(wait.by([endpoint.node.0]).vary(if self.config.autoscaler {
+                "min_replicas"
+            } else {
+                "replicas"
+            }));
         }
         let has_endpoint = |node: &NodeId| endpoints.iter().any(|it| it.node == *node);
         let slow =
@@ -148,15 +138,7 @@ impl Cluster<'_> {
         }
         let kind = if is_service_down { Reason::blocking } else { Reason::tolerated };
         let id = if is_reachable { "why-kubernetes-slow-database" } else { "why-kubernetes-no-database" };
-        let mut check_process = WhatIf::new("why-kubernetes-if-process-probes");
-        for (id, target) in
-            [("liveness_probe", self.config.liveness_probe), ("readiness_probe", self.config.readiness_probe)]
-        {
-            if target == ProbeTarget::Database {
-                check_process = check_process.choose(id, "process");
-            }
-        }
         let wait = kind(Text::new(id)).by([topology.database.0]).setting("failure_threshold");
-        Some(if check_process.changes.is_empty() { wait } else { wait.what_if(check_process) })
+        Some(wait.vary_together(["liveness_probe", "readiness_probe"]).among(["process"]))
     }
 }
