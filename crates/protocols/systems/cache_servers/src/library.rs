@@ -112,7 +112,13 @@ impl Library {
         self.shared.config.copies as usize
     }
 
-    fn copies(&self, key: u64) -> Vec<u32> {
+    /// Whether this client is still working on a write to the key.
+    pub(super) fn is_writing(&self, key: u64) -> bool {
+        let mut operations = self.pending.values().map(|op| op.request.operation);
+        operations.any(|operation| operation.key == key && operation.function != Function::Read)
+    }
+
+    pub(super) fn copies(&self, key: u64) -> Vec<u32> {
         self.placement.servers(hash(key), self.replica_count())
     }
 

@@ -1,11 +1,18 @@
 //! Says how the clients cope with a faulty cache server or database, and how a cache can become stale.
 
-use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason, WhatIf};
+use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason};
 use netsplit_sim::NodeId;
-use netsplit_sim::declare::{Aspect, Settings, Value};
+use netsplit_sim::declare::{Aspect, Settings};
 use netsplit_sim::view::{Arg, Text};
 
-use crate::{Config, Library, Member, SharedConfig};
+use crate::{Config, Database, Library, Member, SharedConfig, hash};
+
+/// The number of each server's keys that are compared with the database.
+const MAX_COMPARED_KEYS: usize = 1_000;
+/// A read returns an old value.
+const STALE_READ: &[&str] = &["linearizable"];
+/// A server stores a value that it has already invalidated, so a read may return it.
+const STALE_FILL: &[&str] = &["fresh", "no_old_value", "linearizable"];
 
 pub(crate) static NARRATOR: Narrator =
     Narrator::new(narrate, decide).with_costs(&[Cost::Increase("queries"), Cost::Peak("moved_share")]);
@@ -13,9 +20,9 @@ pub(crate) static NARRATOR: Narrator =
 fn decide(note: &Text, _: &Settings) -> Option<Reason> {
     Some(match note.id {
         "cache-ejects" => Reason::decision(Decision::Detect).setting("eject"),
-        "cache-places" => Reason::decision(Decision::Reroute)
-            .setting("placement")
-            .what_if(WhatIf::new("why-cache-servers-if-warm-up").turn_on("warm_up")),
+        "cache-places" => {
+            Reason::decision(Decision::Reroute).adjustable("placement").among(["ring"]).vary("warm_up")
+        }
         "cache-joins" | "cache-leaves" => Reason::decision(Decision::Reroute),
         "cache-restarts-empty" | "cache-database-restarts" => Reason::decision(Decision::Recover),
         _ => return None,
@@ -38,7 +45,8 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     reasons.extend(
         shared.caches.iter().filter_map(|cache| cache_wait(context, &shared.config, *cache, &clients)),
     );
-    reasons.push(Reason::standing_rule(Text::new("why-cache-servers-rule")));
+    reasons.extend(old_copy(&members, database, &clients));
+    reasons.push(Reason::standing_rule(Text::new("why-cache-servers-rule")).vary("connections"));
     add_risks(shared, reasons);
 }
 
@@ -56,8 +64,7 @@ fn database_wait(
         "why-cache-servers-database-stalled"
     } else {
         let wait = Reason::degrading(Text::new("why-cache-servers-database-slow")).awaiting([database]);
-        let more_queries = WhatIf::new("why-cache-servers-if-connections").scale("connections", 4.0);
-        return context.is_slow(database).then(|| wait.setting("connections").what_if(more_queries));
+        return context.is_slow(database).then(|| wait.adjustable("connections"));
     };
     Some(Reason::degrading(Text::new(id)).awaiting([database]))
 }
@@ -73,7 +80,6 @@ fn cache_wait(
     let using =
         || listing().filter(|(_, library)| !library.ejected.contains(&cache.0)).map(|(node, _)| *node);
     let cut_off = Vec::from_iter(using().filter(|client| !context.are_connected(*client, cache.0)));
-    let eject = WhatIf::new("why-cache-servers-if-eject").turn_on("eject");
     let wait = if cut_off.is_empty() {
         let ejections = listing().filter(|(_, library)| library.ejected.contains(&cache.0));
         let add_timer = |wait: Reason, (client, library): &(u32, &Library)| {
@@ -84,33 +90,59 @@ fn cache_wait(
         if !ejected.nodes.is_empty() {
             ejected.setting("eject")
         } else if using().next().is_some() && context.is_slow(cache.0) {
-            Reason::degrading(Text::new("why-cache-servers-slow")).setting("silence")
+            Reason::degrading(Text::new("why-cache-servers-slow")).adjustable("silence").vary("copies")
         } else {
             return None;
         }
     } else if context.refuses_connections(cache.0) {
         let wait = Reason::tolerated(Text::new("why-cache-servers-refuses")).by(cut_off);
         let wait = wait.with("eject", if config.eject { "on" } else { "off" });
-        wait.with("failures", config.failure_limit).setting("eject").what_if(eject)
+        wait.with("failures", config.failure_limit).adjustable("eject")
     } else {
-        let give_up_sooner = WhatIf::new("why-cache-servers-if-timeout").scale("silence", 0.25);
-        let wait = Reason::degrading(Text::new("why-cache-servers-silent")).by(cut_off);
-        wait.setting("silence").what_if(eject).what_if(give_up_sooner)
+        Reason::degrading(Text::new("why-cache-servers-silent"))
+            .by(cut_off)
+            .adjustable("silence")
+            .vary("eject")
     };
     Some(wait.awaiting([cache.0]).with("timeout", Arg::Time(config.silence)))
 }
 
+/// Finds a value that a client would read although it is out of date, because an ejection diverted its invalidation.
+fn old_copy(members: &[(u32, &Member)], database: &Database, clients: &[(u32, &Library)]) -> Option<Reason> {
+    let was_ejected = |server: &u32| clients.iter().any(|(_, it)| it.ejected_at.0.contains_key(server));
+    if !members.iter().any(|(node, _)| was_ejected(node)) {
+        return None;
+    }
+    let caches = members.iter().filter_map(|(node, member)| Some((*node, member.cache()?)));
+    let items =
+        caches.flat_map(|(node, it)| it.items.iter().take(MAX_COMPARED_KEYS).map(move |item| (node, item)));
+    let mut old = items.filter(|(_, (key, (_, write)))| *write < database.row(**key).1);
+    old.find_map(|(server, (&key, _))| {
+        let is_read = clients.iter().any(|(_, library)| library.copies(key).contains(&server));
+        if !is_read || clients.iter().any(|(_, library)| library.is_writing(key)) {
+            return None;
+        }
+        let shared = &database.shared;
+        let homes = shared.placement.servers(hash(key), shared.config.copies as usize);
+        let (id, ejected) = if homes.contains(&server) {
+            ("why-cache-servers-returned", Some(server).filter(was_ejected)?)
+        } else {
+            ("why-cache-servers-stand-in", homes.into_iter().find(was_ejected)?)
+        };
+        let wait = Reason::degrading(Text::new(id)).by([server]).awaiting([ejected]);
+        Some(wait.adjustable("eject").explains(STALE_READ))
+    })
+}
+
 fn add_risks(shared: &SharedConfig, reasons: &mut Vec<Reason>) {
-    let stale = |id| Reason::risk(Aspect::Consistency, Text::new(id));
+    let stale = |id, explained| Reason::risk(Aspect::Consistency, Text::new(id)).explains(explained);
     if !shared.config.leases {
-        let leases = WhatIf::new("why-cache-servers-if-leases").turn_on("leases");
-        reasons.push(stale("why-cache-servers-no-leases").setting("leases").what_if(leases));
+        reasons.push(stale("why-cache-servers-no-leases", STALE_FILL).adjustable("leases"));
     }
     if shared.config.warm_up {
-        let start_cold = WhatIf::new("why-cache-servers-if-cold").set("warm_up", Value::Bool(false));
-        reasons.push(stale("why-cache-servers-warm-up").setting("warm_up").what_if(start_cold));
+        reasons.push(stale("why-cache-servers-warm-up", STALE_FILL).adjustable("warm_up"));
     }
-    reasons.push(stale("why-cache-servers-invalidation"));
+    reasons.push(stale("why-cache-servers-invalidation", STALE_READ));
     let lost_disk = Reason::risk(Aspect::Durability, Text::new("why-cache-servers-lost-disk"));
     reasons.push(lost_disk.awaiting([shared.database.0]));
 }

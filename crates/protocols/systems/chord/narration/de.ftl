@@ -48,6 +48,12 @@ why-chord-rebuilds =
 why-chord-joins =
     .rule = Ein beitretender Knoten kopiert die Nachfolgerliste seines Vorgängers. Die anderen erfahren durch die Stabilisierung von ihm.
 
-why-chord-if-successors = Die Nachrichten sind größer, und der Ring muss immer mehr Knoten haben, als eine Liste Einträge hat.
-why-chord-if-stabilize = Die Knoten senden mehr Wartungsnachrichten, auch wenn nichts ausfällt.
-why-chord-if-timeout = Schon eine kürzere Verzögerung lässt einen laufenden Knoten jetzt als ausgefallen gelten.
+tradeoff-chord-successors =
+    .higher = Die Nachrichten sind größer, und der Ring muss immer mehr Knoten haben, als eine Liste Einträge hat.
+    .lower = Schon weniger ausgefallene Nachbarn zerbrechen den Ring.
+tradeoff-chord-stabilize =
+    .lower = Die Knoten senden mehr Wartungsnachrichten, auch wenn nichts ausfällt.
+    .higher = Der Ring braucht länger, um sich nach einem Beitritt oder Ausfall zu reparieren.
+tradeoff-chord-timeout =
+    .lower = Schon eine kürzere Verzögerung lässt einen laufenden Knoten jetzt als ausgefallen gelten.
+    .higher = Ein Lookup, der einen toten Knoten fragt, wartet jetzt { $value } auf ihn.

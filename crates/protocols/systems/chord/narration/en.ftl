@@ -48,6 +48,12 @@ why-chord-rebuilds =
 why-chord-joins =
     .rule = A joining node copies its predecessor's successor list. The others learn of it through stabilization.
 
-why-chord-if-successors = Messages are larger, and the ring must always have more nodes than a list has entries.
-why-chord-if-stabilize = The nodes send more maintenance messages, even when nothing fails.
-why-chord-if-timeout = A shorter delay is now enough for a live node to count as dead.
+tradeoff-chord-successors =
+    .higher = Messages are larger, and the ring must always have more nodes than a list has entries.
+    .lower = Fewer failed neighbors are enough to break the ring.
+tradeoff-chord-stabilize =
+    .lower = The nodes send more maintenance messages, even when nothing fails.
+    .higher = The ring takes longer to repair itself after a node joins or fails.
+tradeoff-chord-timeout =
+    .lower = A shorter delay is now enough for a live node to count as dead.
+    .higher = A lookup that tries a dead node now waits { $value } for it.

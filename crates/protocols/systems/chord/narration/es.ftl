@@ -48,6 +48,12 @@ why-chord-rebuilds =
 why-chord-joins =
     .rule = Un nodo que se une copia la lista de sucesores de su predecesor. Los demás lo conocen mediante la estabilización.
 
-why-chord-if-successors = Los mensajes son más grandes, y el anillo siempre debe tener más nodos que entradas tiene una lista.
-why-chord-if-stabilize = Los nodos envían más mensajes de mantenimiento, aunque nada falle.
-why-chord-if-timeout = Ahora basta un retraso más corto para dar por caído a un nodo vivo.
+tradeoff-chord-successors =
+    .higher = Los mensajes son más grandes, y el anillo siempre debe tener más nodos que entradas tiene una lista.
+    .lower = Bastan menos vecinos caídos para romper el anillo.
+tradeoff-chord-stabilize =
+    .lower = Los nodos envían más mensajes de mantenimiento, aunque nada falle.
+    .higher = El anillo tarda más en repararse cuando un nodo se une o falla.
+tradeoff-chord-timeout =
+    .lower = Ahora basta un retraso más corto para dar por caído a un nodo vivo.
+    .higher = Una búsqueda que prueba un nodo caído lo espera ahora { $value }.

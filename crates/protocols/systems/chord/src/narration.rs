@@ -1,6 +1,6 @@
 //! Says how far stabilization has repaired the ring, and what keeps it from finishing.
 
-use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Progress, Reason, WhatIf};
+use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Progress, Reason};
 use netsplit_sim::declare::{Aspect, Settings};
 use netsplit_sim::view::{Arg, Text};
 
@@ -12,14 +12,15 @@ use crate::survey::{Defect, Survey};
 const CENTER_CANDIDATES: usize = 5;
 
 pub(crate) static NARRATOR: Narrator = Narrator::new(narrate, decide).with_costs(&[
+    Cost::Output("lookups"),
     Cost::Increase("failed_lookups"),
     Cost::Increase("lookup_timeouts"),
-    Cost::Peak("outdated_nodes"),
+    Cost::Divergence("outdated_nodes"),
 ]);
 
 fn decide(note: &Text, _: &Settings) -> Option<Reason> {
     Some(match note.id {
-        "chord-drops" => Reason::decision(Decision::Detect).setting("timeout"),
+        "chord-drops" => Reason::decision(Decision::Detect).adjustable("timeout"),
         "chord-adopts" | "chord-replaces-predecessor" | "chord-rebuilds" => {
             Reason::decision(Decision::Repair)
         }
@@ -44,18 +45,9 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     };
     reasons.extend(problems.into_iter().flatten().chain(ring.tolerated_wait()));
     reasons.push(Reason::progress(progress, Text::new(id)));
-    let rule = Reason::standing_rule(Text::new("why-chord-rule"));
+    let rule = Reason::standing_rule(Text::new("why-chord-rule")).vary("stabilize").vary("successors");
     reasons.push(rule.with("interval", Arg::Time(first.config.stabilize)));
-    let risk = Reason::risk(Aspect::Consistency, Text::new("why-chord-risk")).setting("successors");
-    reasons.push(risk.what_if(longer_lists()).what_if(stabilize_often()));
-}
-
-fn longer_lists() -> WhatIf {
-    WhatIf::new("why-chord-if-successors").scale("successors", 2.0)
-}
-
-fn stabilize_often() -> WhatIf {
-    WhatIf::new("why-chord-if-stabilize").scale("stabilize", 0.5)
+    reasons.push(Reason::risk(Aspect::Consistency, Text::new("why-chord-risk")).setting("successors"));
 }
 
 /// Returns, for each node, whether it is running and in the largest group that the network connects.
@@ -97,7 +89,7 @@ impl Ring<'_> {
                 let node = self.node(id);
                 let list = self.peers[node as usize].table.successors.iter().map(|id| self.node(*id));
                 let wait = Reason::degrading(Text::new("why-chord-stranded")).by([node]).awaiting(list);
-                wait.setting("successors").what_if(longer_lists())
+                wait.adjustable("successors")
             }
             Defect::Split(..) => {
                 let wait = Reason::degrading(Text::new("why-chord-split"));
@@ -124,12 +116,8 @@ impl Ring<'_> {
             let wait = match peer.successor_asked_at() {
                 Some(sent) => Reason::degrading(Text::new("why-chord-asking"))
                     .timer(node, self.context.since(node, sent), peer.config.timeout)
-                    .setting("timeout")
-                    .what_if(WhatIf::new("why-chord-if-timeout").scale("timeout", 0.5)),
-                None => Reason::degrading(Text::new("why-chord-unnoticed"))
-                    .by([node])
-                    .setting("stabilize")
-                    .what_if(stabilize_often()),
+                    .adjustable("timeout"),
+                None => Reason::degrading(Text::new("why-chord-unnoticed")).by([node]).setting("stabilize"),
             };
             // A member without any live successor is reported as a defect.
             self.survey.best_successor(table).map(|_| wait.awaiting([self.node(successor)]))
@@ -152,7 +140,7 @@ impl Ring<'_> {
         let outdated = Vec::from_iter(self.survey.outdated().map(|id| self.node(id)));
         if !outdated.is_empty() {
             let wait = Reason::tolerated(Text::new("why-chord-outdated")).by(outdated);
-            return Some(wait.setting("stabilize").what_if(stabilize_often()));
+            return Some(wait.setting("stabilize"));
         }
         let missing = self.nodes_where(|node| !self.is_connected[node as usize]);
         (!missing.is_empty()).then(|| Reason::tolerated(Text::new("why-chord-closed")).awaiting(missing))

@@ -36,8 +36,6 @@ why-hash-ring-copying = { $node } kopiert Schlüsselbereiche von { $awaited }, i
     .rule = Der alte Besitzer bedient einen Bereich während des Kopierens weiter und sendet bei der Übergabe die letzten Schreibvorgänge.
 why-hash-ring-handover = { $node } kann die Übernahme von Schlüsselbereichen nicht abschließen, weil von { $awaited } keine Antwort kommt.
     .rule = Nur der Besitzer kann einen Bereich abgeben, daher wiederholt der neue Besitzer seine Anfrage, bis er eine Antwort erhält.
-why-hash-ring-if-batch = Größere Batches nehmen den Anfragen der Clients mehr Netz- und Plattenleistung weg.
-why-hash-ring-if-failover = Die Clients erreichen die Schlüssel der intakten Knoten wieder, die des ausgefallenen Knotens aber nicht.
 
 why-ring-joins =
     .rule = Ein neuer Knoten übernimmt nur die Bereiche, die an seinen Punkten auf dem Ring enden. Alle anderen Schlüssel bleiben, wo sie sind.
@@ -53,3 +51,10 @@ why-ring-takes-over =
     .rule = Der neue Besitzer bedient einen Bereich erst, wenn er die letzten Schreibvorgänge des alten auf der Platte hat.
 why-ring-left =
     .rule = Ein ausgetretener Knoten besitzt keine Schlüssel und verweist seine Clients an die Besitzer.
+
+tradeoff-consistent-hashing-batch =
+    .higher = Größere Batches nehmen den Anfragen der Clients mehr Netz- und Plattenleistung weg.
+    .lower = Eine Übergabe dauert länger.
+tradeoff-consistent-hashing-client-failover =
+    .on = Die Clients erreichen die Schlüssel der intakten Knoten wieder, die des ausgefallenen Knotens aber nicht.
+    .off = Ein Client verliert den Zugriff auf alle Schlüssel, wenn sein Einstiegsknoten ausfällt.

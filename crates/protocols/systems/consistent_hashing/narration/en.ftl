@@ -36,8 +36,6 @@ why-hash-ring-copying = { $node } is copying key ranges from { $awaited }, in ba
     .rule = The old owner keeps serving a range during the copy, and sends the latest writes when it hands the range over.
 why-hash-ring-handover = { $node } cannot finish taking over key ranges, because it gets no answer from { $awaited }.
     .rule = Only the owner of a range can give it away, so the new owner repeats its request until it gets an answer.
-why-hash-ring-if-batch = Larger batches take more of the network and disks away from client requests.
-why-hash-ring-if-failover = Clients reach the keys on healthy nodes again, but the keys on the failed node stay unavailable.
 
 why-ring-joins =
     .rule = A new node takes over only the ranges that end at its own points on the ring. All other keys stay where they are.
@@ -53,3 +51,10 @@ why-ring-takes-over =
     .rule = The new owner serves a range only once it has the old owner's last writes on disk.
 why-ring-left =
     .rule = A node that has left owns no keys, and redirects its clients to the owners.
+
+tradeoff-consistent-hashing-batch =
+    .higher = Larger batches take more of the network and disks away from client requests.
+    .lower = A handover takes longer.
+tradeoff-consistent-hashing-client-failover =
+    .on = Clients reach the keys on healthy nodes again, but the keys on the failed node stay unavailable.
+    .off = A client loses access to all keys if its entry node fails.

@@ -36,8 +36,6 @@ why-hash-ring-copying = { $node } está copiando rangos de claves de { $awaited 
     .rule = El propietario anterior sigue sirviendo el rango durante la copia y envía las últimas escrituras al traspasarlo.
 why-hash-ring-handover = { $node } no puede terminar de asumir rangos de claves, porque no recibe respuesta de { $awaited }.
     .rule = Solo el propietario puede ceder un rango, así que el nuevo propietario repite su petición hasta recibir respuesta.
-why-hash-ring-if-batch = Los lotes más grandes quitan más red y disco a las peticiones de los clientes.
-why-hash-ring-if-failover = Los clientes vuelven a llegar a las claves de los nodos sanos, pero no a las del nodo que ha fallado.
 
 why-ring-joins =
     .rule = Un nodo nuevo solo asume los rangos que terminan en sus puntos del anillo. Las demás claves se quedan donde están.
@@ -53,3 +51,10 @@ why-ring-takes-over =
     .rule = El nuevo propietario solo sirve un rango cuando tiene en disco las últimas escrituras del anterior.
 why-ring-left =
     .rule = Un nodo que ha salido no tiene claves y redirige a sus clientes a los propietarios.
+
+tradeoff-consistent-hashing-batch =
+    .higher = Los lotes más grandes quitan más red y disco a las peticiones de los clientes.
+    .lower = Un traspaso tarda más.
+tradeoff-consistent-hashing-client-failover =
+    .on = Los clientes vuelven a llegar a las claves de los nodos sanos, pero no a las del nodo que ha fallado.
+    .off = Un cliente pierde el acceso a todas las claves si falla su nodo de entrada.

@@ -1,7 +1,7 @@
 //! Says which keys and clients a fault affects, and what a handover is waiting for.
 
 use netsplit_parts::client::{Client, Route};
-use netsplit_parts::narration::{Decision, NarrationContext, Narrator, Reason, WhatIf};
+use netsplit_parts::narration::{Decision, NarrationContext, Narrator, Reason};
 use netsplit_sim::NodeId;
 use netsplit_sim::declare::{Aspect, Settings};
 use netsplit_sim::fault::{Entry, FaultKind};
@@ -29,7 +29,7 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     reasons.extend(ring.entry_wait());
     reasons.extend(ring.owner_waits(&wiped));
     reasons.extend(ring.transfer_waits());
-    reasons.push(Reason::standing_rule(Text::new("why-hash-ring-rule")));
+    reasons.push(Reason::standing_rule(Text::new("why-hash-ring-rule")).vary("client_failover"));
     if !wiped.is_empty() {
         let risk = |aspect| Reason::risk(aspect, Text::new("why-hash-ring-wiped")).awaiting(wiped.clone());
         reasons.extend([Aspect::Durability, Aspect::Consistency].map(risk));
@@ -93,7 +93,7 @@ impl<'a> Ring<'a> {
             Route::Leader => Reason::degrading(Text::new("why-hash-ring-failover")),
             Route::Sticky => Reason::degrading(Text::new("why-hash-ring-entry"))
                 .with("share", failures * 100 / all_failures.max(1))
-                .what_if(WhatIf::new("why-hash-ring-if-failover").turn_on("client_failover")),
+                .adjustable("client_failover"),
             _ => Reason::degrading(Text::new("why-hash-ring-random-entry")),
         };
         (!clients.is_empty()).then(|| wait.by(clients).awaiting(entries))
@@ -168,7 +168,7 @@ impl<'a> Ring<'a> {
                 return Reason::degrading(Text::new("why-hash-ring-handover")).by([*node]).awaiting(silent);
             }
             let wait = Reason::tolerated(Text::new("why-hash-ring-copying")).by([*node]).awaiting(sources());
-            wait.setting("batch").what_if(WhatIf::new("why-hash-ring-if-batch").scale("batch", 4.0))
+            wait.adjustable("batch")
         })
     }
 }

@@ -18,4 +18,6 @@ why-dns-rejects-older =
     .rule = Prüfung und Write sind ein atomarer Schritt, also kehrt der Eintrag nie zu einem älteren Plan zurück.
 why-dns-repaired =
     .rule = Anders als ein Enactor kann ein Operator einen Plan ersetzen, der nicht mehr existiert.
-why-dns-if-conditional = Der DNS-Dienst muss die Plannummern in derselben Transaktion wie den Write vergleichen.
+
+tradeoff-dns-conditional =
+    .on = Der DNS-Dienst muss die Plannummern in derselben Transaktion wie den Write vergleichen.

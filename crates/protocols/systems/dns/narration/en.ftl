@@ -18,4 +18,6 @@ why-dns-rejects-older =
     .rule = The check and the write are one atomic step, so the record never goes back to an older plan.
 why-dns-repaired =
     .rule = Unlike an enactor, an operator can replace a plan that no longer exists.
-why-dns-if-conditional = The DNS service has to compare the plans’ numbers in the same transaction as the write.
+
+tradeoff-dns-conditional =
+    .on = The DNS service has to compare the plans’ numbers in the same transaction as the write.

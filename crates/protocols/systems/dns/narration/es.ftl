@@ -18,4 +18,6 @@ why-dns-rejects-older =
     .rule = La comprobación y la escritura son un paso atómico, así que el registro nunca vuelve a un plan anterior.
 why-dns-repaired =
     .rule = A diferencia de un ejecutor, un operador puede sustituir un plan que ya no existe.
-why-dns-if-conditional = El servicio DNS debe comparar los números de plan en la misma transacción que la escritura.
+
+tradeoff-dns-conditional =
+    .on = El servicio DNS debe comparar los números de plan en la misma transacción que la escritura.

@@ -1,6 +1,6 @@
 //! Says why lookups fail or keep working, and what the DNS service decides.
 
-use netsplit_parts::narration::{Decision, NarrationContext, Narrator, Reason, WhatIf};
+use netsplit_parts::narration::{Decision, NarrationContext, Narrator, Reason};
 use netsplit_sim::declare::{Aspect, Settings};
 use netsplit_sim::view::Text;
 
@@ -10,7 +10,7 @@ pub(crate) static NARRATOR: Narrator = Narrator::new(narrate, decide);
 
 fn decide(note: &Text, _: &Settings) -> Option<Reason> {
     Some(match note.id {
-        "dns-overwrites" => about_condition(Reason::decision(Decision::Discard)),
+        "dns-overwrites" => Reason::decision(Decision::Discard).adjustable("conditional"),
         "dns-deletes-active" => Reason::decision(Decision::Discard).setting("keep"),
         "dns-rejects-older" => Reason::decision(Decision::Refuse).setting("conditional"),
         "dns-repaired" => Reason::decision(Decision::Repair),
@@ -18,13 +18,9 @@ fn decide(note: &Text, _: &Settings) -> Option<Reason> {
     })
 }
 
-fn about_condition(reason: Reason) -> Reason {
-    reason.setting("conditional").what_if(WhatIf::new("why-dns-if-conditional").turn_on("conditional"))
-}
-
 fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     reasons.push(Reason::standing_rule(Text::new("why-dns-rule")));
-    reasons.push(about_condition(Reason::risk(Aspect::Consistency, Text::new("why-dns-risk"))));
+    reasons.push(Reason::risk(Aspect::Consistency, Text::new("why-dns-risk")).adjustable("conditional"));
     let members = context.servers::<Member>();
     let Some((service, zone)) = members.iter().find_map(|(node, it)| Some((*node, it.service()?.zone)))
     else {
@@ -35,7 +31,7 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
         return reasons.push(Reason::blocking(about("why-dns-down")).awaiting([service]));
     }
     if zone.is_record_empty() {
-        return reasons.push(about_condition(Reason::blocking(about("why-dns-empty"))));
+        return reasons.push(Reason::blocking(about("why-dns-empty")).adjustable("conditional"));
     }
     let nodes = || members.iter().map(|(node, _)| *node);
     let absent = Vec::from_iter(nodes().filter(|it| *it != service && !context.are_connected(*it, service)));

@@ -82,9 +82,30 @@ why-docker-listening = { $container } ist gestartet und nimmt Verbindungen an.
 
 ## Trade-offs
 
-why-docker-if-restart = Ein Container, der immer scheitert, startet nun endlos neu. Das kann den Fehler verdecken.
-why-docker-if-reconnect = Die Anwendung braucht Code zum Neuverbinden und liefert Fehler, bis db zurück ist.
-why-docker-if-stop-timeout = Ein gesunder Container hat weniger Zeit, seine Arbeit abzuschließen, bevor er beendet wird.
-why-docker-if-watchdog = Der Watchdog ist ein weiteres Werkzeug im Betrieb und startet auch Container neu, die nur langsam sind.
-why-docker-if-checks = Das braucht einen Watchdog und häufigere Prüfungen, und schon ein kurzer Hänger löst einen Neustart aus.
-why-docker-if-live-restore = Solange der Daemon nicht läuft, startet nichts einen beendeten Container neu.
+tradeoff-docker-restart = Ein Container, der immer scheitert, startet nun endlos neu. Das kann den Fehler verdecken.
+    .no = Ein beendeter Container kann nun gestoppt bleiben, bis ihn jemand startet.
+tradeoff-docker-max-retries =
+    .off = Ein Container, der immer scheitert, startet nun endlos neu. Das kann den Fehler verdecken.
+    .higher = Ein Container, der immer scheitert, wird öfter neu gestartet, bevor er gestoppt bleibt.
+    .on = Ein beendeter Container kann nun gestoppt bleiben, bis ihn jemand startet.
+    .lower = Ein beendeter Container kann nun gestoppt bleiben, bis ihn jemand startet.
+tradeoff-docker-reconnect =
+    .on = Die Anwendung braucht Code zum Neuverbinden und liefert Fehler, bis db zurück ist.
+tradeoff-docker-stop-timeout =
+    .lower = Ein gesunder Container hat weniger Zeit, seine Arbeit abzuschließen, bevor er beendet wird.
+    .higher = Ein hängender Container verzögert jeden Stopp um { $value }.
+tradeoff-docker-watchdog =
+    .on = Der Watchdog ist ein weiteres Werkzeug im Betrieb und startet auch Container neu, die nur langsam sind.
+tradeoff-docker-health-check =
+    .on = Jede Prüfung führt einen Befehl im Container aus.
+tradeoff-docker-health-interval =
+    .lower = Schon ein kurzer Hänger markiert einen Container nun als unhealthy.
+    .higher = Es dauert länger, einen hängenden Container zu bemerken.
+tradeoff-docker-health-timeout =
+    .lower = Schon ein kurzer Hänger markiert einen Container nun als unhealthy.
+    .higher = Es dauert länger, einen hängenden Container zu bemerken.
+tradeoff-docker-health-retries =
+    .lower = Schon ein kurzer Hänger markiert einen Container nun als unhealthy.
+    .higher = Es dauert länger, einen hängenden Container zu bemerken.
+tradeoff-docker-live-restore =
+    .on = Solange der Daemon nicht läuft, startet nichts einen beendeten Container neu.

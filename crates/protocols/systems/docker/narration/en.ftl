@@ -82,9 +82,30 @@ why-docker-listening = { $container } has started and accepts connections.
 
 ## Trade-offs
 
-why-docker-if-restart = A container that always fails now restarts forever, which can hide the fault.
-why-docker-if-reconnect = The application needs code to reconnect, and returns errors until db is back.
-why-docker-if-stop-timeout = A healthy container has less time to finish its work before it is killed.
-why-docker-if-watchdog = The watchdog is one more tool to run, and it also restarts a container that is merely slow.
-why-docker-if-checks = This needs a watchdog and more frequent checks, and a brief stall is enough to cause a restart.
-why-docker-if-live-restore = While the daemon is down, nothing restarts a container that exits.
+tradeoff-docker-restart = A container that always fails now restarts forever, which can hide the fault.
+    .no = A container that exits may now stay down until an operator starts it.
+tradeoff-docker-max-retries =
+    .off = A container that always fails now restarts forever, which can hide the fault.
+    .higher = A container that always fails is restarted more often before it stays down.
+    .on = A container that exits may now stay down until an operator starts it.
+    .lower = A container that exits may now stay down until an operator starts it.
+tradeoff-docker-reconnect =
+    .on = The application needs code to reconnect, and returns errors until db is back.
+tradeoff-docker-stop-timeout =
+    .lower = A healthy container has less time to finish its work before it is killed.
+    .higher = A hung container delays every stop by { $value }.
+tradeoff-docker-watchdog =
+    .on = The watchdog is one more tool to run, and it also restarts a container that is merely slow.
+tradeoff-docker-health-check =
+    .on = Each check runs a command inside the container.
+tradeoff-docker-health-interval =
+    .lower = A brief stall is now enough to mark a container as unhealthy.
+    .higher = It takes longer to notice a container that hangs.
+tradeoff-docker-health-timeout =
+    .lower = A brief stall is now enough to mark a container as unhealthy.
+    .higher = It takes longer to notice a container that hangs.
+tradeoff-docker-health-retries =
+    .lower = A brief stall is now enough to mark a container as unhealthy.
+    .higher = It takes longer to notice a container that hangs.
+tradeoff-docker-live-restore =
+    .on = While the daemon is down, nothing restarts a container that exits.

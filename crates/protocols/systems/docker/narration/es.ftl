@@ -82,9 +82,30 @@ why-docker-listening = { $container } ha arrancado y acepta conexiones.
 
 ## Trade-offs
 
-why-docker-if-restart = Un contenedor que siempre falla se reinicia ahora sin fin, lo que puede ocultar el fallo.
-why-docker-if-reconnect = La aplicación necesita código para reconectarse, y devuelve errores hasta que db vuelve.
-why-docker-if-stop-timeout = Un contenedor sano tiene menos tiempo para acabar su trabajo antes de que lo maten.
-why-docker-if-watchdog = El watchdog es una herramienta más que mantener, y también reinicia un contenedor que solo va lento.
-why-docker-if-checks = Esto exige un watchdog y comprobaciones más frecuentes, y un breve atasco basta para causar un reinicio.
-why-docker-if-live-restore = Mientras el daemon está parado, nada reinicia un contenedor que termina.
+tradeoff-docker-restart = Un contenedor que siempre falla se reinicia ahora sin fin, lo que puede ocultar el fallo.
+    .no = Un contenedor que termina puede quedarse ahora parado hasta que un operador lo inicie.
+tradeoff-docker-max-retries =
+    .off = Un contenedor que siempre falla se reinicia ahora sin fin, lo que puede ocultar el fallo.
+    .higher = Un contenedor que siempre falla se reinicia más veces antes de quedarse parado.
+    .on = Un contenedor que termina puede quedarse ahora parado hasta que un operador lo inicie.
+    .lower = Un contenedor que termina puede quedarse ahora parado hasta que un operador lo inicie.
+tradeoff-docker-reconnect =
+    .on = La aplicación necesita código para reconectarse, y devuelve errores hasta que db vuelve.
+tradeoff-docker-stop-timeout =
+    .lower = Un contenedor sano tiene menos tiempo para acabar su trabajo antes de que lo maten.
+    .higher = Un contenedor colgado retrasa cada parada { $value }.
+tradeoff-docker-watchdog =
+    .on = El watchdog es una herramienta más que mantener, y también reinicia un contenedor que solo va lento.
+tradeoff-docker-health-check =
+    .on = Cada comprobación ejecuta un comando dentro del contenedor.
+tradeoff-docker-health-interval =
+    .lower = Ahora basta un breve atasco para marcar un contenedor como unhealthy.
+    .higher = Se tarda más en notar que un contenedor se ha colgado.
+tradeoff-docker-health-timeout =
+    .lower = Ahora basta un breve atasco para marcar un contenedor como unhealthy.
+    .higher = Se tarda más en notar que un contenedor se ha colgado.
+tradeoff-docker-health-retries =
+    .lower = Ahora basta un breve atasco para marcar un contenedor como unhealthy.
+    .higher = Se tarda más en notar que un contenedor se ha colgado.
+tradeoff-docker-live-restore =
+    .on = Mientras el daemon está parado, nada reinicia un contenedor que termina.

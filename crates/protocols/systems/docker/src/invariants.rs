@@ -16,7 +16,7 @@ use crate::params::{Config, RestartPolicy};
 
 const FOLLOWS_POLICY: &str = "follows_policy";
 const BACKS_OFF: &str = "backs_off";
-const REPLACES_UNHEALTHY: &str = "replaces_unhealthy";
+pub(crate) const REPLACES_UNHEALTHY: &str = "replaces_unhealthy";
 
 pub(crate) const INVARIANTS: &[Invariant] = &[
     Invariant::equivalent_to(FOLLOWS_POLICY, FOLLOWS_POLICY),

@@ -1,6 +1,6 @@
 //! Says what the site is waiting for, and what the daemon decides.
 
-use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason, WhatIf};
+use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason};
 use netsplit_sim::declare::{Aspect, Settings};
 use netsplit_sim::view::{Arg, Text};
 
@@ -8,6 +8,7 @@ use crate::HOST;
 use crate::container::{Process, Service, Status};
 use crate::daemon::{DAEMON_STARTUP, Daemon, FIRST_BACKOFF, MAX_BACKOFF, STABLE_RUN};
 use crate::host::Host;
+use crate::invariants::REPLACES_UNHEALTHY;
 use crate::params::{Config, RestartPolicy};
 
 pub(crate) static NARRATOR: Narrator = Narrator::new(narrate, decide)
@@ -16,34 +17,18 @@ pub(crate) static NARRATOR: Narrator = Narrator::new(narrate, decide)
 fn decide(note: &Text, _: &Settings) -> Option<Reason> {
     Some(match note.id {
         "docker-unhealthy" => Reason::decision(Decision::Detect).setting("health_retries"),
-        "docker-no-database" => about_reconnect(Reason::decision(Decision::Discard)),
+        "docker-no-database" => Reason::decision(Decision::Discard).vary("reconnect"),
         "docker-stays-exited" => about_policy(Reason::decision(Decision::Refuse)),
-        "docker-compose-fails" => Reason::decision(Decision::Refuse),
-        "docker-kills" => about_stop_timeout(Reason::decision(Decision::Discard)),
-        "docker-daemon-started" => Reason::decision(Decision::Repair).setting("restart"),
+        "docker-compose-fails" => Reason::decision(Decision::Refuse).vary("health_retries"),
+        "docker-kills" => Reason::decision(Decision::Discard).adjustable("stop_timeout"),
+        "docker-daemon-started" => Reason::decision(Decision::Repair).adjustable("restart"),
         "docker-listening" => Reason::decision(Decision::Recover),
         _ => return None,
     })
 }
 
 fn about_policy(reason: Reason) -> Reason {
-    reason
-        .setting("restart")
-        .what_if(WhatIf::new("why-docker-if-restart").choose("restart", "unless_stopped"))
-}
-
-fn about_reconnect(reason: Reason) -> Reason {
-    reason.what_if(WhatIf::new("why-docker-if-reconnect").turn_on("reconnect"))
-}
-
-fn about_stop_timeout(reason: Reason) -> Reason {
-    reason
-        .setting("stop_timeout")
-        .what_if(WhatIf::new("why-docker-if-stop-timeout").scale("stop_timeout", 0.2))
-}
-
-fn watchdog() -> WhatIf {
-    WhatIf::new("why-docker-if-watchdog").turn_on("watchdog")
+    reason.adjustable("restart").vary("max_retries")
 }
 
 fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
@@ -84,7 +69,8 @@ fn rules(config: &Config) -> Vec<Reason> {
         Reason::standing_rule(rule.with("watchdog", on_or_off(config.watchdog && config.health_check)));
     let mut rules = vec![rule.setting("restart")];
     if !config.watchdog {
-        rules.push(Reason::risk(Aspect::Consistency, Text::new("why-docker-only-marks")).what_if(watchdog()));
+        let risk = Reason::risk(Aspect::Consistency, Text::new("why-docker-only-marks"));
+        rules.push(risk.explains(&[REPLACES_UNHEALTHY]).vary("watchdog"));
     }
     rules
 }
@@ -94,13 +80,13 @@ fn on_or_off(is_on: bool) -> &'static str {
 }
 
 fn daemon_wait(host: &Host, context: &NarrationContext<'_>) -> Option<Reason> {
-    let live_restore = WhatIf::new("why-docker-if-live-restore").turn_on("live_restore");
     let is_serving = [Service::Db, Service::Web].iter().all(|it| host.containers[*it].is_serving());
     let wait = match host.daemon {
         Daemon::Running => return None,
         Daemon::ShuttingDown => {
-            let wait = Reason::blocking(Text::new("why-docker-shutdown")).by([HOST.0]);
-            return Some(wait.setting("live_restore").what_if(live_restore));
+            return Some(
+                Reason::blocking(Text::new("why-docker-shutdown")).by([HOST.0]).adjustable("live_restore"),
+            );
         }
         Daemon::Down if is_serving => Reason::tolerated(Text::new("why-docker-live")).setting("live_restore"),
         Daemon::Down => Reason::blocking(Text::new("why-docker-daemon")),
@@ -119,7 +105,7 @@ fn container_wait(host: &Host, service: Service, context: &NarrationContext<'_>)
     let starting = |id, limit| wait(id).timer(HOST.0, context.since(HOST.0, container.started_at), limit);
     let is_starting = container.process == Some(Process::Starting);
     Some(match (container.status(), service) {
-        (Status::Stopping, _) => about_stop_timeout(until_task(wait("why-docker-stopping"))),
+        (Status::Stopping, _) => until_task(wait("why-docker-stopping")).adjustable("stop_timeout"),
         (_, Service::Db) if is_starting => starting("why-docker-db-starting", config.db_startup),
         (_, Service::Web) if is_starting => starting("why-docker-web-starting", config.web_startup),
         (_, Service::Migrate) if is_starting && host.containers[Service::Web].is_at_rest() => {
@@ -133,9 +119,8 @@ fn container_wait(host: &Host, service: Service, context: &NarrationContext<'_>)
         (Status::BackingOff { exit_code, .. }, _) => {
             let wait =
                 wait("why-docker-backoff").with("code", exit_code).with("first", Arg::Time(FIRST_BACKOFF));
-            about_reconnect(until_task(
-                wait.with("max", Arg::Time(MAX_BACKOFF)).with("stable", Arg::Time(STABLE_RUN)),
-            ))
+            until_task(wait.with("max", Arg::Time(MAX_BACKOFF)).with("stable", Arg::Time(STABLE_RUN)))
+                .vary("reconnect")
         }
         (Status::Created, _) => wait("why-docker-never-started"),
         (Status::Stopped, _) => wait("why-docker-stopped-by-hand"),
@@ -150,17 +135,17 @@ fn hung(host: &Host, service: Service) -> Reason {
     let (container, config) = (&host.containers[service], &host.config);
     let wait = |id| Reason::blocking(service.text(id)).by([HOST.0]);
     if !config.health_check {
-        return wait("why-docker-hung-unchecked").what_if(watchdog().turn_on("health_check"));
+        return wait("why-docker-hung-unchecked").vary_together(["health_check", "watchdog"]);
     }
     if container.is_left_unhealthy() {
-        return wait("why-docker-left-unhealthy").what_if(watchdog());
+        return wait("why-docker-left-unhealthy").vary("watchdog");
     }
-    let sooner =
-        WhatIf::new("why-docker-if-checks").scale("health_interval", 0.1).scale("health_timeout", 0.1);
     wait("why-docker-hung")
         .tally(container.failing_streak.into(), config.health_retries.into())
         .with("interval", Arg::Time(config.health_interval))
         .with("timeout", Arg::Time(config.health_timeout))
         .setting("health_retries")
-        .what_if(sooner.turn_on("watchdog"))
+        .vary_together(
+            ["health_interval", "health_timeout"].into_iter().chain((!config.watchdog).then_some("watchdog")),
+        )
 }

@@ -17,5 +17,8 @@ why-ping-lost =
 why-ping-impossible =
     .rule = Jeder Rechner protokolliert nach seiner Uhr. Geht die des Senders um mehr als die Laufzeit vor, steht die Wirkung vor der Ursache.
 
-why-ping-if-timeout = Ein Rechner merkt später, dass ein Ping verloren ist.
-why-ping-if-drift = Jede Fehlerschranke ist breiter und wächst schneller.
+tradeoff-ping-timeout =
+    .higher = Ein Rechner merkt später, dass ein Ping verloren ist.
+    .lower = Eine Antwort, die nur langsam ist, gilt jetzt als verloren.
+tradeoff-ping-drift =
+    .higher = Jede Fehlerschranke ist breiter und wächst schneller.

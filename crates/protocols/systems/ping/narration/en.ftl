@@ -17,5 +17,8 @@ why-ping-lost =
 why-ping-impossible =
     .rule = Each machine logs by its own clock. If the sender's is ahead by more than the travel time, the logs show the effect first.
 
-why-ping-if-timeout = A machine takes longer to notice that a ping is lost.
-why-ping-if-drift = Every error bound is wider, and grows faster.
+tradeoff-ping-timeout =
+    .higher = A machine takes longer to notice that a ping is lost.
+    .lower = A reply that is merely slow now counts as lost.
+tradeoff-ping-drift =
+    .higher = Every error bound is wider, and grows faster.

@@ -17,5 +17,8 @@ why-ping-lost =
 why-ping-impossible =
     .rule = Cada máquina registra con su reloj. Si el del emisor adelanta más que el tiempo de viaje, los logs muestran antes el efecto.
 
-why-ping-if-timeout = Una máquina tarda más en notar que un ping se ha perdido.
-why-ping-if-drift = Todas las cotas de error son más anchas y crecen más deprisa.
+tradeoff-ping-timeout =
+    .higher = Una máquina tarda más en notar que un ping se ha perdido.
+    .lower = Una respuesta que solo es lenta cuenta ahora como perdida.
+tradeoff-ping-drift =
+    .higher = Todas las cotas de error son más anchas y crecen más deprisa.

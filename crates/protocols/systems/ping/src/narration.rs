@@ -1,6 +1,6 @@
 //! Says which machines get no replies, and what a wrong clock does to the logs and the estimates.
 
-use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason, WhatIf};
+use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason};
 use netsplit_sim::NodeId;
 use netsplit_sim::declare::{Aspect, Settings};
 use netsplit_sim::time::MILLISECOND;
@@ -11,8 +11,8 @@ pub(crate) static NARRATOR: Narrator =
 
 fn decide(note: &Text, _: &Settings) -> Option<Reason> {
     match note.id {
-        "ping-lost" => Some(about_timeout(Reason::decision(Decision::Detect))),
-        "ping-impossible" => Some(Reason::decision(Decision::Detect)),
+        "ping-lost" => Some(Reason::decision(Decision::Detect).adjustable("timeout")),
+        "ping-impossible" => Some(Reason::decision(Decision::Detect).explains(&["logs_in_order"])),
         _ => None,
     }
 }
@@ -24,12 +24,8 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
         reasons.extend(clock_offset(context));
     }
     reasons.push(Reason::standing_rule(Text::new("why-ping-rule")).setting("interval"));
-    let risk = Reason::risk(Aspect::Consistency, Text::new("why-ping-assumptions")).setting("drift");
-    reasons.push(risk.what_if(WhatIf::new("why-ping-if-drift").scale("drift", 100.0)));
-}
-
-fn about_timeout(reason: Reason) -> Reason {
-    reason.setting("timeout").what_if(WhatIf::new("why-ping-if-timeout").scale("timeout", 4.0))
+    let risk = Reason::risk(Aspect::Consistency, Text::new("why-ping-assumptions")).adjustable("drift");
+    reasons.push(risk.explains(&["offset_within_bound", "ping_bound"]));
 }
 
 /// Returns the wait for the machines that are not running, or else for the one with the most cut links.
@@ -45,7 +41,7 @@ fn silence(context: &NarrationContext<'_>) -> Option<Reason> {
         return running.is_empty().then(|| Reason::blocking(Text::new("why-ping-all-stopped")));
     }
     let has_replies = running.iter().any(|peer| waiting_for(*peer).count() + 1 < running.len());
-    let wait = about_timeout(wait.awaiting(if stopped.is_empty() { vec![quietest] } else { stopped }));
+    let wait = wait.awaiting(if stopped.is_empty() { vec![quietest] } else { stopped }).adjustable("timeout");
     Some(if has_replies { wait.at_most_degrading() } else { wait })
 }
 

@@ -1,9 +1,9 @@
 //! Says how the root treats leaves that fail or are slow, and when it returns partial results.
 
-use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason, WhatIf};
+use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason};
 use netsplit_sim::NodeId;
-use netsplit_sim::declare::{Aspect, Settings, Value};
-use netsplit_sim::time::{Nanos, SECOND};
+use netsplit_sim::declare::{Aspect, Settings};
+use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Arg, Text};
 
 use crate::{Hedge, Member, Plan, Root, Rule};
@@ -35,12 +35,13 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
         let client_timeout = clients.first().map_or(0, |(_, client)| client.config().workload.timeout);
         reasons.extend(Faults::new(context, root, client_timeout).waits());
     }
-    let rule = Reason::standing_rule(Text::new("why-search-rule")).setting("timeout");
+    let rule = Reason::standing_rule(Text::new("why-search-rule")).adjustable("timeout").vary("hedge");
     reasons.push(rule.with("deadline", if config.timeout > 0 { "timeout" } else { "none" }));
     if config.enough < 100 {
-        let require_all = WhatIf::new("why-search-if-all-shards").set("enough", Value::Int(100));
         let risk = Reason::risk(Aspect::Consistency, Text::new("why-search-allows-partial"));
-        reasons.push(risk.with("percent", config.enough).setting("enough").what_if(require_all));
+        reasons.push(
+            risk.with("percent", config.enough).adjustable("enough").explains(&["complete", "all_hits"]),
+        );
     }
 }
 
@@ -103,11 +104,11 @@ impl<'a> Faults<'a> {
     }
 
     fn waits(&self) -> Vec<Reason> {
-        let slow_shard = Reason::degrading(Text::new("why-search-slow-shard")).setting("replicas");
+        let slow_shard = Reason::degrading(Text::new("why-search-slow-shard")).adjustable("replicas");
         let waits = [
             (self.lost_wait(), &self.lost),
             (self.silent_wait(), &self.silent),
-            (slow_shard.what_if(self.suggest_timeout()), &self.slow_alone),
+            (slow_shard, &self.slow_alone),
             (self.slow_wait(), &self.slow),
             (Reason::tolerated(Text::new("why-search-failover")).setting("replicas"), &self.refusing),
         ];
@@ -120,17 +121,13 @@ impl<'a> Faults<'a> {
         let left = total - self.lost_shards;
         let needed = (config.enough * total).div_ceil(100).max(1);
         let wait = if self.waits_for_lost && !self.has_timeout() {
-            let wait = Reason::blocking(Text::new("why-search-silent-shard"));
-            wait.setting("timeout").what_if(self.suggest_timeout())
+            Reason::blocking(Text::new("why-search-silent-shard")).setting("timeout")
         } else if left >= needed {
             Reason::degrading(Text::new("why-search-missing-shards")).setting("enough")
         } else {
-            let allow_partial = WhatIf::new("why-search-if-partial").set("enough", Value::Int(1));
-            Reason::blocking(Text::new("why-search-too-few")).setting("enough").what_if(allow_partial)
+            Reason::blocking(Text::new("why-search-too-few")).adjustable("enough")
         };
-        let replicas = Value::Int((config.replicas + 1).into());
-        let wait = wait.what_if(WhatIf::new("why-search-if-replicas").set("replicas", replicas));
-        wait.tally(left.into(), needed.into()).with("shards", total)
+        wait.tally(left.into(), needed.into()).with("shards", total).vary("replicas")
     }
 
     fn silent_wait(&self) -> Reason {
@@ -140,8 +137,7 @@ impl<'a> Faults<'a> {
             return wait;
         }
         let wait = Reason::degrading(Text::new("why-search-silent")).setting("timeout");
-        let wait = wait.with("deadline", if self.has_timeout() { "timeout" } else { "none" });
-        wait.what_if(self.suggest_hedging()).what_if(self.suggest_timeout())
+        wait.with("deadline", if self.has_timeout() { "timeout" } else { "none" })
     }
 
     fn slow_wait(&self) -> Reason {
@@ -152,11 +148,7 @@ impl<'a> Faults<'a> {
         if self.root.plan.config.choice == Rule::Adaptive {
             return Reason::tolerated(Text::new("why-search-adaptive")).setting("choice");
         }
-        self.hedging().unwrap_or_else(|| {
-            let adapt = WhatIf::new("why-search-if-adaptive").choose("choice", "adaptive");
-            let wait = Reason::degrading(Text::new("why-search-slow")).setting("choice");
-            wait.what_if(adapt).what_if(self.suggest_hedging())
-        })
+        self.hedging().unwrap_or_else(|| Reason::degrading(Text::new("why-search-slow")).adjustable("choice"))
     }
 
     /// Says that the root queries a second leaf, if it does.
@@ -177,22 +169,5 @@ impl<'a> Faults<'a> {
     fn has_timeout(&self) -> bool {
         let timeout = self.root.plan.config.timeout;
         timeout > 0 && (self.client_timeout == 0 || timeout < self.client_timeout)
-    }
-
-    /// Hedged requests start only once the root has measured enough latencies, whereas tied ones need none.
-    fn suggest_hedging(&self) -> WhatIf {
-        match self.root.hedge_delay.get() {
-            Some(_) => WhatIf::new("why-search-if-hedged").choose("hedge", "hedged"),
-            None => WhatIf::new("why-search-if-tied").choose("hedge", "tied"),
-        }
-    }
-
-    fn suggest_timeout(&self) -> WhatIf {
-        let what_if = WhatIf::new("why-search-if-timeout");
-        if self.has_timeout() {
-            return what_if.scale("timeout", 0.5);
-        }
-        let limit = if self.client_timeout > 0 { self.client_timeout.min(SECOND) } else { SECOND };
-        what_if.set("timeout", Value::Duration(limit / 2))
     }
 }
