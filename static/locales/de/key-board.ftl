@@ -61,14 +61,14 @@ scene-key-waiting = { $action ->
    *[other] { $count } Replikate.
 }
 scene-key-replicas-disagree = Die Replikate weichen voneinander ab, daher folgt eine weitere Runde.
-scene-key-hint-suffices = Der Schreibzugriff gelang allein mit einem Hint.
+scene-key-hint-suffices = Der Schreibzugriff bei { $time } gelang allein mit einem Hint.
 scene-key-read = { $count ->
-    [one] 1 Replikat hat geantwortet, also gelang das Lesen.
-   *[other] { $count } Replikate haben geantwortet, also gelang das Lesen.
+    [one] 1 Replikat hat geantwortet, also gelang das Lesen bei { $time }.
+   *[other] { $count } Replikate haben geantwortet, also gelang das Lesen bei { $time }.
 }
 scene-key-written = { $count ->
-    [one] 1 Replikat hat bestätigt, also gelang das Schreiben.
-   *[other] { $count } Replikate haben bestätigt, also gelang das Schreiben.
+    [one] 1 Replikat hat bestätigt, also gelang das Schreiben bei { $time }.
+   *[other] { $count } Replikate haben bestätigt, also gelang das Schreiben bei { $time }.
 }
 scene-key-failed = { $action ->
     [read] Zu wenige Replikate haben geantwortet, also scheiterte das Lesen.

@@ -73,14 +73,14 @@ scene-key-waiting = { $action ->
    *[other] { $count } more replicas.
 }
 scene-key-replicas-disagree = The replicas disagree, so the read takes another round.
-scene-key-hint-suffices = The write succeeded with only a hint.
+scene-key-hint-suffices = The write at { $time } succeeded with only a hint.
 scene-key-read = { $count ->
-    [one] 1 replica answered, so the read succeeded.
-   *[other] { $count } replicas answered, so the read succeeded.
+    [one] 1 replica answered, so the read at { $time } succeeded.
+   *[other] { $count } replicas answered, so the read at { $time } succeeded.
 }
 scene-key-written = { $count ->
-    [one] 1 replica confirmed, so the write succeeded.
-   *[other] { $count } replicas confirmed, so the write succeeded.
+    [one] 1 replica confirmed, so the write at { $time } succeeded.
+   *[other] { $count } replicas confirmed, so the write at { $time } succeeded.
 }
 scene-key-failed = { $action ->
     [read] Too few replicas answered, so the read failed.

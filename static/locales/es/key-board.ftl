@@ -61,14 +61,14 @@ scene-key-waiting = { $action ->
    *[other] { $count } réplicas más.
 }
 scene-key-replicas-disagree = Las réplicas discrepan, así que la lectura necesita otra ronda.
-scene-key-hint-suffices = La escritura tuvo éxito solo con un hint.
+scene-key-hint-suffices = La escritura en { $time } tuvo éxito solo con un hint.
 scene-key-read = { $count ->
-    [one] 1 réplica respondió, así que la lectura tuvo éxito.
-   *[other] { $count } réplicas respondieron, así que la lectura tuvo éxito.
+    [one] 1 réplica respondió, así que la lectura en { $time } tuvo éxito.
+   *[other] { $count } réplicas respondieron, así que la lectura en { $time } tuvo éxito.
 }
 scene-key-written = { $count ->
-    [one] 1 réplica confirmó, así que la escritura tuvo éxito.
-   *[other] { $count } réplicas confirmaron, así que la escritura tuvo éxito.
+    [one] 1 réplica confirmó, así que la escritura en { $time } tuvo éxito.
+   *[other] { $count } réplicas confirmaron, así que la escritura en { $time } tuvo éxito.
 }
 scene-key-failed = { $action ->
     [read] Respondieron muy pocas réplicas, así que la lectura falló.

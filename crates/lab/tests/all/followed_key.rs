@@ -122,7 +122,7 @@ fn cassandra_shows_the_quorum_and_the_hint_of_a_write_that_a_replica_missed() {
     for phrase in [
         "n6 (first), n1 (second), n2 (third)",
         "marked as down, so n4 sent it nothing",
-        "2 replicas confirmed, so the write succeeded",
+        "2 replicas confirmed, so the write at 40.0",
         "If another replica goes down",
         "x = Lima (on n4)",
         "1 write is waiting for n2.",
@@ -140,6 +140,6 @@ fn each_quorum_counts_every_replica_that_confirmed() {
         {"name": "east", "nodes": ["n1", "n2", "n3", "c1"]}, {"name": "west", "nodes": ["n4", "n5", "n6"]},
     ]});
     let text = describe_board(&snapshot(&documents::run_until(&document, 2 * SECOND), &[], None)).join(" ");
-    assert!(text.contains("6 replicas confirmed, so the write succeeded"), "{text}");
+    assert!(text.contains("6 replicas confirmed, so the write at 1.0"), "{text}");
     assert!(text.contains("2 in each datacenter") && !text.contains("4 of 6"), "{text}");
 }

@@ -2,7 +2,7 @@
 
 use netsplit_sim::node::NodeId;
 use netsplit_sim::scene::{
-    Chip, DisplayOnly, Fill, Flow, FlowKind, Header, Note, SceneContext, Section, SectionForm, Tone,
+    Chip, DisplayOnly, Fill, Flow, FlowKind, Header, Note, SceneContext, Section, SectionForm, Tone, time,
 };
 use netsplit_sim::small::Map;
 use netsplit_sim::text;
@@ -224,16 +224,20 @@ impl TrackedRequest {
         context: &SceneContext<'_>,
     ) -> Section {
         let (count, node) = (self.counted, context.name(self.coordinator));
+        // A success stays on the board until the key is used again, which may be long after a fault has begun.
+        let began = time(self.began);
         let (text, tone) = match self.status {
             RequestStatus::Open if count < needed => {
                 (text!("scene-key-waiting", action = action, count = needed - count), Tone::Waiting)
             }
             RequestStatus::Open => (text!("scene-key-replicas-disagree"), Tone::Waiting),
-            RequestStatus::Succeeded if count == 0 => (text!("scene-key-hint-suffices"), Tone::Warning),
-            RequestStatus::Succeeded if action == "read" => {
-                (text!("scene-key-read", count = count), Tone::Good)
+            RequestStatus::Succeeded if count == 0 => {
+                (text!("scene-key-hint-suffices", time = began), Tone::Warning)
             }
-            RequestStatus::Succeeded => (text!("scene-key-written", count = count), Tone::Good),
+            RequestStatus::Succeeded if action == "read" => {
+                (text!("scene-key-read", count = count, time = began), Tone::Good)
+            }
+            RequestStatus::Succeeded => (text!("scene-key-written", count = count, time = began), Tone::Good),
             RequestStatus::Failed => (text!("scene-key-failed", action = action), Tone::Bad),
             RequestStatus::Rejected => (text!("scene-key-rejected", action = action, node = node), Tone::Bad),
             RequestStatus::Abandoned => {
