@@ -51,6 +51,7 @@
 //! }
 //! ```
 
+mod clients;
 mod context;
 mod reason;
 mod variation;

@@ -28,4 +28,7 @@ why-anti-entropy-stale = Ein Replikat antwortet aus seiner eigenen Kopie, der Wr
     .rule = Updates verbreiten sich nur im Hintergrund. Dann gewinnt der höhere Zeitstempel, auch wenn dieser Write nicht der letzte war.
 why-anti-entropy-one-copy = Ein Write wird bestätigt, sobald ein einziges Replikat ihn synchronisiert hat.
     .rule = Er ist verloren, wenn diese Platte vor der nächsten Runde ausfällt oder ein anderer Write auf den Schlüssel einen höheren Zeitstempel hat.
-why-anti-entropy-if-interval = Die Replikate senden ihre Digests öfter, und Reads können trotzdem veraltet sein.
+
+tradeoff-anti-entropy-interval =
+    .lower = Die Replikate senden ihre Digests öfter, und Reads können trotzdem veraltet sein.
+    .higher = Updates brauchen länger zu den anderen Replikaten.

@@ -32,4 +32,9 @@ why-anti-entropy-stale = A replica answers from its own copy, which may lack the
     .rule = Updates spread only in the background. The higher timestamp then wins, even if that write was not the last one.
 why-anti-entropy-one-copy = A write is acknowledged once a single replica has synced it.
     .rule = It is lost if that disk fails before the next round, or if another write to the key has a higher timestamp.
-why-anti-entropy-if-interval = Replicas send their digests more often, and reads can still be stale.
+
+## Trade-offs
+
+tradeoff-anti-entropy-interval =
+    .lower = Replicas send their digests more often, and reads can still be stale.
+    .higher = Updates take longer to reach the other replicas.

@@ -28,4 +28,7 @@ why-anti-entropy-stale = Una réplica responde con su propia copia, a la que pue
     .rule = Los cambios solo se difunden en segundo plano. Luego gana la marca de tiempo más alta, aunque esa escritura no fuera la última.
 why-anti-entropy-one-copy = Una escritura se confirma en cuanto una sola réplica la ha sincronizado.
     .rule = Se pierde si ese disco falla antes de la siguiente ronda, o si otra escritura en la clave tiene una marca de tiempo más alta.
-why-anti-entropy-if-interval = Las réplicas envían sus digests más a menudo, y las lecturas aún pueden ser obsoletas.
+
+tradeoff-anti-entropy-interval =
+    .lower = Las réplicas envían sus digests más a menudo, y las lecturas aún pueden ser obsoletas.
+    .higher = Las actualizaciones tardan más en llegar a las demás réplicas.

@@ -1,7 +1,6 @@
 //! Says how each fault affects replicas that never wait for each other.
 
-use netsplit_parts::client::Route;
-use netsplit_parts::narration::{Cost, NarrationContext, Narrator, Reason, WhatIf};
+use netsplit_parts::narration::{Cost, NarrationContext, Narrator, Reason};
 use netsplit_sim::declare::Aspect;
 use netsplit_sim::fault::{Entry, FaultKind};
 use netsplit_sim::time::{MILLISECOND, Nanos};
@@ -10,49 +9,28 @@ use netsplit_sim::view::{Arg, Text};
 use crate::{Config, Replica};
 
 /// Repairs are routine, and a replica decides nothing else.
-pub(crate) static NARRATOR: Narrator =
-    Narrator::new(narrate, |_, _| None).with_costs(&[Cost::Peak("divergent_keys"), Cost::Peak("discarded")]);
+pub(crate) static NARRATOR: Narrator = Narrator::new(narrate, |_, _| None)
+    .with_costs(&[Cost::Divergence("divergent_keys"), Cost::Peak("discarded")]);
 
 fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     let replicas = context.servers::<Replica>().into_iter().map(|(node, _)| node);
     let (running, stopped): (Vec<u32>, Vec<u32>) = replicas.partition(|node| context.is_running(*node));
-    reasons.extend(failing_requests(context, &running));
+    reasons.extend(running.is_empty().then(|| Reason::blocking(Text::new("why-anti-entropy-no-replica"))));
+    reasons.extend(context.unanswered_client::<Replica>("why-anti-entropy-sticky", "why-anti-entropy-any"));
     reasons.extend(cut_link(context, &running));
     reasons.extend(running.iter().filter_map(|node| local_fault(context, *node)));
     reasons.extend(lost_disk(context, Config::of(context.settings()).interval));
     if !stopped.is_empty() && !running.is_empty() {
-        reasons
-            .push(about_interval(Reason::tolerated(Text::new("why-anti-entropy-absent")).awaiting(stopped)));
+        reasons.push(
+            Reason::tolerated(Text::new("why-anti-entropy-absent")).awaiting(stopped).setting("interval"),
+        );
     }
     reasons.push(Reason::standing_rule(Text::new("why-anti-entropy-rule")).setting("interval"));
-    reasons.push(about_interval(Reason::risk(Aspect::Consistency, Text::new("why-anti-entropy-stale"))));
-    reasons.push(about_interval(Reason::risk(Aspect::Durability, Text::new("why-anti-entropy-one-copy"))));
-}
-
-fn about_interval(reason: Reason) -> Reason {
-    reason.setting("interval").what_if(WhatIf::new("why-anti-entropy-if-interval").scale("interval", 0.25))
-}
-
-/// Reports the clients that send requests to a replica that they cannot reach, although they could reach another.
-fn failing_requests(context: &NarrationContext<'_>, running: &[u32]) -> Option<Reason> {
-    if running.is_empty() {
-        return Some(Reason::blocking(Text::new("why-anti-entropy-no-replica")));
-    }
-    let clients = context.clients::<Replica>();
-    clients.iter().enumerate().find_map(|(index, (node, client))| {
-        let config = client.config();
-        let (id, targets) = match config.route {
-            Route::Sticky => (
-                "why-anti-entropy-sticky",
-                std::slice::from_ref(&config.targets[index % config.targets.len()]),
-            ),
-            _ => ("why-anti-entropy-any", &config.targets[..]),
-        };
-        let reaches = |replica: &u32| context.are_connected(*node, *replica);
-        let unreachable = Vec::from_iter(targets.iter().map(|target| target.0).filter(|it| !reaches(it)));
-        (!unreachable.is_empty() && running.iter().any(reaches))
-            .then(|| Reason::degrading(Text::new(id)).by([*node]).awaiting(unreachable))
-    })
+    reasons
+        .push(Reason::risk(Aspect::Consistency, Text::new("why-anti-entropy-stale")).adjustable("interval"));
+    reasons.push(
+        Reason::risk(Aspect::Durability, Text::new("why-anti-entropy-one-copy")).adjustable("interval"),
+    );
 }
 
 /// Reports running replicas that cannot reconcile directly.
@@ -101,6 +79,6 @@ fn lost_disk(context: &NarrationContext<'_>, interval: Nanos) -> Option<Reason> 
         let is_replica =
             |node: &u32| context.core.meta[*node as usize].role == 0 && context.is_running(*node);
         let node = context.core.selected(&fault.from).into_iter().map(|node| node.0).find(is_replica)?;
-        Some(about_interval(Reason::degrading(Text::new("why-anti-entropy-empty-disk")).by([node])))
+        Some(Reason::degrading(Text::new("why-anti-entropy-empty-disk")).by([node]).adjustable("interval"))
     })
 }

@@ -14,6 +14,7 @@ why-cassandra-too-few-up = { $have ->
     .rule = { $operation ->
         [read] Ein Koordinator braucht so viele Antworten. Ohne { $awaited } enden Reads für { $percent } % des Rings im Timeout oder, sobald Gossip es bemerkt, mit Unavailable.
         [write] Ein Koordinator braucht so viele Antworten. Ohne { $awaited } enden Writes für { $percent } % des Rings im Timeout oder, sobald Gossip es bemerkt, mit Unavailable.
+        [both] Ein Koordinator braucht so viele Antworten. Ohne { $awaited } enden Reads und Writes für { $percent } % des Rings im Timeout oder, sobald Gossip es bemerkt, mit Unavailable.
        *[lwt] Paxos braucht ein Quorum. Ohne { $awaited } scheitern Transaktionen für { $percent } % des Rings.
     }
 why-cassandra-too-few-ready = { $have ->
@@ -29,7 +30,11 @@ why-cassandra-too-few-in-datacenter = { $have ->
     [one] Ein Rechenzentrum hat nur 1 Replikat für { $level }.
    *[other] Ein Rechenzentrum hat nur { $have } Replikate für { $level }.
  }
-    .rule = Nötig sind { $need } von { $copies } Replikaten je Rechenzentrum. { $node } kann { $awaited } nicht nutzen, also scheitern Anfragen für { $percent } % des Rings.
+    .rule = { $operation ->
+        [read] Nötig sind { $need } von { $copies } Replikaten je Rechenzentrum. { $node } kann { $awaited } nicht nutzen, also scheitern Reads für { $percent } % des Rings.
+        [write] Nötig sind { $need } von { $copies } Replikaten je Rechenzentrum. { $node } kann { $awaited } nicht nutzen, also scheitern Writes für { $percent } % des Rings.
+       *[both] Nötig sind { $need } von { $copies } Replikaten je Rechenzentrum. { $node } kann { $awaited } nicht nutzen, also scheitern Reads und Writes für { $percent } % des Rings.
+    }
 why-cassandra-too-few-nodes = { $scope ->
     [each] { $level } braucht { $need } von { $copies } Replikaten je Rechenzentrum, aber manche Zeilen haben dafür nur { $have }.
    *[all] { $level } braucht { $need } von { $copies } Replikaten, aber manche Zeilen haben dafür nur { $have }.
@@ -52,6 +57,13 @@ why-cassandra-slow-needed = { $scope ->
    *[all] Manche Anfragen warten auf { $node }, weil { $level } { $required } von { $copies } Replikaten braucht.
  }
     .rule = Eine Anfrage ist so langsam wie das langsamste Replikat, das ihre Konsistenzstufe braucht.
+why-cassandra-contention = Transaktionen auf { $key } konkurrieren und verdrängen gegenseitig ihre Paxos-Runden.
+    .rule = Bei einem höheren Ballot wartet ein Koordinator und beginnt neu. Er meldet nach { $timeout } einen Timeout, oder sofort, wenn nur eine Minderheit seinen Vorschlag annahm.
+why-cassandra-purged-tombstone = { $node } { $node-count ->
+    [one] hat
+   *[other] haben
+ } einen gelöschten Wert von { $key }, dessen Tombstone schon entfernt wurde.
+    .rule = Ein Tombstone bleibt nur für die Grace Period von { $value }. Verpasst ein Replikat das Löschen länger, kommt sein alter Wert zurück.
 
 why-cassandra-silent = { $node } wartet auf einen Heartbeat, bevor er { $awaited } als ausgefallen markiert: { $elapsed } von { $limit }.
     .past = { $node } führte { $awaited } weiter als erreichbar, während der Failure Detector auf einen Heartbeat wartete.
@@ -137,12 +149,37 @@ why-cassandra-repaired =
 why-cassandra-purges =
     .rule = Ist der Tombstone weg, kann ein Replikat, das die Löschung verpasst hat, die Zeile zurückbringen.
 
-why-cassandra-if-quorum = Anfragen warten auf mehr Replikate und scheitern, wenn nicht die Mehrheit antwortet.
-why-cassandra-if-lower = Reads und Writes überlappen sich vielleicht nicht mehr, sodass ein Read einen alten Wert liefern kann.
-why-cassandra-if-replicas = Jede Zeile belegt mehr Plattenplatz, und jeder Write geht an mehr Knoten.
-why-cassandra-if-read-repair = Ein Read, der ein veraltetes Replikat findet, wartet, bis es repariert ist.
-why-cassandra-if-lwt = Jeder Write braucht vier Roundtrips, und nebenläufige Transaktionen auf einer Zeile können im Timeout enden.
-why-cassandra-if-batch = Jeder Write wartet auf einen Sync der Platte.
-why-cassandra-if-phi = Schon eine kürzere Pause genügt, um einen gesunden Knoten als ausgefallen zu markieren.
-why-cassandra-if-speculation = Langsame Reads gehen an ein weiteres Replikat, was die Last erhöht.
-why-cassandra-if-grace = Tombstones belegen länger Platz und bremsen länger die Reads.
+tradeoff-cassandra-read = Reads und Writes überlappen sich vielleicht nicht mehr, sodass ein Read einen alten Wert liefern kann.
+    .quorum = Anfragen scheitern, wenn nicht die Mehrheit der Replikate antwortet, und warten nicht auf die übrigen.
+    .local_quorum = Nur das Rechenzentrum des Koordinators zählt, sodass ein Read in einem anderen einen alten Wert liefern kann.
+    .all = Eine Anfrage scheitert, wenn ein einziges Replikat nicht antwortet.
+    .each_quorum = Anfragen warten auf jedes Rechenzentrum und scheitern, wenn eines kein Quorum hat.
+tradeoff-cassandra-write = Reads und Writes überlappen sich vielleicht nicht mehr, sodass ein Read einen alten Wert liefern kann.
+    .quorum = Anfragen scheitern, wenn nicht die Mehrheit der Replikate antwortet, und warten nicht auf die übrigen.
+    .local_quorum = Nur das Rechenzentrum des Koordinators zählt, sodass ein Read in einem anderen einen alten Wert liefern kann.
+    .all = Eine Anfrage scheitert, wenn ein einziges Replikat nicht antwortet.
+    .each_quorum = Anfragen warten auf jedes Rechenzentrum und scheitern, wenn eines kein Quorum hat.
+tradeoff-cassandra-replication =
+    .higher = Jede Zeile belegt mehr Plattenplatz, und jeder Write geht an mehr Knoten.
+    .lower = Schon weniger verlorene Platten genügen für einen Datenverlust.
+tradeoff-cassandra-read-repair =
+    .blocking = Ein Read, der ein veraltetes Replikat findet, wartet, bis es repariert ist.
+    .none = Ein Read kann einen älteren Wert liefern als der Read davor.
+tradeoff-cassandra-lwt =
+    .on = Jeder Write braucht vier Roundtrips, und nebenläufige Transaktionen auf einer Zeile können im Timeout enden.
+    .off = Operationen sind nicht mehr linearisierbar. Von nebenläufigen Writes gewinnt der mit dem höchsten Zeitstempel.
+tradeoff-cassandra-timestamps =
+    .client = Die Reihenfolge der Writes hängt nun von den Uhren der Clients ab.
+    .coordinator = Die Reihenfolge der Writes hängt nun von den Uhren der Server ab.
+tradeoff-cassandra-commitlog-sync =
+    .batch = Jeder Write wartet auf einen Sync der Platte.
+    .periodic = Ein Absturz kann Writes verlieren, die ein Replikat bestätigt hat.
+tradeoff-cassandra-phi-convict-threshold =
+    .lower = Schon eine kürzere Pause genügt, um einen gesunden Knoten als ausgefallen zu markieren.
+    .higher = Ein echter Ausfall wird später erkannt.
+tradeoff-cassandra-speculative-retry =
+    .on = Langsame Reads gehen an ein weiteres Replikat, was die Last erhöht.
+    .off = Ein Read, der ein stummes Replikat fragt, endet im Timeout.
+tradeoff-cassandra-gc-grace =
+    .higher = Tombstones belegen länger Platz und bremsen länger die Reads.
+    .lower = Schon ein kürzerer Ausfall eines Replikats kann eine gelöschte Zeile zurückbringen.

@@ -18,6 +18,7 @@ why-cassandra-too-few-up = { $have ->
     .rule = { $operation ->
         [read] A coordinator needs that many replies. Without { $awaited }, reads for { $percent }% of the ring time out, or fail as Unavailable once gossip notices.
         [write] A coordinator needs that many replies. Without { $awaited }, writes for { $percent }% of the ring time out, or fail as Unavailable once gossip notices.
+        [both] A coordinator needs that many replies. Without { $awaited }, reads and writes for { $percent }% of the ring time out, or fail as Unavailable once gossip notices.
        *[lwt] Paxos needs a quorum. Without { $awaited }, transactions for { $percent }% of the ring fail.
     }
 why-cassandra-too-few-ready = { $have ->
@@ -33,7 +34,11 @@ why-cassandra-too-few-in-datacenter = { $have ->
     [one] One datacenter has only 1 replica available for { $level }.
    *[other] One datacenter has only { $have } replicas available for { $level }.
  }
-    .rule = This level needs { $need } of { $copies } replicas in each datacenter. { $node } cannot use { $awaited }, so requests fail for { $percent }% of the ring.
+    .rule = { $operation ->
+        [read] This level needs { $need } of { $copies } replicas in each datacenter. { $node } cannot use { $awaited }, so reads fail for { $percent }% of the ring.
+        [write] This level needs { $need } of { $copies } replicas in each datacenter. { $node } cannot use { $awaited }, so writes fail for { $percent }% of the ring.
+       *[both] This level needs { $need } of { $copies } replicas in each datacenter. { $node } cannot use { $awaited }, so reads and writes fail for { $percent }% of the ring.
+    }
 why-cassandra-too-few-nodes = { $scope ->
     [each] { $level } needs { $need } of { $copies } replicas in each datacenter, but some rows have only { $have } that can count.
    *[all] { $level } needs { $need } of { $copies } replicas, but some rows have only { $have } that can count.
@@ -56,6 +61,13 @@ why-cassandra-slow-needed = { $scope ->
    *[all] Some requests wait for { $node }, because { $level } needs { $required } of { $copies } replicas.
  }
     .rule = A request is as slow as the slowest replica that its consistency level needs.
+why-cassandra-contention = Transactions on { $key } compete, and preempt each other's Paxos rounds.
+    .rule = A higher ballot makes a coordinator back off and start over. It times out after { $timeout }, or at once if only a minority accepted its proposal.
+why-cassandra-purged-tombstone = { $node } { $node-count ->
+    [one] has
+   *[other] have
+ } a deleted value of { $key }, whose tombstone has been purged.
+    .rule = A tombstone is kept only for the grace period, { $value }. If a replica misses the delete for longer, its old value comes back.
 
 ## Gossip
 
@@ -151,12 +163,37 @@ why-cassandra-purges =
 
 ## Trade-offs
 
-why-cassandra-if-quorum = Requests wait for more replicas, and fail unless a majority of them answers.
-why-cassandra-if-lower = Reads and writes may no longer overlap, so a read can return an old value.
-why-cassandra-if-replicas = Every row takes more disk space, and every write goes to more nodes.
-why-cassandra-if-read-repair = A read that finds a stale replica waits until it has been repaired.
-why-cassandra-if-lwt = Every write takes four round trips, and concurrent transactions on a row can time out.
-why-cassandra-if-batch = Every write waits for a disk sync.
-why-cassandra-if-phi = A shorter pause is now enough to mark a healthy node as down.
-why-cassandra-if-speculation = Slow reads are sent to one more replica, which adds load.
-why-cassandra-if-grace = Tombstones take up space and slow down reads for longer.
+tradeoff-cassandra-read = Reads and writes may no longer overlap, so a read can return an old value.
+    .quorum = Requests fail unless a majority of the replicas answers, and they do not wait for the others.
+    .local_quorum = Only the coordinator's datacenter counts, so a read in another datacenter can return an old value.
+    .all = A request fails if a single replica does not answer.
+    .each_quorum = Requests wait for every datacenter, and fail if one has no quorum.
+tradeoff-cassandra-write = Reads and writes may no longer overlap, so a read can return an old value.
+    .quorum = Requests fail unless a majority of the replicas answers, and they do not wait for the others.
+    .local_quorum = Only the coordinator's datacenter counts, so a read in another datacenter can return an old value.
+    .all = A request fails if a single replica does not answer.
+    .each_quorum = Requests wait for every datacenter, and fail if one has no quorum.
+tradeoff-cassandra-replication =
+    .higher = Every row takes more disk space, and every write goes to more nodes.
+    .lower = Fewer lost disks are enough to lose data.
+tradeoff-cassandra-read-repair =
+    .blocking = A read that finds a stale replica waits until it has been repaired.
+    .none = A read can return an older value than the read before it.
+tradeoff-cassandra-lwt =
+    .on = Every write takes four round trips, and concurrent transactions on a row can time out.
+    .off = Operations are no longer linearizable. Of concurrent writes, the one with the highest timestamp wins.
+tradeoff-cassandra-timestamps =
+    .client = The order of the writes now depends on the clients' clocks.
+    .coordinator = The order of the writes now depends on the servers' clocks.
+tradeoff-cassandra-commitlog-sync =
+    .batch = Every write waits for a disk sync.
+    .periodic = A crash can lose writes that a replica has acknowledged.
+tradeoff-cassandra-phi-convict-threshold =
+    .lower = A shorter pause is now enough to mark a healthy node as down.
+    .higher = A real failure takes longer to detect.
+tradeoff-cassandra-speculative-retry =
+    .on = Slow reads are sent to one more replica, which adds load.
+    .off = A read that asks a silent replica times out.
+tradeoff-cassandra-gc-grace =
+    .higher = Tombstones take up space and slow down reads for longer.
+    .lower = A shorter outage of a replica is enough to bring a deleted row back.

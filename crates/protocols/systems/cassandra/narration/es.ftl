@@ -14,6 +14,7 @@ why-cassandra-too-few-up = { $have ->
     .rule = { $operation ->
         [read] Un coordinador necesita ese número de respuestas. Sin { $awaited }, las lecturas del { $percent } % del anillo acaban en timeout, o en Unavailable cuando el gossip lo detecta.
         [write] Un coordinador necesita ese número de respuestas. Sin { $awaited }, las escrituras del { $percent } % del anillo acaban en timeout, o en Unavailable cuando el gossip lo detecta.
+        [both] Un coordinador necesita ese número de respuestas. Sin { $awaited }, las lecturas y las escrituras del { $percent } % del anillo acaban en timeout, o en Unavailable cuando el gossip lo detecta.
        *[lwt] Paxos necesita un quórum. Sin { $awaited }, fallan las transacciones del { $percent } % del anillo.
     }
 why-cassandra-too-few-ready = { $have ->
@@ -29,7 +30,11 @@ why-cassandra-too-few-in-datacenter = { $have ->
     [one] Un centro de datos solo tiene 1 réplica para { $level }.
    *[other] Un centro de datos solo tiene { $have } réplicas para { $level }.
  }
-    .rule = Hacen falta { $need } de { $copies } réplicas en cada centro. { $node } no puede usar { $awaited }, así que fallan las peticiones del { $percent } % del anillo.
+    .rule = { $operation ->
+        [read] Hacen falta { $need } de { $copies } réplicas en cada centro. { $node } no puede usar { $awaited }, así que fallan las lecturas del { $percent } % del anillo.
+        [write] Hacen falta { $need } de { $copies } réplicas en cada centro. { $node } no puede usar { $awaited }, así que fallan las escrituras del { $percent } % del anillo.
+       *[both] Hacen falta { $need } de { $copies } réplicas en cada centro. { $node } no puede usar { $awaited }, así que fallan las lecturas y las escrituras del { $percent } % del anillo.
+    }
 why-cassandra-too-few-nodes = { $scope ->
     [each] { $level } necesita { $need } de { $copies } réplicas en cada centro de datos, pero para ello algunas filas solo tienen { $have }.
    *[all] { $level } necesita { $need } de { $copies } réplicas, pero para ello algunas filas solo tienen { $have }.
@@ -52,6 +57,13 @@ why-cassandra-slow-needed = { $scope ->
    *[all] Algunas peticiones esperan a { $node }, porque { $level } necesita { $required } de { $copies } réplicas.
  }
     .rule = Una petición es tan lenta como la réplica más lenta que necesita su nivel de consistencia.
+why-cassandra-contention = Las transacciones sobre { $key } compiten, y se interrumpen unas a otras sus rondas de Paxos.
+    .rule = Ante un ballot mayor, un coordinador espera y empieza de nuevo. Da timeout tras { $timeout }, o de inmediato si solo una minoría aceptó su propuesta.
+why-cassandra-purged-tombstone = { $node } { $node-count ->
+    [one] tiene
+   *[other] tienen
+ } un valor borrado de { $key }, cuyo tombstone ya se ha purgado.
+    .rule = Un tombstone solo se guarda durante el periodo de gracia, { $value }. Si una réplica se pierde el borrado más tiempo, su valor antiguo reaparece.
 
 why-cassandra-silent = { $node } espera un heartbeat de { $awaited } antes de marcarlo como caído: { $elapsed } de { $limit }.
     .past = { $node } mantuvo a { $awaited } como activo mientras el detector de fallos esperaba su heartbeat.
@@ -137,12 +149,37 @@ why-cassandra-repaired =
 why-cassandra-purges =
     .rule = Sin el tombstone, una réplica que no recibió el borrado puede hacer que la fila reaparezca.
 
-why-cassandra-if-quorum = Las peticiones esperan a más réplicas, y fallan si no responde la mayoría.
-why-cassandra-if-lower = Las lecturas y las escrituras pueden dejar de solaparse, y una lectura puede devolver un valor antiguo.
-why-cassandra-if-replicas = Cada fila ocupa más disco, y cada escritura va a más nodos.
-why-cassandra-if-read-repair = Una lectura que encuentra una réplica obsoleta espera a que se repare.
-why-cassandra-if-lwt = Cada escritura necesita cuatro idas y vueltas, y las transacciones concurrentes en una fila pueden acabar en timeout.
-why-cassandra-if-batch = Cada escritura espera a un sync del disco.
-why-cassandra-if-phi = Ahora basta una pausa más corta para marcar como caído a un nodo sano.
-why-cassandra-if-speculation = Las lecturas lentas se envían a una réplica más, lo que añade carga.
-why-cassandra-if-grace = Los tombstones ocupan espacio y ralentizan las lecturas durante más tiempo.
+tradeoff-cassandra-read = Las lecturas y las escrituras pueden dejar de solaparse, y una lectura puede devolver un valor antiguo.
+    .quorum = Las peticiones fallan si no responde la mayoría de las réplicas, y no esperan a las demás.
+    .local_quorum = Solo cuenta el centro de datos del coordinador, así que una lectura en otro centro puede devolver un valor antiguo.
+    .all = Una petición falla si una sola réplica no responde.
+    .each_quorum = Las peticiones esperan a todos los centros de datos, y fallan si uno no tiene quórum.
+tradeoff-cassandra-write = Las lecturas y las escrituras pueden dejar de solaparse, y una lectura puede devolver un valor antiguo.
+    .quorum = Las peticiones fallan si no responde la mayoría de las réplicas, y no esperan a las demás.
+    .local_quorum = Solo cuenta el centro de datos del coordinador, así que una lectura en otro centro puede devolver un valor antiguo.
+    .all = Una petición falla si una sola réplica no responde.
+    .each_quorum = Las peticiones esperan a todos los centros de datos, y fallan si uno no tiene quórum.
+tradeoff-cassandra-replication =
+    .higher = Cada fila ocupa más disco, y cada escritura va a más nodos.
+    .lower = Basta perder menos discos para perder datos.
+tradeoff-cassandra-read-repair =
+    .blocking = Una lectura que encuentra una réplica obsoleta espera a que se repare.
+    .none = Una lectura puede devolver un valor más antiguo que la anterior.
+tradeoff-cassandra-lwt =
+    .on = Cada escritura necesita cuatro idas y vueltas, y las transacciones concurrentes en una fila pueden acabar en timeout.
+    .off = Las operaciones dejan de ser linealizables. Entre escrituras concurrentes, gana la de timestamp más alto.
+tradeoff-cassandra-timestamps =
+    .client = El orden de las escrituras depende ahora de los relojes de los clientes.
+    .coordinator = El orden de las escrituras depende ahora de los relojes de los servidores.
+tradeoff-cassandra-commitlog-sync =
+    .batch = Cada escritura espera a un sync del disco.
+    .periodic = Una caída puede perder escrituras que una réplica ya confirmó.
+tradeoff-cassandra-phi-convict-threshold =
+    .lower = Ahora basta una pausa más corta para marcar como caído a un nodo sano.
+    .higher = Un fallo real tarda más en detectarse.
+tradeoff-cassandra-speculative-retry =
+    .on = Las lecturas lentas se envían a una réplica más, lo que añade carga.
+    .off = Una lectura que pregunta a una réplica que no responde acaba en timeout.
+tradeoff-cassandra-gc-grace =
+    .higher = Los tombstones ocupan espacio y ralentizan las lecturas durante más tiempo.
+    .lower = Basta una caída más corta de una réplica para que reaparezca una fila borrada.

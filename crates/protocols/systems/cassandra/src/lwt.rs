@@ -22,7 +22,7 @@ use netsplit_parts::names;
 const BACKOFF: Purpose = Purpose::named("cassandra.lwt.pause");
 
 /// `cas_contention_timeout`: how long a coordinator keeps retrying under contention.
-const CONTENTION_TIMEOUT: Nanos = SECOND;
+pub(crate) const CONTENTION_TIMEOUT: Nanos = SECOND;
 
 /// A Paxos ballot. Higher ballots win, and the ballot's time becomes the timestamp of the write.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -321,7 +321,11 @@ impl Server {
         let Some(in_flight) = PendingRequest::find(&mut self.in_flight, tag) else { return };
         let Some(round) = &mut in_flight.round else { return };
         round.min_ballot_time = round.min_ballot_time.max(latest.time);
-        if round.proposal.is_none() || round.is_replay {
+        let can_retry = round.proposal.is_none() || round.is_replay;
+        if !can_retry || ctx.elapsed().saturating_sub(in_flight.began) >= CONTENTION_TIMEOUT / 2 {
+            self.recent.0.contended = Some((ctx.time_for_scene().0, in_flight.request.operation.key));
+        }
+        if can_retry {
             return self.back_off(id, ctx);
         }
         round.refusals += 1;

@@ -109,7 +109,7 @@ impl Server {
         let expired: Vec<(u64, Cell)> = expired.map(|(key, cell)| (*key, *cell)).collect();
         for (key, cell) in expired {
             self.apply_change(Change::Purge(key, cell), ctx);
-            self.recent.0.purged = Some((key, cell));
+            self.recent.0.purged.insert(key, cell);
             ctx.notable(|| Text::new("cassandra-purges").with("key", names::format_key(key)));
         }
         ctx.set_timer(self.config.compaction_interval(), Timer::Compaction);

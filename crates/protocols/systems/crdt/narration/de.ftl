@@ -57,6 +57,11 @@ why-crdt-stale = Ein Replikat antwortet aus seinem eigenen Zustand, dem Updates 
 why-crdt-below-zero =
     .rule = Jeder Standort prüft nur seine eigene Kopie, deshalb können zwei Standorte beide das letzte Stück nehmen.
 
-why-crdt-if-crdt = Die Daten tragen Metadaten, etwa Zählerstände pro Standort oder eindeutige IDs.
-why-crdt-if-state = Jede Nachricht enthält den ganzen Zustand, so klein die Änderung auch ist.
-why-crdt-if-interval = Die Replikate senden mehr Nachrichten, und Reads können trotzdem veraltet sein.
+tradeoff-crdt-type = Die Daten tragen Metadaten, etwa Zählerstände pro Standort oder eindeutige IDs.
+tradeoff-crdt-by =
+    .state = Jede Nachricht enthält den ganzen Zustand, so klein die Änderung auch ist.
+    .delta = Jedes Replikat muss seine Deltas behalten, bis alle anderen sie bestätigt haben.
+    .operations = Jede Operation muss jedes Replikat direkt erreichen, genau einmal und in kausaler Reihenfolge.
+tradeoff-crdt-interval =
+    .lower = Die Replikate senden mehr Nachrichten, und Reads können trotzdem veraltet sein.
+    .higher = Updates brauchen länger zu den anderen Replikaten.

@@ -63,6 +63,11 @@ why-crdt-below-zero =
 
 ## Trade-offs
 
-why-crdt-if-crdt = The data carries metadata, such as counts per site or unique IDs.
-why-crdt-if-state = Every message carries the full state, however small the change.
-why-crdt-if-interval = Replicas send more messages, and reads can still be stale.
+tradeoff-crdt-type = The data carries metadata, such as counts per site or unique IDs.
+tradeoff-crdt-by =
+    .state = Every message carries the full state, however small the change.
+    .delta = Each replica has to keep its deltas until all of its peers have acknowledged them.
+    .operations = Every operation has to reach every replica directly, exactly once and in causal order.
+tradeoff-crdt-interval =
+    .lower = Replicas send more messages, and reads can still be stale.
+    .higher = Updates take longer to reach the other replicas.

@@ -57,6 +57,11 @@ why-crdt-stale = Una réplica responde con su propio estado, al que pueden falta
 why-crdt-below-zero =
     .rule = Cada sitio solo comprueba su propia copia, así que dos sitios pueden llevarse ambos la última unidad.
 
-why-crdt-if-crdt = Los datos llevan metadatos, como recuentos por sitio o ID únicos.
-why-crdt-if-state = Cada mensaje lleva el estado completo, por pequeño que sea el cambio.
-why-crdt-if-interval = Las réplicas envían más mensajes, y las lecturas aún pueden ser obsoletas.
+tradeoff-crdt-type = Los datos llevan metadatos, como recuentos por sitio o ID únicos.
+tradeoff-crdt-by =
+    .state = Cada mensaje lleva el estado completo, por pequeño que sea el cambio.
+    .delta = Cada réplica tiene que guardar sus deltas hasta que todas las demás los confirmen.
+    .operations = Cada operación tiene que llegar directamente a cada réplica, exactamente una vez y en orden causal.
+tradeoff-crdt-interval =
+    .lower = Las réplicas envían más mensajes, y las lecturas aún pueden ser obsoletas.
+    .higher = Las actualizaciones tardan más en llegar a las demás réplicas.

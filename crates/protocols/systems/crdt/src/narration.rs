@@ -1,7 +1,6 @@
 //! Says how each fault affects replicas that merge their updates instead of coordinating them.
 
-use netsplit_parts::client::Route;
-use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason, WhatIf};
+use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason};
 use netsplit_sim::declare::{Aspect, Settings};
 use netsplit_sim::fault::{Entry, FaultKind};
 use netsplit_sim::time::Nanos;
@@ -10,17 +9,22 @@ use netsplit_sim::view::{Arg, Text};
 use crate::replica::Replica;
 use crate::settings::{Config, Kind, ReplicationMode, Rules};
 
-pub(crate) static NARRATOR: Narrator =
-    Narrator::new(narrate, decide).with_costs(&[Cost::Peak("missing"), Cost::Peak("divergent_keys")]);
+pub(crate) static NARRATOR: Narrator = Narrator::new(narrate, decide)
+    .with_costs(&[Cost::Divergence("missing"), Cost::Divergence("divergent_keys")]);
 
 /// The gossip intervals for which a lost disk is reported, if full states restore it.
 const RESTORE_INTERVALS: u64 = 2;
+
+/// The guarantees about the values on which replicas agree, and their invariants.
+const CONVERGENCE: &[&str] =
+    &["eventual", "strong_convergence", "same_updates_same_value", "as_specified", "as_updates_say"];
 
 fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     let (config, kind) = (Config::of(context.settings()), Rules::of(context.settings()).kind);
     let replicas = context.servers::<Replica>().into_iter().map(|(node, _)| node);
     let (running, stopped): (Vec<u32>, Vec<u32>) = replicas.partition(|node| context.is_running(*node));
-    reasons.extend(failing_requests(context, &running));
+    reasons.extend(running.is_empty().then(|| Reason::blocking(Text::new("why-crdt-no-replica"))));
+    reasons.extend(context.unanswered_client::<Replica>("why-crdt-sticky", "why-crdt-any"));
     reasons.extend(cut_link(context, &running, &config, kind));
     reasons.extend(running.iter().filter_map(|node| own_wait(context, *node, &config)));
     if !stopped.is_empty() && !running.is_empty() {
@@ -57,27 +61,6 @@ fn type_name(kind: Kind) -> &'static str {
     }
 }
 
-/// Reports a client that sends requests to a replica that it cannot reach, although it could reach another.
-fn failing_requests(context: &NarrationContext<'_>, running: &[u32]) -> Option<Reason> {
-    if running.is_empty() {
-        return Some(Reason::blocking(Text::new("why-crdt-no-replica")));
-    }
-    let clients = context.clients::<Replica>();
-    clients.iter().enumerate().find_map(|(index, (node, client))| {
-        let config = client.config();
-        let (id, targets) = match config.route {
-            Route::Sticky => {
-                ("why-crdt-sticky", std::slice::from_ref(&config.targets[index % config.targets.len()]))
-            }
-            _ => ("why-crdt-any", &config.targets[..]),
-        };
-        let reaches = |replica: &u32| context.are_connected(*node, *replica);
-        let silent = Vec::from_iter(targets.iter().map(|target| target.0).filter(|it| !reaches(it)));
-        (!silent.is_empty() && running.iter().any(reaches))
-            .then(|| Reason::degrading(Text::new(id)).by([*node]).awaiting(silent))
-    })
-}
-
 /// Reports running replicas that cannot exchange updates directly.
 fn cut_link(context: &NarrationContext<'_>, running: &[u32], config: &Config, kind: Kind) -> Option<Reason> {
     running.iter().find_map(|node| {
@@ -88,10 +71,7 @@ fn cut_link(context: &NarrationContext<'_>, running: &[u32], config: &Config, ki
             let merge = if kind.is_plain() { "naive" } else { "crdt" };
             Reason::degrading(Text::new("why-crdt-split")).awaiting(far).with("merge", merge).setting("type")
         } else if config.by == ReplicationMode::Operations {
-            Reason::degrading(Text::new("why-crdt-no-detour"))
-                .awaiting(far)
-                .setting("by")
-                .what_if(full_states())
+            Reason::degrading(Text::new("why-crdt-no-detour")).awaiting(far).adjustable("by")
         } else {
             Reason::tolerated(Text::new("why-crdt-detour")).awaiting([first]).setting("by")
         };
@@ -99,16 +79,12 @@ fn cut_link(context: &NarrationContext<'_>, running: &[u32], config: &Config, ki
     })
 }
 
-fn full_states() -> WhatIf {
-    WhatIf::new("why-crdt-if-state").choose("by", "state")
-}
-
 fn own_wait(context: &NarrationContext<'_>, node: u32, config: &Config) -> Option<Reason> {
     let is_restored = |age| config.by == ReplicationMode::State && age >= RESTORE_INTERVALS * config.interval;
     let wait = if !context.can_sync(node) {
         Reason::degrading(Text::new("why-crdt-no-disk"))
     } else if since_lost_disk(context, node).is_some_and(|age| !is_restored(age)) {
-        about_mode(Reason::degrading(Text::new("why-crdt-empty-disk")), config).what_if(full_states())
+        about_mode(Reason::degrading(Text::new("why-crdt-empty-disk")), config).vary("by")
     } else if context.is_slow(node) {
         Reason::tolerated(Text::new("why-crdt-slow"))
     } else {
@@ -141,21 +117,18 @@ fn add_risks(context: &NarrationContext<'_>, config: &Config, kind: Kind, reason
         _ => None,
     };
     if let Some(crdt) = crdt {
-        let fix = WhatIf::new("why-crdt-if-crdt").choose("type", type_name(crdt));
-        reasons.push(risk("why-crdt-naive").setting("type").what_if(fix));
+        reasons
+            .push(risk("why-crdt-naive").adjustable("type").among([type_name(crdt)]).explains(CONVERGENCE));
     }
     if context.servers::<Replica>().iter().any(|(node, _)| since_lost_disk(context, *node).is_some()) {
-        reasons.push(risk("why-crdt-reused-ids"));
+        reasons.push(risk("why-crdt-reused-ids").vary("by").explains(CONVERGENCE));
     }
-    let mut stale = risk("why-crdt-stale");
-    if config.by != ReplicationMode::Operations {
-        stale =
-            stale.setting("interval").what_if(WhatIf::new("why-crdt-if-interval").scale("interval", 0.25));
-    }
-    reasons.push(stale);
+    let stale = risk("why-crdt-stale");
+    reasons.push(if config.by == ReplicationMode::Operations { stale } else { stale.adjustable("interval") });
     reasons.push(Reason::risk(Aspect::Durability, Text::new("why-crdt-reused-ids")));
 }
 
 fn decide(note: &Text, _: &Settings) -> Option<Reason> {
-    (note.id == "crdt-below-zero").then(|| Reason::decision(Decision::Detect).setting("check"))
+    (note.id == "crdt-below-zero")
+        .then(|| Reason::decision(Decision::Detect).setting("check").explains(&["enough", "not_below_zero"]))
 }

@@ -2,25 +2,29 @@
 
 mod waits;
 
-use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason, WhatIf};
-use netsplit_sim::declare::{Aspect, Settings, Value};
-use netsplit_sim::fault::{Entry, FaultKind};
+use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason};
+use netsplit_parts::paxos::narration::lost_disk_risks;
+use netsplit_sim::declare::{Aspect, Settings};
+
 use netsplit_sim::view::Text;
 
 use crate::params::{Config, Storage, Versioning};
 
 pub(crate) static NARRATOR: Narrator = Narrator::new(narrate, decide).with_costs(&[
-    Cost::Peak("differ"),
+    Cost::Divergence("differ"),
     Cost::Peak("hints"),
     Cost::Increase("diverged"),
 ]);
+
+/// The guarantees that a lost put violates, and their invariants.
+const LOST_PUTS: &[&str] = &["items", "items_stay", "durable", "acknowledged_there", "acknowledged_lasts"];
 
 fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     let config = Config::of(context.settings());
     reasons.extend(waits::all(context, &config));
     let rule = Reason::standing_rule(Text::new("why-dynamo-rule")).setting("hinted_handoff");
     let quorum = if config.hinted_handoff { "sloppy" } else { "strict" };
-    reasons.push(with_quorums(rule, &config).with("quorum", quorum));
+    reasons.push(with_quorums(rule, &config).with("quorum", quorum).vary("patience").vary("coordination"));
     for aspect in [Aspect::Durability, Aspect::Consistency] {
         add_loss_risks(aspect, context, &config, reasons);
     }
@@ -33,9 +37,9 @@ fn with_quorums(reason: Reason, config: &Config) -> Reason {
     reason.with("n", n).with("r", config.read.min(n)).with("w", config.write.min(n))
 }
 
-/// Suggests keeping concurrent versions as siblings.
+/// Names the versioning scheme, of which only dotted version vectors keep all concurrent versions.
 fn keep_siblings(reason: Reason) -> Reason {
-    reason.setting("versioning").what_if(WhatIf::new("why-dynamo-if-dots").choose("versioning", "dots"))
+    reason.adjustable("versioning").among(["dots"]).explains(LOST_PUTS)
 }
 
 /// Adds the ways in which an acknowledged write can disappear.
@@ -46,15 +50,12 @@ fn add_loss_risks(
     reasons: &mut Vec<Reason>,
 ) {
     let risk = |id| Reason::risk(aspect, Text::new(id));
-    let is_lost_disk = |entry: &Entry| matches!(entry, Entry::Fault(fault) if fault.kind == FaultKind::LoseDisk && fault.at <= context.now());
-    if context.core.entries.iter().any(is_lost_disk) {
-        let one_more = Value::Int(i64::from(config.copies) + 1);
-        let risk = with_quorums(risk("why-dynamo-lost-disks"), config).setting("copies");
-        reasons.push(risk.what_if(WhatIf::new("why-dynamo-if-copies").set("copies", one_more)));
+    if !lost_disk_risks(context).is_empty() {
+        let risk = with_quorums(risk("why-dynamo-lost-disks"), config).adjustable("copies").vary("write");
+        reasons.extend([risk.clone().explains(LOST_PUTS), risk]);
     }
     if config.storage != Storage::Durable {
-        let sync = WhatIf::new("why-dynamo-if-sync").choose("storage", "durable");
-        reasons.push(risk("why-dynamo-buffered").setting("storage").what_if(sync));
+        reasons.push(risk("why-dynamo-buffered").adjustable("storage"));
     }
     match config.versioning {
         Versioning::Timestamps => reasons.push(keep_siblings(risk("why-dynamo-last-write"))),
@@ -65,32 +66,20 @@ fn add_loss_risks(
 
 /// Adds the ways in which a get can return old data.
 fn add_read_risks(config: &Config, reasons: &mut Vec<Reason>) {
-    let risk = |id, setting| Reason::risk(Aspect::Consistency, Text::new(id)).setting(setting);
+    let risk = |id, setting| Reason::risk(Aspect::Consistency, Text::new(id)).adjustable(setting);
     if config.read + config.write <= config.copies {
-        let enough = Value::Int(i64::from(config.copies + 1 - config.write));
         let risk = with_quorums(risk("why-dynamo-no-overlap", "read"), config);
-        reasons.push(risk.what_if(WhatIf::new("why-dynamo-if-overlap").set("read", enough)));
+        reasons.push(risk.vary("write").vary_together(["read", "write"]));
     }
-    let mut siblings = risk("why-dynamo-no-order", "hinted_handoff");
-    if config.hinted_handoff {
-        siblings =
-            siblings.what_if(WhatIf::new("why-dynamo-if-strict").set("hinted_handoff", Value::Bool(false)));
-    }
-    reasons.push(siblings.what_if(WhatIf::new("why-dynamo-if-tombstones").turn_on("deletions")));
+    reasons.push(risk("why-dynamo-no-order", "hinted_handoff").vary("deletions"));
     if !config.anti_entropy {
-        let repair = WhatIf::new("why-dynamo-if-anti-entropy").turn_on("anti_entropy");
-        reasons.push(risk("why-dynamo-no-repair", "anti_entropy").what_if(repair));
+        reasons.push(risk("why-dynamo-no-repair", "anti_entropy").explains(&["eventual"]));
     }
-}
-
-/// Suggests giving up on a silent node sooner.
-fn about_timeout(reason: Reason) -> Reason {
-    reason.setting("patience").what_if(WhatIf::new("why-dynamo-if-timeout").scale("patience", 0.5))
 }
 
 fn decide(note: &Text, _: &Settings) -> Option<Reason> {
     Some(match note.id {
-        "dynamo-suspects" => about_timeout(Reason::decision(Decision::Detect)),
+        "dynamo-suspects" => Reason::decision(Decision::Detect).adjustable("patience"),
         "dynamo-back" => Reason::decision(Decision::Recover),
         "dynamo-hands-over" => Reason::decision(Decision::Repair).setting("hinted_handoff"),
         "dynamo-joins" | "dynamo-leaves" => Reason::decision(Decision::Reroute),

@@ -63,8 +63,18 @@ why-epidemics-awakens =
 
 ## Trade-offs
 
-why-epidemics-if-anti-entropy = Sites regularly compare all their data, which costs far more than a rumor, and reads can still be stale.
-why-epidemics-if-interval = Sites compare all their data more often, and reads can still be stale.
-why-epidemics-if-retention = Every site stores each death certificate for longer.
-why-epidemics-if-certificates = Every site has to store a certificate for each deleted item.
-why-epidemics-if-mail = Every write is sent to every site, and lost mail is not sent again.
+tradeoff-epidemics-anti-entropy = Sites regularly compare all their data, which costs far more than a rumor, and reads can still be stale.
+tradeoff-epidemics-anti-entropy-every =
+    .lower = Sites compare all their data more often, and reads can still be stale.
+    .higher = A site that has missed an update is repaired later.
+tradeoff-epidemics-k =
+    .higher = Sites keep spreading an update for longer, mostly to sites that already have it.
+    .lower = A rumor is more likely to die out before it has reached every site.
+tradeoff-epidemics-certificate-for =
+    .higher = Every site stores each death certificate for longer.
+    .lower = A shorter outage of a site is enough to bring a deleted item back.
+tradeoff-epidemics-certificates =
+    .on = Every site has to store a certificate for each deleted item.
+tradeoff-epidemics-mail =
+    .on = Every write is sent to every site, and lost mail is not sent again.
+    .off = Updates take longer to reach the other sites.

@@ -2,9 +2,8 @@
 //!
 //! There may be thousands of sites, so the waits start from the faults instead of examining every site.
 
-use netsplit_parts::client::Route;
 use netsplit_parts::host::Hosted;
-use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason, WhatIf};
+use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason};
 use netsplit_sim::declare::{Aspect, Settings};
 use netsplit_sim::fault::{Entry, Fault, FaultKind};
 use netsplit_sim::time::MILLISECOND;
@@ -21,7 +20,8 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     let Some(first) = context.nodes::<Hosted<Site>>().first().and_then(Hosted::server) else { return };
     let (config, sites) = (Config::of(context.settings()), first.sites);
     let (running, stopped): (Vec<u32>, Vec<u32>) = (0..sites).partition(|site| context.is_running(*site));
-    reasons.extend(failing_requests(context, sites, &running));
+    reasons.extend(running.is_empty().then(|| Reason::blocking(Text::new("why-epidemics-no-site"))));
+    reasons.extend(context.unanswered_client::<Site>("why-epidemics-sticky", "why-epidemics-any"));
     if !stopped.is_empty() && !running.is_empty() {
         reasons.push(missed_updates("why-epidemics-absent", &config).awaiting(stopped));
     }
@@ -66,39 +66,15 @@ fn current_faults<'a>(
 fn about_repair(reason: Reason, config: &Config) -> Reason {
     let reason = reason.with("every", Arg::Time(config.anti_entropy_every));
     if config.anti_entropy == Repair::Off {
-        let repair = WhatIf::new("why-epidemics-if-anti-entropy").choose("anti_entropy", "push_pull");
-        reason.with("repair", "off").setting("anti_entropy").what_if(repair)
+        reason.with("repair", "off").adjustable("anti_entropy").among(["push_pull"])
     } else {
-        let sooner = WhatIf::new("why-epidemics-if-interval").scale("anti_entropy_every", 0.5);
-        reason.with("repair", "on").setting("anti_entropy_every").what_if(sooner)
+        reason.with("repair", "on").adjustable("anti_entropy_every")
     }
 }
 
 /// Describes a fault through which sites miss updates.
 fn missed_updates(id: &'static str, config: &Config) -> Reason {
     about_repair(Reason::degrading(Text::new(id)), config)
-}
-
-/// Reports a client that sends requests to a site that it cannot reach, although it could reach another.
-fn failing_requests(context: &NarrationContext<'_>, sites: u32, running: &[u32]) -> Option<Reason> {
-    if running.is_empty() {
-        return Some(Reason::blocking(Text::new("why-epidemics-no-site")));
-    }
-    let clients = context.nodes::<Hosted<Site>>().get(sites as usize..)?;
-    let is_sticky = clients.first()?.client()?.config().route == Route::Sticky;
-    let indices = if is_sticky { 0..clients.len() as u32 } else { 0..1 };
-    indices.filter(|index| context.is_running(sites + index)).find_map(|index| {
-        let (node, own_site) = (sites + index, index % sites);
-        let (id, targets) = if is_sticky {
-            ("why-epidemics-sticky", own_site..own_site + 1)
-        } else {
-            ("why-epidemics-any", 0..sites)
-        };
-        let reaches = |site: &u32| context.are_connected(node, *site);
-        let silent = Vec::from_iter(targets.filter(|site| !reaches(site)));
-        (!silent.is_empty() && running.iter().any(reaches))
-            .then(|| Reason::degrading(Text::new(id)).by([node]).awaiting(silent))
-    })
 }
 
 /// Reports the running sites with which a site cannot gossip.
@@ -139,16 +115,14 @@ fn local_fault(
 
 fn add_risks(config: &Config, reasons: &mut Vec<Reason>) {
     let risk = |id| Reason::risk(Aspect::Consistency, Text::new(id));
-    reasons.push(about_repair(risk("why-epidemics-stale"), config));
-    reasons.push(if config.certificates {
-        let longer = WhatIf::new("why-epidemics-if-retention").scale("certificate_for", 4.0);
-        risk("why-epidemics-expiry").setting("certificate_for").what_if(longer)
+    reasons.push(about_repair(risk("why-epidemics-stale"), config).vary("k").vary("mail"));
+    let resurrection = if config.certificates {
+        risk("why-epidemics-expiry").adjustable("certificate_for")
     } else {
-        let certificates = WhatIf::new("why-epidemics-if-certificates").turn_on("certificates");
-        risk("why-epidemics-no-certificates").setting("certificates").what_if(certificates)
-    });
-    let mail = WhatIf::new("why-epidemics-if-mail").turn_on("mail");
-    reasons.push(Reason::risk(Aspect::Durability, Text::new("why-epidemics-one-copy")).what_if(mail));
+        risk("why-epidemics-no-certificates").adjustable("certificates")
+    };
+    reasons.push(resurrection.explains(&["deletes", "deleted_stays"]));
+    reasons.push(Reason::risk(Aspect::Durability, Text::new("why-epidemics-one-copy")).vary("mail"));
 }
 
 fn decide(note: &Text, _: &Settings) -> Option<Reason> {

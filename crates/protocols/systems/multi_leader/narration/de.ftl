@@ -12,6 +12,10 @@ why-multi-leader-down = { $node } { $node-count ->
    *[other] antworten
  } den Clients nicht, also warten oder scheitern die Anfragen dorthin.
     .rule = Jeder Standort ist Leader und wartet auf keinen anderen, also gibt es keinen Failover. Nach der Rückkehr holt er auf.
+why-multi-leader-sticky = { $node } nutzt nur den Standort { $awaited }, der nicht antwortet.
+    .rule = Jeder Standort könnte ihn bedienen, aber dieser Client macht kein Failover. Die anderen Standorte bedienen ihre Clients weiter.
+why-multi-leader-any = Die Anfragen, die { $node } an { $awaited } schickt, bleiben unbeantwortet.
+    .rule = Der Client wählt für jeden Versuch einen zufälligen Standort. Jeder andere kann ihn bedienen, weil es kein Quorum gibt.
 why-multi-leader-disk = Auf { $node } lässt sich nichts auf die Platte schreiben, also warten die Anfragen dorthin.
     .rule = Ein Standort antwortet und repliziert erst nach dem Sync seiner Platte. Die anderen Standorte warten nicht auf ihn.
 why-multi-leader-slow = { $node } { $node-count ->
@@ -58,6 +62,10 @@ why-ml-drops = { $node } verwirft den Schreibzugriff von { $client } auf Schlüs
 
 ## Trade-offs
 
-why-multi-leader-if-merge = Ein Schlüssel kann mehrere Versionen haben, und die Anwendung muss sie zusammenführen.
-why-multi-leader-if-all-to-all = Jedes Paar von Standorten braucht eine Verbindung, und Änderungen können außerhalb der kausalen Reihenfolge ankommen.
-why-multi-leader-if-retry = Ein ausgefallener Standort erhält mehr Verbindungsversuche.
+tradeoff-multi-leader-conflicts =
+    .merge = Ein Schlüssel kann mehrere Versionen haben, und die Anwendung muss sie zusammenführen.
+tradeoff-multi-leader-topology =
+    .all_to_all = Jedes Paar von Standorten braucht eine Verbindung, und Änderungen können außerhalb der kausalen Reihenfolge ankommen.
+tradeoff-multi-leader-again =
+    .lower = Ein ausgefallener Standort erhält mehr Verbindungsversuche.
+    .higher = Die Replikation läuft nach einem Ausfall später wieder an.

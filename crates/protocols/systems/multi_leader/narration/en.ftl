@@ -12,6 +12,10 @@ why-multi-leader-down = { $node } { $node-count ->
    *[other] do not answer clients, so the requests that are sent to them wait or fail.
  }
     .rule = Every site is a leader and waits for no other, so there is no failover. A site catches up when it returns.
+why-multi-leader-sticky = { $node } uses only the site { $awaited }, which does not answer.
+    .rule = Any site could serve it, but this client does not fail over. The other sites keep serving their own clients.
+why-multi-leader-any = The requests that { $node } sends to { $awaited } get no answer.
+    .rule = The client picks a random site for each attempt. Any other site can serve it, because there is no quorum.
 why-multi-leader-disk = { $node } cannot write to disk, so the requests that are sent there wait.
     .rule = A site answers and replicates only after its own disk has synced. The other sites do not wait for it.
 why-multi-leader-slow = { $node } { $node-count ->
@@ -58,6 +62,10 @@ why-ml-drops = { $node } drops { $client }'s write to key { $key }, because a wr
 
 ## Trade-offs
 
-why-multi-leader-if-merge = A key can have several versions, and the application has to merge them.
-why-multi-leader-if-all-to-all = Every pair of sites needs a connection, and changes can arrive out of causal order.
-why-multi-leader-if-retry = A site that is down gets more connection attempts.
+tradeoff-multi-leader-conflicts =
+    .merge = A key can have several versions, and the application has to merge them.
+tradeoff-multi-leader-topology =
+    .all_to_all = Every pair of sites needs a connection, and changes can arrive out of causal order.
+tradeoff-multi-leader-again =
+    .lower = A site that is down gets more connection attempts.
+    .higher = Replication resumes later after an outage.

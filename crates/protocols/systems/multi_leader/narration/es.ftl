@@ -12,6 +12,10 @@ why-multi-leader-down = { $node } { $node-count ->
    *[other] no responden
  } a los clientes, así que las peticiones enviadas allí esperan o fallan.
     .rule = Cada sitio es líder y no espera a ningún otro, así que no hay failover. Un sitio se pone al día cuando vuelve.
+why-multi-leader-sticky = { $node } solo usa el sitio { $awaited }, que no responde.
+    .rule = Cualquier sitio podría atenderlo, pero este cliente no hace failover. Los demás siguen atendiendo a sus clientes.
+why-multi-leader-any = Las peticiones que { $node } envía a { $awaited } quedan sin respuesta.
+    .rule = El cliente elige un sitio al azar en cada intento. Cualquier otro puede atenderlo, porque no hay quórum.
 why-multi-leader-disk = En { $node } no se puede escribir en disco, así que las peticiones enviadas allí esperan.
     .rule = Un sitio solo responde y replica tras el sync de su propio disco. Los demás sitios no lo esperan.
 why-multi-leader-slow = { $node } { $node-count ->
@@ -58,6 +62,10 @@ why-ml-drops = { $node } descarta la escritura de { $client } en la clave { $key
 
 ## Trade-offs
 
-why-multi-leader-if-merge = Una clave puede tener varias versiones, y la aplicación tiene que fusionarlas.
-why-multi-leader-if-all-to-all = Cada par de sitios necesita una conexión, y los cambios pueden llegar fuera del orden causal.
-why-multi-leader-if-retry = Un sitio caído recibe más intentos de conexión.
+tradeoff-multi-leader-conflicts =
+    .merge = Una clave puede tener varias versiones, y la aplicación tiene que fusionarlas.
+tradeoff-multi-leader-topology =
+    .all_to_all = Cada par de sitios necesita una conexión, y los cambios pueden llegar fuera del orden causal.
+tradeoff-multi-leader-again =
+    .lower = Un sitio caído recibe más intentos de conexión.
+    .higher = La replicación se reanuda más tarde tras una caída.

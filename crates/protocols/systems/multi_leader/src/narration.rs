@@ -1,6 +1,6 @@
 //! Says what keeps the sites from agreeing, and how they resolve conflicts.
 
-use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason, WhatIf};
+use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason};
 use netsplit_sim::declare::{Aspect, Settings};
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::{Arg, Text};
@@ -13,8 +13,11 @@ const NOTABLE_SKEW: Nanos = 50 * MILLISECOND;
 /// A conflict that is found sooner after the write is routine, and needs no fault.
 const NOTABLE_DELAY: Nanos = SECOND;
 
+/// The guarantees and the invariant that a dropped write violates.
+const DROPPED_WRITES: &[&str] = &["concurrent_kept", "no_write_dropped", "lost_updates"];
+
 pub(crate) static NARRATOR: Narrator = Narrator::new(narrate, decide).with_costs(&[
-    Cost::Peak("divergent_keys"),
+    Cost::Divergence("divergent_keys"),
     Cost::Peak("conflicts"),
     Cost::Increase("dropped"),
 ]);
@@ -28,7 +31,9 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     let is_silent = |site| !context.is_running(site) || has_any_clients && !has_clients(site);
     let waits = [
         sites.failed_relay(),
-        sites.unavailable("why-multi-leader-down", is_silent),
+        context
+            .unanswered_client::<Site>("why-multi-leader-sticky", "why-multi-leader-any")
+            .or_else(|| sites.unavailable("why-multi-leader-down", is_silent)),
         sites
             .unavailable("why-multi-leader-disk", |site| context.is_running(site) && !context.can_sync(site)),
         sites.cut_channel(),
@@ -45,9 +50,8 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     reasons.push(about_policy(Reason::standing_rule(Text::new("why-multi-leader-rule"))));
     for aspect in [Aspect::Durability, Aspect::Consistency] {
         if conflicts != Conflicts::Merge {
-            reasons.push(
-                about_policy(Reason::risk(aspect, Text::new("why-multi-leader-drops"))).what_if(keep_both()),
-            );
+            let risk = keep_both(about_policy(Reason::risk(aspect, Text::new("why-multi-leader-drops"))));
+            reasons.push(if aspect == Aspect::Consistency { risk.explains(DROPPED_WRITES) } else { risk });
         }
         reasons.push(Reason::risk(aspect, Text::new("why-multi-leader-asynchronous")));
     }
@@ -63,11 +67,12 @@ fn decide(note: &Text, _: &Settings) -> Option<Reason> {
         "ml-drops" if exceeds("age", NOTABLE_DELAY) => "delay",
         _ => return None,
     };
-    Some(Reason::decision(Decision::Discard).with("cause", cause).setting("conflicts").what_if(keep_both()))
+    Some(keep_both(Reason::decision(Decision::Discard).with("cause", cause)))
 }
 
-fn keep_both() -> WhatIf {
-    WhatIf::new("why-multi-leader-if-merge").choose("conflicts", "merge")
+/// Names the conflict resolution, of which only merging drops no write.
+fn keep_both(reason: Reason) -> Reason {
+    reason.adjustable("conflicts").among(["merge"])
 }
 
 /// All sites at one instant, in the order of their node ids.
@@ -96,9 +101,9 @@ impl<'a> Sites<'a, '_> {
         let replicas =
             self.running().filter(|(_, site)| site.channels.sources().any(|source| source == relay));
         let wait = Reason::degrading(Text::new("why-multi-leader-relay")).by(replicas.map(|(node, _)| node));
-        let direct = WhatIf::new("why-multi-leader-if-all-to-all").choose("topology", "all_to_all");
+
         (self.all.len() > 2 && !wait.nodes.is_empty())
-            .then(|| wait.awaiting([relay]).setting("topology").what_if(direct))
+            .then(|| wait.awaiting([relay]).adjustable("topology").among(["all_to_all"]))
     }
 
     /// Describes the site that is cut off from the most sources.
@@ -110,7 +115,7 @@ impl<'a> Sites<'a, '_> {
         let cuts = self.running().map(|(node, site)| (node, site, cut_sources(node, site)));
         let (node, site, sources) = cuts.filter(|cut| !cut.2.is_empty()).max_by_key(|cut| cut.2.len())?;
         let wait = Reason::degrading(Text::new("why-multi-leader-cut")).by([node]).awaiting(sources);
-        Some(wait.with("count", lag(site, &self.all)).what_if(keep_both()))
+        Some(wait.with("count", lag(site, &self.all)))
     }
 
     /// Describes a source whose log is shorter than the position that one of its replicas has reached.
@@ -123,7 +128,9 @@ impl<'a> Sites<'a, '_> {
             let (replica, position) = positions.max_by_key(|(_, position)| *position)?;
             let wait =
                 Reason::degrading(Text::new("why-multi-leader-lost-log")).by([replica]).awaiting([source]);
-            (position > length).then(|| wait.tally(length, position))
+            (position > length).then(|| {
+                wait.tally(length, position).explains(&["eventual", "durable", "acknowledged_lasts"])
+            })
         })
     }
 
@@ -134,8 +141,7 @@ impl<'a> Sites<'a, '_> {
                 site.channels.sources().filter(|source| self.context.are_connected(node, *source));
             let (source, since) = sources.find_map(|it| Some((it, site.channels.reconnecting_since(it)?)))?;
             let wait = Reason::degrading(Text::new("why-multi-leader-reconnect")).awaiting([source]);
-            let wait = wait.timer(node, self.context.since(node, since), site.config.again).setting("again");
-            Some(wait.what_if(WhatIf::new("why-multi-leader-if-retry").scale("again", 0.25)))
+            Some(wait.timer(node, self.context.since(node, since), site.config.again).adjustable("again"))
         })
     }
 
@@ -147,7 +153,7 @@ impl<'a> Sites<'a, '_> {
         let behind = clocks().filter(|(clock, _)| *clock <= middle).map(|(_, node)| node);
         let wait =
             Reason::degrading(Text::new("why-multi-leader-skew")).by(ahead).with_nodes("behind", behind);
-        let wait = wait.with("skew", Arg::Time(latest - earliest)).setting("conflicts").what_if(keep_both());
+        let wait = keep_both(wait.with("skew", Arg::Time(latest - earliest)));
         (latest - earliest > NOTABLE_SKEW).then_some(wait)
     }
 }

@@ -1,7 +1,7 @@
 //! Says whether the coordinators can gather their quorums, and what the quorum sizes allow.
 
-use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason, WhatIf};
-use netsplit_sim::declare::{Aspect, Settings, Value};
+use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason};
+use netsplit_sim::declare::{Aspect, Settings};
 use netsplit_sim::time::{MILLISECOND, Nanos};
 use netsplit_sim::view::{Arg, Text};
 
@@ -11,7 +11,7 @@ use crate::{Config, ContactPolicy, CoordinatorPlacement, Server, Tags};
 const NOTABLE_SKEW: Nanos = 50 * MILLISECOND;
 
 pub(crate) static NARRATOR: Narrator =
-    Narrator::new(narrate, decide).with_costs(&[Cost::Peak("behind"), Cost::Peak("hints")]);
+    Narrator::new(narrate, decide).with_costs(&[Cost::Divergence("behind"), Cost::Peak("hints")]);
 
 fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     let Some(cluster) = Snapshot::new(context) else { return };
@@ -29,10 +29,6 @@ fn decide(note: &Text, _: &Settings) -> Option<Reason> {
         "quorum-restarts" => Reason::decision(Decision::Recover),
         _ => return None,
     })
-}
-
-fn set_size(trade_off: &'static str, id: &str, size: u32) -> WhatIf {
-    WhatIf::new(trade_off).set(id, Value::Int(size.into()))
 }
 
 /// The cluster at one instant. The servers have the first node ids, and the first `n` are the replicas.
@@ -87,10 +83,8 @@ impl<'a, 'b> Snapshot<'a, 'b> {
         let lost: Vec<u32> = self.entry_servers().filter(is_lost).collect();
         let kind =
             if lost.len() == self.entry_servers().len() { Reason::blocking } else { Reason::degrading };
-        let own = WhatIf::new("why-quorum-if-client").choose("coordinator", "client");
-        (!lost.is_empty()).then(|| {
-            kind(Text::new("why-quorum-no-coordinator")).by(lost).setting("coordinator").what_if(own)
-        })
+        (!lost.is_empty())
+            .then(|| kind(Text::new("why-quorum-no-coordinator")).by(lost).adjustable("coordinator"))
     }
 
     /// Returns how many servers answer a coordinator's reads, and how many of them can also store its writes.
@@ -119,22 +113,12 @@ impl<'a, 'b> Snapshot<'a, 'b> {
         } else {
             ("why-quorum-too-few-writes", "w", writes, self.w)
         };
-        let mut smaller = WhatIf::new("why-quorum-if-smaller");
-        for (id, available, size) in [("r", reads, self.r), ("w", writes, self.w)] {
-            if available < size {
-                smaller = smaller.set(id, Value::Int(available.max(1).into()));
-            }
-        }
         let kind =
             if counts.iter().any(|(it, _)| has_quorums(*it)) { Reason::degrading } else { Reason::blocking };
         let stuck = counts.iter().filter(|(it, _)| *it == (reads, writes)).map(|(_, node)| *node);
         let wait = kind(Text::new(id)).by(stuck).awaiting(missing).tally(have.into(), need.into());
-        let wait = wait.setting(setting).what_if(smaller);
-        Some(if self.servers > self.n {
-            wait.what_if(WhatIf::new("why-quorum-if-sloppy").turn_on("sloppy"))
-        } else {
-            wait
-        })
+        let wait = wait.adjustable(setting).vary_together(["r", "w"]);
+        Some(if self.servers > self.n { wait.vary("sloppy").vary("copies") } else { wait })
     }
 
     /// Explains how a coordinator gets its quorums without the replicas in `missing`.
@@ -153,12 +137,10 @@ impl<'a, 'b> Snapshot<'a, 'b> {
                 .tally(working.into(), self.w.into())
                 .setting("w")
         } else if self.config.sloppy {
-            let wait = Reason::degrading(Text::new("why-quorum-sloppy"))
-                .with("timeout", Arg::Time(self.config.patience));
-            wait.setting("patience").what_if(WhatIf::new("why-quorum-if-timeout").scale("patience", 0.5))
+            let timeout = Arg::Time(self.config.patience);
+            Reason::degrading(Text::new("why-quorum-sloppy")).with("timeout", timeout).adjustable("patience")
         } else {
-            let wait = Reason::degrading(Text::new("why-quorum-random")).setting("ask");
-            wait.what_if(WhatIf::new("why-quorum-if-all").choose("ask", "all"))
+            Reason::degrading(Text::new("why-quorum-random")).adjustable("ask")
         };
         Some(wait.awaiting(missing))
     }
@@ -176,6 +158,9 @@ impl<'a, 'b> Snapshot<'a, 'b> {
             Reason::tolerated(Text::new("why-quorum-slow-ignored"))
         } else {
             Reason::degrading(Text::new("why-quorum-slow"))
+                .vary("ask")
+                .vary("coordinator")
+                .vary_together(["r", "w"])
         };
         (!slow.is_empty()).then(|| wait.awaiting(slow))
     }
@@ -189,7 +174,7 @@ impl<'a, 'b> Snapshot<'a, 'b> {
         let ((latest, ahead), (earliest, behind)) = (*clocks.iter().max()?, *clocks.iter().min()?);
         let wait = Reason::degrading(Text::new("why-quorum-skew")).by([ahead]).with_nodes("behind", [behind]);
         (latest - earliest > NOTABLE_SKEW)
-            .then(|| about_tags(wait.with("skew", Arg::Time(latest - earliest))))
+            .then(|| wait.with("skew", Arg::Time(latest - earliest)).adjustable("tags"))
     }
 
     fn overlap(&self) -> &'static str {
@@ -201,33 +186,26 @@ impl<'a, 'b> Snapshot<'a, 'b> {
     }
 
     fn risks(&self) -> Vec<Reason> {
-        let risk = |id| Reason::risk(Aspect::Consistency, Text::new(id));
+        let risk = |id, setting| Reason::risk(Aspect::Consistency, Text::new(id)).adjustable(setting);
         let mut risks = Vec::new();
         if self.r + self.w <= self.n {
-            let overlap = set_size("why-quorum-if-larger", "r", self.n + 1 - self.w);
-            risks.push(risk("why-quorum-risk-overlap").setting("r").what_if(overlap));
+            risks.push(risk("why-quorum-risk-overlap", "r").vary("w").vary_together(["r", "w"]));
         }
         if self.config.sloppy {
-            let strict = WhatIf::new("why-quorum-if-strict").set("sloppy", Value::Bool(false));
-            risks.push(risk("why-quorum-risk-sloppy").setting("sloppy").what_if(strict));
+            risks.push(risk("why-quorum-risk-sloppy", "sloppy"));
         }
         if self.config.tags == Tags::Clock {
             let position = if self.clock_skew().is_some() { 0 } else { risks.len() };
-            risks.insert(position, about_tags(risk("why-quorum-risk-clock")));
+            risks.insert(position, risk("why-quorum-risk-clock", "tags"));
         }
-        if !self.config.write_back {
-            let write_back = WhatIf::new("why-quorum-if-write-back").turn_on("write_back");
-            risks.push(risk("why-quorum-risk-write-back").setting("write_back").what_if(write_back));
+        // Without a write-back, a read can miss only a write that is not yet acknowledged.
+        if !self.config.write_back && risks.is_empty() {
+            let ids = &["linearizable", "tags_rise", "sequential", "monotonic_reads", "writes_follow_reads"];
+            risks.push(risk("why-quorum-risk-write-back", "write_back").explains(ids));
         }
         for aspect in [Aspect::Consistency, Aspect::Durability] {
-            let more = set_size("why-quorum-if-larger", "w", self.n.min(self.w + 1));
-            let risk = Reason::risk(aspect, Text::new("why-quorum-risk-disks")).setting("w");
-            risks.push(if self.w < self.n { risk.what_if(more) } else { risk });
+            risks.push(Reason::risk(aspect, Text::new("why-quorum-risk-disks")).adjustable("w"));
         }
         risks
     }
-}
-
-fn about_tags(reason: Reason) -> Reason {
-    reason.setting("tags").what_if(WhatIf::new("why-quorum-if-query").choose("tags", "query"))
 }

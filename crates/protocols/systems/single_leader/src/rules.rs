@@ -24,7 +24,7 @@ pub(crate) struct Rules {
     /// Whether to wait for the first followers in priority order instead of the fastest.
     pub(super) uses_priority: bool,
     pub(super) confirm: Confirm,
-    ack_policy: AckPolicy,
+    pub(super) ack_policy: AckPolicy,
     /// The timeout for falling back to asynchronous replication; 0: never (ns).
     pub(super) fallback: Nanos,
     pub(super) commit: Commit,

@@ -62,6 +62,7 @@ why-spanner-stale-reads = Read-only transactions read a snapshot that is { $valu
 
 why-spanner-leads =
     .rule = A replica leads once a majority has granted it a lease and it has applied the whole log. Each write extends the lease.
+    .phase = Election
 why-spanner-falls =
     .rule = A leader stops when it sees a newer leader, or when no majority has renewed its lease for { $value }.
 why-spanner-stands =
@@ -71,8 +72,27 @@ why-spanner-forgotten =
 why-spanner-starts-empty =
     .rule = It learns each log from its leader again. But in this model it votes at once, and Paxos is safe only if replicas never forget.
 
-why-spanner-if-lease = A leader that reaches no majority for { $value } now loses its lease, and idle leaders renew more often.
-why-spanner-if-timeout = A client that is merely slow now loses its locks after { $value }, and has to retry.
-why-spanner-if-patience = Clients also repeat requests that are merely slow.
-why-spanner-if-uncertainty = TrueTime now admits a clock error of { $value }, so every commit waits for about twice that long.
-why-spanner-if-strong = A read can now have to wait for a leader, and fails if it reaches none.
+## Trade-offs
+
+tradeoff-spanner-lease =
+    .lower = A leader that reaches no majority for { $value } now loses its lease, and idle leaders renew more often.
+    .higher = After a leader fails, its group waits longer for the lease to expire.
+tradeoff-spanner-timeout =
+    .lower = A client that is merely slow now loses its locks after { $value }, and has to retry.
+    .higher = A client that has failed keeps its locks for longer.
+tradeoff-spanner-patience =
+    .lower = Clients also repeat requests that are merely slow.
+    .higher = Clients wait longer for a server that has really failed.
+tradeoff-spanner-master =
+    .higher = TrueTime now admits a clock error of { $value }, so every commit waits for about twice that long.
+    .lower = A smaller clock error is enough to put transactions in the wrong order.
+tradeoff-spanner-drift =
+    .higher = The uncertainty grows faster between polls, so commits wait longer.
+    .lower = A smaller clock error is enough to put transactions in the wrong order.
+tradeoff-spanner-poll =
+    .lower = The time masters get more requests.
+    .higher = The uncertainty grows for longer between polls, so commits wait longer.
+tradeoff-spanner-staleness =
+    .off = A read can now have to wait for a leader, and fails if it reaches none.
+    .lower = A replica is less likely to have the snapshot already, so reads wait more often.
+    .higher = Reads miss more of the latest commits.

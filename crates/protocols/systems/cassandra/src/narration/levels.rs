@@ -1,11 +1,11 @@
 //! Whether a coordinator finds as many replicas as the consistency levels need.
 
-use netsplit_parts::narration::{NarrationContext, Reason, ReasonKind, WhatIf};
+use netsplit_parts::narration::{NarrationContext, Reason, ReasonKind};
 use netsplit_sim::NodeId;
 use netsplit_sim::view::Text;
 
 use super::{Servers, nodes};
-use crate::params::Level;
+use crate::params::{Level, Zones};
 use crate::server::Server;
 use crate::view::share_of;
 
@@ -37,11 +37,7 @@ impl Coordinator<'_> {
     fn waits(&self) -> Vec<Reason> {
         let config = &self.server.plan.config;
         let read = if config.lwt { Level::Quorum } else { config.read };
-        let mut waits = Vec::from_iter(self.shortfall(if config.lwt { "lwt" } else { "read" }, read));
-        // At ANY, a hint stands in for all replicas.
-        if config.write != Level::Any || !config.hinted_handoff {
-            waits.extend(self.shortfall("write", config.write));
-        }
+        let mut waits = self.shortfalls(read);
         let silent = self.owners_except(&self.nodes_where(|other| self.reaches(other)));
         let level = [read, config.write].into_iter().max_by_key(|level| self.server.plan.block_for(*level));
         let level = level.unwrap_or(read);
@@ -60,15 +56,47 @@ impl Coordinator<'_> {
             let wait = if fewest >= self.required(level) {
                 Reason::tolerated(Text::new("why-cassandra-slow-replica"))
             } else {
-                Reason::degrading(Text::new("why-cassandra-slow-needed"))
+                self.vary_levels(Reason::degrading(Text::new("why-cassandra-slow-needed")))
             };
             waits.push(self.counted(wait, level).by(slow));
         }
         waits
     }
 
-    /// Reports that some rows have too few replicas for the level that `setting` chooses.
-    fn shortfall(&self, setting: &'static str, level: Level) -> Option<Reason> {
+    /// Reports the operations for which some rows have too few replicas. `read` is the level of the reads.
+    fn shortfalls(&self, read: Level) -> Vec<Reason> {
+        let config = &self.server.plan.config;
+        let setting = if config.lwt { "lwt" } else { "read" };
+        // At ANY, a hint stands in for all replicas.
+        let needs_replicas = config.write != Level::Any || !config.hinted_handoff;
+        match (
+            self.shortfall(setting, read),
+            self.shortfall("write", config.write).filter(|_| needs_replicas),
+        ) {
+            (Some((wait, percent)), Some((_, other))) if percent == other => {
+                vec![wait.with("operation", if config.lwt { "lwt" } else { "both" })]
+            }
+            (reads, writes) => [(reads, setting), (writes, "write")]
+                .into_iter()
+                .filter_map(|(shortfall, operation)| Some(shortfall?.0.with("operation", operation)))
+                .collect(),
+        }
+    }
+
+    /// Names the levels of reads and writes, alone and together. Local levels differ only with several datacenters.
+    fn vary_levels(&self, reason: Reason) -> Reason {
+        let levels: &[_] = match self.server.plan.config.zones {
+            Zones::Racks => &["quorum", "one"],
+            Zones::Datacenters => &["local_quorum", "quorum", "local_one"],
+        };
+        let groups: [&[_]; 3] = [&["write"], &["read"], &["write", "read"]];
+        groups.into_iter().fold(reason, |reason, ids| {
+            reason.vary_together(ids.iter().copied()).among(levels.iter().copied())
+        })
+    }
+
+    /// Reports that some rows have too few replicas for the level that `setting` chooses, with their share of the ring (%).
+    fn shortfall(&self, setting: &'static str, level: Level) -> Option<(Reason, u64)> {
         let is_ready = |other: &Server| {
             let has_data = setting == "write" || self.server.serves_reads(other.me);
             let acknowledges = setting == "read" || !nodes::waits_for_disk(self.context, other);
@@ -92,16 +120,8 @@ impl Coordinator<'_> {
         let percent = ((share * 100.0).round() as u64).max(1);
         let wait = self.counted(Reason::blocking(Text::new(id)), level).tally(have as u64, need as u64);
         let wait = wait.by([self.server.me.0]).awaiting(missing).with("percent", percent);
-        let mut wait = wait.with("operation", setting).setting(setting);
-        if self.server.plan.is_per_datacenter(level) {
-            wait = wait.what_if(WhatIf::new("why-cassandra-if-lower").choose(setting, "local_quorum"));
-        } else if setting != "lwt" && need > 1 {
-            let lower = if level == Level::All && have > need / 2 { "quorum" } else { "one" };
-            wait = wait.what_if(WhatIf::new("why-cassandra-if-lower").choose(setting, lower));
-        } else if need == 1 {
-            wait = wait.what_if(WhatIf::new("why-cassandra-if-replicas").scale("replication", 2.0));
-        }
-        Some(if percent < 100 { wait.at_most_degrading() } else { wait })
+        let wait = self.vary_levels(wait.setting(setting)).vary("replication");
+        Some((if percent < 100 { wait.at_most_degrading() } else { wait }, percent))
     }
 
     /// Explains why a node that does not answer is still marked as up.
@@ -122,9 +142,7 @@ impl Coordinator<'_> {
         let mut wait = wait.awaiting([node]);
         if has_enough && !config.speculates() {
             wait.kind = ReasonKind::Degrading;
-            let retry = WhatIf::new("why-cassandra-if-speculation").turn_on("speculative_retry");
-            let sooner = WhatIf::new("why-cassandra-if-phi").scale("phi_convict_threshold", 0.5);
-            return Some(wait.with("reads", "wait").what_if(retry).what_if(sooner));
+            return Some(wait.with("reads", "wait").vary("speculative_retry").vary("phi_convict_threshold"));
         }
         Some(wait.with("reads", if has_enough { "retry" } else { "short" }))
     }

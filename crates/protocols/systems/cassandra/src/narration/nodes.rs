@@ -1,11 +1,11 @@
 //! The waits of single nodes: for their disks, for gossip after a restart, and for hints. Also the effects of wrong clocks.
 
-use netsplit_parts::narration::{NarrationContext, Reason, WhatIf};
+use netsplit_parts::narration::{NarrationContext, Reason};
 use netsplit_sim::NodeId;
 use netsplit_sim::time::MILLISECOND;
 use netsplit_sim::view::{Arg, Text};
 
-use super::Servers;
+use super::{STALE_READS, Servers};
 use crate::gossip::Status;
 use crate::halt::HaltReason;
 use crate::moves::Stage;
@@ -98,7 +98,9 @@ fn wrong_clock(context: &NarrationContext<'_>, servers: &Servers<'_>, config: &C
     let node = all.filter(|node| context.is_up(*node) && error(*node) >= MILLISECOND).max_by_key(stamps)?;
     let wait = if stamps(&node) {
         Reason::degrading(Text::new("why-cassandra-clock"))
-            .what_if(WhatIf::new("why-cassandra-if-lwt").turn_on("lwt"))
+            .vary("timestamps")
+            .vary("lwt")
+            .explains(STALE_READS)
     } else if config.lwt {
         Reason::tolerated(Text::new("why-cassandra-clock-lwt"))
     } else {

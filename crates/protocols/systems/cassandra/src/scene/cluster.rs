@@ -76,8 +76,8 @@ impl<'a> FocusRow<'a> {
         let key = followed.key;
         let request = RequestLog::latest(&mut cluster.members().map(|(_, server)| &server.requests.0), key);
         let newest = followed.holders.iter().filter_map(|node| cluster.cell(*node, key)).max();
-        let purges = cluster.members().filter_map(|(_, server)| server.recent.0.purged);
-        let purged = purges.filter(|(purged, _)| *purged == key).map(|(_, cell)| cell).max();
+        let purged =
+            cluster.members().filter_map(|(_, server)| server.recent.0.purged.get(&key)).max().copied();
         Self { followed, request, newest, purged }
     }
 
@@ -94,7 +94,7 @@ impl<'a> FocusRow<'a> {
 
     /// Returns the row's tombstone, if this replica purged it and has seen no later write.
     pub(crate) fn purged_by(&self, server: &Server) -> Option<Cell> {
-        let (key, tombstone) = server.recent.0.purged?;
-        (key == self.followed.key && server.store.cells.get(&key) < Some(&tombstone)).then_some(tombstone)
+        let tombstone = server.recent.0.purged.get(&self.followed.key)?;
+        (server.store.cells.get(&self.followed.key) < Some(tombstone)).then_some(*tombstone)
     }
 }

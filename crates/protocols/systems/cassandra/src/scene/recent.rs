@@ -4,6 +4,7 @@ use netsplit_parts::client::{Request, is_manual};
 use netsplit_parts::followed_key::{RequestKind, RequestLog, RequestStatus};
 use netsplit_sim::history::Function;
 use netsplit_sim::node::{Ctx, NodeId};
+use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 
 use crate::cells::Cell;
@@ -29,13 +30,15 @@ pub(crate) struct ShadowedWrite {
     pub kept: Cell,
 }
 
-/// The latest event of each kind. Those about a row start with its key.
-#[derive(Clone, Copy, Debug, Default)]
+/// The latest event of each kind.
+#[derive(Clone, Debug, Default)]
 pub(crate) struct Recent {
     pub discarded: Option<ShadowedWrite>,
-    /// A tombstone that compaction purged.
-    pub purged: Option<(u64, Cell)>,
-    /// A request that was refused for lack of replicas, and the clock's reading at the time.
+    /// The tombstones that compaction purged, by key.
+    pub purged: Map<u64, Cell>,
+    /// The true time at which a transaction came close to failing because of a higher ballot, and its key.
+    pub contended: Option<(Nanos, u64)>,
+    /// The key of a request that was refused for lack of replicas, and the clock's reading at the time.
     pub refused: Option<(u64, Nanos)>,
     pub held_up: Option<HeldUp>,
 }

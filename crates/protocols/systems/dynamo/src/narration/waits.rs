@@ -1,11 +1,11 @@
 //! Whether a coordinator finds its quorums, and what each kind of fault does to a node.
 
-use netsplit_parts::narration::{NarrationContext, Reason, WhatIf};
-use netsplit_sim::declare::Value;
+use netsplit_parts::narration::{NarrationContext, Reason};
+
 use netsplit_sim::time::MILLISECOND;
 use netsplit_sim::view::{Arg, Text};
 
-use super::{about_timeout, keep_siblings};
+use super::{keep_siblings, with_quorums};
 use crate::params::{Config, Coordination, Storage, Versioning};
 use crate::server::Server;
 
@@ -79,7 +79,7 @@ impl<'a> Cluster<'a> {
         let need = config.quorum(size, ring.members.len());
         let is_other_side = |node: &u32| self.has_client(*node) && !self.waits_for_disk(*node);
         let wait = if have < need {
-            let wait = self.shortfall(have, answering).setting(setting);
+            let wait = self.shortfall().adjustable(setting).vary_together(["read", "write"]);
             if most < need { wait } else { wait.at_most_degrading() }
         } else if !coordinator.is_client() && silent.iter().any(is_other_side) {
             Reason::degrading(Text::new("why-dynamo-split")).setting("versioning")
@@ -91,17 +91,10 @@ impl<'a> Cluster<'a> {
         Some(wait.by([coordinator.me.0]).awaiting(silent).tally(have as u64, need as u64))
     }
 
-    /// Reports that only `have` nodes can count toward a quorum, of the `answering` ones.
-    fn shortfall(&self, have: usize, answering: usize) -> Reason {
+    /// Reports that too few nodes can count toward a quorum.
+    fn shortfall(&self) -> Reason {
         let quorum = if self.config.hinted_handoff { "sloppy" } else { "strict" };
-        let mut wait = Reason::blocking(Text::new("why-dynamo-too-few")).with("quorum", quorum);
-        if answering > have {
-            wait = wait.what_if(WhatIf::new("why-dynamo-if-sloppy").turn_on("hinted_handoff"));
-        }
-        let too_large = [("write", self.config.write), ("read", self.config.read)];
-        let too_large = too_large.into_iter().filter(|(_, size)| *size as usize > have);
-        let lower = |what_if: WhatIf, (id, _)| what_if.set(id, Value::Int(have as i64));
-        if have > 0 { wait.what_if(too_large.fold(WhatIf::new("why-dynamo-if-lower"), lower)) } else { wait }
+        Reason::blocking(Text::new("why-dynamo-too-few")).with("quorum", quorum).vary("hinted_handoff")
     }
 
     /// Reports the silent nodes that a client still sends requests to.
@@ -117,7 +110,7 @@ impl<'a> Cluster<'a> {
         let has_alternative = members.iter().any(|node| self.context.are_connected(client, *node));
         (uses_any_node && has_alternative && !silent.is_empty()).then(|| {
             let wait = Reason::degrading(Text::new("why-dynamo-unnoticed")).by([client]).awaiting(silent);
-            about_timeout(wait.with("timeout", Arg::Time(library.request_timeout())))
+            wait.with("timeout", Arg::Time(library.request_timeout())).adjustable("patience")
         })
     }
 
@@ -126,18 +119,32 @@ impl<'a> Cluster<'a> {
         let state = &context.core.nodes[node as usize];
         let started_empty = state.incarnation > 0 && server.store.born == Some(state.incarnation);
         let wait = if self.waits_for_disk(node) {
-            about_timeout(Reason::degrading(Text::new("why-dynamo-no-disk")))
+            Reason::degrading(Text::new("why-dynamo-no-disk")).adjustable("patience")
         } else if state.is_disk_stalled {
             Reason::tolerated(Text::new("why-dynamo-stalled-buffer")).setting("storage")
         } else if started_empty && context.status(node).elapsed < config.interval {
             Reason::tolerated(Text::new("why-dynamo-empty-disk")).setting("copies")
         } else if context.is_slow(node) {
-            let wait = Reason::tolerated(Text::new("why-dynamo-slow"));
-            wait.with("timeout", Arg::Time(config.patience)).setting("patience")
+            self.slowness()
         } else {
             return None;
         };
         Some(wait.by([node]))
+    }
+
+    /// Explains which requests a slow node delays.
+    fn slowness(&self) -> Reason {
+        let config = self.config;
+        let slow = self.nodes.iter().filter(|it| self.context.is_slow(it.me.0)).count() as u32;
+        let wait = if config.read.max(config.write) + slow > config.copies {
+            let wait = Reason::degrading(Text::new("why-dynamo-slow-needed")).vary("patience");
+            with_quorums(wait, config).vary_together(["read", "write"])
+        } else if config.coordination == Coordination::Server {
+            Reason::degrading(Text::new("why-dynamo-slow-coordinator")).adjustable("coordination")
+        } else {
+            Reason::tolerated(Text::new("why-dynamo-slow-replica")).setting("patience")
+        };
+        wait.with("timeout", Arg::Time(config.patience))
     }
 
     fn wrong_clock(&self) -> Option<Reason> {

@@ -3,10 +3,10 @@
 mod partition;
 mod routers;
 
-use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason, WhatIf};
+use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason};
 use netsplit_parts::paxos::narration::{lost_disk_risks, without_repeats};
 use netsplit_sim::NodeId;
-use netsplit_sim::declare::{Aspect, Settings, Value};
+use netsplit_sim::declare::{Aspect, Settings};
 use netsplit_sim::view::Text;
 
 use crate::scene::Cluster;
@@ -15,8 +15,8 @@ use partition::Partition;
 
 pub(crate) static NARRATOR: Narrator = Narrator::new(narrate, decide).with_costs(&[
     Cost::Lowest("leaders"),
-    Cost::Peak("index_behind"),
-    Cost::Peak("regions_behind"),
+    Cost::Divergence("index_behind"),
+    Cost::Divergence("regions_behind"),
 ]);
 
 fn decide(note: &Text, settings: &Settings) -> Option<Reason> {
@@ -25,24 +25,18 @@ fn decide(note: &Text, settings: &Settings) -> Option<Reason> {
         "dynamodb-doubts" | "dynamodb-doubts-all" => decision(Decision::Detect).setting("silence"),
         "dynamodb-lease-over" => decision(Decision::Detect).setting("lease"),
         "dynamodb-falls" if Config::of(settings).asks_first => decision(Decision::Detect),
-        "dynamodb-falls" => about_confirmation(decision(Decision::Detect)),
+        "dynamodb-falls" => decision(Decision::Detect).adjustable("asks_first"),
         "dynamodb-drops" => decision(Decision::Refuse).setting("asks_first"),
         "dynamodb-waits" => decision(Decision::Elect).setting("lease"),
         "dynamodb-serves" => decision(Decision::Elect),
         "dynamodb-log-replica" | "dynamodb-new-copy" => decision(Decision::Repair),
         "dynamodb-returns" | "dynamodb-votes-again" => decision(Decision::Recover),
         "dynamodb-router-restarts" | "dynamodb-directory-restarts" => decision(Decision::Recover),
-        "dynamodb-loses" => about_regions(decision(Decision::Discard)),
+        "dynamodb-loses" => decision(Decision::Discard)
+            .adjustable("regions")
+            .explains(&["concurrent_kept", "no_write_dropped"]),
         _ => return None,
     })
-}
-
-fn about_confirmation(reason: Reason) -> Reason {
-    reason.setting("asks_first").what_if(WhatIf::new("why-dynamodb-if-confirm").turn_on("asks_first"))
-}
-
-fn about_regions(reason: Reason) -> Reason {
-    reason.setting("regions").what_if(WhatIf::new("why-dynamodb-if-one-region").set("regions", Value::Int(1)))
 }
 
 fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
@@ -108,27 +102,32 @@ fn standing_rule(config: &Config) -> Reason {
 
 fn risks(context: &NarrationContext<'_>, config: &Config) -> Vec<Reason> {
     let risk = |id| Reason::risk(Aspect::Consistency, Text::new(id));
-    let read_strongly = |id| {
-        risk(id).setting("reads").what_if(WhatIf::new("why-dynamodb-if-strong").choose("reads", "strong"))
-    };
+    let read_strongly = |id| risk(id).adjustable("reads").among(["strong"]);
     let mut risks = Vec::new();
+    // A replica without its data does not vote, so a lost disk explains only lost writes.
+    if !lost_disk_risks(context).is_empty() {
+        risks.push(Reason::risk(Aspect::Durability, Text::new("why-dynamodb-lost-disks")));
+    }
     if config.regions > 1 {
-        let mut single = WhatIf::new("why-dynamodb-if-one-region").set("regions", Value::Int(1));
-        if config.reads != Reads::Strong {
-            single = single.choose("reads", "strong");
-        }
-        risks.push(risk("why-dynamodb-regional-reads").setting("regions").what_if(single));
-        risks.push(about_regions(Reason::risk(Aspect::Durability, Text::new("why-dynamodb-last-writer"))));
+        let regional = risk("why-dynamodb-regional-reads").adjustable("regions");
+        risks.push(regional.vary_together(["regions", "reads"]).among(["strong"]));
+        let last_writer =
+            |aspect| Reason::risk(aspect, Text::new("why-dynamodb-last-writer")).adjustable("regions");
+        risks.push(last_writer(Aspect::Durability).explains(&["concurrent_kept"]));
+        risks.push(last_writer(Aspect::Consistency).explains(&["no_write_dropped"]));
+        risks.push(last_writer(Aspect::Durability));
     }
     match config.reads {
         Reads::Eventual => risks.push(read_strongly("why-dynamodb-eventual-reads")),
         Reads::Index => risks.push(read_strongly("why-dynamodb-index-reads")),
-        Reads::Strong if config.broken != PlantedBug::Nothing => {}
-        Reads::Strong => risks.push(risk("why-dynamodb-lease-reads").setting("drift")),
+        Reads::Strong => {}
     }
-    // A replica without its data does not vote, so a lost disk explains only lost writes.
-    if !lost_disk_risks(context).is_empty() {
-        risks.push(Reason::risk(Aspect::Durability, Text::new("why-dynamodb-lost-disks")));
+    if config.broken == PlantedBug::Nothing {
+        let lease = risk("why-dynamodb-lease-reads").adjustable("drift");
+        risks.extend([
+            lease.clone().explains(&["strong_reads", "strong_reads_fresh", "one_leader_serves"]),
+            lease,
+        ]);
     }
     risks
 }

@@ -1,14 +1,14 @@
 //! Explains the failover, the repairs and the change streams of one partition.
 
-use netsplit_parts::narration::{NarrationContext, Reason, WhatIf};
+use netsplit_parts::narration::{NarrationContext, Reason};
 use netsplit_parts::paxos::Role;
 use netsplit_parts::paxos::narration::Quorum;
 use netsplit_sim::NodeId;
-use netsplit_sim::declare::Value;
+
 use netsplit_sim::time::SECOND;
 use netsplit_sim::view::Text;
 
-use super::{about_confirmation, has_wrong_clock};
+use super::has_wrong_clock;
 use crate::params::PARTITION_LIMITS;
 use crate::scene::Cluster;
 use crate::{MemberStatus, Replica};
@@ -101,7 +101,7 @@ impl<'a> Partition<'a> {
             lease.saturating_sub(left),
             lease,
         );
-        wait.setting("lease").what_if(WhatIf::new("why-dynamodb-if-lease").scale("lease", 0.5))
+        wait.adjustable("lease")
     }
 
     /// Explains why a working majority has no leader.
@@ -128,8 +128,7 @@ impl<'a> Partition<'a> {
                 let limit = it.leader_deadline(self.cluster.layout) - it.last_leader_contact;
                 wait.timer(it.me.0, self.context.since(it.me.0, it.last_leader_contact), limit)
             });
-        let faster = WhatIf::new("why-dynamodb-if-failover").scale("silence", 0.5).scale("lease", 0.5);
-        wait.awaiting(old_leader).setting("silence").what_if(faster)
+        wait.awaiting(old_leader).adjustable("silence").vary_together(["silence", "lease"])
     }
 
     /// Returns the ways in which a serving partition falls short. `all` lists the partitions by global number.
@@ -157,7 +156,7 @@ impl<'a> Partition<'a> {
         let (throttled, now) = (leader.recent.0.throttled, self.cluster.elapsed(leader));
         if throttled.last(now) + throttled.last(now + SECOND) > 0 {
             let wait = degrading("why-dynamodb-hot-partition").with("units", PARTITION_LIMITS[1]);
-            waits.push(wait.what_if(WhatIf::new("why-dynamodb-if-partitions").scale("partitions", 2.0)));
+            waits.push(wait.vary("partitions"));
         }
         if has_wrong_clock(self.context, self.cluster, node) && !self.is_index() {
             waits.push(degrading("why-dynamodb-leader-clock"));
@@ -169,7 +168,7 @@ impl<'a> Partition<'a> {
             .filter(|it| it.may_lead() && !self.context.can_reach(node, it.me.0))
             .filter(is_heard);
         if let Some(rival) = rivals.next().filter(|_| !self.cluster.layout.config.asks_first) {
-            waits.push(about_confirmation(degrading("why-dynamodb-rival").awaiting([rival.me.0])));
+            waits.push(degrading("why-dynamodb-rival").awaiting([rival.me.0]).adjustable("asks_first"));
         }
         waits
     }
@@ -178,11 +177,7 @@ impl<'a> Partition<'a> {
     pub(super) fn tolerated_faults(&self) -> Vec<Reason> {
         let Some(leader) = self.serving() else { return Vec::new() };
         let mut waits = Vec::from_iter(self.replicas().find_map(|replica| self.copy(leader, replica)));
-        let has_no_log_node = self.cluster.layout.config.log_nodes == 0;
-        waits.extend(self.quorum.missing_voters(leader.me.0).map(|wait| match has_no_log_node {
-            true => wait.what_if(WhatIf::new("why-dynamodb-if-log-node").set("log_nodes", Value::Int(1))),
-            false => wait,
-        }));
+        waits.extend(self.quorum.missing_voters(leader.me.0).map(|wait| wait.vary("log_nodes")));
         if let Some(log) = self.replicas().find(|it| it.log_only && self.quorum.working.contains(&it.me.0)) {
             waits.push(self.named(Reason::tolerated(Text::new("why-dynamodb-stand-in"))).by([log.me.0]));
         }

@@ -1,6 +1,6 @@
 //! Explains the faults between the clients and the partitions: those of routers and of the metadata service.
 
-use netsplit_parts::narration::{NarrationContext, Reason, WhatIf};
+use netsplit_parts::narration::{NarrationContext, Reason};
 use netsplit_parts::paxos::nodes_in;
 use netsplit_sim::NodeId;
 use netsplit_sim::view::{Arg, Text};
@@ -104,6 +104,5 @@ fn throttling(node: u32, router: &Router) -> Option<Reason> {
     } else {
         return None;
     };
-    let wait = Reason::degrading(Text::new(id)).by([node]).setting(setting);
-    (router.throttled > 0).then(|| wait.what_if(WhatIf::new("why-dynamodb-if-capacity").scale(setting, 4.0)))
+    (router.throttled > 0).then(|| Reason::degrading(Text::new(id)).by([node]).adjustable(setting))
 }

@@ -1,7 +1,7 @@
 //! The waits of a replica set that has no writable primary.
 
-use netsplit_parts::narration::{Reason, WhatIf};
-use netsplit_sim::declare::Value;
+use netsplit_parts::narration::Reason;
+
 use netsplit_sim::view::Text;
 
 use super::{Purpose, SetSnapshot, about_election_timeout};
@@ -73,15 +73,10 @@ impl SetSnapshot<'_, '_> {
             Some((sent_at, _)) => Reason::blocking(Text::new("why-mongodb-catch-up-heartbeats"))
                 .awaiting(unanswered().map(|peer| peer.node.0))
                 .timer(me, self.context.since(me, sent_at), primary.config.silence)
-                .setting("silence"),
+                .adjustable("silence"),
             None => Reason::blocking(Text::new("why-mongodb-catch-up")).by([me]),
         };
-        wait.what_if(match self.purpose {
-            Purpose::Standalone => {
-                WhatIf::new("why-mongodb-if-no-catch-up").set("catch_up", Value::Bool(false))
-            }
-            _ => WhatIf::new("why-mongodb-if-heartbeat-timeout").scale("silence", 0.25),
-        })
+        if self.purpose == Purpose::Standalone { wait.vary("catch_up") } else { wait }
     }
 
     /// Says that the voters in `present` are too few, and names the others.

@@ -3,7 +3,7 @@
 mod election;
 mod replication;
 
-use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason, WhatIf};
+use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason};
 use netsplit_sim::declare::{Aspect, Settings};
 use netsplit_sim::view::{Arg, Text};
 
@@ -101,12 +101,11 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
         && config.read_concern != ReadConcern::Linearizable
     {
         let risk = Reason::risk(Aspect::Consistency, Text::new("why-mongodb-risk-secondary"));
-        reasons.push(risk.setting("read_preference").what_if(read_from_primary()));
+        reasons.push(risk.adjustable("read_preference").among(["primary"]));
     }
     if config.write_concern == WriteConcern::Majority && !config.majority_journals {
-        let risk = Reason::risk(Aspect::Durability, Text::new("why-mongodb-risk-memory"))
-            .setting("majority_journals");
-        reasons.push(risk.what_if(WhatIf::new("why-mongodb-if-journal").turn_on("majority_journals")));
+        let risk = Reason::risk(Aspect::Durability, Text::new("why-mongodb-risk-memory"));
+        reasons.push(risk.adjustable("majority_journals"));
     }
     let has_lost_write = set.members.iter().any(|member| member.lost_writes > 0);
     reasons.extend(concern_risks(config.write_concern, config.read_concern, has_lost_write));
@@ -118,12 +117,13 @@ pub(crate) fn concern_risks(
     read_concern: ReadConcern,
     has_lost_write: bool,
 ) -> Vec<Reason> {
-    let reads = |id| Reason::risk(Aspect::Consistency, Text::new(id)).setting("read_concern");
-    let majority = WhatIf::new("why-mongodb-if-majority-reads").choose("read_concern", "majority");
-    let linearizable = WhatIf::new("why-mongodb-if-linearizable").choose("read_concern", "linearizable");
+    let reads = |id| Reason::risk(Aspect::Consistency, Text::new(id)).adjustable("read_concern");
     let mut risks = match read_concern {
-        ReadConcern::Local => vec![reads("why-mongodb-risk-local").what_if(majority).what_if(linearizable)],
-        ReadConcern::Majority => vec![reads("why-mongodb-risk-snapshot").what_if(linearizable)],
+        ReadConcern::Local => {
+            let risk = reads("why-mongodb-risk-local");
+            vec![risk.clone().explains(&["reads_stay"]), risk]
+        }
+        ReadConcern::Majority => vec![reads("why-mongodb-risk-snapshot")],
         ReadConcern::Linearizable => Vec::new(),
     };
     for aspect in [Aspect::Durability, Aspect::Consistency] {
@@ -131,7 +131,7 @@ pub(crate) fn concern_risks(
             let risk =
                 Reason::risk(aspect, Text::new("why-mongodb-risk-rollback")).with("count", count as u64);
             let position = if has_lost_write { 0 } else { risks.len() };
-            risks.insert(position, risk.setting("write_concern").what_if(write_to_majority()));
+            risks.insert(position, risk.adjustable("write_concern").among(["majority"]));
         }
         risks.push(Reason::risk(aspect, Text::new("why-mongodb-risk-disks")));
     }
@@ -156,7 +156,7 @@ fn decide(note: &Text, _: &Settings) -> Option<Reason> {
         | "mongodb-cannot-start"
         | "mongodb-unrecoverable" => Reason::decision(Decision::Refuse),
 
-        "mongodb-rolled-back" => Reason::decision(Decision::Discard).what_if(write_to_majority()),
+        "mongodb-rolled-back" => Reason::decision(Decision::Discard),
         "mongodb-catches-up" | "mongodb-copies-all" | "sharded-asks-what-became" => {
             Reason::decision(Decision::Repair)
         }
@@ -167,13 +167,5 @@ fn decide(note: &Text, _: &Settings) -> Option<Reason> {
 }
 
 fn about_election_timeout(reason: Reason) -> Reason {
-    reason.setting("election").what_if(WhatIf::new("why-mongodb-if-timeout").scale("election", 0.5))
-}
-
-fn write_to_majority() -> WhatIf {
-    WhatIf::new("why-mongodb-if-majority").choose("write_concern", "majority")
-}
-
-fn read_from_primary() -> WhatIf {
-    WhatIf::new("why-mongodb-if-primary-reads").choose("read_preference", "primary")
+    reason.adjustable("election").vary_together(["election", "heartbeat", "silence"])
 }

@@ -1,9 +1,9 @@
 //! The waits of a writable primary for its write concern.
 
-use netsplit_parts::narration::{Reason, WhatIf};
+use netsplit_parts::narration::Reason;
 use netsplit_sim::view::Text;
 
-use super::{Purpose, SetSnapshot, about_election_timeout, read_from_primary};
+use super::{Purpose, SetSnapshot, about_election_timeout};
 use crate::{Preference, ReadConcern, Server, State};
 
 /// A write concern, applied to the members' current state.
@@ -31,7 +31,7 @@ impl<'a> SetSnapshot<'a, '_> {
             return vec![
                 Reason::blocking(Text::new("why-mongodb-own-journal"))
                     .by([primary.id.0])
-                    .setting("journaled"),
+                    .adjustable("journaled"),
             ];
         }
         if acks.working.len() < acks.needed {
@@ -96,8 +96,7 @@ impl<'a> SetSnapshot<'a, '_> {
             .awaiting(ids(&acks.missing))
             .with_nodes("arbiter", arbiters)
             .with("members", (acks.working.len() + acks.missing.len()) as u64)
-            .setting("write_concern")
-            .what_if(WhatIf::new("why-mongodb-if-one").choose("write_concern", "1"))
+            .adjustable("write_concern")
     }
 
     /// Describes a secondary that the write concern needs, but that gets no entries from a sync source.
@@ -124,8 +123,8 @@ impl<'a> SetSnapshot<'a, '_> {
             && config.read_concern != ReadConcern::Linearizable;
         (insists && self.running().all(|member| member.state != State::Secondary)).then(|| {
             Reason::degrading(Text::new("why-mongodb-no-secondary"))
-                .setting("read_preference")
-                .what_if(read_from_primary())
+                .adjustable("read_preference")
+                .among(["secondary_preferred", "primary"])
         })
     }
 
@@ -137,7 +136,7 @@ impl<'a> SetSnapshot<'a, '_> {
             }
             0 => return None,
             count if acks.working.len() - count < acks.needed => {
-                Reason::degrading(Text::new("why-mongodb-slow-needed"))
+                Reason::degrading(Text::new("why-mongodb-slow-needed")).adjustable("write_concern")
             }
             _ => Reason::tolerated(Text::new("why-mongodb-slow-secondary")),
         };

@@ -41,7 +41,7 @@ pub(crate) fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>)
             if ranges < table.0.len() { wait.at_most_degrading() } else { wait }
         }));
     }
-    let rule = Reason::standing_rule(Text::new("why-mongodb-sharded-rule")).setting("shard_key");
+    let rule = Reason::standing_rule(Text::new("why-mongodb-sharded-rule")).adjustable("shard_key");
     reasons.push(rule.with("timeout", Arg::Time(plan.config.election)));
     let has_lost_write =
         cluster.nodes.iter().filter_map(|(_, node)| node.shard()).any(|it| it.server.lost_writes > 0);
@@ -95,7 +95,7 @@ impl<'a> Snapshot<'a, '_> {
             0 if slow.is_empty() => return None,
             0 => Reason::degrading(Text::new("why-mongodb-slow-router")).by(slow),
             count if count == self.plan.routers.len() => {
-                Reason::blocking(Text::new("why-mongodb-no-router")).by(lost).setting("routers")
+                Reason::blocking(Text::new("why-mongodb-no-router")).by(lost).adjustable("routers")
             }
             _ => Reason::tolerated(Text::new("why-mongodb-other-router")).by(lost),
         })

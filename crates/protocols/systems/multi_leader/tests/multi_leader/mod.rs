@@ -1,3 +1,4 @@
 //! Integration tests of multi-leader replication.
 
+mod narration;
 mod protocol;

@@ -1,10 +1,10 @@
 //! The steps of a failover: the node timeout, the failure reports, the replica's delay and the votes.
 
-use netsplit_parts::narration::{Reason, WhatIf};
-use netsplit_sim::declare::Value;
+use netsplit_parts::narration::Reason;
+
 use netsplit_sim::view::Text;
 
-use super::{Survey, partial_coverage};
+use super::Survey;
 use crate::{Server, State};
 
 impl Survey<'_> {
@@ -40,10 +40,9 @@ impl Survey<'_> {
 
     /// Explains why a silent master is not marked as FAIL yet.
     fn detection(&self, master: u32) -> Reason {
-        let sooner = WhatIf::new("why-redis-cluster-if-timeout").scale("timeout", 1.0 / 3.0);
         if self.count_voters(master, |state| state == State::Suspected) >= self.quorum() {
             let wait = Reason::blocking(Text::new("why-redis-cluster-gossip"));
-            return wait.with("need", self.quorum() as u64).what_if(sooner);
+            return wait.with("need", self.quorum() as u64).vary("timeout");
         }
         let add_timer = |wait: Reason, voter: &&Server| match voter.peers.get(&master) {
             Some(peer) if peer.state == State::Reachable => {
@@ -54,7 +53,7 @@ impl Survey<'_> {
             _ => wait,
         };
         let wait = Reason::blocking(Text::new("why-redis-cluster-silent-master"));
-        self.voters.iter().fold(wait, add_timer).setting("timeout").what_if(sooner)
+        self.voters.iter().fold(wait, add_timer).adjustable("timeout")
     }
 
     /// Explains why no replica has replaced a master that is marked as FAIL.
@@ -67,16 +66,15 @@ impl Survey<'_> {
             Some(replica) => self.election(replica),
             None if self.is_voter(master) => Reason::blocking(Text::new("why-redis-cluster-still-failed")),
             None if replicas().next().is_some() => {
-                let any_age = WhatIf::new("why-redis-cluster-if-any-age").set("validity", Value::Int(0));
                 let wait = Reason::blocking(Text::new("why-redis-cluster-stale-replica"));
-                wait.by(replicas().map(|replica| replica.id)).setting("validity").what_if(any_age)
+                wait.by(replicas().map(|replica| replica.id)).adjustable("validity")
             }
             None => Reason::blocking(Text::new("why-redis-cluster-no-replica"))
                 .with("slots", self.center.slots.count(master))
                 .with("coverage", if config.full_coverage { "full" } else { "partial" })
                 .setting("full_coverage"),
         };
-        if config.full_coverage { wait.what_if(partial_coverage()) } else { wait }
+        if config.full_coverage { wait.vary("full_coverage") } else { wait }
     }
 
     fn election(&self, replica: &Server) -> Reason {

@@ -3,8 +3,8 @@
 mod failover;
 mod shards;
 
-use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason, WhatIf};
-use netsplit_sim::declare::{Aspect, Settings, Value};
+use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason};
+use netsplit_sim::declare::{Aspect, Settings};
 use netsplit_sim::view::Text;
 
 use crate::Server;
@@ -17,7 +17,7 @@ fn decide(note: &Text, _: &Settings) -> Option<Reason> {
     Some(match note.id {
         "redis-suspects" => decision(Decision::Detect).setting("timeout"),
         "redis-fails" => decision(Decision::Detect),
-        "redis-down-slots" => decision(Decision::Refuse).setting("full_coverage").what_if(partial_coverage()),
+        "redis-down-slots" => decision(Decision::Refuse).adjustable("full_coverage"),
         "redis-too-stale" => decision(Decision::Refuse).setting("validity"),
         "redis-down-minority" | "redis-aof-error" | "redis-resync-failed" => decision(Decision::Refuse),
         "redis-takes-over" => decision(Decision::Elect),
@@ -30,10 +30,6 @@ fn decide(note: &Text, _: &Settings) -> Option<Reason> {
     })
 }
 
-fn partial_coverage() -> WhatIf {
-    WhatIf::new("why-redis-cluster-if-partial").set("full_coverage", Value::Bool(false))
-}
-
 fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     let servers = Vec::from_iter(context.servers::<Server>().into_iter().map(|(_, server)| server));
     match Survey::new(context, &servers) {
@@ -44,12 +40,11 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
         }
         None => reasons.push(Reason::blocking(Text::new("why-redis-cluster-all-down"))),
     }
-    reasons.push(Reason::standing_rule(Text::new("why-redis-cluster-rule")).setting("timeout"));
+    reasons.push(Reason::standing_rule(Text::new("why-redis-cluster-rule")).adjustable("timeout"));
     for aspect in [Aspect::Durability, Aspect::Consistency] {
         reasons.extend(restart_risk(context, &servers, aspect));
-        let wait = WhatIf::new("why-redis-cluster-if-wait").set("wait", Value::Int(1));
-        reasons
-            .push(Reason::risk(aspect, Text::new("why-redis-cluster-async")).setting("wait").what_if(wait));
+        let risk = Reason::risk(aspect, Text::new("why-redis-cluster-async")).adjustable("wait");
+        reasons.push(risk.vary_together(["min_replicas", "max_lag"]));
     }
 }
 
@@ -62,9 +57,9 @@ fn restart_risk(context: &NarrationContext<'_>, servers: &[&Server], aspect: Asp
             context.is_up(server.id) && context.core.nodes[server.id as usize].incarnation > 0;
         is_original && has_restarted && server.leads() && server.is_cluster_ok
     })?;
-    let persist = WhatIf::new("why-redis-cluster-if-aof").choose("appendonly", "always");
+
     let risk = Reason::risk(aspect, Text::new("why-redis-cluster-restarted-empty")).by([master.id]);
-    Some(risk.setting("appendonly").what_if(persist))
+    Some(risk.adjustable("appendonly"))
 }
 
 /// Returns whether a server handles messages. One that waits for a stalled disk does not.

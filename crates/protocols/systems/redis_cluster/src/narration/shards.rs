@@ -1,7 +1,7 @@
 //! The waits of single masters: for their disks, their replicas and the other masters.
 
-use netsplit_parts::narration::{Reason, WhatIf};
-use netsplit_sim::declare::Value;
+use netsplit_parts::narration::Reason;
+
 use netsplit_sim::view::Text;
 
 use super::{Survey, is_responsive};
@@ -34,8 +34,8 @@ impl Survey<'_> {
             return Some(wait.with("policy", policy).setting("appendonly"));
         };
         let kind = if self.masters.contains(&server.id) { Reason::blocking } else { Reason::tolerated };
-        let no_aof = WhatIf::new("why-redis-cluster-if-no-aof").choose("appendonly", "no");
-        let wait = kind(Text::new(id)).by([server.id]).setting("appendonly").what_if(no_aof);
+
+        let wait = kind(Text::new(id)).by([server.id]).adjustable("appendonly");
         Some(if policy == Append::EverySecond { wait.at_most_degrading() } else { wait })
     }
 
@@ -66,7 +66,7 @@ impl Survey<'_> {
         }
         let mut clients = server.plan.servers..context.core.nodes.len() as u32;
         let wait =
-            Reason::degrading(Text::new("why-redis-cluster-cut-off")).by([server.id]).setting("timeout");
+            Reason::degrading(Text::new("why-redis-cluster-cut-off")).by([server.id]).adjustable("timeout");
         clients.any(|client| context.are_connected(client, server.id)).then_some(wait)
     }
 
@@ -75,12 +75,9 @@ impl Survey<'_> {
         let is_serving = master.is_cluster_ok && master.slots.count(master.id) > 0;
         (master.lacks_replicas && is_serving && is_responsive(self.context, master)).then(|| {
             let good = master.good_replicas(self.context.status(master.id).elapsed);
-            let fewer =
-                WhatIf::new("why-redis-cluster-if-no-wait").set("min_replicas", Value::Int(good.into()));
+
             let wait = Reason::degrading(Text::new("why-redis-cluster-no-replicas")).by([master.id]);
-            wait.tally(good.into(), master.plan.config.min_replicas.into())
-                .setting("min_replicas")
-                .what_if(fewer)
+            wait.tally(good.into(), master.plan.config.min_replicas.into()).adjustable("min_replicas")
         })
     }
 
@@ -113,10 +110,8 @@ impl Survey<'_> {
         let connected = self.replicas(master.id, master.id).count() as u64;
         let needed = u64::from(master.plan.config.wait);
         if connected < needed {
-            let no_wait =
-                WhatIf::new("why-redis-cluster-if-no-wait").set("wait", Value::Int(connected as i64));
             let wait = Reason::degrading(Text::new("why-redis-cluster-wait")).by([master.id]);
-            return Some(wait.tally(connected, needed).setting("wait").what_if(no_wait));
+            return Some(wait.tally(connected, needed).adjustable("wait"));
         }
         let is_missing = |server: &&&Server| {
             master.peers.get(&server.id).is_some_and(|peer| peer.shard == master.myself.shard)

@@ -1,9 +1,9 @@
 //! The waits of servers that hear no leader, and of a leader that has been replaced.
 
-use netsplit_parts::narration::{Reason, WhatIf};
+use netsplit_parts::narration::Reason;
 use netsplit_sim::view::{Arg, Text};
 
-use super::{Snapshot, about, more_fencing};
+use super::{Snapshot, adjustable};
 use crate::{Fencing, Server};
 
 impl Snapshot<'_, '_> {
@@ -38,7 +38,7 @@ impl Snapshot<'_, '_> {
             .with("leader", leader.me)
             .with("epoch", leader.epoch)
             .with("fencing", if old.rules.fencing == Fencing::Nothing { "off" } else { "on" });
-        Some(about(wait, &old.rules, "fencing", more_fencing(&old.rules)))
+        Some(adjustable(wait, &old.rules, "fencing"))
     }
 
     /// Returns the number of running servers that a server is connected to, including itself.
@@ -76,8 +76,7 @@ impl Snapshot<'_, '_> {
         let wait = Reason::blocking(Text::new(id))
             .awaiting(old_leader.map(|leader| leader.0))
             .with("interval", Arg::Time(rules.heartbeat.min(rules.failover_timeout)))
-            .setting(setting)
-            .what_if(WhatIf::new("why-single-leader-if-timeout").scale(setting, 0.5));
+            .adjustable(setting);
         Some(candidates.iter().fold(wait, |wait, server| {
             let limit =
                 if server.skips_poll() { server.takeover_delay() } else { server.rules.failover_timeout };
@@ -88,10 +87,7 @@ impl Snapshot<'_, '_> {
     /// Says why a server that has no leader does not take over.
     fn no_failover(&self, server: &Server) -> Reason {
         if !server.rules.auto_failover && !server.was_leader {
-            let automatic = WhatIf::new("why-single-leader-if-automatic").choose("failover", "timeout");
-            return Reason::blocking(Text::new("why-single-leader-manual"))
-                .setting("failover")
-                .what_if(automatic);
+            return Reason::blocking(Text::new("why-single-leader-manual")).adjustable("failover");
         }
         let total = self.servers.len();
         let quorum = (1..total).find(|count| server.is_quorum(*count)).unwrap_or(total);

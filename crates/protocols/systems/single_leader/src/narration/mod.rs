@@ -3,11 +3,11 @@
 mod failover;
 mod replication;
 
-use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason, WhatIf};
+use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason, ReasonKind};
 use netsplit_sim::declare::{Aspect, Settings};
 use netsplit_sim::view::{Arg, Text};
 
-use crate::{Commit, Confirm, Fencing, Reads, Rules, Server, Successor};
+use crate::{AckPolicy, Commit, Confirm, Reads, Rules, Server, Successor};
 
 pub(crate) static NARRATOR: Narrator = Narrator::new(narrate, decide).with_costs(&[Cost::Peak("lag")]);
 
@@ -52,9 +52,15 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
         reasons.extend(snapshot.replication(leader));
     }
     reasons.push(standing_rule(first));
-    reasons.extend(durability_risks(first));
     let has_discarded = snapshot.servers.iter().any(|server| server.lost + server.discarded_after_read > 0);
     reasons.extend(consistency_risks(first, has_discarded));
+    let durability = durability_risks(first);
+    // This invariant counts as consistency, but has the same cause as a lost write.
+    let kind = ReasonKind::Risk(Aspect::Consistency);
+    reasons.extend(
+        durability.first().map(|risk| Reason { kind, ..risk.clone() }.explains(&["acknowledged_is_copied"])),
+    );
+    reasons.extend(durability);
 }
 
 fn standing_rule(server: &Server) -> Reason {
@@ -69,56 +75,57 @@ fn standing_rule(server: &Server) -> Reason {
         .with("fallback", Arg::Time(rules.fallback))
         .with("timeout", Arg::Time(rules.failover_timeout))
         .with("mode", if rules.auto_failover { "automatic" } else { "manual" });
-    about(rule, rules, "replication", None)
+    about(rule, rules, "replication")
 }
 
 fn durability_risks(server: &Server) -> Vec<Reason> {
     let rules = &server.rules;
-    let risk =
-        |id, setting, fix| about(Reason::risk(Aspect::Durability, Text::new(id)), rules, setting, Some(fix));
+    let risk = |id| Reason::risk(Aspect::Durability, Text::new(id));
     let mut risks = Vec::new();
     if !rules.waits_for_local_sync {
-        let fix = WhatIf::new("why-single-leader-if-own-disk").turn_on("own_disk");
-        risks.push(risk("why-single-leader-risk-memory", "own_disk", fix));
+        risks.push(adjustable(risk("why-single-leader-risk-memory"), rules, "own_disk"));
     }
-    if server.required_confirmations() == 0 && !server.peers.is_empty() {
-        risks.push(risk("why-single-leader-risk-async", "replication", wait_for_followers()));
-    } else if rules.fallback > 0 {
-        risks.push(risk("why-single-leader-risk-fallback", "fallback", wait_for_followers()));
-    }
+    risks.extend(unconfirmed_writes(server, Aspect::Durability));
     if rules.successor == Successor::Any {
-        let fix = WhatIf::new("why-single-leader-if-poll").choose("successor", "most_advanced");
-        risks.push(risk("why-single-leader-risk-successor", "successor", fix));
+        risks.push(adjustable(risk("why-single-leader-risk-successor"), rules, "successor"));
     }
     if rules.confirm == Confirm::Received {
-        let fix = WhatIf::new("why-single-leader-if-durable").choose("confirm", "durable");
-        risks.push(risk("why-single-leader-risk-received", "confirm", fix));
+        risks.push(adjustable(risk("why-single-leader-risk-received"), rules, "confirm"));
     }
-    risks.push(Reason::risk(Aspect::Durability, Text::new("why-single-leader-risk-copies")));
+    risks.push(adjustable(risk("why-single-leader-risk-copies"), rules, "confirmations"));
     risks
+}
+
+/// Returns the risk of a leader that may acknowledge a write without any confirmation.
+fn unconfirmed_writes(server: &Server, aspect: Aspect) -> Option<Reason> {
+    let (rules, risk) = (&server.rules, |id| Reason::risk(aspect, Text::new(id)));
+    if server.required_confirmations() == 0 && !server.peers.is_empty() {
+        return Some(adjustable(risk("why-single-leader-risk-async"), rules, "replication"));
+    }
+    (rules.fallback > 0).then(|| about_fallback(risk("why-single-leader-risk-fallback"), rules))
 }
 
 /// A read can be wrong because it is stale, or because a write was discarded. `has_discarded` puts the latter first.
 fn consistency_risks(server: &Server, has_discarded: bool) -> Vec<Reason> {
     let rules = &server.rules;
-    let risk =
-        |id, setting, fix| about(Reason::risk(Aspect::Consistency, Text::new(id)), rules, setting, fix);
+    let risk = |id, setting| adjustable(Reason::risk(Aspect::Consistency, Text::new(id)), rules, setting);
+    let is_synchronous = server.required_confirmations() > 0;
     let mut risks = Vec::new();
-    if server.required_confirmations() == 0 && !server.peers.is_empty() {
-        risks.push(risk("why-single-leader-risk-async", "replication", Some(wait_for_followers())));
-    } else if rules.commit == Commit::BeforeReplication {
-        let fix = WhatIf::new("why-single-leader-if-after-sync").choose("commit", "after_copies");
-        risks.push(risk("why-single-leader-risk-early-reads", "commit", Some(fix)));
+    if is_synchronous && rules.commit == Commit::BeforeReplication {
+        risks.push(risk("why-single-leader-risk-early-reads", "commit"));
     }
-    if rules.fallback > 0 {
-        risks.push(risk("why-single-leader-risk-fallback", "fallback", Some(wait_for_followers())));
-    }
+    risks.extend(unconfirmed_writes(server, Aspect::Consistency));
+    let discarded_read = risks.first().map(|risk| risk.clone().explains(&["read_lasts", "read_is_kept"]));
+    let all_confirm = is_synchronous && server.required_confirmations() >= server.peers.len();
     let stale_reads = if rules.reads == Reads::Leader {
-        risk("why-single-leader-risk-old-leader", "fencing", more_fencing(rules))
+        risk("why-single-leader-risk-old-leader", "fencing")
+    } else if all_confirm && rules.confirm != Confirm::Applied && rules.ack_policy != AckPolicy::OnRequest {
+        risk("why-single-leader-risk-unapplied", "confirm").vary("reads")
     } else {
-        risk("why-single-leader-risk-follower-reads", "reads", Some(read_from_leader()))
+        risk("why-single-leader-risk-follower-reads", "reads")
     };
     risks.insert(if has_discarded { risks.len() } else { 0 }, stale_reads);
+    risks.extend(discarded_read);
     risks
 }
 
@@ -139,13 +146,12 @@ fn decide(note: &Text, settings: &Settings) -> Option<Reason> {
             decision(Decision::Elect, "successor").with("successor", if polls { "poll" } else { "any" })
         }
         "sl-times-out" => {
-            Reason::decision(Decision::Detect).setting(if is_classic { "failover" } else { "patience" })
+            Reason::decision(Decision::Detect).adjustable(if is_classic { "failover" } else { "patience" })
         }
         "sl-too-few" | "sl-stands-back" => Reason::decision(Decision::Refuse),
         "sl-steps-down" | "sl-gives-way" => decision(Decision::Detect, "fencing"),
-        "sl-lost-write" | "sl-lost-read" if is_classic => Reason::decision(Decision::Discard),
-        "sl-lost-write" | "sl-lost-read" => Reason::decision(Decision::Discard).what_if(wait_for_followers()),
-        "sl-falls-back" => decision(Decision::Discard, "fallback").what_if(wait_for_followers()),
+        "sl-lost-write" | "sl-lost-read" => Reason::decision(Decision::Discard),
+        "sl-falls-back" => decision(Decision::Discard, "fallback"),
         "sl-sender-timeout" => decision(Decision::Detect, "wal_sender_timeout"),
         "sl-panics" => decision(Decision::Refuse, "full_disk"),
         "sl-resends" => Reason::decision(Decision::Repair),
@@ -154,28 +160,28 @@ fn decide(note: &Text, settings: &Settings) -> Option<Reason> {
     })
 }
 
-/// Adds a parameter and a suggestion, except for the retired algorithms, which lack those parameters.
-fn about(mut reason: Reason, rules: &Rules, setting: &str, what_if: Option<WhatIf>) -> Reason {
-    if rules.is_classic {
-        return reason;
+/// Names a parameter, except for the retired algorithms, which lack it.
+fn about(reason: Reason, rules: &Rules, setting: &str) -> Reason {
+    if rules.is_classic { reason } else { reason.setting(setting) }
+}
+
+/// Names a parameter as [`about`] does, and lets the search try the values that the product has.
+///
+/// MySQL's followers acknowledge on request, and PostgreSQL's after each step, which tells the products apart.
+fn adjustable(reason: Reason, rules: &Rules, setting: &str) -> Reason {
+    let reason = about(reason, rules, setting);
+    match (setting, rules.ack_policy) {
+        _ if rules.is_classic => reason,
+        ("confirm" | "full_disk", AckPolicy::OnRequest) | ("full_disk", AckPolicy::EachStep) => reason,
+        ("replication", AckPolicy::OnRequest) => {
+            reason.vary(setting).among(["asynchronous", "semi_synchronous"])
+        }
+        ("replication", AckPolicy::EachStep) => reason.vary(setting).among(["asynchronous", "synchronous"]),
+        _ => reason.vary(setting),
     }
-    reason.what_ifs.extend(what_if);
-    reason.setting(setting)
 }
 
-fn wait_for_followers() -> WhatIf {
-    WhatIf::new("why-single-leader-if-sync").choose("replication", "synchronous")
-}
-
-fn read_from_leader() -> WhatIf {
-    WhatIf::new("why-single-leader-if-leader-reads").choose("reads", "leader")
-}
-
-fn more_fencing(rules: &Rules) -> Option<WhatIf> {
-    let option = match rules.fencing {
-        Fencing::Nothing => "followers",
-        Fencing::Followers => "clients",
-        Fencing::Clients => return None,
-    };
-    Some(WhatIf::new("why-single-leader-if-fencing").choose("fencing", option))
+/// Names the timeout of semi-synchronous replication, and the other modes.
+fn about_fallback(reason: Reason, rules: &Rules) -> Reason {
+    adjustable(adjustable(reason, rules, "replication"), rules, "fallback")
 }

@@ -1,9 +1,9 @@
 //! The waits of a running leader: for its own disk, and for its followers.
 
-use netsplit_parts::narration::{Reason, WhatIf};
+use netsplit_parts::narration::Reason;
 use netsplit_sim::view::{Arg, Text};
 
-use super::{Snapshot, about, read_from_leader, wait_for_followers};
+use super::{Snapshot, about, about_fallback, adjustable};
 use crate::{Confirm, FullDisk, Reads, Server};
 
 impl Snapshot<'_, '_> {
@@ -38,7 +38,7 @@ impl Snapshot<'_, '_> {
         let wait = |id| Reason::blocking(Text::new(id)).by([leader.me.0]);
         if leader.applied < leader.inherited {
             let backlog = wait("why-single-leader-backlog").with("count", leader.inherited - leader.applied);
-            return Some(about(backlog, rules, "apply", None));
+            return Some(about(backlog, rules, "apply"));
         }
         if self.context.can_sync(leader.me.0) {
             return None;
@@ -49,19 +49,13 @@ impl Snapshot<'_, '_> {
                 FullDisk::Panic => "panic",
                 FullDisk::Wait => "wait",
             };
-            let shut_down = WhatIf::new("why-single-leader-if-panic").choose("full_disk", "panic");
-            about(
-                wait("why-single-leader-full").with("reaction", reaction),
-                rules,
-                "full_disk",
-                Some(shut_down),
-            )
+            adjustable(wait("why-single-leader-full").with("reaction", reaction), rules, "full_disk")
         } else if rules.waits_for_local_sync
             || leader.waits_for_followers && leader.required_confirmations() > 0
         {
             wait("why-single-leader-stalled")
         } else {
-            about(wait("why-single-leader-unflushed").at_most_degrading(), rules, "own_disk", None)
+            about(wait("why-single-leader-unflushed").at_most_degrading(), rules, "own_disk")
         })
     }
 
@@ -83,9 +77,8 @@ impl Snapshot<'_, '_> {
         let is_waiting = leader.pending_writes.keys().next().is_some_and(|oldest| *oldest <= leader.durable);
         if rules.fallback > 0 && is_waiting {
             let elapsed = self.context.since(me, leader.waiting_since.0);
-            let sooner = WhatIf::new("why-single-leader-if-fallback").scale("fallback", 0.25);
             let wait = wait("why-single-leader-semi-sync").timer(me, elapsed, rules.fallback);
-            return Some(wait.setting("fallback").what_if(sooner));
+            return Some(about_fallback(wait, rules));
         }
         let standby = silent.first().and_then(|node| leader.followers.get(node));
         if let Some(standby) = standby
@@ -93,15 +86,13 @@ impl Snapshot<'_, '_> {
             && rules.wal_sender_timeout > 0
         {
             let elapsed = self.context.since(me, standby.last_progress);
-            let any = WhatIf::new("why-single-leader-if-any").choose("standbys", "any");
+
             let wait = wait("why-single-leader-standby").timer(me, elapsed, leader.standby_timeout());
-            return Some(wait.setting("wal_sender_timeout").what_if(any));
+            return Some(wait.adjustable("wal_sender_timeout").vary("standbys"));
         }
         let wait = wait("why-single-leader-sync").by([me]).with("fallback", Arg::Time(rules.fallback));
         let wait = wait.with("mode", if rules.fallback > 0 { "semi" } else { "sync" });
-        let semi_sync =
-            WhatIf::new("why-single-leader-if-semi-sync").choose("replication", "semi_synchronous");
-        Some(about(wait, rules, "replication", Some(semi_sync)))
+        Some(adjustable(adjustable(wait, rules, "confirmations"), rules, "replication"))
     }
 
     /// Describes followers that answer reads although they apply no new writes.
@@ -114,31 +105,28 @@ impl Snapshot<'_, '_> {
         let is_frozen = |it: &Server| !self.hears(it, leader) || !self.context.can_sync(it.me.0);
         let stale =
             self.running().find(|it| missing.contains(&it.me.0) && is_frozen(it) && self.has_clients(it))?;
-        Some(Reason::degrading(Text::new(id)).by([stale.me.0]).setting("reads").what_if(read_from_leader()))
+        Some(Reason::degrading(Text::new(id)).by([stale.me.0]).adjustable("reads"))
     }
 
     /// Explains why the leader can acknowledge writes without the followers in `missing`.
     fn missing_followers(&self, leader: &Server, missing: &[u32]) -> Option<Reason> {
         let available = leader.peers.len().saturating_sub(missing.len()) as u64;
-        let (wait, setting, what_if) = match leader.required_confirmations() {
-            _ if !leader.waits_for_followers => (
-                Reason::degrading(Text::new("why-single-leader-fell-back")),
-                "fallback",
-                Some(wait_for_followers()),
-            ),
+        let rules = &leader.rules;
+        let wait = match leader.required_confirmations() {
+            _ if !leader.waits_for_followers => {
+                about_fallback(Reason::degrading(Text::new("why-single-leader-fell-back")), rules)
+            }
             _ if missing.is_empty() => return None,
-            0 if available == 0 => (
-                Reason::degrading(Text::new("why-single-leader-alone")),
-                "replication",
-                Some(wait_for_followers()),
-            ),
-            0 => (Reason::tolerated(Text::new("why-single-leader-async")), "replication", None),
+            0 if available == 0 => {
+                about(Reason::degrading(Text::new("why-single-leader-alone")), rules, "replication")
+            }
+            0 => about(Reason::tolerated(Text::new("why-single-leader-async")), rules, "replication"),
             needed => {
                 let wait = Reason::tolerated(Text::new("why-single-leader-enough"));
-                (wait.tally(available, needed as u64), "confirmations", None)
+                about(wait.tally(available, needed as u64), rules, "confirmations")
             }
         };
-        Some(about(wait.by([leader.me.0]).awaiting(missing.iter().copied()), &leader.rules, setting, what_if))
+        Some(wait.by([leader.me.0]).awaiting(missing.iter().copied()))
     }
 
     fn slowness(&self, leader: &Server, missing: &[u32]) -> Option<Reason> {
@@ -150,7 +138,10 @@ impl Snapshot<'_, '_> {
         let is_needed = fast.len() < leader.required_confirmations()
             || synchronous_standbys(leader).any(|it| slow.contains(&it));
         let wait = if is_needed && leader.waits_for_followers {
-            Reason::degrading(Text::new("why-single-leader-slow-needed"))
+            let wait = Reason::degrading(Text::new("why-single-leader-slow-needed"));
+            ["standbys", "replication", "confirmations"]
+                .into_iter()
+                .fold(wait, |wait, id| adjustable(wait, &leader.rules, id))
         } else {
             Reason::tolerated(Text::new("why-single-leader-slow-follower"))
         };

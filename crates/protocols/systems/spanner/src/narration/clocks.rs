@@ -1,18 +1,15 @@
 //! Compares the nodes' TrueTime intervals with the true time.
 
-use netsplit_parts::narration::{Reason, WhatIf};
+use netsplit_parts::narration::Reason;
 use netsplit_parts::truetime::Interval;
-use netsplit_sim::declare::{Aspect, Value};
-use netsplit_sim::time::{Nanos, SECOND};
+use netsplit_sim::declare::Aspect;
+use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Arg, Text};
 
 use super::Cluster;
 use crate::PlantedBug;
 use crate::scene::uncertainty;
 use crate::server::advanced;
-
-/// The largest value of the parameter `master`.
-const MAX_MASTER_DELAY: Nanos = SECOND;
 
 /// Returns the current interval of each running node that has a clock fault.
 fn faulty_clocks(cluster: &Cluster<'_>) -> Vec<(u32, Interval)> {
@@ -34,15 +31,6 @@ fn error(interval: Interval, now: Nanos) -> Nanos {
     interval.earliest.midpoint(interval.latest).abs_diff(now)
 }
 
-/// Suggests an uncertainty that covers this error, if the parameter's range allows it.
-fn about_uncertainty(reason: Reason, error: Nanos) -> Reason {
-    if !(1..=MAX_MASTER_DELAY).contains(&error) {
-        return reason;
-    }
-    let wider = Value::Duration((2 * error).min(MAX_MASTER_DELAY));
-    reason.what_if(WhatIf::new("why-spanner-if-uncertainty").set("master", wider))
-}
-
 /// Says for each faulty clock whether its interval still contains the true time.
 pub(super) fn waits(cluster: &Cluster<'_>) -> Vec<Reason> {
     let now = cluster.context.now();
@@ -58,15 +46,13 @@ pub(super) fn waits(cluster: &Cluster<'_>) -> Vec<Reason> {
             (false, false) => "why-spanner-client-clock-behind",
         };
         let text = Text::new(id).with("error", Arg::Time(error(interval, now)));
-        Reason::degrading(text.with("uncertainty", Arg::Time(uncertainty(interval)))).by([node])
+        Reason::degrading(text.with("uncertainty", Arg::Time(uncertainty(interval)))).by([node]).vary("poll")
     };
     faulty_clocks(cluster).into_iter().map(describe).collect()
 }
 
 /// Returns the assumption on which the order of transactions rests, unless a planted bug breaks that order.
 pub(super) fn risk(cluster: &Cluster<'_>) -> Option<Reason> {
-    let errors =
-        faulty_clocks(cluster).into_iter().map(|(_, interval)| error(interval, cluster.context.now()));
     let risk = Reason::risk(Aspect::Consistency, Text::new("why-spanner-truetime"));
-    (cluster.config.broken == PlantedBug::Nothing).then(|| about_uncertainty(risk, errors.max().unwrap_or(0)))
+    (cluster.config.broken == PlantedBug::Nothing).then(|| risk.vary("master").vary("drift").vary("poll"))
 }

@@ -1,6 +1,6 @@
 //! Finds a group's leader, or explains why it has none.
 
-use netsplit_parts::narration::{Reason, WhatIf};
+use netsplit_parts::narration::Reason;
 use netsplit_parts::paxos::Role;
 use netsplit_parts::paxos::narration::Quorum;
 use netsplit_sim::view::Text;
@@ -42,7 +42,7 @@ pub(super) fn vacancy(cluster: &Cluster<'_>, group: u32, quorum: &Quorum) -> Rea
         Some((node, _)) => {
             Reason::blocking(Text::new("why-spanner-votes")).by([node]).with("need", quorum.majority() as u64)
         }
-        None => Reason::blocking(Text::new("why-spanner-no-candidate")).setting("patience"),
+        None => Reason::blocking(Text::new("why-spanner-no-candidate")).adjustable("patience"),
     }
 }
 
@@ -60,7 +60,6 @@ fn lease_wait(cluster: &Cluster<'_>, group: u32, quorum: &Quorum) -> Option<Reas
             wait.awaited = vec![vote.to.0];
         }
     }
-    let shorter = WhatIf::new("why-spanner-if-lease").scale("lease", 0.2);
-    (quorum.working.len() - wait.nodes.len() < quorum.majority())
-        .then(|| wait.setting("lease").what_if(shorter))
+
+    (quorum.working.len() - wait.nodes.len() < quorum.majority()).then(|| wait.adjustable("lease"))
 }

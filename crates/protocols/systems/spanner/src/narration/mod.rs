@@ -3,10 +3,10 @@
 mod clocks;
 mod groups;
 
-use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason, WhatIf};
+use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason};
 use netsplit_parts::paxos::narration::{Quorum, lost_disk_risks, without_repeats};
 use netsplit_sim::NodeId;
-use netsplit_sim::declare::{Aspect, Settings, Value};
+use netsplit_sim::declare::{Aspect, Settings};
 use netsplit_sim::view::Text;
 
 use crate::leader::Stage;
@@ -41,9 +41,10 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     }
     reasons.push(Reason::standing_rule(Text::new("why-spanner-rule")).setting("lease"));
     if cluster.config.staleness > 0 {
-        let strong = WhatIf::new("why-spanner-if-strong").set("staleness", Value::Duration(0));
         let risk = Reason::risk(Aspect::Consistency, Text::new("why-spanner-stale-reads"));
-        reasons.push(risk.setting("staleness").what_if(strong));
+        reasons.push(
+            risk.adjustable("staleness").explains(&["strict_serializable", "strong_snapshot_isolation"]),
+        );
     }
     reasons.extend(lost_disk_risks(context));
     reasons.extend(clocks::risk(&cluster));
@@ -128,8 +129,8 @@ impl<'a> Cluster<'a> {
             })?;
         let idle = self.context.since(leader.node, active.last_active);
         let wait = Reason::degrading(Text::new("why-spanner-abandoned-locks")).awaiting([client]);
-        let shorter = WhatIf::new("why-spanner-if-timeout").scale("timeout", 0.2);
-        Some(wait.timer(leader.node, idle, self.config.timeout).setting("timeout").what_if(shorter))
+
+        Some(wait.timer(leader.node, idle, self.config.timeout).adjustable("timeout"))
     }
 
     /// Describes a client whose snapshot reads first go to a replica that cannot answer them.
@@ -147,7 +148,7 @@ impl<'a> Cluster<'a> {
             !self.context.are_connected(*client, *replica) || is_behind(*replica)
         })?;
         let wait = Reason::degrading(Text::new("why-spanner-local-replica")).by([client]).awaiting([replica]);
-        Some(wait.setting("patience").what_if(WhatIf::new("why-spanner-if-patience").scale("patience", 0.4)))
+        Some(wait.adjustable("patience"))
     }
 }
 
