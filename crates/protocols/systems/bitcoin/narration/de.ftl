@@ -71,5 +71,15 @@ why-bitcoin-abandons =
 why-bitcoin-disk-full =
     .rule = Wie Bitcoin Core hält ein Knoten an, statt einer Kette zu folgen, die er nicht speichern kann.
 
-why-bitcoin-if-confirmations = Kunden warten länger auf ihre Ware, und die Zahlung ist trotzdem nicht endgültig.
-why-bitcoin-if-retarget = Die Difficulty wird aus weniger Blöcken geschätzt und schwankt deshalb stärker.
+tradeoff-bitcoin-confirmations =
+    .higher = Kunden warten länger auf ihre Ware, und die Zahlung ist trotzdem nicht endgültig.
+    .lower = Schon eine kürzere Reorganisation macht eine Zahlung rückgängig.
+tradeoff-bitcoin-honest-peers =
+    .higher = Der Shop braucht Verbindungen, die ein Angreifer nicht übernehmen kann.
+tradeoff-bitcoin-peers =
+    .higher = Jeder Knoten hält mehr Verbindungen und kündigt jeden Block auf allen an.
+tradeoff-bitcoin-retarget-blocks =
+    .lower = Die Difficulty wird aus weniger Blöcken geschätzt und schwankt deshalb stärker.
+    .higher = Die Difficulty folgt der Hashrate langsamer.
+tradeoff-bitcoin-retargeting =
+    .on = Die Difficulty sinkt mit der Hashrate, also wird auch ein Angriff billiger.

@@ -77,5 +77,15 @@ why-bitcoin-disk-full =
 
 ## Trade-offs
 
-why-bitcoin-if-confirmations = Customers wait longer for their goods, and the payment is still not final.
-why-bitcoin-if-retarget = The difficulty is estimated from fewer blocks, so it fluctuates more.
+tradeoff-bitcoin-confirmations =
+    .higher = Customers wait longer for their goods, and the payment is still not final.
+    .lower = A shorter reorganization is enough to undo a payment.
+tradeoff-bitcoin-honest-peers =
+    .higher = The shop needs connections that an attacker cannot take over.
+tradeoff-bitcoin-peers =
+    .higher = Each node keeps more connections, and announces every block on all of them.
+tradeoff-bitcoin-retarget-blocks =
+    .lower = The difficulty is estimated from fewer blocks, so it fluctuates more.
+    .higher = The difficulty follows the hash rate more slowly.
+tradeoff-bitcoin-retargeting =
+    .on = The difficulty falls with the hash rate, so an attack gets cheaper too.

@@ -71,5 +71,15 @@ why-bitcoin-abandons =
 why-bitcoin-disk-full =
     .rule = Como Bitcoin Core, un nodo se detiene en vez de seguir una cadena que no puede guardar.
 
-why-bitcoin-if-confirmations = Los clientes esperan más por su mercancía, y el pago sigue sin ser definitivo.
-why-bitcoin-if-retarget = La dificultad se estima con menos bloques, así que fluctúa más.
+tradeoff-bitcoin-confirmations =
+    .higher = Los clientes esperan más por su mercancía, y el pago sigue sin ser definitivo.
+    .lower = Basta una reorganización más corta para deshacer un pago.
+tradeoff-bitcoin-honest-peers =
+    .higher = La tienda necesita conexiones que un atacante no pueda controlar.
+tradeoff-bitcoin-peers =
+    .higher = Cada nodo mantiene más conexiones, y anuncia cada bloque por todas ellas.
+tradeoff-bitcoin-retarget-blocks =
+    .lower = La dificultad se estima con menos bloques, así que fluctúa más.
+    .higher = La dificultad sigue más despacio a la tasa de hash.
+tradeoff-bitcoin-retargeting =
+    .on = La dificultad baja con la tasa de hash, así que un ataque también se abarata.

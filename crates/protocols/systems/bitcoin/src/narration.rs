@@ -1,7 +1,7 @@
 //! Says how each fault affects the rate of new blocks, and the agreement on one chain.
 
-use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Progress, Reason, WhatIf};
-use netsplit_sim::declare::{Aspect, Settings, Value};
+use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Progress, Reason};
+use netsplit_sim::declare::{Aspect, Settings};
 use netsplit_sim::fault::{Entry, FaultKind};
 use netsplit_sim::small::sort;
 use netsplit_sim::time::{MILLISECOND, nanos_from_f64};
@@ -9,19 +9,18 @@ use netsplit_sim::view::{Arg, Text};
 
 use crate::block::Block;
 use crate::difficulty::{next_difficulty, relative};
+use crate::invariants::PAYMENT_FINAL;
 use crate::metrics::best_tip;
 use crate::node::{FullNode, RESTART_DELAY};
 use crate::params::{Attack, Config, Relay};
 use crate::peers::{CONNECT_TIMEOUT, Peer};
 
 pub(crate) static NARRATOR: Narrator = Narrator::new(narrate, decide).with_costs(&[
+    Cost::Output("blocks"),
     Cost::Increase("stale_blocks"),
     Cost::Peak("deepest_reorganization"),
     Cost::Peak("chain_tips"),
 ]);
-
-/// The customary number of confirmations.
-const USUAL_CONFIRMATIONS: u64 = 6;
 
 fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     let nodes = context.nodes::<FullNode>();
@@ -42,13 +41,10 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     reasons.extend(nodes.iter().filter_map(|node| own_wait(context, node, best)));
     reasons.extend(idle.into_iter().chain(detour));
     reasons.push(standing_rule(config));
-    let deeper = Value::Int((2 * config.confirmations).max(USUAL_CONFIRMATIONS) as i64);
-    let wait_longer = WhatIf::new("why-bitcoin-if-confirmations").set("confirmations", deeper);
-    for aspect in [Aspect::Durability, Aspect::Consistency] {
-        let risk =
-            Reason::risk(aspect, Text::new("why-bitcoin-not-final")).with("count", config.confirmations);
-        reasons.push(risk.setting("confirmations").what_if(wait_longer.clone()));
-    }
+    let risk =
+        Reason::risk(Aspect::Durability, Text::new("why-bitcoin-not-final")).explains(&[PAYMENT_FINAL]);
+    let risk = risk.with("count", config.confirmations).adjustable("confirmations");
+    reasons.push(if config.attack == Attack::Eclipse { risk.vary("honest_peers") } else { risk });
 }
 
 fn standing_rule(config: &Config) -> Reason {
@@ -87,15 +83,9 @@ fn idle_miners(context: &NarrationContext<'_>, nodes: &[FullNode], share: f64) -
     let mean = nanos_from_f64(config.block_interval as f64 * difficulty / share);
     let wait = Reason::degrading(Text::new("why-bitcoin-idle")).awaiting(idle.iter().map(|node| node.id.0));
     let wait = wait.with("percent", percent(share)).with("mean", Arg::Time(mean));
-    Some(if config.retargeting {
-        let sooner = WhatIf::new("why-bitcoin-if-retarget").scale("retarget_blocks", 1.0 / 16.0);
-        wait.with("retargeting", "on")
-            .with("blocks", config.retarget_blocks)
-            .setting("retarget_blocks")
-            .what_if(sooner)
-    } else {
-        wait.with("retargeting", "off").with("blocks", config.retarget_blocks).setting("retargeting")
-    })
+    let (state, setting) =
+        if config.retargeting { ("on", "retarget_blocks") } else { ("off", "retargeting") };
+    Some(wait.with("retargeting", state).with("blocks", config.retarget_blocks).adjustable(setting))
 }
 
 fn has_cuts(context: &NarrationContext<'_>) -> bool {
@@ -150,7 +140,7 @@ fn split(context: &NarrationContext<'_>, nodes: &[FullNode], has_cuts: bool) -> 
     let id = if rate > 0.0 { "why-bitcoin-fork" } else { "why-bitcoin-no-blocks" };
     let mut members = Vec::from_iter(group.iter().map(|node| node.id.0));
     sort(&mut members);
-    let wait = Reason::degrading(Text::new(id)).by(members);
+    let wait = Reason::degrading(Text::new(id)).by(members).explains(&["eventual"]).vary("peers");
     (main_rate > 0.0).then(|| wait.with("percent", percent(rate)).with("other", percent(main_rate)))
 }
 

@@ -36,11 +36,13 @@ why-broadcast-risk-leader = Nur der Leader kann Nachrichten nummerieren, also st
 why-broadcast-risk-lamport = Jede Zustellung braucht einen Zeitstempel von jedem Knoten, also stoppt ein Absturz alle.
     .rule = Kein Knoten kann wissen, ob ein stummer Knoten noch eine frühere Nachricht senden wird.
 
-why-broadcast-if-reliable = Jeder Knoten sendet jede Nachricht an alle anderen, was den Verkehr vervielfacht.
-why-broadcast-if-fifo = Eine Nachricht, die eine frühere ihres Senders überholt, muss warten.
-why-broadcast-if-causal = Jede Nachricht trägt einen Vektor und wartet auf alles, wovon sie abhängen kann.
-why-broadcast-if-total = Nachrichten nehmen den Umweg über den Leader, und ohne ihn stockt die Zustellung.
-why-broadcast-if-no-total-order = Knoten können nebenläufige Nachrichten in verschiedener Reihenfolge zustellen.
+tradeoff-broadcast-mode =
+    .best_effort = Wenn ein Sender abstürzt, erhalten womöglich nur manche Knoten seine Nachricht.
+    .reliable = Jeder Knoten sendet jede Nachricht an alle anderen, was den Verkehr vervielfacht.
+    .fifo = Eine Nachricht, die eine frühere ihres Senders überholt, muss warten.
+    .causal = Jede Nachricht wartet auf alles, wovon sie abhängen kann, und Knoten können nebenläufige Nachrichten in verschiedener Reihenfolge zustellen.
+    .total_leader = Nachrichten nehmen den Umweg über den Leader, und ohne ihn stockt die Zustellung.
+    .total_lamport = Jede Zustellung wartet auf alle Knoten, also stoppt ein Absturz alle Zustellungen.
 
 why-broadcast-running = Jeder Knoten kann neue Nachrichten zustellen
 why-broadcast-stalled = Kein Knoten kann neue Nachrichten zustellen

@@ -36,11 +36,13 @@ why-broadcast-risk-leader = Only the leader can number messages, so delivery sto
 why-broadcast-risk-lamport = Each delivery needs a timestamp from every node, so one crash stops all deliveries.
     .rule = No node can tell whether a silent node will still send an earlier message.
 
-why-broadcast-if-reliable = Every node sends each message to all the others, which multiplies the traffic.
-why-broadcast-if-fifo = A message that overtakes an earlier one from its sender has to wait.
-why-broadcast-if-causal = Each message carries a vector, and waits for everything that it may depend on.
-why-broadcast-if-total = Messages take a detour through the leader, and delivery stops if the leader fails.
-why-broadcast-if-no-total-order = Nodes can deliver concurrent messages in different orders.
+tradeoff-broadcast-mode =
+    .best_effort = If a sender crashes, only some nodes may get its message.
+    .reliable = Every node sends each message to all the others, which multiplies the traffic.
+    .fifo = A message that overtakes an earlier one from its sender has to wait.
+    .causal = Each message waits for everything that it may depend on, and nodes can deliver concurrent messages in different orders.
+    .total_leader = Messages take a detour through the leader, and delivery stops if the leader fails.
+    .total_lamport = Every delivery waits for all nodes, so one crash stops them all.
 
 why-broadcast-running = Every node can deliver new messages
 why-broadcast-stalled = No node can deliver new messages

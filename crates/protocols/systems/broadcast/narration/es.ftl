@@ -36,11 +36,13 @@ why-broadcast-risk-leader = Solo el líder puede numerar mensajes, así que la e
 why-broadcast-risk-lamport = Cada entrega necesita una marca de cada nodo, así que una caída detiene todas las entregas.
     .rule = Ningún nodo puede saber si un nodo callado enviará todavía un mensaje anterior.
 
-why-broadcast-if-reliable = Cada nodo envía cada mensaje a todos los demás, lo que multiplica el tráfico.
-why-broadcast-if-fifo = Un mensaje que adelanta a otro anterior de su emisor tiene que esperar.
-why-broadcast-if-causal = Cada mensaje lleva un vector, y espera a todo aquello de lo que puede depender.
-why-broadcast-if-total = Los mensajes dan un rodeo por el líder, y la entrega se detiene si este falla.
-why-broadcast-if-no-total-order = Los nodos pueden entregar los mensajes concurrentes en órdenes distintos.
+tradeoff-broadcast-mode =
+    .best_effort = Si un emisor se cae, puede que solo algunos nodos reciban su mensaje.
+    .reliable = Cada nodo envía cada mensaje a todos los demás, lo que multiplica el tráfico.
+    .fifo = Un mensaje que adelanta a otro anterior de su emisor tiene que esperar.
+    .causal = Cada mensaje espera a todo aquello de lo que puede depender, y los nodos pueden entregar los mensajes concurrentes en órdenes distintos.
+    .total_leader = Los mensajes dan un rodeo por el líder, y la entrega se detiene si este falla.
+    .total_lamport = Cada entrega espera a todos los nodos, así que una caída las detiene todas.
 
 why-broadcast-running = Todos los nodos pueden entregar mensajes nuevos
 why-broadcast-stalled = Ningún nodo puede entregar mensajes nuevos

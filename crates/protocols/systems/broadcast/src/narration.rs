@@ -1,16 +1,16 @@
 //! Says which faults each algorithm survives, and what keeps the others from delivering. The rest is
 //! [the host's](netsplit_parts::process::narration).
 
-use netsplit_parts::narration::{Cost, NarrationContext, Narrator, Progress, Reason, WhatIf};
+use netsplit_parts::narration::{Cost, NarrationContext, Narrator, Progress, Reason};
 use netsplit_parts::process::narration::{Group, decide};
 use netsplit_sim::declare::Aspect;
 use netsplit_sim::view::Text;
 
 use crate::member::LEADER;
-use crate::{Config, Mode};
+use crate::{AGREEMENT, CAUSAL_ORDER, Config, FIFO_ORDER, Mode, TOTAL_ORDER, VALIDITY};
 
-pub(crate) static NARRATOR: Narrator =
-    Narrator::new(narrate, |note, _| decide(note)).with_costs(&[Cost::Peak("held_back")]);
+pub(crate) static NARRATOR: Narrator = Narrator::new(narrate, |note, _| decide(note))
+    .with_costs(&[Cost::Output("deliveries"), Cost::Peak("held_back")]);
 
 fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     let (group, mode) = (Group::new(context), Config::of(context.settings()).mode);
@@ -27,15 +27,15 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
         _ => group.progress(running),
     });
     reasons.extend(order_wait.map(|(wait, blocks_all)| {
-        let wait = wait.what_if(switch_to("causal", "why-broadcast-if-no-total-order"));
+        let wait = wait.vary("mode").among(["causal", "total_leader"]);
         if blocks_all { wait } else { wait.at_most_degrading() }
     }));
     reasons.extend(group.node_waits());
     reasons.extend(relayed.or_else(|| group.link_wait()));
-    let (rule, risk, what_ifs) = rules(mode);
+    let (rule, risk, explained_ids) = rules(mode);
     reasons.push(Reason::standing_rule(Text::new(rule)).setting("mode"));
-    let risk = Reason::risk(Aspect::Consistency, Text::new(risk)).setting("mode");
-    reasons.push(what_ifs.into_iter().fold(risk, Reason::what_if));
+    reasons
+        .push(Reason::risk(Aspect::Consistency, Text::new(risk)).explains(explained_ids).adjustable("mode"));
 }
 
 /// Returns the wait for the leader, and whether it affects every node.
@@ -76,29 +76,22 @@ fn relayed_cut(group: Group<'_>) -> Option<Reason> {
     working.iter().all(reaches_all).then_some(tolerated)
 }
 
-fn switch_to(mode: &'static str, trade_off: &'static str) -> WhatIf {
-    WhatIf::new(trade_off).choose("mode", mode)
-}
-
-/// Returns an algorithm's standing rule, its risk, and the algorithms that avoid that risk, the weakest first.
-fn rules(mode: Mode) -> (&'static str, &'static str, Vec<WhatIf>) {
-    let reliable = switch_to("reliable", "why-broadcast-if-reliable");
-    let fifo = switch_to("fifo", "why-broadcast-if-fifo");
-    let causal = switch_to("causal", "why-broadcast-if-causal");
-    let total = switch_to("total_leader", "why-broadcast-if-total");
-    let no_total = switch_to("causal", "why-broadcast-if-no-total-order");
+/// Returns an algorithm's standing rule, its risk, and the guarantees that it lacks.
+fn rules(mode: Mode) -> (&'static str, &'static str, &'static [&'static str]) {
     match mode {
         Mode::BestEffort => (
             "why-broadcast-best-effort",
             "why-broadcast-risk-best-effort",
-            vec![reliable, fifo, causal, total],
+            &[AGREEMENT, FIFO_ORDER, CAUSAL_ORDER, TOTAL_ORDER],
         ),
-        Mode::Reliable => {
-            ("why-broadcast-reliable", "why-broadcast-risk-reliable", vec![fifo, causal, total])
-        }
-        Mode::Fifo => ("why-broadcast-fifo", "why-broadcast-risk-fifo", vec![causal, total]),
-        Mode::Causal => ("why-broadcast-causal", "why-broadcast-risk-causal", vec![total]),
-        Mode::TotalLeader => ("why-broadcast-leader", "why-broadcast-risk-leader", vec![no_total]),
-        Mode::TotalLamport => ("why-broadcast-lamport", "why-broadcast-risk-lamport", vec![no_total]),
+        Mode::Reliable => (
+            "why-broadcast-reliable",
+            "why-broadcast-risk-reliable",
+            &[FIFO_ORDER, CAUSAL_ORDER, TOTAL_ORDER],
+        ),
+        Mode::Fifo => ("why-broadcast-fifo", "why-broadcast-risk-fifo", &[CAUSAL_ORDER, TOTAL_ORDER]),
+        Mode::Causal => ("why-broadcast-causal", "why-broadcast-risk-causal", &[TOTAL_ORDER]),
+        Mode::TotalLeader => ("why-broadcast-leader", "why-broadcast-risk-leader", &[VALIDITY]),
+        Mode::TotalLamport => ("why-broadcast-lamport", "why-broadcast-risk-lamport", &[VALIDITY]),
     }
 }

@@ -96,6 +96,7 @@ why-ceph-store-rebuilt =
     .rule = Jeder OSD hat Kopien der Maps, also kann ein Operator die Monitore daraus wiederherstellen.
 why-ceph-active =
     .rule = Der erste OSD des Acting Sets ist der Primary. Er arbeitet, sobald alle Replikate das maßgebliche Log gespeichert haben.
+    .phase = Peering
 why-ceph-peered =
     .rule = Unter min_size blockiert eine PG, statt Writes zu bestätigen, die auf zu wenigen Platten liegen.
 why-ceph-pool-full =
@@ -113,8 +114,23 @@ why-ceph-boots =
 
 ## Trade-offs
 
-why-ceph-if-timeouts = Alle Timeouts von Ceph schrumpfen, also genügt eine kurze Pause, um einen OSD als down zu markieren und Daten zu verschieben.
-why-ceph-if-lower-min-size = Writes werden mit weniger Kopien bestätigt, also kann eine weitere defekte Platte sie vernichten.
-why-ceph-if-higher-min-size = Eine PG blockiert schon nach weniger Ausfällen.
-why-ceph-if-size = Jedes Objekt braucht mehr Platz, und jeder Write wartet auf eine Platte mehr.
-why-ceph-if-backfills = Reparaturen nehmen den Clients mehr Plattenzeit weg.
+tradeoff-ceph-grace =
+    .lower = Jetzt genügt eine Pause von { $value }, um einen intakten OSD als down zu markieren.
+    .higher = Writes warten mindestens { $value } auf einen OSD, der verstummt ist.
+tradeoff-ceph-scale =
+    .higher = Alle Timeouts von Ceph schrumpfen, also genügt eine kurze Pause, um einen OSD als down zu markieren und Daten zu verschieben.
+    .lower = Alle Timeouts von Ceph wachsen, also warten Writes länger auf einen OSD, der wirklich ausgefallen ist.
+tradeoff-ceph-min-size =
+    .lower = Writes werden mit weniger Kopien bestätigt, also kann eine weitere defekte Platte sie vernichten.
+    .higher = Eine PG blockiert schon nach weniger Ausfällen.
+    .on = Eine PG bestätigt Writes schon mit min_size Kopien und blockiert bei weniger. Ein niedriger Wert gefährdet Daten, ein hoher die Verfügbarkeit.
+    .off = Eine PG bestätigt Writes schon mit min_size Kopien und blockiert bei weniger. Ein niedriger Wert gefährdet Daten, ein hoher die Verfügbarkeit.
+tradeoff-ceph-size =
+    .higher = Jedes Objekt braucht mehr Platz, und jeder Write wartet auf mehr Platten.
+    .lower = Jedes Objekt hat weniger Kopien, also genügen weniger defekte Platten, um es zu verlieren.
+tradeoff-ceph-apart =
+    .host = Replikate wandern zwischen Fehlerdomänen, und eine PG kann nicht mehr Replikate haben, als es Domänen gibt.
+    .rack = Replikate wandern zwischen Fehlerdomänen, und eine PG kann nicht mehr Replikate haben, als es Domänen gibt.
+tradeoff-ceph-backfills =
+    .higher = Reparaturen nehmen den Clients mehr Plattenzeit weg.
+    .lower = Objekten fehlen länger Replikate.

@@ -96,6 +96,7 @@ why-ceph-store-rebuilt =
     .rule = Every OSD keeps copies of the maps, so an operator can restore the monitors from them.
 why-ceph-active =
     .rule = The first OSD of the acting set is the primary. It serves once all replicas have stored the authoritative log.
+    .phase = Peering
 why-ceph-peered =
     .rule = Below min_size, a PG blocks instead of acknowledging writes that too few disks have.
 why-ceph-pool-full =
@@ -113,8 +114,23 @@ why-ceph-boots =
 
 ## Trade-offs
 
-why-ceph-if-timeouts = All of Ceph's timeouts shrink, so a short pause is enough to mark an OSD down and move data.
-why-ceph-if-lower-min-size = Writes are acknowledged with fewer copies, so one more failed disk can lose them.
-why-ceph-if-higher-min-size = A PG blocks after fewer failures.
-why-ceph-if-size = Every object takes more space, and every write waits for one more disk.
-why-ceph-if-backfills = Repairs take more of the disks' time away from clients.
+tradeoff-ceph-grace =
+    .lower = A pause of { $value } is now enough to mark a healthy OSD down.
+    .higher = Writes wait at least { $value } for an OSD that has gone silent.
+tradeoff-ceph-scale =
+    .higher = All of Ceph's timeouts shrink, so a short pause is enough to mark an OSD down and move data.
+    .lower = All of Ceph's timeouts grow, so writes wait longer for an OSD that has really failed.
+tradeoff-ceph-min-size =
+    .lower = Writes are acknowledged with fewer copies, so one more failed disk can lose them.
+    .higher = A PG blocks after fewer failures.
+    .on = A PG acknowledges writes with as few as min_size copies, and blocks with fewer. A low value risks data, and a high one availability.
+    .off = A PG acknowledges writes with as few as min_size copies, and blocks with fewer. A low value risks data, and a high one availability.
+tradeoff-ceph-size =
+    .higher = Every object takes more space, and every write waits for more disks.
+    .lower = Every object has fewer copies, so fewer failed disks are enough to lose it.
+tradeoff-ceph-apart =
+    .host = Replicas travel between failure domains, and a PG can have no more replicas than there are domains.
+    .rack = Replicas travel between failure domains, and a PG can have no more replicas than there are domains.
+tradeoff-ceph-backfills =
+    .higher = Repairs take more of the disks' time away from clients.
+    .lower = Objects lack replicas for longer.

@@ -96,6 +96,7 @@ why-ceph-store-rebuilt =
     .rule = Cada OSD guarda copias de los mapas, así que un operador puede restaurar los monitores con ellas.
 why-ceph-active =
     .rule = El primer OSD del acting set es el primario. Atiende cuando todas las réplicas han guardado el log de referencia.
+    .phase = Peering
 why-ceph-peered =
     .rule = Por debajo de min_size, un PG se bloquea en vez de confirmar escrituras que están en muy pocos discos.
 why-ceph-pool-full =
@@ -113,8 +114,23 @@ why-ceph-boots =
 
 ## Trade-offs
 
-why-ceph-if-timeouts = Todos los timeouts de Ceph se acortan, así que basta una pausa corta para marcar un OSD como down y mover datos.
-why-ceph-if-lower-min-size = Las escrituras se confirman con menos copias, así que un disco averiado más puede perderlas.
-why-ceph-if-higher-min-size = Un PG se bloquea tras menos fallos.
-why-ceph-if-size = Cada objeto ocupa más espacio, y cada escritura espera a un disco más.
-why-ceph-if-backfills = Las reparaciones quitan más tiempo de disco a los clientes.
+tradeoff-ceph-grace =
+    .lower = Ahora basta una pausa de { $value } para marcar como down un OSD sano.
+    .higher = Las escrituras esperan al menos { $value } a un OSD que ha dejado de responder.
+tradeoff-ceph-scale =
+    .higher = Todos los timeouts de Ceph se acortan, así que basta una pausa corta para marcar un OSD como down y mover datos.
+    .lower = Todos los timeouts de Ceph se alargan, así que las escrituras esperan más a un OSD que ha fallado de verdad.
+tradeoff-ceph-min-size =
+    .lower = Las escrituras se confirman con menos copias, así que un disco averiado más puede perderlas.
+    .higher = Un PG se bloquea tras menos fallos.
+    .on = Un PG confirma escrituras con solo min_size copias, y se bloquea con menos. Un valor bajo arriesga los datos, y uno alto, la disponibilidad.
+    .off = Un PG confirma escrituras con solo min_size copias, y se bloquea con menos. Un valor bajo arriesga los datos, y uno alto, la disponibilidad.
+tradeoff-ceph-size =
+    .higher = Cada objeto ocupa más espacio, y cada escritura espera a más discos.
+    .lower = Cada objeto tiene menos copias, así que bastan menos discos averiados para perderlo.
+tradeoff-ceph-apart =
+    .host = Las réplicas viajan entre dominios de fallo, y un PG no puede tener más réplicas que dominios.
+    .rack = Las réplicas viajan entre dominios de fallo, y un PG no puede tener más réplicas que dominios.
+tradeoff-ceph-backfills =
+    .higher = Las reparaciones quitan más tiempo de disco a los clientes.
+    .lower = A los objetos les faltan réplicas durante más tiempo.

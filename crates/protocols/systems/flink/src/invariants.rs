@@ -19,13 +19,13 @@ use crate::process::Process;
 use crate::store::{Fate, Ledger};
 use crate::topology::{TaskId, slot_of};
 
-const EXACTLY_ONCE_STATE: &str = "exactly_once_state";
-const EXACTLY_ONCE_OUTPUT: &str = "exactly_once_output";
-const COMPLETE_OUTPUT: &str = "complete_output";
-const COMMITS_IN_TIME: &str = "commits_in_time";
+pub(crate) const EXACTLY_ONCE_STATE: &str = "exactly_once_state";
+pub(crate) const EXACTLY_ONCE_OUTPUT: &str = "exactly_once_output";
+pub(crate) const COMPLETE_OUTPUT: &str = "complete_output";
+pub(crate) const COMMITS_IN_TIME: &str = "commits_in_time";
 const WATERMARK_ORDER: &str = "watermark_order";
-const COUNTS_LATE_RECORDS: &str = "counts_late_records";
-const TIMELY_WINDOWS: &str = "timely_windows";
+pub(crate) const COUNTS_LATE_RECORDS: &str = "counts_late_records";
+pub(crate) const TIMELY_WINDOWS: &str = "timely_windows";
 
 /// A stuck watermark counts as holding up the windows after one window's length, but no sooner than this.
 const MIN_STALL: Nanos = 10 * SECOND;

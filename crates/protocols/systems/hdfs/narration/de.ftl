@@ -122,8 +122,15 @@ why-hdfs-risk-disks = Ein Block überlebt nur so lange wie eines seiner Replikat
 
 ## Trade-offs
 
-why-hdfs-if-timeouts = Jetzt bricht eine kurze Pause Pipelines ab, oder ein intakter DataNode gilt als tot und seine Blöcke werden kopiert.
-why-hdfs-if-replication = Jeder Block braucht mehr Plattenplatz, und seine Pipeline ist länger.
-why-hdfs-if-journals = Das braucht { $value } JournalNodes, und jedes Edit wartet auf deren Mehrheit.
-why-hdfs-if-hsync = Jeder Block wartet auf einen Disk-Sync auf jedem seiner DataNodes.
-why-hdfs-if-no-hsync = Bei einem Stromausfall können bestätigte Blöcke verloren gehen.
+tradeoff-hdfs-scale =
+    .higher = Jetzt bricht eine kurze Pause Pipelines ab, oder ein intakter DataNode gilt als tot und seine Blöcke werden kopiert.
+    .lower = Clients und der NameNode warten länger auf einen DataNode, der wirklich ausgefallen ist.
+tradeoff-hdfs-replication =
+    .higher = Jeder Block braucht mehr Plattenplatz, und seine Pipeline ist länger.
+    .lower = Jeder Block hat weniger Replikate, also genügen weniger Ausfälle, um ihn zu verlieren.
+tradeoff-hdfs-journalnodes =
+    .higher = Das braucht { $value } JournalNodes, und jedes Edit wartet auf deren Mehrheit.
+    .lower = Das Edit-Log hat weniger Kopien.
+tradeoff-hdfs-hsync =
+    .on = Jeder Block wartet auf einen Disk-Sync auf jedem seiner DataNodes.
+    .off = Bei einem Stromausfall können bestätigte Blöcke verloren gehen.

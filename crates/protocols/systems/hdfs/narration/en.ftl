@@ -122,8 +122,15 @@ why-hdfs-risk-disks = A block survives only as long as one of its replicas does.
 
 ## Trade-offs
 
-why-hdfs-if-timeouts = A short pause now breaks pipelines, or marks a healthy DataNode as dead and has its blocks copied.
-why-hdfs-if-replication = Each block takes more disk space, and its pipeline is longer.
-why-hdfs-if-journals = It takes { $value } JournalNodes, and every edit waits for a majority of them.
-why-hdfs-if-hsync = Every block waits for a disk sync on each of its DataNodes.
-why-hdfs-if-no-hsync = A power failure can lose blocks that were acknowledged.
+tradeoff-hdfs-scale =
+    .higher = A short pause now breaks pipelines, or marks a healthy DataNode as dead and has its blocks copied.
+    .lower = Clients and the NameNode wait longer for a DataNode that has really failed.
+tradeoff-hdfs-replication =
+    .higher = Each block takes more disk space, and its pipeline is longer.
+    .lower = Each block has fewer replicas, so fewer failures are enough to lose it.
+tradeoff-hdfs-journalnodes =
+    .higher = It takes { $value } JournalNodes, and every edit waits for a majority of them.
+    .lower = The edit log has fewer copies.
+tradeoff-hdfs-hsync =
+    .on = Every block waits for a disk sync on each of its DataNodes.
+    .off = A power failure can lose blocks that were acknowledged.

@@ -122,8 +122,15 @@ why-hdfs-risk-disks = Un bloque solo sobrevive mientras sobreviva una de sus ré
 
 ## Trade-offs
 
-why-hdfs-if-timeouts = Ahora una pausa breve rompe pipelines, o hace que un DataNode sano se dé por muerto y se copien sus bloques.
-why-hdfs-if-replication = Cada bloque ocupa más disco, y su pipeline es más largo.
-why-hdfs-if-journals = Hacen falta { $value } JournalNodes, y cada edición espera a su mayoría.
-why-hdfs-if-hsync = Cada bloque espera un sync a disco en cada uno de sus DataNodes.
-why-hdfs-if-no-hsync = Un corte de luz puede hacer perder bloques confirmados.
+tradeoff-hdfs-scale =
+    .higher = Ahora una pausa breve rompe pipelines, o hace que un DataNode sano se dé por muerto y se copien sus bloques.
+    .lower = Los clientes y el NameNode esperan más a un DataNode que ha fallado de verdad.
+tradeoff-hdfs-replication =
+    .higher = Cada bloque ocupa más disco, y su pipeline es más largo.
+    .lower = Cada bloque tiene menos réplicas, así que bastan menos fallos para perderlo.
+tradeoff-hdfs-journalnodes =
+    .higher = Hacen falta { $value } JournalNodes, y cada edición espera a su mayoría.
+    .lower = El log de ediciones tiene menos copias.
+tradeoff-hdfs-hsync =
+    .on = Cada bloque espera un sync a disco en cada uno de sus DataNodes.
+    .off = Un corte de luz puede hacer perder bloques confirmados.

@@ -1,8 +1,8 @@
 //! Says what the cluster is waiting for and what it decides.
 
-use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason, WhatIf};
+use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason};
 use netsplit_sim::NodeId;
-use netsplit_sim::declare::{Aspect, Settings, Value};
+use netsplit_sim::declare::{Aspect, Settings};
 use netsplit_sim::view::{Arg, Text};
 
 use crate::client::NAMENODE_TIMEOUT;
@@ -18,9 +18,8 @@ pub(crate) static NARRATOR: Narrator =
 fn decide(note: &Text, settings: &Settings) -> Option<Reason> {
     let decision = Reason::decision;
     Some(match note.id {
-        "hdfs-dead" => with_intervals(decision(Decision::Detect), &Config::of(settings)),
-        "hdfs-silent" => {
-            with_intervals(decision(Decision::Detect), &Config::of(settings)).what_if(shorter_timeouts())
+        "hdfs-dead" | "hdfs-silent" => {
+            with_intervals(decision(Decision::Detect), &Config::of(settings)).vary("scale")
         }
         "hdfs-fenced" | "hdfs-no-quorum" | "hdfs-journal-failed" | "hdfs-steps-down" => {
             decision(Decision::Detect)
@@ -31,7 +30,7 @@ fn decide(note: &Text, settings: &Settings) -> Option<Reason> {
         "hdfs-new-report" => decision(Decision::Detect),
         "hdfs-abandons" | "hdfs-recovers" => decision(Decision::Reroute),
         "hdfs-out-of-space" | "hdfs-no-datanode" | "hdfs-gives-up" => decision(Decision::Refuse),
-        "hdfs-missing" => about_replication(decision(Decision::Refuse)),
+        "hdfs-missing" => decision(Decision::Refuse).adjustable("replication"),
         "hdfs-copies" => decision(Decision::Repair).setting("replication"),
         "hdfs-replaces" | "hdfs-resends-log" => decision(Decision::Repair),
         "hdfs-leaves-safe-mode" | "hdfs-has-space" | "hdfs-forced-out-of-safe-mode" => {
@@ -51,7 +50,8 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
         reasons.extend(cluster.namenode_wait());
         reasons.extend(cluster.client_wait(&members));
         if let Some((old, _)) = running().find(|(other, it)| *other != node && it.is_active()) {
-            reasons.push(Reason::degrading(Text::new("why-hdfs-two-active")).by([old]).awaiting([node]));
+            let wait = Reason::degrading(Text::new("why-hdfs-two-active")).explains(&["linearizable"]);
+            reasons.push(wait.by([old]).awaiting([node]));
         }
         // A NameNode that is cut off misses every heartbeat, which says nothing about the DataNodes.
         if active.plan.journals.iter().any(|journal| context.are_connected(node, journal.0)) {
@@ -63,13 +63,15 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     }
     let config = Config::of(context.settings());
     reasons.push(
-        with_intervals(Reason::standing_rule(Text::new("why-hdfs-rule")), &config).setting("replication"),
+        with_intervals(Reason::standing_rule(Text::new("why-hdfs-rule")), &config).adjustable("replication"),
     );
     if !config.hsync {
-        let risk = Reason::risk(Aspect::Durability, Text::new("why-hdfs-risk-page-cache")).setting("hsync");
-        reasons.push(risk.what_if(WhatIf::new("why-hdfs-if-hsync").turn_on("hsync")));
+        reasons.push(
+            Reason::risk(Aspect::Durability, Text::new("why-hdfs-risk-page-cache")).adjustable("hsync"),
+        );
     }
-    reasons.push(about_replication(Reason::risk(Aspect::Durability, Text::new("why-hdfs-risk-disks"))));
+    reasons
+        .push(Reason::risk(Aspect::Durability, Text::new("why-hdfs-risk-disks")).adjustable("replication"));
     reasons.push(Reason::risk(Aspect::Consistency, Text::new("why-hdfs-risk-stale")));
 }
 
@@ -110,14 +112,6 @@ fn with_intervals(reason: Reason, config: &Config) -> Reason {
         .with("socket", Arg::Time(config.socket_timeout(0)))
 }
 
-fn about_replication(reason: Reason) -> Reason {
-    reason.setting("replication").what_if(WhatIf::new("why-hdfs-if-replication").scale("replication", 2.0))
-}
-
-fn shorter_timeouts() -> WhatIf {
-    WhatIf::new("why-hdfs-if-timeouts").scale("scale", 100.0)
-}
-
 /// A cluster with an active NameNode that is running.
 struct Cluster<'a> {
     context: &'a NarrationContext<'a>,
@@ -134,8 +128,7 @@ impl Cluster<'_> {
         let disk = &context.core.nodes[node as usize];
         let interval = Arg::Time(self.plan.config.resource_check_interval());
         let wait = if journals.tally.is_some_and(|(have, need)| have < need) {
-            let more = WhatIf::new("why-hdfs-if-journals").set("journalnodes", Value::Int(5));
-            let wait = journals.with("timeout", Arg::Time(QUORUM_TIMEOUT)).what_if(more);
+            let wait = journals.with("timeout", Arg::Time(QUORUM_TIMEOUT)).vary("journalnodes");
             let Some(oldest) = active.pending_calls.front() else { return Some(wait.by([node])) };
             return Some(wait.timer(node, context.since(node, oldest.arrived_at), QUORUM_TIMEOUT));
         } else if active.ran_out_of_space {
@@ -143,6 +136,7 @@ impl Cluster<'_> {
         } else if active.in_safe_mode {
             blocking("why-hdfs-safe-mode")
                 .with("extension", Arg::Time(self.plan.config.safe_mode_extension()))
+                .vary("scale")
         } else if disk.is_disk_stalled {
             blocking("why-hdfs-namenode-stalled")
         } else if disk.is_disk_full {
@@ -196,16 +190,13 @@ impl Cluster<'_> {
             add(Reason::tolerated(Text::new("why-hdfs-datanode-full")), &|node| disk(node).is_disk_full);
         }
         let stalled = if config.hsync {
-            let no_sync = WhatIf::new("why-hdfs-if-no-hsync").set("hsync", Value::Bool(false));
-            Reason::blocking(Text::new("why-hdfs-hsync-stalled")).what_if(no_sync)
+            Reason::blocking(Text::new("why-hdfs-hsync-stalled")).vary("hsync")
         } else {
             Reason::tolerated(Text::new("why-hdfs-datanode-stalled"))
         };
         add(stalled.setting("hsync"), &|node| disk(node).is_disk_stalled);
         let cut = with_intervals(Reason::degrading(Text::new("why-hdfs-datanode-link")), config);
-        add(cut.what_if(shorter_timeouts()), &|node| {
-            heard.iter().any(|other| !context.are_connected(node, *other))
-        });
+        add(cut.vary("scale"), &|node| heard.iter().any(|other| !context.are_connected(node, *other)));
         add(Reason::degrading(Text::new("why-hdfs-datanode-slow")), &|node| context.is_slow(node));
         waits
     }
@@ -228,7 +219,7 @@ impl Cluster<'_> {
             self.context.since(self.node, descriptor.last_heartbeat),
             config.dead_interval(),
         );
-        with_intervals(wait, config).awaiting([datanode]).what_if(shorter_timeouts())
+        with_intervals(wait, config).awaiting([datanode]).vary("scale")
     }
 
     /// Finds a file whose replicas are all on DataNodes that have stopped.
@@ -237,9 +228,11 @@ impl Cluster<'_> {
         let is_stopped = |node: NodeId| unheard.contains(&node.0) && !self.context.is_running(node.0);
         let mut blocks = space.files.values().take(MAX_FILES).filter_map(|id| space.block(*id));
         let block = blocks.find(|block| self.active.replicas(*block).all(is_stopped))?;
-        Some(about_replication(
-            Reason::degrading(Text::new("why-hdfs-unreachable-block")).with("block", block.id),
-        ))
+        Some(
+            Reason::degrading(Text::new("why-hdfs-unreachable-block"))
+                .with("block", block.id)
+                .adjustable("replication"),
+        )
     }
 
     /// Explains why the cluster can do without a JournalNode or the standby.

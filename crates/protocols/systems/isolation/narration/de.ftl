@@ -105,13 +105,19 @@ why-isolation-disconnects =
 why-isolation-recovers =
     .rule = Die Datenbank behält nur, was auf ihrer Platte steht, also keine offenen Transaktionen und keine Sperren. Ein Replikat gibt es nicht.
 
-why-isolation-if-committed = Abfragen nutzen Snapshots, für die die Datenbank alte Zeilenversionen aufheben muss.
-why-isolation-if-repeatable = Mehr Transaktionen scheitern oder warten, und die Anwendung muss die gescheiterten wiederholen.
-why-isolation-if-serializable = Auch rein lesende Transaktionen können scheitern oder warten, und die Anwendung muss sie wiederholen.
-why-isolation-if-weaker = Lost Updates und andere Anomalien werden möglich.
-why-isolation-if-lock-timeout = Eine Anweisung scheitert auch hinter einer Transaktion, die nur langsam ist.
-why-isolation-if-deadlock-timeout = Gewöhnliches Warten löst öfter eine Deadlock-Prüfung aus.
-why-isolation-if-keepalive = Schon ein kürzerer Netzwerkausfall rollt eine Transaktion zurück.
+tradeoff-isolation-level =
+    .read_committed = Abfragen brauchen alte Zeilenversionen, und Lost Updates und andere Anomalien sind möglich.
+    .repeatable_read = Mehr Transaktionen scheitern oder warten, und die Anwendung muss die gescheiterten wiederholen.
+    .serializable = Auch rein lesende Transaktionen können scheitern oder warten, und die Anwendung muss sie wiederholen.
+tradeoff-isolation-lock-wait-timeout =
+    .lower = Eine Anweisung scheitert auch hinter einer Transaktion, die nur langsam ist.
+    .higher = Eine Anweisung wartet bis zu { $value } hinter einer hängenden Transaktion.
+tradeoff-isolation-deadlock-timeout =
+    .lower = Gewöhnliches Warten löst öfter eine Deadlock-Prüfung aus.
+    .higher = Ein Deadlock hält seine Sperren { $value } lang, bevor er erkannt wird.
+tradeoff-isolation-keepalive =
+    .lower = Schon ein kürzerer Netzwerkausfall rollt eine Transaktion zurück.
+    .higher = Die Transaktion einer ausgefallenen Sitzung hält ihre Sperren { $value } lang.
 
 why-isolation-running = Keine Sitzung ist blockiert
 why-isolation-blocked = { $count ->

@@ -105,13 +105,19 @@ why-isolation-disconnects =
 why-isolation-recovers =
     .rule = The database keeps only what is on its disk, which has no open transactions and no locks. There is no replica.
 
-why-isolation-if-committed = Reads use snapshots, so the database has to keep old row versions for them.
-why-isolation-if-repeatable = More transactions fail or wait, and the application has to retry those that fail.
-why-isolation-if-serializable = Transactions can fail or wait even if they only read, and the application has to retry them.
-why-isolation-if-weaker = Lost updates and other anomalies become possible.
-why-isolation-if-lock-timeout = A statement also fails behind a transaction that is merely slow.
-why-isolation-if-deadlock-timeout = More ordinary waits pay for a deadlock check.
-why-isolation-if-keepalive = A shorter network outage is enough to roll back a transaction.
+tradeoff-isolation-level =
+    .read_committed = Reads need old row versions, and lost updates and other anomalies are possible.
+    .repeatable_read = More transactions fail or wait, and the application has to retry those that fail.
+    .serializable = Transactions can fail or wait even if they only read, and the application has to retry them.
+tradeoff-isolation-lock-wait-timeout =
+    .lower = A statement also fails behind a transaction that is merely slow.
+    .higher = A statement waits up to { $value } behind a stuck transaction.
+tradeoff-isolation-deadlock-timeout =
+    .lower = More ordinary waits pay for a deadlock check.
+    .higher = A deadlock holds its locks for { $value } before it is found.
+tradeoff-isolation-keepalive =
+    .lower = A shorter network outage is enough to roll back a transaction.
+    .higher = The transaction of a failed session keeps its locks for { $value }.
 
 why-isolation-running = No session is blocked
 why-isolation-blocked = { $count ->

@@ -105,13 +105,19 @@ why-isolation-disconnects =
 why-isolation-recovers =
     .rule = La base de datos solo conserva lo que hay en su disco, sin transacciones abiertas ni locks. No hay ninguna réplica.
 
-why-isolation-if-committed = Las lecturas usan snapshots, así que la base de datos tiene que guardar versiones antiguas de las filas.
-why-isolation-if-repeatable = Más transacciones fallan o esperan, y la aplicación tiene que reintentar las que fallan.
-why-isolation-if-serializable = Las transacciones pueden fallar o esperar aunque solo lean, y la aplicación tiene que reintentarlas.
-why-isolation-if-weaker = Pasan a ser posibles las actualizaciones perdidas y otras anomalías.
-why-isolation-if-lock-timeout = Una sentencia también falla detrás de una transacción que solo es lenta.
-why-isolation-if-deadlock-timeout = Más esperas normales pagan una comprobación de deadlock.
-why-isolation-if-keepalive = Basta un corte de red más breve para revertir una transacción.
+tradeoff-isolation-level =
+    .read_committed = Las lecturas necesitan versiones antiguas de las filas, y son posibles las actualizaciones perdidas y otras anomalías.
+    .repeatable_read = Más transacciones fallan o esperan, y la aplicación tiene que reintentar las que fallan.
+    .serializable = Las transacciones pueden fallar o esperar aunque solo lean, y la aplicación tiene que reintentarlas.
+tradeoff-isolation-lock-wait-timeout =
+    .lower = Una sentencia también falla detrás de una transacción que solo es lenta.
+    .higher = Una sentencia espera hasta { $value } detrás de una transacción atascada.
+tradeoff-isolation-deadlock-timeout =
+    .lower = Más esperas normales pagan una comprobación de deadlock.
+    .higher = Un deadlock mantiene sus bloqueos durante { $value } antes de ser detectado.
+tradeoff-isolation-keepalive =
+    .lower = Basta un corte de red más breve para revertir una transacción.
+    .higher = La transacción de una sesión caída mantiene sus bloqueos durante { $value }.
 
 why-isolation-running = Ninguna sesión está bloqueada
 why-isolation-blocked = { $count ->

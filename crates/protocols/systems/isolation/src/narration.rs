@@ -1,8 +1,6 @@
 //! Says which lock, disk or machine a statement waits for, why a statement fails, and what the isolation level allows.
 
-use netsplit_parts::narration::{
-    Cost, Decision, NarrationContext, Narrator, Progress, Reason, ReasonKind, WhatIf,
-};
+use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Progress, Reason, ReasonKind};
 use netsplit_sim::declare::{Aspect, Settings};
 use netsplit_sim::view::{Arg, Text};
 use netsplit_sql::{Database, Level, MAX_SESSIONS, Product, SessionId, Wait};
@@ -16,6 +14,7 @@ use crate::session::{self, NAMES, Session};
 use crate::view::levels_in_use;
 
 pub(crate) static NARRATOR: Narrator = Narrator::new(narrate, decide).with_costs(&[
+    Cost::Output("commits"),
     Cost::Peak("blocked_sessions"),
     Cost::Increase("rollbacks"),
     Cost::Increase("deadlocks"),
@@ -31,13 +30,11 @@ fn decide(note: &Text, settings: &Settings) -> Option<Reason> {
         ("isolation-disconnects", _) => Reason::decision(Decision::Discard),
         ("isolation-recovers", _) => Reason::decision(Decision::Recover),
         ("isolation-fails", Some("deadlock")) => Reason::decision(Decision::Discard),
-        ("isolation-fails", Some("timeout")) => refusal.setting("lock_wait_timeout"),
+        ("isolation-fails", Some("timeout")) => refusal.adjustable("lock_wait_timeout"),
         ("isolation-fails", Some("conflict" | "dependencies"))
             if Config::of(settings).level() > Level::ReadCommitted =>
         {
-            refusal
-                .setting("level")
-                .what_if(WhatIf::new("why-isolation-if-weaker").choose("level", "read_committed"))
+            refusal.adjustable("level").among(["read_committed"])
         }
         ("isolation-fails", Some("conflict" | "dependencies" | "aborted" | "connection")) => refusal,
         _ => return None,
@@ -99,15 +96,13 @@ fn lock_wait(context: &NarrationContext<'_>, server: &Server, session: SessionId
     let reason = match config.product() {
         Product::MySql => blocking("why-isolation-timed-lock")
             .timer(node, elapsed, config.lock_wait_timeout)
-            .setting("lock_wait_timeout")
-            .what_if(WhatIf::new("why-isolation-if-lock-timeout").scale("lock_wait_timeout", 0.1)),
+            .adjustable("lock_wait_timeout"),
         Product::Postgres
             if is_deadlocked(&server.database, session) && elapsed < config.deadlock_timeout =>
         {
             blocking("why-isolation-deadlock")
                 .timer(node, elapsed, config.deadlock_timeout)
-                .setting("deadlock_timeout")
-                .what_if(WhatIf::new("why-isolation-if-deadlock-timeout").scale("deadlock_timeout", 0.25))
+                .adjustable("deadlock_timeout")
         }
         Product::Postgres if is_deadlocked(&server.database, session) => {
             return Reason::degrading(
@@ -116,7 +111,7 @@ fn lock_wait(context: &NarrationContext<'_>, server: &Server, session: SessionId
             .by([node]);
         }
         Product::Postgres if is_connected(context, wait.blocker) => blocking("why-isolation-lock").by([node]),
-        _ => about_keepalive(blocking("why-isolation-silent-holder").by([node])),
+        _ => blocking("why-isolation-silent-holder").by([node]).adjustable("keepalive"),
     };
     reason.awaiting([session::node(wait.blocker).0])
 }
@@ -131,7 +126,7 @@ fn is_deadlocked(database: &Database, session: SessionId) -> bool {
 fn absent_session(context: &NarrationContext<'_>, server: &Server, session: SessionId) -> Reason {
     let node = session::node(session).0;
     let reason = match server.database.current(session) {
-        Some(_) => about_keepalive(Reason::degrading(Text::new("why-isolation-open-transaction"))),
+        Some(_) => Reason::degrading(Text::new("why-isolation-open-transaction")).adjustable("keepalive"),
         None if context.is_running(node) => {
             Reason::degrading(Text::new("why-isolation-cut-off")).setting("keepalive")
         }
@@ -140,11 +135,7 @@ fn absent_session(context: &NarrationContext<'_>, server: &Server, session: Sess
     reason.by([node]).with("session", NAMES[session])
 }
 
-fn about_keepalive(reason: Reason) -> Reason {
-    reason.setting("keepalive").what_if(WhatIf::new("why-isolation-if-keepalive").scale("keepalive", 0.25))
-}
-
-/// Returns the standing rule of the weakest level in use, and its risk with the stronger levels, the weakest first.
+/// Returns the standing rule of the weakest level in use, and its risk.
 fn rules(server: &Server) -> [Reason; 2] {
     let (product, (level, _)) = (server.config.product(), levels_in_use(server));
     // The setting has no effect on a transaction that names its own level.
@@ -165,15 +156,11 @@ fn rules(server: &Server) -> [Reason; 2] {
         (Product::Postgres, Level::Serializable) => ("why-isolation-ssi", "why-isolation-risk-own-level"),
         _ => ("why-isolation-locking", "why-isolation-risk-own-level"),
     };
-    let stronger = [
-        (Level::ReadCommitted, "read_committed", "why-isolation-if-committed"),
-        (Level::RepeatableRead, "repeatable_read", "why-isolation-if-repeatable"),
-        (Level::Serializable, "serializable", "why-isolation-if-serializable"),
-    ];
-    // PostgreSQL runs Read Uncommitted as Read Committed.
-    let level = if product == Product::Postgres { level.max(Level::ReadCommitted) } else { level };
-    let what_ifs = stronger.into_iter().filter(|(other, ..)| follows_setting && *other > level);
-    let what_ifs = what_ifs.map(|(_, option, trade_off)| WhatIf::new(trade_off).choose("level", option));
     let risk = Reason::risk(Aspect::Consistency, Text::new(risk)).setting("level");
-    [Reason::standing_rule(Text::new(rule)).setting("level"), what_ifs.fold(risk, Reason::what_if)]
+    let risk = if follows_setting {
+        risk.vary("level").among(["read_committed", "repeatable_read", "serializable"])
+    } else {
+        risk
+    };
+    [Reason::standing_rule(Text::new(rule)).setting("level"), risk]
 }

@@ -1,10 +1,10 @@
 //! Says what the brokers and consumers are waiting for and what they decide. A quorum queue's replication is
 //! [Raft's own](netsplit_parts::raft::narration).
 
-use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason, WhatIf};
+use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason};
 use netsplit_parts::raft::narration::{self as raft, RaftSettings};
 use netsplit_sim::NodeId;
-use netsplit_sim::declare::{Aspect, Settings, Value};
+use netsplit_sim::declare::{Aspect, Settings};
 use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::view::{Arg, Text};
 
@@ -20,8 +20,6 @@ use crate::{
 const RAFT: RaftSettings = RaftSettings::new(&[]);
 /// Until this time, a broker may turn a consumer away because it has not heard from the other brokers yet.
 const START_UP: Nanos = SECOND / 2;
-/// The prefetch count to suggest for consumers that hold too many messages.
-const SMALL_PREFETCH: Value = Value::Int(10);
 
 pub(crate) static NARRATOR: Narrator = Narrator::new(narrate, decide).with_costs(&[
     Cost::Peak("unacknowledged"),
@@ -35,11 +33,11 @@ fn decide(note: &Text, _: &Settings) -> Option<Reason> {
         "rabbitmq-full" => decision(Decision::Refuse).setting("memory"),
         "rabbitmq-disk-full" => decision(Decision::Refuse).setting("disk_free_limit"),
         "rabbitmq-room" | "rabbitmq-disk-room" => decision(Decision::Recover),
-        "rabbitmq-pauses" => decision(Decision::Refuse).setting("partitions"),
+        "rabbitmq-pauses" => decision(Decision::Refuse).adjustable("partitions").among(["khepri"]),
         "rabbitmq-rejoins" => decision(Decision::Repair).setting("partitions"),
         "rabbitmq-crashes" => decision(Decision::Reroute).setting("delivery_limit"),
-        "rabbitmq-cancelled" => decision(Decision::Reroute),
-        "rabbitmq-write-failed" => decision(Decision::Detect).what_if(in_memory()),
+        "rabbitmq-cancelled" => decision(Decision::Reroute).vary("ack_timeout").vary("away_timeout"),
+        "rabbitmq-write-failed" => vary_storage(decision(Decision::Detect)),
         "rabbitmq-reloads" => decision(Decision::Recover).setting("delivery_mode"),
         // Neither the first election nor those of the dead-letter queue are news.
         _ if note.args.contains(&("term", Arg::Number(1))) => return None,
@@ -68,34 +66,27 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
 
 fn risks(config: &Config) -> Vec<Reason> {
     let loss = |id| Reason::risk(Aspect::Durability, Text::new(id));
-    let mut risks = vec![Reason::risk(Aspect::Consistency, Text::new("why-rabbitmq-risk-redelivery"))];
+    let redelivery = Reason::risk(Aspect::Consistency, Text::new("why-rabbitmq-risk-redelivery"));
+    let mut risks = vec![redelivery.explains(&["delivered_once", "in_order"])];
     let can_drop = config.poison > 0 || config.failure_limit() == Some(0);
     if can_drop && config.dead_lettering() != DeadLetterStrategy::AtLeastOnce {
-        let keep = WhatIf::new("why-rabbitmq-if-dead-letters").choose("letters", "at_least_once");
-        risks.push(loss("why-rabbitmq-risk-dropped").setting("letters").what_if(keep));
+        let risk =
+            loss("why-rabbitmq-risk-dropped").explains(&["handled", "letters_kept"]).setting("letters");
+        risks.push(risk.vary_together(["letters", "kind"]).among(["at_least_once", "quorum"]));
     }
     risks.push(match (config.kind, config.delivery_mode) {
         (Kind::Quorum, _) => loss("why-rabbitmq-risk-disks"),
-        (Kind::Classic, Delivery::Persistent) => {
-            loss("why-rabbitmq-risk-no-fsync").setting("kind").what_if(replicated())
-        }
+        (Kind::Classic, Delivery::Persistent) => loss("why-rabbitmq-risk-no-fsync").adjustable("kind"),
         (Kind::Classic, Delivery::Transient) => {
-            let persist = WhatIf::new("why-rabbitmq-if-persistent").choose("delivery_mode", "persistent");
-            loss("why-rabbitmq-risk-transient")
-                .setting("delivery_mode")
-                .what_if(persist)
-                .what_if(replicated())
+            loss("why-rabbitmq-risk-transient").adjustable("delivery_mode").vary("kind")
         }
     });
     risks
 }
 
-fn replicated() -> WhatIf {
-    WhatIf::new("why-rabbitmq-if-quorum").choose("kind", "quorum")
-}
-
-fn in_memory() -> WhatIf {
-    WhatIf::new("why-rabbitmq-if-transient").choose("delivery_mode", "transient").choose("kind", "classic")
+/// Varies whether messages need a disk. Only a classic queue can keep them in memory.
+fn vary_storage(reason: Reason) -> Reason {
+    reason.vary_together(["delivery_mode", "kind"]).among(["transient", "classic"])
 }
 
 struct Cluster<'a> {
@@ -125,21 +116,15 @@ impl<'a> Cluster<'a> {
         };
         let broker = self.brokers.get(*node as usize)?;
         let has_space = self.context.is_running(*node) && !self.is_full(broker) && !broker.is_over_capacity();
-        let mut wait = if alarms.memory {
-            let more = WhatIf::new("why-rabbitmq-if-memory").scale("memory", 4.0);
-            Reason::blocking(Text::new("why-rabbitmq-memory-alarm"))
-                .by([*node])
-                .setting("memory")
-                .what_if(more)
+        let wait = if alarms.memory {
+            Reason::blocking(Text::new("why-rabbitmq-memory-alarm")).by([*node]).adjustable("memory")
         } else if has_space {
             until_check(Reason::blocking(Text::new("why-rabbitmq-stale-alarm")), broker)
         } else {
-            Reason::blocking(Text::new("why-rabbitmq-disk-alarm")).by([*node]).setting("disk_free_limit")
+            Reason::blocking(Text::new("why-rabbitmq-disk-alarm")).by([*node]).adjustable("disk_free_limit")
         };
-        if self.config.answers == Answers::SharedConnection {
-            wait.what_ifs.insert(0, WhatIf::new("why-rabbitmq-if-own-connection").choose("answers", "own"));
-        }
-        Some(wait)
+        let blocks_consumers = self.config.answers == Answers::SharedConnection;
+        Some(if blocks_consumers { wait.vary("answers").among(["own"]) } else { wait })
     }
 
     /// Returns Raft's waits, with what RabbitMQ adds to them.
@@ -147,7 +132,7 @@ impl<'a> Cluster<'a> {
         let replicas = self.brokers.iter().map(|broker| &broker.queues[MAIN as usize].replica);
         let adapt = |wait: Reason| match wait.text.id {
             "why-raft-unnoticed" => self.detector_wait(&wait.awaited).unwrap_or(wait),
-            "why-raft-no-disks" | "why-raft-no-disks-to-vote" => wait.what_if(in_memory()),
+            "why-raft-no-disks" | "why-raft-no-disks-to-vote" => vary_storage(wait),
             _ => wait,
         };
         raft::waits(replicas, self.context, &RAFT).into_iter().map(adapt).collect()
@@ -178,12 +163,10 @@ impl<'a> Cluster<'a> {
     fn host_wait(&self, host: &Broker) -> Option<Reason> {
         let mut others = (0..self.context.core.nodes.len() as u32).filter(|node| *node != host.me);
         Some(if self.is_full(host) && self.config.delivery_mode == Delivery::Persistent {
-            Reason::blocking(Text::new("why-rabbitmq-host-full"))
-                .setting("delivery_mode")
-                .what_if(in_memory())
+            Reason::blocking(Text::new("why-rabbitmq-host-full")).adjustable("delivery_mode")
         } else if host.partition_state.paused || !others.any(|node| self.context.are_connected(host.me, node))
         {
-            Reason::blocking(Text::new("why-rabbitmq-host-down")).setting("kind").what_if(replicated())
+            Reason::blocking(Text::new("why-rabbitmq-host-down")).adjustable("kind")
         } else if self.context.is_slow(host.me) {
             Reason::degrading(Text::new("why-rabbitmq-host-slow"))
         } else if self.context.core.nodes[host.me as usize].is_disk_stalled {
@@ -210,8 +193,7 @@ impl<'a> Cluster<'a> {
             && broker.peers.connected(host.me)
             && broker.partition_state.lost.contains(&host.me)
         {
-            let khepri = WhatIf::new("why-rabbitmq-if-khepri").choose("partitions", "khepri");
-            Reason::degrading(Text::new("why-rabbitmq-mnesia")).setting("partitions").what_if(khepri)
+            Reason::degrading(Text::new("why-rabbitmq-mnesia")).adjustable("partitions").among(["khepri"])
         } else {
             return None;
         };
@@ -228,13 +210,14 @@ impl<'a> Cluster<'a> {
         if let Some(wait) = self.stuck_messages(node, consumer) {
             Some(wait)
         } else if let Some(since) = consumer.disconnected_at.0.filter(is_waiting) {
-            let wait = Reason::tolerated(Text::new("why-rabbitmq-reconnect")).setting("recovery");
+            let wait = Reason::tolerated(Text::new("why-rabbitmq-reconnect")).adjustable("recovery");
             Some(wait.timer(node, context.since(node, since), self.config.recovery))
         } else if !context.is_running(node) {
             Some(Reason::tolerated(Text::new("why-rabbitmq-consumer-gone")).by([node]))
         } else {
-            let slow =
-                || about_prefetch(Reason::degrading(Text::new("why-rabbitmq-slow-consumer")).by([node]));
+            let slow = || {
+                Reason::degrading(Text::new("why-rabbitmq-slow-consumer")).by([node]).adjustable("prefetch")
+            };
             context.is_slow(node).then(slow)
         }
     }
@@ -251,21 +234,14 @@ impl<'a> Cluster<'a> {
         let wait = match state.away {
             Some(since) if self.config.kind == Kind::Quorum => {
                 let away = context.status(leader.me).clock.saturating_sub(since);
-                let wait = Reason::degrading(Text::new("why-rabbitmq-consumer-away")).setting("away_timeout");
-                let sooner = WhatIf::new("why-rabbitmq-if-away-timeout").scale("away_timeout", 0.1);
-                wait.timer(leader.me, away, self.config.away_timeout).what_if(sooner)
+                let wait = Reason::degrading(Text::new("why-rabbitmq-consumer-away"));
+                wait.timer(leader.me, away, self.config.away_timeout).adjustable("away_timeout")
             }
             // The queue is about to learn of the closed connection.
             _ if context.refuses_connections(node) || context.refuses_connections(broker) => return None,
             _ if state.canceled || is_connected && context.are_connected(broker, leader.me) => return None,
-            _ => about_prefetch(Reason::degrading(Text::new("why-rabbitmq-consumer-silent"))),
+            _ => Reason::degrading(Text::new("why-rabbitmq-consumer-silent")).adjustable("prefetch"),
         };
         Some(wait.awaiting([node]).with("count", state.held.len() as u64).with("broker", NodeId(broker)))
     }
-}
-
-fn about_prefetch(reason: Reason) -> Reason {
-    reason
-        .setting("prefetch")
-        .what_if(WhatIf::new("why-rabbitmq-if-prefetch").set("prefetch", SMALL_PREFETCH))
 }

@@ -6,7 +6,8 @@ why-snapshots-blocked = Kein neuer Snapshot kann fertig werden, weil manche Mark
     .rule = Ein Snapshot ist erst fertig, wenn ein Marker jeden Kanal durchquert hat. Es gibt keinen Timeout, und Überweisungen warten nicht auf ihn.
 why-snapshots-unordered = Ohne FIFO-Kanäle können eine Überweisung und ein Marker einander überholen.
     .rule = Der Marker trennt dann das Geld, das vor dem Snapshot gesendet wurde, nicht mehr von dem danach gesendeten.
-why-snapshots-if-fifo = Eine Nachricht, die auf ihrem Kanal eine andere überholt, muss auf sie warten.
+tradeoff-snapshots-fifo =
+    .on = Eine Nachricht, die auf ihrem Kanal eine andere überholt, muss auf sie warten.
 
 why-snapshots-complete = Snapshot { $snapshot } ist fertig
 why-snapshots-recording = { $snapshot ->

@@ -6,7 +6,8 @@ why-snapshots-blocked = No new snapshot can complete, because some markers canno
     .rule = A snapshot is complete only when a marker has crossed every channel. There is no timeout, and transfers do not wait for it.
 why-snapshots-unordered = Without FIFO channels, a transfer and a marker can overtake each other.
     .rule = The marker then no longer separates the money sent before the snapshot from the money sent after it.
-why-snapshots-if-fifo = A message that overtakes another on its channel has to wait for it.
+tradeoff-snapshots-fifo =
+    .on = A message that overtakes another on its channel has to wait for it.
 
 why-snapshots-complete = Snapshot { $snapshot } is complete
 why-snapshots-recording = { $snapshot ->

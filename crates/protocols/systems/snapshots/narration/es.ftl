@@ -6,7 +6,8 @@ why-snapshots-blocked = No puede completarse ningún snapshot nuevo, porque hay 
     .rule = Un snapshot solo se completa cuando un marcador ha cruzado cada canal. No hay timeout, y las transferencias no lo esperan.
 why-snapshots-unordered = Sin canales FIFO, una transferencia y un marcador pueden adelantarse entre sí.
     .rule = Entonces el marcador ya no separa el dinero enviado antes del snapshot del enviado después.
-why-snapshots-if-fifo = Un mensaje que adelanta a otro en su canal tiene que esperarlo.
+tradeoff-snapshots-fifo =
+    .on = Un mensaje que adelanta a otro en su canal tiene que esperarlo.
 
 why-snapshots-complete = El snapshot { $snapshot } está completo
 why-snapshots-recording = { $snapshot ->

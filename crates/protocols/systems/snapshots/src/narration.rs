@@ -1,6 +1,6 @@
 //! Says which markers a snapshot is waiting for. The rest is [the host's](netsplit_parts::process::narration).
 
-use netsplit_parts::narration::{NarrationContext, Narrator, Progress, Reason, WhatIf};
+use netsplit_parts::narration::{NarrationContext, Narrator, Progress, Reason};
 use netsplit_parts::process::Host;
 use netsplit_parts::process::narration::{Group, decide};
 use netsplit_sim::declare::Aspect;
@@ -33,8 +33,8 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     reasons.extend(group.link_wait());
     reasons.push(Reason::standing_rule(Text::new("why-snapshots-rule")));
     if !Config::of(context.settings()).fifo {
-        let risk = Reason::risk(Aspect::Consistency, Text::new("why-snapshots-unordered")).setting("fifo");
-        reasons.push(risk.what_if(WhatIf::new("why-snapshots-if-fifo").turn_on("fifo")));
+        reasons
+            .push(Reason::risk(Aspect::Consistency, Text::new("why-snapshots-unordered")).adjustable("fifo"));
     }
 }
 

@@ -11,10 +11,10 @@ use crate::member::{Member, Members};
 use crate::message::{ExecutorId, JobId, TaskId};
 use crate::store::Store;
 
-const CORRECT_RESULT: &str = "correct_result";
-const COMMITTED_ONCE: &str = "committed_once";
+pub(crate) const CORRECT_RESULT: &str = "correct_result";
+pub(crate) const COMMITTED_ONCE: &str = "committed_once";
 const IGNORES_LATE_RESULTS: &str = "ignores_late_results";
-const SURVIVES_DRIVER_LOSS: &str = "survives_driver_loss";
+pub(crate) const SURVIVES_DRIVER_LOSS: &str = "survives_driver_loss";
 
 pub(crate) const INVARIANTS: &[Invariant] = &[
     Invariant::equivalent_to(CORRECT_RESULT, CORRECT_RESULT),

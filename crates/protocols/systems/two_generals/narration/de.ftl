@@ -25,9 +25,14 @@ why-two-generals-ignores =
 why-two-generals-too-late =
     .rule = Ein Angriff wird für eine Runde vereinbart. Ein General, der sie verpasst hat, greift also nicht später an.
 
-why-two-generals-if-messengers = Die Generäle schicken mehr Boten, und ein Angriff allein wird seltener, bleibt aber möglich.
-why-two-generals-if-acknowledgments = Mehr Nachrichten müssen ankommen, also werden Angriffe zu zweit seltener.
-why-two-generals-if-round = Die Generäle haben seltener Gelegenheit zum Angriff.
+tradeoff-two-generals-messengers =
+    .higher = Die Generäle schicken mehr Boten, und ein Angriff allein wird seltener, bleibt aber möglich.
+tradeoff-two-generals-acknowledgments =
+    .higher = Mehr Nachrichten müssen ankommen, also werden Angriffe zu zweit seltener.
+    .lower = Der Absender der letzten Nachricht kann weiterhin allein angreifen.
+tradeoff-two-generals-round =
+    .higher = Die Generäle haben seltener Gelegenheit zum Angriff.
+    .lower = Ein Bote hat weniger Zeit, um anzukommen.
 
 why-two-generals-running = Die Generäle schicken einander Boten
 why-two-generals-out-of-step = Die Runden der Generäle sind verschoben

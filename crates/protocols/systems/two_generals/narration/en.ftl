@@ -25,9 +25,14 @@ why-two-generals-ignores =
 why-two-generals-too-late =
     .rule = An attack is agreed for one round, so a general who has missed that round does not attack later.
 
-why-two-generals-if-messengers = The generals send more messengers, and a lone attack becomes less likely but stays possible.
-why-two-generals-if-acknowledgments = More messages have to arrive, so joint attacks become rarer.
-why-two-generals-if-round = The generals get fewer chances to attack.
+tradeoff-two-generals-messengers =
+    .higher = The generals send more messengers, and a lone attack becomes less likely but stays possible.
+tradeoff-two-generals-acknowledgments =
+    .higher = More messages have to arrive, so joint attacks become rarer.
+    .lower = The sender of the last message can still attack alone.
+tradeoff-two-generals-round =
+    .higher = The generals get fewer chances to attack.
+    .lower = A messenger has less time to arrive.
 
 why-two-generals-running = The generals exchange messengers
 why-two-generals-out-of-step = The generals' rounds are out of step

@@ -25,9 +25,14 @@ why-two-generals-ignores =
 why-two-generals-too-late =
     .rule = Un ataque se acuerda para una ronda, así que un general que se la ha perdido no ataca más tarde.
 
-why-two-generals-if-messengers = Los generales envían más mensajeros, y un ataque en solitario es menos probable, pero sigue siendo posible.
-why-two-generals-if-acknowledgments = Tienen que llegar más mensajes, así que hay menos ataques conjuntos.
-why-two-generals-if-round = Los generales tienen menos ocasiones de atacar.
+tradeoff-two-generals-messengers =
+    .higher = Los generales envían más mensajeros, y un ataque en solitario es menos probable, pero sigue siendo posible.
+tradeoff-two-generals-acknowledgments =
+    .higher = Tienen que llegar más mensajes, así que hay menos ataques conjuntos.
+    .lower = El emisor del último mensaje todavía puede atacar solo.
+tradeoff-two-generals-round =
+    .higher = Los generales tienen menos ocasiones de atacar.
+    .lower = Un mensajero tiene menos tiempo para llegar.
 
 why-two-generals-running = Los generales intercambian mensajeros
 why-two-generals-out-of-step = Las rondas de los generales están desfasadas

@@ -1,20 +1,23 @@
 //! Says why the generals cannot attack together. A captured messenger is routine, so only faults cause waits.
 
-use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Progress, Reason, WhatIf};
+use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Progress, Reason};
 use netsplit_sim::NodeId;
-use netsplit_sim::declare::{Aspect, Settings, Value};
+use netsplit_sim::declare::{Aspect, Settings};
 use netsplit_sim::time::MILLISECOND;
 use netsplit_sim::view::{Arg, Text};
 
-use crate::Config;
 use crate::general::{DEADLINE, General, PLAN_TIME, Phase};
+use crate::{COORDINATED_ATTACK, Config};
 
 /// The general who sends the plan, and the one who receives it.
 const PROPOSER: u32 = 0;
 const PARTNER: u32 = 1;
 
-pub(crate) static NARRATOR: Narrator = Narrator::new(narrate, decide)
-    .with_costs(&[Cost::Increase("lone_attacks"), Cost::Increase("no_attacks")]);
+pub(crate) static NARRATOR: Narrator = Narrator::new(narrate, decide).with_costs(&[
+    Cost::Output("joint_attacks"),
+    Cost::Increase("lone_attacks"),
+    Cost::Increase("no_attacks"),
+]);
 
 fn decide(note: &Text, _: &Settings) -> Option<Reason> {
     matches!(note.id, "two-generals-ignores" | "two-generals-too-late")
@@ -43,9 +46,8 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     }
     let rule = if config.acknowledgments == 0 { "why-two-generals-always" } else { "why-two-generals-rule" };
     reasons.push(Reason::standing_rule(Text::new(rule)));
-    let more_messengers = WhatIf::new("why-two-generals-if-messengers").scale("messengers", 4.0);
     let risk = Reason::risk(Aspect::Consistency, Text::new("why-two-generals-last-message"));
-    reasons.push(risk.what_if(more_messengers));
+    reasons.push(risk.explains(&[COORDINATED_ATTACK]).vary("messengers"));
 }
 
 /// Returns the wait for a message that cannot arrive, with the deadline of each general who lacks one.
@@ -64,8 +66,7 @@ fn silence(context: &NarrationContext<'_>, config: &Config) -> Option<Reason> {
             wait = wait.timer(node, elapsed, config.round * DEADLINE / 100);
         }
     }
-    let confirm = WhatIf::new("why-two-generals-if-acknowledgments").set("acknowledgments", Value::Int(2));
-    Some(if config.acknowledgments < 2 { wait.what_if(confirm) } else { wait })
+    Some(wait.vary("acknowledgments"))
 }
 
 /// Describes the difference between the clocks, and returns whether it puts the plan outside the partner's round.
@@ -76,8 +77,7 @@ fn clock_skew(context: &NarrationContext<'_>, config: &Config) -> Option<(Reason
         if proposer > partner { (PROPOSER, PLAN_TIME) } else { (PARTNER, DEADLINE - PLAN_TIME) };
     let is_harmful = skew > config.round * margin / 100;
     let reason = if is_harmful {
-        let longer_rounds = WhatIf::new("why-two-generals-if-round").scale("round", 4.0);
-        Reason::degrading(Text::new("why-two-generals-skew")).what_if(longer_rounds)
+        Reason::degrading(Text::new("why-two-generals-skew")).vary("round")
     } else {
         Reason::tolerated(Text::new("why-two-generals-small-skew"))
     };

@@ -5,7 +5,7 @@ use netsplit_sim::small::{self, Map};
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::Text;
 
-use super::{Snapshot, shorter_timeouts};
+use super::{Snapshot, vary_timeouts};
 use crate::monitor::{MIN_DOWN_REPORTERS, MIN_UP_PERCENT};
 
 impl Snapshot<'_, '_> {
@@ -75,7 +75,7 @@ impl Snapshot<'_, '_> {
         };
         let wait =
             wait("why-ceph-grace").timer(monitor, silences[decisive], self.plan.config.heartbeat_grace());
-        Some(wait.with("hosts", MIN_DOWN_REPORTERS as u64).what_if(shorter_timeouts()))
+        Some(vary_timeouts(wait.with("hosts", MIN_DOWN_REPORTERS as u64).setting("grace")))
     }
 
     /// Returns the age of each reporting host's oldest unanswered ping to an OSD, in ascending order.
@@ -101,7 +101,7 @@ impl Snapshot<'_, '_> {
             return (!full.is_empty())
                 .then(|| self.holding_up("why-ceph-full-disk", self.groups_on(&full)).by(full));
         }
-        let wait = self.holding_up("why-ceph-stalled", self.groups_on(&stalled)).what_if(shorter_timeouts());
+        let wait = self.holding_up("why-ceph-stalled", self.groups_on(&stalled)).vary("scale");
         Some(stalled.into_iter().fold(wait, |wait, osd| {
             let elapsed =
                 self.osds[osd as usize].syncing_since.map_or(0, |since| self.context.since(osd, since));

@@ -1,10 +1,9 @@
 //! The states that PGs pass through after the OSD map has changed.
 
-use netsplit_parts::narration::{Reason, WhatIf};
-use netsplit_sim::declare::Value;
+use netsplit_parts::narration::Reason;
 use netsplit_sim::view::Text;
 
-use super::{Snapshot, shorter_timeouts};
+use super::{Snapshot, vary_timeouts};
 use crate::monitor::MIN_IN_PERCENT;
 use crate::primary::{PeeringState, PrimaryState};
 
@@ -29,9 +28,9 @@ impl<'a> Snapshot<'a, '_> {
             self.lease(&primaries),
             inactive("why-ceph-peering", count(|state| !state.has_peered() && !lacks_history(state))),
             (repairing > 0).then(|| {
-                let wait = Reason::tolerated(Text::new("why-ceph-repair")).with("count", repairing as u64);
-                wait.setting("backfills")
-                    .what_if(WhatIf::new("why-ceph-if-backfills").scale("backfills", 4.0))
+                Reason::tolerated(Text::new("why-ceph-repair"))
+                    .with("count", repairing as u64)
+                    .adjustable("backfills")
             }),
             self.marked_down(),
         ];
@@ -44,9 +43,7 @@ impl<'a> Snapshot<'a, '_> {
         let largest = sizes().max()?;
         let wait =
             self.holding_up("why-ceph-min-size", sizes().count()).tally(largest as u64, required as u64);
-        let lower =
-            WhatIf::new("why-ceph-if-lower-min-size").set("min_size", Value::Int(largest.max(1) as i64));
-        Some(wait.setting("min_size").what_if(lower))
+        Some(wait.adjustable("min_size").vary("size"))
     }
 
     /// Describes the active PGs whose previous primary may still hold a read lease.
@@ -59,7 +56,7 @@ impl<'a> Snapshot<'a, '_> {
         let ((left, osd), limit) = (*waiting.iter().max()?, self.plan.config.read_lease());
         let wait =
             self.holding_up("why-ceph-lease", waiting.len()).timer(osd, limit.saturating_sub(left), limit);
-        Some(wait.what_if(shorter_timeouts()))
+        Some(vary_timeouts(wait))
     }
 
     /// Describes the OSDs that are down but still in, so that their data is not copied elsewhere yet.

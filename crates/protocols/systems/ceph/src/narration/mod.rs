@@ -3,11 +3,12 @@
 mod detection;
 mod groups;
 
-use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason, WhatIf};
-use netsplit_sim::declare::{Aspect, Settings, Value};
+use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason};
+use netsplit_sim::declare::{Aspect, Settings};
+use netsplit_sim::fault::{Entry, FaultKind};
 use netsplit_sim::view::{Arg, Text};
 
-use crate::{Config, Member, Monitor, Osd, OsdMap, Plan};
+use crate::{Member, Monitor, Osd, OsdMap, Plan};
 
 pub(crate) static NARRATOR: Narrator =
     Narrator::new(narrate, decide).with_costs(&[Cost::Peak("inactive"), Cost::Peak("degraded")]);
@@ -67,27 +68,23 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     let rule = Reason::standing_rule(Text::new("why-ceph-rule")).with("size", config.size).setting("size");
     reasons
         .push(rule.with("grace", Arg::Time(config.heartbeat_grace())).with("min", config.required_copies()));
-    for aspect in [Aspect::Durability, Aspect::Consistency] {
-        reasons.push(lost_disks(aspect, config));
-    }
-    reasons.push(Reason::risk(Aspect::Consistency, Text::new("why-ceph-risk-lease")));
-}
-
-fn lost_disks(aspect: Aspect, config: &Config) -> Reason {
-    let required = config.required_copies();
-    let (id, value) =
-        if required < config.size { ("min_size", required + 1) } else { ("size", config.size + 1) };
-    let trade_off = if required < config.size { "why-ceph-if-higher-min-size" } else { "why-ceph-if-size" };
-    let risk =
-        Reason::risk(aspect, Text::new("why-ceph-risk-disks")).with("min", required).setting("min_size");
-    risk.what_if(WhatIf::new(trade_off).set(id, Value::Int(value.into())))
+    let lost_disks = |aspect| {
+        let risk =
+            Reason::risk(aspect, Text::new("why-ceph-risk-disks")).with("min", config.required_copies());
+        risk.adjustable("min_size").vary("size").vary("apart").among(["host", "rack"])
+    };
+    let is_lost_disk = |entry: &Entry| matches!(entry, Entry::Fault(fault) if fault.kind == FaultKind::LoseDisk && fault.at <= context.now());
+    reasons.push(lost_disks(Aspect::Durability));
+    reasons.push(if context.core.entries.iter().any(is_lost_disk) {
+        lost_disks(Aspect::Consistency)
+    } else {
+        Reason::risk(Aspect::Consistency, Text::new("why-ceph-risk-lease"))
+    });
 }
 
 fn decide(note: &Text, _: &Settings) -> Option<Reason> {
     Some(match note.id {
-        "ceph-down-silent" | "ceph-down-no-beacon" => {
-            Reason::decision(Decision::Detect).what_if(shorter_timeouts())
-        }
+        "ceph-down-silent" | "ceph-down-no-beacon" => vary_timeouts(Reason::decision(Decision::Detect)),
         "ceph-down-refuses" | "ceph-wrongly-down" | "ceph-store-lost" => Reason::decision(Decision::Detect),
         "ceph-active" => Reason::decision(Decision::Reroute),
         "ceph-peered" => Reason::decision(Decision::Refuse).setting("min_size"),
@@ -99,6 +96,6 @@ fn decide(note: &Text, _: &Settings) -> Option<Reason> {
     })
 }
 
-fn shorter_timeouts() -> WhatIf {
-    WhatIf::new("why-ceph-if-timeouts").scale("scale", 4.0)
+fn vary_timeouts(reason: Reason) -> Reason {
+    reason.vary("grace").vary("scale")
 }

@@ -1,21 +1,12 @@
-//! [`Dependency`]: one kind of call from one part to another, and the changes to its settings that are worth a replay.
+//! [`Dependency`]: one kind of call from one part to another, and those of its settings that matter.
 
-use netsplit_parts::narration::{Reason, WhatIf};
-use netsplit_sim::declare::Value;
+use netsplit_parts::narration::Reason;
 use netsplit_sim::view::{Arg, Text};
 
 use crate::endpoint::Flow;
 use crate::params::UsersConfig;
 use crate::report::Run;
 use crate::spec::{Category, Design, Part, Step, Verb};
-
-/// The number of consecutive failures after which a suggested circuit breaker opens.
-const BREAKER_FAILURES: i64 = 5;
-/// The retries per call that a suggested budget allows.
-const RETRY_BUDGET: f64 = 0.1;
-/// The factors for a suggested timeout or pause.
-const SHORTER: f64 = 0.2;
-const LONGER: f64 = 3.0;
 
 /// A step of a service, or the calls of users or of a CDN.
 #[derive(Clone, Copy)]
@@ -46,11 +37,6 @@ impl Part {
     /// Returns the dotted name of one of the part's settings.
     pub(crate) fn setting(&self, id: &str) -> String {
         format!("{}.{id}", self.name)
-    }
-
-    /// Suggests twice the value of a setting. A value of 0, which means no limit, stays as it is.
-    pub(crate) fn double(&self, id: &str, trade_off: &'static str) -> WhatIf {
-        WhatIf::new(trade_off).scale(self.setting(id), 2.0)
     }
 }
 
@@ -98,42 +84,26 @@ impl Dependency<'_> {
     pub(crate) fn open_breaker(&self, run: Run<'_>, instances: usize) -> Option<Reason> {
         let (_, step) = self.step.filter(|(index, _)| run.open_breakers(self.caller, *index) >= instances)?;
         let text = self.text("why-design-breaker-open").with("pause", Arg::Time(step.config.breaker_pause));
-        let sooner = WhatIf::new("why-design-if-short-pause").scale(self.setting("breaker_pause"), SHORTER);
-        Some(Reason::blocking(text).setting(self.setting("breaker_pause")).what_if(sooner))
+        Some(Reason::blocking(text).adjustable(self.setting("breaker_pause")))
     }
 
-    /// Adds the changes that free a service's workers sooner. Other callers gain nothing from them.
-    pub(crate) fn suggest_failing_fast(&self, mut reason: Reason) -> Reason {
-        let Some((_, step)) = self.step else { return reason };
-        if step.config.breaker == 0 {
-            let breaker = WhatIf::new("why-design-if-breaker");
-            reason = reason.what_if(breaker.set(self.setting("breaker"), Value::Int(BREAKER_FAILURES)));
+    /// Varies the settings that free a service's workers sooner. Other callers gain nothing from them.
+    pub(crate) fn vary_failing_fast(&self, reason: Reason) -> Reason {
+        match self.step {
+            Some(_) => reason.vary(self.setting("breaker")).vary(self.setting("timeout")),
+            None => reason,
         }
-        reason.what_if(WhatIf::new("why-design-if-short-timeout").scale(self.setting("timeout"), SHORTER))
     }
 
-    pub(crate) fn longer_timeout(&self, trade_off: &'static str) -> WhatIf {
-        WhatIf::new(trade_off).scale(self.setting("timeout"), LONGER)
+    /// Returns the setting that limits the caller's retries, if it retries. Users have no retry budget.
+    pub(crate) fn retry_limit(&self) -> Option<String> {
+        (self.retries() > 0)
+            .then(|| self.setting(if self.step.is_some() { "retry_budget" } else { "retries" }))
     }
 
-    /// Suggests a retry, unless the caller has one.
-    pub(super) fn one_retry(&self) -> WhatIf {
-        let retries = self.retries().max(1);
-        WhatIf::new("why-design-if-retry").set(self.setting("retries"), Value::Int(retries.into()))
-    }
-
-    /// Suggests a retry budget, if the caller retries. Users have none, so they stop retrying instead.
-    pub(crate) fn fewer_retries(&self) -> Option<WhatIf> {
-        let (id, value) = match self.step {
-            Some(_) => ("retry_budget", Value::Real(RETRY_BUDGET)),
-            None => ("retries", Value::Int(0)),
-        };
-        (self.retries() > 0).then(|| WhatIf::new("why-design-if-fewer-retries").set(self.setting(id), value))
-    }
-
-    /// Suggests a single call, if the step makes a fixed number of them.
-    pub(crate) fn batch(&self) -> Option<WhatIf> {
+    /// Returns the setting for the number of a step's calls, if it makes a fixed number that could be one batch.
+    pub(crate) fn repetitions(&self) -> Option<String> {
         self.step.filter(|(_, step)| step.config.repeat > 1 && step.config.repeat_up_to == 0)?;
-        Some(WhatIf::new("why-design-if-batch").set(self.setting("repeat"), Value::Int(1)))
+        Some(self.setting("repeat"))
     }
 }

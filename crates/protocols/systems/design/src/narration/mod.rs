@@ -17,9 +17,10 @@ pub(crate) static NARRATOR: Narrator =
     Narrator::new(narrate, decide).with_costs(&[Cost::Increase("retries"), Cost::Peak("queued")]);
 
 fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
-    reasons.push(Reason::standing_rule(Text::new("why-design-rule")));
-    let Some(run) = Run::of(context.simulation()) else { return };
+    let rule = Reason::standing_rule(Text::new("why-design-rule"));
+    let Some(run) = Run::of(context.simulation()) else { return reasons.push(rule) };
     let assessment = run.assess();
+    reasons.push(assessment.capacity_settings.iter().fold(rule, Reason::vary));
     let outages = outages::waits(context, run, &assessment);
     // The diagnosis would only name the outage, whereas these waits have its rule.
     let is_covered = outages.iter().any(|(part, _)| assessment.part_with_outage == Some(*part));

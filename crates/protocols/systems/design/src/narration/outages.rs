@@ -124,7 +124,7 @@ impl<'a> Outage<'a> {
         } else {
             Reason::degrading(calls.text("why-design-optional"))
         };
-        Some(if self.is_refused { wait } else { calls.suggest_failing_fast(wait) })
+        Some(if self.is_refused { wait } else { calls.vary_failing_fast(wait) })
     }
 
     /// Returns the wait for a part of which no node answers.
@@ -139,7 +139,7 @@ impl<'a> Outage<'a> {
         let timeout = calls.step.map(|(_, step)| step.config.timeout);
         let timeout = timeout.or_else(|| parts[calls.caller].timeout_for(calls.target)).unwrap_or(0);
         let wait = Reason::blocking(calls.text("why-design-silent").with("timeout", Arg::Time(timeout)));
-        calls.suggest_failing_fast(wait.setting(calls.setting("timeout")))
+        calls.vary_failing_fast(wait.setting(calls.setting("timeout")))
     }
 
     /// Returns the wait for some of a part's nodes, which depends on how callers choose among them.
@@ -152,6 +152,6 @@ impl<'a> Outage<'a> {
             }
             _ => calls.text("why-design-round-robin"),
         };
-        Reason::degrading(text).what_if(calls.one_retry())
+        Reason::degrading(text).vary(calls.setting("retries"))
     }
 }

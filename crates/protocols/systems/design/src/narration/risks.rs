@@ -1,10 +1,9 @@
 //! The rules behind the end-to-end findings.
 //!
-//! They share an aspect, of which only the first risk is shown. So a risk is reported only once the run has its finding.
+//! A rule names the part at fault, so it is reported only once the run has its finding.
 
-use netsplit_parts::narration::{Reason, WhatIf};
-use netsplit_sim::declare::{Aspect, Value};
-use netsplit_sim::time::{Nanos, SECOND};
+use netsplit_parts::narration::Reason;
+use netsplit_sim::declare::Aspect;
 use netsplit_sim::view::{Arg, Text};
 
 use super::dependency::Dependency;
@@ -12,10 +11,10 @@ use crate::ledger::Finding;
 use crate::ledger::activity::Sum;
 use crate::params::{CacheConfig, Effect};
 use crate::pipeline::Pipeline;
+use crate::promises::{CHARGED_ONCE, EXACTLY_ONCE, FRESH_CACHE, PAID_SHIPPED};
 use crate::report::Run;
 use crate::spec::{Category, Design, Verb};
 
-const SUGGESTED_TTL: Nanos = 5 * SECOND;
 /// Repeated calls are worth a batch if they take this fraction of their service's time.
 const COSTLY_SHARE: f64 = 0.25;
 
@@ -29,11 +28,14 @@ pub(super) fn realized(run: Run<'_>) -> impl Iterator<Item = Reason> {
     };
     let with_gap = ledger.streams.deliveries.iter().find(|delivery| delivery.missing().next().is_some());
     let risks = [
-        part_of(Finding::ChargedTwice).map(|_| double_charge(design)),
-        with_gap.map(|delivery| missing_record(run, delivery.pipeline)),
-        part_of(Finding::CountedTwice).map(|consumer| duplicate_record(run, consumer)),
-        part_of(Finding::Unshipped).and_then(|provider| unshipped_order(design, provider)),
-        part_of(Finding::StaleRead).and_then(|service| stale_read(design, service)),
+        part_of(Finding::ChargedTwice).map(|_| double_charge(design).explains(&[CHARGED_ONCE])),
+        with_gap.map(|delivery| missing_record(run, delivery.pipeline).explains(&[EXACTLY_ONCE])),
+        part_of(Finding::CountedTwice)
+            .map(|consumer| duplicate_record(run, consumer).explains(&[EXACTLY_ONCE])),
+        part_of(Finding::Unshipped)
+            .and_then(|provider| Some(unshipped_order(design, provider)?.explains(&[PAID_SHIPPED]))),
+        part_of(Finding::StaleRead)
+            .and_then(|service| Some(stale_read(design, service)?.explains(&[FRESH_CACHE]))),
         repeated_calls(run),
     ];
     risks.into_iter().flatten()
@@ -50,16 +52,13 @@ fn double_charge(design: &Design) -> Reason {
     };
     let unkeyed = || design.dependencies().filter(lacks_key);
     let Some(calls) = unkeyed().next() else { return risk(Text::new("why-design-unknown-key")) };
-    let keys = unkeyed()
-        .fold(WhatIf::new("why-design-if-key"), |keys, it| keys.turn_on(it.setting("idempotency_key")));
-    let reason =
-        risk(calls.text("why-design-no-key")).setting(calls.setting("idempotency_key")).what_if(keys);
+    let reason = risk(calls.text("why-design-no-key"))
+        .setting(calls.setting("idempotency_key"))
+        .vary_together(unkeyed().map(|it| it.setting("idempotency_key")));
     if calls.retries() == 0 {
         return reason;
     }
-    reason
-        .what_if(WhatIf::new("why-design-if-no-retries").set(calls.setting("retries"), Value::Int(0)))
-        .what_if(calls.longer_timeout("why-design-if-patient-charge"))
+    reason.vary(calls.setting("retries")).vary(calls.setting("timeout"))
 }
 
 fn unshipped_order(design: &Design, provider: usize) -> Option<Reason> {
@@ -68,21 +67,23 @@ fn unshipped_order(design: &Design, provider: usize) -> Option<Reason> {
     if config.two_phase {
         return Some(risk(charge.text("why-design-two-phase")).setting(charge.setting("two_phase")));
     }
-    let refund = WhatIf::new("why-design-if-refund").turn_on(charge.setting("compensate"));
     let id = match (config.compensate, design.parts[charge.caller].consumes()) {
         (true, Some(_)) => "why-design-consumer-saga",
         (true, None) => "why-design-saga",
         (false, _) => "why-design-no-refund",
     };
-    let reason = risk(charge.text(id)).setting(charge.setting("compensate")).what_if(refund);
+    let reason = risk(charge.text(id)).adjustable(charge.setting("compensate"));
     let ships = |calls: &Dependency<'_>| {
         calls.caller == charge.caller && design.effect_of(calls.target) == Some(Effect::Ship)
     };
-    let two_phase = design.dependencies().find(ships).map(|shipment| {
-        let both = WhatIf::new("why-design-if-two-phase").turn_on(charge.setting("two_phase"));
-        both.turn_on(shipment.setting("two_phase")).set(charge.setting("compensate"), Value::Bool(false))
-    });
-    Some(two_phase.into_iter().fold(reason, Reason::what_if))
+    let Some(shipment) = design.dependencies().find(ships) else { return Some(reason) };
+    let two_phase = [charge.setting("two_phase"), shipment.setting("two_phase")];
+    // Two-phase commit replaces the refund.
+    Some(
+        reason.vary_together(
+            two_phase.into_iter().chain(config.compensate.then(|| charge.setting("compensate"))),
+        ),
+    )
 }
 
 fn stale_read(design: &Design, service: usize) -> Option<Reason> {
@@ -94,25 +95,21 @@ fn stale_read(design: &Design, service: usize) -> Option<Reason> {
     if cache.category != Category::Cache {
         return Some(reason);
     }
-    let leases = WhatIf::new("why-design-if-leases").turn_on(cache.setting("leases"));
-    let expiry = WhatIf::new("why-design-if-ttl").set(cache.setting("ttl"), Value::Duration(SUGGESTED_TTL));
-    Some(reason.setting(cache.setting("ttl")).what_if(leases).what_if(expiry))
+    Some(reason.vary(cache.setting("leases")).adjustable(cache.setting("ttl")))
 }
 
 fn missing_record(run: Run<'_>, Pipeline { job, .. }: Pipeline) -> Reason {
     let parts = &run.design().parts;
     let timeouts = parts[job].transaction_length().and_then(|_| run.transaction_timeouts(job));
-    let Some(((timeout, limit), topic)) = timeouts.zip(parts[job].writes_to) else {
+    let Some(((timeout, _), topic)) = timeouts.zip(parts[job].writes_to) else {
         return risk(Text::new("why-design-dropped-record"));
     };
     let setting = match parts[job].own_transaction_timeout() {
         Some(_) => parts[job].setting("transaction_timeout"),
         None => parts[topic].setting("transaction"),
     };
-    let longest =
-        WhatIf::new("why-design-if-transaction-timeout").set(setting.clone(), Value::Duration(limit));
     let text = Text::new("why-design-transaction-timeout").with("part", parts[job].title.clone());
-    risk(text.with("timeout", Arg::Time(timeout))).setting(setting).what_if(longest)
+    risk(text.with("timeout", Arg::Time(timeout))).adjustable(setting)
 }
 
 fn duplicate_record(run: Run<'_>, consumer: usize) -> Reason {
@@ -132,19 +129,19 @@ fn duplicate_record(run: Run<'_>, consumer: usize) -> Reason {
     };
     let (job, topic) = (&design.parts[job], &design.parts[topic]);
     let (sink, isolation) = (job.setting("sink"), topic.setting("isolation"));
-    let transactions = WhatIf::new("why-design-if-transactions").choose(sink.clone(), "transactional");
     risk(Text::new("why-design-uncommitted").with("part", job.title.clone()))
-        .setting(if job.transaction_length().is_some() { isolation.clone() } else { sink })
-        .what_if(transactions.choose(isolation, "read_committed"))
+        .setting(if job.transaction_length().is_some() { isolation.clone() } else { sink.clone() })
+        .vary_together([sink, isolation])
+        .among(["transactional", "read_committed"])
 }
 
 /// Returns the risk to latency of a step that repeats its call, such as the N + 1 query problem.
 fn repeated_calls(run: Run<'_>) -> Option<Reason> {
     run.design().dependencies().find_map(|calls| {
-        let (batch, (index, step)) = (calls.batch()?, calls.step?);
+        let (setting, (index, step)) = (calls.repetitions()?, calls.step?);
         let sums = &run.ledger().activity.parts[calls.caller];
         let text = calls.text("why-design-repeats").with("count", step.config.repeat);
         (*sums.waits.get(index)? as f64 > COSTLY_SHARE * sums[Sum::ServedTime] as f64)
-            .then(|| Reason::risk(Aspect::Liveness, text).setting(calls.setting("repeat")).what_if(batch))
+            .then(|| Reason::risk(Aspect::Liveness, text).adjustable(setting))
     })
 }

@@ -1,11 +1,11 @@
 //! The job's waits: for the JobManager, for a restart, for a task, and for its input and output.
 
-use netsplit_parts::narration::{NarrationContext, Reason, WhatIf};
+use netsplit_parts::narration::{NarrationContext, Reason};
 use netsplit_sim::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos};
 use netsplit_sim::view::{Arg, Text};
 
-use super::{about_failed_checkpoints, about_heartbeats, about_strategy, mark_idle};
+use super::{about_heartbeats, about_strategy};
 use crate::job_manager::{Cause, JobState, Slot, SlotState};
 use crate::params::Config;
 use crate::process::Job;
@@ -96,7 +96,7 @@ impl<'a> Waits<'a> {
         if wait.countdowns.is_empty() {
             Reason::blocking(Text::new("why-flink-no-manager")).awaiting([MANAGER])
         } else {
-            wait.awaiting([MANAGER]).setting("heartbeat_timeout")
+            about_heartbeats(wait.awaiting([MANAGER]))
         }
     }
 
@@ -108,7 +108,7 @@ impl<'a> Waits<'a> {
             }
             _ => Reason::blocking(Text::new("why-flink-checkpoint-delay")),
         };
-        let wait = wait.setting("restart_strategy");
+        let wait = wait.setting("restart_strategy").vary("restart_delay");
         wait.timer(MANAGER, self.context.since(MANAGER, start), delay)
     }
 
@@ -125,8 +125,7 @@ impl<'a> Waits<'a> {
         let wait = Reason::blocking(Text::new("why-flink-slots"))
             .by([MANAGER])
             .tally(all - missing.len() as u64, all);
-        let sooner = WhatIf::new("why-flink-if-interval").scale("heartbeat_interval", 0.1);
-        Some(wait.awaiting(missing).setting("heartbeat_interval").what_if(sooner))
+        Some(wait.awaiting(missing).adjustable("heartbeat_interval"))
     }
 
     /// Returns the JobManager's wait for the heartbeats of a task that it still believes to be running.
@@ -139,8 +138,7 @@ impl<'a> Waits<'a> {
         if let Some(node) = silent.iter().find(refuses).filter(|_| self.config.heartbeat_failures > 0) {
             let wait = self.wait("why-flink-refused").by([MANAGER]).awaiting([*node]);
             let wait = wait.tally(slot(node).failed_heartbeats.into(), self.config.heartbeat_failures.into());
-            let sooner = WhatIf::new("why-flink-if-interval").scale("heartbeat_interval", 0.1);
-            return Some(wait.setting("heartbeat_interval").what_if(sooner));
+            return Some(wait.adjustable("heartbeat_interval"));
         }
         let elapsed = self.context.since(MANAGER, silent.iter().map(|node| slot(node).last_report.0).min()?);
         let wait = self.wait("why-flink-heartbeat").timer(MANAGER, elapsed, self.config.heartbeat_timeout);
@@ -175,7 +173,7 @@ impl<'a> Waits<'a> {
             wait.by(sources)
         } else if holds_watermark {
             let wait = Reason::blocking(Text::new("why-flink-watermark")).awaiting([log]);
-            wait.by(sources).setting("idle_timeout").what_if(mark_idle())
+            wait.by(sources).adjustable("idle_timeout")
         } else {
             wait.by(sources).at_most_degrading()
         })
@@ -189,7 +187,7 @@ impl<'a> Waits<'a> {
         })?;
         let text = Text::new("why-flink-silent-partition").with("partition", split.state.partition + 1);
         let wait = Reason::blocking(text.with("time", Arg::Time(split.silence))).by([node]);
-        Some(wait.setting("idle_timeout").what_if(mark_idle()))
+        Some(wait.adjustable("idle_timeout"))
     }
 
     fn output(&self) -> Option<Reason> {
@@ -214,8 +212,12 @@ impl<'a> Waits<'a> {
         });
         let (busy, node) = loads.max()?;
         let reason = if busy >= SATURATED {
-            Reason::degrading(Text::new("why-flink-bottleneck"))
-                .what_if(WhatIf::new("why-flink-if-unaligned").turn_on("unaligned"))
+            let parallelism = match self.config.task_on(NodeId(node)).operator {
+                OperatorKind::Source => "sources",
+                OperatorKind::Counter => "counters",
+                OperatorKind::Sink => "sinks",
+            };
+            Reason::degrading(Text::new("why-flink-bottleneck")).vary(parallelism).vary("unaligned")
         } else {
             Reason::tolerated(Text::new("why-flink-headroom"))
         };
@@ -228,7 +230,7 @@ impl<'a> Waits<'a> {
             return None;
         }
         let wait = if self.context.core.nodes[MANAGER as usize].is_disk_full {
-            about_failed_checkpoints(self.wait("why-flink-storage-full"))
+            self.wait("why-flink-storage-full").adjustable("tolerable_failures")
         } else {
             self.wait("why-flink-storage-stalled")
         };
@@ -248,7 +250,9 @@ impl<'a> Waits<'a> {
             Vec::from_iter((0..self.job.nodes.len() as u32).filter(|node| is_included(*node)))
         };
         let uses_disk = |node| node == store || node == MANAGER && self.config.has_checkpoints();
+        let is_stopped = self.job.manager.state != JobState::Running;
         let cases = [
+            ("why-flink-not-running", self.slot_nodes(|node, _| is_stopped && context.has_slow_fault(node))),
             ("why-flink-no-disk", nodes(&|node| !context.can_sync(node) && !uses_disk(node))),
             (
                 "why-flink-no-work",

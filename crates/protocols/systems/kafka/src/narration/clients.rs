@@ -1,10 +1,10 @@
 //! The waits of producers and consumers.
 
-use netsplit_parts::narration::{Reason, WhatIf};
+use netsplit_parts::narration::Reason;
 use netsplit_sim::NodeId;
 use netsplit_sim::view::{Arg, Text};
 
-use super::rules::{about_member_session, about_transaction, all_acks};
+use super::rules::about_member_session;
 use super::{Cluster, about_nodes};
 use crate::coordinator::{TransactionState, producer_of};
 use crate::{Acks, Broker, Consumer, Producer, REQUEST_TIMEOUT, Sharing, Stage};
@@ -59,7 +59,7 @@ impl Cluster<'_> {
             Some(old) if old == leader => Reason::blocking(Text::new("why-kafka-unreachable-leader")),
             Some(old) if acks == Acks::None || acks == Acks::Leader && is_zombie(old) => {
                 let id = if acks == Acks::None { "why-kafka-blind-producer" } else { "why-kafka-old-leader" };
-                Reason::degrading(Text::new(id)).awaiting([old]).setting("acks").what_if(all_acks())
+                Reason::degrading(Text::new(id)).awaiting([old]).adjustable("acks").among(["all"])
             }
             None if producer.has_backlog(number) && !self.context.are_connected(node, leader) => {
                 Reason::blocking(Text::new("why-kafka-unreachable-leader"))
@@ -81,12 +81,8 @@ impl Cluster<'_> {
         } else if consumer.positions.is_empty() {
             None
         } else if is_offline {
-            let group = WhatIf::new("why-kafka-if-group").choose("sharing", "cooperative");
-            let mut wait = degrading("why-kafka-consumer-gone")?.setting("sharing");
-            if self.plan.config.consumers > 1 {
-                wait.what_ifs.push(group);
-            }
-            Some(wait)
+            let wait = degrading("why-kafka-consumer-gone")?.setting("sharing");
+            Some(wait.vary_together(["sharing", "member_session"]).among(["cooperative"]))
         } else if self.context.core.nodes[node as usize].is_disk_full {
             degrading("why-kafka-consumer-full")
         } else if self.context.is_slow(node) {
@@ -119,7 +115,7 @@ impl Cluster<'_> {
             .awaiting([node])
             .timer(coordinator.id, silence, self.plan.config.member_session)
             .with("case", if previous.is_some() { "restarted" } else { "silent" });
-        Some(about_member_session(wait))
+        Some(about_member_session(wait, &self.plan.config))
     }
 
     fn rebalance(&self) -> Option<Reason> {
@@ -129,8 +125,7 @@ impl Cluster<'_> {
         let late = group.members.iter().filter(|(_, member)| !member.is_waiting).map(|(node, _)| node.0);
         let protocol = if self.plan.config.sharing == Sharing::Eager { "eager" } else { "cooperative" };
         let wait = Reason::degrading(Text::new("why-kafka-rebalance")).with("protocol", protocol);
-        let cooperative = WhatIf::new("why-kafka-if-cooperative").choose("sharing", "cooperative");
-        about_nodes(wait.setting("sharing").what_if(cooperative), late)
+        about_nodes(wait.adjustable("sharing").among(["cooperative"]), late)
     }
 
     /// Counts down the transaction that an offline consumer has left open.
@@ -140,7 +135,7 @@ impl Cluster<'_> {
         (transaction.state == TransactionState::Ongoing && !self.is_online(node)).then(|| {
             let age = self.context.since(coordinator.id, transaction.started_at);
             let wait = Reason::degrading(Text::new("why-kafka-open-transaction")).awaiting([node]);
-            about_transaction(wait.timer(coordinator.id, age, self.plan.config.transaction))
+            wait.timer(coordinator.id, age, self.plan.config.transaction).adjustable("transaction")
         })
     }
 

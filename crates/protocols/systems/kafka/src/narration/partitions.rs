@@ -1,12 +1,11 @@
 //! The waits of partitions: for a leader, for a follower, or for enough in-sync replicas.
 
-use netsplit_parts::narration::{Reason, WhatIf};
+use netsplit_parts::narration::Reason;
 use netsplit_sim::NodeId;
-use netsplit_sim::declare::Value;
 use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::view::{Arg, Text};
 
-use super::rules::{about_lag, about_session, leader_acks};
+use super::rules::{about_session, vary_leader_acks};
 use super::{Cluster, about_nodes};
 use crate::leader::FollowerState;
 use crate::{Acks, Controller, Partition};
@@ -75,8 +74,8 @@ impl Cluster<'_> {
         Reason::blocking(Text::new("why-kafka-leaderless"))
             .awaiting(partition.replicas.iter().copied().filter(is_eligible))
             .with("unclean", if self.plan.config.unclean { "on" } else { "off" })
-            .setting("unclean")
-            .what_if(WhatIf::new("why-kafka-if-unclean").turn_on("unclean"))
+            .adjustable("unclean")
+            .vary("replication")
     }
 
     /// Explains why a working leader cannot advance its high watermark.
@@ -102,7 +101,7 @@ impl Cluster<'_> {
                     let limit = self.plan.config.lag;
                     let wait =
                         kind(Text::new("why-kafka-lag")).awaiting([follower]).timer(leader, lag, limit);
-                    about_lag(wait.with("check", Arg::Time(limit / 2))).what_if(leader_acks())
+                    vary_leader_acks(wait.with("check", Arg::Time(limit / 2)).adjustable("lag"))
                 }
             }
         };
@@ -112,9 +111,7 @@ impl Cluster<'_> {
     fn below_minimum(&self, wait: Reason, number: u32, leader: u32) -> Reason {
         let is_transaction_log = number == self.plan.transaction_partition();
         let setting = if is_transaction_log { "transaction_min_insync" } else { "min_insync" };
-        let in_sync = Value::Int(self.partition(number).isr.len() as i64);
-        let lower = WhatIf::new("why-kafka-if-lower-minimum").set(setting, in_sync);
-        self.count_isr(wait, number, leader).setting(setting).what_if(lower).what_if(leader_acks())
+        vary_leader_acks(self.count_isr(wait, number, leader).adjustable(setting))
     }
 
     /// Returns a member of the ISR that does not keep up, and the time since it last did.
@@ -138,7 +135,7 @@ impl Cluster<'_> {
             .awaiting([broker])
             .timer(active.id.0, silence, self.plan.config.session)
             .with("case", if has_restarted { "restarted" } else { case });
-        about_session(wait).what_if(leader_acks())
+        about_session(wait)
     }
 
     /// Says that a broker keeps its role because no controller can change the metadata.
@@ -146,8 +143,7 @@ impl Cluster<'_> {
         let wait = if self.has_majority() {
             kind(Text::new("why-kafka-awaits-controller"))
         } else {
-            let more = WhatIf::new("why-kafka-if-controllers").set("controllers", Value::Int(5));
-            self.count_controllers(kind(Text::new("why-kafka-awaits-majority"))).what_if(more)
+            self.count_controllers(kind(Text::new("why-kafka-awaits-majority"))).vary("controllers")
         };
         wait.with("broker", NodeId(broker))
     }
@@ -174,7 +170,7 @@ impl Cluster<'_> {
                 slow_leaders.into_iter(),
             ),
             about_nodes(
-                Reason::degrading(Text::new("why-kafka-slow-broker")).setting("lag"),
+                Reason::degrading(Text::new("why-kafka-slow-broker")).adjustable("lag"),
                 slow_followers.into_iter(),
             ),
             about_nodes(Reason::tolerated(Text::new("why-kafka-stalled-broker")), stalled),

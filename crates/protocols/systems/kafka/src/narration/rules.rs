@@ -1,14 +1,11 @@
-//! The rules behind the notes, the risks of the settings, and the changes that are worth trying.
+//! The rules behind the notes, the risks of the settings, and the settings that matter for each.
 
-use netsplit_parts::narration::{Decision, Reason, WhatIf};
-use netsplit_sim::declare::{Aspect, Settings, Value};
+use netsplit_parts::narration::{Decision, Reason};
+use netsplit_sim::declare::{Aspect, Settings};
 use netsplit_sim::view::{Arg, Text};
 
 use crate::quorum::FETCH_TIMEOUT;
-use crate::{Acks, Config, Isolation};
-
-/// The factor by which a suggestion shortens a timeout. The default session then still covers two heartbeats.
-const SHORTER: f64 = 0.5;
+use crate::{Acks, Config, Isolation, Sharing};
 
 pub(super) fn decide(note: &Text, settings: &Settings) -> Option<Reason> {
     let decision = Reason::decision;
@@ -20,20 +17,21 @@ pub(super) fn decide(note: &Text, settings: &Settings) -> Option<Reason> {
         "kafka-fences" => {
             about_session(decision(Decision::Detect)).with("timeout", Arg::Time(Config::of(settings).session))
         }
-        "kafka-shrinks" => about_lag(decision(Decision::Detect)),
+        "kafka-shrinks" => decision(Decision::Detect).adjustable("lag"),
         "kafka-stands" => decision(Decision::Detect).with("timeout", Arg::Time(FETCH_TIMEOUT)),
         "kafka-inactive" | "kafka-follows" | "kafka-disk-full" => decision(Decision::Detect),
-        "kafka-expels" | "kafka-expels-dead" => about_member_session(decision(Decision::Detect)),
-        "kafka-slow" => {
-            let fewer = WhatIf::new("why-kafka-if-smaller-polls").scale("max_poll", 0.1);
-            decision(Decision::Detect).setting("poll_interval").what_if(fewer)
+        "kafka-expels" | "kafka-expels-dead" => {
+            about_member_session(decision(Decision::Detect), &Config::of(settings))
         }
+        "kafka-slow" => decision(Decision::Detect).adjustable("poll_interval").vary("max_poll"),
         "kafka-active" | "kafka-leads" | "kafka-elects-blank" => decision(Decision::Elect),
         "kafka-reroutes" | "kafka-rebalances" => decision(Decision::Reroute),
         "kafka-duplicate" | "kafka-refused" | "kafka-fenced" => decision(Decision::Refuse),
-        "kafka-refuses-timeout" => decision(Decision::Refuse).setting("transaction_max"),
+        "kafka-refuses-timeout" => {
+            decision(Decision::Refuse).adjustable("transaction_max").vary("transaction")
+        }
         "kafka-truncates" | "kafka-vanished" => decision(Decision::Discard),
-        "kafka-aborts" | "kafka-aborts-sink" => about_transaction(decision(Decision::Discard)),
+        "kafka-aborts" | "kafka-aborts-sink" => decision(Decision::Discard).adjustable("transaction"),
         "kafka-unfences" | "kafka-expands" => decision(Decision::Recover),
         _ => return None,
     })
@@ -51,68 +49,51 @@ pub(super) fn standing_rule(config: &Config) -> Reason {
         Acks::Leader => "why-kafka-rule-leader",
         Acks::None => "why-kafka-rule-none",
     };
-    Reason::standing_rule(Text::new(id)).setting("acks").with("timeout", Arg::Time(config.session))
+    let rule =
+        Reason::standing_rule(Text::new(id)).setting("acks").with("timeout", Arg::Time(config.session));
+    vary_leader_acks(rule.vary("linger"))
 }
 
-pub(super) fn risks(config: &Config) -> Vec<Reason> {
-    let mut risks = Vec::new();
-    let mut add = |applies: bool, aspect, id, setting: &'static str, fix: WhatIf| {
-        if applies {
-            risks.push(Reason::risk(aspect, Text::new(id)).setting(setting).what_if(fix));
-        }
-    };
-    add(config.acks != Acks::All, Aspect::Durability, "why-kafka-risk-acks", "acks", all_acks());
-    let idempotent = WhatIf::new("why-kafka-if-idempotent").turn_on("idempotence").choose("acks", "all");
-    let transactions = WhatIf::new("why-kafka-if-transactions").choose("commits", "transaction");
-    let committed = WhatIf::new("why-kafka-if-read-committed").choose("isolation", "read_committed");
-    let clean = WhatIf::new("why-kafka-if-clean").set("unclean", Value::Bool(false));
+pub(super) fn risks(config: &Config) -> impl Iterator<Item = Reason> {
+    /// The guarantees that depend on committed records staying in the log.
+    const STABLE_LOG: &[&str] = &["reads_stay", "offsets_rise", "exactly_once"];
+    let loss = |id| Reason::risk(Aspect::Durability, Text::new(id));
+    let anomaly =
+        |id, explained_ids| Reason::risk(Aspect::Consistency, Text::new(id)).explains(explained_ids);
+    let about_copies = |risk: Reason| risk.adjustable("min_insync").vary("replication").vary("write_back");
     let reads_aborted = config.transactional() && config.isolation == Isolation::ReadUncommitted;
-    let repeats_results = config.results() && !config.transactional();
-    add(config.unclean, Aspect::Durability, "why-kafka-risk-unclean", "unclean", clean.clone());
-    add(config.unclean, Aspect::Consistency, "why-kafka-risk-unclean", "unclean", clean);
-    add(!config.idempotent(), Aspect::Consistency, "why-kafka-risk-retries", "idempotence", idempotent);
-    add(repeats_results, Aspect::Consistency, "why-kafka-risk-results", "commits", transactions);
-    add(reads_aborted, Aspect::Consistency, "why-kafka-risk-isolation", "isolation", committed);
-    if config.transactional() {
-        risks.push(Reason::risk(Aspect::Consistency, Text::new("why-kafka-risk-markers")));
-    }
-    risks.extend([Aspect::Durability, Aspect::Consistency].map(|aspect| page_cache_risk(aspect, config)));
-    risks
-}
-
-fn page_cache_risk(aspect: Aspect, config: &Config) -> Reason {
-    let two_copies = WhatIf::new("why-kafka-if-higher-minimum").set("min_insync", Value::Int(2));
-    let mut risk = Reason::risk(aspect, Text::new("why-kafka-risk-page-cache")).setting("min_insync");
-    if config.min_insync == 1 {
-        risk.what_ifs.push(two_copies);
-    }
-    risk.what_if(WhatIf::new("why-kafka-if-write-back").scale("write_back", 0.01))
+    let risks = [
+        (config.acks != Acks::All).then(|| loss("why-kafka-risk-acks").adjustable("acks").among(["all"])),
+        config.unclean.then(|| loss("why-kafka-risk-unclean").adjustable("unclean")),
+        Some(about_copies(loss("why-kafka-risk-page-cache"))),
+        (!config.idempotent()).then(|| {
+            let risk = anomaly("why-kafka-risk-retries", &["once"]).setting("idempotence");
+            risk.vary_together(["idempotence", "acks"]).among(["all"])
+        }),
+        (config.results() && !config.transactional()).then(|| {
+            anomaly("why-kafka-risk-results", &["exactly_once"]).adjustable("commits").among(["transaction"])
+        }),
+        reads_aborted.then(|| {
+            anomaly("why-kafka-risk-isolation", &["read_committed", "all_at_once"]).adjustable("isolation")
+        }),
+        config.transactional().then(|| anomaly("why-kafka-risk-markers", &["all_at_once"])),
+        config.unclean.then(|| anomaly("why-kafka-risk-unclean", STABLE_LOG).adjustable("unclean")),
+        Some(about_copies(anomaly("why-kafka-risk-page-cache", STABLE_LOG))),
+    ];
+    risks.into_iter().flatten()
 }
 
 pub(super) fn about_session(reason: Reason) -> Reason {
-    about_timeout(reason, "session", "why-kafka-if-session")
+    reason.setting("session").vary_together(["session", "broker_heartbeat"])
 }
 
-pub(super) fn about_lag(reason: Reason) -> Reason {
-    about_timeout(reason, "lag", "why-kafka-if-lag")
+pub(super) fn about_member_session(reason: Reason, config: &Config) -> Reason {
+    let heartbeat =
+        if config.sharing == Sharing::ConsumerProtocol { "group_heartbeat" } else { "member_heartbeat" };
+    reason.setting("member_session").vary_together(["member_session", heartbeat])
 }
 
-pub(super) fn about_member_session(reason: Reason) -> Reason {
-    about_timeout(reason, "member_session", "why-kafka-if-member-session")
-}
-
-pub(super) fn about_transaction(reason: Reason) -> Reason {
-    about_timeout(reason, "transaction", "why-kafka-if-transaction")
-}
-
-fn about_timeout(reason: Reason, id: &'static str, trade_off: &'static str) -> Reason {
-    reason.setting(id).what_if(WhatIf::new(trade_off).scale(id, SHORTER))
-}
-
-pub(super) fn leader_acks() -> WhatIf {
-    WhatIf::new("why-kafka-if-acks-leader").choose("acks", "1")
-}
-
-pub(super) fn all_acks() -> WhatIf {
-    WhatIf::new("why-kafka-if-acks-all").choose("acks", "all")
+/// Varies whether a write waits for the followers. With `acks=0`, a producer would merely not see its failures.
+pub(super) fn vary_leader_acks(reason: Reason) -> Reason {
+    reason.vary("acks").among(["1"])
 }

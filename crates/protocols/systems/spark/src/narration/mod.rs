@@ -2,16 +2,18 @@
 
 mod waits;
 
-use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Progress, Reason, WhatIf};
+use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Progress, Reason};
 use netsplit_sim::declare::{Aspect, Settings};
 use netsplit_sim::view::{Arg, Text};
 
 use crate::driver::JobState;
 use crate::history::JobEnd;
+use crate::invariants::{COMMITTED_ONCE, CORRECT_RESULT, SURVIVES_DRIVER_LOSS};
 use crate::member::{Member, Members};
 use waits::RunningJob;
 
 pub(crate) static NARRATOR: Narrator = Narrator::new(narrate, decide).with_costs(&[
+    Cost::Output("jobs_finished"),
     Cost::Increase("jobs_failed"),
     Cost::Increase("tasks_redone"),
     Cost::Peak("job_duration"),
@@ -23,10 +25,9 @@ fn decide(note: &Text, _: &Settings) -> Option<Reason> {
     Some(match note.id {
         "spark-executor-timed-out" => about_timeout(decision(Decision::Detect)),
         "spark-executor-disconnected" | "spark-executor-replaced" => decision(Decision::Detect),
-        "spark-gives-up-fetch" => decision(Decision::Detect).setting("fetch_retries"),
+        "spark-gives-up-fetch" => decision(Decision::Detect).adjustable("fetch_retries"),
         "spark-fails-stage" => decision(Decision::Detect).setting("stage_attempts"),
-        "spark-forgets-output" => decision(Decision::Discard)
-            .what_if(WhatIf::new("why-spark-if-shuffle-service").turn_on("shuffle_service")),
+        "spark-forgets-output" => decision(Decision::Discard).vary("shuffle_service"),
         "spark-launches-again" => decision(Decision::Reroute),
         "spark-speculates" => decision(Decision::Reroute).setting("speculation_multiplier"),
         "spark-submits-stage" if is_retry() => decision(Decision::Repair),
@@ -42,24 +43,20 @@ fn decide(note: &Text, _: &Settings) -> Option<Reason> {
 
 /// Turns the note about an aborted job into a wait, because the job stays aborted until the user submits another.
 fn aborted(note: &Text) -> Reason {
-    let (id, limit, trade_off) = match note.id {
-        "spark-aborts-task" => ("why-spark-task-limit", "task_failures", "why-spark-if-task-failures"),
-        "spark-aborts-stage" => ("why-spark-stage-limit", "stage_attempts", "why-spark-if-stage-attempts"),
-        _ => ("why-spark-commit-failed", "network_timeout", "why-spark-if-longer-timeout"),
+    let (id, limit) = match note.id {
+        "spark-aborts-task" => ("why-spark-task-limit", "task_failures"),
+        "spark-aborts-stage" => ("why-spark-stage-limit", "stage_attempts"),
+        _ => ("why-spark-commit-failed", "network_timeout"),
     };
-    let wait = Reason::blocking(Text { id, ..note.clone() }).setting(limit);
-    wait.what_if(WhatIf::new(trade_off).scale(limit, 4.0))
+    Reason::blocking(Text { id, ..note.clone() }).adjustable(limit)
 }
 
 fn about_timeout(reason: Reason) -> Reason {
-    let sooner = ["network_timeout", "timeout_interval", "heartbeat"];
-    let what_if = sooner.into_iter().fold(WhatIf::new("why-spark-if-timeout"), |it, id| it.scale(id, 0.1));
-    reason.setting("network_timeout").what_if(what_if)
+    reason.setting("network_timeout").vary_together(["network_timeout", "timeout_interval", "heartbeat"])
 }
 
 fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     let members = Members::of(context.nodes::<Member>());
-    let driver = members.driver.env.driver().0;
     let (progress, id) = if members.driver.job.state != JobState::Idle {
         RunningJob::new(context, members).add_waits(reasons)
     } else {
@@ -68,9 +65,9 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     let text = Text::new(id).with("job", members.driver.history.totals.jobs_started);
     reasons.push(Reason::progress(progress, text));
     reasons.push(Reason::standing_rule(Text::new("why-spark-rule")));
-    let has_driver_died = context.core.nodes[driver as usize].incarnation > 0;
-    let risk = if has_driver_died { "why-spark-risk-driver" } else { "why-spark-risk-store" };
-    reasons.push(Reason::risk(Aspect::Consistency, Text::new(risk)));
+    let risk = |id| Reason::risk(Aspect::Consistency, Text::new(id));
+    reasons.push(risk("why-spark-risk-driver").explains(&[SURVIVES_DRIVER_LOSS]));
+    reasons.push(risk("why-spark-risk-store").explains(&[CORRECT_RESULT, COMMITTED_ONCE]));
 }
 
 /// Explains why no job is running or scheduled, and returns the progress with its message.

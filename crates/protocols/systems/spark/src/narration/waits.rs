@@ -1,6 +1,6 @@
 //! The waits of a job that is running or about to be repeated: for executors, shuffle blocks, disks and the output store.
 
-use netsplit_parts::narration::{NarrationContext, Progress, Reason, ReasonKind, WhatIf};
+use netsplit_parts::narration::{NarrationContext, Progress, Reason, ReasonKind};
 use netsplit_sim::NodeId;
 use netsplit_sim::view::{Arg, Text};
 
@@ -135,7 +135,7 @@ impl<'a> RunningJob<'a> {
         let count = sources.iter().filter(|other| **other == source).count() as u64;
         let text =
             Text::new("why-spark-fetch").with("count", count).with("retries", self.config.fetch_retries);
-        Some(about_timeout(wait(text).awaiting([source])))
+        Some(about_timeout(wait(text).awaiting([source])).vary("fetch_retries").vary("shuffle_service"))
     }
 
     /// Describes an output store that some executor cannot write to.
@@ -183,8 +183,7 @@ impl<'a> RunningJob<'a> {
             Reason::blocking(Text::new("why-spark-executors-lost").with("count", left).with("hosts", hosts));
         // The startup time matters only once a host is back.
         let wait = if lost.iter().any(|host| self.answers(*host)) {
-            let sooner = WhatIf::new("why-spark-if-startup").scale("executor_startup", 0.25);
-            wait.with("host", "reachable").setting("executor_startup").what_if(sooner)
+            wait.with("host", "reachable").adjustable("executor_startup")
         } else {
             wait.with("host", "silent")
         };
@@ -199,19 +198,11 @@ impl<'a> RunningJob<'a> {
     }
 
     fn about_speculation(&self, wait: Reason) -> Reason {
-        let wait = wait
-            .with("speculation", if self.config.speculation { "on" } else { "off" })
+        wait.with("speculation", if self.config.speculation { "on" } else { "off" })
             .with("percent", (self.config.speculation_quantile * 100.0).round() as u64)
-            .setting("speculation");
-        let earlier = WhatIf::new("why-spark-if-earlier-copies")
-            .scale("speculation_quantile", 0.5)
-            .scale("speculation_multiplier", 0.5);
-        if self.config.speculation {
-            wait.what_if(earlier)
-        } else {
-            wait.what_if(WhatIf::new("why-spark-if-speculation").turn_on("speculation"))
-                .what_if(earlier.turn_on("speculation"))
-        }
+            .setting("speculation")
+            .vary_together(["speculation", "speculation_quantile"])
+            .vary("speculation_multiplier")
     }
 
     /// Describes the faults on disks and processors that the job does not need at the moment.

@@ -1,13 +1,12 @@
-//! Hands the current bottleneck to the [narrator](crate::narration) as a wait, with the changes that address its cause.
+//! Hands the current bottleneck to the [narrator](crate::narration) as a wait, with the settings that address its cause.
 
-use netsplit_parts::narration::{Reason, WhatIf};
-use netsplit_sim::declare::Value;
+use netsplit_parts::narration::Reason;
 use netsplit_sim::view::Text;
 
 use super::limits::{Effect, Limit};
 use super::observer::TICK;
 use super::outage::Outage;
-use super::sentence::{LOW_HIT_RATE, MANY_RETRIES};
+use super::sentence::{LOW_HIT_RATE, MANY_RETRIES, MOST};
 use super::symptoms::Evidence;
 use super::{Cause, Finding};
 use crate::ledger::activity::Sum;
@@ -32,6 +31,8 @@ pub(crate) struct Assessment {
     pub is_essential: Vec<bool>,
     /// By part, whether calls to it fail quickly without an answer.
     pub refuses_calls: Vec<bool>,
+    /// The settings that would add capacity where it is scarcest, even if no part is a bottleneck.
+    pub capacity_settings: Vec<String>,
 }
 
 impl Run<'_> {
@@ -45,6 +46,7 @@ impl Run<'_> {
             avoids_region: sentence.id == REGION_AVOIDED,
             is_essential: (0..evidence.parts.len()).map(|part| evidence.is_essential(part)).collect(),
             refuses_calls: evidence.parts.iter().map(|symptoms| symptoms.refuses_calls).collect(),
+            capacity_settings: evidence.scarcest_capacity(),
             wait: match (sentence.id, finding) {
                 ("design-tolerated" | "design-degraded" | "design-degraded-cluster" | REGION_AVOIDED, _) => {
                     Some(Reason::tolerated(sentence))
@@ -66,20 +68,23 @@ impl Evidence<'_> {
         };
         let wait = if self.is_down() { wait } else { wait.at_most_degrading() };
         let wait = wait.awaiting(finding.culprit().into_iter().flat_map(|part| self.run.nodes(part)));
+        let setting = |id| self.spec(finding.part).setting(id);
         let wait = match finding.cause {
             Cause::Saturated(usage) => self.relieve(wait, finding.part, usage),
             Cause::Limit(limit) | Cause::LimitOrOutage(limit) => self.raise(wait, finding.part, limit),
             Cause::Timeouts | Cause::Unanswered => self.wait_longer(wait, finding.part),
-            Cause::StaleConnections(_) => self.renew_connections(wait, finding.part),
-            Cause::Slow(..) => {
-                wait.what_if(self.spec(finding.part).double("workers", "why-design-if-workers"))
+            Cause::StaleConnections(_) => {
+                wait.adjustable(setting("pool_lifetime")).vary(setting("pool_write_test"))
             }
-            Cause::RetryDelay(_) => self.give_up_at_once(wait, finding.part),
+            Cause::Slow(..) | Cause::Backlog => wait.vary(setting("workers")).vary(setting("nodes")),
+            Cause::RetryDelay(_) => wait.vary(setting("1.max_attempts")).vary(setting("1.retry_delay")),
             Cause::DoomedOrders(orders) if let Some(consumer) = orders.history.consumer => {
-                self.give_up_at_once(wait, consumer.into())
+                wait.vary(self.spec(consumer.into()).setting("1.max_attempts"))
             }
-            Cause::NoCheckpoint => wait
-                .what_if(self.spec(finding.part).double("checkpoint_timeout", "why-design-if-long-timeout")),
+            Cause::NoCheckpoint => wait.vary(setting("checkpoint_timeout")),
+            Cause::Errors => {
+                self.calls_to(finding.part).fold(wait, |wait, calls| wait.vary(calls.setting("retries")))
+            }
             _ => wait,
         };
         let is_blocked = |calls: &Dependency<'_>| match finding.blocked {
@@ -87,7 +92,7 @@ impl Evidence<'_> {
             None => calls.step.is_some() && self.parts[finding.part].has_timeouts,
         };
         Some(match self.calls_to(finding.part).find(is_blocked) {
-            Some(calls) => calls.suggest_failing_fast(wait),
+            Some(calls) => calls.vary_failing_fast(wait),
             None => wait,
         })
     }
@@ -113,66 +118,72 @@ impl Evidence<'_> {
         self.run.design().dependencies().filter(move |it| it.target == part || Some(it.target) == router)
     }
 
-    /// Suggests less load for a saturated part if some of it is avoidable, and then more capacity.
+    /// Varies the avoidable load on a saturated part, and its capacity.
     fn relieve(&self, wait: Reason, part: usize, usage: Usage) -> Reason {
-        let spec = self.spec(part);
-        let mut changes: Vec<WhatIf> = Vec::new();
+        let mut settings = Vec::new();
         if self.retry_share(part) >= MANY_RETRIES {
-            changes.extend(self.calls_to(part).find_map(|calls| calls.fewer_retries()));
+            settings.extend(self.calls_to(part).find_map(|calls| calls.retry_limit()));
         }
         let misses_often =
             |cache: &usize| self.run.stats(*cache).hit_rate.is_some_and(|it| it < LOW_HIT_RATE);
         if let Some(cache) = self.cache_before(part).filter(misses_often) {
-            changes.push(match self.is_full(cache) {
-                true => self.spec(cache).double("capacity", "why-design-if-capacity"),
-                false => WhatIf::new("why-design-if-leases").turn_on(self.spec(cache).setting("leases")),
-            });
+            settings.push(self.spec(cache).setting(if self.is_full(cache) { "capacity" } else { "leases" }));
         }
-        let resource = match usage.resource {
-            Resource::Workers => Some(("workers", "why-design-if-workers")),
-            Resource::Cpu if spec.category == Category::Store => Some(("cores", "why-design-if-cores")),
-            Resource::Cpu if spec.category == Category::Service => Some(("cpu", "why-design-if-cores")),
-            Resource::Connections => Some(("pool_size", "why-design-if-pool")),
-            Resource::Cpu | Resource::Disk => None,
-        };
-        changes.extend(resource.map(|(id, trade_off)| spec.double(id, trade_off)));
+        let capacity = self.capacity_settings(part, usage);
+        let setting = capacity.first().cloned();
+        settings.extend(capacity);
         let own_calls = self.run.design().dependencies().filter(|calls| calls.caller == part);
-        changes.extend(self.calls_to(part).chain(own_calls).find_map(|calls| calls.batch()));
-        if spec.category == Category::Service {
-            changes.push(spec.double("nodes", "why-design-if-instances"));
-        }
-        let wait = changes.into_iter().fold(wait, Reason::what_if);
-        resource.into_iter().fold(wait, |wait, (id, _)| wait.setting(spec.setting(id)))
+        settings.extend(self.calls_to(part).chain(own_calls).find_map(|calls| calls.repetitions()));
+        settings.into_iter().fold(Reason { setting, ..wait }, Reason::vary)
     }
 
-    /// Suggests a higher limit. The sentence names the setting already.
-    fn raise(&self, wait: Reason, part: usize, limit: Limit) -> Reason {
-        const MORE_LOAD: &str = "why-design-if-higher-limit";
+    /// Returns the setting for the size of a part's resource, if it has one, and then that for a service's instances.
+    fn capacity_settings(&self, part: usize, usage: Usage) -> Vec<String> {
         let spec = self.spec(part);
+        let size = match (usage.resource, spec.category) {
+            (Resource::Workers, _) => Some("workers"),
+            (Resource::Cpu, Category::Store) => Some("cores"),
+            (Resource::Cpu, Category::Service) => Some("cpu"),
+            (Resource::Connections, _) => Some("pool_size"),
+            (Resource::Cpu | Resource::Disk, _) => None,
+        };
+        let instances = (spec.category == Category::Service).then_some("nodes");
+        size.into_iter().chain(instances).map(|id| spec.setting(id)).collect()
+    }
+
+    /// Returns the capacity settings of the busiest part, and of the one at which calls have queued the longest so far.
+    fn scarcest_capacity(&self) -> Vec<String> {
+        let usages = || (0..self.parts.len()).filter_map(|part| Some((part, self.parts[part].busiest?)));
+        let queue_time = |(part, _): &(usize, Usage)| {
+            let sums = &self.run.ledger().activity.parts[*part];
+            sums[Sum::QueueTime] + sums[Sum::PoolTime]
+        };
+        let busiest = usages().filter(|(_, it)| it.load >= MOST).max_by(|a, b| a.1.load.total_cmp(&b.1.load));
+        let most_queued = usages().filter(|it| queue_time(it) > 0).max_by_key(queue_time);
+        busiest
+            .into_iter()
+            .chain(most_queued)
+            .flat_map(|(part, usage)| self.capacity_settings(part, usage))
+            .collect()
+    }
+
+    /// Varies a limit and its alternatives. The sentence names the setting already.
+    fn raise(&self, wait: Reason, part: usize, limit: Limit) -> Reason {
+        let spec = self.spec(part);
+        let wait = wait.vary(spec.setting(limit.setting));
         match limit.effect {
-            Effect::RateLimits(endpoint) => {
-                let own = spec.endpoints.get(endpoint).map(|it| format!("{}.rate_limit", it.name));
-                let ids = own.as_deref().into_iter().chain(["rate_limit"]);
-                ids.map(|id| spec.double(id, MORE_LOAD)).fold(wait, Reason::what_if)
+            Effect::RateLimits(index) if let Some(endpoint) = spec.endpoints.get(index) => {
+                wait.vary(spec.setting(&format!("{}.rate_limit", endpoint.name)))
             }
-            Effect::Overflows => wait.what_if(spec.double("maxconn", MORE_LOAD)),
+            Effect::Overflows => wait.vary(spec.setting("maxconn")),
             Effect::RefusesConnections => {
-                wait.what_if(spec.double(limit.setting, MORE_LOAD)).what_if(self.smaller_pools(part))
+                wait.vary_together(self.callers_of(part).map(|caller| self.spec(caller).setting("pool_size")))
             }
-            // Its setting may just as well be too high.
-            Effect::NoLeader => wait,
-            _ if limit.is_timeout() => wait.what_if(spec.double(limit.setting, "why-design-if-long-timeout")),
-            _ => wait.what_if(spec.double(limit.setting, MORE_LOAD)),
+            _ => wait,
         }
     }
 
-    /// Suggests that a consumer treat the first failure of a message as final.
-    fn give_up_at_once(&self, wait: Reason, consumer: usize) -> Reason {
-        let setting = self.spec(consumer).setting("1.max_attempts");
-        wait.what_if(WhatIf::new("why-design-if-final").set(setting, Value::Int(1)))
-    }
-
-    /// Suggests a longer timeout for the caller that gives up on a part.
+    /// Varies the timeout of the caller that gives up on a part.
     fn wait_longer(&self, wait: Reason, part: usize) -> Reason {
         let impatient = self.timed_out_caller(part).and_then(|(caller, timeout)| {
             let has_timeout =
@@ -180,6 +191,6 @@ impl Evidence<'_> {
             self.calls_to(part).find(|calls| calls.caller == caller && has_timeout(calls))
         });
         let Some(calls) = impatient else { return wait };
-        wait.setting(calls.setting("timeout")).what_if(calls.longer_timeout("why-design-if-long-timeout"))
+        wait.adjustable(calls.setting("timeout"))
     }
 }
