@@ -36,10 +36,23 @@ explain-cause-recording = Die Ursache wurde nicht geprüft, weil sich eine Aufze
 explain-fix = Mit { $settings } tritt die Verletzung in einer Wiederholung nicht auf.
 explain-fix-this-run = Mit { $settings } tritt die Verletzung in einer Wiederholung nicht auf. In anderen Läufen kann sie weiterhin vorkommen.
 explain-fix-bug = Dieser Lauf enthält den eingebauten Fehler „{ $bug }“. In einer Wiederholung ohne ihn tritt die Verletzung nicht auf.
-explain-fix-price = Das kostet Verfügbarkeit: Die Zahl der gescheiterten Anfragen steigt von { $before } auf { $after }.
 explain-fix-gives-up = Dafür entfällt eine andere Garantie: „{ $guarantee }“
-explain-fix-none = Die Wiederholungen haben einige andere Werte für { $settings } ausprobiert, aber keiner davon verhindert das zuverlässig, ohne das System lahmzulegen.
-explain-fix-fewer = Mit { $settings } sinkt die Zahl der gescheiterten Anfragen in einer Wiederholung von { $before } auf { $after }.
+explain-fix-none = { $count ->
+    [0] Das System nennt keine Einstellung, die hier helfen könnte.
+   *[other] Die Wiederholungen fanden keine Einstellung, die diesen Schaden halbiert, ohne einen schlimmeren zu verursachen. Sie probierten andere Werte für { $settings }.
+ }
+explain-until-back = { $which ->
+    [only] Nichts hilft, bis { $names } wieder läuft.
+    [all] Nichts hilft, bis { $names } wieder laufen.
+   *[any] Nichts hilft, bis einer der Knoten { $names } wieder läuft.
+ }
+explain-until-ends = { $which ->
+    [only] Nichts hilft, bis die Störung { $names } endet.
+    [all] Nichts hilft, bis die Störungen { $names } enden.
+   *[any] Nichts hilft, bis eine der Störungen { $names } endet.
+ }
+explain-until-healed = Nichts hilft, bis die Partition endet.
+explain-algorithm = Algorithmus
 explain-setting-on = eingeschalteter Option „{ $setting }“
 explain-setting-off = ausgeschalteter Option „{ $setting }“
 explain-setting-option = „{ $setting }“ auf „{ $value }“

@@ -11,7 +11,6 @@ service-detail-latency = Anfragen dauern etwa { $median }
 service-detail-instant = Anfragen dauern weniger als 1 ms
 service-detail-quiet = In der letzten Sekunde endete keine Anfrage
 service-detail-starting = Der erste Leader ist noch nicht bereit
-service-detail-silent = Seit { $time } gelingt keine Anfrage
 service-detail-never = Bisher ist keine Anfrage gelungen
 service-detail-failures = Letzte Sekunde: { $lost } von { $all } gescheitert
 service-detail-failures-in-period = Letzte { $period }: { $lost } von { $all } gescheitert

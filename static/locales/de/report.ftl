@@ -1,45 +1,11 @@
 report-no-faults = Es wurde keine Störung ausgelöst
-report-violation = Das System arbeitete weiter, aber die Störung führte zu einer Verletzung
-report-lost-writes = { $count ->
-    [one] Ein bestätigter Schreibvorgang ging verloren
-   *[other] { $count } bestätigte Schreibvorgänge gingen verloren
- }
-report-after = { $count ->
-    [0] nach dem ersten Schritt
-    [one] nach der Störung
-   *[other] nach der ersten Störung
- }
+report-no-more-harm = Die Störung hat den Schaden früherer Störungen nicht vergrößert
 report-requests-no-requests = Seit der Störung hat keine Anfrage geendet
 report-requests-unharmed = Keine Anfrage scheiterte oder war ungewöhnlich langsam
 report-requests-other-costs = Keine Anfrage scheiterte oder war langsam, aber die Störung hatte andere Kosten
 report-requests-no-worse = Etwa so viele Anfragen wie ohne die Störung scheiterten oder waren langsam
-report-requests-worse = Mehr Anfragen als ohne die Störung scheiterten oder waren langsam
-report-requests-resumed = { $time } { $after } waren Anfragen wieder erfolgreich
-report-requests-normal = { $time } { $after } liefen die Anfragen wieder normal
-report-requests-partly-resumed = { $time } { $after } waren Anfragen wieder erfolgreich, aber manche { $trouble ->
-    [failed] scheitern noch
-    [slow] sind noch langsam
-   *[both] scheitern noch oder sind langsam
- }
-report-requests-degraded = { $time } { $after } { $trouble ->
-    [failed] scheitern noch manche Anfragen
-    [slow] sind manche Anfragen noch langsam
-   *[both] scheitern noch manche Anfragen oder sind langsam
- }
-report-requests-still-degraded = Manche Anfragen { $trouble ->
-    [failed] scheitern weiterhin
-    [slow] sind weiterhin langsam
-   *[both] scheitern weiterhin oder sind langsam
- }
-report-requests-down = Seit { $time } ist keine Anfrage gelungen
 report-work-unharmed = Die Störung hat das System weder angehalten noch eingeschränkt
 report-work-other-costs = Das System arbeitete weiter, aber die Störung hatte Kosten
-report-work-finished = Etwa { $time } { $after } war die Arbeit erledigt
-report-work-normal = Etwa { $time } { $after } lief das System wieder normal
-report-work-degraded = { $time } { $after } ist das System noch eingeschränkt
-report-work-down = Das System stockt seit etwa { $time }
-report-work-failed-at-once = Das System gab sofort auf
-report-work-failed = Das System gab etwa { $time } { $after } auf
 report-kind-fault = Störung.
 report-kind-healed = Behoben.
 report-kind-waiting = Warten.
@@ -59,12 +25,22 @@ report-resumes = { $nodes } { $count ->
    *[other] laufen weiter.
  }
 report-partition-heals = Die Partition endet.
-report-step-resumed = Eine Anfrage gelingt wieder.
-report-step-partly-resumed = Manche Anfragen gelingen wieder.
-report-step-last-trouble = Die letzte gescheiterte oder langsame Anfrage endet.
-report-step-normal = Die Anfragen laufen wieder normal.
-report-step-work-resumes = Das System stockt nicht mehr und ist nicht mehr eingeschränkt.
-report-step-work-finished = Die Arbeit ist erledigt.
+report-step-resumed = { $scope ->
+    [writes] Ein Schreibvorgang gelingt wieder.
+    [reads] Ein Lesevorgang gelingt wieder.
+    [clients] Anfragen von { $clients } gelingen wieder.
+   *[all] Eine Anfrage gelingt wieder.
+ }
+report-step-work-resumes = Das System stockt nicht mehr.
+report-end-lost = { $count ->
+    [one] Ein bestätigter Schreibvorgang ist verloren
+   *[other] { $count } bestätigte Schreibvorgänge sind verloren
+ }
+report-earlier-faults = { $count ->
+    [one] Eine frühere Störung dauert an: { $faults }.
+   *[other] Frühere Störungen dauern an: { $faults }.
+ }
+report-fault-since = „{ $name }“ (seit { $time })
 report-since = Das begann bei { $time }.
 report-no-target = Die Störung ändert nichts, weil ihr Ziel fehlt oder schon in diesem Zustand ist.
 report-no-writes = Der Knoten schreibt in diesem Lauf nichts auf seine Platte und bemerkt die Störung daher nicht.
@@ -74,7 +50,7 @@ report-no-reaction-drift = Die Timer des Knotens laufen in einem anderen Tempo, 
 report-no-reaction-clock = Die Uhr des Knotens geht falsch, aber Timeouts nutzen eine monotone Uhr, und das System reagiert nicht.
 report-no-reaction-slow = Die Verzögerung ist zu kurz, als dass das System reagiert.
 report-phase-detection = Erkennung
-report-phase-election = Wahl
+report-phase-election = Failover
 report-phase-reaction = Reaktion
 report-phase-repair = Reparatur
 report-phase-fault = Bis zum Ende der Störung
@@ -82,12 +58,19 @@ report-phase-clients = Neuer Versuch der Clients
 report-phase-recovery = Bis zum Normalbetrieb
 report-phase-waiting = Wartet noch
 report-cost-failed = Gescheiterte Anfragen
+report-cost-outage = { $scope ->
+    [writes] Längste Zeit ohne gelungenen Schreibvorgang
+    [reads] Längste Zeit ohne gelungenen Lesevorgang
+    [clients] Längste Zeit ohne Erfolg für einen Client
+   *[all] Längste Zeit ohne Erfolg
+ }
 report-cost-slow = Andere Anfragen, die länger als { $time } dauerten
 report-cost-slowest = Langsamste Anfrage
 report-cost-median = Median der Latenz
 report-cost-succeeded = Erfolgreiche Anfragen
 report-cost-lost-writes = Verlorene bestätigte Schreibvorgänge
 report-cost-anomalies = Veraltete oder widersprüchliche Ergebnisse
+report-cost-time-stalled = Zeit im Stocken
 report-cost-time-stuck = Zeit im Stocken oder eingeschränkt
 report-cost-finished-at = Fertig bei
 report-cost-unfinished = nicht fertig
@@ -95,19 +78,20 @@ report-cost-share = { $count } von { $all }
 report-cost-worst = { $name }, schlechtester Wert
 report-cost-increase = { $name }
 report-if-prevents = Die Verletzung tritt nicht auf.
-report-if-still-violated = Das hilft nicht. Die Verletzung tritt weiterhin auf.
-report-if-no-help = Das hilft nicht.
-report-if-little-help = Das hilft nur wenig.
-report-if-worse = Das macht es schlimmer.
+report-if-fewer = Verletzungen: { $new } statt { $old }.
+report-if-catches-up = Die Arbeit fällt weniger weit zurück.
+report-if-little-help = Das hilft, beseitigt aber nicht zuverlässig die Hälfte des Schadens.
 report-if-figure = { $name }: { $new } statt { $old }.
+report-if-longer = Beide Läufe gehen bis { $time } weiter.
 report-heading-rule = Die entscheidende Regel
 report-heading-general-rule = Die allgemeine Regel des Systems
 report-heading-cost = Kosten seit der Störung
 report-heading-this-run = Dieser Lauf
 report-heading-no-fault = Ohne Störung
+report-heading-without-fault = Ohne diese Störung
 report-heading-what-if = Was wäre, wenn
 report-heading-trade-off = Preis
 report-fault-choice = Die Störung, um die es geht
-report-what-if-method = Mit demselben Seed und denselben Störungen geprüft
+report-what-if-method = Mit denselben Störungen und drei Seeds geprüft
 report-replay = Wiederholen
 report-update = Bis zur Abspielposition erweitern

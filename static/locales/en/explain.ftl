@@ -41,10 +41,23 @@ explain-cause-recording = The cause was not checked, because a recording cannot 
 explain-fix = With { $settings }, the violation does not occur in a replay.
 explain-fix-this-run = With { $settings }, the violation does not occur in a replay, although other runs may still have it.
 explain-fix-bug = This run has the planted bug “{ $bug }”. In a replay without the bug, the violation does not occur.
-explain-fix-price = The price is availability: the number of failed requests rises from { $before } to { $after }.
 explain-fix-gives-up = That setting gives up another guarantee: “{ $guarantee }”
-explain-fix-none = The replays tried some other values for { $settings }, but none of those reliably prevents this while keeping the system working.
-explain-fix-fewer = With { $settings }, the number of failed requests falls from { $before } to { $after } in a replay.
+explain-fix-none = { $count ->
+    [0] The system names no setting that could help here.
+   *[other] The replays found no setting that removes half of this harm without causing a worse one. They tried other values for { $settings }.
+ }
+explain-until-back = { $which ->
+    [only] Nothing helps until { $names } is back.
+    [all] Nothing helps until { $names } are back.
+   *[any] Nothing helps until one of { $names } is back.
+ }
+explain-until-ends = { $which ->
+    [only] Nothing helps until the fault { $names } ends.
+    [all] Nothing helps until the faults { $names } end.
+   *[any] Nothing helps until one of the faults { $names } ends.
+ }
+explain-until-healed = Nothing helps until the partition heals.
+explain-algorithm = Algorithm
 explain-setting-on = “{ $setting }” turned on
 explain-setting-off = “{ $setting }” turned off
 explain-setting-option = “{ $setting }” set to “{ $value }”

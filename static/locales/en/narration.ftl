@@ -15,7 +15,6 @@ service-detail-latency = Requests take about { $median }
 service-detail-instant = Requests take less than 1 ms
 service-detail-quiet = No request has ended in the last second
 service-detail-starting = The first leader is not ready yet
-service-detail-silent = No request has succeeded for { $time }
 service-detail-never = No request has succeeded yet
 service-detail-failures = { $lost } of { $all } failed in the last second
 service-detail-failures-in-period = { $lost } of { $all } failed in the last { $period }

@@ -1,49 +1,15 @@
 # "What happened": the report on a fault.
 
-## The outcome, as a headline. $trouble is "failed", "slow" or "both", and $after is report-after.
+## The headline, if the fault did no harm. Otherwise it is in harm.ftl.
 
 report-no-faults = No fault has been injected
-report-violation = The system kept working, but the fault led to a violation
-report-lost-writes = { $count ->
-    [one] An acknowledged write was lost
-   *[other] { $count } acknowledged writes were lost
- }
-report-after = { $count ->
-    [0] after the first step
-    [one] after the fault
-   *[other] after the first fault
- }
+report-no-more-harm = The fault added nothing to the harm from earlier faults
 report-requests-no-requests = No request has ended since the fault
 report-requests-unharmed = No request failed or was unusually slow
 report-requests-other-costs = No request failed or was slow, but the fault had other costs
 report-requests-no-worse = About as many requests failed or were slow as without the fault
-report-requests-worse = More requests failed or were slow than without the fault
-report-requests-resumed = Requests resumed { $time } { $after }
-report-requests-normal = Requests were back to normal { $time } { $after }
-report-requests-partly-resumed = Requests resumed { $time } { $after }, but some { $trouble ->
-    [failed] still fail
-    [slow] are still slow
-   *[both] still fail or are slow
- }
-report-requests-degraded = Some requests { $trouble ->
-    [failed] still fail
-    [slow] are still slow
-   *[both] still fail or are slow
- } { $time } { $after }
-report-requests-still-degraded = Some requests { $trouble ->
-    [failed] still fail
-    [slow] are still slow
-   *[both] still fail or are slow
- }
-report-requests-down = No request has succeeded for { $time }
 report-work-unharmed = The fault did not stall or degrade the system
 report-work-other-costs = The system kept working, but the fault had a cost
-report-work-finished = The work was finished about { $time } { $after }
-report-work-normal = The system was back to normal about { $time } { $after }
-report-work-degraded = The system is still degraded { $time } { $after }
-report-work-down = The system has been stalled for about { $time }
-report-work-failed-at-once = The system gave up at once
-report-work-failed = The system gave up about { $time } { $after }
 
 ## Steps
 
@@ -66,12 +32,22 @@ report-resumes = { $nodes } { $count ->
    *[other] resume.
  }
 report-partition-heals = The partition heals.
-report-step-resumed = A request succeeds again.
-report-step-partly-resumed = Some requests succeed again.
-report-step-last-trouble = The last failed or slow request ends.
-report-step-normal = Requests are back to normal.
-report-step-work-resumes = The system is no longer stalled or degraded.
-report-step-work-finished = The work is finished.
+report-step-resumed = { $scope ->
+    [writes] A write succeeds again.
+    [reads] A read succeeds again.
+    [clients] Requests from { $clients } begin to succeed again.
+   *[all] A request succeeds again.
+ }
+report-step-work-resumes = The system is no longer stalled.
+report-end-lost = { $count ->
+    [one] One acknowledged write is lost
+   *[other] { $count } acknowledged writes are lost
+ }
+report-earlier-faults = { $count ->
+    [one] An earlier fault is still in effect: { $faults }.
+   *[other] Earlier faults are still in effect: { $faults }.
+ }
+report-fault-since = “{ $name }” (since { $time })
 report-since = This began at { $time }.
 report-no-target = The fault changes nothing, because its target is missing or already in that state.
 report-no-writes = The node writes nothing to its disk in this run, so it does not notice.
@@ -84,7 +60,7 @@ report-no-reaction-slow = The delay is too short to make the system react.
 ## The phases of an outage
 
 report-phase-detection = Detection
-report-phase-election = Election
+report-phase-election = Failover
 report-phase-reaction = Reaction
 report-phase-repair = Repair
 report-phase-fault = Until the fault ends
@@ -95,12 +71,19 @@ report-phase-waiting = Still waiting
 ## Costs. $name is the name of a chart.
 
 report-cost-failed = Failed requests
+report-cost-outage = { $scope ->
+    [writes] Longest time without a successful write
+    [reads] Longest time without a successful read
+    [clients] Longest time without a success, for one client
+   *[all] Longest time without a success
+ }
 report-cost-slow = Other requests slower than { $time }
 report-cost-slowest = Slowest request
 report-cost-median = Median latency
 report-cost-succeeded = Successful requests
 report-cost-lost-writes = Acknowledged writes lost
 report-cost-anomalies = Stale or inconsistent results
+report-cost-time-stalled = Time stalled
 report-cost-time-stuck = Time stalled or degraded
 report-cost-finished-at = Finished at
 report-cost-unfinished = not finished
@@ -111,11 +94,11 @@ report-cost-increase = { $name }
 ## What if
 
 report-if-prevents = The violation does not occur.
-report-if-still-violated = It does not help. The violation still occurs.
-report-if-no-help = It does not help.
-report-if-little-help = It helps only a little.
-report-if-worse = It makes things worse.
+report-if-fewer = Violations: { $new } instead of { $old }.
+report-if-catches-up = The work falls less far behind.
+report-if-little-help = It helps, but does not reliably remove half of the harm.
 report-if-figure = { $name }: { $new } instead of { $old }.
+report-if-longer = Both runs continue to { $time }.
 
 ## Headings
 
@@ -124,12 +107,13 @@ report-heading-general-rule = The system's general rule
 report-heading-cost = Cost since the fault
 report-heading-this-run = This run
 report-heading-no-fault = No fault
+report-heading-without-fault = Without this fault
 report-heading-what-if = What if
 report-heading-trade-off = Trade-off
 
 ## The drawer
 
 report-fault-choice = The fault to report on
-report-what-if-method = Tested with the same seed and faults
+report-what-if-method = Tested with the same faults and three seeds
 report-replay = Replay
 report-update = Extend to the playhead

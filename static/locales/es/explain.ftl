@@ -36,10 +36,23 @@ explain-cause-recording = La causa no se comprobó, porque una grabación no se 
 explain-fix = Con { $settings }, la violación no ocurre al repetir la ejecución.
 explain-fix-this-run = Con { $settings }, la violación no ocurre al repetir la ejecución, aunque puede ocurrir en otras.
 explain-fix-bug = Esta ejecución tiene el error intencionado «{ $bug }». Al repetirla sin él, la violación no ocurre.
-explain-fix-price = El precio es la disponibilidad: las peticiones fallidas pasan de { $before } a { $after }.
 explain-fix-gives-up = A cambio se pierde otra garantía: «{ $guarantee }»
-explain-fix-none = Las repeticiones probaron algunos otros valores de { $settings }, pero ninguno lo evita de forma fiable sin detener el sistema.
-explain-fix-fewer = Con { $settings }, las peticiones fallidas bajan de { $before } a { $after } al repetir la ejecución.
+explain-fix-none = { $count ->
+    [0] El sistema no indica ningún ajuste que pueda ayudar aquí.
+   *[other] Las repeticiones no encontraron ningún ajuste que elimine la mitad de este daño sin causar uno peor. Probaron otros valores de { $settings }.
+ }
+explain-until-back = { $which ->
+    [only] Nada ayuda hasta que vuelva { $names }.
+    [all] Nada ayuda hasta que vuelvan { $names }.
+   *[any] Nada ayuda hasta que vuelva uno de los nodos { $names }.
+ }
+explain-until-ends = { $which ->
+    [only] Nada ayuda hasta que termine el fallo { $names }.
+    [all] Nada ayuda hasta que terminen los fallos { $names }.
+   *[any] Nada ayuda hasta que termine uno de los fallos { $names }.
+ }
+explain-until-healed = Nada ayuda hasta que termine la partición.
+explain-algorithm = Algoritmo
 explain-setting-on = la opción «{ $setting }» activada
 explain-setting-off = la opción «{ $setting }» desactivada
 explain-setting-option = «{ $setting }» en «{ $value }»

@@ -11,7 +11,6 @@ service-detail-latency = Las peticiones tardan unos { $median }
 service-detail-instant = Las peticiones tardan menos de 1 ms
 service-detail-quiet = Ninguna petición terminó en el último segundo
 service-detail-starting = El primer líder aún no está listo
-service-detail-silent = Ninguna petición con éxito desde hace { $time }
 service-detail-never = Aún no ha tenido éxito ninguna petición
 service-detail-failures = Último segundo: fallan { $lost } de { $all }
 service-detail-failures-in-period = Últimos { $period }: fallan { $lost } de { $all }

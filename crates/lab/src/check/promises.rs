@@ -199,6 +199,20 @@ pub fn check_one(experiment: &Experiment, id: &str, step_budget: u64) -> Option<
     run_checks(experiment, request).into_iter().find(|result| result.id == id)
 }
 
+/// The violations of one promise, or of all declared promises and all invariants. The worst grade comes first.
+pub(crate) fn violations(
+    experiment: &Experiment,
+    promise: Option<&str>,
+    step_budget: u64,
+) -> Vec<CheckResult> {
+    let results = match promise {
+        Some(id) => Vec::from_iter(check_one(experiment, id, step_budget)),
+        None => check_declared(experiment, step_budget),
+    };
+    let with_grade = |grade: Grade| results.iter().filter(move |result| result.grade == grade).cloned();
+    [Grade::Broken, Grade::NeverPromised, Grade::AssumptionBroken].into_iter().flat_map(with_grade).collect()
+}
+
 /// Which consistency models to check.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Scope {

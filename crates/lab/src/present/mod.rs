@@ -8,7 +8,7 @@
 //! that has been simulated, which is later than the cursor after a rewind.
 //!
 //! [`stage`] prepares the map and the board, and [`narration`] the caption above them. [`kubernetes`] answers `kubectl`, and
-//! [`monitoring`] fills the dashboard.
+//! [`monitoring`] fills the dashboard. [`harm`] says what went wrong, for the status line and for explanations.
 
 pub mod breakpoint_choices;
 pub mod causality;
@@ -18,6 +18,7 @@ pub mod design;
 pub mod event_log;
 pub mod export;
 pub mod frame;
+pub mod harm;
 pub mod kubernetes;
 pub mod monitoring;
 pub mod narration;

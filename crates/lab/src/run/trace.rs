@@ -84,6 +84,16 @@ pub(crate) fn total_events(experiment: &Experiment, simulation: &dyn Simulation)
     cores(experiment, simulation).map(|(_, core)| core.events).sum()
 }
 
+/// Simulates up to `time`. Returns `None` if the run takes more than `event_limit` events.
+pub(crate) fn advance_within(run: &mut Experiment, time: u64, event_limit: u64) -> Option<()> {
+    while !run.advance(time, event_limit).done {
+        if total_events(run, run.simulation.as_ref()) >= event_limit {
+            return None;
+        }
+    }
+    Some(())
+}
+
 /// Appends the records that `simulation` has written since it had these counts, in the order of their times.
 pub(crate) fn read_trace(
     experiment: &Experiment,

@@ -128,6 +128,13 @@ impl<'a> Validator<'a> {
         // A preset such as MongoDB's "4.4" may be written as a JSON number.
         let preset = preset.map(|name| if name.is_number() { json::compact(&name).into() } else { name });
 
+        // Among the parameters, it is an override, as a fix or `--set` writes it.
+        if let Some(id) =
+            map.get_mut("params").and_then(|params| params.as_object_mut()?.shift_remove("algorithm"))
+        {
+            map.insert("algorithm".to_owned(), id);
+        }
+
         // Select the algorithm by its id, by a product's name, or else by the preset.
         let pattern_id = map.get("pattern");
         let candidates =

@@ -23,7 +23,7 @@ const FEATURES: &[(&str, &[&str], &[&str])] = &[
     (STYLES, &[], &[]),
     (TWINS, &[VIEWER], &["twins"]),
     (SPEECH, &[], &["speech"]),
-    (NARRATION, &[VIEWER], &["narration"]),
+    (NARRATION, &[VIEWER], &["harm", "narration"]),
     (
         WORKBENCH,
         &[COMPARE, STYLES],

@@ -45,22 +45,28 @@ impl Job for ExplainJob {
     }
 }
 
-struct ExplainRunner(Result<Explainer, String>);
+struct ExplainRunner {
+    explainer: Result<Explainer, String>,
+    has_replied: bool,
+}
 
 pub fn new_runner() -> Box<dyn Runner> {
-    Box::new(ExplainRunner(Err(String::new())))
+    Box::new(ExplainRunner { explainer: Err(String::new()), has_replied: false })
 }
 
 impl Runner for ExplainRunner {
     fn begin(&mut self, request: &str) -> bool {
         let Some((scenario, question, until)) = decode::<Request>(request) else { return false };
-        self.0 = Explainer::new(&scenario, &question, until).map_err(|error| error.to_string());
+        self.explainer = Explainer::new(&scenario, &question, until).map_err(|error| error.to_string());
+        self.has_replied = false;
         true
     }
 
     fn advance(&mut self, send: &mut dyn FnMut(&str)) -> bool {
-        let is_finished = self.0.as_mut().map_or(true, Explainer::step);
-        send(&encode(&(self.0.as_ref().map(Explainer::explanation), is_finished)));
+        // The first reply has only the headline and the costs, which are ready at once.
+        let is_finished = std::mem::replace(&mut self.has_replied, true)
+            && self.explainer.as_mut().map_or(true, Explainer::step);
+        send(&encode(&(self.explainer.as_ref().map(Explainer::explanation), is_finished)));
         is_finished
     }
 }

@@ -72,7 +72,10 @@ fn changes_of(trial: &Trial) -> Vec<WhatIf> {
 
 /// Builds a comparison in which run B has the values that `what_if` replaces in `run`.
 fn previous_settings(run: &Scenario, what_if: &WhatIf) -> Compare {
-    let mut compare = Compare::default();
+    let changes_algorithm =
+        what_if.applied_to(run).is_some_and(|it| it.system.algorithm != run.system.algorithm);
+    let mut compare =
+        Compare { algorithm: changes_algorithm.then(|| run.system.algorithm.clone()), ..Compare::default() };
     for decl in params::system_params(catalog(), run).iter().filter(|it| what_if.params.contains_key(&it.id))
     {
         let value = params::get(run, Section::System, decl);

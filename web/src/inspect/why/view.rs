@@ -149,8 +149,8 @@ fn sections(why: &Why, inquiry: &Inquiry, explanation: &Explanation, cx: &Contex
             .child(paragraph(&format!("{}.", explanation.outcome)))
             .child(phase_bar(&explanation.phases));
         el("section")
-            .child((is_harm && !explanation.phases.is_empty()).then_some(timing))
-            .child(cost_table(&explanation.costs))
+            .child((is_harm && !explanation.outcome.is_empty()).then_some(timing))
+            .child(cost_table(explanation))
     });
     let can_replay = inquiry.run_index == 0 && cx.ui.lesson.is_none();
     let cards = explanation
@@ -230,9 +230,9 @@ fn phase_bar(phases: &[Phase]) -> Option<El> {
     Some(fragment().child(bar).child(el("p").class("phase-names").children(phases.iter().map(entry))))
 }
 
-fn cost_table(costs: &[Cost]) -> El {
-    let headings = ["report-heading-cost", "report-heading-this-run", "report-heading-no-fault"];
-    let head = el("tr").children(headings.map(|id| el("th").attr("scope", "col").child(raw_message(id))));
+fn cost_table(explanation: &Explanation) -> El {
+    let head =
+        el("tr").children(explanation.cost_headings().map(|it| el("th").attr("scope", "col").child(it)));
     let row = |cost: &Cost| {
         el("tr")
             .child(el("th").attr("scope", "row").child(&cost.label))
@@ -242,7 +242,7 @@ fn cost_table(costs: &[Cost]) -> El {
     el("table")
         .class("fault-cost")
         .child(el("thead").child(head))
-        .child(el("tbody").children(costs.iter().map(row)))
+        .child(el("tbody").children(explanation.costs.iter().map(row)))
 }
 
 /// Renders a change of settings. It can be replayed if it has an `index`.

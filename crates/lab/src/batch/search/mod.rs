@@ -53,7 +53,7 @@ use serde::{Deserialize, Serialize};
 use crate::batch::run_inputs;
 use crate::catalog::declarations::capabilities_of;
 use crate::check::grade::Grade;
-use crate::check::promises::{CheckResult, DEFAULT_STEP_BUDGET, check_declared, check_one};
+use crate::check::promises::{CheckResult, DEFAULT_STEP_BUDGET, violations};
 use crate::run::experiment::{Experiment, Options};
 use crate::run::monitors::unreachable_keys::EVERY_KEY_REACHED;
 use crate::run::timeline::expanded_scenario;
@@ -271,18 +271,4 @@ fn replay(scenario: &Scenario) -> Result<Experiment, SearchError> {
     let mut experiment = Experiment::open_with(scenario, Options::REPORT)?;
     while !experiment.advance(u64::MAX, u64::MAX).done {}
     Ok(experiment)
-}
-
-/// The violations of one promise, or of all declared promises and all invariants. The worst grade comes first.
-pub(crate) fn violations(
-    experiment: &Experiment,
-    promise: Option<&str>,
-    step_budget: u64,
-) -> Vec<CheckResult> {
-    let results = match promise {
-        Some(id) => Vec::from_iter(check_one(experiment, id, step_budget)),
-        None => check_declared(experiment, step_budget),
-    };
-    let with_grade = |grade: Grade| results.iter().filter(move |result| result.grade == grade).cloned();
-    [Grade::Broken, Grade::NeverPromised, Grade::AssumptionBroken].into_iter().flat_map(with_grade).collect()
 }

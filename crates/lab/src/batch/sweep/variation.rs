@@ -7,6 +7,7 @@ use crate::catalog::declarations::catalog;
 use crate::run::validation;
 
 /// Overrides settings, which go by their names in netsplit or in the real product, or by a design's dotted names.
+/// The name `algorithm` chooses another algorithm of the pattern.
 ///
 /// # Errors
 /// Fails if a name or a value is invalid.
@@ -18,9 +19,10 @@ pub fn with_settings(scenario: &Scenario, settings: Map<String, Value>) -> Resul
         return validate(to_value(&scenario), catalog());
     }
     // Validating a minimal scenario checks the values and translates product names to netsplit's.
-    let mut document = serde_json::json!({"system": {"algorithm": scenario.system.algorithm}});
+    let mut document = serde_json::json!({"system": {"pattern": scenario.system.pattern, "algorithm": scenario.system.algorithm}});
     document["system"]["params"] = settings.into();
     let validated = validate(document, catalog())?;
+    scenario.system.algorithm = validated.system.algorithm;
     scenario.system.params.extend(validated.system.params);
     // A setting may have one value per node, as in `hash_rate: [60, 30, 10]`. Validation moves such a list out of
     // `params` and turns it into a node count and an override for each node, so copy those too.

@@ -11,9 +11,10 @@ use netsplit_sim::time::SECOND;
 use super::quiet_faults::quiet_fault;
 use super::reasons::RunReason;
 use super::statement::Statement;
+use crate::check::consistency::LINEARIZABLE;
 use crate::i18n::labels;
 use crate::present::narration::narrated_instances;
-use crate::present::narration::reasons::{current_reasons, decision_in, risks};
+use crate::present::narration::reasons::{current_reasons, decision_in, risk_behind};
 use crate::present::narration::statement::{planted_bug_sentence, render_reason, violation_sentence};
 use crate::run::experiment::Experiment;
 use crate::run::instance::Instance;
@@ -167,7 +168,9 @@ fn violation_caption(experiment: &Experiment) -> Option<Caption> {
     };
     let has_node = |instance: &Instance| node.is_some_and(|node| instance.nodes().contains(&node.0));
     let instance = narrated_instances(experiment).iter().position(has_node).unwrap_or(0);
-    let rule = risks(experiment, instance, aspect).first().map(|risk| render_reason(experiment, risk));
+    let violated = if invariant.is_some() { id } else { LINEARIZABLE };
+    let rule =
+        risk_behind(experiment, instance, violated, aspect).map(|risk| render_reason(experiment, &risk));
     let (rule, setting) = rule.map(|it| (it.text, it.setting)).unwrap_or_default();
     let statement = Statement {
         text,

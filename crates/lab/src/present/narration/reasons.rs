@@ -11,6 +11,7 @@ use netsplit_sim::view::{Arg, Text};
 use super::common::{clients_wait, common_waits, network_wait};
 use crate::run::experiment::Experiment;
 use crate::run::instance::Instance;
+use crate::run::monitors::lost_writes::{ACKED_WRITES_SURVIVE, DURABLE};
 use crate::run::numbering::locate_event;
 use crate::run::recording::records::{LogEvent, LogRecord};
 
@@ -104,6 +105,29 @@ pub(crate) fn risks(experiment: &Experiment, instance: usize, aspect: Aspect) ->
     risks
 }
 
+/// Whether a reason says that it explains violations of the guarantee or invariant `id`, which may belong to a part.
+pub(crate) fn explains(experiment: &Experiment, reason: &RunReason, id: &str) -> bool {
+    let instance = &experiment.instances()[reason.instance];
+    let ties = instance.algorithm().invariants.iter().map(|tie| [tie.id, tie.promise]);
+    let mut equivalents = ties.chain([[ACKED_WRITES_SURVIVE, DURABLE]]);
+    let is_listed = |own_id: &str| reason.reason.explained_ids.contains(&own_id);
+    let own_id = id.strip_prefix(&instance.qualify("")).unwrap_or(id);
+    is_listed(own_id) || equivalents.any(|[invariant, promise]| invariant == own_id && is_listed(promise))
+}
+
+/// The risk behind a violation of `id`: the one that explains it, or else the first that is not about other violations.
+pub(crate) fn risk_behind(
+    experiment: &Experiment,
+    instance: usize,
+    id: &str,
+    aspect: Aspect,
+) -> Option<RunReason> {
+    let mut all = current_reasons(experiment).into_iter();
+    all.find(|it| matches!(it.kind(), ReasonKind::Risk(_)) && explains(experiment, it, id)).or_else(|| {
+        risks(experiment, instance, aspect).into_iter().find(|it| it.reason.explained_ids.is_empty())
+    })
+}
+
 /// The decision that a record of the event log reports, if any.
 pub(crate) fn decision_in(experiment: &Experiment, record: &LogRecord) -> Option<RunReason> {
     let LogEvent::Note(note, _) = &record.kind else { return None };
@@ -126,8 +150,7 @@ fn renumber_nodes(instance: &Instance, reason: &mut Reason) {
 
 /// Prefixes the ids of a reason's settings with the name of their part.
 fn qualify(instance: &Instance, mut reason: Reason) -> Reason {
-    let changes = reason.what_ifs.iter_mut().flat_map(|what_if| &mut what_if.changes);
-    for id in reason.setting.iter_mut().chain(changes.map(|(id, _)| id)) {
+    for id in reason.setting.iter_mut().chain(reason.variations.iter_mut().flat_map(|it| &mut it.ids)) {
         *id = instance.qualify(id);
     }
     reason

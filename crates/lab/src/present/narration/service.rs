@@ -8,7 +8,10 @@ use super::reasons::RunReason;
 use super::statement::format_digits;
 use crate::catalog::params::to_sim_distribution;
 use crate::check::failures;
+use crate::check::period::Period;
 use crate::i18n::text::{translate, translate_count};
+use crate::present::harm::outage::{Outage, Scope};
+use crate::present::harm::{Request, describe_ongoing};
 use crate::present::narration::reasons::current_reasons;
 use crate::present::narration::statement::render_reason;
 use crate::run::experiment::Experiment;
@@ -21,6 +24,8 @@ use crate::run::recording::metrics::Bucket;
 const SUCCESSES_PER_OVERDUE: u64 = 50;
 /// A system whose clients rarely send anything still counts as serving for this long after a success (ns).
 const MAX_IDLE_TIME: u64 = 5 * SECOND;
+/// The search for an outage looks at no more requests than this, because it runs for every picture.
+const MAX_SCANNED_REQUESTS: usize = 10_000;
 
 /// How well a system is doing its job.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -95,6 +100,18 @@ fn recent_requests(experiment: &Experiment) -> (u64, LastSecond) {
     (MAX_IDLE_TIME, LastSecond::new(&ended, &[], tally, now))
 }
 
+/// The outage of only the writes, the reads or some clients, if there is one at the cursor.
+fn partial_outage(experiment: &Experiment) -> Option<Outage> {
+    let (tally, log) = (experiment.tally(), &experiment.recorder.requests);
+    let latest = log.ended_after(tally.ok + tally.failed, 0).take(MAX_SCANNED_REQUESTS);
+    let mut requests: Vec<Request> = latest.filter_map(Request::ended).collect();
+    requests.reverse();
+    let period = Period { from: requests.first()?.ended, to: experiment.now() };
+    // An outage that began before the earliest of these requests has an unknown length.
+    Outage::ongoing(&requests, period)
+        .filter(|outage| outage.is_partial() && outage.period.from > period.from)
+}
+
 /// Returns the state, the end of its label's id, and the evidence.
 fn request_service(experiment: &Experiment, is_blocked: bool) -> (ServiceState, &'static str, String) {
     let ((period, recent), tally, now) = (recent_requests(experiment), experiment.tally(), experiment.now());
@@ -107,11 +124,21 @@ fn request_service(experiment: &Experiment, is_blocked: bool) -> (ServiceState, 
         tally.ok == 0
             && failures::startup(experiment).is_some_and(|it| it.failed_with_warm_up >= tally.failed)
     };
+    if failed > 0
+        && let Some(outage) = partial_outage(experiment)
+    {
+        return (
+            ServiceState::Degraded,
+            "degraded",
+            describe_ongoing(experiment, &outage.scope, outage.period.length()),
+        );
+    }
     let (state, label, id) = match (ok, failed) {
         _ if failed > 0 && is_starting() => (ServiceState::Idle, "starting", "starting"),
-        (0, _) if failed > 0 || is_late => {
-            (ServiceState::Down, "down", if last_success.is_some() { "silent" } else { "never" })
+        (0, _) if (failed > 0 || is_late) && last_success.is_some() => {
+            return (ServiceState::Down, "down", describe_ongoing(experiment, &Scope::default(), silence));
         }
+        (0, _) if failed > 0 || is_late => (ServiceState::Down, "down", "never"),
         (_, 1..) if period > SECOND => (ServiceState::Degraded, "degraded", "failures-in-period"),
         (_, 1..) => (ServiceState::Degraded, "degraded", "failures"),
         _ if is_late => (ServiceState::Degraded, "degraded", "overdue"),
@@ -123,7 +150,6 @@ fn request_service(experiment: &Experiment, is_blocked: bool) -> (ServiceState, 
         _ => (ServiceState::Idle, "idle", "quiet"),
     };
     let args = [
-        ("time", format_digits(silence, 2)),
         ("median", format_digits((recent.p50.unwrap_or(0.0) * 1e6) as u64, 2)),
         ("period", format_digits(period, 2)),
         ("lost", failed.to_string()),

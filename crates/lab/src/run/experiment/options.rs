@@ -29,6 +29,8 @@ impl Options {
     /// For runs that must get the same report as with [`Self::FULL`], but are neither rewound nor traced. A
     /// design keeps no request traces or timeline bands, and the replay of a load balancer stays at time 0.
     pub const REPORT: Self = Self { trace_requests: false, ..Self::FORWARD_ONLY };
+    /// For runs that are graded and charted, but need no event log.
+    pub(crate) const MEASURED: Self = Self { record_details: false, ..Self::REPORT };
     /// For measurements. It keeps no event log, samples or snapshots, and watches no invariants.
     pub const LIGHTWEIGHT: Self = Self {
         record_details: false,

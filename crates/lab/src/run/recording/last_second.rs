@@ -150,7 +150,10 @@ mod tests {
         let total = MAX_LOGGED_REQUESTS as u64 + 5_000;
         for number in 1..=total {
             let time = number * MILLISECOND;
-            log.push(EndedRequest { time, latency: 1, start_delay: 0, client: 0, failure: None }, true);
+            log.push(
+                EndedRequest { time, latency: 1, start_delay: 0, client: 0, is_write: false, failure: None },
+                true,
+            );
         }
         let count_at = |log: &RequestLog, number| Some(log.last_second(number, number * MILLISECOND)?.len());
         let counts = [total, 6_001, 6_000, 10].map(|number| count_at(&log, number));

@@ -66,17 +66,19 @@ pub(crate) struct EndedRequest {
     /// The time from the intended start to the invocation.
     pub start_delay: u64,
     pub client: u32,
+    pub is_write: bool,
     /// `None` if it succeeded.
     pub failure: Option<Cause>,
 }
 
 impl EndedRequest {
-    pub(super) fn new(client: u32, op: &OpenOperation, completion: &Completion) -> Self {
+    pub(super) fn new(client: u32, op: &OpenOperation, is_write: bool, completion: &Completion) -> Self {
         Self {
             time: completion.time,
             latency: completion.time.saturating_sub(op.invoked),
             start_delay: op.invoked.saturating_sub(op.intended),
             client,
+            is_write,
             failure: match completion.outcome {
                 Outcome::Ok(_) => None,
                 Outcome::Fail(cause) | Outcome::Unknown(cause) => Some(to_checker_cause(cause)),

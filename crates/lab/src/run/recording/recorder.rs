@@ -137,10 +137,10 @@ impl MutableState {
     ) -> Option<OpenOperation> {
         let op = self.open.get_mut(&client)?.remove(&number)?;
         if number < Operation::FIRST_BACKGROUND {
-            let request = EndedRequest::new(client, &op, completion);
+            let request = EndedRequest::new(client, &op, is_write(&op.operation, lists), completion);
             self.metrics.add(&request, completion.attempts);
             log(request);
-            if is_write(&op.operation, lists) {
+            if request.is_write {
                 self.metrics.write_outages.end(op.invoked, completion.time, completion.outcome);
             }
         }
@@ -227,6 +227,14 @@ impl Recorder {
     /// The time up to which no sample has shown a leader (ns). A leader may have been elected before the next sample.
     pub(crate) fn leaderless_until(&self) -> u64 {
         self.state.leaderless_samples as u64 * self.sample_interval
+    }
+
+    /// The workload's requests that are open at the frontier: the client, the start time (ns), and whether it is a write.
+    pub(crate) fn open_requests(&self, lists: &Lists) -> impl Iterator<Item = (u32, u64, bool)> {
+        let all =
+            self.state.open.iter().flat_map(|(client, open)| open.values().map(move |op| (*client, op)));
+        all.filter(|(_, op)| op.operation.number < Operation::FIRST_BACKGROUND)
+            .map(|(client, op)| (client, op.invoked, is_write(&op.operation, lists)))
     }
 
     /// The samples taken after time `after`, up to and including time `until` (ns).

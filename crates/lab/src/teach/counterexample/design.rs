@@ -102,17 +102,3 @@ fn slow_request(run: Run<'_>, objective: &Objective) -> Option<Draft> {
     draft.period.from = span.start;
     Some(draft)
 }
-
-/// The names of the parts that the diagnosis and the typical slow request point to, if `id` is an objective.
-pub(crate) fn suspected_parts<'a>(experiment: &'a Experiment, id: &str) -> Option<Vec<&'a str>> {
-    let (run, objective) = (experiment.design()?, parse(experiment, id)?);
-    let slowest = slowest_activity(run, &objective).map(|request| request.segment.part);
-    Some(
-        run.diagnosis()
-            .part
-            .into_iter()
-            .chain(slowest)
-            .map(|part| run.design().parts[part].name.as_str())
-            .collect(),
-    )
-}

@@ -131,7 +131,7 @@ pub fn explain(scenario: &Scenario, promise: &str) -> Result<Counterexample, Pro
     let mut drafts = disturbances.steps;
     drafts.extend(violation.operations.iter().cloned());
     drafts.extend(operations::other_scripted_steps(&experiment, &drafts, &violation.step));
-    let rule = add_reasons(&experiment, &violation, &mut drafts);
+    let rule = add_reasons(&experiment, promise, &violation, &mut drafts);
     violation.step.detail = draft::join_sentences(&[&violation.step.detail, &rule]);
     small::sort_by_key(&mut drafts, |draft| draft.at);
     drafts.push(violation.step.clone());

@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 use super::fixes;
 use crate::i18n::numbers::format_time;
 use crate::i18n::text::translate;
+use crate::present::harm::Harm;
 use crate::present::narration::SettingName;
 use crate::present::narration::statement::format_digits;
 use crate::teach::counterexample::draft::{Draft, Topic, join_sentences};
@@ -17,8 +18,10 @@ use crate::teach::counterexample::draft::{Draft, Topic, join_sentences};
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Explanation {
-    /// A summary of the harm, such as "Acknowledged writes are lost". For a fault, it is the `outcome`.
+    /// A summary of the harm, such as "No write succeeded for 3.2 s".
     pub headline: String,
+    /// That harm in numbers, if there is one.
+    pub harm: Option<Harm>,
     /// The id of the violated guarantee or invariant, if this is about one.
     pub promise: Option<String>,
     /// The number of the failed request, if this is about one.
@@ -37,17 +40,19 @@ pub struct Explanation {
     pub setting: Option<SettingName>,
     /// The index of the step that has that rule, if one has.
     pub deciding_step: Option<usize>,
-    /// The effect of the faults on clients, such as "Requests resumed 7.19 s after the fault". May be empty.
+    /// How things ended, such as "Requests were back to normal 7.19 s after the fault". May be empty.
     pub outcome: String,
     /// The time from the fault to the recovery, divided by the decisions in between.
     pub phases: Vec<Phase>,
     /// The costs of the faults, against a replay without them.
     pub costs: Vec<Cost>,
+    /// Whether that replay still has the run's other faults.
+    pub keeps_other_faults: bool,
     /// The result of the replays without the faults. Empty if this is about a fault.
     pub cause: String,
-    /// Whether the system allows the violation, and what prevents it. May be empty.
+    /// Whether the system allows the violation, and what prevents the harm, or that no setting does. May be empty.
     pub prevention: String,
-    /// The settings that prevent the violation, as overrides of `system.params`.
+    /// The settings that remove at least half of the harm, as overrides of `system.params`.
     pub fix: Option<Params>,
     /// Those settings in words, such as `“Replication” set to “Synchronous”`. Empty if there are none.
     pub fix_label: String,
@@ -177,7 +182,7 @@ pub struct WhatIf {
     pub label: String,
     /// The same, one by one.
     pub changes: Vec<SettingChange>,
-    /// Whether the replay was clearly better than the run.
+    /// Whether it removes at least half of the harm. If not, it removes at least a quarter.
     pub helps: bool,
     /// The result of the replay.
     pub effect: String,
@@ -207,6 +212,12 @@ impl Explanation {
             if self.is_rule_general { "report-heading-general-rule" } else { "report-heading-rule" },
             &[],
         )
+    }
+
+    /// The headings of the table of [`Self::costs`].
+    pub fn cost_headings(&self) -> [String; 3] {
+        let replay = if self.keeps_other_faults { "without-fault" } else { "no-fault" };
+        ["cost", "this-run", replay].map(|id| translate(&format!("report-heading-{id}"), &[]))
     }
 
     /// Says how the claims were checked. Empty if there was nothing to check.
@@ -295,7 +306,8 @@ impl fmt::Display for Explanation {
         if !self.cause.is_empty() {
             write!(f, "\n\n{}", self.cause)?;
         }
-        let outcome = if self.outcome == self.headline || self.outcome.is_empty() {
+        // The last step of a report has the outcome.
+        let outcome = if self.ending.is_some() || self.outcome.is_empty() {
             String::new()
         } else {
             format!("{}.", self.outcome)
@@ -307,10 +319,10 @@ impl fmt::Display for Explanation {
             write!(f, "\n\n{timing}")?;
         }
         if let Some(width) = self.costs.iter().map(|cost| cost.label.chars().count()).max() {
-            let [title, with, without] = ["cost", "this-run", "no-fault"].map(heading);
-            write!(f, "\n\n{title:<0$}  {with:>16}  {without:>16}", width + 2)?;
+            let [title, with, without] = self.cost_headings();
+            write!(f, "\n\n{title:<0$}  {with:>16}  {without:>18}", width + 2)?;
             for Cost { label, text, text_without_fault, .. } in &self.costs {
-                write!(f, "\n  {label:<width$}  {text:>16}  {text_without_fault:>16}")?;
+                write!(f, "\n  {label:<width$}  {text:>16}  {text_without_fault:>18}")?;
             }
         }
         if !self.prevention.is_empty() {

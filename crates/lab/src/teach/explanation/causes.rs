@@ -6,12 +6,13 @@
 
 use netsplit_scenario::Scenario;
 
+use super::case::{Case, SAME_TIME, Trial};
 use super::chain;
-use super::harm::{Case, Harm, SAME_TIME, Trial};
 use super::incident::scenario_with;
-use crate::batch::search::{Interleaver, violations};
+use super::subject::Subject;
+use crate::batch::search::Interleaver;
 use crate::catalog::ids::FaultType;
-use crate::check::promises::DEFAULT_STEP_BUDGET;
+use crate::check::promises::{DEFAULT_STEP_BUDGET, violations};
 use crate::i18n::numbers::format_time;
 use crate::i18n::text::translate;
 use crate::run::experiment::{Experiment, Options};
@@ -70,7 +71,7 @@ impl CauseSearch {
         let Some(untested) = &mut self.untested else { return self.replay_without_faults(case) };
         if let Some(index) = untested.pop() {
             match case.replay(&self.scenario_with(case, &|other| other != index)) {
-                Trial::Unharmed(_) => self.needed.insert(0, index),
+                Trial::Unharmed => self.needed.insert(0, index),
                 Trial::Undecided => self.has_undecided_replay = true,
                 Trial::Harmed => {}
             }
@@ -145,7 +146,7 @@ impl CauseSearch {
                     .iter()
                     .any(|fault| self.suspects[index].origins.contains(&Origin::Fault(fault.index)))
                 && let Some(seed) = case.harmful_seed(&without)
-                && let Trial::Unharmed(_) =
+                && let Trial::Unharmed =
                     case.replay(&Scenario { seed, ..self.scenario_with(case, &|_| false) })
             {
                 self.needed.retain(|other| *other != index);
@@ -185,7 +186,7 @@ impl CauseSearch {
             return Some(self.conclude(case, "recording"));
         }
         match case.replay(&self.scenario_with(case, &|_| false)) {
-            Trial::Unharmed(_) => {}
+            Trial::Unharmed => {}
             Trial::Harmed => {
                 // The faults that are still active may have shaped this particular case.
                 let ended =
@@ -232,7 +233,10 @@ impl CauseSearch {
             _ => None,
         });
         let args = [
-            ("harm", if matches!(case.harm, Harm::Request(_)) { "request" } else { "violation" }.to_owned()),
+            (
+                "harm",
+                if matches!(case.subject, Subject::Request(_)) { "request" } else { "violation" }.to_owned(),
+            ),
             ("times", self.times(&self.needed)),
             ("name", name.unwrap_or_default()),
         ];

@@ -11,13 +11,14 @@ use netsplit_scenario::design::Objective;
 use netsplit_sim::declare::Aspect;
 use netsplit_sim::small;
 
+use super::case::Case;
 use super::causes::Causes;
 use super::design;
-use super::harm::{Case, Harm};
 use super::incident::Incident;
 use super::journey::{Fate, Hop, Journey};
 use super::observed::Episode;
 use super::request::{FailedRequest, hop_steps, list, span_step, unreachable_servers};
+use super::subject::Subject;
 use crate::check::period::Period;
 use crate::i18n::text::translate;
 use crate::present::narration::reasons::RunReason;
@@ -38,7 +39,7 @@ const PREFERRED_STEPS: usize = 7;
 const REASON_STEPS: RangeInclusive<usize> = 3..=4;
 
 /// The steps up to a harm.
-pub(super) struct Account {
+pub(super) struct Narrative {
     pub steps: Vec<Draft>,
     pub incident: Option<Incident>,
     /// The wait, the decision or the rule that decided the harm.
@@ -46,16 +47,16 @@ pub(super) struct Account {
 }
 
 /// Drafts the steps that lead to the case's harm, leaving out the faults that `causes` has found irrelevant.
-pub(super) fn account(case: &mut Case, causes: &Causes) -> Account {
+pub(super) fn narrate(case: &mut Case, causes: &Causes) -> Narrative {
     let time = case.time();
-    let Case { run, harm, until, .. } = case;
+    let Case { run, subject, until, .. } = case;
     let mut drafts = Disturbances::until(run, time, &causes.irrelevant).steps;
     let statements = statements::steps_until(run, time);
     run.seek(*until);
-    let (mut effects, aspect) = match harm {
-        Harm::Faults(_) => (Vec::new(), None),
-        Harm::Request(request) => (request.steps(run), None),
-        Harm::Violation { id, violation, part, .. } => {
+    let (mut effects, violated) = match subject {
+        Subject::Faults(_) => (Vec::new(), None),
+        Subject::Request(request) => (request.steps(run), None),
+        Subject::Violation { id, violation, part, .. } => {
             let run = part.as_deref_mut().unwrap_or(run);
             let mut effects = evidence(run, id, violation);
             let mut last = violation.step.clone();
@@ -65,29 +66,30 @@ pub(super) fn account(case: &mut Case, causes: &Causes) -> Account {
             }
             mention_deposed_leader(run, &mut last);
             effects.push(last);
-            (effects, safety_aspect(violation))
+            (effects, safety_aspect(violation).map(|aspect| (id.as_str(), aspect)))
         }
     };
     let Some(mut last) = effects.pop() else {
-        return Account { steps: drafts, incident: None, deciding: None };
+        return Narrative { steps: drafts, incident: None, deciding: None };
     };
     drafts.extend(effects);
     let incident = observe(run, &drafts, &last, &causes.irrelevant, *until);
-    let deciding = incident.as_ref().and_then(|incident| incident.deciding_reason(&last, aspect));
+    let deciding = incident.as_ref().and_then(|incident| incident.deciding_reason(&last, violated));
     // The decisions of a system that a script drives would only repeat its statements.
     if let Some(statement) = statements.last() {
         last.at = last.at.max(statement.at);
         drafts.extend(statements);
     } else if let Some(incident) = &incident {
         // At one instant, the state of the system comes before what it does to a request.
-        let reasons = reason_steps(incident, &drafts, &last, aspect, deciding.as_ref());
+        let reasons =
+            reason_steps(incident, &drafts, &last, violated.map(|(_, aspect)| aspect), deciding.as_ref());
         let faults = drafts.iter().take_while(|draft| draft.topic == Topic::Disturbance).count();
         drafts.splice(faults..faults, reasons);
     }
     small::sort_by_key(&mut drafts, |draft| draft.at);
     drafts.push(last);
     merge_simultaneous_operations(&mut drafts);
-    Account { steps: drafts, incident, deciding }
+    Narrative { steps: drafts, incident, deciding }
 }
 
 /// Makes one step of everything that happens to a request in one instant.
@@ -106,10 +108,15 @@ fn merge_simultaneous_operations(drafts: &mut Vec<Draft>) {
 
 /// Adds the waits and decisions that lead to a counterexample's violation. The rule that decided it goes
 /// with its step, and is returned if it has none.
-pub(crate) fn add_reasons(run: &Experiment, violation: &Violation, drafts: &mut Vec<Draft>) -> String {
+pub(crate) fn add_reasons(
+    run: &Experiment,
+    id: &str,
+    violation: &Violation,
+    drafts: &mut Vec<Draft>,
+) -> String {
     let harm = &violation.step;
     let Some(incident) = observe(run, drafts, harm, &[], harm.at) else { return String::new() };
-    let deciding = incident.deciding_reason(harm, safety_aspect(violation));
+    let deciding = incident.deciding_reason(harm, safety_aspect(violation).map(|aspect| (id, aspect)));
     drafts.extend(reason_steps(&incident, drafts, harm, safety_aspect(violation), deciding.as_ref()));
     let Some(reason) = deciding else { return String::new() };
     match drafts.iter_mut().rfind(|step| step.reason_id == Some(reason.id())) {
@@ -144,8 +151,7 @@ fn observe(
     let first_step = drafts.iter().chain([harm]).map(|draft| draft.period.from).min();
     let from = causes.first().map(|(at, _)| *at).or(first_step)?;
     let origins: Vec<Origin> = causes.into_iter().map(|(_, origin)| origin).collect();
-    let later = effective_origins(run).into_iter().map(|(at, _)| at).filter(|at| *at > harm.at).collect();
-    Incident::observe(run, &origins, Period { from, to: until }, later, Some(harm.period.from))
+    Incident::observe(run, &origins, Period { from, to: until }, Some(harm.period.from))
 }
 
 /// Drafts the waits and decisions that best explain the harm. `drafts` are the other steps before it.
@@ -176,10 +182,10 @@ fn reason_steps(
 
 /// The names of the nodes that the harm and its evidence are about.
 pub(super) fn nodes_involved(case: &Case) -> Vec<String> {
-    let drafts = match &case.harm {
-        Harm::Request(request) => request.steps(&case.run),
-        Harm::Faults(_) => Vec::new(),
-        Harm::Violation { id, violation, part, .. } => {
+    let drafts = match &case.subject {
+        Subject::Request(request) => request.steps(&case.run),
+        Subject::Faults(_) => Vec::new(),
+        Subject::Violation { id, violation, part, .. } => {
             [evidence(part.as_deref().unwrap_or(&case.run), id, violation), vec![violation.step.clone()]]
                 .concat()
         }

@@ -13,13 +13,11 @@ use netsplit_sim::small;
 use netsplit_sim::time::SECOND;
 use netsplit_sim::view::{Arg, Text};
 
-use super::costs;
-use super::impact::Outcome;
+use super::fixes::owner;
 use super::observed::{Episode, Observed, Window};
 use crate::check::period::Period;
-use crate::i18n::text::{translate, translate_count};
 use crate::present::narration::common::is_fallback;
-use crate::present::narration::reasons::{RunReason, current_reasons, risks};
+use crate::present::narration::reasons::{RunReason, current_reasons, explains, risk_behind};
 use crate::present::narration::statement::render_reason;
 use crate::run::experiment::Experiment;
 use crate::run::timeline::entry::Origin;
@@ -62,12 +60,11 @@ pub(crate) struct Incident {
 
 impl Incident {
     /// Observes `run` during `period`, with and without `causes`. `run` must have reached the end of the period. The
-    /// incident may end just before one of the times in `early_ends`, and keeps the waits as they are at `mark`.
+    /// incident keeps the waits as they are at `mark`.
     pub(crate) fn observe(
         run: &Experiment,
         causes: &[Origin],
         period: Period,
-        early_ends: Vec<u64>,
         mark: Option<u64>,
     ) -> Option<Self> {
         let window = Window {
@@ -79,9 +76,7 @@ impl Incident {
                 .flat_map(|fault| [fault.from, fault.to])
                 .filter(|at| *at >= period.from)
                 .collect(),
-            early_ends,
             mark,
-            slow_after: None,
             event_limit: event_limit(run),
         };
         let observed = Observed::run(&scenario_with(run, &|_| true), &window)?;
@@ -91,37 +86,6 @@ impl Incident {
             baseline: without.and_then(|scenario| Observed::run(&scenario, &observed.window)),
             observed,
         })
-    }
-
-    pub(super) fn outcome(&self) -> Outcome {
-        self.observed.impact.outcome(self.baseline.as_ref().map(|baseline| &baseline.impact))
-    }
-
-    /// Whether any figure is clearly worse than without the faults.
-    pub(super) fn is_costly(&self) -> bool {
-        self.baseline.as_ref().is_some_and(|baseline| costs::is_costly(&self.observed, baseline))
-    }
-
-    /// The outcome in words. Lost writes matter more than anything else that clients experience.
-    pub(super) fn headline(&self) -> String {
-        let (Self { observed, baseline }, outcome) = (self, self.outcome());
-        let lost = observed.lost_writes();
-        if lost > baseline.as_ref().map_or(0, Observed::lost_writes) {
-            return translate_count("report-lost-writes", lost);
-        }
-        if outcome == Outcome::Unharmed {
-            if observed.has_violation() && baseline.as_ref().is_some_and(|it| !it.has_violation()) {
-                return translate("report-violation", &[]);
-            }
-            if observed.impact.troubled() == 0 && self.is_costly() {
-                let has_progress = observed.impact.progress.is_some();
-                return translate(
-                    if has_progress { "report-work-other-costs" } else { "report-requests-other-costs" },
-                    &[],
-                );
-            }
-        }
-        observed.describe(outcome)
     }
 
     /// The waits and decisions that the faults have caused, in the order in which they began.
@@ -163,9 +127,7 @@ impl Incident {
     }
 
     pub(super) fn standing_rule(&self) -> Option<RunReason> {
-        current_reasons(&self.observed.run)
-            .into_iter()
-            .find(|reason| reason.kind() == ReasonKind::StandingRule)
+        super::standing_rule(&self.observed.run)
     }
 
     /// Returns the one of `episodes` that is still open and that its system considers the most important of this kind.
@@ -173,6 +135,15 @@ impl Incident {
         let open =
             || episodes.iter().copied().filter(|it| it.kind() == kind && it.to == self.observed.window.until);
         current_reasons(&self.observed.run).iter().find_map(|reason| open().find(|it| it.is_like(reason)))
+    }
+
+    /// The time (ns) at which a wait began. A brief interruption, or a change of its nodes, does not start it over.
+    pub(super) fn start_of(&self, wait: &Episode) -> u64 {
+        let Observed { window, episodes, .. } = &self.observed;
+        let max_pause = (window.until - window.from) / 50;
+        let earlier =
+            episodes.iter().rev().filter(|it| it.from < wait.from && it.first.id() == wait.first.id());
+        earlier.fold(wait.from, |start, it| if it.to + max_pause >= start { it.from } else { start })
     }
 
     /// The wait of this kind that covers most of the period.
@@ -183,8 +154,13 @@ impl Incident {
         all.rev().max_by_key(|it| (!is_fallback(it.first.id()), !self.is_routine(it), overlap(it, from, to)))
     }
 
-    /// Returns the reason that decides a harm. `aspect` is `None` if requests fail.
-    pub(crate) fn deciding_reason(&self, harm: &Draft, aspect: Option<Aspect>) -> Option<RunReason> {
+    /// Returns the reason that decides a harm. `violated` has the id and the aspect of a guarantee about data, and is `None`
+    /// if requests fail.
+    pub(crate) fn deciding_reason(
+        &self,
+        harm: &Draft,
+        violated: Option<(&str, Aspect)>,
+    ) -> Option<RunReason> {
         let period = Period { from: harm.period.from.min(harm.at), to: harm.at };
         let wait =
             |kind| self.longest_wait(kind, period).map(|it| it.marked.as_ref().unwrap_or(&it.first).clone());
@@ -194,17 +170,16 @@ impl Incident {
             };
             self.chain().into_iter().rfind(is_wanted).map(|it| it.first.clone())
         };
-        let reason = match aspect {
+        let reason = match violated {
             // The system's rules do not bind a Byzantine server.
             Some(_) if has_twins(&self.observed.run) => wait(ReasonKind::Degrading),
-            Some(aspect) => risks(&self.observed.run, 0, aspect)
-                .into_iter()
-                .next()
-                .or_else(|| decision(&[Decision::Discard])),
+            Some((id, aspect)) => {
+                self.rule_behind(id, aspect, harm.at).or_else(|| decision(&[Decision::Discard]))
+            }
             None => wait(ReasonKind::Blocking).filter(|it| !is_fallback(it.id())),
         };
         let reason = reason.or_else(|| wait(ReasonKind::Degrading));
-        if aspect.is_some() {
+        if violated.is_some() {
             return reason.or_else(|| self.standing_rule());
         }
         // Refusing and waiting can explain failed requests, but not wrong data.
@@ -212,6 +187,14 @@ impl Incident {
             .or_else(|| decision(&[Decision::Refuse, Decision::Discard]))
             .or_else(|| wait(ReasonKind::Blocking))
             .or_else(|| self.standing_rule())
+    }
+
+    /// The latest wait or decision up to `time` (ns) that explains violations of `id`, or else the risk behind them.
+    pub(super) fn rule_behind(&self, id: &str, aspect: Aspect, time: u64) -> Option<RunReason> {
+        let Observed { run, episodes, .. } = &self.observed;
+        let episode = episodes.iter().rfind(|it| it.from <= time && explains(run, &it.first, id));
+        let event = episode.map(|it| it.marked.as_ref().unwrap_or(&it.first).clone());
+        event.or_else(|| risk_behind(run, owner(run, id).numbering.index, id, aspect))
     }
 
     /// Returns the `count` waits and decisions that best explain a harm. `evidence` has its steps, without the faults.

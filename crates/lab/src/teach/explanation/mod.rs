@@ -3,57 +3,59 @@
 //! The systems [say](netsplit_protocols::parts::narration) what they wait for and what they decide, and every claim about a
 //! cause rests on a replay:
 //!
-//! 1. `harm` finds what is to be explained, and tests whether a changed run still has it.
+//! 1. `subject` finds what is to be explained. Its `assessment` measures the [harm](crate::present::harm) against a replay
+//!    without the faults, and `summary` and `costs` put that into words. Together they are a `case`.
 //! 2. For a violation or a request, `causes` replays the run without each fault.
-//! 3. `observed` records the waits and decisions of a run, and `impact` what its clients experience. An `incident` is two
-//!    such runs, with and without the faults. Its *chain* is what only the first has, and `costs` compares their figures.
-//! 4. `report` reads the chain forward from a fault. `chain` reads it backward from a harm, and adds the evidence: `journey`
-//!    follows a request's messages, and `request` describes them. In a design, `design` describes its spans instead.
-//! 5. `fixes` replays the run with other settings, starting with those that the chain suggests.
+//! 3. `observed` records the waits and decisions of a run. An `incident` is two such runs, with and without the faults, and
+//!    its *chain* is what only the first has.
+//! 4. `report` reads the chain forward from a fault, and `phases` divides its time. `chain` reads it backward from a harm, and
+//!    adds the evidence: `journey` follows a request's messages, and `request` describes them. In a design, `design` describes
+//!    its spans instead.
+//! 5. `fixes` searches the settings that the chain names for a change that removes the harm.
 //!
 //! Unlike a [counterexample](super::counterexample), an explanation keeps the run's times and nodes.
 
 mod answer;
+mod assessment;
+mod case;
 mod causes;
 pub(super) mod chain;
 mod costs;
 mod design;
 mod fixes;
-mod harm;
-mod impact;
 mod incident;
 mod journey;
 mod observed;
+mod phases;
 mod report;
 mod request;
+mod subject;
+mod summary;
 
 use netsplit_protocols::parts::narration::ReasonKind;
 use netsplit_scenario::Scenario;
-use netsplit_sim::declare::Aspect;
 use serde::{Deserialize, Serialize};
 
 use crate::batch::search::SearchError;
 use crate::check::period::Period;
-use crate::i18n::text::translate;
-use crate::present::narration::reasons;
-use crate::present::narration::reasons::current_reasons;
+use crate::present::narration::reasons::{RunReason, current_reasons};
 use crate::present::narration::statement::render_reason;
-use crate::run::timeline::entry::Origin;
+use crate::run::experiment::Experiment;
 use answer::SettingChange;
 pub use answer::{Cost, Ending, Explanation, FaultSummary, Phase, Step, StepKind, WhatIf};
+use case::Case;
 use causes::CauseSearch;
-use chain::{Account, rule_in_words};
-use fixes::{FixSearch, owner};
-use harm::{Case, Harm, SAME_TIME};
-use impact::Outcome;
+use chain::{Narrative, rule_in_words};
+use fixes::FixSearch;
 use incident::Incident;
 pub use report::key_moments;
+use subject::{Subject, origins_of};
 
 /// The thing to explain.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Question {
-    /// The run's worst violation or, if it has none, a typical failed request, or else its last fault. If the run has
-    /// faults, an allowed violation counts only if it occurs after one, and failed requests only if there are several.
+    /// The worst harm that the faults have done: a violation, a typical failed request, or else what followed the faults.
+    /// If they have done none, it is what goes wrong without them, or else the last fault.
     Worst,
     /// A violation of the guarantee or invariant with this id: the first after the latest fault that is followed by one.
     Promise(String),
@@ -105,12 +107,12 @@ impl Explainer {
     pub fn new(scenario: &Scenario, question: &Question, until: u64) -> Result<Self, SearchError> {
         let case = Case::open(scenario, question, until)?;
         let _names = case.run.use_names();
-        let stage = if matches!(case.harm, Harm::Faults(_)) {
+        let stage = if matches!(case.subject, Subject::Faults(_)) {
             Stage::Report
         } else {
             Stage::Causes(CauseSearch::new(&case))
         };
-        Ok(Self { stage, explanation: case.outline(), case })
+        Ok(Self { stage, explanation: case.outline(question), case })
     }
 
     /// Runs the next replays. Returns true once the explanation is complete.
@@ -118,14 +120,14 @@ impl Explainer {
         let _names = self.case.run.use_names();
         match &mut self.stage {
             Stage::Report => {
-                let account = self.report_faults();
-                self.present(account);
+                let narrative = self.report_faults();
+                self.present(narrative);
             }
             Stage::Causes(search) => {
                 if let Some(causes) = search.step(&mut self.case) {
-                    let account = chain::account(&mut self.case, &causes);
+                    let narrative = chain::narrate(&mut self.case, &causes);
                     self.explanation.cause = causes.sentence;
-                    self.present(account);
+                    self.present(narrative);
                 }
             }
             Stage::Fixes(search) => {
@@ -139,90 +141,53 @@ impl Explainer {
         matches!(self.stage, Stage::Done)
     }
 
-    /// The explanation so far. The steps, the cause and the costs come first, and then the other settings.
+    /// The explanation so far. The headline and the costs come first, then the steps and the cause, and then the fixes.
     pub fn explanation(&self) -> &Explanation {
         &self.explanation
     }
 
-    fn report_faults(&mut self) -> Account {
-        let period = Period { from: self.case.start(), to: self.case.until };
-        let Case { run, harm, .. } = &mut self.case;
-        let faults = if let Harm::Faults(faults) = harm { &faults[..] } else { &[] };
-        let origins: Vec<Origin> = faults.iter().map(|fault| Origin::Fault(fault.index)).collect();
-        // The report ends before a later fault, unless the system is still in trouble by then.
-        let later = self
-            .explanation
-            .faults
-            .iter()
-            .map(|it| it.at_ns)
-            .filter(|at| *at >= period.from + SAME_TIME)
-            .collect();
-        let incident =
-            if faults.is_empty() { None } else { Incident::observe(run, &origins, period, later, None) };
-        let Some(incident) = incident else {
-            self.explanation.headline =
-                translate(if faults.is_empty() { "report-no-faults" } else { "explain-cause-unknown" }, &[]);
-            let deciding = current_reasons(run).into_iter().find(|it| it.kind() == ReasonKind::StandingRule);
-            return Account { steps: Vec::new(), incident: None, deciding };
+    fn report_faults(&mut self) -> Narrative {
+        let Case { run, subject, assessment, .. } = &mut self.case;
+        let faults = if let Subject::Faults(faults) = subject { &faults[..] } else { &[] };
+        let period = faults.first().map(|fault| Period { from: fault.from, to: assessment.until() });
+        let Some(incident) =
+            period.and_then(|period| Incident::observe(run, &origins_of(faults), period, None))
+        else {
+            return Narrative { steps: Vec::new(), incident: None, deciding: standing_rule(run) };
         };
-        let report = report::report(run, &incident, faults);
-        self.explanation.headline = incident.headline();
+        let report = report::report(run, &incident, assessment, faults);
         self.explanation.ending = Some(report.ending);
-        Account { steps: report.steps, incident: Some(incident), deciding: report.deciding }
+        Narrative { steps: report.steps, incident: Some(incident), deciding: report.deciding }
     }
 
     /// Fills in everything but the other settings, and starts the search for those.
-    fn present(&mut self, Account { steps, incident, deciding }: Account) {
+    fn present(&mut self, Narrative { steps, incident, deciding }: Narrative) {
         let Self { case, explanation, .. } = self;
-        let mut reasons = Vec::from_iter(deciding.as_ref());
         if let Some(reason) = &deciding {
-            explanation.rule = rule_in_words(&case.run, reason);
-            explanation.setting = render_reason(&case.run, reason).setting;
-            explanation.is_rule_general = reason.kind() == ReasonKind::StandingRule;
+            explanation.set_rule(&case.run, reason);
+            explanation.deciding_step = steps.iter().rposition(|step| step.reason_id == Some(reason.id()));
         }
-        // Whether the harm is that requests fail or are slow, as opposed to wrong or lost data.
-        let is_about_service =
-            !matches!(&case.harm, Harm::Violation { violation, .. } if violation.aspect != Aspect::Liveness);
-        let mut is_costly = !matches!(case.harm, Harm::Faults(_));
-        if let Some(incident) = &incident {
-            reasons.extend(incident.chain().into_iter().map(|episode| &episode.first));
-            if let Some(baseline) = &incident.baseline {
-                case.replays += 1;
-                // Beside wrong data, it is no news that the requests went well.
-                if is_about_service || incident.outcome() != Outcome::Unharmed {
-                    explanation.outcome = incident.headline();
-                }
-                explanation.costs = costs::costs(&incident.observed, baseline);
-                is_costly |= incident.outcome() != Outcome::Unharmed || incident.is_costly();
-                if is_about_service {
-                    explanation.phases = report::phases(incident, case.run.faults());
-                }
-            }
+        let is_about_data =
+            matches!(&case.subject, Subject::Violation { violation, .. } if !violation.is_stall);
+        if let Some(incident) = incident.as_ref().filter(|it| it.baseline.is_some() && !is_about_data) {
+            explanation.phases = phases::phases(incident, &case.assessment.account, case.run.faults());
         }
-        // A violation of safety has other remedies than the outage that comes with it.
-        let risks = match &case.harm {
-            Harm::Violation { id, violation, .. } => {
-                reasons::risks(&case.run, owner(&case.run, id).numbering.index, violation.aspect)
-            }
-            _ => Vec::new(),
-        };
-        if !is_about_service {
-            reasons.truncate(1);
-        }
-        reasons.extend(&risks);
-        let has_lost_writes =
-            is_about_service && explanation.costs.iter().any(|cost| cost.id == costs::LOST_WRITES);
-        let durability_risks =
-            if has_lost_writes { reasons::risks(&case.run, 0, Aspect::Durability) } else { Vec::new() };
-        reasons.splice(..0, durability_risks.first());
-        // A harmless fault needs no other settings.
-        if !is_costly {
-            reasons.clear();
-        }
-        let suggestions: Vec<_> = reasons.iter().flat_map(|it| it.reason.what_ifs.clone()).collect();
-        explanation.deciding_step =
-            deciding.as_ref().and_then(|it| steps.iter().rposition(|step| step.reason_id == Some(it.id())));
         explanation.steps = steps.into_iter().map(Step::new).collect();
-        self.stage = Stage::Fixes(Box::new(FixSearch::new(case, incident, &suggestions)));
+        self.stage = match FixSearch::new(case, incident.as_ref(), deciding) {
+            Some(search) => Stage::Fixes(Box::new(search)),
+            None => Stage::Done,
+        };
     }
+}
+
+impl Explanation {
+    fn set_rule(&mut self, run: &Experiment, reason: &RunReason) {
+        self.rule = rule_in_words(run, reason);
+        self.setting = render_reason(run, reason).setting;
+        self.is_rule_general = reason.kind() == ReasonKind::StandingRule;
+    }
+}
+
+fn standing_rule(run: &Experiment) -> Option<RunReason> {
+    current_reasons(run).into_iter().find(|reason| reason.kind() == ReasonKind::StandingRule)
 }

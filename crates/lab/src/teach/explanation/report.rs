@@ -3,22 +3,26 @@
 //!
 //! A wait is *open* if it lasts to the end of the observed period. A *tolerated* episode says why the system could cope.
 
-use netsplit_protocols::parts::narration::{Decision, ReasonKind};
+use netsplit_protocols::parts::narration::{Decision, Progress, ReasonKind};
 use netsplit_scenario::Scenario;
+use netsplit_sim::declare::Aspect;
 use netsplit_sim::{NodeId, small};
 
-use super::harm::{Case, numbered_faults};
-use super::impact::Outcome;
+use super::assessment::Assessment;
+use super::case::{load_run, numbered_faults};
+use super::costs::is_costly;
 use super::incident::{Incident, most_telling};
 use super::observed::{Episode, Observed};
-use super::{Ending, Phase, Question, Step};
+use super::subject::{assess_all, origins_of};
+use super::summary::ending_step;
+use super::{Ending, Step};
 use crate::catalog::ids::FaultType;
 use crate::catalog::no_op_faults::no_op_reason;
-use crate::check::grader::grader;
 use crate::check::period::Period;
 use crate::i18n::nodes;
 use crate::i18n::numbers::format_time;
 use crate::i18n::text::translate;
+use crate::present::harm::{Account, HarmKind, Operations, Recovery};
 use crate::present::narration::common::is_fallback;
 use crate::present::narration::reasons::RunReason;
 use crate::present::narration::statement::render_reason;
@@ -41,20 +45,26 @@ pub(super) struct Report {
 }
 
 /// Describes an incident that began with `faults`. This moves the cursor of `run`.
-pub(super) fn report(run: &mut Experiment, incident: &Incident, faults: &[FaultBlock]) -> Report {
-    let (window, outcome, chain) = (&incident.observed.window, incident.outcome(), incident.chain());
+pub(super) fn report(
+    run: &mut Experiment,
+    incident: &Incident,
+    assessment: &Assessment,
+    faults: &[FaultBlock],
+) -> Report {
+    let (window, chain, overall) = (&incident.observed.window, incident.chain(), assessment.overall());
+    let has_failed = has_given_up(&overall);
     let mut steps = fault_steps(run, faults, Period { from: window.from, to: window.until });
     let turns: Vec<u64> = steps.iter().map(|step| step.at).filter(|at| *at > window.from).collect();
     // Unless the service is back, a wait that an earlier fault has caused can also be the reason that it is not.
     let open = |kind| incident.open_wait(kind, &chain);
     let all: Vec<&Episode> =
-        if outcome.is_unresolved() { incident.observed.episodes.iter().collect() } else { Vec::new() };
+        if overall.is_ongoing() { incident.observed.episodes.iter().collect() } else { Vec::new() };
     let open_wait = [ReasonKind::Blocking, ReasonKind::Degrading]
         .into_iter()
         .find_map(|kind| open(kind).or_else(|| incident.open_wait(kind, &all)));
     let tolerated = open(ReasonKind::Tolerated)
         .or_else(|| chain.iter().copied().find(|it| it.kind() == ReasonKind::Tolerated));
-    let deciding = deciding_episode(incident, &chain, open_wait, tolerated);
+    let deciding = deciding_episode(assessment, &chain, open_wait, tolerated);
 
     let mut reactions = most_telling(chain.clone(), &turns, MAX_REACTIONS);
     let is_missing = |it: &&Episode| reactions.iter().all(|other| other.first.id() != it.first.id());
@@ -68,33 +78,48 @@ pub(super) fn report(run: &mut Experiment, incident: &Incident, faults: &[FaultB
         !is_open(it) || (it.kind() == ReasonKind::Blocking && it.from < latest && has_changed(it))
     });
     steps.extend(reactions.iter().map(|it| reaction_step(incident, it)));
-    steps.extend(outcome.recovery().map(|time| recovery_step(incident, outcome, time)));
+    steps.extend(end_of_outage(&overall).map(|time| resumption_step(&overall, time)));
+    let is_uneventful = reactions.is_empty() && overall.harms.is_empty();
     let ending = match (open_wait, tolerated) {
         (Some(wait), _) => {
-            steps.push(last_step(incident, wait, &steps));
-            if matches!(outcome, Outcome::Failed(_)) { Ending::Failed } else { Ending::Waiting }
+            steps.push(last_step(incident, wait, &overall));
+            if has_failed { Ending::Failed } else { Ending::Waiting }
         }
-        _ if outcome.is_unresolved() => {
-            let at = if let Outcome::Failed(time) = outcome { time } else { window.until };
-            let sentence = incident.observed.describe(outcome) + ".";
-            steps.push(Draft::new(at, Topic::Violation, sentence, String::new(), Vec::new()));
-            if matches!(outcome, Outcome::Failed(_)) { Ending::Failed } else { Ending::Unexplained }
-        }
+        _ if has_failed => Ending::Failed,
+        _ if overall.is_ongoing() => Ending::Unexplained,
         (None, tolerated) => {
-            let is_uneventful = reactions.is_empty() && outcome.recovery().is_none();
             if let Some(wait) = tolerated.filter(|it| it.to == window.until) {
-                steps.push(last_step(incident, wait, &steps));
+                steps.push(last_step(incident, wait, &overall));
             } else if let Some(wait) = tolerated.filter(|_| is_uneventful) {
                 steps.push(incident.draft(wait.from, &wait.first));
             } else if is_uneventful {
-                steps.push(no_reaction_step(run, incident, faults));
+                steps.push(no_reaction_step(run, incident, assessment, faults));
             }
             if is_uneventful { Ending::Unaffected } else { Ending::Recovered }
         }
     };
     small::sort_by_key(&mut steps, |step| step.at);
-    let deciding = deciding.map(|it| it.last.clone()).or_else(|| incident.standing_rule());
+    let last = ending_step(run, assessment, steps.last().map_or(0, |step| step.at));
+    // If the first success is also the end of the trouble, one step says both.
+    steps.pop_if(|step| step.topic == Topic::Evidence && overall.recovery == Recovery::At(step.at));
+    steps.extend(last);
+    let violated = assessment.account.harms.first().and_then(|harm| {
+        let aspect = if harm.kind == HarmKind::LostData { Aspect::Durability } else { Aspect::Consistency };
+        incident.rule_behind(harm.promise.as_ref()?, aspect, window.until)
+    });
+    let deciding =
+        violated.or_else(|| deciding.map(|it| it.last.clone())).or_else(|| incident.standing_rule());
     Report { steps, ending, deciding }
+}
+
+pub(super) fn has_given_up(account: &Account) -> bool {
+    account.is_ongoing() && account.figures.work.as_ref().is_some_and(|work| work.state == Progress::Failed)
+}
+
+/// The time at which requests succeeded again, if they had stopped (ns).
+pub(super) fn end_of_outage(account: &Account) -> Option<u64> {
+    let outage = account.service_harm().filter(|harm| harm.kind == HarmKind::Outage && !harm.is_ongoing);
+    outage.map(|outage| outage.to_ns)
 }
 
 /// The step of a decision or a wait. A countdown that has ended is told in the past tense.
@@ -104,22 +129,22 @@ fn reaction_step(incident: &Incident, episode: &Episode) -> Draft {
     if episode.to < window.until && !past.is_empty() { Draft { sentence: past, ..step } } else { step }
 }
 
-/// The step of a wait that is still open. It follows the other steps at once, unless its numbers have changed since it began.
-fn last_step(incident: &Incident, wait: &Episode, steps: &[Draft]) -> Draft {
+/// The step of a wait that is still open. It has the time at which the wait began, unless its numbers have changed since.
+fn last_step(incident: &Incident, wait: &Episode, overall: &Account) -> Draft {
+    let since = incident.start_of(wait);
     let (first, last) = (incident.draft(wait.from, &wait.first), incident.draft(wait.to, &wait.last));
-    let at = steps.iter().map(|step| step.at).fold(wait.from, u64::max);
-    match incident.outcome() {
-        Outcome::Failed(at) => Draft { at, topic: Topic::Violation, ..first },
-        _ if first.sentence == last.sentence => Draft { at, ..first },
+    match &overall.figures.work {
+        Some(work) if has_given_up(overall) => Draft { at: work.since, topic: Topic::Violation, ..first },
+        _ if first.sentence == last.sentence => Draft { at: since, ..first },
         // A countdown says itself how long it has been running.
         _ if !wait.last.reason.countdowns.is_empty() => last,
-        _ => Draft { detail: translate("report-since", &[("time", format_time(wait.from))]), ..last },
+        _ => Draft { detail: translate("report-since", &[("time", format_time(since))]), ..last },
     }
 }
 
 /// The wait that took the most time, or else the first decision, or else the reason that none was needed.
 fn deciding_episode<'a>(
-    incident: &Incident,
+    assessment: &Assessment,
     chain: &[&'a Episode],
     open: Option<&'a Episode>,
     tolerated: Option<&'a Episode>,
@@ -134,18 +159,19 @@ fn deciding_episode<'a>(
     };
     let decision = |wanted| chain.iter().copied().find(|it| it.kind() == ReasonKind::Decision(wanted));
     let open_blocking = open.filter(|it| it.kind() == ReasonKind::Blocking);
-    let episode = match incident.outcome() {
-        Outcome::Failed(_) => {
+    let episode = match assessment.account.service_harm() {
+        _ if has_given_up(&assessment.account) => {
             chain.iter().copied().rfind(|it| it.kind() == ReasonKind::Decision(Decision::Discard))
         }
-        Outcome::Unharmed => {
+        None => {
             // A fault that spares the requests can still have a cost, such as a backlog. The wait behind that says more.
-            let is_costly =
-                |wait: &&Episode| tolerated.is_some_and(|it| wait.from < it.to) && incident.is_costly();
-            open.or_else(|| longest(ReasonKind::Degrading).filter(is_costly)).or(tolerated)
+            let has_cost =
+                |wait: &&Episode| tolerated.is_some_and(|it| wait.from < it.to) && is_costly(assessment);
+            open.or_else(|| longest(ReasonKind::Degrading).filter(has_cost)).or(tolerated)
         }
-        Outcome::Degraded(None) => open,
-        _ => open_blocking,
+        Some(harm) if harm.is_ongoing => open,
+        Some(harm) if harm.kind == HarmKind::Outage => longest(ReasonKind::Blocking),
+        Some(_) => open_blocking,
     };
     let episode =
         episode.or_else(|| longest(ReasonKind::Blocking)).or(open).or_else(|| longest(ReasonKind::Degrading));
@@ -195,23 +221,22 @@ fn healing_step(fault: &FaultBlock, subjects: Vec<String>) -> Draft {
     Draft::new(fault.to, Topic::Healing, translate(id, &args), fault.name(), subjects)
 }
 
-fn recovery_step(incident: &Incident, outcome: Outcome, time: u64) -> Draft {
-    let id = match outcome {
-        _ if incident.observed.impact.has_finished_at(time) => "report-step-work-finished",
-        _ if incident.observed.impact.progress.is_some() => "report-step-work-resumes",
-        Outcome::Normal(_) if incident.observed.impact.last_trouble == Some(time) => {
-            "report-step-last-trouble"
-        }
-        Outcome::Normal(_) => "report-step-normal",
-        Outcome::Degraded(_) => "report-step-partly-resumed",
-        _ => "report-step-resumed",
-    };
-    let topic = if outcome.is_unresolved() { Topic::Reason(ReasonKind::Degrading) } else { Topic::Recovery };
-    Draft::new(time, topic, translate(id, &[]), String::new(), Vec::new())
+/// The step at the end of an outage. It says nothing about the rest of the system, which may still be in trouble.
+fn resumption_step(account: &Account, time: u64) -> Draft {
+    let sentence = account.service_harm().map(|outage| match outage.operations {
+        Operations::Work => translate("report-step-work-resumes", &[]),
+        _ => outage.translate("report-step-resumed", &[]),
+    });
+    Draft::new(time, Topic::Evidence, sentence.unwrap_or_default(), String::new(), Vec::new())
 }
 
 /// Says why a fault has had no effect, if the system itself does not.
-fn no_reaction_step(run: &Experiment, incident: &Incident, faults: &[FaultBlock]) -> Draft {
+fn no_reaction_step(
+    run: &Experiment,
+    incident: &Incident,
+    assessment: &Assessment,
+    faults: &[FaultBlock],
+) -> Draft {
     let unused =
         faults.iter().map(|fault| no_op_reason(run.document(), &fault.kind)).collect::<Option<Vec<_>>>();
     let is_about = |types: &[FaultType]| {
@@ -222,9 +247,9 @@ fn no_reaction_step(run: &Experiment, incident: &Incident, faults: &[FaultBlock]
     let targets = engine_faults(run).filter(|it| it.at == incident.observed.window.from);
     let targets: Vec<NodeId> = targets.flat_map(|fault| core.selected(&fault.from)).collect();
     let is_diskless = !targets.is_empty() && targets.iter().all(|node| core.write_counts(*node).0 == 0);
-    let impact = &incident.observed.impact;
-    let is_as_fast = impact.requests > 0
-        && incident.baseline.as_ref().is_some_and(|it| it.impact.total_latency == impact.total_latency);
+    let (figures, usual) = (&assessment.account.figures, assessment.standard.usual.as_ref());
+    let is_as_fast =
+        figures.requests > 0 && usual.is_some_and(|it| it.total_latency == figures.total_latency);
     let id = if faults.iter().all(|fault| fault.no_effect) {
         "report-no-target"
     } else if is_about(&[FaultType::DiskStalled, FaultType::DiskFull]) && is_diskless {
@@ -251,82 +276,15 @@ fn no_reaction_step(run: &Experiment, incident: &Incident, faults: &[FaultBlock]
     )
 }
 
-/// Divides the time from the fault to the recovery. Each phase is named after the event that ends it.
-pub(super) fn phases(incident: &Incident, faults: Vec<FaultBlock>) -> Vec<Phase> {
-    let (window, outcome) = (&incident.observed.window, incident.outcome());
-    let lasting =
-        faults.iter().filter(|it| it.from >= window.from && it.from < it.to && it.to < window.until);
-    let healings: Vec<u64> = lasting.map(|fault| fault.to).collect();
-    let mut events: Vec<(u64, &str)> = Vec::new();
-    for episode in most_telling(incident.chain(), &healings, usize::MAX) {
-        events.push(match episode.kind() {
-            ReasonKind::Decision(Decision::Detect) => (episode.from, "detection"),
-            ReasonKind::Decision(Decision::Elect) => (episode.from, "election"),
-            ReasonKind::Decision(Decision::Repair | Decision::Recover) if !outcome.is_unresolved() => {
-                (episode.from, "repair")
-            }
-            ReasonKind::Decision(Decision::Reroute | Decision::Discard) => (episode.from, "reaction"),
-            _ => continue,
-        });
-    }
-    // What a node does before the failure is detected is part of the wait for that.
-    let detection = events.iter().find(|(_, id)| *id == "detection").map_or(0, |(time, _)| *time);
-    events.retain(|(time, id)| !matches!(*id, "reaction" | "repair") || *time >= detection);
-    let (end, last_phase) = match outcome.recovery() {
-        Some(time) => {
-            let awaits_clients = matches!(outcome, Outcome::Resumed(_))
-                && grader(&incident.observed.run).recovers_with_client_retries();
-            (time, Some(if awaits_clients { "clients" } else { "recovery" }))
-        }
-        None if matches!(outcome, Outcome::Down(_) | Outcome::Degraded(_)) => (window.until, Some("waiting")),
-        None if matches!(outcome, Outcome::Failed(_)) => return Vec::new(),
-        None => (healings.iter().min().map_or(window.until, |time| time - 1), None),
-    };
-    // A decision at the instant at which a fault ends has waited for that end.
-    events.splice(..0, healings.into_iter().map(|time| (time, "fault")));
-    events.retain(|(time, _)| *time <= end);
-    small::sort_by_key(&mut events, |(time, _)| *time);
-    // Without a decision or the end of the fault, there is nothing to divide.
-    if let Some(id) = last_phase
-        && !events.is_empty()
-    {
-        events.push((end, id));
-    }
-
-    let mut phases: Vec<Phase> = Vec::new();
-    for (to_ns, id) in events {
-        let from_ns = phases.last().map_or(window.from, |last| last.to_ns);
-        // A second round of detection or election belongs to the phase that it prolongs, unless that is the fault itself.
-        let is_repeated = phases.iter().any(|phase| phase.id == id);
-        match phases.last_mut() {
-            Some(last) if is_repeated && (last.id != "fault" || id == "fault") => last.to_ns = to_ns,
-            _ if from_ns == to_ns => {}
-            _ => phases.push(Phase {
-                id: id.to_owned(),
-                label: translate(&format!("report-phase-{id}"), &[]),
-                from_ns,
-                to_ns,
-            }),
-        }
-    }
-    phases
-}
-
 /// Returns the moments of a run that a story about it could stop at: its faults, and the chain that follows from them. The
 /// result is empty if the scenario is invalid or has no fault by the time `until` (ns).
 pub fn key_moments(scenario: &Scenario, until: u64) -> Vec<Step> {
-    let Ok(Case { mut run, until, .. }) = Case::open(scenario, &Question::LastFault, until) else {
-        return Vec::new();
-    };
+    let Ok(mut run) = load_run(scenario, until) else { return Vec::new() };
     let _names = run.use_names();
     let faults = numbered_faults(&run);
-    let Some(first) = faults.first() else { return Vec::new() };
-    let origins: Vec<Origin> = faults.iter().map(|fault| Origin::Fault(fault.index)).collect();
+    let (Some(first), Ok(assessment)) = (faults.first(), assess_all(&run)) else { return Vec::new() };
     let incident =
-        Incident::observe(&run, &origins, Period { from: first.from, to: until }, Vec::new(), None);
-    incident
-        .into_iter()
-        .flat_map(|incident| report(&mut run, &incident, &faults).steps)
-        .map(Step::new)
-        .collect()
+        Incident::observe(&run, &origins_of(&faults), Period { from: first.from, to: run.now() }, None);
+    let steps = incident.map(|incident| report(&mut run, &incident, &assessment, &faults).steps);
+    steps.into_iter().flatten().map(Step::new).collect()
 }

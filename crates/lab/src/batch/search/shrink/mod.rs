@@ -14,9 +14,10 @@ use netsplit_scenario::design::Objective;
 use serde::{Deserialize, Serialize};
 
 use super::goals::check_known;
-use super::{SearchError, fairness, plain_scenario, replay, violations};
+use super::{SearchError, fairness, plain_scenario, replay};
 use crate::catalog::declarations::capabilities_of;
 use crate::check::grade::Grade;
+use crate::check::promises::violations;
 use crate::check::promises::{CheckResult, DEFAULT_STEP_BUDGET};
 use crate::run::experiment::Experiment;
 use edit::{Case, Edit};

@@ -1,14 +1,17 @@
 //! Puts changes of settings into words. `settings` always has every setting, with its value in the run as its default.
 
+use netsplit_protocols::parts::narration::Variation;
 use netsplit_scenario::catalogue::{ParamDecl, ParamKind};
 use netsplit_scenario::{ParamValue, Params};
 use netsplit_sim::declare::Promise;
 use serde_json::Value;
 
+use super::candidates::{own_id, owner};
+use crate::catalog::declarations::folder;
 use crate::check::promises::promise_implying;
 use crate::i18n::labels;
 use crate::i18n::numbers::{decimal_separator, format_duration};
-use crate::i18n::text::translate;
+use crate::i18n::text::{has_message, translate};
 use crate::present::narration::statement::{find_param, setting_name};
 use crate::run::experiment::Experiment;
 use crate::teach::counterexample::draft::join_list;
@@ -49,7 +52,12 @@ pub(super) fn describe_changes(
             let text = describe_value(setting, value);
             zero.clone().filter(|_| text == "0").unwrap_or(text)
         });
-        SettingChange { setting: setting_name(run, &setting.id), from, to }
+        let mut name = setting_name(run, &setting.id);
+        if setting.id == Variation::ALGORITHM {
+            (name.name, name.label, name.is_product_name) =
+                (setting.label.clone(), setting.label.clone(), false);
+        }
+        SettingChange { setting: name, from, to }
     };
     with_settings(settings, changes).map(describe).collect()
 }
@@ -83,4 +91,36 @@ pub(super) fn describe_lost_guarantee(original: &Experiment, fixed: &Experiment)
         let guarantee = labels::promise(before.algorithm(), before.promises().iter().find(is_lost)?);
         Some(translate("explain-fix-gives-up", &[("guarantee", guarantee)]))
     })
+}
+
+/// Says what these changes give up, in the words of their systems.
+pub(super) fn trade_off(run: &Experiment, settings: &[ParamDecl], changes: &Params) -> String {
+    let mut sentences: Vec<String> = Vec::new();
+    for (setting, value) in with_settings(settings, changes) {
+        let algorithm = owner(run, &setting.id).algorithm();
+        let system = folder(algorithm.pattern.id, algorithm.id).unwrap_or_default();
+        let id = format!("tradeoff-{system}-{}", own_id(&setting.id)).replace('_', "-");
+        let attributes = directions(setting, value).into_iter().map(|direction| format!("{id}.{direction}"));
+        let message = attributes.chain([id.clone()]).find(|id| has_message(id));
+        let sentence = message.map(|id| translate(&id, &[("value", describe_value(setting, value))]));
+        sentences.extend(sentence.filter(|sentence| !sentences.contains(sentence)));
+    }
+    sentences.join(" ")
+}
+
+/// The attributes of a trade-off that match a new value, the most specific first.
+fn directions(setting: &ParamDecl, value: &Value) -> Vec<String> {
+    let number = |value: &Value| match setting.read(value) {
+        Some(ParamValue::Bool(is_on)) => f64::from(is_on),
+        Some(ParamValue::Duration(time)) => time.0 as f64,
+        _ => value.as_f64().unwrap_or(0.0),
+    };
+    let directions: &[&str] = match (number(&setting.default), number(value), value.as_str(), &setting.kind) {
+        (.., Some(option), ParamKind::Choice { .. }) => &[option, &option.replace('_', "-")],
+        (0.0, ..) => &["on", "higher"],
+        (_, 0.0, ..) => &["off", "lower"],
+        (old, new, ..) if new > old => &["higher"],
+        _ => &["lower"],
+    };
+    directions.iter().map(|direction| (*direction).to_owned()).collect()
 }

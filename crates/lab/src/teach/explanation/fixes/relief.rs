@@ -1,0 +1,67 @@
+//! Says what would help if no setting does: the end of a fault.
+
+use netsplit_scenario::{Duration, Scenario, Target};
+
+use super::trial::Judge;
+use crate::catalog::ids::FaultType;
+use crate::i18n::text::translate;
+use crate::run::timeline::faults::{FaultBlock, fault_in_words};
+use crate::teach::counterexample::draft::{join_list, phrase};
+use crate::teach::explanation::case::{Case, numbered_faults};
+
+/// Only this many of the latest faults are tested.
+const MAX_FAULTS: usize = 4;
+/// A replay ends a fault after one part in this many of the harm's time.
+const EARLY_SHARE: u64 = 8;
+
+/// Finds the faults whose early end halves the harm, and names them in a sentence.
+pub(super) fn find(case: &mut Case, judge: &Judge) -> Option<String> {
+    let harm = &judge.harm;
+    let end = |fault: &FaultBlock| fault.from.max(harm.from_ns) + (harm.to_ns - harm.from_ns) / EARLY_SHARE;
+    let mut faults = numbered_faults(&case.run);
+    faults.retain(|it| it.can_heal() && !it.no_effect && it.from < harm.to_ns && end(it) < it.to);
+    let faults = &faults[faults.len().saturating_sub(MAX_FAULTS)..];
+    let (whole, mut halves) = (case.scenario(), Vec::new());
+    let with_early_end = |faults: &[FaultBlock]| {
+        let mut scenario: Scenario = whole.clone();
+        for fault in faults {
+            scenario.faults.get_mut(fault.index)?.lasts = Some(Duration(end(fault) - fault.from));
+        }
+        scenario.faults.retain(|fault| fault.at.0 <= case.until);
+        Some(scenario)
+    };
+    let (each, all) = (Vec::from_iter(faults.chunks(1).map(with_early_end)), with_early_end(faults)?);
+    for (fault, scenario) in faults.iter().zip(each) {
+        halves.extend(judge.halves(case, &scenario?).then_some(fault));
+    }
+    let needs_all = halves.is_empty() && faults.len() > 1 && judge.halves(case, &all);
+    let faults = if needs_all { faults.iter().collect() } else { halves };
+    let stopped_node = |fault: &&FaultBlock| match (&whole.faults[fault.index].target, fault.fault_type()?) {
+        (target @ Target::Nodes(nodes), FaultType::Crash | FaultType::Pause)
+            if nodes.len() == 1 && !target.names_leader() =>
+        {
+            nodes.first().cloned()
+        }
+        _ => None,
+    };
+    let (form, names) = match faults.iter().map(stopped_node).collect::<Option<Vec<String>>>() {
+        Some(nodes) => ("back", nodes),
+        None => (
+            "ends",
+            faults.iter().map(|it| phrase("quoted", &[("text", fault_in_words(&case.run, it))])).collect(),
+        ),
+    };
+    let which = match faults[..] {
+        [] => return None,
+        [fault] if fault.fault_type() == Some(FaultType::Partition) => {
+            return Some(translate("explain-until-healed", &[]));
+        }
+        [_] => "only",
+        _ if needs_all => "all",
+        _ => "any",
+    };
+    Some(translate(
+        &format!("explain-until-{form}"),
+        &[("which", which.to_owned()), ("names", join_list(&names))],
+    ))
+}

@@ -1,0 +1,214 @@
+//! Tests whether a changed scenario removes enough of a harm, on several seeds, without causing a worse one.
+
+use netsplit_scenario::{Scenario, Seed};
+
+use crate::check::grade::Grade;
+use crate::present::harm::{Account, Experience, Harm, HarmKind, Operations, Standard, exceeds};
+use crate::teach::counterexample::violation::grade;
+use crate::teach::explanation::case::{Case, other_seeds};
+
+/// A fix has to work on this many seeds besides the run's. They are chosen among the first [`MAX_SEEDS`] for having the harm.
+const CONFIRMING_SEEDS: usize = 2;
+const MAX_SEEDS: usize = 5;
+/// A replay is checked this many times for having too much of the harm already.
+const CHECKPOINTS: u64 = 4;
+
+/// How much of the harm a change has to remove.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Bar {
+    Quarter,
+    Half,
+}
+
+impl Bar {
+    /// The most of `amount` that may remain.
+    fn limit(self, amount: u64) -> u64 {
+        if self == Self::Half { amount / 2 } else { amount - amount.div_ceil(4) }
+    }
+}
+
+/// A run, measured up to the end of the replays.
+pub(super) struct Replay {
+    pub experience: Experience,
+    pub account: Account,
+    /// How much of the harm it has.
+    pub amount: u64,
+}
+
+/// The unchanged run with one seed.
+struct Reference {
+    seed: Seed,
+    account: Account,
+    amount: u64,
+}
+
+/// The result of a change on the run's own seed.
+pub(super) enum Verdict {
+    /// Too much of the harm remains, or the scenario is invalid.
+    Useless,
+    /// It removes enough, but is no fix for another reason.
+    Flawed,
+    Works(Box<Replay>, Bar),
+}
+
+pub(super) struct Judge {
+    pub harm: Harm,
+    standard: Standard,
+    until: u64,
+    /// The amount of the harm in the user's run.
+    pub amount: u64,
+    /// The unchanged runs with other seeds, once they are needed.
+    references: Vec<Reference>,
+}
+
+impl Judge {
+    /// The case's assessment has to reach as far as the replays should.
+    pub(super) fn new(case: &Case, harm: Harm) -> Self {
+        let assessment = &case.assessment;
+        let standard = assessment.standard.clone();
+        let mut this = Self { harm, standard, until: assessment.until(), amount: 0, references: Vec::new() };
+        this.amount = this.measure(&assessment.actual, &assessment.account);
+        this
+    }
+
+    /// How much of the harm a run has, beyond the usual.
+    fn measure(&self, experience: &Experience, account: &Account) -> u64 {
+        let (harm, figures, usual) = (&self.harm, &account.figures, self.standard.usual.as_ref());
+        if harm.counts_lost_writes() && figures.lost_writes() > 0 {
+            return figures.lost_writes();
+        }
+        if let Some(id) = &harm.promise {
+            // An invariant has a result only if it is violated.
+            return grade(&experience.run, id).map_or(0, |result| match result.grade {
+                Grade::Kept => 0,
+                Grade::Undecided => u64::MAX,
+                _ => result.number.max(1),
+            });
+        }
+        let of_kind = account.harms.iter().find(|it| it.kind == harm.kind).map_or(0, |it| it.amount);
+        let usual_work = usual.and_then(|usual| usual.work.as_ref());
+        match (harm.kind, &figures.work) {
+            (HarmKind::Outage, Some(work)) => {
+                work.stalled.total.saturating_sub(usual_work.map_or(0, |it| it.stalled.total))
+            }
+            (HarmKind::Failures, Some(work)) => {
+                work.stuck.total.saturating_sub(usual_work.map_or(0, |it| it.stuck.total))
+            }
+            (_, Some(work)) => usual_work.map_or(0, |usual| work.delay(usual)),
+            // An outage must not merely move to other clients or operations.
+            (HarmKind::Outage, None) => figures.longest_gaps.of(harm).max(of_kind),
+            // Nor is it progress if requests hang instead of failing, or fail instead of being slow.
+            (HarmKind::Failures, None) => (figures.failed + figures.overdue)
+                .saturating_sub(usual.map_or(0, |it| it.failed + it.overdue)),
+            (_, None) => figures.troubled().saturating_sub(usual.map_or(0, |it| it.troubled())),
+        }
+    }
+
+    /// Runs a scenario. Returns `None` if it is invalid, or has more than `limit` of the harm.
+    fn replay(&self, case: &mut Case, scenario: &Scenario, limit: u64) -> Option<Replay> {
+        let mut experience = Experience::open(scenario, case.event_limit)?;
+        case.replays += 1;
+        let (from, mut is_within) = (self.standard.from.min(self.until), true);
+        // Only what clients have suffered cannot be made up for later.
+        let only_grows = self.harm.promise.is_none() && self.harm.operations != Operations::Work;
+        for checkpoint in (1..=CHECKPOINTS).filter(|it| only_grows || *it == CHECKPOINTS) {
+            is_within = experience.advance(from + (self.until - from) * checkpoint / CHECKPOINTS).is_some()
+                && (!only_grows || self.measure(&experience, &self.standard.account(&experience)) <= limit);
+            if !is_within {
+                break;
+            }
+        }
+        case.events += experience.events();
+        is_within.then(|| experience.grade())?;
+        let account = self.standard.account(&experience);
+        let amount = self.measure(&experience, &account);
+        (amount <= limit).then_some(Replay { experience, account, amount })
+    }
+
+    /// Whether a scenario with the run's own seed has at most half of the harm.
+    pub(super) fn halves(&self, case: &mut Case, scenario: &Scenario) -> bool {
+        self.replay(case, scenario, Bar::Half.limit(self.amount)).is_some()
+    }
+
+    /// Tests a change on the run's own seed.
+    pub(super) fn test(&self, case: &mut Case, scenario: &Scenario, lowest: Bar) -> Verdict {
+        let Some(replay) = self.replay(case, scenario, lowest.limit(self.amount)) else {
+            return Verdict::Useless;
+        };
+        let (original, changed) = (&case.assessment.actual, &replay.experience);
+        // If another node has become the leader, a fault on a named node is no longer the same.
+        let is_same_fault = scenario.faults.iter().all(|fault| fault.target.names_leader())
+            || original.first_leader.is_none()
+            || original.first_leader == changed.first_leader;
+        let ignored = |it: &Experience| it.run.diagnostics().ignored_settings().len();
+        let bar = if replay.amount <= Bar::Half.limit(self.amount) { Bar::Half } else { Bar::Quarter };
+        if is_same_fault
+            && ignored(changed) <= ignored(original)
+            && !self.is_worse(&replay.account, &case.assessment.account)
+        {
+            Verdict::Works(Box::new(replay), bar)
+        } else if bar == Bar::Half {
+            Verdict::Flawed
+        } else {
+            Verdict::Useless
+        }
+    }
+
+    /// Tests a change on other seeds. Returns the highest bar up to `bar` that it clears on all of them.
+    pub(super) fn confirm(&mut self, case: &mut Case, scenario: &Scenario, mut bar: Bar) -> Option<Bar> {
+        if self.references.is_empty() {
+            self.references = self.find_references(case);
+        }
+        for reference in &self.references {
+            // A seed that hardly has the harm can only show that the change does not bring it about.
+            let amount = if self.is_typical(reference) { reference.amount } else { self.amount };
+            let scenario = Scenario { seed: reference.seed.clone(), ..scenario.clone() };
+            let replay = self.replay(case, &scenario, Bar::Quarter.limit(amount))?;
+            if self.is_worse(&replay.account, &reference.account) {
+                return None;
+            }
+            bar = if replay.amount <= bar.limit(amount) { bar } else { Bar::Quarter };
+        }
+        Some(bar)
+    }
+
+    fn is_typical(&self, reference: &Reference) -> bool {
+        reference.amount >= self.amount.div_ceil(4) && reference.amount < u64::MAX
+    }
+
+    fn find_references(&self, case: &mut Case) -> Vec<Reference> {
+        let (scenario, mut typical, mut others) = (case.assessment.scenario.clone(), Vec::new(), Vec::new());
+        for seed in other_seeds(&scenario).take(MAX_SEEDS) {
+            if typical.len() < CONFIRMING_SEEDS
+                && let Some(Replay { account, amount, .. }) =
+                    self.replay(case, &Scenario { seed: seed.clone(), ..scenario.clone() }, u64::MAX)
+            {
+                let reference = Reference { seed, account, amount };
+                if self.is_typical(&reference) { &mut typical } else { &mut others }.push(reference);
+            }
+        }
+        typical.into_iter().chain(others).take(CONFIRMING_SEEDS).collect()
+    }
+
+    /// Whether a changed run pays for the fix with a worse harm, or with not working.
+    fn is_worse(&self, changed: &Account, original: &Account) -> bool {
+        let (new, old) = (&changed.figures, &original.figures);
+        let has_grown = |harm: &Harm| {
+            let before =
+                original.harms.iter().find(|it| (it.kind, &it.promise) == (harm.kind, &harm.promise));
+            // The worst gap among many failures is an outage once most of them are gone, but it is not new.
+            let gap =
+                (harm.kind == HarmKind::Outage && new.work.is_none()).then(|| old.longest_gaps.of(harm));
+            exceeds(harm.amount, gap.or(before.map(|it| it.amount)).unwrap_or(0))
+        };
+        let does_too_little = match self.harm.is_about_data() {
+            // A system that serves hardly anybody, or accepts no write, has nothing to get wrong.
+            true => {
+                4 * new.totals.succeeded < old.totals.succeeded
+                    || (old.totals.has_written && !new.totals.has_written)
+            }
+            false => new.totals.failed > old.totals.failed,
+        };
+        does_too_little || changed.harms.iter().any(|harm| harm.kind > self.harm.kind && has_grown(harm))
+    }
+}

@@ -1,0 +1,120 @@
+//! Sums up an assessment: its headline, and how things ended.
+
+use netsplit_protocols::parts::narration::ReasonKind;
+
+use super::assessment::{Assessment, disturbances};
+use super::case::{SAME_TIME, numbered_faults};
+use super::costs::is_costly;
+use crate::i18n::numbers::format_time;
+use crate::i18n::text::translate;
+use crate::present::harm::{Account, Convergence, Harm, Recovery};
+use crate::run::experiment::Experiment;
+use crate::run::timeline::faults::fault_in_words;
+use crate::teach::counterexample::draft::{Draft, Topic, join_list};
+use crate::teach::counterexample::violation::Violation;
+
+/// Describes the worst harm, without a period.
+pub(super) fn headline(assessment: &Assessment) -> String {
+    let Account { harms, figures, .. } = &assessment.account;
+    if let Some(harm) = harms.first() {
+        return describe(assessment, harm);
+    }
+    let id = match (&figures.work, figures.troubled()) {
+        _ if assessment.keeps_other_faults() && assessment.overall().service_harm().is_some() => {
+            "report-no-more-harm"
+        }
+        (Some(_), _) if is_costly(assessment) => "report-work-other-costs",
+        (Some(_), _) => "report-work-unharmed",
+        (None, 0) if figures.requests == 0 => "report-requests-no-requests",
+        (None, 0) if is_costly(assessment) => "report-requests-other-costs",
+        (None, 0) => "report-requests-unharmed",
+        (None, _) => "report-requests-no-worse",
+    };
+    translate(id, &[])
+}
+
+/// Describes the worst harm to the requests or the work.
+pub(super) fn service_headline(assessment: &Assessment) -> String {
+    assessment.account.service_harm().map(|harm| describe(assessment, harm)).unwrap_or_default()
+}
+
+fn describe(assessment: &Assessment, harm: &Harm) -> String {
+    let id = harm.promise.as_deref().filter(|_| !harm.counts_lost_writes());
+    let violation = id.and_then(|id| Violation::find(&assessment.actual.run, id));
+    violation
+        .map_or_else(|| assessment.account.describe(harm, assessment.standard.slow_after), |it| it.outcome)
+}
+
+/// The start of the faults in the period (ns), if they all began together.
+fn common_start(assessment: &Assessment) -> Option<u64> {
+    let from = assessment.standard.from;
+    let is_later = |(at, _): &(u64, _)| *at >= from + SAME_TIME;
+    (assessment.standard.usual.is_some() && !disturbances(&assessment.actual.run).iter().any(is_later))
+        .then_some(from)
+}
+
+/// Says what became of the requests or the work, without a final period. The harm comes first, unless it is the `headline`.
+pub(super) fn outcome(assessment: &Assessment, headline: &str) -> String {
+    let overall = assessment.overall();
+    let sentences = [
+        Some(service_headline(assessment)).filter(|harm| !harm.is_empty() && harm != headline),
+        overall.describe_recovery(common_start(assessment)),
+        overall.convergence.map(Convergence::describe),
+    ];
+    Vec::from_iter(sentences.into_iter().flatten()).join(". ")
+}
+
+/// The last step of a report, unless nothing has gone wrong. It follows the step at `latest` (ns).
+pub(super) fn ending_step(run: &Experiment, assessment: &Assessment, latest: u64) -> Option<Draft> {
+    let (overall, until) = (assessment.overall(), assessment.until());
+    let data = assessment.account.harms.first().filter(|harm| harm.counts_lost_writes());
+    let recovered_at = match overall.recovery {
+        Recovery::NotNeeded => 0,
+        Recovery::At(time) | Recovery::Unknown(time) => time,
+        Recovery::Pending(_) => until,
+    };
+    let converged_at = overall.convergence.map_or(0, |convergence| match convergence {
+        Convergence::Agreed(time) | Convergence::CaughtUp(time) => time,
+        Convergence::Pending => until,
+    });
+    let sentences = [
+        overall.describe_recovery(common_start(assessment)),
+        overall.convergence.map(Convergence::describe),
+        data.map(|harm| translate("report-end-lost", &[("count", harm.amount.to_string())])),
+    ];
+    let sentence = Vec::from_iter(sentences.into_iter().flatten()).join(". ");
+    let topic = match overall.recovery {
+        _ if sentence.is_empty() => return None,
+        Recovery::Pending(_) => Topic::Violation,
+        _ if data.is_some() => Topic::Violation,
+        _ if overall.convergence == Some(Convergence::Pending) => Topic::Reason(ReasonKind::Degrading),
+        Recovery::Unknown(_) => Topic::Evidence,
+        _ => Topic::Recovery,
+    };
+    let step = Draft::new(
+        latest.max(recovered_at).max(converged_at),
+        topic,
+        sentence + ".",
+        String::new(),
+        Vec::new(),
+    );
+    let earlier = if overall.is_ongoing() { earlier_faults(run, assessment) } else { String::new() };
+    Some(Draft { detail: earlier, ..step })
+}
+
+/// Names the faults that began before the period, and last to its end.
+fn earlier_faults(run: &Experiment, assessment: &Assessment) -> String {
+    let mut faults = numbered_faults(run);
+    faults.retain(|it| !it.no_effect && it.from < assessment.standard.from && it.to >= assessment.until());
+    let names: Vec<String> = faults
+        .iter()
+        .map(|it| {
+            translate(
+                "report-fault-since",
+                &[("name", fault_in_words(run, it)), ("time", format_time(it.from))],
+            )
+        })
+        .collect();
+    let args = [("count", names.len().to_string()), ("faults", join_list(&names))];
+    if names.is_empty() { String::new() } else { translate("report-earlier-faults", &args) }
+}
