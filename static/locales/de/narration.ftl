@@ -24,6 +24,8 @@ service-lost-writes = { $count ->
  }
 why-client-cut-off = Zwischen { $node } und den laufenden Servern kommt kein Austausch zustande.
     .rule = Ein Client kann ein gestörtes Netz nicht von einem ausgefallenen Server unterscheiden. Er wartet oder wiederholt, bis sein Timeout abläuft.
+why-client-stranded = { $node } erreicht nur { $reached }, und seine Anfragen scheitern oder bleiben unbeantwortet.
+    .rule = Ein Client kann nur die Server nutzen, die er erreicht. Brauchen seine Anfragen einen anderen, scheitern sie, bis das Netz wieder geht, auch wenn der Rest des Systems funktioniert.
 why-client-stopped = { $node } { $node-count ->
     [one] ist ein Client und sendet keine Anfragen, solange er steht.
    *[other] sind Clients und senden keine Anfragen, solange sie stehen.
@@ -36,11 +38,17 @@ why-client-paused = { $node } { $node-count ->
     .rule = Eine offene Anfrage kann wirksam werden, endet aber erst, wenn ihr Client weiterläuft.
 why-clients-wait = Jeder Client wartet auf eine Antwort, höchstens bis zu seinem Timeout von { $limit }.
     .rule = Ein Client kann eine verlorene Anfrage nicht von einer langsamen unterscheiden. Die nächste sendet er erst nach der Antwort oder dem Timeout.
+why-timeout-round-trip = Clients geben nach { $timeout } auf, und schon ein einziger Roundtrip zum nächsten Server dauert etwa { $time }.
+    .rule = Eine Anfrage kann mehrere Roundtrips und dazu die Arbeit der Server brauchen. Ist der Timeout kürzer, scheitert sie, obwohl jeder Server funktioniert.
+why-timeout-service = Clients geben nach { $timeout } auf, und allein die Bearbeitungszeit eines Servers beträgt etwa { $time }.
+    .rule = Eine Anfrage kann mehrere Roundtrips und dazu die Arbeit der Server brauchen. Ist der Timeout kürzer, scheitert sie, obwohl jeder Server funktioniert.
 why-backlog = { $node } kommt nicht nach: In seiner Warteschlange { $count ->
     [one] wartet { $count } Auftrag.
    *[other] warten { $count } Aufträge.
  }
     .rule = Kommt Arbeit schneller an, als ein Server sie erledigt, wächst seine Warteschlange, und mit ihr die Wartezeit jedes Auftrags.
+why-hot-key = { $key } ist ein Hot Key: Er erhält etwa { $percent } % der Anfragen, und bei { $node }, der ihn speichert, warten { $count } Aufträge.
+    .rule = Sharding verteilt Schlüssel, nicht Anfragen. Alle Anfragen für einen Schlüssel gehen an die Server, die ihn speichern, auch wenn die anderen Kapazität frei haben.
 why-loss = { $percent } % der Nachrichten auf den betroffenen Verbindungen gehen verloren.
     .rule = Der Absender erfährt nichts vom Verlust. Er merkt nur, dass keine Antwort kommt, und sendet dann erneut oder gibt auf.
 why-latency = Jede Nachricht auf den betroffenen Verbindungen braucht { $delay } länger.

@@ -31,6 +31,8 @@ service-lost-writes = { $count ->
 
 why-client-cut-off = { $node } cannot exchange messages with any running server.
     .rule = A client cannot tell a broken network from a failed server. It waits or retries until its request times out.
+why-client-stranded = { $node } can reach only { $reached }, and its requests fail or go unanswered.
+    .rule = A client can use only the servers that it reaches. If its requests need another one, they fail until the network heals, however well the rest of the system works.
 why-client-stopped = { $node } { $node-count ->
     [one] is a client, and sends no requests while it is stopped.
    *[other] are clients, and send no requests while they are stopped.
@@ -43,11 +45,17 @@ why-client-paused = { $node } { $node-count ->
     .rule = An open request can take effect, but it ends only once its client resumes.
 why-clients-wait = Every client is waiting for a reply, for up to its timeout of { $limit }.
     .rule = A client cannot tell a lost request from a slow one. It sends its next request only after a reply or the timeout.
+why-timeout-round-trip = Clients time out after { $timeout }, and a single round trip to the nearest server already takes about { $time }.
+    .rule = A request can take several round trips, plus the work on the servers. If the timeout is shorter than that, it fails although every server works.
+why-timeout-service = Clients time out after { $timeout }, and a server's service time alone is about { $time }.
+    .rule = A request can take several round trips, plus the work on the servers. If the timeout is shorter than that, it fails although every server works.
 why-backlog = { $node } has fallen behind: { $count } { $count ->
     [one] job waits
    *[other] jobs wait
  } in its queue.
     .rule = If work arrives faster than a server completes it, its queue grows, and so does the time that each job waits in it.
+why-hot-key = { $key } is a hot key: it gets about { $percent }% of the requests, and { $count } jobs wait in the queue of { $node }, which stores it.
+    .rule = Sharding spreads keys, not requests. All requests for one key go to the servers that store it, even if the others have capacity to spare.
 why-loss = { $percent }% of the messages on the affected links are lost.
     .rule = The sender of a lost message is not told. It can only notice that no reply comes, and then send again or give up.
 why-latency = Each message on the affected links takes { $delay } longer.

@@ -24,6 +24,8 @@ service-lost-writes = { $count ->
  }
 why-client-cut-off = No hay comunicación entre { $node } y ningún servidor en marcha.
     .rule = Un cliente no distingue una red rota de un servidor caído. Espera o reintenta hasta que vence su timeout.
+why-client-stranded = { $node } solo alcanza a { $reached }, y sus peticiones fallan o quedan sin respuesta.
+    .rule = Un cliente solo puede usar los servidores que alcanza. Si sus peticiones necesitan otro, fallan hasta que la red se recupere, por bien que funcione el resto del sistema.
 why-client-stopped = { $node } { $node-count ->
     [one] es un cliente y no envía peticiones mientras está detenido.
    *[other] son clientes y no envían peticiones mientras están detenidos.
@@ -36,11 +38,17 @@ why-client-paused = { $node } { $node-count ->
     .rule = Una petición abierta puede surtir efecto, pero solo termina cuando su cliente se reanuda.
 why-clients-wait = Todos los clientes esperan una respuesta, como mucho hasta su timeout de { $limit }.
     .rule = Un cliente no distingue una petición perdida de una lenta. Solo envía la siguiente tras la respuesta o el timeout.
+why-timeout-round-trip = Los clientes agotan su timeout a los { $timeout }, y una sola ida y vuelta al servidor más cercano ya tarda unos { $time }.
+    .rule = Una petición puede requerir varias idas y vueltas, más el trabajo de los servidores. Si el timeout es más corto, falla aunque todos los servidores funcionen.
+why-timeout-service = Los clientes agotan su timeout a los { $timeout }, y solo el tiempo de servicio de un servidor ya es de unos { $time }.
+    .rule = Una petición puede requerir varias idas y vueltas, más el trabajo de los servidores. Si el timeout es más corto, falla aunque todos los servidores funcionen.
 why-backlog = { $node } no da abasto: en su cola { $count ->
     [one] espera { $count } trabajo.
    *[other] esperan { $count } trabajos.
  }
     .rule = Si el trabajo llega más rápido de lo que un servidor lo completa, su cola crece y, con ella, la espera de cada tarea.
+why-hot-key = { $key } es una clave caliente: recibe cerca del { $percent } % de las peticiones, y { $count } trabajos esperan en la cola de { $node }, que la almacena.
+    .rule = El sharding reparte claves, no peticiones. Todas las peticiones de una clave van a los servidores que la almacenan, aunque a los demás les sobre capacidad.
 why-loss = Se pierde el { $percent } % de los mensajes en los enlaces afectados.
     .rule = Nadie avisa al emisor de un mensaje perdido. Solo nota que no llega respuesta, y entonces lo reenvía o se rinde.
 why-latency = Cada mensaje en los enlaces afectados tarda { $delay } más.

@@ -7,17 +7,16 @@ use netsplit_sim::core::Core;
 use netsplit_sim::fault::{Entry, Fault, FaultKind};
 use netsplit_sim::view::{Arg, Text};
 
+use super::symptoms::{self, backlog};
 use crate::run::experiment::Experiment;
 
 const CLIENTS_WAIT: &str = "why-clients-wait";
 const LOSS: &str = "why-loss";
 const LATENCY: &str = "why-latency";
-/// A shorter queue is not worth a caption.
-const MIN_BACKLOG: u32 = 8;
 
 /// Whether the wait with this id is a last resort. Any reason of the system itself says more.
 pub(crate) fn is_fallback(id: &str) -> bool {
-    [CLIENTS_WAIT, LOSS, LATENCY].contains(&id)
+    [CLIENTS_WAIT, LOSS, LATENCY].contains(&id) || symptoms::IDS.contains(&id)
 }
 
 /// Whether the network has cut off or lost any message since a fault began.
@@ -40,18 +39,28 @@ pub(super) fn network_wait(context: &NarrationContext<'_>) -> Option<Reason> {
     context.core.active.iter().rev().find_map(describe).map(Reason::degrading)
 }
 
-/// Describes the clients that are cut off, paused or crashed, and the longest backlog, while a fault is active.
-pub(super) fn common_waits(context: &NarrationContext<'_>, algorithm: &Algorithm) -> Vec<Reason> {
+/// Returns all clients, and the other nodes that are running.
+pub(super) fn clients_and_servers(
+    context: &NarrationContext<'_>,
+    algorithm: &Algorithm,
+) -> (Vec<u32>, Vec<u32>) {
     let core = context.core;
-    if core.active.is_empty() {
-        return Vec::new();
-    }
     let is_client = |node: &u32| {
         algorithm.roles.get(usize::from(core.meta[*node as usize].role)).is_some_and(|role| role.client)
     };
     let present = (0..core.nodes.len() as u32).filter(|node| context.is_present(*node));
     let (clients, mut servers): (Vec<u32>, Vec<u32>) = present.partition(is_client);
     servers.retain(|server| context.is_running(*server));
+    (clients, servers)
+}
+
+/// Describes the clients that are cut off, paused or crashed, and the backlog of a slow server, while a fault is active.
+pub(super) fn common_waits(context: &NarrationContext<'_>, algorithm: &Algorithm) -> Vec<Reason> {
+    let core = context.core;
+    if core.active.is_empty() {
+        return Vec::new();
+    }
+    let (clients, servers) = clients_and_servers(context, algorithm);
     let (mut cut_off, stopped): (Vec<u32>, Vec<u32>) =
         clients.iter().partition(|it| context.is_running(**it));
     cut_off.retain(|client| servers.iter().all(|server| !context.are_connected(*client, *server)));
@@ -63,14 +72,7 @@ pub(super) fn common_waits(context: &NarrationContext<'_>, algorithm: &Algorithm
         let wait = if is_everyone { wait } else { wait.at_most_degrading() };
         waits.push(wait.by(cut_off));
     }
-    let has_extra_traffic = core.traffic.extra_permille > 0 || core.traffic.hot_permille > 0;
-    let queued = |server: &u32| core.nodes[*server as usize].queued;
-    if let Some(server) = servers.iter().copied().max_by_key(queued)
-        && queued(&server) >= MIN_BACKLOG
-        && (has_extra_traffic || context.is_slow(server))
-    {
-        waits.push(Reason::degrading(Text::new("why-backlog")).by([server]).with("count", queued(&server)));
-    }
+    waits.extend(backlog(context, &servers).filter(|wait| context.is_slow(wait.nodes[0])));
     let (paused, crashed): (Vec<u32>, Vec<u32>) = stopped.iter().partition(|it| core.nodes[**it as usize].up);
     if !paused.is_empty() {
         waits.push(Reason::degrading(Text::new("why-client-paused")).by(paused));
@@ -81,8 +83,13 @@ pub(super) fn common_waits(context: &NarrationContext<'_>, algorithm: &Algorithm
     waits
 }
 
-/// Returns the wait of clients that send nothing new, because all of them wait for a reply that a fault has held up.
+/// Explains why requests fail or wait, if the system has no reason of its own.
 pub(super) fn clients_wait(run: &Experiment) -> Option<Reason> {
+    symptoms::cause(run).or_else(|| all_clients_wait(run))
+}
+
+/// Returns the wait of clients that send nothing new, because all of them wait for a reply that a fault has held up.
+fn all_clients_wait(run: &Experiment) -> Option<Reason> {
     let (workload, tally, now) = (&run.document().workload, run.tally(), run.now());
     let (elapsed, limit) = (now - tally.open_start_times().min()?.min(now), workload.timeout.0);
     let is_stuck = tally.overdue_count(now) >= workload.clients.into() && workload.mode != Mode::Open;

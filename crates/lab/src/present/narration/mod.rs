@@ -2,7 +2,7 @@
 //! [`Service`] that clients experience.
 //!
 //! Both depend only on the cursor, so rewinding restores them. `reasons` collects what the systems of a run say, and
-//! `common` adds what is true of any system. `quiet_faults` covers the faults that no system mentions.
+//! `common` and `symptoms` add what is true of any system. `quiet_faults` covers the faults that no system mentions.
 //! `statement` renders one reason, for captions and for explanations alike.
 
 mod caption;
@@ -11,6 +11,7 @@ mod quiet_faults;
 pub(crate) mod reasons;
 pub(crate) mod service;
 pub(crate) mod statement;
+mod symptoms;
 
 pub(crate) use caption::caption_where;
 pub use caption::{Caption, CaptionKind, caption};

@@ -2,12 +2,14 @@
 
 use std::ops::Deref;
 
-use netsplit_sim::declare::Settings;
-use netsplit_sim::fault::{Entry, FaultKind};
+use netsplit_sim::declare::{Aspect, Settings};
+use netsplit_sim::fault::{Entry, FaultKind, Selector};
 use netsplit_sim::scene::SceneContext;
 use netsplit_sim::time::Nanos;
+use netsplit_sim::view::{Arg, Text};
 use netsplit_sim::{Cluster, Node, NodeId, Simulation};
 
+use super::Reason;
 use crate::client::Client;
 use crate::host::Hosted;
 
@@ -112,4 +114,67 @@ impl<'a> NarrationContext<'a> {
     pub fn since(&self, node: u32, elapsed: Nanos) -> Nanos {
         self.status(node).elapsed.saturating_sub(elapsed)
     }
+
+    /// Returns the median time for a message and its reply, including the delays that faults add.
+    pub fn round_trip(&self, one: u32, other: u32) -> Nanos {
+        let (one, other) = (NodeId(one), NodeId(other));
+        self.latency(one, other).saturating_add(self.latency(other, one))
+    }
+
+    fn latency(&self, from: NodeId, to: NodeId) -> Nanos {
+        let has = |side: &[Selector], node| side.is_empty() || self.core.selected(side).contains(&node);
+        let delay = |index: &u32| {
+            let Entry::Fault(fault) = &self.core.entries[*index as usize] else { return None };
+            let FaultKind::Latency(delay) = fault.kind else { return None };
+            let affects = |from, to| has(&fault.from, from) && has(&fault.to, to);
+            (affects(from, to) || !fault.directed && affects(to, from)).then_some(delay)
+        };
+        let delays = self.core.active.iter().filter_map(delay);
+        delays.fold(self.core.median_latency(from, to), Nanos::saturating_add)
+    }
+
+    /// Returns the time in which the best-placed of `voters` gets `quorum` votes, each of which is synced to disk first.
+    pub fn quorum_round_trip(&self, voters: &[u32], quorum: usize) -> Option<Nanos> {
+        let from = |&center: &u32| {
+            let vote = |&voter: &u32| {
+                let trip = if voter == center { 0 } else { self.round_trip(center, voter) };
+                trip.saturating_add(self.core.meta[voter as usize].sync_time.mean() as Nanos)
+            };
+            let mut times = Vec::from_iter(voters.iter().map(vote));
+            netsplit_sim::small::sort_by_key(&mut times, |time| *time);
+            times.get(quorum.saturating_sub(1)).copied()
+        };
+        voters.iter().filter_map(from).min()
+    }
+
+    /// Returns a blocking wait with `$trip` and `$timeout`, if the round trip between two nodes exceeds a timeout.
+    pub fn late_reply(&self, id: &'static str, node: u32, peer: u32, timeout: Nanos) -> Option<Reason> {
+        let trip = (node != peer && self.are_connected(node, peer)).then(|| self.round_trip(node, peer))?;
+        Some(too_late(id, trip, timeout)?.by([node]).awaiting([peer]))
+    }
+
+    /// Like [`Self::late_reply`], for the [round trip to a quorum](Self::quorum_round_trip).
+    pub fn late_quorum(
+        &self,
+        id: &'static str,
+        voters: &[u32],
+        quorum: usize,
+        timeout: Nanos,
+    ) -> Option<Reason> {
+        too_late(id, self.quorum_round_trip(voters, quorum)?, timeout)
+    }
+
+    /// Returns this message as a risk to consistency and to durability, once any node has lost its disk.
+    pub fn lost_disk_risks(&self, id: &'static str) -> Vec<Reason> {
+        let is_lost_disk = |entry: &Entry| matches!(entry, Entry::Fault(fault) if fault.kind == FaultKind::LoseDisk && fault.at <= self.now());
+        if !self.core.entries.iter().any(is_lost_disk) {
+            return Vec::new();
+        }
+        [Aspect::Consistency, Aspect::Durability].map(|aspect| Reason::risk(aspect, Text::new(id))).into()
+    }
+}
+
+fn too_late(id: &'static str, trip: Nanos, timeout: Nanos) -> Option<Reason> {
+    let text = || Text::new(id).with("trip", Arg::Time(trip)).with("timeout", Arg::Time(timeout));
+    (trip >= timeout).then(|| Reason::blocking(text()))
 }

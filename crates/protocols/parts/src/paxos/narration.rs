@@ -3,20 +3,18 @@
 //! [`Log`] explains a log that elects its own leader. A host that chooses the leader by other means, such as a lease,
 //! explains that itself, and counts its replicas with a [`Quorum`].
 
-use netsplit_sim::declare::Aspect;
-use netsplit_sim::fault::{Entry, FaultKind};
-use netsplit_sim::view::Text;
+use netsplit_sim::view::{Arg, Text};
 
+use super::message::round_of;
 use super::{Replica, Role, ballot_name};
-use crate::narration::{Decision, NarrationContext, Reason, WhatIf};
+use crate::narration::{Decision, NarrationContext, Reason};
 
 /// The ids of the host's parameters that make up the election timeout, the main one first. There may be none.
 pub type TimeoutSettings = &'static [&'static str];
 
 fn about_timeout(reason: Reason, settings: TimeoutSettings) -> Reason {
     let Some(main) = settings.first() else { return reason };
-    let halve = |what_if: WhatIf, id: &&str| what_if.scale(*id, 0.5);
-    reason.setting(*main).what_if(settings.iter().fold(WhatIf::new("why-paxos-log-if-timeout"), halve))
+    reason.setting(*main).vary_together(settings.iter().copied())
 }
 
 /// Returns the decision that one of a replica's notes reports.
@@ -32,12 +30,7 @@ pub fn decide(note: &Text, settings: TimeoutSettings) -> Option<Reason> {
 
 /// Returns the risks that follow from a lost disk, once any node has lost one.
 pub fn lost_disk_risks(context: &NarrationContext<'_>) -> Vec<Reason> {
-    let is_lost_disk = |entry: &Entry| matches!(entry, Entry::Fault(fault) if fault.kind == FaultKind::LoseDisk && fault.at <= context.now());
-    if !context.core.entries.iter().any(is_lost_disk) {
-        return Vec::new();
-    }
-    let risk = |aspect| Reason::risk(aspect, Text::new("why-paxos-log-lost-disk"));
-    vec![risk(Aspect::Consistency), risk(Aspect::Durability)]
+    context.lost_disk_risks("why-paxos-log-lost-disk")
 }
 
 /// Keeps the first reason with each message, for a host whose many logs suffer from the same fault.
@@ -180,7 +173,10 @@ impl<'a> Log<'a> {
                 waits.extend(self.rival(leader));
                 waits.extend(self.quorum.missing_voters(leader));
             }
-            None => waits.push(self.election(settings)),
+            None => {
+                waits.extend(self.short_timeout().map(|wait| about_timeout(wait, settings)));
+                waits.push(self.election(settings));
+            }
         }
         let stranded =
             self.running.iter().filter(|(node, it)| it.role == Role::Leading && Some(*node) != self.leader);
@@ -196,11 +192,32 @@ impl<'a> Log<'a> {
         waits
     }
 
+    /// Describes an election timeout that is too short for the promises or the heartbeats to arrive.
+    fn short_timeout(&self) -> Option<Reason> {
+        let (_, replica) = self.running.iter().max_by_key(|(_, it)| it.config.election.0)?;
+        let (Quorum { voters, working, .. }, config) = (&self.quorum, &replica.config);
+        let timeout = config.election.0;
+        let late =
+            self.context.late_quorum("why-paxos-log-late-promises", working, self.quorum.majority(), timeout);
+        late.or_else(|| {
+            let is_needless = working == voters && round_of(replica.promised) > 1;
+            let wait = Reason::blocking(Text::new("why-paxos-log-rare-heartbeats"))
+                .with("timeout", Arg::Time(timeout));
+            (is_needless && config.heartbeat >= timeout)
+                .then(|| wait.with("interval", Arg::Time(config.heartbeat)))
+        })
+    }
+
     /// Explains why a majority that could elect a leader has none.
     fn election(&self, settings: TimeoutSettings) -> Reason {
         let voters = || self.running.iter().filter(|(node, _)| self.quorum.working.contains(node));
         let proposers = voters().filter(|(_, it)| it.role == Role::Preparing);
-        if let Some((node, proposer)) = proposers.max_by_key(|(_, it)| it.ballot) {
+        if let Some((node, proposer)) = proposers.clone().max_by_key(|(_, it)| it.ballot) {
+            // Two proposers in one round are normal, and the higher ballot settles that.
+            if proposers.clone().any(|(_, it)| round_of(it.ballot) < round_of(proposer.ballot)) {
+                let duel = Reason::blocking(Text::new("why-paxos-log-duel"));
+                return about_timeout(duel.by(proposers.map(|(node, _)| *node)), settings);
+            }
             let wait = Reason::blocking(Text::new("why-paxos-log-promises")).by([*node]);
             return wait
                 .with("ballot", ballot_name(proposer.ballot))

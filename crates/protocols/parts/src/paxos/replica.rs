@@ -81,7 +81,7 @@ pub type PaxosCtx<'a> = Context<'a, Paxos, Timer, Write>;
 /// One node's Multi-Paxos state. The [module documentation](super) explains how to host it.
 #[derive(Clone, Debug)]
 pub struct Replica {
-    config: Arc<Config>,
+    pub(super) config: Arc<Config>,
     me: NodeId,
     /// The voting members other than this node.
     peers: Arc<[NodeId]>,

@@ -1,10 +1,10 @@
 //! The [waits and decisions](crate::narration) of one Raft group, for every system that hosts one.
 
-use netsplit_sim::view::Text;
+use netsplit_sim::view::{Arg, Text};
 
 use super::members::majority;
 use super::{Replica, Role};
-use crate::narration::{Decision, NarrationContext, Reason, WhatIf};
+use crate::narration::{Decision, NarrationContext, Reason};
 
 /// The ids of the host's parameters that configure its group.
 #[derive(Clone, Copy, Debug, Default)]
@@ -34,29 +34,22 @@ impl RaftSettings {
 
     fn about_timeout(&self, reason: Reason) -> Reason {
         let Some(main) = self.election_timeout.first() else { return reason };
-        let halve = |what_if: WhatIf, id: &&str| what_if.scale(*id, 0.5);
-        reason
-            .setting(*main)
-            .what_if(self.election_timeout.iter().fold(WhatIf::new("why-raft-if-timeout"), halve))
+        reason.setting(*main).vary_together(self.election_timeout.iter().copied())
     }
 }
 
-fn about_switch(reason: Reason, id: Option<&'static str>, trade_off: &'static str) -> Reason {
+fn about_switch(reason: Reason, id: Option<&'static str>) -> Reason {
     let Some(id) = id else { return reason };
-    reason.setting(id).what_if(WhatIf::new(trade_off).turn_on(id))
+    reason.adjustable(id)
 }
 
 /// Returns the decision that one of a replica's notes reports.
 pub fn decide(note: &Text, settings: &RaftSettings) -> Option<Reason> {
     Some(match note.id {
         "raft-stands" | "raft-asks" => settings.about_timeout(Reason::decision(Decision::Detect)),
-        "raft-quorum-lost" => {
-            Reason { setting: settings.check_quorum.map(Into::into), ..Reason::decision(Decision::Detect) }
-        }
+        "raft-quorum-lost" => about_switch(Reason::decision(Decision::Detect), settings.check_quorum),
         "raft-leads" => Reason::decision(Decision::Elect),
-        "raft-stepped-down" => {
-            about_switch(Reason::decision(Decision::Detect), settings.pre_vote, "why-raft-if-pre-vote")
-        }
+        "raft-stepped-down" => about_switch(Reason::decision(Decision::Detect), settings.pre_vote),
         "raft-refuses-log" | "raft-refuses-log-term" | "raft-refuses-hears" => {
             Reason::decision(Decision::Refuse)
         }
@@ -110,7 +103,7 @@ impl<'a> Group<'a, '_> {
         }
         let mut waits = match leader {
             Some(leader) => self.tolerated_faults(leader, syncing),
-            None => vec![self.election(connected)],
+            None => self.short_timeout(connected).into_iter().chain([self.election(connected)]).collect(),
         };
         let deposed = leaders().filter(|it| !self.is_quorum(self.connected_to(it)));
         waits.extend(
@@ -124,6 +117,24 @@ impl<'a> Group<'a, '_> {
     /// Says that the voters in `set` are too few.
     fn shortfall(&self, id: &'static str, set: u128) -> Reason {
         self.counted(Reason::blocking(Text::new(id)), set).by(self.nodes(set))
+    }
+
+    /// Describes an election timeout that is too short for the votes or the heartbeats to arrive.
+    fn short_timeout(&self, connected: u128) -> Option<Reason> {
+        let config = self.running().map(|it| &it.config).max_by_key(|it| it.election_min)?;
+        let (all, timeout) = (self.authority.members.voters(), config.election_min);
+        let voters = Vec::from_iter(self.nodes(connected & all));
+        let late_votes =
+            self.context.late_quorum("why-raft-late-votes", &voters, self.majority() as usize, timeout);
+        let rare_heartbeats = || {
+            let is_needless =
+                connected & all == all && self.authority.term > 1 && !self.authority.uses_detector;
+            let wait =
+                Reason::blocking(Text::new("why-raft-rare-heartbeats")).with("timeout", Arg::Time(timeout));
+            (is_needless && config.heartbeat >= timeout)
+                .then(|| wait.with("interval", Arg::Time(config.heartbeat)))
+        };
+        late_votes.or_else(rare_heartbeats).map(|wait| self.settings.about_timeout(wait))
     }
 
     /// Explains why a majority that could elect a leader has none.
@@ -170,11 +181,7 @@ impl<'a> Group<'a, '_> {
             |it: &&Replica| it.role != Role::Leader && !self.context.can_reach(leader.me.0, it.me.0);
         if let Some(loner) = self.running().filter(is_cut_off).find(|it| it.term > leader.term) {
             let wait = tolerated("why-raft-lone-candidate", working).with("candidate", loner.me);
-            waits.push(about_switch(
-                wait.with("term", loner.term),
-                self.settings.pre_vote,
-                "why-raft-if-pre-vote",
-            ));
+            waits.push(about_switch(wait.with("term", loner.term), self.settings.pre_vote));
         }
         if missing == self.bit(leader) {
             waits.push(tolerated("why-raft-leader-without-disk", working));
@@ -195,7 +202,7 @@ impl<'a> Group<'a, '_> {
         let mode = if leader.config.check_quorum && !leader.uses_detector { "on" } else { "off" };
         let wait = self.counted(wait, self.connected_to(leader)).by([leader.me.0]);
         let wait = wait.with("term", leader.term).with("check", mode);
-        about_switch(wait, self.settings.check_quorum, "why-raft-if-check-quorum")
+        about_switch(wait, self.settings.check_quorum)
     }
 
     /// Adds the number of voters in `set`, and names the others.

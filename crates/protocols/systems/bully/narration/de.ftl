@@ -19,6 +19,8 @@ why-bully-asking = { $node } wartet auf eine Antwort von { $awaited }: { $elapse
 why-bully-outranked = Ein höherer Knoten hat geantwortet, also wartet { $node } auf dessen Bekanntgabe: { $elapsed } von { $limit }.
     .past = Ein höherer Knoten hatte geantwortet, also wartete { $node } auf dessen Bekanntgabe.
     .rule = Ein Knoten, der antwortet, übernimmt die Wahl. Folgt keine Bekanntgabe, beginnt der niedrigere Knoten von vorn.
+why-bully-late-answer = Der Roundtrip zwischen { $node } und { $awaited } dauert { $trip }, also länger als der Timeout von { $timeout }.
+    .rule = Die Antwort eines höheren Knotens kommt zu spät, also erklärt sich ein niedrigerer zum Koordinator, obwohl der höhere läuft.
 why-bully-split = { $node } handeln gleichzeitig als Koordinator.
     .rule = Eine Wahl braucht keine Mehrheit. Ein Koordinator tritt erst zurück, wenn sich ein höherer Knoten meldet.
 why-bully-redirected = Der Koordinator { $awaited } ist für { $node } unerreichbar, und kein anderer Knoten erledigt Aufträge.
@@ -36,11 +38,18 @@ why-bully-not-followed =
     .rule = Der Koordinator fragt regelmäßig jeden Knoten, wem er folgt, und hält eine neue Wahl ab, wenn einer einen anderen nennt.
 why-bully-coordinates = { $node } wird Koordinator, weil er von keinem Knoten mit höherer ID gehört hat.
     .rule = Der höchste beteiligte Knoten gewinnt und gibt das allen niedrigeren bekannt. Stimmen braucht er nicht.
+    .phase = Wahl
 why-bully-gives-way =
     .rule = Ein höherer Knoten übernimmt bei seiner Rückkehr immer, auch von einem funktionierenden Koordinator. Daher der Name Bully.
 
 ## Trade-offs
 
-why-bully-if-patience = Schon eine kürzere Pause oder Verzögerung führt nun zu einem zweiten Koordinator.
-why-bully-if-longer = Es dauert länger, einen wirklich abgestürzten Koordinator zu ersetzen.
-why-bully-if-timeout = Ein höherer Knoten, dessen Antwort nur verspätet ist, wird nun früher übergangen.
+tradeoff-bully-patience =
+    .lower = Schon eine kürzere Pause oder Verzögerung führt nun zu einem zweiten Koordinator.
+    .higher = Es dauert länger, einen wirklich abgestürzten Koordinator zu ersetzen.
+tradeoff-bully-check =
+    .lower = Mehr Prüfungen belasten das Netz.
+    .higher = Prüfungen sind seltener, also fällt ein Ausfall später auf.
+tradeoff-bully-timeout =
+    .lower = Ein höherer Knoten, dessen Antwort nur verspätet ist, wird nun früher übergangen.
+    .higher = Jede Wahl wartet länger auf höhere Knoten, die abgestürzt sind.

@@ -19,6 +19,8 @@ why-bully-asking = { $node } waits for an answer from { $awaited }: { $elapsed }
 why-bully-outranked = A higher node has answered, so { $node } waits for its announcement: { $elapsed } of { $limit }.
     .past = A higher node had answered, so { $node } waited for its announcement.
     .rule = A node that answers takes over the election. If no announcement follows, the lower node starts again.
+why-bully-late-answer = The round trip between { $node } and { $awaited } takes { $trip }, which is longer than the timeout of { $timeout }.
+    .rule = The answer of a higher node arrives too late, so a lower node declares itself the coordinator although the higher one is running.
 why-bully-split = { $node } each act as the coordinator.
     .rule = An election needs no majority. A coordinator steps down only when a higher node announces itself.
 why-bully-redirected = { $node } cannot reach the coordinator, { $awaited }, and no other node does jobs.
@@ -36,11 +38,18 @@ why-bully-not-followed =
     .rule = The coordinator regularly asks every node whom it follows, and holds a new election if one names another node.
 why-bully-coordinates = { $node } becomes the coordinator, because it has heard from no node with a higher ID.
     .rule = The highest node that takes part wins, and announces itself to all lower nodes. It needs no votes.
+    .phase = Election
 why-bully-gives-way =
     .rule = A higher node always takes over when it returns, even from a working coordinator. That is why it is called the bully.
 
 ## Trade-offs
 
-why-bully-if-patience = A shorter pause or delay is now enough to produce a second coordinator.
-why-bully-if-longer = It takes longer to replace a coordinator that has really crashed.
-why-bully-if-timeout = A higher node whose answer is merely late is now passed over sooner.
+tradeoff-bully-patience =
+    .lower = A shorter pause or delay is now enough to produce a second coordinator.
+    .higher = It takes longer to replace a coordinator that has really crashed.
+tradeoff-bully-check =
+    .lower = More checks use the network.
+    .higher = Checks are rarer, so a failure is noticed later.
+tradeoff-bully-timeout =
+    .lower = A higher node whose answer is merely late is now passed over sooner.
+    .higher = Every election waits longer for higher nodes that have crashed.

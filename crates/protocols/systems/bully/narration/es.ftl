@@ -19,6 +19,8 @@ why-bully-asking = { $node } espera una respuesta de { $awaited }: { $elapsed } 
 why-bully-outranked = Ha respondido un nodo superior, así que { $node } espera su anuncio: { $elapsed } de { $limit }.
     .past = Había respondido un nodo superior, así que { $node } esperó su anuncio.
     .rule = El nodo que responde se hace cargo de la elección. Si no llega ningún anuncio, el nodo inferior vuelve a empezar.
+why-bully-late-answer = La ida y vuelta entre { $node } y { $awaited } tarda { $trip }, más que el timeout de { $timeout }.
+    .rule = La respuesta de un nodo superior llega tarde, así que uno inferior se declara coordinador aunque el superior esté en marcha.
 why-bully-split = { $node } actúan a la vez como coordinador.
     .rule = Una elección no necesita mayoría. Un coordinador solo cede el puesto cuando se anuncia un nodo superior.
 why-bully-redirected = El coordinador, { $awaited }, es inaccesible para { $node }, y ningún otro nodo hace trabajos.
@@ -36,11 +38,18 @@ why-bully-not-followed =
     .rule = El coordinador pregunta con regularidad a cada nodo a quién sigue, y convoca otra elección si alguno nombra a otro.
 why-bully-coordinates = { $node } pasa a ser coordinador porque no ha oído a ningún nodo con un ID más alto.
     .rule = Gana el nodo más alto que participa, y se anuncia a todos los inferiores. No necesita votos.
+    .phase = Elección
 why-bully-gives-way =
     .rule = Un nodo superior siempre toma el mando al volver, aunque el coordinador funcione. De ahí el nombre bully (abusón).
 
 ## Trade-offs
 
-why-bully-if-patience = Ahora basta una pausa o un retraso más corto para que haya un segundo coordinador.
-why-bully-if-longer = Se tarda más en sustituir a un coordinador que de verdad se ha caído.
-why-bully-if-timeout = Ahora se descarta antes a un nodo superior cuya respuesta solo llega tarde.
+tradeoff-bully-patience =
+    .lower = Ahora basta una pausa o un retraso más corto para que haya un segundo coordinador.
+    .higher = Se tarda más en sustituir a un coordinador que de verdad se ha caído.
+tradeoff-bully-check =
+    .lower = Más chequeos consumen red.
+    .higher = Los chequeos son menos frecuentes, así que un fallo se nota más tarde.
+tradeoff-bully-timeout =
+    .lower = Ahora se descarta antes a un nodo superior cuya respuesta solo llega tarde.
+    .higher = Cada elección espera más a los nodos superiores que se han caído.

@@ -1,16 +1,16 @@
 //! Says what the nodes are waiting for and what they decide.
 
-use netsplit_parts::narration::{Decision, NarrationContext, Narrator, Reason, WhatIf};
+use netsplit_parts::narration::{Decision, NarrationContext, Narrator, Reason};
 use netsplit_sim::declare::{Aspect, Settings};
 use netsplit_sim::view::Text;
 
-use crate::{Phase, Server};
+use crate::{Config, Phase, Server};
 
 pub(crate) static NARRATOR: Narrator = Narrator::new(narrate, decide);
 
 fn decide(note: &Text, _: &Settings) -> Option<Reason> {
     Some(match note.id {
-        "bully-misses" => about_patience(Reason::decision(Decision::Detect)),
+        "bully-misses" => Reason::decision(Decision::Detect).adjustable("patience"),
         "bully-not-followed" => Reason::decision(Decision::Detect),
         "bully-coordinates" => Reason::decision(Decision::Elect),
         "bully-gives-way" => Reason::decision(Decision::Recover),
@@ -18,14 +18,15 @@ fn decide(note: &Text, _: &Settings) -> Option<Reason> {
     })
 }
 
-fn about_patience(reason: Reason) -> Reason {
-    reason.setting("patience").what_if(WhatIf::new("why-bully-if-patience").scale("patience", 0.5))
-}
-
 fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
-    reasons.push(Reason::standing_rule(Text::new("why-bully-rule")).setting("patience"));
-    let wait_longer = WhatIf::new("why-bully-if-longer").scale("patience", 4.0);
-    reasons.push(Reason::risk(Aspect::Consistency, Text::new("why-bully-risk")).what_if(wait_longer));
+    reasons.push(
+        Reason::standing_rule(Text::new("why-bully-rule"))
+            .setting("patience")
+            .vary_together(["patience", "check"]),
+    );
+    reasons.push(
+        Reason::risk(Aspect::Consistency, Text::new("why-bully-risk")).vary("patience").vary("timeout"),
+    );
 
     let mut running = context.servers::<Server>();
     running.retain(|(node, _)| context.is_running(*node));
@@ -37,7 +38,10 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     let clients = context.clients::<Server>();
     let has_clients = |node: &u32| clients.iter().any(|(client, _)| context.are_connected(*client, *node));
     let is_serving = coordinators.iter().any(has_clients);
-    let waits = [silent_coordinator(context, &running), election(context, &running)];
+    let election = election(context, &running);
+    let late =
+        if election.is_some() || coordinators.len() > 1 { late_answer(context, &running) } else { None };
+    let waits = [late, silent_coordinator(context, &running), election];
     let is_reacting = waits.iter().any(Option::is_some);
     reasons.extend(
         waits.into_iter().flatten().map(|wait| if is_serving { wait.at_most_degrading() } else { wait }),
@@ -62,9 +66,17 @@ fn silent_coordinator(context: &NarrationContext<'_>, running: &[(u32, &Server)]
         server.coordinator.map(|it| it.0).filter(|it| it != node && !context.can_reach(*it, *node))
     };
     let missed = running.iter().find_map(missed_by)?;
-    let wait = about_patience(Reason::blocking(Text::new("why-bully-silent")).awaiting([missed]));
+    let wait = Reason::blocking(Text::new("why-bully-silent")).awaiting([missed]).adjustable("patience");
     let followers = running.iter().filter(|it| missed_by(it) == Some(missed));
     Some(followers.fold(wait, |wait, follower| add_timer(wait, *follower, context)))
+}
+
+/// Describes a timeout that expires before the highest node can answer the next lower one.
+fn late_answer(context: &NarrationContext<'_>, running: &[(u32, &Server)]) -> Option<Reason> {
+    let [.., (node, _), (highest, _)] = *running else { return None };
+    let wait =
+        context.late_reply("why-bully-late-answer", node, highest, Config::of(context.settings()).timeout)?;
+    Some(wait.adjustable("timeout").explains(&["one_coordinator", "all_follow", "bully_highest"]))
 }
 
 /// Describes the highest node that is in an election.
@@ -73,8 +85,7 @@ fn election(context: &NarrationContext<'_>, running: &[(u32, &Server)]) -> Optio
     let id = if server.phase == Phase::Asking { "why-bully-asking" } else { "why-bully-outranked" };
     let higher =
         context.servers::<Server>().into_iter().map(|(other, _)| other).filter(|other| *other > node);
-    let shorter = WhatIf::new("why-bully-if-timeout").scale("timeout", 0.5);
-    let wait = Reason::blocking(Text::new(id)).awaiting(higher).setting("timeout").what_if(shorter);
+    let wait = Reason::blocking(Text::new(id)).awaiting(higher).adjustable("timeout");
     Some(add_timer(wait, (node, server), context))
 }
 

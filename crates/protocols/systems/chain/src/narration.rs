@@ -1,6 +1,6 @@
 //! Says what the chain is waiting for and what its master decides.
 
-use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason, WhatIf};
+use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason};
 use netsplit_sim::NodeId;
 use netsplit_sim::declare::{Aspect, Settings};
 use netsplit_sim::view::{Arg, Text};
@@ -22,7 +22,7 @@ fn decide(note: &Text, _: &Settings) -> Option<Reason> {
 }
 
 fn about_timeout(reason: Reason) -> Reason {
-    reason.setting("patience").what_if(WhatIf::new("why-chain-if-shorter").scale("patience", 0.5))
+    reason.adjustable("patience").vary_together(["patience", "heartbeat"])
 }
 
 fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
@@ -39,10 +39,11 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     let config = Config::of(context.settings());
     let id = if config.reads == Reads::Tail { "why-chain-rule-tail" } else { "why-chain-rule-any" };
     reasons.push(
-        Reason::standing_rule(Text::new(id)).setting("reads").with("timeout", Arg::Time(config.patience)),
+        Reason::standing_rule(Text::new(id)).adjustable("reads").with("timeout", Arg::Time(config.patience)),
     );
-    reasons.push(Reason::risk(Aspect::Consistency, Text::new("why-chain-risk-lease")));
-    reasons.push(Reason::risk(Aspect::Durability, Text::new("why-chain-risk-disk")));
+    let lease = Reason::risk(Aspect::Consistency, Text::new("why-chain-risk-lease"));
+    reasons.push(lease.vary("patience").explains(&["linearizable"]));
+    reasons.extend(context.lost_disk_risks("why-chain-risk-disk"));
 }
 
 struct Chain<'a> {
@@ -122,7 +123,18 @@ impl<'a> Chain<'a> {
         };
         let is_unrenewed =
             |node| self.context.is_running(node) && !self.context.are_connected(node, self.master_node);
-        let server = self.servers.iter().filter(answers_reads).find(|server| is_unrenewed(server.me.0))?;
+        let mut readers = self.servers.iter().filter(answers_reads);
+        let Some(server) = readers.clone().find(|server| is_unrenewed(server.me.0)) else {
+            let late = readers.find_map(|it| {
+                self.context.late_reply(
+                    "why-chain-late-lease",
+                    it.me.0,
+                    self.master_node,
+                    it.config.lease_duration(),
+                )
+            });
+            return Some(late?.adjustable("patience"));
+        };
         let (node, lease) = (server.me.0, server.config.lease_duration());
         let wait = match server.lease_expiry.saturating_sub(self.context.status(node).elapsed) {
             0 => Reason::blocking(Text::new("why-chain-no-lease")).by([node]),
@@ -130,13 +142,14 @@ impl<'a> Chain<'a> {
                 Reason::tolerated(Text::new("why-chain-lease")).timer(node, lease.saturating_sub(left), lease)
             }
         };
-        let longer = WhatIf::new("why-chain-if-longer").scale("patience", 10.0);
-        Some(wait.with("lease", Arg::Time(lease)).setting("patience").what_if(longer))
+        Some(wait.with("lease", Arg::Time(lease)).adjustable("patience"))
     }
 
     fn slow_servers(&self) -> Option<Reason> {
         let slow = self.members().find(|node| self.context.is_slow(*node))?;
-        Some(Reason::degrading(Text::new("why-chain-slow")).by([slow]))
+        let is_craq = self.master.config.reads == Reads::Any;
+        let id = if is_craq { "why-chain-slow-any" } else { "why-chain-slow" };
+        Some(Reason::degrading(Text::new(id)).by([slow]))
     }
 
     fn shortened(&self) -> Option<Reason> {

@@ -36,20 +36,14 @@ why-etcd-contender-away = { $node } hat keinen Kontakt und keinen Schlüssel in 
 ## Decisions
 
 why-etcd-expired =
-    .rule = Der Leader kann einen ausgefallenen Client nicht von einem langsamen unterscheiden. Der Widerruf löscht die Schlüssel und gibt so die Sperre frei.
+    .rule = Der Leader kann einen ausgefallenen Client nicht von einem langsamen unterscheiden. Läuft eine Lease ab, werden ihre Schlüssel gelöscht, und ihre Sperre geht weiter, auch wenn der Halter sich noch auf sie verlässt.
+    .phase = Ablauf der Lease
 why-etcd-loses =
     .rule = Ein Client verlässt sich nicht mehr auf die Sperre, wenn seine Lease weg ist oder eine ganze TTL lang kein Keep-alive bestätigt wurde.
 why-etcd-lease-lost =
     .rule = Ein Client fordert eine neue Lease an, wenn die alte weg ist oder eine ganze TTL lang kein Keep-alive bestätigt wurde.
 why-etcd-compacted =
     .rule = Ein Watch kann nicht bei einer kompaktierten Revision fortsetzen. Die Änderungen dazwischen sieht der Client also nie.
-
-## Trade-offs
-
-why-etcd-if-ttl = Schon eine kürzere Pause kostet einen Client nun seine Sperre.
-why-etcd-if-long-ttl = Die Sperre eines wirklich abgestürzten Clients bleibt länger blockiert.
-why-etcd-if-keepalive = Clients verlassen auch ein Member, das ihre Pings nur langsam beantwortet.
-why-etcd-if-linearizable = Jeder Lesezugriff wartet auf eine Runde Heartbeats und scheitert ohne Mehrheit.
 
 ## Database failover
 
@@ -75,5 +69,41 @@ why-etcd-failover-promoted =
     .rule = Der Anspruch ist ein Compare-and-Swap, also gelingt nur der erste, den etcd committet.
 why-etcd-failover-rebuilt =
     .rule = Ein neu aufgebautes Replikat nimmt dem Primary seinen Anteil der Abfragen ab.
-why-etcd-failover-if-timeout = Es dauert länger, einen wirklich ausgefallenen Primary zu ersetzen.
-why-etcd-failover-if-rebuild = Replikate müssen einem neuen Primary folgen können, ohne seine Daten erneut zu kopieren.
+
+## Trade-offs
+
+tradeoff-etcd-election =
+    .lower = Schon eine kürzere Pause oder Verzögerung löst nun eine unnötige Wahl aus.
+    .higher = Es dauert länger, einen wirklich ausgefallenen Leader zu ersetzen.
+tradeoff-etcd-heartbeat =
+    .lower = Mehr Heartbeats belasten Netz und CPU.
+    .higher = Heartbeats sind seltener, also fällt eine verlorene Nachricht später auf.
+tradeoff-etcd-pre-vote =
+    .on = Jede Wahl dauert einen Roundtrip länger.
+    .off = Ein Server, der aus einer Partition zurückkehrt, kann nun einen gesunden Leader absetzen.
+tradeoff-etcd-ttl =
+    .lower = Schon eine kürzere Pause kostet einen Client nun seine Sperre.
+    .higher = Die Sperre eines wirklich abgestürzten Clients bleibt länger blockiert.
+tradeoff-etcd-keepalive =
+    .on = Clients verlassen auch ein Member, das ihre Pings nur langsam beantwortet. gRPC hebt ein Intervall unter 10 s auf 10 s an.
+    .lower = Clients verlassen auch ein Member, das ihre Pings nur langsam beantwortet. gRPC hebt ein Intervall unter 10 s auf 10 s an.
+    .higher = Ein Watch an einem stummen Member hängt länger.
+    .off = Ein Watch an einem stummen Member kann unbegrenzt hängen.
+tradeoff-etcd-keepalive-timeout =
+    .lower = Clients verlassen auch ein Member, das ihre Pings nur langsam beantwortet.
+    .higher = Ein Watch an einem stummen Member hängt länger.
+tradeoff-etcd-reads =
+    .linearizable = Jeder Lesezugriff wartet auf eine Runde Heartbeats und scheitert ohne Mehrheit.
+    .serializable = Ein Lesezugriff kann einen alten Wert liefern.
+tradeoff-etcd-retention =
+    .higher = etcd behält mehr alte Revisionen, also wächst seine Datenbank.
+    .off = Ohne automatische Kompaktierung wächst die Datenbank, bis sie ihr Limit erreicht.
+    .on = Ein Watch, der mehr als { $value } zurückliegt, kann Änderungen verpassen.
+    .lower = Ein Watch, der mehr als { $value } zurückliegt, kann Änderungen verpassen.
+tradeoff-etcd-failover-timeout =
+    .lower = Schon ein kürzerer Ausfall von etcd genügt nun, um einen gesunden Primary zu ersetzen.
+    .higher = Es dauert länger, einen wirklich ausgefallenen Primary zu ersetzen.
+tradeoff-etcd-rebuild =
+    .off = Replikate müssen einem neuen Primary folgen können, ohne seine Daten erneut zu kopieren.
+    .lower = Ein schnellerer Neuaufbau braucht mehr Bandbreite oder weniger Daten.
+    .higher = Der Primary bearbeitet länger alle Abfragen allein.

@@ -36,20 +36,14 @@ why-etcd-contender-away = { $node } is out of contact and has no key in the lock
 ## Decisions
 
 why-etcd-expired =
-    .rule = The leader cannot tell a failed client from a slow one. Revoking a lease deletes its keys, which frees any lock.
+    .rule = The leader cannot tell a failed client from a slow one. When a lease expires, its keys are deleted, so its lock passes on even if the holder still relies on it.
+    .phase = Lease expiry
 why-etcd-loses =
     .rule = A client stops relying on the lock if its lease is gone, or if no keep-alive has been confirmed for a whole TTL.
 why-etcd-lease-lost =
     .rule = A client requests a new lease if its old one is gone, or if no keep-alive has been confirmed for a whole TTL.
 why-etcd-compacted =
     .rule = A watch cannot resume from a compacted revision, so the client never sees the changes in between.
-
-## Trade-offs
-
-why-etcd-if-ttl = A shorter pause is now enough for a client to lose its lock.
-why-etcd-if-long-ttl = The lock of a client that has really crashed stays blocked for longer.
-why-etcd-if-keepalive = Clients also leave a member that is merely slow to answer their pings.
-why-etcd-if-linearizable = Every read waits for a round of heartbeats, and fails without a majority.
 
 ## Database failover
 
@@ -75,5 +69,41 @@ why-etcd-failover-promoted =
     .rule = A claim is a compare-and-swap, so only the first one that etcd commits succeeds.
 why-etcd-failover-rebuilt =
     .rule = A rebuilt replica takes its share of the queries off the primary.
-why-etcd-failover-if-timeout = It takes longer to replace a primary that has really failed.
-why-etcd-failover-if-rebuild = Replicas must be able to follow a new primary without copying its data again.
+
+## Trade-offs
+
+tradeoff-etcd-election =
+    .lower = A shorter pause or delay is now enough to start a needless election.
+    .higher = It takes longer to replace a leader that has really failed.
+tradeoff-etcd-heartbeat =
+    .lower = More heartbeats use the network and the CPU.
+    .higher = Heartbeats are rarer, so a lost message is noticed later.
+tradeoff-etcd-pre-vote =
+    .on = Every election takes one more round trip.
+    .off = A server that returns from a partition can now depose a healthy leader.
+tradeoff-etcd-ttl =
+    .lower = A shorter pause is now enough for a client to lose its lock.
+    .higher = The lock of a client that has really crashed stays blocked for longer.
+tradeoff-etcd-keepalive =
+    .on = Clients also leave a member that is merely slow to answer their pings. gRPC raises an interval below 10 s to 10 s.
+    .lower = Clients also leave a member that is merely slow to answer their pings. gRPC raises an interval below 10 s to 10 s.
+    .higher = A watch on a silent member hangs for longer.
+    .off = A watch on a silent member can hang indefinitely.
+tradeoff-etcd-keepalive-timeout =
+    .lower = Clients also leave a member that is merely slow to answer their pings.
+    .higher = A watch on a silent member hangs for longer.
+tradeoff-etcd-reads =
+    .linearizable = Every read waits for a round of heartbeats, and fails without a majority.
+    .serializable = A read can return an old value.
+tradeoff-etcd-retention =
+    .higher = etcd keeps more old revisions, so its database grows.
+    .off = Without automatic compaction, the database grows until it reaches its quota.
+    .on = A watch that falls more than { $value } behind can miss changes.
+    .lower = A watch that falls more than { $value } behind can miss changes.
+tradeoff-etcd-failover-timeout =
+    .lower = A shorter outage of etcd is now enough to replace a healthy primary.
+    .higher = It takes longer to replace a primary that has really failed.
+tradeoff-etcd-rebuild =
+    .off = Replicas must be able to follow a new primary without copying its data again.
+    .lower = A faster rebuild needs more bandwidth or less data.
+    .higher = The primary handles all queries alone for longer.

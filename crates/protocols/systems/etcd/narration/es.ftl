@@ -36,20 +36,14 @@ why-etcd-contender-away = { $node } está incomunicado y no tiene clave en la co
 ## Decisions
 
 why-etcd-expired =
-    .rule = El líder no distingue un cliente caído de uno lento. Revocar un lease borra sus claves, lo que libera el lock si lo tenía.
+    .rule = El líder no distingue un cliente caído de uno lento. Al vencer un lease se borran sus claves, así que su lock pasa a otro aunque el titular aún confíe en él.
+    .phase = Vencimiento del lease
 why-etcd-loses =
     .rule = Un cliente deja de confiar en el lock si su lease ya no existe, o si no se confirma ningún keep-alive durante todo un TTL.
 why-etcd-lease-lost =
     .rule = Un cliente pide un lease nuevo si el anterior ya no existe, o si no se confirma ningún keep-alive durante todo un TTL.
 why-etcd-compacted =
     .rule = Un watch no puede reanudarse desde una revisión compactada, así que el cliente nunca ve los cambios intermedios.
-
-## Trade-offs
-
-why-etcd-if-ttl = Ahora basta una pausa más corta para que un cliente pierda su lock.
-why-etcd-if-long-ttl = El lock de un cliente que de verdad se ha caído sigue bloqueado más tiempo.
-why-etcd-if-keepalive = Los clientes también abandonan a un miembro que solo tarda en responder a sus pings.
-why-etcd-if-linearizable = Cada lectura espera una ronda de heartbeats, y falla si no hay mayoría.
 
 ## Database failover
 
@@ -75,5 +69,41 @@ why-etcd-failover-promoted =
     .rule = La reclamación es un compare-and-swap, así que solo triunfa la primera que etcd confirma.
 why-etcd-failover-rebuilt =
     .rule = Una réplica reconstruida descarga al primario de su parte de las consultas.
-why-etcd-failover-if-timeout = Se tarda más en sustituir a un primario que ha fallado de verdad.
-why-etcd-failover-if-rebuild = Las réplicas deben poder seguir a un nuevo primario sin volver a copiar sus datos.
+
+## Trade-offs
+
+tradeoff-etcd-election =
+    .lower = Ahora basta una pausa o un retraso más corto para iniciar una elección innecesaria.
+    .higher = Se tarda más en sustituir a un líder que ha fallado de verdad.
+tradeoff-etcd-heartbeat =
+    .lower = Más heartbeats consumen red y CPU.
+    .higher = Los heartbeats son menos frecuentes, así que un mensaje perdido se nota más tarde.
+tradeoff-etcd-pre-vote =
+    .on = Cada elección tarda un viaje de ida y vuelta más.
+    .off = Un servidor que vuelve de una partición ahora puede deponer a un líder sano.
+tradeoff-etcd-ttl =
+    .lower = Ahora basta una pausa más corta para que un cliente pierda su lock.
+    .higher = El lock de un cliente que de verdad se ha caído sigue bloqueado más tiempo.
+tradeoff-etcd-keepalive =
+    .on = Los clientes también abandonan a un miembro que solo tarda en responder a sus pings. gRPC eleva a 10 s cualquier intervalo menor.
+    .lower = Los clientes también abandonan a un miembro que solo tarda en responder a sus pings. gRPC eleva a 10 s cualquier intervalo menor.
+    .higher = Un watch en un miembro que no responde queda colgado más tiempo.
+    .off = Un watch en un miembro que no responde puede quedar colgado indefinidamente.
+tradeoff-etcd-keepalive-timeout =
+    .lower = Los clientes también abandonan a un miembro que solo tarda en responder a sus pings.
+    .higher = Un watch en un miembro que no responde queda colgado más tiempo.
+tradeoff-etcd-reads =
+    .linearizable = Cada lectura espera una ronda de heartbeats, y falla si no hay mayoría.
+    .serializable = Una lectura puede devolver un valor antiguo.
+tradeoff-etcd-retention =
+    .higher = etcd conserva más revisiones antiguas, así que su base de datos crece.
+    .off = Sin compactación automática, la base de datos crece hasta alcanzar su cuota.
+    .on = Un watch que se retrase más de { $value } puede perderse cambios.
+    .lower = Un watch que se retrase más de { $value } puede perderse cambios.
+tradeoff-etcd-failover-timeout =
+    .lower = Ahora basta un corte más breve de etcd para sustituir a un primario sano.
+    .higher = Se tarda más en sustituir a un primario que ha fallado de verdad.
+tradeoff-etcd-rebuild =
+    .off = Las réplicas deben poder seguir a un nuevo primario sin volver a copiar sus datos.
+    .lower = Una reconstrucción más rápida requiere más ancho de banda o menos datos.
+    .higher = El primario atiende él solo todas las consultas durante más tiempo.

@@ -8,7 +8,7 @@ use netsplit_parts::parameters;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 
 /// gRPC raises a shorter keepalive time to this (`WithKeepaliveParams` in grpc-go's `dialoptions.go`).
-pub(crate) const MIN_TIME: Nanos = 10 * SECOND;
+const MIN_TIME: Nanos = 10 * SECOND;
 
 parameters! {
     pub(crate) struct Keepalive {

@@ -3,30 +3,31 @@
 
 use netsplit_parts::etcd::narration::{self as members, is_stuck_in_fsync};
 use netsplit_parts::etcd::{Config, Consistency, LOCK, Server};
-use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason, ReasonKind, WhatIf};
+use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason, ReasonKind};
 use netsplit_parts::raft::narration::RaftSettings;
-use netsplit_sim::declare::{Aspect, Settings, Value};
+use netsplit_sim::declare::{Aspect, Settings};
 use netsplit_sim::view::Text;
 
-use crate::keepalive::MIN_TIME;
 use crate::{Member, Session, Step, failover};
 
-pub(crate) const SETTINGS: RaftSettings = RaftSettings::new(&["election"]).with_pre_vote("pre_vote");
+/// etcd refuses to start with an election timeout of less than five heartbeats, so the two change together.
+const SETTINGS: RaftSettings = RaftSettings::new(&["election", "heartbeat"]).with_pre_vote("pre_vote");
 
 pub(crate) static NARRATOR: Narrator =
     Narrator::new(narrate, decide).with_costs(&[Cost::Increase("watch_gone")]);
 
-fn decide(note: &Text, _: &Settings) -> Option<Reason> {
-    match note.id {
-        "etcd-expired" => Some(about_ttl(Reason::decision(Decision::Detect))),
-        "etcd-loses" | "etcd-lease-lost" => Some(Reason::decision(Decision::Discard).setting("ttl")),
-        "etcd-compacted" => Some(Reason::decision(Decision::Discard)),
-        _ => failover::narration::decide(note).or_else(|| members::decide(note, &SETTINGS)),
+fn decide(note: &Text, settings: &Settings) -> Option<Reason> {
+    if settings.get("failover_timeout").is_some() {
+        return failover::narration::decide(note);
     }
-}
-
-fn about_ttl(reason: Reason) -> Reason {
-    reason.setting("ttl").what_if(WhatIf::new("why-etcd-if-ttl").scale("ttl", 0.5))
+    match note.id {
+        "etcd-expired" => {
+            Some(Reason::decision(Decision::Detect).adjustable("ttl").explains(&["one_holder"]))
+        }
+        "etcd-loses" | "etcd-lease-lost" => Some(Reason::decision(Decision::Discard).adjustable("ttl")),
+        "etcd-compacted" => Some(Reason::decision(Decision::Discard).vary("retention")),
+        _ => members::decide(note, &SETTINGS),
+    }
 }
 
 fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
@@ -46,9 +47,6 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
 
     if let Some(holder) = cluster.expired_holder() {
         reasons.push(Reason::degrading(Text::new("why-etcd-expired-holder")).by([holder]));
-        let longer = WhatIf::new("why-etcd-if-long-ttl").scale("ttl", 2.0);
-        let risk = Reason::risk(Aspect::Consistency, Text::new("why-etcd-two-holders"));
-        reasons.push(risk.setting("ttl").what_if(longer));
     }
     let clients = context.clients::<Member>();
     let is_reachable = clients.is_empty() || clients.iter().any(|(node, _)| cluster.reaches_a_member(*node));
@@ -59,13 +57,19 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     reasons.extend(cluster.sessions.iter().find_map(|(node, session)| cluster.stuck_watch(*node, session)));
     reasons.extend(cluster.sessions.iter().find_map(|(node, session)| cluster.unneeded(*node, session)));
 
-    reasons.push(Reason::standing_rule(Text::new("why-etcd-rule")).setting("election"));
+    reasons.push(
+        Reason::standing_rule(Text::new("why-etcd-rule"))
+            .setting("election")
+            .vary_together(["election", "heartbeat"]),
+    );
+    let risk = |id| Reason::risk(Aspect::Consistency, Text::new(id));
+    reasons.push(risk("why-etcd-two-holders").adjustable("ttl").explains(&["one_holder"]));
     if Config::of(context.settings()).reads == Consistency::Serializable {
-        let confirm = WhatIf::new("why-etcd-if-linearizable").choose("reads", "linearizable");
-        let risk = Reason::risk(Aspect::Consistency, Text::new("why-etcd-serializable"));
-        reasons.push(risk.setting("reads").what_if(confirm));
+        reasons.push(
+            risk("why-etcd-serializable").adjustable("reads").explains(&["linearizable", "fresh_reads"]),
+        );
     }
-    reasons.push(Reason::risk(Aspect::Durability, Text::new("why-etcd-lost-disks")));
+    reasons.extend(context.lost_disk_risks("why-etcd-lost-disks"));
 }
 
 struct Cluster<'a> {
@@ -139,7 +143,7 @@ impl Cluster<'_> {
         // A new leader grants more than the TTL.
         let left = until.saturating_sub(self.context.status(node).elapsed);
         let wait = Reason::degrading(Text::new("why-etcd-lease")).awaiting([owner]);
-        Some(about_ttl(wait.timer(node, ttl.saturating_sub(left), ttl.max(left))))
+        Some(wait.timer(node, ttl.saturating_sub(left), ttl.max(left)).adjustable("ttl"))
     }
 
     /// Describes a watcher that gets no new events.
@@ -158,12 +162,10 @@ impl Cluster<'_> {
         let wait = match session.config.max_silence {
             Some(limit) => wait("why-etcd-watch-keepalive")
                 .timer(node, self.context.since(node, session.last_heard), limit)
-                .what_if(WhatIf::new("why-etcd-if-keepalive").scale("keepalive_timeout", 0.25)),
-            None => wait("why-etcd-watch-hangs")
-                .by([node])
-                .what_if(WhatIf::new("why-etcd-if-keepalive").set("keepalive", Value::Duration(MIN_TIME))),
+                .vary("keepalive_timeout"),
+            None => wait("why-etcd-watch-hangs").by([node]),
         };
-        Some(wait.setting("keepalive"))
+        Some(wait.adjustable("keepalive"))
     }
 
     /// Describes a watcher or a contender whose absence delays nobody.

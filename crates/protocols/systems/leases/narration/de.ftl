@@ -21,6 +21,10 @@ why-leases-no-workers = Die Lease ist frei, aber kein Worker erreicht { $node },
     .rule = Nur ein Worker mit der Lease bedient Clients, und nur der Leader des Lock-Service kann sie vergeben.
 why-leases-handover = { $node } wartet darauf, dass { $awaited } ihm die Lease bestätigt.
     .rule = Der Lock-Service antwortet, sobald eine Mehrheit seiner Server den neuen Halter und dessen Token gespeichert hat.
+why-leases-late-grant = Der Roundtrip zwischen { $node } und { $awaited } dauert { $trip }, also länger als das Abfrageintervall von { $timeout }.
+    .rule = Ein Worker, der in diesem Intervall keine Antwort erhält, fragt den nächsten Lock-Server und ignoriert eine spätere Zuteilung.
+why-leases-short-lease = Der Roundtrip zwischen { $node } und { $awaited } dauert { $trip }, also länger als die Lease von { $timeout }.
+    .rule = Ein Worker rechnet seine Lease ab dem Moment seiner Anfrage, also ist sie abgelaufen, wenn die Zuteilung eintrifft.
 why-leases-unrenewed = { $node } kann seine Lease nicht verlängern, arbeitet aber bis zu ihrem Ablauf weiter: { $elapsed } von { $limit }.
     .past = { $node } konnte seine Lease nicht verlängern, hat aber in der Restlaufzeit weitergearbeitet.
     .rule = Eine Verlängerung braucht den Leader des Lock-Service und eine Mehrheit seiner Server. Lesen und Schreiben brauchen nur den Speicher.
@@ -82,6 +86,7 @@ why-leases-lost-disk = Speicher und Lock-Server müssen behalten, was sie auf di
 
 why-lease-expired =
     .rule = Der Lock-Service beendet eine Lease, die { $value } lang nicht verlängert wurde, ob ihr Halter das weiß oder nicht.
+    .phase = Ablauf der Lease
 why-lease-lost =
     .rule = { $guard ->
         [fencing] Ein Halter hört auf, wenn die Lease nach seiner Uhr abgelaufen ist oder Lock-Service oder Speicher ihn abweisen.
@@ -90,6 +95,7 @@ why-lease-lost =
     }
 why-lease-granted =
     .rule = Eine freie Lease geht zusammen mit dem nächsten Fencing-Token an den ersten Worker, der anfragt.
+    .phase = Übergabe der Lease
 why-lease-fenced =
     .rule = Der Speicher merkt sich das höchste Token und weist niedrigere ab. So kann ein früherer Halter keine neueren Daten überschreiben.
 why-lease-overwrites =
@@ -99,8 +105,16 @@ why-lease-store-starts-empty =
 why-lease-lock-starts-empty =
     .rule = Er lernt das Log vom Leader neu. Er stimmt aber sofort ab, und Paxos ist nur sicher, wenn Replikate nichts vergessen.
 
-why-leases-if-shorter = Schon eine kürzere Pause oder Störung kostet jetzt einen gesunden Halter seine Lease.
-why-leases-if-longer = Nach einem Absturz des Halters warten Clients bis zu { $value } auf den nächsten.
-why-leases-if-poll = Worker in Bereitschaft senden viermal so viele Anfragen an den Lock-Service.
-why-leases-if-fencing = Der Speicher muss bei jeder Anfrage ein Token prüfen, was nicht jedes Speichersystem kann.
-why-leases-if-monotonic = Eine monotone Uhr springt nie, kann aber weiterhin driften.
+## Trade-offs
+
+tradeoff-leases-ttl =
+    .lower = Schon eine kürzere Pause oder Störung kostet jetzt einen gesunden Halter seine Lease.
+    .higher = Nach einem Absturz des Halters warten Clients bis zu { $value } auf den nächsten.
+tradeoff-leases-poll =
+    .lower = Worker in Bereitschaft senden mehr Anfragen an den Lock-Service und geben jede früher auf.
+    .higher = Eine freie Lease bleibt länger ungenutzt.
+tradeoff-leases-guard =
+    .fencing = Der Speicher muss bei jeder Anfrage ein Token prüfen, was nicht jedes Speichersystem kann.
+    .check = Der Speicher prüft keine Tokens, also kann eine Pause nach dem Blick auf die Uhr weiterhin zu einem verspäteten Schreibzugriff führen.
+tradeoff-leases-clock =
+    .monotonic = Eine monotone Uhr springt nie, kann aber weiterhin driften.

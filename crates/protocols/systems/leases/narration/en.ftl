@@ -21,6 +21,10 @@ why-leases-no-workers = The lease is free, but no worker can reach { $node }, th
     .rule = Only a worker that holds the lease serves clients, and only the leader of the lock service can grant it.
 why-leases-handover = { $node } waits for { $awaited } to confirm that it has the lease.
     .rule = The lock service answers once a majority of its servers has stored the new holder and its token.
+why-leases-late-grant = The round trip between { $node } and { $awaited } takes { $trip }, which is longer than the polling interval of { $timeout }.
+    .rule = A worker that gets no answer within that interval asks the next lock server, and ignores a grant that arrives later.
+why-leases-short-lease = The round trip between { $node } and { $awaited } takes { $trip }, which is longer than the lease of { $timeout }.
+    .rule = A worker counts its lease from the moment that it asked, so the lease has expired by the time the grant arrives.
 why-leases-unrenewed = { $node } cannot renew its lease, but keeps serving until it expires: { $elapsed } of { $limit }.
     .past = { $node } could not renew its lease, but kept serving on the time that was left.
     .rule = A renewal needs the lock service's leader and a majority of its servers. Reads and writes need only the store.
@@ -81,6 +85,7 @@ why-leases-lost-disk = The store and the lock servers are assumed to keep what t
 
 why-lease-expired =
     .rule = The lock service ends a lease that has not been renewed for { $value }, whether or not its holder knows.
+    .phase = Lease expiry
 why-lease-lost =
     .rule = { $guard ->
         [fencing] A holder stops when its clock says that the lease has expired, or when the lock service or the store rejects it.
@@ -89,6 +94,7 @@ why-lease-lost =
     }
 why-lease-granted =
     .rule = A free lease goes to the first worker that asks, together with the next fencing token.
+    .phase = Lease handover
 why-lease-fenced =
     .rule = The store remembers the highest token that it has seen and rejects lower ones, so a former holder cannot overwrite newer data.
 why-lease-overwrites =
@@ -98,8 +104,16 @@ why-lease-store-starts-empty =
 why-lease-lock-starts-empty =
     .rule = It learns the log from the leader again. But it votes at once, and Paxos is safe only if replicas never forget.
 
-why-leases-if-shorter = A shorter pause or outage is now enough to cost a healthy holder its lease.
-why-leases-if-longer = After the holder crashes, clients wait up to { $value } for the next one.
-why-leases-if-poll = Workers on standby send four times as many requests to the lock service.
-why-leases-if-fencing = The store has to check a token on every request, which not every storage system can do.
-why-leases-if-monotonic = A monotonic clock never jumps, but it can still drift.
+## Trade-offs
+
+tradeoff-leases-ttl =
+    .lower = A shorter pause or outage is now enough to cost a healthy holder its lease.
+    .higher = After the holder crashes, clients wait up to { $value } for the next one.
+tradeoff-leases-poll =
+    .lower = Workers on standby send more requests to the lock service, and give up on each one sooner.
+    .higher = A free lease stays unused for longer.
+tradeoff-leases-guard =
+    .fencing = The store has to check a token on every request, which not every storage system can do.
+    .check = The store does not check tokens, so a pause after the clock check can still cause a late write.
+tradeoff-leases-clock =
+    .monotonic = A monotonic clock never jumps, but it can still drift.

@@ -21,6 +21,10 @@ why-leases-no-workers = El lease está libre, pero ningún worker alcanza a { $n
     .rule = Solo atiende a los clientes el worker que tiene el lease, y solo puede concederlo el líder del servicio de locks.
 why-leases-handover = { $node } espera a que { $awaited } le confirme que tiene el lease.
     .rule = El servicio de locks responde cuando una mayoría de sus servidores ha guardado el nuevo titular y su token.
+why-leases-late-grant = La ida y vuelta entre { $node } y { $awaited } tarda { $trip }, más que el intervalo de sondeo de { $timeout }.
+    .rule = Un worker que no recibe respuesta en ese intervalo pregunta al siguiente servidor de locks, e ignora una concesión que llegue después.
+why-leases-short-lease = La ida y vuelta entre { $node } y { $awaited } tarda { $trip }, más que el lease de { $timeout }.
+    .rule = Un worker cuenta su lease desde que lo pidió, así que ya ha vencido cuando llega la concesión.
 why-leases-unrenewed = { $node } no puede renovar su lease, pero sigue atendiendo hasta que caduque: { $elapsed } de { $limit }.
     .past = { $node } no pudo renovar su lease, pero siguió atendiendo con el tiempo que le quedaba.
     .rule = Renovar requiere al líder del servicio de locks y a una mayoría de sus servidores. Leer y escribir solo requiere el almacén.
@@ -82,6 +86,7 @@ why-leases-lost-disk = Se supone que el almacén y los servidores de locks conse
 
 why-lease-expired =
     .rule = El servicio de locks termina un lease que no se ha renovado durante { $value }, lo sepa o no su titular.
+    .phase = Vencimiento del lease
 why-lease-lost =
     .rule = { $guard ->
         [fencing] Un titular se detiene cuando su reloj dice que el lease ha caducado, o cuando lo rechaza el servicio de locks o el almacén.
@@ -90,6 +95,7 @@ why-lease-lost =
     }
 why-lease-granted =
     .rule = Un lease libre es para el primer worker que lo pide, junto con el siguiente fencing token.
+    .phase = Traspaso del lease
 why-lease-fenced =
     .rule = El almacén recuerda el token más alto y rechaza los inferiores, así que un titular anterior no puede sobrescribir datos más nuevos.
 why-lease-overwrites =
@@ -99,8 +105,16 @@ why-lease-store-starts-empty =
 why-lease-lock-starts-empty =
     .rule = Vuelve a recibir el log del líder. Pero vota de inmediato, y Paxos solo es seguro si las réplicas nunca olvidan.
 
-why-leases-if-shorter = Ahora basta una pausa o un corte más breve para que un titular sano pierda su lease.
-why-leases-if-longer = Si el titular se cae, los clientes esperan hasta { $value } al siguiente.
-why-leases-if-poll = Los workers en reserva envían cuatro veces más peticiones al servicio de locks.
-why-leases-if-fencing = El almacén tiene que comprobar un token en cada petición, y no todos los sistemas de almacenamiento pueden.
-why-leases-if-monotonic = Un reloj monótono nunca salta, pero aún puede tener deriva.
+## Trade-offs
+
+tradeoff-leases-ttl =
+    .lower = Ahora basta una pausa o un corte más breve para que un titular sano pierda su lease.
+    .higher = Si el titular se cae, los clientes esperan hasta { $value } al siguiente.
+tradeoff-leases-poll =
+    .lower = Los workers en reserva envían más peticiones al servicio de locks, y abandonan antes cada una.
+    .higher = Un lease libre queda más tiempo sin usar.
+tradeoff-leases-guard =
+    .fencing = El almacén tiene que comprobar un token en cada petición, y no todos los sistemas de almacenamiento pueden.
+    .check = El almacén no comprueba los tokens, así que una pausa tras mirar el reloj aún puede causar una escritura tardía.
+tradeoff-leases-clock =
+    .monotonic = Un reloj monótono nunca salta, pero aún puede tener deriva.

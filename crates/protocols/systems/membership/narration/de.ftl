@@ -48,6 +48,8 @@ why-membership-indirect = { $node } erhält kein Ack von { $awaited }, aber ande
     .rule = Auch ein weitergeleitetes Ack zählt, deshalb muss eine einzelne gestörte Verbindung nicht dazu führen, dass ein Mitglied als tot gilt.
 why-membership-no-helpers = { $node } erhält kein Ack von { $awaited } und bittet kein anderes Mitglied, es zu versuchen.
     .rule = Ohne indirekte Probes lässt eine einzelne gestörte Verbindung ein gesundes Mitglied tot erscheinen.
+why-membership-late-ack = Der Roundtrip zwischen { $node } und { $awaited } dauert { $trip }, also länger als die Protokollperiode von { $timeout }.
+    .rule = Ein Ack zählt nur, wenn es vor dem Ende der Periode eintrifft, also scheitern auch Pings an ein gesundes Mitglied.
 why-membership-wrongly-suspected = { $node } { $node-count ->
     [one] verdächtigt { $awaited }, das in Wirklichkeit läuft und erreichbar ist.
    *[other] verdächtigen { $awaited }, das in Wirklichkeit läuft und erreichbar ist.
@@ -85,7 +87,31 @@ why-membership-alive =
 why-membership-objects = { $node } erfährt, dass es als verdächtig oder tot gilt, und widerlegt das mit Inkarnation { $incarnation }.
     .rule = Nur ein Mitglied selbst kann seine Inkarnation erhöhen, deshalb beweist eine höhere, dass es lebt.
 
-why-membership-if-sooner = Schon eine kürzere Pause oder Verzögerung genügt, damit ein lebendes Mitglied für tot erklärt wird.
-why-membership-if-later = Ein wirklich abgestürztes Mitglied bleibt länger auf der Liste.
-why-membership-if-lifeguard = Ein echter Absturz wird später erkannt, wenn nur wenige Mitglieder den Verdacht bestätigen.
-why-membership-if-helpers = Jeder verpasste Ping verursacht weitere Nachrichten.
+## Trade-offs
+
+tradeoff-membership-suspicion-mult =
+    .lower = Schon eine kürzere Pause oder Verzögerung genügt, damit ein lebendes Mitglied für tot erklärt wird.
+    .higher = Ein wirklich abgestürztes Mitglied bleibt länger auf der Liste.
+tradeoff-membership-patience =
+    .lower = Schon eine kürzere Pause oder Verzögerung genügt, damit ein lebendes Mitglied für tot erklärt wird.
+    .higher = Ein wirklich abgestürztes Mitglied bleibt länger auf der Liste.
+tradeoff-membership-pause =
+    .lower = Schon eine kürzere Pause oder Verzögerung genügt, damit ein lebendes Mitglied für tot erklärt wird.
+    .higher = Ein wirklich abgestürztes Mitglied bleibt länger auf der Liste.
+tradeoff-membership-threshold =
+    .lower = Schon eine kürzere Pause oder Verzögerung genügt, damit ein lebendes Mitglied für tot erklärt wird.
+    .higher = Ein wirklich abgestürztes Mitglied bleibt länger auf der Liste.
+tradeoff-membership-suspicion =
+    .on = Ein wirklich abgestürztes Mitglied bleibt länger auf der Liste.
+    .off = Schon eine kürzere Pause oder Verzögerung genügt, damit ein lebendes Mitglied für tot erklärt wird.
+tradeoff-membership-period =
+    .lower = Die Mitglieder senden mehr Nachrichten, und jede hat weniger Zeit anzukommen.
+    .higher = Ein wirklich abgestürztes Mitglied bleibt länger auf der Liste.
+tradeoff-membership-timeout =
+    .lower = Ein nur verspätetes Ack löst früher indirekte Pings aus.
+    .higher = Indirekte Pings beginnen später.
+tradeoff-membership-lifeguard =
+    .on = Ein echter Absturz wird später erkannt, wenn nur wenige Mitglieder den Verdacht bestätigen.
+    .off = Ein langsames Mitglied beschuldigt eher gesunde.
+tradeoff-membership-helpers =
+    .higher = Jeder verpasste Ping verursacht weitere Nachrichten.

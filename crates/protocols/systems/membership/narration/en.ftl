@@ -50,6 +50,8 @@ why-membership-indirect = { $node } gets no ack from { $awaited }, but other mem
     .rule = An ack that another member relays counts too, so a single bad link need not get a member declared dead.
 why-membership-no-helpers = { $node } gets no ack from { $awaited }, and asks no other member to try.
     .rule = Without indirect probes, a single bad link makes a healthy member look dead.
+why-membership-late-ack = The round trip between { $node } and { $awaited } takes { $trip }, which is longer than the protocol period of { $timeout }.
+    .rule = An ack counts only if it arrives before the period ends, so a healthy member fails its probes.
 why-membership-wrongly-suspected = { $node } { $node-count ->
     [one] suspects { $awaited }, which is in fact running and reachable.
    *[other] suspect { $awaited }, which is in fact running and reachable.
@@ -91,7 +93,29 @@ why-membership-objects = { $node } learns that it is suspected or listed as dead
 
 ## Trade-offs
 
-why-membership-if-sooner = A shorter pause or delay is now enough to get a live member declared dead.
-why-membership-if-later = A member that has really crashed stays on the list for longer.
-why-membership-if-lifeguard = A real crash takes longer to detect if few members confirm the suspicion.
-why-membership-if-helpers = Every missed ping causes more messages.
+tradeoff-membership-suspicion-mult =
+    .lower = A shorter pause or delay is now enough to get a live member declared dead.
+    .higher = A member that has really crashed stays on the list for longer.
+tradeoff-membership-patience =
+    .lower = A shorter pause or delay is now enough to get a live member declared dead.
+    .higher = A member that has really crashed stays on the list for longer.
+tradeoff-membership-pause =
+    .lower = A shorter pause or delay is now enough to get a live member declared dead.
+    .higher = A member that has really crashed stays on the list for longer.
+tradeoff-membership-threshold =
+    .lower = A shorter pause or delay is now enough to get a live member declared dead.
+    .higher = A member that has really crashed stays on the list for longer.
+tradeoff-membership-suspicion =
+    .on = A member that has really crashed stays on the list for longer.
+    .off = A shorter pause or delay is now enough to get a live member declared dead.
+tradeoff-membership-period =
+    .lower = Members send more messages, and each has less time to arrive.
+    .higher = A member that has really crashed stays on the list for longer.
+tradeoff-membership-timeout =
+    .lower = An ack that is merely late causes indirect probes sooner.
+    .higher = Indirect probes start later.
+tradeoff-membership-lifeguard =
+    .on = A real crash takes longer to detect if few members confirm the suspicion.
+    .off = A slow member is more likely to accuse healthy ones.
+tradeoff-membership-helpers =
+    .higher = Every missed ping causes more messages.

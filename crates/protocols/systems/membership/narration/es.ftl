@@ -48,6 +48,8 @@ why-membership-indirect = { $node } no recibe ack de { $awaited }, pero otros mi
     .rule = Un ack retransmitido por otro miembro también cuenta, así que un solo enlace roto no tiene por qué dar a nadie por muerto.
 why-membership-no-helpers = { $node } no recibe ack de { $awaited } y no pide a ningún otro miembro que lo intente.
     .rule = Sin sondeos indirectos, un solo enlace roto hace que un miembro sano parezca muerto.
+why-membership-late-ack = La ida y vuelta entre { $node } y { $awaited } tarda { $trip }, más que el periodo del protocolo de { $timeout }.
+    .rule = Un ack solo cuenta si llega antes de que acabe el periodo, así que un miembro sano falla sus sondeos.
 why-membership-wrongly-suspected = { $node } { $node-count ->
     [one] sospecha de { $awaited }, que en realidad está en marcha y accesible.
    *[other] sospechan de { $awaited }, que en realidad está en marcha y accesible.
@@ -85,7 +87,31 @@ why-membership-alive =
 why-membership-objects = { $node } se entera de que figura como sospechoso o muerto, y lo refuta con la encarnación { $incarnation }.
     .rule = Solo el propio miembro puede subir su número de encarnación, así que uno más alto demuestra que está vivo.
 
-why-membership-if-sooner = Ahora basta una pausa o un retraso más corto para declarar muerto a un miembro vivo.
-why-membership-if-later = Un miembro que de verdad se ha caído sigue más tiempo en la lista.
-why-membership-if-lifeguard = Una caída real tarda más en detectarse si pocos miembros confirman la sospecha.
-why-membership-if-helpers = Cada ping sin respuesta genera más mensajes.
+## Trade-offs
+
+tradeoff-membership-suspicion-mult =
+    .lower = Ahora basta una pausa o un retraso más corto para declarar muerto a un miembro vivo.
+    .higher = Un miembro que de verdad se ha caído sigue más tiempo en la lista.
+tradeoff-membership-patience =
+    .lower = Ahora basta una pausa o un retraso más corto para declarar muerto a un miembro vivo.
+    .higher = Un miembro que de verdad se ha caído sigue más tiempo en la lista.
+tradeoff-membership-pause =
+    .lower = Ahora basta una pausa o un retraso más corto para declarar muerto a un miembro vivo.
+    .higher = Un miembro que de verdad se ha caído sigue más tiempo en la lista.
+tradeoff-membership-threshold =
+    .lower = Ahora basta una pausa o un retraso más corto para declarar muerto a un miembro vivo.
+    .higher = Un miembro que de verdad se ha caído sigue más tiempo en la lista.
+tradeoff-membership-suspicion =
+    .on = Un miembro que de verdad se ha caído sigue más tiempo en la lista.
+    .off = Ahora basta una pausa o un retraso más corto para declarar muerto a un miembro vivo.
+tradeoff-membership-period =
+    .lower = Los miembros envían más mensajes, y cada uno tiene menos tiempo para llegar.
+    .higher = Un miembro que de verdad se ha caído sigue más tiempo en la lista.
+tradeoff-membership-timeout =
+    .lower = Un ack que solo llega tarde provoca antes sondeos indirectos.
+    .higher = Los sondeos indirectos empiezan más tarde.
+tradeoff-membership-lifeguard =
+    .on = Una caída real tarda más en detectarse si pocos miembros confirman la sospecha.
+    .off = Es más probable que un miembro lento acuse a otros sanos.
+tradeoff-membership-helpers =
+    .higher = Cada ping sin respuesta genera más mensajes.

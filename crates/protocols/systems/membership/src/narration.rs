@@ -2,9 +2,7 @@
 
 mod detection;
 
-use netsplit_parts::narration::{
-    Cost, Decision, NarrationContext, Narrator, Progress, Reason, ReasonKind, WhatIf,
-};
+use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Progress, Reason, ReasonKind};
 use netsplit_sim::declare::{Aspect, Settings};
 use netsplit_sim::fault::{Entry, Fault, FaultKind};
 use netsplit_sim::view::{Arg, Text};
@@ -12,9 +10,9 @@ use netsplit_sim::view::{Arg, Text};
 use crate::{Config, Detector, Member, State};
 
 pub(crate) static NARRATOR: Narrator = Narrator::new(narrate, decide).with_costs(&[
-    Cost::Peak("wrongly_dead"),
+    Cost::Divergence("wrongly_dead"),
     Cost::Peak("suspected"),
-    Cost::Peak("not_noticed"),
+    Cost::Divergence("not_noticed"),
 ]);
 
 /// The number of silent members that are explained. Each takes one pass over all members.
@@ -40,6 +38,13 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     } else {
         (Progress::Running, "why-membership-progress-running")
     };
+    if let Some(Reason { nodes, awaited, .. }) =
+        accusation.as_ref().filter(|_| config.detector == Detector::Swim)
+    {
+        let late = context.late_reply("why-membership-late-ack", nodes[0], awaited[0], config.period);
+        let late = late.map(|wait| wait.at_most_degrading().setting("period").explains(&["accurate"]));
+        waits.extend(late.map(|wait| wait.vary_together(["period", "timeout"])));
+    }
     waits.extend(accusation);
     if running.is_empty() {
         waits.push(Reason::blocking(Text::new("why-membership-nobody")));
@@ -51,7 +56,9 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     reasons.push(Reason::progress(progress, Text::new(id)));
     let rule =
         Reason::standing_rule(Text::new("why-membership-rule")).with("period", Arg::Time(config.period));
-    reasons.push(rule.with("detector", detector_name(&config)).setting("period"));
+    reasons.push(
+        rule.with("detector", detector_name(&config)).setting("period").vary_together(["period", "timeout"]),
+    );
     reasons
         .push(about_accuracy(Reason::risk(Aspect::Consistency, Text::new("why-membership-risk")), &config));
 }
@@ -76,16 +83,13 @@ fn deadline_setting(config: &Config) -> &'static str {
     }
 }
 
-/// Suggests the changes that make false accusations rarer.
+/// Names the settings that make false accusations rarer.
 fn about_accuracy(reason: Reason, config: &Config) -> Reason {
-    let (setting, later) = (deadline_setting(config), WhatIf::new("why-membership-if-later"));
-    let reason = reason.with("detector", detector_name(config)).setting(setting);
+    let reason = reason.with("detector", detector_name(config)).adjustable(deadline_setting(config));
     match config.detector {
-        Detector::Swim if config.suspicion => reason
-            .what_if(WhatIf::new("why-membership-if-lifeguard").turn_on("lifeguard"))
-            .what_if(later.scale(setting, 2.0)),
-        Detector::Swim => reason.what_if(later.turn_on(setting)),
-        Detector::Heartbeats | Detector::PhiAccrual => reason.what_if(later.scale(setting, 2.0)),
+        Detector::Swim => reason.vary("lifeguard").vary_together(["period", "timeout"]),
+        Detector::PhiAccrual => reason.vary("threshold"),
+        Detector::Heartbeats => reason,
     }
 }
 

@@ -8,4 +8,18 @@ why-multi-paxos-starts-empty =
     .rule = Er lernt die gewählten Werte vom Leader neu. Er stimmt aber sofort ab, und Paxos ist nur sicher, wenn Replikate nichts vergessen.
 why-multi-paxos-drops-requests =
     .rule = Ein Leader tritt zurück, wenn er eine höhere Runde sieht. Er weiß nicht, ob seine offenen Vorschläge gewählt werden, und antwortet daher nicht.
-why-multi-paxos-if-window = Der Leader committet nur noch einen Befehl pro Roundtrip.
+
+## Trade-offs
+
+tradeoff-multi-paxos-election-min =
+    .lower = Schon eine kürzere Pause oder Verzögerung löst nun eine unnötige Wahl aus.
+    .higher = Es dauert länger, einen wirklich ausgefallenen Leader zu ersetzen.
+tradeoff-multi-paxos-election-max =
+    .lower = Schon eine kürzere Pause oder Verzögerung löst nun eine unnötige Wahl aus.
+    .higher = Es dauert länger, einen wirklich ausgefallenen Leader zu ersetzen.
+tradeoff-multi-paxos-heartbeat =
+    .lower = Mehr Heartbeats belasten Netz und CPU.
+    .higher = Heartbeats sind seltener, also fällt eine verlorene Nachricht später auf.
+tradeoff-multi-paxos-window =
+    .lower = Der Leader committet weniger Befehle pro Roundtrip.
+    .higher = Mehr Befehle sind unterwegs, also kann ein Failover einen früheren verlieren und einen späteren behalten.

@@ -8,4 +8,18 @@ why-multi-paxos-starts-empty =
     .rule = It learns the chosen values from the leader again. But it votes at once, and Paxos is safe only if replicas never forget.
 why-multi-paxos-drops-requests =
     .rule = A leader steps down when it sees a higher ballot. It cannot tell whether its open proposals will be chosen, so it does not reply.
-why-multi-paxos-if-window = The leader commits only one command per round trip.
+
+## Trade-offs
+
+tradeoff-multi-paxos-election-min =
+    .lower = A shorter pause or delay is now enough to start a needless election.
+    .higher = It takes longer to replace a leader that has really failed.
+tradeoff-multi-paxos-election-max =
+    .lower = A shorter pause or delay is now enough to start a needless election.
+    .higher = It takes longer to replace a leader that has really failed.
+tradeoff-multi-paxos-heartbeat =
+    .lower = More heartbeats use the network and the CPU.
+    .higher = Heartbeats are rarer, so a lost message is noticed later.
+tradeoff-multi-paxos-window =
+    .lower = The leader commits fewer commands per round trip.
+    .higher = More commands are in flight, so a failover can lose an earlier one and keep a later one.

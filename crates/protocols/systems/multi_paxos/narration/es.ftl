@@ -8,4 +8,18 @@ why-multi-paxos-starts-empty =
     .rule = Vuelve a recibir del líder los valores elegidos. Pero vota de inmediato, y Paxos solo es seguro si las réplicas nunca olvidan.
 why-multi-paxos-drops-requests =
     .rule = Un líder se retira al ver una ronda superior. No sabe si sus propuestas abiertas serán elegidas, así que no responde.
-why-multi-paxos-if-window = El líder solo confirma un comando por cada ida y vuelta.
+
+## Trade-offs
+
+tradeoff-multi-paxos-election-min =
+    .lower = Ahora basta una pausa o un retraso más corto para iniciar una elección innecesaria.
+    .higher = Se tarda más en sustituir a un líder que ha fallado de verdad.
+tradeoff-multi-paxos-election-max =
+    .lower = Ahora basta una pausa o un retraso más corto para iniciar una elección innecesaria.
+    .higher = Se tarda más en sustituir a un líder que ha fallado de verdad.
+tradeoff-multi-paxos-heartbeat =
+    .lower = Más heartbeats consumen red y CPU.
+    .higher = Los heartbeats son menos frecuentes, así que un mensaje perdido se nota más tarde.
+tradeoff-multi-paxos-window =
+    .lower = El líder confirma menos comandos por cada ida y vuelta.
+    .higher = Hay más comandos en curso, así que un failover puede perder uno anterior y conservar uno posterior.

@@ -1,9 +1,9 @@
 //! Says what the cluster is waiting for and what it decides. Most of that is [the log's own](netsplit_parts::paxos::narration).
 
-use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason, WhatIf};
+use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason};
 use netsplit_parts::paxos::PlantedBug;
 use netsplit_parts::paxos::narration::{self as log, Log, TimeoutSettings};
-use netsplit_sim::declare::{Aspect, Settings, Value};
+use netsplit_sim::declare::{Aspect, Settings};
 use netsplit_sim::view::Text;
 
 use crate::{Config, Server};
@@ -31,13 +31,15 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
         reasons.extend(unreachable_leader(context, leader));
         reasons.extend(log.quorum().slow_voters(context, leader));
     }
-    reasons.push(Reason::standing_rule(Text::new("why-multi-paxos-rule")).setting("election_min"));
+    let rule = Reason::standing_rule(Text::new("why-multi-paxos-rule")).setting("election_min");
+    reasons.push(
+        rule.vary_together(["election_min", "election_max", "heartbeat"]).vary("heartbeat").vary("window"),
+    );
     reasons.extend(log::lost_disk_risks(context));
     let config = Config::of(context.settings());
     if config.window > 1 && config.broken == PlantedBug::Nothing {
-        let one_at_a_time = WhatIf::new("why-multi-paxos-if-window").set("window", Value::Int(1));
         let risk = Reason::risk(Aspect::Consistency, Text::new("why-multi-paxos-window"));
-        reasons.push(risk.setting("window").what_if(one_at_a_time));
+        reasons.push(risk.adjustable("window").explains(&["primary_order"]));
     }
 }
 

@@ -26,6 +26,8 @@ why-paxos-cut-off-proposer = { $node } erhält samt seiner eigenen nur von { $ha
 why-paxos-backing-off = { $node } hat nicht rechtzeitig eine Mehrheit erhalten und pausiert vor dem nächsten Ballot: { $elapsed } von { $limit }.
     .past = { $node } hat vor dem nächsten Ballot pausiert, weil ein früheres in den Timeout gelaufen war.
     .rule = Beide Phasen brauchen Antworten einer Mehrheit. Jeder Proposer, dem sie nicht rechtzeitig vorliegen, pausiert und beginnt mit höherem Ballot neu.
+why-paxos-late-replies = Mit dem Sync auf die Platte dauert der Roundtrip zu einer Mehrheit { $trip }, also länger als der Timeout eines Vorschlags von { $timeout }.
+    .rule = Ein Proposer gibt seine Runde auf, wenn der Timeout abläuft, und ignoriert spätere Antworten.
 why-paxos-slow-proposer = { $node } ist langsam und durchläuft für jeden Befehl seiner Clients beide Phasen.
     .rule = Jeder Client bleibt bei einem Proposer, der sein Tempo bestimmt. Die anderen Proposer brauchen nur die schnellste Mehrheit.
 why-paxos-slow-majority = { $node } braucht für seine Mehrheit von { $need } einen langsamen Acceptor, also warten beide Phasen auf einen.
@@ -34,6 +36,8 @@ why-paxos-minority-missing = { $node } wartet nicht auf { $awaited }, weil { $ha
     .rule = Jede Phase endet, sobald { $need } beliebige Acceptors geantwortet haben. Es gibt keinen Leader, also ist keine Wahl nötig.
 why-paxos-duel = { $node } überbieten einander bei Beschluss { $decree } immer wieder.
     .rule = Nach jedem höheren Prepare weisen die Acceptors das Accept des vorigen Proposers ab. Mit zufälliger Pause käme einer durch.
+why-paxos-contention = { $node } konkurrieren um dieselben Beschlüsse, also verlieren manche Befehle immer wieder und müssen warten.
+    .rule = Jeder Beschluss nimmt einen Befehl auf, und eine höhere Runde zwingt die anderen Proposer, von vorn zu beginnen. Multi-Paxos vermeidet diese Konkurrenz mit einem einzigen Leader.
 why-paxos-livelock = Ohne zufällige Pause können zwei Proposer einander endlos überbieten.
     .rule = Paxos wählt nie zwei Werte, kommt aber nur voran, wenn ein Proposer beide Phasen ungestört abschließt.
 
@@ -42,5 +46,15 @@ why-decree-times-out =
 why-decree-starts-empty =
     .rule = Er lernt die Beschlüsse beim nächsten Vorschlag neu. Er stimmt aber sofort ab, und Paxos ist nur sicher, wenn Acceptors nichts vergessen.
 
-why-paxos-if-random = Ein abgewiesener Proposer pausiert auch dann, wenn sein Rivale schon fertig ist.
-why-paxos-if-pause = Proposer, die es früher erneut versuchen, überbieten einander häufiger.
+## Trade-offs
+
+tradeoff-paxos-backoff =
+    .random = Ein abgewiesener Proposer pausiert auch dann, wenn sein Rivale schon fertig ist.
+    .fixed = Ohne zufällige Pause können zwei Proposer einander endlos überbieten.
+    .none = Ohne zufällige Pause können zwei Proposer einander endlos überbieten.
+tradeoff-paxos-pause =
+    .lower = Proposer, die es früher erneut versuchen, überbieten einander häufiger.
+    .higher = Ein abgewiesener Proposer wartet länger, auch wenn sein Rivale schon fertig ist.
+tradeoff-paxos-timeout =
+    .lower = Ein Proposer gibt auch eine Runde auf, deren Antworten nur verspätet sind.
+    .higher = Ein Proposer, dessen Nachrichten verloren gehen, wartet länger bis zum nächsten Versuch.

@@ -25,6 +25,8 @@ why-paxos-cut-off-proposer = { $node } gets replies from only { $have } of the {
 why-paxos-backing-off = { $node } got no majority in time, and pauses before its next ballot: { $elapsed } of { $limit }.
     .past = { $node } paused before its next ballot, because an earlier one had timed out.
     .rule = Both phases need replies from a majority. Any proposer that does not get them in time pauses, and starts over with a higher ballot.
+why-paxos-late-replies = With a disk sync, the round trip to a majority takes { $trip }, which is longer than the proposal timeout of { $timeout }.
+    .rule = A proposer gives up its ballot when the timeout expires, and ignores the replies that arrive afterward.
 why-paxos-slow-proposer = { $node } is slow, and runs both phases for each command of its clients.
     .rule = Each client stays with one proposer, which sets its pace. The other proposers need only the fastest majority.
 why-paxos-slow-majority = { $node } needs a slow acceptor for its majority of { $need }, so both phases wait for one.
@@ -33,6 +35,8 @@ why-paxos-minority-missing = { $node } does not wait for { $awaited }, because {
     .rule = Each phase ends as soon as any { $need } acceptors have replied. There is no leader, so no election is needed.
 why-paxos-duel = { $node } keep preempting each other's ballots for decree { $decree }.
     .rule = Each higher Prepare makes the acceptors reject the previous proposer's Accept. A random pause would let one finish.
+why-paxos-contention = { $node } compete for the same decrees, so some commands keep losing and have to wait.
+    .rule = Each decree takes one command, and a higher ballot preempts the other proposers, which start over. Multi-Paxos avoids this contention with a single leader.
 why-paxos-livelock = Without a random pause, two proposers can preempt each other forever.
     .rule = Paxos never chooses two values, but it makes progress only if one proposer completes both phases undisturbed.
 
@@ -41,5 +45,15 @@ why-decree-times-out =
 why-decree-starts-empty =
     .rule = It learns the decided values again when it next proposes. But it votes at once, and Paxos is safe only if acceptors never forget.
 
-why-paxos-if-random = A rejected proposer pauses even if its rival has already finished.
-why-paxos-if-pause = Proposers that retry sooner preempt each other more often.
+## Trade-offs
+
+tradeoff-paxos-backoff =
+    .random = A rejected proposer pauses even if its rival has already finished.
+    .fixed = Without a random pause, two proposers can preempt each other forever.
+    .none = Without a random pause, two proposers can preempt each other forever.
+tradeoff-paxos-pause =
+    .lower = Proposers that retry sooner preempt each other more often.
+    .higher = A rejected proposer waits longer, even if its rival has already finished.
+tradeoff-paxos-timeout =
+    .lower = A proposer also gives up a ballot whose replies are merely late.
+    .higher = A proposer whose messages are lost waits longer before it tries again.

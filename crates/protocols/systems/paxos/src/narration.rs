@@ -1,20 +1,23 @@
 //! Says what the proposers are waiting for, and what they decide.
 
-use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason, WhatIf};
+use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason, ReasonKind};
 use netsplit_parts::paxos::narration::{Quorum, lost_disk_risks, without_repeats};
 use netsplit_sim::declare::{Aspect, Settings};
+use netsplit_sim::time::Nanos;
 use netsplit_sim::view::Text;
 
 use crate::{Backoff, Config, Server};
 
 /// Proposers count as dueling once each has lost this many ballots for one decree.
 const DUEL_BALLOTS: u32 = 3;
+/// A command needs two round trips. One that has waited for this many is held up by other proposers.
+const CONTENDED_ROUND_TRIPS: Nanos = 10;
 
 pub(crate) static NARRATOR: Narrator = Narrator::new(narrate, decide).with_costs(&[Cost::Peak("round")]);
 
 fn decide(note: &Text, _: &Settings) -> Option<Reason> {
     match note.id {
-        "decree-times-out" => Some(Reason::decision(Decision::Detect).setting("timeout")),
+        "decree-times-out" => Some(Reason::decision(Decision::Detect).adjustable("timeout")),
         "decree-starts-empty" => Some(Reason::decision(Decision::Repair)),
         _ => None,
     }
@@ -23,14 +26,21 @@ fn decide(note: &Text, _: &Settings) -> Option<Reason> {
 fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     let servers = context.servers::<Server>();
     let voters: Vec<u32> = servers.iter().map(|(node, _)| *node).collect();
-    match Quorum::best(context, &voters).shortfall("why-paxos-no-majority", "why-paxos-no-disks") {
+    let quorum = Quorum::best(context, &voters);
+    match quorum.shortfall("why-paxos-no-majority", "why-paxos-no-disks") {
         Some(wait) => reasons.push(wait),
         None => {
-            reasons.extend(duel(context, &servers));
+            let timeout = Config::of(context.settings()).timeout;
+            let late =
+                context.late_quorum("why-paxos-late-replies", &quorum.working, quorum.majority(), timeout);
+            reasons.extend(late.map(|wait| wait.adjustable("timeout")).or_else(|| duel(context, &servers)));
             reasons.extend(proposer_waits(context, &servers, &voters));
+            if reasons.iter().all(|wait| wait.kind == ReasonKind::Tolerated) {
+                reasons.extend(contention(context, &servers, &quorum));
+            }
         }
     }
-    reasons.push(Reason::standing_rule(Text::new("why-paxos-rule")).setting("timeout"));
+    reasons.push(Reason::standing_rule(Text::new("why-paxos-rule")).adjustable("timeout").vary("pause"));
     reasons.extend(lost_disk_risks(context));
     if Config::of(context.settings()).backoff != Backoff::Random {
         reasons.push(about_backoff(Reason::risk(Aspect::Liveness, Text::new("why-paxos-livelock"))));
@@ -38,7 +48,7 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
 }
 
 fn about_backoff(reason: Reason) -> Reason {
-    reason.setting("backoff").what_if(WhatIf::new("why-paxos-if-random").choose("backoff", "random"))
+    reason.adjustable("backoff").among(["random"])
 }
 
 /// Names the proposers that keep preempting each other for want of a random pause.
@@ -52,6 +62,19 @@ fn duel(context: &NarrationContext<'_>, servers: &[(u32, &Server)]) -> Option<Re
     });
     let wait = Reason::blocking(Text::new("why-paxos-duel")).by(duelists.map(|(node, _)| *node));
     (wait.nodes.len() > 1).then(|| about_backoff(wait.with("decree", decree)))
+}
+
+/// Names the proposers that compete for decrees, once a command has waited unusually long.
+fn contention(context: &NarrationContext<'_>, servers: &[(u32, &Server)], quorum: &Quorum) -> Option<Reason> {
+    let waited = |(node, server): &(u32, &Server)| {
+        let (deadline, request) = server.queue.front().filter(|_| quorum.working.contains(node))?;
+        Some((*node, context.since(*node, deadline.saturating_sub(request.timeout))))
+    };
+    let (proposers, waits): (Vec<u32>, Vec<Nanos>) = servers.iter().filter_map(waited).unzip();
+    let longest = waits.into_iter().max().filter(|_| proposers.len() > 1)?;
+    let trip = context.quorum_round_trip(&quorum.working, quorum.majority())?;
+    let wait = Reason::degrading(Text::new("why-paxos-contention")).by(proposers);
+    (longest / CONTENDED_ROUND_TRIPS > trip).then(|| wait.adjustable("pause").vary("backoff"))
 }
 
 /// Explains how each server that has clients fares, while some majority works.
@@ -92,7 +115,7 @@ fn proposer_wait(
     } else if server.has_timed_out.0 && server.attempt.is_none() && !server.queue.is_empty() {
         let (started, pause) = server.timer_span.0;
         let wait = degrading("why-paxos-backing-off").timer(node, context.since(node, started), pause);
-        return Some(wait.setting("pause").what_if(WhatIf::new("why-paxos-if-pause").scale("pause", 0.2)));
+        return Some(wait.adjustable("pause"));
     } else if context.is_slow(node) {
         degrading("why-paxos-slow-proposer")
     } else if fast.len() < quorum.majority() {

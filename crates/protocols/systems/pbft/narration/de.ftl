@@ -42,6 +42,8 @@ why-pbft-view-change = View { $view } braucht die Unterstützung von { $need } R
 why-pbft-new-view = Die Replikate warten, bis { $awaited } als Primary die View { $view } startet: { $elapsed } von { $limit }.
     .past = Die Replikate haben gewartet, dass { $awaited } als Primary die View { $view } startet.
     .rule = Die Replikate werden reihum Primary, auch ausgefallene. Schweigt auch dieser, bekommt der nächste doppelt so viel Zeit.
+why-pbft-late-votes = Mit dem Sync auf die Platte dauert der Roundtrip zu einem Quorum { $trip }, also länger als der View-Change-Timeout von { $timeout }.
+    .rule = Prepare- und Commit-Phase dauern zusammen einen Roundtrip, also verdächtigen die Backups auch einen korrekten Primary.
 why-pbft-lone-backup = Der von { $node } verlangte View-Wechsel bleibt aus, und View { $view } läuft mit { $have } der { $replicas } Replikate weiter.
     .rule = Ein Replikat, das eine neue View verlangt hat, stimmt in der alten nie wieder ab. Es kehrt beim nächsten View-Wechsel zurück.
 
@@ -82,6 +84,7 @@ why-pbft-joins =
     .rule = Von f + 1 Replikaten ist mindestens eines korrekt. Byzantinische Replikate allein können also keinen View-Wechsel erzwingen.
 why-pbft-starts-view =
     .rule = Ein neuer Primary braucht ein Quorum von View-Change-Nachrichten und schlägt jede darin vorbereitete Anfrage erneut vor.
+    .phase = View-Change
 why-pbft-rejects =
     .rule = Ein Backup akzeptiert je View und Sequenznummer nur eine Anfrage. Ein lügender Primary bekommt also keine zwei Quoren.
 why-pbft-installs =
@@ -89,7 +92,12 @@ why-pbft-installs =
 why-pbft-starts-empty =
     .rule = Die anderen senden ihm, was ihm fehlt. Es hat aber seine Stimmen vergessen und zählt deshalb zu den f fehlerhaften Replikaten.
 
-why-pbft-if-timeout = Schon eine kürzere Verzögerung genügt jetzt, um einen korrekten Primary zu ersetzen.
-why-pbft-if-resend = Clients senden auch Anfragen, die nur langsam sind, an alle Replikate.
-why-pbft-if-smaller = Kleinere Quoren überlappen weniger, also genügen weniger byzantinische Replikate für einen Widerspruch.
-why-pbft-if-larger = Jetzt muss jedes Replikat abstimmen, ein einziges stummes hält also das System an.
+## Trade-offs
+
+tradeoff-pbft-view-change-timeout =
+    .lower = Schon eine kürzere Verzögerung genügt jetzt, um einen korrekten Primary zu ersetzen.
+    .higher = Ein fehlerhafter Primary kann Anfragen jetzt länger aufhalten.
+tradeoff-pbft-resend-interval =
+    .lower = Clients senden auch Anfragen, die nur langsam sind, an alle Replikate.
+    .higher = Die Backups erfahren später, dass der Primary eine Anfrage ignoriert.
+tradeoff-pbft-quorum = Ein kleineres Quorum verträgt weniger byzantinische Replikate, ein größeres weniger stumme.

@@ -41,6 +41,8 @@ why-pbft-view-change = View { $view } needs the support of { $need } replicas, a
 why-pbft-new-view = The replicas wait for { $awaited } to start view { $view } as its primary: { $elapsed } of { $limit }.
     .past = The replicas waited for { $awaited } to start view { $view } as its primary.
     .rule = Replicas take turns as the primary, even if they have failed. If this one is silent too, the next gets twice as long.
+why-pbft-late-votes = With a disk sync, the round trip to a quorum takes { $trip }, which is longer than the view-change timeout of { $timeout }.
+    .rule = The prepare and commit phases together take a round trip, so the backups suspect even a correct primary.
 why-pbft-lone-backup = { $node } asked for a view change without success, and view { $view } continues with { $have } of the { $replicas } replicas.
     .rule = A replica that has asked for a new view never votes in the old one again. It rejoins at the next view change.
 
@@ -81,6 +83,7 @@ why-pbft-joins =
     .rule = At least one of f + 1 replicas is correct, so Byzantine replicas alone cannot force a view change.
 why-pbft-starts-view =
     .rule = A new primary needs a quorum of view-change messages, and proposes again every request that they show as prepared.
+    .phase = View change
 why-pbft-rejects =
     .rule = A backup accepts only one request per view and sequence number, so a lying primary cannot get two quorums.
 why-pbft-installs =
@@ -88,7 +91,12 @@ why-pbft-installs =
 why-pbft-starts-empty =
     .rule = The others send it what it lacks. But it has forgotten its votes, so it counts as one of the f faulty replicas.
 
-why-pbft-if-timeout = A shorter delay is now enough to replace a correct primary.
-why-pbft-if-resend = Clients also send requests that are merely slow to all replicas.
-why-pbft-if-smaller = Smaller quorums overlap less, so it takes fewer Byzantine replicas to make them disagree.
-why-pbft-if-larger = Every replica must now vote, so a single silent one stops the system.
+## Trade-offs
+
+tradeoff-pbft-view-change-timeout =
+    .lower = A shorter delay is now enough to replace a correct primary.
+    .higher = A faulty primary can now hold up requests for longer.
+tradeoff-pbft-resend-interval =
+    .lower = Clients also send requests that are merely slow to all replicas.
+    .higher = The backups learn later that the primary is ignoring a request.
+tradeoff-pbft-quorum = A smaller quorum tolerates fewer Byzantine replicas, and a larger one tolerates fewer silent ones.

@@ -42,6 +42,8 @@ why-pbft-view-change = La vista { $view } necesita el apoyo de { $need } réplic
 why-pbft-new-view = Las réplicas esperan a que { $awaited } inicie la vista { $view } como primario: { $elapsed } de { $limit }.
     .past = Las réplicas esperaron a que { $awaited } iniciara la vista { $view } como primario.
     .rule = Las réplicas se turnan como primario, incluso si han fallado. Si este también calla, el siguiente tiene el doble de tiempo.
+why-pbft-late-votes = Con la sincronización a disco, la ida y vuelta a un quórum tarda { $trip }, más que el timeout de cambio de vista de { $timeout }.
+    .rule = Las fases prepare y commit suman una ida y vuelta, así que los backups sospechan incluso de un primario correcto.
 why-pbft-lone-backup = El cambio de vista pedido por { $node } no prospera, y la vista { $view } sigue con { $have } de las { $replicas } réplicas.
     .rule = Una réplica que ha pedido una vista nueva nunca vuelve a votar en la anterior. Se reincorpora en el siguiente cambio de vista.
 
@@ -82,6 +84,7 @@ why-pbft-joins =
     .rule = Al menos una de f + 1 réplicas es correcta, así que las bizantinas no pueden forzar por sí solas un cambio de vista.
 why-pbft-starts-view =
     .rule = Un nuevo primario necesita un quórum de mensajes view-change, y repropone toda petición que figure en ellos como preparada.
+    .phase = Cambio de vista
 why-pbft-rejects =
     .rule = Un backup solo acepta una petición por vista y número de secuencia, así que un primario mentiroso no puede lograr dos quórums.
 why-pbft-installs =
@@ -89,7 +92,12 @@ why-pbft-installs =
 why-pbft-starts-empty =
     .rule = Las demás le envían lo que le falta. Pero ha olvidado sus votos, así que cuenta como una de las f réplicas defectuosas.
 
-why-pbft-if-timeout = Ahora basta un retraso más corto para sustituir a un primario correcto.
-why-pbft-if-resend = Los clientes envían a todas las réplicas también peticiones que solo son lentas.
-why-pbft-if-smaller = Los quórums más pequeños se solapan menos, así que bastan menos réplicas bizantinas para que discrepen.
-why-pbft-if-larger = Ahora deben votar todas las réplicas, así que una sola que calle detiene el sistema.
+## Trade-offs
+
+tradeoff-pbft-view-change-timeout =
+    .lower = Ahora basta un retraso más corto para sustituir a un primario correcto.
+    .higher = Un primario defectuoso ahora puede retener las peticiones más tiempo.
+tradeoff-pbft-resend-interval =
+    .lower = Los clientes envían a todas las réplicas también peticiones que solo son lentas.
+    .higher = Los backups se enteran más tarde de que el primario ignora una petición.
+tradeoff-pbft-quorum = Un quórum menor tolera menos réplicas bizantinas, y uno mayor tolera menos réplicas que callan.

@@ -6,4 +6,24 @@ why-raft-local-reads = Der Leader beantwortet Lesezugriffe aus seinem eigenen Zu
     .rule = Ein abgelöster Leader weiß das womöglich noch nicht und kann deshalb einen alten Wert liefern.
 why-raft-lease-reads = Der Leader beantwortet Lesezugriffe allein, solange seine Lease gilt.
     .rule = Die Lease ist nur sicher, wenn die Uhren der Server fast gleich schnell laufen.
-why-raft-if-read-index = Jeder Lesezugriff wartet auf eine Runde Heartbeats.
+
+## Trade-offs
+
+tradeoff-raft-election-min =
+    .lower = Schon eine kürzere Pause oder Verzögerung löst nun eine unnötige Wahl aus.
+    .higher = Es dauert länger, einen wirklich ausgefallenen Leader zu ersetzen.
+tradeoff-raft-election-max =
+    .lower = Schon eine kürzere Pause oder Verzögerung löst nun eine unnötige Wahl aus.
+    .higher = Es dauert länger, einen wirklich ausgefallenen Leader zu ersetzen.
+tradeoff-raft-heartbeat =
+    .lower = Mehr Heartbeats belasten Netz und CPU.
+    .higher = Heartbeats sind seltener, also fällt eine verlorene Nachricht später auf.
+tradeoff-raft-pre-vote =
+    .on = Jede Wahl dauert einen Roundtrip länger.
+    .off = Ein Server, der aus einer Partition zurückkehrt, kann nun einen gesunden Leader absetzen.
+tradeoff-raft-check-quorum =
+    .on = Ein Leader tritt auch zurück, wenn die Antworten seiner Follower nur verspätet sind.
+    .off = Ein abgeschnittener Leader tritt nicht mehr zurück, also warten seine Clients weiter auf ihn.
+tradeoff-raft-reads =
+    .read_index = Jeder Lesezugriff wartet auf eine Runde Heartbeats.
+    .log = Jeder Lesezugriff ist ein Log-Eintrag und kostet so viel wie ein Schreibzugriff.

@@ -6,4 +6,24 @@ why-raft-local-reads = The leader answers reads from its own state, without aski
     .rule = A leader that has been replaced may not know it yet, so it can return an old value.
 why-raft-lease-reads = The leader answers reads on its own while its lease is valid.
     .rule = The lease is safe only if the servers' clocks run at nearly the same rate.
-why-raft-if-read-index = Every read waits for a round of heartbeats.
+
+## Trade-offs
+
+tradeoff-raft-election-min =
+    .lower = A shorter pause or delay is now enough to start a needless election.
+    .higher = It takes longer to replace a leader that has really failed.
+tradeoff-raft-election-max =
+    .lower = A shorter pause or delay is now enough to start a needless election.
+    .higher = It takes longer to replace a leader that has really failed.
+tradeoff-raft-heartbeat =
+    .lower = More heartbeats use the network and the CPU.
+    .higher = Heartbeats are rarer, so a lost message is noticed later.
+tradeoff-raft-pre-vote =
+    .on = Every election takes one more round trip.
+    .off = A server that returns from a partition can now depose a healthy leader.
+tradeoff-raft-check-quorum =
+    .on = A leader also steps down if its followers' replies are merely late.
+    .off = A leader that is cut off no longer steps down, so its clients keep waiting for it.
+tradeoff-raft-reads =
+    .read_index = Every read waits for a round of heartbeats.
+    .log = Every read is a log entry, and costs as much as a write.

@@ -6,4 +6,24 @@ why-raft-local-reads = El líder responde a las lecturas con su propio estado, s
     .rule = Un líder que ha sido sustituido quizá aún no lo sepa, así que puede devolver un valor antiguo.
 why-raft-lease-reads = El líder responde a las lecturas por su cuenta mientras su lease está vigente.
     .rule = El lease solo es seguro si los relojes de los servidores avanzan casi al mismo ritmo.
-why-raft-if-read-index = Cada lectura espera una ronda de heartbeats.
+
+## Trade-offs
+
+tradeoff-raft-election-min =
+    .lower = Ahora basta una pausa o un retraso más corto para iniciar una elección innecesaria.
+    .higher = Se tarda más en sustituir a un líder que ha fallado de verdad.
+tradeoff-raft-election-max =
+    .lower = Ahora basta una pausa o un retraso más corto para iniciar una elección innecesaria.
+    .higher = Se tarda más en sustituir a un líder que ha fallado de verdad.
+tradeoff-raft-heartbeat =
+    .lower = Más heartbeats consumen red y CPU.
+    .higher = Los heartbeats son menos frecuentes, así que un mensaje perdido se nota más tarde.
+tradeoff-raft-pre-vote =
+    .on = Cada elección tarda un viaje de ida y vuelta más.
+    .off = Un servidor que vuelve de una partición ahora puede deponer a un líder sano.
+tradeoff-raft-check-quorum =
+    .on = Un líder también renuncia si las respuestas de sus seguidores solo llegan tarde.
+    .off = Un líder aislado ya no renuncia, así que sus clientes siguen esperándolo.
+tradeoff-raft-reads =
+    .read_index = Cada lectura espera una ronda de heartbeats.
+    .log = Cada lectura es una entrada del log, y cuesta tanto como una escritura.

@@ -1,6 +1,6 @@
 //! Says what the cluster is waiting for and what it decides. Most of that is [Raft's own](netsplit_parts::raft::narration).
 
-use netsplit_parts::narration::{NarrationContext, Narrator, Reason, WhatIf};
+use netsplit_parts::narration::{NarrationContext, Narrator, Reason};
 use netsplit_parts::raft::narration::{RaftSettings, decide, waits};
 use netsplit_sim::declare::Aspect;
 use netsplit_sim::view::Text;
@@ -18,13 +18,14 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     // A twin has its original's id.
     let originals = servers.iter().filter(|(node, server)| server.replica.me().0 == *node);
     reasons.extend(waits(originals.map(|(_, server)| &server.replica), context, &SETTINGS));
-    reasons.push(Reason::standing_rule(Text::new("why-raft-rule")).setting("election_min"));
-    reasons.push(Reason::risk(Aspect::Durability, Text::new("why-raft-lost-disks")));
+    let rule = Reason::standing_rule(Text::new("why-raft-rule")).setting("election_min");
+    reasons.push(rule.vary_together(["election_min", "election_max", "heartbeat"]).vary("heartbeat"));
+    reasons.extend(context.lost_disk_risks("why-raft-lost-disks"));
     let id = match Config::of(context.settings()).reads {
         Reads::LeaderLocal => "why-raft-local-reads",
         Reads::Lease => "why-raft-lease-reads",
         Reads::Log | Reads::ReadIndex => return,
     };
-    let confirm = WhatIf::new("why-raft-if-read-index").choose("reads", "read_index");
-    reasons.push(Reason::risk(Aspect::Consistency, Text::new(id)).setting("reads").what_if(confirm));
+    let risk = Reason::risk(Aspect::Consistency, Text::new(id)).explains(&["linearizable", "fresh_reads"]);
+    reasons.push(risk.adjustable("reads").among(["read_index", "log"]));
 }

@@ -11,6 +11,8 @@ why-ring-silent = { $node } wartet, dass sein Nachbar { $awaited } eine Prüfung
         [first] Ein Knoten überspringt einen Nachbarn, der die nächste Prüfung verpasst. Ist das sein Koordinator, startet er eine Wahl.
        *[periodic] Die Wartezeit umfasst { $timeout } für die letzte beantwortete Prüfung, { $interval } Intervall und { $timeout } für die nächste. Dann überspringt ein Knoten den Nachbarn. War das sein Koordinator, startet er eine Wahl.
     }
+why-ring-late-answer = Der Roundtrip zwischen { $node } und { $awaited } dauert { $trip }, also länger als der Timeout von { $timeout }.
+    .rule = Die Antwort auf eine Prüfung kommt zu spät, also überspringt ein Knoten immer wieder seinen gesunden Nachbarn.
 why-ring-election = { $node } { $node-count ->
     [one] wartet auf das Ergebnis der Wahl: { $elapsed } von { $limit }.
    *[other] warten auf das Ergebnis der Wahl: { $elapsed } von { $limit }.
@@ -40,6 +42,7 @@ why-ring-drops =
     .rule = Nur ihr Besitzer nimmt eine siegreiche ID vom Ring. Die ID eines übersprungenen Knotens würde also ewig kreisen.
 why-ring-elected =
     .rule = Jeder Knoten verwirft IDs, die niedriger sind als seine. Nur die höchste ID im Ring kehrt daher zu ihrem Besitzer zurück.
+    .phase = Wahl
 why-ring-back =
     .rule = Ein Knoten prüft übersprungene Knoten weiter. Kehrt einer zurück, folgt eine neue Wahl, denn er könnte die höchste ID haben.
 why-ring-gives-way =
@@ -47,6 +50,12 @@ why-ring-gives-way =
 
 ## Trade-offs
 
-why-ring-if-checks = Es gibt doppelt so viele Prüfungen, und schon eine kürzere Verzögerung lässt einen gesunden Knoten herausfallen.
-why-ring-if-retry = Eine Wahl, die für ihre zwei Runden länger braucht, beginnt unnötig von vorn.
-why-ring-if-longer = Es dauert länger, einen wirklich abgestürzten Koordinator zu ersetzen.
+tradeoff-ring-timeout =
+    .lower = Schon eine kürzere Verzögerung lässt nun einen gesunden Knoten herausfallen.
+    .higher = Es dauert länger, einen wirklich abgestürzten Koordinator zu ersetzen.
+tradeoff-ring-check =
+    .lower = Mehr Prüfungen belasten das Netz.
+    .higher = Prüfungen sind seltener, also fällt ein Ausfall später auf.
+tradeoff-ring-retry =
+    .lower = Eine Wahl, die für ihre zwei Runden länger braucht, beginnt unnötig von vorn.
+    .higher = Eine Wahl, deren ID unterwegs verloren geht, beginnt später von vorn.

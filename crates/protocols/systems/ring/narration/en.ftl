@@ -11,6 +11,8 @@ why-ring-silent = { $node } waits for its neighbor { $awaited } to answer a chec
         [first] A node skips a neighbor that misses its next check, and starts an election if that neighbor is its coordinator.
        *[periodic] The wait is { $timeout } for the last answered check, a { $interval } interval, and { $timeout } for the next check. A node then skips its neighbor, and starts an election if that was its coordinator.
     }
+why-ring-late-answer = The round trip between { $node } and { $awaited } takes { $trip }, which is longer than the timeout of { $timeout }.
+    .rule = The answer to a check arrives too late, so a node keeps skipping its healthy neighbor.
 why-ring-election = { $node } { $node-count ->
     [one] waits for the result of the election: { $elapsed } of { $limit }.
    *[other] wait for the result of the election: { $elapsed } of { $limit }.
@@ -40,6 +42,7 @@ why-ring-drops =
     .rule = Only its owner takes a winning ID off the ring, so the ID of a skipped node would circulate forever.
 why-ring-elected =
     .rule = Every node discards IDs lower than its own, so only the highest ID in the ring returns to its owner.
+    .phase = Election
 why-ring-back =
     .rule = A node keeps checking the nodes that it has skipped. If one returns, a new election follows, since it may have the highest ID.
 why-ring-gives-way =
@@ -47,6 +50,12 @@ why-ring-gives-way =
 
 ## Trade-offs
 
-why-ring-if-checks = There are twice as many checks, and a shorter delay is enough to skip a healthy node.
-why-ring-if-retry = An election that needs longer than this for its two laps restarts needlessly.
-why-ring-if-longer = It takes longer to replace a coordinator that has really crashed.
+tradeoff-ring-timeout =
+    .lower = A shorter delay is now enough to skip a healthy node.
+    .higher = It takes longer to replace a coordinator that has really crashed.
+tradeoff-ring-check =
+    .lower = More checks use the network.
+    .higher = Checks are rarer, so a failure is noticed later.
+tradeoff-ring-retry =
+    .lower = An election that needs longer than this for its two laps restarts needlessly.
+    .higher = An election whose ID is lost on the way restarts later.

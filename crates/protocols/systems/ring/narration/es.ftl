@@ -11,6 +11,8 @@ why-ring-silent = { $node } espera a que su vecino { $awaited } responda a un ch
         [first] Un nodo se salta al vecino que no responde al siguiente chequeo, e inicia una elección si ese vecino es su coordinador.
        *[periodic] La espera suma { $timeout } del último chequeo respondido, { $interval } de intervalo y { $timeout } del siguiente. Después, el nodo se salta al vecino, e inicia una elección si era su coordinador.
     }
+why-ring-late-answer = La ida y vuelta entre { $node } y { $awaited } tarda { $trip }, más que el timeout de { $timeout }.
+    .rule = La respuesta a un chequeo llega tarde, así que un nodo se salta una y otra vez a su vecino sano.
 why-ring-election = { $node } { $node-count ->
     [one] espera el resultado de la elección: { $elapsed } de { $limit }.
    *[other] esperan el resultado de la elección: { $elapsed } de { $limit }.
@@ -40,6 +42,7 @@ why-ring-drops =
     .rule = Solo su dueño retira del anillo un ID ganador, así que el de un nodo saltado circularía para siempre.
 why-ring-elected =
     .rule = Cada nodo descarta los ID menores que el suyo, así que solo el más alto del anillo vuelve a su dueño.
+    .phase = Elección
 why-ring-back =
     .rule = Un nodo sigue chequeando a los que se ha saltado. Si uno vuelve, hay otra elección, porque podría tener el ID más alto.
 why-ring-gives-way =
@@ -47,6 +50,12 @@ why-ring-gives-way =
 
 ## Trade-offs
 
-why-ring-if-checks = Hay el doble de chequeos, y basta un retraso más corto para saltarse a un nodo sano.
-why-ring-if-retry = Una elección que necesite más tiempo para sus dos vueltas se reinicia sin necesidad.
-why-ring-if-longer = Se tarda más en sustituir a un coordinador que de verdad se ha caído.
+tradeoff-ring-timeout =
+    .lower = Ahora basta un retraso más corto para saltarse a un nodo sano.
+    .higher = Se tarda más en sustituir a un coordinador que de verdad se ha caído.
+tradeoff-ring-check =
+    .lower = Más chequeos consumen red.
+    .higher = Los chequeos son menos frecuentes, así que un fallo se nota más tarde.
+tradeoff-ring-retry =
+    .lower = Una elección que necesite más tiempo para sus dos vueltas se reinicia sin necesidad.
+    .higher = Una elección cuyo ID se pierde por el camino se reinicia más tarde.

@@ -1,6 +1,6 @@
 //! Says what the nodes are waiting for and what they decide.
 
-use netsplit_parts::narration::{Decision, NarrationContext, Narrator, Reason, WhatIf};
+use netsplit_parts::narration::{Decision, NarrationContext, Narrator, Reason};
 use netsplit_sim::NodeId;
 use netsplit_sim::declare::{Aspect, Settings};
 use netsplit_sim::view::{Arg, Text};
@@ -12,7 +12,7 @@ pub(crate) static NARRATOR: Narrator = Narrator::new(narrate, decide);
 fn decide(note: &Text, _: &Settings) -> Option<Reason> {
     Some(match note.id {
         "ring-skips" => about_checks(Reason::decision(Decision::Detect)),
-        "ring-stuck" => about_retry(Reason::decision(Decision::Detect)),
+        "ring-stuck" => Reason::decision(Decision::Detect).adjustable("retry"),
         "ring-drops" => Reason::decision(Decision::Discard),
         "ring-elected" => Reason::decision(Decision::Elect),
         "ring-back" | "ring-gives-way" => Reason::decision(Decision::Recover),
@@ -21,18 +21,12 @@ fn decide(note: &Text, _: &Settings) -> Option<Reason> {
 }
 
 fn about_checks(reason: Reason) -> Reason {
-    let check_sooner = WhatIf::new("why-ring-if-checks").scale("timeout", 0.5).scale("check", 0.5);
-    reason.setting("timeout").what_if(check_sooner)
-}
-
-fn about_retry(reason: Reason) -> Reason {
-    reason.setting("retry").what_if(WhatIf::new("why-ring-if-retry").scale("retry", 0.5))
+    reason.adjustable("timeout").vary_together(["timeout", "check"])
 }
 
 fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     reasons.push(Reason::standing_rule(Text::new("why-ring-rule")).setting("timeout"));
-    let wait_longer = WhatIf::new("why-ring-if-longer").scale("timeout", 4.0);
-    reasons.push(Reason::risk(Aspect::Consistency, Text::new("why-ring-risk")).what_if(wait_longer));
+    reasons.push(Reason::risk(Aspect::Consistency, Text::new("why-ring-risk")).vary("timeout"));
 
     let mut running = context.servers::<Server>();
     running.retain(|(node, _)| context.is_running(*node));
@@ -43,6 +37,14 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     let is_serving = coordinators.iter().any(has_clients);
     if coordinators.len() > 1 {
         reasons.push(Reason::degrading(Text::new("why-ring-split")).by(coordinators.iter().copied()));
+    }
+    let late = running.iter().find_map(|(node, server)| {
+        context.late_reply("why-ring-late-answer", *node, server.node_after(1).0, server.config.timeout)
+    });
+    if let Some(wait) = late {
+        let wait = wait.adjustable("timeout").vary_together(["timeout", "retry"]);
+        let wait = wait.explains(&["one_coordinator", "all_follow", "ring_highest"]);
+        reasons.push(if is_serving { wait.at_most_degrading() } else { wait });
     }
     let wait = if is_serving { Reason::tolerated } else { Reason::blocking };
     let waits = [silent_neighbor(context, &running, wait), election(context, &running, wait)];
@@ -86,7 +88,7 @@ fn election(
     for (node, server) in running.iter().filter(|(_, server)| server.is_participant) {
         wait = wait.timer(*node, context.since(*node, server.waiting_since), server.config.retry);
     }
-    (!wait.nodes.is_empty()).then(|| about_retry(wait))
+    (!wait.nodes.is_empty()).then(|| wait.adjustable("retry"))
 }
 
 /// Describes the faults that leave a single coordinator in place.

@@ -6,20 +6,22 @@ why-two-phase-lost-disk = Two-Phase Commit macht eine Überweisung atomar, hält
 ## Waits
 
 why-two-phase-no-coordinator = Kein Teilnehmer hat Kontakt zum Koordinator { $node }, also kann keine Transaktion committen.
-    .rule = Jede Transaktion braucht den Koordinator, und Two-Phase Commit kann keinen anderen wählen.
+    .rule = Two-Phase Commit ist ein blockierendes Protokoll: Jede Transaktion braucht den Koordinator, und kein anderer Server kann ihn ersetzen.
 why-two-phase-in-doubt = { $cooperative ->
     [on] Nach dem Ja zu { $txn } bleiben die Sperren auf { $node } bestehen, bis { $awaited } das Ergebnis meldet.
    *[off] Nach dem Ja zu { $txn } bleiben die Sperren auf { $node } bestehen, bis { $awaited } das Ergebnis meldet. Nachfragen bei anderen Teilnehmern sind aus.
  }
     .rule = { $cooperative ->
-        [on] Nach einem Ja darf ein Teilnehmer nicht allein entscheiden. Ein anderer hilft nur, wenn er das Ergebnis kennt oder nicht abgestimmt hat.
-       *[off] Nach einem Ja darf ein Teilnehmer allein weder committen noch abbrechen, denn der Koordinator kann beides entschieden haben.
+        [on] Ohne seinen Koordinator blockiert Two-Phase Commit. Nach einem Ja darf ein Teilnehmer nicht allein entscheiden. Ein anderer hilft nur, wenn er das Ergebnis kennt oder nicht abgestimmt hat.
+       *[off] Ohne seinen Koordinator blockiert Two-Phase Commit. Nach einem Ja darf ein Teilnehmer allein weder committen noch abbrechen, denn der Koordinator kann beides entschieden haben.
     }
 why-two-phase-no-commit-record = Der Koordinator { $node } kann nicht auf seine Platte schreiben, also wird keine Überweisung committet.
     .rule = Er verkündet einen Commit erst, wenn die Entscheidung auf der Platte ist. Bis dahin halten die Teilnehmer ihre Sperren.
 why-two-phase-no-vote = { $node } erhält keine Stimme von { $awaited } und bricht jede Transaktion, die sie braucht, nach { $timeout } ab.
     .past = { $node } hat auf Stimmen von { $awaited } gewartet.
     .rule = Ein Commit braucht alle Stimmen, keine Mehrheit. Während eine Transaktion wartet, halten ihre Sperren auch andere auf.
+why-two-phase-late-vote = Der Roundtrip zwischen { $node } und { $awaited } dauert { $trip }, also länger als der Timeout für Stimmen von { $timeout }.
+    .rule = Ein Commit braucht jede Stimme, also bricht der Koordinator jede Transaktion ab, deren Stimmen nach dem Timeout eintreffen.
 why-two-phase-no-prepare-record = Auf { $awaited } lässt sich kein Ja auf die Platte schreiben. { $node } bricht nach { $timeout } ab.
     .past = { $node } hat auf Stimmen gewartet, die sich auf { $awaited } nicht speichern ließen.
     .rule = Ein Ja ist eine Zusage, die einen Absturz überstehen muss, also kommt zuerst der Sync. Ein Commit braucht alle Stimmen.
@@ -46,5 +48,12 @@ why-two-phase-reads-prepared =
 
 ## Trade-offs
 
-why-two-phase-if-timeout = Auch eine Transaktion, die nur langsam ist, wird früher abgebrochen.
-why-two-phase-if-cooperative = Das kostet mehr Nachrichten und hilft nicht, wenn alle Teilnehmer im Ungewissen sind.
+tradeoff-two-phase-commit-timeout =
+    .lower = Auch eine Transaktion, die nur langsam ist, wird früher abgebrochen.
+    .higher = Eine Transaktion, die auf einen ausgefallenen Teilnehmer wartet, hält ihre Sperren länger.
+tradeoff-two-phase-commit-patience =
+    .lower = Teilnehmer fragen auch nach Transaktionen, die nur langsam sind.
+    .higher = Ein Teilnehmer, der die Entscheidung verpasst hat, hält seine Sperren länger.
+tradeoff-two-phase-commit-cooperative =
+    .on = Das kostet mehr Nachrichten und hilft nicht, wenn alle Teilnehmer im Ungewissen sind.
+    .off = Ein Teilnehmer im Ungewissen kann das Ergebnis nur vom Koordinator erfahren.

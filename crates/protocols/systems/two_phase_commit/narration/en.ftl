@@ -6,20 +6,22 @@ why-two-phase-lost-disk = Two-phase commit makes a transfer atomic, but it keeps
 ## Waits
 
 why-two-phase-no-coordinator = No participant is in contact with the coordinator, { $node }, so no transaction can commit.
-    .rule = Every transaction needs the coordinator, and two-phase commit has no way to elect another.
+    .rule = Two-phase commit is a blocking protocol: every transaction needs the coordinator, and no other server can take its place.
 why-two-phase-in-doubt = { $cooperative ->
     [on] { $node } voted yes on { $txn }, and must hold the locks until { $awaited } reports the outcome.
    *[off] { $node } voted yes on { $txn }, and must hold the locks until { $awaited } reports the outcome. Asking other participants is turned off.
  }
     .rule = { $cooperative ->
-        [on] After voting yes, a participant may not decide alone. Another participant can help only if it knows the outcome or has not voted.
-       *[off] After voting yes, a participant may neither commit nor abort alone, because the coordinator may have decided either way.
+        [on] Two-phase commit blocks without its coordinator. After voting yes, a participant may not decide alone. Another participant can help only if it knows the outcome or has not voted.
+       *[off] Two-phase commit blocks without its coordinator. After voting yes, a participant may neither commit nor abort alone, because the coordinator may have decided either way.
     }
 why-two-phase-no-commit-record = The coordinator, { $node }, cannot write to its disk, so no transfer can commit.
     .rule = It announces a commit only once the decision is on disk. Until then, the participants hold their locks.
 why-two-phase-no-vote = { $node } gets no vote from { $awaited }, so it aborts each transaction that needs one after { $timeout }.
     .past = { $node } waited for votes from { $awaited }.
     .rule = A commit needs every vote, not a majority. While a transaction waits, its locks also hold up others.
+why-two-phase-late-vote = The round trip between { $node } and { $awaited } takes { $trip }, which is longer than the vote timeout of { $timeout }.
+    .rule = A commit needs every vote, so the coordinator aborts each transaction whose votes arrive after the timeout.
 why-two-phase-no-prepare-record = { $awaited } cannot write to disk, and so cannot vote yes. { $node } aborts after { $timeout }.
     .past = { $node } waited for votes that { $awaited } could not write to disk.
     .rule = A yes vote is a promise that must survive a crash, so it is synced first. A commit needs every vote.
@@ -46,5 +48,12 @@ why-two-phase-reads-prepared =
 
 ## Trade-offs
 
-why-two-phase-if-timeout = A transaction that is only slow is aborted sooner too.
-why-two-phase-if-cooperative = It takes more messages, and does not help if every participant is in doubt.
+tradeoff-two-phase-commit-timeout =
+    .lower = A transaction that is only slow is aborted sooner too.
+    .higher = A transaction that waits for a failed participant holds its locks for longer.
+tradeoff-two-phase-commit-patience =
+    .lower = Participants also ask about transactions that are merely slow.
+    .higher = A participant that has missed the decision holds its locks for longer.
+tradeoff-two-phase-commit-cooperative =
+    .on = It takes more messages, and does not help if every participant is in doubt.
+    .off = A participant in doubt can learn the outcome only from the coordinator.

@@ -6,20 +6,22 @@ why-two-phase-lost-disk = El commit en dos fases hace atómica una transferencia
 ## Waits
 
 why-two-phase-no-coordinator = Ningún participante tiene contacto con el coordinador, { $node }, así que ninguna transacción hace commit.
-    .rule = Toda transacción necesita al coordinador, y el commit en dos fases no puede elegir otro.
+    .rule = El commit en dos fases es un protocolo bloqueante: toda transacción necesita al coordinador, y ningún otro servidor puede sustituirlo.
 why-two-phase-in-doubt = { $cooperative ->
     [on] Tras el sí a { $txn }, los bloqueos en { $node } se mantienen hasta que { $awaited } comunique el resultado.
    *[off] Tras el sí a { $txn }, los bloqueos en { $node } se mantienen hasta que { $awaited } comunique el resultado. La consulta a otros participantes está desactivada.
  }
     .rule = { $cooperative ->
-        [on] Tras votar sí, un participante no puede decidir solo. Otro solo puede ayudar si conoce el resultado o aún no ha votado.
-       *[off] Tras votar sí, un participante no puede hacer commit ni abortar solo, porque el coordinador puede haber decidido cualquiera de las dos.
+        [on] Sin su coordinador, el commit en dos fases se bloquea. Tras votar sí, un participante no puede decidir solo. Otro solo puede ayudar si conoce el resultado o aún no ha votado.
+       *[off] Sin su coordinador, el commit en dos fases se bloquea. Tras votar sí, un participante no puede hacer commit ni abortar solo, porque el coordinador puede haber decidido cualquiera de las dos.
     }
 why-two-phase-no-commit-record = El coordinador, { $node }, no puede escribir en su disco, así que ninguna transferencia hace commit.
     .rule = Solo anuncia un commit cuando la decisión está en disco. Hasta entonces, los participantes mantienen sus bloqueos.
 why-two-phase-no-vote = { $node } no recibe votos de { $awaited }, así que aborta tras { $timeout } cada transacción que los necesita.
     .past = { $node } esperó los votos de { $awaited }.
     .rule = Un commit necesita todos los votos, no una mayoría. Mientras una transacción espera, sus bloqueos frenan a otras.
+why-two-phase-late-vote = La ida y vuelta entre { $node } y { $awaited } tarda { $trip }, más que el timeout de votación de { $timeout }.
+    .rule = Un commit necesita todos los votos, así que el coordinador aborta toda transacción cuyos votos lleguen después del timeout.
 why-two-phase-no-prepare-record = En { $awaited } no se puede guardar un sí en disco. { $node } aborta tras { $timeout }.
     .past = { $node } esperó votos que no se podían guardar en { $awaited }.
     .rule = Un sí es una promesa que debe sobrevivir a una caída, así que antes se guarda en disco. Un commit necesita todos los votos.
@@ -46,5 +48,12 @@ why-two-phase-reads-prepared =
 
 ## Trade-offs
 
-why-two-phase-if-timeout = También se aborta antes una transacción que solo es lenta.
-why-two-phase-if-cooperative = Requiere más mensajes, y no ayuda si todos los participantes están en duda.
+tradeoff-two-phase-commit-timeout =
+    .lower = También se aborta antes una transacción que solo es lenta.
+    .higher = Una transacción que espera a un participante caído retiene sus locks más tiempo.
+tradeoff-two-phase-commit-patience =
+    .lower = Los participantes también preguntan por transacciones que solo son lentas.
+    .higher = Un participante que no ha recibido la decisión retiene sus locks más tiempo.
+tradeoff-two-phase-commit-cooperative =
+    .on = Requiere más mensajes, y no ayuda si todos los participantes están en duda.
+    .off = Un participante en duda solo puede conocer el resultado por el coordinador.

@@ -1,7 +1,7 @@
 //! Says whose vote or decision the transactions are waiting for.
 
-use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason, WhatIf};
-use netsplit_sim::declare::{Aspect, Settings};
+use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason};
+use netsplit_sim::declare::Settings;
 use netsplit_sim::view::{Arg, Text};
 
 use crate::coordinator::Phase;
@@ -35,9 +35,7 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
         reasons.push(Reason::degrading(Text::new("why-two-phase-slow")).by(slow));
     }
     reasons.push(about_timeout(Reason::standing_rule(Text::new("why-two-phase-rule")), &coordinator.config));
-    for aspect in [Aspect::Durability, Aspect::Consistency] {
-        reasons.push(Reason::risk(aspect, Text::new("why-two-phase-lost-disk")));
-    }
+    reasons.extend(context.lost_disk_risks("why-two-phase-lost-disk"));
 }
 
 /// Describes the prepared participants that cannot get the outcome from the coordinator.
@@ -49,7 +47,7 @@ fn in_doubt(context: &NarrationContext<'_>, participants: &[(u32, &Participant)]
     let wait = Reason::blocking(Text::new("why-two-phase-in-doubt")).by(voters).awaiting([COORDINATOR.0]);
     let cooperative = if Config::of(context.settings()).cooperative { "on" } else { "off" };
     let wait = wait.with("txn", oldest.name()).with("cooperative", cooperative);
-    Some(wait.setting("cooperative").what_if(cooperate()))
+    Some(wait.adjustable("cooperative").explains(&["nonblocking"]))
 }
 
 /// Describes the participants that cannot vote, with the timeout of the oldest transaction that needs one of them.
@@ -67,7 +65,11 @@ fn missing_votes(
         _ => ("why-two-phase-no-vote", silent),
     };
     if missing.is_empty() {
-        return None;
+        let late = |node| {
+            context.late_reply("why-two-phase-late-vote", COORDINATOR.0, node, coordinator.config.timeout)
+        };
+        let wait = nodes().find_map(late)?.adjustable("timeout");
+        return Some(if nodes().all(|node| late(node).is_some()) { wait } else { wait.at_most_degrading() });
     }
     let kind = if missing.len() == participants.len() { Reason::blocking } else { Reason::degrading };
     let wait = kind(Text::new(id)).awaiting(missing.iter().copied());
@@ -81,14 +83,13 @@ fn missing_votes(
         Some(elapsed) => wait.timer(COORDINATOR.0, elapsed, coordinator.config.timeout),
         None => wait.by([COORDINATOR.0]),
     };
-    let sooner = WhatIf::new("why-two-phase-if-timeout").scale("timeout", 0.5);
-    Some(about_timeout(wait, &coordinator.config).what_if(sooner))
+    Some(about_timeout(wait, &coordinator.config))
 }
 
 fn decide(note: &Text, _: &Settings) -> Option<Reason> {
     Some(match note.id {
-        "two-phase-aborts" => Reason::decision(Decision::Discard),
-        "two-phase-doubts" => Reason::decision(Decision::Detect).what_if(cooperate()),
+        "two-phase-aborts" => Reason::decision(Decision::Discard).vary("timeout"),
+        "two-phase-doubts" => Reason::decision(Decision::Detect).vary("cooperative").vary("patience"),
         "two-phase-reads-commits" | "two-phase-reads-prepared" => Reason::decision(Decision::Repair),
         "two-phase-learns" => Reason::decision(Decision::Recover),
         _ => return None,
@@ -96,9 +97,5 @@ fn decide(note: &Text, _: &Settings) -> Option<Reason> {
 }
 
 fn about_timeout(reason: Reason, config: &Config) -> Reason {
-    reason.with("timeout", Arg::Time(config.timeout)).setting("timeout")
-}
-
-fn cooperate() -> WhatIf {
-    WhatIf::new("why-two-phase-if-cooperative").turn_on("cooperative")
+    reason.with("timeout", Arg::Time(config.timeout)).adjustable("timeout")
 }

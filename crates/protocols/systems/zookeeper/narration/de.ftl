@@ -47,6 +47,10 @@ why-zookeeper-synchronizing = { $node } hat die Wahl gewonnen und { $have } der 
     .past = { $node } hatte die Wahl gewonnen und wartete, bis sich ein Quorum synchronisiert hatte.
     .badge = { $have } synchron, braucht { $need }
     .rule = Ein neuer Leader bedient Clients erst, wenn ein Quorum seinen Verlauf hat. Nach initLimit × tickTime = { $init } × { $tick } gibt er auf.
+why-zookeeper-short-init-limit = Ein Roundtrip zu einem Quorum dauert { $trip }, also kann sich ein neuer Leader nicht innerhalb von initLimit × tickTime = { $init } × { $tick } synchronisieren.
+    .rule = Die Einigung auf Epoche und Historie dauert zweieinhalb Roundtrips. Reicht die Zeit nicht, beginnt der Leader eine neue Wahl.
+why-zookeeper-short-sync-limit = Ein Roundtrip zu einem Quorum dauert { $trip }, also länger als syncLimit × tickTime = { $sync } × { $tick }.
+    .rule = Der Leader trennt jeden Follower, dessen Bestätigung überfällig ist, und verliert so immer wieder sein Quorum.
 why-zookeeper-epoch-unsaved = { $node } hat die Wahl gewonnen, kann aber seine neue Epoche nicht speichern: { $elapsed } von { $limit }.
     .past = { $node } hatte die Wahl gewonnen, konnte aber seine neue Epoche nicht speichern.
     .rule = Stimmen vergleichen Verläufe, nicht Platten. Nach initLimit × tickTime = { $init } × { $tick } kann derselbe Server wieder gewinnen.
@@ -96,15 +100,18 @@ why-zk-no-followers =
 why-zk-exits-disk-full =
     .rule = Ein Server kann nicht bestätigen, was er nicht speichern kann. Ein Schreibfehler im Transaktionslog ist deshalb fatal.
 why-zk-expires =
-    .rule = Der Leader kann einen ausgefallenen Client nicht von einem langsamen unterscheiden. Er löscht dessen ephemere Znodes und gibt so die Sperre frei.
+    .rule = Der Leader kann einen ausgefallenen Client nicht von einem langsamen unterscheiden. Läuft eine Session ab, werden ihre ephemeren Znodes gelöscht, und ihre Sperre geht weiter, auch wenn der Halter sich noch auf sie verlässt.
+    .phase = Ablauf der Session
 why-zk-told-expired =
     .rule = Eine abgelaufene Session lässt sich nicht fortsetzen. Der Client öffnet eine neue und stellt sich wieder hinten an.
 why-zk-expires-itself =
     .rule = Seit ZooKeeper 3.9.3 beendet der Java-Client seine Session nach 4/3 des Session-Timeouts ohne Kontakt selbst.
 why-zk-elected =
     .rule = Der Server mit dem neuesten Verlauf gewinnt: Stimmen vergleichen die Epoche, dann die letzte zxid, dann die Server-ID.
+    .phase = Wahl
 why-zk-leads =
     .rule = Ein neuer Leader bedient Clients erst, wenn ein Quorum seinen Verlauf hat. So überlebt jede committete Transaktion.
+    .phase = Synchronisierung
 why-zk-behind =
     .rule = Ein Leader holt nie Transaktionen von einem Follower. Er muss also selbst den neuesten Verlauf haben.
 why-zk-refuses-epoch =
@@ -118,9 +125,19 @@ why-zk-in-sync =
 
 ## Trade-offs
 
-why-zookeeper-if-sync-limit = Schon eine kürzere Pause oder Verzögerung löst nun eine unnötige Wahl aus.
-why-zookeeper-if-init-limit = Einem Follower, der viel nachzuholen hat, reicht die Zeit zum Synchronisieren womöglich nicht.
-why-zookeeper-if-session = Schon eine kürzere Pause kostet einen Client nun seine Sperre.
-why-zookeeper-if-long-session = Die Sperre eines wirklich abgestürzten Clients bleibt länger blockiert.
-why-zookeeper-if-sync = Jeder Lesezugriff wartet auf den Leader, und ein abgelöster Leader kann trotzdem zu veralteten Werten führen.
-why-zookeeper-if-write = Jeder Lesezugriff kostet so viel wie ein Schreibzugriff und scheitert ohne Quorum.
+tradeoff-zookeeper-sync-limit =
+    .lower = Schon eine kürzere Pause oder Verzögerung löst nun eine unnötige Wahl aus.
+    .higher = Es dauert länger, einen wirklich ausgefallenen Leader zu ersetzen.
+tradeoff-zookeeper-init-limit =
+    .lower = Einem Follower, der viel nachzuholen hat, reicht die Zeit zum Synchronisieren womöglich nicht.
+    .higher = Es dauert länger, einen neuen Leader aufzugeben, der seine Epoche nicht beginnen kann.
+tradeoff-zookeeper-tick =
+    .lower = Jede in Ticks gemessene Frist schrumpft, also löst schon eine kürzere Pause eine Wahl aus oder beendet eine Session.
+    .higher = Jede in Ticks gemessene Frist wächst, also werden Ausfälle später erkannt.
+tradeoff-zookeeper-session =
+    .lower = Schon eine kürzere Pause kostet einen Client nun seine Sperre.
+    .higher = Die Sperre eines wirklich abgestürzten Clients bleibt länger blockiert.
+tradeoff-zookeeper-reads =
+    .sync = Jeder Lesezugriff wartet auf den Leader, und ein abgelöster Leader kann trotzdem zu veralteten Werten führen.
+    .write = Jeder Lesezugriff kostet so viel wie ein Schreibzugriff und scheitert ohne Quorum.
+    .local = Ein Lesezugriff kann einen alten Wert liefern.

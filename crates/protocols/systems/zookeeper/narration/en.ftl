@@ -47,6 +47,10 @@ why-zookeeper-synchronizing = { $node } has won the election, and has { $have } 
     .past = { $node } had won the election, and waited for a quorum to synchronize with it.
     .badge = { $have } in sync, needs { $need }
     .rule = A new leader serves clients only once a quorum has its history. It gives up after initLimit × tickTime = { $init } × { $tick }.
+why-zookeeper-short-init-limit = A round trip to a quorum takes { $trip }, so a new leader cannot synchronize within initLimit × tickTime = { $init } × { $tick }.
+    .rule = Agreeing on an epoch and a history takes two and a half round trips. A leader that runs out of time starts another election.
+why-zookeeper-short-sync-limit = A round trip to a quorum takes { $trip }, which is longer than syncLimit × tickTime = { $sync } × { $tick }.
+    .rule = The leader drops every follower whose acknowledgment is overdue, so it keeps losing its quorum.
 why-zookeeper-epoch-unsaved = { $node } has won the election, but cannot sync its new epoch to disk: { $elapsed } of { $limit }.
     .past = { $node } had won the election, but could not sync its new epoch to disk.
     .rule = Votes compare histories, not disks, so the same server can win again after initLimit × tickTime = { $init } × { $tick }.
@@ -96,15 +100,18 @@ why-zk-no-followers =
 why-zk-exits-disk-full =
     .rule = A server cannot acknowledge what it cannot store, so a failed write to its transaction log is fatal.
 why-zk-expires =
-    .rule = The leader cannot tell a failed client from a slow one. It deletes the session's ephemeral znodes, which frees any lock.
+    .rule = The leader cannot tell a failed client from a slow one. When a session expires, its ephemeral znodes are deleted, so its lock passes on even if the holder still relies on it.
+    .phase = Session expiry
 why-zk-told-expired =
     .rule = An expired session cannot be resumed. The client opens a new one, and joins the end of the lock's queue.
 why-zk-expires-itself =
     .rule = Since ZooKeeper 3.9.3, the Java client expires its own session after 4/3 of the session timeout without contact.
 why-zk-elected =
     .rule = The server with the most recent history wins: votes compare the epoch, then the last zxid, then the server id.
+    .phase = Election
 why-zk-leads =
     .rule = A new leader serves clients only once a quorum has its history, so every committed transaction survives.
+    .phase = Synchronization
 why-zk-behind =
     .rule = A leader never fetches transactions from a follower, so it must have the most recent history itself.
 why-zk-refuses-epoch =
@@ -118,9 +125,19 @@ why-zk-in-sync =
 
 ## Trade-offs
 
-why-zookeeper-if-sync-limit = A shorter pause or delay is now enough to start a needless election.
-why-zookeeper-if-init-limit = A follower with a lot to catch up on may run out of time to synchronize.
-why-zookeeper-if-session = A shorter pause is now enough for a client to lose its lock.
-why-zookeeper-if-long-session = The lock of a client that has really crashed stays blocked for longer.
-why-zookeeper-if-sync = Every read waits for the leader, and a deposed leader can still cause a stale read.
-why-zookeeper-if-write = Every read costs as much as a write, and fails without a quorum.
+tradeoff-zookeeper-sync-limit =
+    .lower = A shorter pause or delay is now enough to start a needless election.
+    .higher = It takes longer to replace a leader that has really failed.
+tradeoff-zookeeper-init-limit =
+    .lower = A follower with a lot to catch up on may run out of time to synchronize.
+    .higher = It takes longer to give up on a new leader that cannot start its epoch.
+tradeoff-zookeeper-tick =
+    .lower = Every limit that is measured in ticks shrinks, so a shorter pause starts an election or ends a session.
+    .higher = Every limit that is measured in ticks grows, so failures are detected later.
+tradeoff-zookeeper-session =
+    .lower = A shorter pause is now enough for a client to lose its lock.
+    .higher = The lock of a client that has really crashed stays blocked for longer.
+tradeoff-zookeeper-reads =
+    .sync = Every read waits for the leader, and a deposed leader can still cause a stale read.
+    .write = Every read costs as much as a write, and fails without a quorum.
+    .local = A read can return an old value.

@@ -47,6 +47,10 @@ why-zookeeper-synchronizing = { $node } ha ganado la elección y ha sincronizado
     .past = { $node } había ganado la elección y esperó a que se sincronizara un quórum.
     .badge = { $have } al día, necesita { $need }
     .rule = Un líder nuevo solo atiende a los clientes cuando un quórum tiene su historial. Desiste tras initLimit × tickTime = { $init } × { $tick }.
+why-zookeeper-short-init-limit = Una ida y vuelta a un quórum tarda { $trip }, así que un líder nuevo no puede sincronizarse en initLimit × tickTime = { $init } × { $tick }.
+    .rule = Acordar una época y un historial lleva dos idas y vueltas y media. Un líder que se queda sin tiempo inicia otra elección.
+why-zookeeper-short-sync-limit = Una ida y vuelta a un quórum tarda { $trip }, más que syncLimit × tickTime = { $sync } × { $tick }.
+    .rule = El líder descarta a cada seguidor cuya confirmación se retrasa, así que pierde su quórum una y otra vez.
 why-zookeeper-epoch-unsaved = { $node } ha ganado la elección, pero no puede guardar su nueva época en disco: { $elapsed } de { $limit }.
     .past = { $node } había ganado la elección, pero no pudo guardar su nueva época en disco.
     .rule = Los votos comparan historiales, no discos, así que el mismo servidor puede volver a ganar tras initLimit × tickTime = { $init } × { $tick }.
@@ -96,15 +100,18 @@ why-zk-no-followers =
 why-zk-exits-disk-full =
     .rule = Un servidor no puede confirmar lo que no puede guardar, así que un fallo al escribir su log de transacciones es fatal.
 why-zk-expires =
-    .rule = El líder no distingue un cliente caído de uno lento. Borra los znodes efímeros de la sesión, lo que libera el lock si lo tenía.
+    .rule = El líder no distingue un cliente caído de uno lento. Al vencer una sesión se borran sus znodes efímeros, así que su lock pasa a otro aunque el titular aún confíe en él.
+    .phase = Vencimiento de la sesión
 why-zk-told-expired =
     .rule = Una sesión vencida no se puede reanudar. El cliente abre otra y se pone al final de la cola del lock.
 why-zk-expires-itself =
     .rule = Desde ZooKeeper 3.9.3, el cliente Java da por vencida su sesión tras 4/3 del timeout de sesión sin contacto.
 why-zk-elected =
     .rule = Gana el servidor con el historial más reciente: los votos comparan la época, luego el último zxid y luego el id del servidor.
+    .phase = Elección
 why-zk-leads =
     .rule = Un líder nuevo solo atiende a los clientes cuando un quórum tiene su historial, así que sobrevive toda transacción confirmada.
+    .phase = Sincronización
 why-zk-behind =
     .rule = Un líder nunca pide transacciones a un seguidor, así que él mismo debe tener el historial más reciente.
 why-zk-refuses-epoch =
@@ -118,9 +125,19 @@ why-zk-in-sync =
 
 ## Trade-offs
 
-why-zookeeper-if-sync-limit = Ahora basta una pausa o un retraso más corto para iniciar una elección innecesaria.
-why-zookeeper-if-init-limit = Un seguidor muy retrasado puede quedarse sin tiempo para sincronizarse.
-why-zookeeper-if-session = Ahora basta una pausa más corta para que un cliente pierda su lock.
-why-zookeeper-if-long-session = El lock de un cliente que de verdad se ha caído sigue bloqueado más tiempo.
-why-zookeeper-if-sync = Cada lectura espera al líder, y un líder depuesto aún puede causar una lectura obsoleta.
-why-zookeeper-if-write = Cada lectura cuesta tanto como una escritura, y falla si no hay quórum.
+tradeoff-zookeeper-sync-limit =
+    .lower = Ahora basta una pausa o un retraso más corto para iniciar una elección innecesaria.
+    .higher = Se tarda más en sustituir a un líder que ha fallado de verdad.
+tradeoff-zookeeper-init-limit =
+    .lower = Un seguidor muy retrasado puede quedarse sin tiempo para sincronizarse.
+    .higher = Se tarda más en descartar a un líder nuevo que no puede iniciar su época.
+tradeoff-zookeeper-tick =
+    .lower = Todos los límites medidos en ticks se acortan, así que una pausa más corta inicia una elección o termina una sesión.
+    .higher = Todos los límites medidos en ticks se alargan, así que los fallos se detectan más tarde.
+tradeoff-zookeeper-session =
+    .lower = Ahora basta una pausa más corta para que un cliente pierda su lock.
+    .higher = El lock de un cliente que de verdad se ha caído sigue bloqueado más tiempo.
+tradeoff-zookeeper-reads =
+    .sync = Cada lectura espera al líder, y un líder depuesto aún puede causar una lectura obsoleta.
+    .write = Cada lectura cuesta tanto como una escritura, y falla si no hay quórum.
+    .local = Una lectura puede devolver un valor antiguo.

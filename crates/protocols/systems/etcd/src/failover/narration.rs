@@ -1,36 +1,32 @@
 //! Says what the database servers are waiting for and what they decide.
 
 use netsplit_parts::etcd::narration as members;
-use netsplit_parts::narration::{Decision, NarrationContext, Reason, WhatIf};
-use netsplit_sim::declare::Value;
+use netsplit_parts::narration::{Decision, NarrationContext, Reason};
+use netsplit_parts::raft::narration::RaftSettings;
 use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::view::Text;
 
 use super::database::Database;
 use super::node::Node;
-use crate::narration::SETTINGS;
+
+const SETTINGS: RaftSettings = RaftSettings::new(&["election"]).with_pre_vote("pre_vote");
 
 /// A shorter gap between two reports is normal.
 const NOTABLE_SILENCE: Nanos = SECOND;
 
 pub(crate) fn decide(note: &Text) -> Option<Reason> {
     Some(match note.id {
-        "etcd-failover-claims" => about_timeout(Reason::decision(Decision::Detect)),
+        "etcd-failover-claims" => Reason::decision(Decision::Detect).adjustable("failover_timeout"),
         "etcd-failover-promoted" => Reason::decision(Decision::Elect),
         "etcd-failover-rebuilt" => Reason::decision(Decision::Recover),
-        _ => return None,
+        _ => return members::decide(note, &SETTINGS),
     })
-}
-
-fn about_timeout(reason: Reason) -> Reason {
-    let longer = WhatIf::new("why-etcd-failover-if-timeout").scale("failover_timeout", 4.0);
-    reason.setting("failover_timeout").what_if(longer)
 }
 
 pub(crate) fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     let nodes = context.servers::<Node>();
     let databases = Vec::from_iter(nodes.iter().filter_map(|(node, it)| Some((*node, it.database()?))));
-    reasons.push(Reason::standing_rule(Text::new("why-etcd-failover-rule")).setting("failover_timeout"));
+    reasons.push(Reason::standing_rule(Text::new("why-etcd-failover-rule")).adjustable("failover_timeout"));
     let mut add = |reason: Reason, applies: &dyn Fn(u32, &Database) -> bool| {
         let affected =
             Vec::from_iter(databases.iter().filter(|(node, it)| applies(*node, it)).map(|it| it.0));
@@ -38,9 +34,8 @@ pub(crate) fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>)
             reasons.push(reason.by(affected));
         }
     };
-    let no_rebuild = WhatIf::new("why-etcd-failover-if-rebuild").set("rebuild", Value::Duration(0));
-    let rebuilding = Reason::degrading(Text::new("why-etcd-failover-rebuilding")).setting("rebuild");
-    add(rebuilding.what_if(no_rebuild), &|_, it| it.is_rebuilding);
+    let rebuilding = Reason::degrading(Text::new("why-etcd-failover-rebuilding")).adjustable("rebuild");
+    add(rebuilding, &|_, it| it.is_rebuilding);
     let mut clients = context.clients::<Node>();
     clients.retain(|(client, _)| context.is_running(*client));
     let is_unreachable = |node| clients.iter().any(|(client, _)| !context.are_connected(*client, node));
@@ -54,7 +49,7 @@ pub(crate) fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>)
         && silence >= NOTABLE_SILENCE
     {
         let wait = Reason::degrading(Text::new("why-etcd-failover-silence")).awaiting([it.primary().0]);
-        reasons.push(about_timeout(wait.timer(node, silence, it.config.failover_timeout)));
+        reasons.push(wait.timer(node, silence, it.config.failover_timeout).adjustable("failover_timeout"));
     }
     // Queries do not depend on etcd.
     let etcd = Vec::from_iter(nodes.iter().filter_map(|(_, it)| it.member()));

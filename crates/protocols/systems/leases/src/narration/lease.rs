@@ -1,10 +1,10 @@
 //! Explains the renewal, the expiry and the handover of the lease.
 
-use netsplit_parts::narration::{Reason, ReasonKind, WhatIf};
+use netsplit_parts::narration::{Reason, ReasonKind};
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::Text;
 
-use super::{Service, about_clock, about_failover, about_fencing};
+use super::{Service, about_fencing};
 use crate::lock::Lock;
 use crate::worker::Worker;
 use crate::{Guard, Node};
@@ -15,7 +15,9 @@ impl Service<'_> {
         let holder = self.holder();
         let mut waits = Vec::from_iter(match holder {
             Some((node, worker)) => self.holder_wait(node, worker),
-            None => self.leader().map(|(node, lock)| self.vacancy(node, lock)),
+            None => self
+                .leader()
+                .map(|(node, lock)| self.late_grant(node).unwrap_or_else(|| self.vacancy(node, lock))),
         });
         let shortfall = self.log.quorum().shortfall("why-leases-no-majority", "why-leases-no-disks");
         for mut wait in shortfall.map_or_else(|| self.log.waits(&[]), |wait| vec![wait]) {
@@ -48,10 +50,9 @@ impl Service<'_> {
             _ if !is_reached && clients.iter().any(|(it, _)| self.reaches_a_worker(*it)) => {
                 Some(Reason::blocking(Text::new("why-leases-holder-without-clients")).by([node]))
             }
-            _ if now < worker.lease_start => {
-                let wait = Reason::degrading(Text::new("why-leases-clock-went-back")).by([node]);
-                Some(about_clock(wait))
-            }
+            _ if now < worker.lease_start => Some(
+                Reason::degrading(Text::new("why-leases-clock-went-back")).by([node]).adjustable("clock"),
+            ),
             _ => context
                 .is_slow(node)
                 .then(|| Reason::degrading(Text::new("why-leases-slow-holder")).by([node])),
@@ -64,7 +65,18 @@ impl Service<'_> {
             return about_fencing(Reason::degrading(Text::new("why-leases-unchecked")).by([node]));
         }
         let wait = Reason::tolerated(Text::new("why-leases-unrenewed")).timer(node, age, self.config.ttl);
-        wait.setting("ttl").what_if(WhatIf::new("why-leases-if-longer").scale("ttl", 4.0))
+        wait.adjustable("ttl")
+    }
+
+    /// Describes a grant that would reach even the nearest worker only after it has given up, or after the lease has ended.
+    fn late_grant(&self, leader: u32) -> Option<Reason> {
+        let Self { context, config, .. } = self;
+        let workers =
+            self.workers.iter().map(|(node, _)| *node).filter(|node| context.are_connected(*node, leader));
+        let nearest = workers.min_by_key(|node| context.round_trip(*node, leader))?;
+        let late = |id, timeout| context.late_reply(id, nearest, leader, timeout);
+        let unheard = late("why-leases-late-grant", config.poll).map(|wait| wait.adjustable("poll"));
+        unheard.or_else(|| Some(late("why-leases-short-lease", config.ttl)?.adjustable("ttl")))
     }
 
     /// Explains why no worker serves clients, although the lock service works.
@@ -73,8 +85,7 @@ impl Service<'_> {
             if !self.reaches_a_worker(leader) {
                 return Reason::blocking(Text::new("why-leases-no-workers")).by([leader]);
             }
-            let wait = Reason::blocking(Text::new("why-leases-free")).setting("poll");
-            return wait.what_if(WhatIf::new("why-leases-if-poll").scale("poll", 0.25));
+            return Reason::blocking(Text::new("why-leases-free")).adjustable("poll");
         };
         let is_asking =
             self.workers.iter().any(|(node, worker)| *node == holder.0 && worker.awaits(request_id));
@@ -94,8 +105,9 @@ impl Service<'_> {
         } else {
             "why-leases-expiry"
         };
-        about_failover(
-            Reason::blocking(Text::new(id)).timer(leader, elapsed, self.config.ttl).awaiting([holder]),
-        )
+        Reason::blocking(Text::new(id))
+            .timer(leader, elapsed, self.config.ttl)
+            .awaiting([holder])
+            .adjustable("ttl")
     }
 }

@@ -2,7 +2,7 @@
 
 mod lease;
 
-use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason, WhatIf};
+use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason};
 use netsplit_parts::paxos::narration::{self as log, Log};
 use netsplit_sim::declare::{Aspect, Settings};
 use netsplit_sim::view::Text;
@@ -20,11 +20,15 @@ pub(crate) static NARRATOR: Narrator = Narrator::new(narrate, decide).with_costs
 fn decide(note: &Text, settings: &Settings) -> Option<Reason> {
     let guard = guard_name(Config::of(settings).guard);
     Some(match note.id {
-        "lease-expired" => about_failover(Reason::decision(Decision::Detect)),
-        "lease-lost" => Reason::decision(Decision::Detect).with("guard", guard),
+        "lease-expired" => Reason::decision(Decision::Detect).adjustable("ttl"),
+        "lease-lost" => Reason::decision(Decision::Detect).with("guard", guard).vary("ttl"),
         "lease-granted" => Reason::decision(Decision::Elect),
         "lease-fenced" => Reason::decision(Decision::Refuse).setting("guard"),
-        "lease-overwrites" => about_fencing(Reason::decision(Decision::Discard)),
+        "lease-overwrites" => about_fencing(Reason::decision(Decision::Discard)).explains(&[
+            "linearizable",
+            "fenced",
+            "lease_fenced",
+        ]),
         "lease-store-starts-empty" => Reason::decision(Decision::Discard),
         "lease-lock-starts-empty" => Reason::decision(Decision::Repair),
         _ => return log::decide(note, &[]),
@@ -40,16 +44,8 @@ fn guard_name(guard: Guard) -> &'static str {
     }
 }
 
-fn about_failover(reason: Reason) -> Reason {
-    reason.setting("ttl").what_if(WhatIf::new("why-leases-if-shorter").scale("ttl", 0.5))
-}
-
 fn about_fencing(reason: Reason) -> Reason {
-    reason.setting("guard").what_if(WhatIf::new("why-leases-if-fencing").choose("guard", "fencing"))
-}
-
-fn about_clock(reason: Reason) -> Reason {
-    reason.setting("clock").what_if(WhatIf::new("why-leases-if-monotonic").choose("clock", "monotonic"))
+    reason.adjustable("guard").among(["fencing", "check"])
 }
 
 fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
@@ -58,7 +54,7 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     reasons.extend(service.former_holder());
     reasons.extend(service.lease_waits());
     reasons.extend(service.harmless_faults());
-    let rule = Reason::standing_rule(Text::new("why-leases-rule")).setting("ttl");
+    let rule = Reason::standing_rule(Text::new("why-leases-rule")).adjustable("ttl").vary("poll");
     reasons.push(rule.with("guard", guard_name(service.config.guard)));
     reasons.extend(service.risks());
 }
@@ -159,18 +155,19 @@ impl<'a> Service<'a> {
 
     fn risks(&self) -> Vec<Reason> {
         let risk = |id| Reason::risk(Aspect::Consistency, Text::new(id));
-        let mut risks = Vec::new();
-        if !log::lost_disk_risks(self.context).is_empty() {
-            risks.push(risk("why-leases-lost-disk"));
+        let mut risks = self.context.lost_disk_risks("why-leases-lost-disk");
+        if risks.is_empty() && self.config.guard != Guard::None && self.config.broken == PlantedBug::Nothing {
+            let two_claims = risk("why-leases-two-claims").vary("ttl").explains(&["one_holder"]);
+            risks.push(if self.config.clock == Clock::Wall {
+                two_claims.adjustable("clock")
+            } else {
+                two_claims
+            });
         }
         match self.config.guard {
             Guard::None => risks.push(about_fencing(risk("why-leases-unguarded"))),
             Guard::ClockCheck => risks.push(about_fencing(risk("why-leases-checked"))),
-            Guard::Fencing if self.config.broken != PlantedBug::Nothing => {}
-            Guard::Fencing if self.config.clock == Clock::Wall => {
-                risks.push(about_clock(risk("why-leases-two-claims")))
-            }
-            Guard::Fencing => risks.push(risk("why-leases-two-claims")),
+            Guard::Fencing => {}
         }
         risks
     }

@@ -1,7 +1,6 @@
 //! The stages in which members detect that one of them has gone silent.
 
-use netsplit_parts::narration::{NarrationContext, Reason, WhatIf};
-use netsplit_sim::declare::Value;
+use netsplit_parts::narration::{NarrationContext, Reason};
 use netsplit_sim::time::{MILLISECOND, Nanos};
 use netsplit_sim::view::Text;
 
@@ -33,11 +32,7 @@ pub(super) fn wait(
     let wait = if has_relay && config.helpers > 0 {
         Reason::tolerated(Text::new("why-membership-indirect")).by([first]).setting("helpers")
     } else if has_relay {
-        let ask_others = WhatIf::new("why-membership-if-helpers").set("helpers", Value::Int(1));
-        Reason::degrading(Text::new("why-membership-no-helpers"))
-            .by([first])
-            .setting("helpers")
-            .what_if(ask_others)
+        Reason::degrading(Text::new("why-membership-no-helpers")).by([first]).adjustable("helpers")
     } else if convinced.len() == cut_off.len() {
         let wait = if context.is_up(node) {
             Reason::degrading(Text::new(EXCLUDED))
@@ -45,7 +40,7 @@ pub(super) fn wait(
             Reason::tolerated(Text::new("why-membership-detected"))
         };
         let wait = wait.by(cut_off.iter().map(|it| it.me));
-        wait.with("detector", detector_name(config)).setting(deadline_setting(config))
+        wait.with("detector", detector_name(config)).adjustable(deadline_setting(config))
     } else if !is_swim {
         heartbeat_wait(context, &unaware, node, config)
     } else if !convinced.is_empty() {
@@ -57,11 +52,6 @@ pub(super) fn wait(
         probe_wait(context, &unaware, node)
     };
     Some(wait.awaiting([node]))
-}
-
-/// Names the setting that determines the detection time, and suggests halving it.
-fn about_speed(reason: Reason, setting: &'static str) -> Reason {
-    reason.setting(setting).what_if(WhatIf::new("why-membership-if-sooner").scale(setting, 0.5))
 }
 
 fn probe_wait(context: &NarrationContext<'_>, observers: &[&Member], node: u32) -> Reason {
@@ -82,8 +72,7 @@ fn suspicion_wait(
     node: u32,
     config: &Config,
 ) -> Reason {
-    let wait =
-        about_speed(Reason::degrading(Text::new("why-membership-suspicion")), deadline_setting(config));
+    let wait = Reason::degrading(Text::new("why-membership-suspicion")).adjustable(deadline_setting(config));
     observers.iter().fold(wait, |wait, it| {
         let opinion = &it.opinions[node as usize];
         wait.timer(it.me, context.since(it.me, opinion.since), it.suspicion_timeout(opinion.confirmations()))
@@ -98,7 +87,7 @@ fn heartbeat_wait(
 ) -> Reason {
     let wait =
         Reason::degrading(Text::new("why-membership-heartbeat")).with("detector", detector_name(config));
-    observers.iter().take(MAX_COUNTDOWNS).fold(about_speed(wait, deadline_setting(config)), |wait, it| {
+    observers.iter().take(MAX_COUNTDOWNS).fold(wait.adjustable(deadline_setting(config)), |wait, it| {
         let Some(arrivals) = it.arrivals.get(node as usize) else { return wait };
         let now = context.status(it.me).elapsed;
         let silence = arrivals.silence(now);

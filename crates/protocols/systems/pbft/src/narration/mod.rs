@@ -5,9 +5,9 @@
 
 mod view_change;
 
-use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason, WhatIf};
+use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason};
 use netsplit_sim::NodeId;
-use netsplit_sim::declare::{Aspect, Settings, Value};
+use netsplit_sim::declare::{Aspect, Settings};
 use netsplit_sim::view::Text;
 
 use crate::member::Member;
@@ -20,22 +20,13 @@ pub(crate) static NARRATOR: Narrator =
 
 fn decide(note: &Text, _: &Settings) -> Option<Reason> {
     Some(match note.id {
-        "pbft-suspects" => with_timeout_setting(Reason::decision(Decision::Detect)),
+        "pbft-suspects" => Reason::decision(Decision::Detect).adjustable("view_change_timeout"),
         "pbft-joins" => Reason::decision(Decision::Detect),
         "pbft-starts-view" => Reason::decision(Decision::Elect),
         "pbft-rejects" => Reason::decision(Decision::Refuse),
         "pbft-installs" | "pbft-starts-empty" => Reason::decision(Decision::Repair),
         _ => return None,
     })
-}
-
-fn with_timeout_setting(reason: Reason) -> Reason {
-    let shorter = WhatIf::new("why-pbft-if-timeout").scale("view_change_timeout", 0.5);
-    reason.setting("view_change_timeout").what_if(shorter)
-}
-
-fn about_resending(reason: Reason) -> Reason {
-    reason.setting("resend_interval").what_if(WhatIf::new("why-pbft-if-resend").scale("resend_interval", 0.5))
 }
 
 fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
@@ -86,7 +77,8 @@ impl<'a> Cluster<'a> {
             Some(self.view_change(&working))
         };
         let is_serving = outage.is_none();
-        let mut waits = Vec::from_iter(outage);
+        let mut waits = Vec::from_iter(outage.as_ref().and_then(|_| self.short_timeout(&working)));
+        waits.extend(outage);
         waits.extend(self.byzantine(primary));
         if is_serving {
             waits.extend(self.client_wait(primary));
@@ -106,7 +98,7 @@ impl<'a> Cluster<'a> {
         if present.len() < majority as usize {
             return wait;
         }
-        wait.what_if(WhatIf::new("why-pbft-if-smaller").set("quorum", Value::Int(present.len() as i64)))
+        wait.vary("quorum")
     }
 
     /// Says whether the quorums outvote the Byzantine replicas, if there are any.
@@ -139,7 +131,9 @@ impl<'a> Cluster<'a> {
                 Reason::degrading(Text::new("why-pbft-few-replies"))
                     .tally(reached.len() as u64, needed.into())
             } else {
-                about_resending(Reason::degrading(Text::new("why-pbft-detour"))).awaiting([primary])
+                Reason::degrading(Text::new("why-pbft-detour"))
+                    .adjustable("resend_interval")
+                    .awaiting([primary])
             };
             Some(wait.by([client]))
         })
@@ -156,7 +150,7 @@ impl<'a> Cluster<'a> {
             Some(
                 Reason::degrading(Text::new("why-pbft-slow-primary"))
                     .by([primary])
-                    .setting("view_change_timeout"),
+                    .adjustable("view_change_timeout"),
             )
         } else if !self.is_quorum(&fast) {
             has_quorum.then(|| self.with_tally(Reason::degrading(Text::new("why-pbft-slow-quorum")), &fast))
@@ -167,9 +161,7 @@ impl<'a> Cluster<'a> {
     }
 
     fn about_larger_quorum(&self, reason: Reason) -> Reason {
-        let everyone =
-            WhatIf::new("why-pbft-if-larger").set("quorum", Value::Int(self.quorums.replicas.into()));
-        self.with_quorum_sizes(reason).setting("quorum").what_if(everyone)
+        self.with_quorum_sizes(reason).adjustable("quorum")
     }
 
     /// Adds the paper's n, 2f + 1 and f as `$replicas`, `$quorum` and `$faulty`.

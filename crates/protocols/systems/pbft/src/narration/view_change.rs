@@ -6,7 +6,7 @@
 use netsplit_parts::narration::Reason;
 use netsplit_sim::view::Text;
 
-use super::{Cluster, about_resending, with_timeout_setting};
+use super::Cluster;
 use crate::replica::Replica;
 
 impl Cluster<'_> {
@@ -24,14 +24,14 @@ impl Cluster<'_> {
             return None;
         }
         let cause = if self.context.can_sync(primary) { "silence" } else { "disk" };
-        let unnoticed = || about_resending(Reason::blocking(Text::new("why-pbft-unnoticed")));
+        let unnoticed = || Reason::blocking(Text::new("why-pbft-unnoticed")).adjustable("resend_interval");
         // A request that already has a sequence number usually executes without the primary.
         let awaits_primary = |(_, replica): (u32, &Replica)| {
             replica.view_timer.is_some() && replica.waiting.iter().any(|request| !request.is_assigned)
         };
         let has_noticed =
             !wait.countdowns.is_empty() && (overdue > 0 || self.copies(voting).any(awaits_primary));
-        let wait = if has_noticed { with_timeout_setting(wait) } else { unnoticed() };
+        let wait = if has_noticed { wait.adjustable("view_change_timeout") } else { unnoticed() };
         Some(wait.awaiting([primary]).with("cause", cause))
     }
 
@@ -45,11 +45,25 @@ impl Cluster<'_> {
         });
         let wait = self.with_timers(Reason::blocking(Text::new("why-pbft-new-view")), &supporters);
         if !wait.countdowns.is_empty() {
-            return with_timeout_setting(wait.awaiting([self.quorums.primary(view).0]).with("view", view));
+            return wait
+                .awaiting([self.quorums.primary(view).0])
+                .with("view", view)
+                .adjustable("view_change_timeout");
         }
         let have = supporters.len().min(self.quorums.size as usize);
         let wait = Reason::blocking(Text::new("why-pbft-view-change")).by(supporters).with("view", view);
         wait.tally(have as u64, self.quorums.size.into())
+    }
+
+    /// Describes a view-change timeout within which not even a correct primary gets a request executed.
+    pub(super) fn short_timeout(&self, working: &[u32]) -> Option<Reason> {
+        let (timeout, quorum) =
+            (self.replicas.first()?.1.config.view_change_timeout, self.quorums.size as usize);
+        Some(
+            self.context
+                .late_quorum("why-pbft-late-votes", working, quorum, timeout)?
+                .adjustable("view_change_timeout"),
+        )
     }
 
     /// Adds the running view-change timers of these replicas. Twins are skipped, so that each replica counts once.

@@ -3,24 +3,15 @@
 use netsplit_parts::narration::{NarrationContext, Reason};
 use netsplit_sim::view::Text;
 
-use super::about_session;
 use crate::Member;
 use crate::scene::ensemble::Ensemble;
 
 pub(super) fn contender_waits(ensemble: &Ensemble<'_>, context: &NarrationContext<'_>) -> Vec<Reason> {
-    let mut waits = Vec::new();
-    if let Some(holder) = expired_holders(ensemble).next() {
-        waits.push(Reason::degrading(Text::new("why-zookeeper-expired-holder")).by([holder]));
-    }
-    waits.extend(expiring_session(ensemble, context));
-
-    waits
-}
-
-/// Returns the contenders that rely on the lock, although their session has ended.
-pub(super) fn expired_holders(ensemble: &Ensemble<'_>) -> impl Iterator<Item = u32> {
-    let holders = ensemble.contenders.iter().filter(|(_, it)| it.holds && ensemble.has_ended(it.session));
-    holders.map(|(node, _)| *node)
+    // A contender can rely on the lock, although its session has ended.
+    let holder = ensemble.contenders.iter().find(|(_, it)| it.holds && ensemble.has_ended(it.session));
+    let expired =
+        holder.map(|(node, _)| Reason::degrading(Text::new("why-zookeeper-expired-holder")).by([*node]));
+    expired.into_iter().chain(expiring_session(ensemble, context)).collect()
 }
 
 /// Describes the next session to expire among those whose pings do not reach the leader.
@@ -42,7 +33,7 @@ fn expiring_session(ensemble: &Ensemble<'_>, context: &NarrationContext<'_>) -> 
     // The deadline is rounded up to the next tick.
     let limit = leader.config.session_timeout().max(left);
     let wait = Reason::degrading(Text::new("why-zookeeper-session")).awaiting([owner]);
-    Some(about_session(wait.timer(node, limit - left, limit)))
+    Some(wait.timer(node, limit - left, limit).adjustable("session"))
 }
 
 /// Describes the clients that wait for a server that cannot reply, although they could reach another.

@@ -3,7 +3,7 @@
 mod clients;
 mod servers;
 
-use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason, ReasonKind, WhatIf};
+use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason, ReasonKind};
 use netsplit_sim::declare::{Aspect, Settings};
 use netsplit_sim::view::{Arg, Text};
 
@@ -17,11 +17,11 @@ fn decide(note: &Text, settings: &Settings) -> Option<Reason> {
     let decision = Reason::decision;
     Some(match note.id {
         "zk-leader-silent" | "zk-lost-leader" | "zk-no-quorum" | "zk-drops-follower" => {
-            with_limits(decision(Decision::Detect), &Config::of(settings))
+            with_limits(decision(Decision::Detect), &Config::of(settings)).vary("sync_limit")
         }
         "zk-no-followers" => about_init_limit(decision(Decision::Detect), &Config::of(settings)),
         "zk-exits-disk-full" => decision(Decision::Detect),
-        "zk-expires" => about_session(decision(Decision::Detect)),
+        "zk-expires" => decision(Decision::Detect).adjustable("session").explains(&["one_holder"]),
         "zk-elected" | "zk-leads" => decision(Decision::Elect),
         "zk-behind" | "zk-refuses-epoch" => decision(Decision::Refuse),
         "zk-truncates" | "zk-told-expired" | "zk-expires-itself" => decision(Decision::Discard),
@@ -40,22 +40,16 @@ fn with_limits(reason: Reason, config: &Config) -> Reason {
 }
 
 fn about_sync_limit(reason: Reason, config: &Config) -> Reason {
-    let shorter = WhatIf::new("why-zookeeper-if-sync-limit").scale("sync_limit", 0.4);
-    with_limits(reason, config).setting("sync_limit").what_if(shorter)
+    with_limits(reason, config).adjustable("sync_limit")
 }
 
 fn about_init_limit(reason: Reason, config: &Config) -> Reason {
-    let shorter = WhatIf::new("why-zookeeper-if-init-limit").scale("init_limit", 0.5);
-    with_limits(reason, config).setting("init_limit").what_if(shorter)
-}
-
-fn about_session(reason: Reason) -> Reason {
-    reason.setting("session").what_if(WhatIf::new("why-zookeeper-if-session").scale("session", 0.5))
+    with_limits(reason, config).adjustable("init_limit")
 }
 
 fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     let config = Config::of(context.settings());
-    reasons.push(with_limits(Reason::standing_rule(Text::new("why-zookeeper-rule")), &config));
+    reasons.push(with_limits(Reason::standing_rule(Text::new("why-zookeeper-rule")), &config).vary("tick"));
     let members = context.servers::<Member>().into_iter().map(|(node, member)| (node as usize, member));
     let Some(ensemble) = Ensemble::new(&Vec::from_iter(members), context) else { return };
     let waits = servers::waits(&ensemble, context);
@@ -66,22 +60,17 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     }
     reasons.extend(clients::contender_waits(&ensemble, context));
 
-    if clients::expired_holders(&ensemble).next().is_some() {
-        let longer = WhatIf::new("why-zookeeper-if-long-session").scale("session", 2.0);
-        let risk = Reason::risk(Aspect::Consistency, Text::new("why-zookeeper-two-holders"));
-        reasons.push(risk.setting("session").what_if(longer));
-    }
+    let risk = Reason::risk(Aspect::Consistency, Text::new("why-zookeeper-two-holders"));
+    reasons.push(risk.adjustable("session").explains(&["one_holder"]));
     reasons.extend(stale_reads(config.reads));
-    reasons.push(Reason::risk(Aspect::Durability, Text::new("why-zookeeper-lost-disks")));
+    reasons.extend(context.lost_disk_risks("why-zookeeper-lost-disks"));
 }
 
 fn stale_reads(reads: Reads) -> Option<Reason> {
-    let risk = |id| Reason::risk(Aspect::Consistency, Text::new(id)).setting("reads");
-    let risk = match reads {
-        Reads::Local => risk("why-zookeeper-local-reads")
-            .what_if(WhatIf::new("why-zookeeper-if-sync").choose("reads", "sync")),
-        Reads::Sync => risk("why-zookeeper-synced-reads"),
+    let id = match reads {
+        Reads::Local => "why-zookeeper-local-reads",
+        Reads::Sync => "why-zookeeper-synced-reads",
         Reads::Write => return None,
     };
-    Some(risk.what_if(WhatIf::new("why-zookeeper-if-write").choose("reads", "write")))
+    Some(Reason::risk(Aspect::Consistency, Text::new(id)).adjustable("reads").explains(&["linearizable"]))
 }

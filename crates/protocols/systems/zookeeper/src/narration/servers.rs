@@ -36,13 +36,24 @@ impl Servers<'_> {
             self.tolerated_faults(leader)
         } else {
             let wait = self.silent_leader().or_else(|| self.new_leader(&connected));
-            Vec::from_iter(wait.or_else(|| self.election(&connected)))
+            self.short_limit(&syncing).into_iter().chain(wait.or_else(|| self.election(&connected))).collect()
         };
         for deposed in leaders().filter(|it| self.in_sync_with(it).len() < self.quorum) {
             let wait = Reason::degrading(Text::new("why-zookeeper-cut-off-leader")).by([deposed.id.0]);
             waits.push(about_sync_limit(self.counted(wait, &self.in_sync_with(deposed)), &deposed.config));
         }
         waits
+    }
+
+    /// Describes a limit that is too short for the round trips to a quorum.
+    fn short_limit(&self, working: &[u32]) -> Option<Reason> {
+        let config = &self.running.first()?.config;
+        let late = |id, limit| self.context.late_quorum(id, working, self.quorum, limit);
+        // Synchronizing takes five messages in a row, which are two and a half round trips.
+        let init = late("why-zookeeper-short-init-limit", config.init_limit * config.tick * 2 / 5);
+        let sync = || late("why-zookeeper-short-sync-limit", config.sync_limit * config.tick);
+        let wait = init.map(|wait| about_init_limit(wait, config));
+        Some(wait.or_else(|| Some(about_sync_limit(sync()?, config)))?.vary("tick"))
     }
 
     /// Describes the followers of a leader that they cannot hear, or that has restarted without their knowing.
