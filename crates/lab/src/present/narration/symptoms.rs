@@ -19,6 +19,8 @@ const HOT_KEY: &str = "why-hot-key";
 const BACKLOG: &str = "why-backlog";
 pub(super) const IDS: [&str; 5] = [STRANDED, BELOW_ROUND_TRIP, BELOW_SERVICE_TIME, HOT_KEY, BACKLOG];
 
+/// A client that reaches most servers is stranded once this many of its requests have failed in a row.
+const MIN_FAILURES: usize = 5;
 /// A shorter queue is not worth a caption.
 const MIN_BACKLOG: u32 = 8;
 /// A server has capacity to spare if the longest queue is this many times its own.
@@ -70,11 +72,18 @@ fn stranded_client(
         if reached.is_empty() || unreached.is_empty() {
             return None;
         }
-        let mut ended = run.recorder.requests.ended_after(tally.ok + tally.failed, since);
-        let latest =
-            ended.find(|it| it.client == client && (it.failure.is_some() || it.time - it.latency >= since));
+        let ended = run.recorder.requests.ended_after(tally.ok + tally.failed, since);
+        let mut own = ended.filter(|it| it.client == client);
+        let is_unserved = if reached.len() <= unreached.len() {
+            let latest = own.next();
+            latest.is_some_and(|it| it.failure.is_some())
+                || is_any_overdue && latest.is_none_or(|it| !it.is_recent(core.now))
+        } else {
+            // On the larger side, a few failures may only be left over from a failover.
+            own.take(MIN_FAILURES).filter(|it| it.failure.is_some()).count() == MIN_FAILURES
+        };
         let wait = Reason::degrading(Text::new(STRANDED)).by([client]).awaiting(unreached);
-        latest.map_or(is_any_overdue, |it| it.failure.is_some()).then(|| wait.with_nodes("reached", reached))
+        is_unserved.then(|| wait.with_nodes("reached", reached))
     })
 }
 

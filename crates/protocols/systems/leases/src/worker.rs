@@ -40,7 +40,7 @@ pub struct Worker {
     pub(super) lease_start: Nanos,
     timer: Option<TimerId>,
     load_request: Option<RequestId>,
-    document: Option<Document>,
+    pub(super) document: Option<Document>,
     /// Writes sent under this token.
     write_count: u64,
     /// The last known lease holder.

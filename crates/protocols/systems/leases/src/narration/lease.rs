@@ -33,6 +33,11 @@ impl Service<'_> {
     /// Explains what keeps the holder from serving clients or from renewing its lease.
     fn holder_wait(&self, node: u32, worker: &Worker) -> Option<Reason> {
         let context = self.context;
+        if worker.document.is_none()
+            && let Some(wait) = context.late_reply("why-leases-late-load", node, self.store, self.config.poll)
+        {
+            return Some(wait.adjustable("poll"));
+        }
         let clients = context.clients::<Node>();
         let is_reached = clients.is_empty() || clients.iter().any(|(it, _)| context.are_connected(*it, node));
         let is_useful = is_reached && context.are_connected(node, self.store);
@@ -68,15 +73,13 @@ impl Service<'_> {
         wait.adjustable("ttl")
     }
 
-    /// Describes a grant that would reach even the nearest worker only after it has given up, or after the lease has ended.
+    /// Describes a grant that would reach even the nearest worker only after the lease has ended.
     fn late_grant(&self, leader: u32) -> Option<Reason> {
         let Self { context, config, .. } = self;
         let workers =
             self.workers.iter().map(|(node, _)| *node).filter(|node| context.are_connected(*node, leader));
         let nearest = workers.min_by_key(|node| context.round_trip(*node, leader))?;
-        let late = |id, timeout| context.late_reply(id, nearest, leader, timeout);
-        let unheard = late("why-leases-late-grant", config.poll).map(|wait| wait.adjustable("poll"));
-        unheard.or_else(|| Some(late("why-leases-short-lease", config.ttl)?.adjustable("ttl")))
+        Some(context.late_reply("why-leases-short-lease", nearest, leader, config.ttl)?.adjustable("ttl"))
     }
 
     /// Explains why no worker serves clients, although the lock service works.
