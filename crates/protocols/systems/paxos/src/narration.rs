@@ -33,7 +33,10 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
             let timeout = Config::of(context.settings()).timeout;
             let late =
                 context.late_quorum("why-paxos-late-replies", &quorum.working, quorum.majority(), timeout);
-            reasons.extend(late.map(|wait| wait.adjustable("timeout")).or_else(|| duel(context, &servers)));
+            reasons.extend(
+                late.map(|wait| wait.adjustable("timeout").vary_together(["timeout", "pause"]))
+                    .or_else(|| duel(context, &servers)),
+            );
             reasons.extend(proposer_waits(context, &servers, &voters));
             if reasons.iter().all(|wait| wait.kind == ReasonKind::Tolerated) {
                 reasons.extend(contention(context, &servers, &quorum));

@@ -19,7 +19,8 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     let originals = servers.iter().filter(|(node, server)| server.replica.me().0 == *node);
     reasons.extend(waits(originals.map(|(_, server)| &server.replica), context, &SETTINGS));
     let rule = Reason::standing_rule(Text::new("why-raft-rule")).setting("election_min");
-    reasons.push(rule.vary_together(["election_min", "election_max", "heartbeat"]).vary("heartbeat"));
+    let rule = rule.vary_together(["election_min", "election_max", "heartbeat"]).vary("heartbeat");
+    reasons.push(rule.vary("reads").among(["read_index"]));
     reasons.extend(context.lost_disk_risks("why-raft-lost-disks"));
     let id = match Config::of(context.settings()).reads {
         Reads::LeaderLocal => "why-raft-local-reads",

@@ -13,12 +13,10 @@ impl Service<'_> {
     /// Explains what the holder or the other workers are waiting for, and then the state of the lock service's log.
     pub(super) fn lease_waits(&self) -> Vec<Reason> {
         let holder = self.holder();
-        let mut waits = Vec::from_iter(match holder {
+        let mut waits = Vec::from_iter(self.short_timeout().or_else(|| match holder {
             Some((node, worker)) => self.holder_wait(node, worker),
-            None => self
-                .leader()
-                .map(|(node, lock)| self.late_grant(node).unwrap_or_else(|| self.vacancy(node, lock))),
-        });
+            None => self.leader().map(|(node, lock)| self.vacancy(node, lock)),
+        }));
         let shortfall = self.log.quorum().shortfall("why-leases-no-majority", "why-leases-no-disks");
         for mut wait in shortfall.map_or_else(|| self.log.waits(&[]), |wait| vec![wait]) {
             // Requests do not go through the lock service, so it matters only when no worker holds the lease.
@@ -33,11 +31,6 @@ impl Service<'_> {
     /// Explains what keeps the holder from serving clients or from renewing its lease.
     fn holder_wait(&self, node: u32, worker: &Worker) -> Option<Reason> {
         let context = self.context;
-        if worker.document.is_none()
-            && let Some(wait) = context.late_reply("why-leases-late-load", node, self.store, self.config.poll)
-        {
-            return Some(wait.adjustable("poll"));
-        }
         let clients = context.clients::<Node>();
         let is_reached = clients.is_empty() || clients.iter().any(|(it, _)| context.are_connected(*it, node));
         let is_useful = is_reached && context.are_connected(node, self.store);
@@ -73,13 +66,29 @@ impl Service<'_> {
         wait.adjustable("ttl")
     }
 
-    /// Describes a grant that would reach even the nearest worker only after the lease has ended.
-    fn late_grant(&self, leader: u32) -> Option<Reason> {
-        let Self { context, config, .. } = self;
-        let workers =
-            self.workers.iter().map(|(node, _)| *node).filter(|node| context.are_connected(*node, leader));
-        let nearest = workers.min_by_key(|node| context.round_trip(*node, leader))?;
-        Some(context.late_reply("why-leases-short-lease", nearest, leader, config.ttl)?.adjustable("ttl"))
+    /// Describes a timeout that keeps even the nearest worker from starting to serve, while none does.
+    fn short_timeout(&self) -> Option<Reason> {
+        if self.holder().is_some_and(|(_, worker)| worker.document.is_some()) {
+            return None;
+        }
+        let (context, (leader, _)) = (self.context, self.leader()?);
+        let late = |id, server, timeout| {
+            let workers = self
+                .workers
+                .iter()
+                .map(|(node, _)| *node)
+                .filter(|node| context.are_connected(*node, server));
+            context.late_reply(
+                id,
+                workers.min_by_key(|node| context.round_trip(*node, server))?,
+                server,
+                timeout,
+            )
+        };
+        let load =
+            late("why-leases-late-load", self.store, self.config.poll).map(|wait| wait.adjustable("poll"));
+        let grant = || Some(late("why-leases-short-lease", leader, self.config.ttl)?.adjustable("ttl"));
+        Some(load.or_else(grant)?.vary_together(["poll", "ttl"]))
     }
 
     /// Explains why no worker serves clients, although the lock service works.
