@@ -3,8 +3,9 @@
 //! Each system keeps its tests in its own folder, and this file includes them as a module named after the system.
 //! `cargo xtask test kafka` runs that module and the system's unit tests.
 //!
-//! The first four modules cover all systems, or the parts that they share.
+//! The first five modules cover all systems, or the parts that they share.
 
+mod common_causes;
 mod operations;
 mod raft_groups;
 mod soak;

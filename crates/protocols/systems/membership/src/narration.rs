@@ -10,9 +10,9 @@ use netsplit_sim::view::{Arg, Text};
 use crate::{Config, Detector, Member, State};
 
 pub(crate) static NARRATOR: Narrator = Narrator::new(narrate, decide).with_costs(&[
-    Cost::Divergence("wrongly_dead"),
+    Cost::Peak("wrongly_dead"),
     Cost::Peak("suspected"),
-    Cost::Divergence("not_noticed"),
+    Cost::Peak("not_noticed"),
 ]);
 
 /// The number of silent members that are explained. Each takes one pass over all members.

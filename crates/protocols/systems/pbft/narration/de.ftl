@@ -100,4 +100,4 @@ tradeoff-pbft-view-change-timeout =
 tradeoff-pbft-resend-interval =
     .lower = Clients senden auch Anfragen, die nur langsam sind, an alle Replikate.
     .higher = Die Backups erfahren später, dass der Primary eine Anfrage ignoriert.
-tradeoff-pbft-quorum = Ein kleineres Quorum verträgt weniger byzantinische Replikate, ein größeres weniger stumme.
+tradeoff-pbft-quorum = Ein kleineres Quorum verträgt weniger byzantinische Replikate, ein größeres weniger stumme. Eine Größe unter der Mehrheit zählt als Mehrheit, eine über der Zahl der Replikate als alle.

@@ -99,4 +99,4 @@ tradeoff-pbft-view-change-timeout =
 tradeoff-pbft-resend-interval =
     .lower = Clients also send requests that are merely slow to all replicas.
     .higher = The backups learn later that the primary is ignoring a request.
-tradeoff-pbft-quorum = A smaller quorum tolerates fewer Byzantine replicas, and a larger one tolerates fewer silent ones.
+tradeoff-pbft-quorum = A smaller quorum tolerates fewer Byzantine replicas, and a larger one tolerates fewer silent ones. A size below a majority counts as a majority, and one above the number of replicas as all of them.

@@ -100,4 +100,4 @@ tradeoff-pbft-view-change-timeout =
 tradeoff-pbft-resend-interval =
     .lower = Los clientes envían a todas las réplicas también peticiones que solo son lentas.
     .higher = Los backups se enteran más tarde de que el primario ignora una petición.
-tradeoff-pbft-quorum = Un quórum menor tolera menos réplicas bizantinas, y uno mayor tolera menos réplicas que callan.
+tradeoff-pbft-quorum = Un quórum menor tolera menos réplicas bizantinas, y uno mayor tolera menos réplicas que callan. Un tamaño inferior a la mayoría cuenta como la mayoría, y uno superior al número de réplicas, como todas.

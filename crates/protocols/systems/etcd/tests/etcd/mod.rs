@@ -1,5 +1,6 @@
 //! Integration tests of etcd.
 
+mod explanations;
 mod failover;
 mod fault_cases;
 mod figures;

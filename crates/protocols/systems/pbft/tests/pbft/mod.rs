@@ -1,6 +1,7 @@
 //! Integration tests of PBFT.
 
 mod costs;
+mod explanations;
 mod presentation;
 mod protocol;
 mod search;

@@ -1,3 +1,4 @@
 //! Integration tests of two-phase commit.
 
+mod explanations;
 mod protocol;

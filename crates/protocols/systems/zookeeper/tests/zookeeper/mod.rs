@@ -1,6 +1,7 @@
 //! Integration tests of ZooKeeper.
 
 mod ensemble;
+mod explanations;
 mod fault_cases;
 mod harness;
 mod random_schedules;
