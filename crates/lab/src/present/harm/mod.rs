@@ -188,7 +188,8 @@ impl Standard {
     }
 
     fn request_harms(&self, experience: &Experience, figures: &Figures) -> (Vec<Harm>, Recovery) {
-        let (usual, period) = (self.usual.as_ref(), Period { from: self.from, to: experience.now() });
+        let (usual, period) =
+            (self.usual.as_ref(), Period { from: self.from, to: experience.now().max(self.from) });
         let requests = experience.requests_since(self.from);
         let usual_gaps = usual.map(|usual| usual.longest_gaps);
         let outage = Outage::worst(requests, period, self.slow_after, usual_gaps);

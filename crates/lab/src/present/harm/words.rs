@@ -85,7 +85,9 @@ impl Account {
             (Recovery::Unknown(time), _) => ("unknown", *time),
             (Recovery::Pending(harm), _) => {
                 let is_total = |it: &Harm| {
-                    (it.kind, it.operations) == (HarmKind::Outage, Operations::All) && it.is_ongoing && it.clients.is_empty()
+                    (it.kind, it.operations) == (HarmKind::Outage, Operations::All)
+                        && it.is_ongoing
+                        && it.clients.is_empty()
                 };
                 let id = match (harm.kind, work) {
                     (_, Some(Progress::Failed)) => "given-up",
@@ -94,7 +96,9 @@ impl Account {
                     (_, Some(_)) => "behind",
                     (HarmKind::Failures, None) if self.harms.iter().any(is_total) => "down",
                     (HarmKind::Failures, None) => "failing",
-                    _ if self.harms.iter().any(|it| it.kind == HarmKind::Outage && it.is_ongoing) => "waiting",
+                    _ if self.harms.iter().any(|it| it.kind == HarmKind::Outage && it.is_ongoing) => {
+                        "waiting"
+                    }
                     _ => "slow",
                 };
                 return Some(harm.translate(&format!("harm-end-{id}"), &[]));
