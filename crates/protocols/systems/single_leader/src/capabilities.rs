@@ -29,6 +29,7 @@ const IGNORED_PARAMS: &[Rule] = &[
         "confirmations standbys wal_sender_timeout successor apply",
         Because("design-ignored-one-node", Fact::OneNode),
     ),
+    ("product", Because("design-ignored-only-names", Fact::Always)),
     ("reads", NO_READS),
     ("superuser_reserved_connections", Off("max_connections")),
     (

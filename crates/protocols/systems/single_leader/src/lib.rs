@@ -128,7 +128,17 @@ parameters! {
         sync: Distribution = SYNC_TIME.in_group("machine"),
         full_disk: FullDisk = FullDisk::OPTION.in_group("machine"),
         service: Nanos = SERVICE_TIME.in_group("machine"),
+        product: Product = Product::OPTION.in_group("machine"),
         broken: PlantedBug = PlantedBug::OPTION.in_group("broken"),
+    }
+}
+
+choices! {
+    /// The product whose names for settings explanations use. Its presets set this.
+    pub(crate) enum Product {
+        Generic = "generic",
+        Postgresql = "postgresql",
+        Mysql = "mysql",
     }
 }
 

@@ -18,6 +18,9 @@ const fn choice(param: &'static str, option: &'static str, source: &'static str)
     value(param, Value::Choice(option), source)
 }
 
+const MYSQL: PresetValue = choice("product", "mysql", "not a setting");
+const POSTGRESQL: PresetValue = choice("product", "postgresql", "not a setting");
+
 const BY_HAND: PresetValue = choice("failover", "by_hand", "not stated, no failover of its own");
 const UNFENCED: PresetValue =
     choice("fencing", "none", "not stated, an old leader that starts again takes writes");
@@ -71,24 +74,33 @@ const WAL_SENDER: PresetValue =
     value("wal_sender_timeout", Value::Duration(60 * SECOND), "wal_sender_timeout: 60s");
 
 pub(super) static PRESETS: &[Preset] = &[
-    Preset { id: "alone", values: &[BY_HAND, UNFENCED, ALONE, ASKED, WAIT] },
-    Preset { id: "postgres_local", values: &[BY_HAND, UNFENCED, ALONE, EACH_STEP, PANIC] },
+    Preset { id: "alone", values: &[MYSQL, BY_HAND, UNFENCED, ALONE, ASKED, WAIT] },
+    Preset { id: "postgres_local", values: &[POSTGRESQL, BY_HAND, UNFENCED, ALONE, EACH_STEP, PANIC] },
     Preset {
         id: "mysql_after_sync",
-        values: &[BY_HAND, UNFENCED, SEMI_SYNC, COUNT, TIMEOUT, RELAY_LOG, ASKED, AFTER_SYNC, WAIT],
+        values: &[MYSQL, BY_HAND, UNFENCED, SEMI_SYNC, COUNT, TIMEOUT, RELAY_LOG, ASKED, AFTER_SYNC, WAIT],
     },
     Preset {
         id: "mysql_after_commit",
-        values: &[BY_HAND, UNFENCED, SEMI_SYNC, COUNT, TIMEOUT, RELAY_LOG, ASKED, AFTER_COMMIT, WAIT],
+        values: &[MYSQL, BY_HAND, UNFENCED, SEMI_SYNC, COUNT, TIMEOUT, RELAY_LOG, ASKED, AFTER_COMMIT, WAIT],
     },
-    Preset { id: "postgres_off", values: &[BY_HAND, UNFENCED, ALONE, OFF, WAL_WRITER, EACH_STEP, PANIC] },
-    Preset { id: "postgres_remote_write", values: &[BY_HAND, UNFENCED, ANY, WRITE, EACH_STEP, PANIC] },
-    Preset { id: "postgres_on", values: &[BY_HAND, UNFENCED, ANY, FLUSH, EACH_STEP, PANIC] },
+    Preset {
+        id: "postgres_off",
+        values: &[POSTGRESQL, BY_HAND, UNFENCED, ALONE, OFF, WAL_WRITER, EACH_STEP, PANIC],
+    },
+    Preset {
+        id: "postgres_remote_write",
+        values: &[POSTGRESQL, BY_HAND, UNFENCED, ANY, WRITE, EACH_STEP, PANIC],
+    },
+    Preset { id: "postgres_on", values: &[POSTGRESQL, BY_HAND, UNFENCED, ANY, FLUSH, EACH_STEP, PANIC] },
     Preset {
         id: "postgres_first",
-        values: &[BY_HAND, UNFENCED, ANY, FLUSH, FIRST, WAL_SENDER, EACH_STEP, PANIC],
+        values: &[POSTGRESQL, BY_HAND, UNFENCED, ANY, FLUSH, FIRST, WAL_SENDER, EACH_STEP, PANIC],
     },
-    Preset { id: "postgres_remote_apply", values: &[BY_HAND, UNFENCED, ANY, APPLY, EACH_STEP, PANIC] },
+    Preset {
+        id: "postgres_remote_apply",
+        values: &[POSTGRESQL, BY_HAND, UNFENCED, ANY, APPLY, EACH_STEP, PANIC],
+    },
 ];
 
 /// The values that apply only in a design. MySQL reserves none of its `max_connections`, because it admits an
