@@ -12,10 +12,9 @@ use crate::survey::{Defect, Survey};
 const CENTER_CANDIDATES: usize = 5;
 
 pub(crate) static NARRATOR: Narrator = Narrator::new(narrate, decide).with_costs(&[
-    Cost::Output("lookups"),
     Cost::Increase("failed_lookups"),
     Cost::Increase("lookup_timeouts"),
-    Cost::Divergence("outdated_nodes"),
+    Cost::Peak("outdated_nodes"),
 ]);
 
 fn decide(note: &Text, _: &Settings) -> Option<Reason> {

@@ -49,7 +49,6 @@ why-lb-in-rotation = { $case ->
     [slow-sticky] { $awaited } ist langsam, aber seine Sticky Sessions bleiben bei ihm.
     [slow-blind] { $awaited } ist langsam, aber der Algorithmus ignoriert die Last und wählt es weiter.
     [retried] { $awaited } lehnt Verbindungen ab, daher wiederholt { $node } diese Anfragen an einem anderen Backend.
-    [retried-in-place] { $awaited } lehnt Verbindungen ab, und { $node } wiederholt diese Anfragen am selben Backend.
    *[hedged] { $awaited } antwortet nicht, aber { $node } schickt eine Kopie jeder überfälligen Anfrage an ein anderes Backend.
  }{ $share ->
     [none] { "" }
@@ -93,9 +92,11 @@ why-lb-overload = { $awaited-count ->
  }
     .rule = Ein Balancer schafft keine Kapazität. Haben die Backends in der Rotation zu wenig, wachsen ihre Warteschlangen, bis Anfragen fehlschlagen.
 why-lb-backlog = { $node } hat einen Rückstau von { $count } Anfragen, also etwa { $work } Arbeit.
-    .rule = Es kommen weiter neue Anfragen, daher baut nur die freie Kapazität eines Backends den Rückstau ab. Er kann seine Ursache lange überdauern.
+    .rule = Eine Warteschlange wächst, solange ein Backend mehr Anfragen erhält, als es schafft. Nur freie Kapazität baut sie ab, daher kann sie ihre Ursache überdauern.
 why-lb-short-timeout = Eine Antwort von { $awaited } dauert im Mittel { $time }, und der Balancer wartet nur { $value } darauf.
     .rule = Ein Versuch, der das Timeout überschreitet, scheitert auch bei einem gesunden Backend. Ein Retry wiederholt die Arbeit mit demselben Limit.
+why-lb-retried-in-place = { $node } wiederholt Anfragen, die bei { $awaited } scheitern, am selben Backend, wo sie erneut scheitern.
+    .rule = Darf der Balancer das Backend nicht wechseln, geht jeder Retry an das zuerst gewählte, auch wenn es ausgefallen ist.
 why-lb-not-resent = { $node } wiederholt Anfragen, die bei { $awaited } scheitern, nicht, wenn sie nicht idempotent sind.
     .rule = Das Backend kann eine solche Anfrage, etwa einen POST, schon ausgeführt haben. An einem anderen Backend liefe sie dann ein zweites Mal.
 why-lb-affinity = { $node } lässt Anfragen auf { $awaited } warten, dessen Verbindungslimit von { $connections } erreicht ist.
@@ -151,8 +152,8 @@ why-lb-primary-serves =
     .rule = Backup-Server verlassen die Rotation, sobald ein primäres Backend zurück ist.
 
 tradeoff-load-balancing-algorithm =
-    .least_connections = Ein Backend, das schnell scheitert, wirkt frei und zieht Anfragen an. Clients bleiben nicht bei einem Backend.
-    .peak_ewma = Der Balancer muss Latenzen verfolgen und meidet ein Backend nach einer einzigen langsamen Antwort eine Weile.
+    .least_connections = Ein Backend, das schnell scheitert, wirkt frei und zieht Anfragen an. Eine Affinität durch Hashing geht verloren.
+    .peak_ewma = Der Balancer muss Latenzen verfolgen und meidet ein Backend nach einer einzigen langsamen Antwort eine Weile. Eine Affinität durch Hashing geht verloren.
 tradeoff-load-balancing-check-interval =
     .on = Health Checks erzeugen Verkehr, und ein Backend, das einige verpasst, wird entfernt, auch wenn es noch funktioniert.
     .lower = Es gibt mehr Health Checks, und schon eine kürzere Störung entfernt ein Backend.
@@ -234,9 +235,9 @@ tradeoff-load-balancing-abandoned =
     .deadline = Jede Schicht muss die Deadline weitergeben, und fast fertige Arbeit wird verworfen.
     .cancel = Ein Backend muss eine Anfrage mittendrin abbrechen können.
 tradeoff-load-balancing-workers =
-    .higher = Die Reserve kostet Geld und liegt brach, bis ein Backend ausfällt.
+    .higher = Mehr Worker brauchen mehr Kerne, die auch im Leerlauf Geld kosten.
 tradeoff-load-balancing-routers =
-    .higher = Es braucht mehr Maschinen, und jetzt ist der Router der Single Point of Failure.
+    .higher = Jetzt ist der Router der Single Point of Failure.
 tradeoff-load-balancing-balancers =
     .higher = Es braucht mehr Maschinen, und jeder Balancer sieht nur seinen eigenen Anteil der Last.
 tradeoff-load-balancing-front-check =

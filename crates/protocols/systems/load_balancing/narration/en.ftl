@@ -52,7 +52,6 @@ why-lb-in-rotation = { $case ->
     [slow-sticky] { $awaited } is slow, but its sticky clients stay with it.
     [slow-blind] { $awaited } is slow, but the algorithm ignores load and keeps picking it.
     [retried] { $awaited } refuses connections, so { $node } retries those requests on another backend.
-    [retried-in-place] { $awaited } refuses connections, and { $node } retries those requests on the same backend.
    *[hedged] { $awaited } does not answer, but { $node } sends a copy of each overdue request to another backend.
  }{ $share ->
     [none] { "" }
@@ -98,9 +97,11 @@ why-lb-overload = { $awaited-count ->
  }
     .rule = A balancer adds no capacity. If the backends in rotation have too little, their queues grow until requests fail.
 why-lb-backlog = { $node } has a backlog of { $count } requests, which is about { $work } of work.
-    .rule = New requests keep arriving, so only a backend's spare capacity works off its backlog. That can take long after the cause has gone.
+    .rule = A queue grows while a backend gets more requests than it can serve. Only spare capacity works it off, so it can outlast its cause.
 why-lb-short-timeout = A response from { $awaited } takes { $time } on average, and the balancer waits only { $value } for it.
     .rule = An attempt that exceeds the timeout fails even if the backend is healthy. A retry repeats the work under the same limit.
+why-lb-retried-in-place = { $node } retries the requests that fail on { $awaited } on the same backend, where they fail again.
+    .rule = Unless the balancer may switch backends, every retry goes to the one that was picked first, even if it is down.
 why-lb-not-resent = { $node } does not retry the requests that fail on { $awaited } if they are not idempotent.
     .rule = The backend may already have run such a request, for example a POST. Sending it to another backend could run it twice.
 why-lb-affinity = { $node } queues requests for { $awaited }, which is at its connection limit of { $connections }.
@@ -162,8 +163,8 @@ why-lb-primary-serves =
 ## Trade-offs
 
 tradeoff-load-balancing-algorithm =
-    .least_connections = A backend that fails fast looks idle, so it attracts requests. Clients do not stay with one backend.
-    .peak_ewma = The balancer has to track latencies, and avoids a backend for a while after one slow response.
+    .least_connections = A backend that fails fast looks idle, so it attracts requests. Any affinity that came from hashing is lost.
+    .peak_ewma = The balancer has to track latencies, and avoids a backend for a while after one slow response. Any affinity that came from hashing is lost.
 tradeoff-load-balancing-check-interval =
     .on = Health checks add traffic, and a backend that misses a few is removed even if it still works.
     .lower = There are more health checks, and a shorter glitch is enough to remove a backend.
@@ -245,9 +246,9 @@ tradeoff-load-balancing-abandoned =
     .deadline = Every tier has to pass on the deadline, and work that is almost done is thrown away.
     .cancel = A backend has to be able to stop a request halfway.
 tradeoff-load-balancing-workers =
-    .higher = The spare capacity costs money, and is idle until a backend fails.
+    .higher = More workers need more cores, which cost money even when they are idle.
 tradeoff-load-balancing-routers =
-    .higher = It takes more machines, and the router is now the single point of failure.
+    .higher = The router is now the single point of failure.
 tradeoff-load-balancing-balancers =
     .higher = It takes more machines, and each balancer sees only its own share of the load.
 tradeoff-load-balancing-front-check =

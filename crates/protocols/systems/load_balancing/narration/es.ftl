@@ -49,7 +49,6 @@ why-lb-in-rotation = { $case ->
     [slow-sticky] { $awaited } va lento, pero conserva sus sesiones persistentes.
     [slow-blind] { $awaited } va lento, pero el algoritmo ignora la carga y lo sigue eligiendo.
     [retried] { $awaited } rechaza las conexiones, así que { $node } reintenta esas peticiones en otro backend.
-    [retried-in-place] { $awaited } rechaza las conexiones, y { $node } reintenta esas peticiones en el mismo backend.
    *[hedged] { $awaited } no responde, pero { $node } envía una copia de cada petición atrasada a otro backend.
  }{ $share ->
     [none] { "" }
@@ -93,9 +92,11 @@ why-lb-overload = { $awaited-count ->
  }
     .rule = Un balanceador no añade capacidad. Si los backends en rotación no tienen bastante, sus colas crecen hasta que las peticiones fallan.
 why-lb-backlog = { $node } tiene { $count } peticiones acumuladas, que suponen unos { $work } de trabajo.
-    .rule = Siguen llegando peticiones, así que solo la capacidad sobrante de un backend reduce lo acumulado. Puede durar mucho más que su causa.
+    .rule = Una cola crece mientras un backend recibe más peticiones de las que puede atender. Solo la capacidad sobrante la reduce, así que puede durar más que su causa.
 why-lb-short-timeout = Una respuesta de { $awaited } tarda { $time } de media, y el balanceador solo la espera { $value }.
     .rule = Un intento que supera el timeout falla aunque el backend esté sano. Un reintento repite el trabajo con el mismo límite.
+why-lb-retried-in-place = { $node } reintenta en el mismo backend las peticiones que fallan en { $awaited }, y vuelven a fallar.
+    .rule = Si el balanceador no puede cambiar de backend, cada reintento va al que eligió primero, aunque esté caído.
 why-lb-not-resent = { $node } no reintenta las peticiones que fallan en { $awaited } si no son idempotentes.
     .rule = El backend puede haber ejecutado ya una petición así, por ejemplo un POST. Enviarla a otro backend podría ejecutarla dos veces.
 why-lb-affinity = { $node } encola peticiones para { $awaited }, que está en su límite de conexiones de { $connections }.
@@ -151,8 +152,8 @@ why-lb-primary-serves =
     .rule = Los servidores de respaldo salen de la rotación en cuanto vuelve un backend primario.
 
 tradeoff-load-balancing-algorithm =
-    .least_connections = Un backend que falla rápido parece libre, así que atrae peticiones. Los clientes no se quedan en un mismo backend.
-    .peak_ewma = El balanceador tiene que medir latencias, y evita un backend durante un rato tras una sola respuesta lenta.
+    .least_connections = Un backend que falla rápido parece libre, así que atrae peticiones. Se pierde la afinidad que pudiera dar un hash.
+    .peak_ewma = El balanceador tiene que medir latencias, y evita un backend durante un rato tras una sola respuesta lenta. Se pierde la afinidad que pudiera dar un hash.
 tradeoff-load-balancing-check-interval =
     .on = Los health checks añaden tráfico, y un backend que falla unos pocos se retira aunque siga funcionando.
     .lower = Hay más health checks, y basta un problema más breve para retirar un backend.
@@ -234,9 +235,9 @@ tradeoff-load-balancing-abandoned =
     .deadline = Cada capa tiene que propagar el plazo, y se descarta trabajo casi terminado.
     .cancel = Un backend tiene que poder interrumpir una petición a medias.
 tradeoff-load-balancing-workers =
-    .higher = La capacidad sobrante cuesta dinero y no se usa hasta que falla un backend.
+    .higher = Más workers necesitan más núcleos, que cuestan dinero aunque estén ociosos.
 tradeoff-load-balancing-routers =
-    .higher = Hacen falta más máquinas, y ahora el punto único de fallo es el router.
+    .higher = Ahora el punto único de fallo es el router.
 tradeoff-load-balancing-balancers =
     .higher = Hacen falta más máquinas, y cada balanceador solo ve su parte de la carga.
 tradeoff-load-balancing-front-check =

@@ -1,6 +1,7 @@
 //! Scenario documents that test the cache servers under specific faults and settings.
 
 use netsplit_checker::Outcome;
+use netsplit_lab::teach::explanation::{Question, explain};
 use netsplit_testkit::{documents, results};
 use serde_json::json;
 
@@ -55,4 +56,20 @@ fn a_key_that_moves_back_and_forth_counts_once() {
     let share = results::metric(&late, "moved_share");
     assert!((0.2..0.5).contains(&share), "{share}");
     assert!((share - results::metric(&early, "moved_share")).abs() < 1e-9, "{share}");
+}
+
+#[test]
+fn a_stand_in_serves_its_old_copy_after_a_second_ejection() {
+    let params = json!({"eject": true, "retry_timeout": "2s", "silence": "100ms"});
+    let crash = |at| json!({"at": at, "for": "1s", "kind": "crash", "node": "n1"});
+    let document = json!({
+        "duration": "9s", "system": {"algorithm": "cache_servers", "nodes": 2, "params": params},
+        "workload": {"mode": "open", "rate": 40, "clients": 1, "keys": 8, "read_share": 0.8},
+        "faults": [crash("1s"), crash("7s")],
+    });
+    let text = explain(&documents::validate(&document), &Question::Worst).expect("a stale read").to_string();
+    assert!(
+        text.contains("n2 stands in for the ejected n1") && text.contains("auto_eject_hosts on → off"),
+        "{text}"
+    );
 }

@@ -36,8 +36,8 @@ fn without_the_control_plane_pods_serve_but_nothing_is_repaired() {
 
 #[test]
 fn the_controller_reports_no_change_that_the_api_server_has_not_stored() {
-    for nodes in [json!(["api1"]), json!(["etcd1", "etcd2"])] {
-        let faults = json!([{"at": "5s", "kind": "crash", "nodes": nodes}]);
+    for node in ["api1", "etcd1"] {
+        let faults = json!([{"at": "5s", "kind": "crash", "node": node}]);
         let mut run = Run::new(cluster(3, &json!({"node_monitor_grace_period": "15s"})), faults, json!([]));
         assert!(run.at(30).logged("as NotReady").is_empty() && run.logged("does not evict").is_empty());
     }

@@ -2,6 +2,7 @@
 
 mod basics;
 mod directives;
+mod explanations;
 mod fault_cases;
 mod features;
 mod figures;

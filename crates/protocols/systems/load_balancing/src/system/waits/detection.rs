@@ -24,15 +24,15 @@ impl Rotation<'_> {
             let wait = wait.with("detection", "active").tally(failed.into(), needed.into());
             wait.adjustable("check_interval").vary("check_fall")
         } else if settings.watches_requests() {
-            vary_checks(self.with_passive_detection(wait, backend, symptom), symptom)
+            self.vary_checks(self.with_passive_detection(wait, backend, symptom), symptom)
         } else if has_checks {
             let detection = if symptom == Symptom::Frozen { "tcp" } else { "shallow" };
-            vary_checks(wait.with("detection", detection).setting("check_kind"), symptom)
+            self.vary_checks(wait.with("detection", detection).setting("check_kind"), symptom)
         } else {
             let looks_busy = matches!(symptom, Symptom::Silent | Symptom::Frozen | Symptom::Slow)
                 && matches!(self.tiers.policy(), "load" | "time");
             let detection = if looks_busy { "avoided" } else { "off" };
-            vary_checks(wait.with("detection", detection).setting("check_interval"), symptom)
+            self.vary_checks(wait.with("detection", detection).setting("check_interval"), symptom)
                 .vary("max_fails")
         }
     }
@@ -72,14 +72,15 @@ impl Rotation<'_> {
             wait.adjustable("outlier_errors")
         }
     }
-}
 
-/// Names the simplest active health check that sees this symptom.
-fn vary_checks(wait: Reason, symptom: Symptom) -> Reason {
-    let kind = match symptom {
-        Symptom::Refuses | Symptom::Silent => return wait.vary("check_interval"),
-        Symptom::Frozen => "shallow",
-        Symptom::Errors | Symptom::Slow => "deep",
-    };
-    wait.vary_together(["check_interval", "check_kind"]).among([kind])
+    /// Names the simplest active health check that sees this symptom.
+    fn vary_checks(&self, wait: Reason, symptom: Symptom) -> Reason {
+        let kind = match symptom {
+            Symptom::Refuses | Symptom::Silent => return wait.vary("check_interval"),
+            Symptom::Frozen => "shallow",
+            Symptom::Errors | Symptom::Slow => "deep",
+        };
+        let interval = (self.tiers.config.settings.check_interval == 0).then_some("check_interval");
+        wait.vary_together(interval.into_iter().chain(["check_kind"])).among([kind])
+    }
 }

@@ -47,10 +47,10 @@ fn entry_wait(tiers: &Tiers<'_>) -> Option<Reason> {
         _ => Reason::degrading(Text::new("why-lb-entry-missing")),
     };
     let wait = wait.awaiting(missing);
-    Some(if tiers.routers.is_empty() {
-        wait.vary_together(["routers", "balancers"])
-    } else {
-        wait.setting("routers")
+    Some(match (tiers.routers.len(), tiers.balancers.len()) {
+        (0, 1) => wait.vary_together(["routers", "balancers"]),
+        (0, _) => wait.vary("routers"),
+        _ => wait.setting("routers"),
     })
 }
 

@@ -79,7 +79,7 @@ impl<'a> Rotation<'a> {
             let wait = Reason::blocking(Text::new("why-lb-all-failing")).by([self.node]);
             waits.push(wait.awaiting(failing.iter().map(|(backend, _)| self.node_of(*backend))));
         } else {
-            waits.extend(failing.iter().find_map(|(backend, symptom)| self.not_resent(*backend, *symptom)));
+            waits.extend(failing.iter().find_map(|(backend, symptom)| self.futile_retry(*backend, *symptom)));
             let faulty = failing.iter().chain(&slow).take(MAX_NAMED_BACKENDS);
             waits.extend(faulty.map(|(backend, symptom)| self.still_used(*backend, *symptom, failing.len())));
         }
@@ -144,15 +144,22 @@ impl<'a> Rotation<'a> {
         wait.vary("panic_threshold")
     }
 
-    /// Reports failures that the balancer would retry, if the requests were idempotent.
-    fn not_resent(&self, backend: usize, symptom: Symptom) -> Option<Reason> {
+    /// Says why a failure that the balancer is set to retry still reaches the client.
+    fn futile_retry(&self, backend: usize, symptom: Symptom) -> Option<Reason> {
         let (config, (_, timeout)) = (self.tiers.config, self.tiers.attempt_timeout(symptom));
         let fails_in_time = matches!(symptom, Symptom::Refuses | Symptom::Errors)
             || !(1..timeout).contains(&config.client_timeout);
-        (fails_in_time && self.tiers.retries(symptom) && self.tiers.withholds_resends(symptom)).then(|| {
-            let wait = Reason::degrading(Text::new("why-lb-not-resent")).by([self.node]);
-            wait.awaiting([self.node_of(backend)]).adjustable("retry_non_idempotent")
-        })
+        let (id, setting) = if !fails_in_time || !self.tiers.retries(symptom) {
+            return None;
+        } else if self.tiers.withholds_resends(symptom) {
+            ("why-lb-not-resent", "retry_non_idempotent")
+        } else if !config.settings.retry_elsewhere {
+            ("why-lb-retried-in-place", "retry_elsewhere")
+        } else {
+            return None;
+        };
+        let wait = Reason::degrading(Text::new(id)).by([self.node]).awaiting([self.node_of(backend)]);
+        Some(self.tiers.vary_retries(wait.setting(setting), symptom))
     }
 
     /// Says how the algorithm treats a faulty backend that is in rotation, and what will remove it.
@@ -168,9 +175,6 @@ impl<'a> Rotation<'a> {
         let wait = match symptom {
             Symptom::Refuses if has_alternative && self.tiers.rescues_refusals(failing_count) => {
                 Reason::tolerated(text("retried"))
-            }
-            Symptom::Refuses if self.tiers.retries(symptom) && !settings.retry_elsewhere => {
-                Reason::degrading(text("retried-in-place"))
             }
             Symptom::Silent | Symptom::Frozen if is_hedged => Reason::tolerated(text("hedged")),
             _ => Reason::degrading(text(&symptom.case(self.tiers.policy()))),
