@@ -4,7 +4,7 @@ use netsplit_sim::time::Nanos;
 
 use super::classic::{self, Acks};
 use super::{
-    AckPolicy, Commit, Config, Confirm, Fencing, FullDisk, PlantedBug, Reads, Replication, Standbys,
+    AckPolicy, Commit, Config, Confirm, Fencing, FullDisk, PlantedBug, Product, Reads, Replication, Standbys,
     Successor,
 };
 
@@ -24,7 +24,7 @@ pub(crate) struct Rules {
     /// Whether to wait for the first followers in priority order instead of the fastest.
     pub(super) uses_priority: bool,
     pub(super) confirm: Confirm,
-    pub(super) ack_policy: AckPolicy,
+    ack_policy: AckPolicy,
     /// The timeout for falling back to asynchronous replication; 0: never (ns).
     pub(super) fallback: Nanos,
     pub(super) commit: Commit,
@@ -47,6 +47,7 @@ pub(crate) struct Rules {
     pub(super) apply_time: Nanos,
     pub(super) service: Nanos,
     pub(super) broken: PlantedBug,
+    pub(super) product: Product,
     /// The retired `async_primary_backup` and `sync_primary_backup`: a write is sent and visible before it is on the primary's
     /// disk, and a restarted primary forgets that it led.
     pub(super) is_classic: bool,
@@ -81,6 +82,7 @@ impl Rules {
             apply_time: config.apply,
             service: config.service,
             broken: config.broken,
+            product: config.product,
             is_classic: false,
         }
     }
@@ -113,6 +115,7 @@ impl Rules {
             apply_time: 0,
             service: config.service,
             broken: config.broken,
+            product: Product::Generic,
             is_classic: true,
         }
     }

@@ -7,7 +7,7 @@ use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reas
 use netsplit_sim::declare::{Aspect, Settings};
 use netsplit_sim::view::{Arg, Text};
 
-use crate::{AckPolicy, Commit, Confirm, Reads, Rules, Server, Successor};
+use crate::{Commit, Confirm, Product, Reads, Rules, Server, Successor};
 
 pub(crate) static NARRATOR: Narrator = Narrator::new(narrate, decide).with_costs(&[Cost::Peak("lag")]);
 
@@ -119,7 +119,7 @@ fn consistency_risks(server: &Server, has_discarded: bool) -> Vec<Reason> {
     let all_confirm = is_synchronous && server.required_confirmations() >= server.peers.len();
     let stale_reads = if rules.reads == Reads::Leader {
         risk("why-single-leader-risk-old-leader", "fencing")
-    } else if all_confirm && rules.confirm != Confirm::Applied && rules.ack_policy != AckPolicy::OnRequest {
+    } else if all_confirm && rules.confirm != Confirm::Applied && rules.product != Product::Mysql {
         risk("why-single-leader-risk-unapplied", "confirm").vary("reads")
     } else {
         risk("why-single-leader-risk-follower-reads", "reads")
@@ -166,17 +166,14 @@ fn about(reason: Reason, rules: &Rules, setting: &str) -> Reason {
 }
 
 /// Names a parameter as [`about`] does, and lets the search try the values that the product has.
-///
-/// MySQL's followers acknowledge on request, and PostgreSQL's after each step, which tells the products apart.
 fn adjustable(reason: Reason, rules: &Rules, setting: &str) -> Reason {
     let reason = about(reason, rules, setting);
-    match (setting, rules.ack_policy) {
+    match (setting, rules.product) {
         _ if rules.is_classic => reason,
-        ("confirm" | "full_disk", AckPolicy::OnRequest) | ("full_disk", AckPolicy::EachStep) => reason,
-        ("replication", AckPolicy::OnRequest) => {
-            reason.vary(setting).among(["asynchronous", "semi_synchronous"])
-        }
-        ("replication", AckPolicy::EachStep) => reason.vary(setting).among(["asynchronous", "synchronous"]),
+        ("confirm" | "standbys", Product::Mysql) | ("commit", Product::Postgresql) => reason,
+        ("full_disk", Product::Mysql | Product::Postgresql) => reason,
+        ("replication", Product::Mysql) => reason.vary(setting).among(["asynchronous", "semi_synchronous"]),
+        ("replication", Product::Postgresql) => reason.vary(setting).among(["asynchronous", "synchronous"]),
         _ => reason.vary(setting),
     }
 }
