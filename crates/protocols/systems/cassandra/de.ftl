@@ -146,6 +146,10 @@ cassandra-replays = versucht, { $count ->
     [one] { $count } Hint
    *[other] { $count } Hints
  } an { $node } zuzustellen
+cassandra-delivers = hat { $count ->
+    [one] { $count } Hint
+   *[other] { $count } Hints
+ } an { $node } zugestellt
 cassandra-older = behält { $key } = { $kept }, weil es Vorrang vor dem eintreffenden { $value } hat
 cassandra-future = ignoriert { $key } = { $value }, weil der Zeitstempel von { $kept } der eigenen Uhr um { $ahead } voraus ist
 cassandra-speculates = hat nach { $time } keine Antwort von { $silent } und schickt deshalb einen Speculative Retry für { $key } an { $node }

@@ -146,6 +146,10 @@ cassandra-replays = tries to deliver { $count ->
         [one] { $count } hint
        *[other] { $count } hints
     } to { $node }
+cassandra-delivers = has delivered { $count ->
+        [one] { $count } hint
+       *[other] { $count } hints
+    } to { $node }
 cassandra-older = keeps { $key } = { $kept }, which supersedes the incoming { $value }
 cassandra-future = ignores { $key } = { $value } because the stored value, { $kept }, has a timestamp that is { $ahead } ahead of this node's clock
 cassandra-speculates = has no response from { $silent } after { $time }, so it sends a speculative retry for { $key } to { $node }

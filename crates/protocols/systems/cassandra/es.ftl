@@ -146,6 +146,10 @@ cassandra-replays = intenta entregar { $count ->
     [one] { $count } hint
    *[other] { $count } hints
  } a { $node }
+cassandra-delivers = ha entregado { $count ->
+    [one] { $count } hint
+   *[other] { $count } hints
+ } a { $node }
 cassandra-older = se queda con { $key } = { $kept }, que tiene una marca de tiempo posterior a { $value }
 cassandra-future = descarta { $key } = { $value }: tiene { $kept } con una marca de tiempo { $ahead } por delante de su propio reloj
 cassandra-speculates = no tiene respuesta de { $silent } tras { $time }, así que envía un reintento especulativo de { $key } a { $node }

@@ -108,6 +108,7 @@ impl Server {
         if !page.unacked.is_empty() {
             return;
         }
+        ctx.note(|| Text::new("cassandra-delivers").with("node", NodeId(node)).with("count", page.count));
         // All other nodes may be replaying to the same target, so each gets a share of the rate.
         let peer_count = (self.peers.len() as u64).max(1);
         let throttled_time = page.count * HINT_SIZE * peer_count * SECOND / self.config.hint_throttle.max(1);

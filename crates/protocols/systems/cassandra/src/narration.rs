@@ -94,7 +94,7 @@ fn decide(note: &Text, _: &Settings) -> Option<Reason> {
         "cassandra-down" => Reason::decision(Decision::Detect).setting("phi_convict_threshold"),
         "cassandra-hears-shutdown" => Reason::decision(Decision::Detect),
         "cassandra-up" | "cassandra-joined" => Reason::decision(Decision::Recover),
-        "cassandra-replays" => Reason::decision(Decision::Repair).setting("hinted_handoff"),
+        "cassandra-delivers" => Reason::decision(Decision::Repair).setting("hinted_handoff"),
         "cassandra-repaired" => Reason::decision(Decision::Repair),
         "cassandra-joins" | "cassandra-replaces" | "cassandra-leaves" => Reason::decision(Decision::Reroute),
         "cassandra-disk-failure"

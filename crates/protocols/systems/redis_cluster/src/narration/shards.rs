@@ -65,8 +65,10 @@ impl Survey<'_> {
             return None;
         }
         let mut clients = server.plan.servers..context.core.nodes.len() as u32;
-        let wait =
-            Reason::degrading(Text::new("why-redis-cluster-cut-off")).by([server.id]).adjustable("timeout");
+        let wait = Reason::degrading(Text::new("why-redis-cluster-cut-off"))
+            .by([server.id])
+            .adjustable("timeout")
+            .explains(&["durable", "acknowledged_lasts"]);
         clients.any(|client| context.are_connected(client, server.id)).then_some(wait)
     }
 
