@@ -72,7 +72,7 @@ impl Dependency<'_> {
         text.with("target", self.design.parts[self.target].title.clone())
     }
 
-    pub(super) fn retries(&self) -> u32 {
+    pub(crate) fn retries(&self) -> u32 {
         match (self.step, self.part().category) {
             (Some((_, step)), _) => step.config.retries,
             (None, Category::Users) => UsersConfig::of(&self.part().settings).retries,
@@ -93,12 +93,6 @@ impl Dependency<'_> {
             Some(_) => reason.vary(self.setting("breaker")).vary(self.setting("timeout")),
             None => reason,
         }
-    }
-
-    /// Returns the setting that limits the caller's retries, if it retries. Users have no retry budget.
-    pub(crate) fn retry_limit(&self) -> Option<String> {
-        (self.retries() > 0)
-            .then(|| self.setting(if self.step.is_some() { "retry_budget" } else { "retries" }))
     }
 
     /// Returns the setting for the number of a step's calls, if it makes a fixed number that could be one batch.

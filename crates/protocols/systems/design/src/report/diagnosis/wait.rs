@@ -121,8 +121,11 @@ impl Evidence<'_> {
     /// Varies the avoidable load on a saturated part, and its capacity.
     fn relieve(&self, wait: Reason, part: usize, usage: Usage) -> Reason {
         let mut settings = Vec::new();
-        if self.retry_share(part) >= MANY_RETRIES {
-            settings.extend(self.calls_to(part).find_map(|calls| calls.retry_limit()));
+        if self.retry_share(part) >= MANY_RETRIES
+            && let Some(calls) = self.calls_to(part).find(|it| it.retries() > 0)
+        {
+            settings.extend(calls.step.map(|_| calls.setting("retry_budget")));
+            settings.push(calls.setting("retries"));
         }
         let misses_often =
             |cache: &usize| self.run.stats(*cache).hit_rate.is_some_and(|it| it < LOW_HIT_RATE);
