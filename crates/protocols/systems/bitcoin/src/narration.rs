@@ -140,7 +140,7 @@ fn split(context: &NarrationContext<'_>, nodes: &[FullNode], has_cuts: bool) -> 
     let id = if rate > 0.0 { "why-bitcoin-fork" } else { "why-bitcoin-no-blocks" };
     let mut members = Vec::from_iter(group.iter().map(|node| node.id.0));
     sort(&mut members);
-    let wait = Reason::degrading(Text::new(id)).by(members).explains(&["eventual"]).vary("peers");
+    let wait = Reason::degrading(Text::new(id)).by(members).explains(&["eventual"]);
     (main_rate > 0.0).then(|| wait.with("percent", percent(rate)).with("other", percent(main_rate)))
 }
 

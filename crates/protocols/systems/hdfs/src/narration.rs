@@ -63,7 +63,7 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     }
     let config = Config::of(context.settings());
     reasons.push(
-        with_intervals(Reason::standing_rule(Text::new("why-hdfs-rule")), &config).adjustable("replication"),
+        with_intervals(Reason::standing_rule(Text::new("why-hdfs-rule")), &config).setting("replication"),
     );
     if !config.hsync {
         reasons.push(

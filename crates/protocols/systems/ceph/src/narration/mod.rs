@@ -5,7 +5,6 @@ mod groups;
 
 use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason};
 use netsplit_sim::declare::{Aspect, Settings};
-use netsplit_sim::fault::{Entry, FaultKind};
 use netsplit_sim::view::{Arg, Text};
 
 use crate::{Member, Monitor, Osd, OsdMap, Plan};
@@ -68,18 +67,11 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
     let rule = Reason::standing_rule(Text::new("why-ceph-rule")).with("size", config.size).setting("size");
     reasons
         .push(rule.with("grace", Arg::Time(config.heartbeat_grace())).with("min", config.required_copies()));
-    let lost_disks = |aspect| {
-        let risk =
-            Reason::risk(aspect, Text::new("why-ceph-risk-disks")).with("min", config.required_copies());
-        risk.adjustable("min_size").vary("size").vary("apart").among(["host", "rack"])
-    };
-    let is_lost_disk = |entry: &Entry| matches!(entry, Entry::Fault(fault) if fault.kind == FaultKind::LoseDisk && fault.at <= context.now());
-    reasons.push(lost_disks(Aspect::Durability));
-    reasons.push(if context.core.entries.iter().any(is_lost_disk) {
-        lost_disks(Aspect::Consistency)
-    } else {
-        Reason::risk(Aspect::Consistency, Text::new("why-ceph-risk-lease"))
-    });
+    for risk in context.lost_disk_risks("why-ceph-risk-disks") {
+        let risk = risk.with("min", config.required_copies()).adjustable("min_size");
+        reasons.push(risk.vary("size").vary("apart").among(["host", "rack"]));
+    }
+    reasons.push(Reason::risk(Aspect::Consistency, Text::new("why-ceph-risk-lease")));
 }
 
 fn decide(note: &Text, _: &Settings) -> Option<Reason> {

@@ -1,4 +1,5 @@
 //! Integration tests of Ceph.
 
 mod fault_cases;
+mod narration;
 mod stories;

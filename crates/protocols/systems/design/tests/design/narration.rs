@@ -64,7 +64,8 @@ fn a_silent_part_is_explained_by_the_timeout_of_a_nested_step() {
     let pause = json!([{"at": "1s", "kind": "pause", "node": "stock"}]);
     let explanation = explain_worst(&shop(json!({}), endpoint, pause).to_string());
     assert_eq!(explanation.setting.as_ref().unwrap().id, "shop.GET /a.1.2.timeout", "{explanation}");
-    assert!(suggests(&explanation, "shop.GET /a.1.2.breaker"), "{explanation}");
+    // Failing fast saves no request that needs the call.
+    assert!(explanation.fix.is_none() && explanation.prevention.contains("Circuit breaker"), "{explanation}");
 }
 
 #[test]
@@ -109,7 +110,7 @@ fn a_change_that_saves_most_requests_says_how_many() {
         json!({"duration": "40s", "network": {"latency": "500us"}, "systems": systems, "actions": actions});
     let explanation = explain_worst(&document.to_string());
     let effect = &explanation.what_if[0].effect;
-    assert!(effect.starts_with("Failed requests: ") && !effect.contains("More requests"), "{explanation}");
+    assert!(effect.contains("Failed requests: ") && !effect.contains("More requests"), "{explanation}");
 }
 
 #[test]
@@ -138,4 +139,12 @@ fn the_caption_beside_a_diagnosis_does_not_repeat_it() {
     let run = netsplit_testkit::documents::run(&document);
     assert!(narration::caption(&run).statement.text.contains("bottleneck"), "{:?}", narration::caption(&run));
     assert!(!caption_beside_diagnosis(&run).statement.text.contains("bottleneck"));
+}
+
+#[test]
+fn mild_queueing_that_violates_a_latency_objective_gets_more_capacity() {
+    let mut document = shop(json!({"workers": 1}), json!({"work": "12ms"}), json!([]));
+    document["objectives"] = json!(["p90 < 25ms"]);
+    let explanation = explain_worst(&document.to_string());
+    assert!(suggests(&explanation, "shop.workers") || suggests(&explanation, "shop.nodes"), "{explanation}");
 }

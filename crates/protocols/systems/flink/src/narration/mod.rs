@@ -4,7 +4,6 @@ mod waits;
 
 use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Progress, Reason, ReasonKind};
 use netsplit_sim::declare::{Aspect, Settings};
-use netsplit_sim::fault::{Entry, FaultKind};
 use netsplit_sim::view::{Arg, Text};
 
 use crate::invariants::{
@@ -108,9 +107,9 @@ fn risks(context: &NarrationContext<'_>, config: &Config) -> Vec<Reason> {
             .adjustable("idle_timeout")
             .vary("watermark_interval"),
     ];
-    let is_lost_disk = |entry: &Entry| matches!(entry, Entry::Fault(fault) if fault.kind == FaultKind::LoseDisk && fault.at <= context.now());
-    if context.core.entries.iter().any(is_lost_disk) {
-        risks.push(risk("why-flink-risk-disks", &[EXACTLY_ONCE_STATE, EXACTLY_ONCE_OUTPUT, COMPLETE_OUTPUT]));
-    }
+    let lost_disks = context.lost_disk_risks("why-flink-risk-disks").into_iter();
+    risks.extend(
+        lost_disks.map(|it| it.explains(&[EXACTLY_ONCE_STATE, EXACTLY_ONCE_OUTPUT, COMPLETE_OUTPUT])),
+    );
     risks
 }

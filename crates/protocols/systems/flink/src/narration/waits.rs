@@ -250,9 +250,7 @@ impl<'a> Waits<'a> {
             Vec::from_iter((0..self.job.nodes.len() as u32).filter(|node| is_included(*node)))
         };
         let uses_disk = |node| node == store || node == MANAGER && self.config.has_checkpoints();
-        let is_stopped = self.job.manager.state != JobState::Running;
         let cases = [
-            ("why-flink-not-running", self.slot_nodes(|node, _| is_stopped && context.has_slow_fault(node))),
             ("why-flink-no-disk", nodes(&|node| !context.can_sync(node) && !uses_disk(node))),
             (
                 "why-flink-no-work",

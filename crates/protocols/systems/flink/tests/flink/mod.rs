@@ -1,6 +1,7 @@
 //! Checkpoints, recovery, event time and restart strategies, as a user observes them.
 
 mod failures;
+mod narration;
 mod settings;
 
 use netsplit_lab::Experiment;

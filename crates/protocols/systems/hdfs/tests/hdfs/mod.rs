@@ -1,5 +1,6 @@
 //! Integration tests of HDFS.
 
 mod fault_cases;
+mod narration;
 mod protocol;
 mod stories;

@@ -5,7 +5,7 @@ use netsplit_sim::NodeId;
 use netsplit_sim::time::{Nanos, SECOND};
 use netsplit_sim::view::{Arg, Text};
 
-use super::rules::{about_session, vary_leader_acks};
+use super::rules::{about_session, vary_leader_acks, vary_replication};
 use super::{Cluster, about_nodes};
 use crate::leader::FollowerState;
 use crate::{Acks, Controller, Partition};
@@ -71,11 +71,10 @@ impl Cluster<'_> {
                 || partition.elr.contains(broker)
                 || is_last_resort
         };
-        Reason::blocking(Text::new("why-kafka-leaderless"))
+        let wait = Reason::blocking(Text::new("why-kafka-leaderless"))
             .awaiting(partition.replicas.iter().copied().filter(is_eligible))
-            .with("unclean", if self.plan.config.unclean { "on" } else { "off" })
-            .adjustable("unclean")
-            .vary("replication")
+            .with("unclean", if self.plan.config.unclean { "on" } else { "off" });
+        vary_replication(wait.adjustable("unclean"), &self.plan.config)
     }
 
     /// Explains why a working leader cannot advance its high watermark.

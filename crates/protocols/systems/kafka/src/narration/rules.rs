@@ -7,6 +7,8 @@ use netsplit_sim::view::{Arg, Text};
 use crate::quorum::FETCH_TIMEOUT;
 use crate::{Acks, Config, Isolation, Sharing};
 
+const USUAL_REPLICATION: u32 = 3;
+
 pub(super) fn decide(note: &Text, settings: &Settings) -> Option<Reason> {
     let decision = Reason::decision;
     Some(match note.id {
@@ -60,7 +62,8 @@ pub(super) fn risks(config: &Config) -> impl Iterator<Item = Reason> {
     let loss = |id| Reason::risk(Aspect::Durability, Text::new(id));
     let anomaly =
         |id, explained_ids| Reason::risk(Aspect::Consistency, Text::new(id)).explains(explained_ids);
-    let about_copies = |risk: Reason| risk.adjustable("min_insync").vary("replication").vary("write_back");
+    let about_copies =
+        |risk: Reason| vary_replication(risk.adjustable("min_insync").vary("write_back"), config);
     let reads_aborted = config.transactional() && config.isolation == Isolation::ReadUncommitted;
     let risks = [
         (config.acks != Acks::All).then(|| loss("why-kafka-risk-acks").adjustable("acks").among(["all"])),
@@ -91,6 +94,11 @@ pub(super) fn about_member_session(reason: Reason, config: &Config) -> Reason {
     let heartbeat =
         if config.sharing == Sharing::ConsumerProtocol { "group_heartbeat" } else { "member_heartbeat" };
     reason.setting("member_session").vary_together(["member_session", heartbeat])
+}
+
+/// Varies a replication factor that is below the usual one. Fewer replicas would only avoid a fault by luck.
+pub(super) fn vary_replication(reason: Reason, config: &Config) -> Reason {
+    if config.replication < USUAL_REPLICATION { reason.vary("replication") } else { reason }
 }
 
 /// Varies whether a write waits for the followers. With `acks=0`, a producer would merely not see its failures.

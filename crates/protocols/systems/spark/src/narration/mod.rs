@@ -13,6 +13,7 @@ use crate::member::{Member, Members};
 use waits::RunningJob;
 
 pub(crate) static NARRATOR: Narrator = Narrator::new(narrate, decide).with_costs(&[
+    Cost::Output("tasks_finished"),
     Cost::Output("jobs_finished"),
     Cost::Increase("jobs_failed"),
     Cost::Increase("tasks_redone"),

@@ -2,6 +2,7 @@
 
 mod displays;
 mod figures;
+mod narration;
 mod results;
 mod steps;
 
