@@ -195,3 +195,6 @@ tradeoff-mongodb-routers =
 tradeoff-mongodb-shard-key =
     .hashed = Eine Abfrage über einen Schlüsselbereich muss jeden Shard fragen.
     .ranged = Stetig steigende Schlüssel landen alle auf demselben Shard.
+tradeoff-mongodb-wtimeout =
+    .off = Ein Write, der nicht repliziert werden kann, blockiert seinen Client länger.
+    .higher = Ein Write, der nicht repliziert werden kann, blockiert seinen Client länger.

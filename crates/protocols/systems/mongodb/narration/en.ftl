@@ -195,3 +195,6 @@ tradeoff-mongodb-routers =
 tradeoff-mongodb-shard-key =
     .hashed = A query for a range of keys has to ask every shard.
     .ranged = Keys that keep rising all go to the same shard.
+tradeoff-mongodb-wtimeout =
+    .off = A write that cannot be replicated blocks its client for longer.
+    .higher = A write that cannot be replicated blocks its client for longer.

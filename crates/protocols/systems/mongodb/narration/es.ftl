@@ -195,3 +195,6 @@ tradeoff-mongodb-routers =
 tradeoff-mongodb-shard-key =
     .hashed = Una consulta por un rango de claves tiene que preguntar a todos los shards.
     .ranged = Las claves que crecen sin parar van todas al mismo shard.
+tradeoff-mongodb-wtimeout =
+    .off = Una escritura que no puede replicarse bloquea más tiempo a su cliente.
+    .higher = Una escritura que no puede replicarse bloquea más tiempo a su cliente.
