@@ -11,13 +11,13 @@ harm-violation = A guarantee was violated
 harm-outage = { $scope ->
     [writes] No write succeeded for { $time }
     [reads] No read succeeded for { $time }
-    [clients] No request from { $clients } succeeded for { $time }
+    [clients] Requests from { $clients } did not succeed for { $time }
    *[all] No request succeeded for { $time }
  }
 harm-outage-ongoing = { $scope ->
     [writes] No write has succeeded for { $time }
     [reads] No read has succeeded for { $time }
-    [clients] No request from { $clients } has succeeded for { $time }
+    [clients] Requests from { $clients } have not succeeded for { $time }
    *[all] No request has succeeded for { $time }
  }
 harm-failures = { $scope ->

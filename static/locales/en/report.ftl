@@ -74,7 +74,7 @@ report-cost-failed = Failed requests
 report-cost-outage = { $scope ->
     [writes] Longest time without a successful write
     [reads] Longest time without a successful read
-    [clients] Longest time without a success, for one client
+    [clients] Longest time that a client had no success
    *[all] Longest time without a success
  }
 report-cost-slow = Other requests slower than { $time }

@@ -63,6 +63,7 @@ mod story_subjects;
 mod sweeps;
 mod texts;
 mod thumbnails;
+mod true_explanations;
 mod verdict;
 mod violations;
 mod warnings;

@@ -205,10 +205,18 @@ impl Standard {
                 continue;
             }
             let usual_share = usual_amount as f64 / usual.map_or(1, |usual| usual.requests.max(1)) as f64;
-            let Some(trouble) = recovery::Trouble::find(experience, self.from, &is_counted, usual_share)
+            let Some(mut trouble) = recovery::Trouble::find(experience, self.from, &is_counted, usual_share)
             else {
                 continue;
             };
+            // Too few requests to tell their scope by themselves may still belong to an outage that goes on.
+            if let Some(outage) = outage.as_ref().filter(|it| it.period.to == period.to && it.is_partial())
+                && requests
+                    .iter()
+                    .all(|it| !is_counted(it) || it.ended < outage.period.from || outage.scope.includes(it))
+            {
+                trouble.recent_scope = outage.scope.clone();
+            }
             let harm = Harm::new(kind, amount, trouble.period, trouble.is_ongoing);
             harms.push(harm.within(&trouble.scope, experience));
             recovery = recovery.or_later(trouble.recovery(kind, experience));

@@ -14,9 +14,9 @@ const USUAL_GAP_FACTOR: u64 = 2;
 /// Without such a run, it lasts at least this long.
 const MIN_LENGTH: u64 = SECOND;
 /// It has at least one in this many of the troubled requests, or of the time that they took.
-const TROUBLE_SHARE: u64 = 3;
+const TROUBLE_SHARE: u64 = 2;
 /// A gap of this length that affects every client needs no such share.
-const LONG: u64 = 5 * SECOND;
+const LONG: u64 = 3 * SECOND;
 /// A gap with fewer troubled requests is mostly idle time, unless they took half as long as it did.
 const MIN_TROUBLED: u64 = 3;
 

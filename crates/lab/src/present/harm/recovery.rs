@@ -48,7 +48,7 @@ pub(super) struct Trouble {
     pub scope: Scope,
     pub is_ongoing: bool,
     /// The scope of the latest ones.
-    recent_scope: Scope,
+    pub recent_scope: Scope,
     is_followed_by_success: bool,
 }
 

@@ -37,10 +37,10 @@ pub(super) fn find(case: &mut Case, judge: &Judge) -> Option<String> {
     let needs_all = halves.is_empty() && faults.len() > 1 && judge.halves(case, &all);
     let faults = if needs_all { faults.iter().collect() } else { halves };
     let stopped_node = |fault: &&FaultBlock| match (&whole.faults[fault.index].target, fault.fault_type()?) {
-        (target @ Target::Nodes(nodes), FaultType::Crash | FaultType::Pause)
-            if nodes.len() == 1 && !target.names_leader() =>
-        {
-            nodes.first().cloned()
+        (target, _) if target.names_leader() => None,
+        (Target::Node(node), FaultType::Crash | FaultType::Pause) => Some(node.clone()),
+        (Target::Nodes(nodes), FaultType::Crash | FaultType::Pause) if nodes.len() == 1 => {
+            Some(nodes.concat())
         }
         _ => None,
     };
