@@ -436,19 +436,37 @@ export interface ExplanationStep {
 
 /** A change of settings, with the result of its replay. */
 export interface WhatIf {
-  /** Overrides of `system.params`. */
+  /** Overrides of `system.params`. There, `algorithm` chooses another algorithm of the pattern. */
   params: Record<string, unknown>;
   label: string;
   changes: { setting: SettingName; from: string; to: string }[];
+  /** Whether it removes at least half of the harm. If not, it removes at least a quarter. */
   helps: boolean;
   effect: string;
   /** What the change gives up. May be empty. */
   trade_off: string;
 }
 
+/** One thing that went wrong. */
+export interface Harm {
+  kind: "slowness" | "failures" | "outage" | "wrong_data" | "lost_data";
+  /** The id of the violated guarantee, invariant or objective, if this is one. */
+  promise: string | null;
+  operations: "all" | "writes" | "reads" | "work";
+  /** The affected clients, if it spares the others. */
+  clients: string[];
+  /** The number of violations, failed requests or slow requests. For an outage or for work, a time in ns. */
+  amount: number;
+  from_ns: number;
+  to_ns: number;
+  is_ongoing: boolean;
+}
+
 /** The result that `netsplit explain --json` prints. */
 export interface Explanation {
   headline: string;
+  /** The harm that the headline names. */
+  harm: Harm | null;
   promise: string | null;
   request: number | null;
   /** The run's faults. `is_subject` marks those that the report is about. */
@@ -464,17 +482,19 @@ export interface Explanation {
   setting: SettingName | null;
   /** The index of the step that has that rule, if one has. */
   deciding_step: number | null;
-  /** What the faults meant for clients. */
+  /** How things ended. May be empty. */
   outcome: string;
   /** The time from the fault to the recovery, divided by the decisions in between. */
   phases: { id: string; label: string; from_ns: number; to_ns: number }[];
   /** What the faults cost, against a replay without them. */
   costs: { id: string; label: string; value: number; text: string; value_without_fault: number; text_without_fault: string }[];
+  /** Whether that replay still has the run's other faults. */
+  keeps_other_faults: boolean;
   /** What the replays without the faults have shown. */
   cause: string;
-  /** Whether the system allows the violation, and what prevents it. May be empty. */
+  /** Whether the system allows the violation, and what prevents the harm, or that no setting does. May be empty. */
   prevention: string;
-  /** The settings that prevent the violation, as overrides of `system.params`. */
+  /** The settings that remove at least half of the harm, as overrides of `system.params`. */
   fix: Record<string, unknown> | null;
   /** Those settings in words. Empty if there are none. */
   fix_label: string;

@@ -35,7 +35,7 @@ fn random_scenario(seed: u64) -> Scenario {
     let mut run = open_scenario(&scenario);
     advance(&mut run, SECOND);
     let mut nodes = run.frame().nodes;
-    nodes.retain(|node| node.is_present() && !node.is_client);
+    nodes.retain(|node| node.is_present() && !node.client);
     let kinds: Vec<&str> =
         FAULTS.into_iter().filter(|kind| no_op_reason(&scenario, kind).is_none()).collect();
     let fault = |number: usize| {
@@ -285,7 +285,7 @@ fn check(seed: u64) -> Result<(), String> {
 #[test]
 fn the_subject_is_the_worst_harm_its_numbers_are_true_and_its_fixes_work() {
     let seeds: Vec<u64> =
-        requested_seed().map_or_else(|| sample(0..sample_size(SCENARIOS)).collect(), |it| vec![it]);
+        requested_seed().map_or_else(|| sample(sample(0..sample_size(SCENARIOS))).collect(), |it| vec![it]);
     let (count, errors) = (seeds.len(), Mutex::new(Vec::new()));
     for_each_in_parallel(seeds, |seed| {
         let error = check(seed).err().inspect(|error| println!("{error}"));

@@ -181,6 +181,7 @@ impl Table<'_, '_> {
                 run.remedy().is_some(),
                 run.aftereffect().is_some(),
                 run.warnings().len(),
+                run.harm_kind(),
                 run.violated_seconds(),
             )
         });
@@ -263,6 +264,7 @@ impl Table<'_, '_> {
                 cell.outcome,
                 violates_guarantee,
                 !cell.warnings.is_empty(),
+                run(cell).and_then(FailureRun::harm_kind),
                 harshness,
             )
         };

@@ -11,6 +11,7 @@ use super::measure::JobRunner;
 use super::report::{FailureKind, Outcome, ViolatedGuarantee};
 use super::usage::Usage;
 use super::warm_ups::WarmUps;
+use crate::present::harm::HarmKind;
 
 /// A non-negative number in millionths.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -182,6 +183,9 @@ pub struct JobResult {
     pub(super) other_causes: Vec<Cause>,
     /// For a failure, its outcome and the seconds for which an objective was violated. A replay that gave up has none.
     pub(super) effect: Option<(Outcome, u64)>,
+    /// For a failure, the kind of its worst harm to the requests, and that harm in a sentence.
+    #[serde(default)]
+    pub(super) harm: Option<(HarmKind, String)>,
     #[serde(default)]
     pub(super) impact: Impact,
 }

@@ -22,6 +22,7 @@ use super::{endpoints, guarantees};
 use crate::check::grade::Grade;
 use crate::check::objectives::{format_value, measure, measure_all};
 use crate::i18n::text::{render_attribute, render_text, translate};
+use crate::present::harm::{Experience, HarmKind, Standard};
 use crate::run::design::{PAID_SHIPPED, Run, SpanKind, member_names, part_leader};
 use crate::run::experiment::{Experiment, Options};
 
@@ -35,7 +36,7 @@ const MIN_BACKLOG: f64 = 20.0;
 /// A [`Job`] in progress.
 pub struct JobRunner {
     key: Key,
-    experiment: Experiment,
+    experience: Experience,
     /// The time of the next sample. The first is a second before the end of the warm-up, and has only the leaders.
     next_sample: u64,
     samples: Samples,
@@ -138,7 +139,7 @@ impl JobRunner {
         let impact = failure.map(|run| ImpactMeter::new(run, &objectives)).unwrap_or_default();
         Ok(Self {
             key: job.key.clone(),
-            experiment,
+            experience: Experience::of(experiment),
             next_sample,
             samples: Samples { tallies, impact, leaders_before_failure: leaders, ..Samples::default() },
             max_violated_seconds: job.max_violated_seconds,
@@ -155,26 +156,31 @@ impl JobRunner {
     /// Runs about `budget_events` events at most. Returns the result once the job is done.
     pub fn advance(&mut self, budget_events: u64) -> Option<JobResult> {
         // A warm-up that other jobs share is saved 1 ns before it ends.
-        let saves_warm_up = self.shared.is_some() && self.next_sample == self.experiment.metrics().warm_up;
+        let saves_warm_up =
+            self.shared.is_some() && self.next_sample == self.experience.run.metrics().warm_up;
         let until = if saves_warm_up { self.next_sample - 1 } else { self.next_sample };
-        if !self.experiment.advance(until, budget_events).done {
+        if !self.experience.run.advance(until, budget_events).done {
             return None;
         }
         if saves_warm_up && let Some(scenario) = self.shared.take() {
-            self.warm_ups.keep(scenario, &self.experiment, &self.samples.leaders_before_failure);
+            self.warm_ups.keep(scenario, &self.experience.run, &self.samples.leaders_before_failure);
             return None;
         }
-        let run = self.experiment.design().expect("a review runs designs");
+        if matches!(self.key.case, Case::Failure(..)) {
+            self.experience.read_requests();
+        }
+        let run = self.experience.run.design().expect("a review runs designs");
         if run.now() < self.next_sample {
             // The run has hit one of the engine's limits.
             return Some(self.result(run, 0, &[]));
         }
-        let planned = (self.experiment.duration() - run.design().warm_up) / SECOND;
+        let planned = (self.experience.run.duration() - run.design().warm_up) / SECOND;
         let repaired_at =
             matches!(self.key.case, Case::Failure(..)).then(|| planned.saturating_sub(RECOVERY_SECONDS));
         self.next_sample += SECOND;
-        let leaders =
-            || member_names(&self.experiment).map(|name| part_leader(&self.experiment, name)).collect();
+        let leaders = || {
+            member_names(&self.experience.run).map(|name| part_leader(&self.experience.run, name)).collect()
+        };
         if run.now() < run.design().warm_up {
             self.samples.leaders_before_failure = leaders();
             return None;
@@ -188,7 +194,7 @@ impl JobRunner {
         let Some(repaired_at) = repaired_at.map(|at| at as usize) else {
             let is_surely_violated = *seconds >= MIN_SECONDS.max(planned / 4)
                 && tallies.iter().any(|tally| tally.is_surely_violated(planned))
-                && measure_all(&self.experiment).iter().any(|it| it.grade == Grade::Broken);
+                && measure_all(&self.experience.run).iter().any(|it| it.grade == Grade::Broken);
             return (is_surely_violated || *seconds >= planned).then(|| self.result(run, 0, &[]));
         };
         // A replay with a limit is judged from its first second, and any other run only after the repair.
@@ -215,7 +221,7 @@ impl JobRunner {
     }
 
     fn result(&self, run: Run<'_>, repaired_at: usize, assessments: &[Assessment]) -> JobResult {
-        let Self { experiment, samples, .. } = self;
+        let (experiment, samples) = (&self.experience.run, &self.samples);
         let verdicts = measure_all(experiment);
         let graded = |grade| verdicts.iter().filter(move |verdict| verdict.grade == grade);
         let violation = graded(Grade::Broken).next().map(|verdict| {
@@ -284,9 +290,17 @@ impl JobRunner {
             cause: causes.next(),
             other_causes: causes.collect(),
             effect,
+            harm: effect.and_then(|_| worst_harm(&self.experience, run.design().warm_up)),
             impact: samples.impact.impact(experiment, run, &violated_seconds),
         }
     }
+}
+
+/// The worst harm to the requests since the time `from` (ns), with its sentence.
+fn worst_harm(experience: &Experience, from: u64) -> Option<(HarmKind, String)> {
+    let standard = Standard::since(from);
+    let account = standard.account(experience);
+    account.service_harm().map(|harm| (harm.kind, account.describe(harm, standard.slow_after) + "."))
 }
 
 fn remedy(experiment: &Experiment) -> Option<PartRemedy> {

@@ -9,6 +9,7 @@ use super::subject::{Subject, is_any};
 use super::text::{message, millis, number, percent, share};
 use super::usage::Usage;
 use crate::i18n::text::translate;
+use crate::present::harm::HarmKind;
 
 /// The utilization from which a resource is called saturated.
 const OVERLOADED: f64 = 0.95;
@@ -41,6 +42,11 @@ impl FailureRun<'_> {
         self.result.effect.map_or(Outcome::Inconclusive, |(outcome, _)| outcome)
     }
 
+    /// The kind of its worst harm to the requests, if that has violated an objective.
+    pub(crate) fn harm_kind(&self) -> Option<HarmKind> {
+        self.result.harm.as_ref().filter(|_| self.violated_seconds() > 0).map(|(kind, _)| *kind)
+    }
+
     pub(crate) fn violated_seconds(&self) -> u64 {
         self.result.effect.map_or(0, |(_, seconds)| seconds)
     }
@@ -51,6 +57,9 @@ impl FailureRun<'_> {
             Outcome::Recovered | Outcome::NotRecovered => self.why_violated(),
             _ => vec![message("review-why-inconclusive")],
         };
+        // The cell gives the share of failed requests itself.
+        let outage = self.result.harm.as_ref().filter(|_| self.harm_kind() == Some(HarmKind::Outage));
+        sentences.extend(outage.map(|(_, sentence)| sentence.clone()));
         sentences.extend(self.result.lag_violation.clone());
         sentences.extend(self.warnings());
         sentences.extend(self.aftereffect().map(|(_, sentence)| sentence));

@@ -79,9 +79,13 @@ pub(super) fn is_about_data(result: &CheckResult) -> bool {
 impl Experience {
     /// Returns `None` if the scenario is invalid. The run is abandoned after `event_limit` events.
     pub(crate) fn open(scenario: &Scenario, event_limit: u64) -> Option<Self> {
-        let run = Experiment::open_with(scenario, Options::MEASURED).ok()?;
+        Some(Self { event_limit, ..Self::of(Experiment::open_with(scenario, Options::MEASURED).ok()?) })
+    }
+
+    /// Wraps a run that its owner advances. The owner has to call [`Self::read_requests`] for each simulated second.
+    pub(crate) fn of(run: Experiment) -> Self {
         let (requests, progress, violations, first_leader) = Default::default();
-        Some(Self { run, requests, logged: 0, progress, violations, first_leader, event_limit })
+        Self { run, requests, logged: 0, progress, violations, first_leader, event_limit: u64::MAX }
     }
 
     pub(crate) fn now(&self) -> u64 {
@@ -94,7 +98,6 @@ impl Experience {
 
     /// Moves on to `until`. Returns `None` if that takes too many events.
     pub(crate) fn advance(&mut self, until: u64) -> Option<()> {
-        self.requests.truncate(self.requests.partition_point(|request| !request.is_waiting));
         let faults = self.run.faults();
         let first_fault = faults.iter().map(|fault| fault.from).filter(|time| *time > 0).min();
         let edges = faults.iter().flat_map(|fault| [fault.from, fault.to]);
@@ -110,9 +113,7 @@ impl Experience {
             let limit = until.min(now + step.clamp(10 * MILLISECOND, max_step));
             now = changes.iter().copied().filter(|time| *time > now).fold(limit, u64::min);
             advance_within(&mut self.run, now, self.event_limit)?;
-            let log = &self.run.recorder.requests;
-            self.requests.extend(log.after(self.logged).filter_map(Request::ended));
-            self.logged = log.total();
+            self.read_requests();
             if first_fault == Some(now + 1) {
                 self.first_leader = self.run.leader();
             }
@@ -123,11 +124,24 @@ impl Experience {
                 self.progress.push((now, state));
             }
         }
-        let lists = &self.run.simulation.core().lists;
-        self.requests.extend(self.run.recorder.open_requests(lists).map(|(client, sent, is_write)| {
-            Request { sent, ended: now, client, is_write, has_failed: false, is_waiting: true }
-        }));
         Some(())
+    }
+
+    /// Adds the requests that have ended since the last call, and replaces those that are waiting.
+    pub(crate) fn read_requests(&mut self) {
+        let (recorder, ended) = (&self.run.recorder, self.run.now());
+        self.requests.truncate(self.requests.partition_point(|request| !request.is_waiting));
+        self.requests.extend(recorder.requests.after(self.logged).filter_map(Request::ended));
+        self.logged = recorder.requests.total();
+        let open = recorder.open_requests(&self.run.simulation.core().lists);
+        self.requests.extend(open.map(|(client, sent, is_write)| Request {
+            sent,
+            ended,
+            client,
+            is_write,
+            has_failed: false,
+            is_waiting: true,
+        }));
     }
 
     /// Checks the guarantees and invariants up to the cursor. Until then, an account has no wrong or lost data.

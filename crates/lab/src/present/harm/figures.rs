@@ -79,7 +79,8 @@ impl Figures {
         let lost = this.lost_writes().max(lost_writes::reported_writes(run, 0).count() as u64);
         this.violations.iter_mut().filter(|it| it.counts_lost_writes()).for_each(|it| it.amount = lost);
         this.anomalies = run.checks().violations().iter().filter(|(_, time)| *time >= from).count() as u64;
-        for &cost in narrator(run.instance()).map_or(&[][..], |narrator| narrator.costs) {
+        let narrator = (!run.recorder.samples.is_empty()).then(|| narrator(run.instance())).flatten();
+        for &cost in narrator.map_or(&[][..], |narrator| narrator.costs) {
             this.add_cost(experience, cost, from);
         }
         let output = this.costs.iter().find(|(cost, _)| matches!(cost, Cost::Output(_)));

@@ -16,6 +16,7 @@ mod work;
 
 use netsplit_sim::declare::Aspect;
 use netsplit_sim::small;
+use netsplit_sim::time::SECOND;
 use serde::{Deserialize, Serialize};
 
 use crate::check::period::Period;
@@ -164,6 +165,11 @@ pub(crate) fn exceeds(count: u64, usual: u64) -> bool {
 }
 
 impl Standard {
+    /// The standard without a run to compare with.
+    pub(crate) fn since(from: u64) -> Self {
+        Self { from, slow_after: SECOND, usual: None, routine_violations: Vec::new() }
+    }
+
     /// Measures a run from [`Self::from`] up to its cursor.
     pub(crate) fn account(&self, experience: &Experience) -> Account {
         let figures = Figures::new(experience, self.from, self.slow_after);

@@ -60,7 +60,7 @@ impl Assessment {
         let can_compare = !causes.is_empty() && !is_recorded;
         let has_others = all.iter().any(|origin| !causes.contains(origin));
         let actual = open(&[])?;
-        let standard = Standard { from, slow_after: 0, usual: None, routine_violations: Vec::new() };
+        let standard = Standard::since(from);
         let mut this = Self {
             scenario: without(&[]),
             baseline: (can_compare && has_others).then(|| open(causes)).flatten(),
