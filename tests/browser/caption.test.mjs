@@ -27,7 +27,8 @@ test('the caption names the wait and its setting, and "What happened" leads to a
   await verdict.getByText('Serving').waitFor();
   await caption.getByRole('button', { name: 'What happened' }).click();
   const report = page.getByRole('region', { name: 'What happened' });
-  await report.getByRole('heading', { name: /^Requests were back to normal [\d.]+ s after the fault/ }).waitFor();
+  await report.getByRole('heading', { name: /^No request succeeded for [\d.]+ s$/ }).waitFor();
+  await report.getByText(/Requests were back to normal [\d.]+ s after the fault/).waitFor();
   await report.getByRole('row', { name: /Slowest request/ }).waitFor();
   const replay = report.getByRole('button', { name: /^Replay with/ }).first();
   await replay.waitFor();

@@ -55,7 +55,6 @@ mod clients;
 mod context;
 mod reason;
 mod variation;
-mod what_if;
 
 use netsplit_sim::declare::Settings;
 use netsplit_sim::view::Text;
@@ -63,7 +62,6 @@ use netsplit_sim::view::Text;
 pub use context::NarrationContext;
 pub use reason::{Countdown, Decision, Progress, Reason, ReasonKind};
 pub use variation::Variation;
-pub use what_if::{Change, WhatIf};
 
 /// A system's explanations of itself. [`Capabilities::narrator`](crate::capabilities::Capabilities::narrator)
 /// registers it.

@@ -4,7 +4,7 @@ use netsplit_sim::declare::Aspect;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{Arg, Text};
 
-use super::{Variation, WhatIf};
+use super::Variation;
 
 /// The part that a [`Reason`] plays in an explanation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -88,8 +88,6 @@ pub struct Reason {
     pub tally: Option<(u64, u64)>,
     /// The id of the parameter behind the rule.
     pub setting: Option<String>,
-    /// The changes of settings that are worth a replay, the most promising first.
-    pub what_ifs: Vec<WhatIf>,
     /// The settings that could remove the harm that it does.
     pub variations: Vec<Variation>,
     /// The ids of the guarantees and invariants whose violations it explains.
@@ -107,7 +105,6 @@ impl Reason {
             countdowns: Vec::new(),
             tally: None,
             setting: None,
-            what_ifs: Vec::new(),
             variations: Vec::new(),
             explained_ids: &[],
         }
@@ -195,13 +192,6 @@ impl Reason {
     #[must_use]
     pub fn setting(self, id: impl Into<String>) -> Self {
         Self { setting: Some(id.into()), ..self }
-    }
-
-    /// Suggests other settings. They are offered only after a replay, and skipped if the run has them already.
-    #[must_use]
-    pub fn what_if(mut self, what_if: WhatIf) -> Self {
-        self.what_ifs.push(what_if.clone());
-        self.vary_together(what_if.changes.into_iter().map(|(id, _)| id))
     }
 
     /// Names a setting that matters here. The search for a fix tries both directions, several sizes and each option.
