@@ -52,6 +52,7 @@ explain-until-ends = { $which ->
    *[any] Nichts hilft, bis eine der Störungen { $names } endet.
  }
 explain-until-healed = Nichts hilft, bis die Partition endet.
+explain-client-timeout = Es hilft aber ein Timeout der Clients von { $new } statt { $old }.
 explain-algorithm = Algorithmus
 explain-setting-on = eingeschalteter Option „{ $setting }“
 explain-setting-off = ausgeschalteter Option „{ $setting }“

@@ -57,6 +57,7 @@ explain-until-ends = { $which ->
    *[any] Nothing helps until one of the faults { $names } ends.
  }
 explain-until-healed = Nothing helps until the partition heals.
+explain-client-timeout = What helps is a client timeout of { $new } instead of { $old }.
 explain-algorithm = Algorithm
 explain-setting-on = “{ $setting }” turned on
 explain-setting-off = “{ $setting }” turned off

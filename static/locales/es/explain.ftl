@@ -52,6 +52,7 @@ explain-until-ends = { $which ->
    *[any] Nada ayuda hasta que termine uno de los fallos { $names }.
  }
 explain-until-healed = Nada ayuda hasta que termine la partición.
+explain-client-timeout = Lo que ayuda es un timeout de los clientes de { $new } en lugar de { $old }.
 explain-algorithm = Algoritmo
 explain-setting-on = la opción «{ $setting }» activada
 explain-setting-off = la opción «{ $setting }» desactivada

@@ -140,10 +140,13 @@ impl Judge {
         let is_same_fault = scenario.faults.iter().all(|fault| fault.target.names_leader())
             || original.first_leader.is_none()
             || original.first_leader == changed.first_leader;
-        let ignored = |it: &Experience| it.run.diagnostics().ignored_settings().len();
+        // A value that the system ignores or warns about is bad advice.
+        let warnings = |it: &Experience| {
+            it.run.diagnostics().ignored_settings().len() + it.run.diagnostics().setting_warnings().len()
+        };
         let bar = if replay.amount <= Bar::Half.limit(self.amount) { Bar::Half } else { Bar::Quarter };
         if is_same_fault
-            && ignored(changed) <= ignored(original)
+            && warnings(changed) <= warnings(original)
             && !self.is_worse(&replay.account, &case.assessment.account)
         {
             Verdict::Works(Box::new(replay), bar)
