@@ -41,17 +41,17 @@ explain-fix-none = { $count ->
     [0] Das System nennt keine Einstellung, die hier helfen könnte.
    *[other] Die Wiederholungen fanden keine Einstellung, die diesen Schaden halbiert, ohne einen schlimmeren zu verursachen. Sie probierten andere Werte für { $settings }.
  }
-explain-until-back = { $which ->
-    [only] Nichts hilft, bis { $names } wieder läuft.
-    [all] Nichts hilft, bis { $names } wieder laufen.
-   *[any] Nichts hilft, bis einer der Knoten { $names } wieder läuft.
+explain-relief-back = { $which ->
+    [only] Es hilft aber, { $names } wieder in Betrieb zu nehmen.
+    [all] Es hilft aber, { $names } wieder in Betrieb zu nehmen.
+   *[any] Es hilft aber, einen der Knoten { $names } wieder in Betrieb zu nehmen.
  }
-explain-until-ends = { $which ->
-    [only] Nichts hilft, bis die Störung { $names } endet.
-    [all] Nichts hilft, bis die Störungen { $names } enden.
-   *[any] Nichts hilft, bis eine der Störungen { $names } endet.
+explain-relief-ends = { $which ->
+    [only] Es hilft aber, die Störung { $names } zu beenden.
+    [all] Es hilft aber, die Störungen { $names } zu beenden.
+   *[any] Es hilft aber, eine der Störungen { $names } zu beenden.
  }
-explain-until-healed = Nichts hilft, bis die Partition endet.
+explain-relief-healed = Es hilft aber, die Partition zu beenden.
 explain-client-timeout = Es hilft aber ein Timeout der Clients von { $new } statt { $old }.
 explain-algorithm = Algorithmus
 explain-setting-on = eingeschalteter Option „{ $setting }“

@@ -1,4 +1,7 @@
-harm-clients = { $count } Clients
+harm-clients = { $count ->
+    [one] einem Client
+   *[other] { $count } Clients
+ }
 harm-lost-writes = { $count ->
     [one] Ein bestätigter Schreibvorgang ging verloren
    *[other] { $count } bestätigte Schreibvorgänge gingen verloren
@@ -34,7 +37,7 @@ harm-work-stalled-ongoing = Das System stockt seit etwa { $time }
 harm-work-degraded = Das System war etwa { $time } lang eingeschränkt
 harm-work-degraded-ongoing = Das System ist seit etwa { $time } eingeschränkt
 harm-work-late = Die Arbeit war etwa { $time } später fertig
-harm-work-behind = Die Arbeit liegt etwa { $time } zurück
+harm-work-behind = Das System erledigte weniger Arbeit als ohne die Störung
 
 harm-end-normal = { $form ->
     [after] { $time } nach der Störung liefen die Anfragen wieder normal

@@ -46,17 +46,17 @@ explain-fix-none = { $count ->
     [0] The system names no setting that could help here.
    *[other] The replays found no setting that removes half of this harm without causing a worse one. They tried other values for { $settings }.
  }
-explain-until-back = { $which ->
-    [only] Nothing helps until { $names } is back.
-    [all] Nothing helps until { $names } are back.
-   *[any] Nothing helps until one of { $names } is back.
+explain-relief-back = { $which ->
+    [only] What helps is to bring { $names } back.
+    [all] What helps is to bring { $names } back.
+   *[any] What helps is to bring one of { $names } back.
  }
-explain-until-ends = { $which ->
-    [only] Nothing helps until the fault { $names } ends.
-    [all] Nothing helps until the faults { $names } end.
-   *[any] Nothing helps until one of the faults { $names } ends.
+explain-relief-ends = { $which ->
+    [only] What helps is to end the fault { $names }.
+    [all] What helps is to end the faults { $names }.
+   *[any] What helps is to end one of the faults { $names }.
  }
-explain-until-healed = Nothing helps until the partition heals.
+explain-relief-healed = What helps is to heal the partition.
 explain-client-timeout = What helps is a client timeout of { $new } instead of { $old }.
 explain-algorithm = Algorithm
 explain-setting-on = “{ $setting }” turned on

@@ -2,7 +2,10 @@
 
 ## The harm. $scope is "all", "writes", "reads" or "clients", and $clients lists those.
 
-harm-clients = { $count } clients
+harm-clients = { $count ->
+    [one] one client
+   *[other] { $count } clients
+ }
 harm-lost-writes = { $count ->
     [one] An acknowledged write was lost
    *[other] { $count } acknowledged writes were lost
@@ -38,7 +41,7 @@ harm-work-stalled-ongoing = The system has been stalled for about { $time }
 harm-work-degraded = The system was degraded for about { $time }
 harm-work-degraded-ongoing = The system has been degraded for about { $time }
 harm-work-late = The work finished about { $time } late
-harm-work-behind = The work has fallen behind by about { $time }
+harm-work-behind = The system got less work done than without the fault
 
 ## How things ended. $form is "after" if $time counts from the fault, and "at" if it is a time in the run.
 

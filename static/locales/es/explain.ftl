@@ -41,17 +41,17 @@ explain-fix-none = { $count ->
     [0] El sistema no indica ningún ajuste que pueda ayudar aquí.
    *[other] Las repeticiones no encontraron ningún ajuste que elimine la mitad de este daño sin causar uno peor. Probaron otros valores de { $settings }.
  }
-explain-until-back = { $which ->
-    [only] Nada ayuda hasta que vuelva { $names }.
-    [all] Nada ayuda hasta que vuelvan { $names }.
-   *[any] Nada ayuda hasta que vuelva uno de los nodos { $names }.
+explain-relief-back = { $which ->
+    [only] Lo que ayuda es que vuelva { $names }.
+    [all] Lo que ayuda es que vuelvan { $names }.
+   *[any] Lo que ayuda es que vuelva uno de los nodos { $names }.
  }
-explain-until-ends = { $which ->
-    [only] Nada ayuda hasta que termine el fallo { $names }.
-    [all] Nada ayuda hasta que terminen los fallos { $names }.
-   *[any] Nada ayuda hasta que termine uno de los fallos { $names }.
+explain-relief-ends = { $which ->
+    [only] Lo que ayuda es terminar el fallo { $names }.
+    [all] Lo que ayuda es terminar los fallos { $names }.
+   *[any] Lo que ayuda es terminar uno de los fallos { $names }.
  }
-explain-until-healed = Nada ayuda hasta que termine la partición.
+explain-relief-healed = Lo que ayuda es terminar la partición.
 explain-client-timeout = Lo que ayuda es un timeout de los clientes de { $new } en lugar de { $old }.
 explain-algorithm = Algoritmo
 explain-setting-on = la opción «{ $setting }» activada

@@ -1,4 +1,7 @@
-harm-clients = { $count } clientes
+harm-clients = { $count ->
+    [one] un cliente
+   *[other] { $count } clientes
+ }
 harm-lost-writes = { $count ->
     [one] Se perdió una escritura confirmada
    *[other] Se perdieron { $count } escrituras confirmadas
@@ -34,7 +37,7 @@ harm-work-stalled-ongoing = El sistema lleva unos { $time } atascado
 harm-work-degraded = El sistema estuvo degradado unos { $time }
 harm-work-degraded-ongoing = El sistema lleva unos { $time } degradado
 harm-work-late = El trabajo terminó con unos { $time } de retraso
-harm-work-behind = El trabajo lleva unos { $time } de retraso
+harm-work-behind = El sistema hizo menos trabajo que sin el fallo
 
 harm-end-normal = { $form ->
     [after] Las peticiones volvieron a la normalidad { $time } después del fallo

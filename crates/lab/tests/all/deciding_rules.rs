@@ -38,7 +38,7 @@ fn an_explanation_names_the_deciding_rule() {
             &["needs both members that hold data", "Write concern Majority → 1"],
             &["on the conditions"],
         ),
-        case("zookeeper-partition", &["syncLimit × tickTime = 5 × 2 s", "syncLimit 5 → 2"], &[]),
+        case("zookeeper-partition", &["syncLimit × tickTime = 5 × 2 s", "syncLimit 5 → 1"], &[]),
         case("redis-two-masters", &["No majority of masters is left"], &["CLUSTER NODES"]),
         case(
             "least-connections-crash",
@@ -54,7 +54,7 @@ fn an_explanation_names_the_deciding_rule() {
         case("search-pause", &["the root waits until the client gives up"], &["Cancel"]),
         case("dynamo-disks", &["Replicas (N) 3 → 4"], &["Buffer in memory"]),
         case("rabbit-disk-full", &["This gives up durability"], &[]),
-        case("cassandra-restart", &["write ONE → QUORUM, read ONE → QUORUM"], &["ightweight"]),
+        case("cassandra-restart", &["write ONE → QUORUM, read ONE → QUORUM"], &[]),
         Case {
             question: Question::Request(9),
             ..case("maglev-refused", &["b2 refuses connections"], &["lb1 refused"])
@@ -115,5 +115,5 @@ fn lost_writes_come_first_although_they_were_written_before_the_fault() {
 #[test]
 fn an_outage_is_not_cut_short_by_the_last_replies_before_it() {
     let text = leader_outage("spanner", "12s");
-    assert!(text.contains("No request has succeeded for 8."), "{text}");
+    assert!(text.contains("No request succeeded for 8."), "{text}");
 }

@@ -30,6 +30,7 @@ mod frames;
 mod gallery;
 mod group_commit;
 mod guarantees;
+mod harm;
 mod inspector;
 mod instances;
 mod intervals;

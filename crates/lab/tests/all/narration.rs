@@ -173,10 +173,9 @@ fn a_what_if_is_measured_and_names_its_price() {
     assert!(what_if.helps && !what_if.trade_off.is_empty() && original.what_if.len() <= 2, "{original}");
     assert_eq!(what_if.changes[0].setting.name, "broker.session.timeout.ms");
     let replayed = report(&what_if.applied_to(&scenario).expect("valid"), &Question::LastFault, 20 * SECOND);
-    assert!(
-        what_if.effect.starts_with(&replayed.headline) && replayed.headline != original.headline,
-        "{original}\n{replayed}"
-    );
+    let [before, after] =
+        [&original, &replayed].map(|it| it.headline.split_once(" for ").expect("an outage").1);
+    assert!(what_if.effect.contains(&format!("{after} instead of {before}")), "{original}\n{replayed}");
 }
 
 #[test]

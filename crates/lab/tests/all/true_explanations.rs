@@ -96,10 +96,18 @@ impl Facts {
         }
         let mut results = run.checks().results(1_000_000);
         let declared = run.report().verdicts;
+        let is_about_liveness = |id: &str| {
+            let mut ties = run.instance().algorithm().invariants.iter().filter(|tie| tie.id == id);
+            id == "every_key_reached"
+                || ties.any(|tie| {
+                    declared.iter().any(|it| it.promise == tie.promise && json!(it.aspect) == "liveness")
+                })
+        };
         results.retain(|result| {
             let aspect = serde_json::to_value(result.aspect).expect("JSON");
             !matches!(result.grade, Grade::Kept | Grade::Undecided)
                 && !["liveness", "objective"].iter().any(|it| aspect == *it)
+                && !is_about_liveness(&result.id)
                 && (aspect == "invariant" || declared.iter().any(|verdict| verdict.promise == result.id))
         });
         Self { requests, violations: results.into_iter().map(|it| (it.id, it.number.max(1))).collect() }

@@ -1,5 +1,6 @@
 //! The chips above the map, which show a system's key settings, and the menu of each.
 
+use netsplit_lab::catalog::products::name_in;
 use netsplit_lab::i18n::labels::param_zero;
 use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::scenario::catalogue::{ParamDecl, ParamKind};
@@ -17,7 +18,7 @@ use crate::session::intent::ui::UiMsg;
 use crate::session::menu::{MenuBody, item, item_list, menu_button, radio_item, separator};
 use crate::session::run::model::Run;
 use crate::session::settings::difference::{Difference, comparable_params};
-use crate::session::settings::key::{is_descriptive, key_settings, product_names, real_name};
+use crate::session::settings::key::{is_descriptive, key_settings};
 use crate::session::settings::params::{self, Section};
 use crate::ui::util::format;
 use crate::ui::widgets::dom::{El, el, fragment};
@@ -40,8 +41,7 @@ impl KeySetting {
             return Some(Self { decl: node_count_decl(algorithm), value, real_name: None });
         };
         let decl = algorithm.params.iter().find(|decl| decl.id == *id)?.clone();
-        let names = product_names(&run.catalog, &run.scenario);
-        let real_name = real_name(&names, id).filter(|name| is_descriptive(name)).map(str::to_owned);
+        let real_name = name_in(&run.scenario, id).filter(|name| is_descriptive(name)).map(str::to_owned);
         Some(Self { value: params::get(&run.scenario, Section::System, &decl), decl, real_name })
     }
 

@@ -4,6 +4,7 @@
 //! `app::shell::island`), which keeps the value of a slider during a drag.
 
 use netsplit_lab::catalog::advice::{Advice, advice};
+use netsplit_lab::catalog::products::name_in;
 use netsplit_lab::i18n::text::{lookup, raw_message, translate, translate_count};
 use netsplit_lab::scenario::Duration;
 use netsplit_lab::scenario::catalogue::{AlgorithmDecl, Control, ParamDecl, ParamKind, PresetValueDecl};
@@ -17,7 +18,7 @@ use crate::session::course::model::Setting;
 use crate::session::intent::Intent;
 use crate::session::intent::setup::SetupMsg;
 use crate::session::settings::design::declared_params;
-use crate::session::settings::key::{product_names, real_name};
+use crate::session::settings::key::product_names;
 use crate::session::settings::params::{self, Section};
 use crate::session::settings::presets;
 use crate::ui::widgets::controls::{dropdown, input_value, option};
@@ -408,7 +409,7 @@ impl<'a> SetupPanel<'a> {
             dispatch.emit(SetupMsg::SetParam { section, id: id.clone(), value }.into())
         });
         let value = params::get(&self.props.scenario, section, decl);
-        let real_name = real_name(&self.names, &decl.id).filter(|_| section == Section::System);
+        let real_name = name_in(&self.props.scenario, &decl.id).filter(|_| section == Section::System);
         let (key, draft, on_drag) = (format!("{}.{}", section as u8, decl.id), self.draft, self.on_drag);
         let control = param_control(ParamControl { decl, real_name, value, key, on_change, draft, on_drag });
         let advice = self.advice.iter().find(|advice| section != Section::Network && advice.param == decl.id);

@@ -10,6 +10,8 @@ use crate::check::promises::{CheckResult, DEFAULT_STEP_BUDGET, PropertyKind, vio
 use crate::present::narration::reasons::current_reasons;
 use crate::present::narration::service::progress;
 use crate::run::experiment::{Experiment, Options};
+use crate::run::instance::Instance;
+use crate::run::monitors::unreachable_keys::EVERY_KEY_REACHED;
 use crate::run::recording::latency::{BUCKET_DIGITS, LatencyHistogram};
 use crate::run::recording::metrics::EndedRequest;
 use crate::run::recording::stalls::long_wait_threshold;
@@ -72,8 +74,20 @@ pub(crate) struct Experience {
     event_limit: u64,
 }
 
-pub(super) fn is_about_data(result: &CheckResult) -> bool {
-    !matches!(result.aspect, PropertyKind::Objective | PropertyKind::Promise(Aspect::Liveness))
+/// Whether a violation concerns data. That of an objective does not, nor that of a guarantee or an invariant of liveness.
+pub(crate) fn is_about_data(run: &Experiment, result: &CheckResult) -> bool {
+    let serves_liveness = |instance: &Instance| {
+        let mut ties =
+            instance.algorithm().invariants.iter().filter(|tie| instance.qualify(tie.id) == result.id);
+        let is_liveness =
+            |id| instance.promises().iter().any(|it| it.id == id && it.aspect == Aspect::Liveness);
+        instance.qualify(EVERY_KEY_REACHED) == result.id || ties.any(|tie| is_liveness(tie.promise))
+    };
+    match result.aspect {
+        PropertyKind::Objective | PropertyKind::Promise(Aspect::Liveness) => false,
+        PropertyKind::Promise(_) => true,
+        PropertyKind::Invariant => !run.instances().iter().any(serves_liveness),
+    }
 }
 
 impl Experience {
@@ -148,7 +162,7 @@ impl Experience {
     pub(crate) fn grade(&mut self) {
         while !self.run.run_checker(u64::MAX) {}
         self.violations = violations(&self.run, None, DEFAULT_STEP_BUDGET);
-        self.violations.retain(is_about_data);
+        self.violations.retain(|result| is_about_data(&self.run, result));
     }
 
     pub(crate) fn violated_ids(&self) -> Vec<String> {

@@ -74,7 +74,8 @@ impl Figures {
         this.totals = Totals { succeeded: run.tally().ok, failed: run.tally().failed, has_written };
         this.median = latencies.quantile(0.5).map(|ms| (ms * 1e6) as u64);
         this.longest_gaps = longest_gaps(requests, period);
-        this.violations = experience.violations.iter().map(Harm::of_violation).collect();
+        this.violations =
+            experience.violations.iter().map(|result| Harm::of_violation(run, result)).collect();
         // A lost write stays lost even if a later one overwrites its key, which the final state no longer shows.
         let lost = this.lost_writes().max(lost_writes::reported_writes(run, 0).count() as u64);
         this.violations.iter_mut().filter(|it| it.counts_lost_writes()).for_each(|it| it.amount = lost);

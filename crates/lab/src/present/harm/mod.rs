@@ -21,8 +21,9 @@ use serde::{Deserialize, Serialize};
 
 use crate::check::period::Period;
 use crate::check::promises::CheckResult;
+use crate::run::experiment::Experiment;
 use crate::run::monitors::lost_writes::{ACKED_WRITES_SURVIVE, DURABLE};
-pub(crate) use experience::{Experience, Request};
+pub(crate) use experience::{Experience, Request, is_about_data};
 pub(crate) use figures::{Figures, series_id};
 use outage::{Outage, Scope};
 pub(crate) use recovery::{Convergence, Recovery};
@@ -68,7 +69,8 @@ pub struct Harm {
     /// The number of violations, failed requests or slow requests, or the length of an outage (ns). For work, it is the time
     /// lost (ns).
     pub amount: u64,
-    /// Its start and its end (ns). One that still goes on ends with the period that was looked at.
+    /// Its start and its end (ns). One that still goes on ends with the period that was looked at. For a violation, both
+    /// are the time of its first occurrence.
     pub from_ns: u64,
     pub to_ns: u64,
     pub is_ongoing: bool,
@@ -87,9 +89,9 @@ impl Harm {
     }
 
     /// The harm of a violated guarantee, invariant or objective.
-    pub(crate) fn of_violation(result: &CheckResult) -> Self {
+    pub(crate) fn of_violation(run: &Experiment, result: &CheckResult) -> Self {
         let kind = match result.aspect() {
-            _ if !experience::is_about_data(result) => HarmKind::Failures,
+            _ if !is_about_data(run, result) => HarmKind::Failures,
             Some(Aspect::Durability) => HarmKind::LostData,
             _ if result.id == ACKED_WRITES_SURVIVE => HarmKind::LostData,
             _ => HarmKind::WrongData,

@@ -7,7 +7,7 @@
 
 mod caption;
 pub(crate) mod common;
-mod quiet_faults;
+pub(crate) mod quiet_faults;
 pub(crate) mod reasons;
 pub(crate) mod service;
 pub(crate) mod statement;

@@ -13,7 +13,7 @@ use crate::run::experiment::Experiment;
 const MIN_AGE: u64 = 500 * MILLISECOND;
 
 /// Describes the newest fault that still applies. A design has its diagnosis instead.
-pub(super) fn quiet_fault(experiment: &Experiment) -> Option<RunReason> {
+pub(crate) fn quiet_fault(experiment: &Experiment) -> Option<RunReason> {
     if experiment.capabilities.traces_requests {
         return None;
     }

@@ -87,7 +87,7 @@ fn harm_of(
             let is_stall = violation.is_stall && !Objective::is_id(id) && !runs_user_code(run);
             let known = account.harms.iter().find(|harm| harm.promise.as_ref() == Some(id));
             let measured = account.service_harm().filter(|_| is_stall).or(known).cloned();
-            measured.or_else(|| Some(Harm::of_violation(&grade(run, id)?)))
+            measured.or_else(|| Some(Harm::of_violation(run, &grade(run, id)?)))
         }
         Subject::Request(_) if *question != Question::Worst => account
             .harms

@@ -289,7 +289,7 @@ fn is_about_another_request(note: &Text, requests: &[(u64, u32)]) -> bool {
     !requests.is_empty() && !requests.iter().any(is_named)
 }
 
-fn overlap(episode: &Episode, from: u64, to: u64) -> u64 {
+pub(super) fn overlap(episode: &Episode, from: u64, to: u64) -> u64 {
     episode.to.min(to).saturating_sub(episode.from.max(from))
 }
 

@@ -55,14 +55,12 @@ pub(super) fn phases(incident: &Incident, account: &Account, faults: Vec<FaultBl
     for (to_ns, id, own_name) in events {
         let from_ns = phases.last().map_or(window.from, |last| last.to_ns);
         // A second round of detection or election belongs to the phase that it prolongs, unless that is the fault itself.
-        let is_repeated = phases.iter().any(|phase| phase.id == id);
+        let label = own_name.unwrap_or_else(|| translate(&format!("report-phase-{id}"), &[]));
+        let is_repeated = phases.iter().any(|phase| phase.label == label);
         match phases.last_mut() {
             Some(last) if is_repeated && (last.id != "fault" || id == "fault") => last.to_ns = to_ns,
             _ if from_ns == to_ns => {}
-            _ => {
-                let label = own_name.unwrap_or_else(|| translate(&format!("report-phase-{id}"), &[]));
-                phases.push(Phase { id: id.to_owned(), label, from_ns, to_ns });
-            }
+            _ => phases.push(Phase { id: id.to_owned(), label, from_ns, to_ns }),
         }
     }
     phases

@@ -11,10 +11,10 @@ use netsplit_sim::{NodeId, small};
 use super::assessment::Assessment;
 use super::case::{load_run, numbered_faults};
 use super::costs::is_costly;
-use super::incident::{Incident, most_telling};
+use super::incident::{Incident, most_telling, overlap};
 use super::observed::{Episode, Observed};
 use super::subject::{assess_all, origins_of};
-use super::summary::ending_step;
+use super::summary::{ending_step, violation};
 use super::{Ending, Step};
 use crate::catalog::ids::FaultType;
 use crate::catalog::no_op_faults::no_op_reason;
@@ -24,6 +24,7 @@ use crate::i18n::numbers::format_time;
 use crate::i18n::text::translate;
 use crate::present::harm::{Account, HarmKind, Operations, Recovery};
 use crate::present::narration::common::is_fallback;
+use crate::present::narration::quiet_faults::quiet_fault;
 use crate::present::narration::reasons::RunReason;
 use crate::present::narration::statement::render_reason;
 use crate::run::experiment::Experiment;
@@ -79,6 +80,9 @@ pub(super) fn report(
     });
     steps.extend(reactions.iter().map(|it| reaction_step(incident, it)));
     steps.extend(end_of_outage(&overall).map(|time| resumption_step(&overall, time)));
+    let wrong_data = assessment.account.harms.first().filter(|harm| !harm.counts_lost_writes());
+    let wrong_data = wrong_data.and_then(|harm| violation(&assessment.actual.run, harm));
+    steps.extend(wrong_data.map(|violation| violation.step));
     let is_uneventful = reactions.is_empty() && overall.harms.is_empty();
     let ending = match (open_wait, tolerated) {
         (Some(wait), _) => {
@@ -149,17 +153,18 @@ fn deciding_episode<'a>(
     open: Option<&'a Episode>,
     tolerated: Option<&'a Episode>,
 ) -> Option<&'a Episode> {
+    let harm = assessment.account.service_harm();
     let longest = |kind| {
-        chain
-            .iter()
-            .copied()
-            .rev()
-            .filter(|it| it.kind() == kind)
-            .max_by_key(|it| (!is_fallback(it.first.id()), it.to - it.from))
+        // A wait that explains wrong data says nothing about failed requests.
+        let waits = chain.iter().copied().rev().filter(|it| it.kind() == kind);
+        waits.max_by_key(|it| {
+            let length = harm.map_or(it.to - it.from, |harm| overlap(it, harm.from_ns, harm.to_ns));
+            (harm.is_none() || it.first.reason.explained_ids.is_empty(), !is_fallback(it.first.id()), length)
+        })
     };
     let decision = |wanted| chain.iter().copied().find(|it| it.kind() == ReasonKind::Decision(wanted));
     let open_blocking = open.filter(|it| it.kind() == ReasonKind::Blocking);
-    let episode = match assessment.account.service_harm() {
+    let episode = match harm {
         _ if has_given_up(&assessment.account) => {
             chain.iter().copied().rfind(|it| it.kind() == ReasonKind::Decision(Decision::Discard))
         }
@@ -250,6 +255,13 @@ fn no_reaction_step(
     let (figures, usual) = (&assessment.account.figures, assessment.standard.usual.as_ref());
     let is_as_fast =
         figures.requests > 0 && usual.is_some_and(|it| it.total_latency == figures.total_latency);
+    if is_about(&[FaultType::Slow])
+        && !is_as_fast
+        && let Some(reason) = quiet_fault(&incident.observed.run)
+        && reason.reason.nodes.first().is_some_and(|node| targets.contains(&NodeId(*node)))
+    {
+        return incident.draft(incident.observed.window.from, &reason);
+    }
     let id = if faults.iter().all(|fault| fault.no_effect) {
         "report-no-target"
     } else if is_about(&[FaultType::DiskStalled, FaultType::DiskFull]) && is_diskless {

@@ -1,6 +1,6 @@
 //! Finds the violation, the failed request or the fault that a question is about, and assesses its harm.
 
-use netsplit_sim::declare::Aspect;
+use netsplit_scenario::design::Objective;
 use netsplit_sim::small;
 
 use super::Question;
@@ -11,13 +11,14 @@ use crate::batch::search::{SearchError, check_known};
 use crate::check::consistency::LINEARIZABLE;
 use crate::check::grade::Grade;
 use crate::check::promises::{CheckResult, DEFAULT_STEP_BUDGET, violations};
-use crate::present::harm::{Harm, HarmKind, Request};
+use crate::present::harm::{Harm, HarmKind, Request, is_about_data};
 use crate::run::experiment::Experiment;
 use crate::run::timeline::entry::Origin;
 use crate::run::timeline::faults::FaultBlock;
 use crate::teach::counterexample::faults::effective_origins;
 use crate::teach::counterexample::violated_part;
 use crate::teach::counterexample::violation::{Violation, grade, marks};
+use crate::teach::runs_user_code;
 
 pub(super) enum Subject {
     /// `part` is the part of a design that the guarantee `id` belongs to.
@@ -77,9 +78,13 @@ fn find_worst(run: &Experiment) -> Result<(Subject, Assessment), SearchError> {
     let is_harm = |result: &CheckResult| harms.iter().any(|harm| harm.promise.as_ref() == Some(&result.id));
     // What the system allows, and what the faults have not caused, is the subject only if nothing else went wrong.
     let is_minor = |result: &CheckResult| result.grade != Grade::Broken && !is_harm(result);
-    results.retain(|it| !is_minor(it) || (harms.is_empty() && it.aspect() != Some(Aspect::Liveness)));
+    results.retain(|it| !is_minor(it) || (harms.is_empty() && is_about_data(run, it)));
+    // A failed request says more than the liveness that it violates, but not about the user's code or an objective.
+    let speaks_for_itself =
+        |it: &CheckResult| is_about_data(run, it) || Objective::is_id(&it.id) || runs_user_code(run);
+    results.retain(|it| assessment.account.service_harm().is_none() || speaks_for_itself(it));
     small::sort_by_key(&mut results, |result| {
-        let rank = u32::MAX - Harm::of_violation(result).kind as u32;
+        let rank = u32::MAX - Harm::of_violation(run, result).kind as u32;
         small::sort_key([u32::from(is_minor(result)), rank])
     });
     if let Some(result) = results.first() {

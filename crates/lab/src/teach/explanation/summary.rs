@@ -11,6 +11,7 @@ use crate::present::harm::{Account, Convergence, Harm, Recovery};
 use crate::run::experiment::Experiment;
 use crate::run::timeline::faults::fault_in_words;
 use crate::teach::counterexample::draft::{Draft, Topic, join_list};
+use crate::teach::counterexample::violated_part;
 use crate::teach::counterexample::violation::Violation;
 
 /// Describes the worst harm, without a period.
@@ -39,10 +40,20 @@ pub(super) fn service_headline(assessment: &Assessment) -> String {
 }
 
 fn describe(assessment: &Assessment, harm: &Harm) -> String {
-    let id = harm.promise.as_deref().filter(|_| !harm.counts_lost_writes());
-    let violation = id.and_then(|id| Violation::find(&assessment.actual.run, id));
+    let violation = violation(&assessment.actual.run, harm).filter(|_| !harm.counts_lost_writes());
     violation
         .map_or_else(|| assessment.account.describe(harm, assessment.standard.slow_after), |it| it.outcome)
+}
+
+/// The first occurrence of a harm that is a violation.
+pub(super) fn violation(run: &Experiment, harm: &Harm) -> Option<Violation> {
+    let (part, own_id) = violated_part(run, harm.promise.as_ref()?);
+    Violation::find(part.as_ref().unwrap_or(run), own_id)
+}
+
+/// Replicas that agree on wrong data have not recovered.
+fn convergence(assessment: &Assessment, overall: &Account) -> Option<Convergence> {
+    overall.convergence.filter(|_| !assessment.account.harms.iter().any(Harm::is_about_data))
 }
 
 /// The start of the faults in the period (ns), if they all began together.
@@ -59,7 +70,7 @@ pub(super) fn outcome(assessment: &Assessment, headline: &str) -> String {
     let sentences = [
         Some(service_headline(assessment)).filter(|harm| !harm.is_empty() && harm != headline),
         overall.describe_recovery(common_start(assessment)),
-        overall.convergence.map(Convergence::describe),
+        convergence(assessment, &overall).map(Convergence::describe),
     ];
     Vec::from_iter(sentences.into_iter().flatten()).join(". ")
 }
@@ -73,13 +84,14 @@ pub(super) fn ending_step(run: &Experiment, assessment: &Assessment, latest: u64
         Recovery::At(time) | Recovery::Unknown(time) => time,
         Recovery::Pending(_) => until,
     };
-    let converged_at = overall.convergence.map_or(0, |convergence| match convergence {
+    let converged_at = convergence(assessment, &overall).map_or(0, |convergence| match convergence {
         Convergence::Agreed(time) | Convergence::CaughtUp(time) => time,
         Convergence::Pending => until,
     });
+    let at = latest.max(recovered_at).max(converged_at);
     let sentences = [
-        overall.describe_recovery(common_start(assessment)),
-        overall.convergence.map(Convergence::describe),
+        overall.describe_recovery(common_start(assessment).filter(|_| at == recovered_at)),
+        convergence(assessment, &overall).map(Convergence::describe),
         data.map(|harm| translate("report-end-lost", &[("count", harm.amount.to_string())])),
     ];
     let sentence = Vec::from_iter(sentences.into_iter().flatten()).join(". ");
@@ -87,17 +99,14 @@ pub(super) fn ending_step(run: &Experiment, assessment: &Assessment, latest: u64
         _ if sentence.is_empty() => return None,
         Recovery::Pending(_) => Topic::Violation,
         _ if data.is_some() => Topic::Violation,
-        _ if overall.convergence == Some(Convergence::Pending) => Topic::Reason(ReasonKind::Degrading),
+        _ if assessment.account.harms.iter().any(Harm::is_about_data) => Topic::Evidence,
+        _ if convergence(assessment, &overall) == Some(Convergence::Pending) => {
+            Topic::Reason(ReasonKind::Degrading)
+        }
         Recovery::Unknown(_) => Topic::Evidence,
         _ => Topic::Recovery,
     };
-    let step = Draft::new(
-        latest.max(recovered_at).max(converged_at),
-        topic,
-        sentence + ".",
-        String::new(),
-        Vec::new(),
-    );
+    let step = Draft::new(at, topic, sentence + ".", String::new(), Vec::new());
     let earlier = if overall.is_ongoing() { earlier_faults(run, assessment) } else { String::new() };
     Some(Draft { detail: earlier, ..step })
 }

@@ -8,7 +8,7 @@ use netsplit_protocols::parts::narration::Variation;
 use netsplit_protocols::registry;
 use netsplit_scenario::Params;
 use netsplit_scenario::catalogue::{Control, ParamDecl, ParamKind};
-use netsplit_sim::declare::Promise;
+use netsplit_sim::declare::{Aspect, Promise};
 use netsplit_sim::small;
 
 use super::values::{Change, changes, steps};
@@ -70,10 +70,21 @@ pub(super) fn list(
         let script_fix = run.capabilities.script.and_then(|_| Fix::find(run, id)).map(|fix| fix.params);
         script_fix.into_iter().for_each(|params| add(params, None, 1));
     }
+    let is_duration =
+        |id: &String| settings.iter().any(|it| it.id == *id && matches!(it.kind, ParamKind::Duration { .. }));
+    let is_timing = |params: &Params| params.keys().all(is_duration);
     for (index, (rank, reason)) in reasons.iter().enumerate() {
         for Change { params, size } in reason.reason.variations.iter().flat_map(|it| changes(it, settings)) {
-            let gives_guarantee = guarantee.as_ref().is_some_and(|it| it.is_improved_by(&params));
-            add(params, Some(index), if gives_guarantee { size / 10 } else { size + rank * RANK_SIZE });
+            let order = match &guarantee {
+                Some(guarantee) if guarantee.is_improved_by(&params) || guarantee.gains_another(&params) => {
+                    size / 10
+                }
+                // Other timing avoids a violation only for a fault of this length, unless the rule is about that timing.
+                Some(_) if is_timing(&params) && *rank > 1 => continue,
+                Some(_) if is_timing(&params) => size + (rank + 2) * RANK_SIZE,
+                _ => size + rank * RANK_SIZE,
+            };
+            add(params, Some(index), order);
         }
     }
     story_fix(run, settings).into_iter().for_each(|params| add(params, None, RANK_SIZE));
@@ -177,6 +188,12 @@ impl<'a> Guarantee<'a> {
             promise_implying(&self.promises, self.id)
                 .is_none_or(|old| old.assuming.iter().any(|condition| !new.assuming.contains(condition)))
         })
+    }
+
+    /// Whether the system gives some other guarantee about data only after these changes.
+    fn gains_another(&self, changes: &Params) -> bool {
+        let is_new = |it: &Promise| it.promised && promise_implying(&self.promises, it.id).is_none();
+        self.promises_with(changes).iter().any(|it| it.aspect != Aspect::Liveness && is_new(it))
     }
 
     /// The smallest changes that improve it: of one setting, or else of one key setting and another.

@@ -41,6 +41,8 @@ const MAX_AFTER_FIX: usize = 12;
 /// The search also stops after this many times the events of the run, plus [`EXTRA_EVENTS`].
 const MAX_EVENT_RATIO: u64 = 15;
 const EXTRA_EVENTS: u64 = 1_500_000;
+/// A fix is complete if it leaves at most one part in this many of the harm.
+const NEGLIGIBLE_SHARE: u64 = 10;
 /// The most settings that a sentence names as tried.
 const MAX_NAMED: usize = 4;
 
@@ -56,7 +58,7 @@ pub(super) fn apply(scenario: &Scenario, changes: &Params) -> Option<Scenario> {
 struct Offer {
     candidate: Candidate,
     what_if: WhatIf,
-    /// Whether some of the harm remains.
+    /// Whether any violation remains, or a good part of another harm.
     is_partial: bool,
     /// For a violation that it prevents, a sentence that says so.
     prevention: String,
@@ -108,7 +110,7 @@ fn related_reasons(case: &Case, harm: &Harm, incident: Option<&Incident>) -> Vec
     };
     let instance = harm.promise.as_ref().map_or(0, |id| owner(run, id).numbering.index);
     reasons.extend(risks(run, instance, aspect).into_iter().map(|risk| (1, risk)));
-    reasons.extend(standing_rule(run).map(|rule| (1, rule)));
+    reasons.extend(standing_rule(run).map(|rule| (1 + u32::from(harm.is_about_data()), rule)));
     reasons
 }
 
@@ -163,9 +165,13 @@ impl FixSearch {
             self.candidates.retain(|it| it.params.keys().all(|id| !offer.candidate.params.contains_key(id)));
             self.candidates.drain(..self.candidates.len().saturating_sub(MAX_AFTER_FIX));
             self.fixes.push(offer);
-            let is_violation = self.judge.harm.promise.is_some();
+            // Giving something up is the price of correct data, so then the order of the candidates stands.
+            let weighs_losses = !self.judge.harm.is_about_data();
             small::sort_by_key(&mut self.fixes, |it| {
-                small::sort_key([u32::from(is_violation && it.is_partial), it.candidate.lost_guarantees])
+                small::sort_key([
+                    u32::from(weighs_losses) * it.candidate.lost_guarantees,
+                    it.is_partial.into(),
+                ])
             });
             explanation.what_if = self.fixes.iter().map(|offer| offer.what_if.clone()).collect();
         }
@@ -194,7 +200,10 @@ impl FixSearch {
     fn offer(&self, case: &Case, candidate: Candidate, replay: &Replay, bar: Bar) -> Offer {
         let (harm, params, run) = (&self.judge.harm, &candidate.params, &replay.experience.run);
         let rows = paired_rows(&case.assessment, &replay.account.figures, &case.assessment.account.figures);
-        let gain = rows.iter().find(|(new, _)| new.measures(harm)).map(|(new, old)| new.instead_of(old));
+        let gain = rows
+            .iter()
+            .find(|(new, old)| new.measures(harm) && new.is_better_than(old))
+            .map(|(new, old)| new.instead_of(old));
         let gain = gain.unwrap_or_else(|| {
             let args = [("new", format_count(replay.amount)), ("old", format_count(self.judge.amount))];
             let id = match replay.amount {
@@ -245,7 +254,8 @@ impl FixSearch {
         Offer {
             candidate,
             what_if,
-            is_partial: replay.amount > 0,
+            is_partial: replay.amount
+                > if harm.promise.is_some() { 0 } else { self.judge.amount / NEGLIGIBLE_SHARE },
             prevention: prevention.unwrap_or_default(),
         }
     }

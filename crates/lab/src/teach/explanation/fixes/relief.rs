@@ -79,14 +79,14 @@ fn end_of_faults(case: &mut Case, judge: &Judge) -> Option<String> {
     let which = match faults[..] {
         [] => return None,
         [fault] if fault.fault_type() == Some(FaultType::Partition) => {
-            return Some(translate("explain-until-healed", &[]));
+            return Some(translate("explain-relief-healed", &[]));
         }
         [_] => "only",
         _ if needs_all => "all",
         _ => "any",
     };
     Some(translate(
-        &format!("explain-until-{form}"),
+        &format!("explain-relief-{form}"),
         &[("which", which.to_owned()), ("names", join_list(&names))],
     ))
 }

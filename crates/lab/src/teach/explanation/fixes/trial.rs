@@ -10,6 +10,8 @@ use crate::teach::explanation::case::{Case, other_seeds};
 /// A fix has to work on this many seeds besides the run's. They are chosen among the first [`MAX_SEEDS`] for having the harm.
 const CONFIRMING_SEEDS: usize = 2;
 const MAX_SEEDS: usize = 5;
+/// A smaller count could halve by chance, so a fix has to remove all of it.
+const MIN_DIVISIBLE: u64 = 5;
 /// A replay is checked this many times for having too much of the harm already.
 const CHECKPOINTS: u64 = 4;
 
@@ -23,7 +25,11 @@ pub(super) enum Bar {
 impl Bar {
     /// The most of `amount` that may remain.
     fn limit(self, amount: u64) -> u64 {
-        if self == Self::Half { amount / 2 } else { amount - amount.div_ceil(4) }
+        match self {
+            _ if amount < MIN_DIVISIBLE => 0,
+            Self::Half => amount / 2,
+            Self::Quarter => amount - amount.div_ceil(4),
+        }
     }
 }
 

@@ -12,12 +12,16 @@ use serde_json::Value;
 use crate::present::narration::statement::round_to_digits;
 
 const FACTORS: [f64; 7] = [2.0, 0.5, 4.0, 0.25, 10.0, 0.1, 0.0];
-/// A count or a duration of 0 turns something off. These take the place of its multiples, in the order of [`FACTORS`].
+/// A duration that is at least this long is also divided by 100, because a default can be far too long (ns).
+const LONG: u64 = 10 * SECOND;
+/// A number or a duration of 0 turns something off. These take the place of its multiples, in the order of [`FACTORS`].
 const COUNTS_FROM_ZERO: [i64; 7] = [0, 0, 5, 0, 50, 0, 0];
+const REALS_FROM_ZERO: [f64; 7] = [0.1, 0.0, 0.5, 0.0, 0.0, 0.0, 0.0];
 const DURATIONS_FROM_ZERO: [u64; 7] = [SECOND, 250 * MILLISECOND, 5 * SECOND, 0, 30 * SECOND, 0, 0];
 /// The size of turning something on or off, and of choosing the next option. Each further option adds to it.
 const SWITCH_SIZE: u32 = 250;
 const OPTION_SIZE: u32 = 10;
+const MAX_SIZE: u32 = 1_100;
 /// A scaled real number is rounded to this many steps per unit.
 const REAL_STEPS: f64 = 10_000.0;
 /// In a combination, a number gets only this many values.
@@ -103,7 +107,7 @@ fn values(setting: &ParamDecl) -> Vec<(Value, u32)> {
     let size = |old: f64, new: f64, index: usize| match (old, new) {
         (0.0, _) => SWITCH_SIZE + 5 * OPTION_SIZE * index as u32,
         (_, 0.0) => 2 * SWITCH_SIZE,
-        _ => (100.0 * old.max(new) / old.min(new)) as u32,
+        _ => ((100.0 * old.max(new) / old.min(new)) as u32).min(MAX_SIZE),
     };
     match (&setting.kind, setting.read(&setting.default)) {
         (_, Some(ParamValue::Bool(is_on))) => vec![((!is_on).into(), SWITCH_SIZE)],
@@ -126,7 +130,13 @@ fn values(setting: &ParamDecl) -> Vec<(Value, u32)> {
                 0 => start,
                 _ => round_to_digits((old as f64 * factor) as u64),
             };
-            let values = FACTORS.iter().zip(DURATIONS_FROM_ZERO).map(|it| scale(it).clamp(min.0, max.0));
+            let hundredth = if old >= LONG { old / 100 } else { old };
+            let values = FACTORS
+                .iter()
+                .zip(DURATIONS_FROM_ZERO)
+                .map(scale)
+                .chain([hundredth])
+                .map(|it| it.clamp(min.0, max.0));
             values
                 .enumerate()
                 .map(|(index, new)| (to_value(&Duration(new)), size(old as f64, new as f64, index)))
@@ -134,8 +144,12 @@ fn values(setting: &ParamDecl) -> Vec<(Value, u32)> {
         }
         (&ParamKind::Real { min, max }, _) => {
             let old = setting.default.as_f64().unwrap_or(0.0);
-            let scale = |factor: f64| ((old * factor * REAL_STEPS).round() / REAL_STEPS).clamp(min, max);
-            FACTORS.map(scale).map(|new| (new.into(), size(old, new, 0))).into()
+            let scale = |(factor, start): (&f64, f64)| match old {
+                0.0 => start,
+                _ => (old * factor * REAL_STEPS).round() / REAL_STEPS,
+            };
+            let values = FACTORS.iter().zip(REALS_FROM_ZERO).map(|it| scale(it).clamp(min, max));
+            values.enumerate().map(|(index, new)| (new.into(), size(old, new, index))).collect()
         }
         _ => Vec::new(),
     }

@@ -97,11 +97,14 @@ pub(super) fn describe_lost_guarantee(original: &Experiment, fixed: &Experiment)
 pub(super) fn trade_off(run: &Experiment, settings: &[ParamDecl], changes: &Params) -> String {
     let mut sentences: Vec<String> = Vec::new();
     for (setting, value) in with_settings(settings, changes) {
-        let algorithm = owner(run, &setting.id).algorithm();
-        let system = folder(algorithm.pattern.id, algorithm.id).unwrap_or_default();
-        let id = format!("tradeoff-{system}-{}", own_id(&setting.id)).replace('_', "-");
-        let attributes = directions(setting, value).into_iter().map(|direction| format!("{id}.{direction}"));
-        let message = attributes.chain([id.clone()]).find(|id| has_message(id));
+        // A design has settings for its parts, such as their cores, that the parts' own systems lack.
+        let message = [owner(run, &setting.id), run.instance()].into_iter().find_map(|instance| {
+            let system = folder(instance.algorithm().pattern.id, instance.algorithm().id)?;
+            let id = format!("tradeoff-{system}-{}", own_id(&setting.id)).replace('_', "-");
+            let attributes =
+                directions(setting, value).into_iter().map(|direction| format!("{id}.{direction}"));
+            attributes.chain([id.clone()]).find(|id| has_message(id))
+        });
         let sentence = message.map(|id| translate(&id, &[("value", describe_value(setting, value))]));
         sentences.extend(sentence.filter(|sentence| !sentences.contains(sentence)));
     }

@@ -1,0 +1,140 @@
+//! The headline names the worst harm, the report says how things ended, and a fix removes the headline's harm.
+
+use netsplit_lab::present::harm::{HarmKind, Operations};
+use netsplit_lab::present::narration::{ServiceState, service};
+use netsplit_lab::teach::explanation::{Explainer, Explanation, Question, StepKind};
+use netsplit_testkit::documents::{run_until, validate};
+use serde_json::{Value, json};
+
+const SECOND: u64 = 1_000_000_000;
+
+fn ask(document: &Value, question: &Question, until_seconds: u64) -> Explanation {
+    let mut explainer =
+        Explainer::new(&validate(document), question, until_seconds * SECOND).expect("a subject");
+    while !explainer.step() {}
+    explainer.explanation().clone()
+}
+
+fn last_step(explanation: &Explanation) -> &str {
+    &explanation.steps.last().expect("a step").text
+}
+
+fn blocked_writes() -> Value {
+    let faults = json!([{"at": "2s", "kind": "pause", "node": "n1"}]);
+    json!({"duration": "14s", "system": "sync_primary_backup", "faults": faults})
+}
+
+#[test]
+fn reads_that_succeed_do_not_shorten_an_outage_of_the_writes() {
+    let explanation = ask(&blocked_writes(), &Question::Worst, 14);
+    let harm = explanation.harm.as_ref().expect("a harm");
+    assert_eq!((harm.kind, harm.operations, harm.is_ongoing), (HarmKind::Outage, Operations::Writes, true));
+    assert!(explanation.headline.starts_with("No write has succeeded for 1"), "{explanation}");
+    assert!(explanation.what_if.is_empty(), "{explanation}");
+    assert!(explanation.prevention.ends_with("What helps is to bring n1 back."), "{explanation}");
+}
+
+#[test]
+fn the_status_line_names_the_same_outage() {
+    let status = service(&run_until(&blocked_writes(), 14 * SECOND));
+    assert_eq!(status.state, ServiceState::Degraded);
+    assert!(status.detail.starts_with("No write has succeeded for 1"), "{status:?}");
+}
+
+#[test]
+fn a_pause_between_a_clients_failures_is_no_recovery() {
+    let document = json!({
+        "duration": "16s", "system": "crdt_counter", "workload": {"think": "2500ms"},
+        "faults": [{"at": "3s", "kind": "crash", "node": "n3"}],
+    });
+    assert_eq!(last_step(&ask(&document, &Question::Fault(1), 16)), "Requests from c3 still fail.");
+}
+
+#[test]
+fn an_anomaly_that_needs_no_fault_does_not_hide_an_outage() {
+    let faults = json!([{"at": "3s", "kind": "partition", "nodes": ["n2"]}]);
+    let explanation =
+        ask(&json!({"duration": "8s", "system": "crdt_register", "faults": faults}), &Question::Worst, 8);
+    let harm = explanation.harm.expect("a harm");
+    assert_eq!((harm.kind, harm.clients), (HarmKind::Outage, vec!["c2".to_owned()]));
+}
+
+#[test]
+fn a_report_names_the_earlier_fault_that_still_does_the_harm() {
+    let faults =
+        json!([{"at": "2s", "kind": "crash", "node": "n1"}, {"at": "5s", "kind": "crash", "node": "n3"}]);
+    let document = json!({"duration": "8s", "system": "two_phase_commit", "faults": faults});
+    let report = ask(&document, &Question::Fault(2), 8);
+    assert_eq!((&report.harm, report.cost_headings()[2].as_str()), (&None, "Without this fault"));
+    assert!(last_step(&report).contains("still in effect: “Crash n1”"), "{report}");
+}
+
+#[test]
+fn an_earlier_fault_does_not_change_what_counts_as_slow() {
+    let faults = json!([
+        {"at": "2s", "for": "2s", "kind": "slow", "node": "b3", "factor": 30},
+        {"at": "8s", "for": "2s", "kind": "crash", "node": "b2"},
+    ]);
+    let document = json!({"duration": "12s", "system": "round_robin", "workload": {"mode": "open", "rate": 20}, "faults": faults});
+    let report = ask(&document, &Question::LastFault, 12);
+    assert!(last_step(&report).starts_with("Requests were back to normal"), "{report}");
+}
+
+#[test]
+fn a_change_gets_the_time_to_act() {
+    let faults = json!([{"at": "3s", "kind": "crash", "node": "n1"}]);
+    let report =
+        ask(&json!({"duration": "12s", "system": "single_leader", "faults": faults}), &Question::Fault(1), 4);
+    assert!(report.what_if[0].helps && report.what_if[0].effect.contains("continue to 12"), "{report}");
+}
+
+#[test]
+fn nothing_has_recovered_while_writes_are_still_to_be_lost() {
+    let faults = json!([{"at": "2s", "for": "6s", "kind": "partition", "groups": [["n1", "c1"]]}]);
+    let report = ask(
+        &json!({"duration": "10s", "system": "single_leader", "faults": faults}),
+        &Question::Fault(1),
+        10,
+    );
+    assert!(report.steps.iter().all(|step| step.kind != StepKind::Recovered), "{report}");
+    assert!(last_step(&report).ends_with("acknowledged writes are lost."), "{report}");
+    assert!(report.what_if[0].params.contains_key("replication"), "{report}");
+}
+
+#[test]
+fn a_report_says_when_the_replicas_converged() {
+    let document = json!({
+        "duration": "10s", "system": "anti_entropy_lww", "workload": {"stop": "5s"},
+        "faults": [{"at": "2s", "for": "4s", "kind": "partition", "groups": [["n1", "c1"]]}],
+    });
+    let report = ask(&document, &Question::Fault(1), 10);
+    assert!(last_step(&report).contains("The replicas had converged by"), "{report}");
+}
+
+#[test]
+fn another_algorithm_can_be_the_fix() {
+    let document = json!({
+        "duration": "12s", "system": {"algorithm": "round_robin", "nodes": 4, "params": {"service": "20ms"}},
+        "workload": {"mode": "open", "rate": 40}, "faults": [{"at": "2s", "kind": "slow", "node": "b2", "factor": 20}],
+    });
+    let report = ask(&document, &Question::Fault(1), 12);
+    let fixed = report
+        .what_if
+        .iter()
+        .find_map(|it| it.applied_to(&validate(&document)).filter(|_| it.params.contains_key("algorithm")));
+    assert_eq!(
+        fixed.map(|scenario| scenario.system.algorithm).as_deref(),
+        Some("least_connections"),
+        "{report}"
+    );
+}
+
+#[test]
+fn a_timeout_in_the_clients_is_named_although_it_is_no_setting() {
+    let explanation = ask(
+        &json!({"duration": "4s", "system": "raft", "workload": {"timeout": "30ms"}}),
+        &Question::Worst,
+        4,
+    );
+    assert!(explanation.prevention.contains("client timeout of 120 ms instead of 30 ms"), "{explanation}");
+}
