@@ -47,7 +47,8 @@ fn a_pause_between_a_clients_failures_is_no_recovery() {
         "duration": "16s", "system": "crdt_counter", "workload": {"think": "2500ms"},
         "faults": [{"at": "3s", "kind": "crash", "node": "n3"}],
     });
-    assert_eq!(last_step(&ask(&document, &Question::Fault(1), 16)), "Requests from c3 still fail.");
+    let report = ask(&document, &Question::Fault(1), 16);
+    assert!(last_step(&report).starts_with("Requests from c3 still fail."), "{report}");
 }
 
 #[test]

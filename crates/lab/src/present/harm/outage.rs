@@ -115,29 +115,31 @@ impl Outage {
         usual: Option<Gaps>,
     ) -> Option<Self> {
         let min_lengths = usual.map_or([MIN_LENGTH; 4], |usual| usual.0.map(|it| it * USUAL_GAP_FACTOR));
-        let outage = Self::find(requests, period, slow_after, min_lengths, GapTracker::worst)?;
+        let mut outages = Self::find(requests, period, slow_after, min_lengths, GapTracker::worst);
         let all = Self::new(Scope::default(), period, requests, period, slow_after);
-        let is_long = outage.scope.clients.is_empty() && outage.period.length() >= LONG;
-        (is_long
-            || outage.troubled * TROUBLE_SHARE >= all.troubled
-            || outage.waited * TROUBLE_SHARE >= all.waited)
-            .then_some(outage)
+        outages.retain(|it| {
+            let is_long = it.scope.clients.is_empty() && it.period.length() >= LONG;
+            is_long || it.troubled * TROUBLE_SHARE >= all.troubled || it.waited * TROUBLE_SHARE >= all.waited
+        });
+        Self::most_telling(outages)
     }
 
-    /// The outage that lasts to the end of a period, if it includes every request that has failed since it began.
+    /// The outage that lasts to the end of a period, if it includes every request that has failed lately.
     pub(crate) fn ongoing(requests: &[Request], period: Period) -> Option<Self> {
-        let outage = Self::find(requests, period, MIN_LENGTH, [MIN_LENGTH; 4], |tracker| tracker.last)?;
-        let mut failures = requests.iter().filter(|it| it.has_failed && it.sent >= outage.period.from);
+        let outage =
+            Self::most_telling(Self::find(requests, period, MIN_LENGTH, [MIN_LENGTH; 4], |it| it.last))?;
+        let mut failures = requests.iter().filter(|it| it.has_failed && it.ended + LONG > period.to);
         failures.all(|request| outage.scope.includes(request)).then_some(outage)
     }
 
+    /// The gaps that are long and busy enough, from the broadest scope to the narrowest.
     fn find(
         requests: &[Request],
         period: Period,
         slow_after: u64,
         min_lengths: [u64; 4],
         gap_of: fn(&GapTracker) -> Period,
-    ) -> Option<Self> {
+    ) -> Vec<Self> {
         let (by_operation, by_client) = track(requests, period);
         let of_operations = OPERATIONS.into_iter().zip(by_operation);
         let mut gaps: Vec<(Scope, Period)> = of_operations
@@ -160,7 +162,11 @@ impl Outage {
                 outages.push(outage);
             }
         }
-        // A narrower scope has to explain a third more of the trouble.
+        outages
+    }
+
+    /// The first outage, unless a narrower one explains a third more of the trouble.
+    fn most_telling(outages: Vec<Self>) -> Option<Self> {
         let most = outages.iter().map(|outage| outage.troubled).max()?;
         outages.into_iter().find(|outage| 4 * outage.troubled >= 3 * most)
     }

@@ -154,8 +154,10 @@ pub(super) fn convergence(
         return None;
     }
     let samples = experience.series(series_id(cost));
-    let (peak_time, _) = samples.iter().rfind(|(_, value)| *value >= peak)?;
-    let start = experience.calm_since().unwrap_or(*peak_time);
+    // While a fault lasts, the replicas may agree for a moment and drift apart again.
+    let Some(start) = experience.calm_since() else {
+        return (samples.last()?.1 > peak_of(usual)?.1).then_some(Convergence::Pending);
+    };
     Some(match samples.iter().find(|(time, value)| *time >= start && *value <= usual.mean_divergence) {
         Some((time, 0.0)) => Convergence::Agreed(*time),
         Some((time, _)) => Convergence::CaughtUp(*time),

@@ -75,10 +75,10 @@ pub(super) fn list(
     let is_timing = |params: &Params| params.keys().all(is_duration);
     for (index, (rank, reason)) in reasons.iter().enumerate() {
         for Change { params, size } in reason.reason.variations.iter().flat_map(|it| changes(it, settings)) {
+            let gains = guarantee.as_ref().map_or(0, |guarantee| guarantee.count_gained(&params));
             let order = match &guarantee {
-                Some(guarantee) if guarantee.is_improved_by(&params) || guarantee.gains_another(&params) => {
-                    size / 10
-                }
+                // A new guarantee removes the mechanism, so it comes before any other change of its rank.
+                Some(_) if gains > 0 => size / (10 * gains) + rank * RANK_SIZE / 2,
                 // Other timing avoids a violation only for a fault of this length, unless the rule is about that timing.
                 Some(_) if is_timing(&params) && *rank > 1 => continue,
                 Some(_) if is_timing(&params) => size + (rank + 2) * RANK_SIZE,
@@ -190,10 +190,16 @@ impl<'a> Guarantee<'a> {
         })
     }
 
-    /// Whether the system gives some other guarantee about data only after these changes.
-    fn gains_another(&self, changes: &Params) -> bool {
-        let is_new = |it: &Promise| it.promised && promise_implying(&self.promises, it.id).is_none();
-        self.promises_with(changes).iter().any(|it| it.aspect != Aspect::Liveness && is_new(it))
+    /// The number of guarantees about data that the system gives only after these changes. Improving this one counts too.
+    fn count_gained(&self, changes: &Params) -> u32 {
+        let is_new = |it: &&Promise| it.promised && promise_implying(&self.promises, it.id).is_none();
+        let gained = self
+            .promises_with(changes)
+            .iter()
+            .filter(is_new)
+            .filter(|it| it.aspect != Aspect::Liveness)
+            .count();
+        (gained as u32).max(self.is_improved_by(changes).into())
     }
 
     /// The smallest changes that improve it: of one setting, or else of one key setting and another.
