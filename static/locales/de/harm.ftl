@@ -43,6 +43,7 @@ harm-end-normal = { $form ->
     [after] { $time } nach der Störung liefen die Anfragen wieder normal
    *[at] Bei { $time } liefen die Anfragen wieder normal
  }
+harm-end-normal-since = Seit { $time } laufen die Anfragen wieder normal
 harm-end-resumed = { $form ->
     [after] Etwa { $time } nach der Störung lief das System wieder normal
    *[at] Bei etwa { $time } lief das System wieder normal

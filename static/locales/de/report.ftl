@@ -1,5 +1,6 @@
 report-no-faults = Es wurde keine Störung ausgelöst
 report-no-more-harm = Die Störung hat den Schaden früherer Störungen nicht vergrößert
+report-all-faults = Das Folgende gilt für alle Störungen zusammen
 report-requests-no-requests = Seit der Störung hat keine Anfrage geendet
 report-requests-unharmed = Keine Anfrage scheiterte oder war ungewöhnlich langsam
 report-requests-other-costs = Keine Anfrage scheiterte oder war langsam, aber die Störung hatte andere Kosten
@@ -80,8 +81,9 @@ report-cost-increase = { $name }
 report-if-prevents = Die Verletzung tritt nicht auf.
 report-if-fewer = Verletzungen: { $new } statt { $old }.
 report-if-catches-up = Die Arbeit fällt weniger weit zurück.
-report-if-little-help = Das hilft, beseitigt aber nicht zuverlässig die Hälfte des Schadens.
+report-if-little-help = Das hilft, beseitigt aber nicht mit jedem Seed die Hälfte des Schadens.
 report-if-figure = { $name }: { $new } statt { $old }.
+report-if-usual = Ohne die Störung sind es { $figure }.
 report-if-longer = Beide Läufe gehen bis { $time } weiter.
 report-heading-rule = Die entscheidende Regel
 report-heading-general-rule = Die allgemeine Regel des Systems

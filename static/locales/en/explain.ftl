@@ -26,7 +26,7 @@ explain-cause-others = { $count ->
     [one] The one other fault or action is not needed for it to happen.
    *[other] The { $count } other faults or actions are not needed for it to happen.
  }
-explain-cause-luck = What happens at { $times } matters only by chance: with another random seed, the same goes wrong without it.
+explain-cause-luck = What happens at { $times } matters only by chance: with another random seed, the same harm occurs without it.
 explain-cause-enough = There is no single cause. In a replay, what happens at { $times } is enough to cause this, but so is another combination of the faults.
 explain-cause-anyway = No fault is needed for this: { $harm ->
     [request] one of the client's requests also fails at this point
@@ -43,21 +43,21 @@ explain-fix-this-run = With { $settings }, the violation does not occur in a rep
 explain-fix-bug = This run has the planted bug “{ $bug }”. In a replay without the bug, the violation does not occur.
 explain-fix-gives-up = That setting gives up another guarantee: “{ $guarantee }”
 explain-fix-none = { $count ->
-    [0] The system names no setting that could help here.
+    [0] None of the system's settings is likely to help here.
    *[other] The replays found no setting that removes half of this harm without causing a worse one. They tried other values for { $settings }.
  }
 explain-relief-back = { $which ->
-    [only] What helps is to bring { $names } back.
-    [all] What helps is to bring { $names } back.
-   *[any] What helps is to bring one of { $names } back.
+    [only] Bringing { $names } back would help.
+    [all] Bringing { $names } back would help.
+   *[any] Bringing back one of { $names } would help.
  }
 explain-relief-ends = { $which ->
-    [only] What helps is to end the fault { $names }.
-    [all] What helps is to end the faults { $names }.
-   *[any] What helps is to end one of the faults { $names }.
+    [only] Ending the fault { $names } would help.
+    [all] Ending the faults { $names } would help.
+   *[any] Ending one of the faults { $names } would help.
  }
-explain-relief-healed = What helps is to heal the partition.
-explain-client-timeout = What helps is a client timeout of { $new } instead of { $old }.
+explain-relief-healed = Healing the partition would help.
+explain-client-timeout = A client timeout of { $new } instead of { $old } would help.
 explain-algorithm = Algorithm
 explain-setting-on = “{ $setting }” turned on
 explain-setting-off = “{ $setting }” turned off

@@ -49,6 +49,7 @@ harm-end-normal = { $form ->
     [after] Requests were back to normal { $time } after the fault
    *[at] Requests were back to normal at { $time }
  }
+harm-end-normal-since = Requests have been back to normal since { $time }
 harm-end-resumed = { $form ->
     [after] The system was back to normal about { $time } after the fault
    *[at] The system was back to normal at about { $time }

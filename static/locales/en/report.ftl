@@ -4,9 +4,10 @@
 
 report-no-faults = No fault has been injected
 report-no-more-harm = The fault added nothing to the harm from earlier faults
+report-all-faults = The following is about all faults together
 report-requests-no-requests = No request has ended since the fault
 report-requests-unharmed = No request failed or was unusually slow
-report-requests-other-costs = No request failed or was slow, but the fault had other costs
+report-requests-other-costs = No request failed or was unusually slow, but the fault had other costs
 report-requests-no-worse = About as many requests failed or were slow as without the fault
 report-work-unharmed = The fault did not stall or degrade the system
 report-work-other-costs = The system kept working, but the fault had a cost
@@ -96,8 +97,9 @@ report-cost-increase = { $name }
 report-if-prevents = The violation does not occur.
 report-if-fewer = Violations: { $new } instead of { $old }.
 report-if-catches-up = The work falls less far behind.
-report-if-little-help = It helps, but does not reliably remove half of the harm.
+report-if-little-help = It helps, but does not remove half of the harm with every random seed.
 report-if-figure = { $name }: { $new } instead of { $old }.
+report-if-usual = Without the fault, it is { $figure }.
 report-if-longer = Both runs continue to { $time }.
 
 ## Headings

@@ -43,6 +43,7 @@ harm-end-normal = { $form ->
     [after] Las peticiones volvieron a la normalidad { $time } después del fallo
    *[at] Las peticiones volvieron a la normalidad a los { $time }
  }
+harm-end-normal-since = Las peticiones funcionan con normalidad desde los { $time }
 harm-end-resumed = { $form ->
     [after] El sistema volvió a la normalidad unos { $time } después del fallo
    *[at] El sistema volvió a la normalidad hacia los { $time }

@@ -1,5 +1,6 @@
 report-no-faults = No se ha inyectado ningún fallo
 report-no-more-harm = El fallo no agravó el daño de los fallos anteriores
+report-all-faults = Lo siguiente se refiere a todos los fallos juntos
 report-requests-no-requests = Ninguna petición ha terminado desde el fallo
 report-requests-unharmed = Ninguna petición falló ni fue más lenta de lo normal
 report-requests-other-costs = Ninguna petición falló ni fue lenta, pero el fallo tuvo otros costes
@@ -80,8 +81,9 @@ report-cost-increase = { $name }
 report-if-prevents = La violación no ocurre.
 report-if-fewer = Violaciones: { $new } en lugar de { $old }.
 report-if-catches-up = El trabajo se retrasa menos.
-report-if-little-help = Ayuda, pero no elimina de forma fiable la mitad del daño.
+report-if-little-help = Ayuda, pero no elimina la mitad del daño con todas las semillas.
 report-if-figure = { $name }: { $new } en lugar de { $old }.
+report-if-usual = Sin el fallo, es { $figure }.
 report-if-longer = Ambas ejecuciones continúan hasta { $time }.
 report-heading-rule = La regla decisiva
 report-heading-general-rule = La regla general del sistema

@@ -157,6 +157,6 @@ fn the_gallery_is_explained_in_order_and_in_whole_sentences() {
 #[test]
 fn a_change_that_saves_only_the_reads_is_no_fix_for_an_outage() {
     let explanation = why(&netsplit_testkit::stories::story("etcd-no-quorum"), "live");
-    assert_says(&explanation, &["“Read consistency”", "What helps is to bring one of n1, n2 and n3 back."]);
+    assert_says(&explanation, &["“Read consistency”", "Bringing back one of n1, n2 and n3 would help."]);
     assert!(explanation.what_if.is_empty(), "{explanation}");
 }

@@ -31,7 +31,7 @@ fn reads_that_succeed_do_not_shorten_an_outage_of_the_writes() {
     assert_eq!((harm.kind, harm.operations, harm.is_ongoing), (HarmKind::Outage, Operations::Writes, true));
     assert!(explanation.headline.starts_with("No write has succeeded for 1"), "{explanation}");
     assert!(explanation.what_if.is_empty(), "{explanation}");
-    assert!(explanation.prevention.ends_with("What helps is to bring n1 back."), "{explanation}");
+    assert!(explanation.prevention.ends_with("Bringing n1 back would help."), "{explanation}");
 }
 
 #[test]
@@ -138,4 +138,44 @@ fn a_timeout_in_the_clients_is_named_although_it_is_no_setting() {
         4,
     );
     assert!(explanation.prevention.contains("client timeout of 120 ms instead of 30 ms"), "{explanation}");
+}
+
+#[test]
+fn a_fix_does_not_move_the_crash_to_a_follower() {
+    let faults = json!([
+        {"at": "2s", "for": "5s", "kind": "partition", "node": "leader"}, {"at": "10s", "kind": "crash", "node": "n2"},
+    ]);
+    let document = json!({"duration": "16s", "system": "single_leader", "faults": faults});
+    let report = ask(&document, &Question::Fault(2), 16);
+    assert_eq!(
+        report.what_if.iter().map(|it| it.changes[0].to.as_str()).collect::<Vec<_>>(),
+        ["750 ms"],
+        "{report}"
+    );
+}
+
+#[test]
+fn the_summary_of_several_faults_says_so_and_has_no_phases() {
+    let faults = json!([
+        {"at": "1s", "for": "1s", "kind": "slow", "node": "n3"}, {"at": "4s", "kind": "crash", "node": "n1", "for": "2s"},
+    ]);
+    let document = json!({"duration": "8s", "system": "two_phase_commit", "faults": faults});
+    let explanation = ask(&document, &Question::Worst, 8);
+    assert!(
+        explanation.outcome.starts_with("The following is about all faults") && explanation.phases.is_empty(),
+        "{explanation}"
+    );
+}
+
+#[test]
+fn the_strongest_consistency_level_that_works_is_the_fix() {
+    let params = json!({"write": "EACH_QUORUM", "read": "LOCAL_QUORUM", "zones": "datacenters"});
+    let zones =
+        json!([{"name": "a", "nodes": ["n1", "n2", "n3", "c1"]}, {"name": "b", "nodes": ["n4", "n5", "n6"]}]);
+    let document = json!({
+        "duration": "8s", "system": {"algorithm": "cassandra", "nodes": 6, "params": params}, "topology": {"zones": zones},
+        "workload": {"clients": 1}, "faults": [{"at": "2s", "kind": "crash", "zone": "b"}],
+    });
+    let explanation = ask(&document, &Question::Worst, 8);
+    assert_eq!(explanation.what_if[0].changes[0].to, "LOCAL_QUORUM", "{explanation}");
 }

@@ -69,8 +69,8 @@ pub(crate) struct Experience {
     pub(super) progress: Vec<(u64, Progress)>,
     /// The violations that concern data, as of the last call of [`Self::grade`].
     pub(super) violations: Vec<CheckResult>,
-    /// The leader just before the first fault, if there was one.
-    pub first_leader: Option<String>,
+    /// The time of each fault that has begun, with the leader just before it.
+    leaders: Vec<(u64, Option<String>)>,
     event_limit: u64,
 }
 
@@ -98,8 +98,8 @@ impl Experience {
 
     /// Wraps a run that its owner advances. The owner has to call [`Self::read_requests`] for each simulated second.
     pub(crate) fn of(run: Experiment) -> Self {
-        let (requests, progress, violations, first_leader) = Default::default();
-        Self { run, requests, logged: 0, progress, violations, first_leader, event_limit: u64::MAX }
+        let (requests, progress, violations, leaders) = Default::default();
+        Self { run, requests, logged: 0, progress, violations, leaders, event_limit: u64::MAX }
     }
 
     pub(crate) fn now(&self) -> u64 {
@@ -113,9 +113,8 @@ impl Experience {
     /// Moves on to `until`. Returns `None` if that takes too many events.
     pub(crate) fn advance(&mut self, until: u64) -> Option<()> {
         let faults = self.run.faults();
-        let first_fault = faults.iter().map(|fault| fault.from).filter(|time| *time > 0).min();
-        let edges = faults.iter().flat_map(|fault| [fault.from, fault.to]);
-        let changes: Vec<u64> = edges.chain(first_fault.map(|time| time - 1)).collect();
+        let changes: Vec<u64> =
+            faults.iter().flat_map(|it| [it.from.saturating_sub(1), it.from, it.to]).collect();
         let until = until.min(self.run.duration());
         let mut now = self.now();
         while now < until {
@@ -128,8 +127,8 @@ impl Experience {
             now = changes.iter().copied().filter(|time| *time > now).fold(limit, u64::min);
             advance_within(&mut self.run, now, self.event_limit)?;
             self.read_requests();
-            if first_fault == Some(now + 1) {
-                self.first_leader = self.run.leader();
+            if faults.iter().any(|fault| fault.from == now + 1) {
+                self.leaders.push((now + 1, self.run.leader()));
             }
             if is_sampled
                 && let Some((state, _)) = progress(&current_reasons(&self.run))
@@ -163,6 +162,11 @@ impl Experience {
         while !self.run.run_checker(u64::MAX) {}
         self.violations = violations(&self.run, None, DEFAULT_STEP_BUDGET);
         self.violations.retain(|result| is_about_data(&self.run, result));
+    }
+
+    /// The leader just before the fault that begins at `time`.
+    pub(crate) fn leader_before(&self, time: u64) -> Option<&String> {
+        self.leaders.iter().find(|(at, _)| *at == time)?.1.as_ref()
     }
 
     pub(crate) fn violated_ids(&self) -> Vec<String> {

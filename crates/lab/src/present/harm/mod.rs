@@ -218,10 +218,9 @@ impl Standard {
                 continue;
             };
             // Too few requests to tell their scope by themselves may still belong to an outage that goes on.
-            if let Some(outage) = outage.as_ref().filter(|it| it.period.to == period.to && it.is_partial())
-                && requests
-                    .iter()
-                    .all(|it| !is_counted(it) || it.ended < outage.period.from || outage.scope.includes(it))
+            if let Some(outage) = outage.as_ref().filter(|it| it.period.to == period.to)
+                && outage
+                    .sums_up(requests.iter().filter(|it| is_counted(it) && it.ended >= outage.period.from))
             {
                 trouble.recent_scope = outage.scope.clone();
             }

@@ -124,12 +124,20 @@ impl Outage {
         Self::most_telling(outages)
     }
 
-    /// The outage that lasts to the end of a period, if it includes every request that has failed lately.
+    /// The outage that lasts to the end of a period, if it spares some requests. One of some clients counts only if no others
+    /// have failed lately.
     pub(crate) fn ongoing(requests: &[Request], period: Period) -> Option<Self> {
         let outage =
             Self::most_telling(Self::find(requests, period, MIN_LENGTH, [MIN_LENGTH; 4], |it| it.last))?;
-        let mut failures = requests.iter().filter(|it| it.has_failed && it.ended + LONG > period.to);
-        failures.all(|request| outage.scope.includes(request)).then_some(outage)
+        let late = &requests[requests.partition_point(|request| request.ended + LONG <= period.to)..];
+        (late.iter().any(Request::has_succeeded) && outage.sums_up(late.iter().filter(|it| it.has_failed)))
+            .then_some(outage)
+    }
+
+    /// Whether it is of one kind of operation, or of some clients that have all of these troubled requests.
+    pub(super) fn sums_up<'a>(&self, mut troubled: impl Iterator<Item = &'a Request>) -> bool {
+        self.scope.operations != Operations::All
+            || (!self.scope.clients.is_empty() && troubled.all(|request| self.scope.includes(request)))
     }
 
     /// The gaps that are long and busy enough, from the broadest scope to the narrowest.
@@ -177,11 +185,6 @@ impl Outage {
             .filter(|it| it.is_troubled(slow_after) && overlaps(it, gap) && scope.includes(it));
         let (troubled, waited) = inside.fold((0, 0), |(count, time), it| (count + 1, time + it.latency()));
         Self { scope, period: gap, is_ongoing: gap.to == period.to, troubled, waited }
-    }
-
-    /// Whether it spares some clients or some operations.
-    pub(crate) fn is_partial(&self) -> bool {
-        self.scope.operations != Operations::All || !self.scope.clients.is_empty()
     }
 
     pub(super) fn harm(&self, experience: &Experience) -> Harm {

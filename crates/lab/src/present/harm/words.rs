@@ -73,10 +73,12 @@ impl Account {
     }
 
     /// Says how the trouble ended, if there was any. `fault_time` is the start of the faults, if they all began together.
-    pub(crate) fn describe_recovery(&self, fault_time: Option<u64>) -> Option<String> {
+    /// With `is_earlier`, the sentence is for a moment after the recovery.
+    pub(crate) fn describe_recovery(&self, fault_time: Option<u64>, is_earlier: bool) -> Option<String> {
         let work = self.figures.work.as_ref().map(|work| work.state);
         let (id, time) = match (&self.recovery, work) {
             (Recovery::NotNeeded, _) => return None,
+            (Recovery::At(time), None) if is_earlier => ("normal-since", *time),
             (Recovery::At(time), None) => ("normal", *time),
             (Recovery::At(time), Some(Progress::Finished)) => {
                 ("finished", self.figures.work.as_ref()?.since.max(*time))
@@ -104,7 +106,9 @@ impl Account {
                 return Some(harm.translate(&format!("harm-end-{id}"), &[]));
             }
         };
-        let delay = fault_time.filter(|start| *start < time).map(|start| format_digits(time - start, 3));
+        let delay = fault_time
+            .filter(|start| *start < time && !is_earlier)
+            .map(|start| format_digits(time - start, 3));
         let form = if delay.is_some() { "after" } else { "at" };
         let args = [("form", form.to_owned()), ("time", delay.unwrap_or_else(|| format_time(time)))];
         Some(translate(&format!("harm-end-{id}"), &args))

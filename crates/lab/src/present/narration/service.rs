@@ -108,8 +108,7 @@ fn partial_outage(experiment: &Experiment) -> Option<Outage> {
     requests.reverse();
     let period = Period { from: requests.first()?.ended, to: experiment.now() };
     // An outage that began before the earliest of these requests has an unknown length.
-    Outage::ongoing(&requests, period)
-        .filter(|outage| outage.is_partial() && outage.period.from > period.from)
+    Outage::ongoing(&requests, period).filter(|outage| outage.period.from > period.from)
 }
 
 /// Returns the state, the end of its label's id, and the evidence.

@@ -56,7 +56,7 @@ pub(super) struct Case {
     pub replays: u64,
     /// The number of events that the search for a fix has simulated.
     pub events: u64,
-    pub event_limit: u64,
+    event_limit: u64,
     /// Whether the harm is that acknowledged writes are still missing at `until`.
     is_lasting_loss: bool,
 }

@@ -26,7 +26,7 @@ pub(super) struct Row {
     pub id: &'static str,
     label: String,
     value: f64,
-    text: String,
+    pub text: String,
     is_higher_better: bool,
     /// Whether it is shown even if the fault has not changed it.
     is_always_shown: bool,
@@ -51,6 +51,10 @@ impl Row {
         let (low, high) =
             if self.is_higher_better { (other.value, self.value) } else { (self.value, other.value) };
         high > low * NOTABLE_RATIO && self.text != other.text
+    }
+
+    pub(super) fn is_zero(&self) -> bool {
+        self.value == 0.0
     }
 
     /// Says that this figure takes the place of `old`.

@@ -43,7 +43,7 @@ use crate::present::narration::statement::render_reason;
 use crate::run::experiment::Experiment;
 use answer::SettingChange;
 pub use answer::{Cost, Ending, Explanation, FaultSummary, Phase, Step, StepKind, WhatIf};
-use case::Case;
+use case::{Case, SAME_TIME};
 use causes::CauseSearch;
 use chain::{Narrative, rule_in_words};
 use fixes::FixSearch;
@@ -167,10 +167,14 @@ impl Explainer {
             explanation.set_rule(&case.run, reason);
             explanation.deciding_step = steps.iter().rposition(|step| step.reason_id == Some(reason.id()));
         }
-        let is_about_data =
-            matches!(&case.subject, Subject::Violation { violation, .. } if !violation.is_stall);
-        if let Some(incident) = incident.as_ref().filter(|it| it.baseline.is_some() && !is_about_data) {
-            explanation.phases = phases::phases(incident, &case.assessment.account, case.run.faults());
+        let has_phases = match &case.subject {
+            Subject::Violation { violation, .. } if !violation.is_stall => false,
+            Subject::Faults(faults) => faults.iter().all(|fault| fault.from < faults[0].from + SAME_TIME),
+            // With faults at several times, it is unclear from which one a phase would count.
+            _ => summary::common_start(&case.assessment).is_some(),
+        };
+        if let Some(incident) = incident.as_ref().filter(|it| it.baseline.is_some() && has_phases) {
+            explanation.phases = phases::phases(incident, &case.assessment.overall(), case.run.faults());
         }
         explanation.steps = steps.into_iter().map(Step::new).collect();
         self.stage = match FixSearch::new(case, incident.as_ref(), deciding) {

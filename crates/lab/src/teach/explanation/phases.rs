@@ -4,6 +4,7 @@ use netsplit_protocols::parts::narration::{Decision, ReasonKind};
 use netsplit_sim::small;
 
 use super::Phase;
+use super::case::SAME_TIME;
 use super::incident::{Incident, most_telling};
 use super::report::{end_of_outage, has_given_up};
 use crate::check::grader::grader;
@@ -13,8 +14,9 @@ use crate::run::timeline::faults::FaultBlock;
 
 pub(super) fn phases(incident: &Incident, account: &Account, faults: Vec<FaultBlock>) -> Vec<Phase> {
     let window = &incident.observed.window;
-    let lasting =
-        faults.iter().filter(|it| it.from >= window.from && it.from < it.to && it.to < window.until);
+    let lasting = faults
+        .iter()
+        .filter(|it| it.from.abs_diff(window.from) < SAME_TIME && it.from < it.to && it.to < window.until);
     let healings: Vec<u64> = lasting.map(|fault| fault.to).collect();
     // The time, the id of the phase that ends then, and the system's own name for it.
     let mut events: Vec<(u64, &str, Option<String>)> = Vec::new();

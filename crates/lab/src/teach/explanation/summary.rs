@@ -57,7 +57,7 @@ fn convergence(assessment: &Assessment, overall: &Account) -> Option<Convergence
 }
 
 /// The start of the faults in the period (ns), if they all began together.
-fn common_start(assessment: &Assessment) -> Option<u64> {
+pub(super) fn common_start(assessment: &Assessment) -> Option<u64> {
     let from = assessment.standard.from;
     let is_later = |(at, _): &(u64, _)| *at >= from + SAME_TIME;
     (assessment.standard.usual.is_some() && !disturbances(&assessment.actual.run).iter().any(is_later))
@@ -69,10 +69,15 @@ pub(super) fn outcome(assessment: &Assessment, headline: &str) -> String {
     let overall = assessment.overall();
     let sentences = [
         Some(service_headline(assessment)).filter(|harm| !harm.is_empty() && harm != headline),
-        overall.describe_recovery(common_start(assessment)),
+        overall.describe_recovery(common_start(assessment), false),
         convergence(assessment, &overall).map(Convergence::describe),
     ];
-    Vec::from_iter(sentences.into_iter().flatten()).join(". ")
+    let sentences = Vec::from_iter(sentences.into_iter().flatten());
+    // The steps before it may be about only one of the faults.
+    let is_of_several =
+        assessment.standard.usual.is_some() && common_start(assessment).is_none() && !sentences.is_empty();
+    let scope = is_of_several.then(|| translate("report-all-faults", &[]));
+    Vec::from_iter(scope.into_iter().chain(sentences)).join(". ")
 }
 
 /// The last step of a report, unless nothing has gone wrong. It follows the step at `latest` (ns).
@@ -90,7 +95,10 @@ pub(super) fn ending_step(run: &Experiment, assessment: &Assessment, latest: u64
     });
     let at = latest.max(recovered_at).max(converged_at);
     let sentences = [
-        overall.describe_recovery(common_start(assessment).filter(|_| at == recovered_at)),
+        // Requests that only seem to go well are no recovery.
+        overall
+            .describe_recovery(common_start(assessment), recovered_at < at)
+            .filter(|_| data.is_none() || overall.is_ongoing()),
         convergence(assessment, &overall).map(Convergence::describe),
         data.map(|harm| translate("report-end-lost", &[("count", harm.amount.to_string())])),
     ];

@@ -152,8 +152,8 @@ why-lb-primary-serves =
     .rule = Backup-Server verlassen die Rotation, sobald ein primäres Backend zurück ist.
 
 tradeoff-load-balancing-algorithm =
-    .least_connections = Ein Backend, das schnell scheitert, wirkt frei und zieht Anfragen an. Eine Affinität durch Hashing geht verloren.
-    .peak_ewma = Der Balancer muss Latenzen verfolgen und meidet ein Backend nach einer einzigen langsamen Antwort eine Weile. Eine Affinität durch Hashing geht verloren.
+    .least_connections = Ein Backend, das schnell scheitert, wirkt frei und zieht Anfragen an.
+    .peak_ewma = Der Balancer muss Latenzen verfolgen und meidet ein Backend nach einer einzigen langsamen Antwort eine Weile.
 tradeoff-load-balancing-check-interval =
     .on = Health Checks erzeugen Verkehr, und ein Backend, das einige verpasst, wird entfernt, auch wenn es noch funktioniert.
     .lower = Es gibt mehr Health Checks, und schon eine kürzere Störung entfernt ein Backend.

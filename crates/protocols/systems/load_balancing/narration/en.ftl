@@ -163,8 +163,8 @@ why-lb-primary-serves =
 ## Trade-offs
 
 tradeoff-load-balancing-algorithm =
-    .least_connections = A backend that fails fast looks idle, so it attracts requests. Any affinity that came from hashing is lost.
-    .peak_ewma = The balancer has to track latencies, and avoids a backend for a while after one slow response. Any affinity that came from hashing is lost.
+    .least_connections = A backend that fails fast looks idle, so it attracts requests.
+    .peak_ewma = The balancer has to track latencies, and avoids a backend for a while after one slow response.
 tradeoff-load-balancing-check-interval =
     .on = Health checks add traffic, and a backend that misses a few is removed even if it still works.
     .lower = There are more health checks, and a shorter glitch is enough to remove a backend.

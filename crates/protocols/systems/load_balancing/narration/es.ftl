@@ -152,8 +152,8 @@ why-lb-primary-serves =
     .rule = Los servidores de respaldo salen de la rotación en cuanto vuelve un backend primario.
 
 tradeoff-load-balancing-algorithm =
-    .least_connections = Un backend que falla rápido parece libre, así que atrae peticiones. Se pierde la afinidad que pudiera dar un hash.
-    .peak_ewma = El balanceador tiene que medir latencias, y evita un backend durante un rato tras una sola respuesta lenta. Se pierde la afinidad que pudiera dar un hash.
+    .least_connections = Un backend que falla rápido parece libre, así que atrae peticiones.
+    .peak_ewma = El balanceador tiene que medir latencias, y evita un backend durante un rato tras una sola respuesta lenta.
 tradeoff-load-balancing-check-interval =
     .on = Los health checks añaden tráfico, y un backend que falla unos pocos se retira aunque siga funcionando.
     .lower = Hay más health checks, y basta un problema más breve para retirar un backend.

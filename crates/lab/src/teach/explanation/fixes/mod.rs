@@ -226,6 +226,12 @@ impl FixSearch {
         let price = others().find(|(new, old)| new.id != FAILED && old.is_better_than(new) && !is_usual(new));
         let [failures, price] =
             [failures, price].map(|pair| pair.map(|(new, old)| new.instead_of(old)).unwrap_or_default());
+        let floor = usual
+            .iter()
+            .find(|(new, old)| new.measures(harm) && !old.is_zero() && harm.kind != HarmKind::Outage);
+        let floor = floor
+            .map(|(_, old)| translate("report-if-usual", &[("figure", old.text.clone())]))
+            .unwrap_or_default();
         let shortfall =
             if bar == Bar::Half { String::new() } else { translate("report-if-little-help", &[]) };
         let time = format_time(case.assessment.until());
@@ -238,7 +244,7 @@ impl FixSearch {
             params: params.clone(),
             changes: describe_changes(&case.run, &self.settings, params),
             helps: bar == Bar::Half,
-            effect: join_sentences(&[&shortfall, &gain, &failures, &price, &horizon]),
+            effect: join_sentences(&[&shortfall, &gain, &floor, &failures, &price, &horizon]),
             trade_off: if declared.is_empty() { lost_guarantee.clone() } else { declared },
         };
         let is_violation = matches!(case.subject, Subject::Violation { .. });

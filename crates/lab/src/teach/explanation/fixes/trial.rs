@@ -1,6 +1,6 @@
 //! Tests whether a changed scenario removes enough of a harm, on several seeds, without causing a worse one.
 
-use netsplit_scenario::{Scenario, Seed};
+use netsplit_scenario::{Scenario, Seed, Target};
 
 use crate::check::grade::Grade;
 use crate::present::harm::{Account, Experience, Harm, HarmKind, Operations, Standard, exceeds};
@@ -12,6 +12,9 @@ const CONFIRMING_SEEDS: usize = 2;
 const MAX_SEEDS: usize = 5;
 /// A smaller count could halve by chance, so a fix has to remove all of it.
 const MIN_DIVISIBLE: u64 = 5;
+/// A replay is abandoned after this many times the events of the run, plus [`EXTRA_EVENTS`].
+const MAX_EVENT_RATIO: u64 = 10;
+const EXTRA_EVENTS: u64 = 200_000;
 /// A replay is checked this many times for having too much of the harm already.
 const CHECKPOINTS: u64 = 4;
 
@@ -112,7 +115,8 @@ impl Judge {
 
     /// Runs a scenario. Returns `None` if it is invalid, or has more than `limit` of the harm.
     fn replay(&self, case: &mut Case, scenario: &Scenario, limit: u64) -> Option<Replay> {
-        let mut experience = Experience::open(scenario, case.event_limit)?;
+        let mut experience =
+            Experience::open(scenario, case.assessment.actual.events() * MAX_EVENT_RATIO + EXTRA_EVENTS)?;
         case.replays += 1;
         let (from, mut is_within) = (self.standard.from.min(self.until), true);
         // Only what clients have suffered cannot be made up for later.
@@ -142,10 +146,12 @@ impl Judge {
             return Verdict::Useless;
         };
         let (original, changed) = (&case.assessment.actual, &replay.experience);
-        // If another node has become the leader, a fault on a named node is no longer the same.
-        let is_same_fault = scenario.faults.iter().all(|fault| fault.target.names_leader())
-            || original.first_leader.is_none()
-            || original.first_leader == changed.first_leader;
+        // A fault that names the leader's node would miss the leader if that is now another node.
+        let is_same_fault = scenario.faults.iter().all(|fault| {
+            let leader =
+                original.leader_before(fault.at.0).filter(|leader| names_node(&fault.target, leader));
+            leader.is_none() || changed.leader_before(fault.at.0) == leader
+        });
         // A value that the system ignores or warns about is bad advice.
         let warnings = |it: &Experience| {
             it.run.diagnostics().ignored_settings().len() + it.run.diagnostics().setting_warnings().len()
@@ -216,8 +222,18 @@ impl Judge {
                 4 * new.totals.succeeded < old.totals.succeeded
                     || (old.totals.has_written && !new.totals.has_written)
             }
-            false => new.totals.failed > old.totals.failed,
+            false => new.failed > old.failed || new.totals.failed > old.totals.failed,
         };
         does_too_little || changed.harms.iter().any(|harm| harm.kind > self.harm.kind && has_grown(harm))
+    }
+}
+
+fn names_node(target: &Target, node: &String) -> bool {
+    match target {
+        Target::Node(name) => name == node,
+        Target::Nodes(names) => names.contains(node),
+        Target::Groups(groups) => groups.iter().any(|names| names.contains(node)),
+        Target::Link(link) => [&link.from, &link.to].contains(&node),
+        _ => false,
     }
 }

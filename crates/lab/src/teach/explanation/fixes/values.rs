@@ -47,7 +47,8 @@ impl Change {
     }
 }
 
-/// Every change that a variation stands for. `settings` have their values in the run as their defaults.
+/// Every change that a variation stands for. Its options are in the order of preference.
+/// `settings` have their values in the run as their defaults.
 pub(super) fn changes(variation: &Variation, settings: &[ParamDecl]) -> Vec<Change> {
     let mut axes: Vec<Vec<&ParamDecl>> = Vec::new();
     for setting in variation.ids.iter().filter_map(|id| settings.iter().find(|setting| setting.id == *id)) {
@@ -88,10 +89,12 @@ pub(super) fn steps(axis: &[&ParamDecl], options: &[&str]) -> Vec<Change> {
             if steps.len() == index {
                 steps.push(Change::default());
             }
-            let is_choice = matches!(setting.kind, ParamKind::Choice { .. });
-            let is_offered =
-                options.is_empty() || !is_choice || options.iter().any(|option| value == **option);
-            if is_offered && !setting.values_equal(&setting.default, &value) {
+            let size = match options.iter().position(|option| value == **option) {
+                Some(preference) => SWITCH_SIZE + OPTION_SIZE * preference as u32,
+                None if !options.is_empty() && matches!(setting.kind, ParamKind::Choice { .. }) => continue,
+                None => size,
+            };
+            if !setting.values_equal(&setting.default, &value) {
                 steps[index].params.insert(setting.id.clone(), value);
                 steps[index].size = steps[index].size.max(size) + 1;
             }

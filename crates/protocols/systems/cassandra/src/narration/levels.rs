@@ -83,11 +83,11 @@ impl Coordinator<'_> {
         }
     }
 
-    /// Names the levels of reads and writes, alone and together. Local levels differ only with several datacenters.
+    /// Names the levels of reads and writes, alone and together, the strongest first. Local levels differ only with several datacenters.
     fn vary_levels(&self, reason: Reason) -> Reason {
         let levels: &[_] = match self.server.plan.config.zones {
             Zones::Racks => &["quorum", "one"],
-            Zones::Datacenters => &["local_quorum", "quorum", "local_one"],
+            Zones::Datacenters => &["quorum", "local_quorum", "local_one"],
         };
         let groups: [&[_]; 3] = [&["write"], &["read"], &["write", "read"]];
         groups.into_iter().fold(reason, |reason, ids| {

@@ -174,6 +174,8 @@ fn adjustable(reason: Reason, rules: &Rules, setting: &str) -> Reason {
         ("full_disk", Product::Mysql | Product::Postgresql) => reason,
         ("replication", Product::Mysql) => reason.vary(setting).among(["asynchronous", "semi_synchronous"]),
         ("replication", Product::Postgresql) => reason.vary(setting).among(["asynchronous", "synchronous"]),
+        // Without fencing, an old leader keeps the writes that it should discard, which only hides their loss.
+        ("fencing", _) => reason.vary(setting).among(["followers", "clients"]),
         _ => reason.vary(setting),
     }
 }

@@ -42,7 +42,7 @@ pub(super) fn vacancy(cluster: &Cluster<'_>, group: u32, quorum: &Quorum) -> Rea
         Some((node, _)) => {
             Reason::blocking(Text::new("why-spanner-votes")).by([node]).with("need", quorum.majority() as u64)
         }
-        None => Reason::blocking(Text::new("why-spanner-no-candidate")).adjustable("patience"),
+        None => Reason::blocking(Text::new("why-spanner-no-candidate")).setting("patience"),
     }
 }
 

@@ -148,7 +148,7 @@ impl<'a> Cluster<'a> {
             !self.context.are_connected(*client, *replica) || is_behind(*replica)
         })?;
         let wait = Reason::degrading(Text::new("why-spanner-local-replica")).by([client]).awaiting([replica]);
-        Some(wait.adjustable("patience"))
+        Some(wait.setting("patience"))
     }
 }
 
