@@ -78,7 +78,7 @@ fn an_earlier_fault_does_not_change_what_counts_as_slow() {
     ]);
     let document = json!({"duration": "12s", "system": "round_robin", "workload": {"mode": "open", "rate": 20}, "faults": faults});
     let report = ask(&document, &Question::LastFault, 12);
-    assert!(last_step(&report).starts_with("Requests were back to normal"), "{report}");
+    assert!(last_step(&report).starts_with("Requests have been back to normal since 9."), "{report}");
 }
 
 #[test]

@@ -190,8 +190,11 @@ impl Store {
 
     /// Records a leader's promise that all records after `slot` will have timestamps above `until`.
     pub(crate) fn promise(&mut self, slot: u64, until: Nanos) {
-        if until > self.paxos_safe_time {
-            self.promises.push((slot, until));
+        // A leader without a majority keeps making promises for one slot, of which only the highest matters.
+        match self.promises.iter_mut().find(|(other, _)| *other == slot) {
+            Some((_, earlier)) => *earlier = until.max(*earlier),
+            None if until > self.paxos_safe_time => self.promises.push((slot, until)),
+            None => {}
         }
         self.apply_due_promises();
     }

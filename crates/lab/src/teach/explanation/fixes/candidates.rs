@@ -4,7 +4,7 @@
 //! work: removing a planted bug, the fix of the run's script or story, and the settings that give the guarantee.
 
 use netsplit_on_demand::{on_demand, part};
-use netsplit_protocols::parts::narration::Variation;
+use netsplit_protocols::parts::narration::{ReasonKind, Variation};
 use netsplit_protocols::registry;
 use netsplit_scenario::Params;
 use netsplit_scenario::catalogue::{Control, ParamDecl, ParamKind};
@@ -74,9 +74,12 @@ pub(super) fn list(
         |id: &String| settings.iter().any(|it| it.id == *id && matches!(it.kind, ParamKind::Duration { .. }));
     let is_timing = |params: &Params| params.keys().all(is_duration);
     for (index, (rank, reason)) in reasons.iter().enumerate() {
+        let is_risk = matches!(reason.kind(), ReasonKind::Risk(_));
         for Change { params, size } in reason.reason.variations.iter().flat_map(|it| changes(it, settings)) {
             let gains = guarantee.as_ref().map_or(0, |guarantee| guarantee.count_gained(&params));
             let order = match &guarantee {
+                // What has really happened, and explains the violation, is the best lead.
+                Some(_) if *rank == 0 && !is_risk && !reason.reason.explained_ids.is_empty() => size / 100,
                 // A new guarantee removes the mechanism, so it comes before any other change of its rank.
                 Some(_) if gains > 0 => size / (10 * gains) + rank * RANK_SIZE / 2,
                 // Other timing avoids a violation only for a fault of this length, unless the rule is about that timing.

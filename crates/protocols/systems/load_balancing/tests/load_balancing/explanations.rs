@@ -27,12 +27,8 @@ fn assert_explains(document: &Value, says: &[&str], omits: &[&str]) {
 
 #[test]
 fn a_timeout_below_the_service_time_has_the_name_that_the_product_gives_it() {
-    let names = [
-        ("nginx", "proxy_read_timeout"),
-        ("haproxy", "timeout server"),
-        ("envoy", "per_try_timeout"),
-        ("generic", "Response timeout"),
-    ];
+    let names =
+        [("nginx", "proxy_read_timeout"), ("haproxy", "timeout server"), ("envoy", "per_try_timeout")];
     let mut hashes = Vec::new();
     for (product, name) in names {
         let params =

@@ -243,7 +243,10 @@ fn a_reason_is_given_only_if_a_replay_without_it_does_better() {
         assert!(!cell.explanation.contains("one instance"), "{cell:?}");
         assert!(holds_when_replayed(&review, cell.reason_run.as_ref().unwrap()));
     }
-    assert_eq!(row(&report, "pay").cells[0].explanation, "pay was the root cause: it was down.");
+    assert_eq!(
+        row(&report, "pay").cells[0].explanation,
+        "pay was the root cause: it was down. No request succeeded for 20 s."
+    );
 }
 
 #[test]
