@@ -24,7 +24,7 @@ explain-cause-others = { $count ->
     [one] Ohne die andere Störung oder Aktion passiert es trotzdem.
    *[other] Ohne die { $count } anderen Störungen oder Aktionen passiert es trotzdem.
  }
-explain-cause-luck = Was bei { $times } geschieht, spielt nur zufällig eine Rolle: Mit einem anderen Seed geht auch ohne das dasselbe schief.
+explain-cause-luck = Was bei { $times } geschieht, spielt für dieses Beispiel nur zufällig eine Rolle: Mit einem anderen Seed geht auch ohne das dasselbe schief.
 explain-cause-enough = Es gibt keine einzelne Ursache. In einer Wiederholung genügt, was bei { $times } geschieht, aber auch eine andere Kombination der Störungen.
 explain-cause-anyway = Dafür ist keine Störung nötig: Auch in einer Wiederholung ohne Störungen { $harm ->
     [request] scheitert zu dieser Zeit eine Anfrage dieses Clients.

@@ -1,6 +1,7 @@
 report-no-faults = Es wurde keine Störung ausgelöst
 report-no-more-harm = Die Störung hat den Schaden früherer Störungen nicht vergrößert
 report-all-faults = Das Folgende gilt für alle Störungen zusammen
+report-until-next-fault = Dieser Bericht endet bei { $time }, wenn die nächste Störung beginnt.
 report-requests-no-requests = Seit der Störung hat keine Anfrage geendet
 report-requests-unharmed = Keine Anfrage scheiterte oder war ungewöhnlich langsam
 report-requests-other-costs = Keine Anfrage scheiterte oder war langsam, aber die Störung hatte andere Kosten

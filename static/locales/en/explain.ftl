@@ -26,7 +26,7 @@ explain-cause-others = { $count ->
     [one] The one other fault or action is not needed for it to happen.
    *[other] The { $count } other faults or actions are not needed for it to happen.
  }
-explain-cause-luck = What happens at { $times } matters only by chance: with another random seed, the same harm occurs without it.
+explain-cause-luck = For this example, what happens at { $times } matters only by chance: with another random seed, it also occurs without that.
 explain-cause-enough = There is no single cause. In a replay, what happens at { $times } is enough to cause this, but so is another combination of the faults.
 explain-cause-anyway = No fault is needed for this: { $harm ->
     [request] one of the client's requests also fails at this point

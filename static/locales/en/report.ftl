@@ -5,6 +5,7 @@
 report-no-faults = No fault has been injected
 report-no-more-harm = The fault added nothing to the harm from earlier faults
 report-all-faults = The following is about all faults together
+report-until-next-fault = This report ends at { $time }, when the next fault begins.
 report-requests-no-requests = No request has ended since the fault
 report-requests-unharmed = No request failed or was unusually slow
 report-requests-other-costs = No request failed or was unusually slow, but the fault had other costs

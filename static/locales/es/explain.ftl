@@ -24,7 +24,7 @@ explain-cause-others = { $count ->
     [one] Sigue ocurriendo sin el otro fallo o acción.
    *[other] Sigue ocurriendo sin los otros { $count } fallos o acciones.
  }
-explain-cause-luck = Lo que ocurre en { $times } solo influye por azar: con otra semilla, pasa lo mismo sin ello.
+explain-cause-luck = Lo que ocurre en { $times } solo influye en este ejemplo por azar: con otra semilla, pasa lo mismo sin ello.
 explain-cause-enough = No hay una sola causa. Al repetir la ejecución basta con lo que ocurre en { $times }, pero también con otra combinación de los fallos.
 explain-cause-anyway = No hace falta ningún fallo: al repetir la ejecución sin fallos, { $harm ->
     [request] también falla una petición de este cliente en ese momento.

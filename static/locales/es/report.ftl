@@ -1,6 +1,7 @@
 report-no-faults = No se ha inyectado ningún fallo
 report-no-more-harm = El fallo no agravó el daño de los fallos anteriores
 report-all-faults = Lo siguiente se refiere a todos los fallos juntos
+report-until-next-fault = Este informe termina a los { $time }, cuando empieza el siguiente fallo.
 report-requests-no-requests = Ninguna petición ha terminado desde el fallo
 report-requests-unharmed = Ninguna petición falló ni fue más lenta de lo normal
 report-requests-other-costs = Ninguna petición falló ni fue lenta, pero el fallo tuvo otros costes

@@ -179,3 +179,18 @@ fn the_strongest_consistency_level_that_works_is_the_fix() {
     let explanation = ask(&document, &Question::Worst, 8);
     assert_eq!(explanation.what_if[0].changes[0].to, "LOCAL_QUORUM", "{explanation}");
 }
+
+#[test]
+fn the_deciding_rule_is_about_the_wait_that_made_requests_fail() {
+    let faults = json!([
+        {"at": "2s", "for": "4s", "kind": "partition", "nodes": ["n1", "n2", "n3"]}, {"at": "9s", "kind": "slow", "node": "n1"},
+    ]);
+    let report =
+        ask(&json!({"duration": "10s", "system": "raft", "faults": faults}), &Question::Fault(1), 10);
+    let deciding = &report.steps[report.deciding_step.expect("a step")];
+    assert!(deciding.at_ns < 6 * SECOND, "{report}");
+    assert!(
+        last_step(&report).ends_with("This report ends at 9.000 s, when the next fault begins."),
+        "{report}"
+    );
+}

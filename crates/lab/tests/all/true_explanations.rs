@@ -65,7 +65,7 @@ struct Request {
     is_ok: bool,
 }
 
-/// What a run's history and verdicts say.
+/// The facts in a run's history and verdicts.
 struct Facts {
     /// Those of the workload's clients that have ended.
     requests: Vec<Request>,

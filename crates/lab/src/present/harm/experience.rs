@@ -53,7 +53,7 @@ impl Request {
         !self.has_failed && !self.is_waiting
     }
 
-    pub(super) fn is_troubled(&self, slow_after: u64) -> bool {
+    pub(crate) fn is_troubled(&self, slow_after: u64) -> bool {
         self.has_failed || self.latency() > slow_after
     }
 }

@@ -127,7 +127,7 @@ impl Operations {
     }
 }
 
-/// What a run is measured against.
+/// The figures and limits that a run is measured against.
 #[derive(Clone)]
 pub(crate) struct Standard {
     /// The start of the period.
@@ -140,7 +140,7 @@ pub(crate) struct Standard {
     pub routine_violations: Vec<String>,
 }
 
-/// What went wrong in a period.
+/// The harms of a period, and their end.
 pub(crate) struct Account {
     /// The worst comes first.
     pub harms: Vec<Harm>,

@@ -6,6 +6,7 @@
 use netsplit_protocols::parts::narration::{Decision, Progress, ReasonKind};
 use netsplit_scenario::Scenario;
 use netsplit_sim::declare::Aspect;
+use netsplit_sim::small::Map;
 use netsplit_sim::{NodeId, small};
 
 use super::assessment::Assessment;
@@ -22,7 +23,7 @@ use crate::check::period::Period;
 use crate::i18n::nodes;
 use crate::i18n::numbers::format_time;
 use crate::i18n::text::translate;
-use crate::present::harm::{Account, HarmKind, Operations, Recovery};
+use crate::present::harm::{Account, Harm, HarmKind, Operations, Recovery};
 use crate::present::narration::common::is_fallback;
 use crate::present::narration::quiet_faults::quiet_fault;
 use crate::present::narration::reasons::RunReason;
@@ -31,7 +32,7 @@ use crate::run::experiment::Experiment;
 use crate::run::timeline::entry::Origin;
 use crate::run::timeline::faults::{FaultBlock, fault_in_words};
 use crate::run::timeline::leader::engine_faults;
-use crate::teach::counterexample::draft::{Draft, Topic};
+use crate::teach::counterexample::draft::{Draft, Topic, join_sentences};
 use crate::teach::counterexample::faults::{Disturbances, effective_origins};
 
 /// The most waits and decisions between the fault and the ending.
@@ -53,7 +54,7 @@ pub(super) fn report(
     faults: &[FaultBlock],
 ) -> Report {
     let (window, chain, overall) = (&incident.observed.window, incident.chain(), assessment.overall());
-    let has_failed = has_given_up(&overall);
+    let (has_failed, asked_until) = (has_given_up(&overall), run.now());
     let mut steps = fault_steps(run, faults, Period { from: window.from, to: window.until });
     let turns: Vec<u64> = steps.iter().map(|step| step.at).filter(|at| *at > window.from).collect();
     // Unless the service is back, a wait that an earlier fault has caused can also be the reason that it is not.
@@ -107,6 +108,10 @@ pub(super) fn report(
     // If the first success is also the end of the trouble, one step says both.
     steps.pop_if(|step| step.topic == Topic::Evidence && overall.recovery == Recovery::At(step.at));
     steps.extend(last);
+    if let Some(last) = steps.last_mut().filter(|_| window.until < asked_until) {
+        let note = translate("report-until-next-fault", &[("time", format_time(window.until + 1))]);
+        last.detail = join_sentences(&[&last.detail, &note]);
+    }
     let violated = assessment.account.harms.first().and_then(|harm| {
         let aspect = if harm.kind == HarmKind::LostData { Aspect::Durability } else { Aspect::Consistency };
         incident.rule_behind(harm.promise.as_ref()?, aspect, window.until)
@@ -146,7 +151,7 @@ fn last_step(incident: &Incident, wait: &Episode, overall: &Account) -> Draft {
     }
 }
 
-/// The wait that took the most time, or else the first decision, or else the reason that none was needed.
+/// The wait that did the most harm or took the most time, or else the first decision, or else the reason that none was needed.
 fn deciding_episode<'a>(
     assessment: &Assessment,
     chain: &[&'a Episode],
@@ -155,15 +160,10 @@ fn deciding_episode<'a>(
 ) -> Option<&'a Episode> {
     let harm = assessment.account.service_harm();
     let longest = |kind| {
-        // A wait that explains wrong data says nothing about failed requests.
         let waits = chain.iter().copied().rev().filter(|it| it.kind() == kind);
-        waits.max_by_key(|it| {
-            let length = harm.map_or(it.to - it.from, |harm| overlap(it, harm.from_ns, harm.to_ns));
-            (harm.is_none() || it.first.reason.explained_ids.is_empty(), !is_fallback(it.first.id()), length)
-        })
+        waits.max_by_key(|it| (!is_fallback(it.first.id()), it.to - it.from))
     };
     let decision = |wanted| chain.iter().copied().find(|it| it.kind() == ReasonKind::Decision(wanted));
-    let open_blocking = open.filter(|it| it.kind() == ReasonKind::Blocking);
     let episode = match harm {
         _ if has_given_up(&assessment.account) => {
             chain.iter().copied().rfind(|it| it.kind() == ReasonKind::Decision(Decision::Discard))
@@ -174,13 +174,36 @@ fn deciding_episode<'a>(
                 |wait: &&Episode| tolerated.is_some_and(|it| wait.from < it.to) && is_costly(assessment);
             open.or_else(|| longest(ReasonKind::Degrading).filter(has_cost)).or(tolerated)
         }
-        Some(harm) if harm.is_ongoing => open,
-        Some(harm) if harm.kind == HarmKind::Outage => longest(ReasonKind::Blocking),
-        Some(_) => open_blocking,
+        Some(harm) => open.filter(|_| harm.is_ongoing).or_else(|| most_harmful(assessment, harm, chain)),
     };
     let episode =
         episode.or_else(|| longest(ReasonKind::Blocking)).or(open).or_else(|| longest(ReasonKind::Degrading));
     episode.or_else(|| decision(Decision::Detect)).or_else(|| chain.first().copied())
+}
+
+/// The wait that has held up most of the harmed requests, or most of the work's time. A blocking one counts double.
+fn most_harmful<'a>(assessment: &Assessment, harm: &Harm, chain: &[&'a Episode]) -> Option<&'a Episode> {
+    let limit = if harm.kind == HarmKind::Failures { u64::MAX } else { assessment.standard.slow_after };
+    let mut harmed = assessment.actual.requests_since(harm.from_ns).to_vec();
+    harmed.retain(|request| request.is_troubled(limit) && request.sent <= harm.to_ns);
+    let weight = |wait: &Episode| match harm.operations {
+        Operations::Work => overlap(wait, harm.from_ns, harm.to_ns),
+        _ => harmed.iter().filter(|it| (wait.from..=wait.to).contains(&it.sent.max(harm.from_ns))).count()
+            as u64,
+    };
+    let mut totals: Map<&str, (u64, &Episode)> = Map::new();
+    // A wait that explains wrong data says nothing about failed requests.
+    for &wait in
+        chain.iter().filter(|it| it.first.reason.explained_ids.is_empty() && !is_fallback(it.first.id()))
+    {
+        let factor = match wait.kind() {
+            ReasonKind::Blocking => 2,
+            ReasonKind::Degrading => 1,
+            _ => continue,
+        };
+        totals.get_or_insert_with(wait.first.id(), || (0, wait)).0 += factor * weight(wait);
+    }
+    totals.values().filter(|(total, _)| *total > 0).max_by_key(|(total, _)| *total).map(|(_, wait)| *wait)
 }
 
 /// The steps of `faults`, of their ends, and of the other faults and actions in the period.

@@ -88,7 +88,7 @@ fn find_worst(run: &Experiment) -> Result<(Subject, Assessment), SearchError> {
         small::sort_key([u32::from(is_minor(result)), rank])
     });
     if let Some(result) = results.first() {
-        return Ok((find_violation(run, &result.id)?, assessment));
+        return Ok((find_typical_violation(run, result, is_harm(result))?, assessment));
     }
     // A statement can fail, but it is not a request.
     let (has_script, faults) = (run.capabilities.script.is_some(), numbered_faults(run));
@@ -104,6 +104,23 @@ fn find_worst(run: &Experiment) -> Result<(Subject, Assessment), SearchError> {
         None if harms.is_empty() && !faults.is_empty() => find_faults(run, None),
         None => Ok((Subject::Faults(faults), assessment)),
     }
+}
+
+/// If the faults have caused a violation, a recurrence after a later fault stands for it only if most occurrences follow that.
+fn find_typical_violation(
+    run: &Experiment,
+    result: &CheckResult,
+    is_harm: bool,
+) -> Result<Subject, SearchError> {
+    let (mut subject, marks) = (find_violation(run, &result.id)?, marks(run, result));
+    if let Subject::Violation { violation, since, .. } = &mut subject
+        && is_harm
+        && marks.get(marks.len() / 2).is_some_and(|(_, median)| median < since)
+        && let Some(first) = Violation::find(run, &result.id)
+    {
+        (**violation, *since) = (first, 0);
+    }
+    Ok(subject)
 }
 
 /// The failed request in the middle of a harm. If the harm goes on, the last one also shows why it does.

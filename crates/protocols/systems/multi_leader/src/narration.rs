@@ -67,7 +67,9 @@ fn decide(note: &Text, _: &Settings) -> Option<Reason> {
         "ml-drops" if exceeds("age", NOTABLE_DELAY) => "delay",
         _ => return None,
     };
-    Some(keep_both(Reason::decision(Decision::Discard).with("cause", cause)))
+    let decision = keep_both(Reason::decision(Decision::Discard).with("cause", cause));
+    // A timestamp from the future keeps an old value alive, however fast replication is.
+    Some(if cause == "clock" { decision.explains(&["linearizable"]) } else { decision })
 }
 
 /// Names the conflict resolution, of which only merging drops no write.

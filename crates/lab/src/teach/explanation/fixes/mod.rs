@@ -216,8 +216,7 @@ impl FixSearch {
         // The failed requests are always of interest. Of the other figures, only the first is that gets worse than
         // both with and without the fault.
         let others = || rows.iter().filter(|(new, _)| !new.measures(harm));
-        let failures = others()
-            .find(|(new, old)| new.id == FAILED && (new.is_better_than(old) || old.is_better_than(new)));
+        let failures = others().find(|(new, old)| new.id == FAILED && !(new.is_zero() && old.is_zero()));
         let usual = case.assessment.standard.usual.as_ref();
         let usual =
             usual.map(|it| paired_rows(&case.assessment, &replay.account.figures, it)).unwrap_or_default();
