@@ -83,7 +83,7 @@ impl Facts {
         let mut requests = Vec::new();
         for record in records {
             let Event::Complete { invoke, outcome } = record.entry else { continue };
-            let (invocation, client) = (&records[invoke as usize], run.process_name(record.process));
+            let (invocation, client) = (&records[invoke], run.process_name(record.process));
             let line: Value = serde_json::from_str(&history_line(&run, invocation)).expect("JSON");
             let is_write =
                 !["read", "call", "poll", "balances", "search"].iter().any(|name| line["f"] == *name);
