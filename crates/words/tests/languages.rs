@@ -150,6 +150,7 @@ const ALWAYS_PLURAL: &[&str] = &[
     "unreached",
     "unreached.detail",
     "why-design-repeats",
+    "why-hot-key",
     "why-lb-backlog",
     "why-mongodb-slow-needed.rule",
 ];

@@ -34,7 +34,7 @@ use crate::workbench::stage::model::{PointerPhase, StageMsg};
 
 /// The parts that any change to a run needs. Menus and settings offer other systems, which takes the catalog.
 fn editing_parts(cx: &Context) -> Vec<&'static str> {
-    let checks = cx.run.scenario.is_design().then_some(part::DESIGN_CHECKS);
+    let checks = systems::needs_screen(&cx.run.scenario, part::BUILD).then_some(part::DESIGN_CHECKS);
     [part::WORKBENCH, part::PANELS, part::CATALOG, part::TWINS].into_iter().chain(checks).collect()
 }
 

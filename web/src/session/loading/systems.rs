@@ -112,7 +112,7 @@ pub fn for_scenario(scenario: &Scenario) -> Vec<&'static str> {
             parts.extend(for_algorithm(pattern, other));
         }
     }
-    parts.extend(design_checks(scenario.is_design()));
+    parts.extend(design_checks(needs_screen(scenario, part::BUILD)));
     let screens = SCREEN_PARTS.iter().filter(|(is_needed, _)| is_needed(scenario));
     let members = if needs_screen(scenario, part::BUILD) { member_systems(scenario) } else { Vec::new() };
     for part in screens.flat_map(|(_, parts)| parts.iter().copied()).chain(members) {

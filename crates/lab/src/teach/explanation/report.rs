@@ -181,7 +181,8 @@ fn deciding_episode<'a>(
     episode.or_else(|| decision(Decision::Detect)).or_else(|| chain.first().copied())
 }
 
-/// The wait that has held up most of the harmed requests, or most of the work's time. A blocking one counts double.
+/// The wait that has held up most of the harmed requests, or most of the work's time. A system's own wait counts
+/// more than a general one, and a blocking one most.
 fn most_harmful<'a>(assessment: &Assessment, harm: &Harm, chain: &[&'a Episode]) -> Option<&'a Episode> {
     let limit = if harm.kind == HarmKind::Failures { u64::MAX } else { assessment.standard.slow_after };
     let mut harmed = assessment.actual.requests_since(harm.from_ns).to_vec();
@@ -193,12 +194,11 @@ fn most_harmful<'a>(assessment: &Assessment, harm: &Harm, chain: &[&'a Episode])
     };
     let mut totals: Map<&str, (u64, &Episode)> = Map::new();
     // A wait that explains wrong data says nothing about failed requests.
-    for &wait in
-        chain.iter().filter(|it| it.first.reason.explained_ids.is_empty() && !is_fallback(it.first.id()))
-    {
+    for &wait in chain.iter().filter(|it| it.first.reason.explained_ids.is_empty()) {
         let factor = match wait.kind() {
-            ReasonKind::Blocking => 2,
-            ReasonKind::Degrading => 1,
+            ReasonKind::Blocking | ReasonKind::Degrading if is_fallback(wait.first.id()) => 1,
+            ReasonKind::Degrading => 2,
+            ReasonKind::Blocking => 3,
             _ => continue,
         };
         totals.get_or_insert_with(wait.first.id(), || (0, wait)).0 += factor * weight(wait);

@@ -25,7 +25,7 @@ use crate::catalog::declarations::catalog;
 use crate::check::terms::Terms;
 use crate::i18n::numbers::{format_count, format_time};
 use crate::i18n::text::translate;
-use crate::present::harm::{Harm, HarmKind};
+use crate::present::harm::{Harm, HarmKind, Operations};
 use crate::present::narration::reasons::{RunReason, explains, risks};
 use crate::teach::counterexample::draft::{join_list, join_sentences, phrase};
 use crate::teach::runs_user_code;
@@ -225,9 +225,8 @@ impl FixSearch {
         let price = others().find(|(new, old)| new.id != FAILED && old.is_better_than(new) && !is_usual(new));
         let [failures, price] =
             [failures, price].map(|pair| pair.map(|(new, old)| new.instead_of(old)).unwrap_or_default());
-        let floor = usual
-            .iter()
-            .find(|(new, old)| new.measures(harm) && !old.is_zero() && harm.kind != HarmKind::Outage);
+        let is_count = harm.kind != HarmKind::Outage && harm.operations != Operations::Work;
+        let floor = usual.iter().find(|(new, old)| new.measures(harm) && !old.is_zero() && is_count);
         let floor = floor
             .map(|(_, old)| translate("report-if-usual", &[("figure", old.text.clone())]))
             .unwrap_or_default();

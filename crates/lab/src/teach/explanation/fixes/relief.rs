@@ -28,7 +28,7 @@ pub(super) fn find(case: &mut Case, judge: &Judge) -> Option<String> {
 fn client_timeout(case: &mut Case, judge: &Judge) -> Option<String> {
     let mut scenario = case.assessment.scenario.clone();
     let old = scenario.workload.timeout.0;
-    if scenario.is_design() || judge.harm.operations == Operations::Work {
+    if case.run.capabilities.has_own_traffic || judge.harm.operations == Operations::Work {
         return None;
     }
     let new = TIMEOUT_FACTORS.map(|factor| (old as f64 * factor) as u64).into_iter().find(|new| {

@@ -15,8 +15,8 @@ const MIN_DIVISIBLE: u64 = 5;
 /// A replay is abandoned after this many times the events of the run, plus [`EXTRA_EVENTS`].
 const MAX_EVENT_RATIO: u64 = 10;
 const EXTRA_EVENTS: u64 = 200_000;
-/// A fix for wrong or lost data has to serve this many requests, if the run does.
-const MIN_SERVED: u64 = 10;
+/// If the run serves fewer requests than this, a fix for wrong or lost data has to serve as many.
+const FEW: u64 = 5;
 /// A replay is checked this many times for having too much of the harm already.
 const CHECKPOINTS: u64 = 4;
 
@@ -221,7 +221,8 @@ impl Judge {
         let does_too_little = match self.harm.is_about_data() {
             // A system that serves hardly anybody, or accepts no write, has nothing to get wrong.
             true => {
-                new.totals.succeeded < (old.totals.succeeded / 4).max(old.totals.succeeded.min(MIN_SERVED))
+                new.totals.succeeded
+                    < if old.totals.succeeded < FEW { old.totals.succeeded } else { old.totals.succeeded / 4 }
                     || (old.totals.has_written && !new.totals.has_written)
             }
             false => new.failed > old.failed || new.totals.failed > old.totals.failed,
