@@ -2,7 +2,7 @@
 
 use std::sync::Mutex;
 
-use netsplit_checker::{Event, Outcome};
+use netsplit_checker::{Cause, Event, Outcome};
 use netsplit_lab::batch::sweep::with_settings;
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::present::export::history::history_line;
@@ -80,9 +80,14 @@ impl Facts {
         advance(&mut run, DURATION);
         while !run.run_checker(u64::MAX) {}
         let records = run.instance().history().records();
-        let mut requests = Vec::new();
+        let (mut requests, mut abandoned) = (Vec::new(), 0);
         for record in records {
             let Event::Complete { invoke, outcome } = record.entry else { continue };
+            // A client that crashes gives up its request, which is no failure of the system.
+            if matches!(outcome, Outcome::Unknown(Cause::ClientCrash)) {
+                abandoned += 1;
+                continue;
+            }
             let (invocation, client) = (&records[invoke], run.process_name(record.process));
             let line: Value = serde_json::from_str(&history_line(&run, invocation)).expect("JSON");
             let is_write =
@@ -91,7 +96,7 @@ impl Facts {
             requests.push(Request { client, is_write, ended, latency: ended - invocation.time, is_ok });
         }
         // The history also has the operations that a system issues by itself, such as those on its locks.
-        if requests.len() as u64 != run.tally().ok + run.tally().failed {
+        if requests.len() as u64 + abandoned != run.tally().ok + run.tally().failed {
             requests.retain(|request| request.client.starts_with('c'));
         }
         let mut results = run.checks().results(1_000_000);
