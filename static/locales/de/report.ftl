@@ -27,6 +27,12 @@ report-resumes = { $nodes } { $count ->
    *[other] laufen weiter.
  }
 report-partition-heals = Die Partition endet.
+report-step-stopped = { $scope ->
+    [writes] Ab jetzt gelingt kein Schreibvorgang mehr.
+    [reads] Ab jetzt gelingt kein Lesevorgang mehr.
+    [clients] Ab jetzt gelingt keine Anfrage von { $clients } mehr.
+   *[all] Ab jetzt gelingt keine Anfrage mehr.
+ }
 report-step-resumed = { $scope ->
     [writes] Ein Schreibvorgang gelingt wieder.
     [reads] Ein Lesevorgang gelingt wieder.

@@ -34,6 +34,12 @@ report-resumes = { $nodes } { $count ->
    *[other] resume.
  }
 report-partition-heals = The partition heals.
+report-step-stopped = { $scope ->
+    [writes] Writes stop succeeding.
+    [reads] Reads stop succeeding.
+    [clients] Requests from { $clients } stop succeeding.
+   *[all] Requests stop succeeding.
+ }
 report-step-resumed = { $scope ->
     [writes] A write succeeds again.
     [reads] A read succeeds again.

@@ -27,6 +27,12 @@ report-resumes = { $nodes } { $count ->
    *[other] se reanudan.
  }
 report-partition-heals = La partición termina.
+report-step-stopped = { $scope ->
+    [writes] Las escrituras dejan de tener éxito.
+    [reads] Las lecturas dejan de tener éxito.
+    [clients] Las peticiones de { $clients } dejan de tener éxito.
+   *[all] Las peticiones dejan de tener éxito.
+ }
 report-step-resumed = { $scope ->
     [writes] Una escritura vuelve a tener éxito.
     [reads] Una lectura vuelve a tener éxito.

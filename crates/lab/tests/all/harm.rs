@@ -194,3 +194,15 @@ fn the_deciding_rule_is_about_the_wait_that_made_requests_fail() {
         "{report}"
     );
 }
+
+#[test]
+fn the_largest_pool_that_fits_is_a_fix_for_refused_connections() {
+    let document = json!({"duration": "4s", "network": {"latency": "500us"}, "systems": [
+        {"name": "users", "system": "users", "params": {"rate": 600}, "calls": "api"},
+        {"name": "api", "system": "service", "nodes": 5, "params": {"workers": 400, "pool_size": 40},
+         "steps": [{"do": "read", "to": "db", "timeout": "5s", "query_time": "150ms"}]},
+        {"name": "db", "system": "postgresql", "nodes": 1, "params": {"cores": 256, "max_connections": 100}},
+    ]});
+    let explanation = ask(&document, &Question::Worst, 4).to_string();
+    assert!(explanation.contains("40 → 19"), "{explanation}");
+}

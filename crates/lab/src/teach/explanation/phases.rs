@@ -60,6 +60,8 @@ pub(super) fn phases(incident: &Incident, account: &Account, faults: Vec<FaultBl
         let label = own_name.unwrap_or_else(|| translate(&format!("report-phase-{id}"), &[]));
         let is_repeated = phases.iter().any(|phase| phase.label == label);
         match phases.last_mut() {
+            // An old leader that notices its loss does not prolong the election that has replaced it.
+            Some(last) if is_repeated && id == "detection" && last.id == "election" => {}
             Some(last) if is_repeated && (last.id != "fault" || id == "fault") => last.to_ns = to_ns,
             _ if from_ns == to_ns => {}
             _ => phases.push(Phase { id: id.to_owned(), label, from_ns, to_ns }),

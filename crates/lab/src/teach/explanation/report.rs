@@ -7,6 +7,7 @@ use netsplit_protocols::parts::narration::{Decision, Progress, ReasonKind};
 use netsplit_scenario::Scenario;
 use netsplit_sim::declare::Aspect;
 use netsplit_sim::small::Map;
+use netsplit_sim::time::SECOND;
 use netsplit_sim::{NodeId, small};
 
 use super::assessment::Assessment;
@@ -80,6 +81,7 @@ pub(super) fn report(
         !is_open(it) || (it.kind() == ReasonKind::Blocking && it.from < latest && has_changed(it))
     });
     steps.extend(reactions.iter().map(|it| reaction_step(incident, it)));
+    steps.extend(late_outage_step(&assessment.account, &steps));
     steps.extend(end_of_outage(&overall).map(|time| resumption_step(&overall, time)));
     let wrong_data = assessment.account.harms.first().filter(|harm| !harm.counts_lost_writes());
     let wrong_data = wrong_data.and_then(|harm| violation(&assessment.actual.run, harm));
@@ -247,6 +249,15 @@ fn healing_step(fault: &FaultBlock, subjects: Vec<String>) -> Draft {
         ("count", names.len().to_string()),
     ];
     Draft::new(fault.to, Topic::Healing, translate(id, &args), fault.name(), subjects)
+}
+
+/// The step at the start of an outage, unless one of the other `steps` marks it.
+fn late_outage_step(account: &Account, steps: &[Draft]) -> Option<Draft> {
+    let is_outage = |harm: &&Harm| harm.kind == HarmKind::Outage && harm.operations != Operations::Work;
+    let outage = account.service_harm().filter(is_outage)?;
+    let is_unmarked = steps.iter().all(|step| step.at.abs_diff(outage.from_ns) > SECOND);
+    let sentence = outage.translate("report-step-stopped", &[]);
+    is_unmarked.then(|| Draft::new(outage.from_ns, Topic::Evidence, sentence, String::new(), Vec::new()))
 }
 
 /// The step at the end of an outage. It says nothing about the rest of the system, which may still be in trouble.

@@ -214,7 +214,7 @@ impl Reason {
     #[must_use]
     pub fn vary_together(mut self, ids: impl IntoIterator<Item = impl Into<String>>) -> Self {
         self.variations
-            .push(Variation { ids: ids.into_iter().map(Into::into).collect(), options: Vec::new() });
+            .push(Variation { ids: ids.into_iter().map(Into::into).collect(), ..Variation::default() });
         self
     }
 
@@ -223,6 +223,15 @@ impl Reason {
     pub fn among(mut self, options: impl IntoIterator<Item = &'static str>) -> Self {
         if let Some(variation) = self.variations.last_mut() {
             variation.options.extend(options);
+        }
+        self
+    }
+
+    /// Gives the counts that were named last a [bound](Variation::bound).
+    #[must_use]
+    pub fn bounded_by(mut self, bound: i64) -> Self {
+        if let Some(variation) = self.variations.last_mut() {
+            variation.bound = Some(bound);
         }
         self
     }

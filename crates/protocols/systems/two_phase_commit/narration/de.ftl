@@ -41,6 +41,7 @@ why-two-phase-doubts =
     .rule = Ein Teilnehmer, der mit Ja gestimmt hat, darf nicht allein entscheiden. Er hält seine Sperren und fragt immer wieder nach.
 why-two-phase-learns =
     .rule = Ein Commit im Log ist endgültig, und eine beendete Transaktion ohne Commit-Eintrag gilt als abgebrochen (Presumed Abort).
+    .phase = Ungewissheit
 why-two-phase-reads-commits =
     .rule = Er sendet die gefundenen Commits erneut und meldet jede andere frühere Transaktion als abgebrochen (Presumed Abort).
 why-two-phase-reads-prepared =

@@ -41,6 +41,7 @@ why-two-phase-doubts =
     .rule = A participant that has voted yes may not decide alone. It keeps its locks and asks for the outcome again and again.
 why-two-phase-learns =
     .rule = A logged commit is final, and a finished transaction without a commit record counts as aborted (presumed abort).
+    .phase = In doubt
 why-two-phase-reads-commits =
     .rule = It resends the commits that it finds, and reports every other earlier transaction as aborted (presumed abort).
 why-two-phase-reads-prepared =

@@ -41,6 +41,7 @@ why-two-phase-doubts =
     .rule = Un participante que ha votado sí no puede decidir solo. Mantiene sus bloqueos y pregunta el resultado una y otra vez.
 why-two-phase-learns =
     .rule = Un commit registrado es definitivo, y una transacción terminada sin registro de commit cuenta como abortada (presumed abort).
+    .phase = En duda
 why-two-phase-reads-commits =
     .rule = Reenvía los commits que encuentra y da por abortada cualquier otra transacción anterior (presumed abort).
 why-two-phase-reads-prepared =

@@ -67,6 +67,11 @@ pub(super) fn changes(variation: &Variation, settings: &[ParamDecl]) -> Vec<Chan
             all.iter().flat_map(|change| steps.iter().map(|step| change.and(step))).collect();
         all.extend(combined);
     }
+    if let (Some(bound), [axis]) = (variation.bound, &axes[..]) {
+        // A value that the system has worked out is more likely to help than any multiple.
+        let at_bound = |change: Change, setting: &&ParamDecl| change.and(&Change::of(setting, bound.into(), 0));
+        all.push(axis.iter().fold(Change::default(), at_bound));
+    }
     all.split_off(1)
 }
 

@@ -180,7 +180,10 @@ impl Evidence<'_> {
             }
             Effect::Overflows => wait.vary(spec.setting("maxconn")),
             Effect::RefusesConnections => {
-                wait.vary_together(self.callers_of(part).map(|caller| self.spec(caller).setting("pool_size")))
+                let callers = self.callers_of(part);
+                let pools: i64 = callers.clone().map(|it| i64::from(self.run.workers(it).instances)).sum();
+                wait.vary_together(callers.map(|caller| self.spec(caller).setting("pool_size")))
+                    .bounded_by((i64::from(spec.usable_connections()) / pools.max(1)).max(1))
             }
             _ => wait,
         }
