@@ -2,6 +2,14 @@
 //!
 //! A system's part is named after its folder, so only those that features use are here.
 
+/// The Yew app, which every screen of the page needs. A figure in another page does without it.
+pub const APP: &str = "app";
+/// Reads and plays figures.
+pub const FIGURE: &str = "figure";
+/// Draws a figure's chart or space-time diagram.
+pub const FIGURE_PLOTS: &str = "figure_plots";
+/// Writes the open run as a figure's block.
+pub const FIGURE_EXPORT: &str = "figure_export";
 /// Plays a run anywhere but on the home page.
 pub const VIEWER: &str = "viewer";
 /// Checks a document, which the gallery's stories do not need.
@@ -16,7 +24,9 @@ pub const STYLES: &str = "styles";
 pub const TWINS: &str = "twins";
 /// The boards' sentences for screen readers.
 pub const SPEECH: &str = "speech";
-/// The live caption and the service state. A system's own narration is a part whose name is its folder followed by
+/// Shows the live caption and the service state in the app.
+pub const CAPTION: &str = "caption";
+/// Words the live caption. A system's own narration is a part whose name is its folder followed by
 /// [`NARRATION_SUFFIX`].
 pub const NARRATION: &str = "narration";
 /// See [`NARRATION`].
