@@ -148,6 +148,6 @@ slowTest('Compare after a replay has the old value in run B', async () => {
   assert.equal(await notice(page).count(), 0);
   await button(page, 'Compare').click();
   await page.locator('.app.two').waitFor();
-  assert.match(await page.locator('.run-bar .sub').innerText(), /Failover timeout = 1\.5\ss vs\. 3\ss/);
+  assert.match(await page.locator('.run-bar .sub').innerText(), /Failover timeout = 300\sms vs\. 3\ss/);
   errors.none();
 });

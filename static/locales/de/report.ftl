@@ -1,5 +1,5 @@
 report-no-faults = Es wurde keine Störung ausgelöst
-report-no-more-harm = Die Störung hat den Schaden früherer Störungen nicht vergrößert
+report-no-more-harm = Die Störung hat den Schaden der anderen Störungen nicht vergrößert
 report-all-faults = Das Folgende gilt für alle Störungen zusammen
 report-until-next-fault = Dieser Bericht endet bei { $time }, wenn die nächste Störung beginnt.
 report-requests-no-requests = Seit der Störung hat keine Anfrage geendet

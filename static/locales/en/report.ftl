@@ -3,7 +3,7 @@
 ## The headline, if the fault did no harm. Otherwise it is in harm.ftl.
 
 report-no-faults = No fault has been injected
-report-no-more-harm = The fault added nothing to the harm from earlier faults
+report-no-more-harm = The fault added nothing to the harm from the other faults
 report-all-faults = The following is about all faults together
 report-until-next-fault = This report ends at { $time }, when the next fault begins.
 report-requests-no-requests = No request has ended since the fault

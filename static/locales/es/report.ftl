@@ -1,5 +1,5 @@
 report-no-faults = No se ha inyectado ningún fallo
-report-no-more-harm = El fallo no agravó el daño de los fallos anteriores
+report-no-more-harm = El fallo no agravó el daño de los otros fallos
 report-all-faults = Lo siguiente se refiere a todos los fallos juntos
 report-until-next-fault = Este informe termina a los { $time }, cuando empieza el siguiente fallo.
 report-requests-no-requests = Ninguna petición ha terminado desde el fallo

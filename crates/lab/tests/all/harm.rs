@@ -206,3 +206,24 @@ fn the_largest_pool_that_fits_is_a_fix_for_refused_connections() {
     let explanation = ask(&document, &Question::Worst, 4).to_string();
     assert!(explanation.contains("40 → 19"), "{explanation}");
 }
+
+#[test]
+fn a_fault_is_not_the_cause_of_timeouts_that_another_causes_alone() {
+    let document = json!({"duration": "15s", "system": "round_robin",
+        "faults": [{"at": "2s", "kind": "slow", "node": "b2", "factor": 10, "for": "8s"},
+            {"at": "6s", "kind": "crash", "node": "b1", "for": "3s"}]});
+    let explanation = ask(&document, &Question::Worst, 15).to_string();
+    assert!(!explanation.contains("is not needed") && explanation.contains("b2 becomes"), "{explanation}");
+}
+
+#[test]
+fn a_timeout_is_never_cut_to_its_minimum() {
+    let document = json!({"duration": "15s", "system": "single_leader",
+        "faults": [{"at": "2s", "kind": "latency", "link": "n1<>n2", "add": "400ms", "for": "4s"},
+            {"at": "4s", "kind": "crash", "node": "leader", "host": true, "for": "6s"}]});
+    let explanation = ask(&document, &Question::Worst, 15).to_string();
+    assert!(
+        explanation.contains("Failover timeout 3 s → ") && !explanation.contains("→ 1 ms"),
+        "{explanation}"
+    );
+}

@@ -32,6 +32,8 @@ use crate::teach::runs_user_code;
 pub(super) const MIN_EXTRA_TIME: u64 = 20 * SECOND;
 /// Faults that begin less than this far apart count as simultaneous (ns).
 pub(super) const SAME_TIME: u64 = MILLISECOND;
+/// A replay looks for a failure like an example's for this many times as long as that request has waited.
+const EXAMPLE_WAITS: u64 = 3;
 /// The number of other seeds that tell an effect from luck.
 const OTHER_SEEDS: usize = 3;
 
@@ -59,6 +61,8 @@ pub(super) struct Case {
     event_limit: u64,
     /// Whether the harm is that acknowledged writes are still missing at `until`.
     is_lasting_loss: bool,
+    /// Whether the subject is a request that only stands for all that have failed.
+    is_example: bool,
 }
 
 /// Simulates and checks a scenario up to the time `until` (ns). Its chaos entries are expanded, so that each fault can
@@ -103,9 +107,13 @@ impl Case {
         let run = load_run(scenario, until)?;
         let _names = run.use_names();
         let ((subject, assessment), until) = (subject::find(&run, question)?, run.now());
+        let is_example = *question == Question::Worst;
         let horizon = match &subject {
             Subject::Violation { id, .. } if Objective::is_id(id) => until,
             Subject::Violation { .. } => until + until.max(MIN_EXTRA_TIME),
+            Subject::Request(request) if is_example => {
+                request.ended + EXAMPLE_WAITS * (request.ended - request.sent)
+            }
             Subject::Request(request) => request.ended + (request.ended - request.sent),
             Subject::Faults(_) => until,
         };
@@ -117,6 +125,7 @@ impl Case {
             replays: assessment.replays(),
             events: 0,
             event_limit: event_limit(&run),
+            is_example,
             run,
             subject,
             assessment,
@@ -238,9 +247,14 @@ impl Case {
             // A client that waits for each reply sends other requests in a changed run, so any failure counts.
             Subject::Request(request) => {
                 let is_failure = |record: &LogRecord| {
-                    matches!(record.kind, LogEvent::Failed { outcome: Outcome::Fail(cause) | Outcome::Unknown(cause), .. } if (cause == Cause::ClientCrash) == (request.cause == Cause::ClientCrash))
-                        && record.node == request.client
-                        && record.time >= request.sent
+                    let LogEvent::Failed { outcome: Outcome::Fail(cause) | Outcome::Unknown(cause), .. } =
+                        record.kind
+                    else {
+                        return false;
+                    };
+                    let is_own = record.node == request.client
+                        && (cause == Cause::ClientCrash) == (request.cause == Cause::ClientCrash);
+                    record.time >= request.sent && (is_own || (self.is_example && cause == request.cause))
                 };
                 Some(run.recorder.log.iter().any(is_failure))
             }

@@ -69,7 +69,8 @@ pub(super) fn changes(variation: &Variation, settings: &[ParamDecl]) -> Vec<Chan
     }
     if let (Some(bound), [axis]) = (variation.bound, &axes[..]) {
         // A value that the system has worked out is more likely to help than any multiple.
-        let at_bound = |change: Change, setting: &&ParamDecl| change.and(&Change::of(setting, bound.into(), 0));
+        let at_bound =
+            |change: Change, setting: &&ParamDecl| change.and(&Change::of(setting, bound.into(), 0));
         all.push(axis.iter().fold(Change::default(), at_bound));
     }
     all.split_off(1)
@@ -136,6 +137,8 @@ fn values(setting: &ParamDecl) -> Vec<(Value, u32)> {
         (ParamKind::Duration { min, max }, Some(ParamValue::Duration(Duration(old)))) => {
             let scale = |(factor, start): (&f64, u64)| match old {
                 0 => start,
+                // Unless 0 turns it off, the shortest allowed time is no value that anybody would use.
+                _ if *factor == 0.0 && min.0 > 0 => old,
                 _ => round_to_digits((old as f64 * factor) as u64),
             };
             let hundredth = if old >= LONG { old / 100 } else { old };
