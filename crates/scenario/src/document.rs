@@ -11,6 +11,7 @@
 
 use crate::breakpoint::BreakpointSpec;
 use crate::design::{Objective, Origin};
+use crate::figure::Figure;
 use crate::migrate::v1;
 use crate::moment::Moment;
 use crate::monitoring::Monitoring;
@@ -75,6 +76,8 @@ pub struct Scenario {
     pub predict: bool,
     /// The conclusion of a story.
     pub ending: Option<Section<Ending>>,
+    /// What the scenario shows as a figure. See [`Self::figure()`].
+    pub figure: Option<Section<Figure>>,
     /// Keywords for search, such as "split brain".
     pub topics: Vec<String>,
     /// An interactive lesson (see [`crate::lesson`]), or other presentation data for the page.
@@ -109,6 +112,7 @@ impl Record for Scenario {
             moments,
             predict,
             ending,
+            figure,
             topics,
             lesson,
             view,
@@ -143,6 +147,7 @@ impl Record for Scenario {
         visitor.optional("moments", moments);
         visitor.optional("predict", predict);
         visitor.optional("ending", ending);
+        visitor.optional("figure", figure);
         visitor.optional("topics", topics);
         visitor.optional("lesson", lesson);
         visitor.optional("view", view);
@@ -183,6 +188,7 @@ impl Scenario {
             moments: Vec::new(),
             predict: false,
             ending: None,
+            figure: None,
             topics: Vec::new(),
             lesson: None,
             view: View::default(),

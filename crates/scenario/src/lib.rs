@@ -39,7 +39,7 @@
 //!
 //! | Purpose | Modules |
 //! |---|---|
-//! | Sections of the document | [`document`], [`design`], [`code`], [`topology`], [`timeline`], [`breakpoint`], [`moment`], [`story`], [`lesson`] |
+//! | Sections of the document | [`document`], [`design`], [`code`], [`topology`], [`timeline`], [`breakpoint`], [`moment`], [`story`], [`figure`], [`lesson`] |
 //! | Value types | [`duration`], [`distribution`], [`seed`], [`names`] |
 //! | What a document may refer to | [`catalogue`], [`declarations`], [`product`], [`lazy`] |
 //! | Parsing and serialization | [`json`], [`migrate`], [`mod@validate`], [`record`], [`limits`], [`schema`] |
@@ -55,6 +55,7 @@ pub mod distribution;
 pub mod document;
 pub mod duration;
 pub mod expand;
+pub mod figure;
 pub mod initial_manifest;
 pub mod json;
 pub mod lazy;

@@ -138,3 +138,10 @@ impl Default for RunLimits {
         }
     }
 }
+
+/// The most pictures, controls, buttons and numbers in a figure, and the most values that a control lists.
+pub const FIGURE_PANES: usize = 2;
+pub const FIGURE_CONTROLS: usize = 3;
+pub const FIGURE_BUTTONS: usize = 3;
+pub const FIGURE_NUMBERS: usize = 3;
+pub const FIGURE_OPTIONS: usize = 16;

@@ -56,6 +56,10 @@ problem-an-endpoint = Endpunkt
 problem-a-system = System
 problem-a-step = Schrittart
 problem-a-zone = Zone
+problem-a-button = Schaltfläche
+problem-a-number = Zahl
+problem-a-chart = Diagramm
+problem-a-story = Geschichte
 problem-a-board = Schaubild
 problem-a-true-series = Vergleichsreihe
 problem-a-branch = Zweig
@@ -229,3 +233,9 @@ problem-wire-two-phase-once = ein Schritt in einem Two-Phase Commit kann weder w
 problem-design-endpoint-ambiguous = der Endpunkt "{ $name }" heißt wie ein Schritt des Endpunkts "{ $other }", sodass ihre Einstellungen nicht zu unterscheiden sind; benenne einen der beiden um
 problem-design-marked-twice = diese Einstellung ist schon als geschätzt oder gemessen markiert
 problem-imported-system = nur ein Entwurf, der "systems" hat, kann aus Traces stammen
+
+## Figures
+
+problem-figure-range = ein Bedienelement hat entweder „to“ oder „min“ und „max“
+problem-figure-button = eine Schaltfläche braucht „fault“ oder „action“
+problem-figure-claim = es gibt nichts zu prüfen; ergänze „numbers“, „holds“ oder „violates“

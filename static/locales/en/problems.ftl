@@ -58,6 +58,10 @@ problem-an-endpoint = endpoint
 problem-a-system = system
 problem-a-step = kind of step
 problem-a-zone = zone
+problem-a-button = button
+problem-a-number = number
+problem-a-chart = chart
+problem-a-story = story
 problem-a-board = board
 problem-a-true-series = true series
 problem-a-branch = branch
@@ -233,3 +237,9 @@ problem-search-clients-stopped = The clients have already stopped sending reques
 problem-design-endpoint-ambiguous = the endpoint "{ $name }" has the same name as a step of the endpoint "{ $other }", so their settings cannot be told apart; rename one of them
 problem-design-marked-twice = this setting is already marked as guessed or measured
 problem-imported-system = only a design, which has "systems", can come from traces
+
+## Figures
+
+problem-figure-range = a control has either "to", or "min" and "max"
+problem-figure-button = a button needs a "fault" or an "action"
+problem-figure-claim = there is nothing to check; add "numbers", "holds" or "violates"

@@ -56,6 +56,10 @@ problem-an-endpoint = endpoint
 problem-a-system = sistema
 problem-a-step = tipo de paso
 problem-a-zone = zona
+problem-a-button = botón
+problem-a-number = número
+problem-a-chart = gráfico
+problem-a-story = historia
 problem-a-board = panel
 problem-a-true-series = serie real
 problem-a-branch = rama
@@ -229,3 +233,9 @@ problem-wire-two-phase-once = un paso de un commit en dos fases no puede repetir
 problem-design-endpoint-ambiguous = el endpoint "{ $name }" se llama igual que un paso del endpoint "{ $other }", así que sus ajustes no se distinguen; cambia el nombre de uno de ellos
 problem-design-marked-twice = este ajuste ya está marcado como estimado o medido
 problem-imported-system = solo un diseño, que tiene "systems", puede proceder de trazas
+
+## Figures
+
+problem-figure-range = un control tiene «to», o bien «min» y «max»
+problem-figure-button = un botón necesita «fault» o «action»
+problem-figure-claim = no hay nada que comprobar; añade «numbers», «holds» o «violates»

@@ -28,6 +28,7 @@ pub(super) const FIELDS: &[(&str, &str)] = &[
     ("moments", "A story's captions, each with a time or a condition."),
     ("predict", "Whether a story asks the predictions of its moments."),
     ("ending", "The card that appears after a story's last moment."),
+    ("figure", "The picture, controls, buttons and numbers of a live figure."),
     ("topics", "Keywords for the gallery's search and filters."),
     ("lesson", "The steps of a lesson."),
     ("view", "The state of the user interface, which the page writes when it saves a run."),

@@ -5,6 +5,7 @@
 
 mod descriptions;
 mod design;
+mod figure;
 mod settings;
 
 use crate::breakpoint::{EVENTS, GRADES};
@@ -427,6 +428,7 @@ fn document(catalogue: &Catalogue, schemas: AlgorithmSchemas) -> Value {
         "moments": list(moment(), limits::MOMENTS),
         "predict": {"type": "boolean"},
         "ending": ending(),
+        "figure": figure::figure(),
         "topics": list(name.clone(), limits::TOPICS),
         "lesson": lesson(&catalogue.faults, is_complete),
         "view": object(json!({

@@ -129,6 +129,9 @@ impl<'a> Validator<'a> {
         if let Some(value) = map.get("ending") {
             self.check_ending(value, map);
         }
+        if let Some(value) = map.get(crate::figure::FIELD) {
+            self.check_figure(value);
+        }
         if let Some(value) = map.get("topics") {
             for (index, topic) in self.check_list("topics", value, 0, limits::TOPICS).iter().enumerate() {
                 self.check_name(&format!("topics[{index}]"), topic);

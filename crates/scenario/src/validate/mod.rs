@@ -17,6 +17,7 @@ mod conversions;
 mod design;
 mod distribution;
 mod document;
+mod figure;
 mod follow_on;
 mod format;
 mod lesson;
@@ -38,11 +39,10 @@ mod view;
 pub use catalogue::catalogue_problems;
 pub use message::{NOUN_ARG, ProblemMessage};
 pub use problem::{Problem, Problems};
-pub use suggest::nearest;
+pub use suggest::{nearest, unknown_name};
 
 pub(crate) use format::{distinct, field_path};
-pub(crate) use shorthand::{PER_NODE_PARAM, find_preset};
-pub(crate) use suggest::unknown_name;
+pub(crate) use shorthand::{PER_NODE_PARAM, find_preset, find_system};
 
 use std::cell::Cell;
 
@@ -112,9 +112,13 @@ fn run_stages(mut document: Value, catalogue: &Catalogue, checks: bool) -> Resul
         return Err(validator.problems);
     }
     // Deserialization only fails here if the validator missed something.
-    from_value(&document).map_err(|error| {
+    let scenario: Scenario = from_value(&document).map_err(|error| {
         Problems::one(Problem::new("wrong_type", "", ProblemMessage::verbatim(&error.to_string()), ""))
-    })
+    })?;
+    if checks && scenario.figure.is_some() {
+        on_demand!(part::VALIDATOR, figure::check_controls(&scenario, catalogue))?;
+    }
+    Ok(scenario)
 }
 
 fn too_deep() -> Problem {

@@ -76,6 +76,11 @@ impl<'a> Validator<'a> {
         for branch in entries_mut(document, "branches") {
             normalize_durations_in(branch, &["faults", "actions"]);
         }
+        if let Some(figure) = document.get_mut(crate::figure::FIELD) {
+            crate::figure::expand(figure);
+            entries_mut(figure, "buttons")
+                .for_each(|button| normalize_durations_in(button, &["fault", "action"]));
+        }
         if let Some(lesson) = document.get_mut("lesson").filter(|lesson| is_interactive(lesson)) {
             self.expand_lesson(lesson);
         }
@@ -213,6 +218,12 @@ pub(super) fn system_names(catalogue: &Catalogue) -> Vec<&str> {
     let ids = all_algorithms(catalogue).map(|(_, algorithm)| algorithm.id.as_str());
     let products = all_algorithms(catalogue).flat_map(|(_, algorithm)| &algorithm.names().products);
     ids.chain(products.map(|product| product.name.as_str())).collect()
+}
+
+/// Looks up an algorithm by its id or by a product's name.
+pub(crate) fn find_system<'a>(catalogue: &'a Catalogue, name: &str) -> Option<SystemRef<'a>> {
+    let all = all_algorithms(catalogue);
+    all.clone().find(|(_, algorithm)| algorithm.id == name).or_else(|| find_by_product(all, name))
 }
 
 fn all_algorithms(catalogue: &Catalogue) -> impl Iterator<Item = SystemRef<'_>> + Clone {

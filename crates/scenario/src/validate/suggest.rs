@@ -36,7 +36,7 @@ const PARAMETER: &str = "problem-a-parameter";
 
 /// Returns the problem that `name` is not among the `known` names, with a suggestion if one is similar.
 /// `noun_id` is the message id of the kind of name.
-pub(crate) fn unknown_name(code: &str, path: &str, noun_id: &str, name: &str, known: &[&str]) -> Problem {
+pub fn unknown_name(code: &str, path: &str, noun_id: &str, name: &str, known: &[&str]) -> Problem {
     let suggestion = match noun_id {
         // Only the first word of a group of synonyms means the same in every system.
         PARAMETER | "problem-a-choice" => synonym(name, known, 1).or_else(|| respelled(name, known)),

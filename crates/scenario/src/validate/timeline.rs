@@ -124,33 +124,38 @@ impl Validator<'_> {
     }
 
     pub(super) fn check_faults(&mut self, path: &str, value: &Value, earliest: Duration) {
+        for (index, fault) in self.check_list(path, value, 0, limits::FAULTS).iter().enumerate() {
+            self.check_fault_entry(&format!("{path}[{index}]"), fault, earliest);
+        }
+    }
+
+    pub(super) fn check_fault_entry(&mut self, path: &str, fault: &Value, earliest: Duration) {
         let mut kinds: Vec<&str> = self.catalogue.faults.iter().map(|fault| fault.kind.as_str()).collect();
         if self.scope.limits.allows_twins {
             kinds.push(BYZANTINE);
         }
         kinds.push(CHAOS);
-        for (index, fault) in self.check_list(path, value, 0, limits::FAULTS).iter().enumerate() {
-            let path = format!("{path}[{index}]");
-            let Some(map) = self.check_map(&path, fault) else { continue };
-            self.check_entry_time(&path, map, earliest);
-            // `declare_twins` has checked its other fields.
-            if super::twins::is_byzantine(fault) {
-                continue;
-            }
-            if let Some(duration) = map.get("for") {
-                self.check_time(&field_path(&path, "for"), duration);
-            }
-            let kind = self.require(&path, map, "kind", &format_list(&kinds)).and_then(|kind| {
-                self.check_one_of(&field_path(&path, "kind"), kind, "problem-a-fault", &kinds)
-            });
-            match kind {
-                // The kind is missing or unknown, so only the target can be checked.
-                None => self.check_targets(&path, map),
-                Some(CHAOS) => self.check_chaos(&path, map),
-                Some(kind) => {
-                    if let Some(decl) = self.catalogue.fault(kind) {
-                        self.check_fault(&path, map, decl);
-                    }
+        let Some(map) = self.check_map(path, fault) else { return };
+        self.check_entry_time(path, map, earliest);
+        // `declare_twins` has checked its other fields.
+        if super::twins::is_byzantine(fault) {
+            return;
+        }
+        if let Some(duration) = map.get("for") {
+            self.check_time(&field_path(path, "for"), duration);
+        }
+        // The list of kinds is formatted only for an error, because a document may have thousands of faults.
+        let Some(kind) = map.get("kind").or_else(|| self.require(path, map, "kind", &format_list(&kinds)))
+        else {
+            return self.check_targets(path, map);
+        };
+        match self.check_one_of(&field_path(path, "kind"), kind, "problem-a-fault", &kinds) {
+            // The kind is unknown, so only the target can be checked.
+            None => self.check_targets(path, map),
+            Some(CHAOS) => self.check_chaos(path, map),
+            Some(kind) => {
+                if let Some(decl) = self.catalogue.fault(kind) {
+                    self.check_fault(path, map, decl);
                 }
             }
         }
@@ -322,23 +327,26 @@ impl Validator<'_> {
     }
 
     pub(super) fn check_actions(&mut self, path: &str, value: &Value, earliest: Duration) {
+        for (index, action) in self.check_list(path, value, 0, limits::ACTIONS).iter().enumerate() {
+            self.check_action_entry(&format!("{path}[{index}]"), action, earliest);
+        }
+    }
+
+    pub(super) fn check_action_entry(&mut self, path: &str, action: &Value, earliest: Duration) {
         let algorithm = self.scope.algorithm;
         let kinds: Vec<&str> =
             algorithm.into_iter().flat_map(|decl| &decl.actions).map(|action| action.kind.as_str()).collect();
-        for (index, action) in self.check_list(path, value, 0, limits::ACTIONS).iter().enumerate() {
-            let path = format!("{path}[{index}]");
-            let Some(map) = self.check_map(&path, action) else { continue };
-            self.check_entry_time(&path, map, earliest);
-            if let Some(design) = self.scope.design.clone() {
-                design.check_action(self, &path, map);
-            } else if let Some(kind) = self.require(&path, map, "kind", &format_list(&kinds))
-                && let Some(algorithm) = algorithm
-                && let Some(kind) =
-                    self.check_one_of(&field_path(&path, "kind"), kind, "problem-an-action", &kinds)
-                && let Some(action) = algorithm.action(kind)
-            {
-                self.check_action(&path, map, action, algorithm);
-            }
+        let Some(map) = self.check_map(path, action) else { return };
+        self.check_entry_time(path, map, earliest);
+        if let Some(design) = self.scope.design.clone() {
+            design.check_action(self, path, map);
+        } else if let Some(kind) = self.require(path, map, "kind", &format_list(&kinds))
+            && let Some(algorithm) = algorithm
+            && let Some(kind) =
+                self.check_one_of(&field_path(path, "kind"), kind, "problem-an-action", &kinds)
+            && let Some(action) = algorithm.action(kind)
+        {
+            self.check_action(path, map, action, algorithm);
         }
     }
 
