@@ -31,6 +31,11 @@ const CALLOUT_REACH: f64 = 0.16;
 const SWITCHING_COST: f64 = 1.5;
 /// A map that has lost this much detail no longer shows its nodes' states.
 const ILLEGIBLE_MAP: f64 = 6.0;
+/// The fractions of a figure's width that its board may get, and the cost above which it is better off without one.
+const FIGURE_BOARD_SHARES: [f64; 3] = [0.5, 0.44, 0.38];
+const MAX_FIGURE_COST: f64 = 7.5;
+/// A figure that is at least this high is laid out like any other picture.
+const MIN_HEIGHT_FOR_STACKED_FIGURE: f64 = 360.0;
 
 #[derive(Clone, Copy)]
 struct Split {
@@ -204,7 +209,36 @@ fn choose_split(snapshot: &Snapshot, options: &Options, area: Rect) -> Split {
         }
         return splits.find(|split| map::lost_detail(snapshot, split.map) <= 0.0).unwrap_or(whole);
     }
+    if snapshot.is_figure && area.height < MIN_HEIGHT_FOR_STACKED_FIGURE {
+        return figure_split(snapshot, &needs, area).unwrap_or(if options.follows_subjects {
+            whole
+        } else {
+            beside(area, 0.5, area.height)
+        });
+    }
     cheapest_split(snapshot, options, board, &needs, area)
+}
+
+/// Returns a split with the board beside a map that names every node's state, or else below it.
+fn figure_split(snapshot: &Snapshot, needs: &boards::Needs, area: Rect) -> Option<Split> {
+    let is_wide = area.width >= MIN_WIDTH_FOR_SIDE_BY_SIDE;
+    let sides = FIGURE_BOARD_SHARES.map(|share| beside(area, share, area.height)).into_iter();
+    let sides =
+        sides.filter(|split| is_wide && split.board.is_some_and(|board| board.width >= needs.width * 0.5));
+    let fits_beside = sides.clone().next().is_some();
+    let cost = |split: &Split| {
+        let board = split.board.unwrap_or_default();
+        let below_cost = if board.x > area.x || !fits_beside { 0.0 } else { 3.0 };
+        map::lost_detail(snapshot, split.map)
+            + below_cost
+            + 24.0 * shortfall(board.height, needs.min_height)
+            + 3.0 * shortfall(board.width, needs.width)
+    };
+    let splits = sides.chain([below(area, needs.min_height)]).map(|split| (cost(&split), split));
+    let legible = splits.filter(|(cost, split)| {
+        *cost < MAX_FIGURE_COST && map::lost_detail(snapshot, split.map) < ILLEGIBLE_MAP
+    });
+    legible.min_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, split)| split)
 }
 
 /// Returns the split in which the map and the board together lose the least detail.

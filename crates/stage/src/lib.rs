@@ -14,6 +14,7 @@
 //! | [`chart`] | Lays out line charts |
 //! | [`drawing`] | Builds shapes for pictures that are laid out elsewhere |
 //! | [`miniature`] | Crops a picture to a thumbnail |
+//! | [`traffic`] | Draws the moving messages of a figure |
 //! | `painter` | Collects shapes, and remembers which areas are taken |
 //!
 //! A small screen gets a simpler drawing, not a scaled one: text is never smaller than 11 px. Text that does
@@ -41,6 +42,7 @@ mod route;
 mod shape;
 mod snapshot;
 pub mod svg;
+pub mod traffic;
 
 pub use describe::describe_board;
 pub use geometry::{Point, Rect, point, rect};

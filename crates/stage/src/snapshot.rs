@@ -22,6 +22,8 @@ pub struct Snapshot {
     pub hues_are_shards: bool,
     /// Renders a text from the scene in the user's language.
     pub translate: fn(&str) -> String,
+    /// Whether it has been [simplified for a figure](Self::simplify_for_figure).
+    pub(crate) is_figure: bool,
     /// The cards that stand for several nodes.
     pub(crate) shared_cards: Vec<Actor>,
     /// The nodes that share a card, each with the id of that card.
@@ -44,6 +46,7 @@ impl Default for Snapshot {
             partitions: Vec::new(),
             hues_are_shards: false,
             translate: str::to_owned,
+            is_figure: false,
             shared_cards: Vec::new(),
             stand_ins: Vec::new(),
             compared_queues: Vec::new(),
@@ -88,6 +91,19 @@ impl Snapshot {
             }
         }
         self.shared_cards.push(card);
+    }
+
+    /// Prepares a picture that is wide and low. If all servers are in one box, that box says nothing and is left out.
+    pub fn simplify_for_figure(&mut self) {
+        self.is_figure = true;
+        let mut boxes =
+            self.scene.columns.iter_mut().filter(|group| !group.label.is_empty() || !group.groups.is_empty());
+        if let (Some(only), None) = (boxes.next(), boxes.next())
+            && only.groups.is_empty()
+            && only.stripes.is_empty()
+        {
+            only.label.clear();
+        }
     }
 
     /// Returns whether another node's card stands for this one.
@@ -174,7 +190,7 @@ pub struct Actor {
 
 impl Actor {
     /// Whether its timer is a deadline that something is waiting for, as opposed to a routine timeout.
-    pub(crate) fn is_counting_down(&self) -> bool {
+    pub fn is_counting_down(&self) -> bool {
         self.timer.is_some() && self.state.tone == Tone::Warning
     }
 
@@ -207,6 +223,11 @@ impl Actor {
     /// Returns the kind and the name, such as "Broker b1".
     pub fn title(&self) -> String {
         format!("{} {}", self.kind, self.name).trim_start().to_owned()
+    }
+
+    /// Returns the title and the state, for a screen reader.
+    pub fn description(&self) -> String {
+        format!("{}: {}", self.title(), self.state.text).trim_end_matches([':', ' ']).to_owned()
     }
 
     pub(crate) fn has_fault(&self) -> bool {

@@ -132,6 +132,7 @@ pub static CASSANDRA: Algorithm = Algorithm {
         params: &[
             ("/workload/clients", Value::Int(1)),
             ("/workload/keys", Value::Int(6)),
+            ("figure/workload/keys", Value::Int(1)),
             ("/system/params/write", Value::Choice("quorum")),
             ("/system/params/read", Value::Choice("quorum")),
         ],

@@ -30,7 +30,7 @@ mod watch;
 use std::sync::Arc;
 
 use netsplit_sim::Cluster;
-use netsplit_sim::declare::{Condition, NodeRole, Promise, Settings};
+use netsplit_sim::declare::{Condition, NodeRole, Promise, Settings, Value};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::node::NodeId;
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
@@ -50,7 +50,7 @@ use netsplit_parts::elections::{DURABLE, LINEARIZABLE, LIVE};
 use netsplit_parts::fault_model::{Dependency, FaultModel};
 use netsplit_parts::host::{Envelope, Hosted, hosted_cluster};
 use netsplit_parts::node_roles::{CLIENT, SERVER};
-use netsplit_parts::record::{Algorithm, Invariant, Setup, System};
+use netsplit_parts::record::{Algorithm, Invariant, Setup, Start, System};
 use netsplit_parts::{build_on_demand, choices, parameters, roles};
 
 /// Everything that this crate registers.
@@ -90,6 +90,7 @@ pub static CHAIN: Algorithm = Algorithm {
         Invariant::implied_by("durable", "chain_kept"),
     ],
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
+    start: Start { rate: 0.0, params: &[("figure/system/nodes", Value::Int(3))] },
     ..Algorithm::DEFAULTS
 };
 

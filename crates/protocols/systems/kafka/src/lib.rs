@@ -71,7 +71,7 @@ use std::sync::Arc;
 
 use netsplit_sim::Cluster;
 use netsplit_sim::core::NodeMeta;
-use netsplit_sim::declare::NodeRole;
+use netsplit_sim::declare::{NodeRole, Value};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::node::{Ctx, NodeId};
 use netsplit_sim::time::{Nanos, SECOND};
@@ -104,7 +104,7 @@ use netsplit_parts::keyhash::kafka_partition;
 use netsplit_parts::names;
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::operations::Object;
-use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Leader, SHARDING, Setup, System};
+use netsplit_parts::record::{Algorithm, Invariant, LEADER_ELECTION, Leader, SHARDING, Setup, Start, System};
 use netsplit_parts::roles;
 
 use connector::Direction;
@@ -165,6 +165,7 @@ pub static KAFKA: Algorithm = Algorithm {
     warnings: params::warnings,
     caps: params::caps,
     build: build_on_demand!(|setup| Box::new(cluster(setup))),
+    start: Start { rate: 0.0, params: &[("figure/system/params/partitions", Value::Int(1))] },
     ..Algorithm::DEFAULTS
 };
 

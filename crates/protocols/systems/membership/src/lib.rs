@@ -81,6 +81,7 @@ pub static MEMBERSHIP: Algorithm = Algorithm {
         params: &[
             ("period", Value::Duration(100 * MILLISECOND)),
             ("timeout", Value::Duration(40 * MILLISECOND)),
+            ("figure/system/nodes", Value::Int(5)),
         ],
     },
     promises,

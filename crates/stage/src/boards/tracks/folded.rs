@@ -344,6 +344,12 @@ fn write_cell(
     is_pinned: bool,
 ) {
     let (center, room) = (area.center(), area.width - 4.0);
+    // A figure follows values from the messages into the log, and leaves the terms to the colors.
+    let (label, term) = match label.split_once(" = ").filter(|_| painter.snapshot.is_figure) {
+        Some((_, value)) if LABEL_FONT.width(label) > room => (value, ""),
+        Some(_) => (label, ""),
+        None => (label, term),
+    };
     let term = if SMALL_FONT.width(term) <= room { term } else { term.rsplit(' ').next().unwrap_or(term) };
     let font =
         if span.form == SpanForm::Cells && LABEL_FONT.width(label) <= room { LABEL_FONT } else { SMALL_FONT };
