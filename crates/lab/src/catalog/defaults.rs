@@ -11,7 +11,8 @@ use crate::catalog::action_params::params_of;
 use crate::catalog::declarations::capabilities_of;
 use crate::catalog::params::{resolve_settings, value_to_json};
 
-/// The separator in the path of a document's field. Starting parameters whose ids begin with it apply only in the workbench.
+/// The separator in the path of a document's field. Starting parameters whose ids begin with it apply only in the workbench
+/// and in figures.
 const PATH_SEPARATOR: char = '/';
 /// The id of the starting parameter that sets a fixed playback speed.
 const SPEED: &str = "view.speed";
@@ -30,7 +31,7 @@ pub fn default_scenario(pattern: &str, algorithm: &str) -> Scenario {
         return scenario;
     }
     let start = start_of(pattern, algorithm);
-    for (param, value) in start.params.iter().filter(|(id, _)| !id.starts_with(PATH_SEPARATOR)) {
+    for (param, value) in start.params.iter().filter(|(id, _)| !id.contains(PATH_SEPARATOR)) {
         if *param == SPEED {
             scenario.view.speed = value_to_json(value).as_f64();
         } else {
@@ -70,17 +71,21 @@ fn add_start_actions(scenario: &mut Scenario) {
 ///
 /// An algorithm declares the differences among its starting parameters, with paths such as `/workload/start` as their ids.
 pub fn workbench_scenario(pattern: &str, algorithm: &str) -> Scenario {
-    let mut scenario = default_scenario(pattern, algorithm);
+    let mut scenario = with_start_fields(default_scenario(pattern, algorithm), "");
+    scenario.view.readable_names = true;
+    scenario
+}
+
+/// Applies the starting parameters whose ids are `prefix` followed by the path of a field.
+pub(crate) fn with_start_fields(scenario: Scenario, prefix: &str) -> Scenario {
     let mut document = to_value(&scenario);
-    for (id, value) in start_of(pattern, algorithm).params {
-        if let Some(path) = id.strip_prefix(PATH_SEPARATOR) {
+    for (id, value) in start_of(&scenario.system.pattern, &scenario.system.algorithm).params {
+        if let Some(path) = id.strip_prefix(prefix).and_then(|path| path.strip_prefix(PATH_SEPARATOR)) {
             let field = path.split(PATH_SEPARATOR).fold(&mut document, |object, name| &mut object[name]);
             *field = value_to_json(value);
         }
     }
-    scenario = from_value(&document).unwrap_or(scenario);
-    scenario.view.readable_names = true;
-    scenario
+    from_value(&document).unwrap_or(scenario)
 }
 
 /// The mean time between the steps of a system that takes minutes for each (ns), or 0 for any other system.

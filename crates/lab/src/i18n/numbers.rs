@@ -171,6 +171,24 @@ pub fn group_digits(digits: &str) -> String {
     active_format().group_digits(digits)
 }
 
+/// Formats a number with about three significant digits and no trailing zeros: "0.153", "12.5", "1,234".
+pub fn format_number(value: f64) -> String {
+    if !value.is_finite() {
+        return "–".to_owned();
+    }
+    // Each place that is missing before the point adds one after it: 153, 15.3, 1.53, 0.153, 0.0153.
+    let (mut places, mut scaled) = (0, value.abs());
+    while scaled > 0.0 && scaled < 100.0 && places < 9 {
+        (places, scaled) = (places + 1, scaled * 10.0);
+    }
+    let digits = format_decimal(value.abs(), places);
+    let digits = match places {
+        0 => group_digits(&digits),
+        _ => digits.trim_end_matches('0').trim_end_matches(decimal_separator()).to_owned(),
+    };
+    if value < 0.0 && digits != "0" { format!("-{digits}") } else { digits }
+}
+
 /// Formats a non-negative number, rounded to `digits` decimals.
 pub fn format_decimal(value: f64, digits: u32) -> String {
     let scale = 10u64.pow(digits);

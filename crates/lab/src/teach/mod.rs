@@ -7,6 +7,7 @@ mod condition_warnings;
 pub mod counterexample;
 pub mod exercise;
 pub mod explanation;
+pub mod figure;
 pub mod first_screen;
 pub mod lesson;
 pub mod story;

@@ -17,11 +17,11 @@ pub struct OpenSetting(pub(super) String);
 impl FeatureMsg for OpenSetting {}
 
 pub fn new_screen() -> Box<dyn Screen> {
-    on_demand!(part::NARRATION, screen::new_screen())
+    on_demand!(part::CAPTION, screen::new_screen())
 }
 
 /// Renders the first part of the status line, once the system's narration has loaded.
 pub fn service_state(run: &Run, ui: &Ui, dispatch: &Callback<Intent>) -> Option<El> {
     let service = run.screen_layout.service.as_ref()?;
-    Some(on_demand!(part::NARRATION, view::service_state(service, run, ui, dispatch)))
+    Some(on_demand!(part::CAPTION, view::service_state(service, run, ui, dispatch)))
 }

@@ -2,19 +2,13 @@
 
 use netsplit_lab::gallery;
 use netsplit_lab::scenario::{Ending, Scenario, Spotlight};
-use netsplit_lab::teach::story::opening_time;
+use netsplit_lab::teach::story::{opening_time, reading_seconds};
 
 use super::Session;
 use super::lookahead::{Lookahead, MomentCue};
 use super::playback::Direction;
 use super::speed::default_for_latency;
 use crate::session::settings::distributions;
-
-/// How long playback rests at a moment, per character of its caption and in total (wall-clock ms). The caption
-/// stays on screen afterward.
-const READING_MS_PER_CHAR: f64 = 40.0;
-const MIN_READING_MS: f64 = 2_000.0;
-const MAX_READING_MS: f64 = 6_000.0;
 
 /// The state of a story's playback.
 #[derive(Default)]
@@ -159,8 +153,7 @@ impl Session {
 
     /// Returns how long playback rests at a moment.
     pub fn reading_ms(&self, moment_index: usize) -> f64 {
-        let length = self.scenario.moments.get(moment_index).map_or(0, |moment| moment.text.chars().count());
-        (length as f64 * READING_MS_PER_CHAR).clamp(MIN_READING_MS, MAX_READING_MS)
+        1e3 * reading_seconds(self.scenario.moments.get(moment_index).map_or("", |moment| &moment.text))
     }
 
     /// Returns the index of the moment whose time is exactly the cursor's.
@@ -267,7 +260,7 @@ mod tests {
                 rested_ms[(session.now() / SECOND) as usize] += FRAME_MS;
             }
         }
-        assert!(rested_ms[1..].iter().all(|ms| *ms >= MIN_READING_MS - FRAME_MS), "{rested_ms:?}");
+        assert!(rested_ms[1..].iter().all(|ms| *ms >= 2_000.0 - FRAME_MS), "{rested_ms:?}");
     }
 
     #[test]

@@ -1,13 +1,11 @@
 //! Formats times, numbers and speeds in the current language. The examples show English output.
 
-use netsplit_lab::i18n::numbers::{
-    DAY, HOUR, decimal_separator, format_decimal, format_long_time, group_digits,
-};
+use netsplit_lab::i18n::numbers::{DAY, HOUR, decimal_separator, format_decimal, format_long_time};
 use netsplit_lab::i18n::text::{translate, translate_count};
 
-use super::math;
-
-pub use netsplit_lab::i18n::numbers::{format_count as count, format_time as precise_time};
+pub use netsplit_lab::i18n::numbers::{
+    format_count as count, format_number as number, format_time as precise_time,
+};
 
 /// Formats a time as "00:12.480", as "1:02:03" from one hour on, or as "2 d 1:02" from two days on, so that it
 /// never gets much wider.
@@ -81,28 +79,6 @@ pub fn duration_parts(ns: u64) -> (String, &'static str) {
         _ => (DAY as f64, "d"),
     };
     (number(ns as f64 / unit_ns), unit)
-}
-
-/// Formats a number with about three significant digits and no trailing zeros: "0.153", "12.5", "1,234".
-pub fn number(value: f64) -> String {
-    if !value.is_finite() {
-        return "–".to_owned();
-    }
-    let places = match value.abs() {
-        100.0.. => 0,
-        10.0.. => 1,
-        1.0.. => 2,
-        // Below 1, add a place for each zero that follows the point: 0.153, 0.0153.
-        magnitude if magnitude > 0.0 => (2 - math::log10(magnitude).floor() as i32).clamp(0, 9) as usize,
-        _ => 0,
-    };
-    let text = format!("{value:.places$}");
-    if text.contains('.') {
-        let text = text.trim_end_matches('0').trim_end_matches('.');
-        if text == "-0" { "0".to_owned() } else { localize_decimal(text) }
-    } else {
-        group_digits(&text)
-    }
 }
 
 /// Replaces the point in a number such as "0.25" with the current decimal separator.

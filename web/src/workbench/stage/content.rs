@@ -63,7 +63,7 @@ pub fn take_snapshot(stage: &mut StageState, cx: &Context, wall_ms: f64, lookup_
         ));
     }
     if cx.run.screen_layout.shows_waits {
-        on_demand!(part::NARRATION, super::waits::show_waits(experiment, &mut snapshot));
+        on_demand!(part::NARRATION, netsplit_lab::present::stage::show_waits(experiment, &mut snapshot));
     }
     if let Some(position) = frame.lookup_position {
         mark_key(&mut snapshot, position, lookup_key);

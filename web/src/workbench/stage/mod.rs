@@ -41,5 +41,4 @@ pub mod targets;
 pub mod theme;
 pub mod update;
 pub mod view;
-mod waits;
 pub mod wheel;

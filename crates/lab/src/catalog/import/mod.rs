@@ -14,8 +14,8 @@ use std::fmt;
 use netsplit_scenario::{Scenario, json, limits};
 use serde_json::Value;
 
-pub(crate) use self::source::locate;
 pub use self::source::read;
+pub(crate) use self::source::{line_of, locate};
 use super::defaults::default_scenario;
 use super::files::{OWN_FIELDS, has_known_yaml_field, needs_import};
 use super::manifest::{Manifest, Note, yaml};
@@ -90,6 +90,18 @@ pub fn to_json(text: &str, title: &str) -> Result<String, ImportError> {
         [] => Err(ImportError::new("file-empty")),
         [document] => Ok(json::compact(document)),
         _ => Err(ImportError::new("file-several-documents")),
+    }
+}
+
+/// Parses one document in JSON or YAML, and converts no other kind of file. Returns `None` for broken JSON, which [`read`]
+/// explains.
+pub(crate) fn parse_document(text: &str) -> Result<Option<Value>, Note> {
+    let refusal = |message_id| Note { line: 1, text: translate(message_id, &[]) };
+    match parse(text) {
+        Ok(documents) if documents.len() > 1 => Err(refusal("file-several-documents")),
+        Ok(mut documents) => documents.pop().map(Some).ok_or_else(|| refusal("figure-empty")),
+        Err(SyntaxError::Json) => Ok(None),
+        Err(SyntaxError::Yaml(note)) => Err(note),
     }
 }
 

@@ -204,6 +204,12 @@ fn is_prometheus_duration(text: &str) -> bool {
             && units.all(|unit| allowed.any(|next| *next == unit))
 }
 
+/// Returns the line in a scenario's `source` that has the field at `path`, or else as much of that path as it can.
+pub(crate) fn line_of(source: &str, path: &str) -> usize {
+    let documents = yaml::parse(source).unwrap_or_default();
+    documents.first().map_or(1, |document| descend(document, path).0.line)
+}
+
 /// Replaces each problem's path with its line and its path in `source`, and sorts the problems by line.
 pub(crate) fn locate(source: &str, problems: &mut Problems) {
     let documents = parse(source);

@@ -47,7 +47,7 @@ impl<'a> CurrentValues<'a> {
     }
 
     /// The value of the algorithm's series with this index.
-    fn of_series(&self, index: usize) -> Option<f64> {
+    pub(crate) fn of_series(&self, index: usize) -> Option<f64> {
         let experiment = self.experiment;
         let series = &experiment.instance().algorithm().series[index];
         if let Some(value) = presenter(experiment).current_value(experiment, series.id) {

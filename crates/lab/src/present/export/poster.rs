@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 
 use netsplit_stage::poster::Poster;
 use netsplit_stage::svg::{escape, group};
-use netsplit_stage::{Color, InFlight, Options, Point, Shape, Snapshot, describe_board};
+use netsplit_stage::{Actor, Color, InFlight, Options, Point, Shape, Snapshot, describe_board};
 
 const TOKENS: &str = include_str!("../../../../../static/css/tokens.css");
 
@@ -29,7 +29,7 @@ pub(crate) fn svg(
     caption: &str,
 ) -> String {
     let poster = Poster::new(snapshot, options, messages, caption);
-    let nodes = snapshot.actors.iter().map(|actor| format!("{}: {}", actor.title(), actor.state.text));
+    let nodes = snapshot.actors.iter().map(Actor::description);
     let description: Vec<String> = nodes.chain(describe_board(snapshot)).collect();
     document((options.width, poster.height), title, &description.join(". "), &poster.layers)
 }

@@ -18,3 +18,4 @@ pub use caption::{Caption, CaptionKind, caption};
 use reasons::narrated_instances;
 pub use service::{Service, ServiceState, service};
 pub use statement::SettingName;
+pub(crate) use statement::Statement;

@@ -11,6 +11,7 @@ mod links;
 mod narration;
 mod trend;
 mod twins;
+mod waits;
 
 use netsplit_on_demand::{on_demand, part};
 use netsplit_protocols::parts::record::Hues;
@@ -30,6 +31,7 @@ use crate::run::monitors::lost_writes;
 use crate::run::timeline::entry::EntryKind;
 use crate::run::twins::has_twins;
 pub use narration::{background_kinds, latency_counters, simplify_for_story};
+pub use waits::show_waits;
 
 /// A still picture shows at most this many messages.
 const MAX_STILL_MESSAGES: usize = 40;

@@ -43,6 +43,12 @@ const MAX_SAMPLED_SERVERS: usize = 8;
 /// The delay by which a run is paced if its map shows rates instead of single messages (ns).
 const RATE_MAP_DELAY: u64 = 100_000_000;
 
+/// Returns the time that it takes to read a caption (s). The caption stays on screen afterward.
+pub fn reading_seconds(caption: &str) -> f64 {
+    const SECONDS_PER_CHAR: f64 = 0.04;
+    (caption.chars().count() as f64 * SECONDS_PER_CHAR).clamp(2.0, 6.0)
+}
+
 /// A hidden run that goes ahead of the visible one to plan its playback.
 ///
 /// Call [`Self::advance`] until it returns `true`. [`Self::plan`] gives a provisional plan before then.
@@ -55,6 +61,7 @@ pub struct Lookahead {
     /// Set when `experiment` is dropped.
     final_plan: PlaybackPlan,
     client_impact: Option<ClientImpact>,
+    violation_times: Vec<u64>,
 }
 
 impl Lookahead {
@@ -74,6 +81,7 @@ impl Lookahead {
             collector: HighlightCollector::default(),
             final_plan: PlaybackPlan::default(),
             client_impact: None,
+            violation_times: Vec::new(),
         })
     }
 
@@ -101,7 +109,9 @@ impl Lookahead {
         let is_complete = checker_caught_up && moments_resolved && experiment.finished();
         if is_complete && let Some(experiment) = self.experiment.take() {
             self.final_plan = self.build_plan(&experiment, is_complete);
-            let document = experiment.document();
+            let (document, checks) = (experiment.document(), experiment.checks());
+            let violations = checks.violations().into_iter().chain(checks.invariant_violation_marks());
+            self.violation_times = violations.map(|(_, time)| time).collect();
             let opening = self.opening_time().unwrap_or_else(|| default_opening_time(document));
             self.client_impact = Some(client_impact(&experiment, opening.max(document.workload.warm_up.0)));
         }
@@ -139,6 +149,21 @@ impl Lookahead {
             }
             None => self.final_plan.clone(),
         }
+    }
+
+    /// The time that best shows the effect of a fault at `since` (ns): the first violation, or else the last new kind of
+    /// highlight before the next fault begins or ends.
+    pub(super) fn telling_time(&self, since: u64) -> Option<u64> {
+        let following = self.collector.highlights.iter().filter(|highlight| highlight.time >= since);
+        let mut reasons: Vec<&str> = Vec::new();
+        let mut latest = None;
+        for highlight in following.take_while(|it| !it.is_scripted || it.time <= since + 1) {
+            if !reasons.contains(&&*highlight.reason) {
+                reasons.push(&highlight.reason);
+                latest = Some(highlight.time);
+            }
+        }
+        self.violation_times.iter().copied().filter(|time| *time >= since).min().or(latest)
     }
 
     /// The clients' experience from the opening time to the end of the run, once the lookahead has reached

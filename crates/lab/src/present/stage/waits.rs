@@ -1,16 +1,17 @@
 //! Shows the live caption's wait on the nodes that are waiting.
 
-use netsplit_lab::Experiment;
-use netsplit_lab::i18n::text::raw_message;
-use netsplit_lab::present::narration::{self, CaptionKind};
-use netsplit_lab::scene::{Note, Tone};
-use netsplit_lab::stage::{Snapshot, Status};
+use netsplit_sim::scene::{Note, Tone};
+use netsplit_stage::{Snapshot, Status};
+
+use crate::i18n::text::raw_message;
+use crate::present::narration::{self, CaptionKind};
+use crate::run::experiment::Experiment;
 
 /// A badge follows a node's own state only if both together have at most this many characters.
 const MAX_STATE_CHARS: usize = 30;
 
 /// Gives each waiting node an arc with the time left, or its badge. Other nodes then show no timer.
-pub(super) fn show_waits(experiment: &Experiment, snapshot: &mut Snapshot) {
+pub fn show_waits(experiment: &Experiment, snapshot: &mut Snapshot) {
     let caption = narration::caption(experiment);
     let waits = if caption.kind == CaptionKind::Wait { &caption.statement.waiting[..] } else { &[] };
     let has_deadline = waits.iter().any(|wait| wait.remaining.is_some());

@@ -1,0 +1,102 @@
+//! Checks what a figure's `expect` says that a reader will see.
+
+use netsplit_scenario::figure::{Claim, Number, Setting};
+use netsplit_scenario::validate::unknown_name;
+use netsplit_scenario::{Problem, Problems, json};
+use netsplit_sim::time::SECOND;
+use serde_json::Value;
+
+use super::numbers;
+use super::player::Player;
+use super::setup::{Edit, problem};
+use crate::catalog::declarations::catalog;
+use crate::check::grade::Grade;
+use crate::check::promises::DEFAULT_STEP_BUDGET;
+use crate::i18n::numbers::format_number;
+use crate::i18n::text::translate;
+use crate::run::experiment::Experiment;
+
+/// Plays every claim in `figure.expect`, and the scenario's own `expect`. Returns those that are false or undecided.
+///
+/// # Errors
+/// Fails if a claim names a setting, a number or a guarantee that the run does not have.
+pub fn unmet_claims(player: &Player) -> Result<Problems, Problems> {
+    let own = Claim { holds: player.setup.base.expect.clone(), ..Claim::default() };
+    let claims = player.figure().expect.iter().enumerate();
+    let claims = claims.map(|(index, claim)| (format!("figure.expect[{index}]"), claim));
+    let mut unmet = Problems::default();
+    for (path, claim) in claims.chain((!own.holds.is_empty()).then(|| ("expect".to_owned(), &own))) {
+        let at_claim = |problems: Problems| Problems {
+            list: problems.list.into_iter().map(|it| Problem { path: path.clone(), ..it }).collect(),
+            ..problems
+        };
+        let run = play(player, claim).map_err(at_claim)?;
+        unmet.list.extend(check(&run, claim, &path).map_err(Problems::one)?);
+    }
+    Ok(unmet)
+}
+
+fn play(player: &Player, claim: &Claim) -> Result<Experiment, Problems> {
+    let mut choices = player.setup.initial_choices();
+    let time = claim.at.map_or(player.start_time() + SECOND, |at| at.0);
+    for label in &claim.press {
+        let index = player.figure().buttons.iter().position(|button| button.label == *label);
+        choices.edits.extend(index.map(|index| (time, Edit::Button(index))));
+    }
+    let mut scenario = player.setup.scenario(&choices)?;
+    for (name, value) in &claim.set {
+        scenario = Setting::find(name, &scenario, catalog()).apply(&scenario, value, catalog())?;
+    }
+    let mut run = Experiment::open(&scenario)?;
+    run.seek(claim.until.map_or(run.duration(), |until| until.0));
+    while !run.run_checker(u64::MAX) {}
+    Ok(run)
+}
+
+fn check(run: &Experiment, claim: &Claim, path: &str) -> Result<Vec<Problem>, Problem> {
+    let mut unmet = Vec::new();
+    for (id, expected) in &claim.numbers {
+        let path = format!("{path}.numbers.{id}");
+        let actual = numbers::read(run, &Number { of: id.clone(), ..Number::default() }, &path)?.value;
+        let bound = |name: &str| expected.get(name).unwrap_or(expected).as_f64();
+        let is_within = |value: f64| {
+            bound("min").is_none_or(|min| value >= min) && bound("max").is_none_or(|max| value <= max)
+        };
+        if !actual.is_some_and(is_within) {
+            let actual = actual.map_or_else(|| translate("figure-claim-unmeasured", &[]), format_number);
+            let args = [("actual", actual), ("expected", range_in_words(expected))];
+            unmet.push(problem(path, &translate("figure-claim-number", &args)));
+        }
+    }
+    let results = if claim.holds.is_empty() && claim.violates.is_empty() {
+        Vec::new()
+    } else {
+        run.checks().results(DEFAULT_STEP_BUDGET)
+    };
+    for (id, should_hold) in
+        claim.holds.iter().map(|id| (id, true)).chain(claim.violates.iter().map(|id| (id, false)))
+    {
+        let Some(result) = results.iter().find(|result| result.id == *id) else {
+            let ids: Vec<&str> = results.iter().map(|result| result.id.as_str()).collect();
+            return Err(unknown_name("unknown_name", path, "problem-a-promise", id, &ids));
+        };
+        let message_id = match result.grade {
+            Grade::Undecided => "figure-claim-undecided",
+            grade if (grade == Grade::Kept) == should_hold => continue,
+            Grade::Kept => "figure-claim-held",
+            _ => "figure-claim-violated",
+        };
+        unmet.push(problem(path, &translate(message_id, &[("id", id.clone())])));
+    }
+    Ok(unmet)
+}
+
+fn range_in_words(expected: &Value) -> String {
+    let bound = |name: &str| expected.get(name).map(json::compact);
+    match (bound("min"), bound("max")) {
+        (Some(min), Some(max)) => format!("{min}–{max}"),
+        (Some(min), None) => format!("≥ {min}"),
+        (None, Some(max)) => format!("≤ {max}"),
+        (None, None) => json::compact(expected),
+    }
+}

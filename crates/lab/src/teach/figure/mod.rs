@@ -1,0 +1,36 @@
+//! Live figures: a scenario as one small picture in somebody's notes, with only the controls that its author chose.
+//!
+//! The text of a fenced [`Block`] becomes a [`Player`], which plays the run, takes the reader's input and draws SVG.
+//!
+//! | Module | Job |
+//! | --- | --- |
+//! | `block` | Reads the text, and locates its mistakes |
+//! | `calm` | Fills in a small cluster and a slow workload |
+//! | `controls` | Lists the values that each control offers |
+//! | `setup` | Combines the author's scenario with the reader's choices |
+//! | `player`, `pace`, `caption` | Play the run |
+//! | `canvas`, `parcels`, `plots`, `numbers` | Draw it |
+//! | `still`, `claims` | Export a figure and check its `expect`, for `netsplit figures` |
+
+mod block;
+mod calm;
+mod canvas;
+mod caption;
+mod claims;
+mod controls;
+mod numbers;
+mod pace;
+mod parcels;
+mod player;
+mod plots;
+mod setup;
+mod still;
+
+pub use block::{Block, Mistake};
+pub use canvas::{Canvas, Server};
+pub use caption::Line;
+pub use claims::unmet_claims;
+pub use controls::{Control, ControlKind};
+pub use numbers::Reading;
+pub use player::{Input, Player};
+pub use still::still_svg;

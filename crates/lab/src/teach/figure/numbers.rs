@@ -1,0 +1,91 @@
+//! The numbers that a figure can show in its bar.
+
+use netsplit_scenario::Problem;
+use netsplit_scenario::figure::Number;
+use netsplit_scenario::validate::unknown_name;
+
+use crate::catalog::ids::StringId;
+use crate::i18n::labels;
+use crate::i18n::numbers::format_number;
+use crate::i18n::text::translate;
+use crate::present::charts::current::CurrentValues;
+use crate::run::checker::FindingKind;
+use crate::run::experiment::Experiment;
+use crate::run::monitors::lost_writes::{LOST_WRITES_SERIES, count_if_cheap, values_for_picture};
+
+/// A number that every system has.
+struct Common {
+    id: &'static str,
+    label: &'static str,
+    unit: &'static str,
+    /// Whether any value above 0 is bad news.
+    is_harm: bool,
+    value: fn(&Experiment) -> Option<f64>,
+}
+
+const fn count(
+    id: &'static str,
+    label: &'static str,
+    is_harm: bool,
+    value: fn(&Experiment) -> Option<f64>,
+) -> Common {
+    Common { id, label, unit: "", is_harm, value }
+}
+
+const COMMON: [Common; 7] = [
+    count("answered", "figure-answered", false, |run| Some(run.operation_counts().0 as f64)),
+    count("failed", "figure-failed", true, |run| Some(run.operation_counts().1 as f64)),
+    count(LOST_WRITES_SERIES, "figure-lost-writes", true, |run| {
+        Some(count_if_cheap(run).unwrap_or_else(|| values_for_picture(run).len() as u64) as f64)
+    }),
+    count("stale_reads", "figure-stale-reads", true, stale_reads),
+    count("ok", "figure-ok", false, |run| Some(run.last_second()).map(|second| second.rate(second.ok))),
+    Common { unit: "ms", ..count("p50", "figure-p50", false, |run| run.last_second().p50) },
+    Common { unit: "ms", ..count("p99", "figure-p99", false, |run| run.last_second().p99) },
+];
+
+fn stale_reads(run: &Experiment) -> Option<f64> {
+    let checks = run.checks();
+    let is_stale = |index: &usize| checks.finding_kind(*index) == Some(FindingKind::StaleRead.id());
+    Some((0..checks.violations().len()).filter(is_stale).count() as f64)
+}
+
+/// A number at the cursor.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Reading {
+    /// The number's name.
+    pub label: String,
+    /// The value, unless nothing has been measured.
+    pub value: Option<f64>,
+    /// The value and its unit, as they are shown.
+    pub text: String,
+    /// Whether the value is bad news.
+    pub is_bad: bool,
+}
+
+/// Reads a number, or reports that the system has none with its id. `path` is where the author has named it.
+pub(super) fn read(run: &Experiment, number: &Number, path: &str) -> Result<Reading, Problem> {
+    let (algorithm, common) = (run.instance().algorithm(), COMMON.iter().find(|it| it.id == number.of));
+    let (label, unit, value) = if let Some(common) = common {
+        (translate(common.label, &[]), common.unit.to_owned(), (common.value)(run))
+    } else if let Some(index) = algorithm.series.iter().position(|series| series.id == number.of) {
+        let series = &algorithm.series[index];
+        let unit = labels::series_unit(algorithm, series) + if series.is_counter { "/s" } else { "" };
+        (labels::series(algorithm, series), unit, CurrentValues::new(run).of_series(index))
+    } else {
+        let ids = COMMON.iter().map(|it| it.id).chain(algorithm.series.iter().map(|it| it.id));
+        return Err(unknown_name("unknown_name", path, "problem-a-number", &number.of, &Vec::from_iter(ids)));
+    };
+    let or = |own: &String, usual: String| if own.is_empty() { usual } else { own.clone() };
+    let rounded = |value: f64| {
+        format_number(if value.abs() >= 10.0 { value.round() } else { (value * 10.0).round() / 10.0 })
+    };
+    let text =
+        value.map(|value| format!("{} {}", rounded(value), or(&number.unit, unit)).trim_end().to_owned());
+    Ok(Reading {
+        label: or(&number.label, label),
+        is_bad: common.is_some_and(|it| it.is_harm) && value > Some(0.0),
+        text: text.unwrap_or_else(|| "–".to_owned()),
+        value,
+    })
+}

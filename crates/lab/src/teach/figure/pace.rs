@@ -1,0 +1,129 @@
+//! Chooses how fast a figure plays.
+//!
+//! A message takes half a second to cross, and the pauses between messages are skipped. A run without such pauses, and a
+//! story, follow the [plan](PlaybackPlan) of a lookahead instead, which hurries from one notable event to the next.
+
+use netsplit_scenario::{Problems, Scenario};
+use netsplit_sim::math;
+
+use super::parcels::Parcels;
+use crate::catalog::defaults::step_interval;
+use crate::run::experiment::Experiment;
+use crate::teach::story::{Lookahead, PlaybackPlan, typical_message_delay};
+
+/// The time that a typical message is on screen (s).
+const FLIGHT_SECONDS: f64 = 0.5;
+/// In a pause between messages, the speed doubles this often (s). So a long pause takes only a little longer than a short one.
+const DOUBLING_SECONDS: f64 = 0.1;
+/// After this long without a pause, the run counts as busy (s).
+const BUSY_SECONDS: f64 = 5.0;
+/// The most steps and events in one frame.
+const MAX_STEPS: usize = 1_000;
+const FRAME_EVENTS: u64 = 10_000;
+/// The lookahead simulates this many slices of that many events at most.
+const LOOKAHEAD_SLICES: usize = 60;
+
+pub(super) struct Pace {
+    pub lookahead: Lookahead,
+    plan: PlaybackPlan,
+    /// The latency of a typical message (ns).
+    pub delay: u64,
+    fixed_speed: Option<f64>,
+    /// The latest speed, in simulated seconds per second.
+    pub speed: f64,
+    /// The viewing time since a message was last on screen, and since none was (s).
+    quiet_seconds: f64,
+    busy_seconds: f64,
+}
+
+impl Pace {
+    /// `min_speed` is for a picture that shows no single messages.
+    pub(super) fn new(run: &Experiment, min_speed: Option<f64>) -> Result<Self, Problems> {
+        let scenario: &Scenario = run.document();
+        let mut lookahead = Lookahead::new(scenario)?;
+        if !(0..LOOKAHEAD_SLICES).any(|_| lookahead.advance(FRAME_EVENTS)) {
+            lookahead.stop();
+        }
+        let step_speed = Some(step_interval(scenario) as f64 / 1e9).filter(|speed| *speed > 0.0);
+        let delay = typical_message_delay(run);
+        Ok(Self {
+            plan: lookahead.plan(),
+            lookahead,
+            delay,
+            fixed_speed: scenario
+                .view
+                .speed
+                .or(step_speed.or(min_speed).filter(|_| scenario.moments.is_empty())),
+            speed: delay as f64 / 1e9 / FLIGHT_SECONDS,
+            quiet_seconds: 0.0,
+            busy_seconds: 0.0,
+        })
+    }
+
+    /// Plays `seconds` of viewing time, but not beyond the time `limit` (ns). While the reader `is_reading`, a pause is not
+    /// skipped.
+    pub(super) fn play(
+        &mut self,
+        run: &mut Experiment,
+        parcels: &mut Parcels,
+        seconds: f64,
+        limit: u64,
+        is_reading: bool,
+    ) {
+        let (start, slow) = (run.now(), self.delay as f64 / 1e9 / FLIGHT_SECONDS);
+        let at_speed = |speed: f64| start + (seconds * speed * 1e9).ceil() as u64;
+        if let Some(speed) = self.fixed_speed {
+            run.advance(at_speed(speed).min(limit), FRAME_EVENTS);
+        } else if !run.document().moments.is_empty() {
+            run.advance(
+                self.plan.time_after(start, seconds).max(at_speed(slow / 8.0)).min(limit),
+                FRAME_EVENTS,
+            );
+        } else if self.busy_seconds > BUSY_SECONDS && parcels.shortest_flight(run, self.delay).is_some() {
+            // The plan's usual speed is a little too high for a figure, so only its fast-forwarding counts.
+            let planned = self.plan.time_after(start, seconds);
+            let is_hurrying = planned > at_speed(3.0 * slow) && !is_reading;
+            run.advance(if is_hurrying { planned } else { at_speed(slow) }.min(limit), FRAME_EVENTS);
+        } else {
+            self.follow_messages(run, parcels, seconds, limit, is_reading);
+        }
+        if seconds > 0.0 && run.now() < limit {
+            self.speed = (run.now() - start) as f64 / 1e9 / seconds;
+        }
+    }
+
+    /// Advances in steps that are too short to miss a message.
+    fn follow_messages(
+        &mut self,
+        run: &mut Experiment,
+        parcels: &mut Parcels,
+        seconds: f64,
+        limit: u64,
+        is_reading: bool,
+    ) {
+        let (mut seconds_left, first_event) = (seconds, run.events());
+        for _ in 0..MAX_STEPS {
+            let flight = parcels.shortest_flight(run, self.delay);
+            // A message on a much slower link takes twice the usual time.
+            let pace = flight.map_or(self.delay, |flight| self.delay.max(flight / 2)) as f64 / FLIGHT_SECONDS;
+            let nanos_per_second =
+                pace * math::exp(self.quiet_seconds / DOUBLING_SECONDS * std::f64::consts::LN_2);
+            let nanos_per_second = if flight.is_some() { pace } else { nanos_per_second };
+            let step = (seconds_left * nanos_per_second).min(self.delay as f64 / 5.0);
+            run.advance((run.now() + step.ceil() as u64).min(limit), FRAME_EVENTS);
+            let spent = step / nanos_per_second;
+            (self.quiet_seconds, self.busy_seconds) = match flight {
+                Some(_) => (0.0, self.busy_seconds + spent),
+                None if is_reading => (self.quiet_seconds.min(DOUBLING_SECONDS), 0.0),
+                None => (
+                    self.quiet_seconds + spent,
+                    if self.quiet_seconds > DOUBLING_SECONDS { 0.0 } else { self.busy_seconds },
+                ),
+            };
+            seconds_left -= spent;
+            if seconds_left < 1e-6 || run.now() >= limit || run.events() - first_event > FRAME_EVENTS {
+                return;
+            }
+        }
+    }
+}
