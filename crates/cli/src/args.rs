@@ -125,3 +125,9 @@ pub(crate) fn parse_seed_range(text: &str) -> Result<Range<u64>, String> {
         Ok(seeds)
     }
 }
+
+/// Parses the address of the web app.
+pub(crate) fn parse_site_url(text: &str) -> Result<String, &'static str> {
+    let is_absolute = ["https://", "http://"].iter().any(|scheme| text.to_lowercase().starts_with(scheme));
+    is_absolute.then(|| text.to_owned()).ok_or("the address has to start with https:// or http://")
+}

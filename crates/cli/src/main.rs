@@ -23,9 +23,9 @@ use std::process::ExitCode;
 use clap::{CommandFactory as _, FromArgMatches as _, Parser, Subcommand};
 
 use commands::{
-    cards, check_history, compare, completions, exercise, explain, export, find, hash, import, lesson, link,
-    maelstrom, merge, patterns, pictures, practice, review, run, schema, serve, shrink, story, sweep,
-    validate,
+    cards, check_history, compare, completions, exercise, explain, export, figures, find, hash, import,
+    lesson, link, maelstrom, merge, patterns, pictures, practice, review, run, schema, serve, shrink, story,
+    sweep, validate,
 };
 use failure::Failure;
 
@@ -66,6 +66,9 @@ enum Command {
     /// picture, or if elements overlap. Warns if a line crosses a node or a label. A scenario without moments gets one
     /// picture.
     Pictures(pictures::PicturesArgs),
+    /// Check the live figures in Markdown files, and draw them as still pictures. Exits with 1 if a figure does not do
+    /// what its `expect` says.
+    Figures(figures::FiguresArgs),
     /// Test a lesson by playing each step's solution. Exits with 1 if a step cannot be completed, or if it completes
     /// without any action from the learner. With --grade, grade the result links that students have handed in.
     Lesson(lesson::LessonArgs),
@@ -137,6 +140,7 @@ fn execute(command: Command) -> Result<(), Failure> {
         Command::Export(args) => export::run(&args),
         Command::Story(args) => story::run(&args),
         Command::Pictures(args) => pictures::run(&args),
+        Command::Figures(args) => figures::run(&args),
         Command::Lesson(args) => lesson::run(&args),
         Command::Practice(command) => practice::run(&command),
         Command::Exercise(command) => exercise::run(&command),

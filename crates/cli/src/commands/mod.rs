@@ -7,6 +7,7 @@ pub(crate) mod completions;
 pub(crate) mod exercise;
 pub(crate) mod explain;
 pub(crate) mod export;
+pub(crate) mod figures;
 pub(crate) mod find;
 pub(crate) mod hash;
 pub(crate) mod import;

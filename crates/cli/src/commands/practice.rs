@@ -8,6 +8,7 @@ use netsplit_practice::{Class, KINDS, Kind, Problem, ProblemSet, Sheets, Submiss
 use serde::Serialize;
 use serde_json::{Value, json};
 
+use crate::args::parse_site_url;
 use crate::grading::links::{self, Entry};
 use crate::grading::mark::{self, Mark};
 use crate::grading::{GradebookArgs, Outputs, escape_formulas};
@@ -98,11 +99,6 @@ pub(crate) struct SetArgs {
     /// The class's seed. Another one gives everyone other problems.
     #[arg(long, value_name = "N", default_value = "1", allow_hyphen_values = true)]
     seed: String,
-}
-
-fn parse_site_url(text: &str) -> Result<String, &'static str> {
-    let is_absolute = ["https://", "http://"].iter().any(|scheme| text.to_lowercase().starts_with(scheme));
-    is_absolute.then(|| text.to_owned()).ok_or("the address has to start with https:// or http://")
 }
 
 impl From<netsplit_practice::Error> for Failure {
