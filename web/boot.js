@@ -33,7 +33,7 @@ globalThis.netsplitWordBytes.catch(() => {});
 // The parts that this address will probably need. They download beside the main module, instead of after it.
 const isHome = 'first' in document.documentElement.dataset;
 const scenario = isHome ? excerpts?.home : /[?#&]scenario=([\w-]+)/.exec(location.href)?.[1];
-const likelyParts = [scenario, rows.find((row) => row.includes(scenario, 1))?.[0].replace('_stories', ''), !isHome && 'viewer'].filter(Boolean);
+const likelyParts = ['app', scenario, rows.find((row) => row.includes(scenario, 1))?.[0].replace('_stories', ''), !isHome && 'viewer'].filter(Boolean);
 
 // What only the pages of their own need: the small pictures of the gallery, and the glossary.
 const cards = new URL('./cards.svg?v=__VERSION__', import.meta.url);

@@ -6,8 +6,6 @@ const pieces = (() => {
   const version = '__VERSION__';
   // The text of this part is the whole language bundle, which replaces all excerpts.
   const library = 'library';
-  // boot.js sets this, unless the program starts with all the text that it needs.
-  const excerpts = globalThis.netsplitExcerpts;
   const loaded = new Set();
   const coming = new Map();
   const exports = {};
@@ -17,7 +15,8 @@ const pieces = (() => {
 
   const withBases = (name) => [...(bases[name] ?? []).flatMap(withBases), name];
   const codeUrl = (name) => name in files && new URL(files[name], import.meta.url);
-  const textUrl = (name) => !loaded.has(library) && (name === library ? excerpts?.bundle : excerpts?.url(name));
+  // boot.js sets `netsplitExcerpts`, unless the program starts with all the text that it needs.
+  const textUrl = (name, excerpts = globalThis.netsplitExcerpts) => !loaded.has(library) && (name === library ? excerpts?.bundle : excerpts?.url(name));
   const ready = (name) => loaded.has(name) || !(name in bases || textUrl(name));
   const put = (name, module, text) => {
     if (loaded.has(name)) return;
@@ -75,20 +74,26 @@ const pieces = (() => {
     if (request.status !== 200) throw new Error(`${request.status} for ${url}`);
     return Uint8Array.from(request.responseText, (letter) => letter.charCodeAt(0) & 0xff);
   };
-  // The last resort, for a call into a part that has not loaded.
-  const need = (at) => {
-    const part = Object.keys(files)[at];
-    console.warn(`netsplit: part ${part} was not preloaded, so it is being fetched synchronously`);
+  const loadNow = (part) => {
     for (const name of withBases(part)) {
       const [code, text] = [codeUrl(name), textUrl(name)];
       if (name === 'styles') load(name);
       else if (!ready(name)) put(name, code && new WebAssembly.Module(getNow(code)), text && getNow(text));
     }
   };
+  // The last resort, for a call into a part that has not loaded.
+  const need = (at) => {
+    const part = Object.keys(files)[at];
+    console.warn(`netsplit: part ${part} was not preloaded, so it is being fetched synchronously`);
+    loadNow(part);
+  };
 
-  globalThis.netsplitParts = { ready, load, withBases, isOutdated: () => isOutdated };
   return {
+    parts: { ready, load, loadNow, withBases, isOutdated: () => isOutdated },
     imports: (known) => ({ ...known, netsplit: { need } }),
     begin: (instance) => { Object.assign(exports, instance.exports); begin(); },
   };
 })();
+export const { parts } = pieces;
+// A figure's engine may run in somebody else's page, and sets the variable itself (see web/figure/engine.js).
+if (!import.meta.url.endsWith('-figures')) globalThis.netsplitParts = parts;

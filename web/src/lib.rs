@@ -9,7 +9,7 @@
 //!
 //! # Layout
 //!
-//! `ARCHITECTURE.md` lists the ten folders, which import in one direction. Start with `app`.
+//! `ARCHITECTURE.md` lists the folders, which import in one direction. Start with `app`.
 //!
 //! Most features have a folder inside one of them. There, `model.rs` has the state and a `…Msg` enum, `update.rs`
 //! handles those messages, and `view.rs` builds the DOM. Models use no browser APIs, so their tests run natively.
@@ -31,6 +31,7 @@
 mod app;
 mod author;
 mod build;
+mod figure;
 mod inspect;
 mod learn;
 mod play;
@@ -41,7 +42,7 @@ mod workbench;
 
 use netsplit_lab::i18n::text;
 use netsplit_lab::scenario::url_params::{self, UrlTarget};
-use netsplit_on_demand::part;
+use netsplit_on_demand::{on_demand, part};
 
 use crate::app::App;
 use crate::session::loading::{parts, words};
@@ -51,9 +52,26 @@ use crate::session::workers::thread;
 use crate::site::pages::entry::mount_lookup;
 use crate::ui::{browser, language};
 
-/// Starts the app. Fetches the locale, any remote scenario and the parts that it needs, and then mounts the
-/// root component. In a web worker, it serves a sweep or a search instead.
+/// Starts the app once its part has loaded, unless the program only serves figures.
 pub fn run() {
+    // `web/figure/engine.js` sets this.
+    if js_sys::Reflect::has(&js_sys::global(), &"netsplitFiguresOnly".into()).unwrap_or(false) {
+        return;
+    }
+    parts::load_all(&[part::APP], |is_loaded| {
+        if is_loaded {
+            on_demand!(part::APP, start_app());
+        } else if thread::is_worker_thread() {
+            thread::report_failure();
+        } else {
+            browser::show_startup_error(&[part::APP]);
+        }
+    });
+}
+
+/// Fetches the locale, any remote scenario and the parts that it needs, and then mounts the root component. In a web
+/// worker, it serves a sweep or a search instead.
+fn start_app() {
     if thread::is_worker_thread() {
         return thread::serve(app::registry::RUNNERS);
     }

@@ -17,7 +17,8 @@ use crate::{Result, program};
 /// The name of the SVG file in the site.
 pub const FILE_NAME: &str = "cards.svg";
 /// The fields of a scenario document that do not affect its thumbnail.
-const IGNORED_FIELDS: [&str; 7] = ["title", "notes", "ending", "topics", "expect", "compare", "view"];
+const IGNORED_FIELDS: [&str; 8] =
+    ["title", "notes", "ending", "figure", "topics", "expect", "compare", "view"];
 /// The files and folders with the rule that turns a scenario into a thumbnail.
 const RULE_SOURCES: [&str; 5] = [
     "crates/stage/src/miniature.rs",

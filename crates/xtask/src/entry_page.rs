@@ -7,6 +7,8 @@
 use std::fs;
 use std::path::Path;
 
+use serde_json::json;
+
 use crate::excerpts::Excerpts;
 use crate::html::{self, TrunkLink};
 use crate::languages::{Languages, SELECTOR_SCRIPT};
@@ -14,7 +16,7 @@ use crate::page::content_hash;
 use crate::preview::{DEFAULT_IMAGE, Preview};
 use crate::wasm::PAGE_PACKAGE;
 use crate::workspace::{read_web_file, root};
-use crate::{Result, cards, esbuild};
+use crate::{Result, cards, embed_script, esbuild, gallery};
 
 /// The file that combines the style sheets, so that the first paint waits for only one request.
 const STYLE_SHEET: &str = "page.css";
@@ -78,7 +80,14 @@ pub fn build(
         &thumbnails,
         worker.as_bytes(),
         onefile.as_bytes(),
+        read_web_file(embed_script::ENGINE_SOURCE)?.as_bytes(),
     ]);
+    embed_script::write(
+        out_dir,
+        languages,
+        Some(&version),
+        excerpts.map(|excerpts| excerpts.index.as_str()),
+    )?;
 
     let description = html::meta_description(&source).ok_or("web/index.html has no description")?;
     let preview = Preview { title: "netsplit", description: &description, path: "", image: DEFAULT_IMAGE };
@@ -153,9 +162,11 @@ fn write_boot_script(
     excerpts: Option<&Excerpts>,
     version: &str,
 ) -> Result<String> {
+    let home = gallery::default_scenario_id()?;
+    let excerpts = excerpts.map(|excerpts| json!({"index": excerpts.index, "home": home}));
     let script = read_web_file("boot.js")?
         .replace("__VERSION__", version)
-        .replace("__EXCERPTS__", excerpts.map_or("null", |excerpts| &excerpts.json))
+        .replace("__EXCERPTS__", &json!(excerpts).to_string())
         .replace("__TEXTS__", &languages.boot_messages_json()?);
     // The braces keep the two scripts' variables apart.
     let script = format!("{{\n{}}}\n{script}", read_web_file(OPEN_FILE_SCRIPT)?);

@@ -10,14 +10,13 @@ use std::path::Path;
 
 use netsplit_on_demand::part::{CATALOG, NARRATION, NARRATION_SUFFIX, STORIES_SUFFIX};
 use netsplit_words::Language;
-use serde_json::json;
 
+use crate::Result;
 use crate::languages::Languages;
 use crate::page::content_hash;
 use crate::split::MentionedIds;
 use crate::split::parts::{MAIN, Parts, SYSTEMS_FOLDER, part_of_messages};
 use crate::workspace::root;
-use crate::{Result, gallery};
 
 /// The ids of an excerpt's messages and documents.
 #[derive(Clone, Default)]
@@ -28,8 +27,8 @@ struct Excerpt {
 
 /// The description of the written excerpts.
 pub struct Excerpts {
-    /// The object that `web/boot.js` describes.
-    pub json: String,
+    /// The index that `web/boot.js` describes.
+    pub index: String,
     /// A hash of their contents.
     pub hash: String,
 }
@@ -53,10 +52,7 @@ pub fn write(out_dir: &Path, languages: &Languages, mentioned_ids: &MentionedIds
     // A story is already in its system's line.
     let is_story = |id: &String| excerpts.iter().any(|(name, it)| name != id && it.documents.contains(id));
     let lines: Vec<String> = excerpts.iter().filter(|(name, _)| !is_story(name)).map(line).collect();
-    Ok(Excerpts {
-        hash,
-        json: json!({ "index": lines.join("\n"), "home": gallery::default_scenario_id()? }).to_string(),
-    })
+    Ok(Excerpts { hash, index: lines.join("\n") })
 }
 
 fn plan(mentioned_ids: &MentionedIds) -> Result<BTreeMap<String, Excerpt>> {

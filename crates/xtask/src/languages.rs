@@ -40,6 +40,14 @@ impl Languages {
         self.0.iter()
     }
 
+    /// Returns each language's messages whose ids start with `prefix`, by its code and then by the rest of the id.
+    pub fn messages_with_prefix(&self, prefix: &str) -> Value {
+        let messages = |language: &Language| -> Value {
+            language.messages.lines().filter_map(|line| line.strip_prefix(prefix)?.split_once('\0')).collect()
+        };
+        self.0.iter().map(|(code, language)| (code.as_str(), messages(language))).collect()
+    }
+
     /// Returns the language codes as a JSON array.
     pub fn codes_json(&self) -> String {
         self.0.iter().map(|(code, _)| code.as_str()).collect::<Value>().to_string()

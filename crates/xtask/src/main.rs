@@ -10,6 +10,7 @@
 //! - [`gallery`] loads the built-in scenarios. [`cards`] draws their thumbnails, and [`scenario_pages`]
 //!   writes a static page for each.
 //! - [`preview`] generates the metadata for link previews.
+//! - [`embed_script`] bundles the scripts for figures and embeds.
 //! - [`manual`] renders `docs/`, [`editor`] bundles the code editor, and [`offline`] prepares the page for offline use.
 //!
 //! Testing and maintenance:
@@ -25,6 +26,7 @@ mod browser;
 mod cards;
 mod checks;
 mod editor;
+mod embed_script;
 mod entry_page;
 mod esbuild;
 mod excerpts;

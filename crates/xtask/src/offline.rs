@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::Path;
 
-use serde_json::{Map, Value, json};
+use serde_json::{Map, json};
 
 use crate::Result;
 use crate::languages::Languages;
@@ -16,15 +16,8 @@ pub const DIALOG_SCRIPT: &str = "offline.js";
 
 /// Writes [`DIALOG_SCRIPT`], with the messages of `offline.ftl` in every language.
 pub fn write_dialog(site: &Path, languages: &Languages) -> Result {
-    let mut texts = Map::new();
-    for (code, language) in languages.iter() {
-        let lines = language.messages.lines();
-        texts.insert(
-            code.clone(),
-            lines.filter_map(|line| line.strip_prefix("offline-")?.split_once('\0')).collect(),
-        );
-    }
-    let dialog = read_web_file(DIALOG_SCRIPT)?.replace("{/* __TEXTS__ */}", &Value::from(texts).to_string());
+    let texts = languages.messages_with_prefix("offline-").to_string();
+    let dialog = read_web_file(DIALOG_SCRIPT)?.replace("{/* __TEXTS__ */}", &texts);
     write(site, DIALOG_SCRIPT, &with_copy_module(&dialog)?)
 }
 

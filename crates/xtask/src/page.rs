@@ -11,8 +11,8 @@ use crate::shell::log;
 use crate::wasm::{self, API_PACKAGE, BuildMode, PAGE_PACKAGE};
 use crate::workspace::{root, target_dir};
 use crate::{
-    Result, cards, editor, entry_page, excerpts, gallery, interpreter, manual, offline, scenario_pages,
-    sitemap,
+    Result, cards, editor, embed_script, entry_page, excerpts, gallery, interpreter, manual, offline,
+    scenario_pages, sitemap,
 };
 
 /// The file with the programming exercises.
@@ -80,9 +80,8 @@ pub fn build_api(mode: BuildMode) -> Result {
     copy_dir(&wasm_dir, &out_dir).map_err(io_error)?;
     copy_dir(&root().join("crates/wasm/npm"), &out_dir).map_err(io_error)?;
     interpreter::write(&out_dir)?;
-    for file in ["embed.js", "embed.d.ts"] {
-        fs::copy(root().join("web").join(file), out_dir.join(file)).map_err(io_error)?;
-    }
+    embed_script::write_for_package(&out_dir)?;
+    fs::copy(root().join("web/embed.d.ts"), out_dir.join("embed.d.ts")).map_err(io_error)?;
 
     let manifest = fs::read_to_string(out_dir.join("package.json")).map_err(io_error)?;
     let manifest = manifest.replace("__VERSION__", env!("CARGO_PKG_VERSION"));
@@ -111,6 +110,7 @@ pub fn write_assets_for_trunk(out_dir: &Path) -> Result {
     languages.write_files(out_dir)?;
     editor::write(out_dir)?;
     languages.write_selector_script(out_dir)?;
+    embed_script::write(out_dir, &languages, None, None)?;
     write_exercises(out_dir)?;
     let scenarios = gallery::load()?;
     scenario_pages::write(out_dir, None, &scenarios)?;

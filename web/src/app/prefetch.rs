@@ -31,7 +31,7 @@ pub fn start_prefetch(cx: &Context) {
         let deferred = |success: bool| success.then(|| Box::new(Msg::LoadParts(Vec::new())));
         let refresh =
             dispatch.reform(move |success| Msg::PartsLoaded { success, deferred: deferred(success) }.into());
-        let load_caption = || parts::load_all(&[part::NARRATION], move |success| refresh.emit(success));
+        let load_caption = || parts::load_all(&[part::CAPTION], move |success| refresh.emit(success));
         Timeout::new(PREFETCH_DELAY_MS, load_caption).forget();
     }
     if mode == Mode::Embed || browser::iframe::is_framed() {

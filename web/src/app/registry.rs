@@ -97,7 +97,7 @@ pub(super) const SCREENS: &[ScreenRow] = &[
     ScreenRow {
         create: caption::entry::new_screen,
         handles: |msg| msg.is::<OpenSetting>(),
-        applies_to: |cx| cx.ui.explains_live(&cx.run) && parts::is_loaded(part::NARRATION),
+        applies_to: |cx| cx.ui.explains_live(&cx.run) && parts::is_loaded(part::CAPTION),
     },
     // The dashboard comes last, because it fits itself into the room that the others leave.
     ScreenRow {

@@ -17,30 +17,34 @@ pub const SYSTEMS_FOLDER: &str = "crates/protocols/systems";
 ///
 /// A *base* always loads with the part, which therefore leaves out whatever the base has.
 const FEATURES: &[(&str, &[&str], &[&str])] = &[
-    (VIEWER, &[], &["view", "status", "outcomes"]),
+    (APP, &[], &["page", "site", "welcome", "workbench"]),
+    (FIGURE, &[VALIDATOR], &["figure"]),
+    (FIGURE_PLOTS, &[FIGURE], &[]),
+    (VIEWER, &[APP], &["view", "status", "outcomes"]),
     (VALIDATOR, &[], &["problems"]),
     (COMPARE, &[VIEWER], &["compare"]),
     (STYLES, &[], &[]),
     (TWINS, &[VIEWER], &["twins"]),
     (SPEECH, &[], &["speech"]),
-    (NARRATION, &[VIEWER], &["harm", "narration"]),
+    (NARRATION, &[], &["harm", "narration"]),
+    (CAPTION, &[VIEWER, NARRATION], &[]),
     (
         WORKBENCH,
         &[COMPARE, STYLES],
         &["advice", "files", "lesson", "panels", "practice-kinds", "results", "work"],
     ),
-    (PANELS, &[WORKBENCH, NARRATION], &[]),
+    (PANELS, &[WORKBENCH, CAPTION], &[]),
     (DECLARATIONS, &[], &[]),
     // Any change to a run waits for the catalog, and from then on every scenario has to be checked.
     (CATALOG, &[DECLARATIONS, VALIDATOR], &[]),
     (LIBRARY, &[], &["offline"]),
     (PAGES, &[PANELS, TWINS, LIBRARY, CATALOG], &["lookup", "plan", "topics", "work-page"]),
     (REFERENCE, &[PAGES], &[]),
-    (GLOSSARY, &[], &[]),
+    (GLOSSARY, &[APP], &[]),
     (SHEETS, &[WORKBENCH, CATALOG], &["cap", "sweep"]),
     (
         FINDER,
-        &[WORKBENCH, TWINS, CATALOG, NARRATION],
+        &[WORKBENCH, TWINS, CATALOG, CAPTION],
         &["counterexample", "explain", "interleavings", "report", "search"],
     ),
     (QUIZ, &[WORKBENCH], &["quiz"]),
@@ -163,7 +167,7 @@ mod tests {
         for (file, parts) in [
             ("web/onefile.js", &in_saved_page[..]),
             ("web/parts.js", &[LIBRARY, STYLES]),
-            ("web/boot.js", &[VIEWER, STORIES_SUFFIX]),
+            ("web/boot.js", &[APP, VIEWER, STORIES_SUFFIX]),
             ("crates/protocols/src/systems.rs", &[DECLARATIONS]),
         ] {
             let source = std::fs::read_to_string(root().join(file)).unwrap();

@@ -152,6 +152,12 @@ pub fn for_worker(scenario: &Scenario) -> Vec<&'static str> {
     for_scenario(scenario).into_iter().filter(|part| ![part::BUILD, part::DASHBOARD].contains(part)).collect()
 }
 
+/// Like [`for_worker`], but without the parts that only ask the reader questions or edit the run.
+pub fn for_run(scenario: &Scenario) -> Vec<&'static str> {
+    let is_needed = |part: &&str| ![part::QUIZ, part::COMPARE, part::CODE].contains(part);
+    for_worker(scenario).into_iter().filter(is_needed).collect()
+}
+
 /// Like [`for_scenario`], but for a page that is saved as one file, which cannot download an editor later.
 pub fn for_saved_page(scenario: &Scenario) -> Vec<&'static str> {
     let mut parts = for_scenario(scenario);

@@ -69,6 +69,11 @@ pub fn serve(kinds: &[RunnerKind]) {
     });
 }
 
+/// Tells the page that this worker cannot serve it.
+pub fn report_failure() {
+    send(FAILED);
+}
+
 fn scope() -> DedicatedWorkerGlobalScope {
     js_sys::global().unchecked_into()
 }

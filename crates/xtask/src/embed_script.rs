@@ -1,0 +1,40 @@
+//! Bundles the scripts that other people's pages load: `embed.js`, and the engine that its figures run in.
+
+use std::fs;
+use std::path::Path;
+
+use serde_json::{Value, json};
+
+use crate::languages::Languages;
+use crate::workspace::{read_web_file, root, target_dir};
+use crate::{Result, esbuild};
+
+/// The source of the engine's script, which is part of the site's version.
+pub const ENGINE_SOURCE: &str = "figure/engine.js";
+
+/// Writes both scripts into `out_dir`. Trunk's build has no `version`, and only a split one has an index of `excerpts`.
+pub fn write(out_dir: &Path, languages: &Languages, version: Option<&str>, excerpts: Option<&str>) -> Result {
+    // A shadow tree has no root element.
+    let tokens = read_web_file("../static/css/tokens.css")?.replace(":root", "figure");
+    let site = json!({
+        "query": version.map(|version| format!("?v={version}")).unwrap_or_default(),
+        "styles": tokens + &read_web_file("figure/figure.css")?,
+        "texts": languages.messages_with_prefix("figure-page-"),
+        "excerpts": excerpts,
+    });
+    bundle(out_dir, &[("embed", "figure/index.js"), ("figure-engine", ENGINE_SOURCE)], &site)
+}
+
+/// Writes the `embed.js` of the npm package. It has only `<netsplit-lab>`, because figures need the site's files.
+pub fn write_for_package(out_dir: &Path) -> Result {
+    bundle(out_dir, &[("embed", "embed.js")], &json!({"styles": ""}))
+}
+
+fn bundle(out_dir: &Path, scripts: &[(&str, &str)], site: &Value) -> Result {
+    let entry = |(name, source): &(&str, &str)| json!({"out": name, "in": root().join("web").join(source)});
+    let job =
+        json!({"entryPoints": Value::from_iter(scripts.iter().map(entry)), "outdir": out_dir, "site": site});
+    let path = target_dir().join("embed-script.json");
+    fs::write(&path, job.to_string()).map_err(|error| format!("{}: {error}", path.display()))?;
+    esbuild::run_script("bundle-embed.js", &path).map(drop)
+}

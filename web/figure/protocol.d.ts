@@ -1,0 +1,91 @@
+// What the page and the engine say to each other. web/src/figure answers the requests.
+
+/** Something that the reader does. */
+export type Input =
+  | { type: 'press'; button: number }
+  | { type: 'choose'; control: number; option: number }
+  | { type: 'click'; node: number }
+  | { type: 'start-over' };
+
+/** Asks for a picture of this size, after playing `seconds` or after it `skips` to the most telling moment. */
+export type FrameRequest = (Input | { type: 'frame' }) & { seconds: number; width: number; height: number; skips: boolean };
+
+export type Request = { id: number } & (FrameRequest | { type: 'needs' | 'open'; source: string } | { type: 'close' });
+
+export interface Control {
+  kind: 'choice' | 'switch' | 'slider';
+  label: string;
+  showsLabel: boolean;
+  options: string[];
+}
+
+/** The things that a figure consists of. */
+export interface Outline {
+  title: string;
+  controls: Control[];
+  buttons: string[];
+  numbers: string[];
+  hasCaption: boolean;
+  isClickable: boolean;
+}
+
+export interface Mistake {
+  line: number;
+  text: string;
+}
+
+/** The reply to `open`. */
+export type Opened = Outline | { mistakes: Mistake[] };
+
+export interface Picture {
+  /** Markup in which all text is escaped. */
+  svg: string;
+  description: string;
+  /** The nodes that the reader may click. An area is x, y, width and height. */
+  servers: { node: number; name: string; isUp: boolean; area: number[] }[];
+}
+
+export interface State {
+  caption: { text: string; rule: string; isNews: boolean } | null;
+  numbers: { label: string; text: string; isBad: boolean }[];
+  /** The index of each control's option. */
+  options: number[];
+  /** Whether each button has been pressed, and cannot be pressed again. */
+  used: boolean[];
+  isEdited: boolean;
+}
+
+/** The reply to a `FrameRequest`. It leaves out what has not changed. */
+export interface Frame {
+  /** The markup of the messages. */
+  messages: string;
+  picture?: Picture;
+  state?: State;
+  /** The URL fragment that opens the run. */
+  link?: string;
+  /** Whether the run has moved to another time. */
+  hasJumped: boolean;
+  /** Why the input was not applied. */
+  refusal: string | null;
+}
+
+/** A worker says which figure it is computing, if any, and answers each request by its number. */
+export type WorkerMessage =
+  | { busyWith: number | null }
+  | { isReady: true }
+  | { number: number; reply?: unknown; error?: string; hasCrashed?: boolean };
+
+/** What the build knows about the site (crates/xtask/src/embed_script.rs). */
+export interface Site {
+  /** The query of every file's URL. */
+  query: string;
+  styles: string;
+  /** The messages that start with `figure-page-`, by language. */
+  texts: Record<string, Record<string, string>>;
+  /** The index of the excerpts that web/boot.js describes, or null if the build is not split. */
+  excerpts: string | null;
+}
+
+declare global {
+  const SITE: Site;
+}

@@ -1,0 +1,62 @@
+//! Works out which parts a figure needs.
+
+use netsplit_lab::catalog::declarations::{algorithm_index, catalog};
+use netsplit_lab::scenario::figure::{BOARD, CHART, DIAGRAM, MAP, Setting};
+use netsplit_lab::scenario::{Scenario, json};
+use netsplit_lab::teach::figure::Block;
+use netsplit_on_demand::part;
+use serde_json::Value;
+
+use crate::session::loading::{parts, systems, words};
+
+/// Returns the parts to load next. Each round can name further ones, until the result is empty.
+pub(super) fn missing_parts(source: &str) -> Vec<&'static str> {
+    let Ok(block) = Block::parse(source) else { return Vec::new() };
+    let document = block.document();
+    let rounds: [&dyn Fn() -> Vec<&'static str>; 3] = [
+        &|| block.story().map(words::parts_of_document).unwrap_or_default(),
+        &|| to_validate(&document),
+        &|| block.scenario().map(|scenario| to_play(&scenario)).unwrap_or_default(),
+    ];
+    rounds
+        .iter()
+        .map(|round| parts::missing(&round()))
+        .find(|missing| !missing.is_empty())
+        .unwrap_or_default()
+}
+
+/// The systems that a document names, or the catalog if it names one in any other way than by its id.
+fn to_validate(document: &Value) -> Vec<&'static str> {
+    if document.get("story").is_some() {
+        // The story is unknown, and the suggestion comes from the gallery.
+        return vec![part::LIBRARY];
+    } else if document.get("systems").is_some() {
+        return systems::awaited_by_document(&json::compact(document));
+    }
+    let (system, controls) = (&document["system"], &document["figure"]["controls"]);
+    let controls = controls.as_array().map_or(std::slice::from_ref(controls), Vec::as_slice);
+    let is_about_system = |control: &&Value| control["set"].as_str().is_some_and(Setting::is_algorithm);
+    let options =
+        controls.iter().filter(is_about_system).filter_map(|control| control["to"].as_array()).flatten();
+    let part_of = |name: &Value| {
+        algorithm_index().find(|entry| *name == entry.id).map_or(part::CATALOG, |it| it.folder())
+    };
+    options.chain([system.get("algorithm").unwrap_or(system)]).map(part_of).collect()
+}
+
+fn to_play(scenario: &Scenario) -> Vec<&'static str> {
+    let figure = scenario.figure(catalog());
+    let mut variants = vec![scenario.clone()];
+    for control in figure.controls.iter().filter(|it| Setting::is_algorithm(&it.set)) {
+        variants.extend(
+            control.to.iter().filter_map(|name| Setting::Algorithm.apply(scenario, name, catalog()).ok()),
+        );
+    }
+    let is_interactive = figure.clickable || !figure.controls.is_empty() || !figure.buttons.is_empty();
+    let is_narrated = figure.has_caption(scenario) && (scenario.moments.is_empty() || is_interactive);
+    let mut needed: Vec<_> = variants.iter().flat_map(systems::for_run).collect();
+    needed.extend(variants.iter().filter(|_| is_narrated).flat_map(systems::narration_parts));
+    needed.extend((figure.shows(CHART) || figure.shows(DIAGRAM)).then_some(part::FIGURE_PLOTS));
+    needed.extend((figure.shows(BOARD) && !figure.shows(MAP)).then_some(part::SPEECH));
+    needed
+}
