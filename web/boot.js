@@ -1,5 +1,14 @@
 // Starts the program, or says why it did not start. `cargo xtask build` puts the version in and this file
 // into dist/; Trunk brings a loader of its own.
+
+// Snippets have `allow-same-origin`, because a frame without an origin gets no HTTP cache. `frameElement` is set only if the
+// host page has the same origin, and is therefore accessible. The frame then gives up its origin before it opens any run.
+if (frameElement?.sandbox?.contains('allow-same-origin')) {
+  frameElement.sandbox.remove('allow-same-origin');
+  location.reload();
+  await new Promise(() => {});
+}
+
 const script = new URL('./netsplit-web.js?v=__VERSION__', import.meta.url);
 const wasm = new URL('./netsplit-web_bg.wasm?v=__VERSION__', import.meta.url);
 

@@ -6,6 +6,8 @@
 // A poster stands there until it is clicked; nothing else is loaded before. embed.d.ts says what the element can do.
 // @ts-check
 
+import { hostTheme, onHostThemeChange } from './figure/host-theme.js';
+
 const NAMESPACE = 'netsplit/1';
 /** What the page understands as parameters: attributes of the same names. */
 const WISHES = ['controls', 'panels', 'editable', 'settings', 'speed', 'lang', 'predict'];
@@ -21,23 +23,20 @@ button:focus-visible{outline:3px solid #459ddb;outline-offset:-3px}
 img{position:absolute;inset:0;width:100%;height:100%;object-fit:contain;background:inherit}
 svg{width:56px}span{position:relative;padding:2px 8px;border-radius:6px;background:var(--ground)}
 i{position:relative;display:grid;place-content:center;width:56px;height:56px;border-radius:50%;background:var(--ink);color:var(--ground)}
-.light{--ink:#16191d;--ground:#fff}.dark{--ink:#eceef1;--ground:#15181c}`;
+.light,.auto{--ink:#16191d;--ground:#fff}.dark{--ink:#eceef1;--ground:#15181c}
+@media (prefers-color-scheme:dark){.auto{--ink:#eceef1;--ground:#15181c}}`;
 
 const PLAY = '<svg viewBox="0 0 24 24" aria-hidden="true"><path fill="currentColor" d="M9 6.5v11l9-5.5z"/></svg>';
 
-/** The colours that the element's own page declares for the place where it stands; light where it declares none. */
-const declared = (/** @type {Element} */ element) => {
-  const scheme = getComputedStyle(element).colorScheme;
-  const both = scheme.includes('dark') && scheme.includes('light');
-  return (both ? matchMedia('(prefers-color-scheme: dark)').matches : scheme.includes('dark')) ? 'dark' : 'light';
-};
-
 export class NetsplitLab extends HTMLElement {
+  static observedAttributes = ['theme'];
+
   /** @type {HTMLIFrameElement | undefined} */ #frame;
   /** @type {MessagePort | undefined} */ #port;
   /** @type {Map<number, [(value: any) => void, (error: Error) => void]>} */ #open = new Map();
   /** @type {(() => void)[]} */ #waiting = [];
   /** @type {IntersectionObserver | undefined} */ #eye;
+  /** @type {(() => void) | undefined} */ #stopFollowingTheme;
   #asked = 0;
 
   constructor() {
@@ -49,6 +48,7 @@ export class NetsplitLab extends HTMLElement {
 
   connectedCallback() {
     addEventListener('message', this.#hear);
+    this.#stopFollowingTheme = onHostThemeChange(() => this.#applyTheme());
     const start = this.getAttribute('start') ?? 'click';
     if (this.hasAttribute('height')) this.#size(0);
     if (start === 'now') this.load(false);
@@ -63,6 +63,7 @@ export class NetsplitLab extends HTMLElement {
 
   disconnectedCallback() {
     removeEventListener('message', this.#hear);
+    this.#stopFollowingTheme?.();
     this.#eye?.disconnect();
     this.#port?.close();
     this.#port = this.#frame = undefined;
@@ -71,12 +72,27 @@ export class NetsplitLab extends HTMLElement {
     this.shadowRoot?.replaceChildren();
   }
 
+  attributeChangedCallback() {
+    this.#applyTheme();
+  }
+
+  get #theme() {
+    return this.getAttribute('theme') ?? hostTheme(this);
+  }
+
+  /** Gives the poster or the frame the current theme. first.js receives the message. */
+  #applyTheme() {
+    const poster = this.shadowRoot?.querySelector('button');
+    if (poster) poster.className = ['dark', 'auto'].includes(this.#theme) ? this.#theme : 'light';
+    this.#frame?.contentWindow?.postMessage({ ns: NAMESPACE, type: 'theme', theme: this.#theme }, '*');
+  }
+
   /** The address that the frame opens. */
   get address() {
     const address = new URL(this.getAttribute('page') ?? new URL('./', import.meta.url), document.baseURI);
     const ask = address.searchParams;
     ask.set('embed', '1');
-    ask.set('theme', this.getAttribute('theme') ?? declared(this));
+    ask.set('theme', this.#theme);
     for (const name of WISHES) {
       const value = this.getAttribute(name);
       if (value !== null) ask.set(name, value);
@@ -95,10 +111,12 @@ export class NetsplitLab extends HTMLElement {
     this.#eye?.disconnect();
     const frame = document.createElement('iframe');
     frame.title = this.textContent?.trim() || 'netsplit: an interactive simulation of a distributed system';
-    // No origin of its own: it can reach nothing of this page. "Open in netsplit" needs the other two.
-    frame.setAttribute('sandbox', 'allow-scripts allow-popups allow-popups-to-escape-sandbox');
-    frame.allow = 'fullscreen; clipboard-write';
     frame.src = this.address;
+    // "Open in netsplit" needs the popups.
+    frame.setAttribute('sandbox', 'allow-scripts allow-popups allow-popups-to-escape-sandbox');
+    // A frame needs its origin to use the HTTP cache. If that were this page's origin, it could access this page.
+    if (new URL(frame.src).origin !== origin) frame.sandbox.add('allow-same-origin');
+    frame.allow = 'fullscreen; clipboard-write';
     this.#frame = frame;
     this.shadowRoot.replaceChildren(frame);
     if (plays) this.play().catch(() => {});
@@ -107,8 +125,6 @@ export class NetsplitLab extends HTMLElement {
   #poster() {
     const button = document.createElement('button');
     const words = this.textContent?.trim() || 'Distributed system simulation';
-    const theme = this.getAttribute('theme') ?? declared(this);
-    button.className = theme === 'dark' || (theme === 'auto' && matchMedia('(prefers-color-scheme: dark)').matches) ? 'dark' : 'light';
     button.setAttribute('aria-label', `Play: ${words}`);
     const [ring, title] = [document.createElement('i'), document.createElement('span')];
     ring.innerHTML = PLAY;
@@ -127,6 +143,7 @@ export class NetsplitLab extends HTMLElement {
       this.#frame?.focus();
     });
     this.shadowRoot?.replaceChildren(button);
+    this.#applyTheme();
   }
 
   /** As high as this, unless the attribute says how high. */
@@ -144,6 +161,8 @@ export class NetsplitLab extends HTMLElement {
     }
     this.#port = ports[0];
     this.#port.onmessage = ({ data }) => this.#told(data);
+    // The theme may have changed since the frame's address was built.
+    this.#applyTheme();
     this.#waiting.splice(0).forEach((send) => send());
     this.#tell('ready', data);
   };

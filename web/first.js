@@ -1,7 +1,15 @@
-// What has to be known before the first paint: the language, and whether this is the home page.
+// What has to be known before the first paint: whether storage may be used, the language, the theme, and whether this is the home page.
 // `cargo xtask` puts the languages in.
 // @ts-check
 (() => {
+  // Inside a page of another origin, netsplit has no storage, whatever the browser allows. The host can ask for the run,
+  // which must not contain the reader's saved work. Storage events carry that work too.
+  if (parent !== window && !frameElement) {
+    const get = () => { throw new DOMException('An embed has no storage', 'SecurityError'); };
+    Object.defineProperties(window, { localStorage: { get }, sessionStorage: { get } });
+    addEventListener('storage', (event) => event.stopImmediatePropagation());
+  }
+
   const kept = (/** @type {string} */ name) => {
     try {
       return localStorage.getItem(name);
@@ -25,6 +33,13 @@
 
   const askedTheme = /[?#&]theme=(light|dark)\b/.exec(search + hash)?.[1];
   if (askedTheme) root.dataset.theme = askedTheme;
+  // A host page sends this message when its theme changes. The event makes the app redraw its canvases.
+  addEventListener('message', ({ source, data }) => {
+    if (source !== parent || data?.ns !== 'netsplit/1' || data.type !== 'theme') return;
+    if (data.theme === 'auto') delete root.dataset.theme;
+    else if (data.theme === 'light' || data.theme === 'dark') root.dataset.theme = data.theme;
+    dispatchEvent(new Event('netsplit-theme'));
+  });
 
   // The home page is prerendered. Any other address shows a plain frame until the app has loaded.
   const isHome = /^(\?((first=1|lang=[\w-]+)(&|$))*)?$/.test(search) && hash === '';

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { sample, slowTest } from './slow.mjs';
-import { framed, ready, shot, startServer, suite } from './support.mjs';
+import { SNIPPET_SANDBOX, framed, ready, shot, startServer, suite } from './support.mjs';
 
 const site = suite();
 let host;
@@ -48,7 +48,7 @@ test('every snippet shows the same run in its platform\'s page', async () => {
   }
   errors.none();
   for (const [name, make] of sample(Object.entries(MADE), 7)) {
-    assert.match(snippets[name], /sandbox="allow-scripts /, name);
+    assert.ok(snippets[name].includes(`sandbox="${SNIPPET_SANDBOX}"`), name);
     assert.match(snippets[name], /max-?width: ?'?100%/i, name);
     const made = make(snippets[name]);
     assert.doesNotMatch(made, /[{}`]|%%/, name);

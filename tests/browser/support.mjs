@@ -23,6 +23,8 @@ const here = fileURLToPath(new URL('.', import.meta.url));
 
 /** What a strict host sends with the page; a violation is an error on the console. */
 export const POLICY = "script-src 'self' 'wasm-unsafe-eval'; style-src 'self'";
+/** The `sandbox` attribute of the Share dialog's snippets. */
+export const SNIPPET_SANDBOX = 'allow-scripts allow-same-origin allow-popups allow-popups-to-escape-sandbox';
 /** The built page. */
 export const DIST = resolve(process.env.NETSPLIT_DIST ?? join(here, '../../dist'));
 /** Whether to run the large matrices in full (`cargo xtask soak`) instead of a fixed sample. */

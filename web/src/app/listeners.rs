@@ -109,7 +109,7 @@ pub(super) fn global_listeners(link: &Scope<App>, dispatch: &Callback<Intent>) -
         Listener::new(&window, "scroll", direct_handler(link, on_scroll)),
         Listener::new(&document, "pointerdown", close_menu_on_press(dispatch.clone())),
         file_listener(dispatch.clone()),
-        // The manual sends this when it has changed the theme of its live cluster.
+        // Whoever changes `data-theme` from outside the app sends this, as `web/first.js` does for a host page.
         Listener::new(&window, "netsplit-theme", emit(|| BrowserMsg::ThemeChanged)),
     ];
     for query in ["(prefers-color-scheme: light)", "(forced-colors: active)"] {

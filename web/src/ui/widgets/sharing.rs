@@ -7,10 +7,13 @@ use super::dom::{El, el};
 use super::icons::icon;
 use crate::ui::browser;
 
-/// The attributes of a snippet's iframe. Without `allow-same-origin`, the embed cannot access the host page.
+/// The attributes of a snippet's iframe. The HTTP cache needs `allow-same-origin`, which `web/boot.js` removes if it
+/// would give the embed access to the host page.
 /// "Open in netsplit" needs the popups, and "Copy result link" needs the clipboard.
-pub(crate) const IFRAME_PERMISSIONS: &str =
-    "sandbox=\"allow-scripts allow-popups allow-popups-to-escape-sandbox\" allow=\"clipboard-write\"";
+pub(crate) const IFRAME_PERMISSIONS: &str = concat!(
+    "sandbox=\"allow-scripts allow-same-origin allow-popups allow-popups-to-escape-sandbox\" ",
+    "allow=\"clipboard-write\""
+);
 
 /// Renders a warning if the page's address, to which everything shared points, works only on this computer.
 pub(crate) fn local_address_warning() -> Option<El> {
