@@ -3,6 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
+import { linkTo } from './links.mjs';
 import { slowTest } from './slow.mjs';
 import { BASE, ready, shot, startServer, suite } from './support.mjs';
 
@@ -202,4 +203,19 @@ slowTest('panels=space-time opens the diagram, and a button leads back to the ma
   await page.getByRole('button', { name: 'Show the map' }).click();
   await page.locator('.app:not(.times)').waitFor();
   errors.none();
+});
+
+slowTest('the chips of settings=1 show their whole text at every width', async () => {
+  for (const [system, lang] of [['single_leader', 'en'], ['rabbitmq', 'en'], ['mongodb', 'de']]) {
+    const { page } = await site.open(`?embed=1&settings=1&lang=${lang}${linkTo({ version: 1, system })}`);
+    await page.locator('.top .setting-chip').first().waitFor();
+    for (const width of [1100, 720, 600, 560, 360]) {
+      await page.setViewportSize({ width, height: 560 });
+      const clipped = await page.locator('.top .setting-chip, .top .setting-chip > :not(svg)').evaluateAll((parts) => parts
+        .filter((part) => part.scrollWidth > part.clientWidth + 1 || part.scrollHeight > part.clientHeight + 2)
+        .map((part) => part.textContent));
+      assert.deepEqual(clipped, [], `${system} at ${width} px`);
+    }
+    await page.close();
+  }
 });

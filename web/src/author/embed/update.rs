@@ -209,7 +209,10 @@ fn report_height(host: &mut HostConnection, cx: &Context) {
     let options = &cx.ui.options;
     let has_captions = options.show_captions && !cx.run.scenario.moments.is_empty();
     let content = embed::Content::new(cx.ui.lesson.is_some(), has_captions);
-    let height = embed::preferred_height(browser::viewport_size().0, options.show_controls, content);
+    let width = browser::viewport_size().0;
+    // This matches `.key-settings` in `static/css/embed.css`.
+    let settings_height = if options.show_settings && width < 1100.0 { 52.0 } else { 0.0 };
+    let height = embed::preferred_height(width, options.show_controls, content) + settings_height;
     if (height - host.height).abs() >= 1.0 {
         host.height = height;
         host.channel.send(&protocol::encode_message("size", json!({ "height": height })));
