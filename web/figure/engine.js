@@ -5,6 +5,8 @@
 
 /** The part of the program that answers requests. */
 const FIGURE_PART = 'figure';
+/** The part that runs an author's own nodes. It is a module of its own, which the program takes from a global variable. */
+const INTERPRETER = 'interpreter';
 
 const fileUrl = (/** @type {string} */ name) => new URL(name + SITE.query, import.meta.url);
 
@@ -69,7 +71,11 @@ export class Engine {
   }
 
   load(/** @type {string[]} */ parts) {
-    return Promise.all(parts.map((name) => this.#program.parts?.load(name)));
+    const loadInterpreter = async () => {
+      const response = await download(fileUrl(`${INTERPRETER}.wasm`));
+      Object.assign(globalThis, { netsplitInterpreter: await WebAssembly.compile(await response.arrayBuffer()) });
+    };
+    return Promise.all(parts.map((name) => (name === INTERPRETER ? loadInterpreter() : this.#program.parts?.load(name))));
   }
 
   /** @returns {any} */
@@ -94,7 +100,10 @@ export class Engine {
         this.#isStarted = true;
       }
       for (let parts = [FIGURE_PART]; parts.length > 0; { parts } = this.ask({ type: 'needs', id: 0, source })) {
-        parts.forEach((name) => this.#program.parts?.loadNow(name));
+        for (const name of parts) {
+          if (name !== INTERPRETER) this.#program.parts?.loadNow(name);
+          else Object.assign(globalThis, { netsplitInterpreter: new WebAssembly.Module(downloadNow(fileUrl(`${name}.wasm`))) });
+        }
       }
       use(this.ask({ type: 'open', id: 0, source }), (request) => this.ask(request));
     } finally {

@@ -14,6 +14,7 @@ use netsplit_on_demand::{on_demand, part};
 use serde_json::{Value, json};
 use wasm_bindgen::prelude::*;
 
+use crate::session::loading::interpreter;
 use crate::ui::language;
 use replies::OpenFigure;
 
@@ -37,6 +38,7 @@ fn answer(figures: &mut Map<u64, OpenFigure>, request: &Value) -> Value {
     let input = match request["type"].as_str().unwrap_or_default() {
         "needs" => {
             language::apply_locale();
+            interpreter::install_in_worker();
             return json!({"parts": needs::missing_parts(source)});
         }
         "open" => {
