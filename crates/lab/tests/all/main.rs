@@ -37,6 +37,7 @@ mod intervals;
 mod late_faults;
 mod leader;
 mod lessons;
+mod live_figures;
 mod locale;
 mod metrics;
 mod narration;

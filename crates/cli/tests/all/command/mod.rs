@@ -1,6 +1,7 @@
 //! End-to-end tests of the subcommands. `check-history` has its own tests in `history/`.
 
 mod designs;
+mod figures;
 mod import;
 #[cfg(unix)]
 mod interrupted;

@@ -1,0 +1,46 @@
+//! `netsplit figures`.
+
+use std::fs;
+
+use super::{netsplit, stderr, stdout, temp_dir, temp_file};
+
+const NOTES: &str = "\
+# Notes
+
+```netsplit
+system: raft
+duration: 3s
+figure:
+  expect: {numbers: {failed: 0}}
+```
+";
+
+#[test]
+fn figures_reports_the_line_of_a_mistake_or_a_false_claim() {
+    for (text, code, line) in [
+        (NOTES.to_owned(), 0, ""),
+        (NOTES.replace("failed: 0", "failed: 7"), 1, "notes.md:7: "),
+        (NOTES.replace("duration", "duratoin"), 2, "notes.md:5: "),
+        (NOTES.replace("netsplit", "yaml"), 2, "no figures"),
+    ] {
+        let output = netsplit(&["figures", &temp_file("notes.md", &text)]);
+        assert!(output.status.code() == Some(code) && stderr(&output).contains(line), "{output:?}");
+    }
+}
+
+#[test]
+fn figures_writes_a_still_that_links_to_its_run() {
+    let folder = temp_dir("figures");
+    fs::write(folder.join("week.md"), NOTES.repeat(2)).unwrap();
+    let [notes, out] = [folder.clone(), folder.join("out")].map(|path| path.display().to_string());
+    let output = netsplit(&["figures", &notes, "--out", &out, "--page", "https://example.org/netsplit/"]);
+    assert!(stdout(&output).contains("week-2.svg)](https://example.org/netsplit/#s=1."), "{output:?}");
+    let svg = fs::read_to_string(folder.join("out/week-1.svg")).unwrap();
+    assert!(svg.contains("<a href=\"https://example.org/netsplit/#s=1.") && svg.contains(">n3<"), "{svg}");
+}
+
+#[test]
+fn the_manuals_figures_do_what_they_claim() {
+    let output = netsplit(&["figures", concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs")]);
+    assert!(output.status.success(), "{}", stderr(&output));
+}
