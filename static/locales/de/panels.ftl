@@ -58,6 +58,7 @@ link-have = Hast du den vollständigen Link?
 ## Share dialog
 
 share-link = Link
+share-figure = Abbildung
 share-embed = Einbetten
 share-picture = Bild
 share-file = Datei

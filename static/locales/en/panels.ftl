@@ -58,6 +58,7 @@ link-have = Do you have the full link?
 ## Share dialog
 
 share-link = Link
+share-figure = Figure
 share-embed = Embed
 share-picture = Image
 share-file = File

@@ -58,6 +58,7 @@ link-have = ¿Tienes el enlace completo?
 ## Share dialog
 
 share-link = Enlace
+share-figure = Figura
 share-embed = Insertar
 share-picture = Imagen
 share-file = Archivo

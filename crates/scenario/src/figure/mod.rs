@@ -172,16 +172,18 @@ impl Record for Claim {
     }
 }
 
+/// Returns the entries of a field, after turning a single one into a list.
+fn entries<'a>(object: &'a mut Value, name: &str) -> &'a mut [Value] {
+    let Some(list) = object.get_mut(name) else { return &mut [] };
+    if !list.is_array() {
+        *list = Value::Array(vec![list.take()]);
+    }
+    list.as_array_mut().map_or(&mut [], Vec::as_mut_slice)
+}
+
 /// Rewrites the short forms in a `figure` section: one entry in place of a list, a name in place of a number or a
 /// control, and a fault or an action without a time.
 pub(crate) fn expand(figure: &mut Value) {
-    fn entries<'a>(object: &'a mut Value, name: &str) -> &'a mut [Value] {
-        let Some(list) = object.get_mut(name) else { return &mut [] };
-        if !list.is_array() {
-            *list = Value::Array(vec![list.take()]);
-        }
-        list.as_array_mut().map_or(&mut [], Vec::as_mut_slice)
-    }
     entries(figure, "show");
     for (list, field) in [("number", "of"), ("controls", "set")] {
         for entry in entries(figure, list).iter_mut().filter(|entry| entry.is_string()) {
@@ -198,6 +200,24 @@ pub(crate) fn expand(figure: &mut Value) {
     for claim in entries(figure, "expect") {
         for name in ["press", "holds", "violates"] {
             entries(claim, name);
+        }
+    }
+}
+
+/// Rewrites a `figure` section in the short forms that validation expands.
+pub fn abbreviate(figure: &mut Value) {
+    for (list, field) in [("number", "of"), ("controls", "set")] {
+        let is_only_name = |entry: &&mut Value| entry.as_object().is_some_and(|fields| fields.len() == 1);
+        for entry in entries(figure, list).iter_mut().filter(is_only_name) {
+            *entry = entry[field].take();
+        }
+    }
+    for button in entries(figure, "buttons") {
+        for entry in button.as_object_mut().into_iter().flat_map(|fields| fields.values_mut()) {
+            entry
+                .as_object_mut()
+                .into_iter()
+                .for_each(|it| it.retain(|name, value| name != "at" || value != "0s"));
         }
     }
 }

@@ -47,6 +47,7 @@ const FEATURES: &[(&str, &[&str], &[&str])] = &[
         &[WORKBENCH, TWINS, CATALOG, CAPTION],
         &["counterexample", "explain", "interleavings", "report", "search"],
     ),
+    (FIGURE_EXPORT, &[WORKBENCH, FIGURE], &["figure-export"]),
     (QUIZ, &[WORKBENCH], &["quiz"]),
     (PRACTICE, &[WORKBENCH, VALIDATOR], &["practice"]),
     (STORY_EDITOR, &[QUIZ, TWINS, CATALOG], &["story-editor"]),

@@ -1,6 +1,7 @@
 //! The modal dialogs, such as share, help and "broken link".
 
 use netsplit_lab::i18n::text::{raw_message, translate_label};
+use netsplit_on_demand::part;
 use yew::prelude::*;
 
 use super::island::{IslandKind, island};
@@ -13,6 +14,7 @@ use crate::session::intent::Intent;
 use crate::session::intent::files::{BadLink, FileError, LinkProblem};
 use crate::session::intent::overlay::Dialog;
 use crate::session::intent::ui::UiMsg;
+use crate::session::loading::parts;
 use crate::session::run::model::Run;
 use crate::session::run::title::{RunTitle, run_title};
 use crate::ui::widgets::controls::open_file_button;
@@ -45,7 +47,8 @@ pub fn dialog_view(
     let (class, role, title, body) = match dialog {
         Dialog::Share => {
             let Some(info) = share else { return fragment() };
-            let tabs = island(IslandKind::ShareDialog(Box::new(info.clone())), run, dispatch);
+            let has_figure = !crate::ui::browser::is_one_file() && parts::request(part::FIGURE_EXPORT);
+            let tabs = island(IslandKind::ShareDialog(Box::new(info.clone()), has_figure), run, dispatch);
             let title_id = if info.opens_at_start { "author-share-title" } else { "dialog-share" };
             ("dlg wide sharing", "dialog", raw_message(title_id), fragment().child(tabs))
         }

@@ -24,15 +24,13 @@ use crate::workbench::setup::view::SetupPanel;
 #[derive(Clone, PartialEq)]
 pub enum IslandKind {
     /// The content of the settings drawer. It has a workload tab only if the run has clients.
-    SettingsDrawer {
-        has_clients: bool,
-        workload_params: Option<&'static [&'static str]>,
-    },
+    SettingsDrawer { has_clients: bool, workload_params: Option<&'static [&'static str]> },
     /// The controls of a few settings, for a lesson's step or a chip's menu.
     Settings(Vec<Setting>),
     /// The dialog for injecting any kind of fault.
     FaultDialog(FaultTargets),
-    ShareDialog(Box<ShareInfo>),
+    /// The flag makes the dialog render again when the code of its Figure tab has arrived.
+    ShareDialog(Box<ShareInfo>, bool),
     /// A wrapper that focuses its first button or input when it appears.
     AutoFocus(Html),
 }
@@ -83,7 +81,7 @@ impl Component for Island {
             _ => FaultForm::default(),
         };
         let share_form = match &ctx.props().kind {
-            IslandKind::ShareDialog(info) => ShareForm::new(Some(info)),
+            IslandKind::ShareDialog(info, _) => ShareForm::new(Some(info)),
             _ => ShareForm::new(None),
         };
         Self {
@@ -121,7 +119,7 @@ impl Component for Island {
                 let on_edit = link.callback(IslandMsg::FaultForm);
                 fault_dialog(form, targets, &self.fault_form, &self.draft, &on_drag, &on_edit).build()
             }
-            IslandKind::ShareDialog(info) => {
+            IslandKind::ShareDialog(info, _) => {
                 share_dialog(form, info, &self.share_form, &link.callback(IslandMsg::ShareForm)).build()
             }
             IslandKind::AutoFocus(content) => {

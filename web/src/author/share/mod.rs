@@ -1,6 +1,7 @@
-//! Sharing a run as a link, an embed snippet, an image or a file.
+//! Sharing a run as a link, a figure, an embed snippet, an image or a file.
 
 pub mod export;
+mod figure;
 pub mod model;
 mod standalone;
 pub mod update;

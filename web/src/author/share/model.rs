@@ -7,6 +7,7 @@
 //! - Moodle leaves a teacher's page or label unchanged. When it does sanitize (HTML Purifier), it keeps `src`,
 //!   `width`, `height`, `title`, `frameborder` and `scrolling`, so its snippet also has `frameborder`.
 
+use netsplit_lab::scenario::Scenario;
 use netsplit_lab::stage::svg::escape;
 
 use crate::author::embed;
@@ -32,7 +33,8 @@ pub struct ShareInfo {
     pub start_url: String,
     /// Whether both URLs do that, because the story is being written.
     pub opens_at_start: bool,
-    pub title: String,
+    /// The current branch, for a figure.
+    pub scenario: Scenario,
     /// The kind of content that an embed of the run would have.
     pub embed_content: embed::Content,
     pub has_request_traces: bool,
@@ -205,6 +207,8 @@ impl EmbedOptions {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ShareTab {
     Link,
+    /// A fenced block for Markdown.
+    Figure,
     /// A snippet for another page.
     Embed,
     /// The stage as an image.

@@ -44,7 +44,7 @@ pub fn open_share_dialog(share_info: &mut Option<Box<ShareInfo>>, cx: &mut Conte
     session.playback.set_playing(false);
     let (cursor_link, start_link) = (share_link(cx, LinkTarget::Cursor), share_link(cx, LinkTarget::Start));
     let Some(session) = cx.run.session.as_ref() else { return };
-    let fault_count = session.current_branch_document().faults.len() as u64;
+    let scenario = session.current_branch_document();
     let algorithm =
         params::algorithm_of(&cx.run.catalog, &cx.run.scenario).map(|algorithm| algorithm.label.clone());
     let scenario_args =
@@ -52,7 +52,7 @@ pub fn open_share_dialog(share_info: &mut Option<Box<ShareInfo>>, cx: &mut Conte
     let cursor_args = [("time", format::time(session.now())), ("event", session.event_count().to_string())];
     let mut contents = vec![
         ("holds-scenario", translate("holds-seed", &scenario_args)),
-        ("label-faults", fault_count.to_string()),
+        ("label-faults", scenario.faults.len().to_string()),
         ("holds-moment", translate("holds-event", &cursor_args)),
         ("holds-hash", session.trace_hash()),
     ];
@@ -68,7 +68,7 @@ pub fn open_share_dialog(share_info: &mut Option<Box<ShareInfo>>, cx: &mut Conte
     let info = ShareInfo {
         cursor_url: browser::base_url() + &cursor_link,
         start_url: browser::base_url() + &start_link,
-        title: cx.run.scenario.title.clone(),
+        scenario,
         embed_content: Content::new(cx.ui.lesson.is_some(), !cx.run.scenario.moments.is_empty()),
         has_request_traces: netsplit_lab::capabilities_of(&cx.run.scenario).traces_requests,
         is_gradable: (cx.ui.lesson.is_some() || story.has_questions() || story.has_predictions())

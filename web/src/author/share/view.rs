@@ -1,11 +1,15 @@
-//! The share dialog, with tabs for a link, an embed snippet, an image and other files.
+//! The share dialog, with tabs for a link, a figure, an embed snippet, an image and other files.
 //!
 //! The dialog is an *island*: a part of the page that keeps its own state. `on_edit` changes that state, and
 //! `props.dispatch` sends messages to the app.
 
+use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::i18n::text::{raw_message, translate_count};
+use netsplit_lab::scenario::figure::Figure;
+use netsplit_on_demand::part;
 use yew::prelude::*;
 
+use super::figure::figure_tab;
 use super::model::{EMBED_WIDTHS, EmbedOptions, Platform, PlatformOption, ShareInfo, ShareMsg, ShareTab};
 use crate::author::embed::Content;
 use crate::author::lecture::entry::LectureMsg;
@@ -13,6 +17,7 @@ use crate::learn::quiz::entry::QuizMsg;
 use crate::session::intent::Intent;
 use crate::session::intent::files::ExportFormat;
 use crate::session::intent::ui::UiMsg;
+use crate::session::loading::parts::if_loaded;
 use crate::ui::language;
 use crate::ui::widgets::controls;
 use crate::ui::widgets::dom::{El, el, fragment};
@@ -21,8 +26,9 @@ use crate::ui::widgets::sharing::local_address_warning;
 use crate::workbench::form::FormProps;
 
 /// The tabs, each with the message id of its label and its icon id.
-const TABS: [(ShareTab, &str, &str); 4] = [
+const TABS: [(ShareTab, &str, &str); 5] = [
     (ShareTab::Link, "share-link", "i-share"),
+    (ShareTab::Figure, "share-figure", "i-code"),
     (ShareTab::Embed, "share-embed", "i-embed"),
     (ShareTab::Image, "share-picture", "i-eye"),
     (ShareTab::File, "share-file", "i-list"),
@@ -65,19 +71,22 @@ const MAX_PREVIEW_WIDTH: u32 = 480;
 pub struct ShareForm {
     tab: ShareTab,
     embed: EmbedOptions,
+    /// The choices in the Figure tab, once the user has made one.
+    figure: Option<Box<Figure>>,
 }
 
 #[derive(Clone)]
 pub enum ShareFormMsg {
     SelectTab(ShareTab),
     SetEmbedOptions(Box<EmbedOptions>),
+    SetFigure(Box<Figure>),
 }
 
 impl ShareForm {
     /// Creates the initial state, for a run if one is being shared.
     pub fn new(info: Option<&ShareInfo>) -> Self {
-        let (title, content, tab) =
-            info.map_or(("", Content::Run, ShareTab::Link), |it| (&it.title, it.embed_content, it.tab));
+        let (title, content, tab) = info
+            .map_or(("", Content::Run, ShareTab::Link), |it| (&it.scenario.title, it.embed_content, it.tab));
         let predict = info.and_then(|it| it.asks_predictions);
         let embed = EmbedOptions {
             // A fault could change the answer to a story's question. A prediction is just skipped then.
@@ -88,13 +97,14 @@ impl ShareForm {
             language: language::explicit_choice().to_owned(),
             ..EmbedOptions::new(title, content)
         };
-        Self { tab, embed }
+        Self { tab, embed, figure: None }
     }
 
     pub fn update(&mut self, msg: ShareFormMsg) {
         match msg {
             ShareFormMsg::SelectTab(tab) => self.tab = tab,
             ShareFormMsg::SetEmbedOptions(embed) => self.embed = *embed,
+            ShareFormMsg::SetFigure(figure) => self.figure = Some(figure),
         }
     }
 }
@@ -114,10 +124,16 @@ pub fn share_dialog(
             .child(icon(icon_id, "i16"))
             .child(raw_message(label_id))
     };
-    let offered = TABS.into_iter().filter(|(tab, ..)| *tab != ShareTab::Embed || !is_local(info));
+    let is_for_a_site = |tab: ShareTab| matches!(tab, ShareTab::Figure | ShareTab::Embed);
+    let offered = TABS.into_iter().filter(|(tab, ..)| !is_for_a_site(*tab) || !is_local(info));
     let tabs = el("div").class("tabs").attr("role", "tablist").children(offered.map(tab_button));
     let body = match form.tab {
         ShareTab::Link => link_tab(props, info),
+        ShareTab::Figure => fragment().child(if_loaded!(part::FIGURE_EXPORT, {
+            let figure = form.figure.as_deref().cloned().unwrap_or_else(|| info.scenario.figure(catalog()));
+            let on_edit = on_edit.reform(|figure| ShareFormMsg::SetFigure(Box::new(figure)));
+            Some(figure_tab(props, &info.scenario, &figure, &on_edit))
+        })),
         ShareTab::Embed => embed_tab(props, info, &form.embed, on_edit),
         ShareTab::Image => download_list(props, "share-stage", &IMAGE_EXPORTS),
         ShareTab::File => {
@@ -132,9 +148,9 @@ pub fn share_dialog(
         }
     };
     let offers_lecture =
-        info.embed_content == crate::author::embed::Content::Story && form.tab != ShareTab::Embed;
+        info.embed_content == crate::author::embed::Content::Story && !is_for_a_site(form.tab);
     // A saved file has a note of its own.
-    let has_address = !is_local(info) && matches!(form.tab, ShareTab::Link | ShareTab::Embed);
+    let has_address = !is_local(info) && (form.tab == ShareTab::Link || is_for_a_site(form.tab));
     let warning = has_address.then(local_address_warning).flatten();
     fragment().child(tabs).child(warning).child(body).child(offers_lecture.then(|| lecture_footer(props)))
 }
@@ -195,7 +211,7 @@ fn link_tab(props: &FormProps, info: &ShareInfo) -> El {
     fragment().child(body).child((!is_local(info)).then(|| el("footer").child(el("span").child(length_note))))
 }
 
-fn copy_button(props: &FormProps, text: &str, label: &'static str) -> El {
+pub(super) fn copy_button(props: &FormProps, text: &str, label: &'static str) -> El {
     el("button")
         .class("btn solid")
         .emit_on_click(&props.dispatch, UiMsg::CopyText(text.to_owned()))
@@ -368,10 +384,9 @@ impl EmbedForm<'_> {
         is_on: bool,
         toggle: &dyn Fn(&mut EmbedOptions),
     ) -> El {
-        let text = el("span").child(label).child(el("small").child(hint));
-        let switch = controls::switch(&label.to_owned(), is_on)
-            .emit_on_click(self.on_edit, edit_msg(self.options, toggle));
-        el("label").class("line").child(text).child(switch)
+        switch_row(label, hint, is_on, |switch| {
+            switch.emit_on_click(self.on_edit, edit_msg(self.options, toggle))
+        })
     }
 
     /// Renders a field for a size from 200 to 2,000 px.
@@ -407,7 +422,7 @@ fn edit_msg(options: &EmbedOptions, edit: &dyn Fn(&mut EmbedOptions)) -> ShareFo
 }
 
 /// Renders the embed at its chosen size, scaled down if it is too wide, with the snippet below it.
-fn embed_preview(options: &EmbedOptions, run_url: &str, snippet: &str) -> El {
+fn embed_preview(options: &EmbedOptions, run_url: &str, text: &str) -> El {
     let EmbedOptions { width, height, .. } = *options;
     let scale = f64::from(width.min(MAX_PREVIEW_WIDTH)) / f64::from(width);
     let scaled_height = f64::from(height) * scale;
@@ -421,17 +436,31 @@ fn embed_preview(options: &EmbedOptions, run_url: &str, snippet: &str) -> El {
         .attr("sandbox", "allow-scripts allow-popups allow-popups-to-escape-sandbox");
     let heading =
         el("h3").child(raw_message("share-preview")).child(el("small").child(format!("{width} × {height}")));
-    let code = el("pre")
-        .class("snippet")
-        .attr("tabindex", "0")
-        .attr("aria-label", raw_message("share-snippet"))
-        .child(snippet.to_owned());
     el("div")
         .class("seen")
         .child(heading)
         .child(el("div").class("preview").attr("data-css", css).child(iframe))
         .child(el("h3").child(raw_message("share-snippet")))
-        .child(code)
+        .child(snippet("share-snippet", text))
+}
+
+pub(super) fn snippet(label_id: &'static str, text: &str) -> El {
+    el("pre")
+        .class("snippet")
+        .attr("tabindex", "0")
+        .attr("aria-label", raw_message(label_id))
+        .child(text.to_owned())
+}
+
+/// Renders a switch with its label. `connect` adds its click handler.
+pub(super) fn switch_row(
+    label: &'static str,
+    hint: &'static str,
+    is_on: bool,
+    connect: impl FnOnce(El) -> El,
+) -> El {
+    let text = el("span").child(label).child(el("small").child(hint));
+    el("label").class("line").child(text).child(connect(controls::switch(&label.to_owned(), is_on)))
 }
 
 /// Renders an introduction and a Save button for each download. `exports` includes the labels' message ids.

@@ -16,6 +16,7 @@ use serde_json::Value;
 
 pub use self::source::read;
 pub(crate) use self::source::{line_of, locate};
+pub(crate) use self::values::to_yaml;
 use super::defaults::default_scenario;
 use super::files::{OWN_FIELDS, has_known_yaml_field, needs_import};
 use super::manifest::{Manifest, Note, yaml};

@@ -1,11 +1,15 @@
-//! Converts YAML nodes to JSON values, with the types of YAML 1.2's core schema.
+//! Converts between YAML and JSON values, with the types of YAML 1.2's core schema.
 
+use netsplit_scenario::json;
 use serde_json::Value;
 
 use crate::catalog::manifest::yaml::{Node, Shape};
 
 /// The maps whose values are always text in Prometheus, so that `version: 1.10` keeps its zero.
 const TEXT_MAPS: [&str; 2] = ["labels", "annotations"];
+
+/// A list or a map is written on one line if it is at most this long.
+const MAX_INLINE_LENGTH: usize = 80;
 
 pub(super) fn from_yaml(node: &Node) -> Value {
     convert(node, false)
@@ -42,8 +46,52 @@ fn typed(text: &str) -> Option<Value> {
     match text {
         "true" | "True" | "TRUE" => Some(true.into()),
         "false" | "False" | "FALSE" => Some(false.into()),
-        _ => (text.parse::<i64>().map(Value::from).ok()).or_else(|| {
-            netsplit_scenario::json::parse_number(text).filter(|n| n.is_finite()).map(Value::from)
-        }),
+        _ => (text.parse::<i64>().map(Value::from).ok())
+            .or_else(|| json::parse_number(text).filter(|n| n.is_finite()).map(Value::from)),
     }
+}
+
+/// Writes a document as people would, with each short list or map on one line.
+pub(crate) fn to_yaml(document: &Value) -> String {
+    lines(document).into_iter().map(|line| line + "\n").collect()
+}
+
+fn lines(value: &Value) -> Vec<String> {
+    let entries: Vec<(String, &Value)> = match value {
+        Value::Object(fields) => fields.iter().map(|(name, value)| (scalar(name) + ":", value)).collect(),
+        Value::Array(items) => items.iter().map(|item| ("-".to_owned(), item)).collect(),
+        _ => Vec::new(),
+    };
+    let mut all = Vec::new();
+    for (lead, child) in entries {
+        let text = inline(child);
+        if text.len() <= MAX_INLINE_LENGTH || !(child.is_object() || child.is_array()) {
+            all.push(format!("{lead} {text}"));
+            continue;
+        }
+        let mut nested = lines(child).into_iter();
+        all.push(if value.is_array() { format!("- {}", nested.next().unwrap_or_default()) } else { lead });
+        all.extend(nested.map(|line| format!("  {line}")));
+    }
+    all
+}
+
+fn inline(value: &Value) -> String {
+    let field = |(name, value): (&String, &Value)| format!("{}: {}", scalar(name), inline(value));
+    match value {
+        Value::Object(fields) => format!("{{{}}}", Vec::from_iter(fields.iter().map(field)).join(", ")),
+        Value::Array(items) => format!("[{}]", Vec::from_iter(items.iter().map(inline)).join(", ")),
+        Value::String(text) => scalar(text),
+        _ => json::compact(value),
+    }
+}
+
+/// Quotes a text unless it would be read back unchanged.
+fn scalar(text: &str) -> String {
+    let is_plain = text.starts_with(char::is_alphanumeric)
+        && text.chars().all(|letter| letter.is_alphanumeric() || " -_./'".contains(letter))
+        && !text.ends_with([' ', '-'])
+        && typed(text).is_none()
+        && !text.eq_ignore_ascii_case("null");
+    if is_plain { text.to_owned() } else { json::compact(&text.into()) }
 }

@@ -11,6 +11,7 @@
 //! | `player`, `pace`, `caption` | Play the run |
 //! | `canvas`, `parcels`, `plots`, `numbers` | Draw it |
 //! | `still`, `claims` | Export a figure and check its `expect`, for `netsplit figures` |
+//! | `export` | Writes a run as a block, for **Share** |
 
 mod block;
 mod calm;
@@ -18,6 +19,7 @@ mod canvas;
 mod caption;
 mod claims;
 mod controls;
+mod export;
 mod numbers;
 mod pace;
 mod parcels;
@@ -31,6 +33,7 @@ pub use canvas::{Canvas, Server};
 pub use caption::Line;
 pub use claims::unmet_claims;
 pub use controls::{Control, ControlKind};
+pub use export::Export;
 pub use numbers::Reading;
 pub use player::{Input, Player};
 pub use still::still_svg;

@@ -50,6 +50,12 @@ fn stale_reads(run: &Experiment) -> Option<f64> {
     Some((0..checks.violations().len()).filter(is_stale).count() as f64)
 }
 
+/// Returns the id of each number that a run has.
+pub(super) fn ids(run: &Experiment) -> impl Iterator<Item = &'static str> {
+    let own = run.instance().algorithm().series.iter().map(|series| series.id);
+    COMMON.iter().map(|it| it.id).chain(own.filter(|id| COMMON.iter().all(|it| it.id != *id)))
+}
+
 /// A number at the cursor.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Reading {
@@ -73,7 +79,7 @@ pub(super) fn read(run: &Experiment, number: &Number, path: &str) -> Result<Read
         let unit = labels::series_unit(algorithm, series) + if series.is_counter { "/s" } else { "" };
         (labels::series(algorithm, series), unit, CurrentValues::new(run).of_series(index))
     } else {
-        let ids = COMMON.iter().map(|it| it.id).chain(algorithm.series.iter().map(|it| it.id));
+        let ids = ids(run);
         return Err(unknown_name("unknown_name", path, "problem-a-number", &number.of, &Vec::from_iter(ids)));
     };
     let or = |own: &String, usual: String| if own.is_empty() { usual } else { own.clone() };
