@@ -1,4 +1,4 @@
-// Enhances the manual's static pages with the theme, the live cluster, the search and offline use.
+// Enhances the manual's static pages with the theme, live figures, the search and offline use.
 // It runs before the first paint, so that a saved theme does not flash.
 
 const THEME_KEY = 'netsplit-theme';
@@ -27,9 +27,6 @@ function toggleTheme() {
     // Without storage, the choice applies only to this page.
   }
   all('#lookup iframe')[0]?.remove();
-  const cluster = all('.live')[0]?.querySelector('iframe')?.contentDocument;
-  cluster?.documentElement.setAttribute('data-theme', root.dataset.theme);
-  cluster?.defaultView?.dispatchEvent(new Event('netsplit-theme'));
 }
 
 /**
@@ -38,17 +35,12 @@ function toggleTheme() {
  */
 function showCluster(link) {
   if (!link || link.ariaCurrent) return;
-  for (const other of all('[data-run]')) other.ariaCurrent = other === link ? 'true' : null;
-  const autoplay = Number(!matchMedia('(prefers-reduced-motion: reduce)').matches);
-  const frame = appFrame(`Live cluster: ${link.textContent}`, `embed=1&lang=en&autoplay=${autoplay}&${link.dataset.run}`);
-  // The search's shortcut also works while the cluster has the focus.
-  frame.addEventListener('load', () => frame.contentDocument?.addEventListener('keydown', (event) => {
-    if (event.key === 'k' && !dispatchEvent(new KeyboardEvent('keydown', event))) event.preventDefault();
-  }));
-  all('.live')[0].replaceChildren(frame);
+  for (const other of all('[data-figure]')) other.ariaCurrent = other === link ? 'true' : null;
+  all('.live')[0].replaceChildren(Object.assign(document.createElement('netsplit-figure'), { textContent: link.dataset.figure }));
+  all('.live-source code')[0].textContent = `\`\`\`netsplit\n${link.dataset.figure}\`\`\``;
 }
 
-const linkedAlgorithm = () => all('[data-run]').find(({ id }) => ['', `#${id}`].includes(location.hash));
+const linkedAlgorithm = () => all('[data-figure]').find(({ id }) => ['', `#${id}`].includes(location.hash));
 
 /** Reveals the row or paragraph that a search result stands for. The URL names its section and the words to find. */
 function revealMatch() {
@@ -146,8 +138,9 @@ root.classList.add('scripted');
 
 addEventListener('DOMContentLoaded', () => {
   all('#theme')[0].addEventListener('click', toggleTheme);
-  showCluster(linkedAlgorithm() ?? all('[data-run]')[0]);
+  showCluster(linkedAlgorithm() ?? all('[data-figure]')[0]);
   addEventListener('hashchange', () => showCluster(linkedAlgorithm()));
+  if (all('.live, pre.netsplit').length > 0) import(`${site}embed.js`);
   connectSearch();
   enhanceListings();
   markSection();

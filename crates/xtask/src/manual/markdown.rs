@@ -91,7 +91,8 @@ fn is_in_listing(earlier: &[Event]) -> bool {
     )
 }
 
-/// Opens a code block. The marks after its language, `file=NAME` and `output`, become its caption.
+/// Opens a code block. The marks after its language, `file=NAME` and `output`, become its caption. `embed.js` turns a
+/// `netsplit` block into a live figure.
 fn listing_start(kind: &CodeBlockKind) -> String {
     let marks = if let CodeBlockKind::Fenced(marks) = kind { &**marks } else { "" };
     let is_output = marks.split(' ').any(|mark| mark == "output");
@@ -99,6 +100,9 @@ fn listing_start(kind: &CodeBlockKind) -> String {
         marks.split(' ').find_map(|mark| mark.strip_prefix("file=")).or(is_output.then_some("Output"));
     let caption =
         caption.map(|text| format!("<figcaption>{}</figcaption>", escape(text))).unwrap_or_default();
+    if marks == "netsplit" {
+        return "<figure><pre class=\"netsplit\"><code>".to_owned();
+    }
     format!(
         "<figure class=\"listing{}\">{caption}<pre tabindex=\"0\"><code>",
         if is_output { " output" } else { "" }

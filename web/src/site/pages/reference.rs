@@ -4,10 +4,11 @@
 
 use netsplit_lab::catalog::declarations::{algorithm_index, catalog};
 use netsplit_lab::catalog::guarantees::guarantees;
+use netsplit_lab::scenario::Scenario;
 use netsplit_lab::scenario::catalogue::ParamDecl;
 use netsplit_lab::scenario::schema::scenario_schema;
-use netsplit_lab::scenario::{Scenario, read};
-use netsplit_lab::{capabilities_of, default_scenario, link, workbench_scenario};
+use netsplit_lab::teach::figure::Export;
+use netsplit_lab::{capabilities_of, workbench_scenario};
 use netsplit_on_demand::{on_demand, part};
 use serde_json::{Value, json};
 use wasm_bindgen::prelude::*;
@@ -51,34 +52,17 @@ fn describe_algorithm(pattern: &str, id: &str, folder: &str) -> Option<Value> {
     fields["aliases"] = json!(names.aliases);
     fields["guarantees"] = json!(guarantees(pattern, id));
     fields["introduction"] = json!(introductory_story(pattern, id).map(|story| story.id));
-    fields["link"] = json!(position.map(|_| link(live_cluster(scenario))));
+    fields["figure"] = json!(position.and_then(|_| figure(id, &scenario)));
     Some(fields)
 }
 
-/// Returns the run for a system's page: the cluster of its introductory story, which was chosen to be easy to read,
-/// without the story's faults. If the story scripts its requests or actions, the `workbench` scenario is used instead.
-fn live_cluster(workbench: Scenario) -> Scenario {
-    let entry = introductory_story(&workbench.system.pattern, &workbench.system.algorithm);
-    let story = entry.and_then(|entry| read(entry.json, catalog()).ok()).filter(|story| {
-        let is_unscripted =
-            story.operations.is_empty() && story.actions.is_empty() && story.workload.stop.is_none();
-        is_unscripted && story.topics.iter().any(|topic| topic == "introduction")
-    });
-    match story {
-        Some(story) => {
-            let Scenario { seed, system, network, topology, mut workload, .. } = story.clone();
-            // The clients wait for the first election.
-            workload.start = workload.start.max(workbench.workload.start);
-            // The workbench's speed suits only its own workload.
-            let speed = default_scenario(&system.pattern, &system.algorithm).view.speed;
-            let mut scenario = Scenario { seed, network, topology, workload, ..workbench };
-            scenario.copy_system_from(&story);
-            scenario.view.speed = speed;
-            scenario.view.readable_names = true;
-            scenario
-        }
-        None => workbench,
-    }
+/// Returns the figure for a system's page, with its first key setting as a control.
+fn figure(id: &str, scenario: &Scenario) -> Option<String> {
+    let (control, _) = Export::new(scenario).ok()?.controls().into_iter().next()?;
+    Some(format!(
+        "system: {id}\nfigure:\n  controls: [{}]\n  clickable: true\n  caption: true\n",
+        control.set
+    ))
 }
 
 fn describe_scenario(item: &GalleryItem) -> Value {
