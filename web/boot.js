@@ -55,6 +55,9 @@ const plan = new URL('./course-plan.json?v=__VERSION__', import.meta.url);
 const editor = new URL('./code-editor.js?v=__VERSION__', import.meta.url);
 const exercises = new URL('./exercises.json?v=__VERSION__', import.meta.url);
 
+// Defines <netsplit-figure>.
+const figure = new URL('./figure-app.js?v=__VERSION__', import.meta.url);
+
 // The encoder for a story's video.
 const video = new URL('./video-encoder.js?v=__VERSION__', import.meta.url);
 
@@ -71,7 +74,7 @@ globalThis.netsplitOffline = () => import(offline.href).then(({ openDialog }) =>
 
 // Workers run the same file: this says where it is, and where the other files are.
 globalThis.netsplitProgram = Object.fromEntries(
-  Object.entries({ script, wasm, interpreter, words, cards, glossary, manual, plan, editor, exercises, video, worker, offline }).map(([name, address]) => [name, address.href]),
+  Object.entries({ script, wasm, interpreter, words, cards, glossary, manual, plan, editor, exercises, figure, video, worker, offline }).map(([name, address]) => [name, address.href]),
 );
 
 // What is said before those words are there, by language.

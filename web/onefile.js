@@ -115,7 +115,7 @@ export async function make(run, systems, galleryId) {
   if (!/^#s=[\w.-]+(&story=1|&result=[\w.-]+)?$/.test(run)) throw new Error('the link to the run is not valid');
   const { lang } = document.documentElement;
   const languages = globalThis.netsplitLanguages;
-  const parts = ['bg', 'finder', 'pages', 'sheets', 'glossary', 'lecture', ...systems.split(' ')].flatMap((name) => globalThis.netsplitParts?.withBases(name) ?? name);
+  const parts = ['bg', 'finder', 'pages', 'sheets', 'glossary', 'lecture', 'figure_plots', ...systems.split(' ')].flatMap((name) => globalThis.netsplitParts?.withBases(name) ?? name);
   if (parts.includes('build')) parts.push('lecture_design', 'design_checks');
   if (parts.includes('dashboard')) parts.push('lecture_chart');
   const wanted = (/** @type {string} */ address) => {

@@ -1,15 +1,15 @@
 // `<netsplit-figure>`: one live figure. It opens when it nears the screen, and plays while it is visible.
 
 /* global SITE */
-import { connect, EngineError } from './connection.js';
+import { EngineError } from './connection.js';
 import { element } from './dom.js';
 import { hostTheme, onHostThemeChange } from './host-theme.js';
 import { figureSource } from './source.js';
 import { View } from './view.js';
 
-/** @import { Connection } from './connection.js' */
 /** @import { Engine } from './engine.js' */
 /** @import { Frame, FrameRequest, Input, Opened } from './protocol.d.ts' */
+/** @typedef {Pick<import('./connection.js').Connection, 'ask'>} Connection */
 
 /** A figure opens this far from the screen. */
 const NEAR = '600px';
@@ -39,9 +39,14 @@ function animate(/** @type {number} */ time) {
 }
 
 export class NetsplitFigure extends HTMLElement {
-  static observedAttributes = ['src', 'story', 'theme', 'lang'];
+  static observedAttributes = ['source', 'src', 'story', 'theme', 'lang'];
+  /**
+   * How the page reaches an engine, and whether it is the app itself. index.js or app.js sets this.
+   * @type {{ connect: (language: string) => Connection, isApp: boolean }}
+   */
+  static host;
 
-  #frame = element('figure');
+  #frame = element('figure', { part: 'frame' });
   /** @type {string | undefined} */ #ownSource;
   /** The text, or null if it is still downloading. @type {string | null} */ #loadedSource = null;
   /** @type {Promise<string> | undefined} */ #loading;
@@ -90,6 +95,9 @@ export class NetsplitFigure extends HTMLElement {
     const code = node?.closest('[lang]')?.getAttribute('lang')?.toLowerCase().split(/[-_]/)[0] ?? '';
     return Object.hasOwn(SITE.texts, code) ? code : 'en';
   }
+
+  /** The URL that opens the run as the reader sees it, or an empty string before the first picture. */
+  get link() { return this.#view?.link ?? ''; }
 
   get #texts() { return SITE.texts[this.language]; }
 
@@ -183,7 +191,7 @@ export class NetsplitFigure extends HTMLElement {
   async #open() {
     this.#close();
     try {
-      const run = { id: nextId++, connection: connect(this.language) };
+      const run = { id: nextId++, connection: NetsplitFigure.host.connect(this.language) };
       this.#run = run;
       const source = await this.#loading ?? '';
       const opened = await this.#ask(run, { type: 'open', source });
@@ -235,7 +243,7 @@ export class NetsplitFigure extends HTMLElement {
       return this.#notice(texts.mistake, opened.mistakes.map(({ line, text }) => element('p', {}, `${texts.line} ${line}: ${text}`)));
     }
     const isNarrow = this.clientWidth > 0 && this.clientWidth < NARROW;
-    const view = new View(opened, { texts, isNarrow, take: (input) => this.#take(input), togglePlay: () => this.#setPaused(!this.#isPaused) });
+    const view = new View(opened, { texts, isNarrow, isApp: NetsplitFigure.host.isApp, take: (input) => this.#take(input), togglePlay: () => this.#setPaused(!this.#isPaused) });
     view.showPlaying(!this.#isPaused);
     this.#frame.className = '';
     this.#frame.setAttribute('aria-label', opened.title);

@@ -10,7 +10,8 @@ export type Input =
 /** Asks for a picture of this size, after playing `seconds` or after it `skips` to the most telling moment. */
 export type FrameRequest = (Input | { type: 'frame' }) & { seconds: number; width: number; height: number; skips: boolean };
 
-export type Request = { id: number } & (FrameRequest | { type: 'needs' | 'open'; source: string } | { type: 'close' });
+/** With `untilInput`, `needs` leaves out the parts that can wait until the reader does something. */
+export type Request = { id: number } & (FrameRequest | { type: 'needs' | 'open'; source: string; untilInput?: boolean } | { type: 'close' });
 
 export interface Control {
   kind: 'choice' | 'switch' | 'slider';

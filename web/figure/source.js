@@ -1,12 +1,13 @@
 // Finds the text of a `<netsplit-figure>`.
 
 /**
- * Returns the element's `source`, the file in its `src`, the story in its `story`, or else its content.
+ * Returns the element's `source` property or attribute, the file in its `src`, the story in its `story`, or else its content.
  * @param {HTMLElement & { source?: string }} figure
  */
 export async function figureSource(figure) {
   if (figure.source !== undefined) return figure.source;
-  const [src, story] = ['src', 'story'].map((name) => figure.getAttribute(name));
+  const [source, src, story] = ['source', 'src', 'story'].map((name) => figure.getAttribute(name));
+  if (source !== null) return source;
   if (src) {
     const url = new URL(src, document.baseURI);
     const response = await fetch(url).catch((error) => { throw new Error(`${url}: ${error.message}`); });

@@ -4,7 +4,7 @@ import { widget } from './controls.js';
 import { element, setText, svgElement } from './dom.js';
 
 /** @import { Frame, Input, Outline, Picture, State } from './protocol.d.ts' */
-/** @typedef {{ texts: Record<string, string>, isNarrow: boolean, take: (input: Input) => void, togglePlay: () => void }} Context */
+/** @typedef {{ texts: Record<string, string>, isNarrow: boolean, isApp: boolean, take: (input: Input) => void, togglePlay: () => void }} Context */
 
 /** The app, which is next to this script. */
 const APP_URL = new URL('./', import.meta.url).href;
@@ -25,7 +25,7 @@ export class View {
   #caption = element('p', { class: 'caption' }, this.#captionText, ' ', this.#captionRule);
   #fittedCaption = '';
   #play = element('button', { type: 'button', class: 'play' });
-  #open = element('a', { target: '_blank', rel: 'noopener' });
+  #open = element('a', { part: 'open' });
   #announcement = element('div', { class: 'unseen', 'aria-live': 'polite' });
   #startOver;
   #buttons;
@@ -43,8 +43,8 @@ export class View {
     this.#svg.setAttribute('role', 'img');
     this.#svg.append(this.#shapes, this.#messages);
     this.#play.addEventListener('click', context.togglePlay);
-    this.#open.append(`${texts.open} ↗`);
-    this.#open.setAttribute('aria-label', texts['open-label']);
+    this.#open.append(context.isApp ? texts.open : `${texts.open} ↗`);
+    if (!context.isApp) Object.assign(this.#open, { target: '_blank', rel: 'noopener', ariaLabel: texts['open-label'] });
 
     this.#buttons = outline.buttons.map((label, button) => {
       const node = element('button', { type: 'button', class: 'action' }, element('span', {}, label), element('span', {}, texts['start-over']));
@@ -77,13 +77,18 @@ export class View {
     if (frame.hasJumped && fades) this.#fadeOut();
     if (frame.picture) this.#showPicture(frame.picture, width, height);
     if (frame.messages !== this.#messagesMarkup) this.#messages.innerHTML = this.#messagesMarkup = frame.messages;
-    if (frame.link) this.#open.href = `${APP_URL}?lang=${this.picture.closest('[lang]')?.getAttribute('lang') ?? 'en'}${frame.link}`;
+    if (frame.link) {
+      const language = this.picture.closest('[lang]')?.getAttribute('lang') ?? 'en';
+      this.#open.href = (this.#context.isApp ? '' : `${APP_URL}?lang=${language}`) + frame.link;
+    }
     if (frame.state) this.#showState(frame.state, hasInput);
     if (frame.refusal) {
       this.#refusal.textContent = frame.refusal;
       setTimeout(() => this.#refusal.replaceChildren(), REFUSAL_MS);
     }
   }
+
+  get link() { return this.#open.href; }
 
   showPlaying(/** @type {boolean} */ isPlaying) {
     const { play, pause } = this.#context.texts;

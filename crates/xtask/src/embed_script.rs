@@ -1,4 +1,4 @@
-//! Bundles the scripts that other people's pages load: `embed.js`, and the engine that its figures run in.
+//! Bundles the scripts for figures and embeds: `embed.js` and its engine for other people's pages, and the app's own.
 
 use std::fs;
 use std::path::Path;
@@ -12,7 +12,18 @@ use crate::{Result, esbuild};
 /// The source of the engine's script, which is part of the site's version.
 pub const ENGINE_SOURCE: &str = "figure/engine.js";
 
-/// Writes both scripts into `out_dir`. Trunk's build has no `version`, and only a split one has an index of `excerpts`.
+/// The script that defines `<netsplit-figure>` in the app.
+pub const APP_SCRIPT: &str = "figure-app.js";
+
+/// Writes [`APP_SCRIPT`] into `out_dir`. Its figures inherit the app's design tokens.
+pub fn write_for_app(out_dir: &Path, languages: &Languages) -> Result {
+    let (styles, texts) =
+        (read_web_file("figure/figure.css")?, languages.messages_with_prefix("figure-page-"));
+    let site = json!({"query": "", "styles": styles, "texts": texts});
+    bundle(out_dir, &[(APP_SCRIPT.trim_end_matches(".js"), "figure/app.js")], &site)
+}
+
+/// Writes the scripts for other pages into `out_dir`. Trunk's build has no `version`, and only a split one has an index of `excerpts`.
 pub fn write(out_dir: &Path, languages: &Languages, version: Option<&str>, excerpts: Option<&str>) -> Result {
     // A shadow tree has no root element.
     let tokens = read_web_file("../static/css/tokens.css")?.replace(":root", "figure");

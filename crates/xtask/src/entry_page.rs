@@ -64,6 +64,7 @@ pub fn build(
     // `onefile.js` saves a run, together with the page, as a single file.
     let onefile = read_web_file("files.js")? + &read_web_file("onefile.js")?;
     fs::write(out_dir.join("onefile.js"), &onefile).map_err(|error| error.to_string())?;
+    embed_script::write_for_app(out_dir, languages)?;
     // All files that `boot.js` refers to share this version.
     let version = content_hash(&[
         &bindings,
@@ -75,6 +76,7 @@ pub fn build(
         &read(crate::manual::SEARCH_INDEX_FILE)?,
         &read(crate::manual::COURSE_PLAN_FILE)?,
         &read(crate::offline::DIALOG_SCRIPT)?,
+        &read(embed_script::APP_SCRIPT)?,
         language_bytes,
         excerpts.map_or(&[], |excerpts| excerpts.hash.as_bytes()),
         &thumbnails,

@@ -111,6 +111,7 @@ pub fn write_assets_for_trunk(out_dir: &Path) -> Result {
     editor::write(out_dir)?;
     languages.write_selector_script(out_dir)?;
     embed_script::write(out_dir, &languages, None, None)?;
+    embed_script::write_for_app(out_dir, &languages)?;
     write_exercises(out_dir)?;
     let scenarios = gallery::load()?;
     scenario_pages::write(out_dir, None, &scenarios)?;

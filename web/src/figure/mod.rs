@@ -1,4 +1,4 @@
-//! The engine behind live figures. `web/figure/engine.js` calls it, usually in a worker and without the app.
+//! The engine behind live figures. `web/figure/engine.js` calls it in a worker, and `web/figure/app.js` in the app.
 //!
 //! A request and its reply are JSON objects. `web/figure/protocol.d.ts` declares them.
 
@@ -37,7 +37,7 @@ fn answer(figures: &mut Map<u64, OpenFigure>, request: &Value) -> Value {
     let input = match request["type"].as_str().unwrap_or_default() {
         "needs" => {
             language::apply_locale();
-            return json!({"parts": needs::missing_parts(source)});
+            return json!({"parts": needs::missing_parts(source, request["untilInput"] == true)});
         }
         "open" => {
             return match Block::parse(source).and_then(|block| block.open()) {

@@ -9,14 +9,15 @@ use serde_json::Value;
 
 use crate::session::loading::{parts, systems, words};
 
-/// Returns the parts to load next. Each round can name further ones, until the result is empty.
-pub(super) fn missing_parts(source: &str) -> Vec<&'static str> {
+/// Returns the parts to load next. Each round can name further ones, until the result is empty. `until_input`
+/// leaves out those that only the reader's input needs.
+pub(super) fn missing_parts(source: &str, until_input: bool) -> Vec<&'static str> {
     let Ok(block) = Block::parse(source) else { return Vec::new() };
     let document = block.document();
     let rounds: [&dyn Fn() -> Vec<&'static str>; 3] = [
         &|| block.story().map(words::parts_of_document).unwrap_or_default(),
         &|| to_validate(&document),
-        &|| block.scenario().map(|scenario| to_play(&scenario)).unwrap_or_default(),
+        &|| block.scenario().map(|scenario| to_play(&scenario, until_input)).unwrap_or_default(),
     ];
     rounds
         .iter()
@@ -44,7 +45,7 @@ fn to_validate(document: &Value) -> Vec<&'static str> {
     options.chain([system.get("algorithm").unwrap_or(system)]).map(part_of).collect()
 }
 
-fn to_play(scenario: &Scenario) -> Vec<&'static str> {
+fn to_play(scenario: &Scenario, until_input: bool) -> Vec<&'static str> {
     let figure = scenario.figure(catalog());
     let mut variants = vec![scenario.clone()];
     for control in figure.controls.iter().filter(|it| Setting::is_algorithm(&it.set)) {
@@ -53,7 +54,8 @@ fn to_play(scenario: &Scenario) -> Vec<&'static str> {
         );
     }
     let is_interactive = figure.clickable || !figure.controls.is_empty() || !figure.buttons.is_empty();
-    let is_narrated = figure.has_caption(scenario) && (scenario.moments.is_empty() || is_interactive);
+    let is_written = !scenario.moments.is_empty() || figure.caption.as_ref().is_some_and(Value::is_string);
+    let is_narrated = figure.has_caption(scenario) && (!is_written || (is_interactive && !until_input));
     let mut needed: Vec<_> = variants.iter().flat_map(systems::for_run).collect();
     needed.extend(variants.iter().filter(|_| is_narrated).flat_map(systems::narration_parts));
     needed.extend((figure.shows(CHART) || figure.shows(DIAGRAM)).then_some(part::FIGURE_PLOTS));

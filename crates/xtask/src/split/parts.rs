@@ -158,6 +158,7 @@ mod tests {
             SHEETS,
             GLOSSARY,
             LECTURE,
+            FIGURE_PLOTS,
             BUILD,
             LECTURE_DESIGN,
             DASHBOARD,
@@ -167,6 +168,7 @@ mod tests {
         for (file, parts) in [
             ("web/onefile.js", &in_saved_page[..]),
             ("web/parts.js", &[LIBRARY, STYLES]),
+            ("web/figure/app.js", &[FIGURE]),
             ("web/boot.js", &[APP, VIEWER, STORIES_SUFFIX]),
             ("crates/protocols/src/systems.rs", &[DECLARATIONS]),
         ] {

@@ -3,6 +3,7 @@
 
 pub mod controls;
 pub mod dom;
+pub mod figure;
 pub mod icons;
 pub(crate) mod qr_code;
 pub mod shapes;
