@@ -159,6 +159,7 @@ mod tests {
             SHEETS,
             GLOSSARY,
             LECTURE,
+            FIGURE_PLOTS,
             BUILD,
             LECTURE_DESIGN,
             DASHBOARD,
@@ -168,6 +169,7 @@ mod tests {
         for (file, parts) in [
             ("web/onefile.js", &in_saved_page[..]),
             ("web/parts.js", &[LIBRARY, STYLES]),
+            ("web/figure/app.js", &[FIGURE]),
             ("web/boot.js", &[APP, VIEWER, STORIES_SUFFIX]),
             ("crates/protocols/src/systems.rs", &[DECLARATIONS]),
         ] {
