@@ -115,7 +115,7 @@ impl FigureForm<'_> {
         let options = offers.iter().enumerate().map(|(position, (entry, label))| {
             let is_taken = Some(entry) != chosen && entries.contains(entry);
             el("option")
-                .attr("value", position)
+                .attr("value", position as u64)
                 .bool_attr("disabled", is_taken)
                 .selected(Some(entry) == chosen)
                 .child(label)
