@@ -42,7 +42,7 @@ globalThis.netsplitWordBytes.catch(() => {});
 // The parts that this address will probably need. They download beside the main module, instead of after it.
 const isHome = 'first' in document.documentElement.dataset;
 const scenario = isHome ? excerpts?.home : /[?#&]scenario=([\w-]+)/.exec(location.href)?.[1];
-const likelyParts = ['app', scenario, rows.find((row) => row.includes(scenario, 1))?.[0].replace('_stories', ''), !isHome && 'viewer'].filter(Boolean);
+const likelyParts = ['app', scenario, rows.find((row) => row.includes(scenario, 1))?.[0].replace('_stories', ''), isHome ? 'figure' : 'viewer'].filter(Boolean);
 
 // What only the pages of their own need: the small pictures of the gallery, and the glossary.
 const cards = new URL('./cards.svg?v=__VERSION__', import.meta.url);
@@ -57,6 +57,7 @@ const exercises = new URL('./exercises.json?v=__VERSION__', import.meta.url);
 
 // Defines <netsplit-figure>.
 const figure = new URL('./figure-app.js?v=__VERSION__', import.meta.url);
+if (isHome) document.head.append(Object.assign(document.createElement('link'), { rel: 'modulepreload', href: figure.href }));
 
 // The encoder for a story's video.
 const video = new URL('./video-encoder.js?v=__VERSION__', import.meta.url);

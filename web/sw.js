@@ -19,6 +19,9 @@ const NOW = cacheName(scope, VERSION);
 const MANUAL = `${scope}manual/`;
 const READ_PAGES = `netsplit-manual ${scope}`;
 
+/** Returns whether a URL is one of the manual's files, which include the scripts for its figures. */
+const isOfManual = (/** @type {string} */ url) => [MANUAL, `${scope}embed.js`, `${scope}figure-engine.js`].some((start) => url.startsWith(start));
+
 /** Returns a file of the complete copy, if there is one. */
 async function copied(/** @type {string} */ url) {
   const name = await completeCopy(scope);
@@ -101,7 +104,7 @@ worker.addEventListener('message', (event) => {
 // The page reports each file that it has loaded, including those from before this worker started.
 worker.addEventListener('message', (event) => event.waitUntil((async () => {
   const url = String(event.data);
-  if (url.startsWith(MANUAL) && !url.includes('?copy=')) await fetchManual(new Request(url));
+  if (isOfManual(url) && !url.includes('?copy=')) await fetchManual(new Request(url));
   if (url.startsWith(scope) && OPTIONAL.test(url) && url.includes('?v=') && !await kept(url)) await (await caches.open(NOW)).add(url);
 })()));
 
@@ -111,7 +114,7 @@ worker.addEventListener('fetch', (event) => {
   const { searchParams } = new URL(url);
   // The download of a copy must get each file from the server.
   if (method !== 'GET' || !url.startsWith(scope) || searchParams.has('copy')) return;
-  if (url.startsWith(MANUAL)) {
+  if (isOfManual(url)) {
     event.respondWith(fetchManual(request));
   } else if (plainUrl(url) === scope) {
     const asked = fetchOrCopy(mode === 'navigate' ? new Request(url, { cache: 'no-cache', redirect: 'manual' }) : request);

@@ -251,8 +251,7 @@ slowTest('nothing jolts while it loads, the policy holds, and then the network i
     assert.match(response.headers()['content-security-policy'], /style-src 'self'/);
     await ready(page);
     // The home page downloads its lower half once the cluster is moving.
-    if (options.first) await page.locator('.home-footer').waitFor();
-    await page.locator('.board-text').waitFor({ state: 'attached' });
+    await page.locator(options.first ? '.home-footer' : '.board-text').waitFor({ state: 'attached' });
     await page.waitForFunction(() => !document.querySelector('[aria-busy=true]'));
     await drawn(page);
     const requests = [];
@@ -339,7 +338,7 @@ slowTest('the focus is never lost', async () => {
     document.addEventListener('focusout', (event) => { window.nowhere += event.relatedTarget ? 0 : 1; });
   });
   await page.keyboard.press('Enter');
-  await page.waitForFunction(() => document.activeElement.textContent === 'Undo');
+  await page.locator('.action.again:focus').waitFor();
   assert.equal(await page.evaluate(() => window.nowhere), 0, 'not for a moment');
   await page.getByRole('button', { name: 'Open the workbench' }).focus();
   await page.keyboard.press('Enter');

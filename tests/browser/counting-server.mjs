@@ -37,13 +37,15 @@ export function sentRepeatedly(transfers) {
  * @param {object} [options]
  * @param {string} [options.cacheControl] the default is what GitHub Pages sends, and `netsplit serve` sends `no-cache`
  * @param {number} [options.quality] Brotli's level. The default is quick, and sizes that are compared with a limit need 11
+ * @param {number} [options.bitsPerSecond] the bandwidth that all responses share. Chromium's own throttling leaves out workers
+ * @param {number} [options.latency] the time of a round trip (ms)
  */
-export async function startCountingServer({ cacheControl = 'max-age=600', quality = 4 } = {}) {
+export async function startCountingServer({ cacheControl = 'max-age=600', quality = 4, bitsPerSecond = Infinity, latency = 0 } = {}) {
   /** @type {Transfer[]} */
   const transfers = [];
   /** @type {Map<string, Promise<{ body: Buffer, etag: string }>>} */
   const files = new Map();
-  let [openRequests, lastResponseTime] = [0, 0];
+  let [openRequests, lastResponseTime, busyUntil] = [0, 0, 0];
 
   const compress = async (/** @type {string} */ file) => {
     const body = await promisify(brotliCompress)(await readFile(file), { params: { [constants.BROTLI_PARAM_QUALITY]: quality } });
@@ -68,6 +70,8 @@ export async function startCountingServer({ cacheControl = 'max-age=600', qualit
     const headers = { 'Access-Control-Allow-Origin': '*', 'Cache-Control': cacheControl, ETag: found.etag, Vary: 'Accept-Encoding' };
     if (request.headers['if-none-match'] === found.etag) return response.writeHead(304, headers).end();
     const type = TYPES[/** @type {keyof TYPES} */ (extname(file))] ?? 'text/plain; charset=utf-8';
+    busyUntil = Math.max(busyUntil, Date.now() + latency) + found.body.length * 8000 / bitsPerSecond;
+    await new Promise((next) => { setTimeout(next, Math.max(0, busyUntil - Date.now())); });
     response.writeHead(200, { ...headers, 'Content-Type': type, 'Content-Encoding': 'br', 'Content-Length': found.body.length });
     return response.end(found.body);
   });

@@ -66,11 +66,11 @@ for (const lang of ['de', 'es']) {
     });
   }
 
-  slowTest(`the home page's legend ends before its workbench button in ${lang}`, async () => {
+  slowTest(`the home page's introduction ends before its workbench button in ${lang}`, async () => {
     const { page, errors } = await site.open(`?lang=${lang}`, { ...LAPTOP, first: true });
     await page.locator('[data-pattern=leader_election]').click();
-    await page.locator('.live-legend li').nth(6).waitFor();
-    assert.equal(await meet(page, '.live-legend', '.live-workbench'), false);
+    await page.locator('[data-pattern=leader_election][aria-selected=true]').waitFor();
+    assert.equal(await meet(page, '.live-intro p', '.live-workbench'), false);
     errors.none();
   });
 }

@@ -71,6 +71,7 @@ slowTest('a run is kept past the gallery, and from a first visit on', async () =
 
   const visitor = await site.open('', { first: true });
   await visitor.page.getByRole('button', { name: 'Slow b4 down' }).click();
+  await button(visitor.page, 'Start over').waitFor();
   await visitor.page.getByRole('button', { name: 'Open the workbench' }).click();
   await visitor.page.locator('.tool-row').waitFor();
   await visitor.page.reload();
@@ -144,7 +145,7 @@ async function goTo(page, seconds) {
 slowTest('after Back to the home page and Forward, undo takes back the crash and goes no further', async () => {
   const { page, errors } = await site.open('', { first: true });
   await page.getByRole('tab', { name: 'Leader election' }).click();
-  await page.locator('.nodes [data-name=n4]').waitFor();
+  await button(page, 'Crash the leader').waitFor();
   await button(page, 'Open the workbench').click();
   await page.locator('.tool-row').waitFor();
   const title = await page.locator('.run-bar h1').textContent();

@@ -96,13 +96,12 @@ slowTest('who gets a link reads it in their own language', async () => {
   errors.none();
 });
 
-slowTest('a first screen stays one, at its instant', async () => {
+slowTest('the home page stays open, and its figure speaks the new language', async () => {
   const { page, errors } = await site.open('', { first: true, serviceWorker: true });
-  await page.waitForFunction(() => Number(document.querySelector('[data-time]').dataset.time) > 1e9);
   await choose(page, 'Español');
   await page.locator('#app .live-intro').waitFor();
   assert.equal(await spoken(page), 'es');
-  await page.waitForFunction(() => Number(document.querySelector('[data-time]').dataset.time) > 1e9);
+  await page.getByRole('button', { name: /b4/ }).filter({ hasNotText: 'Slow' }).first().waitFor();
   errors.none();
 });
 

@@ -6,6 +6,7 @@ import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { test } from 'node:test';
 import { axe } from './axe.mjs';
+import { hasTheme, moves, showFigure } from './figures.mjs';
 import { slowTest } from './slow.mjs';
 import { CLI, DIST, gallery, ready, startServer, suite } from './support.mjs';
 
@@ -17,7 +18,7 @@ async function open(path, options = {}) {
   await opened.page.goto(`${site.server.url}manual/${path}`);
   return opened;
 }
-const cluster = (page) => page.frameLocator('.live iframe');
+const cluster = (page) => page.locator('.live netsplit-figure');
 const violations = async (page) => (await axe(page)).map(({ id, nodes }) => `${page.url()}: ${id} ${nodes[0].target}`);
 
 test('every page has its own title and a preview, and its links lead to files and scenarios', () => {
@@ -51,24 +52,22 @@ slowTest("without JavaScript, the sidebar leads to a system's guarantees and set
   await page.getByRole('row', { name: /replica\.lag\.time\.max\.ms/ }).first().waitFor();
 });
 
-slowTest('"Open in netsplit" names the system before the page has handled any input', async () => {
+slowTest("a system's figure opens in the workbench", async () => {
   const { page } = await open('systems/kafka/');
-  const link = cluster(page).getByRole('link', { name: 'Open in netsplit' });
-  await page.goto(await link.evaluate(({ href }) => href));
+  await moves(await showFigure(cluster(page)));
+  await page.goto(await cluster(page).getByRole('link').getAttribute('href'));
   await page.locator('.tool-row [data-setting=acks]').waitFor();
 });
 
-test('the live cluster takes a setting and a crash, and follows the theme', async () => {
+slowTest("a system's figure takes a setting and a crash, and follows the theme", async () => {
   const { page, errors } = await open('systems/kafka/', { colorScheme: 'light' });
-  await cluster(page).locator('[data-setting=acks]').click();
-  await cluster(page).getByRole('menuitemradio', { name: /^1/ }).click();
-  await cluster(page).locator('[data-setting=acks]', { hasText: '1' }).waitFor();
+  await cluster(page).getByRole('radio', { name: '1', exact: true }).check();
   await cluster(page).getByRole('button', { name: 'Crash the leader' }).click();
-  await cluster(page).locator('.status-row').getByText('b1 is down').first().waitFor();
+  await cluster(page).getByRole('button', { name: /^Restart.*b1/ }).waitFor();
   assert.deepEqual(await violations(page), []);
   await page.getByRole('button', { name: 'Menu' }).click();
   await page.locator('#theme').click();
-  await cluster(page).locator('html[data-theme=dark] .status-row').getByText('b1 is down').first().waitFor();
+  await hasTheme(cluster(page), 'dark');
   await page.getByRole('link', { name: 'Break a cluster' }).click();
   await page.locator('html[data-theme=dark] img').first().waitFor();
   assert.deepEqual(await violations(page), []);
@@ -131,7 +130,7 @@ slowTest('the home page downloads none of the manual, and a page that was read o
   assert.deepEqual([...requested, ...cached].filter((url) => /manual|schema/.test(url)), []);
 
   await page.goto(`${server.url}manual/systems/raft/`);
-  await cluster(page).locator('.app').waitFor();
+  await showFigure(cluster(page));
   await server.close();
   await page.reload();
   await cluster(page).getByRole('button', { name: 'Crash the leader' }).waitFor();
@@ -156,7 +155,7 @@ for (const half of [0, 1]) {
     const problems = [];
     for (const path of PAGES.filter((_, index) => index % 2 === half)) {
       await page.goto(`${site.server.url}manual/${path}/`);
-      if (await page.locator('.live').count()) await cluster(page).locator('.app:not([inert]) .play').waitFor();
+      if (await page.locator('.live').count()) await showFigure(cluster(page));
       await page.locator('.fold').evaluateAll((folds) => folds.forEach((fold) => { fold.open = true; }));
       if (await page.evaluate(() => document.documentElement.scrollWidth > innerWidth)) problems.push(`${path} is too wide`);
       problems.push(...await violations(page));

@@ -92,7 +92,7 @@ slowTest('after the download, every screen works without the server', async (t) 
   await page.keyboard.type('replica.lag.time.max.ms');
   await page.frameLocator('#lookup iframe').getByRole('option').first().getByText('Apache Kafka').waitFor();
   await page.goto(`${host.url}manual/systems/kubernetes/`);
-  await page.frameLocator('.live iframe').locator('.app:not([inert]) .play').waitFor();
+  await page.locator('.live netsplit-figure svg[viewBox]').waitFor();
   await page.goto(`${host.url}scenario/snapshot/`);
   await page.getByRole('link', { name: 'Open in the simulator' }).waitFor();
   await go('lang=de&scenario=lesson-monitoring');

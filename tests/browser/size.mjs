@@ -33,7 +33,8 @@ async function filesOfVisit(browser, site, address) {
   // Prefetching waits for the second frame, by which the picture has moved.
   const urls = await page.evaluate(async () => {
     const frame = () => new Promise((next) => { requestAnimationFrame(next); });
-    const time = () => document.querySelector('#app [data-time]')?.dataset.time;
+    const figure = () => document.querySelector('#app netsplit-figure')?.shadowRoot?.querySelector('svg[viewBox]')?.innerHTML;
+    const time = () => figure() ?? document.querySelector('#app [data-time]')?.dataset.time;
     while (!time()) await frame();
     const [start, firstTime] = [await frame(), time()];
     while (time() === firstTime) await frame();

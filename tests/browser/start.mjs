@@ -53,7 +53,7 @@ async function serve(folder) {
   return { url: `http://127.0.0.1:${server.address().port}/`, close };
 }
 
-/** In the page, before anything else: notes when the nodes are seen, and when the canvas is painted anew. */
+/** In the page, before anything else: notes when the nodes are seen, and when the figure's picture first changes. */
 function watch() {
   const seen = { picture: 0, moves: 0 };
   globalThis.netsplitSeen = seen;
@@ -62,15 +62,10 @@ function watch() {
     seen[name] = performance.now();
     console.debug(`netsplit: ${name}`);
   };
-  const { clearRect } = CanvasRenderingContext2D.prototype;
-  CanvasRenderingContext2D.prototype.clearRect = function clear(...args) {
-    // Messages are wiped away where they were: this is the second picture.
-    if (!seen.moves && this.canvas.closest?.('.stage')) requestAnimationFrame(() => note('moves'));
-    return clearRect.apply(this, args);
-  };
   const look = () => {
-    const nodes = document.querySelector('.stage .nodes button, .still');
-    if (nodes?.checkVisibility()) requestAnimationFrame(() => note('picture'));
+    if (document.querySelector('.still')?.checkVisibility()) requestAnimationFrame(() => note('picture'));
+    const picture = document.querySelector('#app netsplit-figure')?.shadowRoot?.querySelector('svg[viewBox]');
+    if (picture) new MutationObserver(() => note('moves')).observe(picture, { childList: true, subtree: true });
     else requestAnimationFrame(look);
   };
   requestAnimationFrame(look);
@@ -98,10 +93,9 @@ async function visit(browser, url, [, bits, latency]) {
   const work = metrics.find(({ name }) => name === 'TaskDuration').value * 1000;
   const size = fetched;
   const press = await page.evaluate(() => new Promise((done) => {
-    const words = () => document.querySelector('#app .live-action .btn')?.textContent;
-    const [before, start] = [words(), performance.now()];
-    const look = () => (words() === before ? requestAnimationFrame(look) : done(performance.now() - start));
-    document.querySelector('#app .live-action .btn').click();
+    const [button, start] = [document.querySelector('#app netsplit-figure').shadowRoot.querySelector('.action'), performance.now()];
+    const look = () => (button.matches('.again') ? done(performance.now() - start) : requestAnimationFrame(look));
+    button.click();
     look();
   }));
   await context.close();

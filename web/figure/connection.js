@@ -27,8 +27,12 @@ export function connect(/** @type {string} */ language) {
   return connection;
 }
 
-function startWorker(/** @type {string} */ name) {
-  if (new URL(ENGINE_URL).origin === origin) return new Worker(ENGINE_URL, { name, type: 'module' });
+function startWorker(/** @type {string} */ language) {
+  const isOwnOrigin = new URL(ENGINE_URL).origin === origin;
+  // The site's service worker keeps whole language bundles for offline use, and no excerpts.
+  const hasBundle = isOwnOrigin && navigator.serviceWorker?.controller?.scriptURL === new URL('sw.js', ENGINE_URL).href;
+  const name = JSON.stringify({ language, hasBundle });
+  if (isOwnOrigin) return new Worker(ENGINE_URL, { name, type: 'module' });
   // A worker's own script must have the page's origin, but it may import from any other.
   const script = `import(${JSON.stringify(ENGINE_URL)}).catch((error) => setTimeout(() => { throw error; }))`;
   return new Worker(URL.createObjectURL(new Blob([script], { type: 'text/javascript' })), { name });

@@ -71,6 +71,11 @@ export class NetsplitFigure extends HTMLElement {
     const root = this.attachShadow({ mode: 'open' });
     root.adoptedStyleSheets = [sheet];
     root.append(this.#frame);
+    // A script may have set the property before the element was defined.
+    if (Object.hasOwn(this, 'source')) {
+      this.#ownSource = this.source;
+      Reflect.deleteProperty(this, 'source');
+    }
     // A slide show must not turn the page on a key that operates a control.
     root.addEventListener('keydown', (event) => {
       const { key, target } = /** @type {KeyboardEvent} */ (event);

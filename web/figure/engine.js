@@ -33,30 +33,33 @@ export class Engine {
   /** The program's bindings, with the loader in web/parts.js as `parts` if the build is split. @type {any} */
   #program;
   #language;
+  /** The index of the excerpts, or nothing if the engine loads the whole language bundle. */
+  #excerpts;
   #isStarted = false;
 
-  /** @param {unknown} program @param {string} language */
-  constructor(program, language) {
+  /** @param {unknown} program @param {string} language @param {boolean} hasBundle */
+  constructor(program, language, hasBundle) {
     this.#program = program;
     this.#language = language;
+    this.#excerpts = hasBundle ? undefined : SITE.excerpts;
   }
 
   /** Imports the bindings, but not yet the WebAssembly. */
-  static async create(/** @type {string} */ language) {
+  static async create(/** @type {string} */ language, hasBundle = false) {
     // The fragment gives this engine its own copy of the module, even in the app's page.
-    return new Engine(await import(`${fileUrl('netsplit-web.js')}#${language}-figures`), language);
+    return new Engine(await import(`${fileUrl('netsplit-web.js')}#${language}-figures`), language, hasBundle);
   }
 
   /** The global variables that the program reads. */
   get #globals() {
-    const names = new Set(SITE.excerpts?.split(/\s/));
+    const names = new Set(this.#excerpts?.split(/\s/));
     const url = (/** @type {string} */ name) => names.has(name) && fileUrl(`words/${this.#language}/${name}.txt`);
-    const excerpts = SITE.excerpts && { index: SITE.excerpts, url, bundle: fileUrl(`words-${this.#language}.txt`) };
+    const excerpts = this.#excerpts && { index: this.#excerpts, url, bundle: fileUrl(`words-${this.#language}.txt`) };
     return { netsplitFiguresOnly: true, netsplitExcerpts: excerpts, netsplitParts: this.#program.parts };
   }
 
   get #wordsUrl() {
-    return fileUrl(SITE.excerpts ? `words/${this.#language}/main.txt` : `words-${this.#language}.txt`);
+    return fileUrl(this.#excerpts ? `words/${this.#language}/main.txt` : `words-${this.#language}.txt`);
   }
 
   /** Starts the program in a worker, whose global variables it has to itself. */
@@ -67,7 +70,7 @@ export class Engine {
       this.#program.default({ module_or_path: download(fileUrl('netsplit-web_bg.wasm')) }),
       this.load([FIGURE_PART]),
     ]);
-    this.#program.add_words(new Uint8Array(words), !SITE.excerpts);
+    this.#program.add_words(new Uint8Array(words), !this.#excerpts);
   }
 
   load(/** @type {string[]} */ parts) {
@@ -96,7 +99,7 @@ export class Engine {
     try {
       if (!this.#isStarted) {
         this.#program.initSync({ module: downloadNow(fileUrl('netsplit-web_bg.wasm')) });
-        this.#program.add_words(downloadNow(this.#wordsUrl), !SITE.excerpts);
+        this.#program.add_words(downloadNow(this.#wordsUrl), !this.#excerpts);
         this.#isStarted = true;
       }
       for (let parts = [FIGURE_PART]; parts.length > 0; { parts } = this.ask({ type: 'needs', id: 0, source })) {
@@ -115,10 +118,11 @@ export class Engine {
   }
 }
 
-/** Answers the requests of connection.js. The worker's name is its language. */
+/** Answers the requests of connection.js. The worker's name is its options, as JSON. */
 function serve() {
   const send = (/** @type {WorkerMessage} */ message) => postMessage(message);
-  const started = Engine.create(self.name).then(async (engine) => {
+  const { language, hasBundle } = JSON.parse(self.name);
+  const started = Engine.create(language, hasBundle).then(async (engine) => {
     await engine.start();
     return engine;
   });

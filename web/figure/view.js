@@ -48,7 +48,11 @@ export class View {
 
     this.#buttons = outline.buttons.map((label, button) => {
       const node = element('button', { type: 'button', class: 'action' }, element('span', {}, label), element('span', {}, texts['start-over']));
-      node.addEventListener('click', () => take(node.classList.contains('again') ? { type: 'start-over' } : { type: 'press', button }));
+      node.addEventListener('click', ({ detail }) => {
+        if (!node.classList.contains('again')) take({ type: 'press', button });
+        // The second half of a double click must not undo the first.
+        else if (detail < 2) take({ type: 'start-over' });
+      });
       return node;
     });
     this.#startOver = element('button', { type: 'button', class: 'quiet', hidden: '' }, texts['start-over']);

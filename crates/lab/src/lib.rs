@@ -17,7 +17,7 @@
 //! 4. [`check`]: grades for promises and invariants, and explanations of violations.
 //! 5. [`present`]: frames, charts, the event log, diagrams, reports and exports.
 //! 6. [`batch`]: analyses that take several runs.
-//! 7. [`teach`]: first screens, stories and lessons.
+//! 7. [`teach`]: figures, stories and lessons.
 //!
 //! [`Experiment`] has what every run needs, including its results from later layers, such as [`Experiment::checks`]
 //! and [`Experiment::frame`]. Everything else is a function that takes an experiment, in its feature's module. One

@@ -154,10 +154,10 @@ fn beside(area: Rect, board_share: f64, max_height: f64) -> Split {
 }
 
 /// A ring's pointers make little sense without its tables, so both shrink before the board is left out.
-fn split_for_ring(roomy: impl Iterator<Item = Split>, options: &Options, area: Rect) -> Option<Split> {
+fn split_for_ring(roomy: impl Iterator<Item = Split>, area: Rect) -> Option<Split> {
     let (width, height) = COMPACT_BOARD_SIZE;
-    let narrow = (!options.stacks).then(|| beside(area, width / area.width, area.height));
-    let splits: Vec<Split> = roomy.chain(narrow).chain([below(area, height)]).collect();
+    let narrow = beside(area, width / area.width, area.height);
+    let splits: Vec<Split> = roomy.chain([narrow, below(area, height)]).collect();
     map::overlay::SIZES.iter().find_map(|(width, height)| {
         splits.iter().copied().find(|split| split.map.width >= *width && split.map.height >= *height)
     })
@@ -202,10 +202,10 @@ fn choose_split(snapshot: &Snapshot, options: &Options, area: Rect) -> Split {
     if snapshot.scene.topology.is_some() {
         // A topology tells its story without the board, which therefore gets only the space that is left over.
         let share = (MIN_SIDE_BOARD_WIDTH / area.width).max(0.3);
-        let side = (!options.stacks).then(|| beside(area, share, needs.roomy_height * 1.1));
-        let mut splits = side.into_iter().chain([below(area, needs.min_height)]);
+        let side = beside(area, share, needs.roomy_height * 1.1);
+        let mut splits = [side, below(area, needs.min_height)].into_iter();
         if snapshot.ring_overlay().is_some() {
-            return on_demand!(part::BOARD_OVERLAY, split_for_ring(splits, options, area)).unwrap_or(whole);
+            return on_demand!(part::BOARD_OVERLAY, split_for_ring(splits, area)).unwrap_or(whole);
         }
         return splits.find(|split| map::lost_detail(snapshot, split.map) <= 0.0).unwrap_or(whole);
     }
@@ -250,10 +250,8 @@ fn cheapest_split(
     area: Rect,
 ) -> Split {
     let heights = [needs.roomy_height, (needs.roomy_height + needs.min_height) / 2.0, needs.min_height];
-    // A frontend that stacks lets the user work on the map, which therefore keeps about half of the height.
-    let max_share = if options.stacks { 0.52 } else { 0.62 };
     let mut candidates: Vec<Split> =
-        heights.iter().map(|height| below(area, height.min(area.height * max_share))).collect();
+        heights.iter().map(|height| below(area, height.min(area.height * 0.62))).collect();
     let has_choice = area.width >= WIDE_PICTURE && !options.blank_map;
     let need_for_height = if has_choice { map::need_for_height(snapshot) } else { 0.0 };
     let prefers_beside = need_for_height > 0.0;
@@ -264,7 +262,7 @@ fn cheapest_split(
         Board::Inventory(_) => needs.roomy_height * 1.35,
         _ => needs.roomy_height * 1.6,
     };
-    let allows_beside = prefers_beside || (area.width >= MIN_WIDTH_FOR_SIDE_BY_SIDE && !options.stacks);
+    let allows_beside = prefers_beside || area.width >= MIN_WIDTH_FOR_SIDE_BY_SIDE;
     if allows_beside && !matches!(board, Board::Chain(_)) {
         let shares = if prefers_beside { [0.44, 0.5, 0.58] } else { [0.6, 0.5, 0.42] };
         candidates.extend(shares.map(|share| beside(area, share, max_height)));

@@ -36,9 +36,6 @@ pub struct Options {
     pub is_editable: bool,
     /// The fraction of the height that the map gets, with the board below it. By default, the layout chooses.
     pub map_share: Option<f64>,
-    /// Whether the board stays below the map. In a wide picture, a map that needs the height, such as a round one, has
-    /// its board beside it even so.
-    pub stacks: bool,
     /// An area at the bottom right that the frontend fills itself. The board goes above it, and the map to its left.
     pub panel: Option<Rect>,
     /// The areas of the map and the board in the previous picture of the same size. They are kept unless others

@@ -11,8 +11,18 @@ use serde_json::{Map, Value};
 use crate::{ENGLISH, Language, is_language_file, read};
 
 /// JSON pointers to the parts of a scenario that contain prose.
-const TRANSLATED_SECTIONS: [&str; 6] =
-    ["/title", "/notes", "/moments", "/ending", "/lesson", "/compare/title"];
+const TRANSLATED_SECTIONS: [&str; 10] = [
+    "/title",
+    "/notes",
+    "/moments",
+    "/ending",
+    "/lesson",
+    "/compare/title",
+    "/figure/controls",
+    "/figure/buttons",
+    "/figure/number",
+    "/figure/caption",
+];
 /// Fields within those parts that hold data instead of prose.
 const UNTRANSLATED_FIELDS: [&str; 22] = [
     "at",

@@ -18,11 +18,10 @@ pub fn load() -> Result<Vec<Scenario>> {
 }
 
 /// Returns the id of the scenario that plays on a first visit. It is on the first line of `web/starts.txt`,
-/// whose lines have the form `PATTERN SCENARIO_ID`. A pattern is a family of systems, as in
-/// `replication one-primary`.
+/// whose lines have the form `PATTERN SCENARIO_ID LESSON_ID`. A pattern is a family of systems, as in
+/// `replication one-primary lesson-write-vanishes`.
 pub fn default_scenario_id() -> Result<String> {
     let starts = read_web_file("starts.txt")?;
-    let first_entry = starts.lines().next().and_then(|line| line.split_once(' '));
-    let (_pattern, id) = first_entry.ok_or("web/starts.txt: the first line has no scenario id")?;
+    let id = starts.split(' ').nth(1).ok_or("web/starts.txt: the first line has no scenario id")?;
     Ok(id.to_owned())
 }

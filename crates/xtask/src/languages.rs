@@ -150,7 +150,6 @@ fn scenario_document(language: &Language, scenario_id: &str) -> Value {
 }
 
 /// Adds each string in `english` to `dictionary`, paired with the string at the same path in `translated`.
-/// Arrays are skipped.
 fn add_string_pairs(english: &Value, translated: &Value, dictionary: &mut Dictionary) {
     match (english, translated) {
         (Value::String(english_text), Value::String(translation)) => {
@@ -160,6 +159,12 @@ fn add_string_pairs(english: &Value, translated: &Value, dictionary: &mut Dictio
             for (name, value) in fields {
                 add_string_pairs(value, &translated[name], dictionary);
             }
+        }
+        (Value::Array(items), Value::Array(translations)) => {
+            items
+                .iter()
+                .zip(translations)
+                .for_each(|(item, other)| add_string_pairs(item, other, dictionary));
         }
         _ => {}
     }

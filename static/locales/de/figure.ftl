@@ -34,7 +34,7 @@ figure-run = In netsplit ausführen ↗
 
 figure-expected = { $problem } (erwartet: { $accepted })
 figure-empty = der Block ist leer; er braucht mindestens ein System, etwa „system: raft“
-figure-too-long = der Block ist länger als { $size } KiB
+figure-too-long = Der Block ist länger als { $size } KiB
 figure-too-many-nodes = in eine Abbildung passen höchstens { $max } Server und Clients; nimm für einen größeren Cluster eine Einbettung
 figure-no-values = dieses Bedienelement braucht eine Liste von Werten in „to“ oder ein „min“, das kleiner als sein „max“ ist
 figure-claim-number = die Zahl ist { $actual }, erwartet war { $expected }

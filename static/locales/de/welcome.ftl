@@ -1,15 +1,6 @@
 # The home page.
 
-# The trend of the featured metric, which screen readers announce after its value.
-first-steady = stabil
-first-rising = steigend
-first-falling = fallend
-
-first-look = Achte darauf:
-first-back = Rückgängig
 first-workbench = Werkbank öffnen
-first-happened = Was passiert ist:
-first-fixed = Mit der Lösung:
 
 first-asks = Häufige Fragen
 first-ask-crash = Was passiert, wenn ein Leader abstürzt?
@@ -19,7 +10,6 @@ first-ask-join = Was passiert, wenn ein Server dazukommt?
 
 first-course = Zum Kurs
 first-lesson = Mehr dazu im Kurs
-first-restart = Von vorn
 
 home-title = Verteilte Systeme zum Ausprobieren und Kaputtmachen
 

@@ -1,15 +1,6 @@
 # The home page.
 
-# The trend of the featured metric, which screen readers announce after its value.
-first-steady = steady
-first-rising = rising
-first-falling = falling
-
-first-look = What to look for:
-first-back = Undo
 first-workbench = Open the workbench
-first-happened = What happened:
-first-fixed = With the fix:
 
 first-asks = Common questions
 first-ask-crash = What happens when a leader crashes?
@@ -19,7 +10,6 @@ first-ask-join = What happens when you add a server?
 
 first-course = Take the course
 first-lesson = Learn why in the course
-first-restart = Start over
 
 home-title = A playground for breaking distributed systems
 

@@ -1,15 +1,6 @@
 # The home page.
 
-# The trend of the featured metric, which screen readers announce after its value.
-first-steady = estable
-first-rising = subiendo
-first-falling = bajando
-
-first-look = Fíjate en esto:
-first-back = Deshacer
 first-workbench = Abrir el taller
-first-happened = Qué ha pasado:
-first-fixed = Con la solución:
 
 first-asks = Preguntas frecuentes
 first-ask-crash = ¿Qué pasa cuando se cae un líder?
@@ -19,7 +10,6 @@ first-ask-join = ¿Qué pasa al añadir un servidor?
 
 first-course = Ir al curso
 first-lesson = Aprende por qué en el curso
-first-restart = Empezar de nuevo
 
 home-title = Un laboratorio para romper sistemas distribuidos
 

@@ -108,8 +108,8 @@ test(`${engine}: the first page fits a phone`, async () => {
   await browser.open(`${site.origin}/phone`);
   const wide = await until(() => {
     const page = document.querySelector('iframe')?.contentDocument;
-    if (!page?.querySelector('#app .live-metric')) return undefined;
-    const all = [...page.querySelectorAll('html, .home, .live, .stage')];
+    if (!page?.querySelector('#app .live netsplit-figure')?.shadowRoot?.querySelector('svg[viewBox]')) return undefined;
+    const all = [...page.querySelectorAll('html, .home, .live, netsplit-figure')];
     return all.map((element) => [element.className, element.scrollWidth - element.clientWidth]);
   });
   assert.deepEqual(wide.filter(([, over]) => Number(over) > 0), []);

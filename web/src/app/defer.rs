@@ -38,7 +38,7 @@ impl Choice {
             | Msg::OpenSystem { .. }
             | Msg::Browser(BrowserMsg::UrlChanged)
             | Msg::Setup(SetupMsg::ChooseAlgorithm { .. })
-            | Msg::Welcome(WelcomeMsg::OpenPattern(_))
+            | Msg::Welcome(WelcomeMsg::OpenPattern(_) | WelcomeMsg::OpenRun(_))
             | Msg::Ui(UiMsg::GoHome | UiMsg::OpenWorkbench) => Some(Self::Destination),
             // Escape clears the selection.
             Msg::Ui(UiMsg::OpenMenu(_) | UiMsg::ToggleDrawer(_) | UiMsg::Select(Selection::None)) => {

@@ -1,6 +1,7 @@
 //! The rules by which a recording, a lesson, the story editor or the home page restricts the messages of other features.
 
 use netsplit_lab::i18n::text::translate;
+use netsplit_on_demand::{on_demand, part};
 
 use super::msg::{BrowserMsg, Msg};
 use crate::author::story_editor::entry::{Edit, EditorMsg};
@@ -13,12 +14,10 @@ use crate::session::intent::edit::RunMsg;
 use crate::session::intent::mode::Mode;
 use crate::session::intent::overlay::{Dialog, Sheet};
 use crate::session::intent::playback::PlaybackMsg;
-use crate::session::intent::selection::{Hit, Selection};
+use crate::session::intent::selection::Hit;
 use crate::session::intent::ui::UiMsg;
-use crate::session::navigation::history::save_run_to_history;
-use crate::session::navigation::modes::leave_welcome;
+use crate::session::navigation::open::open_welcome_story;
 use crate::session::run::undo::HistoryStep;
-use crate::ui::browser;
 use crate::workbench::stage::model::StageMsg;
 
 /// Returns why `msg` cannot be handled, if the run is a recording.
@@ -78,40 +77,18 @@ pub(crate) fn lesson_refusal(cx: &Context, msg: &Msg) -> Option<String> {
     (!allowed).then(|| translate("lesson-later", &[]))
 }
 
-/// Opens the workbench around the current run, unless `msg` comes from one of the home page's own
-/// controls, such as playback, the suggested action or the pattern tabs.
+/// Opens the home page's story in the workbench if `msg` needs a run.
 pub(crate) fn leave_welcome_if_needed(cx: &mut Context, msg: &Msg) {
-    let stays_on_welcome = match msg {
-        Msg::Browser(_)
-        | Msg::LoadParts(_)
-        | Msg::ReportProgress(_)
-        | Msg::Playback(_)
-        | Msg::Stage(StageMsg::Zoom(_)) => true,
-        Msg::Welcome(_) | Msg::Window(_) | Msg::Share(_) => true,
-        // Opening another run leaves the home page by itself.
-        Msg::OpenGalleryScenario(_) | Msg::EditGalleryScenario(_) | Msg::OpenSystem { .. } => true,
-        // A click that hits something sends `OpenWorkbench`.
-        Msg::Stage(StageMsg::Click(_)) => true,
-        // Escape sends this.
-        Msg::Ui(UiMsg::Select(Selection::None)) => true,
-        Msg::Ui(msg) => !matches!(
-            msg,
-            UiMsg::OpenWorkbench
-                | UiMsg::SetPresenting(true)
-                | UiMsg::Select(_)
-                | UiMsg::SelectTab(_)
-                | UiMsg::ToggleDrawer(_)
-        ),
-        _ => false,
-    };
-    if !stays_on_welcome && cx.ui.mode == Mode::Welcome {
-        leave_welcome(cx);
-        // The workbench gets its own history entry, so that Back returns to the home page. Closing a page such
-        // as the gallery adds one anyway.
-        if cx.ui.dialog.is_none() {
-            browser::push_run_url();
-            save_run_to_history(cx);
+    let needs_run = match msg {
+        Msg::Browser(_) | Msg::LoadParts(_) | Msg::ReportProgress(_) | Msg::Welcome(_) | Msg::Window(_) => {
+            false
         }
+        Msg::OpenGalleryScenario(_) | Msg::EditGalleryScenario(_) | Msg::OpenSystem { .. } => false,
+        Msg::Ui(msg) => matches!(msg, UiMsg::OpenWorkbench | UiMsg::SetPresenting(true)),
+        _ => true,
+    };
+    if needs_run && cx.ui.mode == Mode::Welcome {
+        on_demand!(part::WORKBENCH, open_welcome_story(cx));
     }
 }
 

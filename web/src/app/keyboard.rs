@@ -89,7 +89,10 @@ impl App {
             }
             Some(KeyAction::Focus { element, click: true } | KeyAction::Click(element)) => element.click(),
             Some(KeyAction::MoveNodeFocus(step)) => {
-                move_node_focus(&mut self.stage, &mut self.surfaces, &mut self.cx, &step);
+                on_demand!(
+                    part::VIEWER,
+                    move_node_focus(&mut self.stage, &mut self.surfaces, &mut self.cx, &step)
+                );
                 return true;
             }
             Some(KeyAction::MoveNodeOrPan(node)) => {
@@ -273,9 +276,11 @@ impl App {
     /// itself.
     fn shortcut_msg(&self, key: &str, event: &KeyboardEvent, on_button: bool) -> Option<Intent> {
         let msg = match key {
-            _ if self.cx.run.screen_layout.replaces_page && key != "?" => return None,
-            // These keys scroll the home page.
-            " " | "Home" if self.cx.ui.mode == Mode::Welcome => return None,
+            _ if (self.cx.run.screen_layout.replaces_page || self.cx.ui.mode == Mode::Welcome)
+                && key != "?" =>
+            {
+                return None;
+            }
             " " if !on_button => PlaybackMsg::TogglePlay.into(),
             "ArrowLeft" if event.shift_key() => PlaybackMsg::PauseAndSeekBy(-SEEK_STEP_NS).into(),
             "ArrowRight" if event.shift_key() => PlaybackMsg::PauseAndSeekBy(SEEK_STEP_NS).into(),

@@ -9,14 +9,12 @@ use yew::prelude::*;
 use super::App;
 use super::msg::{BrowserMsg, Msg};
 use crate::session::intent::Intent;
-use crate::session::intent::mode::Mode;
 use crate::session::intent::ui::UiMsg;
 use crate::session::loading::parts::if_loaded;
 use crate::session::navigation::history::save_position;
 use crate::session::work::backup::has_unsaved_work;
 use crate::session::work::store;
 use crate::site::open_file::update::file_listener;
-use crate::site::welcome::update::is_live_cluster_offscreen;
 use crate::ui::browser::{self, Listener};
 use crate::workbench::stage::menu::captures_context_menu;
 use crate::workbench::stage::wheel::captures_wheel;
@@ -70,13 +68,6 @@ fn direct_handler(link: &Scope<App>, handle: fn(&App)) -> impl Fn(Event) + use<>
     move |_| link.get_component().iter().for_each(|app| handle(app))
 }
 
-/// Suspends the home page's cluster while it is scrolled out of view.
-fn on_scroll(app: &App) {
-    if app.cx.ui.mode == Mode::Welcome && is_live_cluster_offscreen() != app.offscreen {
-        app.cx.dispatch.emit(BrowserMsg::VisibilityChanged(app.offscreen).into());
-    }
-}
-
 /// Returns a handler for leaving the page. It commits the field that is being edited, and asks before work is lost.
 fn protect_work(link: Scope<App>) -> impl Fn(Event) + use<> {
     move |event| {
@@ -106,7 +97,6 @@ pub(super) fn global_listeners(link: &Scope<App>, dispatch: &Callback<Intent>) -
         Listener::new(&window, "storage", |event| _ = if_loaded!(part::WORKBENCH, on_storage(&event))),
         // A phone may discard a hidden tab without a `pagehide` event.
         Listener::new(&document, "visibilitychange", direct_handler(link, |app| save_position(&app.cx))),
-        Listener::new(&window, "scroll", direct_handler(link, on_scroll)),
         Listener::new(&document, "pointerdown", close_menu_on_press(dispatch.clone())),
         file_listener(dispatch.clone()),
         // Whoever changes `data-theme` from outside the app sends this, as `web/first.js` does for a host page.

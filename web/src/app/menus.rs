@@ -67,7 +67,7 @@ impl App {
                 let screen_items = self.view_region(Region::Guarantees);
                 Some(guarantees_menu(run, ui, self.stage.renderer.snapshot(), screen_items, dispatch))
             }
-            Menu::MorePatterns => Some(more_patterns_menu(run, dispatch)),
+            Menu::MorePatterns => Some(more_patterns_menu(&run.catalog, ui, dispatch)),
 
             Menu::Lookup => {
                 let initial_text = self.cx.ui.lookup_typeahead.as_deref().unwrap_or_default();

@@ -31,7 +31,7 @@ mod view;
 use std::cell::Cell;
 use std::rc::Rc;
 
-use netsplit_on_demand::part;
+use netsplit_on_demand::{on_demand, part};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -69,15 +69,14 @@ use crate::session::navigation::startup::{initial_request, initial_scenario};
 use crate::session::run::model::Run;
 use crate::session::simulation::playback::PlayState;
 use crate::session::workers::pool::WorkerPool;
+use crate::site::welcome::live::remove_prerendered_page;
 use crate::ui::browser::{self, AnimationLoop, Listener, iframe};
 use crate::workbench::compare::model::Comparison;
 use crate::workbench::compare::update::position_second_stage_controls;
+use crate::workbench::stage::controls::position_stage_controls;
 use crate::workbench::stage::model::{PointerPhase, StageMsg, StageState};
 use crate::workbench::stage::surfaces::Surfaces;
 use crate::workbench::stage::wheel::captures_wheel;
-
-/// Matches if `web/first.js` is showing the placeholder, a prerendered picture of the home page.
-const PLACEHOLDER_VISIBLE_SELECTOR: &str = ":root[data-first]";
 
 /// The root component: every feature's model, plus the browser resources.
 pub(crate) struct App {
@@ -118,7 +117,7 @@ pub(crate) struct App {
     work_finished_ms: f64,
     /// Whether the page has rendered since [`Self::finish_render`] last ran.
     has_unfinished_render: Cell<bool>,
-    /// Whether the app's iframe or the home page's cluster is scrolled out of view, which suspends playback.
+    /// Whether the app's iframe is scrolled out of view, which suspends playback.
     offscreen: bool,
     /// The number of animation frames since the stage got its current element.
     frame_count: u64,
@@ -182,7 +181,13 @@ impl Component for App {
             _animation_loop: animation_loop,
         };
         apply_url_options(&mut app.cx);
-        app.open_initial_run();
+        let (request, mode) = initial_request();
+        app.cx.ui.mode = mode;
+        if mode == Mode::Welcome {
+            app.cx.ui.bookmarks = bookmarks::load();
+        } else {
+            on_demand!(part::VIEWER, app.open_initial_run(request));
+        }
         open_initial_route(&mut app.cx);
         if iframe::is_framed() {
             let dispatch = app.cx.dispatch.clone();
@@ -203,11 +208,9 @@ impl Component for App {
                 self.on_parts_loaded(success, deferred.map(|msg| *msg));
                 true
             }
-            // A pointer move matters only during a drag. On the home page, a finger scrolls instead.
+            // A pointer move matters only during a drag.
             Msg::Stage(StageMsg::Pointer(pointer))
-                if pointer.phase == PointerPhase::Move
-                    && (!self.stage.is_pressed()
-                        || (pointer.is_touch && self.cx.ui.mode == Mode::Welcome)) =>
+                if pointer.phase == PointerPhase::Move && !self.stage.is_pressed() =>
             {
                 false
             }
@@ -222,7 +225,10 @@ impl Component for App {
         self.view_page()
     }
 
-    fn rendered(&mut self, ctx: &yew::Context<Self>, _first_render: bool) {
+    fn rendered(&mut self, ctx: &yew::Context<Self>, first_render: bool) {
+        if first_render {
+            remove_prerendered_page();
+        }
         self.finish_render(ctx);
     }
 }
@@ -234,12 +240,7 @@ impl App {
             return;
         }
         self.has_unfinished_render.set(false);
-        self.follow_stage(ctx);
-        // The board's targets come and go during a run.
-        if self.surfaces.sync() || !self.stage.renderer.picture().targets.is_empty() {
-            self.position_controls();
-            position_second_stage_controls(&self.comparison, &self.surfaces);
-        }
+        if_loaded!(part::VIEWER, self.connect_stages(ctx));
         if let Some(root) = self.surfaces.refs.root.cast::<Element>() {
             // Views put inline styles in `data-css`, because the content security policy forbids `style`.
             browser::apply_data_css(&root);
@@ -254,6 +255,15 @@ impl App {
         if_loaded!(part::VIEWER, browser::sync_announcements());
     }
 
+    fn connect_stages(&mut self, ctx: &yew::Context<Self>) {
+        self.follow_stage(ctx);
+        // The board's targets come and go during a run.
+        if self.surfaces.sync() || !self.stage.renderer.picture().targets.is_empty() {
+            position_stage_controls(&self.stage, &self.surfaces);
+            position_second_stage_controls(&self.comparison, &self.surfaces);
+        }
+    }
+
     fn connect_panels(&mut self, ctx: &yew::Context<Self>) {
         sync_event_log_scroll(&mut self.event_log, &mut self.log_scroller, &self.surfaces, &self.cx);
         attach_diagram_wheel(&mut self.diagram_canvas, &self.surfaces, |element| {
@@ -266,9 +276,13 @@ impl App {
         });
     }
 
-    /// Moves the stage's listeners to its current element. The home page and the workbench each have their own.
+    /// Moves the stage's listeners to its current element.
     fn follow_stage(&mut self, ctx: &yew::Context<Self>) {
         let Some(stage) = self.surfaces.stage_canvas().and_then(|canvas| canvas.parent_element()) else {
+            // The home page has no stage, and prefetches other parts.
+            if self.stage_listeners.take().is_some() {
+                self.frame_count = 0;
+            }
             return;
         };
         if self.stage_listeners.as_ref().is_some_and(|(element, _)| *element == stage) {
@@ -278,24 +292,13 @@ impl App {
         self.stage_listeners = Some((stage.clone(), stage_listeners(ctx.link(), &stage)));
         self.cx.ui.needs_redraw = true;
         self.frame_count = 0;
-        // An embed keeps its stage, and only its host scrolls it.
-        self.offscreen &= self.cx.ui.mode == Mode::Embed;
     }
 
     /// Opens the run that the URL or the history entry asks for, as the user left it.
-    fn open_initial_run(&mut self) {
+    fn open_initial_run(&mut self, request: OpenRequest) {
         let autoplay = self.cx.ui.options.autoplay;
-        let (request, mode) = initial_request();
-        self.cx.ui.mode = mode;
-        if mode == Mode::Welcome {
-            self.cx.ui.bookmarks = bookmarks::load();
-        }
-        // A visible placeholder stays until the first animation frame. A hidden one is not needed at all.
-        if !browser::element_exists(PLACEHOLDER_VISIBLE_SELECTOR) {
-            self.surfaces.remove_placeholder();
-        }
         // This is the default scenario if the request contains none.
-        let initial = initial_scenario(&request, mode);
+        let initial = initial_scenario(&request);
         let saved = browser::saved_run().filter(|_| matches!(request, OpenRequest::Scenario(_)));
         if saved.is_none() {
             begin_run(&mut self.cx);
@@ -307,8 +310,7 @@ impl App {
                     continue_run(&mut self.cx, saved, &scenario);
                 }
                 // Pause if the link points at a particular time, or if a lesson has to be read first.
-                let links_to_cursor = scenario.view.cursor.is_some() && mode != Mode::Welcome;
-                let start_paused = links_to_cursor || self.cx.ui.lesson.is_some();
+                let start_paused = scenario.view.cursor.is_some() || self.cx.ui.lesson.is_some();
                 let play_state = PlayState::playing_if(autoplay && !start_paused);
                 let opened = open_scenario(&mut self.cx, scenario, play_state);
                 if opened && !start_paused {

@@ -18,12 +18,13 @@ use crate::session::intent::playback::PlaybackMsg;
 use crate::session::intent::route::Route;
 use crate::session::intent::setup::SetupMsg;
 use crate::session::intent::ui::UiMsg;
+use crate::session::loading::words::parts_of_document;
 use crate::session::loading::{parts, systems};
 use crate::session::navigation::code::workload_parts;
 use crate::session::navigation::request::{self, OpenRequest, parts_for_request};
 use crate::session::navigation::routing::is_home_entry;
 use crate::session::navigation::story_link::gallery_url;
-use crate::session::navigation::welcome_scenarios;
+use crate::session::navigation::welcome_scenarios::start_of;
 use crate::session::run::undo::HistoryStep;
 use crate::session::settings::difference::{self, Difference};
 use crate::session::simulation::Session;
@@ -80,7 +81,8 @@ fn required_parts(cx: &Context, msg: &Msg) -> Vec<&'static str> {
         Msg::Browser(BrowserMsg::HostMessage(text)) => {
             cx.ui.awaited_parts.iter().map(|(part, _)| *part).chain(parts_for_host(cx, text)).collect()
         }
-        Msg::Welcome(WelcomeMsg::RunAction) | Msg::ReportProgress(_) => vec![part::WORKBENCH],
+        Msg::Welcome(WelcomeMsg::OpenPattern(pattern)) => parts_of_document(start_of(pattern).story),
+        Msg::ReportProgress(_) => vec![part::WORKBENCH],
         _ if msg.feature_msg().is_some_and(FeatureMsg::sets_field_text) => vec![part::WORKBENCH],
         _ if !editing_parts(cx).into_iter().all(parts::is_loaded) => editing_parts(cx),
         _ => on_demand!(part::WORKBENCH, {
@@ -111,10 +113,6 @@ fn parts_for_host(cx: &Context, text: &str) -> Vec<&'static str> {
 /// Returns the parts of the run, page or file that `msg` would open.
 fn parts_to_open(cx: &Context, msg: &Msg) -> Vec<&'static str> {
     match msg {
-        // The home page has one fixed scenario per pattern, a family such as leader election.
-        Msg::Welcome(WelcomeMsg::OpenPattern(pattern)) => {
-            parts_for_request(&request::from_gallery(welcome_scenarios::for_pattern(pattern)))
-        }
         Msg::Setup(SetupMsg::ChooseAlgorithm { pattern, algorithm }) => {
             systems::for_algorithm(pattern, algorithm)
         }
@@ -126,15 +124,17 @@ fn parts_to_open(cx: &Context, msg: &Msg) -> Vec<&'static str> {
         Msg::Ui(UiMsg::SetDialog(Some(Dialog::Page(route)))) => vec![route.part()],
         Msg::Ui(UiMsg::Undo) => cx.run.parts_for_step(HistoryStep::Undo),
         Msg::Ui(UiMsg::Redo) => cx.run.parts_for_step(HistoryStep::Redo),
-        Msg::Ui(UiMsg::GoHome) => parts_for_request(&welcome_scenarios::first_request()),
+        Msg::Ui(UiMsg::GoHome) => parts_of_document(start_of("").story),
         Msg::Browser(BrowserMsg::UrlChanged) if is_home_entry(&browser::url_suffix()) => {
-            parts_for_request(&welcome_scenarios::first_request())
+            parts_of_document(start_of("").story)
         }
         Msg::Browser(BrowserMsg::UrlChanged) if let Some(route) = Route::requested(cx.ui.mode) => {
             vec![route.part()]
         }
         _ if opens_lookup(msg) => vec![part::PAGES],
-        Msg::Ui(UiMsg::OpenPastedLink(text)) => parts_for_request(&request::from_link(text)),
+        Msg::Ui(UiMsg::OpenPastedLink(text)) | Msg::Welcome(WelcomeMsg::OpenRun(text)) => {
+            parts_for_request(&request::from_link(text))
+        }
 
         Msg::Browser(BrowserMsg::FileChosen(file)) if file.is_backup() => vec![part::PAGES],
         Msg::Browser(BrowserMsg::FileChosen(file)) if file.is_recording() => workload_parts(),

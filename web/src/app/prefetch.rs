@@ -12,7 +12,7 @@ use crate::session::intent::Intent;
 use crate::session::intent::mode::Mode;
 use crate::session::loading::parts::{self, PREFETCH_DELAY_MS};
 use crate::session::loading::words::parts_of_document;
-use crate::session::navigation::welcome_scenarios;
+use crate::session::navigation::welcome_scenarios::starts;
 use crate::site::welcome::directory::load_directory;
 use crate::ui::browser;
 
@@ -39,7 +39,7 @@ pub fn start_prefetch(cx: &Context) {
     }
     let mut queue = vec![part::WORKBENCH, part::LIBRARY, part::PAGES];
     match mode {
-        Mode::Welcome => queue.extend(welcome_scenarios::entries().flat_map(|(_, id)| parts_of_document(id))),
+        Mode::Welcome => queue.extend(starts().flat_map(|start| parts_of_document(start.story))),
         _ => queue.push(part::FINDER),
     }
     Timeout::new(PREFETCH_DELAY_MS, || prefetch_next(queue.into_iter(), dispatch)).forget();

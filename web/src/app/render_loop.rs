@@ -20,13 +20,11 @@ use crate::play::playback::indicators::draw_time_indicators;
 use crate::play::story::update::{advance_lookahead, offer_turn};
 use crate::play::verdict::guarantees::refresh_guarantees;
 use crate::session::context::{Command, SAVE_DEBOUNCE_MS, Timer};
-use crate::session::intent::mode::Mode;
 use crate::session::intent::overlay::{Sheet, Tab};
 use crate::session::intent::selection::Selection;
 use crate::session::loading::parts::if_loaded;
 use crate::session::navigation::open::report_hash_mismatch;
 use crate::session::simulation::panels::PanelOptions;
-use crate::site::welcome::update::position_welcome_pointer;
 use crate::ui::browser;
 use crate::ui::util::scale;
 use crate::workbench::breakpoints::update::report_breakpoint_hit;
@@ -37,7 +35,6 @@ use crate::workbench::screen::Stages;
 use crate::workbench::stage::content::{background_kinds, hide_background, is_snapshot_due, take_snapshot};
 use crate::workbench::stage::controls::position_stage_controls;
 use crate::workbench::stage::draw::draw_stage;
-use crate::workbench::stage::menu::open_for_clicked_node;
 use crate::workbench::stage::render::{CROWD_THRESHOLD, MAX_GLYPHS, is_crowded};
 use crate::workbench::stage::surfaces::size_of_element;
 
@@ -65,20 +62,21 @@ const RECENT_LOG_ENTRIES: usize = 24;
 impl App {
     /// Advances and draws one frame. Returns whether the page needs to render.
     pub(super) fn on_animation_frame(&mut self, time: f64) -> bool {
-        let wall_ms = browser::now_ms();
         let elapsed_ms = (time - self.last_frame_ms).clamp(0.0, MAX_ELAPSED_MS);
         self.last_frame_ms = time;
-        self.surfaces.pixel_ratio = browser::pixel_ratio();
-        // The prerendered home page, if it is still there, is no longer needed.
-        self.surfaces.remove_placeholder();
         self.frame_count += 1;
         // The second frame is the first in which anything moves.
         if self.frame_count == 2 {
             start_prefetch(&self.cx);
         }
-        if self.offscreen {
-            return false;
-        }
+        !self.offscreen
+            && self.cx.run.session.is_some()
+            && on_demand!(part::VIEWER, self.advance_run(elapsed_ms))
+    }
+
+    fn advance_run(&mut self, elapsed_ms: f64) -> bool {
+        let wall_ms = browser::now_ms();
+        self.surfaces.pixel_ratio = browser::pixel_ratio();
         let crowded = is_crowded(&self.cx.run.frame);
         let narrates = self.cx.ui.narrates(&self.cx.run);
         let Some(session) = self.cx.run.session.as_mut() else { return false };
@@ -111,8 +109,8 @@ impl App {
             session.hash_mismatch = false;
             report_hash_mismatch(&mut self.cx);
         }
-        if_loaded!(part::VIEWER, report_breakpoint_hit(&mut self.cx));
-        let turn_offered = narrates && on_demand!(part::VIEWER, offer_turn(&mut self.cx));
+        report_breakpoint_hit(&mut self.cx);
+        let turn_offered = narrates && offer_turn(&mut self.cx);
         // Borrow the session again, because the calls above needed the whole context.
         let Some(session) = self.cx.run.session.as_mut() else { return false };
         let playing = session.playback.playing;
@@ -134,14 +132,9 @@ impl App {
         if moved || playing || snapshot_due || resized || self.stage.view_changed {
             self.draw_canvases(wall_ms, resized);
         }
-        // The workbench's stage counts as resized when it is first measured.
-        if resized && self.cx.ui.mode == Mode::Workbench {
-            if_loaded!(part::WORKBENCH, open_for_clicked_node(&mut self.cx));
-        }
         self.cx.ui.needs_redraw = false;
         self.diagram.needs_redraw |= resized;
-        let background_changed = self.cx.ui.mode != Mode::Welcome
-            && on_demand!(part::VIEWER, self.run_background_work(wall_ms, budget_ms, budget_scale));
+        let background_changed = self.run_background_work(wall_ms, budget_ms, budget_scale);
         // The lookahead may have found the moment that the story is at.
         self.stage.snapshot_stale |= background_changed && narrates;
         let panels_are_stale =
@@ -184,7 +177,7 @@ impl App {
         // Draw these before moving any element, because setting a canvas's font flushes pending style changes.
         draw_time_indicators(&mut self.indicators, &self.stage, &self.surfaces, &self.cx);
         if controls_are_stale {
-            self.position_controls();
+            position_stage_controls(&self.stage, &self.surfaces);
         }
         let Self { stage, comparison, surfaces, cx, .. } = self;
         if (cx.ui.needs_redraw || resized) && cx.ui.lesson.is_some() {
@@ -195,7 +188,7 @@ impl App {
         }
     }
 
-    /// Advances the diagram, the sheets, the screens and the lookahead, none of which the home page needs.
+    /// Advances the diagram, the sheets, the screens and the lookahead.
     /// Returns whether any of them has something new to show.
     fn run_background_work(&mut self, wall_ms: f64, budget_ms: f64, budget_scale: f64) -> bool {
         // `|` does not short-circuit, so every task gets its turn.
@@ -245,12 +238,6 @@ impl App {
         resized
     }
 
-    /// Positions everything that lies over the main stage.
-    pub(super) fn position_controls(&self) {
-        position_stage_controls(&self.stage, &self.surfaces);
-        position_welcome_pointer(&self.stage, &self.surfaces, &self.cx);
-    }
-
     /// Takes a snapshot of each run on display. The frames must be up to date.
     fn take_stage_snapshots(&mut self, wall_ms: f64) {
         let board = take_snapshot(&mut self.stage, &self.cx, wall_ms, &self.charts.lookup_key);
@@ -260,6 +247,19 @@ impl App {
     /// Takes a new snapshot of the run, and updates every model that depends on it.
     pub(super) fn refresh_panels(&mut self) {
         self.run_commands();
+        if self.cx.run.session.is_some() {
+            on_demand!(part::VIEWER, self.refresh_run());
+        } else {
+            if_loaded!(part::VIEWER, self.refresh_screens());
+        }
+    }
+
+    fn refresh_screens(&mut self) {
+        let stages = Stages { stage: &self.stage, comparison: &self.comparison, surfaces: &self.surfaces };
+        self.screens.refresh(&stages, &mut self.cx);
+    }
+
+    fn refresh_run(&mut self) {
         let hidden_kinds = background_kinds(&self.cx);
         self.cx.ui.needs_redraw |= hidden_kinds != self.stage.hidden_kinds;
         self.stage.hidden_kinds = hidden_kinds;
@@ -272,10 +272,7 @@ impl App {
             on_demand!(part::WORKBENCH, self.stage.board.follow_lesson(&self.cx.ui));
         }
         let Some(session) = self.cx.run.session.as_mut() else { return };
-        let mut panels = session.panels(PanelOptions {
-            log_entries: RECENT_LOG_ENTRIES,
-            charts: self.cx.ui.mode != Mode::Welcome,
-        });
+        let mut panels = session.panels(PanelOptions { log_entries: RECENT_LOG_ENTRIES, charts: true });
         let message_ids = !session.playback.playing || self.cx.run.frame.messages.len() <= MAX_GLYPHS;
         session.update_frame(&mut self.cx.run.frame, FrameUpdate { messages_only: false, message_ids });
         hide_background(&self.stage, &mut self.cx.run.frame);
@@ -303,20 +300,14 @@ impl App {
         if !is_running || self.cx.ui.needs_redraw {
             self.take_stage_snapshots(self.panels_updated_ms);
         }
-        let has_panels = self.cx.ui.mode != Mode::Welcome;
-        if has_panels {
-            refresh_comparison(&mut self.comparison, &self.cx);
-            if_loaded!(part::WORKBENCH, self.refresh_sheets());
-        }
-        let stages = Stages { stage: &self.stage, comparison: &self.comparison, surfaces: &self.surfaces };
-        self.screens.refresh(&stages, &mut self.cx);
+        refresh_comparison(&mut self.comparison, &self.cx);
+        if_loaded!(part::WORKBENCH, self.refresh_sheets());
+        self.refresh_screens();
         if self.host.is_some() {
-            if_loaded!(part::VIEWER, notify_host(&mut self.host, &self.cx));
+            notify_host(&mut self.host, &self.cx);
         }
-        if has_panels {
-            if_loaded!(part::PANELS, self.refresh_details());
-            on_demand!(part::VIEWER, refresh_guarantees(&mut self.cx.run, &self.cx.ui));
-        }
+        if_loaded!(part::PANELS, self.refresh_details());
+        refresh_guarantees(&mut self.cx.run, &self.cx.ui);
         self.announce_latest_event();
         self.update_timeline_end();
         self.run_commands();

@@ -84,11 +84,14 @@ impl App {
         match msg {
             Msg::Browser(BrowserMsg::KeyDown(event)) => self.on_key_down(&event),
             Msg::Browser(BrowserMsg::StageWheel(event)) => {
-                on_stage_wheel(&mut self.stage, &self.surfaces, &self.cx, &event);
+                on_demand!(part::VIEWER, on_stage_wheel(&mut self.stage, &self.surfaces, &self.cx, &event));
                 false
             }
             Msg::Stage(StageMsg::Pointer(pointer)) => {
-                let changed = on_stage_pointer(&mut self.stage, &self.surfaces, &mut self.cx, pointer);
+                let changed = on_demand!(
+                    part::VIEWER,
+                    on_stage_pointer(&mut self.stage, &self.surfaces, &mut self.cx, pointer)
+                );
                 if changed {
                     self.refresh_panels();
                 }
@@ -170,7 +173,7 @@ impl App {
                 ) {
                     self.cx.start_timer(Timer::SaveRun, SAVE_DEBOUNCE_MS);
                 }
-                if let Some(toast) = self.cx.run.update_playback(msg) {
+                if let Some(toast) = on_demand!(part::VIEWER, self.cx.run.update_playback(msg)) {
                     self.cx.show_toast(toast);
                 }
             }
@@ -178,6 +181,7 @@ impl App {
             Msg::Stage(StageMsg::Select(id)) => {
                 on_demand!(part::BOARD_TARGETS, targets::toggle(&mut self.stage, id))
             }
+            Msg::Welcome(msg) => update_welcome(&mut self.cx, msg),
             Msg::Window(WindowMsg::DismissToast) => self.cx.ui.toast = None,
             Msg::Window(WindowMsg::RetryDownload) => retry_download(&mut self.cx),
             Msg::Window(WindowMsg::SetFullscreen(fullscreen)) => set_fullscreen(&mut self.cx, fullscreen),
@@ -218,7 +222,6 @@ impl App {
             Msg::Ui(msg) => update_shell(&mut self.cx, msg),
             Msg::Share(ShareMsg::Open(tab)) => open_share_dialog(&mut self.share_info, &mut self.cx, tab),
             Msg::Share(ShareMsg::ExportPage) => export_page(&self.cx),
-            Msg::Welcome(msg) => update_welcome(&mut self.cx, msg),
             // Any other message belongs to a screen.
             _ => self.update_screen(msg),
         }
@@ -284,7 +287,7 @@ fn is_frequent_input(msg: &Msg) -> bool {
 fn closes_menu(msg: &Msg, menu: &Menu) -> bool {
     match (msg, menu) {
         (Msg::LoadParts(_) | Msg::Ui(UiMsg::SwitchMenu(_) | UiMsg::OpenFlyout(..)), _) => false,
-        // A scroll is reported a frame late, which can be after the click that has opened a menu.
+        // A host page's scroll is reported a frame late, which can be after the click that has opened a menu.
         (Msg::Browser(BrowserMsg::VisibilityChanged(_)), _) => false,
         (Msg::Setup(_), Menu::Setting(_)) | (Msg::Playback(_), Menu::Speed) => false,
         (Msg::Ui(_) | Msg::Browser(_) | Msg::OpenGalleryScenario(_) | Msg::OpenSystem { .. }, _) => true,

@@ -68,8 +68,7 @@ impl App {
         let Context { run, ui, dispatch, .. } = &self.cx;
         let session = run.session.as_ref();
         let body = if ui.mode == Mode::Welcome {
-            let stage = stage_view(run, ui, &self.stage, &self.surfaces.refs, dispatch);
-            home_page(run, ui, stage, self.view_live_caption(), dispatch)
+            home_page(&run.catalog, ui, None, dispatch)
         } else {
             on_demand!(part::VIEWER, self.view_run())
         };

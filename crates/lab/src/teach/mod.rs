@@ -1,4 +1,4 @@
-//! Guided runs: the [`first_screen`] that introduces a scenario, a [`story`] that plays at a pace the viewer
+//! Guided runs: a [`figure`] in somebody's notes, a [`story`] that plays at a pace the viewer
 //! can follow, a [`lesson`] with goals for the learner to reach, and a [`counterexample`] that explains a
 //! violation. In an [`exercise`], the learner writes the nodes' code. An [`explanation`] answers "Show why" for the
 //! user's own run.
@@ -8,7 +8,6 @@ pub mod counterexample;
 pub mod exercise;
 pub mod explanation;
 pub mod figure;
-pub mod first_screen;
 pub mod lesson;
 pub mod story;
 

@@ -579,9 +579,9 @@ fn a_run_in_the_workbench_starts_healthy() {
     let algorithms = registry::PATTERNS.iter().flat_map(registry::algorithms_of);
     let mut scenarios: Vec<Scenario> =
         algorithms.map(|algorithm| workbench_scenario(algorithm.pattern.id, algorithm.id)).collect();
-    let first_screens =
-        include_str!("../../../../web/starts.txt").lines().filter_map(|line| line.split_once(' '));
-    scenarios.extend(first_screens.map(|(_, id)| story(id)));
+    let home_stories =
+        include_str!("../../../../web/starts.txt").lines().filter_map(|line| line.split(' ').nth(1));
+    scenarios.extend(home_stories.map(story));
     for_each_in_parallel(scenarios, |scenario| {
         let mut experiment = Experiment::open_with(&scenario, Options::LIGHTWEIGHT).expect("valid");
         experiment.seek(quick_or_soak(6 * SECOND, scenario.duration.0));

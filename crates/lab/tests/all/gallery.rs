@@ -9,11 +9,11 @@ use std::path::PathBuf;
 
 use netsplit_lab::catalog::declarations::owned_catalog;
 use netsplit_lab::scenario::{self, Action, Duration, Scenario, Target};
-use netsplit_lab::teach::first_screen::FirstScreen;
+use netsplit_lab::teach::figure::{Block, Input, unmet_claims};
 use netsplit_lab::teach::story::{Lookahead, MomentTime};
 use netsplit_lab::{Experiment, default_scenario, gallery};
-use netsplit_testkit::sample;
 use netsplit_testkit::stories::run_to_end;
+use netsplit_testkit::{for_each_in_parallel, sample};
 
 fn golden_path() -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/golden.txt")
@@ -175,37 +175,28 @@ fn the_moments_of_a_story_occur_in_order() {
 }
 
 #[test]
-fn each_pattern_has_a_first_screen_whose_metric_reacts_to_its_button() {
+fn each_pattern_has_a_figure_on_the_home_page_whose_claims_are_true() {
+    let lines = include_str!("../../../../web/starts.txt").lines();
+    let starts: Vec<Vec<&str>> = lines.map(|line| line.split(' ').collect()).collect();
     let catalog = owned_catalog();
-    let mut patterns: Vec<&str> = Vec::new();
-    for entry in gallery() {
-        let scenario = scenario::read(entry.json, &catalog).expect("valid");
-        let Some(screen) = FirstScreen::from_scenario(&scenario) else { continue };
-        patterns.push(entry.pattern);
-        let texts = [&screen.label, &screen.button, &screen.hint];
-        assert!(texts.iter().all(|text| !text.is_empty()), "{}: {screen:?}", entry.id);
-        let mut experiment = Experiment::open(&scenario).expect("valid");
-        experiment.seek(3_000_000_000);
-        let before = experiment.time_series().recent_values(&screen.number, 10);
-        if experiment.inject(screen.fault.clone()).is_err() {
-            let Target::Node(node) = &screen.fault.target else { panic!("{}: {:?}", entry.id, screen.fault) };
-            let action =
-                Action { kind: screen.fault.kind.clone(), node: Some(node.clone()), ..Action::default() };
-            experiment
-                .edit()
-                .inject_action(action)
-                .unwrap_or_else(|problems| panic!("{}: {problems}", entry.id));
-        }
-        experiment.seek(6_000_000_000);
-        let after = experiment.time_series().recent_values(&screen.number, 30);
-        let mean = before.iter().sum::<f64>() / before.len() as f64;
-        let reacted = after.iter().any(|value| *value > 2.0 * mean + 1.0 || *value < 0.3 * mean);
-        assert!(reacted && before.len() > 5, "{}: {before:?}, then {after:?}", entry.id);
-    }
-    patterns.sort_unstable();
-    let mut expected: Vec<&str> = catalog.patterns.iter().map(|pattern| pattern.id.as_str()).collect();
-    expected.sort_unstable();
-    assert_eq!(patterns, expected);
+    assert!(catalog.patterns.iter().map(|pattern| &pattern.id).eq(starts.iter().map(|ids| ids[0])));
+    for_each_in_parallel(starts, |ids| {
+        let player = Block::parse(ids[1]).and_then(|block| block.open()).expect("a valid figure");
+        assert_eq!(player.run().document().system.pattern, ids[0]);
+        assert!(gallery::document(ids[2]).is_some(), "{ids:?}");
+        let unmet = unmet_claims(&player).expect("valid claims");
+        assert!(!player.figure().expect.is_empty() && unmet.is_empty(), "{ids:?}: {unmet}");
+    });
+}
+
+#[test]
+fn a_stored_first_screen_plays_as_a_figure() {
+    let block = Block::parse(include_str!("../released/one-primary.json"));
+    let mut player = block.and_then(|block| block.open()).expect("a valid figure");
+    assert!(player.caption().is_some_and(|line| line.text.starts_with("n1 goes on telling c1")));
+    assert_eq!(player.figure().numbers[0].of, "lag");
+    player.take(Input::Press(0)).expect("a valid fault");
+    assert_eq!(player.run().document().faults[0].kind, "partition");
 }
 
 #[test]

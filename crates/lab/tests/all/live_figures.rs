@@ -91,6 +91,13 @@ fn the_link_continues_the_readers_run() {
 }
 
 #[test]
+fn a_button_can_add_the_node_after_the_figures_last() {
+    let source =
+        "system: consistent_hashing\nfigure: {buttons: [{label: Add, action: {kind: add_node, node: n4}}]}";
+    assert_eq!(Block::parse(source).unwrap().scenario().unwrap().system.nodes, Some(3));
+}
+
+#[test]
 fn a_mistake_has_its_line_and_a_suggestion() {
     for (right, wrong, line, suggestion) in [
         ("single_leader", "single_leder", 1, "single_leader"),

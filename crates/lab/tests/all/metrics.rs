@@ -96,7 +96,8 @@ fn the_card_of_the_users_counts_waiting_requests_like_the_chart() {
     let pause = json!([{"at": "1s", "kind": "pause", "node": "api"}]);
     let experiment = run_to_end(&one_worker(&json!({"rate": 20, "timeout": "30s"}), &json!({}), &pause));
     let card = design_report(&experiment).expect("a design").parts[0].p99_ms.expect("waiting requests");
-    let chart = experiment.time_series().recent_values("p99", 1)[0];
+    let chart = experiment.time_series().charts().into_iter().find(|chart| chart.id == "latency");
+    let chart = *chart.expect("a chart").lines[1].1.iter().flatten().last().expect("a latency");
     assert!(card > 2500.0 && (card / chart - 1.0).abs() < 0.02, "{card} and {chart}");
 }
 

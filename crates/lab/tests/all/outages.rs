@@ -4,7 +4,6 @@ use netsplit_lab::Experiment;
 use netsplit_lab::batch::cap::CapAnalysis;
 use netsplit_lab::catalog::declarations::owned_catalog;
 use netsplit_lab::scenario::{self, Scenario};
-use netsplit_lab::teach::first_screen::FirstScreen;
 use netsplit_lab::teach::story::Lookahead;
 use netsplit_testkit::stories::{run_until, story};
 use serde_json::{Value, json};
@@ -71,22 +70,21 @@ fn the_cost_of_a_crash_is_the_outage_of_the_end_card() {
 }
 
 #[test]
-fn p99_stays_high_while_a_queue_grows_and_the_chart_agrees() {
-    let starts = include_str!("../../../../web/starts.txt");
-    let id = starts.lines().next().and_then(|line| line.split_once(' ')).expect("a first screen").1;
-    let scenario = story(id);
-    let screen = FirstScreen::from_scenario(&scenario).expect("a first screen");
+fn p99_stays_high_while_a_queue_grows() {
+    let scenario = story("six-servers");
+    let latencies = |experiment: &Experiment, count: usize| -> Vec<f64> {
+        let chart = experiment.time_series().charts().into_iter().find(|chart| chart.id == "latency");
+        let line: Vec<f64> = chart.expect("a chart").lines[1].1.iter().flatten().copied().collect();
+        line[line.len() - count..].to_vec()
+    };
     let mut experiment: Experiment = run_until(&scenario, 2);
-    let baseline = experiment.time_series().recent_values(&screen.number, 8).into_iter().fold(0.0, f64::max);
-    experiment.inject(screen.fault.clone()).expect("valid");
+    let baseline = latencies(&experiment, 8).into_iter().fold(0.0, f64::max);
+    let slowdown = scenario.figure.as_ref().and_then(|figure| figure.buttons[0].fault.clone());
+    experiment.inject(slowdown.expect("a fault")).expect("valid");
     while !experiment.advance(6 * SECOND, u64::MAX).done {}
-    let recent = experiment.time_series().recent_values(&screen.number, 35);
+    let recent = latencies(&experiment, 35);
     assert!(
         recent[0] > 2.0 * baseline && recent.windows(2).all(|pair| pair[1] > 0.8 * pair[0]),
         "{baseline}: {recent:?}"
     );
-    let chart =
-        experiment.time_series().charts().into_iter().find(|chart| chart.id == "latency").expect("a chart");
-    let line: Vec<f64> = chart.lines[1].1.iter().flatten().copied().collect();
-    assert!(line.ends_with(&recent));
 }

@@ -19,8 +19,7 @@ use crate::record::field_names;
 use crate::{Duration, limits};
 use serde_json::{Map, Value};
 
-/// The field of `lesson` that describes the scenario's *first screen*: a simplified introduction with one
-/// metric to watch and one button to press. `netsplit-lab` reads it; it is not part of [`Lesson`].
+/// The field of `lesson` in which older documents have their figure. It is not part of [`Lesson`].
 const FIRST_SCREEN_FIELD: &str = "first";
 /// The highest position in the course, for `number` (this lesson) and `after` (the lesson that it builds on).
 const MAX_LESSON_NUMBER: i64 = 1_000;

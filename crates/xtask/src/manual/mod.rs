@@ -3,7 +3,7 @@
 //! Until `layout` writes a page, its links start at the site's root, as in `/manual/links/`. A broken link fails the build.
 //!
 //! The declarations come from running the page's WebAssembly in Node.js, so the site needs no native build.
-//! `web/manual.js` adds the live cluster and the search, both of which are the app in a frame.
+//! `web/manual.js` adds the figures, and the search, which is the app in a frame.
 
 mod catalog;
 mod contents;

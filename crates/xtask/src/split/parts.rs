@@ -170,7 +170,7 @@ mod tests {
             ("web/onefile.js", &in_saved_page[..]),
             ("web/parts.js", &[LIBRARY, STYLES]),
             ("web/figure/app.js", &[FIGURE]),
-            ("web/boot.js", &[APP, VIEWER, STORIES_SUFFIX]),
+            ("web/boot.js", &[APP, FIGURE, VIEWER, STORIES_SUFFIX]),
             ("crates/protocols/src/systems.rs", &[DECLARATIONS]),
         ] {
             let source = std::fs::read_to_string(root().join(file)).unwrap();

@@ -26,7 +26,7 @@ pub fn page_frame(run: &Run, ui: &Ui, dispatch: &Callback<Intent>) -> El {
         Route::Gallery => Some(Destination::Explore),
         Route::Glossary(_) | Route::Work => None,
     };
-    // The home page's cluster is not the user's run, and the logo leads there.
+    // The home page has no run, and the logo leads there.
     // Under a problem, there may be only the run that the page has started with.
     let has_run = ui.mode != Mode::Welcome && !matches!(route, Route::Practice(_));
     let back = has_run.then(|| {

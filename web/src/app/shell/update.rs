@@ -92,10 +92,10 @@ pub fn update_shell(cx: &mut Context, msg: UiMsg) {
         UiMsg::EnterStoryMode => set_story_mode(cx, true),
         UiMsg::GoHome => go_home(cx),
 
-        // Focus the one node button that is in the tab order, or the map of a design.
+        // Focus the one node button that is in the tab order, the map of a design, or the tab of the home page's figure.
         UiMsg::SkipToStage => {
             browser::focus(
-                ":is(.home,.app:not(.design)) .nodes button:not([tabindex='-1']), .build-scroll, main[tabindex]",
+                ".live [aria-selected=true], .app:not(.design) .nodes button:not([tabindex='-1']), .build-scroll, main[tabindex]",
             );
         }
         UiMsg::SetLanguage(code) => switch_language(cx, code),

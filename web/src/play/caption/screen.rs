@@ -70,7 +70,7 @@ impl Screen for CaptionScreen {
     fn refresh(&mut self, _stages: &Stages<'_>, cx: &mut Context) {
         let (previous, previous_state) = (self.visible.take(), self.service.take());
         let previously_spoken = self.spoken.take();
-        let has_status = cx.ui.mode != Mode::Welcome && cx.ui.has_status_line();
+        let has_status = cx.ui.has_status_line();
         if !cx.ui.explains_live(&cx.run) {
             return;
         }

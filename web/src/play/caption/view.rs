@@ -27,8 +27,8 @@ pub fn caption(visible: &ShownCaption, cx: &Context) -> El {
     let (text, time) = visible.first_line(cx.run.panels.now);
     let time =
         time.map(|time| el("time").child(translate("caption-at", &[("time", format_time(time))])).child(" "));
-    // The home page has no settings, and a standing rule depends on several.
-    let has_setting = cx.ui.mode != Mode::Welcome && *kind != CaptionKind::Rule;
+    // A standing rule depends on several settings.
+    let has_setting = *kind != CaptionKind::Rule;
     let setting = statement.setting.as_ref().filter(|_| has_setting).map(|it| setting_link(it, cx));
     // The first line of a violation is not about the setting.
     let is_about_rule = *kind == CaptionKind::Violation && !statement.rule.is_empty();

@@ -95,8 +95,6 @@ pub struct FocusState {
     pub scroll_to_all: Option<&'static str>,
     /// Selectors for the parts of the screen that a low window has already scrolled to.
     pub revealed_parts: Vec<&'static str>,
-    /// The node that was clicked on the home page. Its menu opens once the workbench has drawn it.
-    pub clicked_node: Option<String>,
 }
 
 impl Context {

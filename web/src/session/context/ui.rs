@@ -59,6 +59,8 @@ pub struct Ui {
     pub resume_after_dialog: bool,
     /// The entries of the home page's Continue strip.
     pub bookmarks: Vec<Bookmark>,
+    /// The id of the pattern that the visitor has chosen on the home page, or empty.
+    pub home_pattern: &'static str,
 }
 
 impl Ui {
@@ -97,6 +99,7 @@ impl Ui {
             history_id: String::new(),
             resume_after_dialog: false,
             bookmarks: Vec::new(),
+            home_pattern: "",
         }
     }
 

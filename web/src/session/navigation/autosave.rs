@@ -77,7 +77,7 @@ pub(crate) fn follow_run(cx: &mut Context) {
     // This is `None` if the document has not changed.
     let previous = last_seen.filter(|it| !Rc::ptr_eq(it, &document));
     if previous_id != cx.ui.history_id {
-        // A new id with the same document keeps its edits, as when the home page's run opens in the workbench.
+        // A new id with the same document keeps its edits.
         cx.run.autosave.is_edited &= previous.is_none();
         on_run_opened(cx);
     } else if let Some(previous) = &previous {
@@ -90,8 +90,7 @@ pub(crate) fn follow_run(cx: &mut Context) {
             .history
             .owner()
             .is_some_and(|it| it.changed.is_some() && it.item_id != item_id(&cx.ui.history_id));
-    // The home page's run gets another id when it moves to the workbench.
-    if cx.ui.mode != Mode::Welcome && !has_left_item {
+    if !has_left_item {
         let changed = open_item(cx).and_then(|item| item.changed());
         cx.run.history.set_owner(Owner { item_id: item_id(&cx.ui.history_id).to_owned(), changed });
     }

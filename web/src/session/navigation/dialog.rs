@@ -3,7 +3,6 @@
 use super::history::{clear_run_url, save_run_to_history};
 use crate::session::context::Context;
 use crate::session::context::ui::Ui;
-use crate::session::intent::mode::Mode;
 use crate::session::intent::overlay::Dialog;
 use crate::session::intent::route::Route;
 use crate::session::run::model::Run;
@@ -18,9 +17,9 @@ pub fn close_route(cx: &Context) {
     show_run_title(cx);
 }
 
-/// Names the browser tab after the run, or after the site on the home page and while the title is hidden.
+/// Names the browser tab after the run, or after the site if there is none or its title is hidden.
 pub fn show_run_title(cx: &Context) {
-    let is_hidden = cx.ui.mode == Mode::Welcome || cx.run.screen_layout.neutral_title_id.is_some();
+    let is_hidden = cx.run.screen_layout.neutral_title_id.is_some();
     browser::set_title(if is_hidden { "" } else { &cx.run.scenario.title });
 }
 

@@ -36,9 +36,8 @@ pub fn edit_run(cx: &mut Context, mut msg: RunMsg) -> Option<usize> {
     if new_fault.is_some() && matches!(cx.ui.dialog, Some(Dialog::Faults(_))) {
         set_dialog(cx, None);
     }
-    // The home page has its own Undo button, and a lesson restarts the step instead.
-    if cx.ui.mode != Mode::Welcome
-        && cx.ui.lesson.is_none()
+    // A lesson restarts the step instead.
+    if cx.ui.lesson.is_none()
         && let Some(session) = &cx.run.session
         && let Some(fault) =
             new_fault.and_then(|index| fault_descriptions(session.experiment()).into_iter().nth(index))
@@ -116,10 +115,7 @@ pub fn on_run_changed(cx: &mut Context) -> bool {
         }
         let now = session.now();
         save_run_to_history(cx);
-        // The unedited welcome scenario needs no link of its own.
-        let untouched = cx.ui.mode == Mode::Welcome && !cx.run.history.can_step(HistoryStep::Undo);
-        let link = if untouched { browser::url_suffix() } else { share_link(cx, LinkTarget::Cursor) };
-        browser::set_crash_context(Some(link), now);
+        browser::set_crash_context(Some(share_link(cx, LinkTarget::Cursor)), now);
     }
     // A lesson does not show branches.
     let Some(name) = new_branch_name.filter(|_| cx.ui.lesson.is_none()) else { return false };

@@ -18,13 +18,10 @@ use crate::session::run::undo::UndoHistory;
 use crate::session::simulation::document::LinkTarget;
 use crate::ui::browser::{self, SavedRun};
 
-/// A history id with this prefix makes the reloaded app return to the home page.
-pub const WELCOME_HISTORY_PREFIX: &str = "first";
-
 /// The wall-clock time that restoring a cursor may take before the next frame is drawn.
 pub const SEEK_BUDGET_MS: f64 = 40.0;
 
-/// Returns whether the open run is saved. An embed belongs to its host, and the home page always starts over.
+/// Returns whether the open run is saved. An embed belongs to its host, and the home page has no run.
 pub(crate) fn keeps_history(cx: &Context) -> bool {
     matches!(cx.ui.mode, Mode::Workbench | Mode::Story)
 }

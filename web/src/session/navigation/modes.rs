@@ -6,7 +6,6 @@ use super::history::save_run_to_history;
 use super::story_link::opens_as_story;
 use crate::session::context::{Command, Context};
 use crate::session::intent::mode::Mode;
-use crate::ui::browser;
 
 /// Picks the mode for a scenario that is about to be opened from `link`. A lesson needs the workbench.
 pub fn choose_story_mode(cx: &mut Context, link: &str, scenario: &Scenario) {
@@ -35,6 +34,5 @@ pub fn set_story_mode(cx: &mut Context, story_mode: bool) {
 pub fn leave_welcome(cx: &mut Context) {
     if cx.ui.mode == Mode::Welcome {
         cx.ui.mode = Mode::Workbench;
-        cx.ui.history_id = browser::new_history_id();
     }
 }

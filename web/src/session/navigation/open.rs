@@ -8,6 +8,7 @@ use netsplit_lab::scenario::Scenario;
 use netsplit_lab::{gallery, workbench_scenario};
 use netsplit_on_demand::{on_demand, part};
 
+use super::bookmarks;
 use super::design::clears_canvas;
 use super::dialog::{set_dialog, show_run_title};
 use super::edit::{on_run_changed, reset_comparison, reset_for_new_branch};
@@ -15,13 +16,13 @@ use super::history::{SEEK_BUDGET_MS, begin_run, clear_run_url, save_position, sa
 use super::lesson::{begin_lesson_step, enter_lesson};
 use super::modes::{choose_story_mode, leave_welcome};
 use super::request::{self, OpenRequest};
-use super::{bookmarks, welcome_scenarios};
+use super::welcome_scenarios::start_of;
 use crate::session::context::{Command, Context};
 use crate::session::intent::mode::Mode;
 use crate::session::intent::overlay::{Dialog, Drawer, Tab, Toast};
 use crate::session::intent::selection::Selection;
 use crate::session::loading::parts::if_loaded;
-use crate::session::run::model::error_toast;
+use crate::session::run::model::{Run, error_toast};
 use crate::session::simulation::Session;
 use crate::session::simulation::narration::has_guided_steps;
 use crate::session::simulation::playback::PlayState;
@@ -229,25 +230,31 @@ pub fn go_home(cx: &mut Context) {
     cx.focus.pending_selector = Some(".brand");
 }
 
-/// Shows the home page in the current history entry.
+/// Shows the home page in the current history entry, and closes the run.
 pub fn return_to_welcome(cx: &mut Context) {
     save_position(cx);
     cx.ui.bookmarks = bookmarks::load();
-    cx.ui.mode = Mode::Welcome;
+    (cx.ui.mode, cx.ui.home_pattern, cx.ui.lesson) = (Mode::Welcome, "", None);
     (cx.ui.dialog, cx.ui.drawer, cx.ui.toast, cx.ui.presenting) = (None, Drawer::Closed, None, false);
-    let (pattern, _) = welcome_scenarios::first_visit();
-    open_welcome_scenario(cx, pattern);
+    begin_run(cx);
+    cx.run = Run::default();
+    cx.request(Command::RunOpened { has_new_cluster: true });
+    reset_for_new_branch(cx);
+    show_run_title(cx);
+    clear_run_url();
+    browser::set_crash_context(Some(String::new()), 0);
 }
 
-/// Opens and plays the welcome scenario of a pattern.
-pub fn open_welcome_scenario(cx: &mut Context, pattern: &str) {
-    match request::from_gallery(welcome_scenarios::for_pattern(pattern)) {
-        OpenRequest::Scenario(scenario) => {
-            let scenario = enter_lesson(cx, *scenario);
-            begin_run(cx);
-            open_playing(cx, scenario);
-            clear_run_url();
-        }
-        other => open_request(cx, other, ""),
+/// Leaves the home page for its story in the workbench.
+pub fn open_welcome_story(cx: &mut Context) {
+    let OpenRequest::Scenario(story) = request::from_gallery(start_of(cx.ui.home_pattern).story) else {
+        return;
+    };
+    // Back returns to the home page. Closing a page such as the gallery adds a history entry anyway.
+    if cx.ui.dialog.is_none() {
+        browser::push_run_url();
     }
+    leave_welcome(cx);
+    begin_run(cx);
+    open_scenario(cx, *story, PlayState::playing_if(cx.ui.dialog.is_none()));
 }

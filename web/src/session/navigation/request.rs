@@ -135,7 +135,13 @@ pub fn from_gallery(id: &str) -> OpenRequest {
 fn from_story(text: &str, id: &str) -> OpenRequest {
     awaiting(awaited_by_story(text)).unwrap_or_else(|| {
         let story = json::parse(text).ok().and_then(|document| validate(document, catalog()).ok());
-        story.map_or_else(|| from_json(text, id), |story| OpenRequest::Scenario(Box::new(story)))
+        story.map_or_else(
+            || from_json(text, id),
+            |story| {
+                // The `figure` section names nodes and settings, so it would forbid changing them.
+                OpenRequest::Scenario(Box::new(Scenario { figure: None, ..story }))
+            },
+        )
     })
 }
 

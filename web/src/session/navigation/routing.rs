@@ -10,9 +10,7 @@ use super::bookmarks;
 use super::code::is_exercise_url;
 use super::design::{BUILD_FRAGMENT, has_hidden_design, return_to_design};
 use super::dialog::set_dialog;
-use super::history::{
-    WELCOME_HISTORY_PREFIX, begin_run, continue_run, restore_moment, save_position, save_run_to_history,
-};
+use super::history::{begin_run, continue_run, restore_moment, save_position, save_run_to_history};
 use super::lesson::enter_lesson;
 use super::modes::{choose_story_mode, leave_welcome};
 use super::open::{open_paused, open_request, return_to_welcome, show_open_error};
@@ -85,15 +83,11 @@ pub fn on_url_changed(cx: &mut Context) {
 
 /// Returns whether the current history entry, whose URL ends in `suffix`, is the home page's.
 pub fn is_home_entry(suffix: &str) -> bool {
-    match browser::saved_run() {
-        Some(saved) => saved.history_id.starts_with(WELCOME_HISTORY_PREFIX),
-        None => {
-            !suffix.contains('#')
-                && !is_exercise_url(suffix)
-                && url_params::target(suffix) == UrlTarget::Nothing
-                && UrlOptions::parse(suffix, false).allow_welcome
-        }
-    }
+    browser::saved_run().is_none()
+        && !suffix.contains('#')
+        && !is_exercise_url(suffix)
+        && url_params::target(suffix) == UrlTarget::Nothing
+        && UrlOptions::parse(suffix, false).allow_welcome
 }
 
 /// Returns to the run of the current history entry.

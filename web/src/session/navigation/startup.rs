@@ -4,14 +4,15 @@ use netsplit_lab::scenario::Scenario;
 use netsplit_on_demand::part;
 
 use super::autosave::saved_key;
-use super::history::WELCOME_HISTORY_PREFIX;
 use super::lesson::first_scenario;
 use super::request::{self, FALLBACK_SYSTEM, OpenRequest, parts_for_request};
 use super::story_link::opens_as_story;
-use super::{recording, remote, welcome_scenarios};
+use super::welcome_scenarios::start_of;
+use super::{recording, remote};
 use crate::session::intent::mode::{Mode, UrlOptions};
 use crate::session::intent::route::Route;
 use crate::session::loading::systems;
+use crate::session::loading::words::parts_of_document;
 use crate::ui::browser::{self, iframe};
 
 /// Returns the scenario request from the URL or the history entry, and the mode to show it in.
@@ -23,10 +24,7 @@ pub fn initial_request() -> (OpenRequest, Mode) {
         other => other,
     };
     let options = UrlOptions::parse(&browser::url_suffix(), iframe::is_small());
-    // Switching the language on the home page saves the run, but must not open the workbench.
-    let returns_to_welcome =
-        browser::saved_run().is_some_and(|saved| saved.history_id.starts_with(WELCOME_HISTORY_PREFIX));
-    let mode = options.initial_mode(request != OpenRequest::Empty && !returns_to_welcome);
+    let mode = options.initial_mode(request != OpenRequest::Empty);
     let story_mode = mode == Mode::Workbench
         && matches!(&request, OpenRequest::Scenario(scenario) if opens_as_story(&link, scenario, &options));
     (request, if story_mode { Mode::Story } else { mode })
@@ -35,7 +33,7 @@ pub fn initial_request() -> (OpenRequest, Mode) {
 /// Returns the parts that the first screen needs. Once they have loaded, the answer may name more.
 pub fn initial_parts(request: &OpenRequest, mode: Mode) -> Vec<&'static str> {
     let mut required = match request {
-        OpenRequest::Empty if mode == Mode::Welcome => parts_for_request(&welcome_scenarios::first_request()),
+        _ if mode == Mode::Welcome => [parts_of_document(start_of("").story), vec![part::FIGURE]].concat(),
         OpenRequest::Scenario(_) | OpenRequest::Awaits(_) => {
             [parts_for_request(request), vec![part::VIEWER]].concat()
         }
@@ -59,13 +57,9 @@ pub fn initial_parts(request: &OpenRequest, mode: Mode) -> Vec<&'static str> {
 }
 
 /// Returns the scenario to run first. For a lesson, that is the scenario of its current step.
-pub fn initial_scenario(request: &OpenRequest, mode: Mode) -> Scenario {
+pub fn initial_scenario(request: &OpenRequest) -> Scenario {
     match request {
         OpenRequest::Scenario(scenario) => first_scenario(scenario),
-        OpenRequest::Empty if mode == Mode::Welcome => match welcome_scenarios::first_request() {
-            OpenRequest::Scenario(welcome) => *welcome,
-            _ => request::fallback_scenario(),
-        },
         _ => request::fallback_scenario(),
     }
 }

@@ -344,14 +344,13 @@ mod tests {
     }
 
     #[test]
-    fn election_after_the_welcome_action_is_slow_enough_to_follow() {
+    fn election_after_a_crash_is_slow_enough_to_follow() {
         let mut session = open_story("five-servers");
-        let screen =
-            netsplit_lab::teach::first_screen::FirstScreen::from_scenario(&session.experiment().scenario())
-                .expect("a welcome screen");
+        let crash =
+            session.scenario.figure.as_ref().and_then(|it| it.buttons[0].fault.clone()).expect("a fault");
         session.seek(2_000_000_000);
         finish_seek(&mut session);
-        session.inject(screen.fault).expect("valid fault");
+        session.inject(crash).expect("valid fault");
         session.refresh_lookahead();
         while session.needs_lookahead() {
             session.advance_lookahead(1.0, fake_clock());

@@ -16,7 +16,7 @@ thread_local! {
 }
 
 /// Loads the directory and the exercises that it counts, unless they are there. The workbench comes first, because
-/// the live cluster's button needs it. `done` learns whether the directory has loaded.
+/// every way out of the home page needs it. `done` learns whether the directory has loaded.
 pub fn load_directory(done: impl FnOnce(bool) + 'static) {
     let on_loaded = move |_| {
         IS_SETTLED.set(true);

@@ -1,12 +1,9 @@
-//! The home page: a live cluster with one metric and one suggested action, and the ways into the site.
+//! The home page: a live figure for each pattern, and the ways into the site.
 //!
-//! Clicking a node, or using a workbench shortcut, opens the workbench around the same run. `prerender` generates
-//! the static copy of the page that is visible while the app loads.
+//! The app has no run of its own here. `prerender` generates the static copy of the page that is visible while the app loads.
 
-mod action;
 pub mod directory;
-mod live;
-mod metric;
+pub mod live;
 #[cfg(test)]
 mod prerender;
 mod resume;
@@ -18,11 +15,10 @@ use crate::session::intent::FeatureMsg;
 
 #[derive(Clone, Debug)]
 pub(crate) enum WelcomeMsg {
-    RunAction,
-    /// Applies the fix that is offered after the action.
-    ApplyFix,
-    /// Plays the scenario for the pattern with this id.
-    OpenPattern(String),
+    /// Shows the figure for the pattern with this id.
+    OpenPattern(&'static str),
+    /// Continues the figure's run, which has this link, in the workbench.
+    OpenRun(String),
     /// Hides the Continue strip, and forgets its entries.
     DismissBookmarks,
 }

@@ -5,73 +5,50 @@
 
 use std::fmt::Write as _;
 
-use netsplit_lab::present::stage::stage_snapshot;
-use netsplit_lab::scenario::Scenario;
+use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::stage::svg::escape;
-use netsplit_lab::stage::{NodePlace, Options, Picture, Snapshot};
+use netsplit_lab::teach::figure::{Block, Canvas};
 use yew::prelude::*;
 use yew::virtual_dom::VNode;
 
 use super::view::home_page;
 use crate::session::context::ui::Ui;
-use crate::session::intent::mode::{Mode, UrlOptions};
-use crate::session::navigation::request::{self, OpenRequest};
-use crate::session::navigation::welcome_scenarios;
-use crate::session::run::model::Run;
-use crate::session::simulation::Session;
+use crate::session::intent::mode::UrlOptions;
+use crate::session::navigation::welcome_scenarios::start_of;
 use crate::ui::widgets::dom::{El, el, fragment};
 use crate::ui::widgets::shapes::shape_element;
 
 const UPDATE_COMMAND: &str = "NETSPLIT_DOCS=write cargo test -p netsplit-web --lib prerender";
 
-/// The stage's size in windows that are 1366 and 390 pixels wide, as `(class, width, height)`. `boot.css` shows one
+/// The picture's size in windows that are 1366 and 390 pixels wide, as `(class, width, height)`. `home.css` shows one
 /// of the pictures and scales it to the window.
-const STILL_SIZES: [(&str, f64, f64); 2] = [("wide", 576.0, 344.0), ("narrow", 364.0, 280.0)];
+const STILL_SIZES: [(&str, f64, f64); 2] = [("wide", 820.0, 306.0), ("narrow", 364.0, 262.0)];
 
-/// Draws the stage's first picture as SVG.
-fn static_stage(snapshot: &Snapshot) -> El {
+/// Draws the figure's first picture, with its caption and its button.
+fn still_figure() -> El {
+    let player = Block::parse(start_of("").story).and_then(|block| block.open()).expect("a valid figure");
     let drawing = |(class, width, height): (&'static str, f64, f64)| {
-        let mut options = Options::new(width, height);
-        (options.stacks, options.hides_board) = (true, true);
-        let picture = Picture::new(snapshot, &options);
+        let mut canvas = Canvas::default();
+        canvas.update(&player, width, height);
         el("svg")
             .class(class)
             .attr("viewBox", format!("0 0 {width} {height}"))
-            .children(picture.shapes().map(shape_element))
-            .children(picture.nodes.iter().filter_map(|node| node_marker(snapshot, node)))
+            .children(canvas.layers().iter().flat_map(|(_, shapes)| shapes).map(shape_element))
     };
-    el("div").class("stage").child(el("div").class("still").children(STILL_SIZES.map(drawing)))
-}
-
-/// Marks a node's center invisibly, so that a browser test can compare it with the app's.
-fn node_marker(snapshot: &Snapshot, node: &NodePlace) -> Option<El> {
-    let center = node.body.center();
-    let data = format!("M{:.0} {:.0}h2", center.x - 1.0, center.y);
-    Some(el("path").attr("data-name", &snapshot.actor(node.id)?.name).attr("d", data))
+    el("div")
+        .class("still")
+        .attr("slot", "still")
+        .attr("aria-hidden", true)
+        .children(STILL_SIZES.map(drawing))
+        .child(el("p").child(player.caption().unwrap_or_default().text))
+        .child(el("div").child(el("b").child(&player.figure().buttons[0].label)))
 }
 
 fn welcome_page() -> El {
-    let (_, id) = welcome_scenarios::first_visit();
-    let OpenRequest::Scenario(scenario) = request::from_gallery(id) else {
-        panic!("{id} is not in the gallery")
-    };
-    let mut session = Session::open(*scenario).expect("valid scenario");
-    session.playback.set_playing(true);
-    let mut run = Run::default();
-    run.scenario = Scenario::clone(&session.scenario).into();
-    run.frame = session.frame();
-    let snapshot = stage_snapshot(session.experiment(), &run.frame, session.scenario.board.as_deref(), &[]);
-    run.session = Some(session);
-    let mut ui = Ui::new(UrlOptions::parse("", false));
-    ui.mode = Mode::Welcome;
+    let ui = Ui::new(UrlOptions::parse("", false));
+    let page = home_page(catalog(), &ui, Some(still_figure()), &Callback::noop());
     // Nothing works until the app has loaded, so hide the page from the keyboard and screen readers.
-    el("div").class("boot first").attr("aria-hidden", true).bool_attr("inert", true).child(home_page(
-        &run,
-        &ui,
-        static_stage(&snapshot),
-        el("div").class("live-caption"),
-        &Callback::noop(),
-    ))
+    el("div").class("boot first").attr("aria-hidden", true).bool_attr("inert", true).child(page)
 }
 
 /// Serializes a virtual DOM node as HTML.

@@ -1,6 +1,6 @@
 //! Lays out the home page.
 //!
-//! The ids of its messages start with `home-`, or with `first-` for the live cluster and the questions.
+//! The ids of its messages start with `home-`, or with `first-` for the figure's card and the questions.
 
 use netsplit_lab::catalog::declarations::folder;
 use netsplit_lab::i18n::text::{raw_message, translate_count};
@@ -9,13 +9,12 @@ use netsplit_on_demand::part;
 use yew::prelude::*;
 
 use super::directory::directory;
-use super::live::live_cluster;
+use super::live::live_card;
 use super::resume::continue_strip;
 use crate::session::context::ui::Ui;
 use crate::session::intent::Intent;
 use crate::session::loading::parts::if_loaded;
 use crate::session::navigation::story_link::scenario_link;
-use crate::session::run::model::Run;
 use crate::session::save_status::refusal_notice;
 use crate::site::pages::directory::Section;
 use crate::site::top_bar::{DESTINATIONS, top_bar};
@@ -27,13 +26,13 @@ const NAMED_SYSTEMS: u64 = 4;
 /// The description of each of the [`DESTINATIONS`].
 const WAY_DESCRIPTIONS: [&str; 4] = ["home-learn", "home-explore", "home-build", "home-code"];
 
-/// Renders the home page around `stage` and its live `caption`.
-pub fn home_page(run: &Run, ui: &Ui, stage: El, caption: El, dispatch: &Callback<Intent>) -> El {
+/// Renders the home page. Only the prerendered one has a `still` picture of the figure.
+pub fn home_page(catalog: &Catalogue, ui: &Ui, still: Option<El>, dispatch: &Callback<Intent>) -> El {
     let hero = el("div")
         .class("hero home-column")
-        .child(pitch(&run.catalog))
+        .child(pitch(catalog))
         .child(common_questions(dispatch))
-        .child(live_cluster(run, ui, stage, caption, dispatch))
+        .child(live_card(catalog, ui, still, dispatch))
         .child(ways_in(dispatch));
     el("div")
         // The key keeps Yew from reusing these elements for the workbench.

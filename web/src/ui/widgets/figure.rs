@@ -5,8 +5,7 @@ use crate::ui::browser;
 
 /// Renders the figure with this YAML or JSON text. It starts again whenever the text changes.
 pub fn figure(source: &str) -> El {
-    // Native tests have no page.
-    if cfg!(target_arch = "wasm32") && !browser::element_exists("#figure-script") {
+    if !browser::element_exists("#figure-script") {
         load_script();
     }
     el("netsplit-figure").attr("source", source.to_owned())

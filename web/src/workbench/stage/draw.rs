@@ -12,10 +12,7 @@ use crate::session::intent::overlay::Menu;
 use crate::session::intent::selection::Selection;
 use crate::ui::browser;
 
-/// The height of the stage from which the home page shows the board, in CSS pixels.
-const MIN_WELCOME_HEIGHT_FOR_BOARD: f64 = 480.0;
-
-/// The same while a screen shortens the stage.
+/// The height from which a stage that a screen has shortened shows the board, in CSS pixels.
 const MIN_SHORTENED_HEIGHT_FOR_BOARD: f64 = 340.0;
 
 /// Returns `(size, pixel_ratio)`: the size for which a stage is laid out, and the number of device pixels
@@ -41,12 +38,11 @@ fn hides_board(stage: &StageState, surfaces: &Surfaces, cx: &Context) -> bool {
         _ if stage.board.fills_stage => true,
         _ if cx.run.screen_layout.large_room.is_some() => stage.board.hides_map(&cx.run, &cx.ui),
         _ if takes_turns(&cx.run, &cx.ui) => stage.board.is_in_front,
-        Mode::Welcome => surfaces.stage_size.1 >= MIN_WELCOME_HEIGHT_FOR_BOARD,
         Mode::Workbench if cx.run.screen_layout.shortens_stage => {
             !stage.board.is_folded && surfaces.stage_size.1 >= MIN_SHORTENED_HEIGHT_FOR_BOARD
         }
         Mode::Workbench => !stage.board.is_folded || cx.ui.narrates(&cx.run),
-        Mode::Story | Mode::Embed => true,
+        _ => true,
     };
     !has_room || cx.ui.sheet.is_some()
 }
@@ -83,10 +79,8 @@ fn update_overlay(stage: &mut StageState, surfaces: &Surfaces, cx: &Context, wal
     let overlay = &mut stage.overlay;
     overlay.wall_ms = wall_ms;
     let board = &stage.board;
-    let is_welcome = cx.ui.mode == Mode::Welcome;
     let narrates = cx.ui.narrates(&cx.run);
     overlay.shows_handles = cx.ui.options.editable && !narrates && !cx.ui.presenting;
-    overlay.framing.stacks = is_welcome;
     overlay.framing.follows_subjects =
         narrates && browser::is_phone() && cx.run.screen_layout.large_room.is_none();
     let has_tools =

@@ -28,7 +28,7 @@ pub fn captures_context_menu(cx: &Context, event: &Event) -> bool {
 fn context_menu_target(cx: &Context, event: &Event) -> Option<Element> {
     let target: Element = event.target()?.dyn_into().ok()?;
     let target = target.closest("[data-name],[data-box],canvas").ok()?;
-    target.filter(|_| has_menus(cx) && cx.ui.mode != Mode::Welcome)
+    target.filter(|_| has_menus(cx))
 }
 
 fn has_menus(cx: &Context) -> bool {
@@ -63,29 +63,14 @@ pub fn open_at_button(cx: &mut Context, hit: Hit) {
     open_beside(cx, hit, (rect.left() + half_width, rect.top() + rect.height() / 2.0), half_width + 8.0);
 }
 
-/// Opens the menu of the node that was clicked on the home page. The workbench must have positioned its buttons.
-pub fn open_for_clicked_node(cx: &mut Context) {
-    if let Some(name) = cx.focus.clicked_node.take()
-        && browser::focus(&format!(".nodes [data-name=\"{name}\"]"))
-    {
-        cx.dispatch.emit(StageMsg::Click(Hit::Node(name)).into());
-    }
-}
-
 /// Opens the menu beside a point in the window.
 pub fn open_at_point(cx: &mut Context, hit: Hit, x: f64, y: f64) {
     let clearance = if matches!(hit, Hit::Node(_)) { CLEARANCE } else { 8.0 };
     open_beside(cx, hit, (x, y), clearance);
 }
 
-/// Opens the menu. If the run cannot be changed, it opens the inspector instead. The home page opens the workbench first.
+/// Opens the menu. If the run cannot be changed, it opens the inspector instead.
 fn open_beside(cx: &mut Context, hit: Hit, (x, y): (f64, f64), clearance: f64) {
-    if cx.ui.mode == Mode::Welcome {
-        if let Hit::Node(name) = hit {
-            cx.focus.clicked_node = Some(name);
-        }
-        return cx.dispatch.emit(UiMsg::OpenWorkbench.into());
-    }
     if !has_menus(cx) {
         return cx.ui.inspect(cx.run.selection_of(&hit).unwrap_or_default());
     }

@@ -81,8 +81,6 @@ pub struct Surfaces {
     pub second_stage: StageCanvases,
     pub preview: StageCanvases,
 
-    /// The prerendered home page from `first.html`, until the app replaces it.
-    pub placeholder: Option<Element>,
     pub stage_size: (f64, f64),
     pub second_stage_size: (f64, f64),
     pub clock_size: (f64, f64),
@@ -104,7 +102,6 @@ impl Default for Surfaces {
             second_stage: StageCanvases::default(),
             preview: StageCanvases::default(),
 
-            placeholder: browser::document().query_selector(".boot.first").ok().flatten(),
             stage_size: (0.0, 0.0),
             second_stage_size: (0.0, 0.0),
             clock_size: (0.0, 0.0),
@@ -126,14 +123,6 @@ impl Surfaces {
     /// Returns the lower of the stage's two stacked canvases, or `None` before the first render.
     pub fn stage_canvas(&self) -> Option<HtmlCanvasElement> {
         self.refs.stage_lower.cast()
-    }
-
-    /// Removes the prerendered home page. If `first.js` made it visible, it has covered the app until the
-    /// stage was first drawn.
-    pub fn remove_placeholder(&mut self) {
-        if let Some(placeholder) = self.placeholder.take() {
-            placeholder.remove();
-        }
     }
 
     /// Picks up the elements that a render has replaced. Returns whether the stages' controls have changed.

@@ -35,7 +35,7 @@ pub fn captures_wheel(cx: &Context, event: &Event) -> bool {
     if target.is_some_and(|target| browser::is_inside(&target, ".dashboard")) {
         return false;
     }
-    let page_scrolls = matches!(cx.ui.mode, Mode::Embed | Mode::Welcome) || browser::is_low_window();
+    let page_scrolls = cx.ui.mode == Mode::Embed || browser::is_low_window();
     let owns_wheel = !page_scrolls && !iframe::host_owns_wheel();
     owns_wheel || event.dyn_ref::<WheelEvent>().is_some_and(|event| event.ctrl_key() || event.meta_key())
 }

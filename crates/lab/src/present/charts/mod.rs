@@ -133,29 +133,4 @@ impl TimeSeries<'_> {
     pub fn plots(&self) -> Vec<Plot> {
         series::plots(self.experiment)
     }
-
-    /// Returns the value of `metric` in each of the last `max_buckets` complete buckets before the cursor,
-    /// skipping buckets without a value.
-    ///
-    /// `metric` is the id of one of the algorithm's series, or "ok" for successful operations per second.
-    /// Any other id selects the p99 latency (ms).
-    pub fn recent_values(&self, metric: &str, max_buckets: usize) -> Vec<f64> {
-        let metrics = self.experiment.recorder.metrics();
-        let series =
-            self.experiment.instance().algorithm().series.iter().position(|series| series.id == metric);
-        let complete = (self.experiment.now() / metrics.bucket_width) as usize;
-        let value = |index: usize| {
-            if let Some(series) = series {
-                // Use the bucket's last sample.
-                let last = (index + 1) * SAMPLES_PER_BUCKET as usize - 1;
-                return *self.experiment.recorder.samples.get(last)?.values.get(series)?;
-            }
-            let bucket = metrics.buckets.get(index);
-            if metric == "ok" {
-                return Some(bucket.map_or(0, |bucket| bucket.ok) as f64 * 1e9 / metrics.bucket_width as f64);
-            }
-            self.experiment.recorder.p99(index..index + 1)
-        };
-        (complete.saturating_sub(max_buckets)..complete).filter_map(value).collect()
-    }
 }

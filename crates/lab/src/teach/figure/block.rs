@@ -4,7 +4,7 @@ use netsplit_scenario::validate::unknown_name;
 use netsplit_scenario::{Problem, Problems, Scenario, json};
 use serde_json::{Value, json};
 
-use super::calm::calm;
+use super::calm::{calm, with_few_nodes};
 use super::player::Player;
 use super::setup::Setup;
 use crate::catalog::declarations::algorithm_index;
@@ -12,6 +12,7 @@ use crate::catalog::gallery;
 use crate::catalog::import::{self, line_of};
 pub use crate::catalog::manifest::Note as Mistake;
 use crate::i18n::text::{problem_sentence, translate};
+use crate::present::narration::statement::capitalize;
 
 /// A longer text is refused unread.
 const MAX_BYTES: usize = 256 << 10;
@@ -90,9 +91,19 @@ impl<'a> Block<'a> {
             let ids: Vec<&str> = gallery::gallery().iter().map(|entry| entry.id).collect();
             return Err(Problems::one(unknown_name("unknown_name", STORY, "problem-a-story", id, &ids)));
         }
-        let scenario = import::read(self.source, &json::compact(&document))?;
+        let read = |document: &Value| import::read(self.source, &json::compact(document));
         // A saved document has a version, and runs as it was saved.
-        Ok(if document.get("version").is_some() { scenario } else { calm(scenario, &document) })
+        if document.get("version").is_some() {
+            return read(&document);
+        }
+        // The block may add a node that the usual cluster already has.
+        let scenario =
+            read(&document).or_else(|problems| match with_few_nodes(&document).map(|it| read(&it)) {
+                Some(Ok(scenario)) => Ok(scenario),
+                Some(Err(others)) if others.list.len() < problems.list.len() => Err(others),
+                _ => Err(problems),
+            })?;
+        Ok(calm(scenario, &document))
     }
 }
 
@@ -119,5 +130,7 @@ pub(super) fn describe(problem: &Problem) -> String {
     if !problem.accepted.is_empty() && problem.message.args.iter().all(|(name, _)| *name != "near") {
         text = translate("figure-expected", &[("problem", text), ("accepted", problem.accepted.clone())]);
     }
-    if problem.path.is_empty() { text } else { format!("{}: {text}", problem.path) }
+    // A message that quotes a name identifies its place without the path.
+    let has_name = problem.message.args.iter().any(|(name, _)| *name == "name");
+    if problem.path.is_empty() || has_name { capitalize(&text) } else { format!("{}: {text}", problem.path) }
 }

@@ -2,7 +2,7 @@
 //! between requests.
 
 use netsplit_scenario::{Distribution, Duration, Mode, Scenario, from_value, to_value};
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use crate::catalog::declarations::{capabilities_of, catalog};
 use crate::catalog::defaults::{default_scenario, hues_are_shards, with_start_fields, workbench_scenario};
@@ -59,6 +59,19 @@ pub(super) fn calm(scenario: Scenario, document: &Value) -> Scenario {
         }
     }
     scenario
+}
+
+/// Returns the document with a figure's number of nodes, unless it has a number of its own.
+pub(super) fn with_few_nodes(document: &Value) -> Option<Value> {
+    let mut system = match document.get("system")? {
+        Value::Object(fields) if !fields.contains_key("nodes") => document["system"].clone(),
+        name @ Value::String(_) => json!({"algorithm": name}),
+        _ => return None,
+    };
+    system["nodes"] = NODES.into();
+    let mut document = document.clone();
+    document["system"] = system;
+    Some(document)
 }
 
 /// Simplifies the workbench's scenario for the same system, except where the system has chosen its own values.

@@ -20,6 +20,8 @@ const DECADE: [f64; 6] = [1.0, 1.5, 2.0, 3.0, 5.0, 7.0];
 /// Unless the author gives its ends, a slider reaches this factor either way from the scenario's value.
 const REACH: f64 = 10.0;
 const MAX_NODES: f64 = 9.0;
+/// An option as short as "all" or "1" means nothing without the setting's name.
+const MAX_TERSE_CHARS: usize = 6;
 
 /// The input element for a control.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -88,7 +90,9 @@ impl Control {
             let own_label = control.labels.get(index).cloned();
             own_label.unwrap_or_else(|| option_name(value, &canonical[index], &setting, declaration))
         };
-        let has_words = declaration.is_some_and(|it| matches!(it.kind, ParamKind::Choice { .. }));
+        let options: Vec<_> = values.iter().enumerate().map(name).zip(values.iter().cloned()).collect();
+        let has_words = declaration.is_some_and(|it| matches!(it.kind, ParamKind::Choice { .. }))
+            && options.iter().all(|(name, _)| name.len() > MAX_TERSE_CHARS);
         Some(Self {
             label: Some(control.label.clone()).filter(|it| !it.is_empty()).unwrap_or_else(
                 || match &setting {
@@ -98,7 +102,7 @@ impl Control {
                 },
             ),
             shows_label: !control.label.is_empty() || !(has_words || setting == Setting::Algorithm),
-            options: values.iter().enumerate().map(name).zip(values.iter().cloned()).collect(),
+            options,
             initial: canonical.iter().position(is_current).unwrap_or(0),
             kind,
             setting,

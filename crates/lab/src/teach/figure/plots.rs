@@ -11,7 +11,7 @@ use super::player::Player;
 use crate::catalog::defaults::hues_are_shards;
 use crate::i18n::numbers::{format_duration, format_number};
 use crate::present::charts::Chart;
-use crate::present::spacetime::drawing::{Emphasis, Plot};
+use crate::present::spacetime::drawing::{AXIS_INTERVALS, Emphasis, Plot};
 use crate::present::spacetime::{MessageArrow, space_time};
 use crate::run::experiment::Experiment;
 
@@ -32,12 +32,26 @@ pub(super) fn find_chart(run: &Experiment, figure: &Figure) -> Result<Chart, Pro
     }
 }
 
+/// Smooths a rate. A figure has so few requests that most buckets are empty.
+fn average_over_a_second(chart: &mut Chart) {
+    let count = (1_000_000_000 / chart.bucket.max(1)).max(1) as usize;
+    for (_, values) in &mut chart.lines {
+        for last in (0..values.len()).rev() {
+            let window = &values[(last + 1).saturating_sub(count)..=last];
+            values[last] = values[last].map(|_| window.iter().flatten().sum::<f64>() / window.len() as f64);
+        }
+    }
+}
+
 /// Draws the chart up to the cursor. Returns its latest values in words.
 pub(super) fn draw_chart(drawing: &mut Drawing, player: &Player, (width, height): (f64, f64)) -> String {
     let run = player.run();
-    let Ok(chart) = find_chart(run, player.figure()) else { return String::new() };
-    let title =
-        if chart.unit.is_empty() { chart.label.clone() } else { format!("{} ({})", chart.label, chart.unit) };
+    let Ok(mut chart) = find_chart(run, player.figure()) else { return String::new() };
+    if chart.unit == "/s" {
+        average_over_a_second(&mut chart);
+    }
+    let has_unit = !chart.unit.is_empty() && chart.id != "throughput";
+    let title = if has_unit { format!("{} ({})", chart.label, chart.unit) } else { chart.label.clone() };
     let color = |index: usize| match index {
         1 if chart.is_failure_line(index) => Color::BAD,
         _ if chart.is_failure_line(index) => Color::WARNING,
@@ -87,7 +101,8 @@ pub(super) fn draw_chart(drawing: &mut Drawing, player: &Player, (width, height)
 /// Draws the latest events. The window moves on by half its length whenever the cursor reaches its end.
 pub(super) fn draw_diagram(drawing: &mut Drawing, player: &Player, (width, height): (f64, f64)) {
     let (run, parcels) = (player.run(), &player.parcels);
-    let usual = 8 * round_step((DIAGRAM_DELAYS * player.pace.delay) as f64, 8) as u64;
+    let step = round_step((DIAGRAM_DELAYS * player.pace.delay) as f64, AXIS_INTERVALS as usize);
+    let usual = AXIS_INTERVALS * step as u64;
     let length =
         run.document().view.window.map(|window| window.0).filter(|length| *length > 1).unwrap_or(usual);
     let start = (run.now() / (length / 2)).saturating_sub(1) * (length / 2);

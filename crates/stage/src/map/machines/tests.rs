@@ -63,9 +63,7 @@ fn a_small_cluster_shows_every_state_even_on_a_phone() {
 
 #[test]
 fn the_cards_keep_their_titles_in_a_phones_workbench() {
-    let mut options = Options::new(390.0, 240.0);
-    options.stacks = true;
-    let picture = Picture::new(&cluster(3, 2), &options);
+    let picture = Picture::new(&cluster(3, 2), &Options::new(390.0, 240.0));
     for name in ["node3", "node4", "node5", "node6"] {
         assert!(
             picture.shapes().any(|shape| matches!(&shape.figure, Figure::Text(.., text) if text == name)),

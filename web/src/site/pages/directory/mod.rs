@@ -34,7 +34,7 @@ pub fn view(section: Section, dispatch: &Callback<Intent>) -> Html {
     html! { <Directory {section} dispatch={dispatch.clone()} /> }
 }
 
-/// A component, so that a section is built once instead of whenever the live cluster refreshes.
+/// A component, so that a section is built once instead of whenever the page renders.
 #[component]
 fn Directory(Props { section, dispatch }: &Props) -> Html {
     match *section {

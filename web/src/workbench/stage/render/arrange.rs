@@ -20,8 +20,6 @@ pub struct Framing {
     pub hides_board: bool,
     /// Whether the board gets all the space.
     pub hides_map: bool,
-    /// Whether the board is always below the map.
-    pub stacks: bool,
     /// Whether a small stage shows only the map or only the board, if that holds the spotlight's subjects.
     pub follows_subjects: bool,
     /// Whether the board shows its buttons.
@@ -114,7 +112,6 @@ impl Renderer {
         options.spotlight = framing.spotlight.clone();
         options.hides_callout = framing.hides_callout;
         options.hides_board = framing.hides_board;
-        options.stacks = framing.stacks;
         options.follows_subjects = framing.follows_subjects;
         options.shared_areas = framing.shared_areas;
         options.panel = framing.panel;
@@ -131,14 +128,7 @@ impl Renderer {
     /// Lays out the picture if its snapshot or its options have changed. Returns whether it looks different.
     fn update_picture(&mut self, mut options: Options, framing: &Framing) -> bool {
         let space = |options: &Options| {
-            (
-                options.width,
-                options.height,
-                options.stacks,
-                options.map_share,
-                options.panel,
-                options.hides_map,
-            )
+            (options.width, options.height, options.map_share, options.panel, options.hides_map)
         };
         let keeps_split =
             framing.keeps_split && !self.needs_new_split && space(&options) == space(&self.options);

@@ -18,7 +18,7 @@ use crate::run::timeline::faults::FaultBlock;
 use crate::run::trace::NO_NODE;
 
 /// The number of intervals between the labels of the time axis.
-const AXIS_INTERVALS: u64 = 6;
+pub(crate) const AXIS_INTERVALS: u64 = 6;
 /// The space that a lane's name or a step's number needs.
 const LABEL_SPACE: f64 = 14.0;
 /// If lanes are closer together than this, only those with a name get a line.
