@@ -33,7 +33,7 @@ figure-run = In netsplit ausführen ↗
 ## Mistakes
 
 figure-expected = { $problem } (erwartet: { $accepted })
-figure-empty = der Block ist leer; er braucht mindestens ein System, etwa „system: raft“
+figure-empty = Der Block braucht mindestens ein System, in einer Zeile wie „system: raft“
 figure-too-long = Der Block ist länger als { $size } KiB
 figure-too-many-nodes = in eine Abbildung passen höchstens { $max } Server und Clients; nimm für einen größeren Cluster eine Einbettung
 figure-no-values = dieses Bedienelement braucht eine Liste von Werten in „to“ oder ein „min“, das kleiner als sein „max“ ist

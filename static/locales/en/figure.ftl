@@ -33,7 +33,7 @@ figure-run = Run this in netsplit ↗
 ## Mistakes
 
 figure-expected = { $problem } (expected: { $accepted })
-figure-empty = the block is empty; it needs at least a system, such as "system: raft"
+figure-empty = The block needs at least a system, in a line such as "system: raft"
 figure-too-long = The block is longer than { $size } KiB
 figure-too-many-nodes = a figure has room for { $max } servers and clients at most; use an embed for a larger cluster
 figure-no-values = this control needs a list of values in "to", or a "min" that is less than its "max"

@@ -33,7 +33,7 @@ figure-run = Ejecutar en netsplit ↗
 ## Mistakes
 
 figure-expected = { $problem } (se esperaba: { $accepted })
-figure-empty = el bloque está vacío; necesita al menos un sistema, como «system: raft»
+figure-empty = El bloque necesita al menos un sistema, en una línea como «system: raft»
 figure-too-long = El bloque ocupa más de { $size } KiB
 figure-too-many-nodes = en una figura caben como máximo { $max } servidores y clientes; usa una inserción para un clúster mayor
 figure-no-values = este control necesita una lista de valores en «to», o un «min» menor que su «max»

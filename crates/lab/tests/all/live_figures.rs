@@ -113,6 +113,7 @@ fn a_mistake_has_its_line_and_a_suggestion() {
             "{wrong}: line {found}: {text}"
         );
     }
+    assert!(first_mistake("system:raft").1.contains("\"system: raft\""));
     assert!(first_mistake("story: minority-leadr").1.contains("\"minority-leader\""));
     assert!(first_mistake("system: {algorithm: raft, nodes: 9}\nworkload: {clients: 90}").1.contains("60"));
 }

@@ -10,7 +10,6 @@ use super::model::{Moment, ShownCaption, next_caption};
 use super::view;
 use crate::session::context::{Context, Timer};
 use crate::session::intent::FeatureMsg;
-use crate::session::intent::mode::Mode;
 use crate::session::intent::overlay::Drawer;
 use crate::session::intent::selection::Selection;
 use crate::session::loading::{parts, systems};

@@ -4,12 +4,10 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, MouseEvent};
 
 use super::boxes;
-use super::model::{StageMsg, StageState};
+use super::model::StageState;
 use crate::session::context::Context;
-use crate::session::intent::mode::Mode;
 use crate::session::intent::overlay::{Anchor, FaultPage, Menu, OpenMenu};
 use crate::session::intent::selection::Hit;
-use crate::session::intent::ui::UiMsg;
 use crate::ui::browser;
 
 /// The room that a menu needs beside its target. With less on the right, it opens to the left (px).

@@ -102,6 +102,7 @@ pub(crate) fn parse_document(text: &str) -> Result<Option<Value>, Note> {
         Ok(documents) if documents.len() > 1 => Err(refusal("file-several-documents")),
         Ok(mut documents) => documents.pop().map(Some).ok_or_else(|| refusal("figure-empty")),
         Err(SyntaxError::Json) => Ok(None),
+        Err(_) if !text.contains(": ") || text.trim_start().starts_with("- ") => Err(refusal("figure-empty")),
         Err(SyntaxError::Yaml(note)) => Err(note),
     }
 }

@@ -14,7 +14,6 @@ use serde::{Deserialize, Serialize};
 use crate::present::charts::current::CurrentValues;
 use crate::present::presenter::presenter;
 use crate::run::experiment::Experiment;
-use crate::run::recording::recorder::SAMPLES_PER_BUCKET;
 
 /// The id of the chart with the p99 latency of successes and of failures.
 const LATENCY_BY_OUTCOME: &str = "latency_by_outcome";

@@ -38,8 +38,11 @@ impl<'a> Block<'a> {
             return Err(vec![Mistake { line: 1, text }]);
         }
         let source = source.strip_prefix('\u{feff}').unwrap_or(source);
+        let id = source.trim();
+        if !id.is_empty() && id.chars().all(|letter| letter.is_alphanumeric() || "-_".contains(letter)) {
+            return Ok(Self { source, document: json!({"system": id}) });
+        }
         match import::parse_document(source).map_err(|mistake| vec![mistake])? {
-            Some(Value::String(id)) => Ok(Self { source, document: json!({"system": id}) }),
             Some(document) => Ok(Self { source, document }),
             None => Err(mistakes(source, &import::read(source, source).err().unwrap_or_default())),
         }

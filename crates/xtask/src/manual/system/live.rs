@@ -7,8 +7,11 @@ use crate::manual::catalog::{Catalog, System, text};
 
 pub fn section(system: &System, catalog: &Catalog) -> String {
     let Some(links) = system.algorithms.iter().map(algorithm_link).collect::<Option<String>>() else {
-        return "<p>The nodes run your own code, so start in <a href=\"/#code\">the editor</a>.</p>\n"
-            .to_owned();
+        let links: String = system.algorithms.iter().map(editor_link).collect();
+        return format!(
+            "<p>The nodes run your own code. Choose a workload to open it in the editor.</p>\n\
+             <div class=\"algorithms\" data-unindexed>{links}</div>\n"
+        );
     };
     let picture =
         thumbnail(text(&system.algorithms[0]["introduction"]), &catalog.thumbnails).unwrap_or_default();
@@ -27,6 +30,12 @@ fn algorithm_link(algorithm: &Value) -> Option<String> {
     let example = algorithm["introduction"].as_str().map(|story| format!("story: {story}\n"));
     let source = escape(algorithm["figure"].as_str().or(example.as_deref())?).replace('\n', "&#10;");
     Some(format!("<a id=\"{id}\" href=\"#{id}\" title=\"{summary}\" data-figure=\"{source}\">{label}</a>"))
+}
+
+fn editor_link(algorithm: &Value) -> String {
+    let [id, label, summary] = ["id", "label", "summary"].map(|field| escape(text(&algorithm[field])));
+    let workload = id.trim_start_matches("code_").replace('_', "-");
+    format!("<a id=\"{id}\" href=\"/?workload={workload}\" title=\"{summary}\">{label}</a>")
 }
 
 fn thumbnail(id: &str, symbols: &str) -> Option<String> {
