@@ -7,7 +7,7 @@ import { slowTest } from './slow.mjs';
 import { SNIPPET_SANDBOX, ready, startServer, suite } from './support.mjs';
 
 const site = suite();
-const SYSTEMS = ['single_leader', 'single_leader', 'raft', 'raft', 'dynamo', 'two_phase_commit', 'crdt', 'consistent_hashing'];
+const SYSTEMS = ['single_leader', 'single_leader', 'raft', 'raft', 'dynamo', 'two_phase_commit', 'crdt_set', 'consistent_hashing'];
 const LINKS = SYSTEMS.map((system, seed) => linkTo({ version: 1, system, seed }));
 const CHAPTERS = {
   iframes: (url) => LINKS.map((link) =>

@@ -102,7 +102,7 @@ slowTest('Share gives a block with the chosen control, which plays in another pa
   await figureAt(page).getByRole('radiogroup').or(figureAt(page).getByRole('combobox')).waitFor();
   await page.getByRole('button', { name: 'Copy block' }).click();
   const [, source] = /^```netsplit\n(.*)```\n$/s.exec(await page.evaluate(() => navigator.clipboard.readText()));
-  assert.match(source, /set: replication/);
+  assert.match(source, /controls: \[replication\]/);
   errors.none();
   await moves(await showFigure(figureAt((await open(t, block(source))).page)));
 });

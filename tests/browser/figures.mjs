@@ -27,7 +27,7 @@ export const CHAPTER = [
   'system: raft\nfigure: {clickable: true, caption: true}',
   'system: dynamo',
   'system: two_phase_commit',
-  'system: crdt',
+  'system: crdt_set',
   'system: consistent_hashing',
 ];
 
@@ -63,7 +63,7 @@ export const pictureOf = (/** @type {Locator} */ figure) => figure.locator('svg[
 /** Scrolls to a figure, and waits for its picture. */
 export async function showFigure(/** @type {Locator} */ figure) {
   await figure.evaluate((element) => element.scrollIntoView({ block: 'center', behavior: 'instant' }));
-  await figure.locator('svg[viewBox]').first().waitFor();
+  await figure.locator('.picture svg[viewBox]').first().waitFor();
   return figure;
 }
 

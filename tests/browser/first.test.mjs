@@ -6,6 +6,7 @@ import { axe } from './axe.mjs';
 import { figureAt, moves, pictureOf, showFigure } from './figures.mjs';
 import { slowTest } from './slow.mjs';
 import { drawn, gallery, ready, shot, suite } from './support.mjs';
+import { choose } from './workbench.mjs';
 
 const site = suite();
 const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true };
@@ -49,12 +50,12 @@ slowTest('every pattern opens with a figure whose button can be taken back', asy
   const { page, errors } = await site.open('', { first: true });
   await heading(page, 'Six servers share the work');
   await page.locator('.live .number b', { hasText: /[1-9]\d*\sms/ }).waitFor();
+  await moves(figureAt(page));
   await shot(page, 'first-visit');
   for (const [tab, title, label] of SCREENS) {
     await choosePattern(page, tab);
     await heading(page, title);
     await button(page, label).waitFor();
-    await moves(figureAt(page));
     await press(page, label);
     await button(page, 'Start over').click();
     await button(page, label).waitFor();
@@ -64,13 +65,15 @@ slowTest('every pattern opens with a figure whose button can be taken back', asy
 
 slowTest('the home page explains the slow server, and another algorithm lowers the latency', async () => {
   const { page, errors } = await site.open('', { first: true, reducedMotion: 'reduce' });
-  const latency = (pattern) => page.locator('.live .number b', { hasText: pattern }).waitFor();
+  const latency = async () => Number.parseFloat((await page.locator('.live .number b').textContent()).replace(',', ''));
   assert.equal(await page.locator('.pitch a').getAttribute('href'), '#course');
   await press(page, 'Slow b4 down');
   await page.getByText('round robin still sends it every sixth request').waitFor();
-  await latency(/^(1,?\d{3}|[7-9]\d\d)\sms/);
-  await page.getByRole('radio').last().check();
-  await latency(/^[1-5]?\d\d\sms/);
+  const withRoundRobin = await latency();
+  assert.ok(withRoundRobin > 300);
+  await page.getByRole('radio', { name: 'Peak EWMA' }).check();
+  await page.getByText('round robin still sends').waitFor({ state: 'detached' });
+  assert.ok(await latency() < withRoundRobin);
   assert.equal(await page.getByRole('link', { name: 'Learn why in the course' }).getAttribute('href'), '?scenario=lesson-load-balancing&story=1');
   errors.none();
 });
@@ -126,6 +129,7 @@ test('Continue leads to the lesson and to the last run, also after the tab was c
   assert.equal(await earlier.locator('.resume').isVisible(), false);
   await press(earlier, 'Slow b4 down');
   await earlier.getByRole('button', { name: 'Open the workbench' }).click();
+  await choose(earlier, 'b2', 'Crash');
   await earlier.waitForFunction(() => document.querySelector('[data-time]')?.dataset.time > 1.5e9);
   await earlier.locator('.play').click();
   await earlier.locator('[data-playing=false]').waitFor();

@@ -53,7 +53,10 @@ impl Traffic {
             let pill = Rect::around(point(x, on_line.y.max(LABEL_HEIGHT / 2.0)), width, LABEL_HEIGHT);
             if *is_lost {
                 for dx in [-5.0, 5.0] {
-                    painter.line(vec![on_line.offset(-dx, -5.0), on_line.offset(dx, 5.0)], Color::BAD.stroke(2.0));
+                    painter.line(
+                        vec![on_line.offset(-dx, -5.0), on_line.offset(dx, 5.0)],
+                        Color::BAD.stroke(2.0),
+                    );
                 }
             } else if value.is_empty() {
                 painter.message(on_line.step(direction, 0.0, LANE_OFFSET), &message.kind);

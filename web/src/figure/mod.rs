@@ -20,7 +20,7 @@ use replies::OpenFigure;
 
 thread_local! {
     /// The open figures, by the ids that the script has given them.
-    static FIGURES: RefCell<Map<u64, OpenFigure>> = RefCell::new(Map::new());
+    static FIGURES: RefCell<Map<u64, OpenFigure>> = const { RefCell::new(Map::new()) };
 }
 
 /// Answers one request.

@@ -8,10 +8,10 @@ use std::fmt::Write as _;
 use std::path::PathBuf;
 
 use netsplit_lab::catalog::declarations::owned_catalog;
-use netsplit_lab::scenario::{self, Action, Duration, Scenario, Target};
+use netsplit_lab::scenario::{self, Duration, Scenario};
 use netsplit_lab::teach::figure::{Block, Input, unmet_claims};
 use netsplit_lab::teach::story::{Lookahead, MomentTime};
-use netsplit_lab::{Experiment, default_scenario, gallery};
+use netsplit_lab::{default_scenario, gallery};
 use netsplit_testkit::stories::run_to_end;
 use netsplit_testkit::{for_each_in_parallel, sample};
 

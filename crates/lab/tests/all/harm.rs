@@ -213,7 +213,10 @@ fn a_fault_is_not_the_cause_of_timeouts_that_another_causes_alone() {
         "faults": [{"at": "2s", "kind": "slow", "node": "b2", "factor": 10, "for": "8s"},
             {"at": "6s", "kind": "crash", "node": "b1", "for": "3s"}]});
     let explanation = ask(&document, &Question::Worst, 15).to_string();
-    assert!(!explanation.contains("is not needed") && explanation.contains("b2 takes 10 times"), "{explanation}");
+    assert!(
+        !explanation.contains("is not needed") && explanation.contains("b2 takes 10 times"),
+        "{explanation}"
+    );
 }
 
 #[test]

@@ -24,9 +24,7 @@ fn raft(nodes: u32) -> Snapshot {
 }
 
 fn draw(snapshot: &Snapshot, (width, height): (f64, f64)) -> Picture {
-    let mut options = Options::new(width, height);
-    options.stacks = true;
-    Picture::new(snapshot, &options)
+    Picture::new(snapshot, &Options::new(width, height))
 }
 
 fn server_centers(picture: &Picture) -> Vec<Point> {

@@ -57,9 +57,9 @@ fn the_home_page_draws_the_queue_of_a_slow_server_without_a_board() {
     let snapshot = stage_snapshot(&run, &run.frame(), None, &[]);
     let queued = snapshot.actors.iter().find(|actor| actor.name == "b4").expect("a backend").queued as usize;
     assert!(queued > 5);
-    for (width, height) in [(576.0, 344.0), (364.0, 280.0)] {
+    for (width, height) in [(820.0, 306.0), (364.0, 264.0)] {
         let mut options = Options::new(width, height);
-        (options.stacks, options.hides_board) = (true, true);
+        options.hides_board = true;
         let picture = Picture::new(&snapshot, &options);
         let has_queue = picture
             .map

@@ -22,7 +22,7 @@ const UPDATE_COMMAND: &str = "NETSPLIT_DOCS=write cargo test -p netsplit-web --l
 
 /// The picture's size in windows that are 1366 and 390 pixels wide, as `(class, width, height)`. `home.css` shows one
 /// of the pictures and scales it to the window.
-const STILL_SIZES: [(&str, f64, f64); 2] = [("wide", 820.0, 306.0), ("narrow", 364.0, 262.0)];
+const STILL_SIZES: [(&str, f64, f64); 2] = [("wide", 820.0, 306.0), ("narrow", 364.0, 264.0)];
 
 /// Draws the figure's first picture, with its caption and its button.
 fn still_figure() -> El {

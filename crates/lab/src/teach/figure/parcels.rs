@@ -109,7 +109,11 @@ impl Parcels {
                 let Event::Invoke(Call::Write { key, value }) = latest.entry else { return None };
                 let _names = run.use_names();
                 // A short text has more room to move between the nodes.
-                let key = if run.document().workload.keys > 1 { names::format_key(key) + " = " } else { String::new() };
+                let key = if run.document().workload.keys > 1 {
+                    names::format_key(key) + " = "
+                } else {
+                    String::new()
+                };
                 return (value != Call::DELETED).then(|| key + &names::format_value(value));
             }
             let is_relay = record.kind == Kind::Synced
