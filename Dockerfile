@@ -4,9 +4,13 @@
 #   docker run --rm --init -p 8080:8080 netsplit          then open http://localhost:8080/
 #   docker run --rm --init netsplit run gallery:no-quorum
 
-FROM rust:1.95-slim-trixie AS build
+FROM node:26-trixie-slim AS node
+
+FROM rust:1.100-slim-trixie AS build
+# Debian's Node.js is too old.
+COPY --from=node /usr/local/ /usr/local/
 RUN apt-get update \
- && apt-get install -y --no-install-recommends nodejs npm \
+ && apt-get install -y --no-install-recommends libatomic1 \
  && rustup target add wasm32-unknown-unknown
 WORKDIR /netsplit
 COPY . .

@@ -12,7 +12,7 @@ permissions:
 
 env:
   # Pinned, so that a new Rust release cannot break the build. Keep it in step with `rust-version` in Cargo.toml.
-  RUST_VERSION: 1.95.0
+  RUST_VERSION: 1.100.1
   # The manual's installation commands name this address.
   NETSPLIT_REPOSITORY: ${{ github.server_url }}/${{ github.repository }}
 
@@ -49,7 +49,7 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with:
-          node-version: 22
+          node-version: 26
       - name: Rust
         run: |
           rustup toolchain install "$RUST_VERSION" --profile minimal --component rustfmt,clippy --target wasm32-unknown-unknown
@@ -106,7 +106,7 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with:
-          node-version: 22
+          node-version: 26
       - name: Rust
         run: |
           rustup toolchain install "$RUST_VERSION" --profile minimal

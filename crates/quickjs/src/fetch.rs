@@ -59,7 +59,7 @@ fn install(folder: &Path) -> io::Result<()> {
 fn read_verified(path: &Path) -> Result<Vec<u8>, FetchError> {
     let bad_file = |cause: String| FetchError::BadFile(format!("{}: {cause}", path.display()));
     let bytes = fs::read(path).map_err(|error| bad_file(error.to_string()))?;
-    let checksum = format!("{:x}", Sha256::digest(&bytes));
+    let checksum: String = Sha256::digest(&bytes).iter().map(|byte| format!("{byte:02x}")).collect();
     if checksum != SHA_256 {
         return Err(bad_file(format!(
             "the SHA-256 checksum is {checksum}, but QuickJS is pinned to {SHA_256}"

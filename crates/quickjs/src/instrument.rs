@@ -8,6 +8,8 @@
 
 use std::collections::BTreeSet;
 
+use std::ops::Range;
+
 use wasm_encoder::{
     CodeSection, ConstExpr, Encode, ExportKind, ExportSection, FunctionSection, GlobalType, InstructionSink,
     Module, RawSection, ValType,
@@ -70,7 +72,7 @@ pub(crate) fn instrument(engine: &[u8]) -> Result<Module> {
             }
             Payload::ExportSection(exports) => _ = module.section(&export_section(exports)?),
             Payload::CodeSectionStart { .. } => _ = module.section(&functions.code_section(engine)?),
-            _ => _ = module.section(&RawSection { id, data: &engine[range] }),
+            _ => _ = module.section(&RawSection { id, data: &engine[span(range)] }),
         }
     }
     Ok(module)
@@ -80,7 +82,7 @@ pub(crate) fn instrument(engine: &[u8]) -> Result<Module> {
 fn extend_section<T>(engine: &[u8], section: &SectionLimited<T>, items: &[Vec<u8>]) -> Vec<u8> {
     let mut data = Vec::new();
     (section.count() + items.len() as u32).encode(&mut data);
-    data.extend(&engine[section.original_position()..section.range().end]);
+    data.extend(&engine[span(section.original_position()..section.range().end)]);
     data.extend(items.concat());
     data
 }
@@ -187,8 +189,8 @@ impl<'a> Functions<'a> {
         use Operator::*;
         let index_of = |helper: Helper| (self.imports.len() + self.bodies.len()) as u32 + helper as u32;
         let mut operators = body.get_operators_reader()?;
-        let mut output = engine[body.range().start..operators.original_position()].to_vec();
-        let entry_fuel = (body.range().len() / CODE_BYTES_PER_FUEL).min(MAX_ENTRY_FUEL);
+        let mut output = engine[span(body.range().start..operators.original_position())].to_vec();
+        let entry_fuel = (span(body.range()).len() / CODE_BYTES_PER_FUEL).min(MAX_ENTRY_FUEL);
         if entry_fuel > 0 {
             limits::charge(&mut InstructionSink::new(&mut output), entry_fuel as i32);
         }
@@ -206,7 +208,7 @@ impl<'a> Functions<'a> {
             match operator {
                 MemorySize { .. } => _ = before.global_get(PAGES),
                 MemoryGrow { .. } => _ = before.call(index_of(Helper::Grow)),
-                _ => output.extend(&engine[start..operators.original_position()]),
+                _ => output.extend(&engine[span(start..operators.original_position())]),
             }
             let after = &mut InstructionSink::new(&mut output);
             match operator {
@@ -268,4 +270,9 @@ fn direct_callees(body: &FunctionBody) -> Result<BTreeSet<u32>> {
         }
     }
     Ok(callees)
+}
+
+/// Converts a range of file offsets to one that indexes the file's bytes.
+fn span(offsets: Range<u64>) -> Range<usize> {
+    offsets.start as usize..offsets.end as usize
 }

@@ -4,7 +4,7 @@
 //! globals to find out which limit it was.
 
 use wasm_encoder::ValType::{F32, F64, I32};
-use wasm_encoder::{BlockType, Function, InstructionSink, MemArg, ValType};
+use wasm_encoder::{BlockType, Function, InstructionSink, MemArg, MemArgTarget, ValType};
 
 /// The export names of the added globals, which follow the module's stack pointer. The host initializes them.
 pub(crate) const GLOBALS: [&str; 5] = ["fuel", "depth", "pages", "max_pages", "rejections"];
@@ -139,5 +139,5 @@ fn record_rejection(code: &mut InstructionSink, malloc: u32) {
 }
 
 fn at_offset(offset: u32) -> MemArg {
-    MemArg { offset: offset.into(), align: 0, memory_index: 0 }
+    MemArg { offset: offset.into(), align: 0, target: MemArgTarget::Memory(0), ordering: None }
 }

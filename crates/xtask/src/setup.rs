@@ -14,8 +14,7 @@ use crate::workspace::{root, target_dir};
 const FONTS_PACKAGE: &str = "fonts-liberation";
 /// The folder whose npm lock file pins the version of wasm-opt.
 const WASM_OPT_FOLDER: &str = "crates/xtask/npm";
-const NODE_REQUIRED: &str =
-    "Node.js 20.19 or later is required, with npm. Install it from https://nodejs.org";
+const NODE_REQUIRED: &str = "Node.js 26 or later is required, with npm. Install it from https://nodejs.org";
 
 /// Adds the WebAssembly target to the active Rust toolchain, if it is missing.
 pub fn ensure_wasm_target() -> Result {

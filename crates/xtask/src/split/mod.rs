@@ -82,7 +82,7 @@ pub fn split(finished: &[u8], linked: &[u8], parts: &Parts) -> Result<Output> {
         let constants = contents.symbols.iter().map(|&symbol| relocations.constant(symbol));
         mentioned_ids.insert(name.clone(), constants.flat_map(possible_ids).collect());
         for &function in &contents.functions {
-            let size = module.body(function).map_or(0, |body| body.range().len());
+            let size = module.body(function).map_or(0, |body| body.as_bytes().len());
             let _ = writeln!(listing, "{name:<18} {size:>7} {:#}", demangle(module.name(function)));
         }
     }

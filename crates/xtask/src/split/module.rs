@@ -40,7 +40,7 @@ pub struct DataSegment<'a> {
     pub address: u32,
     pub bytes: &'a [u8],
     /// The position of `bytes` in the module's file.
-    pub file_offset: usize,
+    pub file_offset: u64,
 }
 
 impl<'a> Module<'a> {
@@ -203,7 +203,7 @@ impl<'a> Module<'a> {
         self.data.push(DataSegment {
             address: constant_offset(&offset_expr)?,
             bytes: segment.data,
-            file_offset: segment.range.end - segment.data.len(),
+            file_offset: segment.range.end - segment.data.len() as u64,
         });
         Ok(())
     }

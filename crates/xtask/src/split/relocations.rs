@@ -48,7 +48,7 @@ impl<'a> Relocations<'a> {
         let tables = Tables::read(linked).map_err(parse_error)?;
         let constants = tables.constants_segment.ok_or("the module was linked without `--emit-relocs`")?;
         let pointers = tables.pointers_by_offset(&module);
-        let pointers_in = |range: Range<usize>| pointers.range(range).map(|(_, pointer)| *pointer);
+        let pointers_in = |range: Range<u64>| pointers.range(range).map(|(_, pointer)| *pointer);
 
         let mut symbols = Vec::new();
         for info in &tables.symbols {
@@ -58,7 +58,8 @@ impl<'a> Relocations<'a> {
                 && let Some(segment) = module.data.get(place.index as usize)
             {
                 let (start, end) = (place.offset as usize, (place.offset + place.size) as usize);
-                symbol.pointers.extend(pointers_in(segment.file_offset + start..segment.file_offset + end));
+                let offset = segment.file_offset + u64::from(place.offset);
+                symbol.pointers.extend(pointers_in(offset..offset + u64::from(place.size)));
                 symbol.range = if place.index as usize == constants { start..end } else { 0..0 };
             }
             symbols.push(symbol);
@@ -92,7 +93,7 @@ struct Tables<'a> {
     symbols: Vec<SymbolInfo<'a>>,
     constants_segment: Option<usize>,
     /// Each relocation, with the file offset of the bytes that it describes.
-    relocations: Vec<(usize, RelocationEntry)>,
+    relocations: Vec<(u64, RelocationEntry)>,
 }
 
 impl<'a> Tables<'a> {
@@ -111,7 +112,7 @@ impl<'a> Tables<'a> {
                     let start = section_starts[relocations.section_index() as usize];
                     for entry in relocations.entries() {
                         let entry = entry?;
-                        tables.relocations.push((start + entry.offset as usize, entry));
+                        tables.relocations.push((start + u64::from(entry.offset), entry));
                     }
                 }
                 _ => {}
@@ -132,7 +133,7 @@ impl<'a> Tables<'a> {
         Ok(())
     }
 
-    fn pointers_by_offset(&self, module: &Module) -> BTreeMap<usize, Pointer> {
+    fn pointers_by_offset(&self, module: &Module) -> BTreeMap<u64, Pointer> {
         use RelocationType::{MemoryAddrI32, MemoryAddrLeb, MemoryAddrSleb, TableIndexI32, TableIndexSleb};
         let slots: BTreeMap<u32, u32> =
             module.slots.iter().map(|(slot, function)| (*function, *slot)).collect();
@@ -156,7 +157,7 @@ pub fn without_relocations(linked: &[u8]) -> Result<Vec<u8>> {
         if let Some((id, range)) =
             payload.as_section().filter(|_| name != "linking" && !name.starts_with("reloc."))
         {
-            output.section(&RawSection { id, data: &linked[range] });
+            output.section(&RawSection { id, data: &linked[range.start as usize..range.end as usize] });
         }
     }
     Ok(output.finish())
