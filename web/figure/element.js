@@ -62,6 +62,8 @@ export class NetsplitFigure extends HTMLElement {
   #isPaused = reducedMotion.matches;
   /** Whether the figure shows a picture or a notice, and not only its empty frame. */
   #hasContent = false;
+  /** Whether that content is worth printing: a notice, a still picture, or what the reader has chosen to see. */
+  #isPrintable = false;
   #isAsking = false;
   #needsFrame = false;
   #lastTime = 0;
@@ -155,16 +157,16 @@ export class NetsplitFigure extends HTMLElement {
     this.#frame.dataset.theme = theme === 'light' || theme === 'dark' ? theme : hostTheme(this);
   }
 
-  /** Draws the figure at once if it has no picture yet. This blocks the page, so it is only for printing. */
+  /** Draws the figure's still picture at once, unless the reader has used it. This blocks the page, so it is only for printing. */
   drawNow(/** @type {Engine} */ engine) {
-    if (this.#hasContent || this.#loadedSource === null) return;
+    if (this.#isPrintable || this.#loadedSource === null) return;
     engine.openNow(this.#loadedSource, (opened, ask) => {
       const view = this.#show(opened);
       if (!view) return;
       const { clientWidth: width, clientHeight: height } = view.picture;
       const size = width > 0 ? { width, height } : HIDDEN_SIZE;
-      view.show(ask({ type: 'frame', id: 0, seconds: 0, skips: true, ...size }), { ...size, fades: false, hasInput: false });
-      this.#hasContent = true;
+      view.show(ask({ type: 'frame', id: 0, seconds: 0, skips: true, poses: true, ...size }), { ...size, fades: false, hasInput: false });
+      this.#hasContent = this.#isPrintable = true;
       // The view that a run in the worker is about to update is no longer the one in the page.
       if (this.#run) this.#open();
     });
@@ -182,7 +184,7 @@ export class NetsplitFigure extends HTMLElement {
   #reload() {
     if (!figures.has(this)) return;
     this.#close();
-    this.#hasContent = false;
+    this.#hasContent = this.#isPrintable = false;
     this.#frame.lang = this.language;
     this.#frame.className = '';
     this.#frame.replaceChildren(element('slot', { name: 'still' }, element('p', { class: 'loading' }, this.#texts.loading)));
@@ -201,6 +203,7 @@ export class NetsplitFigure extends HTMLElement {
       const source = await this.#loading ?? '';
       const opened = await this.#ask(run, { type: 'open', source });
       if (!opened) return;
+      this.#isPrintable = false;
       this.#view = this.#show(opened);
       if (!this.#view) return;
       this.#resizes.observe(this.#view.picture);
@@ -267,7 +270,7 @@ export class NetsplitFigure extends HTMLElement {
   }
 
   #notice(/** @type {string} */ heading, /** @type {Node[]} */ contents) {
-    this.#hasContent = true;
+    this.#hasContent = this.#isPrintable = true;
     this.#frame.className = 'notice';
     this.#frame.setAttribute('aria-label', heading);
     this.#frame.replaceChildren(element('b', {}, heading), ...contents);
@@ -279,6 +282,8 @@ export class NetsplitFigure extends HTMLElement {
     const last = this.#inputs.at(-1);
     if (input.type === 'choose' && last?.type === 'choose' && last.control === input.control) this.#inputs.pop();
     this.#inputs.push(input);
+    this.#isPrintable = true;
+    this.#view?.withdrawAnnouncement();
     if (!reducedMotion.matches) this.#setPaused(false);
     this.#announcements.forEach(clearTimeout);
     this.#announcements = ANNOUNCEMENT_DELAYS.map((delay) => setTimeout(() => this.#view?.announce(), delay));
@@ -288,6 +293,7 @@ export class NetsplitFigure extends HTMLElement {
   #setPaused(/** @type {boolean} */ isPaused) {
     if (isPaused === this.#isPaused) return;
     this.#isPaused = isPaused;
+    this.#isPrintable ||= isPaused;
     this.#view?.showPlaying(!isPaused);
     this.#schedule();
     // This brings the link up to date.

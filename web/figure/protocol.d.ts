@@ -7,8 +7,8 @@ export type Input =
   | { type: 'click'; node: number }
   | { type: 'start-over' };
 
-/** Asks for a picture of this size, after playing `seconds` or after it `skips` to the most telling moment. */
-export type FrameRequest = (Input | { type: 'frame' }) & { seconds: number; width: number; height: number; skips: boolean };
+/** Asks for a picture of this size, after playing `seconds` or after it `skips` to the most telling moment. One that `poses` presses a button first. */
+export type FrameRequest = (Input | { type: 'frame' }) & { seconds: number; width: number; height: number; skips: boolean; poses?: boolean };
 
 /** With `untilInput`, `needs` leaves out the parts that can wait until the reader does something. */
 export type Request = { id: number } & (FrameRequest | { type: 'needs' | 'open'; source: string; untilInput?: boolean } | { type: 'close' });

@@ -47,7 +47,7 @@ export class View {
     if (!context.isApp) Object.assign(this.#open, { target: '_blank', rel: 'noopener', ariaLabel: texts['open-label'] });
 
     this.#buttons = outline.buttons.map((label, button) => {
-      const node = element('button', { type: 'button', class: 'action' }, element('span', {}, label), element('span', {}, texts['start-over']));
+      const node = element('button', { type: 'button', class: 'action' }, element('span', { 'data-after': texts.after }, label), element('span', {}, texts['start-over']));
       node.addEventListener('click', ({ detail }) => {
         if (!node.classList.contains('again')) take({ type: 'press', button });
         // The second half of a double click must not undo the first.
@@ -106,6 +106,8 @@ export class View {
     const numbers = this.#state?.numbers.map(({ label, text }) => `${label}: ${text}`) ?? [];
     setText(this.#announcement, [this.#state?.caption?.text ?? this.#svg.getAttribute('aria-label'), ...numbers].join(' '));
   }
+
+  withdrawAnnouncement() { setText(this.#announcement, ''); }
 
   /** Leaves a copy of the picture on top, which fades. */
   #fadeOut() {

@@ -7,6 +7,7 @@ share-figure-chart = Diagramm
 share-figure-number = Zahl
 share-figure-caption = Untertitel
 share-figure-shows = Was sie zeigt
+share-figure-does = Was Lesende tun können
 share-figure-control = Bedienelement
 share-figure-none = Keine Auswahl
 share-figure-own = Wie im Dokument

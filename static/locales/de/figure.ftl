@@ -4,6 +4,7 @@ figure-page-pause = Anhalten
 figure-page-open = Öffnen
 figure-page-open-label = Diesen Lauf in netsplit öffnen, in einem neuen Tab
 figure-page-start-over = Von vorn
+figure-page-after = Nach Druck auf
 figure-page-loading = Die Abbildung wird geladen
 figure-page-mistake = Diese Abbildung enthält einen Fehler
 figure-page-line = Zeile
@@ -28,6 +29,7 @@ figure-stale-reads = Veraltete Lesevorgänge
 figure-ok = Antworten pro Sekunde
 figure-p50 = Median der Latenz
 figure-p99 = p99-Latenz
+figure-no-power = kein Strom
 figure-run = In netsplit ausführen ↗
 
 ## Mistakes
@@ -38,6 +40,7 @@ figure-too-long = Der Block ist länger als { $size } KiB
 figure-too-many-nodes = in eine Abbildung passen höchstens { $max } Server und Clients; nimm für einen größeren Cluster eine Einbettung
 figure-no-values = dieses Bedienelement braucht eine Liste von Werten in „to“ oder ein „min“, das kleiner als sein „max“ ist
 figure-claim-number = die Zahl ist { $actual }, erwartet war { $expected }
+figure-claim-pressed = { $problem }, wenn der Knopf bei { $time } gedrückt wird
 figure-claim-unmeasured = zu dieser Zeit nicht gemessen
 figure-claim-violated = { $id } sollte gelten, wurde aber verletzt
 figure-claim-held = { $id } sollte verletzt werden, hat aber gehalten

@@ -7,6 +7,7 @@ share-figure-chart = Chart
 share-figure-number = Number
 share-figure-caption = Caption
 share-figure-shows = What it shows
+share-figure-does = What readers can do
 share-figure-control = Control
 share-figure-none = None
 share-figure-own = As in the document

@@ -4,6 +4,7 @@ figure-page-pause = Pause
 figure-page-open = Open
 figure-page-open-label = Open this run in netsplit, in a new tab
 figure-page-start-over = Start over
+figure-page-after = After pressing
 figure-page-loading = Loading the figure
 figure-page-mistake = This figure has a mistake
 figure-page-line = Line
@@ -28,6 +29,7 @@ figure-stale-reads = Stale reads
 figure-ok = Responses per second
 figure-p50 = Median latency
 figure-p99 = p99 latency
+figure-no-power = no power
 figure-run = Run this in netsplit ↗
 
 ## Mistakes
@@ -38,6 +40,7 @@ figure-too-long = The block is longer than { $size } KiB
 figure-too-many-nodes = a figure has room for { $max } servers and clients at most; use an embed for a larger cluster
 figure-no-values = this control needs a list of values in "to", or a "min" that is less than its "max"
 figure-claim-number = the number is { $actual }, but { $expected } was expected
+figure-claim-pressed = { $problem }, if the reader presses at { $time }
 figure-claim-unmeasured = not measured at that time
 figure-claim-violated = { $id } was expected to hold, but it was violated
 figure-claim-held = { $id } was expected to be violated, but it held

@@ -7,6 +7,7 @@ share-figure-chart = Gráfico
 share-figure-number = Número
 share-figure-caption = Subtítulo
 share-figure-shows = Qué muestra
+share-figure-does = Qué puede hacer quien lee
 share-figure-control = Control
 share-figure-none = Ninguno
 share-figure-own = Como en el documento

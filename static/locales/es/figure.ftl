@@ -4,6 +4,7 @@ figure-page-pause = Pausar
 figure-page-open = Abrir
 figure-page-open-label = Abrir esta ejecución en netsplit, en una pestaña nueva
 figure-page-start-over = Empezar de nuevo
+figure-page-after = Tras pulsar
 figure-page-loading = Cargando la figura
 figure-page-mistake = Esta figura tiene un error
 figure-page-line = Línea
@@ -28,6 +29,7 @@ figure-stale-reads = Lecturas obsoletas
 figure-ok = Respuestas por segundo
 figure-p50 = Latencia mediana
 figure-p99 = Latencia p99
+figure-no-power = sin corriente
 figure-run = Ejecutar en netsplit ↗
 
 ## Mistakes
@@ -38,6 +40,7 @@ figure-too-long = El bloque ocupa más de { $size } KiB
 figure-too-many-nodes = en una figura caben como máximo { $max } servidores y clientes; usa una inserción para un clúster mayor
 figure-no-values = este control necesita una lista de valores en «to», o un «min» menor que su «max»
 figure-claim-number = el número es { $actual }, pero se esperaba { $expected }
+figure-claim-pressed = { $problem }, si el botón se pulsa en { $time }
 figure-claim-unmeasured = desconocido en ese momento
 figure-claim-violated = { $id } debía cumplirse, pero se ha violado
 figure-claim-held = { $id } debía violarse, pero se ha cumplido

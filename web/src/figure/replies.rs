@@ -53,7 +53,9 @@ impl OpenFigure {
         let (seconds, width, height) = (number("seconds"), number("width"), number("height"));
         let (jumps, player) = (self.player.jumps(), &mut self.player);
         let refusal = input.and_then(|input| player.take(input).err());
-        if request["skips"] == true {
+        if request["poses"] == true {
+            player.pose();
+        } else if request["skips"] == true {
             player.skip_to_telling_moment();
         }
         let is_still = seconds <= 0.0;

@@ -180,8 +180,11 @@ fn each_pattern_has_a_figure_on_the_home_page_whose_claims_are_true() {
     let starts: Vec<Vec<&str>> = lines.map(|line| line.split(' ').collect()).collect();
     let catalog = owned_catalog();
     assert!(catalog.patterns.iter().map(|pattern| &pattern.id).eq(starts.iter().map(|ids| ids[0])));
+    // What each figure's captions say that the reader will see.
+    let claims: serde_json::Value = serde_json::from_str(include_str!("home_claims.json")).expect("JSON");
     for_each_in_parallel(starts, |ids| {
-        let player = Block::parse(ids[1]).and_then(|block| block.open()).expect("a valid figure");
+        let source = serde_json::json!({"story": ids[1], "figure": {"expect": claims[ids[1]]}}).to_string();
+        let player = Block::parse(&source).and_then(|block| block.open()).expect("a valid figure");
         assert_eq!(player.run().document().system.pattern, ids[0]);
         assert!(gallery::document(ids[2]).is_some(), "{ids:?}");
         let unmet = unmet_claims(&player).expect("valid claims");

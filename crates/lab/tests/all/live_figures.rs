@@ -80,6 +80,69 @@ fn a_control_replays_the_readers_fault() {
 }
 
 #[test]
+fn the_effect_of_a_button_shows_within_ten_seconds() {
+    let mut player = open(FAILOVER);
+    player.take(Input::Press(0)).unwrap();
+    (0..100).for_each(|_| player.play(0.1));
+    assert!(player.caption().unwrap().text.contains("lost"), "{:?}", player.caption());
+}
+
+#[test]
+fn scripted_operations_are_the_only_traffic() {
+    let mut player = open(
+        "system: raft\noperations:
+  - {at: 2s, client: c1, f: write, key: x, value: 1}
+  - {at: 3s, client: c2, f: read, key: x}
+figure: {number: answered}",
+    );
+    play_to_end(&mut player);
+    assert_eq!(player.numbers()[0].value, Some(2.0));
+}
+
+#[test]
+fn a_control_for_the_rate_changes_the_traffic() {
+    let answered = |option: usize| {
+        let mut player =
+            open("system: raft\nfigure: {controls: [{set: workload.rate, to: [2, 20]}], number: answered}");
+        player.take(Input::Choose(0, option)).unwrap();
+        play_to_end(&mut player);
+        player.numbers()[0].value.unwrap()
+    };
+    assert!(answered(1) > 5.0 * answered(0));
+}
+
+#[test]
+fn lost_writes_are_offered_only_where_they_are_counted() {
+    assert_eq!(first_mistake("system: round_robin\nfigure: {number: lost_writes}").0, 2);
+    let mut player = open("story: ring-of-sites\nfigure: {number: [lost_writes, dropped]}");
+    play_to_end(&mut player);
+    let numbers = player.numbers();
+    assert!(numbers[0].is_bad && numbers[0].value == numbers[1].value, "{numbers:?}");
+}
+
+#[test]
+fn a_still_shows_the_effect_of_the_first_button() {
+    let mut player = open(FAILOVER);
+    player.pose();
+    assert!(player.numbers()[0].is_bad && still_svg(&mut player, None).contains("Cut the leader off"));
+}
+
+#[test]
+fn a_claim_must_hold_whenever_the_reader_presses() {
+    let block = "system: raft\nfigure:\n  buttons: [{label: Stop, fault: {kind: crash, nodes: [n1, n2, n3]}}]\n";
+    let mut player = open(&format!("{block}  number: answered"));
+    player.pose();
+    play_to_end(&mut player);
+    let answered = player.numbers()[0].value.unwrap();
+    let unmet = |at: &str| {
+        let claim = format!("{block}  expect: {{press: Stop, {at} numbers: {{answered: {{max: {answered}}}}}}}");
+        unmet_claims(&open(&claim)).unwrap().to_string()
+    };
+    assert_eq!(unmet("at: 1s,"), "");
+    assert!(unmet("").contains("if the reader presses at"), "{}", unmet(""));
+}
+
+#[test]
 fn the_link_continues_the_readers_run() {
     let mut player = open(FAILOVER);
     player.take(Input::Press(0)).unwrap();

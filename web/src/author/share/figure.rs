@@ -73,12 +73,13 @@ impl FigureForm<'_> {
                 index,
             )
         });
-        let has_buttons = figure.buttons == buttons;
+        let (has_buttons, has_caption) = (figure.buttons == buttons, figure.has_caption(scenario));
         let button_row = (!buttons.is_empty()).then(|| {
             let buttons = if has_buttons { Vec::new() } else { buttons };
-            self.switch("share-figure-buttons", has_buttons, Figure { buttons, ..figure.clone() })
+            // A story's captions go with its faults, so the live caption has to take over.
+            let caption = figure.caption.clone().or(has_caption.then(|| true.into()));
+            self.switch("share-figure-buttons", has_buttons, Figure { buttons, caption, ..figure.clone() })
         });
-        let has_caption = figure.has_caption(scenario);
         let toggled_caption = Figure { caption: Some((!has_caption).into()), ..figure.clone() };
         let toggled_clicks = Figure { clickable: !figure.clickable, ..figure.clone() };
         el("div")
@@ -87,7 +88,7 @@ impl FigureForm<'_> {
             .child(picture)
             .child(self.select("share-figure-number", "share-figure-none", numbers, |it| &mut it.numbers, 0))
             .child(self.switch("share-figure-caption", has_caption, toggled_caption))
-            .child(el("h3").child(raw_message("share-what")))
+            .child(el("h3").child(raw_message("share-figure-does")))
             .children(control_rows)
             .child(button_row)
             .child(self.switch("share-figure-clickable", figure.clickable, toggled_clicks))
@@ -108,7 +109,7 @@ impl FigureForm<'_> {
     ) -> El {
         let mut figure = self.figure.clone();
         let entries = list(&mut figure);
-        let chosen = entries.get(index);
+        let (chosen, count) = (entries.get(index), entries.len());
         if let Some(own) = chosen.filter(|own| offers.iter().all(|(entry, _)| entry != *own)) {
             offers.push((own.clone(), raw_message("share-figure-own").to_owned()));
         }
@@ -132,6 +133,8 @@ impl FigureForm<'_> {
             entries.splice(index..entries.len().min(index + 1), offer.map(|(entry, _)| entry.clone()));
             edited
         });
-        el("label").class("line").child(raw_message(label_id)).child(select.on_change(on_change))
+        // A browser keeps the selection of an element that is reused for another list.
+        let select = select.key(format!("{label_id} {index} {count}")).on_change(on_change);
+        el("label").class("line").child(raw_message(label_id)).child(controls::dropdown("pick", select))
     }
 }

@@ -346,8 +346,9 @@ mod tests {
     #[test]
     fn election_after_a_crash_is_slow_enough_to_follow() {
         let mut session = open_story("five-servers");
-        let crash =
-            session.scenario.figure.as_ref().and_then(|it| it.buttons[0].fault.clone()).expect("a fault");
+        let mut crash = netsplit_lab::scenario::Fault::new(Duration::ZERO, "crash");
+        crash.target = netsplit_lab::scenario::Target::Node("n4".to_owned());
+        crash.lasts = Some(Duration::from_secs(5));
         session.seek(2_000_000_000);
         finish_seek(&mut session);
         session.inject(crash).expect("valid fault");

@@ -99,7 +99,7 @@ fn draw(
     page: Option<&str>,
 ) -> Result<String, Failure> {
     let url = page.map(|page| format!("{}{}", page.split('#').next().unwrap_or(page), player.link()));
-    player.skip_to_telling_moment();
+    player.pose();
     folder.file(name)?.write(still_svg(player, url.as_deref()))?;
     let title: String = player
         .title()

@@ -16,7 +16,7 @@ use crate::present::narration::statement::capitalize;
 
 /// A longer text is refused unread.
 const MAX_BYTES: usize = 256 << 10;
-/// The most mistakes to report for one block.
+/// The most mistakes that a figure shows.
 const MAX_MISTAKES: usize = 5;
 /// The field with the id of a story, whose other fields the block inherits.
 const STORY: &str = "story";
@@ -76,7 +76,7 @@ impl<'a> Block<'a> {
         self.scenario()
             .and_then(Setup::new)
             .and_then(Player::new)
-            .map_err(|problems| mistakes(self.source, &problems))
+            .map_err(|problems| mistakes(self.source, &problems).into_iter().take(MAX_MISTAKES).collect())
     }
 
     /// Returns the mistakes that the problems of the block's run stand for.
@@ -122,7 +122,7 @@ fn merge(target: &mut Value, value: &Value) {
 fn mistakes(source: &str, problems: &Problems) -> Vec<Mistake> {
     let locate =
         |problem: &Problem| Mistake { line: line_of(source, &problem.path), text: describe(problem) };
-    let mut mistakes: Vec<Mistake> = problems.list.iter().take(MAX_MISTAKES).map(locate).collect();
+    let mut mistakes: Vec<Mistake> = problems.list.iter().map(locate).collect();
     netsplit_sim::small::sort_by_key(&mut mistakes, |mistake| mistake.line as u64);
     mistakes
 }

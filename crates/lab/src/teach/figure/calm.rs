@@ -1,6 +1,7 @@
 //! The defaults of a figure, which draw less than those of a scenario: a small cluster, one client, one key, and a pause
 //! between requests.
 
+use netsplit_scenario::figure::{Control, Setting};
 use netsplit_scenario::{Distribution, Duration, Mode, Scenario, from_value, to_value};
 use serde_json::{Value, json};
 
@@ -12,6 +13,8 @@ use crate::run::validation::validate;
 const START_PREFIX: &str = "figure";
 const NODES: u32 = 3;
 const THINK: Duration = Duration::from_millis(300);
+/// The requests per second that replace [`THINK`] if the author wants a rate.
+const RATE: f64 = 3.0;
 const READ_SHARE: f64 = 0.25;
 /// The length of a run, and how long it goes on after its last scheduled fault, action or operation.
 const DURATION: Duration = Duration::from_secs(20);
@@ -22,7 +25,18 @@ pub(super) fn calm(scenario: Scenario, document: &Value) -> Scenario {
     if capabilities_of(&scenario).has_own_traffic {
         return scenario;
     }
-    let (defaults, mut calm) = (defaults(&scenario), scenario.clone());
+    let (mut defaults, mut calm) = (defaults(&scenario), scenario.clone());
+    // Each of these fields has an effect in only one mode.
+    let controls = scenario.figure.iter().flat_map(|figure| &figure.controls);
+    let sets = |name: &'static str| {
+        let is_field = |it: &Control| Setting::find(&it.set, &scenario, catalog()) == Setting::Common("workload", name.into());
+        document["workload"].get(name).is_some() || controls.clone().any(is_field)
+    };
+    match (defaults.workload.mode, sets("rate"), sets("think")) {
+        (Mode::Closed, true, false) => (defaults.workload.mode, defaults.workload.rate) = (Mode::Open, RATE),
+        (Mode::Open, false, true) => defaults.workload.mode = Mode::Closed,
+        _ => {}
+    }
     let mut workload = to_value(&defaults.workload);
     for name in document["workload"].as_object().into_iter().flat_map(|fields| fields.keys()) {
         // A field that is missing from the written form has its usual default.
@@ -94,7 +108,7 @@ fn defaults(scenario: &Scenario) -> Scenario {
         workload.think = Distribution::Uniform { min: THINK, max: Duration(5 * THINK.0) };
     }
     if !scenario.operations.is_empty() {
-        workload.clients = 0;
+        (workload.clients, workload.stop) = (1, Some(scenario.workload.start));
     }
     // A group of four may need them all, unless it is a pool that shares the load.
     let is_pool = workload.mode == Mode::Open;

@@ -11,6 +11,7 @@ use netsplit_stage::{
 
 use super::player::Player;
 use super::plots;
+use crate::i18n::text::translate;
 use crate::present::design::outline::reduce_to_parts;
 use crate::present::stage::{show_waits, simplify_for_story, stage_snapshot};
 
@@ -87,6 +88,10 @@ impl Canvas {
         }
         if player.has_live_caption() {
             on_demand!(part::NARRATION, show_waits(run, &mut snapshot));
+        }
+        let nodes = &run.simulation.core().nodes;
+        for actor in snapshot.actors.iter_mut().filter(|it| nodes.get(it.id as usize).is_some_and(|it| it.is_powered_off)) {
+            actor.state.text = translate("figure-no-power", &[]);
         }
         snapshot.simplify_for_figure();
 

@@ -2,12 +2,11 @@
 
 use netsplit_scenario::figure::{Claim, Number, Setting};
 use netsplit_scenario::validate::unknown_name;
-use netsplit_scenario::{Problem, Problems, json};
-use netsplit_sim::time::SECOND;
+use netsplit_scenario::{Duration, Problem, Problems, json};
 use serde_json::Value;
 
 use super::numbers;
-use super::player::Player;
+use super::player::{PRESS_DELAYS, Player};
 use super::setup::{Edit, problem};
 use crate::catalog::declarations::catalog;
 use crate::check::grade::Grade;
@@ -30,15 +29,34 @@ pub fn unmet_claims(player: &Player) -> Result<Problems, Problems> {
             list: problems.list.into_iter().map(|it| Problem { path: path.clone(), ..it }).collect(),
             ..problems
         };
-        let run = play(player, claim).map_err(at_claim)?;
-        unmet.list.extend(check(&run, claim, &path).map_err(Problems::one)?);
+        for time in press_times(player, claim) {
+            let run = play(player, claim, time).map_err(at_claim)?;
+            let failures = check(&run, claim, &path).map_err(Problems::one)?;
+            let with_time = |(path, text): &(String, String)| {
+                let args = [("problem", text.clone()), ("time", Duration(time).to_string())];
+                let is_guessed = claim.at.is_none() && !claim.press.is_empty();
+                problem(path, &if is_guessed { translate("figure-claim-pressed", &args) } else { text.clone() })
+            };
+            unmet.list.extend(failures.iter().map(with_time));
+            if !failures.is_empty() {
+                break;
+            }
+        }
     }
     Ok(unmet)
 }
 
-fn play(player: &Player, claim: &Claim) -> Result<Experiment, Problems> {
+/// A reader presses a button at any time, so a claim that names no time has to be true for several.
+fn press_times(player: &Player, claim: &Claim) -> Vec<u64> {
+    let mut times = PRESS_DELAYS.map(|delay| player.start_time() + delay).to_vec();
+    if claim.at.is_some() || claim.until.is_some() || claim.press.is_empty() {
+        times = vec![claim.at.map_or(times[0], |at| at.0)];
+    }
+    times
+}
+
+fn play(player: &Player, claim: &Claim, time: u64) -> Result<Experiment, Problems> {
     let mut choices = player.setup.initial_choices();
-    let time = claim.at.map_or(player.start_time() + SECOND, |at| at.0);
     for label in &claim.press {
         let index = player.figure().buttons.iter().position(|button| button.label == *label);
         choices.edits.extend(index.map(|index| (time, Edit::Button(index))));
@@ -53,7 +71,8 @@ fn play(player: &Player, claim: &Claim) -> Result<Experiment, Problems> {
     Ok(run)
 }
 
-fn check(run: &Experiment, claim: &Claim, path: &str) -> Result<Vec<Problem>, Problem> {
+/// Returns the path and the description of each part of the claim that is not true.
+fn check(run: &Experiment, claim: &Claim, path: &str) -> Result<Vec<(String, String)>, Problem> {
     let mut unmet = Vec::new();
     for (id, expected) in &claim.numbers {
         let path = format!("{path}.numbers.{id}");
@@ -65,7 +84,7 @@ fn check(run: &Experiment, claim: &Claim, path: &str) -> Result<Vec<Problem>, Pr
         if !actual.is_some_and(is_within) {
             let actual = actual.map_or_else(|| translate("figure-claim-unmeasured", &[]), format_number);
             let args = [("actual", actual), ("expected", range_in_words(expected))];
-            unmet.push(problem(path, &translate("figure-claim-number", &args)));
+            unmet.push((path, translate("figure-claim-number", &args)));
         }
     }
     let results = if claim.holds.is_empty() && claim.violates.is_empty() {
@@ -86,7 +105,7 @@ fn check(run: &Experiment, claim: &Claim, path: &str) -> Result<Vec<Problem>, Pr
             Grade::Kept => "figure-claim-held",
             _ => "figure-claim-violated",
         };
-        unmet.push(problem(path, &translate(message_id, &[("id", id.clone())])));
+        unmet.push((path.to_owned(), translate(message_id, &[("id", id.clone())])));
     }
     Ok(unmet)
 }

@@ -7,6 +7,7 @@ use netsplit_sim::small;
 use netsplit_stage::chart::linear_ticks;
 use serde_json::Value;
 
+use super::numbers::with_unit;
 use crate::catalog::declarations::catalog;
 use crate::catalog::params::quantiles;
 use crate::i18n::numbers::{format_duration, format_number};
@@ -206,9 +207,11 @@ fn option_name(
             algorithms.find(|algorithm| algorithm.id == written).map(|algorithm| algorithm.label.clone())
         }
         (_, Value::Bool(is_on)) => Some(translate(if *is_on { "figure-on" } else { "figure-off" }, &[])),
+        (Some(ParamKind::Real { max, .. }), Value::Number(share)) if *max <= 1.0 && matches!(setting, Setting::Common(..)) => {
+            share.as_f64().map(|share| with_unit(&format_number(100.0 * share), "%"))
+        }
         (_, Value::Number(number)) => number.as_f64().map(|number| {
-            let unit = declaration.map_or("", |param| param.unit.trim_start_matches('1'));
-            format!("{} {unit}", format_number(number)).trim_end().to_owned()
+            with_unit(&format_number(number), declaration.map_or("", |param| param.unit.trim_start_matches('1')))
         }),
         _ => written.parse::<Duration>().ok().map(|duration| format_duration(duration.0)),
     };

@@ -11,9 +11,9 @@ use crate::i18n::text::translate;
 use crate::present::charts::current::CurrentValues;
 use crate::run::checker::FindingKind;
 use crate::run::experiment::Experiment;
-use crate::run::monitors::lost_writes::{LOST_WRITES_SERIES, count_if_cheap, values_for_picture};
+use crate::run::monitors::lost_writes::{DROPPED_WRITES_SERIES, LOST_WRITES_SERIES, count_if_cheap, values_for_picture};
 
-/// A number that every system has.
+/// A number that does not depend on the system's own series.
 struct Common {
     id: &'static str,
     label: &'static str,
@@ -35,14 +35,20 @@ const fn count(
 const COMMON: [Common; 7] = [
     count("answered", "figure-answered", false, |run| Some(run.operation_counts().0 as f64)),
     count("failed", "figure-failed", true, |run| Some(run.operation_counts().1 as f64)),
-    count(LOST_WRITES_SERIES, "figure-lost-writes", true, |run| {
-        Some(count_if_cheap(run).unwrap_or_else(|| values_for_picture(run).len() as u64) as f64)
-    }),
+    count(LOST_WRITES_SERIES, "figure-lost-writes", true, lost_writes),
     count("stale_reads", "figure-stale-reads", true, stale_reads),
     count("ok", "figure-ok", false, |run| Some(run.last_second()).map(|second| second.rate(second.ok))),
     Common { unit: "ms", ..count("p50", "figure-p50", false, |run| run.last_second().p50) },
     Common { unit: "ms", ..count("p99", "figure-p99", false, |run| run.last_second().p99) },
 ];
+
+/// As on the workbench's counter, these are the overwritten writes in a system whose writes can conflict.
+fn lost_writes(run: &Experiment) -> Option<f64> {
+    match run.instance().algorithm().series.iter().position(|series| series.id == DROPPED_WRITES_SERIES) {
+        Some(index) => CurrentValues::new(run).of_series(index),
+        None => Some(count_if_cheap(run).unwrap_or_else(|| values_for_picture(run).len() as u64) as f64),
+    }
+}
 
 fn stale_reads(run: &Experiment) -> Option<f64> {
     let checks = run.checks();
@@ -53,7 +59,15 @@ fn stale_reads(run: &Experiment) -> Option<f64> {
 /// Returns the id of each number that a run has.
 pub(super) fn ids(run: &Experiment) -> impl Iterator<Item = &'static str> {
     let own = run.instance().algorithm().series.iter().map(|series| series.id);
-    COMMON.iter().map(|it| it.id).chain(own.filter(|id| COMMON.iter().all(|it| it.id != *id)))
+    let can_lose = run.instance().lost_writes.is_some() || own.clone().any(|id| id == DROPPED_WRITES_SERIES);
+    let common = COMMON.iter().map(|it| it.id).filter(move |id| can_lose || *id != LOST_WRITES_SERIES);
+    common.chain(own.filter(|id| COMMON.iter().all(|it| it.id != *id)))
+}
+
+/// Writes a unit after a formatted number, as in "5 ms", "33%" and "100/s".
+pub(super) fn with_unit(number: &str, unit: &str) -> String {
+    let space = if unit.is_empty() || unit.starts_with(['%', '/']) { "" } else { " " };
+    format!("{number}{space}{unit}")
 }
 
 /// A number at the cursor.
@@ -71,7 +85,8 @@ pub struct Reading {
 
 /// Reads a number, or reports that the system has none with its id. `path` is where the author has named it.
 pub(super) fn read(run: &Experiment, number: &Number, path: &str) -> Result<Reading, Problem> {
-    let (algorithm, common) = (run.instance().algorithm(), COMMON.iter().find(|it| it.id == number.of));
+    let algorithm = run.instance().algorithm();
+    let common = COMMON.iter().find(|it| it.id == number.of && ids(run).any(|id| id == it.id));
     let (label, unit, value) = if let Some(common) = common {
         (translate(common.label, &[]), common.unit.to_owned(), (common.value)(run))
     } else if let Some(index) = algorithm.series.iter().position(|series| series.id == number.of) {
@@ -86,8 +101,7 @@ pub(super) fn read(run: &Experiment, number: &Number, path: &str) -> Result<Read
     let rounded = |value: f64| {
         format_number(if value.abs() >= 10.0 { value.round() } else { (value * 10.0).round() / 10.0 })
     };
-    let text =
-        value.map(|value| format!("{} {}", rounded(value), or(&number.unit, unit)).trim_end().to_owned());
+    let text = value.map(|value| with_unit(&rounded(value), &or(&number.unit, unit)));
     Ok(Reading {
         label: or(&number.label, label),
         is_bad: common.is_some_and(|it| it.is_harm) && value > Some(0.0),

@@ -1,7 +1,10 @@
 //! Chooses how fast a figure plays.
 //!
-//! A message takes half a second to cross, and the pauses between messages are skipped. A run without such pauses, and a
-//! story, follow the [plan](PlaybackPlan) of a lookahead instead, which hurries from one notable event to the next.
+//! A message takes half a second to cross, and the pauses between messages are skipped. A run without such pauses, a story,
+//! and the time from a fault to its effect follow the [plan](PlaybackPlan) of a lookahead instead, which hurries from one
+//! notable event to the next.
+
+use std::ops::Range;
 
 use netsplit_scenario::{Problems, Scenario};
 use netsplit_sim::math;
@@ -17,6 +20,8 @@ const FLIGHT_SECONDS: f64 = 0.5;
 const DOUBLING_SECONDS: f64 = 0.1;
 /// After this long without a pause, the run counts as busy (s).
 const BUSY_SECONDS: f64 = 5.0;
+/// The reader waits at most about this long for the effect of a fault or an action (s).
+const EFFECT_SECONDS: f64 = 7.0;
 /// The most steps and events in one frame.
 const MAX_STEPS: usize = 1_000;
 const FRAME_EVENTS: u64 = 10_000;
@@ -26,6 +31,10 @@ const LOOKAHEAD_SLICES: usize = 60;
 pub(super) struct Pace {
     pub lookahead: Lookahead,
     plan: PlaybackPlan,
+    /// The time from the first fault or action to the effect of the last (ns), unless there are none.
+    pub aftermath: Option<Range<u64>>,
+    /// The factor by which the aftermath plays faster than planned.
+    haste: f64,
     /// The latency of a typical message (ns).
     pub delay: u64,
     fixed_speed: Option<f64>,
@@ -46,8 +55,16 @@ impl Pace {
         }
         let step_speed = Some(step_interval(scenario) as f64 / 1e9).filter(|speed| *speed > 0.0);
         let delay = typical_message_delay(run);
+        let plan = lookahead.plan();
+        let starts = scenario.faults.iter().map(|it| it.at.0).chain(scenario.actions.iter().map(|it| it.at.0));
+        let starts = starts.filter(|time| (1..run.duration()).contains(time));
+        let aftermath = starts.clone().min().zip(starts.clone().max());
+        let aftermath = aftermath.map(|(first, last)| first..lookahead.telling_time(last).unwrap_or(last));
+        let planned_seconds = aftermath.as_ref().map_or(0.0, |it| plan.viewing_seconds(it.start, it.end));
         Ok(Self {
-            plan: lookahead.plan(),
+            haste: (planned_seconds / (EFFECT_SECONDS * starts.count() as f64)).max(1.0),
+            aftermath,
+            plan,
             lookahead,
             delay,
             fixed_speed: scenario
@@ -79,6 +96,9 @@ impl Pace {
                 self.plan.time_after(start, seconds).max(at_speed(slow / 8.0)).min(limit),
                 FRAME_EVENTS,
             );
+        } else if let Some(aftermath) = self.aftermath.as_ref().filter(|it| it.contains(&start)) {
+            let planned = self.plan.time_after(start, seconds * self.haste).max(at_speed(slow));
+            run.advance(planned.min(aftermath.end).min(limit), FRAME_EVENTS);
         } else if self.busy_seconds > BUSY_SECONDS && parcels.shortest_flight(run, self.delay).is_some() {
             // The plan's usual speed is a little too high for a figure, so only its fast-forwarding counts.
             let planned = self.plan.time_after(start, seconds);

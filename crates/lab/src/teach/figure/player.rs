@@ -5,7 +5,7 @@ use netsplit_scenario::catalogue::NodeUse;
 use netsplit_scenario::figure::{CHART, Figure, MESSAGES};
 use netsplit_scenario::{Problems, Scenario};
 use netsplit_sim::fault::FaultType;
-use netsplit_sim::time::SECOND;
+use netsplit_sim::time::{MILLISECOND, SECOND};
 
 use super::block::describe;
 use super::caption::{Line, LiveCaption};
@@ -30,6 +30,9 @@ const WARM_UP: u64 = 2 * SECOND;
 const WARM_STEPS: u64 = 4;
 /// A replay begins this many message delays before the reader's last edit.
 const LEAD_DELAYS: u64 = 2;
+/// The times after the opening at which a simulated reader presses a button (ns). They do not fall in step with periodic
+/// requests or timers.
+pub(super) const PRESS_DELAYS: [u64; 4] = [SECOND, 130 * MILLISECOND, 1_470 * MILLISECOND, 2_890 * MILLISECOND];
 /// The last picture stays for this long before the run starts again (s).
 const REST_SECONDS: f64 = 2.5;
 /// A chart takes at most this long to fill (s).
@@ -71,7 +74,7 @@ fn open(setup: &Setup, choices: &Choices) -> Result<(Experiment, Pace, Parcels),
     let (run, figure) = (Experiment::open(&setup.scenario(choices)?)?, &setup.figure);
     if run.simulation.core().nodes.iter().filter(|node| !node.absent).count() > MAX_NODES {
         let text = translate("figure-too-many-nodes", &[("max", MAX_NODES.to_string())]);
-        return Err(Problems::one(problem("system", &text)));
+        return Err(Problems::one(problem("", &text)));
     }
     let chart_speed = figure.shows(CHART).then(|| (run.duration() as f64 / 1e9 / CHART_SECONDS).max(1.0));
     let texts: Vec<&str> = run.document().moments.iter().map(|moment| moment.text.as_str()).collect();
@@ -137,12 +140,26 @@ impl Player {
         let limit = next_moment.map_or(self.run.duration(), |(_, time)| time);
         self.pace.play(&mut self.run, &mut self.parcels, seconds, limit, self.live_caption.is_being_read());
         self.run.run_checker(CHECKER_STEPS);
+        if self.pace.aftermath.as_ref().is_some_and(|it| now < it.end && it.end <= self.run.now()) {
+            // The caption must not lag behind at the moment that matters most.
+            self.live_caption = LiveCaption::default();
+        }
         self.update_caption(seconds);
         if self.is_at_moment() && self.run.now() > now {
             self.rest_seconds = reading_seconds(&self.caption().unwrap_or_default().text);
         } else if self.run.finished() {
             self.rest_seconds = REST_SECONDS;
         }
+    }
+
+    /// Prepares a picture for readers who cannot press a button. If nothing else happens in the run, this presses the first.
+    pub fn pose(&mut self) {
+        if self.pace.aftermath.is_none() && self.run.document().moments.is_empty() {
+            self.run.seek(self.start_time() + PRESS_DELAYS[0]);
+            // If the button is refused, the picture shows the run without it.
+            self.take(Input::Press(0)).ok();
+        }
+        self.skip_to_telling_moment();
     }
 
     /// Jumps to the moment that says most as a still picture: a story's decisive one, the effect of the last fault, or else
@@ -152,10 +169,7 @@ impl Player {
         let moments = || self.moment_times();
         let decisive =
             moments().find(|(index, _)| scenario.moments[*index].spotlight.decisive).or(moments().last());
-        let starts =
-            scenario.faults.iter().map(|it| it.at.0).chain(scenario.actions.iter().map(|it| it.at.0));
-        let since = starts.filter(|time| (1..self.run.duration()).contains(time)).max();
-        let effect = since.map(|since| self.pace.lookahead.telling_time(since).unwrap_or(since));
+        let effect = self.pace.aftermath.as_ref().map(|it| it.end);
         let described = self.button_caption().map(|(time, _)| time);
         if self.setup.figure.shows(CHART) {
             return self.jump(self.run.duration());

@@ -108,11 +108,12 @@ pub(super) fn draw_diagram(drawing: &mut Drawing, player: &Player, (width, heigh
     let start = (run.now() / (length / 2)).saturating_sub(1) * (length / 2);
     let diagram = space_time(run, start, run.now(), MAX_DIAGRAM_EVENTS);
     let left = diagram.name_column_width().max(48.0);
-    let plot = Plot::new(&diagram, rect(left, 34.0, width - left - 20.0, height - 38.0), start, length);
+    let plot = Plot::new(&diagram, rect(left, 34.0, width - left - 28.0, height - 38.0), start, length);
     let mut faults = run.faults();
     faults.retain(|fault| fault.from <= run.now());
     plot.draw_backdrop(drawing, &faults, hues_are_shards(run.document()));
     let is_shown = |arrow: &MessageArrow| !parcels.hidden.contains(&arrow.kind);
     plot.draw_traffic(drawing, &parcels.legend, Emphasis::Normal, &is_shown, &|_| false);
+    plot.draw_message_names(drawing, &parcels.legend, &is_shown);
     plot.draw_labels(drawing);
 }

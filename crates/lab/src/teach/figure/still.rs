@@ -31,10 +31,11 @@ pub fn still_svg(player: &mut Player, url: Option<&str>) -> String {
     let options = player.controls().iter().zip(player.options());
     let settings =
         options.map(|(control, option)| (control.label.clone(), control.options[*option].0.clone()));
+    let pressed = player.figure().buttons.first().filter(|_| player.is_edited());
+    let pressed = pressed.map(|button| (translate("figure-page-after", &[]), button.label.clone()));
+    let numbers = player.numbers().into_iter().map(|number| (number.label, number.text));
     let mut x = MARGIN;
-    for (label, value) in
-        settings.chain(player.numbers().into_iter().map(|number| (number.label, number.text)))
-    {
+    for (label, value) in pressed.into_iter().chain(settings).chain(numbers) {
         for (text, font, color, gap) in
             [(label, regular(12.0), Color::MUTED, 6.0), (value, bold(12.0), Color::INK, 18.0)]
         {
