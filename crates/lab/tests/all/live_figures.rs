@@ -84,7 +84,7 @@ fn the_effect_of_a_button_shows_within_ten_seconds() {
     let mut player = open(FAILOVER);
     player.take(Input::Press(0)).unwrap();
     (0..100).for_each(|_| player.play(0.1));
-    assert!(player.caption().unwrap().text.contains("lost"), "{:?}", player.caption());
+    assert!(player.caption().unwrap().text.contains("discards"), "{:?}", player.caption());
 }
 
 #[test]
@@ -129,13 +129,15 @@ fn a_still_shows_the_effect_of_the_first_button() {
 
 #[test]
 fn a_claim_must_hold_whenever_the_reader_presses() {
-    let block = "system: raft\nfigure:\n  buttons: [{label: Stop, fault: {kind: crash, nodes: [n1, n2, n3]}}]\n";
+    let block =
+        "system: raft\nfigure:\n  buttons: [{label: Stop, fault: {kind: crash, nodes: [n1, n2, n3]}}]\n";
     let mut player = open(&format!("{block}  number: answered"));
     player.pose();
     play_to_end(&mut player);
     let answered = player.numbers()[0].value.unwrap();
     let unmet = |at: &str| {
-        let claim = format!("{block}  expect: {{press: Stop, {at} numbers: {{answered: {{max: {answered}}}}}}}");
+        let claim =
+            format!("{block}  expect: {{press: Stop, {at} numbers: {{answered: {{max: {answered}}}}}}}");
         unmet_claims(&open(&claim)).unwrap().to_string()
     };
     assert_eq!(unmet("at: 1s,"), "");

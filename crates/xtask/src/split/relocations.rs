@@ -7,7 +7,8 @@ use std::ops::Range;
 
 use wasm_encoder::RawSection;
 use wasmparser::{
-    ExternalKind, KnownCustom, Linking, Parser, Payload, RelocationEntry, RelocationType, SymbolInfo,
+    ExternalKind, KnownCustom, Linking, Parser, Payload, RelocationEntry, RelocationType, SymbolFlags,
+    SymbolInfo,
 };
 
 use super::module::{DataSegment, Module, parse_error};
@@ -53,8 +54,9 @@ impl<'a> Relocations<'a> {
         let mut symbols = Vec::new();
         for info in &tables.symbols {
             let mut symbol = Symbol::default();
-            // Zero-initialized data has no segment.
-            if let SymbolInfo::Data { symbol: Some(place), .. } = info
+            // Zero-initialized data has no segment, and neither has a bare address such as `__heap_base`.
+            if let SymbolInfo::Data { symbol: Some(place), flags, .. } = info
+                && !flags.contains(SymbolFlags::ABSOLUTE)
                 && let Some(segment) = module.data.get(place.index as usize)
             {
                 let (start, end) = (place.offset as usize, (place.offset + place.size) as usize);

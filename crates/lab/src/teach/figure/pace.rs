@@ -4,10 +4,8 @@
 //! and the time from a fault to its effect follow the [plan](PlaybackPlan) of a lookahead instead, which hurries from one
 //! notable event to the next.
 
-use std::ops::Range;
-
 use netsplit_scenario::{Problems, Scenario};
-use netsplit_sim::math;
+use netsplit_sim::{math, small};
 
 use super::parcels::Parcels;
 use crate::catalog::defaults::step_interval;
@@ -21,7 +19,9 @@ const DOUBLING_SECONDS: f64 = 0.1;
 /// After this long without a pause, the run counts as busy (s).
 const BUSY_SECONDS: f64 = 5.0;
 /// The reader waits at most about this long for the effect of a fault or an action (s).
-const EFFECT_SECONDS: f64 = 7.0;
+const EFFECT_SECONDS: f64 = 6.0;
+/// The run then plays slowly for this long, before it hurries to the next effect (s).
+const DWELL_SECONDS: f64 = 3.0;
 /// The most steps and events in one frame.
 const MAX_STEPS: usize = 1_000;
 const FRAME_EVENTS: u64 = 10_000;
@@ -31,10 +31,12 @@ const LOOKAHEAD_SLICES: usize = 60;
 pub(super) struct Pace {
     pub lookahead: Lookahead,
     plan: PlaybackPlan,
-    /// The time from the first fault or action to the effect of the last (ns), unless there are none.
-    pub aftermath: Option<Range<u64>>,
-    /// The factor by which the aftermath plays faster than planned.
-    haste: f64,
+    /// The time at which the effect of the last fault or action shows (ns), unless there is none.
+    pub last_effect: Option<u64>,
+    /// The time of the first fault or action, and those at which the effect of each start and end shows (ns), in order.
+    stops: Vec<u64>,
+    /// The viewing time for which the run still lingers after such an effect (s).
+    dwell_seconds: f64,
     /// The latency of a typical message (ns).
     pub delay: u64,
     fixed_speed: Option<f64>,
@@ -55,16 +57,19 @@ impl Pace {
         }
         let step_speed = Some(step_interval(scenario) as f64 / 1e9).filter(|speed| *speed > 0.0);
         let delay = typical_message_delay(run);
-        let plan = lookahead.plan();
-        let starts = scenario.faults.iter().map(|it| it.at.0).chain(scenario.actions.iter().map(|it| it.at.0));
-        let starts = starts.filter(|time| (1..run.duration()).contains(time));
-        let aftermath = starts.clone().min().zip(starts.clone().max());
-        let aftermath = aftermath.map(|(first, last)| first..lookahead.telling_time(last).unwrap_or(last));
-        let planned_seconds = aftermath.as_ref().map_or(0.0, |it| plan.viewing_seconds(it.start, it.end));
+        let faults = scenario.faults.iter();
+        let is_during_run = |time: &u64| (1..run.duration()).contains(time);
+        let starts = faults.clone().map(|it| it.at.0).chain(scenario.actions.iter().map(|it| it.at.0));
+        let starts = starts.filter(is_during_run);
+        let ends = faults.filter_map(|it| Some(it.at.0 + it.lasts?.0)).filter(is_during_run);
+        let effect = |time: u64| lookahead.telling_time(time).unwrap_or(time);
+        let mut stops = Vec::from_iter(starts.clone().chain(ends).map(effect).chain(starts.clone().min()));
+        small::sort_by_key(&mut stops, |time| *time);
         Ok(Self {
-            haste: (planned_seconds / (EFFECT_SECONDS * starts.count() as f64)).max(1.0),
-            aftermath,
-            plan,
+            last_effect: starts.max().map(effect),
+            stops,
+            dwell_seconds: 0.0,
+            plan: lookahead.plan(),
             lookahead,
             delay,
             fixed_speed: scenario
@@ -96,9 +101,10 @@ impl Pace {
                 self.plan.time_after(start, seconds).max(at_speed(slow / 8.0)).min(limit),
                 FRAME_EVENTS,
             );
-        } else if let Some(aftermath) = self.aftermath.as_ref().filter(|it| it.contains(&start)) {
-            let planned = self.plan.time_after(start, seconds * self.haste).max(at_speed(slow));
-            run.advance(planned.min(aftermath.end).min(limit), FRAME_EVENTS);
+        } else if let Some(&[from, to]) = self.leg(start).filter(|_| self.dwell_seconds <= 0.0) {
+            let haste = (self.plan.viewing_seconds(from, to) / EFFECT_SECONDS).max(1.0);
+            let planned = self.plan.time_after(start, seconds * haste).max(at_speed(slow));
+            run.advance(planned.min(to).min(limit), FRAME_EVENTS);
         } else if self.busy_seconds > BUSY_SECONDS && parcels.shortest_flight(run, self.delay).is_some() {
             // The plan's usual speed is a little too high for a figure, so only its fast-forwarding counts.
             let planned = self.plan.time_after(start, seconds);
@@ -107,9 +113,21 @@ impl Pace {
         } else {
             self.follow_messages(run, parcels, seconds, limit, is_reading);
         }
+        let has_arrived = self.leg(start).is_some_and(|[_, to]| run.now() >= *to);
+        self.dwell_seconds = if has_arrived { DWELL_SECONDS } else { self.dwell_seconds - seconds };
         if seconds > 0.0 && run.now() < limit {
             self.speed = (run.now() - start) as f64 / 1e9 / seconds;
         }
+    }
+
+    /// Returns whether the latest call of [`Self::play`] has reached an effect.
+    pub(super) fn has_arrived(&self) -> bool {
+        self.dwell_seconds >= DWELL_SECONDS
+    }
+
+    /// Returns the stops before and after a time.
+    fn leg(&self, time: u64) -> Option<&[u64; 2]> {
+        self.stops.array_windows().find(|[from, to]| (*from..*to).contains(&time))
     }
 
     /// Advances in steps that are too short to miss a message.

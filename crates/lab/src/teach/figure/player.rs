@@ -32,7 +32,8 @@ const WARM_STEPS: u64 = 4;
 const LEAD_DELAYS: u64 = 2;
 /// The times after the opening at which a simulated reader presses a button (ns). They do not fall in step with periodic
 /// requests or timers.
-pub(super) const PRESS_DELAYS: [u64; 4] = [SECOND, 130 * MILLISECOND, 1_470 * MILLISECOND, 2_890 * MILLISECOND];
+pub(super) const PRESS_DELAYS: [u64; 4] =
+    [SECOND, 130 * MILLISECOND, 1_470 * MILLISECOND, 2_890 * MILLISECOND];
 /// The last picture stays for this long before the run starts again (s).
 const REST_SECONDS: f64 = 2.5;
 /// A chart takes at most this long to fill (s).
@@ -140,7 +141,7 @@ impl Player {
         let limit = next_moment.map_or(self.run.duration(), |(_, time)| time);
         self.pace.play(&mut self.run, &mut self.parcels, seconds, limit, self.live_caption.is_being_read());
         self.run.run_checker(CHECKER_STEPS);
-        if self.pace.aftermath.as_ref().is_some_and(|it| now < it.end && it.end <= self.run.now()) {
+        if self.pace.has_arrived() {
             // The caption must not lag behind at the moment that matters most.
             self.live_caption = LiveCaption::default();
         }
@@ -154,7 +155,7 @@ impl Player {
 
     /// Prepares a picture for readers who cannot press a button. If nothing else happens in the run, this presses the first.
     pub fn pose(&mut self) {
-        if self.pace.aftermath.is_none() && self.run.document().moments.is_empty() {
+        if self.pace.last_effect.is_none() && self.run.document().moments.is_empty() {
             self.run.seek(self.start_time() + PRESS_DELAYS[0]);
             // If the button is refused, the picture shows the run without it.
             self.take(Input::Press(0)).ok();
@@ -169,7 +170,7 @@ impl Player {
         let moments = || self.moment_times();
         let decisive =
             moments().find(|(index, _)| scenario.moments[*index].spotlight.decisive).or(moments().last());
-        let effect = self.pace.aftermath.as_ref().map(|it| it.end);
+        let effect = self.pace.last_effect;
         let described = self.button_caption().map(|(time, _)| time);
         if self.setup.figure.shows(CHART) {
             return self.jump(self.run.duration());

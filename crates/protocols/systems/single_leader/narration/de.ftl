@@ -149,8 +149,6 @@ why-sl-takes-over =
     }
 why-sl-too-few =
     .rule = Ein Server, der zu wenige andere erreicht, ist vielleicht selbst abgeschnitten und übernimmt daher nicht.
-why-sl-stands-back =
-    .rule = Der Server mit dem aktuellsten Log übernimmt, damit ein Failover möglichst wenige Schreibvorgänge verliert.
 why-sl-times-out =
     .rule = Ein Server kann einen ausgefallenen Leader nicht von einem langsamen unterscheiden und wertet so langes Schweigen als Ausfall.
 why-sl-steps-down =

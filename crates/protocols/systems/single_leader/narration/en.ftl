@@ -149,8 +149,6 @@ why-sl-takes-over =
     }
 why-sl-too-few =
     .rule = A server that reaches too few others may be the one that is cut off, so it does not take over.
-why-sl-stands-back =
-    .rule = The server with the most up-to-date log takes over, so that a failover loses as few writes as possible.
 why-sl-times-out =
     .rule = A server cannot tell a failed leader from a slow one, so it treats a silence this long as a failure.
 why-sl-steps-down =

@@ -149,8 +149,6 @@ why-sl-takes-over =
     }
 why-sl-too-few =
     .rule = Un servidor que alcanza a muy pocos puede ser él mismo el aislado, así que no toma el relevo.
-why-sl-stands-back =
-    .rule = Toma el relevo el servidor con el log más avanzado, para que un failover pierda las menos escrituras posibles.
 why-sl-times-out =
     .rule = Un servidor no distingue un líder caído de uno lento, así que trata un silencio tan largo como un fallo.
 why-sl-steps-down =

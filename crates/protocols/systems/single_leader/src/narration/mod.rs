@@ -148,7 +148,7 @@ fn decide(note: &Text, settings: &Settings) -> Option<Reason> {
         "sl-times-out" => {
             Reason::decision(Decision::Detect).adjustable(if is_classic { "failover" } else { "patience" })
         }
-        "sl-too-few" | "sl-stands-back" => Reason::decision(Decision::Refuse),
+        "sl-too-few" => Reason::decision(Decision::Refuse),
         "sl-steps-down" | "sl-gives-way" => decision(Decision::Detect, "fencing"),
         "sl-lost-write" | "sl-lost-read" => Reason::decision(Decision::Discard),
         "sl-falls-back" => decision(Decision::Discard, "fallback"),
