@@ -144,7 +144,7 @@ pub struct Step {
 impl Step {
     /// Decodes the output of [`Step::encode`].
     pub fn decode(values: &[u64]) -> impl Iterator<Item = Self> {
-        values.chunks_exact(2).map(|pair| Self { key: pair[0], append: pair[1] })
+        values.as_chunks::<2>().0.iter().map(|pair| Self { key: pair[0], append: pair[1] })
     }
 
     /// Encodes steps as a flat list of alternating `key` and `append` values.

@@ -9,8 +9,8 @@ use netsplit_on_demand::{on_demand, part};
 use serde_json::{Value, json};
 use wasm_bindgen::prelude::*;
 
-use super::replies::{self, OpenFigure};
 use super::needs;
+use super::replies::{self, OpenFigure};
 use crate::session::loading::interpreter;
 use crate::ui::language;
 

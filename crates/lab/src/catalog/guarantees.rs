@@ -123,7 +123,8 @@ impl Axis {
     /// Returns the ranges of values that pass the test. `start` must pass it.
     fn ranges(&self, start: i64, passes: &dyn Fn(i64) -> bool) -> Vec<RangeInclusive<i64>> {
         if self.max - self.min >= MAX_ENUMERATED {
-            return vec![last_passing(start, self.min, passes)..=last_passing(start, self.max, passes)];
+            let range = last_passing(start, self.min, passes)..=last_passing(start, self.max, passes);
+            return vec![range];
         }
         let values: Vec<i64> = (self.min..=self.max).filter(|value| passes(*value)).collect();
         values.chunk_by(|a, b| a + 1 == *b).map(|run| run[0]..=run[run.len() - 1]).collect()
@@ -268,7 +269,8 @@ impl Space {
                 corners.iter().all(|corner| self.promises(&with(corner, index, value)).contains(promise))
             };
             let ranges = axis.ranges(point[index], &passes);
-            if ranges != [axis.min..=axis.max] {
+            let whole = axis.min..=axis.max;
+            if ranges != [whole] {
                 let probes = ranges.iter().flat_map(|range| axis.probes(range));
                 corners = probes
                     .flat_map(|value| corners.iter().map(move |corner| with(corner, index, value)))

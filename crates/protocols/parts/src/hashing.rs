@@ -8,8 +8,8 @@ pub fn cassandra_murmur3_token(key: &[u8]) -> i64 {
     const C1: u64 = 0x87c3_7b91_1142_53d5;
     const C2: u64 = 0x4cf5_ad43_2745_937f;
     let (mut h1, mut h2) = (0u64, 0u64);
-    let mut blocks = key.chunks_exact(16);
-    for block in &mut blocks {
+    let (blocks, tail) = key.as_chunks::<16>();
+    for block in blocks {
         let read_u64 =
             |start: usize| (0..8).fold(0u64, |value, i| value | u64::from(block[start + i]) << (8 * i));
         h1 ^= read_u64(0).wrapping_mul(C1).rotate_left(31).wrapping_mul(C2);
@@ -17,7 +17,6 @@ pub fn cassandra_murmur3_token(key: &[u8]) -> i64 {
         h2 ^= read_u64(8).wrapping_mul(C2).rotate_left(33).wrapping_mul(C1);
         h2 = h2.rotate_left(31).wrapping_add(h1).wrapping_mul(5).wrapping_add(0x3849_5ab5);
     }
-    let tail = blocks.remainder();
     // Cassandra sign-extends these bytes, unlike the reference implementation.
     let signed = |i: usize| (tail[i] as i8) as i64 as u64;
     let read_tail =

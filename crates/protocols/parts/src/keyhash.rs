@@ -5,12 +5,11 @@
 pub fn kafka_murmur2(key: &[u8]) -> i32 {
     const M: u32 = 0x5bd1_e995;
     let mut hash = 0x9747_b28c ^ key.len() as u32;
-    let mut blocks = key.chunks_exact(4);
-    for block in &mut blocks {
-        let word = u32::from_le_bytes([block[0], block[1], block[2], block[3]]).wrapping_mul(M);
+    let (blocks, tail) = key.as_chunks::<4>();
+    for block in blocks {
+        let word = u32::from_le_bytes(*block).wrapping_mul(M);
         hash = hash.wrapping_mul(M) ^ (word ^ (word >> 24)).wrapping_mul(M);
     }
-    let tail = blocks.remainder();
     if !tail.is_empty() {
         hash =
             tail.iter().zip(0..).fold(hash, |hash, (byte, index)| hash ^ (u32::from(*byte) << (8 * index)));
@@ -130,7 +129,7 @@ fn md5(bytes: &[u8]) -> [u32; 4] {
     let end = padded.len() - 8;
     padded[end..].copy_from_slice(&(bytes.len() as u64 * 8).to_le_bytes());
     let mut state = [0x6745_2301u32, 0xefcd_ab89, 0x98ba_dcfe, 0x1032_5476];
-    for block in padded.chunks_exact(64) {
+    for block in padded.as_chunks::<64>().0 {
         let word = |index: usize| (0..4).fold(0, |word, i| word | u32::from(block[4 * index + i]) << (8 * i));
         let [mut a, mut b, mut c, mut d] = state;
         for (step, sine) in SINES.iter().enumerate() {

@@ -21,7 +21,7 @@ fn inconsistencies_in_a_catalog_are_reported() {
         count: RoleCount::Param("x".to_owned()),
     });
     assert_eq!(validate::catalogue_problems(&catalogue).list.len(), 5);
-    catalogue.patterns.truncate(0);
+    catalogue.patterns.clear();
     catalogue.faults.push(catalogue.faults[0].clone());
     assert_eq!(validate::catalogue_problems(&catalogue).list.len(), 1);
 }

@@ -35,7 +35,7 @@ pub fn guarantees_menu(
 ) -> MenuBody {
     let second_run = run.session.as_ref().and_then(|session| session.second_run());
     let second_run = second_run.filter(|_| screen_items.is_none()).map(|second| second.experiment());
-    let snapshot = Some(snapshot).filter(|_| screen_items.is_none() && second_run.is_none());
+    let snapshot = (screen_items.is_none() && second_run.is_none()).then_some(snapshot);
     let has_clients =
         run.session.as_ref().is_some_and(|session| session.experiment().instance().has_clients());
     let run_items = |items: Option<El>, index: usize, counts: &OperationCounts| {

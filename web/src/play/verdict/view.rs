@@ -27,7 +27,7 @@ pub fn status_line(run: &Run, ui: &Ui, snapshot: &Snapshot, dispatch: &Callback<
     let guarantees = &run.guarantees[0];
     let status = guarantees.status(run.screen_layout.grades_requirements);
     // A caption has the counters beside it.
-    let snapshot = Some(snapshot).filter(|_| !ui.narrates(run));
+    let snapshot = (!ui.narrates(run)).then_some(snapshot);
     single_run_line(run, ui, &status, guarantees.main_violation(), dispatch).child(snapshot.map(counters))
 }
 

@@ -115,7 +115,7 @@ pub(crate) fn describe_result(history: &History, invoke: usize, prefix: &str) ->
         Function::Poll => value_list(history.list(response.record)),
         Function::Balances => {
             // The list alternates between accounts and their signed balances.
-            let pairs = history.list(response.record).chunks_exact(2);
+            let pairs = history.list(response.record).as_chunks::<2>().0.iter();
             pairs
                 .map(|pair| format!("{} = {}", names::format_key(pair[0]), pair[1] as i64))
                 .collect::<Vec<_>>()

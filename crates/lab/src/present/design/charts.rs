@@ -23,7 +23,7 @@ pub(crate) fn by_endpoint(experiment: &Experiment) -> Vec<(Chart, Vec<Option<f64
     let (recorder, current) = (&experiment.recorder, sample_endpoints(experiment));
     let chart = |(id, unit, figure): (&str, &str, Figure)| {
         let line = |(index, name): (usize, &&str)| {
-            let buckets = recorder.samples.chunks_exact(SAMPLES_PER_BUCKET as usize);
+            let buckets = recorder.samples.as_chunks::<{ SAMPLES_PER_BUCKET as usize }>().0.iter();
             ((*name).to_owned(), buckets.map(|bucket| figure(bucket.last()?.endpoints.get(index)?)).collect())
         };
         let chart = Chart {

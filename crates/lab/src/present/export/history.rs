@@ -97,7 +97,8 @@ fn object_operation(experiment: &Experiment, record: &Record, call: &ObjectCall)
         Function::Transfer => json!({ "from": call.key, "to": call.second_key, "amount": call.value }),
         Function::Balances => {
             // The list alternates between an account and its balance.
-            let balances = list.chunks_exact(2).map(|pair| (pair[0].to_string(), json!(pair[1] as i64)));
+            let balances =
+                list.as_chunks::<2>().0.iter().map(|pair| (pair[0].to_string(), json!(pair[1] as i64)));
             answer.map_or(Value::Null, |_| balances.collect::<serde_json::Map<_, _>>().into())
         }
         Function::Transact => {

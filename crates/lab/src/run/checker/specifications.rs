@@ -186,7 +186,7 @@ fn accounts_action(
         return accounts::Action::Transfer { from: call.key, to: call.second_key, amount, had_funds };
     }
     // The response alternates between an account and its balance.
-    let pairs = response.unwrap_or_default().list.chunks_exact(2);
+    let pairs = response.unwrap_or_default().list.as_chunks::<2>().0.iter();
     let balances: Arc<[(u64, i64)]> = pairs.map(|pair| (pair[0], pair[1] as i64)).collect();
     accounts::Action::Read(balances)
 }

@@ -29,7 +29,9 @@ pub(super) fn calm(scenario: Scenario, document: &Value) -> Scenario {
     // Each of these fields has an effect in only one mode.
     let controls = scenario.figure.iter().flat_map(|figure| &figure.controls);
     let sets = |name: &'static str| {
-        let is_field = |it: &Control| Setting::find(&it.set, &scenario, catalog()) == Setting::Common("workload", name.into());
+        let is_field = |it: &Control| {
+            Setting::find(&it.set, &scenario, catalog()) == Setting::Common("workload", name.into())
+        };
         document["workload"].get(name).is_some() || controls.clone().any(is_field)
     };
     match (defaults.workload.mode, sets("rate"), sets("think")) {

@@ -90,7 +90,11 @@ impl Canvas {
             on_demand!(part::NARRATION, show_waits(run, &mut snapshot));
         }
         let nodes = &run.simulation.core().nodes;
-        for actor in snapshot.actors.iter_mut().filter(|it| nodes.get(it.id as usize).is_some_and(|it| it.is_powered_off)) {
+        for actor in snapshot
+            .actors
+            .iter_mut()
+            .filter(|it| nodes.get(it.id as usize).is_some_and(|it| it.is_powered_off))
+        {
             actor.state.text = translate("figure-no-power", &[]);
         }
         snapshot.simplify_for_figure();

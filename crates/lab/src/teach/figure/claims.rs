@@ -35,7 +35,10 @@ pub fn unmet_claims(player: &Player) -> Result<Problems, Problems> {
             let with_time = |(path, text): &(String, String)| {
                 let args = [("problem", text.clone()), ("time", Duration(time).to_string())];
                 let is_guessed = claim.at.is_none() && !claim.press.is_empty();
-                problem(path, &if is_guessed { translate("figure-claim-pressed", &args) } else { text.clone() })
+                problem(
+                    path,
+                    &if is_guessed { translate("figure-claim-pressed", &args) } else { text.clone() },
+                )
             };
             unmet.list.extend(failures.iter().map(with_time));
             if !failures.is_empty() {

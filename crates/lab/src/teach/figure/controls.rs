@@ -207,11 +207,16 @@ fn option_name(
             algorithms.find(|algorithm| algorithm.id == written).map(|algorithm| algorithm.label.clone())
         }
         (_, Value::Bool(is_on)) => Some(translate(if *is_on { "figure-on" } else { "figure-off" }, &[])),
-        (Some(ParamKind::Real { max, .. }), Value::Number(share)) if *max <= 1.0 && matches!(setting, Setting::Common(..)) => {
+        (Some(ParamKind::Real { max, .. }), Value::Number(share))
+            if *max <= 1.0 && matches!(setting, Setting::Common(..)) =>
+        {
             share.as_f64().map(|share| with_unit(&format_number(100.0 * share), "%"))
         }
         (_, Value::Number(number)) => number.as_f64().map(|number| {
-            with_unit(&format_number(number), declaration.map_or("", |param| param.unit.trim_start_matches('1')))
+            with_unit(
+                &format_number(number),
+                declaration.map_or("", |param| param.unit.trim_start_matches('1')),
+            )
         }),
         _ => written.parse::<Duration>().ok().map(|duration| format_duration(duration.0)),
     };

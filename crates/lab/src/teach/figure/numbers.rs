@@ -11,7 +11,9 @@ use crate::i18n::text::translate;
 use crate::present::charts::current::CurrentValues;
 use crate::run::checker::FindingKind;
 use crate::run::experiment::Experiment;
-use crate::run::monitors::lost_writes::{DROPPED_WRITES_SERIES, LOST_WRITES_SERIES, count_if_cheap, values_for_picture};
+use crate::run::monitors::lost_writes::{
+    DROPPED_WRITES_SERIES, LOST_WRITES_SERIES, count_if_cheap, values_for_picture,
+};
 
 /// A number that does not depend on the system's own series.
 struct Common {

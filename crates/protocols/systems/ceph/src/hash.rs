@@ -34,13 +34,12 @@ pub(crate) fn hash32_3(a: u32, b: u32, c: u32) -> u32 {
 pub(crate) fn object_hash(text: &[u8]) -> u32 {
     let word = |bytes: &[u8]| bytes.iter().rev().fold(0, |word, byte| word << 8 | u32::from(*byte));
     let (mut a, mut b, mut c) = (0x9e37_79b9_u32, 0x9e37_79b9_u32, 0_u32);
-    let mut chunks = text.chunks_exact(12);
-    for chunk in &mut chunks {
+    let (chunks, rest) = text.as_chunks::<12>();
+    for chunk in chunks {
         let parts = [&chunk[..4], &chunk[4..8], &chunk[8..]].map(word);
         (a, b, c) = mix(a.wrapping_add(parts[0]), b.wrapping_add(parts[1]), c.wrapping_add(parts[2]));
     }
     // The lowest byte of the last word is reserved for the length.
-    let rest = chunks.remainder();
     let part = |from: usize, to: usize| word(&rest[from.min(rest.len())..to.min(rest.len())]);
     let last = (part(8, 11) << 8).wrapping_add(text.len() as u32);
     mix(a.wrapping_add(part(0, 4)), b.wrapping_add(part(4, 8)), c.wrapping_add(last)).2

@@ -126,7 +126,7 @@ impl Record {
             parts: parts.iter().map(|participant| *participant as u32).collect(),
             ticket: 0,
             reads: reads.to_vec(),
-            writes: writes.chunks_exact(2).map(|pair| (pair[0], pair[1])).collect(),
+            writes: writes.as_chunks::<2>().0.iter().map(|pair| (pair[0], pair[1])).collect(),
         };
         let txn = Txn { birth: *birth, client: *client as u32, number, attempt };
         Some(Self { txn, kind, at: operation.expected, request: Arc::new(request) })

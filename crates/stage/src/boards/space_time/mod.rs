@@ -45,8 +45,8 @@ pub(super) fn draw(painter: &mut Painter<'_>, board: &Board, mut area: Rect) -> 
     let has_trailers_below = !is_wide && trailers::draw_below(painter, diagram, &mut area);
     // If events can be selected, the explanation is about doing so, which a figure's reader cannot.
     if !(painter.snapshot.is_figure && diagram.events.iter().any(|event| event.is_selectable)) {
- draw_explanation(painter, diagram, &mut area);
-}
+        draw_explanation(painter, diagram, &mut area);
+    }
 
     let left = names::width(painter, diagram, area.width, is_wide);
     let right = if has_trailers_below { 0.0 } else { trailers::width(painter, diagram, area) };

@@ -1,7 +1,5 @@
 //! Anti-entropy with last-writer-wins: replicas converge, and clock skew loses writes.
 
-#![expect(clippy::float_cmp, reason = "metrics are floats, but these are whole counts")]
-
 use std::collections::BTreeMap;
 
 use netsplit_parts::workload::{Arrivals, Workload};

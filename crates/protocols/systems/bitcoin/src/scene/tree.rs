@@ -172,7 +172,8 @@ fn has_free_row(leaves: &[&Block], block: &Block) -> bool {
 /// Returns the recent heights, and those around each fork, branch end and spend of Alice's coin.
 fn heights(world: &World<'_>, leaves: &[&Block], switch: Option<&Switch<'_>>) -> Set<u64> {
     let top = leaves.iter().map(|leaf| leaf.height).max().unwrap_or(START_HEIGHT);
-    let mut ranges = vec![top.saturating_sub(WINDOW)..=top];
+    let newest = top.saturating_sub(WINDOW)..=top;
+    let mut ranges = vec![newest];
     for (index, leaf) in leaves.iter().enumerate() {
         ranges.push(leaf.height - 2..=leaf.height);
         let forks = leaves[..index].iter().map(|other| other.fork_point(leaf).height);

@@ -292,7 +292,12 @@ fn envoy_waits_up_to_25_ms_before_the_first_retry() {
     let all = tries(&mut sim, 400 * SECOND);
     // Connecting and receiving the error take 4 ms.
     let pauses = |nth: usize| {
-        let pauses = all.chunks_exact(3).map(|tries| gaps(tries)[nth] as f64 / 1e6 - 4.0).collect::<Vec<_>>();
+        let pauses = all
+            .as_chunks::<3>()
+            .0
+            .iter()
+            .map(|tries| gaps(tries)[nth] as f64 / 1e6 - 4.0)
+            .collect::<Vec<_>>();
         (pauses.iter().sum::<f64>() / pauses.len() as f64, pauses.into_iter().fold(0.0, f64::max))
     };
     let ((first, longest), (second, longer)) = (pauses(0), pauses(1));

@@ -110,7 +110,7 @@ fn the_diagnosis_names_the_injected_problem_and_leaves_healthy_designs_alone() {
         let mut cases = vec![("healthy", &healthy, &design), (group, &faulty, &injection.document)];
         cases.extend(distracted.iter().map(|(observed, document)| ("second fault", observed, document)));
         for (group, observed, document) in cases {
-            let culprit = Some(&injection.part).filter(|_| group != "healthy");
+            let culprit = (group != "healthy").then_some(&injection.part);
             let grade = |blamed: Option<&String>| match blamed {
                 None => "no part",
                 _ if blamed == culprit => "the right part",
