@@ -47,7 +47,7 @@ async function press(page, name) {
 }
 
 slowTest('every pattern opens with a figure whose button can be taken back', async () => {
-  const { page, errors } = await site.open('', { first: true });
+  const { page, errors } = await site.open('', { first: true, fluent: true });
   await heading(page, 'Six servers share the work');
   await page.locator('.live .number b', { hasText: /[1-9]\d*\sms/ }).waitFor();
   await moves(figureAt(page));
@@ -95,7 +95,7 @@ test('the workbench opens around the same run, and the history leads both ways',
 });
 
 slowTest('the page scrolls over the cluster, which rests while it is out of view', async () => {
-  const { page, errors } = await site.open('', { first: true });
+  const { page, errors } = await site.open('', { first: true, fluent: true });
   await page.locator('.home-footer').waitFor();
   await figureAt(page).hover();
   await page.mouse.wheel(0, 1000);

@@ -53,7 +53,7 @@ slowTest("without JavaScript, the sidebar leads to a system's guarantees and set
 });
 
 slowTest("a system's figure opens in the workbench", async () => {
-  const { page } = await open('systems/kafka/');
+  const { page } = await open('systems/kafka/', { fluent: true });
   await moves(await showFigure(cluster(page)));
   await page.goto(await cluster(page).getByRole('link').getAttribute('href'));
   await page.locator('.tool-row [data-setting=acks]').waitFor();
@@ -62,7 +62,7 @@ slowTest("a system's figure opens in the workbench", async () => {
 slowTest("a system's figure takes a setting and a crash, and follows the theme", async () => {
   const { page, errors } = await open('systems/kafka/', { colorScheme: 'light' });
   await cluster(page).getByRole('radio', { name: '1', exact: true }).check();
-  await cluster(page).getByRole('button', { name: 'Crash the leader' }).click();
+  await cluster(page).getByRole('button', { name: /^Crash.*b1/ }).click();
   await cluster(page).getByRole('button', { name: /^Restart.*b1/ }).waitFor();
   assert.deepEqual(await violations(page), []);
   await page.getByRole('button', { name: 'Menu' }).click();
@@ -133,7 +133,7 @@ slowTest('the home page downloads none of the manual, and a page that was read o
   await showFigure(cluster(page));
   await server.close();
   await page.reload();
-  await cluster(page).getByRole('button', { name: 'Crash the leader' }).waitFor();
+  await cluster(page).getByRole('button', { name: /^Crash.*n1/ }).waitFor();
   await page.getByRole('link', { name: 'Course plan' }).click();
   await page.getByText('You are offline').waitFor();
 });

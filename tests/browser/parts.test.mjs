@@ -6,6 +6,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 
+import { figureAt, moves as figureMoves, showFigure } from './figures.mjs';
 import { slowTest } from './slow.mjs';
 import { BASE, DIST, drawn, framed, gallery, ready, startServer, suite } from './support.mjs';
 import { switchSystem } from './workbench.mjs';
@@ -49,31 +50,32 @@ async function switchTo(page, id) {
 
 const took = (pieces) => once(pieces.splice(0));
 /** The live caption's parts are requested once the picture moves, so their place in the order varies. */
-const tookBesidesNarration = (pieces) => took(pieces).filter((name) => !name.endsWith('narration'));
+const tookBesidesNarration = (pieces) => took(pieces).filter((name) => !/narration$|^caption$/.test(name));
 const moves = (page, events = 100) => page.waitForFunction(
   (least) => Number(document.querySelector('[data-events]')?.dataset.events) > least, events);
 
 test('the home page plays with its own system alone, and then prefetches the next steps', async () => {
   const { page, errors } = await site.page({ first: true, fluent: true });
   const pieces = hear(page);
-  const held = [];
-  await page.route(/_(viewer|compare|workbench)\.wasm|screens\.css/, (route) => { held.push(route); }, { times: 4 });
+  const { promise: released, resolve: release } = Promise.withResolvers();
+  await page.route(/_(viewer|compare|workbench)\.wasm|screens\.css/, (route) => released.then(() => route.continue()));
   await page.goto(site.server.url);
-  await moves(page);
+  await figureMoves(await showFigure(figureAt(page)));
   await assertStyled(page);
   await page.getByRole('button', { name: 'Slow b4 down' }).click();
-  await page.getByText('Loading…').waitFor();
-  assert.deepEqual(tookBesidesNarration(pieces), ['bg', 'board_queue', 'board_table', 'board_tracks', 'compare', 'load_balancing', 'viewer', 'workbench']);
-  await Promise.all(held.map((route) => route.continue()));
-  await page.getByRole('button', { name: 'Undo', exact: true }).waitFor();
-  await page.waitForFunction(() => ['library', 'pages', 'raft'].every(globalThis.netsplitParts.ready));
+  await page.getByRole('button', { name: 'Start over' }).waitFor();
+  const next = ['compare', 'viewer', 'workbench'];
+  assert.deepEqual(tookBesidesNarration(pieces).filter((name) => !next.includes(name)),
+    ['app', 'bg', 'board_queue', 'board_table', 'board_tracks', 'figure', 'load_balancing', 'validator']);
+  release();
+  await page.waitForFunction(() => ['workbench', 'pages', 'raft'].every(globalThis.netsplitParts.ready));
   errors.none();
 });
 
 test('another system and a sheet fetch their parts, each once', async () => {
   const { page, pieces, errors } = await open('');
   await moves(page);
-  assert.deepEqual(tookBesidesNarration(pieces), ['bg', 'board_folded', 'board_tracks', 'compare', 'raft', 'viewer', 'workbench']);
+  assert.deepEqual(tookBesidesNarration(pieces), ['app', 'bg', 'board_folded', 'board_tracks', 'compare', 'raft', 'viewer', 'workbench']);
   for (const [system, ...parts] of [['ring', 'board_table', 'declarations', 'panels', 'ring', 'twins', 'validator'], ['single_leader', 'single_leader'], ['ring'], ['raft']]) {
     await switchTo(page, system);
     await moves(page);
@@ -121,8 +123,8 @@ test('an embedded story fetches only its own code and texts, until the reader do
   await watch(page, 'search-failover', 'de');
   await page.locator('.board-text').waitFor({ state: 'attached' });
   await page.waitForTimeout(500);
-  assert.deepEqual(took(pieces), ['bg', 'board_dataflow', 'board_tracks', 'search', 'viewer']);
-  assert.deepEqual(took(texts), ['words/de/main', 'words/de/search', 'words/de/search-failover', 'words/de/speech', 'words/de/viewer']);
+  assert.deepEqual(took(pieces), ['app', 'bg', 'board_dataflow', 'board_tracks', 'search', 'viewer']);
+  assert.deepEqual(took(texts), ['words/de/app', 'words/de/main', 'words/de/search', 'words/de/search-failover', 'words/de/speech', 'words/de/viewer']);
   await page.locator('.top [aria-expanded]').last().click();
   await page.locator('.tool-row').waitFor();
   assert.deepEqual(tookBesidesNarration(pieces), ['compare', 'declarations', 'panels', 'twins', 'validator', 'workbench']);
@@ -313,7 +315,7 @@ slowTest('a home page whose system or texts cannot be fetched says so, and can b
     await page.getByText('netsplit could not start').waitFor();
     await page.unroute(file);
     await page.getByRole('button', { name: 'Try again' }).click();
-    await moves(page);
+    await figureMoves(await showFigure(figureAt(page)));
   }
 });
 
