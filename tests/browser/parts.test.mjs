@@ -64,9 +64,9 @@ test('the home page plays with its own system alone, and then prefetches the nex
   await assertStyled(page);
   await page.getByRole('button', { name: 'Slow b4 down' }).click();
   await page.getByRole('button', { name: 'Start over' }).waitFor();
-  const next = ['compare', 'viewer', 'workbench'];
+  const next = ['compare', 'figure_source', 'validator', 'viewer', 'workbench'];
   assert.deepEqual(tookBesidesNarration(pieces).filter((name) => !next.includes(name)),
-    ['app', 'bg', 'board_queue', 'board_table', 'board_tracks', 'figure', 'load_balancing', 'validator']);
+    ['app', 'bg', 'board_queue', 'board_table', 'board_tracks', 'figure', 'load_balancing']);
   release();
   await page.waitForFunction(() => ['workbench', 'pages', 'raft'].every(globalThis.netsplitParts.ready));
   errors.none();

@@ -4,7 +4,7 @@
 /** @import { Opened, Request, WorkerMessage } from './protocol.d.ts' */
 
 /** The part of the program that answers requests. */
-const FIGURE_PART = 'figure';
+const FIGURE_PART = 'figure_source';
 /** The part that runs an author's own nodes. It is a module of its own, which the program takes from a global variable. */
 const INTERPRETER = 'interpreter';
 

@@ -4,8 +4,10 @@
 
 /// The Yew app, which every screen of the page needs. A figure in another page does without it.
 pub const APP: &str = "app";
-/// Reads and plays figures.
+/// Plays figures.
 pub const FIGURE: &str = "figure";
+/// Reads a figure whose text is more than the id of a story.
+pub const FIGURE_SOURCE: &str = "figure_source";
 /// Draws a figure's chart or space-time diagram.
 pub const FIGURE_PLOTS: &str = "figure_plots";
 /// Writes the open run as a figure's block.

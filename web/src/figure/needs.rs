@@ -12,11 +12,17 @@ use crate::session::loading::{parts, systems, words};
 /// Returns the parts to load next. Each round can name further ones, until the result is empty. `until_input`
 /// leaves out those that only the reader's input needs.
 pub(super) fn missing_parts(source: &str, until_input: bool) -> Vec<&'static str> {
+    if !Block::is_id(source) && !parts::is_loaded(part::FIGURE_SOURCE) {
+        return vec![part::FIGURE_SOURCE];
+    }
     let Ok(block) = Block::parse(source) else { return Vec::new() };
     let document = block.document();
     let rounds: [&dyn Fn() -> Vec<&'static str>; 3] = [
         &|| block.story().map(words::parts_of_document).unwrap_or_default(),
-        &|| to_validate(&document),
+        &|| {
+            let needs_checks = !(until_input && block.is_plain_story());
+            to_validate(&document).into_iter().chain(needs_checks.then_some(part::FIGURE_SOURCE)).collect()
+        },
         &|| block.scenario().map(|scenario| to_play(&scenario, until_input)).unwrap_or_default(),
     ];
     rounds

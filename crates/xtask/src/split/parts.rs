@@ -18,7 +18,8 @@ pub const SYSTEMS_FOLDER: &str = "crates/protocols/systems";
 /// A *base* always loads with the part, which therefore leaves out whatever the base has.
 const FEATURES: &[(&str, &[&str], &[&str])] = &[
     (APP, &[], &["page", "site", "welcome", "workbench"]),
-    (FIGURE, &[VALIDATOR], &["figure"]),
+    (FIGURE, &[], &["figure"]),
+    (FIGURE_SOURCE, &[FIGURE, VALIDATOR], &[]),
     (FIGURE_PLOTS, &[FIGURE], &[]),
     (VIEWER, &[APP], &["view", "status", "outcomes"]),
     (VALIDATOR, &[], &["problems"]),
@@ -47,7 +48,7 @@ const FEATURES: &[(&str, &[&str], &[&str])] = &[
         &[WORKBENCH, TWINS, CATALOG, CAPTION],
         &["counterexample", "explain", "interleavings", "report", "search"],
     ),
-    (FIGURE_EXPORT, &[WORKBENCH, FIGURE], &["figure-export"]),
+    (FIGURE_EXPORT, &[WORKBENCH, FIGURE_SOURCE], &["figure-export"]),
     (QUIZ, &[WORKBENCH], &["quiz"]),
     (PRACTICE, &[WORKBENCH, VALIDATOR], &["practice"]),
     (STORY_EDITOR, &[QUIZ, TWINS, CATALOG], &["story-editor"]),

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use netsplit_on_demand::part::{APP, FIGURE};
+use netsplit_on_demand::part::{APP, FIGURE, VIEWER};
 
 use super::graph::Graph;
 use super::parts::{MAIN, Parts};
@@ -44,14 +44,16 @@ pub fn plan(graph: &Graph, parts: &Parts) -> Result<Plan> {
 }
 
 /// Returns whether each node is in the main module. Every screen runs a system, so the main module also has what more
-/// than two thirds of the systems need, such as the engine and the clients. And it has what both the app and a figure need.
+/// than two thirds of the systems need, such as the engine and the clients. And it has what a figure shares with the app and its
+/// viewer, such as the recorder and the map.
 fn main_nodes(graph: &Graph, parts: &Parts) -> Vec<bool> {
     let mut is_in_main = vec![false; graph.edges.len()];
     for node in graph.reach(graph.roots.clone(), is_in_main.clone()) {
         is_in_main[node as usize] = true;
     }
-    let [app, figure] = [APP, FIGURE].map(|part| graph.reach(entries_of(graph, part), is_in_main.clone()));
-    for node in BTreeSet::from_iter(app).intersection(&BTreeSet::from_iter(figure)) {
+    let [app, viewer, figure] = [APP, VIEWER, FIGURE]
+        .map(|part| BTreeSet::from_iter(graph.reach(entries_of(graph, part), is_in_main.clone())));
+    for node in (&app | &viewer).intersection(&figure) {
         is_in_main[*node as usize] = true;
     }
     let mut users = vec![0; graph.edges.len()];

@@ -1,5 +1,6 @@
 //! [`Block`]: the text between a figure's fences.
 
+use netsplit_on_demand::{on_demand, part};
 use netsplit_scenario::validate::unknown_name;
 use netsplit_scenario::{Problem, Problems, Scenario, json};
 use serde_json::{Value, json};
@@ -7,7 +8,7 @@ use serde_json::{Value, json};
 use super::calm::{calm, with_few_nodes};
 use super::player::Player;
 use super::setup::Setup;
-use crate::catalog::declarations::algorithm_index;
+use crate::catalog::declarations::{algorithm_index, catalog};
 use crate::catalog::gallery;
 use crate::catalog::import::{self, line_of};
 pub use crate::catalog::manifest::Note as Mistake;
@@ -38,14 +39,28 @@ impl<'a> Block<'a> {
             return Err(vec![Mistake { line: 1, text }]);
         }
         let source = source.strip_prefix('\u{feff}').unwrap_or(source);
+        if Self::is_id(source) {
+            return Ok(Self { source, document: json!({"system": source.trim()}) });
+        }
+        on_demand!(
+            part::FIGURE_SOURCE,
+            match import::parse_document(source).map_err(|mistake| vec![mistake]) {
+                Ok(Some(document)) => Ok(Self { source, document }),
+                Ok(None) => Err(mistakes(source, &import::read(source, source).err().unwrap_or_default())),
+                Err(mistakes) => Err(mistakes),
+            }
+        )
+    }
+
+    /// Returns whether a block's text is only an id.
+    pub fn is_id(source: &str) -> bool {
         let id = source.trim();
-        if !id.is_empty() && id.chars().all(|letter| letter.is_alphanumeric() || "-_".contains(letter)) {
-            return Ok(Self { source, document: json!({"system": id}) });
-        }
-        match import::parse_document(source).map_err(|mistake| vec![mistake])? {
-            Some(document) => Ok(Self { source, document }),
-            None => Err(mistakes(source, &import::read(source, source).err().unwrap_or_default())),
-        }
+        !id.is_empty() && id.chars().all(|letter| letter.is_alphanumeric() || "-_".contains(letter))
+    }
+
+    /// Returns whether the block is a story from the gallery, unchanged. It then needs no parser and no checks.
+    pub fn is_plain_story(&self) -> bool {
+        Self::is_id(self.source) && self.story().and_then(gallery::document).is_some()
     }
 
     /// Returns the id of the story that the block may be based on. It can also stand in place of the system.
@@ -76,12 +91,12 @@ impl<'a> Block<'a> {
         self.scenario()
             .and_then(Setup::new)
             .and_then(Player::new)
-            .map_err(|problems| mistakes(self.source, &problems).into_iter().take(MAX_MISTAKES).collect())
+            .map_err(|problems| self.locate(&problems).into_iter().take(MAX_MISTAKES).collect())
     }
 
     /// Returns the mistakes that the problems of the block's run stand for.
     pub fn locate(&self, problems: &Problems) -> Vec<Mistake> {
-        mistakes(self.source, problems)
+        on_demand!(part::FIGURE_SOURCE, mistakes(self.source, problems))
     }
 
     /// Validates the block, and fills in its defaults.
@@ -89,6 +104,13 @@ impl<'a> Block<'a> {
     /// # Errors
     /// Returns every problem in the document.
     pub fn scenario(&self) -> Result<Scenario, Problems> {
+        if self.is_plain_story() {
+            return netsplit_scenario::validate(self.document(), catalog());
+        }
+        on_demand!(part::FIGURE_SOURCE, self.read())
+    }
+
+    fn read(&self) -> Result<Scenario, Problems> {
         let document = self.document();
         if let Some(id) = document[STORY].as_str() {
             let ids: Vec<&str> = gallery::gallery().iter().map(|entry| entry.id).collect();

@@ -147,7 +147,7 @@ impl Canvas {
     pub fn description(&self) -> String {
         let mut sentences: Vec<String> = self.snapshot.actors.iter().map(Actor::description).collect();
         if self.options.hides_map {
-            sentences.extend(describe_board(&self.snapshot));
+            sentences.extend(on_demand!(part::SPEECH, describe_board(&self.snapshot)));
         }
         sentences.extend(Some(self.plot_description.clone()).filter(|text| !text.is_empty()));
         sentences.join(". ")
