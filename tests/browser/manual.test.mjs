@@ -60,7 +60,7 @@ slowTest("a system's figure opens in the workbench", async () => {
 });
 
 slowTest("a system's figure takes a setting and a crash, and follows the theme", async () => {
-  const { page, errors } = await open('systems/kafka/', { colorScheme: 'light' });
+  const { page, errors } = await open('systems/kafka/', { colorScheme: 'light', fluent: true });
   await cluster(page).getByRole('radio', { name: '1', exact: true }).check();
   await cluster(page).getByRole('button', { name: /^Crash.*b1/ }).click();
   await cluster(page).getByRole('button', { name: /^Restart.*b1/ }).waitFor();

@@ -308,7 +308,7 @@ test('a part that cannot be fetched says so, and can be tried again', async () =
 });
 
 slowTest('a home page whose system or texts cannot be fetched says so, and can be tried again', async () => {
-  const { page } = await site.page({ first: true });
+  const { page } = await site.page({ first: true, fluent: true });
   for (const file of [/_load_balancing\.wasm/, /main\.txt/]) {
     await page.route(file, (route) => route.abort());
     await page.goto(site.server.url);
