@@ -194,10 +194,15 @@ fn only_false_claims_are_reported() {
     let unmet =
         |claim: &str| unmet_claims(&open(&format!("{FAILOVER}  expect: {claim}"))).unwrap().list.len();
     assert_eq!(
-        unmet("{press: Cut the leader off, numbers: {lost_writes: {min: 1}}, violates: linearizable}"),
+        unmet(
+            "{press: Cut the leader off, at: 3s, numbers: {lost_writes: {min: 1}}, violates: linearizable}"
+        ),
         0
     );
-    assert_eq!(unmet("{press: Cut the leader off, numbers: {lost_writes: 0}, holds: linearizable}"), 2);
+    assert_eq!(
+        unmet("{press: Cut the leader off, at: 3s, numbers: {lost_writes: 0}, holds: linearizable}"),
+        2
+    );
     assert_eq!(
         unmet("{press: Cut the leader off, set: {replication: synchronous}, numbers: {lost_writes: 0}}"),
         0

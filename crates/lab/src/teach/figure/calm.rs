@@ -15,6 +15,7 @@ const NODES: u32 = 3;
 const THINK: Duration = Duration::from_millis(300);
 /// The requests per second that replace [`THINK`] if the author wants a rate.
 const RATE: f64 = 3.0;
+const MAX_SCRIPTED_CLIENTS: u32 = 20;
 const READ_SHARE: f64 = 0.25;
 /// The length of a run, and how long it goes on after its last scheduled fault, action or operation.
 const DURATION: Duration = Duration::from_secs(20);
@@ -110,7 +111,9 @@ fn defaults(scenario: &Scenario) -> Scenario {
         workload.think = Distribution::Uniform { min: THINK, max: Duration(5 * THINK.0) };
     }
     if !scenario.operations.is_empty() {
-        (workload.clients, workload.stop) = (1, Some(scenario.workload.start));
+        let is_named = |number: &u32| scenario.operations.iter().any(|it| it.client == format!("c{number}"));
+        workload.clients = (1..=MAX_SCRIPTED_CLIENTS).rfind(is_named).unwrap_or(1);
+        (workload.start, workload.stop) = (scenario.workload.start, Some(scenario.workload.start));
     }
     // A group of four may need them all, unless it is a pool that shares the load.
     let is_pool = workload.mode == Mode::Open;
