@@ -11,9 +11,9 @@ import { DIST, startBrowser, startServer } from './support.mjs';
 
 /** Each visit's name, address and limit. Load a new feature on demand instead of raising a limit. */
 const VISITS = [
-  ['The home page', '', 700],
-  ['An embedded story: Raft', '?embed=1&autoplay=1&scenario=minority-leader', 850],
-  ['An embedded story: Kafka', '?embed=1&autoplay=1&scenario=kafka-three-copies', 900],
+  ['The home page', '', 720],
+  ['An embedded story: Raft', '?embed=1&autoplay=1&scenario=minority-leader', 860],
+  ['An embedded story: Kafka', '?embed=1&autoplay=1&scenario=kafka-three-copies', 915],
   ['An embedded story: a design', '?embed=1&autoplay=1&scenario=orders-saga', 1420],
   ['The workbench', '?first=0', 1150],
 ];

@@ -7,7 +7,7 @@ import { NetsplitFigure } from './element.js';
 
 /** @import { Request } from './protocol.d.ts' */
 
-/** The time that a new figure gets to itself before it downloads what the reader's input needs (ms). */
+/** The time for which a new figure plays before it downloads what the reader's input needs (ms). */
 const PREFETCH_DELAY_MS = 300;
 
 /** boot.js has the URL of the bindings, unless Trunk has built the page. */
@@ -16,6 +16,8 @@ const PROGRAM_URL = Reflect.get(globalThis, 'netsplitProgram')?.script ?? new UR
 const incomplete = new Map();
 /** The app's bindings, with the loader in web/parts.js as `parts` if the build is split. @type {any} */
 let program;
+/** The id of the latest figure that has begun to play. */
+let lastStarted = 0;
 
 const answer = (/** @type {Request} */ request) => JSON.parse(program.figure_request(JSON.stringify(request)));
 
@@ -36,12 +38,14 @@ async function ask(/** @type {Request} */ request) {
   if (request.type === 'open') {
     await loadParts(request.source, true);
     incomplete.set(request.id, request.source);
-    setTimeout(() => loadRest(request.id).catch(() => {}), PREFETCH_DELAY_MS);
   } else if (request.type === 'close') {
     incomplete.delete(request.id);
     await program.parts?.load('figure');
   } else if (request.type !== 'frame') {
     await loadRest(request.id);
+  } else if (request.seconds > 0 && request.id > lastStarted) {
+    lastStarted = request.id;
+    setTimeout(() => loadRest(request.id).catch(() => {}), PREFETCH_DELAY_MS);
   }
   return answer(request);
 }

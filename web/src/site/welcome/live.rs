@@ -35,8 +35,7 @@ pub fn live_card(catalog: &Catalogue, ui: &Ui, still: Option<El>, dispatch: &Cal
         .child(el("span").class("short").child(raw_message("home-workbench")));
     let lesson = scenario_link(start.lesson, dispatch).class("link").child(raw_message("first-lesson"));
     // The key keeps one story's still picture out of the next figure.
-    let figure =
-        still.unwrap_or_else(|| figure(&["story: ", start.story].concat()).key(start.story.to_owned()));
+    let figure = still.unwrap_or_else(|| figure(start.story).key(start.story.to_owned()));
     el("section")
         .class("live")
         .child(pattern_bar(catalog, ui, dispatch))

@@ -52,7 +52,10 @@ impl Pace {
     pub(super) fn new(run: &Experiment, min_speed: Option<f64>) -> Result<Self, Problems> {
         let scenario: &Scenario = run.document();
         let mut lookahead = Lookahead::new(scenario)?;
-        if !(0..LOOKAHEAD_SLICES).any(|_| lookahead.advance(FRAME_EVENTS)) {
+        // Without these, there is nothing to hurry to.
+        let is_eventful =
+            !(scenario.moments.is_empty() && scenario.faults.is_empty() && scenario.actions.is_empty());
+        if !is_eventful || !(0..LOOKAHEAD_SLICES).any(|_| lookahead.advance(FRAME_EVENTS)) {
             lookahead.stop();
         }
         let step_speed = Some(step_interval(scenario) as f64 / 1e9).filter(|speed| *speed > 0.0);
