@@ -92,7 +92,7 @@ function pause() {
 
 const ACTIONS = { download, pause, update: download, retry: download, remove: () => removeCopy(siteUrl) };
 
-/** @typedef {{ messages: string[], action?: keyof ACTIONS, bytes?: { stored: number, total: number } }} State */
+/** @typedef {{ messages: string[], action?: keyof typeof ACTIONS, bytes?: { stored: number, total: number } }} State */
 
 /**
  * Throws if the browser lacks or blocks service workers or caches.

@@ -25,7 +25,10 @@ const process = Object.assign(subsetOf('process', new EventEmitter()), {
   hrtime,
   uptime: () => monotonicNanos() / 1e9,
   cwd: () => '/',
-  /** @type {(code?: number) => never} */
+  /**
+   * @param {number} [code]
+   * @returns {never}
+   */
   exit: (code) => terminate('exit', (code ?? process.exitCode) | 0),
 });
 

@@ -125,6 +125,16 @@ fn a_still_shows_the_effect_of_the_first_button() {
     let mut player = open(FAILOVER);
     player.pose();
     assert!(player.numbers()[0].is_bad && still_svg(&mut player, None).contains("Cut the leader off"));
+
+    // These writes are lost only after the partition has healed.
+    let mut player = open(
+        &FAILOVER
+            .replace("system: single_leader", "system: multi_leader")
+            .replace("leader, c1", "n1, c1")
+            .replace("{set: replication, to: [asynchronous, synchronous]}", "nodes"),
+    );
+    player.pose();
+    assert!(player.numbers()[0].is_bad);
 }
 
 #[test]

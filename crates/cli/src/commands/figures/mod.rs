@@ -98,8 +98,8 @@ fn draw(
     name: &str,
     page: Option<&str>,
 ) -> Result<String, Failure> {
-    let url = page.map(|page| format!("{}{}", page.split('#').next().unwrap_or(page), player.link()));
     player.pose();
+    let url = page.map(|page| format!("{}{}", page.split('#').next().unwrap_or(page), player.link()));
     folder.file(name)?.write(still_svg(player, url.as_deref()))?;
     let title: String = player
         .title()

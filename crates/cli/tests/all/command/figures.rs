@@ -31,12 +31,19 @@ fn figures_reports_the_line_of_a_mistake_or_a_false_claim() {
 #[test]
 fn figures_writes_a_still_that_links_to_its_run() {
     let folder = temp_dir("figures");
-    fs::write(folder.join("week.md"), NOTES.repeat(2)).unwrap();
+    let button = "buttons: [{label: Crash, fault: {kind: crash, node: n3}}]";
+    fs::write(folder.join("week.md"), NOTES.replace("figure:", &format!("figure:\n  {button}")).repeat(2))
+        .unwrap();
     let [notes, out] = [folder.clone(), folder.join("out")].map(|path| path.display().to_string());
     let output = netsplit(&["figures", &notes, "--out", &out, "--page", "https://example.org/netsplit/"]);
     assert!(stdout(&output).contains("week-2.svg)](https://example.org/netsplit/#s=1."), "{output:?}");
     let svg = fs::read_to_string(folder.join("out/week-1.svg")).unwrap();
     assert!(svg.contains("<a href=\"https://example.org/netsplit/#s=1.") && svg.contains(">n3<"), "{svg}");
+    let url = svg.split("<a href=\"").nth(1).and_then(|rest| rest.split('"').next()).unwrap();
+    assert!(
+        stdout(&netsplit(&["link", "decode", url])).contains("crash"),
+        "the link lacks the button's fault"
+    );
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use netsplit_on_demand::{on_demand, part};
 use netsplit_scenario::catalogue::NodeUse;
-use netsplit_scenario::figure::{CHART, Figure, MESSAGES};
+use netsplit_scenario::figure::{CHART, DIAGRAM, Figure, MESSAGES};
 use netsplit_scenario::{Problems, Scenario};
 use netsplit_sim::fault::FaultType;
 use netsplit_sim::time::{MILLISECOND, SECOND};
@@ -40,6 +40,10 @@ const REST_SECONDS: f64 = 2.5;
 const CHART_SECONDS: f64 = 20.0;
 /// The checker's steps in one frame.
 const CHECKER_STEPS: u64 = 20_000;
+/// A still picture shows an effect this many message delays after it, when the other nodes have heard of it.
+const SETTLING_DELAYS: u64 = 4;
+/// The search for a still picture with harm in it divides the run into this many steps.
+const HARM_STEPS: u64 = 100;
 /// The search for a still picture with a message in it takes this many steps of that many seconds.
 const STILL_STEPS: (usize, f64) = (100, 0.05);
 
@@ -79,7 +83,8 @@ fn open(setup: &Setup, choices: &Choices) -> Result<(Experiment, Pace, Parcels),
     }
     let chart_speed = figure.shows(CHART).then(|| (run.duration() as f64 / 1e9 / CHART_SECONDS).max(1.0));
     let texts: Vec<&str> = run.document().moments.iter().map(|moment| moment.text.as_str()).collect();
-    let parcels = Parcels::new(&run, figure.messages.as_deref() == Some(MESSAGES[1]), &texts.join(" "));
+    let shows_all = figure.messages.as_deref().map_or(figure.shows(DIAGRAM), |which| which == MESSAGES[1]);
+    let parcels = Parcels::new(&run, shows_all, &texts.join(" "));
     let pace = Pace::new(&run, chart_speed)?;
     Ok((run, pace, parcels))
 }
@@ -170,11 +175,14 @@ impl Player {
         let moments = || self.moment_times();
         let decisive =
             moments().find(|(index, _)| scenario.moments[*index].spotlight.decisive).or(moments().last());
-        let effect = self.pace.last_effect;
+        let effect = self.pace.last_effect.map(|time| time + SETTLING_DELAYS * self.pace.delay);
         let described = self.button_caption().map(|(time, _)| time);
         if self.setup.figure.shows(CHART) {
             return self.jump(self.run.duration());
-        } else if let Some(time) = decisive.map(|(_, time)| time).or(effect.max(described)) {
+        } else if let Some((_, time)) = decisive {
+            return self.jump(time);
+        } else if let Some(time) = effect.max(described) {
+            let time = self.first_harm_from(time).unwrap_or(time);
             return self.jump(time);
         }
         let (steps, seconds) = STILL_STEPS;
@@ -189,6 +197,19 @@ impl Player {
             }
         }
         self.jump(best.1);
+    }
+
+    /// Moves the cursor on from `time` until one of the figure's numbers is bad news, and returns that time.
+    fn first_harm_from(&mut self, time: u64) -> Option<u64> {
+        self.jump(time);
+        while self.numbers().iter().all(|number| !number.is_bad) {
+            if self.run.finished() || self.figure().numbers.is_empty() {
+                return None;
+            }
+            self.run.seek(self.run.now() + self.run.duration().div_ceil(HARM_STEPS));
+            while !self.run.run_checker(CHECKER_STEPS) {}
+        }
+        Some(self.run.now())
     }
 
     /// Applies the reader's input. A new value of a control replays the last edit, so that the difference shows.

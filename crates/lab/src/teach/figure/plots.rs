@@ -16,7 +16,7 @@ use crate::present::spacetime::{MessageArrow, space_time};
 use crate::run::experiment::Experiment;
 
 /// The diagram is about this many message delays wide.
-const DIAGRAM_DELAYS: u64 = 16;
+const DIAGRAM_DELAYS: u64 = 10;
 const MAX_DIAGRAM_EVENTS: usize = 1_500;
 
 /// Returns the chart that the figure names, or else the run's first.

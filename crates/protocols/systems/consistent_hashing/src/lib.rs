@@ -88,6 +88,8 @@ pub static CONSISTENT_HASHING: Algorithm = Algorithm {
             ("/workload/mode", Value::Choice("open")),
             ("/workload/rate", Value::Real(60.0)),
             ("/workload/keys", Value::Int(20)),
+            // With only three nodes, a new one has so much to copy that requests would time out.
+            ("figure/system/params/batch", Value::Int(100)),
         ],
     },
     promises: |_| {
