@@ -59,7 +59,7 @@ for (const lang of ['de', 'es']) {
       // On a phone, the row of chips scrolls.
       if (name !== 'phone') assert.deepEqual(await cut(page, '.key-settings'), []);
       await page.locator('.run-bar .btn.line:has([href="#i-share"])').click();
-      await page.locator('.sharing [role=tab]').nth(1).click();
+      await page.locator('.sharing [role=tab]').nth(2).click();
       await page.locator('.embedding .places').waitFor();
       assert.deepEqual(await cut(page, '.sharing .tabs, .embedding, .embedding .seg button'), []);
       errors.none();

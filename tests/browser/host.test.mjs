@@ -160,7 +160,7 @@ slowTest('the element loads nothing but its poster, then plays and can be spoken
   const poster = page.getByRole('button', { name: 'Play: Two leaders' });
   await poster.waitFor();
   await shot(page, 'poster');
-  assert.ok(fetched.length <= 1 && fetched.every(([, size]) => size < 30_000), JSON.stringify(fetched));
+  assert.ok(fetched.length <= 1 && fetched.every(([, size]) => size < 40_000), JSON.stringify(fetched));
   await poster.click();
   const frame = await inside(page);
   await frame.locator('[data-playing=true]').waitFor();

@@ -115,7 +115,7 @@ slowTest('bad options throw an Error that names the cause', () => {
 });
 
 slowTest('its declarations pass the strict type checker, without a browser\'s types and with them', () => {
-  const tsc = createRequire(import.meta.url).resolve('typescript/bin/tsc');
+  const tsc = join(createRequire(import.meta.url).resolve('typescript/package.json'), '../bin/tsc');
   writeFileSync(join(folder, 'lab.ts'), `import { Lab, find, shrink, type Scenario } from 'netsplit';
     const scenario: Scenario = { version: 1, system: { pattern: 'leader_election', algorithm: 'raft' } };
     const lab = new Lab(scenario);

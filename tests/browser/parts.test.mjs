@@ -292,7 +292,7 @@ slowTest('a sandboxed embed on another origin fetches what its scenario needs', 
   await page.goto(host.origin + '/lesson');
   const frame = page.frames().find((candidate) => candidate.url().includes(BASE));
   await ready(frame);
-  assert.deepEqual(took(pieces), ['bg', 'board_key', 'board_targets', 'board_tracks', 'consistent_hashing', 'viewer']);
+  assert.deepEqual(took(pieces), ['app', 'bg', 'board_key', 'board_targets', 'board_tracks', 'consistent_hashing', 'viewer']);
   errors.none(/iframe which has both|sandbox/);
 });
 

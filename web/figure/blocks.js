@@ -2,8 +2,8 @@
 
 import { NetsplitFigure } from './element.js';
 
-/** How site generators mark a fenced block's language, on the `code`, the `pre` or a `div` around them. */
-const BLOCK = 'pre.netsplit, div.netsplit > pre, pre.language-netsplit, div.language-netsplit pre, pre:has(> code.language-netsplit), pre[lang=netsplit]';
+/** How site generators mark a fenced block's language, on the `code`, the `pre` or a `div` around them. Marp may rename the `pre`. */
+const BLOCK = 'pre.netsplit, div.netsplit > pre, pre.language-netsplit, div.language-netsplit pre, :is(pre, marp-pre):has(> code.language-netsplit), pre[lang=netsplit]';
 /** The elements that a generator puts around a block, with a border or a background of their own. */
 const WRAPPER = 'div.language-netsplit, div.highlight, div.code-copy-outer-scaffold, div.sourceCode';
 
