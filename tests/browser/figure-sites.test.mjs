@@ -81,7 +81,7 @@ for (const generator of GENERATORS) {
     await first.getByRole('radio', { name: 'asynchronous' }).waitFor();
     await moves(await showFigure(first));
     await assertReplacesBlock(page, first);
-    // mdBook's highlighter warns about every language that it does not know.
-    errors.none(/Could not find the language 'netsplit'|Falling back to no-highlight/);
+    // mdBook's highlighter warns about every language that it does not know, and Marp if it cannot keep the screen on.
+    errors.none(/Could not find the language 'netsplit'|Falling back to no-highlight|Wake Lock/);
   });
 }
