@@ -99,7 +99,7 @@ pub(super) fn global_listeners(link: &Scope<App>, dispatch: &Callback<Intent>) -
         Listener::new(&document, "visibilitychange", direct_handler(link, |app| save_position(&app.cx))),
         Listener::new(&document, "pointerdown", close_menu_on_press(dispatch.clone())),
         file_listener(dispatch.clone()),
-        // Whoever changes `data-theme` from outside the app sends this, as `web/first.js` does for a host page.
+        // A script that changes `data-theme` from outside the app sends this, as `web/first.js` does for a host page.
         Listener::new(&window, "netsplit-theme", emit(|| BrowserMsg::ThemeChanged)),
     ];
     for query in ["(prefers-color-scheme: light)", "(forced-colors: active)"] {

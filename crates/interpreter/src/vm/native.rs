@@ -49,7 +49,9 @@ fn jit_config() -> Config {
     /// The default reservations of about a thousand instances.
     const AMPLE_BYTES: u64 = 4 << 40;
     let has_ample_space = Engine::new(Config::new().memory_reservation(AMPLE_BYTES)).is_ok_and(|probe| {
-        Memory::new(&mut Store::new(&probe, ()), engine::MemoryType::new(1, None)).is_ok()
+        engine::MemoryType::new(1, None)
+            .and_then(|kind| Memory::new(&mut Store::new(&probe, ()), kind))
+            .is_ok()
     });
     let mut config = Config::new();
     if !has_ample_space {

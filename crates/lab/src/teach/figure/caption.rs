@@ -9,7 +9,7 @@ use crate::teach::story::reading_seconds;
 /// A caption.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Line {
-    /// What has happened.
+    /// The main sentence.
     pub text: String,
     /// The rule behind it, if there is room for that. May be empty.
     pub rule: String,

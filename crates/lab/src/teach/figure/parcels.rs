@@ -16,7 +16,7 @@ const MAX_PARCELS: usize = 60;
 const MAX_WITH_VALUES: usize = 4;
 /// A message that would be on screen for less than this would only flicker (s).
 const MIN_SECONDS: f64 = 0.06;
-/// Where a message stops that the network drops, and one that its receiver does not take.
+/// The progress at which a message stops if the network drops it, and if its receiver does not take it.
 const MIDWAY: f64 = 0.45;
 const AT_RECEIVER: f64 = 0.92;
 /// The search for a message's cause looks at this many records of the trace.

@@ -316,7 +316,7 @@ impl Player {
             .collect()
     }
 
-    /// What the author has chosen.
+    /// The block's `figure` section.
     pub fn figure(&self) -> &Figure {
         &self.setup.figure
     }
