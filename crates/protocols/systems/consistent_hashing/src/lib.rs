@@ -88,7 +88,7 @@ pub static CONSISTENT_HASHING: Algorithm = Algorithm {
             ("/workload/mode", Value::Choice("open")),
             ("/workload/rate", Value::Real(60.0)),
             ("/workload/keys", Value::Int(20)),
-            // With only three nodes, a new one has so much to copy that requests would time out.
+            // A fourth node copies a quarter of the keys. With the usual batches, requests time out meanwhile.
             ("figure/system/params/batch", Value::Int(100)),
         ],
     },
