@@ -1,10 +1,13 @@
-//! Assigns keys to servers by hashing, without a directory.
+//! Assigns keys to servers by a rule that every client can compute, without a directory.
 //!
 //! - Consistent hashing with virtual nodes: Karger et al., "Consistent Hashing and Random Trees", STOC 1997.
 //! - Rendezvous, or highest random weight, hashing: Thaler and Ravishankar, 1998.
 //! - Jump consistent hashing: Lamping and Veach, 2014. Its buckets are list indices, so removing a server
 //!   from the middle of the list renumbers the servers after it.
 //! - The hash modulo the number of servers.
+//! - A fixed number of slots, as in Apache Ignite's `RendezvousAffinityFunction`: a key's hash selects one of 1,024 slots
+//!   (`DFLT_PARTITION_COUNT`), and rendezvous hashing assigns each slot to a server.
+//! - Ranges of keys, which keep their order. A new server takes the upper half of the widest range.
 //!
 //! Additional replicas go to the next servers: clockwise on the ring, by weight, or in list order.
 
@@ -12,10 +15,12 @@ use netsplit_sim::draw;
 use netsplit_sim::small;
 
 use crate::hashing::{Ring, ring_position};
-use crate::{choices, keyhash};
+use crate::{choices, keyhash, names};
+
+const SLOTS: u64 = 1024;
 
 choices! {
-    /// The rule that maps a key's hash to a server.
+    /// The rule that maps a key to a server.
     pub enum Strategy {
         /// The next point clockwise on a consistent-hashing ring.
         Ring = "ring",
@@ -25,6 +30,10 @@ choices! {
         Rendezvous = "rendezvous",
         /// Jump consistent hash.
         Jump = "jump",
+        /// The owner of one of a fixed number of slots.
+        Slots = "slots",
+        /// The owner of a range of keys. See [`Placement::with_ranges`].
+        Ranges = "ranges",
     }
 }
 
@@ -36,6 +45,8 @@ pub struct Placement {
     servers: Vec<(u32, u64)>,
     /// Empty unless the strategy is [`Strategy::Ring`].
     ring: Ring,
+    /// The first key of each range, with the index of its server. Only [`Strategy::Ranges`] uses them.
+    ranges: Vec<(u64, usize)>,
 }
 
 impl Placement {
@@ -52,7 +63,42 @@ impl Placement {
             _ => Ring::default(),
         };
         let servers = servers.iter().map(|server| (*server, draw::mix(ring_position(&name(*server)))));
-        Self { strategy, servers: servers.collect(), ring }
+        Self { strategy, servers: servers.collect(), ring, ranges: Vec::new() }
+    }
+
+    /// Divides `key_count` keys evenly among the servers 1 to `initial_count`, and then splits a range for each later
+    /// server. The range of a server that is not in use goes to its lower neighbor. The last range has no end.
+    #[must_use]
+    pub fn with_ranges(self, key_count: u64, initial_count: u32) -> Self {
+        let bound = |server: u32| key_count * u64::from(server) / u64::from(initial_count.max(1));
+        let mut ranges = Vec::from_iter((1..=initial_count).map(|it| (bound(it - 1), bound(it), it)));
+        let last_server = self.servers.iter().map(|(server, _)| *server).max().unwrap_or(0);
+        for server in initial_count + 1..=last_server {
+            let widest = (0..ranges.len()).max_by_key(|index| ranges[*index].1 - ranges[*index].0);
+            let Some(index) = widest else { break };
+            let (start, end, _) = ranges[index];
+            ranges[index].1 = start.midpoint(end);
+            ranges.insert(index + 1, (start.midpoint(end), end, server));
+        }
+        let index_of = |server: u32| self.servers.iter().position(|(other, _)| *other == server);
+        let ranges =
+            ranges.into_iter().filter_map(|(start, _, server)| Some((start, index_of(server)?))).collect();
+        Self { ranges, ..self }
+    }
+
+    /// Returns what [`Self::servers`] places a workload's key by: the hash of its name, or its number if keys keep their order.
+    pub fn position(&self, key: u64) -> u64 {
+        if self.keeps_order() { key } else { ring_position(&names::raw_key(key)) }
+    }
+
+    /// Returns whether neighboring keys stay together, because they are not hashed.
+    pub fn keeps_order(&self) -> bool {
+        self.strategy == Strategy::Ranges
+    }
+
+    /// Returns up to `replicas` distinct servers for a workload's key, in order of preference.
+    pub fn servers_of_key(&self, key: u64, replicas: usize) -> Vec<u32> {
+        self.servers(self.position(key), replicas)
     }
 
     /// Returns up to `replicas` distinct servers for the key with this hash, in order of preference.
@@ -67,7 +113,12 @@ impl Placement {
         match self.strategy {
             Strategy::Modulo => consecutive_from((hash % count as u64) as usize),
             Strategy::Jump => consecutive_from(keyhash::jump(hash, count as u32) as usize),
-            Strategy::Rendezvous => {
+            Strategy::Ranges => {
+                let range = self.ranges.iter().rfind(|(start, _)| *start <= hash).or(self.ranges.first());
+                consecutive_from(range.map_or(0, |(_, index)| *index))
+            }
+            Strategy::Rendezvous | Strategy::Slots => {
+                let hash = if self.strategy == Strategy::Slots { hash % SLOTS } else { hash };
                 let mut by_weight = self.servers.clone();
                 // Inverting the weight sorts in descending order.
                 small::sort_by_key(&mut by_weight, |(_, name_hash)| !draw::keyed(*name_hash, hash));
@@ -188,6 +239,28 @@ mod tests {
             let deviation = relative_deviation(&loads);
             assert!(deviation < limit, "{strategy:?}: {deviation}");
         }
+    }
+
+    #[test]
+    fn slots_move_whole_and_only_to_the_new_server() {
+        let [old, new] = [4, 5].map(|count| placement(Strategy::Slots, count, 1));
+        for hash in hashes().take(2_000) {
+            assert_eq!(new.servers(hash, 1), new.servers(hash % SLOTS, 1));
+            assert!(new.servers(hash, 1) == old.servers(hash, 1) || new.servers(hash, 1) == [4]);
+        }
+        assert!((old.moved_fraction(&new, hashes()) - 0.2).abs() < 0.04);
+    }
+
+    #[test]
+    fn a_new_server_splits_one_range_and_a_missing_one_leaves_its_range_to_a_neighbor() {
+        let owners = |servers: &[u32]| {
+            let ranges = Placement::new(Strategy::Ranges, servers, 1, |_| String::new()).with_ranges(8, 2);
+            [0, 3, 4, 5, 6, 7, 1_000].map(|key| ranges.servers_of_key(key, 1)[0])
+        };
+        assert_eq!(owners(&[1, 2]), [1, 1, 2, 2, 2, 2, 2]);
+        assert_eq!(owners(&[1, 2, 3]), [1, 1, 2, 2, 3, 3, 3]);
+        assert_eq!(owners(&[1, 3]), [1, 1, 1, 1, 3, 3, 3]);
+        assert_eq!(owners(&[2, 3]), [2, 2, 2, 2, 3, 3, 3]);
     }
 
     #[test]

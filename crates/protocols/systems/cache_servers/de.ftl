@@ -1,13 +1,17 @@
 # Cache servers before a database, with a choice of who has which key.
 
 cache-servers = Cache-Server
-    .summary = Clients ordnen jeden Schlüssel per Ring, Modulo N, Rendezvous oder Jump Hashing einem Cache-Server zu. Misses gehen an eine Datenbank.
+    .summary = Clients ordnen jeden Schlüssel per Ring, Modulo N, festen Slots, Schlüsselbereichen oder einem anderen Verfahren einem Cache-Server zu. Misses gehen an eine Datenbank.
 cache-servers-param-placement = Verteilung
-    .help = Das Hash-Verfahren, mit dem Clients einen Schlüssel einem Server zuordnen.
+    .help = Das Verfahren, mit dem Clients einen Schlüssel einem Server zuordnen.
     .ring = Ring
     .modulo = Hash modulo N
     .rendezvous = Rendezvous
     .jump = Jump
+    .slots = Feste Slots
+    .ranges = Schlüsselbereiche
+cache-servers-param-rising = Steigende Schlüssel
+    .help = Die Clients verwenden immer höhere Schlüssel, etwa Zeitstempel: Sie schreiben den neuesten und lesen die jüngsten. Mit Schlüsselbereichen erhält ein einziger Server alle diese Anfragen.
 cache-servers-param-virtual-nodes = Virtuelle Knoten
     .help = Wie viele Positionen jeder Server im Hash-Ring hat. Mehr Positionen verteilen die Schlüssel gleichmäßiger.
     .unit = pro Server
@@ -122,6 +126,8 @@ scene-cache-scheme =
         [modulo] Hash modulo N
         [rendezvous] Rendezvous-Hashing
         [jump] Jump-Hashing
+        [slots] feste Slots
+        [ranges] Schlüsselbereiche
     }, { $visible } von { $total } Schlüsseln
 scene-cache-overloaded = { $queries } warten
 scene-cache-queue-board = Wohin die Misses gehen

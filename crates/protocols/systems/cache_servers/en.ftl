@@ -1,13 +1,17 @@
 # Cache servers in front of a database, with a choice of hashing schemes.
 
 cache-servers = Cache servers
-    .summary = Clients hash each key to a cache server, using a ring, modulo N, rendezvous or jump hashing. Misses go to a database.
+    .summary = Clients map each key to a cache server, using a ring, modulo N, fixed slots, key ranges or another scheme. Misses go to a database.
 cache-servers-param-placement = Placement
-    .help = The hashing scheme that clients use to map a key to a server.
+    .help = The scheme that clients use to map a key to a server.
     .ring = Ring
     .modulo = Hash modulo N
     .rendezvous = Rendezvous
     .jump = Jump
+    .slots = Fixed slots
+    .ranges = Key ranges
+cache-servers-param-rising = Rising keys
+    .help = Clients use ever higher keys, like timestamps: they write the newest key and read recent ones. With key ranges, one server gets all of these requests.
 cache-servers-param-virtual-nodes = Virtual nodes
     .help = How many positions each server has on the hash ring. More positions spread the keys more evenly.
     .unit = each
@@ -127,6 +131,8 @@ scene-cache-scheme =
         [modulo] hash modulo N
         [rendezvous] rendezvous hashing
         [jump] jump hashing
+        [slots] fixed slots
+        [ranges] key ranges
     }, { $visible } of { $total } keys
 scene-cache-overloaded = { $queries } queued
 scene-cache-queue-board = Where the misses go

@@ -1,13 +1,17 @@
 # Cache servers before a database, with a choice of who has which key.
 
 cache-servers = Servidores de caché
-    .summary = Los clientes asignan cada clave a un servidor de caché por anillo, módulo N, rendezvous o jump hashing. Los fallos de caché van a una base de datos.
+    .summary = Los clientes asignan cada clave a un servidor de caché por anillo, módulo N, slots fijos, rangos de claves u otro esquema. Los fallos de caché van a una base de datos.
 cache-servers-param-placement = Ubicación
-    .help = El esquema de hashing con el que los clientes asignan una clave a un servidor.
+    .help = El esquema con el que los clientes asignan una clave a un servidor.
     .ring = Anillo
     .modulo = Hash módulo N
     .rendezvous = Rendezvous
     .jump = Jump
+    .slots = Slots fijos
+    .ranges = Rangos de claves
+cache-servers-param-rising = Claves crecientes
+    .help = Los clientes usan claves cada vez mayores, como timestamps: escriben la más nueva y leen las recientes. Con rangos de claves, un solo servidor recibe todas esas peticiones.
 cache-servers-param-virtual-nodes = Nodos virtuales
     .help = Cuántas posiciones tiene cada servidor en el anillo. Con más posiciones, las claves se reparten mejor.
     .unit = por nodo
@@ -125,6 +129,8 @@ scene-cache-scheme =
         [modulo] hash módulo N
         [rendezvous] hashing rendezvous
         [jump] hashing jump
+        [slots] slots fijos
+        [ranges] rangos de claves
     }, { $visible } de { $total } claves
 scene-cache-overloaded = { $queries } en cola
 scene-cache-queue-board = Adónde van los fallos de caché

@@ -12,7 +12,7 @@ use netsplit_sim::view::{Detail, NodeView, Text};
 
 use super::database::Disk;
 use super::message::{Cached, Row};
-use super::{Member, SharedConfig, Timer, hash, view};
+use super::{Member, SharedConfig, Timer, view};
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
 
@@ -101,7 +101,8 @@ impl Role<Member> for Cache {
             self.announce_membership(ctx);
         } else if ctx.incarnation() == 0 {
             let copies = self.shared.config.copies as usize;
-            let is_local = |key: &u64| self.shared.placement.servers(hash(*key), copies).contains(&self.me.0);
+            let is_local =
+                |key: &u64| self.shared.placement.servers_of_key(*key, copies).contains(&self.me.0);
             self.items = (0..self.shared.keys).filter(is_local).map(|key| (key, (None, 0))).collect();
         } else {
             ctx.note(|| Text::new("cache-restarts-empty"));

@@ -1,7 +1,7 @@
 //! Look-aside cache servers in front of a database. Each client has the server list and hashes a key to find
 //! its server.
 //!
-//! The hashing schemes are in [`netsplit_parts::placement`]. A client can eject a server for a while after
+//! The placement schemes are in [`netsplit_parts::placement`]. A client can eject a server for a while after
 //! consecutive failures, with the defaults of twemproxy.
 //!
 //! - A read asks a cache server. On a miss, the client queries the database and stores the value in the
@@ -46,9 +46,7 @@ use netsplit_parts::client::{ClientConfig, REQUESTS, Route};
 use netsplit_parts::common_params::{SERVICE_TIME, SYNC_TIME};
 use netsplit_parts::declare::{concat_kinds, count, duration, switch};
 use netsplit_parts::fault_model::{Dependency, FaultModel};
-use netsplit_parts::hashing::ring_position;
 use netsplit_parts::host::{Envelope, Hosted, library_cluster};
-use netsplit_parts::names;
 use netsplit_parts::node_roles::CLIENT;
 use netsplit_parts::placement::{Placement, Strategy};
 use netsplit_parts::record::{Algorithm, Cap, Hues, Invariant, SHARDING, Setup, System};
@@ -105,6 +103,7 @@ parameters! {
         placement: Strategy = Strategy::OPTION,
         virtual_nodes: u32 = count(32, 1, 1000),
         copies: u32 = count(1, 1, 5),
+        rising: bool = switch(false),
         warm_up: bool = switch(false),
         leases: bool = switch(true),
         eject: bool = switch(false),
@@ -137,7 +136,7 @@ pub(crate) struct SharedConfig {
 impl SharedConfig {
     /// Computes the placement of keys on these servers.
     fn placement(&self, servers: &[u32]) -> Placement {
-        placement(&self.config, servers)
+        placement(&self.config, servers, self.keys, self.initial_count as u32)
     }
 
     /// The node ids of the initial cache servers.
@@ -147,13 +146,9 @@ impl SharedConfig {
 }
 
 /// Computes a placement. The database is node 0, so the cache server with node id 1 is n1.
-fn placement(config: &Config, servers: &[u32]) -> Placement {
+fn placement(config: &Config, servers: &[u32], key_count: u64, initial_count: u32) -> Placement {
     Placement::new(config.placement, servers, config.virtual_nodes, |server| format!("n{server}"))
-}
-
-/// The hash of a key's name.
-fn hash(key: u64) -> u64 {
-    ring_position(&names::raw_key(key))
+        .with_ranges(key_count, initial_count)
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -202,7 +197,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     let clients = (0..setup.workload.clients).map(|client| NodeId(1 + caches.len() as u32 + client));
     let initial_caches: Vec<u32> = (1..=setup.nodes).collect();
     let shared = Arc::new(SharedConfig {
-        placement: Arc::new(placement(&config, &initial_caches)),
+        placement: Arc::new(placement(&config, &initial_caches, setup.workload.keys, setup.nodes)),
         database: NodeId(0),
         initial_count: setup.nodes as usize,
         clients: clients.collect(),
@@ -225,6 +220,7 @@ pub fn cluster(setup: &Setup) -> Cluster<Hosted<Member>> {
     }
     let mut clients = ClientConfig::new(setup.workload.clone(), shared.caches.clone(), Route::Library);
     (clients.gives_up_on_unknown_write, clients.sends_timeout) = (true, true);
+    clients.has_rising_keys = shared.config.rising;
     library_cluster(setup, nodes, clients, 2, || Member::Library(Library::new(Arc::clone(&shared))))
 }
 

@@ -15,7 +15,7 @@ use netsplit_sim::view::{Body, Detail, Item, NodeView, Text};
 use super::database::Disk;
 use super::message::{Cached, Row};
 use super::moved_keys::MovedKeys;
-use super::{Member, SharedConfig, Timer, hash};
+use super::{Member, SharedConfig, Timer};
 use netsplit_parts::client::{Answer, ClientMessage, Request};
 use netsplit_parts::declare::Role;
 use netsplit_parts::host::Envelope;
@@ -93,13 +93,21 @@ impl Library {
         }
         let placement = Arc::new(self.shared.placement(&new));
         if !old.is_empty() && !new.is_empty() {
-            let hashes = Vec::from_iter((0..self.shared.keys.min(SAMPLED_KEYS)).map(hash));
+            let hashes = Vec::from_iter(
+                (0..self.shared.keys.min(SAMPLED_KEYS)).map(|sample| self.sampled_position(sample)),
+            );
             self.moved.record(&hashes, &old, &new, [&self.placement, &placement]);
             let share = self.placement.moved_fraction(&placement, hashes.into_iter());
             let percent = (share * 100.0).round() as u64;
             ctx.note(|| Text::new("cache-places").with("servers", new.len() as u64).with("share", percent));
         }
         self.previous_placement = std::mem::replace(&mut self.placement, placement);
+    }
+
+    /// The position of one of the sampled keys. The lowest keys would all be in the first range.
+    fn sampled_position(&self, sample: u64) -> u64 {
+        let (is_ordered, keys) = (self.placement.keeps_order(), self.shared.keys);
+        self.placement.position(if is_ordered { sample * keys / keys.min(SAMPLED_KEYS) } else { sample })
     }
 
     /// The servers to which this client hashes keys.
@@ -119,7 +127,7 @@ impl Library {
     }
 
     pub(super) fn copies(&self, key: u64) -> Vec<u32> {
-        self.placement.servers(hash(key), self.replica_count())
+        self.placement.servers_of_key(key, self.replica_count())
     }
 
     fn begin(&mut self, request: Request, ctx: &mut Ctx<'_, Member>) {
@@ -192,7 +200,7 @@ impl Library {
         if is_first_miss {
             op.lease = Some((from, lease));
         }
-        let previous_server = self.previous_placement.servers(hash(key), 1).first().copied();
+        let previous_server = self.previous_placement.servers_of_key(key, 1).first().copied();
         match previous_server {
             Some(server) if self.shared.config.warm_up && is_first_miss && server != from => {
                 self.get(id, server, Stage::PreviousCache, ctx)
@@ -206,7 +214,7 @@ impl Library {
         let Some(key) = self.pending.get(&id).map(|op| op.request.operation.key) else { return };
         let mut copies = self.copies(key);
         if self.shared.config.warm_up {
-            let mut previous_copies = self.previous_placement.servers(hash(key), self.replica_count());
+            let mut previous_copies = self.previous_placement.servers_of_key(key, self.replica_count());
             previous_copies.retain(|server| !copies.contains(server));
             copies.extend(previous_copies);
         }

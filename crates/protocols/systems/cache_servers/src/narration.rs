@@ -5,7 +5,7 @@ use netsplit_sim::NodeId;
 use netsplit_sim::declare::{Aspect, Settings};
 use netsplit_sim::view::{Arg, Text};
 
-use crate::{Config, Database, Library, Member, SharedConfig, hash};
+use crate::{Config, Database, Library, Member, SharedConfig};
 
 /// The number of each server's keys that are compared with the database.
 const MAX_COMPARED_KEYS: usize = 1_000;
@@ -123,7 +123,7 @@ fn old_copy(members: &[(u32, &Member)], database: &Database, clients: &[(u32, &L
             return None;
         }
         let shared = &database.shared;
-        let homes = shared.placement.servers(hash(key), shared.config.copies as usize);
+        let homes = shared.placement.servers_of_key(key, shared.config.copies as usize);
         let (id, ejected) = if homes.contains(&server) {
             ("why-cache-servers-returned", Some(server).filter(was_ejected)?)
         } else {

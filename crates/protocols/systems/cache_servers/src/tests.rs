@@ -28,7 +28,7 @@ fn no_write_is_lost_when_servers_join_leave_and_crash() {
     let (mut acknowledged, mut after) = (0, 0);
     for seed in seeds {
         let random = |purpose: u64| draw::keyed(draw::mix(seed), purpose);
-        let placement = ["ring", "modulo", "rendezvous", "jump"][(random(0) % 4) as usize];
+        let placement = ["ring", "modulo", "rendezvous", "jump", "slots", "ranges"][(random(0) % 6) as usize];
         let params = [
             ("placement", Value::Choice(placement)),
             ("copies", Value::Int(1 + (random(1) % 3) as i64)),

@@ -7,7 +7,7 @@ use netsplit_sim::view::{
     Text, localized,
 };
 
-use super::{Cache, Database, Library, Member, hash};
+use super::{Cache, Database, Library, Member};
 use netsplit_parts::client::Client;
 use netsplit_parts::declare::{gauge, total};
 use netsplit_parts::host::{ClientTotals, Overview};
@@ -117,14 +117,15 @@ impl Overview for Member {
 
     fn locate_key(nodes: &[(usize, &Self)], _: &[bool], key: &str) -> Option<KeyLocation> {
         let library = library(nodes)?;
-        let position = hash(names::parse_key(key));
+        let position = library.placement.position(names::parse_key(key));
         let mut copies = library.placement.servers(position, library.replica_count()).into_iter();
         let owner = copies.next();
+        let hash = (!library.placement.keeps_order()).then_some(position);
         let mut route = vec![Text::new("cache-way-computes")];
         route.extend(owner.map(|owner| Text::new("cache-way-asks").with("server", NodeId(owner))));
         Some(KeyLocation {
-            hash: vec![("cache-hash", format!("{position:016x}"))],
-            ring_position: Some((position >> 32) as u32),
+            hash: Vec::from_iter(hash.map(|hash| ("cache-hash", format!("{hash:016x}")))),
+            ring_position: hash.map(|hash| (hash >> 32) as u32),
             owner,
             replicas: copies.collect(),
             route,

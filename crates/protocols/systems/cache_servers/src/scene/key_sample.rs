@@ -10,7 +10,7 @@ use netsplit_sim::scene::{
 };
 use netsplit_sim::{draw, small, text};
 
-use crate::{Library, Member, SharedConfig, hash};
+use crate::{Library, Member, SharedConfig};
 
 const VISIBLE_KEYS: u64 = 16;
 /// The number of imagined reads from which the share of hits is estimated. A hot key gets its permille of them.
@@ -29,7 +29,7 @@ fn middle(column: u64) -> u64 {
 }
 
 fn first_server(placement: &Placement, key: u64) -> Option<u32> {
-    placement.servers(hash(key), 1).first().copied()
+    placement.servers_of_key(key, 1).first().copied()
 }
 
 /// Chooses the keys to show, so that about as many of them are cached as of the keys that clients read. It prefers a hot
@@ -124,6 +124,8 @@ fn scheme(shared: &SharedConfig) -> &'static str {
         Strategy::Modulo => "modulo",
         Strategy::Rendezvous => "rendezvous",
         Strategy::Jump => "jump",
+        Strategy::Slots => "slots",
+        Strategy::Ranges => "ranges",
     }
 }
 
