@@ -389,6 +389,9 @@ pub struct ClusterView {
     pub ring: Vec<RingArc>,
     /// The partitioning of keys. Empty if the system does not partition them.
     pub partitioning: Partitioning,
+    /// The number of requests that have been routed to each server so far, as `(node, count)`. Empty if nothing routes
+    /// them, or if [`Self::partitioning`] has the counts.
+    pub routed_requests: Vec<(u32, u64)>,
     /// Groups of related nodes. In a column layout, each group is drawn in a box.
     pub groups: Vec<Group>,
     /// Badges that show how other nodes regard a node, each as `(node, badge_id)`. An example is `left_out`.

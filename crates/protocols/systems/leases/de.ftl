@@ -37,6 +37,8 @@ leases-lane-holders = Halter
 leases-promise-linearizable-checked = Durch eine Pause zwischen Prüfung und Schreiben oder eine verspätete Nachricht kann ein früherer Halter neuere Daten überschreiben.
 leases-promise-linearizable-unguarded = Ein früherer Halter überschreibt nach einer Pause neuere Daten.
 leases-promise-fenced = Hat der Speicher einen Schreibzugriff angenommen, weist er alle mit niedrigerem Token ab.
+leases-outcome-one-holder = Höchstens ein Knoten hält die Lease
+    .not = Zwei Knoten halten die Lease
 leases-promise-one-holder = Nie glauben zwei Knoten zugleich, dass sie die Lease halten.
 leases-promise-live = Sofern die Worker nicht auf den Ablauf der Lease eines ausgefallenen Halters warten, dauert kein Totalausfall länger als 10 s.
 

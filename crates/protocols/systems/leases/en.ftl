@@ -37,6 +37,8 @@ leases-lane-holders = Holders
 leases-promise-linearizable-checked = A pause between the check and the write, or a delayed message, lets a former holder overwrite newer data.
 leases-promise-linearizable-unguarded = A former holder overwrites newer data when it resumes after a pause.
 leases-promise-fenced = Once the store has accepted a write, it rejects all writes with a lower token.
+leases-outcome-one-holder = At most one node holds the lease
+    .not = Two nodes hold the lease
 leases-promise-one-holder = No two nodes believe at the same time that they hold the lease.
 leases-promise-live = Unless the workers are waiting for a failed holder's lease to expire, no total outage lasts more than 10 s.
 

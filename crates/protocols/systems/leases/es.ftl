@@ -37,6 +37,8 @@ leases-lane-holders = Lo tienen
 leases-promise-linearizable-checked = Una pausa entre comprobar y escribir, o un mensaje retrasado, permite a un titular anterior sobrescribir datos más nuevos.
 leases-promise-linearizable-unguarded = Un titular anterior sobrescribe datos más nuevos al volver de una pausa.
 leases-promise-fenced = Tras aceptar una escritura, el almacén rechaza todas las que tengan un token menor.
+leases-outcome-one-holder = Como máximo un nodo tiene el lease
+    .not = Dos nodos tienen el lease
 leases-promise-one-holder = Nunca creen dos nodos a la vez que tienen el lease.
 leases-promise-live = Salvo que los workers esperen a que caduque el lease de un titular caído, ninguna interrupción total dura más de 10 s.
 

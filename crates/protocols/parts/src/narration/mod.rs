@@ -104,6 +104,8 @@ pub enum Cost {
     Output(&'static str),
     /// The highest value of something that is 0 when the replicas agree. A report says when it was back to normal.
     Divergence(&'static str),
+    /// The highest number of keys with concurrent versions, which the application has to merge.
+    Conflicts(&'static str),
 }
 
 /// Wraps a static [`Narrator`], so that the page downloads it separately from its system.

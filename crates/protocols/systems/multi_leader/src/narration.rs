@@ -18,7 +18,7 @@ const DROPPED_WRITES: &[&str] = &["concurrent_kept", "no_write_dropped", "lost_u
 
 pub(crate) static NARRATOR: Narrator = Narrator::new(narrate, decide).with_costs(&[
     Cost::Divergence("divergent_keys"),
-    Cost::Peak("conflicts"),
+    Cost::Conflicts("conflicts"),
     Cost::Increase("dropped"),
 ]);
 

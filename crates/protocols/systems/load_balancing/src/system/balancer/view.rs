@@ -109,6 +109,8 @@ pub(in super::super) fn overview(
         weights += weight;
         max_load = max_load.max(open as f64 / weight as f64);
         total += open;
+        let tries = balancers.iter().map(|balancer| balancer.peers.all[index].tries).sum();
+        view.routed_requests.push((first.node(index as u32).0, tries));
         let excludes = |first: &&Balancer| {
             first.peers.all[index].is_out(first.last_event_at, members == 1, &first.config)
         };
