@@ -10,6 +10,7 @@ mod scan;
 mod student;
 pub(crate) mod submissions;
 
+pub(crate) use netsplit_lab::present::export::csv::escape_formulas;
 use std::path::Path;
 
 use serde::Serialize;
@@ -87,39 +88,5 @@ fn write_csv(rows: &[impl Serialize], out: Option<OutputFile>) -> Result<(), Fai
         // Without a byte order mark, Excel misreads names that are not ASCII.
         Some(file) => file.write(format!("\u{feff}{csv}")),
         None => output::print(&csv),
-    }
-}
-
-/// Puts an apostrophe before anything that a spreadsheet would evaluate, and replaces control characters.
-///
-/// Spreadsheets in many locales split lines at semicolons, so text after one may start a cell too.
-pub(crate) fn escape_formulas(text: &str) -> String {
-    let mut escaped = String::new();
-    let mut may_start_cell = true;
-    for c in text.chars().map(|c| if c.is_control() { ' ' } else { c }) {
-        if may_start_cell && "=+-@＝＋－＠".contains(c) {
-            escaped.push('\'');
-        }
-        may_start_cell = c == ';' || (may_start_cell && (c.is_whitespace() || c == '"'));
-        escaped.push(c);
-    }
-    escaped
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn formulas_become_text() {
-        for (text, expected) in [
-            ("=1+1", "'=1+1"),
-            ("\t @SUM(A1)", "  '@SUM(A1)"),
-            ("Ann;-2;\"+3", "Ann;'-2;\"'+3"),
-            ("Ann\r\n=1", "Ann  =1"),
-            ("Jean-Luc O'Neill", "Jean-Luc O'Neill"),
-        ] {
-            assert_eq!(escape_formulas(text), expected);
-        }
     }
 }

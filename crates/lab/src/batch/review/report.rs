@@ -7,6 +7,7 @@ use serde::Serialize;
 
 use super::job::RunId;
 use super::text::{Sentence, message};
+pub use crate::present::export::document::Tone;
 
 /// The message ids of the headings of a part's cells in the table of failures.
 pub(super) const PART_FAILURES: [&str; 4] =
@@ -60,20 +61,6 @@ impl Headline {
             self.tone = tone;
         }
     }
-}
-
-/// How good a result is.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Tone {
-    /// There is no result, or none yet.
-    Neutral,
-    /// The objectives hold.
-    Good,
-    /// They are violated for a while, or they hold with a caveat.
-    Warning,
-    /// They stay violated, or a guarantee is violated.
-    Bad,
 }
 
 /// Latency and goodput against load. [`Review::charts`](super::Review::charts) draws them.

@@ -4,6 +4,7 @@
 use netsplit_scenario::json;
 use serde_json::Value;
 
+use super::csv::csv_field;
 use crate::i18n::labels;
 use crate::present::report::Queue;
 use crate::run::design::member_names;
@@ -21,15 +22,6 @@ fn format_number(value: f64) -> String {
     }
     serde_json::Number::from_f64(value)
         .map_or_else(String::new, |number| json::compact(&Value::Number(number)))
-}
-
-/// Quotes a CSV field if necessary.
-fn csv_field(text: &str) -> String {
-    if text.contains([',', '"', '\n', '\r']) {
-        format!("\"{}\"", text.replace('"', "\"\""))
-    } else {
-        text.to_owned()
-    }
 }
 
 /// Exports all charts as far as the run has been simulated, with a header row, a row per time bucket and a

@@ -8,37 +8,10 @@ use crate::batch::review::{
     Saturation, ServiceSize, Sizing, Spread, Tone,
 };
 use crate::i18n::text::{translate, translate_count};
+use crate::present::export::document::{self, plain};
 
-/// A paragraph, or a cell of a table.
-pub(super) struct Inline<'a> {
-    pub text: Sentence,
-    /// A second line in a cell.
-    pub detail: &'a str,
-    pub tone: Tone,
-    /// The run that it links to.
-    pub run: Option<&'a RunId>,
-}
-
-impl From<&Sentence> for Inline<'_> {
-    fn from(text: &Sentence) -> Self {
-        Self { text: text.clone(), detail: "", tone: Tone::Neutral, run: None }
-    }
-}
-
-pub(super) enum Block<'a> {
-    /// A level and a text.
-    Heading(usize, Inline<'a>),
-    Headline(Inline<'a>),
-    Paragraph(Inline<'a>),
-    Map,
-    Charts,
-    /// The first row is the header.
-    Table(Vec<Vec<Inline<'a>>>),
-}
-
-fn plain<'a>(text: &str) -> Inline<'a> {
-    Inline::from(&Sentence::plain(text))
-}
+type Inline<'a> = document::Inline<'a, RunId>;
+type Block<'a> = document::Block<'a, RunId>;
 
 fn plain_row<'a>(texts: &[String]) -> Vec<Inline<'a>> {
     texts.iter().map(|text| plain(text)).collect()
@@ -65,10 +38,10 @@ impl<'a> Outline<'a> {
         }
     }
 
-    fn design(&mut self, review: &Review) {
+    fn design(&mut self, review: &Review, map: String) {
         let rows = |rows: Vec<[String; 4]>| rows.iter().map(|row| plain_row(row)).collect::<Vec<_>>();
         self.section("review-design", "");
-        self.0.push(Block::Map);
+        self.0.push(Block::Markup(map));
         self.table(design::PART_COLUMNS, rows(design::parts(&review.subject)));
         self.table(design::STEP_COLUMNS, rows(design::steps(&review.subject)));
     }
@@ -144,7 +117,8 @@ pub(super) fn title(review: &Review) -> String {
     )
 }
 
-pub(super) fn blocks<'a>(review: &Review, report: &'a Report) -> Vec<Block<'a>> {
+/// `map` and `charts` are already in the document's format.
+pub(super) fn blocks<'a>(review: &Review, report: &'a Report, map: String, charts: String) -> Vec<Block<'a>> {
     let Report { capacity, sizing, failures, assumptions, .. } = report;
     let mut out = Outline(vec![Block::Heading(1, plain(&title(review)))]);
     out.paragraph(&translate(
@@ -159,10 +133,10 @@ pub(super) fn blocks<'a>(review: &Review, report: &'a Report) -> Vec<Block<'a>> 
         report.runs as u64,
     ));
 
-    out.design(review);
+    out.design(review, map);
 
     out.section("review-capacity", &capacity.summary);
-    out.0.push(Block::Charts);
+    out.0.push(Block::Markup(charts));
     let header = ["review-load", "review-p99", "review-goodput", "review-errors", "review-objectives"];
     out.table(&header, capacity.points.iter().map(load_row).collect());
     if report.seeds > 1 {
