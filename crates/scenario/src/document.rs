@@ -393,7 +393,7 @@ impl Record for Workload {
 pub struct Compare {
     /// The title of the second run.
     pub title: String,
-    /// A different algorithm from the same pattern.
+    /// A different algorithm, from any pattern.
     pub algorithm: Option<String>,
     /// A different number of nodes.
     pub nodes: Option<u32>,

@@ -8,6 +8,7 @@ use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::catalog::design::designs;
 use netsplit_lab::present::design::extend_report;
 use netsplit_lab::scenario::{Compare, Scenario};
+use netsplit_lab::teach::explanation::{Explainer, Question};
 use netsplit_lab::{Experiment, Grade};
 use serde_json::{Value, json};
 
@@ -24,7 +25,7 @@ pub(crate) struct CompareArgs {
     /// The scenario of the second run. Without it, the first scenario's `compare` field describes that run.
     #[arg(conflicts_with = "with")]
     other: Option<String>,
-    /// Use this algorithm, from the same pattern, for the second run. Overrides the scenario's `compare` field.
+    /// Use this algorithm, from any pattern, for the second run. Overrides the scenario's `compare` field.
     #[arg(long, value_name = "ALGORITHM")]
     with: Option<String>,
     #[command(flatten)]
@@ -88,12 +89,13 @@ pub(crate) fn run(args: &CompareArgs) -> Result<(), Failure> {
     let metrics = pair.comparison().rows();
     let divergence = pair.comparison().divergence();
     let verdicts = pair.comparison().verdicts();
+    let [harm_a, harm_b] = [&pair.a, &pair.b].map(harm);
     if args.json {
         let outcomes: Value =
             verdicts.iter().map(|(row, [a, b])| json!({"promise": row.promise, "a": a, "b": b})).collect();
         return output::print_json(&json!({
-            "a": { "title": title_a, "report": extend_report(&pair.a, pair.a.report()) },
-            "b": { "title": title_b, "report": extend_report(&pair.b, pair.b.report()) },
+            "a": { "title": title_a, "harm": harm_a, "report": extend_report(&pair.a, pair.a.report()) },
+            "b": { "title": title_b, "harm": harm_b, "report": extend_report(&pair.b, pair.b.report()) },
             "settings": settings,
             "notes": notes,
             "differences": metrics,
@@ -121,6 +123,9 @@ pub(crate) fn run(args: &CompareArgs) -> Result<(), Failure> {
         let line = format!("  {label:<label_width$}  {a:>value_width$}  {b:>value_width$}  {difference}");
         let _ = writeln!(out, "{}", line.trim_end());
     }
+    for (letter, harm) in [("A", harm_a), ("B", harm_b)] {
+        out.extend(harm.map(|harm| format!("Harm in {letter}: {}.\n", harm.trim_end_matches('.'))));
+    }
     match &divergence {
         Some(divergence) if divergence.a.is_empty() != divergence.b.is_empty() => {
             let shorter = if divergence.a.is_empty() { "A" } else { "B" };
@@ -130,6 +135,12 @@ pub(crate) fn run(args: &CompareArgs) -> Result<(), Failure> {
         None => out.push_str("The two runs are identical."),
     }
     output::print_line(&output::printable(&out))
+}
+
+/// The headline that `netsplit explain` has for a run, if the run has faults or actions.
+fn harm(run: &Experiment) -> Option<String> {
+    let scenario = Some(run.document()).filter(|it| !it.faults.is_empty() || !it.actions.is_empty())?;
+    Some(Explainer::new(scenario, &Question::Worst, run.now()).ok()?.explanation().headline.clone())
 }
 
 /// Says which runs violated a property, or left it undecided.

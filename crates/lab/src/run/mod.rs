@@ -21,6 +21,7 @@ pub mod monitors;
 pub(crate) mod numbering;
 pub mod recording;
 pub(crate) mod removed_nodes;
+pub mod roles;
 pub(crate) mod runner;
 pub mod script;
 pub(crate) mod setup;

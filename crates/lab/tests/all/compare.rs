@@ -270,3 +270,43 @@ fn a_comparison_names_the_faults_and_settings_that_one_run_did_not_get() {
         "{dropped}"
     );
 }
+
+/// Returns run B of a five-server Raft cluster that has one fault at 4 s. `{leader}` and `{follower}` name run A's nodes.
+fn carried_from_raft(fault: &str, algorithm: &str) -> Scenario {
+    let read = |faults: &str| {
+        let text = format!(
+            r#"{{"system": {{"algorithm": "raft", "nodes": 5}}, "duration": "6s", "faults": [{faults}]}}"#
+        );
+        netsplit_lab::scenario::read(&text, netsplit_lab::catalog::declarations::catalog()).expect("valid")
+    };
+    let leader = leader_at_four_seconds(&read(""));
+    assert_ne!(leader, "n5", "Bully's leader has to be a follower in Raft");
+    let fault = fault.replace("{leader}", &leader).replace("{follower}", "n5");
+    compared_scenario(&with_algorithm(read(&format!(r#"{{"at": "4s", {fault}}}"#)), algorithm))
+        .expect("valid")
+}
+
+fn leader_at_four_seconds(scenario: &Scenario) -> String {
+    let mut run = Experiment::open(scenario).expect("valid");
+    run.seek(3_999_999_999);
+    run.leader().expect("a leader")
+}
+
+#[test]
+fn a_fault_keeps_its_role_in_the_other_run() {
+    let victim = |role: &str| {
+        carried_from_raft(&format!(r#""kind": "crash", "node": "{role}""#), "bully").faults.remove(0).target
+    };
+    assert_eq!(victim("{leader}"), Target::Node("n5".to_owned()));
+    assert_ne!(victim("{follower}"), Target::Node("n5".to_owned()));
+}
+
+#[test]
+fn a_system_of_another_pattern_gets_the_same_machines_and_the_same_sides() {
+    let second =
+        carried_from_raft(r#""kind": "partition", "groups": [["n1", "n2"], ["n3", "n4", "n5"]]"#, "chain");
+    assert_eq!((second.system.pattern.as_str(), second.system.nodes), ("replication", Some(5)));
+    let Target::Groups(sides) = &second.faults[0].target else { panic!("a partition") };
+    assert_eq!(sides.iter().map(Vec::len).collect::<Vec<_>>(), [2, 4], "the master joins the larger side");
+    Experiment::open(&second).expect("valid");
+}

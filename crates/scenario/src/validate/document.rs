@@ -350,9 +350,12 @@ impl<'a> Validator<'a> {
         }
         let mut compared = main_algorithm;
         if let (Some(value), Some(pattern)) = (map.get("algorithm"), pattern) {
-            let ids: Vec<&str> = pattern.algorithms.iter().map(|decl| decl.id.as_str()).collect();
+            let others = self.catalogue.patterns.iter().filter(|_| self.scope.design.is_none());
+            let algorithms =
+                Vec::from_iter([pattern].into_iter().chain(others).flat_map(|it| &it.algorithms));
+            let ids = super::distinct(algorithms.iter().map(|decl| decl.id.as_str()).collect());
             let id = self.check_one_of("compare.algorithm", value, "problem-an-algorithm", &ids);
-            compared = id.and_then(|id| find_algorithm(pattern, id));
+            compared = algorithms.into_iter().find(|decl| id == Some(&decl.id));
         }
         // A design's overrides are checked together with its parts.
         if self.scope.design.is_some() {

@@ -50,9 +50,9 @@ impl<'a> Validator<'a> {
             map.insert("system".to_owned(), Map::new().into());
         }
         let selected = map.get_mut("system").and_then(|system| self.expand_system("system", system, preset));
-        if let (Some(compare), Some((pattern, main_algorithm))) = (map.get_mut("compare"), selected) {
+        if let (Some(compare), Some((_, main_algorithm))) = (map.get_mut("compare"), selected) {
             let compared = match compare.get("algorithm") {
-                Some(id) => pattern.algorithms.iter().find(|algorithm| *id == *algorithm.id),
+                Some(id) => all_algorithms(self.catalogue).map(|(_, it)| it).find(|it| *id == *it.id),
                 None => Some(main_algorithm),
             };
             if let (Some(params), Some(compared)) = (compare.get_mut("params"), compared) {

@@ -1,5 +1,7 @@
 //! The faults and settings that only one of two compared runs got.
 
+use netsplit_scenario::System;
+
 use crate::batch::compare::Comparison;
 use crate::catalog::no_op_faults::no_op_reason;
 use crate::i18n::labels;
@@ -37,10 +39,11 @@ impl Comparison<'_> {
             return Vec::new();
         }
         let mut names = Vec::new();
-        for param in
-            a_algorithm.params.iter().filter(|it| b_algorithm.params.iter().all(|other| other.id != it.id))
-        {
-            if a.system.overrides.values().chain([&a.system.params]).any(|set| set.contains_key(param.id)) {
+        let sets = |system: &System, id| {
+            system.overrides.values().chain([&system.params]).any(|it| it.contains_key(id))
+        };
+        for param in a_algorithm.params {
+            if sets(&a.system, param.id) && !sets(&b.system, param.id) {
                 names.push(labels::param(a_algorithm, param));
             }
         }

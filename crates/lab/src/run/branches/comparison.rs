@@ -4,8 +4,8 @@ use netsplit_protocols::registry;
 use netsplit_scenario::{Compare, Problem, Problems, Scenario};
 
 use super::{Branches, branch_scenario, diff};
-use crate::catalog::declarations::message_labels;
 use crate::run::experiment::Experiment;
+use crate::run::roles::{carry_faults, with_algorithm};
 
 impl Branches {
     /// Opens the run that the current branch is compared with.
@@ -67,8 +67,9 @@ pub fn compared_scenario(scenario: &Scenario) -> Result<Scenario, Problems> {
     };
     compared.branches.clear();
     compared.compare = None;
-    if let Some(algorithm) = compare.algorithm.as_ref().filter(|id| **id != compared.system.algorithm) {
-        switch_algorithm(&mut compared, algorithm);
+    let first = compared.clone();
+    if let Some(algorithm) = compare.algorithm.as_ref().filter(|id| **id != first.system.algorithm) {
+        compared = with_algorithm(&first, algorithm);
     }
     let system = &mut compared.system;
     let is_resizable = registry::find(&system.pattern, &system.algorithm)
@@ -77,24 +78,5 @@ pub fn compared_scenario(scenario: &Scenario) -> Result<Scenario, Problems> {
         system.nodes = compare.nodes;
     }
     system.params.extend(compare.params.clone());
-    Ok(compared)
-}
-
-/// Replaces the algorithm with another of the same pattern, and drops the settings that the new one does not have.
-fn switch_algorithm(scenario: &mut Scenario, id: &str) {
-    let system = &mut scenario.system;
-    let old_algorithm = registry::find(&system.pattern, &system.algorithm);
-    let new_algorithm = registry::find(&system.pattern, id);
-    id.clone_into(&mut system.algorithm);
-
-    // Keep the node count even if it was a default, because the other algorithm's default may differ.
-    let old_nodes =
-        system.nodes.or(old_algorithm.map(|algorithm| algorithm.nodes).map(|(_, _, default)| default));
-    let (min_nodes, max_nodes, _) = new_algorithm.map_or((0, u32::MAX, 0), |algorithm| algorithm.nodes);
-    system.nodes = old_nodes.map(|nodes| nodes.clamp(min_nodes, max_nodes));
-
-    let params = new_algorithm.map_or(&[][..], |algorithm| algorithm.params);
-    system.retain_params(&|id| params.iter().any(|param| param.id == id));
-    system.remove_manifest();
-    scenario.retain_message_latencies(&new_algorithm.map(message_labels).unwrap_or_default());
+    Ok(if compared.system == first.system { compared } else { carry_faults(&first, compared) })
 }

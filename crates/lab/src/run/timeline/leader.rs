@@ -6,7 +6,7 @@
 use netsplit_protocols::registry::{Algorithm, Hues, Leader};
 use netsplit_scenario::{Fault, LEADER, Target};
 use netsplit_sim::fault::{self, FaultKind};
-use netsplit_sim::view::{Detail, Mark};
+use netsplit_sim::view::{Detail, Mark, NodeView};
 use netsplit_sim::{NodeId, Simulation};
 
 use crate::run::experiment::Experiment;
@@ -19,6 +19,28 @@ use crate::run::timeline::resolve;
 /// The key whose leader is targeted if each partition has its own. It is the workload's most popular key.
 const LEADER_KEY: &str = "k0";
 
+/// Whether a node with this view considers itself the leader.
+fn claims_leadership(view: &NodeView, role: u8, algorithm: &Algorithm) -> bool {
+    let role = algorithm.roles.get(usize::from(role));
+    match algorithm.leader {
+        Leader::Marked(id) => view.mark == Mark::Leader && role.is_some_and(|role| role.id == id),
+        Leader::InState(states) => states.contains(&view.role),
+        Leader::None | Leader::OfKey => false,
+    }
+}
+
+/// The number of running nodes that consider themselves the leader, if the system is meant to have only one.
+pub(crate) fn leader_count(simulation: &dyn Simulation, algorithm: &Algorithm) -> Option<usize> {
+    let core = simulation.core();
+    let is_leading = |index: &usize| {
+        let view = || simulation.observe(NodeId(*index as u32), Detail::Dot);
+        let node = &core.nodes[*index];
+        node.up && !node.paused() && claims_leadership(&view(), core.meta[*index].role, algorithm)
+    };
+    let has_one_leader = matches!(algorithm.leader, Leader::Marked(_)) && algorithm.hues == Hues::Terms;
+    has_one_leader.then(|| (0..core.nodes.len()).filter(is_leading).count())
+}
+
 /// The current leader, if there is one and its process is running or paused.
 pub(crate) fn current_leader(simulation: &dyn Simulation, algorithm: &Algorithm) -> Option<NodeId> {
     let core = simulation.core();
@@ -26,17 +48,15 @@ pub(crate) fn current_leader(simulation: &dyn Simulation, algorithm: &Algorithm)
     // Returns a sort key for a node that considers itself the leader. The smallest key wins.
     let leader_rank = |node: NodeId| {
         let view = simulation.observe(node, Detail::Dot);
-        let role = algorithm.roles.get(usize::from(core.meta[node.index()].role));
-        let claims_leadership = match algorithm.leader {
-            Leader::Marked(id) => view.mark == Mark::Leader && role.is_some_and(|role| role.id == id),
-            Leader::InState(states) => states.contains(&view.role),
-            Leader::None | Leader::OfKey => false,
-        };
         // A node's `hue` (its color) is its term or its shard. A deposed leader may not know it yet, so the
         // highest term wins. Among shards, the first one wins. Ties go to a node that is not paused, and then
         // to the lowest index.
         let rank = if algorithm.hues == Hues::Terms { u32::MAX - view.hue } else { view.hue };
-        claims_leadership.then_some((rank, core.nodes[node.index()].paused(), node.0))
+        claims_leadership(&view, core.meta[node.index()].role, algorithm).then_some((
+            rank,
+            core.nodes[node.index()].paused(),
+            node.0,
+        ))
     };
     match algorithm.leader {
         Leader::None => None,
