@@ -5,6 +5,7 @@ use std::path::Path;
 use netsplit_lab::gallery::{self, GalleryEntry};
 use netsplit_lab::scenario::validate::nearest;
 use netsplit_lab::teach::exercise::{Library, is_exercise};
+use netsplit_lab::teach::figure::Block;
 
 use crate::commands::import::has_spans;
 use crate::commands::maelstrom::program::is_script;
@@ -89,6 +90,8 @@ pub(crate) fn for_contents(source: &str, contents: &str) -> Option<Failure> {
         format!("This file contains traces. Turn them into a design with `netsplit import {source}`.")
     } else if input::import_text(contents, source).is_ok_and(|json| is_exercise(&json)) {
         format!("This is an exercise. Test a solution with `netsplit exercise check {source} FILE`.")
+    } else if Block::parse(contents).is_ok_and(|block| block.is_scorecard()) {
+        format!("This is a scorecard. Run it with `netsplit scorecard {source}`.")
     } else if path.is_file() && is_part(path) {
         "This is a part file of a review. Read it with `netsplit merge`.".to_owned()
     } else if is_script(path) {

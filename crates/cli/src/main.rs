@@ -24,8 +24,8 @@ use clap::{CommandFactory as _, FromArgMatches as _, Parser, Subcommand};
 
 use commands::{
     cards, check_history, compare, completions, exercise, explain, export, figures, find, hash, import,
-    lesson, link, maelstrom, merge, patterns, pictures, practice, review, run, schema, serve, shrink, story,
-    sweep, validate,
+    lesson, link, maelstrom, merge, patterns, pictures, practice, review, run, schema, scorecard, serve,
+    shrink, story, sweep, validate,
 };
 use failure::Failure;
 
@@ -55,6 +55,8 @@ enum Command {
     Merge(merge::MergeArgs),
     /// Run two scenarios, or two variants of one with the same workload and faults, and show how they differ.
     Compare(compare::CompareArgs),
+    /// Run several systems against the same faults, and print the worst harm of each as a table.
+    Scorecard(scorecard::ScorecardArgs),
     /// Infer a design from OpenTelemetry, Jaeger or Zipkin traces, and compare its latency with theirs.
     Import(import::ImportArgs),
     /// Export a run's trace, metrics or diagram for use in another program.
@@ -136,6 +138,7 @@ fn execute(command: Command) -> Result<(), Failure> {
         Command::Shrink(args) => shrink::run(&args),
         Command::Merge(args) => merge::run(&args),
         Command::Compare(args) => compare::run(&args),
+        Command::Scorecard(args) => scorecard::run(&args),
         Command::Import(args) => import::run(&args),
         Command::Export(args) => export::run(&args),
         Command::Story(args) => story::run(&args),

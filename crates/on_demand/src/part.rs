@@ -12,6 +12,12 @@ pub const FIGURE_SOURCE: &str = "figure_source";
 pub const FIGURE_PLOTS: &str = "figure_plots";
 /// Writes the open run as a figure's block.
 pub const FIGURE_EXPORT: &str = "figure_export";
+/// Reads and measures scorecards.
+pub const SCORECARD: &str = "scorecard";
+/// Explains a scorecard's cell.
+pub const SCORECARD_REASON: &str = "scorecard_reason";
+/// The page with a scorecard and its editor.
+pub const SCORECARD_PAGE: &str = "scorecard_page";
 /// Plays a run anywhere but on the home page.
 pub const VIEWER: &str = "viewer";
 /// Checks a document, which the gallery's stories do not need.
@@ -104,6 +110,8 @@ pub const EXERCISES: &str = "exercises";
 pub const INTERPRETER: &str = "interpreter";
 /// Marks code of which [`DESIGN`] and [`WORKBENCH`] each get a copy.
 pub const DESIGN_OR_WORKBENCH: &str = "design workbench";
+/// Marks code of which [`VIEWER`], [`SCORECARD`] and [`SCORECARD_REASON`] each get a copy.
+pub const VIEWER_OR_SCORECARD: &str = "viewer scorecard scorecard_reason";
 
 // Each of these draws one kind of board or map. `xtask::split::boards` finds the systems that need it.
 pub const BOARD_CHAIN: &str = "board_chain";

@@ -145,3 +145,14 @@ pub const FIGURE_CONTROLS: usize = 3;
 pub const FIGURE_BUTTONS: usize = 3;
 pub const FIGURE_NUMBERS: usize = 3;
 pub const FIGURE_OPTIONS: usize = 16;
+
+/// The most rows, columns and seeds of a scorecard.
+pub const SCORECARD_ROWS: usize = 20;
+pub const SCORECARD_COLUMNS: usize = 12;
+pub const SCORECARD_SEEDS: usize = 25;
+/// The most runs of a scorecard: its cells times its seeds.
+pub const SCORECARD_RUNS: usize = 2_000;
+/// The most requests in all runs of a scorecard together.
+pub const SCORECARD_REQUESTS: u64 = 20_000_000;
+/// The most simulated hours in those runs, counted once for each server.
+pub const SCORECARD_SERVER_HOURS: u64 = 200;

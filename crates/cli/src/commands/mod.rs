@@ -21,6 +21,7 @@ pub(crate) mod practice;
 pub(crate) mod review;
 pub(crate) mod run;
 pub(crate) mod schema;
+pub(crate) mod scorecard;
 pub(crate) mod serve;
 pub(crate) mod shrink;
 pub(crate) mod story;

@@ -7,6 +7,8 @@ use netsplit_scenario::url_params::{UrlTarget, target};
 
 /// The top-level fields of which every scenario, lesson or exercise has at least one.
 pub(super) const OWN_FIELDS: [&str; 4] = ["system", "systems", "preset", "exercise"];
+/// The same for a scorecard.
+const SCORECARD_FIELDS: [&str; 3] = ["scorecard", "rows", "columns"];
 /// The same for the other YAML files that people are likely to open.
 const OTHER_FIELDS: [&str; 6] = ["apiVersion", "kind", "groups", "services", "scrape_configs", "version"];
 
@@ -29,6 +31,11 @@ pub fn is_link(text: &str) -> bool {
     has_version || is_url || (has_marker && target(text) != UrlTarget::Nothing)
 }
 
+/// Returns whether a document is meant to be a scorecard.
+pub fn is_scorecard(document: &serde_json::Value) -> bool {
+    SCORECARD_FIELDS.iter().any(|field| document.get(field).is_some())
+}
+
 /// Returns whether the text is anything but one of netsplit's own JSON documents.
 pub fn needs_import(text: &str) -> bool {
     let document = json::parse(text);
@@ -38,5 +45,7 @@ pub fn needs_import(text: &str) -> bool {
 /// Returns whether a line starts with a field that is typical of a YAML file. The YAML need not be valid.
 pub(super) fn has_known_yaml_field(text: &str) -> bool {
     let mut keys = text.lines().filter_map(|line| line.trim_start().split_once(':'));
-    keys.any(|(key, _)| OWN_FIELDS.contains(&key) || OTHER_FIELDS.contains(&key))
+    keys.any(|(key, _)| {
+        [&OWN_FIELDS[..], &SCORECARD_FIELDS, &OTHER_FIELDS].iter().any(|it| it.contains(&key))
+    })
 }

@@ -95,7 +95,7 @@ pub(crate) trait Grader {
 
 pub(crate) fn grader(experiment: &Experiment) -> &'static dyn Grader {
     on_demand!(
-        part::VIEWER,
+        part::VIEWER_OR_SCORECARD,
         match experiment.definition {
             Definition::BuiltIn => &BuiltInGrader as &dyn Grader,
             Definition::Design => &DesignGrader,

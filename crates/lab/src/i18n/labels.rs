@@ -5,8 +5,10 @@
 //! that several systems share has no system prefix, as in `param-service`. Unless noted otherwise, a
 //! system-specific text that is missing comes back as an empty string.
 
+use crate::i18n::numbers::{decimal_separator, format_duration};
 use netsplit_protocols::parts::names;
 use netsplit_protocols::registry::{self, Algorithm, Preset};
+use netsplit_scenario::ParamValue;
 use netsplit_scenario::catalogue::{ParamDecl, ParamKind};
 use netsplit_sim::declare::{ActionKind, MessageKind, Param, Promise, Role, Series, Shape};
 use netsplit_sim::history::Function;
@@ -242,4 +244,20 @@ pub(crate) fn value_list(elements: &[u64]) -> String {
         parts.insert(0, "…".to_owned());
     }
     format!("[{}]", parts.join(" "))
+}
+
+/// Returns the value of a setting in words.
+pub(crate) fn param_value(setting: &ParamDecl, value: &serde_json::Value) -> String {
+    match (setting.read(value), &setting.kind) {
+        (Some(ParamValue::Bool(is_on)), _) => translate("why-switch", &[("state", is_on.to_string())]),
+        (Some(ParamValue::Duration(time)), _) if time.0 == 0 => 0.to_string(),
+        (Some(ParamValue::Duration(time)), _) => format_duration(time.0),
+        (Some(ParamValue::Text(id)), ParamKind::Choice { options }) => {
+            options.iter().find(|(option, _)| *option == id).map_or(id, |(_, label)| label.clone())
+        }
+        _ => value.as_f64().map_or_else(
+            || value.as_str().map_or_else(|| value.to_string(), str::to_owned),
+            |it| it.to_string().replace('.', &decimal_separator().to_string()),
+        ),
+    }
 }

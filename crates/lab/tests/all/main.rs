@@ -56,6 +56,7 @@ mod readable_names;
 mod released;
 mod replay;
 mod scenes;
+mod scorecards;
 mod search;
 mod seek;
 mod setups;

@@ -25,6 +25,7 @@ mod message;
 mod monitoring;
 mod params;
 mod problem;
+mod scorecard;
 mod settings;
 mod shorthand;
 mod story;
@@ -39,6 +40,7 @@ mod view;
 pub use catalogue::catalogue_problems;
 pub use message::{NOUN_ARG, ProblemMessage};
 pub use problem::{Problem, Problems};
+pub use scorecard::check_scorecard;
 pub use suggest::{nearest, unknown_name};
 
 pub(crate) use format::{distinct, field_path};

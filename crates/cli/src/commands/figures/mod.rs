@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 
 use clap::Args;
 use netsplit_lab::teach::figure::{Block, Mistake, Player, still_svg, unmet_claims};
+use netsplit_lab::teach::scorecard::{Format, Scorecard};
 
 use crate::args::parse_site_url;
 use crate::output_file::OutputFolder;
@@ -57,6 +58,20 @@ pub(crate) fn run(args: &FiguresArgs) -> Result<(), Failure> {
                 output::print_error_line(&output::printable(&format!("{}: {text}", place(*line))));
             }
         };
+        if Block::parse(&figure.source.text).is_ok_and(|block| block.is_scorecard()) {
+            match Scorecard::read(&figure.source.text) {
+                Ok(scorecard) => {
+                    let result =
+                        check_scorecard(&scorecard, folder.as_ref(), &figure.name, args.page.as_deref())?;
+                    output::print_line(&output::printable(&format!("{}: ok: {result}", place(0))))?;
+                }
+                Err(mistakes) => {
+                    report(&mistakes);
+                    invalid += 1;
+                }
+            }
+            continue;
+        }
         let (mut player, false_claims) = match check(&figure.source.text) {
             Ok(checked) => checked,
             Err(mistakes) => {
@@ -99,15 +114,35 @@ fn draw(
     page: Option<&str>,
 ) -> Result<String, Failure> {
     player.pose();
-    let url = page.map(|page| format!("{}{}", page.split('#').next().unwrap_or(page), player.link()));
+    let url = url_of(page, &player.link());
     folder.file(name)?.write(still_svg(player, url.as_deref()))?;
-    let title: String = player
-        .title()
+    Ok(image(&player.title(), folder, name, url))
+}
+
+/// Returns a scorecard's title. With a folder, it writes the slide there instead, and returns the Markdown that shows it.
+fn check_scorecard(
+    scorecard: &Scorecard,
+    folder: Option<&OutputFolder<'_>>,
+    name: &str,
+    page: Option<&str>,
+) -> Result<String, Failure> {
+    let Some(folder) = folder else { return Ok(scorecard.table().title) };
+    let table = scorecard.finished_table(&super::scorecard::measure(scorecard, None)?);
+    folder.file(name)?.write(table.export(Format::Slide, ""))?;
+    Ok(image(&table.title, folder, name, url_of(page, &table.link)))
+}
+
+fn url_of(page: Option<&str>, fragment: &str) -> Option<String> {
+    page.map(|page| format!("{}{fragment}", page.split('#').next().unwrap_or(page)))
+}
+
+fn image(title: &str, folder: &OutputFolder<'_>, name: &str, url: Option<String>) -> String {
+    let title: String = title
         .chars()
         .flat_map(|it| "\\[]<>*_`".contains(it).then_some('\\').into_iter().chain([it]))
         .collect();
     let image = format!("![{title}]({})", folder.path.join(name).display().to_string().replace(' ', "%20"));
-    Ok(url.map_or_else(|| image.clone(), |url| format!("[{image}]({url})")))
+    url.map_or_else(|| image.clone(), |url| format!("[{image}]({url})"))
 }
 
 fn find_figures(paths: &[PathBuf]) -> Result<Vec<Figure>, Failure> {

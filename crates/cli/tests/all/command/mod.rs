@@ -10,6 +10,7 @@ mod outputs;
 mod practice;
 mod reports;
 mod review;
+mod scorecard;
 mod search;
 mod secrets;
 mod stored;

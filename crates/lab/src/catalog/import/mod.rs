@@ -18,7 +18,7 @@ pub use self::source::read;
 pub(crate) use self::source::{line_of, locate};
 pub(crate) use self::values::to_yaml;
 use super::defaults::default_scenario;
-use super::files::{OWN_FIELDS, has_known_yaml_field, needs_import};
+use super::files::{OWN_FIELDS, has_known_yaml_field, is_scorecard, needs_import};
 use super::manifest::{Manifest, Note, yaml};
 use crate::i18n::text::translate;
 
@@ -184,7 +184,8 @@ fn parse_yaml(text: &str) -> Result<Vec<Value>, SyntaxError> {
 }
 
 fn is_netsplit_document(document: &Value) -> bool {
-    !is_kubernetes_object(document) && OWN_FIELDS.iter().any(|field| document.get(field).is_some())
+    let is_scenario = OWN_FIELDS.iter().any(|field| document.get(field).is_some());
+    !is_kubernetes_object(document) && (is_scenario || is_scorecard(document))
 }
 
 fn is_kubernetes_object(document: &Value) -> bool {

@@ -34,7 +34,7 @@ pub(crate) struct Figures {
     pub anomalies: u64,
     /// The system's own figures.
     pub costs: Vec<(Cost, f64)>,
-    /// The mean of its [`Cost::Divergence`].
+    /// The mean of its first [`Cost::Divergence`].
     pub mean_divergence: f64,
     pub totals: Totals,
 }
@@ -48,8 +48,8 @@ pub(crate) struct Totals {
 }
 
 pub(crate) fn series_id(cost: Cost) -> &'static str {
-    let (Cost::Peak(id) | Cost::Lowest(id) | Cost::Increase(id) | Cost::Output(id) | Cost::Divergence(id)) =
-        cost;
+    use Cost::{Conflicts, Divergence, Increase, Lowest, Output, Peak};
+    let (Peak(id) | Lowest(id) | Increase(id) | Output(id) | Divergence(id) | Conflicts(id)) = cost;
     id
 }
 
@@ -93,11 +93,12 @@ impl Figures {
         let samples = experience.series(series_id(cost));
         let (before, during) = samples.split_at(samples.partition_point(|(time, _)| *time <= from));
         let values = during.iter().map(|(_, value)| *value);
-        if matches!(cost, Cost::Divergence(_)) {
+        let is_divergence = |cost: &Cost| matches!(cost, Cost::Divergence(_));
+        if is_divergence(&cost) && !self.costs.iter().any(|(earlier, _)| is_divergence(earlier)) {
             self.mean_divergence = values.clone().sum::<f64>() / during.len().max(1) as f64;
         }
         let value = match cost {
-            Cost::Peak(_) | Cost::Divergence(_) => values.reduce(f64::max),
+            Cost::Peak(_) | Cost::Divergence(_) | Cost::Conflicts(_) => values.reduce(f64::max),
             Cost::Lowest(_) => values.reduce(f64::min),
             // A node forgets its count when it crashes, so only the rises are added up.
             Cost::Increase(_) | Cost::Output(_) => {

@@ -29,6 +29,9 @@ use outage::{Outage, Scope};
 pub(crate) use recovery::{Convergence, Recovery};
 pub(crate) use words::describe_ongoing;
 
+/// A kind of loss that occurs without any fault is a harm once it exceeds this many times its usual number.
+const ROUTINE_LOSS_FACTOR: u64 = 2;
+
 /// The kinds of harm, from the mildest to the worst.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -172,6 +175,13 @@ impl Standard {
         Self { from, slow_after: SECOND, usual: None, routine_violations: Vec::new() }
     }
 
+    /// The standard that a graded run without the faults sets, from the time `from` on.
+    pub(crate) fn against(faultless: &Experience, from: u64) -> Self {
+        let slow_after = faultless.latency_limit();
+        let usual = Some(Figures::new(faultless, from, slow_after));
+        Self { from, slow_after, usual, routine_violations: faultless.violated_ids() }
+    }
+
     /// Measures a run from [`Self::from`] up to its cursor.
     pub(crate) fn account(&self, experience: &Experience) -> Account {
         let figures = Figures::new(experience, self.from, self.slow_after);
@@ -187,8 +197,12 @@ impl Standard {
     fn data_harms(&self, figures: &Figures) -> Vec<Harm> {
         let is_new = |harm: &&Harm| {
             let id = harm.promise.as_deref().unwrap_or_default();
-            self.routine_violations.iter().all(|routine| routine != id)
-                && exceeds(harm.amount, self.usual.as_ref().map_or(0, |usual| usual.violation_count(id)))
+            let usual = self.usual.as_ref().map_or(0, |usual| usual.violation_count(id));
+            if self.routine_violations.iter().all(|routine| routine != id) {
+                return exceeds(harm.amount, usual);
+            }
+            // A system that loses a few writes anyway can lose far more because of a fault.
+            harm.kind == HarmKind::LostData && exceeds(harm.amount, ROUTINE_LOSS_FACTOR * usual.max(1))
         };
         let mut harms: Vec<Harm> = figures.violations.iter().filter(is_new).cloned().collect();
         small::sort_by_key(&mut harms, |harm| u64::from(harm.kind != HarmKind::LostData));

@@ -18,7 +18,7 @@ const STARTUP_SHARE: u64 = 5;
 
 /// The faults and operator actions that have begun by the cursor, with their times. An action that gives the system its
 /// work is none.
-pub(super) fn disturbances(run: &Experiment) -> Vec<(u64, Origin)> {
+pub(crate) fn disturbances(run: &Experiment) -> Vec<(u64, Origin)> {
     let starts_work = |origin: &Origin| {
         let Origin::Action(index) = origin else { return false };
         run.capabilities.start_actions.iter().any(|start| start.id == run.document().actions[*index].kind)

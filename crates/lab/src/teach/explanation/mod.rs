@@ -43,6 +43,7 @@ use crate::present::narration::statement::render_reason;
 use crate::run::experiment::Experiment;
 use answer::SettingChange;
 pub use answer::{Cost, Ending, Explanation, FaultSummary, Phase, Step, StepKind, WhatIf};
+pub(super) use assessment::disturbances;
 use case::{Case, SAME_TIME};
 use causes::CauseSearch;
 use chain::{Narrative, rule_in_words};
@@ -73,6 +74,21 @@ pub enum Question {
     /// The latest violation of the guarantee or invariant with this id, or else the latest anomaly. A status line names that
     /// one.
     LatestViolation(Option<String>),
+}
+
+/// Answers a question about a whole run, without searching for a fix.
+///
+/// # Errors
+/// Fails like [`explain`].
+pub(super) fn explain_without_fixes(
+    scenario: &Scenario,
+    question: &Question,
+) -> Result<Explanation, SearchError> {
+    let mut explainer = Explainer::new(scenario, question, u64::MAX)?;
+    while matches!(explainer.stage, Stage::Report | Stage::Causes(_)) {
+        explainer.step();
+    }
+    Ok(explainer.explanation)
 }
 
 /// Answers a question about a whole run.

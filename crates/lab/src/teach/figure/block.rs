@@ -9,6 +9,7 @@ use super::calm::{calm, with_few_nodes};
 use super::player::Player;
 use super::setup::Setup;
 use crate::catalog::declarations::{algorithm_index, catalog};
+use crate::catalog::files::is_scorecard;
 use crate::catalog::gallery;
 use crate::catalog::import::{self, line_of};
 pub use crate::catalog::manifest::Note as Mistake;
@@ -61,6 +62,11 @@ impl<'a> Block<'a> {
     /// Returns whether the block is a story from the gallery, unchanged. It then needs no parser and no checks.
     pub fn is_plain_story(&self) -> bool {
         Self::is_id(self.source) && self.story().and_then(gallery::document).is_some()
+    }
+
+    /// Returns whether the block is a [scorecard](crate::teach::scorecard) instead of a figure.
+    pub fn is_scorecard(&self) -> bool {
+        is_scorecard(&self.document)
     }
 
     /// Returns the id of the story that the block may be based on. It can also stand in place of the system.
@@ -132,7 +138,8 @@ impl<'a> Block<'a> {
     }
 }
 
-fn merge(target: &mut Value, value: &Value) {
+/// Puts the fields of `value` on top of those of `target`.
+pub(crate) fn merge(target: &mut Value, value: &Value) {
     match value {
         Value::Object(fields) if target.is_object() => {
             fields.iter().for_each(|(name, value)| merge(&mut target[name], value));
@@ -150,7 +157,7 @@ fn mistakes(source: &str, problems: &Problems) -> Vec<Mistake> {
 }
 
 /// Words a problem, with the accepted values unless it has a suggestion.
-pub(super) fn describe(problem: &Problem) -> String {
+pub(crate) fn describe(problem: &Problem) -> String {
     let mut text = problem_sentence(&problem.message);
     if !problem.accepted.is_empty() && problem.message.args.iter().all(|(name, _)| *name != "near") {
         text = translate("figure-expected", &[("problem", text), ("accepted", problem.accepted.clone())]);

@@ -29,6 +29,7 @@ mod setup;
 mod still;
 
 pub use block::{Block, Mistake};
+pub(super) use block::{describe as describe_problem, merge};
 pub use canvas::{Canvas, Server};
 pub use caption::Line;
 pub use claims::unmet_claims;

@@ -10,7 +10,6 @@ use super::candidates::{own_id, owner};
 use crate::catalog::declarations::folder;
 use crate::check::promises::promise_implying;
 use crate::i18n::labels;
-use crate::i18n::numbers::{decimal_separator, format_duration};
 use crate::i18n::text::{has_message, translate};
 use crate::present::narration::statement::{find_param, setting_name};
 use crate::run::experiment::Experiment;
@@ -25,21 +24,6 @@ fn with_settings<'a>(
     settings.iter().filter_map(|setting| Some((setting, changes.get(&setting.id)?)))
 }
 
-fn describe_value(setting: &ParamDecl, value: &Value) -> String {
-    match (setting.read(value), &setting.kind) {
-        (Some(ParamValue::Bool(is_on)), _) => translate("why-switch", &[("state", is_on.to_string())]),
-        (Some(ParamValue::Duration(time)), _) if time.0 == 0 => 0.to_string(),
-        (Some(ParamValue::Duration(time)), _) => format_duration(time.0),
-        (Some(ParamValue::Text(id)), ParamKind::Choice { options }) => {
-            options.iter().find(|(option, _)| *option == id).map_or(id, |(_, label)| label.clone())
-        }
-        _ => value.as_f64().map_or_else(
-            || value.to_string(),
-            |it| it.to_string().replace('.', &decimal_separator().to_string()),
-        ),
-    }
-}
-
 pub(super) fn describe_changes(
     run: &Experiment,
     settings: &[ParamDecl],
@@ -49,7 +33,7 @@ pub(super) fn describe_changes(
         let zero =
             find_param(run, &setting.id).and_then(|(it, param)| labels::param_zero(it.algorithm(), param.id));
         let [from, to] = [&setting.default, value].map(|value| {
-            let text = describe_value(setting, value);
+            let text = labels::param_value(setting, value);
             zero.clone().filter(|_| text == "0").unwrap_or(text)
         });
         let mut name = setting_name(run, &setting.id);
@@ -71,7 +55,7 @@ pub(super) fn label(settings: &[ParamDecl], changes: &Params) -> String {
             (_, ParamKind::Choice { .. }) => "option",
             _ => "number",
         };
-        let args = [("setting", setting.label.clone()), ("value", describe_value(setting, value))];
+        let args = [("setting", setting.label.clone()), ("value", labels::param_value(setting, value))];
         translate(&format!("explain-setting-{form}"), &args)
     };
     join_list(&with_settings(settings, changes).map(describe).collect::<Vec<_>>())
@@ -79,7 +63,10 @@ pub(super) fn label(settings: &[ParamDecl], changes: &Params) -> String {
 
 /// The value that the run has in place of the first change.
 pub(super) fn current_option(settings: &[ParamDecl], changes: &Params) -> String {
-    with_settings(settings, changes).next().map(|(it, _)| describe_value(it, &it.default)).unwrap_or_default()
+    with_settings(settings, changes)
+        .next()
+        .map(|(it, _)| labels::param_value(it, &it.default))
+        .unwrap_or_default()
 }
 
 /// Names the first guarantee that the original run gives and the fixed one does not.
@@ -105,7 +92,7 @@ pub(super) fn trade_off(run: &Experiment, settings: &[ParamDecl], changes: &Para
                 directions(setting, value).into_iter().map(|direction| format!("{id}.{direction}"));
             attributes.chain([id.clone()]).find(|id| has_message(id))
         });
-        let sentence = message.map(|id| translate(&id, &[("value", describe_value(setting, value))]));
+        let sentence = message.map(|id| translate(&id, &[("value", labels::param_value(setting, value))]));
         sentences.extend(sentence.filter(|sentence| !sentences.contains(sentence)));
     }
     sentences.join(" ")

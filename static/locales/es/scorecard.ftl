@@ -1,0 +1,96 @@
+scorecard-no-effect = Sin efecto
+scorecard-available = Sigue disponible
+scorecard-works = Funciona
+scorecard-latency = { $time }
+scorecard-per-request = por petición
+scorecard-per-request-with = por petición; { $detail }
+scorecard-lost = { $count ->
+    [one] 1 escritura perdida
+   *[other] { $count } escrituras perdidas
+ }
+scorecard-stale = { $count ->
+    [one] 1 lectura obsoleta
+   *[other] { $count } lecturas obsoletas
+ }
+scorecard-wrong = { $count ->
+    [one] 1 resultado erróneo
+   *[other] { $count } resultados erróneos
+ }
+scorecard-two-leaders = Dos líderes durante { $time }
+scorecard-violations = { $count ->
+    [one] 1 violación
+   *[other] { $count } violaciones
+ }
+scorecard-rule = { $rule }
+scorecard-violated = Violado: { $rule }
+scorecard-stalled = Detenido durante { $time }
+scorecard-degraded = Degradado durante { $time }
+scorecard-late = Retraso de { $time }
+scorecard-clients-down = { $count ->
+    [one] 1 cliente sin servicio { $time }
+   *[other] { $count } clientes sin servicio { $time }
+ }
+scorecard-no-writes = Sin escrituras durante { $time }
+scorecard-no-reads = Sin lecturas durante { $time }
+scorecard-down = Caído durante { $time }
+scorecard-failures = { $count ->
+    [one] Falla 1 petición
+   *[other] Fallan { $count } peticiones
+ }
+scorecard-slow = { $count ->
+    [one] 1 petición lenta
+   *[other] { $count } peticiones lentas
+ }
+scorecard-inapplicable = No se aplica
+scorecard-data-safe = Pero los datos siguen correctos
+scorecard-others-wait = Los demás esperan { $time }
+scorecard-others-unaffected = Los demás no notan nada
+scorecard-never-recovers = Sigue caído al final
+scorecard-until-healed = Hasta que termina el fallo
+scorecard-new-leader = { $node } pasa a ser el líder
+scorecard-moved = Se mueve el { $count } % de las claves
+scorecard-share = { $node } recibe el { $count } % de las peticiones
+scorecard-conflicts = { $count ->
+    [one] 1 clave tiene siblings por fusionar
+   *[other] { $count } claves tienen siblings por fusionar
+ }
+scorecard-converged = Las réplicas coinciden { $time } después
+scorecard-p99 = La latencia p99 es de { $time }
+scorecard-stand-in = Sin líder, lo sustituye un servidor
+scorecard-immune = Nada depende de ello
+scorecard-slow-after = Una petición es lenta si tarda más de { $time }
+scorecard-leaderless = No hay líder durante { $time }
+scorecard-two-claims = Dos nodos se creen líderes durante { $time }
+scorecard-range = En { $count } ejecuciones, el resultado va de { $best } a { $worst }.
+scorecard-range-same = Las { $count } ejecuciones dan este resultado.
+scorecard-range-kinds = En { $count } ejecuciones, el resultado va de «{ $best }» a «{ $worst }».
+scorecard-untitled = Scorecard
+scorecard-healthy = Sin fallos
+scorecard-column-number = Columna { $count }
+scorecard-run-title = { $row }: { $column }
+scorecard-method = { $count ->
+    [one] Cada celda es una ejecución de { $time }, { $load }.
+   *[other] Cada celda es la mediana de { $count } ejecuciones de { $time }, { $load }.
+ }
+scorecard-method-rate = a { $rate } peticiones por segundo
+scorecard-method-clients = { $count ->
+    [one] con un cliente
+   *[other] con { $count } clientes
+ }
+scorecard-servers = { $count ->
+    [one] 1 servidor
+   *[other] { $count } servidores
+ }
+scorecard-setting = { $name }: { $value }
+scorecard-row-settings = { $system }, con { $settings }.
+scorecard-advice = **{ $name }.** { $advice }
+scorecard-open-table = Abrir esta tabla en netsplit
+scorecard-any-fault = Cualquier fallo
+scorecard-too-late = La ejecución termina antes de que empiece esta columna.
+scorecard-action-ignored = El sistema rechazó la acción de esta columna.
+scorecard-too-many-events = Una ejecución necesita más de 10 millones de eventos. Usa una más corta o menos tráfico.
+scorecard-crashed = El simulador falló en esta celda.
+scorecard-is-scenario = esto es un escenario, pero un scorecard tiene "rows" y "columns"
+scorecard-too-many-runs = esta tabla necesita { $size } ejecuciones (filas × columnas × semillas), y el límite es { $limit }
+scorecard-too-many-requests = esta tabla necesita unas { $size } peticiones en total, y el límite es { $limit }; usa ejecuciones más cortas, menos tráfico o menos semillas
+scorecard-too-long = esta tabla simula { $size } horas, contadas una vez por servidor, y el límite es { $limit }; usa ejecuciones más cortas, menos servidores o menos semillas
