@@ -59,6 +59,9 @@ const exercises = new URL('./exercises.json?v=__VERSION__', import.meta.url);
 const figure = new URL('./figure-app.js?v=__VERSION__', import.meta.url);
 if (isHome) document.head.append(Object.assign(document.createElement('link'), { rel: 'modulepreload', href: figure.href }));
 
+// Defines <netsplit-scorecard>. The results of the built-in scorecards have the same version.
+const scorecard = new URL('./scorecard.js?v=__VERSION__', import.meta.url);
+
 // The encoder for a story's video.
 const video = new URL('./video-encoder.js?v=__VERSION__', import.meta.url);
 
@@ -75,7 +78,7 @@ globalThis.netsplitOffline = () => import(offline.href).then(({ openDialog }) =>
 
 // Workers run the same file: this says where it is, and where the other files are.
 globalThis.netsplitProgram = Object.fromEntries(
-  Object.entries({ script, wasm, interpreter, words, cards, glossary, manual, plan, editor, exercises, figure, video, worker, offline }).map(([name, address]) => [name, address.href]),
+  Object.entries({ script, wasm, interpreter, words, cards, glossary, manual, plan, editor, exercises, figure, scorecard, video, worker, offline }).map(([name, address]) => [name, address.href]),
 );
 
 // What is said before those words are there, by language.

@@ -5,7 +5,7 @@
 
 import { NetsplitFigure } from './element.js';
 
-/** @import { Request } from './protocol.d.ts' */
+/** @import { NeedsRequest, Request } from './protocol.d.ts' */
 
 /** The time for which a new figure plays before it downloads what the reader's input needs (ms). */
 const PREFETCH_DELAY_MS = 300;
@@ -21,23 +21,25 @@ let lastStarted = 0;
 
 const answer = (/** @type {Request} */ request) => JSON.parse(program.figure_request(JSON.stringify(request)));
 
-async function loadParts(/** @type {string} */ source, /** @type {boolean} */ untilInput) {
-  for (let parts = ['figure']; parts.length > 0; { parts } = answer({ type: 'needs', id: 0, source, untilInput })) {
+async function loadParts(/** @type {string} */ source, /** @type {Partial<NeedsRequest>} */ options = {}) {
+  for (let parts = ['figure']; parts.length > 0; { parts } = answer({ ...options, type: 'needs', id: 0, source })) {
     await Promise.all(parts.map((name) => program.parts?.load(name)));
   }
 }
 
 async function loadRest(/** @type {number} */ id) {
   const source = incomplete.get(id);
-  if (source !== undefined) await loadParts(source, false);
+  if (source !== undefined) await loadParts(source);
   incomplete.delete(id);
 }
 
 async function ask(/** @type {Request} */ request) {
   program ??= await import(PROGRAM_URL);
   if (request.type === 'open') {
-    await loadParts(request.source, true);
+    await loadParts(request.source, { untilInput: true });
     incomplete.set(request.id, request.source);
+  } else if (request.type === 'measure' || request.type === 'reason') {
+    await loadParts(request.source, { for: request.type });
   } else if (request.type === 'close') {
     incomplete.delete(request.id);
     await program.parts?.load('figure');

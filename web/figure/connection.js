@@ -20,10 +20,11 @@ export class EngineError extends Error {
 /** @type {Map<string, Connection>} */
 const connections = new Map();
 
-/** Returns the connection for a language. All figures in that language share it. */
-export function connect(/** @type {string} */ language) {
-  const connection = connections.get(language) ?? new Connection(language);
-  connections.set(language, connection);
+/** Returns the connection for a language. All figures in that language share lane 0, and the others measure scorecards. */
+export function connect(/** @type {string} */ language, lane = 0) {
+  const key = `${language} ${lane}`;
+  const connection = connections.get(key) ?? new Connection(language, key, lane === 0);
+  connections.set(key, connection);
   return connection;
 }
 
@@ -39,7 +40,8 @@ function startWorker(/** @type {string} */ language) {
 }
 
 export class Connection {
-  #language;
+  #key;
+  #hasTimeout;
   #worker;
   /** @type {Map<number, { request: Request, resolve: (reply: any) => void, reject: (error: EngineError) => void }>} */
   #pending = new Map();
@@ -48,8 +50,10 @@ export class Connection {
   /** @type {ReturnType<typeof setInterval> | undefined} */
   #watchdog;
 
-  constructor(/** @type {string} */ language) {
-    this.#language = language;
+  /** @param {string} language @param {string} key @param {boolean} hasTimeout */
+  constructor(language, key, hasTimeout) {
+    this.#key = key;
+    this.#hasTimeout = hasTimeout;
     this.#worker = startWorker(language);
     this.#worker.addEventListener('message', ({ data }) => this.#receive(data));
     this.#worker.addEventListener('error', (event) => {
@@ -61,10 +65,14 @@ export class Connection {
   /** @returns {Promise<any>} */
   ask(/** @type {Request} */ request) {
     return new Promise((resolve, reject) => {
-      if (connections.get(this.#language) !== this) return reject(new EngineError('restarted'));
+      if (connections.get(this.#key) !== this) return reject(new EngineError('restarted'));
       this.#pending.set(++this.#count, { request, resolve, reject });
       if (this.#isReady) this.#worker.postMessage({ number: this.#count, request });
     });
+  }
+
+  close() {
+    this.#end(() => new EngineError('restarted'));
   }
 
   #receive(/** @type {WorkerMessage} */ message) {
@@ -85,7 +93,7 @@ export class Connection {
 
   #watch(/** @type {number | null} */ figure) {
     clearInterval(this.#watchdog);
-    if (figure === null) return;
+    if (figure === null || !this.#hasTimeout) return;
     // Counting the seconds keeps a computer's sleep from passing for a timeout.
     let seconds = 0;
     this.#watchdog = setInterval(() => {
@@ -100,7 +108,7 @@ export class Connection {
   #end(/** @type {(request: Request) => EngineError} */ errorFor) {
     clearInterval(this.#watchdog);
     this.#worker.terminate();
-    if (connections.get(this.#language) === this) connections.delete(this.#language);
+    if (connections.get(this.#key) === this) connections.delete(this.#key);
     this.#pending.forEach(({ request, reject }) => reject(errorFor(request)));
     this.#pending.clear();
   }

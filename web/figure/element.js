@@ -4,12 +4,14 @@
 import { EngineError } from './connection.js';
 import { element } from './dom.js';
 import { hostTheme, onHostThemeChange } from './host-theme.js';
+import { builtInId, builtInTable, importScorecards } from './scorecards.js';
 import { figureSource } from './source.js';
 import { View } from './view.js';
 
 /** @import { Engine } from './engine.js' */
-/** @import { Frame, FrameRequest, Input, Opened } from './protocol.d.ts' */
-/** @typedef {Pick<import('./connection.js').Connection, 'ask'>} Connection */
+/** @import { Frame, FrameRequest, Host, Input, Opened } from './protocol.d.ts' */
+/** @import { Table } from '../scorecard/table.d.ts' */
+/** @typedef {ReturnType<Host['connect']>} Connection */
 
 /** A figure opens this far from the screen. */
 const NEAR = '600px';
@@ -40,10 +42,7 @@ function animate(/** @type {number} */ time) {
 
 export class NetsplitFigure extends HTMLElement {
   static observedAttributes = ['source', 'src', 'story', 'theme', 'lang'];
-  /**
-   * How the page reaches an engine, and whether it is the app itself. index.js or app.js sets this.
-   * @type {{ connect: (language: string) => Connection, isApp: boolean }}
-   */
+  /** index.js or app.js sets this. @type {Host} */
   static host;
 
   #frame = element('figure', { part: 'frame' });
@@ -55,6 +54,9 @@ export class NetsplitFigure extends HTMLElement {
   /** @type {Input[]} */ #inputs = [];
   /** @type {(() => void)[]} */ #cleanups = [];
   /** @type {ReturnType<typeof setTimeout>[]} */ #announcements = [];
+  /** Stops measuring a scorecard. @type {(() => void) | undefined} */ #stopMeasuring;
+  /** Changes whenever the figure closes. */
+  #opening = {};
   #resizes = new ResizeObserver(() => this.#resize());
   #size = { width: 0, height: 0 };
   #isNear = false;
@@ -191,18 +193,30 @@ export class NetsplitFigure extends HTMLElement {
     this.#loadedSource = null;
     const loading = figureSource(this);
     this.#loading = loading;
-    loading.then((text) => { if (this.#loading === loading) this.#loadedSource = text; }, () => {});
+    loading.then((text) => {
+      if (this.#loading !== loading) return;
+      this.#loadedSource = text;
+      // A built-in scorecard needs no engine, and printing could not wait for its table.
+      if (this.#isNear || !builtInId(text)) return;
+      this.#isNear = true;
+      this.#open();
+    }, () => {});
     if (this.#isNear) this.#open();
   }
 
   async #open() {
     this.#close();
     try {
+      const opening = this.#opening;
+      const source = await this.#loading ?? '';
+      const prebuilt = await builtInTable(builtInId(source), this.language);
+      if (this.#opening !== opening) return;
+      if (prebuilt) return await this.#showScorecard(prebuilt, source);
       const run = { id: nextId++, connection: NetsplitFigure.host.connect(this.language) };
       this.#run = run;
-      const source = await this.#loading ?? '';
       const opened = await this.#ask(run, { type: 'open', source });
       if (!opened) return;
+      if ('table' in opened) return await this.#showScorecard(opened, source);
       this.#isPrintable = false;
       this.#view = this.#show(opened);
       if (!this.#view) return;
@@ -215,7 +229,24 @@ export class NetsplitFigure extends HTMLElement {
     }
   }
 
+  /** @param {{ table: Table, builtIn?: string | null }} opened @param {string} source */
+  async #showScorecard(opened, source) {
+    const [opening, { language }] = [this.#opening, this];
+    const [{ measure }, prebuilt] = await Promise.all([importScorecards(), builtInTable(opened.builtIn, language)]);
+    if (this.#opening !== opening) return;
+    const view = document.createElement('netsplit-scorecard');
+    view.toggleAttribute('embedded', !NetsplitFigure.host.isApp);
+    const { table } = prebuilt ?? opened;
+    this.#stopMeasuring = measure(view, { table, source, language, host: NetsplitFigure.host, fail: (error) => this.#fail(error) });
+    this.#hasContent = this.#isPrintable = true;
+    this.#frame.className = 'table';
+    this.#frame.setAttribute('aria-label', table.title);
+    this.#frame.replaceChildren(view);
+  }
+
   #close() {
+    this.#opening = {};
+    this.#stopMeasuring?.();
     this.#run?.connection.ask({ type: 'close', id: this.#run.id }).catch(() => {});
     this.#run = this.#view = undefined;
     this.#inputs = [];
@@ -247,6 +278,7 @@ export class NetsplitFigure extends HTMLElement {
   /** Fills the frame with the figure's view, which it returns, or else with its mistakes. */
   #show(/** @type {Opened} */ opened) {
     const texts = this.#texts;
+    if ('table' in opened) return undefined;
     if ('mistakes' in opened) {
       return this.#notice(texts.mistake, opened.mistakes.map(({ line, text }) => element('p', {}, `${texts.line} ${line}: ${text}`)));
     }

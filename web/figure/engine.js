@@ -127,6 +127,8 @@ function serve() {
     return engine;
   });
   started.catch(() => {});
+  /** The text of the scorecard whose parts have loaded. @type {string | undefined} */
+  let preparedSource;
   addEventListener('message', async (/** @type {MessageEvent<{ number: number, request: Request }>} */ { data: { number, request } }) => {
     let isComputing = false;
     try {
@@ -139,9 +141,10 @@ function serve() {
         send({ busyWith: null });
         return reply;
       };
-      if (request.type === 'open') {
-        const missing = () => ask({ ...request, type: 'needs' }).parts;
+      if (request.type !== 'needs' && 'source' in request && request.source !== preparedSource) {
+        const missing = () => ask({ ...request, type: 'needs', for: request.type }).parts;
         for (let parts = missing(); parts.length > 0; parts = missing()) await engine.load(parts);
+        if (request.type === 'measure') preparedSource = request.source;
       }
       send({ number, reply: ask(request) });
     } catch (error) {

@@ -1,5 +1,7 @@
 // What the page and the engine say to each other. web/src/figure answers the requests.
 
+import type { Table } from '../scorecard/table.d.ts';
+
 /** Something that the reader does. */
 export type Input =
   | { type: 'press'; button: number }
@@ -10,8 +12,19 @@ export type Input =
 /** Asks for a picture of this size, after playing `seconds` or after it `skips` to the most telling moment. One that `poses` presses a button first. */
 export type FrameRequest = (Input | { type: 'frame' }) & { seconds: number; width: number; height: number; skips: boolean; poses?: boolean };
 
-/** With `untilInput`, `needs` leaves out the parts that can wait until the reader does something. */
-export type Request = { id: number } & (FrameRequest | { type: 'needs' | 'open'; source: string; untilInput?: boolean } | { type: 'close' });
+/** `measure` replies with a scorecard's cell, and `reason` with the paragraphs that explain a cell's figure. */
+export type SourceRequest = { source: string } & ({ type: 'open' | 'reason' } | { type: 'measure'; cell: number });
+
+/** Asks which parts a request is waiting `for`. `untilInput` leaves out those that can wait until the reader does something. */
+export type NeedsRequest = { type: 'needs'; source: string; for?: SourceRequest['type']; untilInput?: boolean };
+
+export type Request = { id: number } & (FrameRequest | SourceRequest | NeedsRequest | { type: 'close' });
+
+/** How the page reaches an engine, and whether it is the app itself. Each `lane` but 0 is a worker for one caller. */
+export interface Host {
+  connect(language: string, lane?: number): { ask(request: Request): Promise<any>; close?(): void };
+  isApp: boolean;
+}
 
 export interface Control {
   kind: 'choice' | 'switch' | 'slider';
@@ -36,7 +49,7 @@ export interface Mistake {
 }
 
 /** The reply to `open`. */
-export type Opened = Outline | { mistakes: Mistake[] };
+export type Opened = Outline | { table: Table; builtIn?: string | null } | { mistakes: Mistake[] };
 
 export interface Picture {
   /** Markup in which all text is escaped. */
@@ -81,7 +94,7 @@ export interface Site {
   /** The query of every file's URL. */
   query: string;
   styles: string;
-  /** The messages that start with `figure-page-`, by language. */
+  /** The messages that start with `figure-page-`, or with `scorecard-view-` for a scorecard, by language. */
   texts: Record<string, Record<string, string>>;
   /** The index of the excerpts that web/boot.js describes, or null if the build is not split. */
   excerpts: string | null;

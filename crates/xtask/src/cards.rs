@@ -6,6 +6,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 
+use netsplit_words::ENGLISH;
 use serde_json::Value;
 
 use crate::gallery::Scenario;
@@ -34,7 +35,7 @@ static RULE_HASH: LazyLock<String> = LazyLock::new(|| {
     content_hash(&[&sources.concat()])
 });
 
-/// Whether to reuse a thumbnail whose scenario and rule are unchanged, although the system or its picture may have changed.
+/// Whether to reuse a result whose document and rule are unchanged, although the system or its picture may have changed.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Cache {
     Reuse,
@@ -68,7 +69,7 @@ pub fn write(site: &Path, program: &Path, scenarios: &[Scenario], cache: Cache) 
 /// Draws thumbnails into the cache.
 fn draw(site: &Path, program: &Path, scenarios: &[&Scenario]) -> Result {
     let ids: Vec<&str> = scenarios.iter().map(|scenario| scenario.id.as_str()).collect();
-    let symbols = program::call(site, program, "draw_thumbnail", &ids)?;
+    let symbols = program::call(site, program, ENGLISH, "draw_thumbnail", &ids)?;
     let mut files = scenarios.iter().map(|scenario| cache_path(scenario)).zip(symbols);
     files.try_for_each(|(path, symbol)| fs::write(path, symbol)).map_err(cache_error)
 }
@@ -86,7 +87,7 @@ fn cache_error(error: std::io::Error) -> String {
 }
 
 /// Returns the contents of a file, or of all files in a folder.
-fn read_all(path: &Path) -> Vec<u8> {
+pub fn read_all(path: &Path) -> Vec<u8> {
     match files_in(path) {
         Ok(names) => names.iter().flat_map(|name| read_all(&path.join(name))).collect(),
         Err(_) => fs::read(path).unwrap_or_default(),

@@ -14,13 +14,19 @@ pub const ENGINE_SOURCE: &str = "figure/engine.js";
 
 /// The script that defines `<netsplit-figure>` in the app.
 pub const APP_SCRIPT: &str = "figure-app.js";
+/// The script that defines `<netsplit-scorecard>`, in the app and in other pages.
+pub const SCORECARD_SCRIPT: &str = "scorecard.js";
 
-/// Writes [`APP_SCRIPT`] into `out_dir`. Its figures inherit the app's design tokens.
+/// Writes [`APP_SCRIPT`] and [`SCORECARD_SCRIPT`] into `out_dir`. Their elements inherit the design tokens.
 pub fn write_for_app(out_dir: &Path, languages: &Languages) -> Result {
     let (styles, texts) =
         (read_web_file("figure/figure.css")?, languages.messages_with_prefix("figure-page-"));
     let site = json!({"query": "", "styles": styles, "texts": texts});
-    bundle(out_dir, &[(APP_SCRIPT.trim_end_matches(".js"), "figure/app.js")], &site)
+    bundle(out_dir, &[(APP_SCRIPT.trim_end_matches(".js"), "figure/app.js")], &site)?;
+    let (styles, texts) =
+        (read_web_file("scorecard/scorecard.css")?, languages.messages_with_prefix("scorecard-view-"));
+    let site = json!({"styles": styles, "texts": texts});
+    bundle(out_dir, &[(SCORECARD_SCRIPT.trim_end_matches(".js"), "scorecard/index.js")], &site)
 }
 
 /// Writes the scripts for other pages into `out_dir`. Trunk's build has no `version`, and only a split one has an index of `excerpts`.

@@ -77,6 +77,7 @@ pub fn build(
         &read(crate::manual::COURSE_PLAN_FILE)?,
         &read(crate::offline::DIALOG_SCRIPT)?,
         &read(embed_script::APP_SCRIPT)?,
+        &read(embed_script::SCORECARD_SCRIPT)?,
         language_bytes,
         excerpts.map_or(&[], |excerpts| excerpts.hash.as_bytes()),
         &thumbnails,

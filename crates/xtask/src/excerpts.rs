@@ -15,7 +15,7 @@ use crate::Result;
 use crate::languages::Languages;
 use crate::page::content_hash;
 use crate::split::MentionedIds;
-use crate::split::parts::{MAIN, Parts, SYSTEMS_FOLDER, part_of_messages};
+use crate::split::parts::{MAIN, Parts, SYSTEMS_FOLDER, parts_of_messages};
 use crate::workspace::root;
 
 /// The ids of an excerpt's messages and documents.
@@ -78,7 +78,7 @@ fn plan(mentioned_ids: &MentionedIds) -> Result<BTreeMap<String, Excerpt>> {
             // The shared narration of Raft and others has computed ids, and the code that names them is in the systems' parts.
             None if is_narration => add(NARRATION, &ids),
             Some(system) => [&system, CATALOG].iter().for_each(|part| add(part, &ids)),
-            None => add(part_of_messages(&stem(&file)), &ids),
+            None => parts_of_messages(&stem(&file)).iter().for_each(|part| add(part, &ids)),
         }
         all_ids.extend(ids);
     }

@@ -44,6 +44,7 @@ mod preview;
 mod program;
 mod renew;
 mod scenario_pages;
+mod scorecards;
 mod setup;
 mod shell;
 mod sitemap;

@@ -12,7 +12,7 @@ use crate::wasm::{self, API_PACKAGE, BuildMode, PAGE_PACKAGE};
 use crate::workspace::{root, target_dir};
 use crate::{
     Result, cards, editor, embed_script, entry_page, excerpts, gallery, interpreter, manual, offline,
-    scenario_pages, sitemap,
+    scenario_pages, scorecards, sitemap,
 };
 
 /// The file with the programming exercises.
@@ -56,6 +56,7 @@ pub fn build_into(out_dir: &Path, mode: BuildMode, site_url: Option<&str>) -> Re
     // Drawing every thumbnail again would double the time from an edit to the new page.
     let cache = if mode == BuildMode::Fast { Cache::Reuse } else { Cache::Refresh };
     cards::write(&staging, &program.unprocessed, &scenarios, cache)?;
+    scorecards::write(&staging, &program.unprocessed, &languages, cache)?;
     manual::write(&staging, site_url, &program.unprocessed, &scenarios)?;
 
     let index_html = entry_page::build(&staging, site_url, &languages, &language_bytes, excerpts.as_ref())?;
@@ -123,6 +124,7 @@ pub fn write_assets_for_trunk(out_dir: &Path) -> Result {
         wasm::build(BuildMode::Fast, PAGE_PACKAGE)?.unprocessed
     };
     cards::write(out_dir, &program, &scenarios, Cache::Reuse)?;
+    scorecards::write(out_dir, &program, &languages, Cache::Reuse)?;
     manual::write(out_dir, None, &program, &scenarios)
 }
 

@@ -20,7 +20,7 @@ program.initSync({ module: readFileSync(module) });
 /** @param {string} argument */
 function call(argument) {
   try {
-    return program[name](argument);
+    return program[name](argument.startsWith('@') ? readFileSync(argument.slice(1), 'utf8') : argument);
   } catch (error) {
     console.error(`${name}(${argument}) failed: ${error}`);
     return process.exit(1);

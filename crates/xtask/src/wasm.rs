@@ -213,6 +213,8 @@ fn optimize(package: &str, out_dir: &Path) -> Result {
         // Only the build calls these functions, and it uses the unprocessed module.
         "--remove-exports=draw_thumbnail",
         "--remove-exports=describe_catalog",
+        "--remove-exports=measure_scorecard",
+        "--remove-exports=word_scorecard",
         // `split` looks up a function's pointers by its name, so code must stay in its function. Higher levels inline
         // and merge functions, which saves only 1.5% of the compressed size.
         "-O1",

@@ -2,6 +2,7 @@
 
 compare-of = { $what } für Lauf { $run }
 compare-end-key = Vergleich beenden (M)
+compare-harm = Ganzer Lauf:
 compare-exit = Beenden
 compare-differs = Zu vergleichende Einstellung
 compare-unfit-algorithm = Diesem Algorithmus fehlt ein Knoten, eine Operation oder eine Einstellung dieses Laufs.

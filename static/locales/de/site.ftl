@@ -1,5 +1,7 @@
 site-learn = Lernen
 site-explore = Entdecken
+site-scorecards = Scorecards
+site-which = Was soll ich nehmen?
 site-manual = Handbuch
 site-search = Suchen
 site-search-prompt = Systeme, Geschichten, Lektionen suchen …

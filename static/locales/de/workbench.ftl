@@ -8,6 +8,8 @@ run-title = Titel
 run-notes = Notizen zu diesem Lauf
 run-switch = System wechseln
 run-watch = Als Geschichte ansehen
+run-add-row = Als Zeile zu einer Scorecard hinzufügen
+run-add-column = Störungen als Spalte hinzufügen
 run-reset = Einstellungen und Störungen zurücksetzen
 
 done-fault-in = Störung ausgelöst: { $fault }

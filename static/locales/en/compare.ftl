@@ -2,6 +2,7 @@
 
 compare-of = { $what } for run { $run }
 compare-end-key = Stop comparing (M)
+compare-harm = Whole run:
 compare-exit = Exit
 compare-differs = Setting to compare
 compare-unfit-algorithm = That algorithm lacks a node, an operation or a setting that this run uses.

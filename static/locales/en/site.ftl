@@ -2,6 +2,8 @@
 
 site-learn = Learn
 site-explore = Explore
+site-scorecards = Scorecards
+site-which = Which one should I use?
 site-manual = Manual
 site-search = Search
 site-search-prompt = Search systems, stories, lessons…

@@ -10,6 +10,8 @@ run-title = Title
 run-notes = Notes on this run
 run-switch = Switch system
 run-watch = Watch as a story
+run-add-row = Add to a scorecard as a row
+run-add-column = Add the faults as a column
 run-reset = Reset settings and faults
 
 done-fault-in = Fault injected: { $fault }

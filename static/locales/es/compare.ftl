@@ -2,6 +2,7 @@
 
 compare-of = { $what } de la ejecución { $run }
 compare-end-key = Dejar de comparar (M)
+compare-harm = Toda la ejecución:
 compare-exit = Salir
 compare-differs = Ajuste que se compara
 compare-unfit-algorithm = A ese algoritmo le falta un nodo, una operación o un ajuste que usa esta ejecución.

@@ -1,5 +1,7 @@
 site-learn = Aprender
 site-explore = Explorar
+site-scorecards = Scorecards
+site-which = ¿Cuál elijo?
 site-manual = Manual
 site-search = Buscar
 site-search-prompt = Buscar sistemas, historias, lecciones…

@@ -8,6 +8,8 @@ run-title = Título
 run-notes = Notas sobre esta ejecución
 run-switch = Cambiar de sistema
 run-watch = Ver como historia
+run-add-row = Añadir como fila a un scorecard
+run-add-column = Añadir los fallos como columna
 run-reset = Restablecer ajustes y fallos
 
 done-fault-in = Fallo inyectado: { $fault }

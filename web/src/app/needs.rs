@@ -137,6 +137,7 @@ fn parts_to_open(cx: &Context, msg: &Msg) -> Vec<&'static str> {
         }
 
         Msg::Browser(BrowserMsg::FileChosen(file)) if file.is_backup() => vec![part::PAGES],
+        Msg::Browser(BrowserMsg::FileChosen(file)) if file.scorecard_fragment().is_some() => Vec::new(),
         Msg::Browser(BrowserMsg::FileChosen(file)) if file.is_recording() => workload_parts(),
         Msg::Browser(BrowserMsg::FileChosen(file)) if file.needs_import() => vec![part::MANIFEST],
         Msg::Browser(BrowserMsg::FileChosen(file)) if !file.awaited_parts().is_empty() => {
@@ -187,5 +188,7 @@ fn systems_for_comparison(cx: &Context, msg: &CompareMsg) -> Vec<&'static str> {
         }
         CompareMsg::SetDifference(_) => None,
     };
-    algorithm.map_or_else(Vec::new, |algorithm| systems::for_algorithm(&system.pattern, &algorithm))
+    algorithm.map_or_else(Vec::new, |algorithm| {
+        systems::for_algorithm(systems::pattern_of(&algorithm), &algorithm)
+    })
 }

@@ -14,12 +14,14 @@ use crate::build::trace_import::entry::{IMPORT_RUNNER, ImportMsg, import_button}
 use crate::build::{code, design, review, trace_import};
 use crate::inspect::monitoring;
 use crate::inspect::monitoring::entry::{DASHBOARD_TAB, DashboardMsg};
+use crate::inspect::scorecard::CELL_RUNNER;
 use crate::inspect::search::entry::SEARCH_RUNNER;
 use crate::inspect::sweep::runner::SWEEP_RUNNER;
 use crate::inspect::why::entry::EXPLAIN_RUNNER;
 use crate::learn::quiz;
 use crate::learn::quiz::entry::QuizMsg;
 use crate::play::caption;
+use crate::play::caption::entry::HARM_RUNNER;
 use crate::play::caption::entry::OpenSetting;
 use crate::session::context::Context;
 use crate::session::intent::FeatureMsg;
@@ -108,5 +110,13 @@ pub(super) const SCREENS: &[ScreenRow] = &[
 ];
 
 /// The kinds of job that a worker can serve.
-pub(crate) const RUNNERS: &[RunnerKind] =
-    &[SWEEP_RUNNER, SEARCH_RUNNER, EXPLAIN_RUNNER, REVIEW_RUNNER, IMPORT_RUNNER, GOAL_RUNNER];
+pub(crate) const RUNNERS: &[RunnerKind] = &[
+    SWEEP_RUNNER,
+    SEARCH_RUNNER,
+    EXPLAIN_RUNNER,
+    REVIEW_RUNNER,
+    IMPORT_RUNNER,
+    GOAL_RUNNER,
+    CELL_RUNNER,
+    HARM_RUNNER,
+];

@@ -185,8 +185,9 @@ impl App {
     }
 
     /// Renders the live caption's row. It has its height before its content has loaded, so that the map never moves.
-    fn view_live_caption(&self) -> El {
-        el("div").class("live-caption").child(self.view_region(Region::LiveCaption))
+    fn view_live_caption(&self, run_index: usize) -> Option<El> {
+        let row = || el("div").class("live-caption").child(self.view_region(Region::LiveCaption(run_index)));
+        self.cx.ui.has_live_caption(&self.cx.run).then(row)
     }
 
     fn view_screen_tools(&self) -> Option<El> {
@@ -237,9 +238,16 @@ impl App {
         // The status line has the counters of one run, unless it is too narrow or tracks a lesson's goal.
         let has_counters =
             two_runs || ui.lesson.is_some() || (ui.mode == Mode::Workbench && browser::is_phone());
+        let words = |run_index| {
+            let harm = self.view_region(Region::Harm(run_index));
+            self.view_live_caption(run_index)
+                .filter(|_| two_runs)
+                .map(|caption| fragment().child(caption).child(harm))
+        };
         let first_pane = el("div")
             .class("half")
             .child(two_runs.then(|| on_demand!(part::COMPARE, first_run_header(run, ui, dispatch))).flatten())
+            .child(words(0))
             .child(
                 stage_view(run, ui, stage, refs, dispatch)
                     .child(self.view_region(Region::OverStage))
@@ -249,7 +257,12 @@ impl App {
             .child((has_footnotes && has_counters).then(|| counter_bar(snapshot)).flatten())
             .child(has_footnotes.then(|| latest_decision(run, &run.frame)).flatten());
         let second_pane = two_runs
-            .then(|| on_demand!(part::COMPARE, second_run_pane(run, ui, stage, comparison, refs, dispatch)))
+            .then(|| {
+                on_demand!(
+                    part::COMPARE,
+                    second_run_pane(run, ui, (stage, comparison), words(1), refs, dispatch)
+                )
+            })
             .flatten()
             .map(|pane| pane.child(self.view_region(Region::Map(1))));
         let sheet = |open| on_demand!(part::SHEETS, self.view_sheet(open));
@@ -279,7 +292,7 @@ impl App {
             .child(narrates.then(|| {
                 self.view_region(Region::Caption).unwrap_or_else(|| narration(run, snapshot, dispatch))
             }))
-            .child(ui.has_live_caption(run).then(|| self.view_live_caption()))
+            .child(self.view_live_caption(0).filter(|_| !two_runs))
             .child((!story_mode).then(|| self.view_region(Region::AboveStage)).flatten())
             .child(stages)
             .child(self.view_region(Region::BelowStage))

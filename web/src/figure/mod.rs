@@ -5,3 +5,4 @@
 mod needs;
 mod replies;
 mod requests;
+mod scorecard;

@@ -7,6 +7,7 @@ use netsplit_lab::teach::figure::Block;
 use netsplit_on_demand::part;
 use serde_json::Value;
 
+use crate::session::loading::scorecard::parts_of_scorecard;
 use crate::session::loading::{parts, systems, words};
 
 /// Returns the parts to load next. Each round can name further ones, until the result is empty. `until_input`
@@ -16,6 +17,10 @@ pub(super) fn missing_parts(source: &str, until_input: bool) -> Vec<&'static str
         return vec![part::FIGURE_SOURCE];
     }
     let Ok(block) = Block::parse(source) else { return Vec::new() };
+    if block.is_scorecard() {
+        let of_rows = parts::if_loaded!(part::SCORECARD, parts_of_scorecard(source));
+        return parts::missing(&[of_rows, vec![part::SCORECARD]].concat());
+    }
     let document = block.document();
     let rounds: [&dyn Fn() -> Vec<&'static str>; 3] = [
         &|| block.story().map(words::parts_of_document).unwrap_or_default(),
@@ -30,6 +35,13 @@ pub(super) fn missing_parts(source: &str, until_input: bool) -> Vec<&'static str
         .map(|round| parts::missing(&round()))
         .find(|missing| !missing.is_empty())
         .unwrap_or_default()
+}
+
+/// Like [`missing_parts`], for explaining the figure of a scorecard's cell.
+pub(super) fn missing_for_reason(source: &str) -> Vec<&'static str> {
+    let missing = [missing_parts(source, true), parts::missing(&[part::SCORECARD_REASON])].concat();
+    let scenario = missing.is_empty().then(|| Block::parse(source).ok()?.scenario().ok()).flatten();
+    scenario.map_or(missing, |scenario| parts::missing(&systems::narration_parts(&scenario)))
 }
 
 /// The systems that a document names, or the catalog if it names one in any other way than by its id.

@@ -5,12 +5,13 @@ use std::cell::RefCell;
 use netsplit_lab::scenario::json;
 use netsplit_lab::small::Map;
 use netsplit_lab::teach::figure::{Block, Input};
+use netsplit_lab::teach::scorecard::reason;
 use netsplit_on_demand::{on_demand, part};
 use serde_json::{Value, json};
 use wasm_bindgen::prelude::*;
 
-use super::needs;
 use super::replies::{self, OpenFigure};
+use super::{needs, scorecard};
 use crate::session::loading::interpreter;
 use crate::ui::language;
 
@@ -35,7 +36,15 @@ fn answer(figures: &mut Map<u64, OpenFigure>, request: &Value) -> Value {
         "needs" => {
             language::apply_locale();
             interpreter::install_in_worker();
-            return json!({"parts": needs::missing_parts(source, request["untilInput"] == true)});
+            return json!({"parts": match request["for"].as_str() {
+                Some("reason") => needs::missing_for_reason(source),
+                _ => needs::missing_parts(source, request["untilInput"] == true),
+            }});
+        }
+        "measure" => return on_demand!(part::SCORECARD, scorecard::measure(source, index("cell"))),
+        "reason" => return on_demand!(part::SCORECARD_REASON, reason(source).into()),
+        "open" if Block::parse(source).is_ok_and(|block| block.is_scorecard()) => {
+            return on_demand!(part::SCORECARD, scorecard::open(source));
         }
         "open" => {
             return match Block::parse(source).and_then(|block| block.open()) {

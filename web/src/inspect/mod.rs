@@ -4,6 +4,7 @@ pub(crate) mod charts;
 pub(crate) mod event_log;
 pub(crate) mod inspector;
 pub(crate) mod monitoring;
+pub(crate) mod scorecard;
 pub(crate) mod search;
 pub(crate) mod sheets;
 pub(crate) mod spacetime;

@@ -85,8 +85,10 @@ pub enum Region<'a> {
     Rail,
     /// A story's caption.
     Caption,
-    /// The content of the row that says what the system is doing.
-    LiveCaption,
+    /// The content of the row that says what the system is doing, in the run with this index.
+    LiveCaption(usize),
+    /// The worst harm in the compared run with this index.
+    Harm(usize),
     /// The card beside a story's stage.
     StoryCard,
     /// The last lines of a story's end card.

@@ -50,7 +50,9 @@ impl Catalog {
     pub fn load(site: &Path, program: &Path, scenarios: &[Scenario]) -> Result<Self> {
         let parse =
             |json: &str| serde_json::from_str::<Value>(json).map_err(|error| format!("manual: {error}"));
-        let mut declared = parse(&program::call(site, program, "describe_catalog", &[""])?.concat())?;
+        let mut declared = parse(
+            &program::call(site, program, netsplit_words::ENGLISH, "describe_catalog", &[""])?.concat(),
+        )?;
         let fidelity = netsplit_words::fidelity::load(&root())?;
         let system = |all: &[Value]| {
             let folder = text(&all[0]["folder"]).to_owned();

@@ -49,6 +49,9 @@ const FEATURES: &[(&str, &[&str], &[&str])] = &[
         &["counterexample", "explain", "interleavings", "report", "search"],
     ),
     (FIGURE_EXPORT, &[WORKBENCH, FIGURE_SOURCE], &["figure-export"]),
+    (SCORECARD, &[FIGURE_SOURCE, NARRATION, CATALOG], &["outcomes", "scorecard"]),
+    (SCORECARD_REASON, &[FIGURE_SOURCE, NARRATION], &["counterexample", "explain", "outcomes", "report"]),
+    (SCORECARD_PAGE, &[SCORECARD, WORKBENCH], &["scorecard-page"]),
     (QUIZ, &[WORKBENCH], &["quiz"]),
     (PRACTICE, &[WORKBENCH, VALIDATOR], &["practice"]),
     (STORY_EDITOR, &[QUIZ, TWINS, CATALOG], &["story-editor"]),
@@ -140,11 +143,13 @@ impl Parts {
     }
 }
 
-/// Returns the part that has the messages of the shared Fluent file with this stem.
-pub fn part_of_messages(file_stem: &str) -> &'static str {
-    let part_of = |stem| FEATURES.iter().find(|(_, _, files)| files.contains(&stem)).map(|(name, ..)| *name);
+/// Returns the parts that have the messages of the shared Fluent file with this stem.
+pub fn parts_of_messages(file_stem: &str) -> Vec<&'static str> {
+    let parts_of =
+        |stem| Vec::from_iter(FEATURES.iter().filter(|(.., files)| files.contains(&stem)).map(|it| it.0));
     // A file such as `practice-raft-votes` goes with `practice`, unless it is listed itself.
-    part_of(file_stem).or_else(|| part_of(file_stem.split('-').next()?)).unwrap_or(MAIN)
+    let candidates = [parts_of(file_stem), parts_of(file_stem.split('-').next().unwrap_or_default())];
+    candidates.into_iter().find(|parts| !parts.is_empty()).unwrap_or_else(|| vec![MAIN])
 }
 
 #[cfg(test)]
@@ -181,5 +186,6 @@ mod tests {
             }
         }
         assert_eq!(DESIGN_OR_WORKBENCH, [DESIGN, WORKBENCH].join(" "));
+        assert_eq!(VIEWER_OR_SCORECARD, [VIEWER, SCORECARD, SCORECARD_REASON].join(" "));
     }
 }

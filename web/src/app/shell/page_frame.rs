@@ -3,6 +3,7 @@
 use netsplit_lab::i18n::text::raw_message;
 use yew::prelude::*;
 
+use crate::inspect::scorecard;
 use crate::learn::practice;
 use crate::session::context::ui::Ui;
 use crate::session::intent::Intent;
@@ -15,6 +16,7 @@ use crate::session::run::model::Run;
 use crate::session::run::title::run_title;
 use crate::site::pages::entry::page_view;
 use crate::site::top_bar::top_bar;
+use crate::ui::browser;
 use crate::ui::widgets::dom::{El, el, fragment};
 use crate::ui::widgets::icons::icon;
 
@@ -22,13 +24,18 @@ use crate::ui::widgets::icons::icon;
 pub fn page_frame(run: &Run, ui: &Ui, dispatch: &Callback<Intent>) -> El {
     let Some(route) = visible_route(ui) else { return fragment() };
     let destination = match route {
-        Route::Course | Route::Practice(_) => Some(Destination::Learn),
+        Route::Course | Route::Practice(_) | Route::Scorecard(_) => Some(Destination::Learn),
         Route::Gallery => Some(Destination::Explore),
         Route::Glossary(_) | Route::Work => None,
     };
     // The home page has no run, and the logo leads there.
-    // Under a problem, there may be only the run that the page has started with.
-    let has_run = ui.mode != Mode::Welcome && !matches!(route, Route::Practice(_));
+    // Under a problem or a scorecard, there may be only the run that the page has started with.
+    let has_run = ui.mode != Mode::Welcome
+        && match route {
+            Route::Practice(_) => false,
+            Route::Scorecard(_) => !browser::run_url_suffix().is_empty() || !run.history.is_empty(),
+            _ => true,
+        };
     let back = has_run.then(|| {
         let button = el("button")
             .class("btn")
@@ -44,6 +51,7 @@ pub fn page_frame(run: &Run, ui: &Ui, dispatch: &Callback<Intent>) -> El {
     let is_embedded = ui.mode == Mode::Embed;
     let page = match &route {
         Route::Practice(path) => practice::page_view(path, ui, dispatch),
+        Route::Scorecard(path) => scorecard::page_view(path, run, dispatch),
         _ => page_view(&route, dispatch),
     };
     el("div")

@@ -2,6 +2,7 @@
 
 use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::scenario::catalogue::PatternDecl;
+use netsplit_lab::teach::scorecard::FRAGMENT as SCORECARD_FRAGMENT;
 use netsplit_on_demand::part;
 use yew::prelude::*;
 
@@ -15,6 +16,7 @@ use crate::session::context::ui::Ui;
 use crate::session::intent::Intent;
 use crate::session::intent::mode::Mode;
 use crate::session::intent::overlay::{Menu, Sheet};
+use crate::session::intent::route::{ADD_COLUMN, ADD_ROW};
 use crate::session::intent::setup::SetupMsg;
 use crate::session::intent::ui::UiMsg;
 use crate::session::loading::parts::if_loaded;
@@ -137,6 +139,11 @@ pub fn run_menu(run: &Run, ui: &Ui, screen_items: Option<El>, dispatch: &Callbac
         let link = link_item(&url, "i-help", raw_message("run-about-model")).attr("target", "_blank");
         link.emit_on_click(dispatch, UiMsg::CloseMenu).child(icon("i-ext", "i14"))
     };
+    let to_scorecard = |path: &str, label_id| {
+        link_item(&format!("{SCORECARD_FRAGMENT}/{path}"), "i-table", raw_message(label_id))
+            .emit_on_click(dispatch, UiMsg::CloseMenu)
+    };
+    let has_faults = !run.panels.faults.is_empty() || !run.scenario.actions.is_empty();
     let has_notes = !run.scenario.notes.is_empty() && ui.mode == Mode::Workbench;
     let actions = run_actions(run, ui).into_iter().map(keyed);
     let items = fragment()
@@ -148,6 +155,8 @@ pub fn run_menu(run: &Run, ui: &Ui, screen_items: Option<El>, dispatch: &Callbac
         .child(is_free.then(separator))
         .child(ui.offers_story_mode(run).then(|| plain("i-play", "run-watch", UiMsg::EnterStoryMode.into())))
         .child(is_free.then(|| with_key(sweep(), "N")))
+        .child((is_free && is_built_in).then(|| to_scorecard(ADD_ROW, "run-add-row")))
+        .child((is_free && is_built_in && has_faults).then(|| to_scorecard(ADD_COLUMN, "run-add-column")))
         .child(screen_items)
         .child(is_editable.then(|| {
             fragment().child(separator()).children([HistoryStep::Undo, HistoryStep::Redo].map(history_item))

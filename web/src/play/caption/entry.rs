@@ -3,10 +3,12 @@
 use netsplit_on_demand::{on_demand, part};
 use yew::Callback;
 
+use super::harms::HarmRunner;
 use super::{screen, view};
 use crate::session::context::ui::Ui;
 use crate::session::intent::{FeatureMsg, Intent};
 use crate::session::run::model::Run;
+use crate::session::workers::job::{Runner, RunnerKind};
 use crate::ui::widgets::dom::El;
 use crate::workbench::screen::Screen;
 
@@ -25,3 +27,9 @@ pub fn service_state(run: &Run, ui: &Ui, dispatch: &Callback<Intent>) -> Option<
     let service = run.screen_layout.service.as_ref()?;
     Some(on_demand!(part::CAPTION, view::service_state(service, run, ui, dispatch)))
 }
+
+pub(crate) const HARM_RUNNER: RunnerKind = RunnerKind {
+    name: "harm",
+    part: part::SCORECARD,
+    create: |_| Some(on_demand!(part::SCORECARD, Box::<HarmRunner>::default() as Box<dyn Runner>)),
+};

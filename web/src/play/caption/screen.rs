@@ -6,6 +6,7 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 
 use super::entry::OpenSetting;
+use super::harms::Harms;
 use super::model::{Moment, ShownCaption, next_caption};
 use super::view;
 use crate::session::context::{Context, Timer};
@@ -22,6 +23,9 @@ struct CaptionScreen {
     visible: Option<ShownCaption>,
     /// The caption for screen readers, which includes a diagnosis that the map shows as its headline.
     spoken: Option<ShownCaption>,
+    /// The caption of a compared run.
+    second: Option<ShownCaption>,
+    harms: Harms,
     service: Option<ServiceState>,
     /// The parts whose download has been started.
     requested: Vec<&'static str>,
@@ -42,7 +46,10 @@ impl CaptionScreen {
     /// Starts loading the narration that the run's systems lack, and lists it in `awaited`. Nothing else waits for it, and
     /// a failed download only leaves the caption out.
     fn request_narration(&mut self, cx: &Context) {
-        let missing = parts::missing(&systems::narration_parts(&cx.run.scenario));
+        let second =
+            cx.run.session.as_ref().and_then(|session| Some(session.second_run()?.experiment().document()));
+        let runs = [&*cx.run.scenario].into_iter().chain(second);
+        let missing = parts::missing(&Vec::from_iter(runs.flat_map(systems::narration_parts)));
         for &name in &missing {
             if !self.requested.contains(&name) {
                 self.requested.push(name);
@@ -68,12 +75,12 @@ impl Screen for CaptionScreen {
 
     fn refresh(&mut self, _stages: &Stages<'_>, cx: &mut Context) {
         let (previous, previous_state) = (self.visible.take(), self.service.take());
-        let previously_spoken = self.spoken.take();
-        let has_status = cx.ui.has_status_line();
+        let (previously_spoken, previous_second) = (self.spoken.take(), self.second.take());
+        let has_status = cx.ui.has_status_line() && !cx.run.is_comparing();
         if !cx.ui.explains_live(&cx.run) {
             return;
         }
-        if !self.is_up_to_date {
+        if !self.is_up_to_date || cx.run.is_comparing() {
             self.request_narration(cx);
             if !self.awaited.is_empty() {
                 return;
@@ -92,6 +99,10 @@ impl Screen for CaptionScreen {
         } else {
             spoken.clone()
         };
+        self.second = session
+            .second_run()
+            .map(|run| next_caption(previous_second, narration::caption(run.experiment()), moment));
+        self.harms.follow(session);
         let service = has_status.then(|| narration::service(experiment));
 
         let is_news =
@@ -102,7 +113,7 @@ impl Screen for CaptionScreen {
             is_news.then(|| spoken.caption.statement.text.clone()),
         ];
         let news = Vec::from_iter(news.into_iter().flatten());
-        if !news.is_empty() {
+        if !news.is_empty() && self.second.is_none() {
             announce(cx, &news.join(" "), wall_ms);
         }
         // The picture is taken before the screens refresh, so the first one has no countdowns.
@@ -116,12 +127,15 @@ impl Screen for CaptionScreen {
 
     fn view(&self, region: Region<'_>, _stages: &Stages<'_>, cx: &Context) -> Option<El> {
         match region {
-            Region::LiveCaption => Some(view::caption(self.visible.as_ref()?, cx)),
+            Region::LiveCaption(index) => {
+                Some(view::caption([&self.visible, &self.second][index].as_ref()?, index, cx))
+            }
+            Region::Harm(index) => self.harms.of(index).map(view::harm),
             _ => None,
         }
     }
 
-    fn poll(&mut self, _wall_ms: f64, _budget_ms: f64, stages: &Stages<'_>, cx: &mut Context) -> bool {
+    fn poll(&mut self, _wall_ms: f64, budget_ms: f64, stages: &Stages<'_>, cx: &mut Context) -> bool {
         let is_rendered = || cx.ui.drawer != Drawer::Settings || browser::element_exists(".settings-filter");
         if let Some(id) = self.pending_setting.take_if(|_| is_rendered()) {
             focus_setting(&id);
@@ -131,13 +145,22 @@ impl Screen for CaptionScreen {
             self.awaited.clear();
             self.refresh(stages, cx);
         }
-        has_loaded
+        if let Some(session) =
+            cx.run.session.as_ref().filter(|_| self.second.is_some() && self.harms.is_waiting)
+        {
+            self.harms.follow(session);
+        }
+        self.harms.poll(budget_ms) || has_loaded
     }
 
     fn invalidate(&mut self, _is_new_run: bool) {
         self.is_up_to_date = false;
         // The user wants to see the effect of an edit at once.
-        self.visible.iter_mut().chain(&mut self.spoken).for_each(ShownCaption::expire);
+        self.visible
+            .iter_mut()
+            .chain(&mut self.spoken)
+            .chain(&mut self.second)
+            .for_each(ShownCaption::expire);
     }
 }
 

@@ -4,6 +4,7 @@ use netsplit_lab::i18n::numbers::format_time;
 use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::present::narration::{Caption, CaptionKind, Service, ServiceState, SettingName};
 use netsplit_lab::teach::explanation::Question;
+use netsplit_lab::teach::scorecard::Tone;
 use yew::Callback;
 
 use super::entry::OpenSetting;
@@ -21,15 +22,16 @@ use crate::session::settings::key::reference;
 use crate::ui::widgets::dom::{El, el, fragment};
 use crate::ui::widgets::icons::icon;
 
-/// Renders the content of the row above the map.
-pub fn caption(visible: &ShownCaption, cx: &Context) -> El {
+/// Renders the content of the row above the map. `run_index` is 1 for a compared run.
+pub fn caption(visible: &ShownCaption, run_index: usize, cx: &Context) -> El {
     let Caption { kind, id, statement, .. } = &visible.caption;
     let (text, time) = visible.first_line(cx.run.panels.now);
     let time =
         time.map(|time| el("time").child(translate("caption-at", &[("time", format_time(time))])).child(" "));
     // A standing rule depends on several settings.
     let has_setting = *kind != CaptionKind::Rule;
-    let setting = statement.setting.as_ref().filter(|_| has_setting).map(|it| setting_link(it, cx));
+    let setting =
+        statement.setting.as_ref().filter(|_| has_setting).map(|it| setting_link(it, run_index, cx));
     // The first line of a violation is not about the setting.
     let is_about_rule = *kind == CaptionKind::Violation && !statement.rule.is_empty();
     let (first_setting, second_setting) = if is_about_rule { (None, setting) } else { (setting, None) };
@@ -48,17 +50,28 @@ pub fn caption(visible: &ShownCaption, cx: &Context) -> El {
         .child(line(None, &statement.rule, second_setting));
     // Yew does not allow a keyed element beside one without a key. A tap focuses this one, which unfolds a long caption.
     let text = el("div").class("live-text").attr("tabindex", "-1").child(lines);
-    fragment().child(symbol(visible, cx)).child(text).child(report_button(cx))
+    fragment().child(symbol(visible, run_index, cx)).child(text).child(report_button(run_index, cx))
+}
+
+/// Renders the worst harm in the whole of a compared run.
+pub fn harm((text, tone): (String, Tone)) -> El {
+    let (icon_id, class) = match tone {
+        Tone::Bad => ("i-bad", "i16 c-bad"),
+        Tone::Warning => ("i-warn", "i16 c-warn"),
+        Tone::Good | Tone::Neutral => ("i-ok", "i16 c-ok"),
+    };
+    let sentence = el("span").child(raw_message("compare-harm")).child(" ").child(el("b").child(&text));
+    el("p").class("run-harm").attr("title", text).child(icon(icon_id, class)).child(sentence)
 }
 
 /// Renders an icon for the caption's kind, or the arc of its countdown.
-fn symbol(visible: &ShownCaption, cx: &Context) -> El {
+fn symbol(visible: &ShownCaption, run_index: usize, cx: &Context) -> El {
     let Caption { kind, statement, .. } = &visible.caption;
     let remaining = statement.waiting.iter().filter_map(|wait| wait.remaining).reduce(f32::min);
     if let Some(remaining) = remaining.filter(|_| visible.outdated_since.is_none()) {
         return el("i").class("live-arc").attr("data-css", format!("--left:{}", (remaining * 100.0) as u32));
     }
-    let violations = || cx.run.guarantees[0].list.iter().filter(|guarantee| guarantee.is_violated());
+    let violations = || cx.run.guarantees[run_index].list.iter().filter(|guarantee| guarantee.is_violated());
     let is_routine = violations().next().is_some() && violations().all(|guarantee| guarantee.is_routine);
     let (id, class) = match kind {
         CaptionKind::Violation if is_routine => ("i-never", ""),
@@ -71,9 +84,9 @@ fn symbol(visible: &ShownCaption, cx: &Context) -> El {
     el("i").child(icon(id, class))
 }
 
-fn setting_link(setting: &SettingName, cx: &Context) -> El {
-    // A design's settings are not in the drawer.
-    let can_edit = cx.ui.offers_settings() && !cx.run.screen_layout.replaces_map;
+fn setting_link(setting: &SettingName, run_index: usize, cx: &Context) -> El {
+    // The settings of a design or of a compared run are not in the drawer.
+    let can_edit = run_index == 0 && cx.ui.offers_settings() && !cx.run.screen_layout.replaces_map;
     let link = match cx.ui.mode {
         Mode::Embed => external_link(cx),
         Mode::Workbench if can_edit => {
@@ -89,15 +102,15 @@ fn setting_link(setting: &SettingName, cx: &Context) -> El {
     link.unwrap_or_else(|| el("span")).class("setting-name").attr("title", title).child(reference(setting))
 }
 
-fn report_button(cx: &Context) -> Option<El> {
+fn report_button(run_index: usize, cx: &Context) -> Option<El> {
     let has_fault = cx.run.panels.faults.iter().any(|fault| fault.from <= cx.run.panels.now);
-    let inquiry = Inquiry { question: Question::LastFault, run_index: 0, evidence: None };
+    let inquiry = Inquiry { question: Question::LastFault, run_index, evidence: None };
     let button = match cx.ui.mode {
         _ if !has_fault => None,
         Mode::Embed => external_link(cx),
         Mode::Workbench if cx.ui.options.editable => Some(
             el("button")
-                .attr("aria-expanded", cx.ui.drawer == Drawer::Why)
+                .attr("aria-expanded", cx.ui.drawer == Drawer::Why && !cx.run.is_comparing())
                 .emit_on_click(&cx.dispatch, inquiry),
         ),
         _ => None,

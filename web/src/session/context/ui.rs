@@ -153,10 +153,10 @@ impl Ui {
 
     /// Returns whether the system itself says what it is doing. Stories and lessons have their own words for that.
     pub fn explains_live(&self, run: &Run) -> bool {
-        !self.narrates(run) && self.lesson.is_none() && !run.is_comparing() && !run.frame.nodes.is_empty()
+        !self.narrates(run) && self.lesson.is_none() && !run.frame.nodes.is_empty()
     }
 
-    /// Returns whether the live caption has a row above the map.
+    /// Returns whether the live caption has a row above the map, or above each of two.
     pub fn has_live_caption(&self, run: &Run) -> bool {
         let is_wanted = self.mode != Mode::Embed || self.options.show_captions;
         is_wanted

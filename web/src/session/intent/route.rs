@@ -1,9 +1,13 @@
-//! Maps URL fragments to pages: `#course`, `#gallery`, `#work`, `#practice/…`, `#glossary` and `#glossary/quorum`.
+//! Maps URL fragments to pages: `#course`, `#gallery`, `#work`, `#practice/…`, `#scorecard/…`, `#glossary` and `#glossary/quorum`.
 
 use netsplit_on_demand::part;
 
 use super::mode::Mode;
 use crate::ui::browser;
+
+/// The paths of the scorecard page that add the open run's system as a row, and its faults as a column.
+pub const ADD_ROW: &str = "add-row";
+pub const ADD_COLUMN: &str = "add-column";
 
 /// A page that covers the run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -18,6 +22,8 @@ pub enum Route {
     Work,
     /// Practice problems, with the rest of the fragment's path.
     Practice(String),
+    /// A scorecard, with the rest of the fragment's path.
+    Scorecard(String),
 }
 
 impl Route {
@@ -30,13 +36,18 @@ impl Route {
             ("work", _) => Some(Self::Work),
             ("glossary", term) => Some(Self::Glossary(term.to_owned())),
             ("practice", path) => Some(Self::Practice(path.to_owned())),
+            ("scorecard", path) => Some(Self::Scorecard(path.to_owned())),
             _ => None,
         }
     }
 
     /// Returns the part that has the page.
     pub fn part(&self) -> &'static str {
-        if matches!(self, Self::Practice(_)) { part::PRACTICE } else { part::PAGES }
+        match self {
+            Self::Practice(_) => part::PRACTICE,
+            Self::Scorecard(_) => part::SCORECARD_PAGE,
+            _ => part::PAGES,
+        }
     }
 
     /// Returns the page that the URL names. An embed has no pages but practice.

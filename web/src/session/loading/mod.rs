@@ -8,5 +8,6 @@ pub(crate) mod design;
 pub mod exercises;
 pub mod interpreter;
 pub mod parts;
+pub(crate) mod scorecard;
 pub mod systems;
 pub mod words;

@@ -93,6 +93,11 @@ pub fn for_algorithm(pattern: &str, algorithm: &str) -> Vec<&'static str> {
     for_scenario(&Scenario::new(pattern, algorithm))
 }
 
+/// Returns the id of an algorithm's pattern, or an empty string if the algorithm is unknown.
+pub fn pattern_of(algorithm: &str) -> &'static str {
+    declarations::algorithm_index().find(|entry| entry.id == algorithm).map_or("", |entry| entry.pattern)
+}
+
 /// Returns the systems that a scenario needs, including the one for an active comparison.
 pub fn for_scenario(scenario: &Scenario) -> Vec<&'static str> {
     let (pattern, algorithm) = (&scenario.system.pattern, &scenario.system.algorithm);
@@ -109,7 +114,7 @@ pub fn for_scenario(scenario: &Scenario) -> Vec<&'static str> {
     {
         parts.push(part::COMPARE);
         if let Some(other) = &compare.algorithm {
-            parts.extend(for_algorithm(pattern, other));
+            parts.extend(for_algorithm(pattern_of(other), other));
         }
     }
     parts.extend(design_checks(needs_screen(scenario, part::BUILD)));

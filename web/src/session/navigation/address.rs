@@ -28,8 +28,8 @@ pub(crate) const WORK_FRAGMENT: &str = "#work";
 /// The URL fragment that opens the last design, or else an empty canvas. `web/manual.html` has it too.
 pub(crate) const LAST_DESIGN_FRAGMENT: &str = "#build&last=1";
 /// The URL parameters that say which run to open and how, as opposed to options such as the theme.
-const RUN_PARAMETERS: [&str; 10] =
-    ["s", "work", "last", "result", "scenario", "src", "exercise", "workload", "story", "predict"];
+const RUN_PARAMETERS: [&str; 11] =
+    ["s", "explain", "work", "last", "result", "scenario", "src", "exercise", "workload", "story", "predict"];
 
 /// Returns the key in an item's address.
 pub(crate) fn requested_key(url: &str) -> Option<String> {
@@ -125,8 +125,8 @@ fn requested_item(entry: Option<&SavedRun>, open_history_id: &str) -> Option<Ite
     } else {
         Item::load(&requested_key(&fragment).or_else(|| saved_key(&entry?.history_id))?)
     };
-    // The code screen opens its own items.
-    item.filter(|item| item.kind != Kind::Code)
+    // The code screen and the scorecard page open their own items.
+    item.filter(|item| ![Kind::Code, Kind::Scorecard].contains(&item.kind))
 }
 
 fn document_in(link: &str) -> Option<Value> {

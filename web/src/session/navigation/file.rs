@@ -4,7 +4,10 @@ use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::catalog::{files, import};
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::run::import::explain;
+use netsplit_lab::scenario::json;
+use netsplit_lab::scenario::link::encode_json;
 use netsplit_lab::scenario::{Problems, Scenario, limits, read};
+use netsplit_lab::teach::scorecard;
 use netsplit_on_demand::{on_demand, part};
 
 use super::code::is_script;
@@ -55,6 +58,18 @@ impl ChosenFile {
     pub fn link(&self) -> Option<&str> {
         let text = self.text.as_deref().ok().filter(|_| !self.is_recording())?;
         files::is_link(text).then(|| text.trim())
+    }
+
+    /// Returns the URL fragment that opens the file, if it is a scorecard or a link to one.
+    pub(crate) fn scorecard_fragment(&self) -> Option<String> {
+        if let Some(link) = self.link() {
+            return link.find(scorecard::FRAGMENT).map(|start| link[start..].to_owned());
+        }
+        let text = self.text.as_deref().ok().filter(|text| text.len() <= limits::DOCUMENT_BYTES)?;
+        // Mistakes are reported by their lines in the file as it was written.
+        let fragment =
+            || format!("{}/{}", scorecard::FRAGMENT, encode_json(self.source.as_deref().unwrap_or(text)));
+        files::is_scorecard(&json::parse(text).ok()?).then(fragment)
     }
 
     /// Returns whether the file was exported from the Your work page.

@@ -4,6 +4,7 @@
 
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::scenario::url_params::{self, UrlTarget};
+use netsplit_lab::teach::explanation::Question;
 
 use super::address::{self, LAST_DESIGN_FRAGMENT};
 use super::bookmarks;
@@ -18,6 +19,7 @@ use super::request::{self, OpenRequest};
 use super::story_link::PREDICT_SUFFIX;
 use super::suspend::resume_suspended_run;
 use crate::session::context::Context;
+use crate::session::intent::inquiry::Inquiry;
 use crate::session::intent::mode::{Mode, UrlOptions};
 use crate::session::intent::overlay::Dialog;
 use crate::session::intent::route::{Route, has_fragment};
@@ -31,6 +33,15 @@ pub fn open_initial_route(cx: &mut Context) {
     browser::set_run_url_suffix(&(browser::url_query() + &fragment));
     if cx.ui.dialog.is_none() && route.is_some() {
         set_dialog(cx, route.map(Dialog::Page));
+    }
+    explain_if_requested(cx, &browser::url_suffix());
+}
+
+/// Opens "What happened" if the URL has `explain=1`.
+fn explain_if_requested(cx: &Context, url: &str) {
+    if url_params::parameter(url, "explain").is_some_and(|it| it == "1") && cx.ui.mode == Mode::Workbench {
+        let question = if cx.run.scenario.faults.is_empty() { Question::Worst } else { Question::LastFault };
+        cx.dispatch.emit(Inquiry { question, run_index: 0, evidence: None }.into());
     }
 }
 
@@ -69,6 +80,7 @@ pub fn on_url_changed(cx: &mut Context) {
     } else if suffix != browser::run_url_suffix() {
         browser::set_run_url_suffix(&suffix);
         open_request(cx, request::from_url(&suffix), &suffix);
+        explain_if_requested(cx, &suffix);
         // Opening a scenario clears the URL. Put back the address of the Build page, exercise or gallery scenario.
         if has_fragment(&suffix, BUILD_FRAGMENT) {
             browser::replace_run_url(BUILD_FRAGMENT);

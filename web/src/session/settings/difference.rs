@@ -89,13 +89,13 @@ pub fn comparable_params(declared: &[ParamDecl]) -> impl Iterator<Item = &ParamD
     declared.iter().filter(is_comparable)
 }
 
-/// Returns whether a comparison offers this algorithm of the scenario's pattern for either run.
-pub fn is_alternative(scenario: &Scenario, algorithm: &AlgorithmDecl) -> bool {
+/// Returns whether Compare may suggest this algorithm of the scenario's pattern. The user can choose any.
+fn is_alternative(scenario: &Scenario, algorithm: &AlgorithmDecl) -> bool {
     algorithm.id == scenario.system.algorithm
         || params::is_comparable(scenario, &scenario.system.pattern, &algorithm.id)
 }
 
-/// Lists a comparison with each of the other algorithms that are offered.
+/// Lists a comparison with each other algorithm of the pattern that can serve the same clients.
 pub fn algorithm_comparisons(catalog: &Catalogue, scenario: &Scenario) -> Vec<Compare> {
     let Some(pattern) = catalog.pattern(&scenario.system.pattern) else { return Vec::new() };
     let current_id = pattern.offered_id(&scenario.system.algorithm);

@@ -16,6 +16,7 @@
 use netsplit_lab::i18n::text::raw_message;
 use netsplit_lab::scenario::json;
 use netsplit_lab::scenario::limits::TEXT_CHARS;
+use netsplit_lab::teach::scorecard::FRAGMENT as SCORECARD_FRAGMENT;
 use serde_json::Value;
 
 use super::kinds::WorkKind;
@@ -43,10 +44,12 @@ pub(crate) enum Kind {
     Code,
     Script,
     Manifest,
+    Scorecard,
 }
 
 impl Kind {
-    pub(crate) const ALL: [Self; 5] = [Self::Design, Self::Story, Self::Code, Self::Script, Self::Manifest];
+    pub(crate) const ALL: [Self; 6] =
+        [Self::Design, Self::Scorecard, Self::Story, Self::Code, Self::Script, Self::Manifest];
 
     pub(super) fn key_prefix(self) -> &'static str {
         match self {
@@ -55,6 +58,7 @@ impl Kind {
             Self::Code => "code-",
             Self::Script => "script-",
             Self::Manifest => "manifest-",
+            Self::Scorecard => "scorecard-",
         }
     }
 
@@ -65,6 +69,7 @@ impl Kind {
             Self::Code => "i-code",
             Self::Script => "i-store",
             Self::Manifest => "i-containers",
+            Self::Scorecard => "i-table",
         }
     }
 
@@ -111,7 +116,10 @@ impl Item {
 
     /// Returns the URL fragment that opens the item in this browser.
     pub(crate) fn address(&self) -> String {
-        format!("#work={}", device::encode_for_url(&self.key()))
+        match self.kind {
+            Kind::Scorecard => format!("{SCORECARD_FRAGMENT}/work/{}", device::encode_for_url(&self.id)),
+            _ => format!("#work={}", device::encode_for_url(&self.key())),
+        }
     }
 
     /// Returns a field's text, or an empty string.

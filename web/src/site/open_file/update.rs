@@ -53,6 +53,9 @@ pub fn open_file(cx: &mut Context, file: &ChosenFile) {
     if file.is_backup() {
         return import_work(cx, file);
     }
+    if let Some(fragment) = file.scorecard_fragment() {
+        return browser::navigate_to_fragment(&fragment);
+    }
     if file.needs_import() {
         return on_demand!(part::MANIFEST, import::open(cx, file));
     }

@@ -1,6 +1,7 @@
 //! The course page: the next lesson, a review, and the units with their lessons and practice. Nothing is locked.
 
 use netsplit_lab::i18n::text::{has_message, raw_message, translate, translate_count};
+use netsplit_lab::teach::scorecard;
 use netsplit_on_demand::part;
 use netsplit_practice::{KINDS, Kind, MASTERY_STREAK, Progress};
 use yew::prelude::*;
@@ -113,6 +114,7 @@ impl Page<'_> {
                     &args,
                 )),
             )
+            .child(tool(scorecard::FRAGMENT, "i-table", "site-scorecards"))
             .child(tool("#practice/sheets", "i-page", "course-sheets"))
             .child(tool("#practice/code", "i-edit", "course-code"))
             .child(contents_url().map(|_| tool(course_plan::PLAN_URL, "i-book", "plan-title")))

@@ -21,7 +21,7 @@ pub struct Props {
 pub fn PageLayout(props: &Props) -> Html {
     let Props { route, dispatch } = props;
     let title_id = match route {
-        Route::Course | Route::Practice(_) => "course-title",
+        Route::Course | Route::Practice(_) | Route::Scorecard(_) => "course-title",
         Route::Gallery => "site-explore",
         Route::Glossary(_) => "glossary-title",
         Route::Work => "work-title",
@@ -29,8 +29,8 @@ pub fn PageLayout(props: &Props) -> Html {
     let title = translate(title_id, &[]);
     use_effect_with(title, |title| browser::set_title(title));
     match route {
-        // Practice has a part of its own, and never gets here.
-        Route::Course | Route::Practice(_) => html! { <Course {dispatch} /> },
+        // Practice and scorecards have parts of their own, and never get here.
+        Route::Course | Route::Practice(_) | Route::Scorecard(_) => html! { <Course {dispatch} /> },
         Route::Gallery => html! { <Gallery {dispatch} /> },
         Route::Glossary(term) => html! { <Glossary {dispatch} term={term.clone()} /> },
         Route::Work => html! { <WorkPage on_close={dispatch.reform(|()| PageMsg::RefreshRun)} /> },

@@ -3,6 +3,7 @@
 use netsplit_lab::gallery;
 use netsplit_lab::i18n::text::raw_message;
 use netsplit_lab::scenario::{Catalogue, json};
+use netsplit_lab::teach::scorecard;
 use yew::prelude::*;
 
 use super::WelcomeMsg;
@@ -34,6 +35,12 @@ pub fn live_card(catalog: &Catalogue, ui: &Ui, still: Option<El>, dispatch: &Cal
         .child(el("span").class("full").child(raw_message("first-workbench")))
         .child(el("span").class("short").child(raw_message("home-workbench")));
     let lesson = scenario_link(start.lesson, dispatch).class("link").child(raw_message("first-lesson"));
+    let which = scorecard::BUILT_IN_IDS.contains(&start.pattern).then(|| {
+        el("a")
+            .class("link")
+            .attr("href", format!("{}/{}", scorecard::FRAGMENT, start.pattern))
+            .child(raw_message("site-which"))
+    });
     // The key keeps one story's still picture out of the next figure.
     let figure = still.unwrap_or_else(|| figure(start.story).key(start.story.to_owned()));
     el("section")
@@ -46,7 +53,7 @@ pub fn live_card(catalog: &Catalogue, ui: &Ui, still: Option<El>, dispatch: &Cal
                 .child(el("p").child(text("notes"))),
         )
         .child(figure)
-        .child(el("div").class("live-links").child(workbench).child(lesson))
+        .child(el("div").class("live-links").child(workbench).child(lesson).child(which))
 }
 
 /// Returns the link to the figure's run, once it has one.

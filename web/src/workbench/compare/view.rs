@@ -2,10 +2,9 @@
 //!
 //! Run A is the open run. Run B, the session's `second_run`, differs from it in one setting.
 
-use netsplit_lab::capabilities::FirstDifference;
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
-use netsplit_lab::scenario::catalogue::{AlgorithmDecl, ParamDecl, ParamKind};
-use netsplit_lab::{Frame, NodeFrame, capabilities_of};
+use netsplit_lab::scenario::catalogue::{AlgorithmDecl, ParamDecl, ParamKind, PatternDecl};
+use netsplit_lab::{Frame, NodeFrame};
 use netsplit_on_demand::part;
 use serde_json::Value;
 use wasm_bindgen::JsCast;
@@ -17,7 +16,7 @@ use crate::session::context::ui::Ui;
 use crate::session::intent::Intent;
 use crate::session::intent::overlay::Tab;
 use crate::session::intent::setup::SetupMsg;
-use crate::session::loading::parts;
+use crate::session::loading::{parts, systems};
 use crate::session::run::model::Run;
 use crate::session::settings::difference::{self, Difference};
 use crate::session::settings::params::{self, FieldText, Section};
@@ -50,9 +49,10 @@ pub fn first_run_header(run: &Run, ui: &Ui, dispatch: &Callback<Intent>) -> Opti
     let difference = session.difference()?;
     let setting = match &difference {
         Difference::Algorithm => {
-            let pattern = scenario.system.pattern.clone();
             let on_change = dispatch.reform(move |event: Event| {
-                SetupMsg::ChooseAlgorithm { pattern: pattern.clone(), algorithm: input_value(&event) }.into()
+                let algorithm = input_value(&event);
+                SetupMsg::ChooseAlgorithm { pattern: systems::pattern_of(&algorithm).to_owned(), algorithm }
+                    .into()
             });
             algorithm_select(run, "A", &scenario.system.algorithm)
                 .map(|select| dropdown("pick", select.on_change(on_change)))
@@ -101,7 +101,7 @@ fn second_run_header(run: &Run, comparison: &Comparison, dispatch: &Callback<Int
     ];
     let applies = |candidate: &Difference| match candidate {
         Difference::Algorithm => {
-            matches!(capabilities_of(scenario).first_difference, FirstDifference::Algorithm(_))
+            run.catalog.patterns.iter().any(|pattern| pattern.id == scenario.system.pattern)
         }
         _ => algorithm.nodes.min < algorithm.nodes.max,
     };
@@ -210,21 +210,19 @@ fn param_input(decl: &ParamDecl, value: &Value, dispatch: &Callback<Intent>) -> 
     }
 }
 
-/// Builds the `<select>` for the run called `letter`. It lists the algorithms of the scenario's pattern,
-/// which is a family of systems such as leader election.
+/// Builds the `<select>` for the run called `letter`. It lists every system, starting with the scenario's pattern.
 fn algorithm_select(run: &Run, letter: &str, current: &str) -> Option<El> {
-    let pattern =
-        run.catalog.pattern(&run.scenario.system.pattern).filter(|_| parts::request(part::CATALOG))?;
-    let current = pattern.offered_id(current);
-    let to_option = |algorithm: &AlgorithmDecl| {
-        option(algorithm.id.clone(), algorithm.label.clone(), algorithm.id == current)
+    let own = run.catalog.pattern(&run.scenario.system.pattern).filter(|_| parts::request(part::CATALOG))?;
+    let group = |pattern: &PatternDecl| {
+        let current = pattern.offered_id(current);
+        let to_option = |it: &AlgorithmDecl| option(it.id.clone(), it.label.clone(), it.id == current);
+        el("optgroup").attr("label", &pattern.label).children(pattern.offered().map(to_option))
     };
     let select = el("select")
         .class("select sm")
         .attr("aria-label", label_for_run(raw_message("label-algorithm"), letter));
-    let algorithms =
-        pattern.offered().filter(|algorithm| difference::is_alternative(&run.scenario, algorithm));
-    Some(select.children(algorithms.map(to_option)))
+    let others = run.catalog.patterns.iter().filter(|pattern| pattern.id != own.id);
+    Some(select.children([own].into_iter().chain(others).map(group)))
 }
 
 /// Builds an accessible name such as "Algorithm of B".
@@ -259,12 +257,12 @@ fn longest_queue_note(frame: &Frame) -> El {
     el("span").class("note").attr("title", &text).child(text)
 }
 
-/// Renders run B's half of the page: its header and its stage.
+/// Renders run B's half of the page: its header, its caption and its stage.
 pub fn second_run_pane(
     run: &Run,
     ui: &Ui,
-    stage_state: &StageState,
-    comparison: &Comparison,
+    (stage_state, comparison): (&StageState, &Comparison),
+    caption: Option<El>,
     refs: &Refs,
     dispatch: &Callback<Intent>,
 ) -> Option<El> {
@@ -301,6 +299,7 @@ pub fn second_run_pane(
     let pane = el("div")
         .class("half")
         .child(second_run_header(run, comparison, dispatch))
+        .child(caption)
         .child(stage)
         .child(has_footnotes.then(|| counter_bar(snapshot)).flatten())
         .child(has_footnotes.then(|| latest_decision(run, &comparison.frame)).flatten());

@@ -1,8 +1,9 @@
 //! Restarts the run with a changed setup.
 
 use netsplit_lab::i18n::text::translate;
+use netsplit_lab::run::branches::compared_scenario;
 use netsplit_lab::run::script::ScriptFormat;
-use netsplit_lab::scenario::Scenario;
+use netsplit_lab::scenario::{Compare, Scenario};
 use netsplit_lab::workbench_scenario;
 use netsplit_on_demand::{on_demand, part};
 use serde_json::Value;
@@ -134,14 +135,18 @@ fn switch_algorithm(cx: &mut Context, pattern: &str, algorithm: &str) {
         .session
         .as_ref()
         .map_or_else(|| Scenario::clone(&cx.run.scenario), Session::current_branch_document);
-    let mut next = params::switch_algorithm(&current, pattern, algorithm, defaults.clone());
-    // Keep a comparison of algorithms as long as they stay comparable.
-    let comparison = current
-        .compare
-        .clone()
-        .filter(|compare| compare.algorithm.is_some() && params::is_comparable(&current, pattern, algorithm));
-    next.view.compare = current.view.compare && comparison.is_some();
-    next.compare = comparison;
+    // In a comparison of algorithms, run A changes as run B would: it keeps the machines, the traffic and the faults.
+    let comparison = current.compare.clone().filter(|it| it.algorithm.is_some() && cx.run.is_comparing());
+    let change = Compare { algorithm: Some(algorithm.to_owned()), ..Compare::default() };
+    let carried = comparison.filter(|_| current.system.algorithm != algorithm).and_then(|comparison| {
+        let mut next =
+            compared_scenario(&Scenario { compare: Some(change), ..current.clone() }).ok()?.without_story();
+        (next.compare, next.view) = (Some(comparison), next.view.cleared());
+        next.view.compare = true;
+        Some(next)
+    });
+    let next =
+        carried.unwrap_or_else(|| params::switch_algorithm(&current, pattern, algorithm, defaults.clone()));
     // An empty pattern never matches the current one, so only the seed is carried over.
     let seed_only = params::switch_algorithm(&current, "", "", defaults);
     let had_faults = cx.run.session.is_some() && !current.faults.is_empty();

@@ -3,6 +3,7 @@
 use netsplit_lab::gallery::lessons;
 use netsplit_lab::i18n::text::{language, raw_message, translate};
 use netsplit_lab::scenario::{Catalogue, json};
+use netsplit_lab::teach::scorecard;
 use netsplit_lab::{link, workbench_scenario};
 use netsplit_practice::KINDS;
 use serde_json::Value;
@@ -197,6 +198,21 @@ impl Items {
             let (name, link) = (kind.name(), progress::link(kind));
             let document = Document::new(&link, &[(7, &name), (7, keywords), (2, &kind.summary())]);
             self.push(Kind::Practice, Entry::new("i-edit", &name, title, Target::Url(link)), None, document);
+        }
+    }
+
+    /// Adds the built-in scorecards, which are listed with the lessons.
+    pub fn add_scorecards(&mut self) {
+        let (question, keywords) = (raw_message("site-which"), raw_message("lookup-scorecard-keywords"));
+        for id in scorecard::BUILT_IN_IDS {
+            let (family, link) = (pattern_label(id), format!("{}/{id}", scorecard::FRAGMENT));
+            let document = Document::new(&link, &[(7, question), (7, keywords), (4, &family)]);
+            self.push(
+                Kind::Lesson,
+                Entry::new("i-table", question, &family, Target::Url(link)),
+                None,
+                document,
+            );
         }
     }
 

@@ -189,6 +189,7 @@ impl WorkPage {
             Kind::Code => "editor-name",
             Kind::Script => "work-scripts",
             Kind::Manifest => "work-manifests",
+            Kind::Scorecard => "site-scorecards",
         };
         let list = el("ul").children(items.iter().map(|item| self.row(item, dispatch)));
         (!items.is_empty()).then(|| titled_section(kind.icon_id(), heading_id, list))
