@@ -31,7 +31,7 @@ test('a built-in scorecard needs no worker, a cell plays its run, and an edit is
   await filled(page, 30);
   assert.equal(page.workers().length, 0);
   await cells(page).nth(3).click();
-  await moves(page.locator('netsplit-scorecard netsplit-figure'));
+  await page.locator('.player .number').waitFor();
   await page.locator('.why p').first().waitFor();
 
   await press(page, 'Change this table');
@@ -54,6 +54,7 @@ slowTest("What happened has the cell's number, and Back returns to the table", a
   await page.locator('.drawer').getByText(new RegExp(`${lost} acknowledged writes`)).first().waitFor({ timeout: 60_000 });
   await page.goBack();
   await filled(page, 30);
+  await page.locator('.player').waitFor();
   errors.none();
 });
 
@@ -68,6 +69,8 @@ slowTest('a file opens, its text stays text, a mistake changes nothing, and it i
   await page.getByLabel('Runs per cell').fill('99');
   await page.keyboard.press('Enter');
   await page.getByRole('alert').getByText('25').waitFor();
+  // In a field, this must not leave the page.
+  await page.keyboard.press('Escape');
   assert.equal(await cells(page).count(), 4);
   await press(page, 'Remove “Healthy”');
   await cells(page).nth(2).waitFor({ state: 'detached' });
@@ -135,7 +138,7 @@ slowTest('in another page, a built-in block needs no engine, and any other is me
   await page.locator('.why p').first().waitFor();
   await page.goto(await page.getByRole('link', { name: 'Compare with the next row' }).getAttribute('href'));
   await ready(page);
-  await page.getByLabel('Algorithm of B').waitFor();
+  await page.getByLabel('Algorithm for run B').waitFor();
   errors.none();
 });
 
@@ -149,9 +152,9 @@ slowTest("each compared run has its caption and its harm, and run A's next algor
       assert.equal(await half.locator('.nodes [data-name^=n]').count(), 6);
     }
   };
-  await page.getByLabel('Algorithm of B').selectOption('chain');
+  await page.getByLabel('Algorithm for run B').selectOption('chain');
   await showsBoth();
-  await page.getByLabel('Algorithm of A').selectOption('ring');
+  await page.getByLabel('Algorithm for run A').selectOption('ring');
   await page.getByText('Undo').first().waitFor();
   await showsBoth();
   errors.none();

@@ -22,7 +22,7 @@ async function reason(/** @type {string} */ source, /** @type {string} */ langua
 }
 
 /** Creates the contents of the row below a cell. The cell must have a run. */
-export function detail(/** @type {Cell} */ cell, /** @type {Context} */ context) {
+export function detail(/** @type {Cell} */ cell, /** @type {Context} */ context, /** @type {() => void} */ close) {
   const { texts, language } = context;
   const source = cell.figure ?? '';
   const why = element('div', { class: 'why' });
@@ -30,10 +30,12 @@ export function detail(/** @type {Cell} */ cell, /** @type {Context} */ context)
   reason(source, language).then((paragraphs) => why.append(...paragraphs.map((text) => element('p', {}, text))), () => {});
   const links = element('p', { class: 'links' }, appLink(`${cell.link}&explain=1`, texts['what-happened'], context));
   if (cell.comparison) links.append(appLink(cell.comparison, texts.compare, context));
-  const facts = element('p', { class: 'facts' }, `${cell.facts} ${cell.range}`);
-  const heading = element('h3', {}, cell.text, element('small', {}, `${cell.row} · ${cell.column}`));
-  const replay = element('button', { type: 'button' }, texts.replay);
+  const facts = element('ul', {}, ...cell.facts.map((fact) => element('li', {}, fact)));
+  const closer = element('button', { type: 'button', class: 'close', 'aria-label': texts.close }, '✕');
+  closer.addEventListener('click', close);
+  const heading = element('h2', {}, cell.text, element('small', {}, `${cell.row} · ${cell.column}`));
+  const replay = element('button', { type: 'button', 'aria-label': texts.replay }, element('span', {}, texts.replay));
   const player = element('div', { class: 'player' }, element('netsplit-figure', { source }), replay);
   replay.addEventListener('click', () => player.firstChild?.replaceWith(element('netsplit-figure', { source })));
-  return element('div', { class: 'detail' }, player, element('aside', {}, heading, why, facts, links));
+  return element('div', { class: 'detail' }, player, element('aside', {}, closer, heading, why, element('p', {}, cell.range), facts, links));
 }

@@ -9,13 +9,24 @@ import { appLink, detail } from './detail.js';
 /** @import { Cell, Heading, Table } from './table.d.ts' */
 
 /** The least width of the rows' names, and of each column (px). With less, the table shows one column at a time. */
-const MIN_NAME_WIDTH = 120;
-const MIN_COLUMN_WIDTH = 92;
+const MIN_NAME_WIDTH = 110;
+const MIN_COLUMN_WIDTH = 82;
+/** Narrower columns get smaller type (px). */
+const ROOMY_COLUMN_WIDTH = 125;
+
+/** The text of the figure that the app showed last. Its cell opens again when the reader comes back from its run. */
+let lastFigure = '';
 
 const sheet = new CSSStyleSheet();
 sheet.replaceSync(SITE.styles);
 
-const label = (/** @type {Heading} */ { name, note }) => [element('b', {}, name), element('small', {}, note)];
+const label = (/** @type {Heading} */ { name, note }) => [element('b', {}, name), element('small', {}, note.replace(/(\d) (?=m?s\b)/g, '$1\u00a0'))];
+
+/** Returns the first of the columns whose cells have the most different tones. */
+function mostTellingColumn(/** @type {Table} */ { columns, cells }) {
+  const tones = columns.map((_, column) => new Set(cells.filter((_, index) => index % columns.length === column).map((cell) => cell?.tone)).size);
+  return tones.indexOf(Math.max(...tones));
+}
 
 export class NetsplitScorecard extends HTMLElement {
   static observedAttributes = ['table', 'measuring'];
@@ -31,10 +42,11 @@ export class NetsplitScorecard extends HTMLElement {
   #outline = '';
   /** @type {HTMLTableCellElement[]} */ #cells = [];
   /** @type {HTMLButtonElement[]} */ #choices = [];
-  /** The selected cell, the text of its figure, and the row that shows it. @type {{ index: number, figure: string, row: Element } | undefined} */
+  /** The selected cell, and the row that shows it. @type {{ index: number, row: Element } | undefined} */
   #selected;
-  /** The column that a narrow table shows. The first is usually the healthy one. */
-  #column = 1;
+  /** The column that a narrow table shows. */
+  #column = 0;
+  #hasChosenColumn = false;
   #resizes = new ResizeObserver(() => this.#layOut());
 
   constructor() {
@@ -68,6 +80,11 @@ export class NetsplitScorecard extends HTMLElement {
     if (outline !== this.#outline) this.#build(table);
     this.#outline = outline;
     table.cells.forEach((cell, index) => this.#fill(index, cell));
+    this.#drawBars(table);
+    if (!this.#hasChosenColumn && table.cells.every(Boolean)) this.#column = mostTellingColumn(table);
+    const kept = this.#selected ? -1 : table.cells.findIndex((cell) => cell?.figure === (this.#context.isApp ? lastFigure : ''));
+    if (kept >= 0) this.#select(kept);
+    this.#layOut();
 
     const { texts } = this.#context;
     const done = table.cells.filter(Boolean).length;
@@ -80,8 +97,8 @@ export class NetsplitScorecard extends HTMLElement {
   #build(/** @type {Table} */ { title, method, link, rows, columns, cells }) {
     const context = this.#context;
     const { texts } = context;
-    const previous = this.#selected;
     this.#selected = undefined;
+    this.#hasChosenColumn = false;
     this.#cells = cells.map(() => element('td'));
     this.#choices = columns.map(({ name }, column) => {
       const button = element('button', { type: 'button' }, name);
@@ -94,21 +111,29 @@ export class NetsplitScorecard extends HTMLElement {
     const list = (/** @type {'choose' | 'settings'} */ field) =>
       element('dl', {}, ...rows.filter((row) => row[field]).flatMap((row) => [element('dt', {}, row.name), element('dd', {}, row[field])]));
     const settings = element('details', {}, element('summary', {}, `${method} `, element('u', {}, texts.settings)), list('settings'));
+    const key = element('p', { class: 'key' }, texts.key);
     const focused = document.activeElement;
     this.#root.replaceChildren(
       ...context.isApp ? [] : [element('h2', {}, title)],
       element('div', { class: 'choices', role: 'group', 'aria-label': texts.fault }, ...this.#choices),
       element('table', { 'aria-label': title }, element('thead', {}, head), element('tbody', {}, ...rows.map(line))),
       this.#status,
+      key,
       element('div', { class: 'foot' }, settings, context.isApp ? this.#slot : appLink(link, `${texts.open} ↗`, context)),
       ...rows.some((row) => row.choose) ? [element('section', {}, element('h2', {}, texts.choose), list('choose'))] : [],
     );
     // Moving the slot has taken the focus from the host's buttons.
     if (focused instanceof HTMLElement && this.contains(focused)) focused.focus({ preventScroll: true });
     this.#column = Math.min(this.#column, columns.length - 1);
-    this.#layOut();
-    const kept = cells.findIndex((cell) => previous && cell?.figure === previous.figure);
-    if (kept >= 0) this.#select(kept);
+  }
+
+  /** Gives each cell a bar for its failed and slow requests, against the most in its column. */
+  #drawBars(/** @type {Table} */ { columns, cells }) {
+    this.#cells.forEach((node, index) => {
+      const counts = cells.filter((cell, other) => cell?.link && other % columns.length === index % columns.length).map((cell) => cell?.troubled ?? 0);
+      const most = Math.max(...counts);
+      node.style.setProperty('--bar', String(most > 0 ? (cells[index]?.troubled ?? 0) / most : 0));
+    });
   }
 
   #fill(/** @type {number} */ index, /** @type {Cell | null} */ cell) {
@@ -126,15 +151,22 @@ export class NetsplitScorecard extends HTMLElement {
     node.replaceChildren(button);
   }
 
+  #close() {
+    this.#cells[this.#selected?.index ?? -1]?.querySelector('button')?.focus();
+    this.#select(undefined);
+  }
+
   #select(/** @type {number | undefined} */ index) {
     this.#selected?.row.remove();
     this.#selected = undefined;
     this.#cells.forEach((node, other) => node.querySelector('button')?.setAttribute('aria-expanded', String(other === index)));
     const cell = this.#table?.cells[index ?? -1];
+    lastFigure = cell?.figure ?? '';
     if (index === undefined || !cell?.figure) return this.#layOut();
-    const row = element('tr', { class: 'open' }, element('td', {}, detail(cell, this.#context)));
+    const row = element('tr', { class: 'open' }, element('td', {}, detail(cell, this.#context, () => this.#close())));
     this.#cells[index].parentElement?.after(row);
-    this.#selected = { index, figure: cell.figure, row };
+    this.#selected = { index, row };
+    this.#hasChosenColumn = true;
     this.#column = index % this.#choices.length;
     this.#layOut();
   }
@@ -143,6 +175,7 @@ export class NetsplitScorecard extends HTMLElement {
   #showColumn(/** @type {number} */ column) {
     const index = this.#selected && this.#selected.index - this.#column + column;
     this.#column = column;
+    this.#hasChosenColumn = true;
     this.#select(index);
   }
 
@@ -150,6 +183,7 @@ export class NetsplitScorecard extends HTMLElement {
     const count = this.#choices.length;
     const isNarrow = this.clientWidth < MIN_NAME_WIDTH + count * MIN_COLUMN_WIDTH;
     this.#root.classList.toggle('narrow', isNarrow);
+    this.#root.classList.toggle('dense', !isNarrow && this.clientWidth < MIN_NAME_WIDTH + count * ROOMY_COLUMN_WIDTH);
     this.#choices.forEach((button, column) => { button.ariaPressed = String(column === this.#column); });
     for (const row of this.#root.querySelectorAll('tr:not(.open)')) {
       [...row.children].slice(1).forEach((node, column) => node.toggleAttribute('hidden', isNarrow && column !== this.#column));
@@ -163,8 +197,7 @@ export class NetsplitScorecard extends HTMLElement {
     const count = this.#choices.length;
     const step = { ArrowLeft: -1, ArrowRight: 1, ArrowUp: -count, ArrowDown: count }[event.key];
     if (event.key === 'Escape' && this.#selected) {
-      this.#cells[this.#selected.index].querySelector('button')?.focus();
-      this.#select(undefined);
+      this.#close();
     } else if (step && index >= 0) {
       this.#cells[index + step]?.querySelector('button')?.focus();
     } else {

@@ -13,8 +13,9 @@ export interface Cell {
   text: string;
   detail: string;
   tone: 'neutral' | 'good' | 'warning' | 'bad';
-  facts: string;
+  facts: string[];
   range: string;
+  troubled: number;
   /** This and the rest are null if the column does not apply to the row. */
   link: string | null;
   comparison: string | null;

@@ -47,3 +47,6 @@ scorecard-page-html = Webseite
 scorecard-page-png = Folie (PNG)
 scorecard-page-svg = Folie (SVG)
 scorecard-page-file = Scorecard-Datei
+scorecard-page-hint = Jede Zelle ist ein echter Lauf: Wähle sie, um ihn anzusehen.
+scorecard-view-key = ✓ Kein Schaden. ▲ Ausfall, Fehler oder Langsamkeit. ✕ Datenverlust oder eine verletzte Garantie. Ein längerer Balken bedeutet mehr gescheiterte oder langsame Anfragen als in den anderen Zeilen.
+scorecard-view-close = Schließen

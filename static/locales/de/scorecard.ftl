@@ -3,7 +3,6 @@ scorecard-available = Bleibt verfügbar
 scorecard-works = Funktioniert
 scorecard-latency = { $time }
 scorecard-per-request = pro Anfrage
-scorecard-per-request-with = pro Anfrage; { $detail }
 scorecard-lost = { $count ->
     [one] 1 Schreibvorgang verloren
    *[other] { $count } Schreibvorgänge verloren
@@ -21,14 +20,20 @@ scorecard-violations = { $count ->
     [one] 1 Verletzung
    *[other] { $count } Verletzungen
  }
-scorecard-rule = { $rule }
-scorecard-violated = Verletzt: { $rule }
+scorecard-rule = { $count ->
+    [one] { $rule } (einmal)
+   *[other] { $rule } ({ $count }-mal)
+ }
+scorecard-violated = { $count ->
+    [one] „{ $rule }“ wird einmal verletzt
+   *[other] „{ $rule }“ wird { $count }-mal verletzt
+ }
 scorecard-stalled = Stillstand für { $time }
 scorecard-degraded = Eingeschränkt für { $time }
 scorecard-late = Um { $time } verzögert
 scorecard-clients-down = { $count ->
-    [one] 1 Client { $time } ohne Dienst
-   *[other] { $count } Clients { $time } ohne Dienst
+    [one] 1 Client wartet { $time }
+   *[other] { $count } Clients warten { $time }
  }
 scorecard-no-writes = Kein Schreiben für { $time }
 scorecard-no-reads = Kein Lesen für { $time }
@@ -46,7 +51,7 @@ scorecard-data-safe = Aber die Daten bleiben korrekt
 scorecard-others-wait = Die anderen warten { $time }
 scorecard-others-unaffected = Die anderen merken nichts
 scorecard-never-recovers = Am Ende des Laufs noch ausgefallen
-scorecard-until-healed = Bis die Störung endet
+scorecard-until-healed = Das dauert, bis die Störung endet
 scorecard-new-leader = { $node } übernimmt als Leader
 scorecard-moved = { $count } % der Schlüssel ziehen um
 scorecard-share = { $node } bekommt { $count } % der Anfragen
@@ -54,16 +59,15 @@ scorecard-conflicts = { $count ->
     [one] 1 Schlüssel hat Siblings
    *[other] { $count } Schlüssel haben Siblings
  }
-scorecard-converged = Replikate sind { $time } nach dem Ende einig
+scorecard-converged = Replikate sind { $time } nach Ende der Störung einig
 scorecard-p99 = p99-Latenz ist { $time }
-scorecard-stand-in = Kein Leader, also trifft es einen anderen Server
-scorecard-immune = Nichts hängt davon ab
+scorecard-stand-in = Es gibt keinen Leader, also trifft die Störung einen Server
+scorecard-immune = Diese Störung spielt hier keine Rolle
 scorecard-slow-after = Eine Anfrage ist langsam, wenn sie länger als { $time } dauert
 scorecard-leaderless = Für { $time } gibt es keinen Leader
 scorecard-two-claims = Zwei Knoten halten sich { $time } lang für den Leader
-scorecard-range = Über { $count } Läufe reicht das Ergebnis von { $best } bis { $worst }.
-scorecard-range-same = Alle { $count } Läufe haben dieses Ergebnis.
-scorecard-range-kinds = Über { $count } Läufe reicht das Ergebnis von „{ $best }“ bis „{ $worst }“.
+scorecard-range = Die { $count } Läufe reichen von „{ $best }“ bis „{ $worst }“.
+scorecard-range-same = Alle { $count } Läufe ergeben „{ $best }“.
 scorecard-untitled = Scorecard
 scorecard-healthy = Ohne Störung
 scorecard-column-number = Spalte { $count }
@@ -86,7 +90,7 @@ scorecard-row-settings = { $system }, mit { $settings }.
 scorecard-advice = **{ $name }.** { $advice }
 scorecard-open-table = Diese Tabelle in netsplit öffnen
 scorecard-any-fault = Jede Störung
-scorecard-too-late = Der Lauf endet, bevor diese Spalte beginnt.
+scorecard-too-late = Diese Spalte tut etwas bei { $time }, aber der Lauf endet bei { $end }. Verlängere den Lauf.
 scorecard-action-ignored = Das System hat die Aktion dieser Spalte abgelehnt.
 scorecard-too-many-events = Ein Lauf braucht mehr als 10 Millionen Ereignisse. Nimm einen kürzeren Lauf oder weniger Verkehr.
 scorecard-crashed = Der Simulator ist in dieser Zelle abgestürzt.
@@ -94,3 +98,6 @@ scorecard-is-scenario = das ist ein Szenario, aber eine Scorecard hat "rows" und
 scorecard-too-many-runs = diese Tabelle braucht { $size } Läufe (Zeilen × Spalten × Seeds), und die Grenze ist { $limit }
 scorecard-too-many-requests = diese Tabelle braucht insgesamt etwa { $size } Anfragen, und die Grenze ist { $limit }; nimm kürzere Läufe, weniger Verkehr oder weniger Seeds
 scorecard-too-long = diese Tabelle simuliert { $size } Stunden, für jeden Server einzeln gezählt, und die Grenze ist { $limit }; nimm kürzere Läufe, weniger Server oder weniger Seeds
+scorecard-fails-anyway = Es versagt auch ohne diese Spalte
+scorecard-no-setting = Dieses System nimmt die Einstellung „{ $name }“ der Spalte nicht an.
+scorecard-empty = Die Scorecard ist leer. Sie braucht "rows" und "columns".

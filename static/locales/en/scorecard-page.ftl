@@ -48,3 +48,6 @@ scorecard-page-html = Web page
 scorecard-page-png = Slide (PNG)
 scorecard-page-svg = Slide (SVG)
 scorecard-page-file = Scorecard file
+scorecard-page-hint = Every cell is a real run: select it to watch.
+scorecard-view-key = ✓ No harm. ▲ An outage, failures or slowness. ✕ Lost data or a violated guarantee. A longer bar means more failed or slow requests than in the other rows.
+scorecard-view-close = Close

@@ -7,7 +7,6 @@ scorecard-available = Stays available
 scorecard-works = Works
 scorecard-latency = { $time }
 scorecard-per-request = per request
-scorecard-per-request-with = per request; { $detail }
 scorecard-lost = { $count ->
     [one] 1 write lost
    *[other] { $count } writes lost
@@ -25,14 +24,20 @@ scorecard-violations = { $count ->
     [one] 1 violation
    *[other] { $count } violations
  }
-scorecard-rule = { $rule }
-scorecard-violated = Violated: { $rule }
+scorecard-rule = { $count ->
+    [one] { $rule } once
+   *[other] { $rule } { $count } times
+ }
+scorecard-violated = { $count ->
+    [one] “{ $rule }” is violated once
+   *[other] “{ $rule }” is violated { $count } times
+ }
 scorecard-stalled = Stalled for { $time }
 scorecard-degraded = Degraded for { $time }
 scorecard-late = Delayed by { $time }
 scorecard-clients-down = { $count ->
-    [one] 1 client down for { $time }
-   *[other] { $count } clients down for { $time }
+    [one] 1 client waits { $time }
+   *[other] { $count } clients wait { $time }
  }
 scorecard-no-writes = No writes for { $time }
 scorecard-no-reads = No reads for { $time }
@@ -50,10 +55,10 @@ scorecard-inapplicable = Does not apply
 ## The second line, and the facts beside the figure. They have no period.
 
 scorecard-data-safe = But the data stays correct
-scorecard-others-wait = The others wait for { $time }
+scorecard-others-wait = The others wait { $time }
 scorecard-others-unaffected = The others notice nothing
 scorecard-never-recovers = Still down when the run ends
-scorecard-until-healed = Until the fault ends
+scorecard-until-healed = It lasts until the fault ends
 scorecard-new-leader = { $node } takes over as leader
 scorecard-moved = { $count }% of the keys move
 scorecard-share = { $node } gets { $count }% of requests
@@ -61,16 +66,15 @@ scorecard-conflicts = { $count ->
     [one] 1 key has siblings to merge
    *[other] { $count } keys have siblings to merge
  }
-scorecard-converged = Replicas agree { $time } after it ends
+scorecard-converged = Replicas agree { $time } after the fault ends
 scorecard-p99 = p99 latency is { $time }
-scorecard-stand-in = No leader, so a server stands in
-scorecard-immune = Nothing depends on it
+scorecard-stand-in = It has no leader, so the fault hits one of its servers
+scorecard-immune = This fault does not matter to it
 scorecard-slow-after = A request is slow if it takes longer than { $time }
 scorecard-leaderless = There is no leader for { $time }
 scorecard-two-claims = Two nodes believe that they are the leader for { $time }
-scorecard-range = Over { $count } runs, the result ranges from { $best } to { $worst }.
-scorecard-range-same = All { $count } runs have this result.
-scorecard-range-kinds = Over { $count } runs, the result ranges from “{ $best }” to “{ $worst }”.
+scorecard-range = The { $count } runs range from “{ $best }” to “{ $worst }”.
+scorecard-range-same = All { $count } runs give “{ $best }”.
 
 ## The rest of the table
 
@@ -99,7 +103,7 @@ scorecard-any-fault = Any fault
 
 ## Why a cell or a table cannot run
 
-scorecard-too-late = The run ends before this column begins.
+scorecard-too-late = This column does something at { $time }, but the run ends at { $end }. Make the run longer.
 scorecard-action-ignored = The system refused this column’s action.
 scorecard-too-many-events = A run takes more than 10 million events. Use a shorter run or less traffic.
 scorecard-crashed = The simulator crashed in this cell.
@@ -107,3 +111,6 @@ scorecard-is-scenario = this is a scenario, but a scorecard has "rows" and "colu
 scorecard-too-many-runs = this table needs { $size } runs (rows × columns × seeds), and the limit is { $limit }
 scorecard-too-many-requests = this table needs about { $size } requests in all, and the limit is { $limit }; use shorter runs, less traffic or fewer seeds
 scorecard-too-long = this table simulates { $size } hours, counted once for each server, and the limit is { $limit }; use shorter runs, fewer servers or fewer seeds
+scorecard-fails-anyway = It fails even without this column
+scorecard-no-setting = This system does not take the column’s setting “{ $name }”.
+scorecard-empty = The scorecard is empty. It needs "rows" and "columns".

@@ -47,3 +47,6 @@ scorecard-page-html = Página web
 scorecard-page-png = Diapositiva (PNG)
 scorecard-page-svg = Diapositiva (SVG)
 scorecard-page-file = Archivo del scorecard
+scorecard-page-hint = Cada celda es una ejecución real: selecciónala para verla.
+scorecard-view-key = ✓ Sin daño. ▲ Caída, errores o lentitud. ✕ Datos perdidos o una garantía violada. Una barra más larga indica más peticiones fallidas o lentas que en las otras filas.
+scorecard-view-close = Cerrar

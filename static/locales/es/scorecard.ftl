@@ -3,7 +3,6 @@ scorecard-available = Sigue disponible
 scorecard-works = Funciona
 scorecard-latency = { $time }
 scorecard-per-request = por petición
-scorecard-per-request-with = por petición; { $detail }
 scorecard-lost = { $count ->
     [one] 1 escritura perdida
    *[other] { $count } escrituras perdidas
@@ -21,14 +20,20 @@ scorecard-violations = { $count ->
     [one] 1 violación
    *[other] { $count } violaciones
  }
-scorecard-rule = { $rule }
-scorecard-violated = Violado: { $rule }
+scorecard-rule = { $count ->
+    [one] { $rule } (una vez)
+   *[other] { $rule } ({ $count } veces)
+ }
+scorecard-violated = { $count ->
+    [one] «{ $rule }» se viola una vez
+   *[other] «{ $rule }» se viola { $count } veces
+ }
 scorecard-stalled = Detenido durante { $time }
 scorecard-degraded = Degradado durante { $time }
 scorecard-late = Retraso de { $time }
 scorecard-clients-down = { $count ->
-    [one] 1 cliente sin servicio { $time }
-   *[other] { $count } clientes sin servicio { $time }
+    [one] 1 cliente espera { $time }
+   *[other] { $count } clientes esperan { $time }
  }
 scorecard-no-writes = Sin escrituras durante { $time }
 scorecard-no-reads = Sin lecturas durante { $time }
@@ -46,7 +51,7 @@ scorecard-data-safe = Pero los datos siguen correctos
 scorecard-others-wait = Los demás esperan { $time }
 scorecard-others-unaffected = Los demás no notan nada
 scorecard-never-recovers = Sigue caído al final
-scorecard-until-healed = Hasta que termina el fallo
+scorecard-until-healed = Dura hasta que termina el fallo
 scorecard-new-leader = { $node } pasa a ser el líder
 scorecard-moved = Se mueve el { $count } % de las claves
 scorecard-share = { $node } recibe el { $count } % de las peticiones
@@ -54,16 +59,15 @@ scorecard-conflicts = { $count ->
     [one] 1 clave tiene siblings por fusionar
    *[other] { $count } claves tienen siblings por fusionar
  }
-scorecard-converged = Las réplicas coinciden { $time } después
+scorecard-converged = Las réplicas coinciden { $time } tras el fin del fallo
 scorecard-p99 = La latencia p99 es de { $time }
-scorecard-stand-in = Sin líder, lo sustituye un servidor
-scorecard-immune = Nada depende de ello
+scorecard-stand-in = No tiene líder, así que el fallo afecta a un servidor
+scorecard-immune = Este fallo no le afecta
 scorecard-slow-after = Una petición es lenta si tarda más de { $time }
 scorecard-leaderless = No hay líder durante { $time }
 scorecard-two-claims = Dos nodos se creen líderes durante { $time }
-scorecard-range = En { $count } ejecuciones, el resultado va de { $best } a { $worst }.
-scorecard-range-same = Las { $count } ejecuciones dan este resultado.
-scorecard-range-kinds = En { $count } ejecuciones, el resultado va de «{ $best }» a «{ $worst }».
+scorecard-range = Las { $count } ejecuciones van de «{ $best }» a «{ $worst }».
+scorecard-range-same = Las { $count } ejecuciones dan «{ $best }».
 scorecard-untitled = Scorecard
 scorecard-healthy = Sin fallos
 scorecard-column-number = Columna { $count }
@@ -86,7 +90,7 @@ scorecard-row-settings = { $system }, con { $settings }.
 scorecard-advice = **{ $name }.** { $advice }
 scorecard-open-table = Abrir esta tabla en netsplit
 scorecard-any-fault = Cualquier fallo
-scorecard-too-late = La ejecución termina antes de que empiece esta columna.
+scorecard-too-late = Esta columna hace algo en { $time }, pero la ejecución termina en { $end }. Alárgala.
 scorecard-action-ignored = El sistema rechazó la acción de esta columna.
 scorecard-too-many-events = Una ejecución necesita más de 10 millones de eventos. Usa una más corta o menos tráfico.
 scorecard-crashed = El simulador falló en esta celda.
@@ -94,3 +98,6 @@ scorecard-is-scenario = esto es un escenario, pero un scorecard tiene "rows" y "
 scorecard-too-many-runs = esta tabla necesita { $size } ejecuciones (filas × columnas × semillas), y el límite es { $limit }
 scorecard-too-many-requests = esta tabla necesita unas { $size } peticiones en total, y el límite es { $limit }; usa ejecuciones más cortas, menos tráfico o menos semillas
 scorecard-too-long = esta tabla simula { $size } horas, contadas una vez por servidor, y el límite es { $limit }; usa ejecuciones más cortas, menos servidores o menos semillas
+scorecard-fails-anyway = Falla incluso sin esta columna
+scorecard-no-setting = Este sistema no admite el ajuste «{ $name }» de la columna.
+scorecard-empty = El scorecard está vacío. Necesita "rows" y "columns".

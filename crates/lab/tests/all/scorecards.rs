@@ -8,7 +8,7 @@ use netsplit_lab::teach::explanation::{Explainer, Question};
 use netsplit_lab::teach::scorecard::{
     BUILT_IN_IDS, Cell, Change, Format, List, Runner, Scorecard, Table, Tone, reason,
 };
-use netsplit_testkit::seeds::sample;
+use netsplit_testkit::sample;
 
 fn read(source: &str) -> Scorecard {
     Scorecard::read(source).unwrap_or_else(|mistakes| panic!("{mistakes:?}"))
@@ -60,7 +60,7 @@ impl Results {
     #[track_caller]
     fn says(&self, rows: &[&str], column: &str, phrase: &str) {
         for Cell { row, text, facts, .. } in rows.iter().map(|row| self.cell(row, column)) {
-            assert!(format!("{text} {facts}").contains(phrase), "{row}, {column}: {text}. {facts}");
+            assert!(format!("{text} {facts:?}").contains(phrase), "{row}, {column}: {text}. {facts:?}");
         }
     }
 
@@ -79,7 +79,7 @@ impl Results {
 
     /// The number in front of a phrase in a cell's facts.
     fn figure(&self, row: &str, column: &str, phrase: &str) -> f64 {
-        let facts = &self.cell(row, column).facts;
+        let facts = self.cell(row, column).facts.join(" ");
         let (before, _) = facts.split_once(phrase).unwrap_or_else(|| panic!("{row}, {column}: {facts}"));
         number(before.rsplit(' ').next().unwrap())
     }
@@ -142,6 +142,8 @@ fn replication_trades_latency_and_availability_for_durability() {
     table.says(&["Asynchronous", "Synchronous", "Raft"], "far away", "No effect");
     table.says(&["Fully", "Chain"], "far away", "slow");
     table.says(&["Raft"], "leader dies", "takes over");
+    table.says(&["Chain", "Raft"], "cut off", "The others wait");
+    table.says(&["Majority"], "cut off", "The others notice nothing");
     assert!(!table.cell("Majority", "leader dies").text.contains("Down"));
     let latency = |row| number(&table.cell(row, "Healthy").text);
     assert!(others.iter().all(|row| latency("Asynchronous") <= latency(row)));
@@ -156,9 +158,9 @@ fn only_a_majority_prevents_two_leaders_and_it_stops_without_one() {
     table.says(&["Leases"], "pauses", "the data stays correct");
     assert_ne!(table.cell("Leases", "cut off").tone, Tone::Bad);
     table.says(&["Bully", "Ring", "Leases", "Raft", "ZooKeeper"], "leader dies", "takes over as leader");
-    table.says(&["Raft", "ZooKeeper"], "Three servers", "Until the fault ends");
+    table.says(&["Raft", "ZooKeeper"], "Three servers", "until the fault ends");
     table.says(&["Bully", "Leases"], "Three servers", "takes over as leader");
-    assert!(!table.cell("ZooKeeper", "flaps").facts.contains("takes over"));
+    assert!(!table.cell("ZooKeeper", "flaps").facts.concat().contains("takes over"));
 }
 
 #[test]
@@ -169,12 +171,12 @@ fn eventual_consistency_stays_available_and_last_write_wins_loses_writes() {
     }
     table.keeps_data(&["Vector clocks", "A CRDT", "Raft"]);
     table.says(&["Vector clocks"], "partition", "siblings to merge");
-    assert!(!table.cell("A CRDT", "partition").facts.contains("siblings"));
+    assert!(!table.cell("A CRDT", "partition").facts.concat().contains("siblings"));
     for row in ["Last write wins", "Vector clocks", "A CRDT"] {
         table.says(&[row], "partition", "Replicas agree");
         assert_eq!([table.failed(row, "partition"), table.failed(row, "away")], [0, 0]);
     }
-    table.says(&["Raft"], "partition", "1 client down");
+    table.says(&["Raft"], "partition", "1 client waits");
     table.says(&["Raft"], "away", "Down for");
 }
 
@@ -197,14 +199,12 @@ fn a_cells_link_gives_its_numbers_and_its_reason() {
             let harm = explainer.explanation().harm.clone();
             assert_eq!(harm.is_some(), cell.tone != Tone::Good, "{name}: {}", cell.text);
             let amount = harm.map_or(0.0, |harm| harm.amount as f64);
-            // A violated rule has no number, and the leaders are counted by the scorecard alone.
-            if amount > 0.0
-                && cell.text.contains(|it: char| it.is_ascii_digit())
-                && !cell.text.starts_with("Two leaders")
-            {
+            // The leaders are counted by the scorecard alone.
+            if amount > 0.0 && !cell.text.ends_with(" once") && !cell.text.starts_with("Two leaders") {
                 let stated = cell
                     .text
                     .split_once(" for ")
+                    .or(cell.text.split_once(" waits "))
                     .map_or_else(|| number(&cell.text), |(_, time)| number(time) * 1e9);
                 assert!((stated / amount - 1.0).abs() < 0.05, "{name}: {}, but {amount}", cell.text);
             }
@@ -228,7 +228,7 @@ fn roles_find_each_rows_own_nodes_and_a_partition_keeps_two_sides() {
     );
     let node = |name: &str| Target::Node(name.to_owned());
     assert_eq!([&targets[0], &targets[2], &targets[4]], [&node("n3"), &node("n1"), &node("b1")]);
-    assert!(table.cells[4].as_ref().unwrap().facts.contains("No leader"));
+    assert!(table.cells[4].as_ref().unwrap().facts.concat().contains("no leader"));
     let Target::Groups(sides) = &targets[3] else { panic!("{:?}", targets[3]) };
     assert_eq!(
         sides.iter().map(Vec::len).collect::<Vec<_>>(),
@@ -241,8 +241,8 @@ fn roles_find_each_rows_own_nodes_and_a_partition_keeps_two_sides() {
 fn a_column_that_does_not_apply_says_why() {
     for (column, why) in [
         ("{faults: [{at: 4s, kind: crash, node: n7}]}", "n7"),
-        ("{faults: [{at: 9s, kind: crash, node: leader}]}", "The run ends before"),
-        ("{system: {params: {rising: true}}}", "rising"),
+        ("{faults: [{at: 9s, kind: crash, node: leader}]}", "at 9 s, but the run ends at 8 s"),
+        ("{system: {params: {rising: true}}}", "does not take the column’s setting “rising”"),
     ] {
         let cell = measure(&format!("{SMALL}  - {column}")).cells.remove(0).unwrap();
         assert_eq!((cell.text.as_str(), cell.link, cell.failed), ("Does not apply", None, None), "{column}");
@@ -277,6 +277,9 @@ fn an_edit_keeps_the_other_cells_and_drops_a_note_that_it_outdates() {
     let longer = read(&Change::Set(path, "10s".into()).apply(before.document()));
     assert!(longer.key(0) == before.key(0) && longer.key(1) != before.key(1));
     assert_eq!([&longer.table().columns[1].note, &longer.table().columns[2].note], ["", "for 8 s"]);
+    let path = ["rows", "0", "system", "params", "replication"].map(str::to_owned).to_vec();
+    let row = read(&Change::Set(path, "synchronous".into()).apply(before.document())).table().rows.remove(0);
+    assert_eq!([row.name, row.choose], ["Single leader", ""]);
     let link = longer.link();
     assert_eq!(
         read(&Scorecard::source_in_link(link.split_once('/').unwrap().1).unwrap()).document(),
@@ -319,4 +322,25 @@ fn names_stay_text_in_every_export() {
     }
     assert!(export(Format::Markdown).contains(r"1\|\<i\>\[a\]"), "{}", export(Format::Markdown));
     assert!(export(Format::Csv).contains("\n'=1|"), "{}", export(Format::Csv));
+}
+
+#[test]
+fn a_row_that_fails_without_any_fault_does_not_seem_to_win() {
+    let table = measure(
+        "base: {duration: 8s, workload: {rate: 60, timeout: 500ms}}\nseeds: 1\n\
+         rows: [{system: {algorithm: round_robin, nodes: 2, params: {service: 200ms}}}]\n\
+         columns: [Healthy, {faults: [{at: 4s, kind: crash, node: n1}]}]",
+    );
+    let cells = Vec::from_iter(table.cells.into_iter().flatten());
+    assert_eq!([cells[0].tone, cells[1].tone], [Tone::Warning; 2]);
+    assert_eq!(cells[1].detail, "It fails even without this column");
+}
+
+#[test]
+fn a_long_column_from_the_workbench_makes_the_runs_longer() {
+    let run = r#"{"system": {"algorithm": "bully"}, "duration": "60s", "faults": [
+        {"at": "20s", "kind": "crash", "node": "n1"}, {"at": "40s", "kind": "crash", "node": "n2"}]}"#;
+    let table = read("replication");
+    let change = Change::add_column(&scenario::read(run, catalog()).unwrap(), &table).unwrap();
+    assert_eq!(read(&change.apply(table.document())).document()["base"]["duration"], "28s");
 }

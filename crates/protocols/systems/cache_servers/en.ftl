@@ -59,7 +59,7 @@ cache-restarts-empty = restarts with an empty cache
 cache-database-restarts = restarts with the writes that are on its disk ({ $count })
 cache-leaves = leaves the server list and notifies all clients
 cache-has-left = removed from the list
-cache-places = now hashes keys to { $servers ->
+cache-places = now maps keys to { $servers ->
         [one] { $servers } server
        *[other] { $servers } servers
     }, which moves { $share }% of the keys

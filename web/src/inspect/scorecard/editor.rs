@@ -142,13 +142,20 @@ impl Form<'_> {
             return fragment();
         };
         let value = |label_id, name: &str| self.field(label_id, &format!("{path}/{name}"), Some(Value::Null));
+        let target = |name| {
+            let hint = el("small").child(raw_message("scorecard-page-roles"));
+            el("div").class("score-target").child(value("scorecard-page-target", name)).child(hint)
+        };
         let control =
             |decl: &ParamDecl| self.control(decl, path, fault.get(&decl.id).unwrap_or(&decl.default).clone());
         fragment()
             .child(el("h3").child(&kind.label))
-            .child(fault.get("node").map(|_| {
-                value("scorecard-page-target", "node").attr("title", raw_message("scorecard-page-roles"))
-            }))
+            .children(
+                ["node", "nodes", "link", "groups"]
+                    .into_iter()
+                    .filter(|it| fault.get(it).is_some())
+                    .map(target),
+            )
             .child(value("scorecard-page-at", "at"))
             .child(kind.has_duration.then(|| value("scorecard-page-for", "for")))
             .child(el("div").children(kind.params.iter().map(control)))

@@ -79,6 +79,8 @@ pub(super) struct Page {
     /// Counts the candidates, so that an earlier one's download is ignored.
     number: u32,
     mistakes: Vec<Mistake>,
+    /// Whether they have yet to be scrolled into view.
+    has_new_mistakes: bool,
     /// The earlier texts, oldest first.
     history: Vec<String>,
     /// The run from the workbench, until the table has opened. The flag says whether it becomes a row.
@@ -116,7 +118,7 @@ impl Page {
         let Some((source, cause)) = self.candidate.clone() else { return };
         let cells = match Scorecard::read(&source) {
             Ok(scorecard) => Cells::new(scorecard),
-            Err(mistakes) => return self.mistakes = mistakes,
+            Err(mistakes) => return (self.mistakes, self.has_new_mistakes) = (mistakes, true),
         };
         (self.candidate, self.mistakes, self.ticker) = (None, Vec::new(), None);
         if cause != Cause::Opened {
@@ -222,22 +224,43 @@ impl Page {
             Some(Panel::Share) => html! { <Share contents={contents()} /> },
             None => Html::default(),
         };
-        let text = self
-            .candidate
-            .as_ref()
-            .filter(|(_, cause)| *cause == Cause::Typed)
-            .map_or(source, |(text, _)| text);
+        let typed = self.candidate.as_ref().filter(|(_, cause)| *cause == Cause::Typed);
+        let (text, is_typed) = (typed.map_or(source, |(text, _)| text), typed.is_some());
         let saved = el("p")
             .class("score-saved")
             .child(el("a").attr("href", "#work").child(raw_message("scorecard-page-saved")));
         fragment()
             .child(el("h1").child(&cells.table.title))
-            .child(el("p").class("score-notes").child(&cells.table.notes))
+            .child(
+                el("p")
+                    .class("score-notes")
+                    .child(&cells.table.notes)
+                    .child(" ")
+                    .child(raw_message("scorecard-page-hint")),
+            )
             .child(table)
             .child(self.place.is_saved().then_some(saved))
-            .child(self.mistake_list())
+            .child(self.mistake_list().filter(|_| !is_typed))
             .child(panel)
             .child((self.panel == Some(Panel::Editor)).then(|| text_editor(text, &send.reform(Msg::Type))))
+            .child(self.mistake_list().filter(|_| is_typed))
+    }
+
+    /// Escape closes a panel before it leaves the page, and does nothing in a field. Ctrl+Z undoes a change.
+    fn key_handler(&self, send: &Callback<Msg>) -> Callback<KeyboardEvent> {
+        let (panel, send) = (self.panel, send.clone());
+        Callback::from(move |event: KeyboardEvent| {
+            let is_typing =
+                event.target_dyn_into().is_some_and(|it| browser::is_inside(&it, "input.box,.num,textarea"));
+            let msg = match (event.key().as_str(), panel) {
+                ("Escape", _) if is_typing => None,
+                ("Escape", Some(panel)) => Some(Msg::TogglePanel(panel)),
+                ("z", _) if !is_typing && (event.ctrl_key() || event.meta_key()) => Some(Msg::Undo),
+                _ => return,
+            };
+            event.prevent_default();
+            msg.into_iter().for_each(|msg| send.emit(msg));
+        })
     }
 }
 
@@ -293,6 +316,12 @@ impl Component for Page {
         true
     }
 
+    fn rendered(&mut self, _: &Context<Self>, _: bool) {
+        if std::mem::take(&mut self.has_new_mistakes) {
+            browser::scroll_all_into_view(".score-mistakes");
+        }
+    }
+
     fn view(&self, cx: &Context<Self>) -> Html {
         let send = cx.link().callback(std::convert::identity);
         let content = match (&self.open, &self.candidate) {
@@ -306,6 +335,12 @@ impl Component for Page {
                     .child(candidate.as_ref().filter(|_| !self.mistakes.is_empty()).map(editor))
             }
         };
-        el("main").class("score-page").child(self.tabs()).child(content).build()
+        el("main")
+            .class("score-page")
+            .attr("tabindex", "-1")
+            .on_key_down(self.key_handler(&send))
+            .child(self.tabs())
+            .child(content)
+            .build()
     }
 }

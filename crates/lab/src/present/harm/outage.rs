@@ -97,9 +97,10 @@ pub(super) fn longest_gaps(requests: &[Request], period: Period) -> Gaps {
     Gaps([all, writes, reads, by_client.values().map(|it| it.worst().length()).max().unwrap_or(0)])
 }
 
-/// The length of the longest gap between the successes of any of these requests.
+/// The length of the longest gap between the successes of these requests, or of the writes among them.
 pub(crate) fn longest_gap(requests: &[Request], period: Period) -> u64 {
-    longest_gaps(requests, period).0[0]
+    let Gaps([all, writes, ..]) = longest_gaps(requests, period);
+    if requests.iter().any(|request| request.is_write) { all.max(writes) } else { all }
 }
 
 pub(crate) struct Outage {
@@ -179,13 +180,13 @@ impl Outage {
     }
 
     /// The first outage, unless a narrower one explains a third more of the trouble, or the writes or the reads are out
-    /// for more than twice as long.
+    /// for half as long again.
     fn most_telling(outages: Vec<Self>) -> Option<Self> {
         let most = outages.iter().map(|outage| outage.troubled).max()?;
         let is_telling = |outage: &Self| 4 * outage.troubled >= 3 * most;
         let of_all_clients = outages.iter().filter(|it| is_telling(it) && it.scope.clients.is_empty());
         let longest = of_all_clients.map(|outage| outage.period.length()).max().unwrap_or(0);
-        outages.into_iter().find(|outage| is_telling(outage) && 2 * outage.period.length() >= longest)
+        outages.into_iter().find(|outage| is_telling(outage) && 3 * outage.period.length() >= 2 * longest)
     }
 
     fn new(scope: Scope, gap: Period, requests: &[Request], period: Period, slow_after: u64) -> Self {

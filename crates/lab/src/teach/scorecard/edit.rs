@@ -2,6 +2,7 @@
 
 use netsplit_scenario::catalogue::{FaultDecl, TargetKind};
 use netsplit_scenario::{Duration, LEADER, Scenario, to_value};
+use netsplit_sim::time::SECOND;
 use serde_json::{Value, json};
 
 use super::{Scorecard, built_in};
@@ -37,6 +38,8 @@ pub enum Change {
     Remove(List, usize),
     /// Sets the field at a path, or removes it if the value is null. A number in the path is an index.
     Set(Vec<String>, Value),
+    /// Adds a column, and makes every run this long.
+    AddLongColumn(Value, Duration),
 }
 
 impl Change {
@@ -52,7 +55,7 @@ impl Change {
 
     /// Adds a run's faults and actions as a column, with roles in place of its servers. Returns `None` if it has neither.
     ///
-    /// The first of them begins when the table's own do, so that they fit into its runs.
+    /// The first of them begins when the table's own do. The runs get longer if the last would not fit into them.
     pub fn add_column(run: &Scenario, table: &Scorecard) -> Option<Self> {
         let start_actions = default_scenario(&run.system.pattern, &run.system.algorithm).actions;
         let (mut faults, mut actions) = (faults_by_role(run), run.actions.clone());
@@ -62,9 +65,17 @@ impl Change {
         );
         let first = times.iter().map(|time| time.0).min()?;
         times.iter_mut().for_each(|time| time.0 = time.0 - first + table.fault_time());
+        let last = times.iter().map(|time| time.0).max()?;
+        let end = faults.iter().filter_map(|it| Some(it.at.0 + it.lasts?.0)).fold(last, u64::max)
+            + table.fault_time();
         let mut column = json!({"faults": to_value(&faults), "actions": to_value(&actions)});
         column.as_object_mut()?.retain(|_, list| list.as_array().is_some_and(|list| !list.is_empty()));
-        Some(Self::Add(List::Columns, column))
+        let fits = end <= table.rows[0].duration.0;
+        Some(if fits {
+            Self::Add(List::Columns, column)
+        } else {
+            Self::AddLongColumn(column, Duration(end.next_multiple_of(SECOND)))
+        })
     }
 
     /// Returns the text of the document with this change. It may be invalid.
@@ -78,15 +89,12 @@ impl Change {
                 let others = list.entries(document).iter().enumerate().filter(|(other, _)| *other != index);
                 changed[list.field()] = others.map(|(_, entry)| entry.clone()).collect();
             }
+            Self::AddLongColumn(column, duration) => {
+                changed["base"]["duration"] = to_value(&duration);
+                return Self::Add(List::Columns, column).apply(&changed);
+            }
             Self::Set(path, value) => {
-                // A built-in note such as "for 8 s" describes the settings that it came with.
-                if let [list, index, _, _, ..] = &path[..]
-                    && changed
-                        .pointer(&format!("/{list}/{index}/note"))
-                        .is_some_and(|it| is_built_in_note(list, it))
-                {
-                    set(&mut changed, &[list.clone(), index.clone(), "note".to_owned()], Value::Null);
-                }
+                remove_outdated_texts(&mut changed, &path);
                 set(&mut changed, &path, value);
             }
         }
@@ -94,10 +102,20 @@ impl Change {
     }
 }
 
-fn is_built_in_note(list: &str, note: &Value) -> bool {
-    let mut documents = built_in::IDS.iter().filter_map(|id| built_in::document(id));
-    documents
-        .any(|document| document[list].as_array().into_iter().flatten().any(|entry| entry["note"] == *note))
+/// Removes the built-in texts that a change at `path` would make untrue. A note such as "for 8 s" depends on any setting of
+/// its row or column. The other texts depend on those that are words, such as `asynchronous` or `leader`.
+fn remove_outdated_texts(document: &mut Value, path: &[String]) {
+    let [list, index, _, _, ..] = path else { return };
+    let before = document.pointer(&format!("/{}", path.join("/")));
+    let is_word = before.and_then(Value::as_str).is_some_and(|text| text.starts_with(char::is_alphabetic));
+    let built_in = Vec::from_iter(built_in::IDS.iter().filter_map(|id| built_in::document(id)));
+    let entries = || built_in.iter().filter_map(|it| it[list].as_array()).flatten();
+    if let Some(Value::Object(fields)) = document.pointer_mut(&format!("/{list}/{index}")) {
+        let outdated: &[&str] = if is_word { &["name", "note", "choose"] } else { &["note"] };
+        fields.retain(|name, text| {
+            !(outdated.contains(&name.as_str()) && entries().any(|it| it[name] == *text))
+        });
+    }
 }
 
 /// Also removes the objects that a removal leaves empty.

@@ -13,7 +13,7 @@ use crate::catalog::ids::StringId as _;
 use crate::check::consistency::LINEARIZABLE;
 use crate::check::period::Period;
 use crate::present::harm::outage::longest_gap;
-use crate::present::harm::{Convergence, Experience, Figures, Harm, HarmKind, Standard};
+use crate::present::harm::{Convergence, Experience, Harm, HarmKind, Operations, Standard};
 use crate::run::checker::FindingKind;
 use crate::run::roles::request_counts;
 use crate::run::timeline::faults::names_mut;
@@ -34,7 +34,7 @@ pub(super) struct Trial {
     period: Period,
     /// The requests that each server has received in that period.
     requests: Vec<(u32, u64)>,
-    /// The time with no leader and with several, from the period's start on. `None` unless there should be exactly one.
+    /// The time with no leader during the period, and with several from its start on. `None` unless there should be exactly one.
     leadership: Option<[u64; 2]>,
     /// The leader just before the period, and just before its end.
     leaders: [Option<String>; 2],
@@ -64,7 +64,7 @@ impl Trial {
             let next = (now + step).min(if now < period.to { period.to } else { end });
             experience.advance(next)?;
             if let (Some([none, several]), Some(count)) = (&mut leadership, count(&experience)) {
-                *none += if count == 0 { next - now } else { 0 };
+                *none += if count == 0 && now < period.to { next - now } else { 0 };
                 *several += if count > 1 { next - now } else { 0 };
             }
             if next < period.to && next + step >= period.to {
@@ -107,6 +107,8 @@ pub(super) struct Measures {
     pub seed: u64,
     /// Whether the column changes nothing.
     pub is_healthy: bool,
+    /// Whether the row fails even without the column, so that the run is measured by itself.
+    pub fails_anyway: bool,
     /// The run's faults, with nodes in place of roles.
     pub faults: Vec<Fault>,
     /// The time of the column's first fault or action, or else of the worst harm, or else a time at which the clients are busy.
@@ -146,6 +148,19 @@ pub(super) struct Measures {
 }
 
 impl Measures {
+    /// Measures a run with a column. If the `healthy` one fails too, a comparison with it would find no harm.
+    pub(super) fn of_cell(trial: &Trial, healthy: &Trial) -> Self {
+        let relative = Self::new(trial, Some(healthy));
+        if relative.worst().is_some_and(Harm::is_about_data)
+            || healthy.experience.run.operation_counts().1 == 0
+        {
+            return relative;
+        }
+        let absolute = Self::new(trial, None);
+        let fails_anyway = Self::new(healthy, None).worst().is_some() && absolute.worst().is_some();
+        if fails_anyway { Self { fails_anyway, ..absolute } } else { relative }
+    }
+
     /// Measures a run against the `healthy` one, or by itself if it is the healthy one.
     pub(super) fn new(trial: &Trial, healthy: Option<&Trial>) -> Self {
         let (Trial { experience, period, .. }, run) = (trial, &trial.experience.run);
@@ -174,6 +189,7 @@ impl Measures {
         Self {
             seed: run.document().seed.value(),
             is_healthy: healthy.is_none(),
+            fails_anyway: false,
             faults: run.document().faults.clone(),
             onset: match account.harms.first() {
                 _ if period.from != run.document().workload.start.0 => period.from,
@@ -184,9 +200,7 @@ impl Measures {
             slow_after: standard.slow_after,
             median: percentile(50),
             p99: percentile(99),
-            others_outage: outage
-                .zip(standard.usual.as_ref())
-                .and_then(|(it, usual)| others_outage(experience, it, usual)),
+            others_outage: outage.and_then(|outage| others_outage(experience, outage, standard.slow_after)),
             outlasts_faults: outage.is_some_and(|it| {
                 it.to_ns >= period.to && !it.is_ongoing && it.amount > (period.to - period.from) / 2
             }),
@@ -210,9 +224,23 @@ impl Measures {
         }
     }
 
-    /// The harm that a cell is about. Few systems are without anomalies, so in a healthy run only an outage counts.
+    /// The harm that a cell is about. Few systems are without anomalies, so in a healthy run only failures count.
     pub(super) fn worst(&self) -> Option<&Harm> {
-        self.harms.iter().find(|harm| !self.is_healthy || harm.kind == HarmKind::Outage)
+        self.harms
+            .iter()
+            .find(|harm| !self.is_healthy || [HarmKind::Outage, HarmKind::Failures].contains(&harm.kind))
+    }
+
+    /// The number of failed and slow requests, as far as they are harms.
+    pub(super) fn troubled(&self) -> u64 {
+        let counts_requests =
+            |harm: &&Harm| harm.kind < HarmKind::Outage && harm.operations != Operations::Work;
+        self.harms
+            .iter()
+            .filter(|_| self.worst().is_some())
+            .filter(counts_requests)
+            .map(|harm| harm.amount)
+            .sum()
     }
 
     /// Orders runs by the kind of their worst harm, then by its size, and without one by their latency.
@@ -231,10 +259,11 @@ fn affected_nodes(cell: &Scenario, row: &Scenario) -> Vec<String> {
     targets.chain(cell.system.overrides.keys().filter(is_changed).cloned()).collect()
 }
 
-/// The longest time during an outage of some clients in which no request of the others succeeded, or 0 if that is usual.
-fn others_outage(experience: &Experience, outage: &Harm, usual: &Figures) -> Option<u64> {
+/// The longest time during an outage of some clients in which the others were not served, or 0 if they had no trouble.
+fn others_outage(experience: &Experience, outage: &Harm, slow_after: u64) -> Option<u64> {
     let mut requests = experience.requests_since(outage.from_ns).to_vec();
     requests.retain(|request| request.ended <= outage.to_ns && !outage.covers(request, experience));
     let gap = longest_gap(&requests, Period { from: outage.from_ns, to: outage.to_ns });
-    (!outage.clients.is_empty()).then_some(if gap > usual.longest_gaps.of(outage) { gap } else { 0 })
+    let has_trouble = requests.iter().any(|request| request.is_troubled(slow_after));
+    (!outage.clients.is_empty()).then_some(if has_trouble { gap } else { 0 })
 }

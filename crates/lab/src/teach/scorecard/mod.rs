@@ -82,6 +82,9 @@ impl Scorecard {
     /// # Errors
     /// Returns the mistakes, in the order of their lines.
     pub fn parse(source: &str) -> Result<Value, Vec<Mistake>> {
+        if source.trim().is_empty() {
+            return Err(vec![Mistake { line: 1, text: translate("scorecard-empty", &[]) }]);
+        }
         let block = Block::parse(source)?;
         let own = if Block::is_id(source) {
             serde_json::json!({BUILT_IN: source.trim()})
@@ -114,7 +117,7 @@ impl Scorecard {
     /// # Errors
     /// Returns the mistakes, in the order of their lines.
     pub fn read(source: &str) -> Result<Self, Vec<Mistake>> {
-        let (block, document) = (Block::parse(source)?, Self::parse(source)?);
+        let (document, block) = (Self::parse(source)?, Block::parse(source)?);
         Self::new(document).map_err(|problems| block.locate(&problems))
     }
 

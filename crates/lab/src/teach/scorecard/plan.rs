@@ -3,9 +3,7 @@
 //! All rows get the same number of servers and the same workload. If the base leaves those open, the first row decides.
 
 use netsplit_scenario::figure::Setting;
-use netsplit_scenario::{
-    Duration, Fault, Mode, Problem, Problems, Scenario, Target, from_value, json, to_value,
-};
+use netsplit_scenario::{Fault, Mode, Problem, Problems, Scenario, Target, from_value, json, to_value};
 use netsplit_sim::fault::FaultType;
 use netsplit_sim::time::{MILLISECOND, SECOND};
 use serde_json::{Value, json};
@@ -15,6 +13,7 @@ use crate::catalog::declarations::{ADD_NODE, capabilities_of, catalog};
 use crate::catalog::defaults::{default_scenario, workbench_scenario};
 use crate::catalog::no_op_faults::{check_membership_changes, no_op_reason};
 use crate::catalog::params::to_sim_distribution;
+use crate::i18n::numbers::format_duration;
 use crate::i18n::text::translate;
 use crate::run::roles::{Cast, servers_and_helpers, walk};
 use crate::run::validation::validate;
@@ -239,8 +238,11 @@ fn misfit(problems: &Problems, column: &Value, row: &Scenario) -> String {
     let adds_node =
         column["actions"].as_array().into_iter().flatten().any(|action| action["kind"] == ADD_NODE);
     let algorithm = catalog().algorithm(&row.system.pattern, &row.system.algorithm).filter(|_| adds_node);
-    let describe = |problem: &Problem| {
-        describe_problem(&Problem { path: String::new(), accepted: String::new(), ..problem.clone() })
+    let describe = |problem: &Problem| match problem.path.rsplit_once('.') {
+        Some((parent, name)) if parent.starts_with("system.") => {
+            translate("scorecard-no-setting", &[("name", name.to_owned())])
+        }
+        _ => describe_problem(&Problem { path: String::new(), accepted: String::new(), ..problem.clone() }),
     };
     let refusal = algorithm.and_then(|algorithm| check_membership_changes(algorithm).err());
     refusal.or_else(|| problems.list.first().map(describe)).unwrap_or_default()
@@ -251,8 +253,9 @@ fn misfit(problems: &Problems, column: &Value, row: &Scenario) -> String {
 fn futility(cell: &Scenario, row: &Scenario) -> Option<String> {
     let faults = &cell.faults[row.faults.len()..];
     let times = faults.iter().map(|it| it.at).chain(cell.actions[row.actions.len()..].iter().map(|it| it.at));
-    if times.max() >= Some(cell.duration.max(Duration(1))) {
-        return Some(translate("scorecard-too-late", &[]));
+    if let Some(last) = times.max().filter(|last| *last >= cell.duration) {
+        let args = [("time", format_duration(last.0)), ("end", format_duration(cell.duration.0))];
+        return Some(translate("scorecard-too-late", &args));
     }
     let capabilities = capabilities_of(cell);
     let needs_load = |fault: &&Fault| match FaultType::from_id(&fault.kind) {

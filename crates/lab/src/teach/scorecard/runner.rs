@@ -64,7 +64,7 @@ impl Runner {
             if has_ignored_action(&trial, row) {
                 return Err(translate("scorecard-action-ignored", &[]));
             }
-            runs.push(Measures::new(&trial, Some(healthy)));
+            runs.push(Measures::of_cell(&trial, healthy));
         }
         small::sort_by_key(&mut runs, Measures::severity);
         Ok(runs)
@@ -74,7 +74,7 @@ impl Runner {
 /// Says what a run's faults do to it, in the words of a cell. Returns `None` if the run is too large to measure.
 pub fn worst_harm(scenario: &Scenario) -> Option<(String, Tone)> {
     let row = Scenario { faults: Vec::new(), ..scenario.clone() };
-    let run = Measures::new(&Trial::run(scenario, &row)?, Some(&Trial::run(&row, &row)?));
+    let run = Measures::of_cell(&Trial::run(scenario, &row)?, &Trial::run(&row, &row)?);
     let wording = Wording { run: &run, algorithm: algorithm_of(scenario) };
     let phrases = [wording.headline().text()].into_iter().chain(wording.details().into_iter().take(1));
     Some((Vec::from_iter(phrases).join(" · "), wording.tone()))

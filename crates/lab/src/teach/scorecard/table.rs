@@ -24,6 +24,9 @@ use crate::teach::counterexample::draft::join_list;
 /// A cell's figure begins this long before there is something to see (ns). It plays in slow motion.
 const FIGURE_LEAD: u64 = 30 * netsplit_sim::time::MILLISECOND;
 
+/// The simulated seconds per second of a figure without faults.
+const FIGURE_SPEED: f64 = 0.5;
+
 /// A scorecard as it is shown. `web/scorecard/table.d.ts` declares its JSON.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Table {
@@ -61,10 +64,12 @@ pub struct Cell {
     /// Its second line. If the column does not apply, this says why.
     pub detail: String,
     pub tone: Tone,
-    /// The run's other harms and figures, as sentences.
-    pub facts: String,
+    /// The run's other harms and figures.
+    pub facts: Vec<String>,
     /// Says how much the seeds differ.
     pub range: String,
+    /// The requests that the column has made fail or slow, for comparing the cells of a column.
+    pub troubled: u64,
     /// The run's requests that failed or timed out. This and the rest are `None` if the column does not apply.
     pub failed: Option<u64>,
     pub seed: Option<u64>,
@@ -199,27 +204,27 @@ impl Scorecard {
             details.insert(0, translate("scorecard-immune", &[]));
         }
         let mut detail = details.first().or(stand_in.as_ref()).cloned().unwrap_or_default();
-        if headline.id == "latency" {
-            let id = if detail.is_empty() { "scorecard-per-request" } else { "scorecard-per-request-with" };
-            detail = translate(id, &[("detail", detail)]);
+        if headline.id == "latency" && detail.is_empty() {
+            detail = translate("scorecard-per-request", &[]);
         }
-        let sentence = |text: String| text.trim_end_matches('.').to_owned() + ".";
         let at = |time: u64| {
             let mut scenario = scenario.clone();
             scenario.view.cursor = Some(Cursor { time: Duration(time), events: 0 });
             scenario
         };
         let mut figure = shared_document(&at(run.onset.saturating_sub(FIGURE_LEAD)));
+        // A figure hurries to the effects of a fault, but nothing marks those of a setting.
+        if scenario.faults.is_empty() && run.worst().is_some() {
+            figure["view"]["speed"] = FIGURE_SPEED.into();
+        }
         figure["figure"] = json!({"number": headline.number(), "caption": true});
         Cell {
             text: headline.text(),
             detail,
             tone: median.tone(),
-            facts: Vec::from_iter(
-                details.into_iter().chain(stand_in).chain(median.fine_print()).map(sentence),
-            )
-            .join(" "),
+            facts: details.into_iter().chain(stand_in).chain(median.fine_print()).collect(),
             range: range(runs, &wording),
+            troubled: run.troubled(),
             failed: Some(run.failed),
             seed: Some(run.seed),
             link: Some(link(at(scenario.duration.0))),
@@ -229,11 +234,10 @@ impl Scorecard {
         }
     }
 
-    /// The scenario of the cell below this one, or of the first row, if a comparison can describe it.
+    /// The scenario of the cell below this one, if a comparison can describe it.
     fn next_row(&self, index: usize) -> Option<&Scenario> {
-        let [own, other] =
-            [index, (index + self.column_count()) % self.cells.len()].map(|it| self.cells[it].as_ref().ok());
-        let (own, other) = (&own?.scenario, &other?.scenario);
+        let scenario = |cell: usize| Some(&self.cells.get(cell)?.as_ref().ok()?.scenario);
+        let (own, other) = (scenario(index)?, scenario(index + self.column_count())?);
         let inputs =
             |it: &Scenario| json!([to_value(&it.workload), to_value(&it.network), to_value(&it.topology)]);
         (own.system != other.system && inputs(own) == inputs(other)).then_some(other)
@@ -242,15 +246,12 @@ impl Scorecard {
 
 fn range<'a>(runs: &'a [Measures], wording: &dyn Fn(&'a Measures) -> Wording<'a>) -> String {
     let [best, worst] = [0, runs.len() - 1].map(|index| wording(&runs[index]).headline());
-    let (id, best, worst) = match runs.len() {
+    let id = match runs.len() {
         1 => return String::new(),
-        _ if best == worst => ("scorecard-range-same", String::new(), String::new()),
-        _ if best.id == worst.id && best.amount != worst.amount => {
-            ("scorecard-range", best.amount, worst.amount)
-        }
-        _ => ("scorecard-range-kinds", best.text(), worst.text()),
+        _ if best == worst => "scorecard-range-same",
+        _ => "scorecard-range",
     };
-    translate(id, &[("count", runs.len().to_string()), ("best", best), ("worst", worst)])
+    translate(id, &[("count", runs.len().to_string()), ("best", best.text()), ("worst", worst.text())])
 }
 
 /// The scenario with `other`'s system as its second run.

@@ -5,7 +5,6 @@ use netsplit_protocols::registry::{Algorithm, Invariant};
 use super::measures::{Measures, Share};
 use crate::check::consistency::LINEARIZABLE;
 use crate::i18n::labels;
-use crate::i18n::numbers::format_count;
 use crate::i18n::text::{invariant_label, translate};
 use crate::present::export::document::Tone;
 use crate::present::harm::{Harm, HarmKind, Operations};
@@ -20,23 +19,20 @@ const MIN_SPLIT_BRAIN: u64 = 200 * netsplit_sim::time::MILLISECOND;
 pub(super) struct Phrase {
     /// The message's id, without `scorecard-`.
     pub id: &'static str,
-    /// The number as the message shows it.
-    pub amount: String,
     args: Vec<(&'static str, String)>,
 }
 
 impl Phrase {
     fn plain(id: &'static str) -> Self {
-        Self { id, amount: String::new(), args: Vec::new() }
+        Self { id, args: Vec::new() }
     }
 
     fn count(id: &'static str, count: u64) -> Self {
-        Self { id, amount: format_count(count), args: vec![("count", count.to_string())] }
+        Self { id, args: vec![("count", count.to_string())] }
     }
 
     fn time(id: &'static str, nanos: u64) -> Self {
-        let amount = format_digits(nanos, 2).replace(' ', "\u{a0}");
-        Self { id, args: vec![("time", amount.clone())], amount }
+        Self::plain(id).with("time", &format_digits(nanos, 2).replace(' ', "\u{a0}"))
     }
 
     fn share(id: &'static str, share: &Share) -> Self {
@@ -108,8 +104,11 @@ impl Wording<'_> {
                 Phrase::time("two-leaders", run.split_brain)
             }
             (HarmKind::WrongData | HarmKind::LostData, _) => {
-                let phrase =
-                    |id| move |rule: String| Phrase::plain(id).with("rule", rule.trim_end_matches('.'));
+                let phrase = |id| {
+                    move |rule: String| {
+                        Phrase::count(id, harm.amount).with("rule", rule.trim_end_matches('.'))
+                    }
+                };
                 let outcome = labels::promise_outcome(self.algorithm, promise, false).map(phrase("rule"));
                 let named = outcome.or_else(|| invariant_label(promise).map(phrase("violated")));
                 named.unwrap_or_else(|| Phrase::count("violations", harm.amount))
@@ -169,8 +168,13 @@ impl Wording<'_> {
             .any(|it| it.kind == HarmKind::LostData || it.promise.as_deref() == Some(LINEARIZABLE));
         let data = (is(HarmKind::WrongData) && run.is_linearizable && !has_bad_result)
             .then(|| Phrase::plain("data-safe"));
-        let phrases =
-            data.into_iter().chain(first_harms).chain(figures.into_iter().flatten()).chain(last_harms);
+        let anyway = run.fails_anyway.then(|| Phrase::plain("fails-anyway"));
+        let phrases = anyway
+            .into_iter()
+            .chain(data)
+            .chain(first_harms)
+            .chain(figures.into_iter().flatten())
+            .chain(last_harms);
         phrases.map(|phrase| phrase.text()).collect()
     }
 

@@ -1,6 +1,7 @@
 //! Says how the clients cope with a faulty cache server or database, and how a cache can become stale.
 
 use netsplit_parts::narration::{Cost, Decision, NarrationContext, Narrator, Reason};
+use netsplit_parts::placement::Strategy;
 use netsplit_sim::NodeId;
 use netsplit_sim::declare::{Aspect, Settings};
 use netsplit_sim::view::{Arg, Text};
@@ -46,7 +47,11 @@ fn narrate(context: &NarrationContext<'_>, reasons: &mut Vec<Reason>) {
         shared.caches.iter().filter_map(|cache| cache_wait(context, &shared.config, *cache, &clients)),
     );
     reasons.extend(old_copy(&members, database, &clients));
-    reasons.push(Reason::standing_rule(Text::new("why-cache-servers-rule")).vary("connections"));
+    let Config { placement, virtual_nodes, .. } = shared.config;
+    let is_plain_ring = placement == Strategy::Ring && virtual_nodes == 1;
+    let scheme = if is_plain_ring { "plain-ring" } else { context.settings().choice("placement") };
+    let rule = Reason::standing_rule(Text::new("why-cache-servers-rule"));
+    reasons.push(rule.with("placement", scheme).with("points", virtual_nodes).vary("connections"));
     add_risks(shared, reasons);
 }
 

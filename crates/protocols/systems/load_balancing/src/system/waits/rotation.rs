@@ -39,6 +39,7 @@ impl Symptom {
             (Self::Silent | Self::Frozen, "time") => "silent-load".to_owned(),
             (Self::Silent | Self::Frozen, _) => format!("silent-{policy}"),
             (Self::Errors, "load" | "idle") => format!("errors-{policy}"),
+            (Self::Errors, "time") => "errors-load".to_owned(),
             (Self::Errors, _) => "errors-blind".to_owned(),
             (Self::Slow, _) => format!("slow-{policy}"),
         }
