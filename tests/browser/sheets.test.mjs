@@ -146,7 +146,7 @@ for (const theme of ['dark', 'light']) {
   });
 }
 
-test('the sheets fit a phone', async () => {
+slowTest('the sheets fit a phone', async () => {
   const { page, errors } = await site.open('?scenario=drift-apart&speed=20', PHONE);
   await page.locator('.status-why').waitFor({ state: 'attached', timeout: 30_000 });
   await page.locator('.status-summary').tap();

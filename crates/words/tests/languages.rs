@@ -142,6 +142,8 @@ const ALWAYS_PLURAL: &[&str] = &[
     "lesson-check-long",
     "manifest-needs-workers",
     "review-page-range",
+    "scorecard-range",
+    "scorecard-range-same",
     "share-length",
     "share-long",
     "share-short",

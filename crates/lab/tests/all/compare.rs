@@ -252,7 +252,7 @@ fn a_comparison_names_the_faults_and_settings_that_one_run_did_not_get() {
         let mut pair = Pair::open(&netsplit_testkit::documents::validate(&serde_json::json!({
             "duration": "1s",
             "system": {"algorithm": "single_leader", "nodes": 9, "params": {"confirmations": 2}},
-            "faults": [{"at": "500ms", "kind": "crash", "node": "leader"}],
+            "faults": [{"at": "10ms", "kind": "crash", "node": "leader"}],
             "compare": {"algorithm": algorithm},
         })))
         .expect("valid");
@@ -261,8 +261,11 @@ fn a_comparison_names_the_faults_and_settings_that_one_run_did_not_get() {
         pair
     };
     assert_eq!(pair("chain").comparison().missed_faults(), [None, None]);
-    let leaderless = pair("quorum_registers");
-    let [None, Some(missed)] = leaderless.comparison().missed_faults() else { panic!("B has no leader") };
+    let stand_in = pair("quorum_registers");
+    assert_eq!(stand_in.b.document().faults[0].target, Target::Node("n1".to_owned()));
+    assert_eq!(stand_in.comparison().missed_faults(), [None, None]);
+    let leaderless = pair("raft");
+    let [None, Some(missed)] = leaderless.comparison().missed_faults() else { panic!("B has no leader yet") };
     assert!(missed.contains("leader") && missed.contains("found no target in run B"), "{missed}");
     let dropped = pair("multi_leader").comparison().dropped_settings().concat();
     assert!(

@@ -199,14 +199,14 @@ fn a_cells_link_gives_its_numbers_and_its_reason() {
             let harm = explainer.explanation().harm.clone();
             assert_eq!(harm.is_some(), cell.tone != Tone::Good, "{name}: {}", cell.text);
             let amount = harm.map_or(0.0, |harm| harm.amount as f64);
-            // The leaders are counted by the scorecard alone.
+            // A time is cut off after two digits. The leaders are counted by the scorecard alone.
             if amount > 0.0 && !cell.text.ends_with(" once") && !cell.text.starts_with("Two leaders") {
                 let stated = cell
                     .text
                     .split_once(" for ")
                     .or(cell.text.split_once(" waits "))
                     .map_or_else(|| number(&cell.text), |(_, time)| number(time) * 1e9);
-                assert!((stated / amount - 1.0).abs() < 0.05, "{name}: {}, but {amount}", cell.text);
+                assert!((0.9..1.001).contains(&(stated / amount)), "{name}: {}, but {amount}", cell.text);
             }
         }
     }
@@ -320,7 +320,7 @@ fn names_stay_text_in_every_export() {
             export(format)
         );
     }
-    assert!(export(Format::Markdown).contains(r"1\|\<i\>\[a\]"), "{}", export(Format::Markdown));
+    assert!(export(Format::Markdown).contains(r"1\|&lt;i\>\[a\]"), "{}", export(Format::Markdown));
     assert!(export(Format::Csv).contains("\n'=1|"), "{}", export(Format::Csv));
 }
 

@@ -350,7 +350,9 @@ impl<'a> Validator<'a> {
         }
         let mut compared = main_algorithm;
         if let (Some(value), Some(pattern)) = (map.get("algorithm"), pattern) {
-            let others = self.catalogue.patterns.iter().filter(|_| self.scope.design.is_none());
+            // A pattern that the catalog does not list has no alternatives outside itself.
+            let is_listed = self.catalogue.patterns.iter().any(|it| it.id == pattern.id);
+            let others = self.catalogue.patterns.iter().filter(|_| is_listed);
             let algorithms =
                 Vec::from_iter([pattern].into_iter().chain(others).flat_map(|it| &it.algorithms));
             let ids = super::distinct(algorithms.iter().map(|decl| decl.id.as_str()).collect());

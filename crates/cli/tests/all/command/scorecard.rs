@@ -27,7 +27,11 @@ fn a_scorecard_is_the_same_from_a_file_and_from_its_link_on_any_number_of_cores(
     assert_eq!((&cell["row"], &cell["column"]), (&"Bully".into(), &"Crash".into()));
     assert!(cell["failed"].as_u64() > Some(0), "{cell}");
     assert!(netsplit(&["run", cell["link"].as_str().unwrap()]).stdout.starts_with(b"Bully: Crash"));
-    assert!(stdout(&netsplit(&["scorecard", &file])).contains(cell["text"].as_str().unwrap()));
+    assert!(
+        stdout(&netsplit(&["scorecard", &file]))
+            .replace('\u{a0}', " ")
+            .contains(cell["text"].as_str().unwrap())
+    );
 }
 
 #[test]

@@ -183,10 +183,12 @@ impl Outage {
     /// for half as long again.
     fn most_telling(outages: Vec<Self>) -> Option<Self> {
         let most = outages.iter().map(|outage| outage.troubled).max()?;
-        let is_telling = |outage: &Self| 4 * outage.troubled >= 3 * most;
-        let of_all_clients = outages.iter().filter(|it| is_telling(it) && it.scope.clients.is_empty());
-        let longest = of_all_clients.map(|outage| outage.period.length()).max().unwrap_or(0);
-        outages.into_iter().find(|outage| is_telling(outage) && 3 * outage.period.length() >= 2 * longest)
+        let first = outages.iter().position(|outage| 4 * outage.troubled >= 3 * most)?;
+        let is_longer = |it: &Self| {
+            it.scope.clients.is_empty() && 2 * it.period.length() >= 3 * outages[first].period.length()
+        };
+        let chosen = outages.iter().position(is_longer).filter(|_| first == 0).unwrap_or(first);
+        outages.into_iter().nth(chosen)
     }
 
     fn new(scope: Scope, gap: Period, requests: &[Request], period: Period, slow_after: u64) -> Self {

@@ -4,7 +4,7 @@ use netsplit_scenario::Scenario;
 use netsplit_sim::small;
 
 use crate::present::harm::HarmKind;
-use crate::teach::explanation::{Explainer, Explanation, Question, StepKind, explain_without_fixes};
+use crate::teach::explanation::{Explanation, Question, StepKind, explain_without_fixes};
 use crate::teach::figure::Block;
 
 /// The most steps that fit beside the figure.
@@ -32,8 +32,9 @@ pub fn reason(figure: &str) -> Vec<String> {
 }
 
 fn standing_rule(scenario: &Scenario) -> Option<String> {
-    let calm = Scenario { faults: Vec::new(), actions: Vec::new(), ..scenario.clone() };
-    Some(Explainer::new(&calm, &Question::LastFault, calm.workload.start.0).ok()?.explanation().rule.clone())
+    let mut calm = Scenario { faults: Vec::new(), actions: Vec::new(), ..scenario.clone() };
+    calm.view.clear_cursor();
+    Some(explain_without_fixes(&calm, &Question::LastFault).ok()?.rule)
 }
 
 /// The system's main reactions in their order, with the rule of the one that decided the outcome.
