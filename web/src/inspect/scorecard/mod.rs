@@ -1,7 +1,7 @@
 //! The page of a scorecard, at `#scorecard/PATH`. `netsplit_lab::teach::scorecard` describes the document.
 //!
 //! The path is the id of a built-in scorecard, an encoded document, `work/` and an item's id, or a request to add the open
-//! run. `page` is the component, and `place` loads and saves its text. `cells` measures it in workers, `editor` changes it
+//! run. `page` is the component, and `place` loads and saves its text. `workers` measures its `cells`, `editor` changes it
 //! and `share` exports it. `web/scorecard` draws the table.
 
 mod cells;
@@ -9,6 +9,7 @@ mod editor;
 mod page;
 mod place;
 mod share;
+mod workers;
 
 use std::rc::Rc;
 
@@ -32,5 +33,5 @@ pub(crate) fn page_view(path: &str, run: &Run, dispatch: &Callback<Intent>) -> H
 pub(crate) const CELL_RUNNER: RunnerKind = RunnerKind {
     name: "scorecard",
     part: part::SCORECARD,
-    create: |source| on_demand!(part::SCORECARD, cells::new_runner(source)),
+    create: |source| on_demand!(part::SCORECARD, workers::new_runner(source)),
 };

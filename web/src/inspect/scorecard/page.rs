@@ -14,6 +14,7 @@ use super::cells::Cells;
 use super::editor::{Editor, text_editor};
 use super::place::Place;
 use super::share::Share;
+use super::workers::Workers;
 use crate::session::intent::Intent;
 use crate::session::intent::overlay::Dialog;
 use crate::session::intent::route::{ADD_ROW, Route};
@@ -88,6 +89,7 @@ pub(super) struct Page {
     panel: Option<Panel>,
     /// Whether the build's results are downloading.
     is_fetching: bool,
+    workers: Workers,
     /// Runs while cells are being measured.
     ticker: Option<Interval>,
 }
@@ -120,7 +122,11 @@ impl Page {
             Ok(scorecard) => Cells::new(scorecard),
             Err(mistakes) => return (self.mistakes, self.has_new_mistakes) = (mistakes, true),
         };
-        (self.candidate, self.mistakes, self.ticker) = (None, Vec::new(), None);
+        (self.candidate, self.mistakes) = (None, Vec::new());
+        // The workers may be busy with a long cell that is no longer wanted.
+        if self.ticker.take().is_some() {
+            self.workers.stop();
+        }
         if cause != Cause::Opened {
             self.save(cx, &source, &cells);
         }
@@ -170,7 +176,7 @@ impl Page {
         let Some((source, cells)) = self.open.as_mut().filter(|(_, cells)| !cells.is_complete()) else {
             return;
         };
-        cells.start(source);
+        self.workers.measure(source, &cells.missing());
         let link = cx.link().clone();
         self.ticker = Some(Interval::new(TICK_MS, move || link.send_message(Msg::Tick)));
     }
@@ -304,14 +310,24 @@ impl Component for Page {
                 self.measure(cx);
             }
             (Msg::Tick, Some((_, cells))) => {
-                let has_changed = cells.collect();
+                self.workers.poll();
+                if !cells.collect() {
+                    return false;
+                }
                 self.ticker.take_if(|_| cells.is_complete());
-                return has_changed;
             }
-            (Msg::ToggleMeasuring, Some((_, cells))) if self.ticker.take().is_some() => cells.stop(),
+            (Msg::ToggleMeasuring, _) if self.ticker.take().is_some() => self.workers.stop(),
             (Msg::ToggleMeasuring, _) => self.measure(cx),
             (Msg::TogglePanel(panel), _) => self.panel = (self.panel != Some(panel)).then_some(panel),
             _ => return false,
+        }
+        // Idle workers wait for the next edit, but only while the editor is open.
+        match self.open.as_ref().filter(|_| self.ticker.is_none()) {
+            Some((source, cells)) if self.panel == Some(Panel::Editor) && cells.is_complete() => {
+                self.workers.prepare(source)
+            }
+            Some(_) => self.workers.stop(),
+            None => {}
         }
         true
     }
