@@ -34,8 +34,9 @@ export function detail(/** @type {Cell} */ cell, /** @type {Context} */ context,
   const closer = element('button', { type: 'button', class: 'close', 'aria-label': texts.close }, '✕');
   closer.addEventListener('click', close);
   const heading = element('h2', {}, cell.text, element('small', {}, `${cell.row} · ${cell.column}`));
+  const figure = () => Object.assign(document.createElement('netsplit-figure'), { source });
   const replay = element('button', { type: 'button', 'aria-label': texts.replay }, element('span', {}, texts.replay));
-  const player = element('div', { class: 'player' }, element('netsplit-figure', { source }), replay);
-  replay.addEventListener('click', () => player.firstChild?.replaceWith(element('netsplit-figure', { source })));
+  const player = element('div', { class: 'player' }, figure(), replay);
+  replay.addEventListener('click', () => player.firstChild?.replaceWith(figure()));
   return element('div', { class: 'detail' }, player, element('aside', {}, closer, heading, why, element('p', {}, cell.range), facts, links));
 }

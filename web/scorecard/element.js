@@ -22,10 +22,13 @@ sheet.replaceSync(SITE.styles);
 
 const label = (/** @type {Heading} */ { name, note }) => [element('b', {}, name), element('small', {}, note.replace(/(\d) (?=m?s\b)/g, '$1\u00a0'))];
 
-/** Returns the first of the columns whose cells have the most different tones. */
+/** Returns the first of the faults whose results differ most. One that costs data comes before any other. */
 function mostTellingColumn(/** @type {Table} */ { columns, cells }) {
-  const tones = columns.map((_, column) => new Set(cells.filter((_, index) => index % columns.length === column).map((cell) => cell?.tone)).size);
-  return tones.indexOf(Math.max(...tones));
+  const scores = columns.map((_, column) => {
+    const harmed = cells.filter((cell, index) => index % columns.length === column && cell?.tone !== 'neutral');
+    return new Set(harmed.map((cell) => cell?.text)).size + (harmed.some((cell) => cell?.tone === 'bad') ? cells.length : 0);
+  });
+  return scores.indexOf(Math.max(...scores));
 }
 
 export class NetsplitScorecard extends HTMLElement {
@@ -111,7 +114,7 @@ export class NetsplitScorecard extends HTMLElement {
     const list = (/** @type {'choose' | 'settings'} */ field) =>
       element('dl', {}, ...rows.filter((row) => row[field]).flatMap((row) => [element('dt', {}, row.name), element('dd', {}, row[field])]));
     const settings = element('details', {}, element('summary', {}, `${method} `, element('u', {}, texts.settings)), list('settings'));
-    const key = element('p', { class: 'key' }, texts.key);
+    const key = element('p', { class: 'key' }, texts.key.replace(/([✓▲✕]) /g, '$1\u00a0'));
     const focused = document.activeElement;
     this.#root.replaceChildren(
       ...context.isApp ? [] : [element('h2', {}, title)],

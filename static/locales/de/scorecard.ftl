@@ -21,8 +21,8 @@ scorecard-violations = { $count ->
    *[other] { $count } Verletzungen
  }
 scorecard-rule = { $count ->
-    [one] { $rule } (einmal)
-   *[other] { $rule } ({ $count }-mal)
+    [one] { $rule } (1 Verletzung)
+   *[other] { $rule } ({ $count } Verletzungen)
  }
 scorecard-violated = { $count ->
     [one] „{ $rule }“ wird einmal verletzt
@@ -62,7 +62,7 @@ scorecard-conflicts = { $count ->
 scorecard-converged = Replikate sind { $time } nach Ende der Störung einig
 scorecard-p99 = p99-Latenz ist { $time }
 scorecard-stand-in = Es gibt keinen Leader, also trifft die Störung einen Server
-scorecard-immune = Diese Störung spielt hier keine Rolle
+scorecard-immune = Immun gegen diese Störung
 scorecard-slow-after = Eine Anfrage ist langsam, wenn sie länger als { $time } dauert
 scorecard-leaderless = Für { $time } gibt es keinen Leader
 scorecard-two-claims = Zwei Knoten halten sich { $time } lang für den Leader
@@ -98,6 +98,7 @@ scorecard-is-scenario = das ist ein Szenario, aber eine Scorecard hat "rows" und
 scorecard-too-many-runs = diese Tabelle braucht { $size } Läufe (Zeilen × Spalten × Seeds), und die Grenze ist { $limit }
 scorecard-too-many-requests = diese Tabelle braucht insgesamt etwa { $size } Anfragen, und die Grenze ist { $limit }; nimm kürzere Läufe, weniger Verkehr oder weniger Seeds
 scorecard-too-long = diese Tabelle simuliert { $size } Stunden, für jeden Server einzeln gezählt, und die Grenze ist { $limit }; nimm kürzere Läufe, weniger Server oder weniger Seeds
-scorecard-fails-anyway = Es versagt auch ohne diese Spalte
-scorecard-no-setting = Dieses System nimmt die Einstellung „{ $name }“ der Spalte nicht an.
+scorecard-fails-anyway = Es versagt auch ohne Störung
+scorecard-no-setting = Diese Spalte braucht die Einstellung „{ $name }“, die dieses System nicht oder anders hat.
 scorecard-empty = Die Scorecard ist leer. Sie braucht "rows" und "columns".
+scorecard-no-action = Diesem System fehlt die Aktion der Spalte oder der genannte Knoten.

@@ -25,8 +25,8 @@ scorecard-violations = { $count ->
    *[other] { $count } violations
  }
 scorecard-rule = { $count ->
-    [one] { $rule } once
-   *[other] { $rule } { $count } times
+    [one] { $rule } (1 violation)
+   *[other] { $rule } ({ $count } violations)
  }
 scorecard-violated = { $count ->
     [one] “{ $rule }” is violated once
@@ -69,7 +69,7 @@ scorecard-conflicts = { $count ->
 scorecard-converged = Replicas agree { $time } after the fault ends
 scorecard-p99 = p99 latency is { $time }
 scorecard-stand-in = It has no leader, so the fault hits one of its servers
-scorecard-immune = This fault does not matter to it
+scorecard-immune = Immune to this fault
 scorecard-slow-after = A request is slow if it takes longer than { $time }
 scorecard-leaderless = There is no leader for { $time }
 scorecard-two-claims = Two nodes believe that they are the leader for { $time }
@@ -111,6 +111,7 @@ scorecard-is-scenario = this is a scenario, but a scorecard has "rows" and "colu
 scorecard-too-many-runs = this table needs { $size } runs (rows × columns × seeds), and the limit is { $limit }
 scorecard-too-many-requests = this table needs about { $size } requests in all, and the limit is { $limit }; use shorter runs, less traffic or fewer seeds
 scorecard-too-long = this table simulates { $size } hours, counted once for each server, and the limit is { $limit }; use shorter runs, fewer servers or fewer seeds
-scorecard-fails-anyway = It fails even without this column
-scorecard-no-setting = This system does not take the column’s setting “{ $name }”.
+scorecard-fails-anyway = It also fails when healthy
+scorecard-no-setting = This column needs the setting “{ $name }”, which this system lacks or has in another form.
 scorecard-empty = The scorecard is empty. It needs "rows" and "columns".
+scorecard-no-action = This system lacks the column’s action, or the node that it names.

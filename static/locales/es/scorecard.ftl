@@ -21,8 +21,8 @@ scorecard-violations = { $count ->
    *[other] { $count } violaciones
  }
 scorecard-rule = { $count ->
-    [one] { $rule } (una vez)
-   *[other] { $rule } ({ $count } veces)
+    [one] { $rule } (1 violación)
+   *[other] { $rule } ({ $count } violaciones)
  }
 scorecard-violated = { $count ->
     [one] «{ $rule }» se viola una vez
@@ -62,7 +62,7 @@ scorecard-conflicts = { $count ->
 scorecard-converged = Las réplicas coinciden { $time } tras el fin del fallo
 scorecard-p99 = La latencia p99 es de { $time }
 scorecard-stand-in = No tiene líder, así que el fallo afecta a un servidor
-scorecard-immune = Este fallo no le afecta
+scorecard-immune = Inmune a este fallo
 scorecard-slow-after = Una petición es lenta si tarda más de { $time }
 scorecard-leaderless = No hay líder durante { $time }
 scorecard-two-claims = Dos nodos se creen líderes durante { $time }
@@ -98,6 +98,7 @@ scorecard-is-scenario = esto es un escenario, pero un scorecard tiene "rows" y "
 scorecard-too-many-runs = esta tabla necesita { $size } ejecuciones (filas × columnas × semillas), y el límite es { $limit }
 scorecard-too-many-requests = esta tabla necesita unas { $size } peticiones en total, y el límite es { $limit }; usa ejecuciones más cortas, menos tráfico o menos semillas
 scorecard-too-long = esta tabla simula { $size } horas, contadas una vez por servidor, y el límite es { $limit }; usa ejecuciones más cortas, menos servidores o menos semillas
-scorecard-fails-anyway = Falla incluso sin esta columna
-scorecard-no-setting = Este sistema no admite el ajuste «{ $name }» de la columna.
+scorecard-fails-anyway = También falla sin fallos
+scorecard-no-setting = Esta columna necesita el ajuste «{ $name }», que este sistema no tiene o tiene de otra forma.
 scorecard-empty = El scorecard está vacío. Necesita "rows" y "columns".
+scorecard-no-action = Este sistema no tiene la acción de la columna, o el nodo que nombra.

@@ -142,6 +142,7 @@ fn replication_trades_latency_and_availability_for_durability() {
     table.says(&["Asynchronous", "Synchronous", "Raft"], "far away", "No effect");
     table.says(&["Fully", "Chain"], "far away", "slow");
     table.says(&["Raft"], "leader dies", "takes over");
+    table.says(&["Chain"], "leader dies", "No writes for 1");
     table.says(&["Chain", "Raft"], "cut off", "The others wait");
     table.says(&["Majority"], "cut off", "The others notice nothing");
     assert!(!table.cell("Majority", "leader dies").text.contains("Down"));
@@ -242,7 +243,7 @@ fn a_column_that_does_not_apply_says_why() {
     for (column, why) in [
         ("{faults: [{at: 4s, kind: crash, node: n7}]}", "n7"),
         ("{faults: [{at: 9s, kind: crash, node: leader}]}", "at 9 s, but the run ends at 8 s"),
-        ("{system: {params: {rising: true}}}", "does not take the column’s setting “rising”"),
+        ("{system: {params: {rising: true}}}", "needs the setting “Rising keys”"),
     ] {
         let cell = measure(&format!("{SMALL}  - {column}")).cells.remove(0).unwrap();
         assert_eq!((cell.text.as_str(), cell.link, cell.failed), ("Does not apply", None, None), "{column}");
@@ -333,7 +334,7 @@ fn a_row_that_fails_without_any_fault_does_not_seem_to_win() {
     );
     let cells = Vec::from_iter(table.cells.into_iter().flatten());
     assert_eq!([cells[0].tone, cells[1].tone], [Tone::Warning; 2]);
-    assert_eq!(cells[1].detail, "It fails even without this column");
+    assert_eq!(cells[1].detail, "It also fails when healthy");
 }
 
 #[test]

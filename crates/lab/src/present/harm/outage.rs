@@ -179,16 +179,10 @@ impl Outage {
         outages
     }
 
-    /// The first outage, unless a narrower one explains a third more of the trouble, or the writes or the reads are out
-    /// for half as long again.
+    /// The first outage, unless a narrower one explains a third more of the trouble.
     fn most_telling(outages: Vec<Self>) -> Option<Self> {
         let most = outages.iter().map(|outage| outage.troubled).max()?;
-        let first = outages.iter().position(|outage| 4 * outage.troubled >= 3 * most)?;
-        let is_longer = |it: &Self| {
-            it.scope.clients.is_empty() && 2 * it.period.length() >= 3 * outages[first].period.length()
-        };
-        let chosen = outages.iter().position(is_longer).filter(|_| first == 0).unwrap_or(first);
-        outages.into_iter().nth(chosen)
+        outages.into_iter().find(|outage| 4 * outage.troubled >= 3 * most)
     }
 
     fn new(scope: Scope, gap: Period, requests: &[Request], period: Period, slow_after: u64) -> Self {

@@ -107,7 +107,8 @@ impl Change {
 fn remove_outdated_texts(document: &mut Value, path: &[String]) {
     let [list, index, _, _, ..] = path else { return };
     let before = document.pointer(&format!("/{}", path.join("/")));
-    let is_word = before.and_then(Value::as_str).is_some_and(|text| text.starts_with(char::is_alphabetic));
+    let is_word = |text: &str| text.starts_with(char::is_alphabetic);
+    let is_word = before.is_some_and(|value| value.is_array() || value.as_str().is_some_and(is_word));
     let built_in = Vec::from_iter(built_in::IDS.iter().filter_map(|id| built_in::document(id)));
     let entries = || built_in.iter().filter_map(|it| it[list].as_array()).flatten();
     if let Some(Value::Object(fields)) = document.pointer_mut(&format!("/{list}/{index}")) {

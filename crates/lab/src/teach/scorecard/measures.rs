@@ -124,6 +124,8 @@ pub(super) struct Measures {
     pub p99: Option<u64>,
     /// The outage of the other clients, if the worst one spares them.
     pub others_outage: Option<u64>,
+    /// The time without a successful write, if that is much longer than an outage of all requests.
+    pub write_outage: Option<u64>,
     /// Whether the outage has lasted as long as the faults.
     pub outlasts_faults: bool,
     /// The leader at the end of the period, if it is not the one from before.
@@ -201,6 +203,7 @@ impl Measures {
             median: percentile(50),
             p99: percentile(99),
             others_outage: outage.and_then(|outage| others_outage(experience, outage, standard.slow_after)),
+            write_outage: outage.and_then(|outage| write_outage(experience, outage, period.from)),
             outlasts_faults: outage.is_some_and(|it| {
                 it.to_ns >= period.to && !it.is_ongoing && it.amount > (period.to - period.from) / 2
             }),
@@ -266,4 +269,10 @@ fn others_outage(experience: &Experience, outage: &Harm, slow_after: u64) -> Opt
     let gap = longest_gap(&requests, Period { from: outage.from_ns, to: outage.to_ns });
     let has_trouble = requests.iter().any(|request| request.is_troubled(slow_after));
     (!outage.clients.is_empty()).then_some(if has_trouble { gap } else { 0 })
+}
+
+fn write_outage(experience: &Experience, outage: &Harm, from: u64) -> Option<u64> {
+    let gap = longest_gap(experience.requests_since(from), Period { from, to: experience.now() });
+    let is_total = outage.operations == Operations::All && outage.clients.is_empty();
+    (is_total && 2 * gap >= 3 * outage.amount).then_some(gap)
 }

@@ -239,9 +239,12 @@ fn misfit(problems: &Problems, column: &Value, row: &Scenario) -> String {
         column["actions"].as_array().into_iter().flatten().any(|action| action["kind"] == ADD_NODE);
     let algorithm = catalog().algorithm(&row.system.pattern, &row.system.algorithm).filter(|_| adds_node);
     let describe = |problem: &Problem| match problem.path.rsplit_once('.') {
-        Some((parent, name)) if parent.starts_with("system.") => {
+        Some((parent, id)) if parent.starts_with("system.") => {
+            let mut params = catalog().patterns.iter().flat_map(|it| it.offered()).flat_map(|it| &it.params);
+            let name = params.find(|param| param.id == id).map_or(id, |param| &param.label);
             translate("scorecard-no-setting", &[("name", name.to_owned())])
         }
+        Some((parent, _)) if parent.starts_with("actions") => translate("scorecard-no-action", &[]),
         _ => describe_problem(&Problem { path: String::new(), accepted: String::new(), ..problem.clone() }),
     };
     let refusal = algorithm.and_then(|algorithm| check_membership_changes(algorithm).err());

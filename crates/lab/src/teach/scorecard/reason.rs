@@ -22,8 +22,8 @@ pub fn reason(figure: &str) -> Vec<String> {
     // An outage or a loss has a cause of its own. Anything milder follows from how the system always works.
     let is_mild = explanation.harm.as_ref().is_none_or(|harm| harm.kind < HarmKind::Outage);
     let general = (is_mild || explanation.is_rule_general).then(|| standing_rule(&scenario)).flatten();
-    let specific = Some(explanation.rule.clone())
-        .filter(|_| explanation.deciding_step.is_none() && !explanation.is_rule_general);
+    let has_other_rule = explanation.deciding_step.is_none() && !explanation.is_rule_general;
+    let specific = has_other_rule.then(|| explanation.rule.clone());
     [general, Some(main_steps(&explanation)), specific]
         .into_iter()
         .flatten()
@@ -54,7 +54,7 @@ fn main_steps(Explanation { steps, deciding_step, harm, .. }: &Explanation) -> S
     chosen.truncate(MAX_STEPS);
     small::sort(&mut chosen);
     let sentences = chosen.into_iter().flat_map(|index| {
-        [Some(&steps[index].text), Some(&steps[index].rule).filter(|_| *deciding_step == Some(index))]
+        [Some(&steps[index].text), (*deciding_step == Some(index)).then_some(&steps[index].rule)]
     });
     Vec::from_iter(sentences.flatten().map(String::as_str)).join(" ").trim_end().to_owned()
 }

@@ -139,13 +139,15 @@ impl Wording<'_> {
         let is_serious = worst.is_some_and(Harm::is_about_data) || self.run.is_healthy;
         let (first_harms, last_harms) = if is_serious { (harms, Vec::new()) } else { (Vec::new(), harms) };
         let figures = [
+            run.write_outage.map(|time| Phrase::time("no-writes", time)),
             run.others_outage.map(|time| {
                 if time > 0 { Phrase::time("others-wait", time) } else { Phrase::plain("others-unaffected") }
             }),
             worst
                 .filter(|harm| harm.is_ongoing && is(HarmKind::Outage))
                 .map(|_| Phrase::plain("never-recovers")),
-            (is(HarmKind::Outage) && run.outlasts_faults).then(|| Phrase::plain("until-healed")),
+            (is(HarmKind::Outage) && run.outlasts_faults && run.others_outage.is_none())
+                .then(|| Phrase::plain("until-healed")),
             run.new_leader
                 .as_ref()
                 .filter(|_| !self.run.is_healthy)

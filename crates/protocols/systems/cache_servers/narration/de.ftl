@@ -4,7 +4,7 @@ why-cache-servers-rule = Jeder Client bestimmt den Cache-Server eines Schlüssel
         [plain-ring] Ein Schlüssel geht zum nächsten Punkt auf dem Hash-Ring. Jeder Server hat nur einen, also sind die Anteile ungleich.
         [ring] Ein Schlüssel geht zum nächsten Punkt auf dem Hash-Ring. Jeder Server hat { $points }, also wandern nur kleine Bögen.
         [slots] Der Hash wählt einen von 1.024 Slots, und bei einem Serverwechsel wandern nur dessen Slots.
-        [ranges] Jeder Server hat einen Schlüsselbereich, also bleiben Nachbarn zusammen. Ein neuer Server teilt einen Bereich.
+        [ranges] Jeder Server hat einen Schlüsselbereich, also bleiben Nachbarn zusammen, und steigende Schlüssel treffen alle einen Server.
        *[other] Der Hash wählt den Server, und ein neuer Server übernimmt nur seinen Anteil der Schlüssel.
     }
 why-cache-servers-no-database = Clients erhalten keine Antwort von { $awaited }, daher können ihre Schreibvorgänge und Cache-Misses nicht enden.

@@ -4,7 +4,7 @@ why-cache-servers-rule = Each client finds a key's cache server, and queries the
         [plain-ring] A key goes to the next point on the hash ring. Each server has only one, so their shares are uneven.
         [ring] A key goes to the next point on the hash ring. Each server has { $points }, so a change moves only small arcs.
         [slots] A key's hash selects one of 1,024 slots, and a change of servers moves only their own slots.
-        [ranges] Each server has one range of keys, so neighboring keys stay together. A new server splits one range.
+        [ranges] Each server has one range of keys, so neighbors stay together, and keys that keep rising all go to one server.
        *[other] The key's hash selects the server, and a new server takes only its own share of the keys.
     }
 why-cache-servers-no-database = Clients get no answer from { $awaited }, so their writes and cache misses cannot finish.

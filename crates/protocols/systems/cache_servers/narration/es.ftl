@@ -4,7 +4,7 @@ why-cache-servers-rule = Cada cliente determina la caché de una clave, y consul
         [plain-ring] Una clave va al siguiente punto del anillo. Cada servidor tiene solo uno, así que el reparto es desigual.
         [ring] Una clave va al siguiente punto del anillo. Cada servidor tiene { $points }, así que solo se mueven arcos pequeños.
         [slots] El hash elige uno de 1024 slots, y un cambio de servidores solo mueve sus propios slots.
-        [ranges] Cada servidor tiene un rango de claves, así que las vecinas quedan juntas. Un servidor nuevo divide un rango.
+        [ranges] Cada servidor tiene un rango de claves, así que las vecinas quedan juntas, y las crecientes van todas a un servidor.
        *[other] El hash elige el servidor, y uno nuevo solo toma su parte de las claves.
     }
 why-cache-servers-no-database = Los clientes no reciben respuesta de { $awaited }, así que sus escrituras y sus fallos de caché no pueden terminar.
