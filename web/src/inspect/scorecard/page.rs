@@ -48,7 +48,7 @@ pub(super) enum Cause {
     Undone,
 }
 
-/// What is open below the table.
+/// The section that is open below the table.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Panel {
     Editor,

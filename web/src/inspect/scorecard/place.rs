@@ -17,7 +17,7 @@ thread_local! {
 
 #[derive(Default)]
 pub(super) struct Place {
-    /// What follows `#scorecard/` in the address.
+    /// The part of the address after `#scorecard/`.
     pub path: String,
     /// The id of the item in Your work, once there is one.
     item: Option<String>,
