@@ -442,7 +442,7 @@ pub struct View {
     /// The id of the gallery scenario that the texts come from, so that they can be shown in the reader's
     /// language.
     pub story: Option<String>,
-    /// Whether the workload's keys and values are displayed as words, such as `city = Lima` instead of `k0 = c1:1`.
+    /// Whether the workload's keys and values are displayed in a readable form, such as `city = #17` instead of `k0 = c1:9`.
     pub readable_names: bool,
 }
 

@@ -13,7 +13,7 @@ use netsplit_lab::present::report::full_report;
 use netsplit_lab::present::spacetime::space_time;
 use netsplit_lab::present::stage::stage_snapshot;
 use netsplit_lab::scenario::link::{Decoded, decode};
-use netsplit_lab::scenario::{Operation, Scenario, to_value};
+use netsplit_lab::scenario::{Fault, Operation, Scenario, Target, to_value};
 use netsplit_lab::teach::counterexample;
 use netsplit_lab::teach::explanation::{Question, explain};
 use netsplit_lab::{Experiment, link, workbench_scenario};
@@ -134,7 +134,7 @@ fn exports_stay_raw() {
     };
     let mut document = raft();
     document["operations"] =
-        json!([{"at": "1s", "client": "c1", "f": "write", "key": "k0", "value": "Lima"}]);
+        json!([{"at": "1s", "client": "c1", "f": "write", "key": "k0", "value": "Vienna"}]);
     assert_eq!(exports(&readable(document.clone())), exports(&document));
 }
 
@@ -184,21 +184,49 @@ fn the_lookup_says_which_name_is_hashed() {
     assert_eq!((&named.hash[1..], named.owner), (&raw.hash[..], raw.owner));
 }
 
-#[test]
-fn no_two_keys_or_values_share_a_name() {
-    let raft = registry::find("leader_election", "raft").expect("an algorithm");
-    let _names = Naming::readable(raft, &Capabilities::DEFAULT, 3, 3).enter();
-    let typed = ["Lima", "Lima2", "city", "city2", "x"].map(|name| names::pack(name).expect("a short name"));
-    let mut values = Vec::from(typed);
-    // Each step and client of the workload, a restarted client, a spike and the console. There is no fourth client.
-    for first in [1, 1 << 24 | 1, 1 << 30 | 1, 2 << 30 | 1] {
-        for (step, client) in (0..3).flat_map(|step| (1..=4).map(move |client| (step, client))) {
-            values.extend((first..first + 200).map(|operation| step << 44 | client << 32 | operation));
+/// Returns the numbers that the clients' labels give their writes, in the order in which the labels first have them.
+fn write_numbers(run: &mut Experiment, until: u64) -> Vec<u64> {
+    let mut numbers = Vec::new();
+    for time in (run.now()..until).step_by(5_000_000) {
+        advance(run, time);
+        for client in
+            stage_snapshot(run, &run.frame(), None, &[]).actors.iter().filter(|actor| actor.is_client)
+        {
+            let write = client.state.text.split_once(" = #").filter(|(verb, _)| verb.starts_with("wrote"));
+            let number = write.map(|(_, number)| number.parse().expect("a number"));
+            numbers.extend(number.filter(|number| !numbers.contains(number)));
         }
     }
-    let distinct: BTreeSet<String> = values.iter().copied().map(names::format_value).collect();
-    assert_eq!(distinct.len(), values.len());
-    assert_eq!([1 << 32 | 1, 2 << 32 | 1, typed[0]].map(names::format_value), ["Lima", "Oslo", "“Lima”"]);
+    numbers
+}
+
+#[test]
+fn values_count_the_writes_of_all_clients_even_after_an_edit() {
+    let document =
+        json!({"system": "single_leader", "duration": "8s", "workload": {"clients": 3, "think": "300ms"}});
+    let mut run = open(&readable(document));
+    let healthy = write_numbers(&mut run, 8 * SECOND);
+    assert!(healthy.len() > 10 && healthy.iter().max() == Some(&(healthy.len() as u64)), "{healthy:?}");
+
+    // While c1 is paused, the writes that it made in the discarded future leave no gaps.
+    run.seek(SECOND);
+    let pause = Fault { target: Target::Node("c1".to_owned()), ..Fault::new(Default::default(), "pause") };
+    run.edit().inject(pause).expect("a valid fault");
+    run.seek(0);
+    let edited = write_numbers(&mut run, 8 * SECOND);
+    assert!(
+        edited.len() < healthy.len() && edited.iter().max() == Some(&(edited.len() as u64)),
+        "{edited:?}"
+    );
+}
+
+#[test]
+fn typed_names_differ_from_generated_ones() {
+    let raft = registry::find("leader_election", "raft").expect("an algorithm");
+    let _names = Naming::readable(raft, &Capabilities::DEFAULT, 3, 3).enter();
+    let typed = ["Vienna", "#2", "city", "city2", "x"].map(|name| names::pack(name).expect("a short name"));
+    let manual = 1 << 32 | 2 << 30 | 1;
+    assert_eq!([manual, typed[0], typed[1]].map(names::format_value), ["Vienna", "“Vienna”", "“#2”"]);
     assert_eq!([0, 6, typed[2], typed[4]].map(names::format_key), ["city", "city2", "“city”", "x"]);
     assert!((0..1_000).all(|key| names::parse_key(&names::format_key(key)) == key));
     assert_eq!(["city0", "city1", "city02", "city."].map(names::key_named), [None; 4]);

@@ -10,6 +10,7 @@ mod readable;
 
 use netsplit_sim::draw;
 
+pub(crate) use readable::GROCERIES;
 pub use readable::{Naming, NamingScope};
 
 /// The bit that marks a packed name. Names lie above all other keys but below 2^53, so JavaScript represents
@@ -36,7 +37,7 @@ fn unpack(number: u64) -> Option<String> {
 
 /// Returns whether the active [`Naming`] has words for the workload's keys and values.
 pub fn is_readable() -> bool {
-    Naming::active().is_readable()
+    Naming::with_active(Naming::is_readable)
 }
 
 /// Returns whether [`format_key`] gives a word for this key, which the user or the active [`Naming`] has chosen.
@@ -46,7 +47,7 @@ pub fn has_name(key: u64) -> bool {
 
 /// Returns the key that the active [`Naming`] displays as `name`.
 pub fn key_named(name: &str) -> Option<u64> {
-    Naming::active().key_named(name)
+    Naming::with_active(|naming| naming.key_named(name))
 }
 
 /// Parses a key that the user has typed. This accepts the names of the active [`Naming`] as well as [raw](parse_raw_key) keys.
@@ -65,7 +66,7 @@ pub fn parse_raw_key(text: &str) -> u64 {
 pub fn format_key(key: u64) -> String {
     match unpack(key) {
         Some(name) if key_named(&name).is_some() => quote(&name),
-        _ => Naming::active().key_name(key).unwrap_or_else(|| raw_key(key)),
+        _ => Naming::with_active(|naming| naming.key_name(key)).unwrap_or_else(|| raw_key(key)),
     }
 }
 
@@ -76,16 +77,34 @@ pub fn raw_key(key: u64) -> String {
 
 /// Formats a value for display, in the active [`Naming`]. Nothing in a run may depend on the result.
 pub fn format_value(value: u64) -> String {
-    format_value_in(Naming::active(), value)
+    Naming::with_active(|naming| format_value_in(naming, value))
+}
+
+/// Tells the active [`Naming`] that a client begins to write a generated value.
+pub(crate) fn count_write(value: u64) {
+    Naming::with_active(|naming| naming.count_write(value));
 }
 
 /// Formats a value regardless of the active [`Naming`]. A name or a number from the user appears as typed. A value generated
 /// by the workload appears as "c2:17" for operation 17 of client c2, or as "c2:17.3" for the third step of that transaction.
 pub fn raw_value(value: u64) -> String {
-    format_value_in(Naming::RAW, value)
+    format_value_in(&Naming::RAW, value)
 }
 
-fn format_value_in(naming: Naming, value: u64) -> String {
+/// The parts of a generated value. Clients and operations count from 1, and the steps of a transaction from 0.
+struct GeneratedValue {
+    client: u64,
+    operation: u64,
+    step: u64,
+}
+
+impl GeneratedValue {
+    fn of(value: u64) -> Self {
+        Self { operation: value & 0xffff_ffff, client: value >> 32 & 0xfff, step: value >> 44 }
+    }
+}
+
+fn format_value_in(naming: &Naming, value: u64) -> String {
     if let Some(name) = unpack(value) {
         return if naming.resembles_value(&name) { quote(&name) } else { name };
     }
@@ -93,15 +112,10 @@ fn format_value_in(naming: Naming, value: u64) -> String {
         0 => value.to_string(),
         // A negative number in two's complement.
         0xffff_ffff => (value as i64).to_string(),
-        // A generated value. From the low end: 32 bits of operation, 12 bits of client, then the step.
-        high_bits => {
-            let (operation, client, step) = (value & 0xffff_ffff, high_bits & 0xfff, high_bits >> 12);
-            let name = operation.checked_sub(1).and_then(|number| naming.value_name(client, number, step));
-            name.unwrap_or_else(|| match step {
-                0 => format!("c{client}:{operation}"),
-                step => format!("c{client}:{operation}.{}", step + 1),
-            })
-        }
+        _ => naming.value_name(value).unwrap_or_else(|| match GeneratedValue::of(value) {
+            GeneratedValue { client, operation, step: 0 } => format!("c{client}:{operation}"),
+            GeneratedValue { client, operation, step } => format!("c{client}:{operation}.{}", step + 1),
+        }),
     }
 }
 

@@ -192,6 +192,7 @@ scene-dynamo-with-dots = in Klammern: ein Dotted Version Vector, der die Schreib
 scene-dynamo-with-clocks = in Klammern: eine Vektoruhr, die die Schreibvorgänge je Koordinator zählt
     .spoken = jede hat eine Vektoruhr, die die von jedem Knoten koordinierten Writes zählt
 scene-dynamo-with-timestamps = der höchste Zeitstempel gewinnt
+scene-dynamo-with-items = jedes Kästchen ist eine Version des Warenkorbs mit ihren Artikeln
 scene-dynamo-quorum = Quorum
 scene-dynamo-read-quorum = Lesequorum
 scene-dynamo-write-quorum = Schreibquorum

@@ -180,6 +180,7 @@ scene-dynamo-with-dots = in brackets: a dotted version vector, which counts the 
 scene-dynamo-with-clocks = in brackets: a vector clock, which counts the writes that each node coordinated
     .spoken = each has a vector clock, which counts the writes that each node coordinated
 scene-dynamo-with-timestamps = the highest timestamp wins
+scene-dynamo-with-items = each box is one version of the cart, with its items
 scene-dynamo-quorum = Quorum
 scene-dynamo-read-quorum = Read quorum
 scene-dynamo-write-quorum = Write quorum

@@ -196,6 +196,7 @@ scene-dynamo-with-dots = entre corchetes: un dotted version vector, que cuenta l
 scene-dynamo-with-clocks = entre corchetes: un reloj vectorial, que cuenta las escrituras de cada coordinador
     .spoken = cada una tiene un reloj vectorial, que cuenta las escrituras que coordinó cada nodo
 scene-dynamo-with-timestamps = gana el timestamp más alto
+scene-dynamo-with-items = cada casilla es una versión del carrito, con sus artículos
 scene-dynamo-quorum = Quórum
 scene-dynamo-read-quorum = Quórum R
 scene-dynamo-write-quorum = Quórum W

@@ -125,7 +125,9 @@ impl Experiment {
             // Stop just before the next entry, so that the next pass can schedule it.
             let target = next_entry.map_or(until, |time| time - 1).min(limits.until);
             let (before, work_before) = (self.cursor(), work_done());
+            let counting = is_recording.then(|| self.recorder.naming.enter_counting());
             let stop = self.simulation.run(target, remaining.min(limits.max_events).min(max_batch));
+            drop(counting);
             remaining -= (self.events() - before.events).min(remaining);
             if runs_singly && self.now() > before.now {
                 self.time_travel.instant_start = Some(Position { events: before.events, now: self.now() });

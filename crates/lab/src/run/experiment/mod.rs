@@ -88,8 +88,6 @@ pub struct Experiment {
     pub(crate) definition: Definition,
     /// The capabilities of the main instance's system.
     pub(crate) capabilities: &'static Capabilities,
-    /// How keys and values are displayed; see [`Self::use_names`].
-    naming: Naming,
     /// The systems in the run. The main one is at index [`MAIN_INSTANCE`], and the nested ones follow it.
     pub(super) instances: Vec<Instance>,
     /// The names of the nodes of all instances.
@@ -172,19 +170,12 @@ impl Experiment {
         let time_travel =
             TimeTravel::new(simulation.as_ref(), recorder.checkpoint(instances[MAIN_INSTANCE].history()));
         let (capabilities, workload) = (capabilities_of(&scenario), &scenario.workload);
-        let naming = if scenario.view.readable_names {
-            Naming::readable(
-                instances[MAIN_INSTANCE].algorithm(),
-                capabilities,
-                workload.keys,
-                workload.clients,
-            )
-        } else {
-            Naming::RAW
-        };
+        if scenario.view.readable_names {
+            let algorithm = instances[MAIN_INSTANCE].algorithm();
+            recorder.naming = Naming::readable(algorithm, capabilities, workload.keys, workload.clients);
+        }
         Self {
             capabilities,
-            naming,
             scenario,
             options,
             is_part: false,
@@ -214,7 +205,6 @@ impl Experiment {
             instances: self.instances.clone(),
             definition: self.definition,
             capabilities: self.capabilities,
-            naming: self.naming,
             groups: self.groups.clone(),
             timeline: self.timeline.clone(),
             recorder: self.recorder.clone(),
@@ -363,7 +353,7 @@ impl Experiment {
     /// Makes keys and values appear as the scenario's view asks, until the result is dropped. Every way from a frontend to a
     /// text passes through a call of this. That includes simulating, during which nodes write their notes.
     pub(crate) fn use_names(&self) -> NamingScope {
-        self.naming.enter()
+        self.recorder.naming.enter()
     }
 
     /// The name of the node with this index, or `#` and the index if there is no such node.

@@ -12,6 +12,7 @@ use std::ops::Range;
 use netsplit_checker::{Call, History};
 use netsplit_protocols::operations::Object;
 use netsplit_protocols::parts::client::is_manual;
+use netsplit_protocols::parts::names::Naming;
 use netsplit_protocols::registry::Algorithm;
 use netsplit_scenario::Workload;
 use netsplit_sim::Simulation;
@@ -72,6 +73,7 @@ pub(crate) struct Checkpoint {
     band_changes_len: usize,
     lifecycle_len: usize,
     violations_len: usize,
+    numbered_writes: usize,
 }
 
 /// Everything recorded about a run up to its frontier, except the history, which belongs to the instance.
@@ -80,6 +82,8 @@ pub(crate) struct Recorder {
     /// Whether requests without data go into the history. They are numerous, and no check needs them.
     pub records_work_requests: bool,
     pub keeps_event_log: bool,
+    /// How keys and values are displayed, which depends on the order of the writes.
+    pub naming: Naming,
     state: MutableState,
     /// The objects that the algorithm offers to clients.
     objects: &'static [Object],
@@ -197,6 +201,7 @@ impl Recorder {
         Self {
             records_work_requests: false,
             keeps_event_log: true,
+            naming: Naming::RAW,
             state: MutableState {
                 open: Map::new(),
                 processes: Processes::default(),
@@ -503,6 +508,7 @@ impl Recorder {
             band_changes_len: self.band_changes.len(),
             lifecycle_len: self.lifecycle.len(),
             violations_len: self.invariant_violations.len(),
+            numbered_writes: self.naming.write_count(),
         }
     }
 
@@ -522,6 +528,7 @@ impl Recorder {
         self.state = checkpoint.state.clone();
         self.process_owners.truncate(checkpoint.state.processes.count as usize);
 
+        self.naming.keep_writes(checkpoint.numbered_writes);
         self.requests.truncate(checkpoint.ended_requests);
         self.no_op_entries.truncate(checkpoint.no_op_entries_len);
         self.first_blocked_times.truncate(checkpoint.first_blocked_times_len);

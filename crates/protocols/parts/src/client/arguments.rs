@@ -22,8 +22,6 @@ const STEP_SHIFT: u32 = 44;
 /// A read returns a whole log, set, list or text, so these must not grow forever. The workload moves on to
 /// fresh keys after about this many operations per key.
 const OPERATIONS_PER_KEY: u64 = 200;
-/// The elements of replicated sets.
-const GROCERIES: [&str; 8] = ["milk", "eggs", "rice", "tea", "salt", "figs", "oats", "beans"];
 /// The characters that are inserted into texts.
 const LETTERS: &[u8] = b"abcdefghijklmnopqrstuvwxyz";
 /// Texts are edited within this many characters of their start.
@@ -150,7 +148,11 @@ impl ClientConfig {
         ctx: &ClientCtx<'_>,
     ) -> Vec<Step> {
         // The step's index goes in the bits above the client's, which makes each appended element unique.
-        let element = |index: u64| unique_value(client_index, number) | index << STEP_SHIFT;
+        let element = |index: u64| {
+            let value = unique_value(client_index, number) | index << STEP_SHIFT;
+            names::count_write(value);
+            value
+        };
         if let Some(encoded) = manual_steps {
             let resolve = |(step, index): (Step, u64)| match step.append {
                 UNIQUE_ELEMENT => Step { append: element(index), ..step },
@@ -179,7 +181,7 @@ fn fill_replicated_arguments(data_type: ReplicatedType, operation: &mut Operatio
         (_, Function::Read | Function::Poll) => {}
         (ReplicatedType::Counter, _) => operation.value = 1,
         (ReplicatedType::Set, _) => {
-            operation.value = names::pack(GROCERIES[random_index(GROCERIES.len())]).unwrap_or(1)
+            operation.value = names::pack(names::GROCERIES[random_index(names::GROCERIES.len())]).unwrap_or(1)
         }
         (ReplicatedType::Text, Function::Insert) => {
             let letter = char::from(LETTERS[random_index(LETTERS.len())]).to_string();

@@ -13,7 +13,7 @@ client-session = gesehene Version
 
 scene-client-idle = untätig
 scene-client-read = las { $key } = { $value }
-scene-client-read-nothing = { $key } nicht gefunden
+scene-client-read-nothing = las { $key }: leer
 scene-client-wrote = schrieb { $key } = { $value }
 scene-client-mismatch = CAS abgelehnt
 scene-client-deleted = löschte { $key }

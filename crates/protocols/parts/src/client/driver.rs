@@ -335,6 +335,9 @@ impl Client {
         let number = generator::operation_number(source, ctx.incarnation(), self.issued[source as usize]);
         self.issued[source as usize] += 1;
         let operation = self.build_operation(number, manual.as_ref(), ctx);
+        if operation.value == generator::unique_value(self.index, number) {
+            crate::names::count_write(operation.value);
+        }
         ctx.invoke(operation, intended_start);
 
         // The cap is at least `earned`, so that one operation's tokens always fit.

@@ -13,7 +13,7 @@ client-session = version seen
 
 scene-client-idle = idle
 scene-client-read = read { $key } = { $value }
-scene-client-read-nothing = { $key } not found
+scene-client-read-nothing = read { $key }: empty
 scene-client-wrote = wrote { $key } = { $value }
 scene-client-mismatch = CAS did not match
 scene-client-deleted = deleted { $key }

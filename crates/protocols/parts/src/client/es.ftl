@@ -13,7 +13,7 @@ client-session = versión vista
 
 scene-client-idle = inactivo
 scene-client-read = leyó { $key } = { $value }
-scene-client-read-nothing = { $key } no existe
+scene-client-read-nothing = leyó { $key }: vacío
 scene-client-wrote = escribió { $key } = { $value }
 scene-client-mismatch = CAS rechazado
 scene-client-deleted = borró { $key }

@@ -15,9 +15,10 @@ const STAND_IN_ROWS: usize = 1;
 
 pub(super) fn add_board(scene: &mut Scene, cart: &Cart<'_>) {
     let subtitle = match cart.config.versioning {
+        Versioning::Timestamps => text!("scene-dynamo-with-timestamps"),
+        _ if !cart.context.is_story => text!("scene-dynamo-with-items"),
         Versioning::DottedVersionVectors => text!("scene-dynamo-with-dots"),
         Versioning::VectorClocks => text!("scene-dynamo-with-clocks"),
-        Versioning::Timestamps => text!("scene-dynamo-with-timestamps"),
     };
     let columns = vec![Column::new(Header::new(text!("scene-dynamo-stored")))];
     let mut table = Table::new(text!("scene-dynamo-versions-of", key = format_key(cart.key)), columns);
@@ -145,6 +146,8 @@ fn merkle_root(cart: &Cart<'_>, server: &Server) -> Option<Chip> {
 fn chip(cart: &Cart<'_>, version: &Version) -> Chip {
     let detail = match cart.config.versioning {
         Versioning::Timestamps => text!("scene-dynamo-timestamp", time = duration(version.dot.time)),
+        // Only the stories explain the clocks. The inspector has them too.
+        _ if !cart.context.is_story => String::new(),
         Versioning::DottedVersionVectors | Versioning::VectorClocks => format!("[{}]", format_clock(version)),
     };
     Chip::new(describe_stored(&version.items))
