@@ -45,7 +45,7 @@ const scenario = isHome ? excerpts?.home : /[?#&]scenario=([\w-]+)/.exec(locatio
 const likelyParts = ['app', scenario, rows.find((row) => row.includes(scenario, 1))?.[0].replace('_stories', ''), isHome ? 'figure' : 'viewer'].filter(Boolean);
 
 // What only the pages of their own need: the small pictures of the gallery, and the glossary.
-const cards = new URL('./cards.svg?v=__VERSION__', import.meta.url);
+const cards = new URL(`./cards.${lang}.svg?v=__VERSION__`, import.meta.url);
 const glossary = new URL(`./glossary.${lang}.json?v=__VERSION__`, import.meta.url);
 // The manual's search index, and the course page's material by topic.
 const manual = new URL('./manual-index.json?v=__VERSION__', import.meta.url);

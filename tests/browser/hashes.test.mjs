@@ -88,5 +88,5 @@ test('the page itself reaches the hash of the command line', async () => {
 slowTest('the build draws the same thumbnails as the command line', async () => {
   const lines = (svg) => svg.split('\n').sort();
   const { stdout } = await run(CLI, ['cards'], { maxBuffer: 1 << 28 });
-  assert.deepEqual(lines(readFileSync(`${DIST}/cards.svg`, 'utf8')), lines(stdout));
+  assert.deepEqual(lines(readFileSync(`${DIST}/cards.en.svg`, 'utf8')), lines(stdout));
 });

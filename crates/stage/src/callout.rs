@@ -10,7 +10,7 @@ const PADDING: f64 = 10.0;
 const POINTER_LENGTH: f64 = 7.0;
 /// The spacing of the positions that are tried.
 const SEARCH_STEP: Point = point(12.0, 3.0);
-/// The cost of wrapping the text, and of crossing text, data or an important line, as a distance.
+/// The cost of wrapping the text, and of crossing text, data, a frame or an important line, as a distance.
 const WRAP_COST: f64 = 30.0;
 const CROSSING_COST: f64 = 25.0;
 
@@ -50,7 +50,9 @@ pub(crate) fn draw(painter: &mut Painter<'_>, picture: &Picture, max_cost: f64) 
         painter.draw(Figure::Paths(visible_parts(picture, base, tip)), None, Some(Color::INK.stroke(1.3)));
         painter.circle(tip, 2.6, Some(Color::INK.into()), None);
     }
-    painter.arrowhead(base, base.step(direction, POINTER_LENGTH, 0.0), POINTER_LENGTH + 5.0, Color::INK);
+    if !target.encloses(area) {
+        painter.arrowhead(base, base.step(direction, POINTER_LENGTH, 0.0), POINTER_LENGTH + 5.0, Color::INK);
+    }
     painter.fill(area, 6.0, Color::INK);
     for (index, line) in lines.iter().enumerate() {
         let at = point(area.center().x, area.y + 4.5 + (index as f64 + 0.5) * line_height);
@@ -81,6 +83,11 @@ fn pointer(area: Rect, target: Rect) -> (Point, Point) {
     (edge.nearest(tip), tip)
 }
 
+/// Returns whether an area overlaps a frame without being at least `margin` inside it.
+fn straddles(area: Rect, frame: Rect, margin: f64) -> bool {
+    area.overlaps(frame) && !frame.encloses(area.grow(margin))
+}
+
 fn closest_free_area(
     painter: &Painter<'_>,
     picture: &Picture,
@@ -89,25 +96,35 @@ fn closest_free_area(
     height: f64,
 ) -> Option<(f64, Rect)> {
     let room = picture.bounds.trim(2.0, 1.0, width + 2.0, height + 1.0);
+    // The boxes, trays and other elements that are large enough to hold the callout.
+    let frames = painter.anchors.iter().map(|(_, area)| *area).chain(picture.board_area);
+    let frames = Vec::from_iter(frames.filter(|frame| frame.height > height * 2.0));
     let mut best: Option<(f64, Rect)> = None;
     for row in 0..=(room.height / SEARCH_STEP.y) as u32 {
         let y = room.y + f64::from(row) * SEARCH_STEP.y;
         let strip = rect(0.0, y - 2.0, picture.bounds.right(), height + 4.0);
-        let mut obstacles: Vec<Rect> =
+        let obstacles: Vec<Rect> =
             painter.taken.iter().copied().filter(|area| area.overlaps(strip)).collect();
-        obstacles.push(target.grow(POINTER_LENGTH - 2.0));
         for column in 0..=(room.width / SEARCH_STEP.x) as u32 {
             let area = rect(room.x + f64::from(column) * SEARCH_STEP.x, y, width, height);
             let (base, tip) = pointer(area, target);
             let mut cost = base.distance(tip) + area.center().distance(target.center()) * 0.08;
             let is_better = |cost: f64| best.is_none_or(|(best_cost, _)| cost < best_cost);
-            if !is_better(cost) || obstacles.iter().any(|obstacle| obstacle.overlaps(area.grow(2.0))) {
+            let hides_target = straddles(area, target.grow(POINTER_LENGTH - 2.0), POINTER_LENGTH + 2.0);
+            let covers_cut = || picture.cuts.iter().any(|[from, to]| area.is_crossed_by(*from, *to));
+            if !is_better(cost)
+                || hides_target
+                || covers_cut()
+                || obstacles.iter().any(|obstacle| obstacle.overlaps(area.grow(2.0)))
+            {
                 continue;
             }
             let crosses = |taken: &&Rect| !taken.overlaps(target) && taken.is_crossed_by(base, tip);
             cost += painter.taken.iter().filter(crosses).count() as f64 * CROSSING_COST;
             let covers = |[from, to]: &&[Point; 2]| area.is_crossed_by(*from, *to);
             cost += painter.key_lines.iter().filter(covers).take(2).count() as f64 * CROSSING_COST;
+            cost += frames.iter().filter(|frame| straddles(area, **frame, 0.0)).take(2).count() as f64
+                * CROSSING_COST;
             if is_better(cost) {
                 best = Some((cost, area));
             }

@@ -48,8 +48,6 @@ pub(crate) fn compose(snapshot: &Snapshot, options: &Options, bounds: Rect) -> P
     let area = bounds.inset(margin, 2.0);
     let one_part = if options.follows_subjects { part_with_subjects(snapshot, options, area) } else { None };
     let options = one_part.as_ref().unwrap_or(options);
-    let moved = with_sides_apart(snapshot, options, area);
-    let snapshot = moved.as_ref().unwrap_or(snapshot);
     let max_callout_distance = (bounds.width * CALLOUT_REACH).max(80.0);
     let picture =
         draw(snapshot, options, bounds, choose_split(snapshot, options, area), max_callout_distance);
@@ -64,16 +62,6 @@ pub(crate) fn compose(snapshot: &Snapshot, options: &Options, bounds: Rect) -> P
         board.y += CALLOUT_STRIP;
     }
     draw(snapshot, options, bounds, split, f64::MAX)
-}
-
-/// Returns a copy in which the sides of a partition stand apart, if the map needs that.
-fn with_sides_apart(snapshot: &Snapshot, options: &Options, area: Rect) -> Option<Snapshot> {
-    if snapshot.partitions.is_empty() || options.blank_map || is_board_only(snapshot, options) {
-        return None;
-    }
-    // The previous areas may be those of a map whose nodes had already moved.
-    let options = Options { previous_areas: None, ..options.clone() };
-    map::sides::moved_apart(snapshot, &options, choose_split(snapshot, &options, area).map)
 }
 
 /// Returns options that hide the map or the board, if the other holds the subjects and the two do not fit together.
@@ -112,6 +100,7 @@ fn draw(
     max_callout_distance: f64,
 ) -> Picture {
     let mut picture = Picture { bounds, map_area: split.map, board_area: split.board, ..Picture::default() };
+    picture.quiet_nodes = [&snapshot.scene.control[..], &snapshot.scene.quiet_nodes].concat();
     let mut painter = Painter::new(snapshot, &options.spotlight);
     painter.taken.extend(options.panel);
     painter.is_editable = options.is_editable;

@@ -14,7 +14,7 @@
 //! | [`chart`] | Lays out line charts |
 //! | [`drawing`] | Builds shapes for pictures that are laid out elsewhere |
 //! | [`miniature`] | Crops a picture to a thumbnail |
-//! | [`traffic`] | Draws the moving messages of a figure |
+//! | [`traffic`] | Chooses few enough messages to follow, and draws those of a figure |
 //! | `painter` | Collects shapes, and remembers which areas are taken |
 //!
 //! A small screen gets a simpler drawing, not a scaled one: text is never smaller than 11 px. Text that does

@@ -31,6 +31,8 @@ pub(crate) struct Painter<'a> {
     pub key_lines: Vec<[Point; 2]>,
     /// The map's lines between nodes. Optional text avoids them.
     pub segments: Vec<Segment>,
+    /// The straight pieces of the partitions' lines, which it avoids too.
+    pub cuts: Vec<[Point; 2]>,
     /// The places that are kept free for states and crowns, each with the node whose own lines may cross it.
     pub reserved: Vec<(Rect, Option<u32>)>,
     pub crowns: Vec<Rect>,
@@ -84,6 +86,7 @@ impl<'a> Painter<'a> {
             hatched: Vec::new(),
             key_lines: Vec::new(),
             segments: Vec::new(),
+            cuts: Vec::new(),
             reserved: Vec::new(),
             crowns: Vec::new(),
             anchors: Vec::new(),
@@ -146,14 +149,20 @@ impl<'a> Painter<'a> {
         }
     }
 
+    /// Returns the bounds of the texts that have been drawn.
+    pub(crate) fn text_areas(&self) -> impl Iterator<Item = Rect> {
+        self.shapes.iter().filter_map(Shape::text_area)
+    }
+
     pub(crate) fn is_free(&self, area: Rect) -> bool {
         !self.taken.iter().any(|taken| taken.overlaps(area))
     }
 
-    /// Returns whether a line between nodes passes through an area, or almost does.
+    /// Returns whether a line between nodes or of a partition passes through an area, or almost does.
     fn is_crossed(&self, area: Rect) -> bool {
         let area = area.grow(1.5);
         self.segments.iter().any(|segment| area.is_crossed_by(segment.from, segment.to))
+            || self.cuts.iter().any(|[from, to]| area.grow(3.0).is_crossed_by(*from, *to))
     }
 
     pub(crate) fn draw(&mut self, figure: Figure, fill: Option<Paint>, stroke: Option<Stroke>) {

@@ -4,6 +4,7 @@ use netsplit_sim::scene::Board;
 use netsplit_sim::scene::space_time::Button;
 
 use crate::geometry::{Point, Rect, rect};
+use crate::map::nodes::MIN_NAMED_SIZE;
 use crate::route::{Obstacle, Route};
 use crate::shape::{Figure, Shape};
 use crate::snapshot::{Actor, Snapshot};
@@ -86,6 +87,10 @@ impl NodePlace {
 
     /// Returns the part of the cell that the node takes with a state of the usual length.
     pub(crate) fn footprint(&self) -> Rect {
+        // A node this small has its name beside it.
+        if self.body.width <= MIN_NAMED_SIZE {
+            return self.cell;
+        }
         let reach = self.body.width * if self.has_state_beside() { 2.4 } else { 0.95 };
         let (x, cell) = (self.body.center().x, self.cell);
         cell.trim((x - reach - cell.x).max(0.0), 0.0, (cell.right() - x - reach).max(0.0), 0.0)
@@ -165,8 +170,12 @@ pub struct Picture {
     pub(crate) obstacles: Vec<Obstacle>,
     /// The partitions that are drawn as one straight line, by fault index.
     pub partition_lines: Vec<(usize, [Point; 2])>,
+    /// The straight pieces of all partitions' lines, at which messages stop.
+    pub cuts: Vec<[Point; 2]>,
     /// The nodes that share a card, each with the node that has the card's place.
     pub(crate) stand_ins: Vec<(u32, u32)>,
+    /// The nodes that talk to everyone, such as the control plane. Their messages appear only on lines.
+    pub(crate) quiet_nodes: Vec<u32>,
     /// The elements that a spotlight can name, with their bounds.
     pub anchors: Vec<(String, Rect)>,
     /// The elements of the board that the user can select or press.

@@ -7,14 +7,13 @@ use crate::legend::{LegendItem, SWATCH_SIZE, legend};
 use crate::metrics::{bold, regular};
 use crate::painter::{Align, Painter, tone_color};
 use crate::picture::{Options, Picture};
-use crate::shape::{Color, Figure, Shape};
+use crate::shape::{Color, Shape};
 use crate::snapshot::{InFlight, Snapshot};
+use crate::traffic::Traffic;
 
 const MARGIN: f64 = 14.0;
 const COUNTER_HEIGHT: f64 = 46.0;
 const LEGEND_ROW_HEIGHT: f64 = 24.0;
-/// The distance between a link and the messages on it, which keeps the two directions apart.
-const LANE_OFFSET: f64 = 6.0;
 
 /// A picture with a header above it and a legend below it.
 #[derive(Clone, Debug)]
@@ -25,21 +24,9 @@ pub struct Poster {
     pub layers: Vec<(Point, Vec<Shape>)>,
 }
 
-/// Draws the messages in flight on a picture, except those that would cover text.
+/// Draws some of the messages in flight on a still picture.
 pub fn message_shapes(snapshot: &Snapshot, picture: &Picture, messages: &[InFlight]) -> Vec<Shape> {
-    let spotlight = Default::default();
-    let mut painter = Painter::new(snapshot, &spotlight);
-    for message in messages {
-        if let Some(route) = picture.route(message.ends.0, message.ends.1) {
-            let at =
-                route.point_at(message.progress).step(route.direction_at(message.progress), 0.0, LANE_OFFSET);
-            let covers_text = |shape: &Shape| matches!(shape.figure, Figure::Text(bounds, ..) if bounds.grow(5.0).contains(at));
-            if !picture.map.iter().any(covers_text) {
-                painter.message(at, &message.kind);
-            }
-        }
-    }
-    painter.shapes
+    Traffic::default().shapes(snapshot, picture, messages, None)
 }
 
 /// Returns the [`legend`], followed by as many kinds of these messages as it has room for.
@@ -118,6 +105,13 @@ fn draw_counters(painter: &mut Painter<'_>, area: Rect) {
         let color = tone_color(counter.tone, Color::INK);
         let value = painter.text(at.offset(0.0, 23.0), Align::Left, bold(21.0), color, &value);
         let unit_at = point(value.right() + 4.0, at.y + 26.0);
-        painter.text(unit_at, Align::Left, regular(11.5), Color::MUTED, &unit);
+        painter.fitted(
+            unit_at,
+            Align::Left,
+            at.x + width - unit_at.x - 4.0,
+            regular(11.5),
+            Color::MUTED,
+            &unit,
+        );
     }
 }

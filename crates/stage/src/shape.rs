@@ -185,4 +185,9 @@ impl Shape {
     pub(crate) fn new(figure: Figure, fill: Option<Paint>, stroke: Option<Stroke>) -> Self {
         Self { figure, fill, stroke, font_family: None, is_dimmed: false }
     }
+
+    /// Returns the bounds of a text.
+    pub(crate) fn text_area(&self) -> Option<Rect> {
+        if let Figure::Text(bounds, ..) = self.figure { Some(bounds) } else { None }
+    }
 }

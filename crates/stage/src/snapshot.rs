@@ -291,14 +291,20 @@ impl Partition {
     }
 }
 
-/// A message in a still picture.
+/// A message in a figure or a still picture.
 #[derive(Clone, Debug)]
 pub struct InFlight {
     /// The sender and the receiver.
     pub ends: (u32, u32),
+    /// The time at which it was first sent (ns).
+    pub sent: u64,
     /// How far it has traveled, from 0 to 1.
     pub progress: f64,
     pub kind: MessageKind,
     /// The translated name of its kind.
     pub name: String,
+    /// The value that it carries, such as "x = 4", or empty.
+    pub value: String,
+    /// Whether it has stopped without arriving.
+    pub is_lost: bool,
 }

@@ -1,7 +1,10 @@
-//! Draws the messages of a figure, frame by frame.
+//! Draws the messages of a figure or a still picture.
+
+mod selection;
 
 use netsplit_sim::small::Map;
 
+pub use self::selection::{Candidate, Choice, Selection};
 use crate::geometry::{Rect, point};
 use crate::metrics::bold;
 use crate::painter::{Align, Painter};
@@ -13,31 +16,30 @@ use crate::snapshot::{InFlight, Snapshot};
 /// The distance between a link and the messages on it, which keeps the two directions apart.
 const LANE_OFFSET: f64 = 5.0;
 const LABEL_HEIGHT: f64 = 18.0;
-
-/// A message in a figure.
-#[derive(Clone, Debug)]
-pub struct Parcel {
-    pub message: InFlight,
-    /// The value that it carries, such as "x = 4", or empty.
-    pub value: String,
-    /// Whether it has stopped without arriving.
-    pub is_lost: bool,
-}
+const GLYPH_SIZE: f64 = 11.0;
 
 /// The routes in one picture. Finding a route takes too long to repeat for every frame.
 #[derive(Default)]
 pub struct Traffic {
     routes: Map<(u32, u32), Option<Route>>,
+    selection: Selection,
 }
 
 impl Traffic {
-    /// Draws `parcels` for `picture`, which must have the same routes in every call.
-    pub fn shapes(&mut self, snapshot: &Snapshot, picture: &Picture, parcels: &[Parcel]) -> Vec<Shape> {
+    /// Draws some of the `messages` for `picture`, which must have the same routes in every call. `time` is that of the
+    /// frame (ns), unless the picture is still.
+    pub fn shapes(
+        &mut self,
+        snapshot: &Snapshot,
+        picture: &Picture,
+        messages: &[InFlight],
+        time: Option<u64>,
+    ) -> Vec<Shape> {
         let spotlight = Default::default();
         let mut painter = Painter::new(snapshot, &spotlight);
-        let mut pills: Vec<Rect> = Vec::new();
-        for Parcel { message, value, is_lost } in parcels {
-            let (from, to) = message.ends;
+        let candidate = |it: &InFlight| Candidate { ends: it.ends, sent: it.sent, is_stopped: it.is_lost };
+        for choice in self.selection.choose(picture, &Vec::from_iter(messages.iter().map(candidate)), time) {
+            let message @ &InFlight { ends: (from, to), ref value, is_lost, .. } = &messages[choice.index];
             let Some(route) = self.routes.get_or_insert_with((from, to), || picture.route(from, to)) else {
                 continue;
             };
@@ -51,20 +53,22 @@ impl Traffic {
             let (on_line, direction) = (route.point_at(progress), route.direction_at(progress));
             let x = on_line.x.min(picture.bounds.right() - width / 2.0).max(width / 2.0);
             let pill = Rect::around(point(x, on_line.y.max(LABEL_HEIGHT / 2.0)), width, LABEL_HEIGHT);
-            if *is_lost {
-                for dx in [-5.0, 5.0] {
-                    painter.line(
-                        vec![on_line.offset(-dx, -5.0), on_line.offset(dx, 5.0)],
-                        Color::BAD.stroke(2.0),
-                    );
-                }
-            } else if value.is_empty() {
-                painter.message(on_line.step(direction, 0.0, LANE_OFFSET), &message.kind);
-            } else if pills.iter().all(|other| !other.overlaps(pill.grow(-3.0))) {
-                // The copies of a value leave their sender as one, and then part.
+            if !choice.has_line {
+                painter.line(route.points(), Color::STRONG_LINE.stroke(1.0).faded(0.4));
+            }
+            let beside = on_line.step(direction, 0.0, LANE_OFFSET);
+            let glyph = Rect::around(beside, GLYPH_SIZE, GLYPH_SIZE);
+            let covers_text = || picture.map.iter().filter_map(Shape::text_area).any(|it| it.overlaps(glyph));
+            // The copies of a message leave their sender as one, and then part.
+            if is_lost {
+                painter.cross(on_line, 5.0, Color::BAD);
+            } else if value.is_empty() && painter.is_free(glyph) && !covers_text() {
+                painter.message(beside, &message.kind);
+                painter.taken.push(glyph);
+            } else if !value.is_empty() && painter.is_free(pill.grow(-3.0)) {
                 painter.fill(pill, LABEL_HEIGHT / 2.0, color);
                 painter.text(pill.center(), Align::Center, font, color.contrast(), value);
-                pills.push(pill);
+                painter.taken.push(pill);
             }
         }
         painter.shapes

@@ -168,7 +168,7 @@ fn check_trunk_build() -> Result<Status> {
     }
     let out_dir = target_dir().join("trunk-dist");
     run(wasm::set_rustflags(&mut command("trunk")).args(["build", "--dist"]).arg(&out_dir))?;
-    for file in ["index.html", "netsplit-web.js", "netsplit-web_bg.wasm", "cards.svg", "static"] {
+    for file in ["index.html", "netsplit-web.js", "netsplit-web_bg.wasm", "cards.en.svg", "static"] {
         if !out_dir.join(file).exists() {
             return Err(format!("trunk build did not produce {file}"));
         }

@@ -59,7 +59,7 @@ pub fn build(
     let bindings = fs::read(out_dir.join(format!("{PAGE_PACKAGE}.js"))).map_err(|error| error.to_string())?;
     let wasm =
         fs::read(out_dir.join(format!("{PAGE_PACKAGE}_bg.wasm"))).map_err(|error| error.to_string())?;
-    let thumbnails = fs::read(out_dir.join(cards::FILE_NAME)).unwrap_or_default();
+    let thumbnails = fs::read(out_dir.join(cards::file_name(netsplit_words::ENGLISH))).unwrap_or_default();
     let read = |name: &str| fs::read(out_dir.join(name)).map_err(|error| format!("{name}: {error}"));
     let worker = read_web_file("worker.js")?;
     // `onefile.js` saves a run, together with the page, as a single file.

@@ -55,7 +55,7 @@ pub fn build_into(out_dir: &Path, mode: BuildMode, site_url: Option<&str>) -> Re
     scenario_pages::write(&staging, site_url, &scenarios)?;
     // Drawing every thumbnail again would double the time from an edit to the new page.
     let cache = if mode == BuildMode::Fast { Cache::Reuse } else { Cache::Refresh };
-    cards::write(&staging, &program.unprocessed, &scenarios, cache)?;
+    cards::write(&staging, &program.unprocessed, &languages, cache, mode == BuildMode::Release)?;
     scorecards::write(&staging, &program.unprocessed, &languages, cache)?;
     manual::write(&staging, site_url, &program.unprocessed, &scenarios)?;
 
@@ -123,7 +123,7 @@ pub fn write_assets_for_trunk(out_dir: &Path) -> Result {
     } else {
         wasm::build(BuildMode::Fast, PAGE_PACKAGE)?.unprocessed
     };
-    cards::write(out_dir, &program, &scenarios, Cache::Reuse)?;
+    cards::write(out_dir, &program, &languages, Cache::Reuse, false)?;
     scorecards::write(out_dir, &program, &languages, Cache::Reuse)?;
     manual::write(out_dir, None, &program, &scenarios)
 }

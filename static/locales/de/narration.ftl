@@ -2,6 +2,7 @@ service-serving = Verfügbar
 service-degraded = Eingeschränkt
 service-down = Ausgefallen
 service-idle = Im Leerlauf
+service-waiting = Wartet
 service-starting = Startet
 service-running = Läuft
 service-stalled = Stockt
@@ -12,8 +13,9 @@ service-detail-instant = Anfragen dauern weniger als 1 ms
 service-detail-quiet = In der letzten Sekunde endete keine Anfrage
 service-detail-starting = Der erste Leader ist noch nicht bereit
 service-detail-never = Bisher ist keine Anfrage gelungen
-service-detail-failures = Letzte Sekunde: { $lost } von { $all } gescheitert
-service-detail-failures-in-period = Letzte { $period }: { $lost } von { $all } gescheitert
+service-detail-waiting = Anfragen werden aufgehalten
+service-detail-failures = Letzte Sekunde: { $lost } von { $all } Anfragen gescheitert
+service-detail-failures-in-period = Letzte { $period }: { $lost } von { $all } Anfragen gescheitert
 service-detail-overdue = { $count ->
     [one] 1 Anfrage ist überfällig
    *[other] { $count } Anfragen sind überfällig

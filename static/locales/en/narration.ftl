@@ -6,6 +6,7 @@ service-serving = Serving
 service-degraded = Degraded
 service-down = Down
 service-idle = Idle
+service-waiting = Waiting
 service-starting = Starting
 service-running = Running
 service-stalled = Stalled
@@ -16,8 +17,9 @@ service-detail-instant = Requests take less than 1 ms
 service-detail-quiet = No request has ended in the last second
 service-detail-starting = The first leader is not ready yet
 service-detail-never = No request has succeeded yet
-service-detail-failures = { $lost } of { $all } failed in the last second
-service-detail-failures-in-period = { $lost } of { $all } failed in the last { $period }
+service-detail-waiting = Requests are held up
+service-detail-failures = { $lost } of { $all } requests failed in the last second
+service-detail-failures-in-period = { $lost } of { $all } requests failed in the last { $period }
 service-detail-overdue = { $count ->
     [one] 1 request is overdue
    *[other] { $count } requests are overdue

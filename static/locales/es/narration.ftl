@@ -2,6 +2,7 @@ service-serving = En servicio
 service-degraded = Degradado
 service-down = Caído
 service-idle = Inactivo
+service-waiting = En espera
 service-starting = Arrancando
 service-running = En marcha
 service-stalled = Atascado
@@ -12,8 +13,9 @@ service-detail-instant = Las peticiones tardan menos de 1 ms
 service-detail-quiet = Ninguna petición terminó en el último segundo
 service-detail-starting = El primer líder aún no está listo
 service-detail-never = Aún no ha tenido éxito ninguna petición
-service-detail-failures = Último segundo: fallan { $lost } de { $all }
-service-detail-failures-in-period = Últimos { $period }: fallan { $lost } de { $all }
+service-detail-waiting = Las solicitudes están retenidas
+service-detail-failures = Último segundo: fallan { $lost } de { $all } solicitudes
+service-detail-failures-in-period = Últimos { $period }: fallan { $lost } de { $all } solicitudes
 service-detail-overdue = { $count ->
     [one] 1 petición va con retraso
    *[other] { $count } peticiones van con retraso

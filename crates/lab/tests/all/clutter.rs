@@ -3,7 +3,7 @@
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::present::stage::{background_kinds, plain_legend};
 use netsplit_lab::scenario::{Scenario, read};
-use netsplit_lab::stage::{Figure, LinkState, Point, Shape};
+use netsplit_lab::stage::{Actor, Figure, LinkState, Point, Shape};
 use netsplit_lab::teach::story::{STAGE_SIZES, Still, representative_still};
 use netsplit_lab::{Experiment, gallery};
 use serde_json::{Value, json};
@@ -20,7 +20,7 @@ fn story(id: &str) -> Scenario {
 }
 
 #[test]
-fn one_straight_line_separates_the_sides_of_any_partition() {
+fn only_the_ways_between_the_sides_of_a_partition_must_cross_its_line() {
     for (algorithm, side) in
         [("raft", ["n1", "n3", "c2"]), ("kafka", ["b2", "q2", "c1"]), ("cassandra", ["n1", "n3", "c3"])]
     {
@@ -28,16 +28,21 @@ fn one_straight_line_separates_the_sides_of_any_partition() {
             Still::new(&after(algorithm, json!({"at": "1s", "kind": "partition", "groups": [side]})), None);
         for (size, width, height) in STAGE_SIZES {
             let picture = still.picture(width, height);
-            let [(_, [a, b])] = picture.partition_lines[..] else {
-                panic!("{algorithm} on a {size} has no line")
+            let is_left =
+                |[a, b]: [Point; 2], at: Point| (b.x - a.x) * (at.y - a.y) > (b.y - a.y) * (at.x - a.x);
+            let meet = |a: [Point; 2], b: [Point; 2]| {
+                is_left(a, b[0]) != is_left(a, b[1]) && is_left(b, a[0]) != is_left(b, a[1])
             };
-            let is_left = |at: Point| (b.x - a.x) * (at.y - a.y) > (b.y - a.y) * (at.x - a.x);
-            let mut agreements = still.snapshot.actors.iter().map(|actor| {
-                is_left(picture.node(actor.id).expect("a place").body.center())
-                    == side.contains(&actor.name.as_str())
-            });
-            let first = agreements.next();
-            assert!(agreements.all(|other| Some(other) == first), "{algorithm} on a {size}");
+            let center =
+                |actor: &Actor| picture.node(actor.id).expect("a place").body.center().offset(0.1, 0.2);
+            let is_cut_off = |actor: &Actor| side.contains(&actor.name.as_str());
+            let first = &still.snapshot.actors[0];
+            for other in &still.snapshot.actors[1..] {
+                let crossings =
+                    picture.cuts.iter().filter(|cut| meet(**cut, [center(first), center(other)])).count();
+                let is_apart = is_cut_off(first) != is_cut_off(other);
+                assert_eq!(crossings % 2 == 1, is_apart, "{algorithm} on a {size}: {}", other.name);
+            }
         }
     }
 }

@@ -22,6 +22,7 @@ mod election_stories;
 mod explanation;
 mod export;
 mod false_alarms;
+mod faulted_pictures;
 mod faults;
 mod figures;
 mod folded_logs;

@@ -192,6 +192,14 @@ fn the_caption_counts_down_and_survives_rewinding() {
 }
 
 #[test]
+fn raft_is_not_serving_during_an_election() {
+    let run = run_to(&leader_crash("raft"), 4 * SECOND + 20 * MS);
+    let service = narration::service(&run);
+    assert_eq!((narration::caption(&run).kind, service.state), (CaptionKind::Wait, ServiceState::Degraded));
+    assert_eq!(service.label, "Waiting");
+}
+
+#[test]
 fn a_system_that_serves_again_still_reports_its_lost_writes() {
     let partition = json!([{"at": "3s", "for": "6s", "kind": "partition", "groups": [["n1", "c1"]]}]);
     let service =

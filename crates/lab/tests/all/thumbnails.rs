@@ -2,7 +2,7 @@
 
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::stage::miniature::{BOUNDS, thumbnail};
-use netsplit_lab::stage::{Color, Figure, Point, Shape};
+use netsplit_lab::stage::{Color, Figure, Picture, Point, Shape};
 use netsplit_lab::teach::story::thumbnail_still;
 use netsplit_lab::{GalleryEntry, gallery, scenario};
 use netsplit_testkit::sample;
@@ -22,7 +22,7 @@ fn covers(figure: &Figure, at: Point) -> bool {
     match figure {
         Figure::Rects(areas, _) => areas.iter().any(|area| area.contains(at)),
         Figure::Paths(paths) => paths.iter().flat_map(|path| path.windows(2)).any(is_near),
-        Figure::Text(.., text) => panic!("a thumbnail has the text {text}"),
+        Figure::Text(area, ..) => area.contains(at),
     }
 }
 
@@ -55,11 +55,14 @@ fn no_two_lessons_have_nearly_the_same_thumbnail() {
 }
 
 #[test]
-fn a_story_has_a_bold_thumbnail_without_text() {
-    let stories = gallery().iter().filter(|entry| entry.json.contains("\"decisive\""));
-    for entry in sample(sample(stories)) {
-        let pixels = pixels(&shapes(entry));
-        let percent = pixels.iter().flatten().count() * 100 / pixels.len();
-        assert!(percent >= 5, "{} paints only {percent}% of its card", entry.id);
+fn a_thumbnail_has_labels_that_do_not_overlap_and_an_outcome() {
+    for entry in sample(sample(gallery().iter().chain(gallery::lessons()))) {
+        let still = thumbnail_still(&scenario::read(entry.json, catalog()).expect("valid")).expect("it runs");
+        let map = thumbnail(&still.snapshot, &still.spotlight, &still.messages);
+        let has_label = map.iter().any(|shape| matches!(shape.figure, Figure::Text(..)));
+        assert!(has_label && !still.caption.is_empty(), "{} lacks words", entry.id);
+        let mut picture = Picture::default();
+        (picture.bounds, picture.map) = (BOUNDS, map);
+        assert_eq!(picture.problems(), [""; 0], "{}", entry.id);
     }
 }

@@ -2,8 +2,7 @@
 //!
 //! `plan` chooses a level of detail and a grid for each group, `place` turns that plan into positions, and the
 //! other modules draw. Positions depend only on the groups and on the kinds of their nodes, so nodes stay where
-//! they are while their states change. Only a partition moves them (`sides`).
-//! Scenes with machines, a streaming job or a topology have their own
+//! they are under every fault. Scenes with machines, a streaming job or a topology have their own
 //! layouts, in `machines`, `stream` and `topology`.
 //!
 //! *Lost detail* is the cost by which layouts are compared. It is 0 if everything fits at full size, and grows as nodes
@@ -16,16 +15,17 @@ mod band;
 mod boxes;
 mod circle;
 mod density;
+mod fence;
 mod lines;
 mod machines;
-mod nodes;
+pub(crate) mod nodes;
 mod outlines;
 pub(crate) mod overlay;
 mod partition;
 mod place;
 mod plan;
 mod queues;
-pub(crate) mod sides;
+mod sides;
 pub(crate) mod stream;
 pub(crate) mod topology;
 
@@ -94,6 +94,7 @@ pub(crate) fn draw(painter: &mut Painter<'_>, options: &Options, picture: &mut P
         draw_groups(painter, options, picture);
     }
     picture.segments = std::mem::take(&mut painter.segments);
+    picture.cuts = std::mem::take(&mut painter.cuts);
 }
 
 /// Draws the usual map, whose nodes stand in columns and boxes.
@@ -124,10 +125,7 @@ fn draw_groups(painter: &mut Painter<'_>, options: &Options, picture: &mut Pictu
         band.draw_backdrop(painter);
     }
     let outlines = outlines::draw(painter, &layout.nodes);
-    let cuts = partition::draw(painter, options, picture, area);
-    painter.key_lines.extend(cuts.iter().map(|cut| cut.line));
-    let mut strokes: Vec<_> = cuts.iter().map(|cut| cut.line.to_vec()).collect();
-    strokes.extend(outlines.iter().map(|(_, hull)| hull.clone()));
+    let mut strokes: Vec<_> = outlines.iter().map(|(_, hull)| hull.clone()).collect();
 
     let first_foreground_shape = painter.shapes.len();
     boxes::draw_titles(painter, &layout.boxes, &plan, &bright_nodes);
@@ -149,12 +147,12 @@ fn draw_groups(painter: &mut Painter<'_>, options: &Options, picture: &mut Pictu
     }
     queues::draw(painter, &layout.nodes, area);
     outlines::draw_labels(painter, &outlines, area);
-    partition::draw_labels(painter, &cuts, picture, body_area);
 
     let foreground = lines::lift_foreground(painter, picture, first_foreground_shape);
     let lines = lines::draw(painter, picture, &bright_nodes);
     let first_foreground_shape = painter.shapes.len();
     painter.shapes.extend(foreground);
+    partition::draw(painter, options, picture, &picture.nodes.clone(), area);
     lines::draw_labels(painter, &lines, area);
     strokes.extend(lines.iter().map(|line| line.route.points()));
     let bodies: Vec<Rect> = layout.nodes.iter().map(|node| node.body).collect();
@@ -165,5 +163,5 @@ fn draw_groups(painter: &mut Painter<'_>, options: &Options, picture: &mut Pictu
 pub(crate) fn draw_connections(painter: &mut Painter<'_>, picture: &mut Picture) {
     picture.obstacles = crate::route::find_obstacles(painter, &picture.nodes);
     lines::draw(painter, picture, &[]);
-    partition::draw(painter, &Options::default(), picture, picture.map_area);
+    partition::draw(painter, &Options::default(), picture, &picture.nodes.clone(), picture.map_area);
 }

@@ -13,7 +13,7 @@ use crate::shape::Color;
 use crate::snapshot::{Actor, Status};
 
 /// A smaller node is a dot without a name.
-const MIN_NAMED_SIZE: f64 = 18.0;
+pub(crate) const MIN_NAMED_SIZE: f64 = 18.0;
 /// A smaller circle has room only for its name.
 const MIN_RADIUS_FOR_QUANTITY: f64 = 17.0;
 /// A card with less room has only its name in its first line.
@@ -73,7 +73,7 @@ fn draw_buffer(painter: &mut Painter<'_>, right: Point, percent: u8, actor: &Act
 }
 
 /// Draws a node's background and outline, and returns its color.
-pub(super) fn draw_body(painter: &mut Painter<'_>, actor: &Actor, body: Rect, is_round: bool) -> Color {
+pub(crate) fn draw_body(painter: &mut Painter<'_>, actor: &Actor, body: Rect, is_round: bool) -> Color {
     let corner = if is_round { body.width / 2.0 } else { (body.height / 5.0).min(8.0) };
     let width = if is_round && body.width > 40.0 { 2.0 } else { 1.4 };
     if actor.status == Status::Crashed {
@@ -92,7 +92,7 @@ pub(super) fn draw_body(painter: &mut Painter<'_>, actor: &Actor, body: Rect, is
 }
 
 /// Draws the badge of a node that is crashed, paused or impaired.
-pub(super) fn draw_badge(painter: &mut Painter<'_>, actor: &Actor, center: Point, radius: f64) {
+pub(crate) fn draw_badge(painter: &mut Painter<'_>, actor: &Actor, center: Point, radius: f64) {
     painter.circle(center, radius, Some(Color::STAGE.into()), Some(Color::BAD.stroke(1.3)));
     match actor.status {
         Status::Crashed => painter.cross(center, radius * 0.42, Color::BAD),

@@ -79,13 +79,13 @@ fn turn(a: Point, b: Point, c: Point) -> f64 {
     (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x)
 }
 
-fn encloses(hull: &[Point], at: Point) -> bool {
+pub(super) fn encloses(hull: &[Point], at: Point) -> bool {
     hull.iter().zip(hull.iter().cycle().skip(1)).all(|(a, b)| turn(*a, *b, at) >= 0.0)
 }
 
 /// Returns the convex hull of rounded rectangles, clockwise. For each direction, it takes the corner that
 /// reaches farthest.
-fn rounded_hull(areas: &[Rect]) -> Vec<Point> {
+pub(super) fn rounded_hull(areas: &[Rect]) -> Vec<Point> {
     const DIRECTIONS: u32 = 48;
     let inner = areas.iter().map(|area| area.grow(-CORNER_RADIUS));
     let corners: Vec<Point> = inner

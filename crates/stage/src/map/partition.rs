@@ -1,125 +1,110 @@
-//! Draws a network partition as a straight zigzag line between each two neighboring sides.
+//! Draws a network partition as a zigzag line, without moving any node.
 //!
-//! `sides` moves the nodes apart if such lines do not fit. A map whose nodes cannot move shades its smaller sides instead.
+//! The line is straight if the user has drawn it, or if one fits between the sides without touching a node or a label.
+//! Otherwise a closed line, a `fence`, runs around each side but the largest.
 
-use netsplit_sim::scene::{Arrangement, Group, Quorum};
 use netsplit_sim::text;
 
-use super::sides::sides;
+use super::fence;
+use super::sides::{quorum_label, sides};
 use crate::geometry::{Point, Rect, point};
-use crate::metrics::bold;
-use crate::painter::{Align, Painter, text_bounds};
+use crate::metrics::{Font, bold};
+use crate::painter::{Align, Painter};
 use crate::picture::{NodePlace, Options, Picture};
 use crate::shape::{Color, Figure};
-use crate::snapshot::{Snapshot, Status};
 
 const DIRECTIONS: u32 = 48;
 const TOOTH_HEIGHT: f64 = 7.0;
-const FENCE_TOOTH_HEIGHT: f64 = 4.0;
 const TOOTH_LENGTH: f64 = 8.0;
-/// The gap between two sides in which a line is clearly between them, and the one in which it just fits.
-pub(super) const ROOMY_GAP: f64 = 16.0;
-const TIGHT_GAP: f64 = 2.0;
-const SHADE_WIDTH: f64 = 7.0;
+/// The smallest gap between two sides in which a line is clearly between them.
+const MIN_GAP: f64 = 6.0;
+pub(super) const LABEL_FONT: Font = bold(11.5);
 
 type Segment = [Point; 2];
 
 /// A line that has one side of a partition to itself.
-pub(super) struct Cut {
+struct Cut {
     fault: usize,
-    pub line: Segment,
+    line: Segment,
 }
 
-/// Returns lines that separate all sides and divide none, or `None` if there are no such lines with this gap.
-pub(super) fn cuts(
-    snapshot: &Snapshot,
+/// Draws the partitions between `nodes` within `area`. Call it last, because the lines keep clear of the text so far.
+pub(super) fn draw(
+    painter: &mut Painter<'_>,
     options: &Options,
+    picture: &mut Picture,
     nodes: &[NodePlace],
     area: Rect,
-    gap: f64,
+) {
+    let sides = sides(painter.snapshot, nodes);
+    if sides.len() < 2 {
+        return;
+    }
+    painter.focus(true);
+    let Some(cuts) = straight_cuts(painter, options, &sides, nodes, area) else {
+        return fence::draw(painter, picture, &sides, nodes);
+    };
+    label_sides(painter, &cuts, &sides, picture, area);
+    for &Cut { fault, line } in &cuts {
+        // A user can drag only the line of a partition into two sides.
+        if cuts.iter().filter(|cut| cut.fault == fault).count() == 1 {
+            picture.partition_lines.push((fault, line));
+        }
+        draw_zigzag(painter, &line, TOOTH_HEIGHT);
+        painter.anchor("partition", Rect::around(line[0].mix(line[1], 0.5), 10.0, 10.0));
+    }
+}
+
+/// Draws a zigzag along a path, with a gap wherever it would cross a text.
+pub(super) fn draw_zigzag(painter: &mut Painter<'_>, path: &[Point], tooth_height: f64) {
+    let mut corners: Vec<Point> = Vec::new();
+    // The distance from the start of a segment to its first corner.
+    let mut along = 0.0;
+    for &[from, to] in path.array_windows() {
+        while along <= from.distance(to) {
+            let across = ((corners.len() % 2) as f64 - 0.5) * tooth_height;
+            corners.push(from.step(from.direction(to), along, across));
+            along += TOOTH_LENGTH * tooth_height / TOOTH_HEIGHT;
+        }
+        along -= from.distance(to);
+        painter.cuts.push([from, to]);
+    }
+    let texts: Vec<Rect> = painter.text_areas().collect();
+    let is_clear = |a: &Point, b: &Point| !texts.iter().any(|text| text.grow(1.5).is_crossed_by(*a, *b));
+    let pieces = corners.chunk_by(is_clear).filter(|piece| piece.len() > 1).map(<[Point]>::to_vec).collect();
+    painter.draw(Figure::Paths(pieces), None, Some(Color::BAD.stroke(1.0 + tooth_height / TOOTH_HEIGHT)));
+}
+
+/// Returns lines that separate all sides and divide none, if there are such lines.
+fn straight_cuts(
+    painter: &Painter<'_>,
+    options: &Options,
+    sides: &[Vec<u32>],
+    nodes: &[NodePlace],
+    area: Rect,
 ) -> Option<Vec<Cut>> {
-    let mut rest = sides(snapshot);
-    rest.retain(|side| nodes.iter().any(|node| side.contains(&node.id)));
-    let all = rest.concat();
+    // The nodes' own texts keep changing, so their footprints stand in for them.
+    let is_title = |text: &Rect| nodes.iter().all(|node| !node.cell.contains(text.center()));
+    let titles: Vec<Rect> = painter.text_areas().filter(is_title).collect();
+    let (mut rest, all) = (sides.to_vec(), sides.concat());
     let (mut behind, mut cuts): (Vec<u32>, Vec<Cut>) = Default::default();
     // Each line has one more side behind it than the previous one.
     while rest.len() > 1 {
         let (index, cut) = rest.iter().enumerate().find_map(|(index, side)| {
             let other = rest[usize::from(index == 0)][0];
-            let fault = snapshot.partitions.iter().find(|it| it.separates(side[0], other))?.fault;
+            let fault = painter.snapshot.partitions.iter().find(|it| it.separates(side[0], other))?.fault;
             let placed = nodes.iter().filter(|node| all.contains(&node.id));
             let placed: Vec<_> =
                 placed.map(|node| (node, behind.contains(&node.id) || side.contains(&node.id))).collect();
             let drawn =
                 options.drawn_partitions.iter().find(|(it, line)| *it == fault && separates(*line, &placed));
-            let line = drawn.map(|(_, line)| *line).or_else(|| straight_line(&placed, area, gap))?;
+            let line = drawn.map(|(_, line)| *line).or_else(|| straight_line(&placed, &titles, area))?;
             cuts.iter().all(|cut| !intersect(cut.line, line)).then_some((index, Cut { fault, line }))
         })?;
         behind.extend(rest.remove(index));
         cuts.push(cut);
     }
     Some(cuts)
-}
-
-/// Draws the partitions, and returns their lines.
-pub(super) fn draw(
-    painter: &mut Painter<'_>,
-    options: &Options,
-    picture: &mut Picture,
-    area: Rect,
-) -> Vec<Cut> {
-    if painter.snapshot.partitions.is_empty() {
-        return Vec::new();
-    }
-    painter.focus(true);
-    let Some(cuts) = cuts(painter.snapshot, options, &picture.nodes, area, TIGHT_GAP) else {
-        mark_smaller_sides(painter, picture);
-        return Vec::new();
-    };
-    for &Cut { fault, line } in &cuts {
-        // A user can drag only the line of a partition into two sides.
-        if cuts.iter().filter(|cut| cut.fault == fault).count() == 1 {
-            picture.partition_lines.push((fault, line));
-        }
-        painter.line(zigzag(line, TOOTH_HEIGHT), Color::BAD.stroke(2.0));
-        painter.anchor("partition", Rect::around(line[0].mix(line[1], 0.5), 10.0, 10.0));
-    }
-    cuts
-}
-
-/// Marks each side but the largest, for a map that no line can cross. A single node gets a zigzag line around it. Such
-/// lines would cut the links within a larger side, so its nodes are shaded in one color.
-pub(super) fn mark_smaller_sides(painter: &mut Painter<'_>, picture: &Picture) {
-    let mut sides = sides(painter.snapshot);
-    netsplit_sim::small::sort_by_key(&mut sides, |side| side.len() as u64);
-    sides.pop();
-    for (side, color) in sides.iter().zip([Color::BAD, Color::WARNING, Color::MUTED].into_iter().cycle()) {
-        for node in picture.nodes.iter().filter(|node| side.contains(&node.id)) {
-            let area = node.body.grow(SHADE_WIDTH / 2.0);
-            if side.len() > 1 {
-                let corner = if node.is_round { area.width / 2.0 } else { SHADE_WIDTH };
-                painter.outline(area, corner, color.stroke(SHADE_WIDTH).faded(0.35));
-            } else {
-                let area = if node.is_round { area } else { node.body };
-                let (x, y, right, bottom) = (area.x, area.y, area.right(), area.bottom());
-                let corners =
-                    [point(x, y), point(right, y), point(right, bottom), point(x, bottom), point(x, y)];
-                let edges = corners.windows(2).map(|ends| zigzag([ends[0], ends[1]], FENCE_TOOTH_HEIGHT));
-                painter.draw(Figure::Paths(edges.collect()), None, Some(Color::BAD.stroke(1.6)));
-            }
-            painter.anchor("partition", node.body);
-        }
-    }
-}
-
-fn zigzag([from, to]: Segment, tooth_height: f64) -> Vec<Point> {
-    let teeth = (from.distance(to) / TOOTH_LENGTH).ceil().max(1.0) as u32;
-    let corner = |index: u32| {
-        let across =
-            if index == 0 || index == teeth { 0.0 } else { (f64::from(index % 2) - 0.5) * tooth_height };
-        from.mix(to, f64::from(index) / f64::from(teeth)).step(from.direction(to), 0.0, across)
-    };
-    (0..=teeth).map(corner).collect()
 }
 
 fn dot(a: Point, b: Point) -> f64 {
@@ -143,104 +128,59 @@ fn separates(line: Segment, nodes: &[(&NodePlace, bool)]) -> bool {
         && nodes.windows(2).all(|pair| (is_left(pair[0].0) == is_left(pair[1].0)) == (pair[0].1 == pair[1].1))
 }
 
-/// Returns the line through the widest gap between the marked nodes and the rest, if it is at least `min_gap`.
-fn straight_line(nodes: &[(&NodePlace, bool)], area: Rect, min_gap: f64) -> Option<Segment> {
+/// Returns the line through the widest gap between the marked nodes and the rest that crosses none of the `titles`.
+fn straight_line(nodes: &[(&NodePlace, bool)], titles: &[Rect], area: Rect) -> Option<Segment> {
+    // A slanted line across the whole map would be out of proportion to one node.
+    let marked = nodes.iter().filter(|(_, is_marked)| *is_marked).count();
+    let allows_slant = (2..nodes.len() - 1).contains(&marked);
     let mut best: Option<(f64, Segment)> = None;
     for step in 0..DIRECTIONS * 2 {
+        let is_upright = step % (DIRECTIONS / 2) == 0;
+        if !is_upright && !allows_slant {
+            continue;
+        }
         let normal = point(0.0, 0.0).orbit(1.0, f64::from(step) / f64::from(DIRECTIONS * 2));
         let (mut near, mut far) = (f64::MIN, f64::MAX);
         for (node, is_marked) in nodes {
-            let Rect { width, height, .. } = node.body;
-            let reach =
-                if node.is_round { width } else { width * normal.x.abs() + height * normal.y.abs() } / 2.0;
-            let center = dot(node.body.center(), normal);
-            // The line also has to pass a circle's state and its crown.
-            let (middle, space) = (node.body.center(), node.footprint());
-            let ends = [
-                point(middle.x, space.y),
-                point(middle.x, space.bottom()),
-                point(space.x, middle.y),
-                point(space.right(), middle.y),
-            ];
-            let ends =
-                ends.iter().take(if node.has_state_beside() { 4 } else { 2 }).map(|end| dot(*end, normal));
-            if *is_marked {
-                near = ends.fold(near.max(center + reach), f64::max);
-            } else {
-                far = ends.fold(far.min(center - reach), f64::min);
-            }
+            let space = node.footprint();
+            let center = dot(space.center(), normal);
+            let reach = (space.width * normal.x.abs() + space.height * normal.y.abs()) / 2.0;
+            if *is_marked { near = near.max(center + reach) } else { far = far.min(center - reach) }
         }
         // Vertical and horizontal lines look best.
-        let score = (far - near).min(60.0) + if step % (DIRECTIONS / 2) == 0 { 25.0 } else { 0.0 };
-        let has_gap = (min_gap..area.width + area.height).contains(&(far - near));
-        if has_gap && best.is_none_or(|(best_score, _)| score > best_score) {
+        let score = (far - near).min(60.0) + if is_upright { 25.0 } else { 0.0 };
+        if far - near >= MIN_GAP && best.is_none_or(|(best_score, _)| score > best_score) {
             let (origin, along) = (point(0.0, 0.0), (near + far) / 2.0);
             let line = area.clip(origin.step(normal, along, -1e4), origin.step(normal, along, 1e4));
-            best = line.map(|line| (score, line)).or(best);
+            let is_clear = |[from, to]: &Segment| !titles.iter().any(|it| it.is_crossed_by(*from, *to));
+            best = line.filter(is_clear).map(|line| (score, line)).or(best);
         }
     }
     best.map(|(_, line)| line)
 }
 
-/// Labels each side with the number of its servers, close to a line.
-pub(super) fn draw_labels(painter: &mut Painter<'_>, cuts: &[Cut], picture: &Picture, area: Rect) {
-    let Some(Cut { line: [from, to], .. }) = cuts.first() else { return };
-    painter.focus(true);
-    let (font, mut is_named) = (bold(11.5), false);
-    for side in sides(painter.snapshot) {
-        let member = side.iter().find_map(|id| picture.node(*id));
-        let Some((member, label)) = member.zip(side_label(painter, &side)) else { continue };
-        let is_on_side = |at: Point| {
-            cuts.iter().all(|it| is_left_of(it.line, at) == is_left_of(it.line, member.body.center()))
-        };
+/// Says on each side whether it has a quorum, or else names the line.
+fn label_sides(painter: &mut Painter<'_>, cuts: &[Cut], sides: &[Vec<u32>], picture: &Picture, area: Rect) {
+    let mut is_named = false;
+    let label = |painter: &mut Painter<'_>, side: &[u32], text: String| {
+        let Some(member) = picture.node(side[0]).map(|node| node.body.center()) else { return false };
+        let is_on_side =
+            |at: &Point| cuts.iter().all(|it| is_left_of(it.line, *at) == is_left_of(it.line, member));
         let mut places = Vec::new();
         for Cut { line: [from, to], .. } in cuts {
             let direction = from.direction(*to);
-            let clearance = 12.0 + font.width(&label) / 2.0 * direction.y.abs();
+            let clearance = 12.0 + LABEL_FONT.width(&text) / 2.0 * direction.y.abs();
             for fraction in [0.05, 0.95, 0.2, 0.8, 0.35, 0.65, 0.5] {
-                let spots = [clearance, -clearance]
-                    .map(|across| from.mix(*to, fraction).step(direction, 0.0, across));
-                places.extend(
-                    spots.into_iter().filter(|spot| is_on_side(*spot)).map(|spot| (spot, Align::Center)),
-                );
+                let spots =
+                    [clearance, -clearance].map(|it| from.mix(*to, fraction).step(direction, 0.0, it));
+                places.extend(spots.into_iter().filter(is_on_side).map(|spot| (spot, Align::Center)));
             }
         }
-        // A timer's arc lies just outside its node.
-        places.retain(|(at, align)| {
-            let bounds = text_bounds(*at, *align, font, &label).grow(SHADE_WIDTH);
-            !picture.nodes.iter().any(|node| node.body.overlaps(bounds))
-        });
-        is_named |= painter.text_at_first_fit(area, &places, font, Color::BAD, &label).is_some();
-    }
-    if !is_named {
-        let places = [0.5, 0.3, 0.7, 0.1, 0.9].map(|fraction| (from.mix(*to, fraction), Align::Center));
-        let label = painter.translate(&text!("scene-partition"));
-        painter.text_at_first_fit(area, &places, font, Color::BAD, &label);
-    }
-}
-
-/// Returns "Majority, 3 of 5" and so on, if the partition divides a single group of peers that needs a quorum. Crashed
-/// and paused peers count only toward the total.
-fn side_label(painter: &Painter<'_>, side: &[u32]) -> Option<String> {
-    let snapshot = painter.snapshot;
-    let circles = || snapshot.scene.columns.iter().filter(|group| group.arrangement == Arrangement::Circle);
-    let first = circles().next()?;
-    // A group whose nodes have moved apart has a column on each side.
-    let is_one_group = circles().all(|group| (&group.id, &group.label) == (&first.id, &first.label));
-    let mut peers: Vec<u32> = circles().flat_map(Group::all_nodes).collect();
-    peers.retain(|id| snapshot.actor(*id).is_some_and(|actor| !actor.is_client && actor.identity == *id));
-    // A Byzantine server counts once on each side that has a copy of it.
-    let running = side.iter().filter_map(|id| snapshot.actor(*id)).filter(|actor| actor.status == Status::Up);
-    let identities: Vec<u32> = running.map(|actor| actor.identity).collect();
-    let count = peers.iter().filter(|peer| identities.contains(peer)).count();
-    let id = match first.quorum? {
-        Quorum::Of(size) if count >= size as usize => "scene-side-quorum",
-        Quorum::Of(_) => "scene-side-no-quorum",
-        Quorum::Majority if count * 2 > peers.len() => "scene-side-majority",
-        Quorum::Majority if count * 2 < peers.len() => "scene-side-minority",
-        Quorum::Majority => "scene-side-half",
+        painter.text_at_first_fit(area, &places, LABEL_FONT, Color::BAD, &text).is_some()
     };
-    let divides_peers = count < peers.len() && peers.iter().any(|peer| !side.contains(peer));
-    (is_one_group && count > 0 && divides_peers)
-        .then(|| painter.translate(&text!(id, count = count, all = peers.len())))
+    for side in sides {
+        is_named |= quorum_label(painter, side).is_some_and(|text| label(painter, side, text));
+    }
+    let name = painter.translate(&text!("scene-partition"));
+    let _ = is_named || sides.iter().any(|side| label(painter, side, name.clone()));
 }

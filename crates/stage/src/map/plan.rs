@@ -123,8 +123,6 @@ pub(super) fn insets(
 pub(super) fn choose(snapshot: &Snapshot, area: Rect) -> Plan<'_> {
     // The values of `flows_down` to try, in order.
     let directions: &[bool] = match area.width {
-        // On a phone, the sides of a partition have more room above each other.
-        ..PHONE_WIDTH if snapshot.is_figure && !snapshot.partitions.is_empty() => &[false, true],
         // A figure is too low for lines that run downward, unless it is on a phone.
         _ if snapshot.is_figure && area.width > area.height * 1.2 => &[false],
         ..PHONE_WIDTH => &[true, false],

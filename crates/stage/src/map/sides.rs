@@ -1,74 +1,53 @@
-//! Moves the sides of a network partition apart, if no straight line separates them where they are.
+//! The sides of a network partition, and what each can still decide.
 
-use netsplit_sim::scene::Group;
+use netsplit_sim::scene::{Arrangement, Quorum};
 use netsplit_sim::{small, text};
 
-use super::{band, partition, place, plan};
-use crate::geometry::Rect;
-use crate::picture::Options;
-use crate::snapshot::Snapshot;
+use crate::painter::Painter;
+use crate::picture::NodePlace;
+use crate::snapshot::{Snapshot, Status};
 
-/// Returns the sets of nodes that can still reach each other, in the order in which the map has their first servers.
-/// A node that reaches everyone is in none of them.
-pub(super) fn sides(snapshot: &Snapshot) -> Vec<Vec<u32>> {
-    let mut nodes: Vec<u32> = snapshot.scene.columns.iter().flat_map(Group::all_nodes).collect();
-    small::sort_by_key(&mut nodes, |id| u64::from(snapshot.is_client(*id)));
-    nodes.extend(&snapshot.scene.control);
-    nodes.retain(|node| snapshot.partitions.iter().any(|partition| partition.side_of(*node).is_some()));
+/// Returns the sets of `nodes` that can still reach each other, smallest first. A node that reaches everyone is in none.
+pub(super) fn sides(snapshot: &Snapshot, nodes: &[NodePlace]) -> Vec<Vec<u32>> {
+    let partitions = &snapshot.partitions;
     let mut sides: Vec<Vec<u32>> = Vec::new();
-    for node in nodes {
-        match sides.iter_mut().find(|side| !snapshot.partitions.iter().any(|it| it.separates(side[0], node)))
-        {
+    for node in nodes.iter().map(|node| node.id) {
+        if partitions.iter().all(|partition| partition.side_of(node).is_none()) {
+            continue;
+        }
+        match sides.iter_mut().find(|side| !partitions.iter().any(|it| it.separates(side[0], node))) {
             Some(side) => side.push(node),
             None => sides.push(vec![node]),
         }
     }
+    small::sort_by_key(&mut sides, |side| side.len() as u64);
     sides
 }
 
-/// Returns the snapshot with its own columns for each side, or `None` if the map in `area` needs no change.
-pub(crate) fn moved_apart(snapshot: &Snapshot, options: &Options, area: Rect) -> Option<Snapshot> {
-    let (scene, mut sides) = (&snapshot.scene, sides(snapshot));
-    if sides.len() < 2 || !scene.machines.is_empty() || scene.stream.is_some() || scene.topology.is_some() {
-        return None;
-    }
-    let (band_area, body) = band::split(snapshot, area);
-    let mut nodes = place::place(snapshot, &plan::choose(snapshot, body), body).nodes;
-    nodes.extend(band_area.map(|area| band::Band::new(snapshot, area)).iter().flat_map(band::Band::places));
-    if partition::cuts(snapshot, options, &nodes, area, partition::ROOMY_GAP).is_some() {
-        return None;
-    }
-    // Clients are usually at the left, so a side without any goes to the right.
-    let has_clients = |side: &[u32]| side.iter().any(|id| snapshot.is_client(*id));
-    // A twin follows its original, as it does on the boards.
-    let is_twin = |id: u32| snapshot.actor(id).is_some_and(|actor| actor.identity != id);
-    small::sort_by_key(&mut sides, |side| {
-        small::sort_key([!has_clients(side), is_twin(side[0])].map(u32::from))
-    });
-    let mut columns = restrict(&scene.columns, &|node| snapshot.actor(*node).is_some());
-    columns.push(Group::boxed("control-plane", text!("scene-control-plane")).nodes(scene.control.clone()));
-    let mut moved = snapshot.clone();
-    (moved.scene.control, moved.scene.columns) = Default::default();
-    for index in 0..sides.len() {
-        let is_member = |node: &u32| sides.iter().position(|side| side.contains(node)).unwrap_or(0) == index;
-        let mut own = restrict(&columns, &is_member);
-        // The servers of the last side face the cut.
-        if index + 1 == sides.len() && own.first().is_some_and(|first| has_clients(&first.nodes)) {
-            own.reverse();
-        }
-        moved.scene.columns.append(&mut own);
-    }
-    Some(moved)
-}
-
-/// Copies the groups with only some of their nodes, and leaves out those that have none.
-fn restrict(groups: &[Group], keeps: &dyn Fn(&u32) -> bool) -> Vec<Group> {
-    let mut groups = groups.to_vec();
-    for group in &mut groups {
-        group.nodes.retain(keeps);
-        group.groups = restrict(&group.groups, keeps);
-        group.stripes.iter_mut().for_each(|stripe| stripe.cells.retain(|cell| keeps(&cell.node)));
-    }
-    groups.retain(|group| !group.nodes.is_empty() || !group.groups.is_empty());
-    groups
+/// Returns "Majority, 3 of 5" and so on, if the partition divides a single group of peers that needs a quorum. Crashed
+/// and paused peers count only toward the total.
+pub(super) fn quorum_label(painter: &Painter<'_>, side: &[u32]) -> Option<String> {
+    let snapshot = painter.snapshot;
+    let mut circles = snapshot.scene.columns.iter().filter(|group| group.arrangement == Arrangement::Circle);
+    let group = circles.next().filter(|_| circles.next().is_none())?;
+    let mut peers = group.all_nodes();
+    peers.retain(|id| snapshot.actor(*id).is_some_and(|actor| !actor.is_client && actor.identity == *id));
+    // A Byzantine server counts once on each side that has a copy of it.
+    let count_on = |side: &[u32]| {
+        let running =
+            side.iter().filter_map(|id| snapshot.actor(*id)).filter(|actor| actor.status == Status::Up);
+        let identities: Vec<u32> = running.map(|actor| actor.identity).collect();
+        peers.iter().filter(|peer| identities.contains(peer)).count()
+    };
+    let mut all_sides = snapshot.partitions.iter().flat_map(|partition| &partition.sides);
+    let (count, has_majority) = (count_on(side), all_sides.any(|side| count_on(side) * 2 > peers.len()));
+    let id = match group.quorum? {
+        Quorum::Of(size) if count >= size as usize => "scene-side-quorum",
+        Quorum::Of(_) => "scene-side-no-quorum",
+        Quorum::Majority if count * 2 > peers.len() => "scene-side-majority",
+        Quorum::Majority if has_majority => "scene-side-minority",
+        Quorum::Majority => "scene-side-no-majority",
+    };
+    let divides_peers = count < peers.len() && peers.iter().any(|peer| !side.contains(peer));
+    (count > 0 && divides_peers).then(|| painter.translate(&text!(id, count = count, all = peers.len())))
 }

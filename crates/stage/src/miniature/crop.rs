@@ -62,12 +62,6 @@ pub(super) struct Projection {
 }
 
 impl Projection {
-    /// Creates a projection that only enlarges.
-    pub(crate) fn enlarging(zoom: f64) -> Self {
-        let axis = || Axis::new(Vec::new(), 0.0).fit(zoom, 0.0);
-        Self { x: axis(), y: axis(), symbol_boost: 1.0 }
-    }
-
     /// Creates a projection with which the marks fill `room`. One axis gets at most `max_stretch` times the other's scale.
     pub(crate) fn fitting(marks: &[Mark], room: Rect, max_stretch: f64) -> Self {
         let (mut columns, mut rows) = (Vec::new(), Vec::new());
@@ -113,10 +107,6 @@ impl Projection {
         point(self.x.map(at.x), self.y.map(at.y))
     }
 
-    pub(crate) fn width(&self) -> f64 {
-        self.x.length * self.x.scale
-    }
-
     /// Returns the scale of whatever has to keep its proportions.
     pub(crate) fn zoom(&self) -> f64 {
         self.x.scale.min(self.y.scale)
@@ -129,6 +119,8 @@ impl Projection {
 
     /// Returns the marks as bold shapes on the card.
     pub(crate) fn apply(&self, marks: &[Mark]) -> Vec<Shape> {
-        marks.iter().enumerate().map(|(index, mark)| mark.strengthen(self, &marks[..index])).collect()
+        let figures = marks.iter().enumerate().filter(|(_, mark)| mark.kind != Kind::Label);
+        let figures = figures.map(|(index, mark)| mark.strengthen(self, &marks[..index]));
+        figures.chain(super::labels::draw(self, marks)).collect()
     }
 }

@@ -7,6 +7,7 @@ use crate::boards::headers;
 use crate::geometry::Rect;
 use crate::painter::Painter;
 use crate::picture::{NodePlace, Picture};
+use crate::snapshot::Snapshot;
 
 /// The most trays per phase, and the most squares, that a queue keeps.
 const MAX_TRAYS: usize = 3;
@@ -15,8 +16,8 @@ const MAX_SQUARES: u64 = 56;
 const MIN_RING_SIZE: f64 = 85.0;
 
 /// Returns the marks of a board, without the rows that have nothing in the spotlight and no fault.
-pub(super) fn of_board(board: &Board, picture: &Picture) -> Vec<Mark> {
-    let mut marks = marks::of_shapes(&picture.board);
+pub(super) fn of_board(snapshot: &Snapshot, board: &Board, picture: &Picture) -> Vec<Mark> {
+    let mut marks = marks::of_shapes(snapshot, &picture.board);
     if matches!(board, Board::Ring(_)) {
         // The rows beside a ring repeat it. A few stray arcs would not look like a ring.
         let arcs = marks.iter().filter(|mark| mark.is_band()).map(|mark| mark.bounds).reduce(Rect::union);
@@ -43,8 +44,8 @@ pub(super) fn of_board(board: &Board, picture: &Picture) -> Vec<Mark> {
 }
 
 /// Returns the marks of a ring of nodes, without the pointers that are not highlighted.
-pub(super) fn of_ring(map: &Picture) -> Vec<Mark> {
-    let mut marks = marks::of_shapes(&map.map);
+pub(super) fn of_ring(snapshot: &Snapshot, map: &Picture) -> Vec<Mark> {
+    let mut marks = marks::of_shapes(snapshot, &map.map);
     marks.retain(|mark| !mark.is_plain_connector());
     marks
 }
@@ -58,7 +59,7 @@ pub(super) fn of_machines(painter: &Painter<'_>, map: &Picture) -> Vec<Mark> {
     };
     let (kept, dropped): (Vec<&NodePlace>, Vec<_>) = map.nodes.iter().partition(is_kept);
     let area = kept.iter().map(|node| node.body).reduce(Rect::union).unwrap_or(map.map_area);
-    let mut marks = marks::of_shapes(&map.map);
+    let mut marks = marks::of_shapes(snapshot, &map.map);
     marks.retain(|mark| !mark.is_plain_connector());
     let touches = |node: &&NodePlace, mark: &Mark| node.body.grow(9.0).overlaps(mark.bounds.grow(0.5));
     marks.retain(|mark| {
@@ -96,7 +97,6 @@ pub(super) fn shorten_queue(painter: &Painter<'_>, queue: &mut Queue) {
     };
     let per_square = queue.phases.iter().map(demand).max().unwrap_or(0).div_ceil(MAX_SQUARES).max(1);
     for tray in queue.phases.iter_mut().flat_map(|phase| &mut phase.items) {
-        tray.note.text.clear();
         tray.contents.iter_mut().for_each(|(count, ..)| *count = count.div_ceil(per_square));
     }
 }

@@ -1,9 +1,11 @@
 //! Sorts a picture's shapes into the marks that a thumbnail keeps, and strengthens them.
 
 use super::crop::Projection;
+use super::labels;
 use crate::geometry::{Point, Rect, rect};
 use crate::painter::DIMMED_OPACITY;
 use crate::shape::{Color, Figure, Paint, Shape, Stroke};
+use crate::snapshot::Snapshot;
 
 /// A larger figure is not a symbol.
 const MAX_SYMBOL_SIZE: f64 = 16.0;
@@ -32,6 +34,8 @@ pub(super) enum Kind {
     Frame,
     /// A shade or a neutral line. It claims no space, and may run off the card.
     Backdrop,
+    /// A text, which keeps its size.
+    Label,
 }
 
 /// One rectangle or one group of paths, at full opacity even if it was dimmed.
@@ -50,8 +54,8 @@ fn is_neutral(color: Color) -> bool {
     [Color::HAIRLINE, Color::LINE, Color::STRONG_LINE].contains(&color)
 }
 
-/// Splits shapes into marks, and drops the text and the fine detail.
-pub(super) fn of_shapes(shapes: &[Shape]) -> Vec<Mark> {
+/// Splits shapes into marks, and drops the fine detail.
+pub(super) fn of_shapes(snapshot: &Snapshot, shapes: &[Shape]) -> Vec<Mark> {
     let mut marks: Vec<Mark> = Vec::new();
     for shape in shapes {
         let brighten = |paint: Paint| {
@@ -87,7 +91,8 @@ pub(super) fn of_shapes(shapes: &[Shape]) -> Vec<Mark> {
             mark.kind = if mark.shape.stroke.is_some() { Kind::Frame } else { Kind::Backdrop };
         }
     }
-    marks
+    let labels = labels::of_shapes(snapshot, shapes, &marks);
+    [marks, labels].concat()
 }
 
 /// Returns `None` for what a thumbnail leaves out: panels, backings, axes, hatching and icons.
@@ -122,7 +127,8 @@ fn classify(shape: &Shape, bounds: Rect) -> Option<Kind> {
         // Hatching, and then the thin lines of an icon.
         Figure::Paths(paths) if paths.len() > 1 && stroke?.paint.opacity < 1.0 => None,
         Figure::Paths(paths) if size < 12.0 && paths[0].len() > 2 && stroke?.width < 1.5 => None,
-        _ if color == Color::LINE => None,
+        // A marker, such as the commit index, means nothing without its label.
+        _ if color == Color::LINE || color == Color::INK && bounds.width < 1.0 => None,
         _ => Some(if is_neutral(color) { Kind::Backdrop } else { Kind::Line }),
     }
 }
@@ -135,7 +141,7 @@ impl Mark {
 
     /// Returns whether the mark shows data, as opposed to a frame or an empty place.
     pub(crate) fn is_content(&self) -> bool {
-        !matches!(self.kind, Kind::Frame | Kind::Backdrop) && self.color() != Color::LINE
+        !matches!(self.kind, Kind::Frame | Kind::Backdrop | Kind::Label) && self.color() != Color::LINE
     }
 
     /// Returns whether the mark is a line that is wide enough to be an area, such as a range on a ring.
@@ -161,6 +167,12 @@ impl Mark {
             && self.bounds.width > MAX_SYMBOL_SIZE;
         let is_tinted = (MIN_TINT..1.0).contains(&fill.opacity);
         matches!(self.kind, Kind::Cell | Kind::Symbol) && (is_node || is_tinted)
+    }
+
+    /// Returns whether the mark is filled with its color on the card.
+    pub(crate) fn is_solid(&self) -> bool {
+        self.becomes_solid()
+            || self.shape.fill.is_some_and(|fill| !is_background(fill.color) && fill.opacity > 0.5)
     }
 
     /// Returns the mark's bold shape on the card. `beneath` has the marks that are drawn before it.
@@ -196,6 +208,16 @@ impl Mark {
         let is_hollow = self.kind == Kind::Cell && !is_dashed && !is_neutral(self.color());
         let wash = is_hollow.then(|| self.color().at(0.18));
         Shape::new(figure, self.shape.fill.map(strengthen).or(wash), stroke)
+    }
+
+    /// Returns the bounds of a cell or a symbol on the card.
+    pub(crate) fn area_on_card(&self, projection: &Projection) -> Rect {
+        let areas = match self.project(projection) {
+            Figure::Rects(areas, _) => areas,
+            Figure::Paths(paths) => paths.iter().flatten().map(|at| rect(at.x, at.y, 0.0, 0.0)).collect(),
+            Figure::Text(bounds, ..) => vec![bounds],
+        };
+        areas.into_iter().reduce(Rect::union).unwrap_or_default()
     }
 
     fn project(&self, projection: &Projection) -> Figure {

@@ -1,30 +1,32 @@
-//! Draws a map of plain nodes for a thumbnail: a few large, solid nodes that keep their relative places.
+//! Draws a map of plain nodes for a thumbnail: a few named nodes that keep their relative places.
 
 use netsplit_sim::declare::Role;
 use netsplit_sim::math::sqrt;
-use netsplit_sim::scene::Tone;
 use netsplit_sim::view::Mark;
 
-use super::crop::{Axis, Projection};
-use super::marks;
+use super::crop::Axis;
+use crate::drawing::Drawing;
 use crate::geometry::{Point, Rect, point, rect};
 use crate::map::draw_connections;
-use crate::painter::{Painter, tone_color};
+use crate::map::nodes::{draw_badge, draw_body};
+use crate::metrics::{Font, bold};
+use crate::painter::{Align, Painter, is_alarming, tone_color};
 use crate::picture::{NodePlace, Picture, Ports};
 use crate::poster::message_shapes;
 use crate::shape::{Color, Shape};
-use crate::snapshot::{Actor, InFlight, Snapshot, Status};
+use crate::snapshot::{Actor, InFlight, Snapshot};
 
-/// The map is drawn this much smaller than the card, so that its symbols come out large.
-const ZOOM: f64 = 2.8;
-const MAX_RADIUS: f64 = 21.0;
-const MIN_RADIUS_FOR_SYMBOL: f64 = 6.5;
+/// The thumbnail's units in a pixel of the map.
+const ZOOM: f64 = 2.1;
+const MAX_RADIUS: f64 = 18.0;
+/// The horizontal and vertical space around the nodes, for their crowns and states.
+const LABEL_SPACE: (f64, f64) = (14.0, 9.0);
 /// The size of a node outside the spotlight, relative to one in it.
-const BYSTANDER_SIZE: f64 = 0.7;
+const BYSTANDER_SIZE: f64 = 0.8;
 /// The size of a square, relative to a circle, at which the two look equally large.
 const SQUARE_SIZE: f64 = 0.85;
 /// The width of the room divided by this is about the most nodes in it.
-const WIDTH_PER_NODE: f64 = 26.0;
+const WIDTH_PER_NODE: f64 = 50.0;
 /// Longer distances between the nodes' rows or columns are shortened to this (px on the stage).
 const MAX_DISTANCE: f64 = 70.0;
 /// A taller map is turned on its side.
@@ -32,18 +34,18 @@ const MAX_TALLNESS: f64 = 1.3;
 /// A node's radius, relative to the side of its share of the area.
 const FILL: f64 = 0.28;
 /// The least distance between two centers, relative to the sum of the radii. It leaves room for an arrow.
-const SPACING: f64 = 1.5;
+const SPACING: f64 = 1.8;
 const SPREADING_ROUNDS: u32 = 40;
 const MAX_NODES_PER_GROUP: usize = 4;
-/// The number of colors for boxes. The palette's later ones are dull in large areas.
-const BOX_HUES: u32 = 4;
-const MAX_MESSAGES: usize = 5;
+const NAME_FONT: Font = bold(12.0);
+const MAX_MESSAGES: usize = 3;
 
 /// Draws the nodes of `map` that matter most into `room`.
 pub(super) fn draw(stage: &Painter<'_>, map: &Picture, messages: &[InFlight], room: Rect) -> Vec<Shape> {
     let (snapshot, mut painter) = (stage.snapshot, Painter::new(stage.snapshot, stage.spotlight));
     let room = rect(room.x / ZOOM, room.y / ZOOM, room.width / ZOOM, room.height / ZOOM);
-    let nodes = place(snapshot, &select(stage, map, (room.width / WIDTH_PER_NODE) as usize + 2), room);
+    let selected = select(stage, map, (room.width / WIDTH_PER_NODE) as usize + 2);
+    let nodes = place(snapshot, &selected, room.inset(LABEL_SPACE.0, LABEL_SPACE.1));
     let (bounds, stand_ins) = (room.grow(7.0), map.stand_ins.clone());
     // Lines aim at the centers of squares too.
     let circles = nodes.iter().map(|node| NodePlace { is_round: true, ..*node }).collect();
@@ -55,6 +57,10 @@ pub(super) fn draw(stage: &Painter<'_>, map: &Picture, messages: &[InFlight], ro
             painter.fill(area.grow(4.0), 5.0, Color::BAD.at(0.1));
         }
     }
+    let has_crown = |node: &NodePlace| snapshot.actor(node.id).is_some_and(Actor::has_crown);
+    painter
+        .taken
+        .extend(nodes.iter().map(|node| node.body.trim_top(if has_crown(node) { -11.0 } else { 0.0 })));
     draw_connections(&mut painter, &mut picture);
     // The edges of a graph and the channels of a stream are neither links nor flows.
     let is_drawn = |(a, b): (u32, u32)| picture.lines.contains(&(a, b)) || picture.lines.contains(&(b, a));
@@ -73,15 +79,15 @@ pub(super) fn draw(stage: &Painter<'_>, map: &Picture, messages: &[InFlight], ro
         }
     }
     painter.shapes.extend(message_shapes(snapshot, &picture, &visible));
-    for place in &nodes {
-        let Some(actor) = snapshot.actor(place.id) else { continue };
-        // The nodes of a design have no colors. A box's id picks one, so that equal parts look alike on all cards.
-        let group = map.boxes.iter().rfind(|group| group.nodes.contains(&place.id) && !group.id.is_empty());
-        let hue = group.map(|group| group.id.bytes().map(u32::from).sum::<u32>() % BOX_HUES + 1);
-        let neutral = hue.map_or(Color::FAINT, |hue| Color::of_hue(hue, true));
-        draw_node(&mut painter, actor, place, neutral);
-    }
-    Projection::enlarging(ZOOM).apply(&marks::of_shapes(&painter.shapes))
+    let actors: Vec<(Actor, &NodePlace)> = nodes
+        .iter()
+        .filter_map(|place| Some((named_after_box(snapshot.actor(place.id)?, map), place)))
+        .collect();
+    actors.iter().for_each(|(actor, place)| draw_node(&mut painter, actor, place));
+    actors.iter().for_each(|(actor, place)| label_node(&mut painter, actor, place, bounds));
+    let mut drawing = Drawing::default();
+    drawing.scaled(super::BOUNDS, ZOOM, &mut |drawing, _| drawing.extend(&painter.shapes));
+    drawing.shapes().to_vec()
 }
 
 /// Returns up to `capacity` nodes to show, each with its relative size: the subjects, the faulty nodes, and then their
@@ -112,7 +118,9 @@ fn select(painter: &Painter<'_>, map: &Picture, capacity: usize) -> Vec<(NodePla
     let is_graph = snapshot.scene.topology.is_some();
     nodes.sort_by_key(|(place, actor)| {
         let is_extra_client = actor.is_client && !is_first(actor);
-        let rank = (!matters(actor), is_extra_client, !is_graph && !is_linked(actor.id));
+        // A server that has a column to itself, such as a balancer, holds the picture together.
+        let is_hub = snapshot.scene.columns.iter().any(|column| column.nodes == [actor.id]);
+        let rank = (!matters(actor), is_extra_client, !is_hub, !is_graph && !is_linked(actor.id));
         (rank, place.body.center().distance(focus) as u64)
     });
     let shows_all_servers = is_graph || subjects.is_empty() || !snapshot.partitions.is_empty();
@@ -187,39 +195,52 @@ fn place(snapshot: &Snapshot, nodes: &[(NodePlace, f64)], area: Rect) -> Vec<Nod
     nodes.iter().zip(centers).map(moved).collect()
 }
 
-/// Draws a node in its color, with one symbol for its fault, its role or its news.
-fn draw_node(painter: &mut Painter<'_>, actor: &Actor, place: &NodePlace, neutral: Color) {
+/// Gives a node that is alone in its box, such as a part of a design, the title of that box instead of a long name.
+fn named_after_box(actor: &Actor, map: &Picture) -> Actor {
+    let own_box = map
+        .boxes
+        .iter()
+        .find(|group| group.nodes == [actor.id])
+        .filter(|_| NAME_FONT.width(&actor.name) > MAX_RADIUS * 1.4);
+    Actor { name: own_box.map_or(&actor.name, |group| &group.label).clone(), ..actor.clone() }
+}
+
+/// Draws a node with its name if that fits, and with its crown or the badge of its fault.
+fn draw_node(painter: &mut Painter<'_>, actor: &Actor, place: &NodePlace) {
     let (body, center, radius) = (place.body, place.body.center(), place.body.width / 2.0);
-    let corner = if place.is_round { radius } else { radius * 0.3 };
-    if actor.status == Status::Crashed {
-        painter.panel(body.grow(-0.7), corner, Color::STAGE, Color::BAD.stroke(1.4).dashed());
-        return painter.cross(center, (radius * 0.38).min(7.0), Color::BAD);
+    let color = draw_body(painter, actor, body, place.is_round);
+    if NAME_FONT.width(&actor.name) < body.width {
+        painter.text(center, Align::Center, NAME_FONT, Color::INK, &actor.name);
     }
-    let color = match actor.hue {
-        _ if actor.has_fault() => Color::BAD,
-        _ if actor.is_client => tone_color(actor.state.tone, Color::FAINT),
-        0 => tone_color(actor.state.tone, neutral),
-        hue => painter.color(hue, Tone::Normal),
+    if actor.has_crown() {
+        let at = point(center.x, body.y - 6.0);
+        painter.crown(at, 0.65, color, actor.mark == Mark::LeaderInDoubt);
+    }
+    if actor.has_fault() {
+        draw_badge(painter, actor, center.orbit(radius + 2.0, 0.125), 5.5);
+    }
+}
+
+/// Writes a long name beside its node, or else the state of a node that matters.
+fn label_node(painter: &mut Painter<'_>, actor: &Actor, place: &NodePlace, bounds: Rect) {
+    let (body, center) = (place.body, place.body.center());
+    let (text, color) = match actor.state.tone {
+        tone if NAME_FONT.width(&actor.name) >= body.width => (&actor.name, tone_color(tone, Color::INK)),
+        tone if is_alarming(tone) || painter.is_node_subject(actor.id) || actor.has_crown() => {
+            (&actor.state.text, tone_color(tone, Color::MUTED))
+        }
+        _ => return,
     };
-    painter.fill(body, corner, color);
-    let ink = color.contrast();
-    match actor.status {
-        _ if radius < MIN_RADIUS_FOR_SYMBOL => {}
-        Status::Paused => painter.pause_bars(center, radius * 0.42, ink),
-        _ if actor.has_crown() => painter.crown(center, radius / 21.0, ink, false),
-        _ if actor.mark == Mark::Candidate => {
-            painter.circle(center, radius * 0.66, Some(color.into()), Some(ink.stroke(1.3).dashed()));
-        }
-        _ if actor.is_client => {
-            let corners: &[(f64, f64)] = match actor.state.tone {
-                Tone::Bad => return painter.cross(center, radius * 0.38, ink),
-                Tone::Good => &[(-0.45, 0.0), (-0.15, 0.32), (0.45, -0.36)],
-                Tone::Waiting | Tone::Warning => &[(-0.1, -0.5), (-0.1, 0.1), (0.4, 0.35)],
-                _ => return,
-            };
-            let points = corners.iter().map(|(dx, dy)| center.offset(dx * radius, dy * radius));
-            painter.line(points.collect(), ink.stroke(1.6));
-        }
-        _ => {}
-    }
+    let (below, above) = (body.bottom() + 8.0, body.y - 8.0);
+    let places = [
+        (point(center.x, below), Align::Center),
+        (point(center.x, above), Align::Center),
+        (point(body.right() + 6.0, center.y), Align::Left),
+        (point(body.x - 6.0, center.y), Align::Right),
+        (point(body.x - 8.0, below), Align::Left),
+        (point(body.right() + 8.0, below), Align::Right),
+        (point(body.x - 8.0, above), Align::Left),
+        (point(body.right() + 8.0, above), Align::Right),
+    ];
+    painter.text_at_first_fit(bounds, &places, bold(11.0), color, text);
 }

@@ -24,6 +24,14 @@ fn draw(snapshot: &Snapshot, subjects: &[&str]) -> Vec<Shape> {
     thumbnail(snapshot, &Spotlight { subjects, callout: "Look here".to_owned() }, &[])
 }
 
+fn texts(shapes: &[Shape]) -> Vec<&str> {
+    let texts = shapes.iter().filter_map(|shape| match &shape.figure {
+        Figure::Text(.., text) => Some(text.as_str()),
+        _ => None,
+    });
+    texts.collect()
+}
+
 /// Returns the rectangles and circles that are solid in the color of the nodes and their entries.
 fn solid_areas(shapes: &[Shape]) -> Vec<Rect> {
     let solid = shapes.iter().filter(|shape| shape.fill == Some(Color::of_hue(2, false).into()));
@@ -37,7 +45,7 @@ fn solid_areas(shapes: &[Shape]) -> Vec<Rect> {
 #[test]
 fn a_log_keeps_the_rows_of_its_subjects_as_a_few_large_solid_cells() {
     let shapes = draw(&cluster(5), &["log-1", "log-4"]);
-    assert!(!shapes.iter().any(|shape| matches!(shape.figure, Figure::Text(..))));
+    assert_eq!(texts(&shapes), ["n1", "n4"]);
     let cells = solid_areas(&shapes);
     let mut rows: Vec<f64> = cells.iter().map(|cell| cell.y).collect();
     rows.dedup();
@@ -54,11 +62,8 @@ fn a_map_keeps_its_subject_and_every_fault() {
     snapshot.actors[10].status = Status::Crashed;
     snapshot.partitions.push(Partition { fault: 0, sides: vec![(0..19).collect(), vec![19]] });
     let shapes = draw(&snapshot, &["n1"]);
-    let nodes = solid_areas(&shapes);
-    assert!(
-        nodes.len() < 9 && nodes.iter().all(|node| node.width >= 40.0 && BOUNDS.encloses(*node)),
-        "{nodes:?}"
-    );
+    let names = texts(&shapes);
+    assert!(names.len() < 10 && ["n1", "n11", "n20"].iter().all(|name| names.contains(name)), "{names:?}");
     let faults = || shapes.iter().filter(|shape| shape.stroke.is_some_and(|it| it.paint.color == Color::BAD));
     assert!(faults().any(|shape| shape.stroke.is_some_and(|it| it.dash.is_some())), "the crashed node");
     assert!(

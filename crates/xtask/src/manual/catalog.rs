@@ -70,7 +70,8 @@ impl Catalog {
             documents: scenarios.iter().map(document).collect::<Result<_>>()?,
             exercises: list(&parse(&netsplit_words::exercises::bundle(&root())?)?["exercises"]).to_vec(),
             glossary: list(&parse(&read_file("static/glossary.json")?)?).to_vec(),
-            thumbnails: fs::read_to_string(site.join(cards::FILE_NAME)).map_err(|error| error.to_string())?,
+            thumbnails: fs::read_to_string(site.join(cards::file_name(netsplit_words::ENGLISH)))
+                .map_err(|error| error.to_string())?,
             schema: declared["schema"].take(),
         })
     }

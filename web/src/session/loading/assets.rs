@@ -27,7 +27,7 @@ impl Asset {
     fn key_and_file_name(self) -> (&'static str, String) {
         match self {
             Self::Glossary => ("glossary", format!("glossary.{}.json", language())),
-            Self::Thumbnails => ("cards", "cards.svg".to_owned()),
+            Self::Thumbnails => ("cards", format!("cards.{}.svg", language())),
             Self::Manual => ("manual", "manual-index.json".to_owned()),
             Self::CoursePlan => ("plan", "course-plan.json".to_owned()),
             Self::Exercises => ("exercises", "exercises.json".to_owned()),

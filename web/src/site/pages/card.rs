@@ -11,7 +11,7 @@ use crate::ui::widgets::icons::icon;
 #[derive(Clone, PartialEq, Properties)]
 pub struct Props {
     pub entry: GalleryItem,
-    /// The thumbnail as SVG markup, once it has loaded.
+    /// The thumbnail as markup, once it has loaded.
     pub thumbnail: Option<AttrValue>,
     /// Whether to show the scenario's description below its title.
     pub show_notes: bool,

@@ -336,14 +336,17 @@ fn filter_dropdowns(index: &GalleryIndex, query: &GalleryQuery, on_query: &Callb
     html! { <div class="choices">{topic_filter}{system_filter}</div> }
 }
 
-/// Splits the sprite sheet, which has one `<symbol>` per scenario, into standalone SVGs keyed by scenario id.
+/// Splits the sprite sheet, which has one `<symbol>` per scenario, into each scenario's outcome and picture as markup.
 pub fn parse_thumbnails(file: &str) -> BTreeMap<String, AttrValue> {
     let thumbnail = |symbol: &str| {
         let (id, rest) = symbol.split_once('"')?;
-        let (_, after_opening_tag) = rest.split_once('>')?;
-        let content = after_opening_tag.split("</symbol>").next()?;
-        let svg = format!("<svg class=\"pic\" viewBox=\"0 0 280 124\" aria-hidden=\"true\">{content}</svg>");
-        Some((id.to_owned(), AttrValue::from(svg)))
+        let (attributes, rest) = rest.split_once("><title>")?;
+        let (outcome, rest) = rest.split_once("</title>")?;
+        let shapes = rest.split("</symbol>").next()?;
+        let markup = format!(
+            "<span class=\"outcome\">{outcome}</span><svg class=\"pic\" aria-hidden=\"true\"{attributes}>{shapes}</svg>"
+        );
+        Some((id.to_owned(), AttrValue::from(markup)))
     };
     file.split("<symbol id=\"").skip(1).filter_map(thumbnail).collect()
 }

@@ -8,11 +8,11 @@ use netsplit_stage::{Color, InFlight, Snapshot, Spotlight, miniature};
 /// The thumbnail's width, in SVG user units.
 pub(crate) const WIDTH: f64 = 280.0;
 /// The thumbnail's height, in SVG user units.
-pub(crate) const HEIGHT: f64 = 124.0;
+pub(crate) const HEIGHT: f64 = 140.0;
 
 const SCALE: f64 = WIDTH / miniature::BOUNDS.width;
 
-/// Like [`thumbnail`], but cropped to the subjects of a spotlight.
+/// Returns the picture, cropped to the subjects of a spotlight.
 pub(crate) fn thumbnail_of_subjects(
     snapshot: &Snapshot,
     spotlight: &Spotlight,

@@ -10,6 +10,7 @@ use netsplit_sim::time::SECOND;
 
 use super::quiet_faults::quiet_fault;
 use super::reasons::RunReason;
+use super::service::{ServiceState, service_with};
 use super::statement::Statement;
 use crate::check::consistency::LINEARIZABLE;
 use crate::i18n::labels;
@@ -89,8 +90,10 @@ pub(crate) fn caption_where(experiment: &Experiment, is_wanted: &dyn Fn(&RunReas
         .or_else(|| decided_within(NEWS_TIME))
         .or_else(|| state(CaptionKind::Wait, ReasonKind::Degrading))
         .or_else(|| decided_within(max_age))
-        .or_else(|| state(CaptionKind::Coping, ReasonKind::Tolerated))
-        .or_else(|| quiet_fault(experiment).map(|reason| caption(CaptionKind::Coping, None, &reason)))
+        .or_else(|| {
+            let reason = first(ReasonKind::Tolerated).cloned().or_else(|| quiet_fault(experiment))?;
+            Some(unless_impaired(experiment, &reasons, caption(CaptionKind::Coping, None, &reason)))
+        })
         .or_else(|| state(CaptionKind::Rule, ReasonKind::StandingRule))
         .unwrap_or_else(|| {
             let text = labels::system_summary(experiment.instance().algorithm());
@@ -101,6 +104,17 @@ pub(crate) fn caption_where(experiment: &Experiment, is_wanted: &dyn Fn(&RunReas
                 statement: Statement { text, ..Statement::default() },
             }
         })
+}
+
+/// Puts the clients' trouble before the news that the system copes, which would otherwise contradict the status line.
+fn unless_impaired(experiment: &Experiment, reasons: &[RunReason], coping: Caption) -> Caption {
+    let service = service_with(experiment, reasons);
+    if !matches!(service.state, ServiceState::Degraded | ServiceState::Down) {
+        return coping;
+    }
+    let text = format!("{}.", service.detail.trim_end_matches('.'));
+    let statement = Statement { text, rule: coping.statement.text, ..Statement::default() };
+    Caption { kind: CaptionKind::Wait, statement, ..coping }
 }
 
 /// The latest repetitions of one kind of note, each less than [`NEWS_TIME`] after the one before.

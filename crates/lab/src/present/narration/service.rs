@@ -34,7 +34,7 @@ pub enum ServiceState {
     Idle,
     /// Requests succeed, or the work is progressing or done.
     Serving,
-    /// Some requests fail or are overdue, or a part of the work is stuck.
+    /// Some requests fail, are overdue or have to wait, or a part of the work is stuck.
     Degraded,
     /// Requests fail or are overdue and none succeeds, or the work is stuck or has failed.
     Down,
@@ -62,8 +62,11 @@ pub(crate) fn progress(reasons: &[RunReason]) -> Option<(Progress, &RunReason)> 
 /// The state of the service at the cursor.
 pub fn service(experiment: &Experiment) -> Service {
     let _names = experiment.use_names();
-    let reasons = current_reasons(experiment);
-    let (state, label, mut detail) = match progress(&reasons) {
+    service_with(experiment, &current_reasons(experiment))
+}
+
+pub(super) fn service_with(experiment: &Experiment, reasons: &[RunReason]) -> Service {
+    let (state, label, mut detail) = match progress(reasons) {
         Some((progress, reason)) => {
             let (state, label) = match progress {
                 Progress::Impaired => (ServiceState::Degraded, "degraded"),
@@ -141,6 +144,8 @@ fn request_service(experiment: &Experiment, is_blocked: bool) -> (ServiceState, 
         (_, 1..) if period > SECOND => (ServiceState::Degraded, "degraded", "failures-in-period"),
         (_, 1..) => (ServiceState::Degraded, "degraded", "failures"),
         _ if is_late => (ServiceState::Degraded, "degraded", "overdue"),
+        // The last second's successes are from before the wait.
+        (1.., _) if is_blocked => (ServiceState::Degraded, "waiting", "waiting"),
         (1.., _) if recent.p50.is_none_or(|ms| ms < 1.0) => (ServiceState::Serving, "serving", "instant"),
         (1.., _) => (ServiceState::Serving, "serving", "latency"),
         _ if last_success.is_some() && silence < MAX_IDLE_TIME && !has_failed_since && !is_blocked => {

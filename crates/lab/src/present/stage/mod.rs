@@ -161,7 +161,8 @@ pub(crate) fn messages_in_flight(frame: &Frame, legend: &[LegendEntry]) -> Vec<I
         let progress =
             (elapsed / message.due.saturating_sub(message.departed).max(1) as f64).clamp(0.05, 0.95);
         let kind = MessageKind { label: "", role: entry.role(), shape: entry.shape() };
-        Some(InFlight { ends: (message.from, message.to), progress, kind, name: entry.label.clone() })
+        let (ends, sent, name) = ((message.from, message.to), message.sent, entry.label.clone());
+        Some(InFlight { ends, sent, progress, kind, name, value: String::new(), is_lost: false })
     });
     in_flight.take(MAX_STILL_MESSAGES).collect()
 }

@@ -135,7 +135,7 @@ impl Canvas {
     pub fn messages(&mut self, player: &mut Player, is_still: bool) -> Vec<Shape> {
         let speed = if is_still { 0.0 } else { player.pace.speed };
         let parcels = player.parcels.list(&player.run, player.pace.delay, speed);
-        self.traffic.shapes(&self.snapshot, &self.picture, &parcels)
+        self.traffic.shapes(&self.snapshot, &self.picture, &parcels, (!is_still).then(|| player.run.now()))
     }
 
     /// The servers on the map.

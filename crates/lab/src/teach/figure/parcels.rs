@@ -5,7 +5,6 @@ use netsplit_protocols::parts::names;
 use netsplit_sim::declare::{MessageKind, Role, Shape};
 use netsplit_sim::trace::Kind;
 use netsplit_stage::InFlight;
-use netsplit_stage::traffic::Parcel;
 
 use crate::present::frame::{Frame, FrameUpdate, LegendEntry, MessageFrame, update_frame};
 use crate::present::stage::background_kinds;
@@ -70,7 +69,7 @@ impl Parcels {
     }
 
     /// Returns the messages to draw at this `speed`.
-    pub(super) fn list(&mut self, run: &Experiment, delay: u64, speed: f64) -> Vec<Parcel> {
+    pub(super) fn list(&mut self, run: &Experiment, delay: u64, speed: f64) -> Vec<InFlight> {
         let is_slow_enough = |message: &MessageFrame| {
             message.due.saturating_sub(message.departed).max(delay) as f64 / 1e9 >= MIN_SECONDS * speed
         };
@@ -84,8 +83,8 @@ impl Parcels {
             let entry = self.legend.get(usize::from(message.kind))?;
             let kind = MessageKind { label: "", role: entry.role(), shape: entry.shape() };
             let value = has_values.then(|| self.written_value(run, &message)).flatten().unwrap_or_default();
-            let message = InFlight { ends: (message.from, message.to), progress, kind, name: String::new() };
-            Some(Parcel { message, value, is_lost })
+            let (ends, sent) = ((message.from, message.to), message.sent);
+            Some(InFlight { ends, sent, progress, kind, name: String::new(), value, is_lost })
         };
         visible.into_iter().filter_map(parcel).collect()
     }

@@ -191,7 +191,7 @@ impl Player {
         for _ in 0..steps {
             self.pace.play(&mut self.run, &mut self.parcels, seconds, u64::MAX, false);
             let parcels = self.parcels.list(&self.run, self.pace.delay, 0.0);
-            let clear = parcels.iter().filter(|parcel| (0.35..0.65).contains(&parcel.message.progress));
+            let clear = parcels.iter().filter(|parcel| (0.35..0.65).contains(&parcel.progress));
             let score = clear.map(|parcel| if parcel.value.is_empty() { 1 } else { 3 }).sum::<usize>().min(6);
             if score > best.0 {
                 best = (score, self.run.now());

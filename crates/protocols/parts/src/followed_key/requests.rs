@@ -190,7 +190,7 @@ impl TrackedRequest {
         } else if !is_contacted {
             // That a replica is stale matters more than that it was left out.
             is_current.then(|| text!("scene-key-replica-not-asked"))?.into()
-        } else if action == "write" && is_current && self.status != RequestStatus::Open {
+        } else if is_current && self.status != RequestStatus::Open {
             text!("scene-key-replica-current").into()
         } else {
             Note::new(text!("scene-key-replica-silent", action = action), Tone::Waiting)

@@ -49,13 +49,9 @@ pub(super) fn draw(painter: &mut Painter<'_>, options: &Options, picture: &mut P
             None => cards::draw(painter, actor, place.body),
         }
     }
-    if options.drawn_partitions.is_empty() {
-        partition::mark_smaller_sides(painter, picture);
-    } else {
-        partition::draw(painter, options, picture, body_area);
-    }
     let foreground = lines::lift_foreground(painter, picture, first_foreground_shape);
     let lines = lines::draw(painter, picture, &[]);
     painter.shapes.extend(foreground);
+    partition::draw(painter, options, picture, &picture.nodes.clone(), area);
     lines::draw_labels(painter, &lines, area);
 }

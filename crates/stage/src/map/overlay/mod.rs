@@ -42,7 +42,6 @@ pub(super) fn draw(
     let track = if has_successors { Color::LINE.stroke(1.0).dotted() } else { Color::LINE.stroke(2.0) };
     painter.circle(layout.center, layout.radius, None, Some(track));
     painter.anchor("ring", Rect::around(layout.center.orbit(layout.radius, 0.75), 8.0, 8.0));
-    let cuts = partition::draw(painter, options, picture, area);
     let faults = lines::draw_links(painter, picture, &[]);
     for span in ring.spans.iter().filter(|span| span.form != SpanForm::Point) {
         let (from, to) = (layout.key_turns(span.from), layout.key_turns(span.to));
@@ -66,7 +65,7 @@ pub(super) fn draw(
     }
     links::draw_badges(painter, &hops);
     draw_labels(painter, &topology.servers, ring, &layout);
-    partition::draw_labels(painter, &cuts, picture, area);
+    partition::draw(painter, options, picture, &picture.nodes.clone(), area);
     lines::draw_labels(painter, &faults, area);
     let corner = point((layout.center.x - layout.radius * 1.8).max(area.x), area.y + 9.0);
     let title = painter.translate(&topology.title);

@@ -58,11 +58,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, options: &Options, picture: &mut P
             None => cards::draw_other(painter, actor, place.body),
         }
     }
-    if options.drawn_partitions.is_empty() {
-        partition::mark_smaller_sides(painter, picture);
-    } else {
-        partition::draw(painter, options, picture, area);
-    }
+    partition::draw(painter, options, picture, &picture.nodes.clone(), area);
     channels::draw_labels(painter, graph, &layout, &lanes);
 }
 

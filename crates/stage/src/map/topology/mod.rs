@@ -53,8 +53,8 @@ pub(super) fn draw(painter: &mut Painter<'_>, options: &Options, picture: &mut P
     }
     super::move_nodes(&mut picture.nodes, options, picture.map_area);
     layout.centers = picture.nodes.iter().map(|node| node.body.center()).collect();
-    // Partitions are drawn before cards come and go, so that their lines keep still.
-    let boundaries = partition::draw(painter, options, picture, layout.body);
+    // Cards come and go, so a partition's line depends only on the servers.
+    let servers = picture.nodes.clone();
     cards::place_services(topology, &layout, &mut picture.nodes);
     cards::place_clients(painter, topology, &layout, &mut picture.nodes);
     super::move_nodes(&mut picture.nodes, options, picture.map_area);
@@ -62,7 +62,6 @@ pub(super) fn draw(painter: &mut Painter<'_>, options: &Options, picture: &mut P
     let first_foreground_shape = painter.shapes.len();
     captions::draw_heading(painter, topology, layout.heading);
     draw_nodes(painter, topology, picture, &layout);
-    partition::draw_labels(painter, &boundaries, picture, layout.body);
 
     let foreground = lines::lift_foreground(painter, picture, first_foreground_shape);
     let links = lines::draw_links(painter, picture, &[]);
@@ -76,6 +75,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, options: &Options, picture: &mut P
     }
     let first_foreground_shape = painter.shapes.len();
     painter.shapes.extend(foreground);
+    partition::draw(painter, options, picture, &servers, layout.body);
     edges::label_flows(painter, picture);
     lines::draw_labels(painter, &links, layout.body);
     let bodies: Vec<Rect> = picture.nodes.iter().map(|node| node.body).collect();

@@ -100,6 +100,7 @@ impl Renderer {
             let lines = self.picture.partition_lines.iter();
             self.partition_lines =
                 lines.map(|(fault, [a, b])| (*fault, (to_screen(*a), to_screen(*b)))).collect();
+            self.cuts = self.picture.cuts.iter().map(|[a, b]| (to_screen(*a), to_screen(*b))).collect();
             self.drawn_links.clone_from(&self.picture.lines);
         }
         nodes_moved || (picture_changed && !self.picture.targets.is_empty())

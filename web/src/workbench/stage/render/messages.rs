@@ -1,4 +1,5 @@
-//! Draws messages as glyphs, as dots if there are many, or as one stroke per link if there are very many.
+//! Draws a selection of a small cluster's messages as glyphs. A large cluster has all of its messages: as glyphs, as dots if
+//! there are many, or as one stroke per link if there are very many.
 //!
 //! A message travels along a *route* between two nodes, and its *progress* on that route runs from 0 to 1. A
 //! message is *blocked* if the network drops it, or if its connection holds it back and retransmits it. It
@@ -10,13 +11,14 @@
 use netsplit_lab::catalog::ids::{Role, Shape};
 use netsplit_lab::present::frame::NodeStatus;
 use netsplit_lab::small::Map;
+use netsplit_lab::stage::traffic::Candidate;
 use netsplit_lab::{Frame, LegendEntry, MessageFrame};
 use netsplit_raster::{MovingDot, Scene};
 use web_sys::CanvasRenderingContext2d as Canvas;
 
 use super::path::{LANE_OFFSET, NODE_GAP, Path};
 use super::shapes::{self, circle_path, polyline_path};
-use super::{Overlay, Renderer};
+use super::{Overlay, Renderer, is_crowd};
 use crate::ui::util::math;
 
 /// Glyphs have tails for up to this many messages.
@@ -38,7 +40,9 @@ const AT_RECEIVER: f64 = 0.93;
 /// The progress at which a message is drawn if the user prefers reduced motion.
 const REDUCED_MOTION_PROGRESS: f64 = 0.5;
 /// How far in front of a partition line a blocked message stops.
-const PARTITION_GAP: f64 = 24.0;
+const PARTITION_GAP: f64 = 18.0;
+/// A glyph is left out while it is closer than this to another one.
+const MIN_GLYPH_DISTANCE: f32 = 11.0;
 /// How far in front of its receiver a message waits, which keeps it off the name and the state below it.
 const WAITING_GAP: f64 = 26.0;
 /// How long a blocked message takes to reach its obstacle, in nanoseconds of simulated time.
@@ -75,7 +79,7 @@ impl Renderer {
             let limit = if is_waiting { (1.0 - WAITING_GAP / route.length).max(0.5) } else { 1.0 };
             return unblocked_progress(message, frame.time).min(limit);
         }
-        let crossing = self.partition_lines.iter().find_map(|(_, line)| route.crossing(*line));
+        let crossing = self.cuts.iter().filter_map(|line| route.crossing(*line)).reduce(f64::min);
         let receiver_crashed =
             || frame.nodes.iter().any(|node| node.id == message.to && node.status() == NodeStatus::Crashed);
         let obstacle = match crossing {
@@ -86,7 +90,30 @@ impl Renderer {
         blocked_progress(message, frame.time, obstacle)
     }
 
-    /// Draws each message as a glyph, and records the positions for hit testing.
+    /// Returns the indices of the messages to draw as glyphs, each with whether the map has a line for it.
+    fn chosen_messages(&mut self, frame: &Frame, overlay: &Overlay) -> Vec<(usize, bool)> {
+        if is_crowd(frame) {
+            return (0..frame.messages.len()).map(|index| (index, true)).collect();
+        }
+        let candidate = |message: &MessageFrame| Candidate {
+            ends: (message.from, message.to),
+            sent: message.sent,
+            is_stopped: message.lost || message.is_blocked,
+        };
+        let candidates = Vec::from_iter(frame.messages.iter().map(candidate));
+        let choices =
+            self.selection.choose(&self.picture, &candidates, overlay.playing.then_some(frame.time));
+        let mut chosen = Vec::from_iter(choices.iter().map(|choice| (choice.index, choice.has_line)));
+        let selected = overlay.selected_message.as_ref();
+        if let Some(index) =
+            selected.and_then(|it| frame.messages.iter().position(|other| it.is_same_message(other)))
+        {
+            chosen.insert(0, (index, false));
+        }
+        chosen
+    }
+
+    /// Draws messages as glyphs, and records the positions for hit testing.
     pub(super) fn draw_glyphs(
         &mut self,
         canvas: &Canvas,
@@ -98,12 +125,25 @@ impl Renderer {
         let topology = self.snapshot.scene.topology.as_ref();
         let has_small_glyphs = topology.is_some_and(|map| map.servers.len() > SMALL_GLYPH_THRESHOLD);
         let mut loss_markers = Vec::new();
-        for (index, message) in frame.messages.iter().enumerate() {
+        let chosen = self.chosen_messages(frame, overlay);
+        for &(index, has_line) in &chosen {
+            let message = &frame.messages[index];
             let Some(route) = self.lane(message.from, message.to) else { continue };
             let progress = self.progress(message, &route, frame, overlay);
             let (x, y) = route.point_at(progress);
+            let is_near = |other: &(f32, f32, u32)| {
+                (other.0 - x as f32).abs().max((other.1 - y as f32).abs()) < MIN_GLYPH_DISTANCE
+            };
+            if self.message_positions.iter().any(is_near) {
+                continue;
+            }
             self.message_positions.push((x as f32, y as f32, index as u32));
             let Some(opacity) = self.opacity(message, frame, overlay) else { continue };
+            if !has_line {
+                // The line of a blocked message ends where it does.
+                let end = if is_blocked(message) { progress } else { 1.0 };
+                draw_own_line(canvas, &route, end, &self.theme.line_strong, opacity);
+            }
             let entry = legend.get(message.kind as usize);
             let color = self.theme.role_color(entry.map_or(Role::Client, LegendEntry::role));
             let shape = entry.map_or(Shape::Circle, LegendEntry::shape);
@@ -112,7 +152,7 @@ impl Renderer {
                 if !is_blocked(message) {
                     draw_arrow(canvas, &route, &color.css);
                 }
-            } else if frame.messages.len() <= MAX_TAILS {
+            } else if chosen.len() <= MAX_TAILS {
                 draw_tail(canvas, &route, progress, &color.css, opacity);
             }
             let (direction_x, direction_y) = route.direction_at(progress);
@@ -281,6 +321,17 @@ impl Renderer {
             self.draw_selection_ring(canvas, x, y);
         }
     }
+}
+
+/// Draws a faint line along a route, up to the progress `end`.
+fn draw_own_line(canvas: &Canvas, route: &Path, end: f64, color: &str, opacity: f64) {
+    const STEPS: u32 = 16;
+    let points = (0..=STEPS).map(|step| route.point_at(end * f64::from(step) / f64::from(STEPS)));
+    polyline_path(canvas, &Vec::from_iter(points));
+    canvas.set_stroke_style_str(color);
+    canvas.set_line_width(1.0);
+    canvas.set_global_alpha(0.5 * opacity);
+    canvas.stroke();
 }
 
 /// Draws three increasingly transparent segments behind a moving message.

@@ -24,6 +24,7 @@ pub mod shapes;
 use std::cell::RefCell;
 
 use netsplit_lab::small::Map;
+use netsplit_lab::stage::traffic::Selection;
 use netsplit_lab::stage::{Options, Picture, Rect, Snapshot};
 use netsplit_lab::{Frame, LegendEntry, MessageFrame};
 use netsplit_on_demand::{on_demand, part};
@@ -44,7 +45,7 @@ use crate::session::loading::parts::if_loaded;
 pub use self::arrange::Framing;
 /// A cluster with more nodes than this is a *crowd*, whose nodes are dots or small shapes without boxes.
 pub const CROWD_THRESHOLD: usize = 60;
-/// With more messages than this, they are drawn as dots instead of glyphs.
+/// With more messages than this, a large cluster's are drawn as dots instead of glyphs.
 pub const MAX_GLYPHS: usize = 200;
 /// With more messages than this, each link's traffic is drawn as one stroke instead of dots.
 const MAX_DOTS: usize = 20_000;
@@ -111,6 +112,10 @@ pub struct Renderer {
     pub message_positions: Vec<(f32, f32, u32)>,
     /// The drawn partition lines, each with its fault index.
     pub partition_lines: Vec<(usize, Line)>,
+    /// The straight pieces of all partitions' lines, at which messages stop.
+    cuts: Vec<Line>,
+    /// The messages that a small cluster shows.
+    selection: Selection,
     /// The drawn links, as pairs of node ids.
     drawn_links: Vec<(u32, u32)>,
     /// The paths of messages by sender and receiver, cached until the layout changes.
@@ -182,6 +187,7 @@ impl Renderer {
     /// Forgets what belongs to the previous run. Call this when the run changes.
     pub fn clear_history(&mut self) {
         self.lost_since.clear();
+        self.selection = Selection::default();
         self.needs_new_split = true;
     }
 
@@ -204,6 +210,7 @@ impl Renderer {
         let is_crowd = self.layout.is_crowd;
         let detail = match frame.messages.len() {
             _ if layout::is_huge_graph(frame) => MessageDetail::Hidden,
+            _ if !self::is_crowd(frame) => MessageDetail::Glyphs,
             count if count > MAX_DOTS => MessageDetail::StrokePerLink,
             count if count > MAX_GLYPHS => MessageDetail::Dots,
             _ => MessageDetail::Glyphs,

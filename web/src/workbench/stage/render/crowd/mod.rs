@@ -61,6 +61,7 @@ impl Renderer {
                 self.partition_lines.push((partition.fault, line));
             }
         }
+        self.cuts = self.partition_lines.iter().map(|(_, line)| *line).collect();
         self.draw_nodes(canvas, frame, overlay);
     }
 

@@ -1,0 +1,141 @@
+//! Draws a closed zigzag line around the nodes that a partition has cut off, where no straight line separates them.
+//!
+//! An *island* is as many of a side's nodes as one line can enclose without touching a stranger. A band joins the islands of
+//! a side, because they can still reach each other.
+
+use netsplit_sim::text;
+
+use super::outlines::{encloses, rounded_hull};
+use super::partition::{LABEL_FONT, draw_zigzag};
+use super::sides::quorum_label;
+use crate::geometry::{Point, Rect};
+use crate::painter::{Align, Painter};
+use crate::picture::{NodePlace, Picture};
+use crate::route::Route;
+use crate::shape::Color;
+
+const TOOTH_HEIGHT: f64 = 4.5;
+/// The space between a fence and what it encloses.
+const MARGIN: f64 = 3.5;
+const BAND_WIDTH: f64 = 16.0;
+/// The nodes of a larger side are only shaded, because their fences would be a tangle.
+const MAX_FENCED_NODES: usize = 16;
+
+struct Island<'a> {
+    nodes: Vec<&'a NodePlace>,
+    areas: Vec<Rect>,
+}
+
+/// Fences in each of the `sides` but the last.
+pub(super) fn draw(painter: &mut Painter<'_>, picture: &Picture, sides: &[Vec<u32>], nodes: &[NodePlace]) {
+    let shades = [Color::BAD, Color::WARNING, Color::MUTED].into_iter().cycle();
+    for (side, shade) in sides[..sides.len() - 1].iter().zip(shades) {
+        let (members, strangers): (Vec<&NodePlace>, Vec<_>) =
+            nodes.iter().partition(|it| side.contains(&it.id));
+        if members.len() > MAX_FENCED_NODES {
+            for node in members {
+                painter.fill(node.body.grow(MARGIN), node.body.height, shade.at(0.3));
+                painter.anchor("partition", node.body);
+            }
+            continue;
+        }
+        let islands = islands(painter, &members, &strangers);
+        for route in (1..islands.len()).filter_map(|index| shortest_band(picture, &islands[..=index])) {
+            painter.line(route.points(), shade.stroke(BAND_WIDTH).faded(0.13));
+        }
+        let hulls: Vec<Vec<Point>> = islands.iter().map(|island| closed_hull(&island.areas)).collect();
+        let id = if hulls.len() > 1 { "scene-side-cut-off-together" } else { "scene-side-cut-off" };
+        let name = painter.translate(&text!(id));
+        let full = quorum_label(painter, side).map(|quorum| format!("{name} · {quorum}"));
+        // The clients come first, and a quorum is about servers.
+        let _ = full
+            .iter()
+            .chain([&name])
+            .any(|text| hulls.iter().rev().any(|hull| label(painter, hull, text, picture.map_area)));
+        for (hull, island) in hulls.iter().zip(&islands) {
+            painter.polygon(hull.clone(), Some(shade.at(0.06)), None);
+            draw_zigzag(painter, hull, TOOTH_HEIGHT);
+            painter.anchor("partition", island.areas[0]);
+        }
+    }
+}
+
+/// Returns the route from the last island to the nearest of the others.
+fn shortest_band(picture: &Picture, islands: &[Island<'_>]) -> Option<Route> {
+    let (last, others) = islands.split_last()?;
+    let pairs = others.iter().flat_map(|it| &it.nodes).flat_map(|a| last.nodes.iter().map(move |b| (a, b)));
+    let (from, to) = pairs.min_by_key(|(a, b)| a.body.center().distance(b.body.center()) as u64)?;
+    picture.route(from.id, to.id)
+}
+
+fn closed_hull(areas: &[Rect]) -> Vec<Point> {
+    let mut hull = rounded_hull(areas);
+    hull.push(hull[0]);
+    hull
+}
+
+/// Returns the area of a node with its crown, its state and a margin.
+fn extent<'a>(
+    painter: &Painter<'_>,
+    node: &NodePlace,
+    all: impl Iterator<Item = &'a &'a NodePlace> + Clone,
+) -> Rect {
+    let distance =
+        |node: &NodePlace, area: &Rect| area.nearest(node.body.center()).distance(node.body.center());
+    // The cells of neighbors in a circle overlap.
+    let is_own = |area: &Rect| {
+        let is_closer = |other: &&NodePlace| {
+            other.cell.contains(area.center()) && distance(other, area) < distance(node, area)
+        };
+        node.cell.contains(area.center()) && !all.clone().any(is_closer)
+    };
+    let parts =
+        painter.text_areas().chain(painter.crowns.iter().copied()).filter(is_own).map(|it| it.grow(2.0));
+    parts.fold(node.body.grow(if node.is_round { MARGIN } else { -1.0 }), Rect::union).grow(MARGIN)
+}
+
+fn islands<'a>(
+    painter: &Painter<'_>,
+    members: &[&'a NodePlace],
+    strangers: &[&NodePlace],
+) -> Vec<Island<'a>> {
+    let is_clear = |areas: &[Rect]| {
+        let hull = closed_hull(areas);
+        let is_touched = |area: Rect| {
+            encloses(&hull, area.center()) || hull.array_windows().any(|[a, b]| area.is_crossed_by(*a, *b))
+        };
+        !strangers.iter().any(|node| is_touched(node.footprint().grow(-2.0 * MARGIN)))
+    };
+    let mut islands: Vec<Island<'a>> = Vec::new();
+    for node in members {
+        let area = extent(painter, node, strangers.iter().chain(members));
+        match islands.iter_mut().find(|island| is_clear(&[&island.areas[..], &[area]].concat())) {
+            Some(island) => {
+                island.nodes.push(node);
+                island.areas.push(area);
+            }
+            None => islands.push(Island { nodes: vec![node], areas: vec![area] }),
+        }
+    }
+    islands
+}
+
+/// Writes a whole label beside a fence, or else on it. Returns whether there was room.
+fn label(painter: &mut Painter<'_>, hull: &[Point], text: &str, bounds: Rect) -> bool {
+    let mut edges: Vec<&[Point; 2]> =
+        hull.array_windows().filter(|[a, b]| a.distance(*b) > 2.0 * MARGIN).collect();
+    netsplit_sim::small::sort_by_key(&mut edges, |[a, b]| (a.y + b.y) as u64);
+    let mut places = Vec::new();
+    for (share, fraction) in [(1.0, 0.5), (1.0, 0.1), (1.0, 0.9), (0.0, 0.5)] {
+        places.extend(edges.iter().map(|[a, b]| {
+            let direction = a.direction(*b);
+            let reach = LABEL_FONT.width(text) * direction.y.abs() + LABEL_FONT.size * direction.x.abs();
+            (
+                a.mix(*b, fraction).step(direction, 0.0, -share * (reach / 2.0 + TOOTH_HEIGHT + 1.5)),
+                Align::Center,
+            )
+        }));
+    }
+    let fits = painter.find_place(bounds, &places, LABEL_FONT, text).is_some_and(|(_, found)| found == text);
+    fits && painter.text_at_first_fit(bounds, &places, LABEL_FONT, Color::BAD, text).is_some()
+}
