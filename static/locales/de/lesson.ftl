@@ -106,6 +106,7 @@ course-challenges-about = Jede Herausforderung gibt dir ein Ziel vor. Den Weg fi
 
 ## The conditions of a goal. $what is the name of a metric.
 
+goal-time = Den Lauf bis { $time } abspielen
 goal-more = Die Metrik „{ $what }“ liegt über { $limit }
 goal-fewer = Die Metrik „{ $what }“ liegt unter { $limit }
 goal-shows = { $state ->

@@ -9,10 +9,7 @@ summary-all-met = { $count ->
    *[other] Alle { $count } Anforderungen sind erfüllt
 }
 summary-no-violation = Bisher keine Verletzung
-summary-undecided = { $count ->
-    [one] 1 Garantie ist noch offen
-   *[other] { $count } Garantien sind noch offen
-}
+summary-violation-brief = Verletzung
 summary-no-guarantees = Keine Garantien bei diesen Einstellungen
 summary-lost-writes = { $count ->
     [0] Bestätigte Daten gingen verloren
@@ -87,6 +84,10 @@ summary-no-faults = Keine aktive Störung
 summary-invite = { $input ->
     [touch] Keine aktive Störung. Tippe auf einen Knoten, eine Verbindung oder eine Box, um eine auszulösen.
    *[mouse] Keine aktive Störung. Klicke auf einen Knoten, eine Verbindung oder eine Box, um eine auszulösen.
+}
+summary-fault-count = { $count ->
+    [one] Ein Fehler ist aktiv
+   *[other] { $count } Fehler sind aktiv
 }
 summary-heal = Alle beheben
 summary-list = { $first } und { $last }

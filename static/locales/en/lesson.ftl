@@ -106,6 +106,7 @@ course-challenges-about = Each challenge gives you a goal and lets you work out 
 
 ## The conditions of a goal. $what is the name of a metric.
 
+goal-time = Play the run to { $time }
 goal-more = The metric “{ $what }” is above { $limit }
 goal-fewer = The metric “{ $what }” is below { $limit }
 # $state is $value in English.

@@ -11,10 +11,7 @@ summary-all-met = { $count ->
    *[other] All { $count } requirements are met
 }
 summary-no-violation = No violations so far
-summary-undecided = { $count ->
-    [one] 1 guarantee is undecided
-   *[other] { $count } guarantees are undecided
-}
+summary-violation-brief = Violation
 summary-no-guarantees = No guarantees with these settings
 # The count is 0 if it is unknown.
 summary-lost-writes = { $count ->
@@ -91,6 +88,10 @@ summary-no-faults = No active faults
 summary-invite = { $input ->
     [touch] No active faults. Tap a node, a link or a box to inject one.
    *[mouse] No active faults. Click a node, a link or a box to inject one.
+}
+summary-fault-count = { $count ->
+    [one] A fault is active
+   *[other] { $count } faults are active
 }
 summary-heal = Heal all
 summary-list = { $first } and { $last }

@@ -106,6 +106,7 @@ course-challenges-about = Cada reto te da un objetivo y tú averiguas cómo alca
 
 ## The conditions of a goal. $what is the name of a metric.
 
+goal-time = Reproducir la ejecución hasta { $time }
 goal-more = La métrica «{ $what }» es mayor que { $limit }
 goal-fewer = La métrica «{ $what }» es menor que { $limit }
 goal-shows = { $state ->

@@ -9,10 +9,7 @@ summary-all-met = { $count ->
    *[other] Se cumplen los { $count } requisitos
 }
 summary-no-violation = Sin violaciones por ahora
-summary-undecided = { $count ->
-    [one] 1 garantía está sin decidir
-   *[other] { $count } garantías están sin decidir
-}
+summary-violation-brief = Violación
 summary-no-guarantees = Sin garantías con estos ajustes
 summary-lost-writes = { $count ->
     [0] Se perdieron datos confirmados
@@ -87,6 +84,10 @@ summary-no-faults = Sin fallos activos
 summary-invite = { $input ->
     [touch] Sin fallos activos. Toca un nodo, un enlace o una caja para inyectar uno.
    *[mouse] Sin fallos activos. Haz clic en un nodo, un enlace o una caja para inyectar uno.
+}
+summary-fault-count = { $count ->
+    [one] Hay un fallo activo
+   *[other] Hay { $count } fallos activos
 }
 summary-heal = Reparar todo
 summary-list = { $first } y { $last }

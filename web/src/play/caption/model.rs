@@ -36,8 +36,11 @@ pub fn next_caption(shown: Option<ShownCaption>, current: Caption, moment: Momen
     if (shown.caption.id, shown.caption.kind) == (current.id, current.kind) {
         return fresh(current, shown.appeared_ms);
     }
-    // A standing rule is no news, and a violation must not wait.
-    let can_wait = shown.caption.kind != CaptionKind::Rule && current.kind != CaptionKind::Violation;
+    // A standing rule is no news, a violation must not wait, and good news must not outlast the trouble that follows it.
+    let can_wait = !matches!(
+        (shown.caption.kind, current.kind),
+        (CaptionKind::Rule, _) | (_, CaptionKind::Violation) | (CaptionKind::Coping, CaptionKind::Wait)
+    );
     if can_wait && wall_ms - shown.appeared_ms < MIN_SHOWN_MS {
         return ShownCaption { outdated_since: Some(shown.updated_at), ..shown };
     }
@@ -101,6 +104,16 @@ mod tests {
         assert!(show(&[(8_010, 0.0), (9_900, 2_900.0)], true).0.starts_with("The followers waited"));
         let (text, time) = show(&[(8_010, 0.0), (9_900, 3_100.0)], true);
         assert!(text.contains("becomes the leader") && time.is_some_and(|time| time < 9_000 * MS), "{text}");
+    }
+
+    #[test]
+    fn trouble_replaces_the_news_that_the_system_copes_at_once() {
+        let run = Experiment::open(&workbench_scenario("leader_election", "raft")).expect("valid");
+        let [coping, wait] =
+            [CaptionKind::Coping, CaptionKind::Wait].map(|kind| Caption { kind, ..narration::caption(&run) });
+        let moment = Moment { now: 0, wall_ms: 0.0, is_playing: true };
+        let shown = next_caption(Some(next_caption(None, coping, moment)), wait, moment);
+        assert_eq!(shown.caption.kind, CaptionKind::Wait);
     }
 
     #[test]

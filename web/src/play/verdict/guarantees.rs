@@ -170,20 +170,16 @@ impl Guarantees {
         if let Some(violation) = self.main_violation() {
             return violation.status();
         }
-        let undecided = self.list.iter().filter(|it| it.grade == Grade::Undecided).count() as u64;
+        let is_undecided = self.list.iter().any(|it| it.grade == Grade::Undecided);
         let (grade, id) = match self.list.len() {
             0 if self.check.is_some() => (Grade::Undecided, "summary-no-guarantees"),
-            count if count == 0 || undecided > 0 || self.is_outdated => {
+            count if count == 0 || is_undecided || self.is_outdated => {
                 (Grade::Undecided, "summary-no-violation")
             }
             _ if requirements => (Grade::Kept, "summary-all-met"),
             _ => (Grade::Kept, "summary-all-hold"),
         };
-        let mut status = Status::new(grade, translate_count(id, self.list.len() as u64));
-        if undecided > 0 && !requirements {
-            status.detail = translate_count("summary-undecided", undecided);
-        }
-        status
+        Status::new(grade, translate_count(id, self.list.len() as u64))
     }
 }
 

@@ -1,6 +1,8 @@
-//! Renders the status line: the service state, the guarantees, the active faults and the system's counters.
+//! Renders the status line. In order of priority, it has the service state, the guarantees, Heal all, the counters that are
+//! bad news, Show why, the other counters, and the active faults. `status.css` leaves out what does not fit, and the
+//! Guarantees menu has all of it.
 
-use netsplit_lab::i18n::text::{raw_message, translate};
+use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
 use netsplit_lab::present::titles::titled_frame;
 use netsplit_lab::stage::Snapshot;
 use yew::prelude::*;
@@ -21,6 +23,11 @@ use crate::ui::browser;
 use crate::ui::widgets::dom::{El, el, fragment};
 use crate::ui::widgets::icons::icon;
 use crate::workbench::stage::counters::counters;
+
+/// A narrow line has a shorter word for a status with more characters than this.
+const MAX_SHORT_STATUS: usize = 40;
+/// The active faults are only counted if their sentences have more characters than this.
+const MAX_FAULTS_TEXT: usize = 64;
 
 /// Renders the status line of a single run.
 pub fn status_line(run: &Run, ui: &Ui, snapshot: &Snapshot, dispatch: &Callback<Intent>) -> El {
@@ -49,18 +56,15 @@ pub fn single_run_line(
         let id = if counts.window_failed > 0 { "summary-failed-brief" } else { "summary-overdue-brief" };
         el("small").class("status-brief").child(translate(id, &[]))
     });
-    let summary = summary_button(
-        ui,
-        dispatch,
-        status_icon(status).child(el("span").child(el("b").child(&status.text)).child(brief)),
-    );
+    let short = (violation.is_some() && status.text.chars().count() > MAX_SHORT_STATUS)
+        .then(|| el("b").class("status-short").child(raw_message("summary-violation-brief")));
+    let grade = (!status.detail.is_empty()).then(|| el("small").class("status-grade").child(&status.detail));
+    let words = el("span").child(el("b").child(&status.text)).child(short).child(grade).child(brief);
+    let summary = summary_button(ui, dispatch, status_icon(status).child(words));
     let why = why_offer(run, ui, violation).map(|(msg, label)| {
         el("button").class("btn sm solid status-why").emit_on_click(dispatch, msg).child(label)
     });
-    let result = result_part(status)
-        .child(summary)
-        .child((!status.detail.is_empty()).then(|| el("p").class("status-grade").child(&status.detail)))
-        .child(why);
+    let result = result_part(status).child(summary).child(why);
     let invites = requests.is_none() && violation.is_none();
     let requests = requests.map(|status| {
         let line = el("p").class("status-requests").child(status_icon(&status));
@@ -121,7 +125,11 @@ pub fn faults_part(
     invites: bool,
     dispatch: &Callback<Intent>,
 ) -> El {
-    let faults = active_faults(run).unwrap_or_else(|| {
+    let shorten = |text: String| match run.panels.active_faults.len() {
+        _ if text.chars().count() <= MAX_FAULTS_TEXT => text,
+        count => translate_count("summary-fault-count", count.max(1) as u64),
+    };
+    let faults = active_faults(run).map(shorten).unwrap_or_else(|| {
         // A screen with its own map also has its own instructions.
         if !invites
             || run.screen_layout.replaces_map

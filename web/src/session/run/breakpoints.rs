@@ -385,6 +385,7 @@ pub fn describe_goal_condition(
                 &[("node", node), ("state", value.clone()), ("value", from_english(value))],
             )
         }
+        StopCondition::At(time) => translate("goal-time", &[("time", format::time(*time))]),
         _ => describe_breakpoint(condition, experiment, legend),
     }
 }
