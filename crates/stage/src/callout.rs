@@ -95,7 +95,7 @@ fn closest_free_area(
     width: f64,
     height: f64,
 ) -> Option<(f64, Rect)> {
-    let room = picture.bounds.trim(2.0, 1.0, width + 2.0, height + 1.0);
+    let room = picture.bounds.trim(6.0, 1.0, width + 6.0, height + 1.0);
     // The boxes, trays and other elements that are large enough to hold the callout.
     let frames = painter.anchors.iter().map(|(_, area)| *area).chain(picture.board_area);
     let frames = Vec::from_iter(frames.filter(|frame| frame.height > height * 2.0));

@@ -42,6 +42,14 @@ impl Painter<'_> {
         self.polygon(offsets(center, scale, &CROWN), Some(fill.into()), Some(color.stroke(1.3)));
     }
 
+    /// Draws the symbol of a partition, which is 16 px wide at a `scale` of 1.
+    pub(crate) fn zigzag_symbol(&mut self, center: Point, scale: f64) {
+        let corner = |index: i32| {
+            center.offset(f64::from(index - 2) * 4.0 * scale, (3.5 - f64::from(index % 2) * 7.0) * scale)
+        };
+        self.line((0..5).map(corner).collect(), Color::BAD.stroke(1.8 * scale));
+    }
+
     pub(crate) fn pause_bars(&mut self, center: Point, half: f64, color: Color) {
         let bars =
             [-0.55, 0.55].map(|side| Rect::around(center.offset(side * half, 0.0), half * 0.6, half * 2.0));

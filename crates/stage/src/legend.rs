@@ -94,9 +94,7 @@ pub fn legend(snapshot: &Snapshot) -> Vec<LegendItem> {
         painter.cross(center.offset(5.0, 0.0), 3.0, Color::BAD);
     });
     add(!snapshot.partitions.is_empty(), &text!("scene-partition"), &|painter| {
-        let corners =
-            (0..5).map(|index| point(1.0 + f64::from(index) * 4.0, 12.5 - f64::from(index % 2) * 7.0));
-        painter.line(corners.collect(), Color::BAD.stroke(1.8));
+        painter.zigzag_symbol(center, 1.0);
     });
     let crown_label = snapshot.scene.crown_label.unwrap_or("scene-legend-leader");
     add(has_map && snapshot.actors.iter().any(Actor::has_crown), &text!(crown_label), &|painter| {

@@ -138,6 +138,14 @@ impl Snapshot {
             })
     }
 
+    /// Returns whether a partition has left a node on a smaller side.
+    pub(crate) fn is_cut_off(&self, node: u32) -> bool {
+        self.partitions.iter().any(|partition| {
+            let own = partition.side_of(node).map(|side| partition.sides[side].len());
+            own.is_some_and(|own| partition.sides.iter().any(|side| side.len() > own))
+        })
+    }
+
     /// Returns whether there are servers among these nodes, and all of them have crashed.
     pub(crate) fn are_all_crashed(&self, nodes: &[u32]) -> bool {
         let mut servers =

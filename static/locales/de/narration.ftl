@@ -88,7 +88,7 @@ why-switch = { $state ->
     [true] an
    *[false] aus
  }
-why-time-left = noch { $left }
+why-time-left = wartet noch { $left }
 caption-at = Bei { $time }:
 caption-what-happened = Was ist passiert?
 caption-setting = „{ $name }“ ändern

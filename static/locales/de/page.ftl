@@ -166,6 +166,10 @@ link-invalid-why = Der Link ist intakt, aber das Szenario darin enthält Fehler.
 link-too-long = Dieser Link ist zu lang
 link-too-long-why = Das Szenario in diesem Link überschreitet die zulässige Größe.
 link-more = und { $count } weitere
+timeline-more-faults = { $count ->
+    [one] { $fault } und 1 weiterer Fehler
+   *[other] { $fault } und { $count } weitere Fehler
+}
 holds-scenario = System
 holds-seed = { $algorithm }, Seed { $seed }
 holds-moment = Position

@@ -98,7 +98,7 @@ why-switch = { $state ->
 
 ## On a waiting node
 
-why-time-left = { $left } left
+why-time-left = waits { $left } more
 
 ## The caption
 

@@ -161,6 +161,10 @@ link-invalid-why = The link is intact, but the scenario in it has errors.
 link-too-long = This link is too long
 link-too-long-why = The scenario in this link exceeds the size limit.
 link-more = and { $count } more
+timeline-more-faults = { $count ->
+    [one] { $fault } and 1 more fault
+   *[other] { $fault } and { $count } more faults
+}
 holds-scenario = System
 holds-seed = { $algorithm }, seed { $seed }
 holds-moment = Position

@@ -88,7 +88,7 @@ why-switch = { $state ->
     [true] activado
    *[false] desactivado
  }
-why-time-left = quedan { $left }
+why-time-left = espera { $left } más
 caption-at = En { $time }:
 caption-what-happened = Qué pasó
 caption-setting = Cambiar «{ $name }»

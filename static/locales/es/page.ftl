@@ -169,6 +169,10 @@ link-invalid-why = El enlace está intacto, pero el escenario que contiene tiene
 link-too-long = Este enlace es demasiado largo
 link-too-long-why = El escenario de este enlace supera el tamaño máximo.
 link-more = y { $count } más
+timeline-more-faults = { $count ->
+    [one] { $fault } y 1 fallo más
+   *[other] { $fault } y { $count } fallos más
+}
 holds-scenario = Sistema
 holds-seed = { $algorithm }, semilla { $seed }
 holds-moment = Posición

@@ -66,7 +66,7 @@ pub(super) fn column_width_with_short_notes(
     column_width(painter, headers, board_width) + if has_notes { SHORT_NOTE_WIDTH } else { 0.0 }
 }
 
-/// Draws a row's name, a crown or a cross if it is a node that leads or has crashed, and its note.
+/// Draws a row's name, a symbol if it is a node that leads, has stopped or is cut off, and its note.
 pub(super) fn draw_row(painter: &mut Painter<'_>, header: &Header, area: Rect) {
     draw_name_and_note(painter, header, area, false);
 }
@@ -111,13 +111,14 @@ fn draw_name_and_note(painter: &mut Painter<'_>, header: &Header, area: Rect, is
                 let color = painter.color(actor.hue, Tone::Normal);
                 painter.crown(symbol, 0.5, color, actor.mark == Mark::LeaderInDoubt);
             }
+            Status::Up if snapshot.is_cut_off(actor.id) => painter.zigzag_symbol(symbol, 0.7),
             Status::Up => {}
         }
         if actor.status != Status::Up {
             let id = if actor.status == Status::Crashed { "scene-crashed" } else { "scene-paused" };
             note = Note::new(text!(id), Tone::Bad);
         }
-        if actor.status != Status::Up || actor.has_crown() {
+        if actor.status != Status::Up || actor.has_crown() || snapshot.is_cut_off(actor.id) {
             painter.taken.push(Rect::around(symbol, 12.0, 12.0));
             x += SYMBOL_WIDTH;
         }

@@ -1,7 +1,7 @@
 //! Draws a closed zigzag line around the nodes that a partition has cut off, where no straight line separates them.
 //!
-//! An *island* is as many of a side's nodes as one line can enclose without touching a stranger. A band joins the islands of
-//! a side, because they can still reach each other.
+//! An *island* is as many of a side's nodes as one line can enclose without touching a stranger. Its label names a node on
+//! another island of its side, because the two can still reach each other.
 
 use netsplit_sim::text;
 
@@ -11,13 +11,13 @@ use super::sides::quorum_label;
 use crate::geometry::{Point, Rect};
 use crate::painter::{Align, Painter};
 use crate::picture::{NodePlace, Picture};
-use crate::route::Route;
 use crate::shape::Color;
 
 const TOOTH_HEIGHT: f64 = 4.5;
 /// The space between a fence and what it encloses.
 const MARGIN: f64 = 3.5;
-const BAND_WIDTH: f64 = 16.0;
+/// Nodes that are farther apart have separate fences, because the other side's lines may run between them.
+const MAX_GAP: f64 = 90.0;
 /// The nodes of a larger side are only shaded, because their fences would be a tangle.
 const MAX_FENCED_NODES: usize = 16;
 
@@ -40,32 +40,36 @@ pub(super) fn draw(painter: &mut Painter<'_>, picture: &Picture, sides: &[Vec<u3
             continue;
         }
         let islands = islands(painter, &members, &strangers);
-        for route in (1..islands.len()).filter_map(|index| shortest_band(picture, &islands[..=index])) {
-            painter.line(route.points(), shade.stroke(BAND_WIDTH).faded(0.13));
-        }
-        let hulls: Vec<Vec<Point>> = islands.iter().map(|island| closed_hull(&island.areas)).collect();
-        let id = if hulls.len() > 1 { "scene-side-cut-off-together" } else { "scene-side-cut-off" };
-        let name = painter.translate(&text!(id));
-        let full = quorum_label(painter, side).map(|quorum| format!("{name} · {quorum}"));
-        // The clients come first, and a quorum is about servers.
-        let _ = full
-            .iter()
-            .chain([&name])
-            .any(|text| hulls.iter().rev().any(|hull| label(painter, hull, text, picture.map_area)));
-        for (hull, island) in hulls.iter().zip(&islands) {
+        for (index, island) in islands.iter().enumerate().rev() {
+            let hull = closed_hull(&island.areas);
+            // The clients come first, and a quorum is about servers.
+            let is_main = index == islands.len() - 1;
+            let quorum = quorum_label(painter, side).filter(|_| is_main);
+            let partner = islands.iter().rfind(|other| other.nodes[0].id != island.nodes[0].id);
+            let texts = label_texts(painter, island, partner, quorum);
+            let _ = texts.iter().any(|text| label(painter, &hull, text, picture.map_area));
             painter.polygon(hull.clone(), Some(shade.at(0.06)), None);
-            draw_zigzag(painter, hull, TOOTH_HEIGHT);
+            draw_zigzag(painter, &hull, TOOTH_HEIGHT);
             painter.anchor("partition", island.areas[0]);
         }
     }
 }
 
-/// Returns the route from the last island to the nearest of the others.
-fn shortest_band(picture: &Picture, islands: &[Island<'_>]) -> Option<Route> {
-    let (last, others) = islands.split_last()?;
-    let pairs = others.iter().flat_map(|it| &it.nodes).flat_map(|a| last.nodes.iter().map(move |b| (a, b)));
-    let (from, to) = pairs.min_by_key(|(a, b)| a.body.center().distance(b.body.center()) as u64)?;
-    picture.route(from.id, to.id)
+/// Returns the labels for an island, longest first.
+fn label_texts(
+    painter: &Painter<'_>,
+    island: &Island<'_>,
+    partner: Option<&Island<'_>>,
+    quorum: Option<String>,
+) -> Vec<String> {
+    let name = |island: &Island<'_>| painter.snapshot.actor(island.nodes[0].id).map_or("", |it| &it.name);
+    let text = painter.translate(&match partner {
+        Some(partner) => text!("scene-side-cut-off-with", node = name(partner)),
+        None if island.nodes.len() == 1 => text!("scene-node-cut-off", node = name(island)),
+        None => text!("scene-side-cut-off"),
+    });
+    let full = quorum.map(|quorum| format!("{text} · {quorum}"));
+    full.into_iter().chain([text, painter.translate(&text!("scene-side-cut-off"))]).collect()
 }
 
 fn closed_hull(areas: &[Rect]) -> Vec<Point> {
@@ -104,12 +108,19 @@ fn islands<'a>(
         let is_touched = |area: Rect| {
             encloses(&hull, area.center()) || hull.array_windows().any(|[a, b]| area.is_crossed_by(*a, *b))
         };
-        !strangers.iter().any(|node| is_touched(node.footprint().grow(-2.0 * MARGIN)))
+        !strangers.iter().any(|node| {
+            is_touched(if node.is_round { node.footprint().grow(-2.0 * MARGIN) } else { node.body })
+        })
     };
     let mut islands: Vec<Island<'a>> = Vec::new();
     for node in members {
         let area = extent(painter, node, strangers.iter().chain(members));
-        match islands.iter_mut().find(|island| is_clear(&[&island.areas[..], &[area]].concat())) {
+        let is_near =
+            |island: &Island<'_>| island.areas.iter().any(|other| other.grow(MAX_GAP).overlaps(area));
+        match islands
+            .iter_mut()
+            .find(|island| is_near(island) && is_clear(&[&island.areas[..], &[area]].concat()))
+        {
             Some(island) => {
                 island.nodes.push(node);
                 island.areas.push(area);

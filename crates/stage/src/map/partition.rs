@@ -120,12 +120,10 @@ fn intersect(a: Segment, b: Segment) -> bool {
     is_left_of(a, b[0]) != is_left_of(a, b[1]) && is_left_of(b, a[0]) != is_left_of(b, a[1])
 }
 
-/// Returns whether a line misses all nodes, and has the marked ones on one side and the rest on the other.
+/// Returns whether a line has the centers of the marked nodes on one side, and those of the rest on the other.
 fn separates(line: Segment, nodes: &[(&NodePlace, bool)]) -> bool {
     let is_left = |node: &NodePlace| is_left_of(line, node.body.center());
-    let is_hit = |node: &NodePlace| node.body.grow(node.body.height * -0.15).is_crossed_by(line[0], line[1]);
-    !nodes.iter().any(|(node, _)| is_hit(node))
-        && nodes.windows(2).all(|pair| (is_left(pair[0].0) == is_left(pair[1].0)) == (pair[0].1 == pair[1].1))
+    nodes.windows(2).all(|pair| (is_left(pair[0].0) == is_left(pair[1].0)) == (pair[0].1 == pair[1].1))
 }
 
 /// Returns the line through the widest gap between the marked nodes and the rest that crosses none of the `titles`.

@@ -3,6 +3,7 @@
 use netsplit_sim::scene::{Fill, Group, Header, Phase, Queue, Span, Track, Tracks, Tray};
 
 use super::*;
+use crate::shape::Figure;
 use crate::snapshot::{Partition, Status};
 
 /// Returns servers n1, n2 and so on, each with a log of 100 entries whose id is `log-1`, `log-2` and so on.

@@ -3,7 +3,7 @@
 //! A *band* is an interval during which a node had a role, such as leader.
 
 use netsplit_lab::catalog::defaults::hues_are_shards;
-use netsplit_lab::i18n::text::translate_count;
+use netsplit_lab::i18n::text::translate;
 use yew::prelude::*;
 
 use super::axis::{Axis, Extent, LaneArea, fault_extent};
@@ -86,7 +86,10 @@ fn labels(run: &Run, axis: &Axis) -> El {
         // Faults that start together share one label.
         let text = match run.panels.faults.iter().filter(|other| other.from == fault.from).count() {
             1 => fault.label.clone(),
-            count => format!("{} {}", fault.label, translate_count("link-more", count as u64 - 1)),
+            count => translate(
+                "timeline-more-faults",
+                &[("fault", fault.label.clone()), ("count", (count - 1).to_string())],
+            ),
         };
         let (x, width) = (axis.x(fault.from), estimate_text_width(&text));
         if x >= free_from && x + width <= free_until {

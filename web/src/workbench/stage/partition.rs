@@ -1,6 +1,7 @@
 //! The button that starts a partition, and the instructions while the user draws it.
 
 use netsplit_lab::Frame;
+use netsplit_lab::i18n::nodes;
 use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::scenario::Fault;
 use yew::prelude::*;
@@ -27,6 +28,7 @@ pub fn partition_button(is_active: bool, dispatch: &Callback<Intent>) -> El {
 /// Renders what to do next, and a button that applies the partition once nodes have been picked.
 pub fn partition_instructions(tool: &PartitionTool, frame: &Frame, dispatch: &Callback<Intent>) -> El {
     let picked = &tool.picked_nodes;
+    let names: Vec<&str> = picked.iter().map(String::as_str).collect();
     let message_id = if picked.is_empty() {
         "aim-line"
     } else if frame.nodes.iter().any(|node| node.client && !picked.contains(&node.name)) {
@@ -40,7 +42,11 @@ pub fn partition_instructions(tool: &PartitionTool, frame: &Frame, dispatch: &Ca
     };
     el("div")
         .class("aimbar")
-        .child(el("p").attr("role", "status").child(translate(message_id, &[("nodes", picked.join(" "))])))
+        .child(
+            el("p")
+                .attr("role", "status")
+                .child(translate(message_id, &[("nodes", nodes::list(&names, nodes::MAX_NAMES))])),
+        )
         .child((!picked.is_empty()).then(|| button("btn solid sm", "aim-apply", StageMsg::ApplyPartition)))
         .child(button("btn line sm", "button-cancel", StageMsg::TogglePartition))
 }

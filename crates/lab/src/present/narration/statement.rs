@@ -64,7 +64,7 @@ pub struct NodeWait {
     pub node: u32,
     /// The fraction of its timeout that is left, if it has one.
     pub remaining: Option<f32>,
-    /// The time left or the count, such as "3.8 s left" or "2 of 3".
+    /// The time left or the count, such as "waits 3.8 s more" or "2 of 3".
     pub label: String,
 }
 
