@@ -10,6 +10,7 @@ scene-partition = Netzwerkpartition
 scene-side-cut-off = Abgetrennt
 scene-side-cut-off-with = Mit { $node } abgetrennt
 scene-node-cut-off = { $node } ist abgetrennt
+scene-side-others = Übrige
 scene-side-majority = Mehrheit, { $count } von { $all }
 scene-side-minority = Minderheit, { $count } von { $all }
 scene-side-no-majority = Keine Mehrheit, { $count } von { $all }

@@ -10,6 +10,7 @@ scene-partition = Network partition
 scene-side-cut-off = Cut off
 scene-side-cut-off-with = Cut off with { $node }
 scene-node-cut-off = { $node } is cut off
+scene-side-others = Others
 scene-side-majority = Majority, { $count } of { $all }
 scene-side-minority = Minority, { $count } of { $all }
 scene-side-no-majority = No majority, { $count } of { $all }

@@ -10,6 +10,7 @@ scene-partition = Partición de red
 scene-side-cut-off = Aislado
 scene-side-cut-off-with = Aislado con { $node }
 scene-node-cut-off = { $node } está aislado
+scene-side-others = Los demás
 scene-side-majority = Mayoría, { $count } de { $all }
 scene-side-minority = Minoría, { $count } de { $all }
 scene-side-no-majority = Sin mayoría, { $count } de { $all }

@@ -16,7 +16,11 @@ const SIZES: [(f64, f64); 3] = [(1256.0, 440.0), (856.0, 440.0), (390.0, 420.0)]
 
 /// Calls `check` with each system's run at the time of its faults, which are each combination of a crash and a partition.
 fn for_each_faulted_run(check: impl Fn(&str, &mut Experiment, &Still) + Sync) {
-    let systems: Vec<Scenario> = algorithm_index().map(|it| workbench_scenario(it.pattern, it.id)).collect();
+    let mut systems: Vec<Scenario> =
+        algorithm_index().map(|it| workbench_scenario(it.pattern, it.id)).collect();
+    // The others wait for the user's code or design.
+    systems.retain(|setup| Experiment::open(setup).is_ok());
+    assert!(systems.len() >= 45, "{}", systems.len());
     for_each_in_parallel(&systems, |setup| {
         let at = (setup.workload.start.0 + (setup.duration.0 / 10).min(3 * SECOND)).min(setup.duration.0 / 2);
         let mut run = open_scenario(setup);

@@ -88,7 +88,7 @@ fn a_crashed_or_paused_node_does_not_make_a_majority() {
             {"at": "200ms", "kind": "partition", "groups": [["n2"]]},
         ]);
         let map = map_after("raft", &faults);
-        assert!(map.contains("Minority, 1 of 3") && !map.contains("Majority"), "{kind}");
+        assert!(map.contains("No majority, 1 of 3") && !map.contains("Majority"), "{kind}");
     }
 }
 

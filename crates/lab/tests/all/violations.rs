@@ -84,7 +84,7 @@ fn lost_acknowledged_writes_are_reported_when_they_are_lost() {
         "{}",
         loss.sentence
     );
-    assert!(loss.sentence.contains(" = Dakar"), "{}", loss.sentence);
+    assert!(loss.sentence.contains("erin = #37"), "{}", loss.sentence);
     // The loss is in the log. It is a landmark, as is the moment when n1 discards the writes.
     assert!(
         experiment.event_log().entries(loss.event, 100).iter().any(|entry| entry.sentence == loss.sentence)

@@ -53,6 +53,13 @@ pub(super) fn draw(painter: &mut Painter<'_>, picture: &Picture, sides: &[Vec<u3
             painter.anchor("partition", island.areas[0]);
         }
     }
+    let rest = &sides[sides.len() - 1];
+    if let Some(quorum) = quorum_label(painter, rest) {
+        let servers = nodes.iter().filter(|node| node.is_round && rest.contains(&node.id));
+        let text = format!("{} · {quorum}", painter.translate(&text!("scene-side-others")));
+        let mut hulls = servers.map(|node| closed_hull(&[node.footprint()]));
+        let _ = hulls.any(|hull| label(painter, &hull, &text, picture.map_area));
+    }
 }
 
 /// Returns the labels for an island, longest first.

@@ -35,7 +35,7 @@ fn a_local_read_returns_a_write_that_is_rolled_back() {
     assert_eq!((violations(&local), violations(&majority)), (vec!["reads_stay"], vec![]));
     let (at, phrase) = results::first_logged(&local, "n1", "has already read").expect("it is rolled back");
     println!("{at:.1} s: {phrase}");
-    assert!((20.4..20.6).contains(&at) && phrase.contains("home = Tunis"));
+    assert!((20.4..20.6).contains(&at) && phrase.contains("home = #13"));
     assert_eq!(results::counter(&local, "lost_writes"), 0, "no client was told that it is done");
 }
 
