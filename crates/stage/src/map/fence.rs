@@ -10,7 +10,7 @@ use super::partition::{LABEL_FONT, draw_zigzag};
 use super::sides::quorum_label;
 use crate::geometry::{Point, Rect};
 use crate::painter::{Align, Painter};
-use crate::picture::{NodePlace, Picture};
+use crate::picture::NodePlace;
 use crate::shape::Color;
 
 const TOOTH_HEIGHT: f64 = 4.5;
@@ -26,8 +26,8 @@ struct Island<'a> {
     areas: Vec<Rect>,
 }
 
-/// Fences in each of the `sides` but the last.
-pub(super) fn draw(painter: &mut Painter<'_>, picture: &Picture, sides: &[Vec<u32>], nodes: &[NodePlace]) {
+/// Fences in each of the `sides` but the last, with the labels inside `area`.
+pub(super) fn draw(painter: &mut Painter<'_>, sides: &[Vec<u32>], nodes: &[NodePlace], area: Rect) {
     let shades = [Color::BAD, Color::WARNING, Color::MUTED].into_iter().cycle();
     for (side, shade) in sides[..sides.len() - 1].iter().zip(shades) {
         let (members, strangers): (Vec<&NodePlace>, Vec<_>) =
@@ -47,7 +47,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, picture: &Picture, sides: &[Vec<u3
             let quorum = quorum_label(painter, side).filter(|_| is_main);
             let partner = islands.iter().rfind(|other| other.nodes[0].id != island.nodes[0].id);
             let texts = label_texts(painter, island, partner, quorum);
-            let _ = texts.iter().any(|text| label(painter, &hull, text, picture.map_area));
+            let _ = texts.iter().any(|text| label(painter, &hull, text, area));
             painter.polygon(hull.clone(), Some(shade.at(0.06)), None);
             draw_zigzag(painter, &hull, TOOTH_HEIGHT);
             painter.anchor("partition", island.areas[0]);
@@ -58,7 +58,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, picture: &Picture, sides: &[Vec<u3
         let servers = nodes.iter().filter(|node| node.is_round && rest.contains(&node.id));
         let text = format!("{} · {quorum}", painter.translate(&text!("scene-side-others")));
         let mut hulls = servers.map(|node| closed_hull(&[node.footprint()]));
-        let _ = hulls.any(|hull| label(painter, &hull, &text, picture.map_area));
+        let _ = hulls.any(|hull| label(painter, &hull, &text, area));
     }
 }
 

@@ -42,7 +42,7 @@ pub(super) fn draw(
     }
     painter.focus(true);
     let Some(cuts) = straight_cuts(painter, options, &sides, nodes, area) else {
-        return fence::draw(painter, picture, &sides, nodes);
+        return fence::draw(painter, &sides, nodes, area);
     };
     label_sides(painter, &cuts, &sides, picture, area);
     for &Cut { fault, line } in &cuts {
