@@ -111,15 +111,19 @@ fn draw_name_and_note(painter: &mut Painter<'_>, header: &Header, area: Rect, is
                 let color = painter.color(actor.hue, Tone::Normal);
                 painter.crown(symbol, 0.5, color, actor.mark == Mark::LeaderInDoubt);
             }
-            Status::Up if snapshot.is_cut_off(actor.id) => painter.zigzag_symbol(symbol, 0.7),
             Status::Up => {}
         }
         if actor.status != Status::Up {
             let id = if actor.status == Status::Crashed { "scene-crashed" } else { "scene-paused" };
             note = Note::new(text!(id), Tone::Bad);
         }
-        if actor.status != Status::Up || actor.has_crown() || snapshot.is_cut_off(actor.id) {
+        if actor.status != Status::Up || actor.has_crown() {
             painter.taken.push(Rect::around(symbol, 12.0, 12.0));
+            x += SYMBOL_WIDTH;
+        }
+        if actor.status == Status::Up && snapshot.is_cut_off(actor.id) && x + 12.0 <= area.right() {
+            painter.zigzag_symbol(point(x + 6.0, y), 0.7);
+            painter.taken.push(Rect::around(point(x + 6.0, y), 12.0, 12.0));
             x += SYMBOL_WIDTH;
         }
     }

@@ -12,6 +12,7 @@ use crate::geometry::{Point, Rect};
 use crate::painter::{Align, Painter};
 use crate::picture::NodePlace;
 use crate::shape::Color;
+use crate::snapshot::Status;
 
 const TOOTH_HEIGHT: f64 = 4.5;
 /// The space between a fence and what it encloses.
@@ -54,9 +55,11 @@ pub(super) fn draw(painter: &mut Painter<'_>, sides: &[Vec<u32>], nodes: &[NodeP
         }
     }
     let rest = &sides[sides.len() - 1];
-    if let Some(quorum) = quorum_label(painter, rest) {
-        let servers = nodes.iter().filter(|node| node.is_round && rest.contains(&node.id));
-        let text = format!("{} · {quorum}", painter.translate(&text!("scene-side-others")));
+    if let Some(text) = quorum_label(painter, rest) {
+        let snapshot = painter.snapshot;
+        let is_running =
+            |id: u32| snapshot.actor(id).is_some_and(|it| it.status == Status::Up && !it.is_client);
+        let servers = nodes.iter().filter(|node| rest.contains(&node.id) && is_running(node.id));
         let mut hulls = servers.map(|node| closed_hull(&[node.footprint()]));
         let _ = hulls.any(|hull| label(painter, &hull, &text, area));
     }
@@ -69,14 +72,16 @@ fn label_texts(
     partner: Option<&Island<'_>>,
     quorum: Option<String>,
 ) -> Vec<String> {
-    let name = |island: &Island<'_>| painter.snapshot.actor(island.nodes[0].id).map_or("", |it| &it.name);
-    let text = painter.translate(&match partner {
-        Some(partner) => text!("scene-side-cut-off-with", node = name(partner)),
-        None if island.nodes.len() == 1 => text!("scene-node-cut-off", node = name(island)),
-        None => text!("scene-side-cut-off"),
+    let name = |node: &NodePlace| painter.snapshot.actor(node.id).map_or("", |it| &it.name);
+    let text = painter.translate(&match (partner, &island.nodes[..]) {
+        (Some(partner), _) => text!("scene-side-cut-off-with", node = name(partner.nodes[0])),
+        (None, [node]) => text!("scene-node-cut-off", node = name(node)),
+        (None, [a, b]) => text!("scene-pair-cut-off", first = name(a), second = name(b)),
+        (None, _) => text!("scene-side-cut-off"),
     });
-    let full = quorum.map(|quorum| format!("{text} · {quorum}"));
-    full.into_iter().chain([text, painter.translate(&text!("scene-side-cut-off"))]).collect()
+    let short = painter.translate(&text!("scene-side-cut-off"));
+    let with_quorum = quorum.map(|quorum| [&text, &short].map(|name| format!("{name} · {quorum}")));
+    with_quorum.into_iter().flatten().chain([text, short]).collect()
 }
 
 fn closed_hull(areas: &[Rect]) -> Vec<Point> {

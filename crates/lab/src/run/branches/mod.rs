@@ -498,7 +498,11 @@ impl Branches {
 }
 
 fn truncate_name(name: &str) -> String {
-    name.chars().take(MAX_GENERATED_NAME_CHARS).collect()
+    let start: String = name.chars().take(MAX_GENERATED_NAME_CHARS).collect();
+    match start.rsplit_once(' ') {
+        Some((words, _)) if start.len() < name.len() => format!("{words}…"),
+        _ => start,
+    }
 }
 
 /// A document's branch as a standalone scenario. Returns `None` if the branch or one of its ancestors does

@@ -101,11 +101,7 @@ fn decisive_step(document: &Scenario) -> Option<(Experiment, Vec<String>)> {
         opening_incident(document, &lesson).or_else(|| last_intervention(document, &lesson))?;
     // A step can point only at nodes, but it may be about their data, so the board joins its subjects.
     let board = (!step.look_at.is_empty()).then(|| "board".to_owned());
-    // The outcome is about the nodes that wait.
-    let waits = narration::caption(&experiment).statement.waiting;
-    let waiting = waits.iter().map(|wait| experiment.node_name(wait.node));
-    let subjects = step.look_at.iter().cloned().chain(board).chain(waiting).collect();
-    Some((experiment, subjects))
+    Some((experiment, step.look_at.iter().cloned().chain(board).collect()))
 }
 
 /// Returns the first step and its opening, if a fault has occurred by then.
