@@ -7,6 +7,7 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { readFileSync, statSync } from 'node:fs';
 import { broadcastScenario } from './code-benchmarks.mjs';
+import { listAppendHistory } from './speed/inputs.mjs';
 
 const ROUNDS = Number(process.env.ROUNDS ?? 3);
 const builds = process.argv.slice(2);
@@ -26,15 +27,6 @@ function systemRuns() {
     const scenario = { version: 1, seed: 1, duration: '600s', system, workload: { rate: 100 } };
     return { args: ['run', '-', '--json'], input: JSON.stringify(scenario) };
   }));
-}
-
-/** Returns a serial history of transactions that append to a list and then read it. */
-function listAppendHistory(length) {
-  return Array.from({ length }, (_, index) => {
-    const [key, element] = [Math.floor(index / 32), index % 32];
-    const line = (type, read) => JSON.stringify({ process: index % 10, type, f: 'txn', value: [['append', key, element], ['r', key, read]] });
-    return `${line('invoke', null)}\n${line('ok', [...Array(element + 1).keys()])}\n`;
-  }).join('');
 }
 
 const workloads = {

@@ -97,9 +97,9 @@ Test:
   renew                         Format, then update the trace hashes, accepted names and generated docs
 
 Measure:
-  bench [ARGS]                  Compare the engine's speed with other simulators. Without ARGS, also run `bench runs`
-  bench runs [SYSTEM…] [ARGS]   Measure whole runs of every system with their verdicts, natively and in WebAssembly
-                                (`bench runs --help` lists the options)
+  bench [ARGS]                  Compare the engine's speed with other simulators
+  bench features [PATTERN]      Time each feature at a usual size and at ten times that, through each interface
+  bench checkers                Compare the linearizability checker's speed with other checkers
   search [FILTER]               Measure how many planted bugs the search for failures finds, and check that it
                                 finds nothing in the correct systems (takes half an hour or more)
                                 FILTER: run only one of the two, `planted_bugs` or `correct_systems`
@@ -259,7 +259,7 @@ fn check_isolation(files: &[String]) -> Result {
     run(&mut command)
 }
 
-/// Runs the benchmarks in `crates/bench`, which has its own workspace.
+/// Runs the benchmark of features, or one in `crates/bench`, which has its own workspace.
 fn bench(args: &[String]) -> Result {
     let run_package = |package: &str, args: &[String]| {
         log(&format!("bench: building and running {package} in release mode"));
@@ -269,8 +269,13 @@ fn bench(args: &[String]) -> Result {
         run(command.arg("--").args(args))
     };
     match args {
-        [] => run_package("netsplit-bench", &[]).and_then(|()| run_package("netsplit-bench-runs", &[])),
-        [first, rest @ ..] if first == "runs" => run_package("netsplit-bench-runs", rest),
+        [first, rest @ ..] if first == "checkers" => run_package("netsplit-bench-checkers", rest),
+        [first, rest @ ..] if first == "features" => {
+            page::build(BuildMode::Release, None)?;
+            page::build_api(BuildMode::Release)?;
+            run(cargo().args(["build", "--release", "--package", "netsplit-cli"]))?;
+            browser::run_page_script("speed/main.mjs", rest)
+        }
         _ => run_package("netsplit-bench", args),
     }
 }

@@ -34,7 +34,7 @@ const BASE: Case = Case {
 };
 
 /// The cases, in the order of the table's lines.
-pub const CASES: [Case; 11] = [
+pub const CASES: [Case; 15] = [
     Case {
         name: "100 keys, 10,000 operations, 1 % unknown",
         ops: 10_000,
@@ -68,6 +68,10 @@ pub const CASES: [Case; 11] = [
         ..BASE
     },
     Case { name: "1 register, 10,000 operations, 5 values", ops: 10_000, values: 5, ..BASE },
+    Case { name: "1 register, 100,000 operations", ops: 100_000, ..BASE },
+    Case { name: "the same, last read stale", ops: 100_000, has_stale_read: true, ..BASE },
+    Case { name: "the same, 5 values and cas", ops: 100_000, values: 5, cas: true, ..BASE },
+    Case { name: "the same, last read stale", ops: 100_000, values: 5, cas: true, has_stale_read: true, ..BASE },
 ];
 
 struct Client {
