@@ -223,6 +223,7 @@ impl<V> Default for Window<V> {
 
 impl<V> Window<V> {
     fn search(&self, number: u64) -> Option<usize> {
+        self.pairs.back().filter(|(last, _)| *last >= number)?;
         // Numbers are usually consecutive, so try the offset from the first one before searching.
         let guess = usize::try_from(number.checked_sub(self.pairs.front()?.0)?).ok();
         let guess = guess.filter(|index| self.pairs.get(*index).is_some_and(|(other, _)| *other == number));

@@ -7,6 +7,8 @@
 //! they succeed, no effect that depends on them runs, as if the disk were slow. To model a product that exits
 //! on a full disk, check [`Durable::refused_writes`].
 
+use std::collections::VecDeque;
+
 use netsplit_sim::node::{Context, Message};
 
 use crate::raft::TICKET_GROUP_SHIFT;
@@ -30,7 +32,7 @@ pub struct Durable<E, W> {
     has_group_commit: bool,
     refused_writes: Vec<W>,
     /// Deferred effects in order, each with the ticket that it waits for.
-    deferred: Vec<(u64, E)>,
+    deferred: VecDeque<(u64, E)>,
 }
 
 impl<E, W> Default for Durable<E, W> {
@@ -41,7 +43,7 @@ impl<E, W> Default for Durable<E, W> {
             dirty: false,
             has_group_commit: false,
             refused_writes: Vec::new(),
-            deferred: Vec::new(),
+            deferred: VecDeque::new(),
         }
     }
 }
@@ -83,7 +85,7 @@ impl<E, W: Clone> Durable<E, W> {
             self.refused_writes.iter().take_while(|write| ctx.write((*write).clone()).is_ok()).count();
         self.refused_writes.drain(..written);
         self.dirty |= written > 0;
-        let needs_sync = self.deferred.last().is_some_and(|(ticket, _)| *ticket > self.requested_ticket);
+        let needs_sync = self.deferred.back().is_some_and(|(ticket, _)| *ticket > self.requested_ticket);
         if self.refused_writes.is_empty() && needs_sync {
             self.sync(ctx);
         }
@@ -108,7 +110,7 @@ impl<E, W: Clone> Durable<E, W> {
     ) -> Option<E> {
         if !self.refused_writes.is_empty() {
             // `retry` requests this sync once the disk has accepted all queued writes.
-            self.deferred.push((self.requested_ticket + 1, effect));
+            self.deferred.push_back((self.requested_ticket + 1, effect));
             return None;
         }
         if self.dirty {
@@ -117,7 +119,7 @@ impl<E, W: Clone> Durable<E, W> {
         if self.synced_ticket >= self.requested_ticket {
             return Some(effect);
         }
-        self.deferred.push((self.requested_ticket, effect));
+        self.deferred.push_back((self.requested_ticket, effect));
         None
     }
 
@@ -129,7 +131,6 @@ impl<E, W: Clone> Durable<E, W> {
             return Vec::new();
         }
         self.synced_ticket = self.synced_ticket.max(ticket);
-        let ready_count = self.deferred.partition_point(|(needed, _)| *needed <= ticket);
-        self.deferred.drain(..ready_count).map(|(_, effect)| effect).collect()
+        std::iter::from_fn(|| Some(self.deferred.pop_front_if(|(needed, _)| *needed <= ticket)?.1)).collect()
     }
 }

@@ -3,6 +3,8 @@
 //! A session table caches recent answers (Ongaro, "Consensus: Bridging Theory and Practice", 2014, chapter
 //! 6).
 
+use std::sync::Arc;
+
 use netsplit_sim::digest::Digest;
 use netsplit_sim::history::{Cause, Function, Operation};
 use netsplit_sim::small::{Map, Window};
@@ -77,7 +79,8 @@ impl Applied {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Store {
     values: Map<u64, u64>,
-    sessions: Map<u64, Session>,
+    /// Copies of the store share a session until one of them changes it.
+    sessions: Map<u64, Arc<Session>>,
     applied_count: u64,
 }
 
@@ -95,7 +98,8 @@ impl Store {
 
     fn apply_with(&mut self, client: u32, operation: &Operation, max_bitmaps: usize) -> Applied {
         let number = operation.number;
-        let session = self.sessions.get_or_insert_with(session_id(client, number), Session::default);
+        let session =
+            Arc::make_mut(self.sessions.get_or_insert_with(session_id(client, number), Arc::default));
         if let Some(answer) = session.answers.get(number) {
             return Applied::Duplicate(*answer);
         }
@@ -170,7 +174,7 @@ impl Store {
     /// Estimates the heap bytes that a clone allocates.
     pub fn heap_bytes(&self) -> usize {
         // About 24 bytes per cached answer, 64 per session and 16 per key or bitmap.
-        let size = |session: &Session| 24 * session.answers.len() + 16 * session.evicted.len() + 64;
+        let size = |session: &Arc<Session>| 24 * session.answers.len() + 16 * session.evicted.len() + 64;
         16 * self.values.len() + self.sessions.values().map(size).sum::<usize>()
     }
 

@@ -4,6 +4,7 @@
 //! stored here under the same number. The *watch* is the system's invariant checker.
 
 use std::borrow::Cow;
+use std::collections::VecDeque;
 
 use std::sync::Arc;
 
@@ -27,7 +28,7 @@ pub(super) enum Payload<M, T> {
 pub(super) struct DiskState<D: Storage> {
     pub(super) durable: D,
     /// The page cache: the writes that are not yet durable, in order.
-    pending: Vec<D::Write>,
+    pending: VecDeque<D::Write>,
     /// The number of the first write in `pending`.
     first_pending: u64,
 }
@@ -35,8 +36,9 @@ pub(super) struct DiskState<D: Storage> {
 impl<D: Storage> DiskState<D> {
     /// Makes all writes numbered below `before` durable.
     fn make_durable(&mut self, before: u64) {
-        let covered = before.saturating_sub(self.first_pending) as usize;
-        for write in self.pending.drain(..covered.min(self.pending.len())) {
+        while self.first_pending < before
+            && let Some(write) = self.pending.pop_front()
+        {
             self.durable.apply(write);
             self.first_pending += 1;
         }
@@ -164,7 +166,7 @@ impl<N: Node> Sink<N::Message, N::Timer, <N::Disk as Storage>::Write> for Outbox
         *Payload::entry(self.payloads, slot) = Payload::Timer(timer);
     }
     fn write(&mut self, write: <N::Disk as Storage>::Write) {
-        self.disks[self.me].pending.push(write);
+        self.disks[self.me].pending.push_back(write);
     }
     fn written_back(&mut self, before: u64) {
         self.disks[self.me].make_durable(before);
@@ -175,7 +177,7 @@ impl<N: Node> Nodes<N> {
     pub(super) fn new(states: Vec<N>) -> Self {
         let disks = states.iter().map(|_| DiskState {
             durable: N::Disk::default(),
-            pending: Vec::new(),
+            pending: VecDeque::new(),
             first_pending: 0,
         });
         Self {

@@ -6,6 +6,8 @@
 //! Each disk sync has an increasing *ticket*, and an [`Effect`] waits for the ticket that covers its writes.
 //! A *planted bug* is a deliberate mistake for learners to find.
 
+use std::sync::Arc;
+
 use netsplit_sim::NodeId;
 
 use super::config::PlantedBug;
@@ -98,17 +100,19 @@ impl Replica {
             ctx.sync(self.requested_ticket);
             if wrote_log {
                 let stable_index = if skip_log { self.log.base_index() } else { self.log.last_index() };
-                self.deferred_effects.push((self.requested_ticket, Effect::Stable(stable_index)));
+                self.defer(Effect::Stable(stable_index));
             }
             if wrote_as_leader {
                 // Count the leader's own copy, no matter which event caused the write.
-                self.deferred_effects.push((
-                    self.requested_ticket,
-                    Effect::OwnLog { term: self.term, index: self.log.last_index() },
-                ));
+                self.defer(Effect::OwnLog { term: self.term, index: self.log.last_index() });
             }
         }
         true
+    }
+
+    /// Holds back `effect` until the most recently requested sync completes.
+    fn defer(&mut self, effect: Effect) {
+        Arc::make_mut(&mut self.deferred_effects).push_back((self.requested_ticket, effect));
     }
 
     /// Records that the entries after index `keep` are about to change, so they are no longer durable.
@@ -118,10 +122,13 @@ impl Replica {
         self.durable_index = self.durable_index.min(keep);
         // Invariant checks look at the entries from this index on again.
         self.lowest_changed_index = self.lowest_changed_index.min(keep + 1);
-        // Syncs in progress cover the old entries, so they must not mark the new ones as durable.
-        for (_, effect) in &mut self.deferred_effects {
-            if let Effect::Stable(index) = effect {
-                *index = keep.min(*index);
+        // Syncs in progress cover the old entries, so they must not mark the new ones as durable. Their indexes
+        // ascend, so only the latest can exceed `keep`.
+        for (_, effect) in Arc::make_mut(&mut self.deferred_effects).iter_mut().rev() {
+            match effect {
+                Effect::Stable(index) if *index > keep => *index = keep,
+                Effect::Stable(_) => break,
+                _ => {}
             }
         }
     }
@@ -139,7 +146,7 @@ impl Replica {
         {
             self.run_effect(effect, ctx);
         } else {
-            self.deferred_effects.push((self.requested_ticket, effect));
+            self.defer(effect);
         }
     }
 

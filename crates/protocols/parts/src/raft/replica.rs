@@ -182,7 +182,8 @@ pub struct Replica {
     /// The log's new base, as `(index, term)`, if `snapshot` still has to be written.
     pub(super) unwritten_snapshot: Option<(u64, u64)>,
     /// Effects in order, each with the ticket that it waits for.
-    pub(super) deferred_effects: Vec<(u64, Effect)>,
+    /// Copies of the replica share them, because an overloaded disk has thousands.
+    pub(super) deferred_effects: Arc<VecDeque<(u64, Effect)>>,
     /// The effects held back by [`Self::begin_batch`], or `None` outside a batch.
     pub(super) batched_effects: Option<Vec<Effect>>,
     pub(super) flush_scheduled: bool,
@@ -254,7 +255,7 @@ impl Replica {
             log_dirty_after: LOG_CLEAN,
             term_dirty: false,
             unwritten_snapshot: None,
-            deferred_effects: Vec::new(),
+            deferred_effects: Arc::default(),
             batched_effects: None,
             flush_scheduled: false,
             round: 0,
@@ -458,10 +459,9 @@ impl Replica {
             return;
         }
         self.synced_ticket = self.synced_ticket.max(ticket);
-        let ready_count = self.deferred_effects.partition_point(|(needed, _)| *needed <= ticket);
-        let ready: Vec<Effect> =
-            self.deferred_effects.drain(..ready_count).map(|(_, effect)| effect).collect();
-        for effect in ready {
+        let deferred = Arc::make_mut(&mut self.deferred_effects);
+        let pop_ready = || deferred.pop_front_if(|(needed, _)| *needed <= ticket);
+        for (_, effect) in Vec::from_iter(std::iter::from_fn(pop_ready)) {
             self.run_effect(effect, ctx);
         }
     }

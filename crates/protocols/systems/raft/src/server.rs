@@ -7,7 +7,7 @@ use netsplit_sim::digest::Digest;
 use netsplit_sim::history::{Cause, Function};
 use netsplit_sim::node::{Action, Ctx, Node, NodeStatus};
 use netsplit_sim::scene::{Scene, SceneContext};
-use netsplit_sim::small::Map;
+use netsplit_sim::small::Window;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{ClusterView, Detail, NodeView, StoredData};
 
@@ -44,9 +44,9 @@ pub struct Server {
     /// The index of the last entry applied to the state machine (`lastApplied`).
     pub(crate) applied: u64,
     /// Client requests that are waiting for their entry to be applied, by log index.
-    pending_commands: Map<u64, Request>,
+    pending_commands: Window<Request>,
     /// Reads that are waiting for the leader to confirm its leadership, by read id.
-    pending_reads: Map<u64, Request>,
+    pending_reads: Window<Request>,
     last_read_id: u64,
     pub(super) accesses: RecentAccesses,
     /// The round-robin counter for [`Self::redirect_target`].
@@ -72,8 +72,8 @@ impl Server {
             config,
             store: Store::default(),
             applied: 0,
-            pending_commands: Map::new(),
-            pending_reads: Map::new(),
+            pending_commands: Window::default(),
+            pending_reads: Window::default(),
             last_read_id: 0,
             accesses: RecentAccesses::default(),
             redirect_counter: 0,
@@ -111,8 +111,8 @@ impl Server {
             with_raft_ctx(ctx, |ctx| self.replica.compact(index, digest, bytes, Arc::new(state), ctx));
         }
         if self.replica.role != Role::Leader {
-            self.pending_commands.clear();
-            self.pending_reads.clear();
+            self.pending_commands = Window::default();
+            self.pending_reads = Window::default();
         }
         while self.applied < self.replica.commit
             && let Some(entry) = self.replica.log.get(self.applied + 1).copied()
@@ -123,7 +123,7 @@ impl Server {
             }
         }
         for read in std::mem::take(&mut self.replica.ready_reads) {
-            if let Some(request) = self.pending_reads.remove(&read) {
+            if let Some(request) = self.pending_reads.remove(read) {
                 self.answer_read(&request, ctx);
             }
         }
@@ -142,7 +142,7 @@ impl Server {
                 self.accesses.record_write(operation.key, self.applied, ctx.clock());
             }
         }
-        let Some(request) = self.pending_commands.remove(&self.applied) else { return };
+        let Some(request) = self.pending_commands.remove(self.applied) else { return };
         if operation.function == Function::Read {
             let number = operation.number;
             self.client_steps.push(ClientStep::Answered(self.applied, command.client, number, operation.key));
@@ -209,13 +209,16 @@ impl Server {
             Reads::LeaderLocal if is_read => self.answer_read(&request, ctx),
             Reads::ReadIndex | Reads::Lease if is_read => {
                 self.last_read_id += 1;
-                self.pending_reads.insert(self.last_read_id, request);
+                self.pending_reads.add(self.last_read_id, request);
                 with_raft_ctx(ctx, |ctx| self.replica.read(self.last_read_id, ctx));
             }
             _ => {
                 // Register the request first, because the leader of a single-server cluster may commit
                 // immediately.
-                self.pending_commands.insert(self.replica.log.last_index() + 1, request);
+                // It replaces an earlier request whose proposal was refused.
+                let index = self.replica.log.last_index() + 1;
+                self.pending_commands.remove(index);
+                self.pending_commands.add(index, request);
                 let command = Command { client: request.client, operation, tag: 0 };
                 with_raft_ctx(ctx, |ctx| self.replica.propose(Payload::Command(command), ctx));
             }
