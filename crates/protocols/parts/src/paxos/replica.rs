@@ -97,6 +97,8 @@ pub struct Replica {
     /// The accepted values in later slots, with their ballots. The ballot is [`CHOSEN`] if the value is known
     /// to be chosen.
     pub accepted: Map<u64, (Ballot, Value)>,
+    /// A journal of the slots in which `accepted` or `voted` has changed, so that the watch need not scan them all.
+    pub(super) changed_slots: Chunked<u64>,
     /// The proposer's state.
     pub role: Role,
     /// The latest ballot that this node started.
@@ -151,6 +153,7 @@ impl Replica {
             voted: Map::new(),
             chosen: Chunked::default(),
             accepted: Map::new(),
+            changed_slots: Chunked::default(),
             role: Role::Follower,
             ballot: 0,
             leader: None,
@@ -238,6 +241,7 @@ impl Replica {
                 }
                 if let Paxos::Accepted { ballot, slot } = message {
                     self.voted.insert(slot, ballot);
+                    self.changed_slots.push(slot);
                 }
                 ctx.send(to, message);
             }
@@ -254,6 +258,7 @@ impl Replica {
             Effect::OwnAccept { ballot, slot } => {
                 self.highest_answered = self.highest_answered.max(ballot);
                 self.voted.insert(slot, ballot);
+                self.changed_slots.push(slot);
                 self.count_vote(self.me, ballot, slot, ctx);
             }
         }
@@ -280,6 +285,7 @@ impl Replica {
         self.promised = disk.promised;
         self.chosen = disk.chosen.clone();
         self.accepted = disk.accepted.clone();
+        self.accepted.keys().for_each(|slot| self.changed_slots.push(*slot));
     }
 
     fn reset_election_timer(&mut self, ctx: &mut PaxosCtx<'_>) {
@@ -449,11 +455,16 @@ impl Replica {
         }
     }
 
+    fn accept(&mut self, slot: u64, ballot: Ballot, value: Value, ctx: &mut PaxosCtx<'_>) {
+        self.accepted.insert(slot, (ballot, value));
+        self.changed_slots.push(slot);
+        self.write(Write::Accept(slot, ballot, value), ctx);
+    }
+
     fn propose_in_slot(&mut self, slot: u64, value: Value, ctx: &mut PaxosCtx<'_>) {
         let ballot = self.ballot;
-        self.accepted.insert(slot, (ballot, value));
+        self.accept(slot, ballot, value, ctx);
         self.votes.insert(slot, 0);
-        self.write(Write::Accept(slot, ballot, value), ctx);
         self.send_accept(slot, ctx);
         self.when_durable(Effect::OwnAccept { ballot, slot }, ctx);
     }
@@ -487,8 +498,7 @@ impl Replica {
 
     fn learn(&mut self, slot: u64, value: Value, ctx: &mut PaxosCtx<'_>) {
         if slot > self.decided() && self.accepted.get(&slot).is_none_or(|(ballot, _)| *ballot != CHOSEN) {
-            self.accepted.insert(slot, (CHOSEN, value));
-            self.write(Write::Accept(slot, CHOSEN, value), ctx);
+            self.accept(slot, CHOSEN, value, ctx);
         }
     }
 
@@ -584,8 +594,7 @@ impl Replica {
                 let is_open = slot > self.decided() && accepted_ballot != Some(CHOSEN);
                 let is_duplicate = accepted_ballot == Some(ballot);
                 if is_open && !is_duplicate {
-                    self.accepted.insert(slot, (ballot, value));
-                    self.write(Write::Accept(slot, ballot, value), ctx);
+                    self.accept(slot, ballot, value, ctx);
                 }
                 self.follow_leader(from, ballot, chosen, ctx);
                 self.when_durable(Effect::Send(from, Paxos::Accepted { ballot, slot }), ctx);

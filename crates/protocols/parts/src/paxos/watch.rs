@@ -15,6 +15,8 @@ use super::replica::{Replica, Role};
 #[derive(Clone, Debug, Default)]
 pub struct ChosenValues {
     slots: Window<Slot>,
+    /// Whether a value was chosen after a higher ballot had proposed another, whose votes must then be observed again.
+    has_late_choice: bool,
 }
 
 /// The proposals for one slot of the log.
@@ -63,6 +65,9 @@ impl ChosenValues {
                     *votes |= 1 << (node.0 & 31);
                     if votes.count_ones() as usize * 2 > member_count {
                         *chosen = Some((ballot, value));
+                        self.has_late_choice |= proposals
+                            .range_from(&ballot)
+                            .any(|(_, (other, _))| other.command != value.command);
                     }
                 }
                 // Either the vote is consistent with the chosen value, or it does not count yet.
@@ -94,6 +99,8 @@ impl ChosenValues {
 #[derive(Clone, Copy, Debug, Default)]
 struct NodeProgress {
     checked_slots: u64,
+    /// The number of its [`Replica::changed_slots`] that have been observed.
+    observed_changes: usize,
     /// The highest ballot that the node has answered in any incarnation.
     highest_answered: Ballot,
 }
@@ -153,18 +160,23 @@ impl Watch {
             self.ballots += 1;
             self.highest_leader_ballot = replica.ballot;
         }
-        let undecided = replica.accepted.iter().filter(|(_, (ballot, _))| *ballot != CHOSEN);
-        let votes = undecided
-            .map(|(slot, (ballot, value))| (*slot, *ballot, *value, replica.voted.get(slot) == Some(ballot)));
+        let changes = replica.changed_slots.len();
+        let unobserved = std::mem::replace(&mut self.nodes[index].observed_changes, changes)..changes;
+        let votes = unobserved.filter_map(|change| {
+            let slot = replica.changed_slots.get(change)?;
+            let (ballot, value) = replica.accepted.get(slot).filter(|(ballot, _)| *ballot != CHOSEN)?;
+            Some((*slot, *ballot, *value, replica.voted.get(slot) == Some(ballot)))
+        });
         // Run every check, because each updates its own state. Report the first violation that is new.
-        [
+        let violations = [
             self.check_promises(node, replica),
             self.chosen.observe(replica.member_count(), node, votes),
             self.check_decisions(node, replica),
-        ]
-        .into_iter()
-        .flatten()
-        .find(|violation| self.reported.add((node.0, violation.invariant)))
+        ];
+        if std::mem::take(&mut self.chosen.has_late_choice) {
+            self.nodes.iter_mut().for_each(|progress| progress.observed_changes = 0);
+        }
+        violations.into_iter().flatten().find(|violation| self.reported.add((node.0, violation.invariant)))
     }
 
     fn check_promises(&mut self, node: NodeId, replica: &Replica) -> Option<Violation> {

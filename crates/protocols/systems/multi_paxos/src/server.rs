@@ -1,10 +1,11 @@
 //! A key-value server on top of the replicated log.
 
+use std::collections::BTreeMap;
+
 use netsplit_sim::digest::Digest;
 use netsplit_sim::history::Cause;
 use netsplit_sim::node::{Ctx, Node, NodeId, NodeStatus};
 use netsplit_sim::scene::{Scene, SceneContext};
-use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::{ClusterView, Detail, Item, NodeView, StoredData, Text, localized};
 
@@ -39,12 +40,12 @@ pub struct Server {
     pub(crate) store: Store,
     service: Nanos,
     /// Pending requests, by client and operation number.
-    pending_requests: Map<(u32, u64), Request>,
+    pending_requests: BTreeMap<(u32, u64), Request>,
 }
 
 impl Server {
     pub(super) fn new(replica: Replica, service: Nanos) -> Self {
-        Self { core: replica, store: Store::default(), service, pending_requests: Map::new() }
+        Self { core: replica, store: Store::default(), service, pending_requests: BTreeMap::new() }
     }
 
     /// Runs `act` on the log, then applies the decided commands.
