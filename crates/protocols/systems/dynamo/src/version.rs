@@ -175,9 +175,9 @@ pub(crate) fn delete(cart: &mut Vec<u64>, item: u64, keeps_tombstone: bool) {
     }
 }
 
-/// The items of a cart that are not deleted.
+/// The items of a sorted cart that are not deleted.
 pub(crate) fn visible_items(cart: &[u64]) -> Vec<u64> {
-    let is_visible = |item: &&u64| **item < DELETED && !cart.contains(&(**item | DELETED));
+    let is_visible = |item: &&u64| **item < DELETED && cart.binary_search(&(**item | DELETED)).is_err();
     cart.iter().filter(is_visible).copied().collect()
 }
 

@@ -52,7 +52,7 @@ fn lost_items(old: &Version, new: &Version, deleted: &[u64], versioning: Version
     if old.dot == new.dot || !new.covers(old, versioning) {
         return Vec::new();
     }
-    let is_lost = |item: &&u64| !new.items.contains(item) && !deleted.contains(item);
+    let is_lost = |item: &&u64| new.items.binary_search(item).is_err() && !deleted.contains(item);
     old.items.iter().filter(is_lost).copied().collect()
 }
 

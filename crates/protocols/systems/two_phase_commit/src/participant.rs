@@ -82,13 +82,16 @@ impl Participant {
     }
 
     /// The transactions that hold or await a conflicting lock.
-    fn conflicting_txns(&self, txn: Txn, task: Task) -> Vec<Txn> {
+    fn conflicting_txns(&self, txn: Txn, task: Task) -> impl Iterator<Item = Txn> {
         let held = self.ledger.prepared.iter().map(|(txn, prepared)| (*txn, prepared.task));
+        // Held locks do not conflict with each other, so a read that can share one of them can share all.
+        let held =
+            held.take_while(move |(_, other_task)| (task, *other_task) != (Task::Balances, Task::Balances));
         let candidates = held.chain(self.waiting.iter().map(|(txn, task)| (*txn, *task)));
-        let conflicts = |(other, other_task): &(Txn, Task)| {
+        let conflicts = move |(other, other_task): &(Txn, Task)| {
             *other != txn && task.conflicts(*other_task, |account| self.owns(account))
         };
-        candidates.filter(conflicts).map(|(other, _)| other).collect()
+        candidates.filter(conflicts).map(|(other, _)| other)
     }
 
     fn prepare(&mut self, txn: Txn, task: Task, ctx: &mut Context<'_>) {
@@ -98,15 +101,16 @@ impl Participant {
         if self.ledger.ended.contains_key(&txn) {
             return Self::vote_no(txn, Refusal::AlreadyAborted, ctx);
         }
-        let others = self.conflicting_txns(txn, task);
-        if let Some(older) = others.iter().copied().find(|other| *other < txn) {
+        let others = || self.conflicting_txns(txn, task);
+        let (older, is_free) = (others().find(|other| *other < txn), others().next().is_none());
+        if let Some(older) = older {
             ctx.note(|| Text::new("two-phase-dies").with("txn", txn.name()).with("older", older.name()));
             Self::vote_no(txn, Refusal::OlderTransaction(older), ctx);
-        } else if others.is_empty() {
+        } else if is_free {
             self.vote(txn, task, ctx);
         } else {
             ctx.note(|| {
-                Text::new("two-phase-waits").with("txn", txn.name()).with("others", txn_names(others))
+                Text::new("two-phase-waits").with("txn", txn.name()).with("others", txn_names(others()))
             });
             self.waiting.insert(txn, task);
         }
@@ -192,7 +196,7 @@ impl Participant {
     fn resume_waiting(&mut self, ctx: &mut Context<'_>) {
         let waiting: Vec<(Txn, Task)> = self.waiting.iter().rev().map(|(txn, task)| (*txn, *task)).collect();
         for (txn, task) in waiting {
-            if self.conflicting_txns(txn, task).iter().all(|other| *other < txn) {
+            if self.conflicting_txns(txn, task).all(|other| other < txn) {
                 self.waiting.remove(&txn);
                 self.vote(txn, task, ctx);
             }
