@@ -72,3 +72,4 @@ pub mod versions;
 pub mod witness;
 
 pub use history::{Call, Cause, Event, History, ObjectCall, Outcome, Record};
+pub use table::IntTable;

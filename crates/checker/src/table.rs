@@ -12,14 +12,15 @@ pub(crate) fn mix(mut bits: u64) -> u64 {
 
 /// A map from `u64` keys to values below `u32::MAX`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct IntTable {
+pub struct IntTable {
     /// Pairs of a key and its value plus one. A stored value of 0 marks an empty slot.
     slots: Vec<(u64, u32)>,
     len: usize,
 }
 
 impl IntTable {
-    pub(crate) fn get(&self, key: u64) -> Option<u32> {
+    /// Returns the value of `key`.
+    pub fn get(&self, key: u64) -> Option<u32> {
         if self.slots.is_empty() {
             return None;
         }
@@ -32,7 +33,7 @@ impl IntTable {
     }
 
     /// Returns the value of `key`, first inserting `value` if the key is absent.
-    pub(crate) fn get_or_insert(&mut self, key: u64, value: u32) -> u32 {
+    pub fn get_or_insert(&mut self, key: u64, value: u32) -> u32 {
         // Grow when half full. The capacity stays a power of two, so that a mask can wrap indexes.
         if self.len * 2 >= self.slots.len() {
             let capacity = (self.slots.len() * 2).max(8);

@@ -4,6 +4,8 @@
 //! then one at a time, as long as the rest stays non-linearizable. It only removes operations whose absence
 //! cannot create a new violation: read-only operations, and writes that no remaining operation can have
 //! observed. The result is minimal in that sense. A small result is confirmed by brute force.
+//!
+//! A long history starts from its last few operations instead, together with the writes that they can have observed.
 
 use crate::brute;
 use crate::linear::search::Search;
@@ -46,6 +48,8 @@ pub struct Witness {
 
 /// The largest witness that is confirmed by brute force.
 const MAX_BRUTE_FORCE_OPS: usize = 10;
+/// A history with more operations is long, and shrinking starts from at most this many.
+const MAX_RECENT_OPS: usize = 256;
 /// The limit on operations times candidate values for computing [`Witness::possible_values`].
 const MAX_POSSIBLE_VALUES_WORK: usize = 10_000_000;
 
@@ -63,8 +67,13 @@ pub fn witness(ops: &Ops, model: Model, violated: usize, budget: u64) -> Option<
     let all_ops = select(&prefix, &sources);
     let all_sources = sources.clone();
     let violates = |ops: &Ops| matches!(check(ops, model, budget), Verdict::Violated { .. });
-    if !violates(&all_ops) {
-        return None;
+    let culprit = sources.binary_search(&violated).unwrap_or(sources.len().checked_sub(1)?);
+    let counts = [0, 4, 16, 64].into_iter().filter(|_| sources.len() > MAX_RECENT_OPS);
+    let mut recent = counts.filter_map(|count| recent_with_writes(all_ops.list(), culprit, count, model));
+    match recent.find(|recent| violates(&select(&all_ops, recent))) {
+        Some(recent) => sources = recent.iter().map(|op| all_sources[*op]).collect(),
+        None if violates(&all_ops) => {}
+        None => return None,
     }
     drop_unobserved_pending(&mut sources, &prefix, model);
     remove_in_chunks(&mut sources, &prefix, model, &violates);
@@ -79,7 +88,7 @@ pub fn witness(ops: &Ops, model: Model, violated: usize, budget: u64) -> Option<
             let mut index = 0;
             while index < sources.len() {
                 let op = kept.list()[index];
-                if op.action.is_read_only() == read_only && is_removable(&kept, index, model) {
+                if op.action.is_read_only() == read_only && is_removable(kept.list(), index, model) {
                     let mut candidate = sources.clone();
                     candidate.remove(index);
                     let smaller = select(&prefix, &candidate);
@@ -106,6 +115,32 @@ pub fn witness(ops: &Ops, model: Model, violated: usize, budget: u64) -> Option<
     Some(Witness { ops: kept, sources, last, linearization, possible_values, is_confirmed })
 }
 
+/// Returns the sorted indexes of the `culprit`, the last `count` operations, and each write that is not
+/// [removable](is_removable) from them. Returns `None` if those are too many.
+fn recent_with_writes(ops: &[Op], culprit: usize, count: usize, model: Model) -> Option<Vec<usize>> {
+    let mut indexes =
+        Vec::from_iter((ops.len() - count..ops.len()).filter(|op| *op != culprit).chain([culprit]));
+    let mut kept = Vec::from_iter(indexes.iter().map(|op| ops[*op]));
+    loop {
+        let before = kept.len();
+        // The latest writes come first, because they hide the earlier ones.
+        for (index, op) in ops.iter().enumerate().rev().filter(|(_, op)| !op.action.is_read_only()) {
+            kept.push(*op);
+            if indexes.contains(&index) || is_removable(&kept, indexes.len(), model) {
+                kept.pop();
+            } else if kept.len() > MAX_RECENT_OPS {
+                return None;
+            } else {
+                indexes.push(index);
+            }
+        }
+        if kept.len() == before {
+            sort::by_key(&mut indexes, |index| *index as u64);
+            return Some(indexes);
+        }
+    }
+}
+
 /// Linearizes `ops` with the operation `without` treated as pending, so that it appears only if others
 /// observed its effect. Returns `None` if no linearization is found within the budget.
 pub fn linearize_without(ops: &Ops, model: Model, without: usize, budget: u64) -> Option<Vec<LinearizedOp>> {
@@ -116,18 +151,15 @@ pub fn linearize_without(ops: &Ops, model: Model, without: usize, budget: u64) -
 }
 
 /// Returns whether `op` can be removed without creating a violation that the full history does not have.
-pub fn is_removable(ops: &Ops, op: usize, model: Model) -> bool {
-    let rest =
-        || ops.list().iter().enumerate().filter(|(other, _)| *other != op).map(|(_, other)| other.action);
+pub fn is_removable(ops: &[Op], op: usize, model: Model) -> bool {
+    let rest = || ops.iter().enumerate().filter(|(other, _)| *other != op).map(|(_, other)| other.action);
     let text = |value: u32| match model {
         Model::Kv(interner) => interner.text(value),
         Model::Register => "",
     };
-    match (ops.list()[op].action, model) {
+    match (ops[op].action, model) {
         (Action::Read(_) | Action::CasMismatch(_), _) => true,
-        (Action::Write(value) | Action::Cas(_, value), Model::Register) => {
-            is_irrelevant(ops.list(), op, value)
-        }
+        (Action::Write(value) | Action::Cas(_, value), Model::Register) => is_irrelevant(ops, op, value),
         // A read may have observed any put or append that is a substring of its result.
         (Action::Write(value) | Action::Append(value), Model::Kv(_)) => {
             !rest().any(|other| matches!(other, Action::Read(read) if text(read).contains(text(value))))
@@ -231,7 +263,7 @@ fn remove_in_chunks(sources: &mut Vec<usize>, ops: &Ops, model: Model, violates:
             let removable: Vec<usize> = (0..candidate.len())
                 .filter(|op| {
                     chunk.binary_search(&candidate[*op]).is_ok()
-                        && (is_unobserved(*op) || is_removable(&without, *op, model))
+                        && (is_unobserved(*op) || is_removable(without.list(), *op, model))
                 })
                 .map(|op| candidate[op])
                 .collect();

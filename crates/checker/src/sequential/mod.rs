@@ -15,7 +15,9 @@
 //! 2. `search` looks for a legal sequence that respects those orderings. The problem is NP-complete, so the
 //!    search has a budget and may end undecided.
 //!
-//! In a long history, both phases first run on its start, where a violation is much cheaper to find and to shrink.
+//! The clocks cost the square of the number of processes for each operation, so two cheaper attempts come first. A short
+//! search without clocks finds the sequence of most consistent histories. Then both phases run on ever longer starts of the
+//! history, where a violation is much cheaper to find and to shrink.
 
 mod clocks;
 mod search;
@@ -30,10 +32,13 @@ use search::Search;
 /// The default budget, in steps. It amounts to a few seconds at most.
 pub const BUDGET: u64 = 5_000_000;
 
-/// The number of operations from which the start of a history is checked first.
-const LONG_HISTORY: usize = 25_000;
-/// That check gets one in this many of the operations, and an extra budget in the same proportion.
-const START_DIVISOR: usize = 16;
+/// The extra budget for each operation in the search without clocks.
+const SHORT_SEARCH_STEPS: u64 = 2;
+
+/// The number of operations in the shortest start that is checked.
+const SHORTEST_START: usize = 512;
+/// The factor from each start to the next, and at least from the longest to the whole history.
+const START_GROWTH: usize = 4;
 
 /// The result of a check for sequential consistency.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -59,20 +64,24 @@ pub fn check_operations(operations: &Operations, mut budget: u64) -> Verdict {
     if operations.has_overlapping_process {
         return Verdict::Undecided;
     }
-    if violating_start(&operations.list, budget).is_some() {
-        return Verdict::Violated;
+    let problem = Problem::new(&operations.list);
+    let mut short_budget = budget.min(SHORT_SEARCH_STEPS * operations.list.len() as u64);
+    match Search::new(&problem, None).run(&mut short_budget) {
+        Verdict::Undecided if violating_start(&operations.list, budget).is_some() => Verdict::Violated,
+        Verdict::Undecided => problem.solve(&mut budget),
+        verdict => verdict,
     }
-    Problem::new(&operations.list).solve(&mut budget)
 }
 
-/// Returns the start of a long history if that already proves a violation, as it does for most weakly consistent systems.
+/// Returns a start of a long history that already proves a violation, as one does for most weakly consistent systems. Each
+/// start has an extra budget in proportion to its length.
 fn violating_start(ops: &[Operation], budget: u64) -> Option<Vec<Operation>> {
-    if ops.len() < LONG_HISTORY {
-        return None;
-    }
-    let start = start_of(ops, ops.len() / START_DIVISOR);
-    let verdict = Problem::new(&start).solve(&mut (budget / START_DIVISOR as u64));
-    (verdict == Verdict::Violated).then_some(start)
+    let lengths = std::iter::successors(Some(SHORTEST_START), |len| len.checked_mul(START_GROWTH));
+    lengths.take_while(|len| *len <= ops.len() / START_GROWTH).find_map(|len| {
+        let start = start_of(ops, len);
+        let verdict = Problem::new(&start).solve(&mut (budget / (ops.len() / len) as u64));
+        (verdict == Verdict::Violated).then_some(start)
+    })
 }
 
 /// Returns the first `len` operations, and the later writes whose values they read. The result is consistent if `ops`

@@ -196,8 +196,7 @@ fn lagging_reads(rng: &mut Rng, processes: usize, keys: u64, operations: u64) ->
 
 #[test]
 fn a_long_history_is_decided_with_a_linear_budget() {
-    let pairs = (1..=LONG_HISTORY as u64 / 2)
-        .map(|value| [write(value % 7, 0, value), read(value % 5, 0, Some(value))]);
+    let pairs = (1..=12_500).map(|value| [write(value % 7, 0, value), read(value % 5, 0, Some(value))]);
     let mut ops: Vec<TestOp> = pairs.flatten().collect();
     let budget = 30 * ops.len() as u64;
     assert_eq!(check(sequential_history(&ops).records(), budget), Verdict::Consistent);

@@ -50,7 +50,7 @@ fn assert_valid(witness: &Witness, original: &Ops, model: Model) {
         assert_eq!((op.process, op.begin, op.action), (original.process, original.begin, original.action));
     }
     for op in 0..kept.list().len() {
-        if is_removable(kept, op, model) {
+        if is_removable(kept.list(), op, model) {
             let fewer = kept.filter_map(|other, operation| (other != op).then_some(*operation));
             assert!(brute::linearizable(&fewer, model), "without {op}:{}", format_history(kept));
         }
@@ -293,4 +293,23 @@ fn witnesses_of_random_histories_are_valid() {
     }
     println!("{validated} witnesses, {large} more too large to try");
     assert!(validated > 2_000 && large * 20 < validated, "{validated} witnesses, {large} too large");
+}
+
+#[test]
+fn a_long_history_has_a_witness_only_if_it_is_violated() {
+    let mut rng = Rng(22);
+    for round in 0..60 {
+        let kind = [Kind::Register, Kind::Distinct, Kind::Cas][round % 3];
+        let params = Params { kind, ops: 600, clients: 4, values: 5, unknown_one_in: 100, corrupt_one_in: 0 };
+        let mut ops = history(&mut rng, params, &mut Interner::new());
+        assert_eq!(linear::check(&ops, Model::Register, BUDGET), Verdict::Linearizable, "{round}");
+        let last_done = ops.list().iter().rposition(|op| matches!(op.end, End::Done(_))).expect("one");
+        assert_eq!(witness(&ops, Model::Register, last_done, BUDGET), None, "{round}");
+
+        let read = ops.begin(99, 1_000_000, Read(0));
+        ops.done(read, 1_000_001, Read(77_777));
+        // The budget is too small to search the whole history.
+        let found = witness(&ops, Model::Register, read, 20).expect("a witness");
+        assert_eq!(found.sources, [read], "{round}");
+    }
 }

@@ -10,7 +10,7 @@ use std::sync::Arc;
 use netsplit_checker::linear::End;
 use netsplit_checker::spec::live::{CallId, LiveChecker, Violation};
 use netsplit_checker::spec::{Specification, accounts, counter, log, mutex, queue, set, witness};
-use netsplit_checker::{Call, Event, History, ObjectCall, Outcome};
+use netsplit_checker::{Call, Event, History, IntTable, ObjectCall, Outcome};
 use netsplit_protocols::operations::{Model, Object};
 use netsplit_sim::history::Function;
 
@@ -32,13 +32,19 @@ struct Response<'a> {
 
 /// Maps `u64` values to the dense `u32` ids that the checker crate works with.
 #[derive(Clone, Default)]
-pub(super) struct Interner(BTreeMap<u64, u32>);
+pub(super) struct Interner {
+    ids: IntTable,
+    values: Vec<u64>,
+}
 
 impl Interner {
     /// The id of `value`, which is assigned on first use.
     pub(super) fn intern(&mut self, value: u64) -> u32 {
-        let next_id = self.0.len() as u32;
-        *self.0.entry(value).or_insert(next_id)
+        let id = self.ids.get_or_insert(value, self.values.len() as u32);
+        if id as usize == self.values.len() {
+            self.values.push(value);
+        }
+        id
     }
 
     pub(super) fn intern_all(&mut self, values: &[u64]) -> Vec<u32> {
@@ -47,12 +53,12 @@ impl Interner {
 
     /// The id of `value`, if it has one.
     pub(super) fn id(&self, value: u64) -> Option<u32> {
-        self.0.get(&value).copied()
+        self.ids.get(value)
     }
 
-    /// The value with this id, or 0 if there is none. Takes linear time.
+    /// The value with this id, or 0 if there is none.
     pub(super) fn value(&self, id: u32) -> u64 {
-        self.0.iter().find(|(_, candidate)| **candidate == id).map_or(0, |(value, _)| *value)
+        self.values.get(id as usize).copied().unwrap_or(0)
     }
 }
 
