@@ -9,7 +9,7 @@ use clap::{Args, ValueEnum};
 use netsplit_history::{Amount, Consistency, Format, KeyOrder, Model, Options, ParseAmountError, Verdict};
 
 use crate::output_file::OutputFile;
-use crate::{Failure, input, output};
+use crate::{Failure, input, output, progress};
 
 #[derive(Args)]
 pub(crate) struct CheckHistoryArgs {
@@ -141,7 +141,8 @@ pub(crate) fn run(args: &CheckHistoryArgs) -> Result<(), Failure> {
     let path = &args.history;
     let history = input::open(path)?;
     let html = OutputFile::claim_optional("--html", args.html.as_deref())?;
-    let report = netsplit_history::check(history, &options).map_err(|error| match error.line() {
+    let report = progress::show_elapsed("Checking", || netsplit_history::check(history, &options));
+    let report = report.map_err(|error| match error.line() {
         Some(line) => Failure::with_context(format!("{path}:{line}"), error.message()),
         None => Failure::with_context(path, error.message()),
     })?;

@@ -1,5 +1,6 @@
 //! `netsplit practice`: shows generated problems, prints sheets, packages a set, and grades its result links.
 
+use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 
@@ -237,20 +238,28 @@ fn grade(paths: &[PathBuf], assigned: Option<&str>, outputs: Outputs<'_>) -> Res
     if students.is_empty() {
         return Err(Failure::bad_input("no submissions found"));
     }
-    let grade = |entry| grade_entry(entry, assigned.as_ref());
+    let mut generated = GeneratedSets::new();
+    let mut grade = |entry| grade_entry(entry, assigned.as_ref(), &mut generated);
     let (rows, marks): (Vec<Row>, Vec<Mark>) = students
         .into_iter()
-        .filter_map(|entries| mark::best(entries.into_iter().map(grade), |(_, mark)| mark.score))
+        .filter_map(|entries| mark::best(entries.into_iter().map(&mut grade), |(_, mark)| mark.score))
         .unzip();
     outputs.write_sheet(&rows)?;
     outputs.fill_in_gradebook(&marks)
 }
 
-fn grade_entry(entry: Entry<Submission>, assigned: Option<&ProblemSet>) -> (Row, Mark) {
+/// The problems of each set by its code, so that a class's set is generated only once.
+type GeneratedSets = BTreeMap<String, Result<Vec<Problem>, String>>;
+
+fn grade_entry(
+    entry: Entry<Submission>,
+    assigned: Option<&ProblemSet>,
+    generated: &mut GeneratedSets,
+) -> (Row, Mark) {
     let Entry { student, source, label, submission } = entry;
     let (name, set) =
         submission.as_ref().map_or(("", ""), |submission| (submission.name(), submission.code()));
-    let (counts, score, reason) = match count_solved(&submission, assigned) {
+    let (counts, score, reason) = match count_solved(&submission, assigned, generated) {
         Ok((right, problems)) => {
             (Some((right, problems)), Some(mark::fraction(right, problems)), String::new())
         }
@@ -276,6 +285,7 @@ fn grade_entry(entry: Entry<Submission>, assigned: Option<&ProblemSet>) -> (Row,
 fn count_solved(
     submission: &Result<Submission, String>,
     assigned: Option<&ProblemSet>,
+    generated: &mut GeneratedSets,
 ) -> Result<(usize, usize), Refusal> {
     let unreadable = |reason: String| Refusal { reason, score: None };
     let submission = submission.as_ref().map_err(|reason| unreadable(reason.clone()))?;
@@ -286,9 +296,11 @@ fn count_solved(
             score: Some(0.0),
         });
     }
-    let problems = set.problems().map_err(|error| unreadable(error.to_string()))?;
-    let attempts = submission.attempts(&problems);
+    let generate = || set.problems().map_err(|error| error.to_string());
+    let problems = generated.entry(submission.code().to_owned()).or_insert_with(generate);
+    let problems = problems.as_ref().map_err(|reason| unreadable(reason.clone()))?;
+    let attempts = submission.attempts(problems);
     let solved =
-        attempts.iter().zip(&problems).filter(|(attempt, problem)| attempt.outcome(problem) == Some(true));
+        attempts.iter().zip(problems).filter(|(attempt, problem)| attempt.outcome(problem) == Some(true));
     Ok((solved.count(), problems.len()))
 }

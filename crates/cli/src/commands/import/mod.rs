@@ -12,7 +12,7 @@ use serde_json::Value;
 
 use crate::args::parse_assignment;
 use crate::output_file::{self, OutputFile};
-use crate::{Failure, input, output};
+use crate::{Failure, input, output, progress};
 
 const CHUNK_BYTES: u64 = 1 << 20;
 
@@ -51,7 +51,7 @@ pub(crate) fn run(args: &ImportArgs) -> Result<(), Failure> {
     let model = read(args)?;
     let answers = args.set.iter().cloned().collect();
     let mut import = Import::start(&model, &answers).map_err(|failure| answer_failure(&failure, &model))?;
-    while !import.advance() {}
+    progress::show_elapsed("Fitting the design", || while !import.advance() {});
 
     let (report, design) = (import.report(), import.report().scenario.to_json_pretty() + "\n");
     if let Some(file) = out {
