@@ -16,7 +16,7 @@
 //!    search has a budget and may end undecided.
 //!
 //! The clocks cost the square of the number of processes for each operation, so two cheaper attempts come first. A short
-//! search without clocks finds the sequence of most consistent histories. Then both phases run on ever longer starts of the
+//! search without clocks follows the system's version order, if that is known. Then both phases run on ever longer starts of the
 //! history, where a violation is much cheaper to find and to shrink.
 
 mod clocks;
@@ -25,7 +25,7 @@ mod search;
 use crate::history::{Call, Record};
 use crate::operations::{Effect, Operation, Operations};
 use crate::table::{IntMap, IntTable};
-use crate::versions::VersionSet;
+use crate::versions::{Order, VersionSet};
 use clocks::{Cycle, VectorClocks};
 use search::Search;
 
@@ -56,21 +56,35 @@ pub enum Verdict {
 /// A violation in a prefix is not final, because sequential consistency allows a read to return a value that
 /// is written later in real time.
 pub fn check(records: &[Record], budget: u64) -> Verdict {
-    check_operations(&Operations::from_records(records), budget)
+    check_operations(&Operations::from_records(records), None, budget)
 }
 
-/// Like [`check`], for a history that is already prepared.
-pub fn check_operations(operations: &Operations, mut budget: u64) -> Verdict {
+/// Like [`check`], for a history that is already prepared. The `order` in which the system applied the writes, if it is
+/// known, is only a hint at the sequence.
+pub fn check_operations(operations: &Operations, order: Option<&Order>, mut budget: u64) -> Verdict {
+    let ops = &operations.list;
     if operations.has_overlapping_process {
         return Verdict::Undecided;
     }
-    let problem = Problem::new(&operations.list);
-    let mut short_budget = budget.min(SHORT_SEARCH_STEPS * operations.list.len() as u64);
-    match Search::new(&problem, None).run(&mut short_budget) {
-        Verdict::Undecided if violating_start(&operations.list, budget).is_some() => Verdict::Violated,
-        Verdict::Undecided => problem.solve(&mut budget),
-        verdict => verdict,
+    let hinted =
+        Vec::from_iter(ops.iter().map(|op| order.and_then(|order| after_previous(op, order)).unwrap_or(*op)));
+    let mut short_budget = budget.min(SHORT_SEARCH_STEPS * ops.len() as u64);
+    if Search::new(&Problem::new(&hinted), None).run(&mut short_budget) == Verdict::Consistent {
+        return Verdict::Consistent;
     }
+    if violating_start(ops, budget).is_some() {
+        return Verdict::Violated;
+    }
+    Problem::new(ops).solve(&mut budget)
+}
+
+/// Turns a write into a compare-and-set that expects the previous version, which leaves the search no choice.
+fn after_previous(op: &Operation, order: &Order) -> Option<Operation> {
+    let Effect::Write(new) = op.effect else { return None };
+    let rank = order.rank(op.key, Some(new)).filter(|_| !op.effect.is_delete())?;
+    let previous = order.values(op.key)[..rank as usize - 1].last();
+    let old = previous.and_then(|value| Effect::Write(*value).result()?);
+    Some(Operation { effect: Effect::Cas { old, new }, ..*op })
 }
 
 /// Returns a start of a long history that already proves a violation, as one does for most weakly consistent systems. Each

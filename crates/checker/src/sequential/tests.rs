@@ -233,3 +233,33 @@ fn a_witness_keeps_the_write_that_explains_a_failed_compare_and_set() {
         sequential_history(&[failed, read(3, 2, None), write(2, 1, 1), read(2, 1, None), write(0, 0, 5)]);
     assert_eq!(witness(&Operations::from_records(history.records()), BUDGET), Some(vec![4, 6]));
 }
+
+/// The order in which `list` has each key's writes, or the reverse.
+fn invocation_order(list: &[Operation], is_reversed: bool) -> Option<Order> {
+    let mut keys: BTreeMap<u64, Vec<u64>> = BTreeMap::new();
+    for op in list {
+        keys.entry(op.key).or_default().extend(op.effect.value_written());
+    }
+    keys.values_mut().filter(|_| is_reversed).for_each(|values| values.reverse());
+    Order::new(keys)
+}
+
+#[test]
+fn the_version_order_decides_a_crowded_history_without_a_search() {
+    let history = sequential_history(&lagging_reads(&mut Rng(8), 200, 10, 3_000));
+    let operations = Operations::from_records(history.records());
+    let order = invocation_order(&operations.list, false).expect("distinct values");
+    assert_eq!(check_operations(&operations, Some(&order), 6_000), Verdict::Consistent);
+}
+
+#[test]
+fn a_wrong_version_order_changes_no_verdict() {
+    let mut rng = Rng(2);
+    for round in 0..4_000 {
+        let history = random_history(&mut rng);
+        let operations = Operations::from_records(history.records());
+        let order = invocation_order(&operations.list, round % 2 == 0);
+        let verdict = check_operations(&operations, order.as_ref(), BUDGET);
+        assert_eq!(verdict == Verdict::Consistent, brute_force(&operations.list), "{round}");
+    }
+}

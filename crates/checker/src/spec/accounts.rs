@@ -103,10 +103,11 @@ impl Specification for Accounts {
         touched_accounts.dedup();
         let has_wrong_total = |call: &PrefixCall<Action>| {
             let Action::Read(balances) = &call.action else { return false };
-            let is_complete =
-                touched_accounts.iter().all(|account| balances.iter().any(|(listed, _)| listed == account));
+            let is_complete = || {
+                touched_accounts.iter().all(|account| balances.iter().any(|(listed, _)| listed == account))
+            };
             let sum: i128 = balances.iter().map(|(_, balance)| i128::from(*balance)).sum();
-            is_complete && sum != i128::from(self.initial_balance) * balances.len() as i128
+            sum != i128::from(self.initial_balance) * balances.len() as i128 && is_complete()
         };
         calls
             .iter()

@@ -273,7 +273,7 @@ impl<'a> ModelChecker<'a> {
         if self.is_linearizable(step_budget) {
             return self.kept();
         }
-        match sequential::check_operations(self.operations(), step_budget) {
+        match sequential::check_operations(self.operations(), self.version_order(), step_budget) {
             sequential::Verdict::Consistent => self.kept(),
             sequential::Verdict::Undecided => Evidence::undecided("budget"),
             sequential::Verdict::Violated => {
