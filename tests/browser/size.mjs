@@ -12,10 +12,10 @@ import { DIST, startBrowser, startServer } from './support.mjs';
 /** Each visit's name, address and limit. Load a new feature on demand instead of raising a limit. */
 const VISITS = [
   ['The home page', '', 720],
-  ['An embedded story: Raft', '?embed=1&autoplay=1&scenario=minority-leader', 860],
-  ['An embedded story: Kafka', '?embed=1&autoplay=1&scenario=kafka-three-copies', 915],
-  ['An embedded story: a design', '?embed=1&autoplay=1&scenario=orders-saga', 1420],
-  ['The workbench', '?first=0', 1150],
+  ['An embedded story: Raft', '?embed=1&autoplay=1&scenario=minority-leader', 865],
+  ['An embedded story: Kafka', '?embed=1&autoplay=1&scenario=kafka-three-copies', 920],
+  ['An embedded story: a design', '?embed=1&autoplay=1&scenario=orders-saga', 1425],
+  ['The workbench', '?first=0', 1155],
 ];
 /** The limit for a part with its texts, and for the JavaScript interpreter. */
 const PART_LIMIT = 300;

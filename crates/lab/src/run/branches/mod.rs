@@ -530,6 +530,12 @@ mod tests {
     use netsplit_scenario::{Duration, Fault, Target};
 
     #[test]
+    fn a_long_generated_name_ends_with_a_whole_word() {
+        let name = truncate_name("without partition (n2, n3 and n4 are cut off from the other nodes) (3 s)");
+        assert_eq!(name, "without partition (n2, n3 and n4 are cut off from the other…");
+    }
+
+    #[test]
     fn an_evicted_branch_is_rebuilt_identically() {
         let mut scenario = default_scenario("leader_election", "raft");
         scenario.duration = Duration::from_secs(10);
