@@ -232,6 +232,10 @@ judged-linearizable = { $count ->
     [one] { $count } Operation bei { $time } passt in keine gültige Reihenfolge.
    *[other] { $count } Operationen passen in keine gültige Reihenfolge, die erste bei { $time }.
  }
+judged-linearizable-partly = { $count ->
+    [one] Mindestens { $count } Operation bei { $time } passt in keine gültige Reihenfolge. Die Prüfung endete an ihrem Suchlimit.
+   *[other] Mindestens { $count } Operationen passen in keine gültige Reihenfolge, darunter eine bei { $time }. Die Prüfung endete an ihrem Suchlimit.
+ }
 judged-model-kept = Die Transaktionen zeigen keine der Anomalien, die diese Isolationsstufe verbietet.
 judged-anomalies = { $count ->
     [one] { $count } Anomalie ({ $names }) bei { $time } gefunden.

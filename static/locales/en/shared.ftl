@@ -242,6 +242,10 @@ judged-linearizable = { $count ->
     [one] { $count } operation, at { $time }, does not fit any valid order.
    *[other] { $count } operations do not fit any valid order. The first was at { $time }.
  }
+judged-linearizable-partly = { $count ->
+    [one] At least { $count } operation, at { $time }, does not fit any valid order. The checker stopped at its search limit.
+   *[other] At least { $count } operations do not fit any valid order, including one at { $time }. The checker stopped at its search limit.
+ }
 judged-model-kept = The transactions show none of the anomalies that this isolation level forbids.
 judged-anomalies = { $count ->
     [one] Found { $count } anomaly ({ $names }) at { $time }.

@@ -232,6 +232,10 @@ judged-linearizable = { $count ->
     [one] { $count } operación, a los { $time }, no encaja en ningún orden válido.
    *[other] { $count } operaciones no encajan en ningún orden válido. La primera fue a los { $time }.
  }
+judged-linearizable-partly = { $count ->
+    [one] Al menos { $count } operación, a los { $time }, no encaja en ningún orden válido. El verificador se detuvo en su límite de búsqueda.
+   *[other] Al menos { $count } operaciones no encajan en ningún orden válido, entre ellas una a los { $time }. El verificador se detuvo en su límite de búsqueda.
+ }
 judged-model-kept = Las transacciones no muestran ninguna de las anomalías que prohíbe este nivel de aislamiento.
 judged-anomalies = { $count ->
     [one] Se encontró { $count } anomalía ({ $names }) a los { $time }.

@@ -7,7 +7,9 @@
 //! An operation whose completion makes the history non-linearizable is reported as a violation and then
 //! treated as pending, so that later violations can be found too.
 
-use super::{Call, Specification, check};
+use std::collections::VecDeque;
+
+use super::{Call, Specification, check_and_count};
 use crate::linear::{End, Verdict};
 use crate::table::IntTable;
 
@@ -15,6 +17,8 @@ use crate::table::IntTable;
 const STEPS_PER_CALL: u64 = 50;
 /// The budget of each check. An object that exceeds it is undecided until its next operation completes.
 const SEARCH_BUDGET: u64 = 2_000_000;
+/// Once there is a violation, further checks can only add to the count. Their searches are then charged beyond this many steps.
+const FREE_SEARCH_STEPS: u64 = 200_000;
 
 /// An operation whose completion makes its object's history non-linearizable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -51,7 +55,8 @@ pub struct LiveChecker<S: Specification> {
     spec: S,
     object_indexes: IntTable,
     objects: Vec<Object<S::Action>>,
-    dirty_objects: Vec<u32>,
+    /// Oldest first, so that a caller who stops early has the earliest violations.
+    dirty_objects: VecDeque<u32>,
     /// Steps that were granted but not yet spent.
     saved_steps: u64,
     violations: Vec<Violation>,
@@ -63,7 +68,7 @@ impl<S: Specification> LiveChecker<S> {
             spec,
             object_indexes: IntTable::default(),
             objects: Vec::new(),
-            dirty_objects: Vec::new(),
+            dirty_objects: VecDeque::new(),
             saved_steps: 0,
             violations: Vec::new(),
         }
@@ -89,7 +94,7 @@ impl<S: Specification> LiveChecker<S> {
         (call.end, call.action) = (end, action);
         if end != End::Unknown && !object.dirty {
             object.dirty = true;
-            self.dirty_objects.push(id.object);
+            self.dirty_objects.push_back(id.object);
         }
     }
 
@@ -97,7 +102,7 @@ impl<S: Specification> LiveChecker<S> {
     /// not depend on how the steps are split across calls.
     pub fn work(&mut self, steps: u64) -> bool {
         self.saved_steps = self.saved_steps.saturating_add(steps);
-        while let Some(index) = self.dirty_objects.last() {
+        while let Some(index) = self.dirty_objects.front() {
             let object = &mut self.objects[*index as usize];
             let Some(steps_left) = self.saved_steps.checked_sub(STEPS_PER_CALL * object.calls.len() as u64)
             else {
@@ -105,7 +110,11 @@ impl<S: Specification> LiveChecker<S> {
             };
             self.saved_steps = steps_left;
             object.undecided = None;
-            match check(&self.spec, &object.calls, SEARCH_BUDGET) {
+            let (verdict, spent) = check_and_count(&self.spec, &object.calls, SEARCH_BUDGET);
+            if !self.violations.is_empty() {
+                self.saved_steps = self.saved_steps.saturating_sub(spent.saturating_sub(FREE_SEARCH_STEPS));
+            }
+            match verdict {
                 Verdict::Violated { op } => {
                     let at = object.calls[op].end.position().unwrap_or_default();
                     let violation = Violation { key: object.key, call: op, at };
@@ -120,7 +129,7 @@ impl<S: Specification> LiveChecker<S> {
                 Verdict::Linearizable => {}
             }
             object.dirty = false;
-            self.dirty_objects.pop();
+            self.dirty_objects.pop_front();
         }
         self.saved_steps = 0;
         true

@@ -192,7 +192,11 @@ enum PrefixVerdict {
     OutOfBudget,
 }
 
-fn check_prefix<S: Specification>(spec: &S, calls: &[PrefixCall<S::Action>], budget: u64) -> PrefixVerdict {
+fn check_prefix<S: Specification>(
+    spec: &S,
+    calls: &[PrefixCall<S::Action>],
+    budget: &mut u64,
+) -> PrefixVerdict {
     match spec.direct(calls) {
         DirectVerdict::Linearizable => PrefixVerdict::Linearizable,
         DirectVerdict::Violated(_) => PrefixVerdict::Violated { from: 0 },
@@ -207,7 +211,22 @@ fn check_prefix<S: Specification>(spec: &S, calls: &[PrefixCall<S::Action>], bud
 /// Checks whether the calls on one object are linearizable. `budget` limits the steps of each search, and
 /// locating a violation takes a logarithmic number of searches.
 pub fn check<S: Specification>(spec: &S, calls: &[Call<S::Action>], budget: u64) -> Verdict {
-    let check_up_to = |position| check_prefix(spec, &prefix(spec, calls, position), budget);
+    check_and_count(spec, calls, budget).0
+}
+
+/// Like [`check`], and also returns the number of steps of all searches.
+fn check_and_count<S: Specification>(spec: &S, calls: &[Call<S::Action>], budget: u64) -> (Verdict, u64) {
+    let mut spent = 0;
+    let verdict = first_violation(calls, |position| {
+        let mut left = budget;
+        let verdict = check_prefix(spec, &prefix(spec, calls, position), &mut left);
+        spent += budget - left;
+        verdict
+    });
+    (verdict, spent)
+}
+
+fn first_violation<A>(calls: &[Call<A>], mut check_up_to: impl FnMut(u32) -> PrefixVerdict) -> Verdict {
     // `OPEN - 1` is the last possible position, so this prefix is the whole history.
     let from = match check_up_to(OPEN - 1) {
         PrefixVerdict::Linearizable => return Verdict::Linearizable,
@@ -218,13 +237,14 @@ pub fn check<S: Specification>(spec: &S, calls: &[Call<S::Action>], budget: u64)
     let mut ends: Vec<(u32, usize)> = ends.filter(|(position, _)| *position >= from).collect();
     ends.sort_unstable();
     // Find the shortest violating prefix by exponential and then binary search.
-    let prefix_is_fine =
+    let mut prefix_is_fine =
         |(position, _): &(u32, usize)| !matches!(check_up_to(*position), PrefixVerdict::Violated { .. });
     let (mut low, mut high) = (0, 1);
     while high < ends.len() && prefix_is_fine(&ends[high - 1]) {
         (low, high) = (high, high * 2);
     }
-    let high = high.min(ends.len());
+    // The prefix that ends at `high - 1`, or else the whole history, is known to be violated.
+    let high = high.min(ends.len()).saturating_sub(1).max(low);
     let first = low + ends[low..high].partition_point(prefix_is_fine);
     ends.get(first).or(ends.last()).map_or(Verdict::Undecided, |(_, op)| Verdict::Violated { op: *op })
 }

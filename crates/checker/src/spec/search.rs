@@ -77,14 +77,14 @@ struct Search<'a, S: Specification> {
     pending_counts: Vec<u32>,
     /// The classes with a nonzero count.
     available_classes: Vec<u32>,
-    budget: u64,
+    budget: &'a mut u64,
 }
 
 /// Runs passes of growing width until one decides whether `calls` is linearizable.
 pub(super) fn check<S: Specification>(
     spec: &S,
     calls: &[PrefixCall<S::Action>],
-    budget: u64,
+    budget: &mut u64,
 ) -> PrefixVerdict {
     let mut classes = vec![0; calls.len()];
     let mut representatives = Vec::new();
@@ -276,7 +276,7 @@ impl<S: Specification> Search<'_, S> {
                 if !allowed {
                     continue;
                 }
-                self.budget = self.budget.checked_sub(STEPS_PER_TRANSITION)?;
+                *self.budget = self.budget.checked_sub(STEPS_PER_TRANSITION)?;
                 self.spec.apply(&config.state, action, &mut next);
                 for state in next.drain(..) {
                     // A pending operation that would change nothing can stay pending.

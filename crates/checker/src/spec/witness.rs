@@ -145,7 +145,7 @@ fn shrink<S: Specification>(
     let violates = |kept: &[usize]| {
         work.set(work.get() + kept.len());
         let kept: Vec<PrefixCall<S::Action>> = kept.iter().map(|call| calls[*call].clone()).collect();
-        matches!(check_prefix(spec, &kept, budget), PrefixVerdict::Violated { .. })
+        matches!(check_prefix(spec, &kept, &mut { budget }), PrefixVerdict::Violated { .. })
     };
     // The search keeps all supporting calls. Whether to show them is decided at the end.
     let violates_with_support =

@@ -445,7 +445,10 @@ fn object_evidence(experiment: &Experiment, promise_id: &str, step_budget: u64) 
         let args = [("count", count.to_string()), ("time", format_time(first.time))];
         Evidence {
             count,
-            sentence: translate("judged-linearizable", &args),
+            sentence: translate(
+                if caught_up { "judged-linearizable" } else { "judged-linearizable-partly" },
+                &args,
+            ),
             first: Some((first.event, first.time)),
             operations: checkers.witness(experiment, &first),
             ..Evidence::default()

@@ -245,3 +245,20 @@ fn an_unanswered_read_in_a_witness_has_no_result() {
         ["c3 sent a request at 1.981 s and got no successful response."]
     );
 }
+
+#[test]
+fn a_check_that_stops_early_has_the_first_violation_and_says_so() {
+    let workload = serde_json::json!({"mode": "open", "rate": 100});
+    let run =
+        documents::run(&serde_json::json!({"system": "dynamo", "duration": "8s", "workload": workload}));
+    let [whole, partial] = [u64::MAX / 2, 400_000].map(|budget| {
+        netsplit_lab::check::promises::check_one(&run, "linearizable", budget).expect("declared")
+    });
+    assert!(partial.number > 0 && partial.number < whole.number, "{} of {}", partial.number, whole.number);
+    assert_eq!(partial.first, whole.first);
+    assert!(
+        partial.sentence.starts_with("At least") && !whole.sentence.starts_with("At least"),
+        "{}",
+        partial.sentence
+    );
+}
