@@ -6,16 +6,21 @@
 
 use std::collections::VecDeque;
 
-/// Sorts with insertion sort. Use it for short or nearly sorted slices.
+/// Sorts with Shellsort, which is nearly as small as insertion sort, but also handles a run's latencies.
 pub fn sort<T: Copy + PartialOrd>(items: &mut [T]) {
-    for end in 1..items.len() {
-        let item = items[end];
-        let mut index = end;
-        while index > 0 && items[index - 1] > item {
-            items[index] = items[index - 1];
-            index -= 1;
+    let mut gap = items.len();
+    while gap > 1 {
+        // Odd gaps that shrink by a factor of about 3, down to 1.
+        gap = (gap / 3) | 1;
+        for end in gap..items.len() {
+            let item = items[end];
+            let mut index = end;
+            while index >= gap && items[index - gap] > item {
+                items[index] = items[index - gap];
+                index -= gap;
+            }
+            items[index] = item;
         }
-        items[index] = item;
     }
 }
 
@@ -316,6 +321,23 @@ mod tests {
                 assert_eq!(actual.remove(number), expected.remove(&number));
             }
         }
+    }
+
+    #[test]
+    fn sorting_takes_far_fewer_comparisons_than_there_are_pairs() {
+        thread_local!(static COMPARISONS: std::cell::Cell<u64> = const { std::cell::Cell::new(0) });
+        #[derive(Clone, Copy, PartialEq)]
+        struct Counted(u64);
+        impl PartialOrd for Counted {
+            fn partial_cmp(&self, other: &Self) -> Option<std::cmp::Ordering> {
+                COMPARISONS.set(COMPARISONS.get() + 1);
+                self.0.partial_cmp(&other.0)
+            }
+        }
+        let mut items = Vec::from_iter((0..20_000).map(|index| Counted(crate::draw::mix(index))));
+        sort(&mut items);
+        assert!(COMPARISONS.get() < 100 * 20_000, "{}", COMPARISONS.get());
+        assert!(items.is_sorted());
     }
 
     #[test]

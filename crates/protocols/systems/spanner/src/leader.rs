@@ -250,6 +250,7 @@ impl Replica {
                 let active = leader_state.active.get_or_insert_with(txn, || ActiveTxn::new(elapsed));
                 if !active.blocks_older {
                     active.blocks_older = true;
+                    leader_state.locks.needs_review = true;
                     self.forward_wound(txn, event);
                 }
             }
@@ -288,6 +289,7 @@ impl Replica {
         active.min_timestamp = event.now.latest;
         active.arrived.0 = Some(Reading::of(event));
         active.stage = Stage::Locking;
+        leader_state.locks.needs_review = true;
         if active.ticket == request.ticket
             && request.reads.iter().all(|key| leader_state.locks.has(txn, *key))
         {

@@ -42,6 +42,8 @@ pub(crate) struct Locks {
     /// The held and the waiting locks, in the order in which they were requested.
     pub all: Vec<Lock>,
     queue: WaitQueue,
+    /// Whether a transaction may have become able to go on, or obliged to abort, since the leader last looked.
+    pub needs_review: bool,
 }
 
 /// An index of the requests that have not been granted.
@@ -67,11 +69,13 @@ impl Locks {
 
     /// Requests a shared lock on each key.
     pub(crate) fn request_reads(&mut self, txn: Txn, keys: &[u64]) {
+        self.needs_review = true;
         keys.iter().for_each(|key| self.request(txn, *key, false));
     }
 
     /// Requests an exclusive lock on the key of each (key, element).
     pub(crate) fn request_writes(&mut self, txn: Txn, writes: &[(u64, u64)]) {
+        self.needs_review = true;
         writes.iter().for_each(|(key, _)| self.request(txn, *key, true));
     }
 
@@ -92,7 +96,8 @@ impl Locks {
 
     /// Releases a transaction's locks and cancels its requests.
     pub(crate) fn free(&mut self, txn: Txn) {
-        let Self { all: locks, queue } = self;
+        let Self { all: locks, queue, needs_review } = self;
+        *needs_review = true;
         queue.requests.remove(&txn);
         queue.changed_keys.extend(locks.extract_if(.., |lock| lock.txn == txn).map(|lock| (lock.key, ())));
     }
@@ -145,7 +150,7 @@ impl Locks {
 
     /// Grants a request, unless its transaction has been wounded.
     fn grant(&mut self, requested: Lock) {
-        let Self { all: locks, queue } = self;
+        let Self { all: locks, queue, .. } = self;
         let Some(requests) = queue.requests.get_mut(&requested.txn) else { return };
         requests.retain(|request| *request != requested);
         if requests.is_empty() {

@@ -3,7 +3,7 @@
 use netsplit_sim::time::Nanos;
 use netsplit_sim::view::Text;
 
-use super::leader::{ActiveTxn, Stage};
+use super::leader::{ActiveTxn, LeaderState, Stage};
 use super::locks::Conflict;
 use super::message::{Rpc, Txn};
 use super::replica::Replica;
@@ -14,7 +14,8 @@ use netsplit_parts::names;
 impl Replica {
     /// Grants locks, and resumes the transactions that now hold all of theirs.
     pub(super) fn resolve_lock_waits(&mut self, event: &mut EventContext<'_, '_>) {
-        if !self.leads(event) {
+        let take_review = |state: &mut LeaderState| std::mem::take(&mut state.locks.needs_review);
+        if !self.leads(event) || !self.leader_state.as_mut().is_some_and(take_review) {
             return;
         }
         loop {
