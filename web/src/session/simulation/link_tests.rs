@@ -147,3 +147,18 @@ fn hanging_requests_lead_the_status_line() {
         assert!(tone != Tone::Ok && title.ends_with(" in this run"), "{algorithm}: {title}");
     }
 }
+
+#[test]
+fn a_link_reaches_a_distant_cursor_over_several_frames() {
+    let mut scenario = default_scenario("load_balancing", "round_robin");
+    (scenario.workload.mode, scenario.workload.rate) = (Mode::Open, 200.0);
+    scenario.duration = Duration::from_secs(400);
+    let mut sender = netsplit_lab::Experiment::open(&scenario).expect("valid");
+    sender.seek(300 * SECOND);
+    sender.step();
+    let mut recipient = Session::open(sender.scenario()).expect("valid");
+    assert!(recipient.seek_target.is_some() && recipient.now() < sender.now(), "{}", sender.events());
+    settle(&mut recipient);
+    assert_eq!((recipient.now(), recipient.event_count()), (sender.now(), sender.events()));
+    assert!(!recipient.hash_mismatch);
+}

@@ -61,6 +61,8 @@ const EVENTS_PER_CHUNK: u64 = 512;
 const EVENTS_PER_SEEK: u64 = 20_000;
 /// The same for a step or an edit. It is larger, because the picture should not jump back in between.
 const EVENTS_PER_EDIT: u64 = 50_000;
+/// The number of events that a link may simulate before it is first displayed.
+const EVENTS_AT_OPENING: u64 = 300_000;
 /// The number of replies that the inspector's console shows.
 const MAX_CONSOLE_REPLIES: usize = 6;
 
@@ -117,7 +119,7 @@ pub struct Session {
     checker_caught_up: bool,
     /// The target of a seek that is still being simulated.
     pub seek_target: Option<u64>,
-    /// The exact target of that seek, if slow user-written code has interrupted it.
+    /// The exact target of that seek, if it has run out of its budget.
     interrupted_seek: Option<SeekTarget>,
     /// If set, the pending seek ends at the first landmark after this time.
     landmark_search_from: Option<u64>,
@@ -147,9 +149,12 @@ impl Session {
         let mut branches = Branches::open(&scenario)?;
         let experiment = branches.current_mut();
         let latency = distributions::typical_value(&scenario.network.latency);
-        // User-written code can take arbitrarily long to reach the cursor.
-        let deferred_cursor = saved_cursor(experiment).filter(|_| capabilities_of(&scenario).has_slow_events);
-        // It also gets no warm-up, because playback must be able to pause at its first error.
+        // Later frames reach a distant cursor. User-written code can take arbitrarily long to reach any.
+        let deferred_cursor = saved_cursor(experiment).filter(|_| {
+            capabilities_of(&scenario).has_slow_events
+                || !experiment.seek_toward(SeekTarget::SavedCursor, EVENTS_AT_OPENING)
+        });
+        // User-written code gets no warm-up, because playback must be able to pause at its first error.
         let skips_warm_up = capabilities_of(&scenario).has_slow_events && scenario.moments.is_empty();
         if deferred_cursor.is_none() && !skips_warm_up {
             experiment.seek_to_opening();

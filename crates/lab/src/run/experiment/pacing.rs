@@ -1,4 +1,4 @@
-//! Moves the cursor in bounded slices when the nodes run user-written code.
+//! Moves the cursor in bounded slices, for user-written code and for links to the end of a long run.
 //!
 //! An ordinary event takes about a microsecond, so counting events bounds the time of a call. An event in
 //! the interpreter takes tens of microseconds, or a large part of a second. So such runs also count *work*:
@@ -46,8 +46,8 @@ pub enum SeekTarget {
 impl Experiment {
     /// Moves the cursor toward `target`, ignoring stop conditions. Returns whether it has arrived.
     ///
-    /// Only user-written code makes it return early, after about as long as `budget_events` ordinary events
-    /// take. Another call then continues the seek.
+    /// User-written code makes it return early, after about as long as `budget_events` ordinary events take, and so
+    /// does a saved cursor that is further than that beyond the frontier. Another call then continues the seek.
     pub fn seek_toward(&mut self, target: SeekTarget, budget_events: u64) -> bool {
         let limit = WorkLimit::for_budget(budget_events);
         match target {
@@ -63,7 +63,7 @@ impl Experiment {
                 self.restore_if_closer(|position| position.events < event);
                 self.step_within(event, self.duration(), limit)
             }
-            SeekTarget::SavedCursor => self.seek_saved_cursor_within(limit),
+            SeekTarget::SavedCursor => self.seek_saved_cursor_within(budget_events, limit),
         }
     }
 
@@ -83,11 +83,14 @@ impl Experiment {
         true
     }
 
-    fn seek_saved_cursor_within(&mut self, limit: WorkLimit) -> bool {
+    fn seek_saved_cursor_within(&mut self, budget_events: u64, limit: WorkLimit) -> bool {
         let Some(cursor) = self.scenario.view.cursor else { return true };
         // Go to just before the cursor's time, then run the saved number of events at that time. An earlier
         // call may have run some of them.
         let time = cursor.time.0.min(self.duration());
+        if self.frontier() + 1 < time && self.run_within(time - 1, budget_events, limit) != RunOutcome::Done {
+            return false;
+        }
         let events_already_run = (self.now() == time)
             .then(|| self.events_at_current_time())
             .filter(|count| *count < cursor.events);
