@@ -25,7 +25,7 @@ try {
   // The first answer says whether the design meets its objectives at today's load. Only findings have bold text.
   console.log(`First answer: ${await secondsUntil('.review-headline b')} s (target: 5 s)`);
   const workers = page.workers().length;
-  console.log(`Whole review: ${await secondsUntil('.review-basis')} s (target: 60 s)`);
+  console.log(`Whole review: ${await secondsUntil('.review-basis')} s (target: 12 s)`);
   // Workers are threads of the tab's process.
   const { megabytes, cpuSeconds } = await tabUsage(browser);
   console.log(`Peak memory: ${Math.round(megabytes)} MB (target: 500 MB)`);

@@ -84,7 +84,7 @@ export function allJobs(systems, seed) {
     job('explain', 'raft', 'faults', 5, 'explain IN --fault 1', (size) => ({ ...crash('raft', 60), faults: faults(size, ['n1', 'n2', 'n3'], dice(seed)) })),
     job('find', 'raft', 'runs', 100, 'find IN --runs SIZE', () => ({ system: 'raft', duration: '8s' })),
     job('shrink', 'single_leader', 'faults', 5, 'shrink IN --promise durable', (size) => (
-      { system: 'single_leader', seed, duration: '60s', faults: [{ at: '2s', for: '12s', kind: 'partition', groups: [['n1', 'c1']] }, ...faults(size, ['n2', 'n3'], dice(seed))] })),
+      { system: 'single_leader', seed, duration: '60s', workload: { think: '20ms' }, faults: [{ at: '1s', for: '3900ms', kind: 'partition', groups: [['n1', 'c1']] }, ...faults(size, ['n2', 'n3'], dice(seed))] })),
     job('sweep', 'raft', 'seeds', 20, 'sweep IN --seeds 0..SIZE', () => crash('raft', 30)),
     job('compare', 'raft', 'duration', 60, 'compare IN --with multi_paxos', (size) => crash('raft', size)),
     job('export', 'raft', 'duration', 30, 'export IN --format jsonl --out OUT', (size) => crash('raft', size)),

@@ -34,7 +34,9 @@ function systems() {
   const algorithms = patterns.flatMap(({ id, algorithms }) => algorithms.filter((it) => id !== 'load_balancing' || it.id === 'round_robin'));
   return algorithms.filter(({ id }) => !/^(code_|design$)/.test(id)).map(({ id, nodes, roles }) => {
     const { prefix } = roles.find((/** @type {any} */ role) => role.count === 'nodes') ?? roles[0];
-    return { id, nodes, servers: Array.from({ length: Math.min(nodes.default, 3) }, (_, index) => `${prefix}${index + 1}`) };
+    const servers = Array.from({ length: Math.min(nodes.default, 3) }, (_, index) => `${prefix}${index + 1}`);
+    // Chord names a node after its place on the ring.
+    return { id, nodes, servers: id === 'chord' ? ['n1', 'n8', 'n14'] : servers };
   });
 }
 
