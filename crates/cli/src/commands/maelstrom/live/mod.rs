@@ -70,13 +70,13 @@ impl Runner {
         folder: &Path,
     ) -> Result<Recorded, Failure> {
         let run = LiveRun::start(scenario).map_err(|problems| Failure::BadInput(problems.to_string()))?;
-        let disk =
-            |node| Disk::create(std::path::absolute(folder.join("node-data").join(run.node_name(node)))?);
-        let disks = (0..run.node_count()).map(disk).collect::<io::Result<_>>();
-        let disks = disks.map_err(|error| Failure::from_io(folder.display(), &error))?;
         let untested =
             run.unsupported_fault().map(|kind| format!("The fault {kind} cannot affect a real process."));
         interrupt::postpone_during(|| {
+            let disk =
+                |node| Disk::create(std::path::absolute(folder.join("node-data").join(run.node_name(node)))?);
+            let disks = (0..run.node_count()).map(disk).collect::<io::Result<_>>();
+            let disks = disks.map_err(|error| Failure::from_io(folder.display(), &error))?;
             #[cfg(target_os = "linux")]
             let _reaper = orphans::OrphanReaper::new(folder);
             let (sender, events) = mpsc::channel();
