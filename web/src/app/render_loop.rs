@@ -100,7 +100,9 @@ impl App {
             if session.playback.playing { 1.0 } else { idle_frames.clamp(1.0, MAX_BUDGET_SCALE) };
         let budget_ms = if lagging { LAGGING_BUDGET_MS } else { BUDGET_MS * budget_scale };
         let panel_interval_ms = if lagging || crowded { SLOW_PANEL_INTERVAL_MS } else { PANEL_INTERVAL_MS };
-        let moved = session.tick(elapsed_ms, budget_ms, browser::now_ms);
+        // A long history makes each frame costly, and a seek through it must still get most of the time.
+        let seek_budget_ms = session.seek_target.map_or(0.0, |_| BUDGET_MS * elapsed_ms / FRAME_MS);
+        let moved = session.tick(elapsed_ms, budget_ms.max(seek_budget_ms), browser::now_ms);
         let rest_changed = was_resting != session.is_resting();
         if let Some(message) = session.take_stop_message() {
             self.cx.ui.alert = message;
