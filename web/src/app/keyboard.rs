@@ -259,6 +259,8 @@ impl App {
             UiMsg::SetPresenting(false).into()
         } else if self.stage.partition.is_some() {
             StageMsg::TogglePartition.into()
+        } else if let Some(session) = self.cx.run.session.as_ref().filter(|it| it.seek_target.is_some()) {
+            PlaybackMsg::PauseAt(session.now()).into()
         } else if self.cx.ui.drawer != Drawer::Closed {
             UiMsg::ToggleDrawer(Drawer::Closed).into()
         } else if self.cx.ui.shows_diagram() {

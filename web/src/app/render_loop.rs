@@ -345,13 +345,15 @@ impl App {
         }
     }
 
-    /// Fits the timeline's axis to the simulated part of the run and to what is scheduled, unless the user is dragging on it.
+    /// Fits the timeline's axis to the simulated part of the run and to what is scheduled or sought, unless the user is dragging on it.
     fn update_timeline_end(&mut self) {
         if !self.cx.run.timeline_frozen {
             let panels = &self.cx.run.panels;
             let last_action = self.cx.run.scenario.actions.iter().map(|action| action.at.nanos()).max();
+            let seek_target = self.cx.run.session.as_ref().and_then(|session| session.seek_target);
+            let planned_until = last_action.max(seek_target).unwrap_or(0);
             let known_until =
-                panels.frontier.max(last_action.unwrap_or(0)).max(self.cx.run.screen_layout.timeline_reach);
+                panels.frontier.max(planned_until).max(self.cx.run.screen_layout.timeline_reach);
             let end = scale::timeline_end(known_until, panels.duration, &panels.faults);
             // Rescaling the axis moves the playhead.
             self.cx.ui.needs_redraw |= end != self.cx.run.timeline_end;

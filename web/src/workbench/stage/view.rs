@@ -47,7 +47,7 @@ pub fn stage_view(run: &Run, ui: &Ui, stage: &StageState, refs: &Refs, dispatch:
         .map(|fraction| status(translate("stage-behind", &[("speed", format::speed(fraction))])));
     let seek_notice = session
         .and_then(|session| session.seek_target)
-        .map(|time| status(translate("stage-goal", &[("time", format::time(time))])));
+        .map(|time| status(translate("stage-goal", &[("time", format::time_tick(time))])));
     let open_error = run
         .open_error
         .as_ref()

@@ -90,7 +90,7 @@ pub fn map_view(page: &Page<'_>, run: usize) -> Option<El> {
     let is_empty = status.design.parts.is_empty();
     let lag = session.playback.achieved_fraction().map(format::speed);
     let notice = match session.seek_target {
-        Some(time) => Some(translate("stage-goal", &[("time", format::time(time))])),
+        Some(time) => Some(translate("stage-goal", &[("time", format::time_tick(time))])),
         None => lag.map(|speed| translate("stage-behind", &[("speed", speed)])),
     };
     let scroller = el("div").class("build-scroll").attr("tabindex", "0").attr("role", "group");
