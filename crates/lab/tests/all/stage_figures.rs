@@ -316,3 +316,16 @@ fn a_picture_and_a_sentence_give_an_instant_the_same_time() {
     let instant = 2_799_900_000;
     assert_eq!(scene::time(instant).replace(scene::DECIMAL_MARK, "."), format_time(instant));
 }
+
+#[test]
+fn a_large_log_index_has_its_thousands_separator() {
+    let mut run = documents::open(&json!({"system": "raft", "workload": {"clients": 30, "think": "0s"}}));
+    let snapshot = snapshot_at(&mut run, 6_000, "logs");
+    let picture = Picture::new(&snapshot, &Options::new(1200.0, 800.0));
+    let texts = picture.board.iter().filter_map(|shape| match &shape.figure {
+        netsplit_lab::stage::Figure::Text(.., text) => Some(text),
+        _ => None,
+    });
+    let is_index = |text: &&String| text.len() > 4 && text.chars().all(|it| it.is_ascii_digit() || it == ',');
+    assert!(texts.clone().any(|text| is_index(&text)), "{:?}", Vec::from_iter(texts));
+}

@@ -241,7 +241,7 @@ scene-rabbitmq-failures =
        *[other] The first message has failed { $count } times.
     }
 scene-rabbitmq-delivered-again = #{ $message } delivered again
-scene-rabbitmq-holds = holds { $count }, needs { $time } for each
+scene-rabbitmq-holds = holds { $count }, takes { $time } each
     .remark = It needs { $time } per message.
 scene-rabbitmq-holds-nothing = holds nothing, needs { $time } per message
     .status = { $who } holds nothing, and needs { $time } per message.

@@ -121,9 +121,11 @@ fn draw_name_and_note(painter: &mut Painter<'_>, header: &Header, area: Rect, is
             painter.taken.push(Rect::around(symbol, 12.0, 12.0));
             x += SYMBOL_WIDTH;
         }
-        if actor.status == Status::Up && snapshot.is_cut_off(actor.id) && x + 12.0 <= area.right() {
-            painter.zigzag_symbol(point(x + 6.0, y), 0.7);
-            painter.taken.push(Rect::around(point(x + 6.0, y), 12.0, 12.0));
+        if actor.status == Status::Up && snapshot.is_cut_off(actor.id) {
+            // In a narrow column, it goes under the crown.
+            let at = if x + 12.0 <= area.right() { point(x + 6.0, y) } else { symbol.offset(0.0, 8.0) };
+            painter.zigzag_symbol(at, 0.7);
+            painter.taken.push(Rect::around(at, 12.0, 6.0));
             x += SYMBOL_WIDTH;
         }
     }

@@ -48,7 +48,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, sides: &[Vec<u32>], nodes: &[NodeP
             let quorum = quorum_label(painter, side).filter(|_| is_main);
             let partner = islands.iter().rfind(|other| other.nodes[0].id != island.nodes[0].id);
             let texts = label_texts(painter, island, partner, quorum);
-            let _ = texts.iter().any(|text| label(painter, &hull, text, area));
+            let _ = texts.iter().any(|text| label(painter, &hull, text, area, &is_nearest_to(side, nodes)));
             painter.polygon(hull.clone(), Some(shade.at(0.06)), None);
             draw_zigzag(painter, &hull, TOOTH_HEIGHT);
             painter.anchor("partition", island.areas[0]);
@@ -61,7 +61,7 @@ pub(super) fn draw(painter: &mut Painter<'_>, sides: &[Vec<u32>], nodes: &[NodeP
             |id: u32| snapshot.actor(id).is_some_and(|it| it.status == Status::Up && !it.is_client);
         let servers = nodes.iter().filter(|node| rest.contains(&node.id) && is_running(node.id));
         let mut hulls = servers.map(|node| closed_hull(&[node.footprint()]));
-        let _ = hulls.any(|hull| label(painter, &hull, &text, area));
+        let _ = hulls.any(|hull| label(painter, &hull, &text, area, &is_nearest_to(rest, nodes)));
     }
 }
 
@@ -143,8 +143,22 @@ fn islands<'a>(
     islands
 }
 
-/// Writes a whole label beside a fence, or else on it. Returns whether there was room.
-fn label(painter: &mut Painter<'_>, hull: &[Point], text: &str, bounds: Rect) -> bool {
+/// Returns a test of whether the node that is nearest to a point is on `side`, so that a label there is about that side.
+fn is_nearest_to(side: &[u32], nodes: &[NodePlace]) -> impl Fn(Point) -> bool {
+    |at| {
+        let nearest = nodes.iter().min_by_key(|node| node.footprint().nearest(at).distance(at) as u64);
+        nearest.is_some_and(|node| side.contains(&node.id))
+    }
+}
+
+/// Writes a whole label beside a fence, or else on it, at a place that `is_allowed`. Returns whether there was room.
+fn label(
+    painter: &mut Painter<'_>,
+    hull: &[Point],
+    text: &str,
+    bounds: Rect,
+    is_allowed: &dyn Fn(Point) -> bool,
+) -> bool {
     let mut edges: Vec<&[Point; 2]> =
         hull.array_windows().filter(|[a, b]| a.distance(*b) > 2.0 * MARGIN).collect();
     netsplit_sim::small::sort_by_key(&mut edges, |[a, b]| (a.y + b.y) as u64);
@@ -159,6 +173,7 @@ fn label(painter: &mut Painter<'_>, hull: &[Point], text: &str, bounds: Rect) ->
             )
         }));
     }
+    places.retain(|(at, _)| is_allowed(*at));
     let fits = painter.find_place(bounds, &places, LABEL_FONT, text).is_some_and(|(_, found)| found == text);
     fits && painter.text_at_first_fit(bounds, &places, LABEL_FONT, Color::BAD, text).is_some()
 }

@@ -236,7 +236,7 @@ impl Log<'_> {
         for column in &self.columns {
             let Some((first, last)) = name(column.from).zip(name(column.to - 1)) else { continue };
             let text = match column.count() {
-                1 => first,
+                1 => painter.translate(&first),
                 _ => painter.translate(&text!("scene-log-range", first = first, last = last)),
             };
             let cell = self.cell(column, strip.trim_bottom(2.0));
