@@ -76,6 +76,7 @@ export function allJobs(systems, seed) {
   const names = (/** @type {number} */ count) => Array.from({ length: count }, (_, index) => `student${index}`).join('\n');
   return [
     ...systems.flatMap((system) => runJobs(system, seed)),
+    job('run', 'raft for 60 s', 'clients', 30, 'run IN', (clients) => ({ system: 'raft', seed, duration: '60s', workload: { clients } })),
     job('run', 'a design', 'duration', 60, 'run IN', (size) => ({ ...shop(100, `${size}s`), seed })),
     job('run', 'a design', 'rate', 100, 'run IN', (size) => ({ ...shop(size, '60s'), seed })),
     job('run', 'SQL', 'statements', 40, 'run IN', (size) => sqlScript(size, dice(seed))),
