@@ -204,8 +204,8 @@ slowTest('a fault key acts in the open menu or on the focused node, and otherwis
 });
 
 test('a tap opens the menu of a node or a link as a bottom sheet', async () => {
-  const { page, errors } = await site.open(AT_REST, { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
-  // Neighbors in the circle are too close together for a finger.
+  const { page, errors } = await site.open(AT_REST, { viewport: { width: 412, height: 915 }, hasTouch: true, isMobile: true });
+  // This phone is tall enough for a circle below four clients. Neighbors in it are too close together for a finger.
   await page.touchscreen.tap(...await onLink(page, 'n4'));
   await page.getByRole('dialog', { name: 'Link n1 – n4' }).getByRole('button', { name: 'Close' }).tap();
   await page.touchscreen.tap(...await middle(page, 'n5'));
