@@ -122,10 +122,10 @@ fn draw_name_and_note(painter: &mut Painter<'_>, header: &Header, area: Rect, is
             x += SYMBOL_WIDTH;
         }
         if actor.status == Status::Up && snapshot.is_cut_off(actor.id) {
-            // In a narrow column, it goes under the crown.
-            let at = if x + 12.0 <= area.right() { point(x + 6.0, y) } else { symbol.offset(0.0, 8.0) };
-            painter.zigzag_symbol(at, 0.7);
-            painter.taken.push(Rect::around(at, 12.0, 6.0));
+            // A narrow column has room only for a small one beside a crown.
+            let (at, scale) = if x + 12.0 <= area.right() { (x + 6.0, 0.7) } else { (x + 0.5, 0.45) };
+            painter.zigzag_symbol(point(at, y), scale);
+            painter.taken.push(Rect::around(point(at, y), 16.0 * scale, 8.0));
             x += SYMBOL_WIDTH;
         }
     }
