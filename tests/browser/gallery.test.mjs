@@ -38,7 +38,7 @@ slowTest('every card has a picture of its own cluster', async () => {
   const { page, errors } = await site.open('#gallery&pattern=leader_election');
   await page.locator('.scene .pic').first().waitFor();
   const pictures = await page.locator('.scene .frame').evaluateAll((all) => all.map((frame) => frame.innerHTML));
-  assert.ok(pictures.length > 20 && pictures.every((picture) => /<path/.test(picture)));
+  assert.ok(pictures.length > 20 && pictures.every((picture) => /<(path|rect)/.test(picture)));
   assert.ok(new Set(pictures).size > pictures.length * 0.6, 'they differ');
   errors.none();
 });

@@ -98,7 +98,10 @@ slowTest('More faults opens beside the menu, and lists the other ends for a link
   await menuItem(page, 'n3 to n1').click();
   await faults(page, /^A link is cut in one direction.*n3.*n1/);
   await choose(page, 'n2', 'More faults', 'Isolate');
-  await faults(page, 'n2 is cut off from n1, n3, n4 and n5');
+  // The two sentences are too long for the status line, so only its menu has them.
+  await faults(page, '2 faults are active');
+  await page.locator('.status-summary').click();
+  await page.locator('.guarantees').getByText('n2 is cut off from n1, n3, n4 and n5').waitFor();
   errors.none();
 });
 
