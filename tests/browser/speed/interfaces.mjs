@@ -5,8 +5,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { tabUsage } from '../code-benchmarks.mjs';
-import { linkTo } from '../links.mjs';
 import { DIST, startBrowser, startServer } from '../support.mjs';
+import { PAGE_STEPS } from './page-steps.mjs';
 
 /**
  * @typedef {import('./jobs.mjs').Work} Work
@@ -22,18 +22,26 @@ export const CLI = process.env.NETSPLIT_CLI ?? join(import.meta.dirname, '../../
 export const LIMIT_SECONDS = Number(process.env.LIMIT ?? 60);
 
 /**
+ * Writes the input to a temporary folder, and returns the paths that `IN` and `OUT` stand for.
+ * @param {Work} work
+ * @returns {{ paths: Record<string, string> } & Disposable}
+ */
+function writeInput({ input, extension = 'json' }) {
+  const folder = mkdtempSync(join(tmpdir(), 'netsplit-speed-'));
+  const paths = { IN: join(folder, `in.${extension}`), OUT: join(folder, 'out') };
+  writeFileSync(paths.IN, typeof input === 'string' ? input : JSON.stringify(input));
+  return { paths, [Symbol.dispose]: () => rmSync(folder, { recursive: true }) };
+}
+
+/**
  * @param {string[]} command in which `IN` and `OUT` stand for paths
  * @param {Work} work
  * @returns {Cost}
  */
-function timeProcess(command, { input, extension = 'json' }) {
-  const folder = mkdtempSync(join(tmpdir(), 'netsplit-speed-'));
-  /** @type {Record<string, string>} */
-  const paths = { IN: join(folder, `in.${extension}`), OUT: join(folder, 'out') };
-  writeFileSync(paths.IN, typeof input === 'string' ? input : JSON.stringify(input));
-  const args = ['--format', '%U %S %M', 'timeout', `${LIMIT_SECONDS}`, ...command.map((word) => paths[word] ?? word)];
+function timeProcess(command, work) {
+  using files = writeInput(work);
+  const args = ['--format', '%U %S %M', 'timeout', `${LIMIT_SECONDS}`, ...command.map((word) => files.paths[word] ?? word)];
   const { status, stdout, stderr } = spawnSync('/usr/bin/time', args, { encoding: 'utf8', maxBuffer: Infinity });
-  rmSync(folder, { recursive: true });
   // Status 2 is a mistake in the input. The others below 124 report a verdict.
   if (status === 2 || Number(status) > 124) throw new Error(stderr.split('\n').slice(0, 2).join(' '));
   const [user, system, kilobytes] = String(stderr.trim().split('\n').at(-1)).split(' ').map(Number);
@@ -72,34 +80,10 @@ async function npmPackage(feature, work) {
   return call ? lowestCost([process.execPath, '--input-type=module', '--eval', program, 'IN'], work) : undefined;
 }
 
-/** @type {(scenario: any) => string} */
-const linkToEnd = (scenario) => linkTo({ version: 1, ...scenario, view: { cursor: { time: scenario.duration } } });
-
-/** What the page does for each feature, until it shows the result. @type {Record<string, (page: any, url: string, input: any) => Promise<void>>} */
-const PAGE_STEPS = {
-  async run(page, url, scenario) {
-    await page.goto(`${url}?autoplay=0${linkToEnd(scenario)}`);
-    const end = parseInt(scenario.duration, 10) * (scenario.duration.endsWith('ms') ? 1e6 : 1e9);
-    await page.locator(`[data-time="${end}"]`).first().waitFor({ state: 'attached' });
-  },
-  async explain(page, url, scenario) {
-    await page.goto(`${url}?autoplay=0&explain=1${linkToEnd(scenario)}`);
-    await page.locator('.explanation:has(li):not(:has(progress))').waitFor();
-  },
-  async review(page, url, design) {
-    await page.goto(`${url}?autoplay=0${linkTo({ version: 1, ...design })}`);
-    await page.locator('.review-open').click();
-    await page.locator('.review-basis').waitFor();
-  },
-  async scorecard(page, url, table) {
-    await page.goto(`${url}#scorecard/${linkTo(table).slice('#s='.length)}`);
-    await page.waitForFunction(() => JSON.parse(document.querySelector('netsplit-scorecard')?.getAttribute('table') ?? '{}').cells?.every(Boolean));
-  },
-};
-
 /** @type {Interface} */
-async function page(feature, { input }) {
+async function page(feature, work) {
   if (!PAGE_STEPS[feature]) return undefined;
+  using files = writeInput(work);
   // A browser of its own keeps earlier jobs out of the peak memory.
   const [server, browser] = [await startServer(), await startBrowser()];
   try {
@@ -109,9 +93,13 @@ async function page(feature, { input }) {
       Reflect.set(window, 'longestTask', Math.max(Reflect.get(window, 'longestTask') ?? 0, ...tasks.getEntries().map((task) => task.duration)));
     }).observe({ type: 'longtask' }));
     const start = performance.now();
-    const seconds = await PAGE_STEPS[feature](tab, server.url, input).then(() => (performance.now() - start) / 1000, () => Infinity);
+    const steps = PAGE_STEPS[feature]({ page: tab, server, input: work.input, file: files.paths.IN, args: work.args });
+    const seconds = await steps.then(() => (performance.now() - start) / 1000, (error) => {
+      if (error.name !== 'TimeoutError') throw error;
+      return Infinity;
+    });
     const blockedSeconds = await tab.evaluate(() => (Reflect.get(window, 'longestTask') ?? 0) / 1000);
-    return { seconds, megabytes: (await tabUsage(browser)).megabytes, blockedSeconds };
+    return { seconds, megabytes: (await tabUsage(browser))?.megabytes ?? NaN, blockedSeconds };
   } finally {
     await Promise.all([browser.close(), server.close()]);
   }

@@ -86,7 +86,8 @@ export function allJobs(systems, seed) {
     job('find', 'raft', 'runs', 100, 'find IN --runs SIZE', () => ({ system: 'raft', duration: '8s' })),
     job('shrink', 'single_leader', 'faults', 5, 'shrink IN --promise durable', (size) => (
       { system: 'single_leader', seed, duration: '60s', workload: { think: '20ms' }, faults: [{ at: '1s', for: '3900ms', kind: 'partition', groups: [['n1', 'c1']] }, ...faults(size, ['n2', 'n3'], dice(seed))] })),
-    job('sweep', 'raft', 'seeds', 20, 'sweep IN --seeds 0..SIZE', () => crash('raft', 30)),
+    // The page offers no fewer than 50 seeds.
+    job('sweep', 'raft', 'seeds', 50, 'sweep IN --seeds 0..SIZE', () => crash('raft', 30)),
     job('compare', 'raft', 'duration', 60, 'compare IN --with multi_paxos', (size) => crash('raft', size)),
     job('export', 'raft', 'duration', 30, 'export IN --format jsonl --out OUT', (size) => crash('raft', size)),
     job('review', 'a design', 'rate', 50, 'review IN', (size) => ({ ...shop(size, '60s'), seed })),
@@ -98,7 +99,7 @@ export function allJobs(systems, seed) {
     history('a late bad read', 10_000, (length) => ({ length, processes: 5, lastRead: 77 })),
     job('check-history', 'transactions', 'operations', 10_000, 'check-history IN --model list-append', listAppendHistory, 'jsonl'),
     job('import', '', 'traces', 1000, 'import IN --out OUT', (size) => traces(size, dice(seed))),
-    job('practice', 'grade', 'students', 30, `practice grade IN --set ${PRACTICE_SET}`, (size) => practiceLinks(size, PRACTICE_SET), 'txt'),
-    job('practice', 'sheets', 'students', 30, `practice sheets IN --seed ${seed} --out OUT`, names, 'txt'),
+    job('practice grade', '', 'students', 30, `practice grade IN --set ${PRACTICE_SET}`, (size) => practiceLinks(size, PRACTICE_SET), 'txt'),
+    job('practice sheets', '', 'students', 30, `practice sheets IN --seed ${seed} --out OUT`, names, 'txt'),
   ];
 }
