@@ -15,11 +15,12 @@
 //! 2. `search` looks for a legal sequence that respects those orderings. The problem is NP-complete, so the
 //!    search has a budget and may end undecided.
 //!
-//! The clocks cost the square of the number of processes for each operation, so two cheaper attempts come first. A short
-//! search without clocks follows the system's version order, if that is known. Then both phases run on ever longer starts of the
+//! The clocks cost the square of the number of processes for each operation, so cheaper attempts come first. A short
+//! search without clocks follows the system's version order if that is known, and otherwise real time. Then both phases run on ever longer starts of the
 //! history, where a violation is much cheaper to find and to shrink.
 
 mod clocks;
+mod deadlock;
 mod search;
 
 use crate::history::{Call, Record};
@@ -33,7 +34,7 @@ use search::Search;
 pub const BUDGET: u64 = 5_000_000;
 
 /// The extra budget for each operation in the search without clocks.
-const SHORT_SEARCH_STEPS: u64 = 2;
+const SHORT_SEARCH_STEPS: u64 = 3;
 
 /// The number of operations in the shortest start that is checked.
 const SHORTEST_START: usize = 512;
@@ -66,10 +67,12 @@ pub fn check_operations(operations: &Operations, order: Option<&Order>, mut budg
     if operations.has_overlapping_process {
         return Verdict::Undecided;
     }
-    let hinted =
-        Vec::from_iter(ops.iter().map(|op| order.and_then(|order| after_previous(op, order)).unwrap_or(*op)));
-    let mut short_budget = budget.min(SHORT_SEARCH_STEPS * ops.len() as u64);
-    if Search::new(&Problem::new(&hinted), None).run(&mut short_budget) == Verdict::Consistent {
+    let is_consistent = |ops: &[Operation]| {
+        let mut short_budget = budget.min(SHORT_SEARCH_STEPS * ops.len() as u64);
+        Search::new(&Problem::new(ops), None).run(&mut short_budget) == Verdict::Consistent
+    };
+    let hinted = |order| Vec::from_iter(ops.iter().map(|op| after_previous(op, order).unwrap_or(*op)));
+    if order.is_some_and(|order| is_consistent(&hinted(order))) || is_consistent(ops) {
         return Verdict::Consistent;
     }
     if violating_start(ops, budget).is_some() {
@@ -391,6 +394,22 @@ impl Problem {
     /// Returns whether the sequence must include `step`.
     fn is_required(&self, step: &Step) -> bool {
         step.program_index < self.required[step.process as usize]
+    }
+
+    /// The value that `step` reads, if the step counts toward `reader_counts`.
+    fn required_read(&self, step: &Step) -> Option<u32> {
+        match step.precondition {
+            Precondition::Is(value) if self.is_required(step) => Some(value),
+            _ => None,
+        }
+    }
+
+    /// Returns whether `step` writes nothing that another step could have seen.
+    fn is_harmless(&self, step: &Step) -> bool {
+        let is_unread = |value: u32| {
+            self.reader_counts[value as usize] == 0 && !self.has_ambiguous_reads[step.key as usize]
+        };
+        step.writes.is_none_or(is_unread)
     }
 
     fn solve(&self, budget: &mut u64) -> Verdict {

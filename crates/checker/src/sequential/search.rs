@@ -2,12 +2,16 @@
 //! and keeps each process's steps in order. A step is *enabled* if it can come next.
 //!
 //! A configuration consists of each process's progress and each key's current value. The search takes every
-//! enabled read at once and branches only on which write comes next. It remembers the fingerprints of visited
-//! configurations, so none is explored twice.
+//! enabled read and every write that nobody reads at once, and branches only on which other write comes next. It remembers the
+//! fingerprints of visited configurations, so none is explored twice. If no clocks guide it, it learns from its [`Deadlocks`].
 
 use super::clocks::VectorClocks;
+use super::deadlock::Deadlocks;
 use super::{Precondition, Problem, Step, Verdict};
 use crate::table::{FingerprintSet, mix};
+
+/// The cost of looking for a deadlock, in steps of the budget.
+const DEADLOCK_COST: u64 = 32;
 
 /// The kinds of feature for [`feature_hash`].
 const PROCESS_PROGRESS: u64 = 1;
@@ -39,12 +43,13 @@ struct Frame {
 }
 
 pub(crate) struct Search<'a> {
-    problem: &'a Problem,
+    pub problem: &'a Problem,
     clocks: Option<VectorClocks>,
+    deadlocks: Option<Deadlocks>,
     /// The number of steps that each process has taken.
     progress: Vec<u32>,
     /// The current value of each key.
-    current: Vec<u32>,
+    pub current: Vec<u32>,
     /// For each value, the number of required steps that read it and have not been taken.
     reader_counts: Vec<u32>,
     /// The number of processes that have required steps left.
@@ -64,6 +69,7 @@ impl<'a> Search<'a> {
     pub(crate) fn new(problem: &'a Problem, clocks: Option<VectorClocks>) -> Self {
         Self {
             problem,
+            deadlocks: clocks.is_none().then(|| Deadlocks::new(problem)),
             clocks,
             progress: vec![0; problem.processes.len()],
             current: problem.initial.clone(),
@@ -79,8 +85,7 @@ impl<'a> Search<'a> {
     pub(crate) fn run(&mut self, budget: &mut u64) -> Verdict {
         let mut frames: Vec<Frame> = Vec::new();
         loop {
-            // A read changes nothing, so taking it as early as possible never rules out a sequence.
-            self.take_enabled_reads(budget);
+            self.take_harmless_steps(budget);
             if self.unfinished == 0 {
                 return Verdict::Consistent;
             }
@@ -92,9 +97,7 @@ impl<'a> Search<'a> {
                     return Verdict::Undecided;
                 }
                 *budget -= 1;
-                while self.trail.len() > frame.trail_len {
-                    self.undo();
-                }
+                self.undo_to(frame.trail_len);
                 if frame.is_new
                     && let Some((rank, step)) = self.next_write(frame.last_tried)
                 {
@@ -102,17 +105,36 @@ impl<'a> Search<'a> {
                     self.take(step);
                     break;
                 }
-                frames.pop();
+                if frames.pop().is_some_and(|frame| frame.is_new) {
+                    self.leave_deadlock(&mut frames, budget);
+                }
             }
         }
     }
 
-    fn take_enabled_reads(&mut self, budget: &mut u64) {
+    /// If the search is in a deadlock, discards every frame that has made the choices behind it.
+    fn leave_deadlock(&mut self, frames: &mut Vec<Frame>, budget: &mut u64) {
+        let Some(nogood) = self.deadlocks.as_ref().and_then(|deadlocks| deadlocks.find(self)) else { return };
+        *budget = budget.saturating_sub(DEADLOCK_COST);
+        while let Some(frame) = frames.last() {
+            self.undo_to(frame.trail_len);
+            if !nogood.taken.iter().all(|step_id| self.is_taken(*step_id)) {
+                break;
+            }
+            frames.pop();
+        }
+        if let Some(deadlocks) = &mut self.deadlocks {
+            deadlocks.remember(nogood);
+        }
+    }
+
+    /// Takes the enabled steps whose effect no other step can see. Taking them early never rules out a sequence.
+    fn take_harmless_steps(&mut self, budget: &mut u64) {
         loop {
             let before = self.trail.len();
             for process in 0..self.progress.len() {
                 while let Some(step) = self.next_step(process)
-                    && self.problem.steps[step as usize].writes.is_none()
+                    && self.problem.is_harmless(&self.problem.steps[step as usize])
                     && self.is_enabled(step)
                 {
                     self.take(step);
@@ -139,7 +161,12 @@ impl<'a> Search<'a> {
         best
     }
 
-    fn next_step(&self, process: usize) -> Option<u32> {
+    pub(super) fn is_taken(&self, step_id: u32) -> bool {
+        let step = &self.problem.steps[step_id as usize];
+        step.program_index < self.progress[step.process as usize]
+    }
+
+    pub(super) fn next_step(&self, process: usize) -> Option<u32> {
         self.problem.processes[process].get(self.progress[process] as usize).copied()
     }
 
@@ -161,7 +188,10 @@ impl<'a> Search<'a> {
         let predecessors_taken = |clocks: &VectorClocks| {
             clocks.before(step_id).iter().zip(&self.progress).all(|(required, taken)| required <= taken)
         };
-        precondition_holds && !hides_needed_value && self.clocks.as_ref().is_none_or(predecessors_taken)
+        precondition_holds
+            && !hides_needed_value
+            && self.clocks.as_ref().is_none_or(predecessors_taken)
+            && self.deadlocks.as_ref().is_none_or(|deadlocks| deadlocks.forbidding(self, step_id).is_none())
     }
 
     fn take(&mut self, step_id: u32) {
@@ -173,11 +203,17 @@ impl<'a> Search<'a> {
         if self.progress[process] == self.problem.required[process] {
             self.unfinished -= 1;
         }
-        if let Some(value) = self.required_read(&step) {
+        if let Some(value) = self.problem.required_read(&step) {
             self.reader_counts[value as usize] -= 1;
         }
         if let Some(value) = step.writes {
             self.set_value(step.key, value);
+        }
+    }
+
+    fn undo_to(&mut self, trail_len: usize) {
+        while self.trail.len() > trail_len {
+            self.undo();
         }
     }
 
@@ -190,7 +226,7 @@ impl<'a> Search<'a> {
             self.unfinished += 1;
         }
         self.progress[process] -= 1;
-        if let Some(value) = self.required_read(&step) {
+        if let Some(value) = self.problem.required_read(&step) {
             self.reader_counts[value as usize] += 1;
         }
         self.set_value(step.key, previous_value);
@@ -200,14 +236,6 @@ impl<'a> Search<'a> {
     fn toggle_progress_hash(&mut self, step: &Step) {
         self.fingerprint ^= feature_hash(PROCESS_PROGRESS, step.process, step.program_index)
             ^ feature_hash(PROCESS_PROGRESS, step.process, step.program_index + 1);
-    }
-
-    /// The value that `step` reads, if the step counts toward `reader_counts`.
-    fn required_read(&self, step: &Step) -> Option<u32> {
-        match step.precondition {
-            Precondition::Is(value) if self.problem.is_required(step) => Some(value),
-            _ => None,
-        }
     }
 
     fn set_value(&mut self, key: u32, value: u32) {

@@ -125,7 +125,7 @@ fn a_delete_makes_the_key_absent_again() {
 
 #[test]
 fn a_small_budget_or_an_overlapping_process_is_undecided() {
-    let both = [write(1, 0, 1), read(1, 1, None), write(2, 1, 1), read(2, 0, Some(1))];
+    let both = [write(1, 0, 1), read(1, 1, Some(1)), write(2, 1, 1), read(2, 0, Some(1))];
     assert_eq!(check(sequential_history(&both).records(), 1), Verdict::Undecided);
     let mut history = History::new();
     history.invoke(1, Call::Write { key: 0, value: 1 }, 0, 0);
@@ -262,4 +262,45 @@ fn a_wrong_version_order_changes_no_verdict() {
         let verdict = check_operations(&operations, order.as_ref(), BUDGET);
         assert_eq!(verdict == Verdict::Consistent, brute_force(&operations.list), "{round}");
     }
+}
+
+#[test]
+fn learning_from_deadlocks_agrees_with_the_clocks() {
+    let mut rng = Rng(3);
+    let mut verdict_counts = [0_u32; 2];
+    for round in 0..6_000 {
+        let history = if round % 2 == 0 { random_history(&mut rng) } else { stale_history(&mut rng, 6, 40) };
+        let problem = Problem::new(&Operations::from_records(history.records()).list);
+        let verdict = Search::new(&problem, None).run(&mut { BUDGET });
+        assert_eq!(verdict, problem.solve(&mut { BUDGET }), "{round}: {problem:#?}");
+        verdict_counts[usize::from(verdict == Verdict::Consistent)] += round % 2;
+    }
+    assert!(verdict_counts.iter().all(|count| *count > 300), "{verdict_counts:?}");
+}
+
+/// Generates a history on three keys in which each read returns one of its key's last two values.
+fn stale_history(rng: &mut Rng, processes: u64, operations: u64) -> History {
+    let mut values = [[None; 2]; 3];
+    let ops = (1..=operations).map(|value| {
+        let (process, key) = (rng.below(processes), rng.below(3));
+        let latest = &mut values[key as usize];
+        if rng.below(2) == 0 {
+            *latest = [Some(value), latest[0]];
+            return write(process, key, value);
+        }
+        read(process, key, latest[usize::from(rng.below(3) == 0)])
+    });
+    sequential_history(&Vec::from_iter(ops))
+}
+
+#[test]
+fn a_crowded_history_is_decided_although_real_time_misleads() {
+    let mut rng = Rng(9);
+    let mut ops = lagging_reads(&mut rng, 100, 10, 6_000);
+    for index in 1..ops.len() {
+        if ops[index - 1].0 != ops[index].0 && rng.below(2) == 0 {
+            ops.swap(index - 1, index);
+        }
+    }
+    assert_eq!(check(sequential_history(&ops).records(), 20_000), Verdict::Consistent);
 }
