@@ -7,6 +7,7 @@ use crate::i18n::{labels, text};
 use crate::present::charts::{AmountLane, Band};
 use crate::run::experiment::Experiment;
 use crate::run::instance::Instance;
+use crate::run::recording::bands::Period;
 use crate::run::recording::metrics::Bucket;
 use crate::run::recording::recorder::SAMPLES_PER_BUCKET;
 use crate::run::recording::records::Sample;
@@ -14,36 +15,16 @@ use crate::run::recording::records::Sample;
 /// The id of the lane that counts failed operations.
 const FAILURES_LANE: &str = "failures";
 
-/// Merges the recorded changes into bands. A band lasts for as long as its lane, label and hue are reported.
+/// Returns the recorded bands. Those that are still open end at the frontier.
 pub(crate) fn bands(experiment: &Experiment) -> Vec<Band> {
-    let changes = &experiment.recorder.band_changes;
-    let mut bands: Vec<Band> = Vec::new();
-    // The indices of the bands that were active after the previous change.
-    let mut previous: Vec<usize> = Vec::new();
-    for (position, (time, reported)) in changes.iter().enumerate() {
-        // The first sample is taken one interval into the run, so its bands are extended back to the start.
-        let from =
-            if position == 0 { time.saturating_sub(experiment.recorder.sample_interval) } else { *time };
-        let to = changes.get(position + 1).map_or(experiment.time_travel.frontier.now, |(next, _)| *next);
-        let mut active = Vec::new();
-        for (lane, label, hue) in reported {
-            let continued = previous.iter().copied().find(|index| {
-                let band = &bands[*index];
-                band.lane == *lane && band.label == *label && band.hue == *hue
-            });
-            let index = continued.unwrap_or_else(|| {
-                bands.push(Band { lane: (*lane).to_owned(), label: label.clone(), hue: *hue, from, to });
-                bands.len() - 1
-            });
-            bands[index].to = to;
-            active.push(index);
-        }
-        previous = active;
-    }
-    for band in &mut bands {
-        band.label = text::render_localized(std::mem::take(&mut band.label));
-    }
-    bands
+    let band = |Period { report: (lane, label, hue), from, to }: &Period| Band {
+        lane: (*lane).to_owned(),
+        label: text::render_localized(label.clone()),
+        hue: *hue,
+        from: *from,
+        to: to.unwrap_or(experiment.time_travel.frontier.now),
+    };
+    experiment.recorder.bands.periods.iter().map(band).collect()
 }
 
 /// Builds the lanes that show amounts: the system's own series, the queued requests if the system has a tiered

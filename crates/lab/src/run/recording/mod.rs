@@ -1,6 +1,7 @@
 //! Everything that is recorded while a run advances: the event log, periodic samples, and metrics of client
 //! operations.
 
+pub(crate) mod bands;
 pub(super) mod chunked_list;
 pub(crate) mod last_second;
 pub(crate) mod latency;

@@ -24,14 +24,15 @@ use crate::run::design::endpoints::EndpointSample;
 use crate::run::monitors::lost_writes::{
     ACKED_WRITES_SURVIVE, DROPPED_WRITES_SERIES, LOST_WRITES_SERIES, NO_WRITE_DROPPED,
 };
+use crate::run::recording::bands::{BandLog, BandMark};
 use crate::run::recording::chunked_list::ChunkedList;
 use crate::run::recording::last_second::RequestLog;
 use crate::run::recording::latency::{BUCKET_DIGITS, LatencyHistogram};
 use crate::run::recording::metrics::{EndedRequest, OperationMetrics, bucket_width};
 use crate::run::recording::processes::{Processes, to_call};
 use crate::run::recording::records::{
-    ActiveBands, Completion, HistoryEntry, LifecycleEvent, LogEvent, LogRecord, OpenOperation, Sample,
-    ViolationRecord, to_checker_outcome,
+    Completion, HistoryEntry, LifecycleEvent, LogEvent, LogRecord, OpenOperation, Sample, ViolationRecord,
+    to_checker_outcome,
 };
 use crate::run::recording::write_outage::is_write;
 use crate::run::timeline::leader::current_leader;
@@ -70,7 +71,7 @@ pub(crate) struct Checkpoint {
     no_op_entries_len: usize,
     first_blocked_times_len: usize,
     samples_len: usize,
-    band_changes_len: usize,
+    bands: BandMark,
     lifecycle_len: usize,
     violations_len: usize,
     numbered_writes: usize,
@@ -98,9 +99,7 @@ pub(crate) struct Recorder {
     /// The time between two samples (ns).
     pub sample_interval: u64,
     pub samples: Vec<Sample>,
-    /// The bands (labeled intervals, drawn on the page's timeline) that were active at each time when they
-    /// changed.
-    pub band_changes: Vec<(u64, ActiveBands)>,
+    pub bands: BandLog,
     pub lifecycle: Vec<LifecycleEvent>,
     pub invariant_violations: Vec<ViolationRecord>,
     /// The ids of the algorithm's series.
@@ -217,7 +216,7 @@ impl Recorder {
             first_blocked_times: Vec::new(),
             sample_interval: bucket / SAMPLES_PER_BUCKET,
             samples: Vec::new(),
-            band_changes: Vec::new(),
+            bands: BandLog::default(),
             lifecycle: Vec::new(),
             invariant_violations: Vec::new(),
             series: algorithm.series.iter().map(|series| series.id).collect(),
@@ -338,9 +337,9 @@ impl Recorder {
             requests_served: partitioning.shares.iter().map(|share| (share.node, share.requests)).collect(),
             awaits_operator: view.remedy.is_some(),
         });
-        if self.band_changes.last().is_none_or(|(_, bands)| *bands != view.bands) {
-            self.band_changes.push((core.now, view.bands));
-        }
+        // The first sample is taken one interval into the run, so its bands are extended back to the start.
+        let extension = if self.samples.len() == 1 { self.sample_interval } else { 0 };
+        self.bands.sample(core.now.saturating_sub(extension), view.bands);
     }
 
     /// Records one observation. `lists` holds the lists that operations and their results refer to by id.
@@ -505,7 +504,7 @@ impl Recorder {
             no_op_entries_len: self.no_op_entries.len(),
             first_blocked_times_len: self.first_blocked_times.len(),
             samples_len: self.samples.len(),
-            band_changes_len: self.band_changes.len(),
+            bands: self.bands.mark(),
             lifecycle_len: self.lifecycle.len(),
             violations_len: self.invariant_violations.len(),
             numbered_writes: self.naming.write_count(),
@@ -533,7 +532,7 @@ impl Recorder {
         self.no_op_entries.truncate(checkpoint.no_op_entries_len);
         self.first_blocked_times.truncate(checkpoint.first_blocked_times_len);
         self.samples.truncate(checkpoint.samples_len);
-        self.band_changes.truncate(checkpoint.band_changes_len);
+        self.bands.rewind(&checkpoint.bands);
         self.lifecycle.truncate(checkpoint.lifecycle_len);
         self.invariant_violations.truncate(checkpoint.violations_len);
     }

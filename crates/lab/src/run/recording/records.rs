@@ -122,9 +122,6 @@ impl LifecycleEvent {
     }
 }
 
-/// The bands on the timeline at one time, each as `(lane id, label, hue)`.
-pub(crate) type ActiveBands = Vec<(&'static str, String, u32)>;
-
 pub(super) fn to_checker_outcome(outcome: Outcome) -> checker::Outcome {
     match outcome {
         Outcome::Ok(value) => checker::Outcome::Ok(value),
