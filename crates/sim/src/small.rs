@@ -245,6 +245,10 @@ impl<V> Window<V> {
 
     /// Adds an item. Does nothing if the number is already present.
     pub fn add(&mut self, number: u64, value: V) {
+        // A sliding window often stays just above a power of two, so doubling would waste half of its memory.
+        if self.pairs.len() == self.pairs.capacity() {
+            self.pairs.reserve_exact(self.pairs.len() / 8 + 4);
+        }
         if self.pairs.back().is_none_or(|(last, _)| *last < number) {
             self.pairs.push_back((number, value));
         } else if let Err(index) = self.pairs.binary_search_by(|(other, _)| other.cmp(&number)) {
