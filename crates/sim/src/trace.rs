@@ -133,12 +133,10 @@ impl Ring {
         older.iter().chain(newer)
     }
 
-    /// Returns the first buffered record with this event number.
+    /// Returns the first buffered record with this event number. It searches from the newest record.
     pub(crate) fn find_event(&self, event: u64) -> Option<&Record> {
-        let (newer, older) = self.as_slices();
-        let records = if older.last().is_some_and(|last| last.event >= event) { older } else { newer };
-        let index = records.partition_point(|record| record.event < event);
-        records.get(index).filter(|record| record.event == event)
+        let since = self.iter().rev().take_while(|record| record.event >= event);
+        since.last().filter(|record| record.event == event)
     }
 
     /// Returns the size of the buffer in bytes once it is full.

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use netsplit_sim::chunked::Chunked;
 use netsplit_sim::core::Core;
 use netsplit_sim::history::{ObservationKind, Outcome};
-use netsplit_sim::small::{self, Map};
+use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 
 use crate::monitoring::process::Process;
@@ -57,8 +57,8 @@ pub(crate) struct Reality {
 
 /// Returns a percentile by the nearest-rank method.
 pub(crate) fn percentile(values: &mut [Nanos], percent: usize) -> Option<Nanos> {
-    small::sort(values);
-    Some(values[(values.len() * percent).div_ceil(100).checked_sub(1)?])
+    let index = (values.len() * percent).div_ceil(100).checked_sub(1)?;
+    Some(*values.select_nth_unstable(index).1)
 }
 
 impl Reality {

@@ -89,15 +89,13 @@ fn merge(left: &[Hit], mut right: &[Hit]) -> Vec<Hit> {
 /// Returns the `top` best hits in rank order. Ties go to the lower document id.
 pub(crate) fn best(hits: &[Hit], top: u32) -> Vec<Hit> {
     let rank = |hit: &Hit| netsplit_sim::small::sort_key([u32::MAX - hit.score, hit.document]);
-    let top = top as usize;
-    let mut best: Vec<Hit> = Vec::with_capacity(top.min(hits.len()) + 1);
-    for hit in hits {
-        if best.len() < top || best.last().is_some_and(|last| rank(hit) < rank(last)) {
-            best.insert(best.partition_point(|other| rank(other) <= rank(hit)), *hit);
-            best.truncate(top);
-        }
+    let mut ranks: Vec<u64> = hits.iter().map(rank).collect();
+    if ranks.len() > top as usize {
+        ranks.select_nth_unstable(top as usize);
+        ranks.truncate(top as usize);
     }
-    best
+    ranks.sort_unstable();
+    ranks.iter().map(|rank| Hit { score: u32::MAX - (rank >> 32) as u32, document: *rank as u32 }).collect()
 }
 
 #[cfg(test)]
