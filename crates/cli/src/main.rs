@@ -29,6 +29,10 @@ use commands::{
 };
 use failure::Failure;
 
+/// Messages and texts are small and short-lived, and the system's allocator took a fifth of many runs.
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
 /// A playground for distributed systems. Runs the same simulations as the web app, with identical results.
 #[derive(Parser)]
 #[command(name = "netsplit", version)]
