@@ -428,9 +428,12 @@ fn object_evidence(experiment: &Experiment, promise_id: &str, step_budget: u64) 
         return None;
     }
     let history = experiment.instance().history();
-    let mut checkers = ObjectCheckers::new(algorithm);
+    let mut new_checkers = ObjectCheckers::new(algorithm);
+    let online = experiment.instance().checker().objects().filter(|online| online.has_decided(history));
     // Reading a record costs one step, which should not come out of the search's budget.
-    let caught_up = checkers.feed(history, step_budget.saturating_add(history.records().len() as u64));
+    let steps = step_budget.saturating_add(history.records().len() as u64);
+    let caught_up = online.is_some() || new_checkers.feed(history, steps);
+    let checkers = online.unwrap_or(&new_checkers);
     let to_evidence = |summary: &ObjectSummary| {
         let Some(first) = summary.first else {
             if summary.operations == 0 && caught_up {

@@ -74,6 +74,8 @@ struct CompletedOperation {
 #[derive(Clone)]
 pub(crate) struct ObjectCheckers {
     records_fed: usize,
+    /// Whether the last call of [`Self::feed`] caught up.
+    has_caught_up: bool,
     objects: Vec<CheckedObject>,
     violations: Vec<ViolationMark>,
     completions: Vec<CompletedOperation>,
@@ -145,7 +147,13 @@ impl ObjectCheckers {
         let objects = checked.filter_map(|object| {
             Some(CheckedObject { object, checker: on_demand!(part::CHECKERS, checker_for(object))? })
         });
-        Self { records_fed: 0, objects: objects.collect(), violations: Vec::new(), completions: Vec::new() }
+        Self {
+            records_fed: 0,
+            has_caught_up: false,
+            objects: objects.collect(),
+            violations: Vec::new(),
+            completions: Vec::new(),
+        }
     }
 
     /// The index of the object that has this call's function. This avoids `Object::offers`, which leaves out
@@ -171,7 +179,16 @@ impl ObjectCheckers {
             done &= checked.checker.run(history, remaining);
         }
         self.collect_violations(history);
+        self.has_caught_up = done;
         done
+    }
+
+    /// Whether every record of the history has been checked, without reaching a limit.
+    pub(crate) fn has_decided(&self, history: &History) -> bool {
+        let len = history.records().len();
+        self.has_caught_up
+            && self.records_fed == len
+            && !self.objects.iter().any(|it| it.checker.is_undecided(len))
     }
 
     /// Passes the history record at `index` to its object's checker.
