@@ -29,7 +29,7 @@ use commands::{
 };
 use failure::Failure;
 
-/// Messages and texts are small and short-lived, and the system's allocator took a fifth of many runs.
+/// It is faster than the system's allocator for the many small, short-lived messages and texts of a run.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 

@@ -152,7 +152,7 @@ pub(crate) fn digest_of(versions: &[Version]) -> u64 {
 /// The sorted union of the items of all versions.
 pub(crate) fn union(versions: &[Version]) -> Vec<u64> {
     let mut all: Vec<u64> = versions.iter().flat_map(|version| version.items.iter().copied()).collect();
-    sort_by_key(&mut all, |item| *item);
+    all.sort_unstable();
     all.dedup();
     all
 }
