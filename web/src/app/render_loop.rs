@@ -52,6 +52,8 @@ const MAX_BUDGET_SCALE: f64 = 4.0;
 const PANEL_INTERVAL_MS: f64 = 125.0;
 /// The interval between panel refreshes while playback lags or the stage is crowded.
 const SLOW_PANEL_INTERVAL_MS: f64 = 850.0;
+/// During a seek, the interval between panel refreshes is at least this many times the duration of one.
+const SEEK_INTERVAL_PER_COST: f64 = 8.0;
 /// The interval between node updates in a large cluster. The panels refresh only in frames that also update
 /// the nodes, so that at most one frame in twenty is slow.
 const NODE_INTERVAL_MS: f64 = 450.0;
@@ -101,6 +103,9 @@ impl App {
         let budget_ms = if lagging { LAGGING_BUDGET_MS } else { BUDGET_MS * budget_scale };
         let panel_interval_ms = if lagging || crowded { SLOW_PANEL_INTERVAL_MS } else { PANEL_INTERVAL_MS };
         // A long history makes each frame costly, and a seek through it must still get most of the time.
+        let seek_interval_ms =
+            session.seek_target.map_or(0.0, |_| SEEK_INTERVAL_PER_COST * self.panels_cost_ms);
+        let panel_interval_ms = panel_interval_ms.max(seek_interval_ms);
         let seek_budget_ms = session.seek_target.map_or(0.0, |_| BUDGET_MS * elapsed_ms / FRAME_MS);
         let moved = session.tick(elapsed_ms, budget_ms.max(seek_budget_ms), browser::now_ms);
         let rest_changed = was_resting != session.is_resting();
@@ -144,6 +149,7 @@ impl App {
         let panels_due = panels_are_stale || just_settled || resized;
         if panels_due {
             self.refresh_panels();
+            self.panels_cost_ms = browser::now_ms() - self.panels_updated_ms;
         }
         let log_scrolled = self.cx.ui.shows_tab(Tab::Events)
             && if_loaded!(part::WORKBENCH, {

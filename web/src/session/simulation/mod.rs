@@ -62,7 +62,7 @@ const EVENTS_PER_SEEK: u64 = 20_000;
 /// The same for a step or an edit. It is larger, because the picture should not jump back in between.
 const EVENTS_PER_EDIT: u64 = 50_000;
 /// The number of events that a link may simulate before it is first displayed.
-const EVENTS_AT_OPENING: u64 = 300_000;
+const EVENTS_AT_OPENING: u64 = 100_000;
 /// The number of replies that the inspector's console shows.
 const MAX_CONSOLE_REPLIES: usize = 6;
 
