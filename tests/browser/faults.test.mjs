@@ -115,7 +115,10 @@ slowTest('servers join and leave from a node\'s menu, and faults without an effe
   await dialog.getByRole('button', { name: 'Inject now' }).click();
   // It is not in force: at most the story's own partition is.
   await page.locator('.toast').getByText(/Traffic spike/).waitFor();
-  assert.match(await page.locator('.status-faults').innerText(), /^(No active faults.*|.* cut off from .*|A fault is active)$/);
+  await page.locator('.status-summary').click();
+  await page.locator('.guarantees').waitFor();
+  assert.doesNotMatch(await page.locator('.guarantees').innerText(), /traffic spike/i);
+  await page.keyboard.press('Escape');
 
   // Where none can join, the field for their number says why.
   await runMenu(page, 'Switch system', 'Single leader');

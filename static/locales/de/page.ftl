@@ -193,6 +193,7 @@ source-no-text = Die Datei von { $host } ist leer oder kein UTF-8-Text. Wenn sie
 copy-done = Kopiert.
 copy-refused = Dein Browser hat das Kopieren blockiert. Markiere den Text und kopiere ihn selbst.
 save-done = { $name } ist gespeichert.
+save-progress = { $name } wird gespeichert …
 save-for-shiviz = { $name } gespeichert. Öffne die Datei in ShiViz mit dem voreingestellten Parser-Ausdruck: { $parser }
 save-refused = Dein Browser hat den Download blockiert.
 save-page = { $name } gespeichert. Du kannst die Datei offline in jedem Browser öffnen.

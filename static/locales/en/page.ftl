@@ -188,6 +188,7 @@ source-no-text = The file from { $host } is empty, or is not UTF-8 text. If it i
 copy-done = Copied.
 copy-refused = Your browser blocked copying. Select the text and copy it yourself.
 save-done = Saved { $name }.
+save-progress = Saving { $name }…
 save-for-shiviz = Saved { $name }. Open it in ShiViz with the default parser expression: { $parser }
 save-refused = Your browser blocked the download.
 save-page = Saved { $name }. You can open it offline in any browser.

@@ -196,6 +196,7 @@ source-no-text = El archivo de { $host } está vacío o no es texto UTF-8. Si es
 copy-done = Copiado.
 copy-refused = Tu navegador ha bloqueado la copia. Selecciona el texto y cópialo a mano.
 save-done = Se ha guardado { $name }.
+save-progress = Guardando { $name }…
 save-for-shiviz = Se ha guardado { $name }. Ábrelo en ShiViz con la expresión de análisis predeterminada: { $parser }
 save-refused = Tu navegador ha bloqueado la descarga.
 save-page = Se ha guardado { $name }. Puedes abrirlo sin conexión en cualquier navegador.

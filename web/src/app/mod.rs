@@ -43,6 +43,7 @@ use self::shell::update::apply_url_options;
 use self::timers::Timers;
 use crate::author::embed::update::{HostConnection, connect_to_host};
 use crate::author::share::model::ShareInfo;
+use crate::author::share::trace_export::TraceExport;
 use crate::inspect::charts::model::ChartSettings;
 use crate::inspect::event_log::model::EventLog;
 use crate::inspect::event_log::update::{LogScroller, sync_event_log_scroll};
@@ -96,6 +97,7 @@ pub(crate) struct App {
     why: Why,
     /// The content of the share dialog, as of its opening.
     share_info: Option<Box<ShareInfo>>,
+    trace_export: Option<Box<TraceExport>>,
     screens: Screens,
 
     surfaces: Surfaces,
@@ -107,10 +109,12 @@ pub(crate) struct App {
     sweep_workers: WorkerPool,
     /// The connection to the host page, if the app runs in an iframe.
     host: Option<HostConnection>,
-    /// The timestamp of the latest animation frame. This and the next three fields are wall-clock times.
+    /// The timestamp of the latest animation frame. This and the next four fields are wall-clock times.
     last_frame_ms: f64,
     /// When the panels were last refreshed.
     panels_updated_ms: f64,
+    /// How long that refresh took.
+    panels_cost_ms: f64,
     /// When the nodes of a large cluster were last updated.
     nodes_updated_ms: f64,
     /// When the work for the latest animation frame ended.
@@ -160,6 +164,7 @@ impl Component for App {
             search: Search::default(),
             why: Why::default(),
             share_info: None,
+            trace_export: None,
             screens: Screens::default(),
             surfaces: Surfaces::default(),
             indicators: TimeIndicators::default(),
@@ -171,6 +176,7 @@ impl Component for App {
             host: None,
             last_frame_ms: browser::now_ms(),
             panels_updated_ms: 0.0,
+            panels_cost_ms: 0.0,
             nodes_updated_ms: 0.0,
             work_finished_ms: browser::now_ms(),
 

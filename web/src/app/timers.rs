@@ -2,6 +2,7 @@
 
 use gloo_timers::callback::Timeout;
 use netsplit_lab::i18n::text::translate;
+use netsplit_on_demand::{on_demand, part};
 use yew::Callback;
 
 use super::App;
@@ -15,7 +16,7 @@ use crate::workbench::screen::Input;
 
 /// The running timers, indexed by [`Timer`].
 #[derive(Default)]
-pub struct Timers([Option<Timeout>; 6]);
+pub struct Timers([Option<Timeout>; 7]);
 
 impl Timers {
     /// Starts a timer, canceling any earlier one of the same kind.
@@ -40,6 +41,12 @@ impl App {
                 true
             }
             Timer::LoadingNotice => false,
+            Timer::ResumeExport => {
+                let export = self.trace_export.take();
+                self.trace_export =
+                    export.and_then(|export| on_demand!(part::PANELS, export.resume(&mut self.cx)));
+                true
+            }
             Timer::TypingPause => {
                 if let Some(msg) = self.screens.translate_input(Input::TypingPause, &self.cx.ui) {
                     self.cx.dispatch.emit(msg);

@@ -221,6 +221,7 @@ impl App {
             Msg::OpenSystem { pattern, algorithm } => open_system(&mut self.cx, pattern, algorithm),
             Msg::Ui(msg) => update_shell(&mut self.cx, msg),
             Msg::Share(ShareMsg::Open(tab)) => open_share_dialog(&mut self.share_info, &mut self.cx, tab),
+            Msg::Share(ShareMsg::CancelExport) => (self.trace_export, self.cx.ui.toast) = (None, None),
             Msg::Share(ShareMsg::ExportPage) => export_page(&self.cx),
             // Any other message belongs to a screen.
             _ => self.update_screen(msg),
@@ -243,7 +244,14 @@ impl App {
 
     fn export(&mut self, format: ExportFormat) {
         if !self.screens.iter().any(|screen| screen.export(format, &mut self.cx)) {
-            export_file(&self.diagram, &self.stage, &self.surfaces, &mut self.cx, format);
+            export_file(
+                &self.diagram,
+                &self.stage,
+                &self.surfaces,
+                &mut self.trace_export,
+                &mut self.cx,
+                format,
+            );
         }
     }
 

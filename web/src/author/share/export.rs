@@ -7,6 +7,7 @@ use netsplit_lab::present::export;
 use netsplit_lab::scenario::json;
 use netsplit_on_demand::{on_demand, part};
 
+use super::trace_export::TraceExport;
 use crate::author::lecture::entry::{ImageFormat, LectureMsg};
 use crate::inspect::spacetime::model::Diagram;
 use crate::session::context::Context;
@@ -28,6 +29,7 @@ pub fn export_file(
     diagram: &Diagram,
     stage: &StageState,
     surfaces: &Surfaces,
+    trace_export: &mut Option<Box<TraceExport>>,
     cx: &mut Context,
     format: ExportFormat,
 ) {
@@ -64,10 +66,8 @@ pub fn export_file(
             ("space-time.svg", "image/svg+xml")
         }
         ExportFormat::JsonLines => {
-            export::trace::json_lines(experiment, event_range.start, event_range.end - 1, &mut |line| {
-                text.push_str(line)
-            });
-            ("trace.jsonl", "application/jsonl")
+            *trace_export = TraceExport::start(experiment.fork(), event_range.start, event_range.end - 1, cx);
+            return;
         }
         ExportFormat::ShiViz => {
             let end = (event_range.end - 1).min(event_range.start + export::trace::SHIVIZ_EVENTS);

@@ -4,5 +4,6 @@ pub mod export;
 mod figure;
 pub mod model;
 mod standalone;
+pub mod trace_export;
 pub mod update;
 pub mod view;

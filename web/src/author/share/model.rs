@@ -20,6 +20,8 @@ pub(crate) enum ShareMsg {
     Open(ShareTab),
     /// Downloads the run as a self-contained HTML page.
     ExportPage,
+    /// Discards the trace that is being written.
+    CancelExport,
 }
 
 impl FeatureMsg for ShareMsg {}

@@ -45,6 +45,8 @@ pub(super) enum Msg {
     DownloadFailed(Task),
     /// Generates the next student's sheet.
     AddSheet,
+    /// Stops making sheets.
+    Cancel,
     Download(Download),
 }
 
@@ -109,6 +111,7 @@ impl Component for ClassPage {
             Msg::DownloadFailed(task) => {
                 self.outcome = Some(Outcome::Failed(task, translate("practice-error-download", &[])))
             }
+            Msg::Cancel => {}
             Msg::AddSheet => self.add_sheet(ctx),
             Msg::Download(download) => self.download(download),
         }
@@ -290,7 +293,14 @@ impl ClassPage {
                 .child(el("div").class("practice-row").children(buttons))
                 .child(el("p").announced().child(translate("practice-sheets-print", &seed)))
         });
-        Some(fragment().child(el("p").child(translate("practice-sheets-progress", &args))).child(files))
+        let cancel = || {
+            el("button")
+                .class("btn line")
+                .emit_on_click(dispatch, Msg::Cancel)
+                .child(raw_message("button-cancel"))
+        };
+        let progress = el("p").child(translate("practice-sheets-progress", &args));
+        Some(fragment().child(progress).child(files.unwrap_or_else(cancel)))
     }
 
     fn set_link(&self, dispatch: &Callback<Msg>) -> Option<El> {

@@ -76,6 +76,8 @@ pub enum Timer {
     Announce,
     /// Saves the run to its history entry. This is debounced, because browsers rate-limit history updates.
     SaveRun,
+    /// Writes the next slice of a long trace.
+    ResumeExport,
     /// Tells the screens that the user has stopped typing.
     TypingPause,
 }

@@ -19,13 +19,32 @@ pub fn copy_to_clipboard(text: &str, done: impl FnOnce(bool) + 'static) {
     on_settled(promise.as_ref(), move |value| done(value.is_some()));
 }
 
+/// A file that is written in pieces. The browser stores them, outside the memory of WebAssembly.
+#[derive(Default)]
+pub struct TextFile {
+    pieces: js_sys::Array,
+}
+
+impl TextFile {
+    pub fn append(&self, text: &str) {
+        let text = js_sys::Array::of1(&js_sys::Uint8Array::from(text.as_bytes()));
+        self.pieces.push(&web_sys::Blob::new_with_u8_array_sequence(&text).unwrap_throw());
+    }
+
+    /// Returns whether the download started.
+    pub fn download(&self, file_name: &str, media_type: &str) -> bool {
+        let options = web_sys::BlobPropertyBag::new();
+        options.set_type(media_type);
+        let blob = web_sys::Blob::new_with_blob_sequence_and_options(&self.pieces, &options);
+        blob.is_ok_and(|blob| save_blob(&blob, file_name))
+    }
+}
+
 /// Downloads `text` as a file. Returns whether the download started.
 pub fn download_text(text: &str, file_name: &str, media_type: &str) -> bool {
-    let parts = js_sys::Array::of1(&text.into());
-    let options = web_sys::BlobPropertyBag::new();
-    options.set_type(media_type);
-    let Ok(blob) = web_sys::Blob::new_with_str_sequence_and_options(&parts, &options) else { return false };
-    save_blob(&blob, file_name)
+    let file = TextFile::default();
+    file.append(text);
+    file.download(file_name, media_type)
 }
 
 /// Downloads a binary file. Returns whether the download started.

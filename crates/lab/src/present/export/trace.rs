@@ -25,19 +25,47 @@ pub const SHIVIZ_PARSER: &str = r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})";
 /// The host name of events that belong to no node.
 const ENVIRONMENT: &str = "environment";
 
-/// Calls `visit` with each record from the main instance's event `from` to its event `to`, as far as the run
-/// has been simulated. It also gets the number of the main instance's latest event.
-fn for_each_record(
-    experiment: &Experiment,
+/// Replays a range of the main instance's events in batches, as far as the run has been simulated. Every method needs the
+/// experiment that it was created from, unchanged.
+pub struct TraceReader {
+    replay: Replay,
     from: u64,
     to: u64,
-    visit: &mut dyn FnMut(&TraceWindow, &TraceRecord, u64),
-) {
-    let _names = Naming::RAW.enter();
-    let to = to.min(experiment.time_travel.frontier.events);
-    let mut replay = Replay::before_event(experiment, from);
-    while replay.simulation.events() < to {
+}
+
+impl TraceReader {
+    /// Starts to read the events `from..=to`.
+    pub fn new(experiment: &Experiment, from: u64, to: u64) -> Self {
+        let to = to.min(experiment.time_travel.frontier.events);
+        Self { replay: Replay::before_event(experiment, from), from, to }
+    }
+
+    /// The share of the events that has been read.
+    pub fn percent_read(&self) -> u64 {
+        100 * self.replay.simulation.events().saturating_sub(self.from)
+            / self.to.saturating_sub(self.from).max(1)
+    }
+
+    /// Writes the next batch like [`json_lines`]. Returns whether more may follow.
+    pub fn next_json_lines(&mut self, experiment: &Experiment, write: &mut dyn FnMut(&str)) -> bool {
+        self.next_batch(experiment, &mut |window, record, main_event| {
+            write_json(experiment, window, record, main_event, write);
+        })
+    }
+
+    /// Calls `visit` with each record of the next batch, and with the number of the main instance's latest event. Returns
+    /// whether more may follow.
+    fn next_batch(
+        &mut self,
+        experiment: &Experiment,
+        visit: &mut dyn FnMut(&TraceWindow, &TraceRecord, u64),
+    ) -> bool {
+        let _names = Naming::RAW.enter();
+        let (replay, from, to) = (&mut self.replay, self.from, self.to);
         let before = replay.simulation.events();
+        if before >= to {
+            return false;
+        }
         let (mut records, mut observations) = (Vec::new(), Vec::new());
         let batch_end = to.min(before + BATCH_EVENTS);
         replay.run_traced(
@@ -57,9 +85,7 @@ fn for_each_record(
                 visit(&window, record, main_event);
             }
         }
-        if replay.simulation.events() == before {
-            return;
-        }
+        replay.simulation.events() > before
     }
 }
 
@@ -92,47 +118,56 @@ fn host_name(experiment: &Experiment, node: u32) -> String {
 /// their numbers start at 10¹². Each of their important decisions gets one more line, whose `kind` is `note`, with the
 /// number of the main instance's latest event.
 pub fn json_lines(experiment: &Experiment, from: u64, to: u64, write: &mut dyn FnMut(&str)) {
+    let mut reader = TraceReader::new(experiment, from, to);
+    while reader.next_json_lines(experiment, write) {}
+}
+
+fn write_json(
+    experiment: &Experiment,
+    window: &TraceWindow,
+    record: &TraceRecord,
+    main_event: u64,
+    write: &mut dyn FnMut(&str),
+) {
     let start = |event: u64, time: u64, kind: &str, node: u32| {
         let node = json_string(&host_name(experiment, node));
         format!("{{\"event\":{event},\"time\":{time},\"kind\":\"{kind}\",\"node\":{node}")
     };
-    for_each_record(experiment, from, to, &mut |window, record, main_event| {
-        let node = if record.kind == Kind::Schedule { NO_NODE } else { record.node };
-        let record = &TraceRecord { node, ..*record };
-        let mut line = start(record.event, record.time, record.kind.id(), record.node);
-        if record.is_nested() {
-            line.push_str(",\"instance\":");
-            line.push_str(&json_string(locate_event(experiment, record.event).0.name()));
+    let node = if record.kind == Kind::Schedule { NO_NODE } else { record.node };
+    let record = &TraceRecord { node, ..*record };
+    let mut line = start(record.event, record.time, record.kind.id(), record.node);
+    if record.is_nested() {
+        line.push_str(",\"instance\":");
+        line.push_str(&json_string(locate_event(experiment, record.event).0.name()));
+    }
+    if record.cause > 0 {
+        line.push_str(",\"cause\":");
+        line.push_str(&record.cause.to_string());
+    }
+    if record.peer != NO_NODE {
+        line.push_str(",\"peer\":");
+        line.push_str(&json_string(&experiment.node_name(record.peer)));
+    }
+    // A connection reset (`Broken`) has a peer but no message.
+    if record.peer != NO_NODE && record.kind != Kind::ConnectionLost {
+        line.push_str(",\"message\":");
+        line.push_str(&json_string(&message_label(experiment, record.label)));
+        line.push_str(",\"sent\":");
+        line.push_str(&record.sent.to_string());
+    }
+    if record.kind != Kind::Lost {
+        line.push_str(",\"text\":");
+        line.push_str(&json_string(&window.sentence(experiment, record)));
+    }
+    line.push_str("}\n");
+    write(&line);
+    if record.is_nested() && record.kind != Kind::Lost {
+        let observations = window.observations_of(record.event);
+        for note in observations.filter(|note| matches!(note.kind, ObservationKind::Note(_, true))) {
+            let text = json_string(&observation_sentence(experiment, note).unwrap_or_default());
+            write(&format!("{},\"text\":{text}}}\n", start(main_event, note.time, "note", note.node.0)));
         }
-        if record.cause > 0 {
-            line.push_str(",\"cause\":");
-            line.push_str(&record.cause.to_string());
-        }
-        if record.peer != NO_NODE {
-            line.push_str(",\"peer\":");
-            line.push_str(&json_string(&experiment.node_name(record.peer)));
-        }
-        // A connection reset (`Broken`) has a peer but no message.
-        if record.peer != NO_NODE && record.kind != Kind::ConnectionLost {
-            line.push_str(",\"message\":");
-            line.push_str(&json_string(&message_label(experiment, record.label)));
-            line.push_str(",\"sent\":");
-            line.push_str(&record.sent.to_string());
-        }
-        if record.kind != Kind::Lost {
-            line.push_str(",\"text\":");
-            line.push_str(&json_string(&window.sentence(experiment, record)));
-        }
-        line.push_str("}\n");
-        write(&line);
-        if record.is_nested() && record.kind != Kind::Lost {
-            let observations = window.observations_of(record.event);
-            for note in observations.filter(|note| matches!(note.kind, ObservationKind::Note(_, true))) {
-                let text = json_string(&observation_sentence(experiment, note).unwrap_or_default());
-                write(&format!("{},\"text\":{text}}}\n", start(main_event, note.time, "note", note.node.0)));
-            }
-        }
-    });
+    }
 }
 
 /// Writes the events `from..=to` as a ShiViz log (see [`SHIVIZ_PARSER`]). Vector clocks start at `from`.
@@ -142,7 +177,7 @@ pub fn json_lines(experiment: &Experiment, from: u64, to: u64, write: &mut dyn F
 pub fn shiviz(experiment: &Experiment, from: u64, to: u64, write: &mut dyn FnMut(&str)) {
     let mut clocks = LogicalClocks::default();
     write("\n\n");
-    for_each_record(experiment, from, to, &mut |window, record, _| {
+    let mut write_record = |window: &TraceWindow, record: &TraceRecord, _| {
         if record.kind == Kind::Lost {
             return;
         }
@@ -158,5 +193,7 @@ pub fn shiviz(experiment: &Experiment, from: u64, to: u64, write: &mut dyn FnMut
         }
         line.push_str("}\n");
         write(&line);
-    });
+    };
+    let mut reader = TraceReader::new(experiment, from, to);
+    while reader.next_batch(experiment, &mut write_record) {}
 }

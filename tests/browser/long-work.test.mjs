@@ -1,0 +1,59 @@
+// Work that takes seconds shows its progress, and can be canceled.
+
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { linkTo } from './links.mjs';
+import { slowTest } from './slow.mjs';
+import { CLI, suite } from './support.mjs';
+
+const site = suite();
+const button = (page, name) => page.getByRole('button', { name, exact: true });
+const raft = (duration) => ({ version: 1, system: 'raft', duration, workload: { mode: 'open', rate: 100 } });
+const openAtEnd = (scenario) => site.open(`?autoplay=0${linkTo({ ...scenario, view: { cursor: { time: scenario.duration } } })}`);
+const time = async (page) => Number(await page.locator('[data-time]').first().getAttribute('data-time'));
+
+async function saveTrace(page) {
+  await button(page, 'Share').click();
+  await page.getByRole('tab', { name: 'File' }).click();
+  await page.locator('[data-save=jsonl]').click();
+  await page.locator('.toast progress').waitFor();
+}
+
+slowTest('Escape stops the way to a distant cursor', async () => {
+  const { page, errors } = await openAtEnd(raft('3000s'));
+  await page.getByText(/^Simulating up to/).waitFor();
+  await page.keyboard.press('Escape');
+  await page.getByText(/^Simulating up to/).waitFor({ state: 'detached' });
+  assert.ok(await time(page) < 3000e9);
+  errors.none();
+});
+
+slowTest("a long trace can be canceled, and otherwise is the command's", async () => {
+  const { page, errors } = await openAtEnd(raft('200s'));
+  await page.locator('[data-time="200000000000"]').first().waitFor({ state: 'attached', timeout: 60_000 });
+  const downloads = [];
+  page.on('download', (download) => downloads.push(download));
+  await saveTrace(page);
+  await page.locator('.toast').getByRole('button', { name: 'Cancel' }).click();
+  await page.locator('.toast').waitFor({ state: 'detached' });
+  assert.equal(downloads.length, 0);
+
+  const download = page.waitForEvent('download', { timeout: 60_000 });
+  await saveTrace(page);
+  const saved = readFileSync(await (await download).path());
+  const expected = execFileSync(CLI, ['export', '-', '--format', 'jsonl'], { input: JSON.stringify(raft('200s')), maxBuffer: Infinity });
+  assert.ok(saved.equals(expected));
+  assert.equal(downloads.length, 1);
+  errors.none();
+});
+
+slowTest('the sheets of a large class can be canceled', async () => {
+  const { page, errors } = await site.open('#practice/sheets');
+  await page.getByLabel('Students, one identifier').fill(Array.from({ length: 300 }, (_, index) => `student${index}`).join('\n'));
+  await button(page, 'Make the sheets').click();
+  await page.getByText(/^Sheets ready: \d+ of 300/).waitFor();
+  await button(page, 'Cancel').click();
+  await page.getByText(/^Sheets ready/).waitFor({ state: 'detached' });
+  errors.none();
+});
