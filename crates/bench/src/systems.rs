@@ -2,9 +2,8 @@
 //! and the trace hash. The other simulators have no counterpart, so each system has an absolute speed target.
 
 use cpu_time::ProcessTime;
-use netsplit_protocols::parts::workload::Workload;
-use netsplit_protocols::registry::Setup;
-use netsplit_protocols::systems::epidemics::{self, Config};
+use netsplit_parts::record::Setup;
+use netsplit_parts::workload::Workload;
 use netsplit_sim::declare::{Settings, Value};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::history::Function;
@@ -12,6 +11,7 @@ use netsplit_sim::network::{Network, Profile, Transport};
 use netsplit_sim::node::{Action, NodeId};
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::{Cluster, Simulation};
+use netsplit_system_epidemics::{self as epidemics, Config};
 
 /// A system and its workload.
 pub struct System {
