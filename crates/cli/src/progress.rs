@@ -72,8 +72,12 @@ impl Progress {
     /// Displays the progress until `work` returns.
     pub(crate) fn display_during<T>(&self, work: impl FnOnce() -> T) -> T {
         let print_status = |elapsed| eprintln!("{}", self.status_line(elapsed));
-        let result =
-            if self.bar.is_hidden() { tick_during(STATUS_INTERVAL, print_status, work) } else { work() };
+        let result = if self.bar.is_hidden() {
+            tick_during(STATUS_INTERVAL, print_status, work)
+        } else {
+            // Otherwise the bar would appear only after the first seed.
+            tick_during(TERMINAL_INTERVAL, |_| self.bar.tick(), work)
+        };
         self.bar.finish_and_clear();
         result
     }

@@ -1,6 +1,6 @@
 //! `netsplit export`: writes a run's trace, metrics or diagrams in formats that other programs read.
 
-use std::io::{self, Write};
+use std::io::{self, IsTerminal, Write};
 use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
@@ -118,7 +118,9 @@ fn emit(out: Option<OutputFile>, export: impl FnOnce(&mut dyn FnMut(&str))) -> R
         result
     };
     match out {
-        Some(file) => file.write_with(fill),
-        None => output::print_with(fill),
+        Some(file) => progress::show_elapsed("Exporting", || file.write_with(fill)),
+        // On a terminal, the output itself shows the progress.
+        None if io::stdout().is_terminal() => output::print_with(fill),
+        None => progress::show_elapsed("Exporting", || output::print_with(fill)),
     }
 }

@@ -14,7 +14,7 @@ use serde_json::{Value, json};
 
 use super::EVENTS_PER_BATCH;
 use crate::args::{Overrides, ScenarioArg};
-use crate::{Failure, output};
+use crate::{Failure, output, progress};
 
 #[derive(Args)]
 pub(crate) struct StoryArgs {
@@ -31,7 +31,7 @@ pub(crate) struct StoryArgs {
 pub(crate) fn run(args: &StoryArgs) -> Result<(), Failure> {
     let scenario = args.overrides.load(&args.scenario.source)?;
     let mut lookahead = Lookahead::new(&scenario).map_err(|problems| args.scenario.invalid(&problems))?;
-    while !lookahead.advance(EVENTS_PER_BATCH) {}
+    progress::show_elapsed("Simulating", || while !lookahead.advance(EVENTS_PER_BATCH) {});
     if args.json {
         output::print_json(&to_json(&scenario, &lookahead))?;
     } else {
