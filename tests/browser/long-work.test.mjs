@@ -20,29 +20,31 @@ async function saveTrace(page) {
   await page.locator('.toast progress').waitFor();
 }
 
-slowTest('Escape stops the way to a distant cursor', async () => {
-  const { page, errors } = await openAtEnd(raft('3000s'));
-  await page.getByText(/^Simulating up to/).waitFor();
-  await page.keyboard.press('Escape');
-  await page.getByText(/^Simulating up to/).waitFor({ state: 'detached' });
-  assert.ok(await time(page) < 3000e9);
-  errors.none();
+slowTest('Escape and Cancel stop the way to a distant cursor', async () => {
+  for (const stop of [(page) => page.keyboard.press('Escape'), (page) => button(page, 'Cancel').click()]) {
+    const { page, errors } = await openAtEnd(raft('3000s'));
+    await page.getByText(/^Simulating up to/).waitFor();
+    await stop(page);
+    await page.getByText(/^Simulating up to/).waitFor({ state: 'detached' });
+    assert.ok(await time(page) < 3000e9);
+    errors.none();
+  }
 });
 
 slowTest("a long trace can be canceled, and otherwise is the command's", async () => {
-  const { page, errors } = await openAtEnd(raft('200s'));
-  await page.locator('[data-time="200000000000"]').first().waitFor({ state: 'attached', timeout: 60_000 });
+  const { page, errors } = await openAtEnd(raft('100s'));
+  await page.locator('[data-time="100000000000"]').first().waitFor({ state: 'attached', timeout: 60_000 });
   const downloads = [];
   page.on('download', (download) => downloads.push(download));
   await saveTrace(page);
-  await page.locator('.toast').getByRole('button', { name: 'Cancel' }).click();
+  await page.locator('.exporting button:focus').press('Enter');
   await page.locator('.toast').waitFor({ state: 'detached' });
   assert.equal(downloads.length, 0);
 
   const download = page.waitForEvent('download', { timeout: 60_000 });
   await saveTrace(page);
   const saved = readFileSync(await (await download).path());
-  const expected = execFileSync(CLI, ['export', '-', '--format', 'jsonl'], { input: JSON.stringify(raft('200s')), maxBuffer: Infinity });
+  const expected = execFileSync(CLI, ['export', '-', '--format', 'jsonl'], { input: JSON.stringify(raft('100s')), maxBuffer: Infinity });
   assert.ok(saved.equals(expected));
   assert.equal(downloads.length, 1);
   errors.none();

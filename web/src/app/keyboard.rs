@@ -14,6 +14,7 @@ use super::needs::opens_lookup;
 use super::registry::TABS;
 use crate::author::embed::update::accepts_keys_from;
 use crate::author::lecture::entry::LectureMsg;
+use crate::author::share::model::ShareMsg;
 use crate::inspect::search::model::SearchMsg;
 use crate::inspect::sheets::model::SheetMsg;
 use crate::play::verdict::view::why_offer;
@@ -259,6 +260,8 @@ impl App {
             UiMsg::SetPresenting(false).into()
         } else if self.stage.partition.is_some() {
             StageMsg::TogglePartition.into()
+        } else if self.trace_export.is_some() {
+            ShareMsg::CancelExport.into()
         } else if let Some(session) = self.cx.run.session.as_ref().filter(|it| it.seek_target.is_some()) {
             PlaybackMsg::PauseAt(session.now()).into()
         } else if self.cx.ui.drawer != Drawer::Closed {

@@ -110,6 +110,7 @@ impl App {
             .child(el("div").class("sr").attr("role", "alert").child(&ui.alert))
             // A toast must not directly follow a component. Yew would insert elements before it after its removal.
             .child(toast_view(ui, dispatch))
+            .child(self.trace_export.as_ref().map(|export| on_demand!(part::PANELS, export.view(dispatch))))
             .child(drop_hint())
             .build()
     }

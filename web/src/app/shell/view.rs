@@ -3,7 +3,6 @@
 use netsplit_lab::i18n::text::raw_message;
 use yew::prelude::*;
 
-use crate::author::share::model::ShareMsg;
 use crate::session::context::ui::Ui;
 use crate::session::intent::Intent;
 use crate::session::intent::overlay::{Tab, ToastKind};
@@ -35,24 +34,27 @@ pub fn scenario_notes(run: &Run, ui: &Ui, dispatch: &Callback<Intent>) -> Option
 /// Renders the toast, if there is one.
 pub fn toast_view(ui: &Ui, dispatch: &Callback<Intent>) -> El {
     let Some(toast) = &ui.toast else { return fragment() };
-    let button = |label_id, msg: Intent| {
-        el("button").class("btn sm").emit_on_click(dispatch, msg).child(raw_message(label_id))
+    let button = if toast.kind == ToastKind::Undoable {
+        el("button").class("btn sm").emit_on_click(dispatch, UiMsg::Undo).child(raw_message("button-undo"))
+    } else {
+        el("button")
+            .class("btn sm sq")
+            .attr("aria-label", raw_message("button-close"))
+            .emit_on_click(dispatch, WindowMsg::DismissToast)
+            .child(icon("i-x", "i16"))
     };
-    let close = el("button")
-        .class("btn sm sq")
-        .attr("aria-label", raw_message("button-close"))
-        .emit_on_click(dispatch, WindowMsg::DismissToast)
-        .child(icon("i-x", "i16"));
-    let controls = match toast.kind {
-        ToastKind::Notice | ToastKind::Loading => vec![close],
-        ToastKind::Undoable => vec![button("button-undo", UiMsg::Undo.into())],
-        ToastKind::DownloadFailed => vec![button("boot-retry", WindowMsg::RetryDownload.into()), close],
-        ToastKind::Exporting(percent) => vec![
-            el("progress").attr("max", "100").attr("value", percent.to_string()).attr("aria-hidden", true),
-            button("button-cancel", ShareMsg::CancelExport.into()),
-        ],
+    let retry = || {
+        el("button")
+            .class("btn sm")
+            .emit_on_click(dispatch, WindowMsg::RetryDownload)
+            .child(raw_message("boot-retry"))
     };
-    el("div").class("toast").attr("role", "status").child(el("span").child(&toast.text)).children(controls)
+    el("div")
+        .class("toast")
+        .attr("role", "status")
+        .child(el("span").child(&toast.text))
+        .child((toast.kind == ToastKind::DownloadFailed).then(retry))
+        .child(button)
 }
 
 /// Builds the overlay that the style sheet shows while a file is dragged over the page.

@@ -7,7 +7,7 @@ use netsplit_lab::present::export;
 use netsplit_lab::scenario::json;
 use netsplit_on_demand::{on_demand, part};
 
-use super::trace_export::TraceExport;
+use super::trace_export::{TraceExport, reveal_progress};
 use crate::author::lecture::entry::{ImageFormat, LectureMsg};
 use crate::inspect::spacetime::model::Diagram;
 use crate::session::context::Context;
@@ -66,7 +66,14 @@ pub fn export_file(
             ("space-time.svg", "image/svg+xml")
         }
         ExportFormat::JsonLines => {
-            *trace_export = TraceExport::start(experiment.fork(), event_range.start, event_range.end - 1, cx);
+            // A second request leads to the progress of the first, which it must not discard.
+            if trace_export.is_none() {
+                *trace_export =
+                    TraceExport::start(experiment.fork(), event_range.start, event_range.end - 1, cx);
+            }
+            if trace_export.is_some() {
+                reveal_progress(cx);
+            }
             return;
         }
         ExportFormat::ShiViz => {

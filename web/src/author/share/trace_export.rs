@@ -1,21 +1,22 @@
 //! Saves a trace a slice at a time, because a long one takes seconds to write and has hundreds of megabytes.
 
 use netsplit_lab::Experiment;
-use netsplit_lab::i18n::text::translate;
+use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::present::export::trace::TraceReader;
+use yew::Callback;
 
+use super::model::ShareMsg;
 use crate::session::context::export::report_export;
 use crate::session::context::{Context, Timer};
-use crate::session::intent::overlay::{Toast, ToastKind};
+use crate::session::intent::Intent;
 use crate::session::navigation::dialog::set_dialog;
 use crate::ui::browser::{self, TextFile};
+use crate::ui::widgets::dom::{El, el};
 
 const FILE_NAME: &str = "trace.jsonl";
 /// The wall-clock time for the first slice. Most traces need no other, and are saved without a display of progress.
 const FIRST_SLICE_MS: f64 = 250.0;
 const SLICE_MS: f64 = 50.0;
-/// The longest that the progress stays on display without an update.
-const PROGRESS_MS: f64 = 60_000.0;
 
 /// A trace that is being written.
 pub struct TraceExport {
@@ -30,8 +31,20 @@ impl TraceExport {
     pub(super) fn start(experiment: Experiment, from: u64, to: u64, cx: &mut Context) -> Option<Box<Self>> {
         let reader = TraceReader::new(&experiment, from, to);
         let export = Box::new(Self { experiment, reader, file: TextFile::default() });
-        // The dialog would cover the button that cancels the export.
-        export.write_for(FIRST_SLICE_MS, cx).inspect(|_| set_dialog(cx, None))
+        export.write_for(FIRST_SLICE_MS, cx)
+    }
+
+    /// Renders the progress, below the place of other toasts.
+    pub fn view(&self, dispatch: &Callback<Intent>) -> El {
+        let label = translate("save-progress", &[("name", FILE_NAME.to_owned())]);
+        let progress =
+            el("progress").attr("max", "100").attr("value", self.reader.percent_read().to_string());
+        let cancel = el("button").class("btn sm").emit_on_click(dispatch, ShareMsg::CancelExport);
+        el("div")
+            .class("toast exporting")
+            .child(el("span").attr("role", "status").child(&label))
+            .child(progress.attr("aria-label", label))
+            .child(cancel.child(raw_message("button-cancel")))
     }
 
     /// Writes the next slice. Returns the export unless it has finished.
@@ -50,10 +63,14 @@ impl TraceExport {
             report_export(cx, self.file.download(FILE_NAME, "application/jsonl"), FILE_NAME);
             return None;
         }
-        let notice =
-            Toast::notice(translate("save-progress", &[("name", FILE_NAME.to_owned())]), PROGRESS_MS);
-        cx.show_toast(Toast { kind: ToastKind::Exporting(self.reader.percent_read()), ..notice });
         cx.start_timer(Timer::ResumeExport, 0.0);
         Some(self)
     }
+}
+
+/// Closes the dialog that would cover an export's progress, and moves the focus to its Cancel button.
+pub(super) fn reveal_progress(cx: &mut Context) {
+    set_dialog(cx, None);
+    cx.focus.opener = None;
+    cx.focus.pending_selector = Some(".exporting button");
 }

@@ -16,6 +16,8 @@ use crate::ui::widgets::controls::input_value;
 use crate::ui::widgets::dom::{El, el, fragment};
 use crate::ui::widgets::sharing::local_address_warning;
 
+const CANCEL_ID: &str = "cancel-sheets";
+
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct Props {
     pub asks_for_code: bool,
@@ -111,7 +113,9 @@ impl Component for ClassPage {
             Msg::DownloadFailed(task) => {
                 self.outcome = Some(Outcome::Failed(task, translate("practice-error-download", &[])))
             }
-            Msg::Cancel => {}
+            Msg::Cancel => {
+                browser::focus(".practice .btn.solid");
+            }
             Msg::AddSheet => self.add_sheet(ctx),
             Msg::Download(download) => self.download(download),
         }
@@ -126,6 +130,10 @@ impl Component for ClassPage {
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, is_first: bool) {
+        // The progress may begin below the edge of the window.
+        if matches!(self.outcome, Some(Outcome::Sheets { done: 2, .. })) {
+            browser::scroll_into_view(CANCEL_ID);
+        }
         if is_first {
             browser::set_title(raw_message("practice-title"));
             browser::focus(if ctx.props().asks_for_code { ".practice input" } else { ".practice h1" });
@@ -296,6 +304,7 @@ impl ClassPage {
         let cancel = || {
             el("button")
                 .class("btn line")
+                .attr("id", CANCEL_ID)
                 .emit_on_click(dispatch, Msg::Cancel)
                 .child(raw_message("button-cancel"))
         };

@@ -152,8 +152,6 @@ pub enum ToastKind {
     Loading,
     /// It also has a button that repeats the download.
     DownloadFailed,
-    /// It shows what percentage of an export is done, and has a Cancel button instead of the close button.
-    Exporting(u64),
 }
 
 impl Toast {

@@ -24,10 +24,12 @@ use super::surfaces::Refs;
 use crate::session::context::ui::Ui;
 use crate::session::intent::Intent;
 use crate::session::intent::overlay::Drawer;
+use crate::session::intent::playback::PlaybackMsg;
 use crate::session::intent::selection::{Hit, Selection};
 use crate::session::intent::ui::WindowMsg;
 use crate::session::run::model::{Run, error_toast};
 use crate::session::run::title::{client_count, server_count, with_partitions};
+use crate::session::simulation::Session;
 use crate::ui::util::format;
 use crate::ui::widgets::controls::roving_tabindex;
 use crate::ui::widgets::dom::{El, el};
@@ -40,14 +42,6 @@ const MAX_BUTTONS: usize = 256;
 pub fn stage_view(run: &Run, ui: &Ui, stage: &StageState, refs: &Refs, dispatch: &Callback<Intent>) -> El {
     let handlers = pointer_handlers(refs, dispatch);
     let session = run.session.as_ref();
-    // These are not live regions, because they would interrupt a story's captions.
-    let status = |text: String| el("p").class("slow").child(text);
-    let lag_notice = session
-        .and_then(|session| session.playback.achieved_fraction())
-        .map(|fraction| status(translate("stage-behind", &[("speed", format::speed(fraction))])));
-    let seek_notice = session
-        .and_then(|session| session.seek_target)
-        .map(|time| status(translate("stage-goal", &[("time", format::time_tick(time))])));
     let open_error = run
         .open_error
         .as_ref()
@@ -76,9 +70,21 @@ pub fn stage_view(run: &Run, ui: &Ui, stage: &StageState, refs: &Refs, dispatch:
         }))
         .child(divider(&stage.board, renderer.picture(), dispatch))
         .child(paced_board_text(&stage.board, renderer.snapshot(), is_still))
-        .child(lag_notice)
-        .child(seek_notice)
+        .child(session.and_then(|session| pace_notice(session, dispatch)))
         .child(open_error)
+}
+
+/// Says that a seek is under way, with a button that ends it, or else that playback lags. It is not a live region, because it
+/// would interrupt a story's captions.
+pub fn pace_notice(session: &Session, dispatch: &Callback<Intent>) -> Option<El> {
+    let Some(target) = session.seek_target else {
+        let speed = format::speed(session.playback.achieved_fraction()?);
+        return Some(el("p").class("slow").child(translate("stage-behind", &[("speed", speed)])));
+    };
+    let cancel =
+        el("button").class("btn line sm").emit_on_click(dispatch, PlaybackMsg::PauseAt(session.now()));
+    let text = el("span").child(translate("stage-goal", &[("time", format::time_tick(target))]));
+    Some(el("p").class("slow seeking").child(text).child(cancel.child(raw_message("button-cancel"))))
 }
 
 /// Renders the row below the stage. It has the controls of the view and the board, so that they cover no label.

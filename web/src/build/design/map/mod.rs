@@ -37,9 +37,9 @@ use super::verdict::request_to_trace;
 use crate::session::intent::setup::SetupMsg;
 use crate::session::loading::parts::once_loaded;
 use crate::session::settings::params::Section;
-use crate::ui::util::format;
 use crate::ui::widgets::dom::{El, el, fragment};
 use crate::ui::widgets::svg::px;
+use crate::workbench::stage::view::pace_notice;
 
 /// The latency to offer in place of a file's default.
 const DATA_CENTER_LATENCY: &str = "500us";
@@ -88,11 +88,6 @@ pub fn map_view(page: &Page<'_>, run: usize) -> Option<El> {
     }
     let (status, session) = (&editor.runs[run], page.run.session.as_ref()?);
     let is_empty = status.design.parts.is_empty();
-    let lag = session.playback.achieved_fraction().map(format::speed);
-    let notice = match session.seek_target {
-        Some(time) => Some(translate("stage-goal", &[("time", format::time_tick(time))])),
-        None => lag.map(|speed| translate("stage-behind", &[("speed", speed)])),
-    };
     let scroller = el("div").class("build-scroll").attr("tabindex", "0").attr("role", "group");
     let is_overlaid = overlays_headline(page, status);
     let Diagram { content, legend, style, has_free_corners, needs_overview } = if is_empty {
@@ -110,7 +105,7 @@ pub fn map_view(page: &Page<'_>, run: usize) -> Option<El> {
         .child(is_unlabeled.then(|| el("p").class("build-key").child(raw_message("build-figures-key"))))
         .child(needs_overview.then(|| overview::overview(page, status)))
         .child(legend)
-        .child(notice.map(|text| el("p").class("slow").child(text)));
+        .child(pace_notice(session, page.dispatch));
     let is_long = status.edges.iter().any(|edge| edge.has_pill)
         && depths(status.design.parts.len(), &status.edges).contains(&LONG_PATH);
     let stage = el("div").class("build-stage").bool_attr("data-long-map", is_long);
