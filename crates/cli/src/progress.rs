@@ -39,8 +39,7 @@ impl Progress {
     pub(crate) fn counting(seed_count: u64, noun: &'static str) -> Self {
         let bar = ProgressBar::new(seed_count);
         if io::stderr().is_terminal() {
-            let style =
-                ProgressStyle::with_template(&format!("{{bar:40}} {{pos}}/{{len}} {noun}, {{eta}} left"));
+            let style = ProgressStyle::with_template(&format!("{{bar:40}} {{pos}}/{{len}} {noun}  {{msg}}"));
             bar.set_style(style.unwrap_or_else(|_| ProgressStyle::default_bar()));
         } else {
             bar.set_draw_target(ProgressDrawTarget::hidden());
@@ -75,22 +74,25 @@ impl Progress {
         let result = if self.bar.is_hidden() {
             tick_during(STATUS_INTERVAL, print_status, work)
         } else {
-            // Otherwise the bar would appear only after the first seed.
-            tick_during(TERMINAL_INTERVAL, |_| self.bar.tick(), work)
+            // The bar's own estimate would ignore the seeds that are still running.
+            let show_estimate = |elapsed| self.bar.set_message(estimate(self.fraction_done(), elapsed));
+            tick_during(TERMINAL_INTERVAL, show_estimate, work)
         };
         self.bar.finish_and_clear();
         result
     }
 
+    fn fraction_done(&self) -> f64 {
+        self.finished_units.load(Relaxed) as f64 / (UNITS_PER_SEED * self.seed_count) as f64
+    }
+
     fn status_line(&self, elapsed: Duration) -> String {
-        let finished_units = self.finished_units.load(Relaxed);
-        let fraction = finished_units as f64 / (UNITS_PER_SEED * self.seed_count) as f64;
         let finished_seeds = self.finished_seeds.load(Relaxed);
         format!(
             "{finished_seeds} of {} {} finished, {}",
             self.seed_count,
             self.noun,
-            estimate(fraction, elapsed)
+            estimate(self.fraction_done(), elapsed)
         )
     }
 }
