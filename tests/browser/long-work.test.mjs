@@ -54,7 +54,8 @@ slowTest('the sheets of a large class can be canceled', async () => {
   const { page, errors } = await site.open('#practice/sheets');
   await page.getByLabel('Students, one identifier').fill(Array.from({ length: 300 }, (_, index) => `student${index}`).join('\n'));
   await button(page, 'Make the sheets').click();
-  await page.getByText(/^Sheets ready: \d+ of 300/).waitFor();
+  await page.getByText(/^Sheets ready: \d\d+ of 300/).waitFor();
+  assert.ok((await button(page, 'Cancel').boundingBox()).y < page.viewportSize().height - 20);
   await button(page, 'Cancel').click();
   await page.getByText(/^Sheets ready/).waitFor({ state: 'detached' });
   errors.none();

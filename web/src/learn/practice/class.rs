@@ -16,8 +16,6 @@ use crate::ui::widgets::controls::input_value;
 use crate::ui::widgets::dom::{El, el, fragment};
 use crate::ui::widgets::sharing::local_address_warning;
 
-const CANCEL_ID: &str = "cancel-sheets";
-
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct Props {
     pub asks_for_code: bool,
@@ -130,9 +128,9 @@ impl Component for ClassPage {
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, is_first: bool) {
-        // The progress may begin below the edge of the window.
+        // This also scrolls to the progress, which may be below the edge of the window.
         if matches!(self.outcome, Some(Outcome::Sheets { done: 2, .. })) {
-            browser::scroll_into_view(CANCEL_ID);
+            browser::focus("#cancel-sheets");
         }
         if is_first {
             browser::set_title(raw_message("practice-title"));
@@ -304,7 +302,7 @@ impl ClassPage {
         let cancel = || {
             el("button")
                 .class("btn line")
-                .attr("id", CANCEL_ID)
+                .attr("id", "cancel-sheets")
                 .emit_on_click(dispatch, Msg::Cancel)
                 .child(raw_message("button-cancel"))
         };
