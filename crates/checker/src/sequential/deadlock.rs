@@ -23,7 +23,7 @@ struct Wait {
     cause: Nogood,
 }
 
-/// What a search has learned from its deadlocks.
+/// The nogoods that a search has learned, and the indexes for finding more.
 pub(super) struct Deadlocks {
     /// For each value, the required steps that read it.
     readers: Vec<Vec<u32>>,
