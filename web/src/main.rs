@@ -1,6 +1,6 @@
 //! The entry point of the WebAssembly module.
 
-/// It is faster and smaller than the standard library's allocator.
+/// Talc's authors measure it as faster than the standard library's allocator.
 #[cfg(target_arch = "wasm32")]
 #[global_allocator]
 static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_allocator();

@@ -16,8 +16,9 @@
 //!    search has a budget and may end undecided.
 //!
 //! The clocks cost the square of the number of processes for each operation, so cheaper attempts come first. A short
-//! search without clocks follows the system's version order if that is known, and otherwise real time. Then both phases run on ever longer starts of the
-//! history, where a violation is much cheaper to find and to shrink.
+//! search without clocks follows the system's version order if that is known, and another follows real time. Only a sequence that
+//! they find counts. Then both phases run on ever longer starts of the history, where a violation is much cheaper to find
+//! and to shrink.
 
 mod clocks;
 mod deadlock;
