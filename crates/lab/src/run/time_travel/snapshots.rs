@@ -279,14 +279,13 @@ mod tests {
             experiment.run_to_event(150_000);
             let estimate = experiment.simulation.footprint()
                 + experiment.recorder.checkpoint(experiment.instance().history()).bytes();
-            let info = allocation_counter::measure(|| {
-                let copy = (
-                    experiment.simulation.fork(),
-                    experiment.recorder.checkpoint(experiment.instance().history()),
-                );
-                std::hint::black_box(&copy);
-            });
-            let actual = info.bytes_max as usize;
+            let copy = (
+                experiment.simulation.fork(),
+                experiment.recorder.checkpoint(experiment.instance().history()),
+            );
+            // A copy shares data with the run, and keeps it alive once the run has moved on.
+            experiment.run_to_event(200_000);
+            let actual = allocation_counter::measure(|| drop(copy)).bytes_current.unsigned_abs() as usize;
             // An underestimate breaks the budget, and an overestimate wastes it.
             if actual > estimate + estimate / 2 + 49_152 || estimate > 2 * actual + 49_152 {
                 errors.push(format!("{}: {actual} bytes, estimated {estimate}", scenario.system.algorithm));

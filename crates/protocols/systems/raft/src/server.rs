@@ -286,8 +286,9 @@ impl Node for Server {
     }
 
     fn heap_bytes(&self) -> usize {
-        // The log exists both in memory and on disk.
-        2 * self.replica.log.heap_bytes()
+        // The log exists both in memory and on disk, and a snapshot holds an older copy of the store.
+        let store_count = 1 + usize::from(self.replica.snapshot.is_some());
+        2 * self.replica.log.heap_bytes() + store_count * self.store.heap_bytes()
     }
 
     fn digest(&self) -> u64 {
