@@ -2,7 +2,7 @@
 //!
 //! Documents may have comments and trailing commas, which [`to_strict`] overwrites with spaces before they are parsed.
 
-use serde_json::Value;
+use serde_json::{Number, Value};
 
 /// Parses one JSON value, allowing `//` and `/* */` comments and trailing commas.
 ///
@@ -91,15 +91,26 @@ pub fn pretty(value: &Value) -> String {
     format!("{value:#}")
 }
 
-/// Parses a decimal number such as `-1.5e3`. Unlike [`str::parse`], this rejects `inf` and `NaN`.
+/// Parses a finite decimal number, such as `-1.5e3`, `+.5` or `007`.
+///
+/// It spells the number as JSON and uses that parser. [`str::parse`] gives the same result, but a second parser would
+/// add 14 KB to the page's first download.
 pub fn parse_number(text: &str) -> Option<f64> {
-    let is_decimal = text.bytes().all(|byte| byte.is_ascii_digit() || b"+-.eE".contains(&byte));
-    if is_decimal { text.parse().ok() } else { None }
+    let (mantissa, exponent) = text.split_once(['e', 'E']).unwrap_or((text, "0"));
+    let unsigned = mantissa.strip_prefix(['+', '-']).unwrap_or(mantissa);
+    let (whole, fraction) = unsigned.split_once('.').unwrap_or((unsigned, ""));
+    let digits = [whole, fraction].concat();
+    if digits.is_empty() || !digits.bytes().all(|byte| byte.is_ascii_digit()) {
+        return None;
+    }
+    let sign = if mantissa.starts_with('-') { "-" } else { "" };
+    let whole = Some(whole.trim_start_matches('0')).filter(|whole| !whole.is_empty()).unwrap_or("0");
+    format!("{sign}{whole}.{fraction}0e{exponent}").parse::<Number>().ok()?.as_f64()
 }
 
 /// Reads a number, which may be quoted.
 pub fn to_number(value: &Value) -> Option<f64> {
-    value.as_f64().or_else(|| parse_number(value.as_str()?.trim())).filter(|number| number.is_finite())
+    value.as_f64().or_else(|| parse_number(value.as_str()?.trim()))
 }
 
 /// Reads a whole number, which may be quoted or have a fraction of zero.
@@ -124,10 +135,21 @@ pub(crate) fn to_bool(value: &Value) -> Option<bool> {
 mod tests {
     use super::*;
 
+    proptest::proptest! {
+        #![proptest_config(proptest::test_runner::Config::with_cases(5_000))]
+        #[test]
+        fn numbers_are_those_of_the_standard_library(
+            text in "[-+]?0{0,2}[0-9]{0,22}[.]?[0-9]{0,22}([eE][-+]?[0-9]{0,3})?|[-+.eE01]{0,6}"
+        ) {
+            let expected = text.parse::<f64>().ok().filter(|number| number.is_finite());
+            assert_eq!(parse_number(&text).map(f64::to_bits), expected.map(f64::to_bits));
+        }
+    }
+
     #[test]
     fn only_decimal_numbers_are_parsed() {
         assert_eq!(parse_number("-1.5e3"), Some(-1500.0));
-        for text in ["", "inf", "-infinity", "NaN", "1 ", "0x1"] {
+        for text in ["", "inf", "-infinity", "NaN", "1 ", "0x1", ".", "1e", "+-1", "1e999"] {
             assert_eq!(parse_number(text), None, "{text}");
         }
     }

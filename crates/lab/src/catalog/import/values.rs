@@ -46,8 +46,9 @@ fn typed(text: &str) -> Option<Value> {
     match text {
         "true" | "True" | "TRUE" => Some(true.into()),
         "false" | "False" | "FALSE" => Some(false.into()),
-        _ => (text.parse::<i64>().map(Value::from).ok())
-            .or_else(|| json::parse_number(text).filter(|n| n.is_finite()).map(Value::from)),
+        _ => {
+            (text.parse::<i64>().map(Value::from).ok()).or_else(|| json::parse_number(text).map(Value::from))
+        }
     }
 }
 

@@ -203,7 +203,7 @@ impl<'a> Field<'a> {
 
     pub(crate) fn is_number_or_boolean(&self) -> bool {
         let text = self.value();
-        !self.is_quoted() && (parse_number(text).is_some_and(f64::is_finite) || is_boolean(text))
+        !self.is_quoted() && (parse_number(text).is_some() || is_boolean(text))
     }
 
     pub(crate) fn require(&self, path: &str) -> Result<Self, Note> {
