@@ -7,6 +7,7 @@
 use super::search::Search;
 use super::{Origin, Precondition, Problem};
 use crate::components::strongly_connected;
+use crate::sort;
 
 /// No legal sequence has a prefix with all steps of `taken` and no step of `untaken`.
 #[derive(Default)]
@@ -81,7 +82,7 @@ impl Deadlocks {
         }
         let mut nogood = deadlocks.into_iter().flatten().min_by_key(|it| it.taken.iter().max().copied())?;
         for step_ids in [&mut nogood.taken, &mut nogood.untaken] {
-            step_ids.sort_unstable();
+            sort::by_key(step_ids, |id| u64::from(*id));
             step_ids.dedup();
         }
         Some(nogood)

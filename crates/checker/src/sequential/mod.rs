@@ -26,6 +26,7 @@ mod search;
 
 use crate::history::{Call, Record};
 use crate::operations::{Effect, Operation, Operations};
+use crate::sort;
 use crate::table::{IntMap, IntTable};
 use crate::versions::{Order, VersionSet};
 use clocks::{Cycle, VectorClocks};
@@ -158,7 +159,7 @@ pub fn witness(operations: &Operations, mut budget: u64) -> Option<Vec<usize>> {
             // Any write of its key may explain a failed compare-and-set.
             let failed = kept.iter().filter(|op| matches!(op.effect, Effect::Differs(_)));
             let mut compared_keys: Vec<u64> = failed.map(|op| op.key).collect();
-            compared_keys.sort_unstable();
+            sort::by_key(&mut compared_keys, |key| *key);
             let is_removable = |op: &Operation| match op.effect {
                 Effect::Read(_) | Effect::Differs(_) => true,
                 Effect::Write(_) | Effect::Cas { .. } => {

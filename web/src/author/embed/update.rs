@@ -6,6 +6,7 @@
 use netsplit_lab::catalog::redaction::shared_document;
 use netsplit_lab::present::titles::with_titles;
 use netsplit_lab::scenario::Problems;
+use netsplit_lab::small;
 use netsplit_on_demand::{on_demand, part};
 use serde_json::{Value, json};
 use wasm_bindgen::JsCast;
@@ -182,7 +183,7 @@ fn report_cursor(host: &mut HostConnection, now: u64, playing: bool) {
 fn report_faults(host: &mut HostConnection, session: &Session, cx: &Context) {
     let now = cx.run.panels.now;
     let mut started: Vec<_> = cx.run.panels.faults.iter().filter(|fault| fault.from <= now).collect();
-    started.sort_by_key(|fault| fault.from);
+    small::sort_by_key(&mut started, |fault| fault.from);
     for fault in started.iter().skip(host.faults) {
         // The host gets the label in the notation of documents, not the one that the page shows.
         let labeled = with_titles(session.experiment(), session.experiment().faults());

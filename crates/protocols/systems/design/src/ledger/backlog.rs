@@ -9,9 +9,8 @@
 //! Kafka delivers each partition in order. So a message has been *skipped*, and no longer waits, once a consumer takes
 //! one that was sent to the same partition after it began to wait.
 
-use std::collections::BTreeMap;
-
 use netsplit_sim::chunked::Chunked;
+use netsplit_sim::small::Map;
 use netsplit_sim::time::Nanos;
 
 use crate::sparse::Sparse;
@@ -70,7 +69,7 @@ struct Counts {
     /// How many of those the broker has lost or dropped.
     gone: u32,
     /// How many of the untaken messages are in each partition.
-    untaken_by_partition: BTreeMap<u16, u32>,
+    untaken_by_partition: Map<u16, u32>,
     given_up: u32,
     skipped: u32,
     skipped_at_start: u32,
@@ -88,7 +87,7 @@ impl Counts {
 
     fn set_state(&mut self, message: &mut Message, state: State) {
         if let Some((partition, _)) = message.place() {
-            let untaken = self.untaken_by_partition.entry(partition).or_default();
+            let untaken = self.untaken_by_partition.get_or_insert_with(partition, || 0);
             *untaken += u32::from(state == State::Waiting);
             *untaken -= u32::from(message.state == State::Waiting);
         }
@@ -110,7 +109,7 @@ pub(crate) struct Backlog {
     /// `None` if nothing reads the queue, so that its messages pile up.
     consumer: Option<usize>,
     messages: Sparse<Message>,
-    partitions: BTreeMap<u16, Partition>,
+    partitions: Map<u16, Partition>,
     counts: Counts,
 }
 
@@ -121,7 +120,7 @@ impl Backlog {
     }
 
     /// Returns the number of messages that wait in each partition.
-    pub(crate) fn waiting_by_partition(&self) -> &BTreeMap<u16, u32> {
+    pub(crate) fn waiting_by_partition(&self) -> &Map<u16, u32> {
         &self.counts.untaken_by_partition
     }
 
@@ -163,10 +162,11 @@ impl Backlog {
         if state == State::Unknown {
             return;
         }
-        let Partition { waits, accepted, .. } = self.partitions.entry(partition).or_default();
+        let Partition { waits, accepted, .. } =
+            self.partitions.get_or_insert_with(partition, Partition::default);
         if before.place().is_none() {
             *accepted += 1;
-            *self.counts.untaken_by_partition.entry(partition).or_default() +=
+            *self.counts.untaken_by_partition.get_or_insert_with(partition, || 0) +=
                 u32::from(state == State::Waiting);
         }
         waits.push(Wait { message, sent, since: now });
@@ -185,7 +185,8 @@ impl Backlog {
     /// Marks the messages as skipped that a consumer would have taken before this one.
     fn skip_before(&mut self, taken: u64) {
         let Some((number, Wait { sent, since, .. })) = self.latest_wait(taken) else { return };
-        let (partition, counts) = (self.partitions.entry(number).or_default(), &mut self.counts);
+        let (partition, counts) =
+            (self.partitions.get_or_insert_with(number, Partition::default), &mut self.counts);
         let first_taken = *partition.first_taken.get_or_insert(since);
         while let Some(wait) = partition.waits.get(partition.passed as usize).filter(|wait| wait.since < sent)
         {
@@ -232,9 +233,9 @@ pub(crate) struct Backlogs {
     /// A job has no entry, because it counts its own unread records.
     backlogs: Vec<Backlog>,
     /// The transaction that each sink has begun last, by node.
-    current: BTreeMap<u32, u64>,
+    current: Map<u32, u64>,
     /// The latest transaction with each id, until it is committed, as `(queue, messages)`.
-    uncommitted: BTreeMap<u64, (usize, Chunked<u64>)>,
+    uncommitted: Map<u64, (usize, Chunked<u64>)>,
 }
 
 impl Backlogs {
@@ -248,7 +249,7 @@ impl Backlogs {
             }
         };
         let backlogs = (0..design.parts.len()).filter_map(backlog).collect();
-        Self { backlogs, current: BTreeMap::new(), uncommitted: BTreeMap::new() }
+        Self { backlogs, current: Map::new(), uncommitted: Map::new() }
     }
 
     /// Returns a part's backlog, if it is a consuming service.
@@ -298,7 +299,7 @@ impl Backlogs {
     pub(super) fn written(&mut self, node: u32, queue: usize, message: u64) {
         if let Some(transaction) = self.current.get(&node) {
             let (_, messages) =
-                self.uncommitted.entry(*transaction).or_insert_with(|| (queue, Chunked::default()));
+                self.uncommitted.get_or_insert_with(*transaction, || (queue, Chunked::default()));
             messages.push(message);
         }
     }

@@ -1,7 +1,6 @@
 //! How far a consumer is behind, and what has become of the messages that it could not process.
 
-use std::collections::BTreeMap;
-
+use netsplit_sim::small::Map;
 use netsplit_sim::view::Text;
 
 use super::Run;
@@ -22,7 +21,7 @@ pub struct FailedMessages {
 pub(crate) struct Lag {
     pub total: u32,
     /// It leaves out the partitions without lag, and a job's results, whose partitions the ledger does not know.
-    pub by_partition: BTreeMap<u16, u32>,
+    pub by_partition: Map<u16, u32>,
 }
 
 impl Run<'_> {
@@ -90,7 +89,7 @@ impl Run<'_> {
         for span in open.filter(|span| span.action == Action::Consume && usize::from(span.part) == consumer) {
             lag.total += 1;
             if let Some(partition) = backlog.partition_of(span.parent) {
-                *lag.by_partition.entry(partition).or_default() += 1;
+                *lag.by_partition.get_or_insert_with(partition, || 0) += 1;
             }
         }
         lag.by_partition.retain(|_, count| *count > 0);

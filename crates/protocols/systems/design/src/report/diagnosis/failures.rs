@@ -2,8 +2,7 @@
 //!
 //! Many failed calls fail no request, because their step continues, a cache lookup counts as a miss, or a retry succeeds.
 
-use std::collections::BTreeMap;
-
+use netsplit_sim::small::{self, Map};
 use netsplit_sim::time::Nanos;
 
 use super::symptoms::Evidence;
@@ -18,17 +17,21 @@ impl Evidence<'_> {
         let requests: Vec<&Span> =
             ended.filter(|span| span.kind == SpanKind::Request && span.ending.is_failure()).collect();
         let Some(first_start) = requests.iter().map(|span| span.start).min() else { return Vec::new() };
-        let mut traces: BTreeMap<u64, Vec<Span>> =
-            requests.iter().map(|span| (span.order, Vec::new())).collect();
+        // A `Map` grows cheaply only at its end.
+        let mut orders: Vec<u64> = requests.iter().map(|span| span.order).collect();
+        small::sort(&mut orders);
+        let mut traces: Map<u64, Vec<Span>> = orders.into_iter().map(|order| (order, Vec::new())).collect();
         let ended = self.run.ended_spans().take_while(|span| span.end >= first_start).copied();
         for span in self.run.open_spans().chain(ended).filter(|span| !span.is_background) {
-            traces.entry(span.order).and_modify(|trace| trace.push(span));
+            if let Some(trace) = traces.get_mut(&span.order) {
+                trace.push(span);
+            }
         }
 
         let mut explanations = vec![None; self.parts.len()];
         let mut refusals = vec![None; self.parts.len()];
         let cause_of = |request: &Span| {
-            let trace = &traces[&request.order];
+            let trace = traces.get(&request.order)?;
             // A call that waits for a connection has not reached its target.
             let next = |span: &Span| {
                 decisive_child(span, trace, self.placements(span.part.into()))
