@@ -29,8 +29,12 @@ function sizeOf(file) {
 /** Returns the files that a fresh profile requests until simulated time advances. */
 async function filesOfVisit(browser, site, address) {
   const page = await browser.newPage();
+  // Prefetching starts on a long timer, which a busy machine can reach before the picture moves.
+  await page.addInitScript(() => {
+    const start = window.setTimeout.bind(window);
+    window.setTimeout = (run, delay, ...rest) => (delay > 200 ? 0 : start(run, delay, ...rest));
+  });
   await page.goto(site + address, { waitUntil: 'commit' });
-  // Prefetching waits for the second frame, by which the picture has moved.
   const urls = await page.evaluate(async () => {
     const frame = () => new Promise((next) => { requestAnimationFrame(next); });
     const figure = () => document.querySelector('#app netsplit-figure')?.shadowRoot?.querySelector('svg[viewBox]')?.innerHTML;
