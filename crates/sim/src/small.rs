@@ -328,6 +328,13 @@ mod tests {
     }
 
     #[test]
+    fn a_window_just_above_a_power_of_two_wastes_little_memory() {
+        let mut window = super::Window::default();
+        (0..257).for_each(|number| window.add(number, ()));
+        assert!(window.pairs.capacity() < 300, "{}", window.pairs.capacity());
+    }
+
+    #[test]
     fn sorting_takes_far_fewer_comparisons_than_there_are_pairs() {
         thread_local!(static COMPARISONS: std::cell::Cell<u64> = const { std::cell::Cell::new(0) });
         #[derive(Clone, Copy, PartialEq)]

@@ -3,10 +3,12 @@
 use netsplit_lab::check::promises;
 use netsplit_lab::check::promises::{CheckResult, DEFAULT_STEP_BUDGET};
 use netsplit_lab::i18n::text;
+use netsplit_lab::run::checker::needs_object_checkers;
 use netsplit_lab::scenario::{self, Duration, Fault, LinkName, Operation, Scenario, Target};
-use netsplit_lab::{Grade, gallery};
+use netsplit_lab::{Experiment, Grade, gallery};
 use netsplit_sim::declare::Aspect;
-use netsplit_testkit::stories::seek_to_end;
+use netsplit_testkit::sample;
+use netsplit_testkit::stories::{seek_to, seek_to_end, story};
 
 fn seconds(seconds: f64) -> Duration {
     Duration((seconds * 1e9) as u64)
@@ -301,5 +303,23 @@ fn transactions_without_anomalies_need_no_search_budget() {
     assert!(experiment.tally().ok > 0);
     for level in ["strict_serializable", "snapshot_isolation"] {
         assert_eq!(result(&results, level).grade, Grade::Kept, "{level}");
+    }
+}
+
+#[test]
+fn the_online_check_of_objects_gives_the_grades_of_a_new_check_even_after_a_rewind() {
+    let has_objects = |it: &Scenario| needs_object_checkers(&it.system.pattern, &it.system.algorithm);
+    let grades = |experiment: &Experiment| {
+        let results = promises::check_declared(experiment, DEFAULT_STEP_BUDGET).into_iter();
+        Vec::from_iter(results.map(|result| (result.id, result.grade, result.first)))
+    };
+    for scenario in sample(gallery().iter().map(|entry| story(entry.id)).filter(has_objects)) {
+        let mut online = seek_to_end(&scenario);
+        while !online.run_checker(100_000) {}
+        for time in [scenario.duration.0, scenario.duration.0 / 2] {
+            let unchecked = seek_to(&scenario, time);
+            online.seek(time);
+            assert_eq!(grades(&online), grades(&unchecked), "{} at {time}", scenario.title);
+        }
     }
 }
