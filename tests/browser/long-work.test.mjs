@@ -40,6 +40,7 @@ slowTest("a long trace can be canceled, and otherwise is the command's", async (
   await page.locator('.exporting button:focus').press('Enter');
   await page.locator('.toast').waitFor({ state: 'detached' });
   assert.equal(downloads.length, 0);
+  assert.equal(await page.locator(':focus').innerText(), 'Share');
 
   const download = page.waitForEvent('download', { timeout: 60_000 });
   await saveTrace(page);
@@ -58,5 +59,10 @@ slowTest('the sheets of a large class can be canceled', async () => {
   assert.ok((await button(page, 'Cancel').boundingBox()).y < page.viewportSize().height - 20);
   await button(page, 'Cancel').click();
   await page.getByText(/^Sheets ready/).waitFor({ state: 'detached' });
+
+  await page.getByLabel('Students, one identifier').fill('a\nb\nc');
+  await button(page, 'Make the sheets').click();
+  await page.getByText('Sheets ready: 3 of 3').waitFor();
+  assert.match(await page.locator(':focus').innerText(), /^Download/);
   errors.none();
 });

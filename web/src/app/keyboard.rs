@@ -262,8 +262,8 @@ impl App {
             StageMsg::TogglePartition.into()
         } else if self.trace_export.is_some() {
             ShareMsg::CancelExport.into()
-        } else if let Some(session) = self.cx.run.session.as_ref().filter(|it| it.seek_target.is_some()) {
-            PlaybackMsg::PauseAt(session.now()).into()
+        } else if self.cx.run.session.as_ref().is_some_and(|session| session.seek_target.is_some()) {
+            PlaybackMsg::CancelSeek.into()
         } else if self.cx.ui.drawer != Drawer::Closed {
             UiMsg::ToggleDrawer(Drawer::Closed).into()
         } else if self.cx.ui.shows_diagram() {

@@ -221,7 +221,11 @@ impl App {
             Msg::OpenSystem { pattern, algorithm } => open_system(&mut self.cx, pattern, algorithm),
             Msg::Ui(msg) => update_shell(&mut self.cx, msg),
             Msg::Share(ShareMsg::Open(tab)) => open_share_dialog(&mut self.share_info, &mut self.cx, tab),
-            Msg::Share(ShareMsg::CancelExport) => self.trace_export = None,
+            Msg::Share(ShareMsg::CancelExport) => {
+                if let Some(export) = self.trace_export.take() {
+                    on_demand!(part::PANELS, export.cancel(&mut self.cx));
+                }
+            }
             Msg::Share(ShareMsg::ExportPage) => export_page(&self.cx),
             // Any other message belongs to a screen.
             _ => self.update_screen(msg),

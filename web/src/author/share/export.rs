@@ -7,7 +7,7 @@ use netsplit_lab::present::export;
 use netsplit_lab::scenario::json;
 use netsplit_on_demand::{on_demand, part};
 
-use super::trace_export::{TraceExport, reveal_progress};
+use super::trace_export::TraceExport;
 use crate::author::lecture::entry::{ImageFormat, LectureMsg};
 use crate::inspect::spacetime::model::Diagram;
 use crate::session::context::Context;
@@ -71,8 +71,8 @@ pub fn export_file(
                 *trace_export =
                     TraceExport::start(experiment.fork(), event_range.start, event_range.end - 1, cx);
             }
-            if trace_export.is_some() {
-                reveal_progress(cx);
+            if let Some(export) = trace_export {
+                export.reveal_progress(cx);
             }
             return;
         }

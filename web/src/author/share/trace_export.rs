@@ -3,6 +3,7 @@
 use netsplit_lab::Experiment;
 use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::present::export::trace::TraceReader;
+use web_sys::Element;
 use yew::Callback;
 
 use super::model::ShareMsg;
@@ -24,13 +25,15 @@ pub struct TraceExport {
     experiment: Experiment,
     reader: TraceReader,
     file: TextFile,
+    /// The button that opened the dialog in which the export was started.
+    opener: Option<Element>,
 }
 
 impl TraceExport {
     /// Starts to save the events `from..=to`. Returns the export unless it has already finished.
     pub(super) fn start(experiment: Experiment, from: u64, to: u64, cx: &mut Context) -> Option<Box<Self>> {
         let reader = TraceReader::new(&experiment, from, to);
-        let export = Box::new(Self { experiment, reader, file: TextFile::default() });
+        let export = Box::new(Self { experiment, reader, file: TextFile::default(), opener: None });
         export.write_for(FIRST_SLICE_MS, cx)
     }
 
@@ -45,6 +48,18 @@ impl TraceExport {
             .child(el("span").attr("role", "status").child(&label))
             .child(progress.attr("aria-label", label))
             .child(cancel.child(raw_message("button-cancel")))
+    }
+
+    /// Closes the dialog that would cover the progress, and moves the focus to the Cancel button.
+    pub(super) fn reveal_progress(&mut self, cx: &mut Context) {
+        set_dialog(cx, None);
+        self.opener = cx.focus.opener.take();
+        cx.focus.pending_selector = Some(".exporting button");
+    }
+
+    /// Discards the export, and gives the focus back.
+    pub fn cancel(self, cx: &mut Context) {
+        cx.focus.opener = self.opener;
     }
 
     /// Writes the next slice. Returns the export unless it has finished.
@@ -66,11 +81,4 @@ impl TraceExport {
         cx.start_timer(Timer::ResumeExport, 0.0);
         Some(self)
     }
-}
-
-/// Closes the dialog that would cover an export's progress, and moves the focus to its Cancel button.
-pub(super) fn reveal_progress(cx: &mut Context) {
-    set_dialog(cx, None);
-    cx.focus.opener = None;
-    cx.focus.pending_selector = Some(".exporting button");
 }

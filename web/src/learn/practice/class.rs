@@ -78,17 +78,20 @@ pub(super) struct ClassPage {
     outcome: Option<Outcome>,
     /// The pause between two students, in which the page stays responsive.
     next_sheet: Option<Timeout>,
+    /// The selector of the element that gets the focus after the next render.
+    pending_focus: Option<&'static str>,
 }
 
 impl Component for ClassPage {
     type Message = Msg;
     type Properties = Props;
 
-    fn create(_ctx: &Context<Self>) -> Self {
+    fn create(ctx: &Context<Self>) -> Self {
         let texts =
             [String::new(), String::new(), ProblemSet::DEFAULT_LENGTH.to_string(), random_seed().to_string()];
         let kinds = KINDS.iter().take(ProblemSet::DEFAULT_LENGTH).collect();
-        Self { texts, kinds, is_for_credit: false, outcome: None, next_sheet: None }
+        let pending_focus = Some(if ctx.props().asks_for_code { ".practice input" } else { ".practice h1" });
+        Self { texts, kinds, is_for_credit: false, outcome: None, next_sheet: None, pending_focus }
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
@@ -111,9 +114,7 @@ impl Component for ClassPage {
             Msg::DownloadFailed(task) => {
                 self.outcome = Some(Outcome::Failed(task, translate("practice-error-download", &[])))
             }
-            Msg::Cancel => {
-                browser::focus(".practice .btn.solid");
-            }
+            Msg::Cancel => self.pending_focus = Some(".practice .btn.solid"),
             Msg::AddSheet => self.add_sheet(ctx),
             Msg::Download(download) => self.download(download),
         }
@@ -127,14 +128,12 @@ impl Component for ClassPage {
         el("main").class("practice").child(el("div").class("practice-page").child(page)).build()
     }
 
-    fn rendered(&mut self, ctx: &Context<Self>, is_first: bool) {
-        // This also scrolls to the progress, which may be below the edge of the window.
-        if matches!(self.outcome, Some(Outcome::Sheets { done: 2, .. })) {
-            browser::focus("#cancel-sheets");
+    fn rendered(&mut self, _ctx: &Context<Self>, is_first: bool) {
+        if let Some(selector) = self.pending_focus.take() {
+            browser::focus(selector);
         }
         if is_first {
             browser::set_title(raw_message("practice-title"));
-            browser::focus(if ctx.props().asks_for_code { ".practice input" } else { ".practice h1" });
         }
     }
 }
@@ -173,6 +172,8 @@ impl ClassPage {
             return Ok(Some(Outcome::Set(set, code)));
         };
         link.send_message(Msg::AddSheet);
+        // This also scrolls to the progress, which may be below the edge of the window.
+        self.pending_focus = Some("#sheet-buttons button");
         Ok(Some(Outcome::Sheets { class, sheets: Sheets::new(self.is_for_credit), done: 0 }))
     }
 
@@ -290,24 +291,27 @@ impl ClassPage {
         let Some(Outcome::Sheets { class, done, .. }) = &self.outcome else { return None };
         let args = [("done", done.to_string()), ("total", class.students().len().to_string())];
         let seed = [("seed", self.text(Text::Seed).to_owned())];
-        let files = (*done == class.students().len()).then(|| {
-            let buttons = [
-                download_button(Download::Sheets, "practice-sheets-download", dispatch),
-                download_button(Download::Keys, "practice-sheets-download-keys", dispatch),
-            ];
-            fragment()
-                .child(el("div").class("practice-row").children(buttons))
-                .child(el("p").announced().child(translate("practice-sheets-print", &seed)))
-        });
-        let cancel = || {
+        let is_done = *done == class.students().len();
+        // The first download takes over the Cancel button's element, and with it the focus.
+        let first_button = if is_done {
+            download_button(Download::Sheets, "practice-sheets-download", dispatch)
+        } else {
             el("button")
                 .class("btn line")
-                .attr("id", "cancel-sheets")
                 .emit_on_click(dispatch, Msg::Cancel)
                 .child(raw_message("button-cancel"))
         };
-        let progress = el("p").child(translate("practice-sheets-progress", &args));
-        Some(fragment().child(progress).child(files.unwrap_or_else(cancel)))
+        let keys =
+            is_done.then(|| download_button(Download::Keys, "practice-sheets-download-keys", dispatch));
+        let buttons =
+            el("div").class("practice-row").attr("id", "sheet-buttons").child(first_button).child(keys);
+        let hint = is_done.then(|| el("p").announced().child(translate("practice-sheets-print", &seed)));
+        Some(
+            fragment()
+                .child(el("p").child(translate("practice-sheets-progress", &args)))
+                .child(buttons)
+                .child(hint),
+        )
     }
 
     fn set_link(&self, dispatch: &Callback<Msg>) -> Option<El> {

@@ -12,6 +12,8 @@ pub enum PlaybackMsg {
     Seek(u64),
     /// Pauses and seeks to a time.
     PauseAt(u64),
+    /// Pauses wherever an unfinished seek has got to.
+    CancelSeek,
     /// Pauses and seeks by an offset.
     PauseAndSeekBy(i64),
     /// Seeks by an offset without pausing.

@@ -22,6 +22,10 @@ impl Run {
                 session.playback.set_playing(false);
                 session.seek(time);
             }
+            PlaybackMsg::CancelSeek => {
+                let now = session.now();
+                self.pause_at(now);
+            }
             PlaybackMsg::PauseAndSeekBy(offset) | PlaybackMsg::SeekBy(offset) => {
                 if matches!(msg, PlaybackMsg::PauseAndSeekBy(_)) {
                     session.playback.set_playing(false);
