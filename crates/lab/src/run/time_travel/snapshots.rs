@@ -279,19 +279,33 @@ mod tests {
             experiment.run_to_event(150_000);
             let estimate = experiment.simulation.footprint()
                 + experiment.recorder.checkpoint(experiment.instance().history()).bytes();
-            let copy = (
-                experiment.simulation.fork(),
-                experiment.recorder.checkpoint(experiment.instance().history()),
-            );
-            // A copy shares data with the run, and keeps it alive once the run has moved on.
-            experiment.run_to_event(200_000);
-            let actual = allocation_counter::measure(|| drop(copy)).bytes_current.unsigned_abs() as usize;
+            let info = allocation_counter::measure(|| {
+                let copy = (
+                    experiment.simulation.fork(),
+                    experiment.recorder.checkpoint(experiment.instance().history()),
+                );
+                std::hint::black_box(&copy);
+            });
+            let actual = info.bytes_max as usize;
             // An underestimate breaks the budget, and an overestimate wastes it.
             if actual > estimate + estimate / 2 + 49_152 || estimate > 2 * actual + 49_152 {
                 errors.push(format!("{}: {actual} bytes, estimated {estimate}", scenario.system.algorithm));
             }
         }
         assert!(errors.is_empty(), "`Node::heap` must estimate the size of a node and its disk: {errors:?}");
+    }
+
+    #[test]
+    fn an_estimate_includes_shared_data_that_the_run_will_discard() {
+        let mut scenario = default_scenario("leader_election", "raft");
+        scenario.duration = netsplit_scenario::Duration::from_secs(3600);
+        let mut experiment = Experiment::open(&scenario).expect("valid");
+        experiment.run_to_event(150_000);
+        let copy = experiment.simulation.fork();
+        drop(experiment);
+        let estimate = copy.footprint() as u64;
+        let actual = allocation_counter::measure(|| drop(copy)).bytes_current.unsigned_abs();
+        assert!(actual < estimate + estimate / 4, "{actual} bytes, estimated {estimate}");
     }
 
     #[test]

@@ -49,9 +49,10 @@ impl Log {
         self.entries.iter().enumerate().map(move |(offset, entry)| (base + 1 + offset as u64, entry))
     }
 
-    /// Estimates the heap bytes that a clone allocates.
+    /// Estimates the heap bytes that a clone keeps alive. Once a log is being compacted, the original will drop the
+    /// entries that the two share.
     pub fn heap_bytes(&self) -> usize {
-        self.entries.heap_bytes()
+        if self.base == 0 { self.entries.heap_bytes() } else { self.entries.len() * size_of::<Entry>() }
     }
 
     pub fn push(&mut self, entry: Entry) {
