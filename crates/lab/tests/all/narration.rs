@@ -286,3 +286,20 @@ fn a_slow_kafka_leader_is_not_explained_as_a_follower() {
         assert_is_rendered(&caption.statement.text, node);
     }
 }
+
+#[test]
+fn rare_failures_are_over_once_their_cause_is() {
+    let faults = json!([{"at": "4s", "kind": "clock_jump", "node": "c1"}]);
+    let scenario = with_faults(&workbench("spanner"), faults);
+    let mut explainer = Explainer::new(&scenario, &Question::Fault(1), 20 * SECOND).expect("valid");
+    explainer.step();
+    assert_eq!(explainer.explanation().ending, Some(Ending::Recovered), "{}", explainer.explanation());
+}
+
+#[test]
+fn work_that_was_rolled_back_is_no_open_wait() {
+    let scenario = with_faults(&workbench("isolation"), json!([{"at": "4s", "kind": "crash", "node": "s1"}]));
+    let report = report(&scenario, &Question::Fault(1), 20 * SECOND);
+    assert_eq!(report.ending, Some(Ending::Recovered), "{report}");
+    assert!(report.phases.iter().all(|phase| phase.id != "waiting"), "{report}");
+}

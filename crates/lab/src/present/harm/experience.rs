@@ -1,11 +1,12 @@
 //! Runs a scenario, and keeps what its clients experience or how its work progresses.
 
 use netsplit_checker::Cause;
-use netsplit_protocols::parts::narration::Progress;
+use netsplit_protocols::parts::narration::{Progress, ReasonKind};
 use netsplit_scenario::Scenario;
 use netsplit_sim::declare::Aspect;
 use netsplit_sim::time::{MILLISECOND, SECOND};
 
+use crate::check::period::Period;
 use crate::check::promises::{CheckResult, DEFAULT_STEP_BUDGET, PropertyKind, violations};
 use crate::present::narration::reasons::current_reasons;
 use crate::present::narration::service::progress;
@@ -67,6 +68,10 @@ pub(crate) struct Experience {
     logged: u64,
     /// Each change of a job's progress, with its time. Empty if the system reports none.
     pub(super) progress: Vec<(u64, Progress)>,
+    /// The periods in which the system gave a reason for being blocked or degraded at every step, and has since stopped.
+    waits: Vec<Period>,
+    /// The start of such a period that has not ended.
+    waiting_since: Option<u64>,
     /// The violations that concern data, as of the last call of [`Self::grade`].
     pub(super) violations: Vec<CheckResult>,
     /// The time of each fault that has begun, with the leader just before it.
@@ -98,8 +103,18 @@ impl Experience {
 
     /// Wraps a run that its owner advances. The owner has to call [`Self::read_requests`] for each simulated second.
     pub(crate) fn of(run: Experiment) -> Self {
-        let (requests, progress, violations, leaders) = Default::default();
-        Self { run, requests, logged: 0, progress, violations, leaders, event_limit: u64::MAX }
+        let (requests, progress, waits, waiting_since, violations, leaders) = Default::default();
+        Self {
+            run,
+            requests,
+            logged: 0,
+            progress,
+            waits,
+            waiting_since,
+            violations,
+            leaders,
+            event_limit: u64::MAX,
+        }
     }
 
     pub(crate) fn now(&self) -> u64 {
@@ -130,8 +145,14 @@ impl Experience {
             if faults.iter().any(|fault| fault.from == now + 1) {
                 self.leaders.push((now + 1, self.run.leader()));
             }
+            let reasons = current_reasons(&self.run);
+            if reasons.iter().any(|it| matches!(it.kind(), ReasonKind::Blocking | ReasonKind::Degrading)) {
+                self.waiting_since.get_or_insert(now);
+            } else {
+                self.waits.extend(self.waiting_since.take().map(|from| Period { from, to: now }));
+            }
             if is_sampled
-                && let Some((state, _)) = progress(&current_reasons(&self.run))
+                && let Some((state, _)) = progress(&reasons)
                 && self.progress.last().is_none_or(|(_, last)| *last != state)
             {
                 self.progress.push((now, state));
@@ -194,6 +215,12 @@ impl Experience {
             self.run.faults().into_iter().filter(|fault| fault.from <= self.now() && !fault.no_effect);
         let end = faults.map(|fault| fault.to).max().unwrap_or(0);
         (end < self.now()).then_some(end)
+    }
+
+    /// Whether the system waited for something throughout `period`, and waits for nothing now.
+    pub(super) fn has_stopped_waiting(&self, period: Period) -> bool {
+        self.waiting_since.is_none()
+            && self.waits.iter().any(|it| it.from <= period.from && period.to < it.to)
     }
 
     /// A round latency that hardly any request has exceeded, apart from those of the startup.

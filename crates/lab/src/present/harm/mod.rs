@@ -14,6 +14,7 @@ mod recovery;
 mod words;
 mod work;
 
+use netsplit_protocols::parts::narration::Progress;
 use netsplit_sim::declare::Aspect;
 use netsplit_sim::small;
 use netsplit_sim::time::SECOND;
@@ -161,6 +162,12 @@ impl Account {
 
     pub(crate) fn is_ongoing(&self) -> bool {
         matches!(self.recovery, Recovery::Pending(_))
+    }
+
+    /// Whether the work runs normally, and only lacks what it has missed.
+    pub(crate) fn is_only_behind(&self) -> bool {
+        matches!(&self.recovery, Recovery::Pending(harm) if harm.kind == HarmKind::Slowness)
+            && self.figures.work.as_ref().is_some_and(|work| work.state == Progress::Running)
     }
 }
 

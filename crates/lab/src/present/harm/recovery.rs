@@ -78,7 +78,8 @@ impl Trouble {
         let recent = &positions[count.saturating_sub(RECENT)..];
         let since = &requests[positions[count - 1] + 1..];
         let is_followed_by_success = since.iter().any(Request::has_succeeded);
-        let has_healed = experience.calm_since().is_some_and(|calm| last.sent < calm);
+        let has_healed = experience.calm_since().is_some_and(|calm| last.sent < calm)
+            || experience.has_stopped_waiting(Period { from: first.ended, to: last.sent });
         let is_ongoing = match is_followed_by_success {
             true => !has_healed && since.len() <= QUIET_FACTOR * usual_spacing(recent),
             false => experience.now() - last.ended < MAX_SILENCE,

@@ -39,6 +39,7 @@ pub(super) fn phases(incident: &Incident, account: &Account, faults: Vec<FaultBl
         _ if has_given_up(account) => return Vec::new(),
         (Some(time), _) if awaits_clients => (time, Some("clients")),
         (Some(time), _) | (None, &Recovery::At(time)) => (time, Some("recovery")),
+        (None, Recovery::Pending(_)) if account.is_only_behind() => (window.until, None),
         (None, Recovery::Pending(_)) => (window.until, Some("waiting")),
         (None, _) => (healings.iter().min().map_or(window.until, |time| time - 1), None),
     };

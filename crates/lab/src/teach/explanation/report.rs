@@ -93,6 +93,7 @@ pub(super) fn report(
             if has_failed { Ending::Failed } else { Ending::Waiting }
         }
         _ if has_failed => Ending::Failed,
+        _ if overall.is_only_behind() && !reactions.is_empty() => Ending::Recovered,
         _ if overall.is_ongoing() => Ending::Unexplained,
         (None, tolerated) => {
             if let Some(wait) = tolerated.filter(|it| it.to == window.until) {
