@@ -59,6 +59,7 @@ pub(super) fn draw(projection: &Projection, marks: &[Mark]) -> Vec<Shape> {
     let mut taken: Vec<Rect> =
         marks.iter().filter(is_area).map(|mark| mark.area_on_card(projection)).collect();
     let (mut shapes, mut labeled_cells, mut texts) = (Vec::new(), Vec::new(), Vec::new());
+    let mut written: Vec<Rect> = Vec::new();
     for label in marks.iter().filter(|mark| mark.kind == Kind::Label) {
         let (&Figure::Text(bounds, _, align, ref text), Some(fill)) = (&label.shape.figure, label.shape.fill)
         else {
@@ -72,9 +73,10 @@ pub(super) fn draw(projection: &Projection, marks: &[Mark]) -> Vec<Shape> {
             let is_first = !labeled_cells.contains(&cell);
             labeled_cells.push(cell);
             let areas = FONTS.map(|font| (text_bounds(cell.center(), Align::Center, font, text), font));
-            areas
-                .into_iter()
-                .find(|(area, _)| is_first && cell.inset(2.0, -2.0).encloses(*area) && BOUNDS.encloses(*area))
+            // A label may be a little taller than its cell, unless it then meets its neighbor.
+            let fits = |area: Rect| cell.inset(2.0, -2.0).encloses(area) && BOUNDS.encloses(area);
+            let is_free = |area: Rect| written.iter().all(|other| !other.overlaps(area));
+            areas.into_iter().find(|(area, _)| is_first && fits(*area) && is_free(*area))
         } else {
             let at = projection.point(align.position(bounds));
             let areas =
@@ -91,6 +93,7 @@ pub(super) fn draw(projection: &Projection, marks: &[Mark]) -> Vec<Shape> {
             placed
         };
         if let Some((area, font)) = placed {
+            written.push(area);
             shapes.push(Shape::new(
                 Figure::Text(area, font, Align::Center, text.clone()),
                 Some(color.into()),
