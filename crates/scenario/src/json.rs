@@ -94,7 +94,7 @@ pub fn pretty(value: &Value) -> String {
 /// Parses a finite decimal number, such as `-1.5e3`, `+.5` or `007`.
 ///
 /// It spells the number as JSON and uses that parser. [`str::parse`] gives the same result, but a second parser would
-/// add 14 KB to the page's first download.
+/// add 12 KB to the page's first download.
 pub fn parse_number(text: &str) -> Option<f64> {
     let (mantissa, exponent) = text.split_once(['e', 'E']).unwrap_or((text, "0"));
     let unsigned = mantissa.strip_prefix(['+', '-']).unwrap_or(mantissa);
