@@ -66,14 +66,12 @@ slowTest('a tab that was hidden goes on where it was', async () => {
 
 const LONG = [
   // Half an hour of Raft, and three minutes of 320 requests a second among sixteen backends.
-  ['minority-leader', { duration: '30m', moments: undefined, ending: undefined }, 1500e9, 0],
-  ['two-choices', { duration: '10m' }, 600e9, 0],
-  // A story also has a hidden run of up to a million events. How much of it overlaps with the peak depends on the machine.
-  ['minority-leader', { duration: '30m' }, 1500e9, 40],
+  ['minority-leader', { duration: '30m' }, 1500e9],
+  ['two-choices', { duration: '10m' }, 600e9],
 ];
 
-for (const [id, change, until, lookaheadMiB] of LONG) {
-  slowTest(`memory over a long run of ${id}${lookaheadMiB ? ', with its hidden run' : ''}`, async (t) => {
+for (const [id, change, until] of LONG) {
+  slowTest(`memory over a long run of ${id}`, async (t) => {
     const { page, context, errors } = await site.page({ fluent: true });
     // What the browser paints takes none of the page's memory.
     await page.addInitScript(veil);
@@ -115,7 +113,7 @@ for (const [id, change, until, lookaheadMiB] of LONG) {
     // line's check of the whole history.
     // The last sample may be a minute or more past `until`, so subtract the growth since then.
     const wasmAtLimit = last.wasm - slope('wasm') * 2 ** 20 * (last.at - until) / 60e9;
-    assert.ok(wasmAtLimit < (64 + 16 + 6 + lookaheadMiB) * 2 ** 20, `${wasmAtLimit} bytes`);
+    assert.ok(wasmAtLimit < (64 + 16 + 6) * 2 ** 20, `${wasmAtLimit} bytes`);
     assert.ok(last.heap < 32 * 2 ** 20, `${last.heap} bytes`);
     // What remains to grow is the history of operations.
     assert.ok(slope('wasm') < 1.8, `${slope('wasm')} MiB a minute`);

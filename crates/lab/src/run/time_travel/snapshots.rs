@@ -191,6 +191,10 @@ impl Snapshots {
         };
         // Allow for 25% growth since the last snapshot.
         let expected_bytes = last.bytes + last.bytes / 4;
+        // At a limit, dropped snapshots leave enough memory behind. It is scattered, so each reserve would grow the heap.
+        if self.list.len() == MAX_SNAPSHOTS || self.bytes + 2 * expected_bytes > self.budget {
+            return;
+        }
         let interval = self.next_due_event().saturating_sub(last.events).max(1);
         let elapsed = events.saturating_sub(last.events).min(interval);
         let target_len = (expected_bytes as u64 * elapsed / interval) as usize;
