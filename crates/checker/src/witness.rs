@@ -50,13 +50,15 @@ pub struct Witness {
 const MAX_BRUTE_FORCE_OPS: usize = 10;
 /// A history with more operations is long, and shrinking starts from at most this many.
 const MAX_RECENT_OPS: usize = 256;
+/// The longest history that is shrunk as a whole, which takes quadratic time.
+const MAX_SHRUNK_OPS: usize = 20_000;
 /// The limit on operations times candidate values for computing [`Witness::possible_values`].
 const MAX_POSSIBLE_VALUES_WORK: usize = 10_000_000;
 
 /// Builds a witness for the operation that [`check`] reported as `violated`.
 ///
-/// `budget` applies to each of the many checks that shrinking runs. Returns `None` if it is too small or if
-/// there is no such violation.
+/// `budget` applies to each of the many checks that shrinking runs. Returns `None` if it is too small, if
+/// there is no such violation, or if a very long history has none among its last operations.
 pub fn witness(ops: &Ops, model: Model, violated: usize, budget: u64) -> Option<Witness> {
     let position = ops.list().get(violated)?.end.position()?;
     // Failed operations had no effect, and pending reads constrain nothing.
@@ -68,11 +70,11 @@ pub fn witness(ops: &Ops, model: Model, violated: usize, budget: u64) -> Option<
     let all_sources = sources.clone();
     let violates = |ops: &Ops| matches!(check(ops, model, budget), Verdict::Violated { .. });
     let culprit = sources.binary_search(&violated).unwrap_or(sources.len().checked_sub(1)?);
-    let counts = [0, 4, 16, 64].into_iter().filter(|_| sources.len() > MAX_RECENT_OPS);
-    let mut recent = counts.filter_map(|count| recent_with_writes(all_ops.list(), culprit, count, model));
+    let starts = starting_sets(all_ops.list(), culprit).filter(|_| sources.len() > MAX_RECENT_OPS);
+    let mut recent = starts.filter_map(|start| with_observed_writes(all_ops.list(), start, model));
     match recent.find(|recent| violates(&select(&all_ops, recent))) {
         Some(recent) => sources = recent.iter().map(|op| all_sources[*op]).collect(),
-        None if violates(&all_ops) => {}
+        None if sources.len() <= MAX_SHRUNK_OPS && violates(&all_ops) => {}
         None => return None,
     }
     drop_unobserved_pending(&mut sources, &prefix, model);
@@ -115,11 +117,20 @@ pub fn witness(ops: &Ops, model: Model, violated: usize, budget: u64) -> Option<
     Some(Witness { ops: kept, sources, last, linearization, possible_values, is_confirmed })
 }
 
-/// Returns the sorted indexes of the `culprit`, the last `count` operations, and each write that is not
-/// [removable](is_removable) from them. Returns `None` if those are too many.
-fn recent_with_writes(ops: &[Op], culprit: usize, count: usize, model: Model) -> Option<Vec<usize>> {
-    let mut indexes =
-        Vec::from_iter((ops.len() - count..ops.len()).filter(|op| *op != culprit).chain([culprit]));
+/// Returns growing sets of the last operations, each with the `culprit`. Those with only plain writes come first,
+/// because any other operation needs the writes that it has observed, which can go on through the whole history.
+fn starting_sets(ops: &[Op], culprit: usize) -> impl Iterator<Item = Vec<usize>> {
+    let shapes = [(0, true), (4, true), (64, true), (2, false), (4, false), (16, false), (64, false)];
+    shapes.into_iter().map(move |(count, has_only_writes)| {
+        let is_wanted = |op: &usize| !has_only_writes || matches!(ops[*op].action, Action::Write(_));
+        let last = ops.len().saturating_sub(count)..ops.len();
+        last.filter(|op| *op != culprit && is_wanted(op)).chain([culprit]).collect()
+    })
+}
+
+/// Adds each write that is not [removable](is_removable) from the operations at `indexes`, and sorts them. Returns
+/// `None` if those are too many.
+fn with_observed_writes(ops: &[Op], mut indexes: Vec<usize>, model: Model) -> Option<Vec<usize>> {
     let mut kept = Vec::from_iter(indexes.iter().map(|op| ops[*op]));
     loop {
         let before = kept.len();

@@ -31,10 +31,10 @@ export function faults(count, servers, draw) {
 
 /**
  * Returns a register's history with five values, in which 1% of the writes time out.
- * @param {{ length: number, processes: number, lastRead?: number }} shape `lastRead` is the result of one more read at the end
+ * @param {{ length: number, processes: number, staleValue?: number }} shape `staleValue` is written, overwritten and then read at the end
  * @param {Draw} draw
  */
-export function registerHistory({ length, processes, lastRead }, draw) {
+export function registerHistory({ length, processes, staleValue }, draw) {
   /** @type {Map<number, { process: number, f: string, value: any }>} */
   const open = new Map();
   const records = [];
@@ -56,7 +56,12 @@ export function registerHistory({ length, processes, lastRead }, draw) {
       left -= 1;
     }
   }
-  if (lastRead) records.push({ process: 0, f: 'read', value: null, type: 'invoke' }, { process: 0, f: 'read', value: lastRead, type: 'ok' });
+  if (staleValue) {
+    for (const value of [staleValue, staleValue + 1]) {
+      records.push({ process: 0, f: 'write', value, type: 'invoke' }, { process: 0, f: 'write', value, type: 'ok' });
+    }
+    records.push({ process: 0, f: 'read', value: null, type: 'invoke' }, { process: 0, f: 'read', value: staleValue, type: 'ok' });
+  }
   return records.map((record) => JSON.stringify(record)).join('\n');
 }
 

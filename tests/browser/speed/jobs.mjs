@@ -96,7 +96,7 @@ export function allJobs(systems, seed) {
     job('figures', '', 'count', 3, 'figures IN --out OUT', (size) => figures(size, 12), 'md'),
     job('figures', '', 'duration', 12, 'figures IN --out OUT', (size) => figures(1, size), 'md'),
     history('a correct register', 10_000, (length) => ({ length, processes: 5 })),
-    history('a late bad read', 10_000, (length) => ({ length, processes: 5, lastRead: 77 })),
+    history('a late bad read', 10_000, (length) => ({ length, processes: 5, staleValue: 77 })),
     job('check-history', 'transactions', 'operations', 10_000, 'check-history IN --model list-append', listAppendHistory, 'jsonl'),
     job('import', '', 'traces', 1000, 'import IN --out OUT', (size) => traces(size, dice(seed))),
     job('practice grade', '', 'students', 30, `practice grade IN --set ${PRACTICE_SET}`, (size) => practiceLinks(size, PRACTICE_SET), 'txt'),

@@ -313,3 +313,24 @@ fn a_long_history_has_a_witness_only_if_it_is_violated() {
         assert_eq!(found.sources, [read], "{round}");
     }
 }
+
+#[test]
+fn a_stale_read_after_a_long_history_has_a_witness_of_three_operations() {
+    let mut rng = Rng(23);
+    let params = Params {
+        kind: Kind::Cas,
+        ops: 30_000,
+        clients: 5,
+        values: 5,
+        unknown_one_in: 200,
+        corrupt_one_in: 0,
+    };
+    let mut ops = history(&mut rng, params, &mut Interner::new());
+    let last = [(1_000_000, Write(77)), (1_000_002, Write(78)), (1_000_004, Read(77))].map(|(at, action)| {
+        let op = ops.begin(99, at, action);
+        ops.done(op, at + 1, action);
+        op
+    });
+    // The budget is too small to search the whole history.
+    assert_eq!(witness(&ops, Model::Register, last[2], 200).expect("a witness").sources, last);
+}

@@ -280,7 +280,7 @@ impl ModelReport for LinearizabilityReport {
             match witness {
                 Some(witness) => self.write_witness(witness, &mut out),
                 None => {
-                    out.push_str("  no witness: the earlier operations are no longer in memory, or the search reached the --steps limit\n")
+                    out.push_str("  no witness: the earlier operations are no longer in memory, or the search for one reached a limit\n")
                 }
             }
         }
