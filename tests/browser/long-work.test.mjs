@@ -48,6 +48,7 @@ slowTest("a long trace can be canceled, and otherwise is the command's", async (
   const expected = execFileSync(CLI, ['export', '-', '--format', 'jsonl'], { input: JSON.stringify(raft('100s')), maxBuffer: Infinity });
   assert.ok(saved.equals(expected));
   assert.equal(downloads.length, 1);
+  await page.locator(':focus', { hasText: 'Share' }).waitFor();
   errors.none();
 });
 
@@ -57,7 +58,7 @@ slowTest('the sheets of a large class can be canceled', async () => {
   await button(page, 'Make the sheets').click();
   await page.getByText(/^Sheets ready: \d\d+ of 300/).waitFor();
   assert.ok((await button(page, 'Cancel').boundingBox()).y < page.viewportSize().height - 20);
-  await button(page, 'Cancel').click();
+  await page.locator('#sheet-buttons button:focus').press('Enter');
   await page.getByText(/^Sheets ready/).waitFor({ state: 'detached' });
 
   await page.getByLabel('Students, one identifier').fill('a\nb\nc');

@@ -15,6 +15,7 @@ use crate::ui::browser::{self, TextFile};
 use crate::ui::widgets::dom::{El, el};
 
 const FILE_NAME: &str = "trace.jsonl";
+const CANCEL_BUTTON: &str = ".exporting button";
 /// The wall-clock time for the first slice. Most traces need no other, and are saved without a display of progress.
 const FIRST_SLICE_MS: f64 = 250.0;
 const SLICE_MS: f64 = 50.0;
@@ -54,7 +55,7 @@ impl TraceExport {
     pub(super) fn reveal_progress(&mut self, cx: &mut Context) {
         set_dialog(cx, None);
         self.opener = cx.focus.opener.take();
-        cx.focus.pending_selector = Some(".exporting button");
+        cx.focus.pending_selector = Some(CANCEL_BUTTON);
     }
 
     /// Discards the export, and gives the focus back.
@@ -75,6 +76,9 @@ impl TraceExport {
         }
         self.file.append(&text);
         if !has_more {
+            if browser::focused_element().is_some_and(|it| it.matches(CANCEL_BUTTON) == Ok(true)) {
+                cx.focus.opener = self.opener.take();
+            }
             report_export(cx, self.file.download(FILE_NAME, "application/jsonl"), FILE_NAME);
             return None;
         }

@@ -115,7 +115,7 @@ impl Component for ClassPage {
                 self.outcome = Some(Outcome::Failed(task, translate("practice-error-download", &[])))
             }
             Msg::Cancel => self.pending_focus = Some(".practice .btn.solid"),
-            Msg::AddSheet => self.add_sheet(ctx),
+            Msg::AddSheet => self.add_sheet(),
             Msg::Download(download) => self.download(download),
         }
         true
@@ -128,7 +128,13 @@ impl Component for ClassPage {
         el("main").class("practice").child(el("div").class("practice-page").child(page)).build()
     }
 
-    fn rendered(&mut self, _ctx: &Context<Self>, is_first: bool) {
+    fn rendered(&mut self, ctx: &Context<Self>, is_first: bool) {
+        // Yew calls this only when no message is waiting, so the next sheet must not be scheduled earlier.
+        if matches!(&self.outcome, Some(Outcome::Sheets { class, done, .. }) if *done < class.students().len())
+        {
+            let link = ctx.link().clone();
+            self.next_sheet = Some(Timeout::new(0, move || link.send_message(Msg::AddSheet)));
+        }
         if let Some(selector) = self.pending_focus.take() {
             browser::focus(selector);
         }
@@ -171,21 +177,18 @@ impl ClassPage {
             let code = set.code(&set.problems()?);
             return Ok(Some(Outcome::Set(set, code)));
         };
-        link.send_message(Msg::AddSheet);
         // This also scrolls to the progress, which may be below the edge of the window.
         self.pending_focus = Some("#sheet-buttons button");
         Ok(Some(Outcome::Sheets { class, sheets: Sheets::new(self.is_for_credit), done: 0 }))
     }
 
-    fn add_sheet(&mut self, ctx: &Context<Self>) {
+    fn add_sheet(&mut self) {
         let Some(Outcome::Sheets { class, sheets, done }) = &mut self.outcome else { return };
         let Some((student, set)) = class.students().get(*done) else { return };
         *done += 1;
         if let Err(error) = sheets.add(student, set) {
             self.outcome = Some(Outcome::Failed(Task::MakeSheets, error.to_string()));
         }
-        let link = ctx.link().clone();
-        self.next_sheet = Some(Timeout::new(0, move || link.send_message(Msg::AddSheet)));
     }
 
     fn download(&self, download: Download) {

@@ -82,7 +82,7 @@ pub fn pace_notice(session: &Session, dispatch: &Callback<Intent>) -> Option<El>
         return Some(el("p").class("slow").child(translate("stage-behind", &[("speed", speed)])));
     };
     let cancel = el("button").class("btn line sm").emit_on_click(dispatch, PlaybackMsg::CancelSeek);
-    let text = el("span").child(translate("stage-goal", &[("time", format::time_tick(target))]));
+    let text = el("span").child(translate("stage-goal", &[("time", format::clock(target))]));
     Some(el("p").class("slow seeking").child(text).child(cancel.child(raw_message("button-cancel"))))
 }
 
