@@ -315,22 +315,15 @@ fn a_long_history_has_a_witness_only_if_it_is_violated() {
 }
 
 #[test]
-fn a_stale_read_after_a_long_history_has_a_witness_of_three_operations() {
-    let mut rng = Rng(23);
-    let params = Params {
-        kind: Kind::Cas,
-        ops: 30_000,
-        clients: 5,
-        values: 5,
-        unknown_one_in: 200,
-        corrupt_one_in: 0,
-    };
-    let mut ops = history(&mut rng, params, &mut Interner::new());
-    let last = [(1_000_000, Write(77)), (1_000_002, Write(78)), (1_000_004, Read(77))].map(|(at, action)| {
-        let op = ops.begin(99, at, action);
-        ops.done(op, at + 1, action);
-        op
-    });
-    // The budget is too small to search the whole history.
-    assert_eq!(witness(&ops, Model::Register, last[2], 200).expect("a witness").sources, last);
+fn a_stale_read_needs_no_search_through_a_long_chain_of_compare_and_sets() {
+    let chain = (0..25_000).map(|value| Cas(value, value + 1));
+    let actions = [Write(0)].into_iter().chain(chain).chain([Write(77_777), Write(88_888), Read(77_777)]);
+    let mut ops = Ops::new();
+    for (index, action) in (0..).zip(actions) {
+        let op = ops.begin(0, 2 * index, action);
+        ops.done(op, 2 * index + 1, action);
+    }
+    // Shrinking the whole history would take hours.
+    let found = witness(&ops, Model::Register, 25_003, BUDGET);
+    assert_eq!(found.map(|it| it.sources), Some(vec![25_001, 25_002, 25_003]));
 }
