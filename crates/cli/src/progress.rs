@@ -116,9 +116,7 @@ pub(crate) fn show_elapsed<T>(activity: &str, work: impl FnOnce() -> T) -> T {
 }
 
 fn show_status<T>(status: impl Fn(Duration) -> String + Sync, work: impl FnOnce() -> T) -> T {
-    // The default style would cut a long status off in the middle of a word.
-    let style = ProgressStyle::with_template("{spinner} {msg}").expect("a valid template");
-    let spinner = ProgressBar::new_spinner().with_style(style);
+    let spinner = ProgressBar::new_spinner();
     if spinner.is_hidden() {
         return tick_during(STATUS_INTERVAL, |elapsed| eprintln!("{}", status(elapsed)), work);
     }

@@ -20,7 +20,7 @@ thread_local! {
 pub(super) fn complete(review: &mut Review, threads: Option<usize>) -> Result<usize, Failure> {
     let pool = rayon::ThreadPoolBuilder::new().num_threads(threads.unwrap_or(0)).build();
     let pool = pool.map_err(|error| Failure::with_context("--jobs", error))?;
-    let style = ProgressStyle::with_template("{bar:40} {pos} of about {len} runs\n{wide_msg}");
+    let style = ProgressStyle::with_template("{bar:40} {pos} of about {len} runs\n{msg}");
     let bar = ProgressBar::new(0).with_finish(ProgressFinish::AndClear);
     bar.set_style(style.unwrap_or_else(|_| ProgressStyle::default_bar()));
 
