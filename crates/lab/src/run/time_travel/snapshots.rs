@@ -291,9 +291,19 @@ mod tests {
                 std::hint::black_box(&copy);
             });
             let actual = info.bytes_max as usize;
+            // A copy can also outlive the data that it shares with the run.
+            let copy = (
+                experiment.simulation.fork(),
+                experiment.recorder.checkpoint(experiment.instance().history()),
+            );
+            drop(experiment);
+            let kept = allocation_counter::measure(|| drop(copy)).bytes_current.unsigned_abs() as usize;
             // An underestimate breaks the budget, and an overestimate wastes it.
-            if actual > estimate + estimate / 2 + 49_152 || estimate > 2 * actual + 49_152 {
-                errors.push(format!("{}: {actual} bytes, estimated {estimate}", scenario.system.algorithm));
+            if actual > estimate + estimate / 2 + 49_152 || estimate > 2 * kept + 49_152 {
+                errors.push(format!(
+                    "{}: {actual} to {kept} bytes, estimated {estimate}",
+                    scenario.system.algorithm
+                ));
             }
         }
         assert!(errors.is_empty(), "`Node::heap` must estimate the size of a node and its disk: {errors:?}");
