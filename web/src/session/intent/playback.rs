@@ -12,7 +12,7 @@ pub enum PlaybackMsg {
     Seek(u64),
     /// Pauses and seeks to a time.
     PauseAt(u64),
-    /// Pauses wherever an unfinished seek has got to.
+    /// Ends an unfinished seek, and pauses at the current time.
     CancelSeek,
     /// Pauses and seeks by an offset.
     PauseAndSeekBy(i64),
