@@ -25,7 +25,7 @@
 //! let migrating = Some((0, Some(1)));
 //! let mut view = ClusterView::default();
 //! view.ring = shard_map::arcs(&[n1, n1, n1, n1, migrating, n2, n2, None]);
-//! view.split.shares = vec![ServerShare { node: 0, keys: 50, requests: 7 }, ServerShare { node: 1, keys: 20, requests: 9 }];
+//! view.partitioning.shares = vec![ServerShare { node: 0, keys: 50, requests: 7 }, ServerShare { node: 1, keys: 20, requests: 9 }];
 //!
 //! let owners: Vec<(u32, Option<u32>)> = view.ring.iter().map(|arc| (arc.owner, arc.moving_from)).collect();
 //! assert_eq!(owners, [(0, None), (0, Some(1)), (1, None)]);
