@@ -1,7 +1,8 @@
 // Work that takes seconds shows its progress, and can be canceled.
 
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { linkTo } from './links.mjs';
 import { slowTest } from './slow.mjs';
@@ -29,6 +30,37 @@ slowTest('Escape and Cancel stop the way to a distant cursor', async () => {
     assert.ok(await time(page) < 3000e9);
     errors.none();
   }
+});
+
+slowTest('a long seek dims the stage, and Cancel keeps what has been simulated since the last render', async () => {
+  const { page, errors } = await openAtEnd(raft('3000s'));
+  const opacityIs = (opacity) => page.waitForFunction((opacity) => getComputedStyle(document.querySelector('.stage > :not(.seeking)')).opacity === opacity, opacity);
+  await page.getByText(/^Simulating up to/).waitFor();
+  await opacityIs('0.3');
+
+  const rendered = await page.evaluate(async () => {
+    const shown = () => document.querySelector('[data-time]').dataset.time;
+    // The seek has moved on in any frame that leaves the time on the page as it was.
+    let before;
+    do {
+      before = shown();
+      await new Promise(requestAnimationFrame);
+    } while (shown() !== before);
+    document.querySelector('.seeking button').click();
+    return Number(before);
+  });
+  await page.getByText(/^Simulating up to/).waitFor({ state: 'detached' });
+  assert.ok(await time(page) > rendered);
+  await opacityIs('1');
+  errors.none();
+});
+
+slowTest('the command reports the progress of a long run on standard error', async () => {
+  const command = spawn(CLI, ['run', '-']);
+  command.stdin.end(JSON.stringify(raft('86400s')));
+  const [line] = await Promise.race([once(command.stderr, 'data'), once(command, 'close')]);
+  command.kill();
+  assert.match(String(line), /^Simulating: \d+% complete, about .+ left/);
 });
 
 slowTest("a long trace can be canceled, and otherwise is the command's", async () => {

@@ -314,16 +314,34 @@ fn a_long_history_has_a_witness_only_if_it_is_violated() {
     }
 }
 
-#[test]
-fn a_stale_read_needs_no_search_through_a_long_chain_of_compare_and_sets() {
-    let chain = (0..25_000).map(|value| Cas(value, value + 1));
-    let actions = [Write(0)].into_iter().chain(chain).chain([Write(77_777), Write(88_888), Read(77_777)]);
+/// One client's operations, each of which ends before the next begins.
+fn in_sequence(actions: impl IntoIterator<Item = Action>) -> Ops {
     let mut ops = Ops::new();
     for (index, action) in (0..).zip(actions) {
         let op = ops.begin(0, 2 * index, action);
         ops.done(op, 2 * index + 1, action);
     }
+    ops
+}
+
+#[test]
+fn a_stale_read_needs_no_search_through_a_long_chain_of_compare_and_sets() {
+    let chain = (0..25_000).map(|value| Cas(value, value + 1));
+    let last = [Write(77_777), Write(88_888), Read(77_777)];
+    let ops = in_sequence([Write(0)].into_iter().chain(chain).chain(last));
     // Shrinking the whole history would take hours.
     let found = witness(&ops, Model::Register, 25_003, BUDGET);
     assert_eq!(found.map(|it| it.sources), Some(vec![25_001, 25_002, 25_003]));
+}
+
+#[test]
+fn a_very_long_history_is_not_shrunk_as_a_whole() {
+    // The last operations depend on the whole chain, and only its first link makes the read stale.
+    let sources = |links: u32| {
+        let chain = (0..links).map(|value| Cas(value, value + 1));
+        let ops = in_sequence([Write(0)].into_iter().chain(chain).chain([Read(0)]));
+        witness(&ops, Model::Register, links as usize + 1, BUDGET).map(|it| it.sources)
+    };
+    assert_eq!(sources(300), Some(vec![0, 1, 301]));
+    assert_eq!(sources(20_000), None);
 }

@@ -306,14 +306,29 @@ fn transactions_without_anomalies_need_no_search_budget() {
     }
 }
 
+fn stories_with_objects() -> impl Iterator<Item = Scenario> {
+    let has_objects = |it: &Scenario| needs_object_checkers(&it.system.pattern, &it.system.algorithm);
+    gallery().iter().map(|entry| story(entry.id)).filter(has_objects)
+}
+
+#[test]
+fn what_the_online_check_of_objects_has_decided_needs_no_more_steps() {
+    let is_decided = |experiment: &Experiment| {
+        promises::check_declared(experiment, 0).iter().all(|result| result.grade != Grade::Undecided)
+    };
+    let mut runs = stories_with_objects().map(|scenario| seek_to_end(&scenario));
+    let mut run = runs.find(|run| !is_decided(run)).expect("a story whose check takes steps");
+    while !run.run_checker(100_000) {}
+    assert!(is_decided(&run));
+}
+
 #[test]
 fn the_online_check_of_objects_gives_the_grades_of_a_new_check_even_after_a_rewind() {
-    let has_objects = |it: &Scenario| needs_object_checkers(&it.system.pattern, &it.system.algorithm);
     let grades = |experiment: &Experiment| {
         let results = promises::check_declared(experiment, DEFAULT_STEP_BUDGET).into_iter();
         Vec::from_iter(results.map(|result| (result.id, result.grade, result.first)))
     };
-    for scenario in sample(gallery().iter().map(|entry| story(entry.id)).filter(has_objects)) {
+    for scenario in sample(stories_with_objects()) {
         let mut online = seek_to_end(&scenario);
         while !online.run_checker(100_000) {}
         for time in [scenario.duration.0, scenario.duration.0 / 2] {
