@@ -46,8 +46,8 @@ jobs:
       # The job that has tested the optimized page also prepares it for publishing.
       PUBLISH: ${{ matrix.flags == '--all --only browser' && github.ref == 'refs/heads/main' && github.event_name == 'push' }}
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - name: Rust
@@ -72,21 +72,21 @@ jobs:
       - run: cargo xtask test ${{ matrix.flags }}
       - name: Screenshots from the browser tests
         if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: shots-${{ strategy.job-index }}
           path: tests/browser/shots
           if-no-files-found: ignore
       - if: env.PUBLISH == 'true'
         id: pages
-        uses: actions/configure-pages@v5
+        uses: actions/configure-pages@v6
       # Previews of links need the address at which the page will be.
       - if: env.PUBLISH == 'true'
         run: cargo xtask build --api --url "$ADDRESS"
         env:
           ADDRESS: ${{ steps.pages.outputs.base_url }}
       - if: env.PUBLISH == 'true'
-        uses: actions/upload-pages-artifact@v3
+        uses: actions/upload-pages-artifact@v5
         with:
           path: dist
 
@@ -103,8 +103,8 @@ jobs:
       run:
         shell: bash
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - name: Rust
@@ -130,4 +130,4 @@ jobs:
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
       - id: deployment
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5
