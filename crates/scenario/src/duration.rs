@@ -103,11 +103,11 @@ impl FromStr for Duration {
     }
 }
 
-/// Returns whether `text` avoids the spellings that older releases cannot parse: several units, `min` and
-/// `d`.
+/// Returns whether `text` avoids the spellings that older releases cannot parse: several units, `min`, `d`
+/// and a leading decimal point.
 pub(crate) fn is_canonical(text: &str) -> bool {
     let term = first_term(text.trim());
-    term.rest.is_empty() && !["min", "d"].contains(&term.unit)
+    term.rest.is_empty() && !["min", "d"].contains(&term.unit) && !term.number.starts_with('.')
 }
 
 /// The leading number and unit of a duration: `1m30s` has the number `1`, the unit `m` and the rest `30s`.
@@ -143,6 +143,7 @@ fn to_nanos(number: &str, size: u64) -> Option<u64> {
     if fraction.is_some_and(str::is_empty) {
         return None;
     }
+    let whole = if whole.is_empty() && fraction.is_some() { "0" } else { whole };
     let mut nanos = whole.parse::<u64>().ok()?.checked_mul(size)?;
     // Use integer arithmetic, one decimal place at a time, so that nothing is rounded.
     let mut divisor = 10u64;

@@ -454,7 +454,7 @@ fn document(catalogue: &Catalogue, schemas: AlgorithmSchemas) -> Value {
     schema["$schema"] = json!("https://json-schema.org/draft/2020-12/schema");
     schema["title"] = json!("netsplit scenario");
     schema["$defs"] = json!({
-        "duration": {"type": "string", "pattern": "^(0|([0-9]+(\\.[0-9]+)? *(ns|us|µs|μs|ms|s|min|m|h|d) *)+)$"},
+        "duration": {"type": "string", "pattern": "^(0|(([0-9]*\\.)?[0-9]+ *(ns|us|µs|μs|ms|s|min|m|h|d) *)+)$"},
         "distribution": distribution(),
     });
     for (name, definition) in name_definitions(NODE_PATTERN, NODE_PATTERN) {

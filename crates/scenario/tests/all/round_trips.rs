@@ -269,6 +269,7 @@ fn durations_print_with_the_largest_exact_unit() {
         ("150ms", "150ms"),
         ("1500ms", "1500ms"),
         ("1.5s", "1500ms"),
+        (".5s", "500ms"),
         ("60s", "1m"),
         ("90s", "90s"),
         ("24h", "24h"),
@@ -282,7 +283,7 @@ fn durations_print_with_the_largest_exact_unit() {
         assert_eq!(text.parse::<Duration>().unwrap().to_string(), printed, "{text}");
     }
     for text in
-        ["", "1", "s", "1.s", ".5s", "1.5ns", "-1s", "1e3s", "1 day", "99999999999h", "1.2.3s", "0.0001us"]
+        ["", "1", "s", "1.s", ".s", "1.5ns", "-1s", "1e3s", "1 day", "99999999999h", "1.2.3s", "0.0001us"]
     {
         assert!(text.parse::<Duration>().is_err(), "{text}");
     }
