@@ -44,9 +44,12 @@ pub(super) fn find(markdown: &str) -> Vec<Source> {
     sources
 }
 
-/// Whether a fence's language is `netsplit`. Pandoc and Quarto write it as `{.netsplit}`.
+/// Whether a fence's language is `netsplit`, or its attributes have that class, as in Pandoc's `{#id .netsplit}`.
 fn is_figure(info: &str) -> bool {
-    info.split([' ', ',', '{', '}', '.']).find(|word| !word.is_empty()) == Some("netsplit")
+    let outside_quotes = info.split('"').step_by(2);
+    let words = outside_quotes.flat_map(|text| text.split([' ', '\t', ',', '{', '}']));
+    let mut words = words.filter(|word| !word.is_empty()).peekable();
+    words.peek() == Some(&"netsplit") || words.any(|word| word == ".netsplit")
 }
 
 #[cfg(test)]
@@ -59,5 +62,20 @@ mod tests {
                         ````markdown\n```netsplit\nan example\n```\n````\n";
         let found: Vec<_> = find(markdown).into_iter().map(|it| (it.lines_before, it.text)).collect();
         assert_eq!(found, [(3, "a\n".to_owned()), (9, "b\n".to_owned()), (16, "c\n".to_owned())]);
+    }
+
+    #[test]
+    fn the_class_may_stand_anywhere_among_the_attributes() {
+        for info in [
+            "{#fig-failover .netsplit}",
+            "{.wide .netsplit}",
+            "{title=\"A b\" .netsplit}",
+            "yaml {.netsplit}",
+        ] {
+            assert!(is_figure(info), "{info}");
+        }
+        for info in ["{#netsplit .yaml}", "{#a.netsplit}", "{.yaml title=\"a .netsplit b\"}", "sh netsplit"] {
+            assert!(!is_figure(info), "{info}");
+        }
     }
 }
