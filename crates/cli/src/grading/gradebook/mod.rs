@@ -166,7 +166,7 @@ impl Gradebook {
                         ));
                     }
                     if let Some(column) = feedback_column {
-                        cells[*column] = moodle::to_html(feedback);
+                        moodle::add_feedback(&mut cells[*column], feedback);
                     }
                 }
                 Err(reason) => unchanged.push(format!("{student}: {reason}")),

@@ -25,6 +25,8 @@ const NOT_A_GRADEBOOK: &str = "this is neither Moodle's grading worksheet nor Ca
                                and keep its columns in their order.";
 const NO_MAXIMUM: &str = "it states no maximum grade and no scale that fits every row. Check that the assignment has a \
                           grade type, that each grade is valid or empty, and that the columns are in Moodle's order.";
+/// Separates the feedback from the comment before it.
+const FEEDBACK_HEADING: &str = "<p>Automatic feedback for the current grade:</p>";
 /// "No" in common languages. In others, it is Moodle that skips a locked grade.
 const NO: &str = "no nein non não nee nei nej nie ne nem nu ei hayır нет ні не όχι לא لا 否 いいえ 아니요 아니오 không tidak";
 /// "Group" in common languages. The heading only decides between several columns that have the groups' names.
@@ -33,6 +35,7 @@ const GROUP: &str = "group gruppe grupo groupe gruppo groep grupp grupa grup";
 /// The columns that have a fixed place, each with its English, German and Spanish headings.
 const IDENTIFIER: &[&str] = &["Identifier", "ID", "Identificador"];
 const NAME: &[&str] = &["Full name", "Vollständiger Name", "Nombre completo"];
+const EMAIL: &[&str] = &["Email address", "E-Mail-Adresse", "Dirección de correo"];
 const GRADE: &[&str] = &["Grade", "Bewertung", "Calificación"];
 const MAXIMUM: &[&str] = &["Maximum grade", "Scale", "Bestwertung", "Skala", "Calificación máxima", "Escala"];
 const WORKFLOW: &[&str] = &["Marking workflow state"];
@@ -47,9 +50,12 @@ const FEEDBACK: &[&str] =
     &["Feedback comments", "Feedback als Kommentar", "Comentarios de retroalimentación"];
 
 /// Puts the columns in Moodle's order, if their headings are known. Any others join the details of the student.
-fn restore_order(table: &mut Table) {
+///
+/// Returns the new positions of the marker's own columns. Moodle has nothing after the grade that a student writes,
+/// except the online text, so these are the other unknown columns after it.
+fn restore_order(table: &mut Table) -> Vec<usize> {
     if [IDENTIFIER, GRADE, MAXIMUM, LOCK, GRADED].iter().any(|headings| table.column(headings).is_none()) {
-        return;
+        return Vec::new();
     }
     let find = |all: &[&[&str]]| Vec::from_iter(all.iter().filter_map(|headings| table.column(headings)));
     let first = find(&[IDENTIFIER, NAME]);
@@ -58,13 +64,19 @@ fn restore_order(table: &mut Table) {
     // A site can give the feedback another heading.
     let after_time = table.column(GRADED).map(|column| column + 1).filter(|it| *it < table.headings().len());
     last.extend(table.column(FEEDBACK).or(after_time.filter(|column| is_other(column, &last))));
-    let others = (0..table.headings().len()).filter(|column| is_other(column, &last)).collect();
+    let others: Vec<usize> = (0..table.headings().len()).filter(|column| is_other(column, &last)).collect();
+    let is_markers =
+        |column: usize| Some(column) > table.column(GRADE) && Some(column) != table.column(EMAIL);
+    let positions = (first.len()..).zip(&others);
+    let markers_columns =
+        positions.filter(|(_, column)| is_markers(**column)).map(|(position, _)| position).collect();
     table.select_columns(&[first, others, last].concat());
+    markers_columns
 }
 
 /// Finds the students and the columns, and prepares the table for the importer.
 pub(super) fn layout(table: &mut Table) -> Result<Layout, String> {
-    restore_order(table);
+    let markers_columns = restore_order(table);
     let students: Vec<&Vec<String>> =
         table.rows[1..].iter().filter(|row| participant(&row[0]).is_some()).collect();
     if students.is_empty() {
@@ -95,8 +107,10 @@ pub(super) fn layout(table: &mut Table) -> Result<Layout, String> {
             name: cells[usize::from(has_names)].clone(),
             lock: is_locked.then_some("Moodle does not allow the grade to be changed"),
         });
-        for column in (1..time_column).filter(|column| !(grade_column..=grade_column + 1).contains(column)) {
-            keep_as_text(&mut cells[column]);
+        for column in (1..grade_column).chain(grade_column + 2..time_column) {
+            if !markers_columns.contains(&column) {
+                keep_as_text(&mut cells[column]);
+            }
         }
         cells.iter_mut().for_each(hide_backslashes);
     }
@@ -226,8 +240,21 @@ fn hide_backslashes(cell: &mut String) {
     }
 }
 
+/// Adds feedback to a student's comment, which stays as it is because the marker may have written it.
+pub(super) fn add_feedback(comment: &mut String, paragraphs: &[String]) {
+    let html = to_html(paragraphs);
+    // A worksheet that was exported after an earlier import has the same feedback, with or without its markup.
+    let earlier = comment.trim_end();
+    if earlier.is_empty() {
+        *comment = html;
+    } else if !earlier.ends_with(&html) && !earlier.ends_with(&paragraphs.concat()) {
+        *comment += FEEDBACK_HEADING;
+        *comment += &html;
+    }
+}
+
 /// Writes paragraphs as the HTML that Moodle expects of feedback.
-pub(super) fn to_html(paragraphs: &[String]) -> String {
+fn to_html(paragraphs: &[String]) -> String {
     let mut html = String::new();
     for paragraph in paragraphs.iter().filter(|paragraph| !paragraph.is_empty()) {
         html += "<p>";

@@ -10,6 +10,7 @@ use super::{assert_output, temp_dir};
 const WORKSHEET: &str = "Identifier,Full name,Email address,Status,Grade,Maximum grade,Grade can be changed,\
                          Last modified (submission),Online text,Last modified (grade),Feedback comments";
 const PASSED: &str = "<p>Goals met: 1 of 1.</p>";
+const HEADING: &str = "<p>Automatic feedback for the current grade:</p>";
 const COMMAND: &str = "exercise grade task.json in.zip --gradebook book.csv";
 
 fn class(name: &str, files: &[(&str, &[u8])]) -> PathBuf {
@@ -60,10 +61,25 @@ fn moodles_worksheet_gets_grades_and_feedback() {
     let start = format!(
         "\u{feff}{WORKSHEET}\n\
          Participant 11,'=Ada,a@x,Submitted,20.00,20.00,Yes,-,'+1,-,{PASSED}\n\
-         Participant 12,Bo,b@x,Submitted,0.00,20.00,Yes,-,\"say &#92;\"\"hi\",-,\"<p>Goals met: 0 of 1.</p><p>The program"
+         Participant 12,Bo,b@x,Submitted,0.00,20.00,Yes,-,\"say &#92;\"\"hi\",-,\"Old{HEADING}<p>Goals met: 0 of 1.</p><p>The program"
     );
     assert!(filled.starts_with(&start) && filled.lines().count() == 3, "{filled}");
     assert!(filled.contains("&#60;b&#62;&#61;1") && !filled.contains('\\'), "{filled}");
+}
+
+#[test]
+fn the_markers_own_comments_stay_as_they_are() {
+    let folder = &class("gradebooks-comments", &[("Ada_11_assignsubmission_file/echo.js", RIGHT)]);
+    let worksheet = |comment: &str| {
+        format!("{WORKSHEET},Notes\nParticipant 11,Ada,a@x,Submitted,,20.00,Yes,-,,-,{comment},- late\n")
+    };
+    let with_feedback = format!("- good{HEADING}{PASSED}");
+    // Grading again does not repeat the feedback.
+    for comment in ["- good", &with_feedback] {
+        let filled = fill_in(folder, &worksheet(comment), "", &[]);
+        let row = format!("Participant 11,Ada,a@x,Submitted,- late,20.00,20.00,Yes,-,,-,{with_feedback}");
+        assert_eq!(filled.lines().nth(1), Some(row.as_str()));
+    }
 }
 
 #[test]
