@@ -56,7 +56,7 @@ pub(crate) fn load_scenario(source: &str) -> Result<LoadedScenario, Failure> {
 
 fn load_document(text: &str, source: &str) -> Result<LoadedScenario, Failure> {
     let converted = import_text(text, source)?;
-    let scenario = if converted == text {
+    let scenario = if converted == text && files::as_figure(text).is_none() {
         parse_scenario(text, source)?
     } else {
         netsplit_lab::run::import::read(text, &converted)

@@ -22,7 +22,7 @@ use netsplit_lab::present::frame::inspect_node;
 use netsplit_lab::present::{causality, design, export, node_diff, spacetime};
 use netsplit_lab::run::experiment::bookmark::saved_cursor;
 use netsplit_lab::scenario::{self, Action, Decoded, Fault, Problems, Scenario};
-use netsplit_lab::{Experiment, gallery};
+use netsplit_lab::{Experiment, gallery, run};
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::prelude::*;
@@ -131,7 +131,10 @@ fn read_scenario(input: &JsScenarioInput) -> Result<Scenario, JsError> {
         serde_json::Value::String(text) => {
             // Node.js's `readFileSync(path, 'utf8')` keeps a byte order mark.
             let text = text.strip_prefix('\u{feff}').unwrap_or(&text);
-            import::read(text, &import::to_json(text, "")?)
+            run::import::with_defaults(text, &import::to_json(text, "")?)
+        }
+        document if document.get(scenario::figure::FIELD).is_some() => {
+            run::figure_defaults::read("", &document)
         }
         document => scenario::validate(document, declarations::catalog()),
     };

@@ -2,8 +2,8 @@
 //!
 //! These checks are part of the page's first download. [`import`](super::import), which does the converting, is not.
 
-use netsplit_scenario::json;
 use netsplit_scenario::url_params::{UrlTarget, target};
+use netsplit_scenario::{figure, json};
 
 /// The top-level fields of which every scenario, lesson or exercise has at least one.
 pub(super) const OWN_FIELDS: [&str; 4] = ["system", "systems", "preset", "exercise"];
@@ -34,6 +34,16 @@ pub fn is_link(text: &str) -> bool {
 /// Returns whether a document is meant to be a scorecard.
 pub fn is_scorecard(document: &serde_json::Value) -> bool {
     SCORECARD_FIELDS.iter().any(|field| document.get(field).is_some())
+}
+
+/// Parses a JSON document if it takes a [figure's defaults](crate::run::figure_defaults): it has a `figure` section, and
+/// has not been saved with a version.
+pub fn as_figure(text: &str) -> Option<serde_json::Value> {
+    // Nearly every document fails this cheap test, which saves parsing it twice.
+    if !text.contains("\"figure\"") {
+        return None;
+    }
+    json::parse(text).ok().filter(|it| it.get(figure::FIELD).is_some() && it.get("version").is_none())
 }
 
 /// Returns whether the text is anything but one of netsplit's own JSON documents.

@@ -3,15 +3,27 @@
 use netsplit_on_demand::{on_demand, part};
 use netsplit_scenario::{Problems, Scenario, json, limits};
 
-use crate::catalog::import;
+use crate::catalog::{files, import};
+use crate::run::figure_defaults;
 use crate::run::validation::validate;
 
-/// Like [`import::read`], but also makes the checks that opening a run does, and [explains](explain) the problems.
+/// Like [`import::read`], but gives a figure a figure's defaults.
+///
+/// # Errors
+/// Returns every problem.
+pub fn with_defaults(source: &str, converted: &str) -> Result<Scenario, Problems> {
+    match files::as_figure(converted) {
+        Some(document) => figure_defaults::read(source, &document),
+        None => import::read(source, converted),
+    }
+}
+
+/// Like [`with_defaults`], but also makes the checks that opening a run does, and [explains](explain) the problems.
 ///
 /// # Errors
 /// Returns every problem. Each path starts with its line in `source`, where there is one.
 pub fn read(source: &str, converted: &str) -> Result<Scenario, Problems> {
-    let checked = import::read(source, converted).and_then(|scenario| validate(&scenario).map(|_| scenario));
+    let checked = with_defaults(source, converted).and_then(|scenario| validate(&scenario).map(|_| scenario));
     checked.map_err(|problems| explain(source, converted, problems))
 }
 

@@ -13,6 +13,7 @@ pub mod checker;
 pub mod code;
 pub mod design;
 pub mod experiment;
+pub mod figure_defaults;
 pub mod import;
 pub(crate) mod instance;
 pub(crate) mod kubernetes;

@@ -3,7 +3,7 @@
 
 use std::cell::RefCell;
 
-use netsplit_lab::catalog::declarations;
+use netsplit_lab::catalog::{declarations, files};
 use netsplit_lab::run::checker::needs_object_checkers;
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::scenario::twins::BYZANTINE;
@@ -40,6 +40,7 @@ pub fn awaited_by_document(text: &str) -> Vec<&'static str> {
         required.extend(systems.filter_map(stories_of).collect::<Vec<_>>());
     }
     required.push(if mentions_design(text) { part::DESIGN_CHECKS } else { part::VALIDATOR });
+    required.extend(files::as_figure(text).map(|_| part::FIGURE_SOURCE));
     parts::missing(&required)
 }
 

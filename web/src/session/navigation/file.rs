@@ -1,12 +1,11 @@
 //! Turns the text of a file into a scenario, or into an error that names the file.
 
-use netsplit_lab::catalog::declarations::catalog;
-use netsplit_lab::catalog::{files, import};
+use netsplit_lab::catalog::files;
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::run::import::explain;
 use netsplit_lab::scenario::json;
 use netsplit_lab::scenario::link::encode_json;
-use netsplit_lab::scenario::{Problems, Scenario, limits, read};
+use netsplit_lab::scenario::{Problems, Scenario, limits};
 use netsplit_lab::teach::scorecard;
 use netsplit_on_demand::{on_demand, part};
 
@@ -27,10 +26,7 @@ impl ChosenFile {
             return Err(self.error("file-too-large"));
         }
         let Some(link) = self.link() else {
-            let scenario = match &self.source {
-                Some(source) => on_demand!(part::MANIFEST, import::read(source, text)),
-                None => read(text, catalog()),
-            };
+            let scenario = request::read_document(text, self.source.as_deref());
             return scenario.map(Box::new).map_err(|problems| self.invalid(&problems));
         };
         match request::from_url(link) {

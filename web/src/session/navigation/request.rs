@@ -1,7 +1,9 @@
 //! Turns URLs, links, gallery ids and JSON into requests to open a scenario.
 
 use netsplit_lab::catalog::declarations::catalog;
+use netsplit_lab::catalog::{files, import};
 use netsplit_lab::i18n::text::{self, translate, translate_count};
+use netsplit_lab::run::figure_defaults;
 use netsplit_lab::scenario::link::extract_json;
 use netsplit_lab::scenario::url_params::{self, UrlTarget};
 use netsplit_lab::scenario::{
@@ -153,7 +155,7 @@ pub fn from_json(text: &str, name: &str) -> OpenRequest {
     if let Some(request) = awaiting(awaited_by_document(text)) {
         return request;
     }
-    match read(text, catalog()) {
+    match read_document(text, None) {
         Ok(scenario) => OpenRequest::Scenario(Box::new(scenario)),
         Err(problems) => OpenRequest::Invalid(BadLink {
             title: translate("link-unfit", &[]),
@@ -161,6 +163,18 @@ pub fn from_json(text: &str, name: &str) -> OpenRequest {
             problems: list_problems(&problems),
             requested_by_name: true,
         }),
+    }
+}
+
+/// Reads a JSON document whose [awaited parts](awaited_by_document) have loaded. `source` is the file that it was
+/// converted from, if any.
+pub(super) fn read_document(text: &str, source: Option<&str>) -> Result<Scenario, Problems> {
+    match (files::as_figure(text), source) {
+        (Some(figure), _) => {
+            on_demand!(part::FIGURE_SOURCE, figure_defaults::read(source.unwrap_or(text), &figure))
+        }
+        (None, Some(source)) => on_demand!(part::MANIFEST, import::read(source, text)),
+        (None, None) => read(text, catalog()),
     }
 }
 

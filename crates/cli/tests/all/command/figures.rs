@@ -51,3 +51,16 @@ fn the_manuals_figures_do_what_they_claim() {
     let output = netsplit(&["figures", concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs")]);
     assert!(output.status.success(), "{}", stderr(&output));
 }
+
+#[test]
+fn a_figures_file_is_the_same_run_for_every_command() {
+    let yaml = "system: raft\nduration: 2s\noperations: [{at: 1s, client: c1, f: write, key: x, value: 1}]\nfigure: {show: map}\n";
+    let json = r#"{"system": "raft", "duration": "2s", "figure": {"show": "map"},
+                   "operations": [{"at": "1s", "client": "c1", "f": "write", "key": "x", "value": 1}]}"#;
+    let figure = netsplit_lab::teach::figure::Block::parse(yaml).unwrap().scenario().unwrap();
+    let saved = temp_file("one-run-saved.json", &figure.to_json());
+    let report = |path: &str| stdout(&netsplit(&["run", path]));
+    assert!(report(&saved).contains("operations: 1 succeeded"), "{}", report(&saved));
+    assert_eq!(report(&temp_file("one-run.yaml", yaml)), report(&saved));
+    assert_eq!(report(&temp_file("one-run.json", json)), report(&saved));
+}

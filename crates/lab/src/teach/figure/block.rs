@@ -5,7 +5,6 @@ use netsplit_scenario::validate::unknown_name;
 use netsplit_scenario::{Problem, Problems, Scenario, json};
 use serde_json::{Value, json};
 
-use super::calm::{calm, with_few_nodes};
 use super::player::Player;
 use super::setup::Setup;
 use crate::catalog::declarations::{algorithm_index, catalog};
@@ -15,6 +14,7 @@ use crate::catalog::import::{self, line_of};
 pub use crate::catalog::manifest::Note as Mistake;
 use crate::i18n::text::{problem_sentence, translate};
 use crate::present::narration::statement::capitalize;
+use crate::run::figure_defaults;
 
 /// A longer text is refused unread.
 const MAX_BYTES: usize = 256 << 10;
@@ -122,19 +122,7 @@ impl<'a> Block<'a> {
             let ids: Vec<&str> = gallery::gallery().iter().map(|entry| entry.id).collect();
             return Err(Problems::one(unknown_name("unknown_name", STORY, "problem-a-story", id, &ids)));
         }
-        let read = |document: &Value| import::read(self.source, &json::compact(document));
-        // A saved document has a version, and runs as it was saved.
-        if document.get("version").is_some() {
-            return read(&document);
-        }
-        // The block may add a node that the usual cluster already has.
-        let scenario =
-            read(&document).or_else(|problems| match with_few_nodes(&document).map(|it| read(&it)) {
-                Some(Ok(scenario)) => Ok(scenario),
-                Some(Err(others)) if others.list.len() < problems.list.len() => Err(others),
-                _ => Err(problems),
-            })?;
-        Ok(calm(scenario, &document))
+        figure_defaults::read(self.source, &document)
     }
 }
 

@@ -5,7 +5,6 @@
 //! | Module | Job |
 //! | --- | --- |
 //! | `block` | Reads the text, and locates its mistakes |
-//! | `calm` | Fills in a small cluster and a slow workload |
 //! | `controls` | Lists the values that each control offers |
 //! | `setup` | Combines the author's scenario with the reader's choices |
 //! | `player`, `pace`, `caption` | Play the run |
@@ -14,7 +13,6 @@
 //! | `export` | Writes a run as a block, for **Share** |
 
 mod block;
-mod calm;
 mod canvas;
 mod caption;
 mod claims;

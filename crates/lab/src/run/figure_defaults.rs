@@ -1,12 +1,13 @@
 //! The defaults of a figure, which draw less than those of a scenario: a small cluster, one client, one key, and a pause
-//! between requests.
+//! between requests. A file with a `figure` section gets them wherever it is opened, so that one file is one run.
 
 use netsplit_scenario::figure::{Control, Setting};
-use netsplit_scenario::{Distribution, Duration, Mode, Scenario, from_value, to_value};
+use netsplit_scenario::{Distribution, Duration, Mode, Problems, Scenario, from_value, json, to_value};
 use serde_json::{Value, json};
 
 use crate::catalog::declarations::{capabilities_of, catalog};
 use crate::catalog::defaults::{default_scenario, hues_are_shards, with_start_fields, workbench_scenario};
+use crate::catalog::import;
 use crate::run::validation::validate;
 
 /// Begins the ids of a system's starting parameters that apply only in a figure, such as `figure/system/nodes`.
@@ -21,8 +22,27 @@ const READ_SHARE: f64 = 0.25;
 const DURATION: Duration = Duration::from_secs(20);
 const AFTERMATH: Duration = Duration::from_secs(8);
 
+/// Validates a figure's document, and fills in its defaults. `source` is the text that it was parsed from.
+///
+/// # Errors
+/// Returns every problem in the document.
+pub fn read(source: &str, document: &Value) -> Result<Scenario, Problems> {
+    let read = |document: &Value| import::read(source, &json::compact(document));
+    // A saved document has a version, and runs as it was saved.
+    if document.get("version").is_some() {
+        return read(document);
+    }
+    // The figure may add a node that the usual cluster already has.
+    let scenario = read(document).or_else(|problems| match with_few_nodes(document).map(|it| read(&it)) {
+        Some(Ok(scenario)) => Ok(scenario),
+        Some(Err(others)) if others.list.len() < problems.list.len() => Err(others),
+        _ => Err(problems),
+    })?;
+    Ok(calm(scenario, document))
+}
+
 /// Gives the fields that `document` leaves out a figure's defaults. `scenario` is that document with the usual ones.
-pub(super) fn calm(scenario: Scenario, document: &Value) -> Scenario {
+fn calm(scenario: Scenario, document: &Value) -> Scenario {
     if capabilities_of(&scenario).has_own_traffic {
         return scenario;
     }
@@ -79,7 +99,7 @@ pub(super) fn calm(scenario: Scenario, document: &Value) -> Scenario {
 }
 
 /// Returns the document with a figure's number of nodes, unless it has a number of its own.
-pub(super) fn with_few_nodes(document: &Value) -> Option<Value> {
+fn with_few_nodes(document: &Value) -> Option<Value> {
     let mut system = match document.get("system")? {
         Value::Object(fields) if !fields.contains_key("nodes") => document["system"].clone(),
         name @ Value::String(_) => json!({"algorithm": name}),
