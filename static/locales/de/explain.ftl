@@ -36,7 +36,11 @@ explain-cause-recording = Die Ursache wurde nicht geprüft, weil sich eine Aufze
 explain-fix = Mit { $settings } tritt die Verletzung in einer Wiederholung nicht auf.
 explain-fix-this-run = Mit { $settings } tritt die Verletzung in einer Wiederholung nicht auf. In anderen Läufen kann sie weiterhin vorkommen.
 explain-fix-bug = Dieser Lauf enthält den eingebauten Fehler „{ $bug }“. In einer Wiederholung ohne ihn tritt die Verletzung nicht auf.
-explain-fix-gives-up = Dafür entfällt eine andere Garantie: „{ $guarantee }“
+explain-fix-gives-up = Dafür { $count ->
+    [one] entfällt eine andere Garantie
+   *[other] entfallen { $count } andere Garantien
+}: { $guarantees }
+explain-fix-violates = Anders als der ursprüngliche Lauf verletzt die Wiederholung { $guarantees }.
 explain-fix-none = { $count ->
     [0] Das System nennt keine Einstellung, die hier helfen könnte.
    *[other] Die Wiederholungen fanden keine Einstellung, die diesen Schaden halbiert, ohne einen schlimmeren zu verursachen. Sie probierten andere Werte für { $settings }.

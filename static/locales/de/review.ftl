@@ -338,6 +338,10 @@ review-replay-recovered = Mit { $count ->
         [one] dieser Änderung
        *[other] diesen Änderungen
     } verfehlt derselbe Lauf die Ziele nur { $seconds } s lang: { $changes }.
+review-side-effects = Das verletzt allerdings auch { $count ->
+        [one] eine Garantie
+       *[other] { $count } Garantien
+    }: { $findings }.
 review-change-replicas = { $value } Instanzen von { $part }
 review-change-balancer = ein Load Balancer mit schnellen Health Checks vor { $part }
 review-change-fast-checks = schnelle Health Checks in { $part }

@@ -41,7 +41,11 @@ explain-cause-recording = The cause was not checked, because a recording cannot 
 explain-fix = With { $settings }, the violation does not occur in a replay.
 explain-fix-this-run = With { $settings }, the violation does not occur in a replay, although other runs may still have it.
 explain-fix-bug = This run has the planted bug “{ $bug }”. In a replay without the bug, the violation does not occur.
-explain-fix-gives-up = That setting gives up another guarantee: “{ $guarantee }”
+explain-fix-gives-up = That setting gives up { $count ->
+    [one] another guarantee
+   *[other] { $count } other guarantees
+}: { $guarantees }
+explain-fix-violates = The replay violates { $guarantees }, which the original run does not.
 explain-fix-none = { $count ->
     [0] None of the system's settings is likely to help here.
    *[other] The replays found no setting that removes half of this harm without causing a worse one. They tried other values for { $settings }.

@@ -344,6 +344,10 @@ review-replay-recovered = With { $count ->
         [one] this change
        *[other] these changes
     }, a replay violates the objectives for only { $seconds } s: { $changes }.
+review-side-effects = However, this also violates { $count ->
+        [one] a guarantee
+       *[other] { $count } guarantees
+    }: { $findings }.
 review-change-replicas = { $value } instances of { $part }
 review-change-balancer = a load balancer with fast health checks in front of { $part }
 review-change-fast-checks = fast health checks in { $part }

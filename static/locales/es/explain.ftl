@@ -36,7 +36,11 @@ explain-cause-recording = La causa no se comprobó, porque una grabación no se 
 explain-fix = Con { $settings }, la violación no ocurre al repetir la ejecución.
 explain-fix-this-run = Con { $settings }, la violación no ocurre al repetir la ejecución, aunque puede ocurrir en otras.
 explain-fix-bug = Esta ejecución tiene el error intencionado «{ $bug }». Al repetirla sin él, la violación no ocurre.
-explain-fix-gives-up = A cambio se pierde otra garantía: «{ $guarantee }»
+explain-fix-gives-up = A cambio { $count ->
+    [one] se pierde otra garantía
+   *[other] se pierden otras { $count } garantías
+}: { $guarantees }
+explain-fix-violates = A diferencia de la ejecución original, la repetición viola { $guarantees }.
 explain-fix-none = { $count ->
     [0] El sistema no indica ningún ajuste que pueda ayudar aquí.
    *[other] Las repeticiones no encontraron ningún ajuste que elimine la mitad de este daño sin causar uno peor. Probaron otros valores de { $settings }.

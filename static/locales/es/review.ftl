@@ -338,6 +338,10 @@ review-replay-recovered = Con { $count ->
         [one] este cambio
        *[other] estos cambios
     }, la misma ejecución solo incumple los objetivos durante { $seconds } s: { $changes }.
+review-side-effects = Sin embargo, esto también viola { $count ->
+        [one] una garantía
+       *[other] { $count } garantías
+    }: { $findings }.
 review-change-replicas = { $value } instancias de { $part }
 review-change-balancer = un balanceador con comprobaciones de estado rápidas delante de { $part }
 review-change-fast-checks = comprobaciones de estado rápidas en { $part }

@@ -171,7 +171,7 @@ impl Table<'_, '_> {
             result,
             baseline,
             reason: None,
-            needs_fencing: false,
+            fencing_advice: None,
         });
         let worst = finished.max_by_key(|run| {
             let guarantees = run.result.violated_guarantees.len();

@@ -1,15 +1,16 @@
-//! Checks the guarantees of a design and its parts in a run with a failure.
+//! Checks the guarantees of a design and its parts in a run with a failure, or with a change that the review suggests.
 
 use netsplit_scenario::design::Objective;
 use netsplit_sim::declare::Aspect;
 
-use super::job::RunId;
+use super::job::{JobResult, RunId};
 use super::report::ViolatedGuarantee;
 use crate::check::design::with_part_title;
 use crate::check::grade::Grade;
 use crate::check::promises::{CheckResult, DEFAULT_STEP_BUDGET, check_declared};
 use crate::i18n::labels::promise_outcome;
 use crate::i18n::text::{translate, translate_count};
+use crate::present::harm::exceeds;
 use crate::run::design::algorithm_at;
 use crate::run::experiment::Experiment;
 
@@ -34,6 +35,19 @@ pub(super) fn violated(experiment: &Experiment, run: &RunId) -> Vec<ViolatedGuar
         ViolatedGuarantee { id: result.id, count: result.number, text, run: run.clone(), is_allowed }
     };
     results.map(describe).collect()
+}
+
+/// Warns about the guarantees that a change violates, if they held without it or were violated clearly less often.
+pub(super) fn side_effects(original: &JobResult, changed: &JobResult) -> Option<String> {
+    let count_before = |id: &str| {
+        original.violated_guarantees.iter().find(|it| it.id == id).map(|guarantee| guarantee.count)
+    };
+    let is_worse =
+        |it: &&ViolatedGuarantee| count_before(&it.id).is_none_or(|before| exceeds(it.count, before));
+    let findings: Vec<&str> =
+        changed.violated_guarantees.iter().filter(is_worse).map(|it| it.text.as_str()).collect();
+    let args = [("count", findings.len().to_string()), ("findings", findings.join("; "))];
+    (!findings.is_empty()).then(|| translate("review-side-effects", &args))
 }
 
 fn is_reported(result: &CheckResult) -> bool {

@@ -57,6 +57,8 @@ pub(super) enum Case {
     Sized(Load, Vec<u32>),
     /// The same, during the [`Takeover`](super::traffic::Takeover) with this index.
     Takeover(Load, Vec<u32>, usize),
+    /// Today's load with this many instances of each service, in a run whose guarantees are checked.
+    Resized(Vec<u32>),
     /// Today's load, with the autoscalers at work.
     Autoscaled,
     /// The same, with a failure of this node, part or zone.
@@ -79,7 +81,7 @@ impl Key {
 
     /// Whether the run's guarantees are checked, which means replaying each database and queue.
     pub(crate) fn checks_guarantees(&self) -> bool {
-        matches!(self.case, Case::Failure(..)) && self.changes.is_empty()
+        matches!(self.case, Case::Failure(..) | Case::Resized(_))
     }
 }
 

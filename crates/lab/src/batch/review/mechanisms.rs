@@ -33,8 +33,8 @@ pub(super) struct FailureRun<'a> {
     /// A run without a failure.
     pub baseline: &'a JobResult,
     pub reason: Option<TestedReason<'a>>,
-    /// Whether a replay has shown that no operator is needed with fencing.
-    pub needs_fencing: bool,
+    /// The advice to use fencing, if a replay has shown that no operator is needed with it.
+    pub fencing_advice: Option<String>,
 }
 
 impl FailureRun<'_> {
@@ -66,9 +66,7 @@ impl FailureRun<'_> {
         if let Some(remedy) = self.remedy() {
             sentences
                 .push(translate("review-recovered-operator.description", &[("remedy", remedy.text.clone())]));
-            if self.needs_fencing {
-                sentences.push(message("review-prevent-fencing"));
-            }
+            sentences.extend(self.fencing_advice.clone());
         }
         sentences.join(" ")
     }

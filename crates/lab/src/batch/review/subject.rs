@@ -318,7 +318,9 @@ impl Subject {
         for (index, service) in self.services.iter().enumerate() {
             let count = match &key.case {
                 Case::Load(_) => service.autoscales_to,
-                Case::Sized(_, counts) | Case::Takeover(_, counts, _) => counts.get(index).copied(),
+                Case::Sized(_, counts) | Case::Takeover(_, counts, _) | Case::Resized(counts) => {
+                    counts.get(index).copied()
+                }
                 _ => None,
             };
             scenario.system.params.extend(count.map(|count| service.pinned(count)).unwrap_or_default());

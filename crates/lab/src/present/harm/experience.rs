@@ -190,6 +190,10 @@ impl Experience {
         self.leaders.iter().find(|(at, _)| *at == time)?.1.as_ref()
     }
 
+    pub(crate) fn violations(&self) -> &[CheckResult] {
+        &self.violations
+    }
+
     pub(crate) fn violated_ids(&self) -> Vec<String> {
         self.violations.iter().map(|result| result.id.clone()).collect()
     }

@@ -8,7 +8,8 @@
 mod search;
 
 use super::Options;
-use super::job::{Fixed, JobResult, Load};
+use super::guarantees::side_effects;
+use super::job::{Case, Fixed, JobResult, Load};
 use super::report::{ServiceSize, Sizing};
 use super::results::{Lookup, Runs};
 use super::services::Service;
@@ -83,10 +84,32 @@ fn size_services(
         }
         search.counts[index] = search.counts[index].max(search.floors[index]);
     }
-    Some(match search.run(None, lookup)? {
-        Ok(confirmed) => describe(&search, &confirmed, standbys),
-        Err(last) => without_sizes("review-sizing-failed", last),
-    })
+    match search.run(None, lookup)? {
+        Ok(confirmed) => with_side_effects(describe(&search, &confirmed, standbys), lookup),
+        Err(last) => Some(without_sizes("review-sizing-failed", last)),
+    }
+}
+
+/// Warns if the suggested sizes violate further guarantees, as a race between two instances can. Applying them leaves the
+/// load as it is, so both runs have today's. Returns `None` while it waits for them.
+fn with_side_effects(mut sizing: Sizing, lookup: &mut Lookup<'_>) -> Option<Sizing> {
+    let current: Vec<u32> = sizing.services.iter().map(|size| size.current).collect();
+    let suggested: Vec<u32> = sizing.services.iter().map(|size| size.instances_with_spare).collect();
+    if current == suggested {
+        return Some(sizing);
+    }
+    let seed = lookup.seeds.start;
+    let [before, after] =
+        [current, suggested].map(|counts| lookup.runs(&Case::Resized(counts), &mut std::iter::once(seed)));
+    if !before.is_complete || !after.is_complete {
+        return None;
+    }
+    if let (Some(original), Some(resized)) = (before.finished.first(), after.finished.first())
+        && let Some(warning) = side_effects(original, resized)
+    {
+        sizing.summary.append_plain(&warning);
+    }
+    Some(sizing)
 }
 
 /// Whether a service's utilization says nothing about its size. A fallback, for example, gets only stray calls.

@@ -25,8 +25,13 @@ impl Sentence {
 
     /// Adds a further sentence, without emphasis.
     pub(crate) fn append(&mut self, id: &str, args: &[(&str, String)]) {
+        self.append_plain(&Self::new(id, args).to_string());
+    }
+
+    /// Adds a sentence that is already in the reader's language.
+    pub(crate) fn append_plain(&mut self, text: &str) {
         if let Some(last) = self.0.last_mut() {
-            *last = format!("{last} {}", Self::new(id, args));
+            *last = format!("{last} {text}");
         }
     }
 

@@ -32,7 +32,9 @@ use crate::teach::runs_user_code;
 pub(super) use candidates::owner;
 use candidates::{Candidate, current_settings, removes_bug};
 use trial::{Bar, Judge, Replay, Verdict};
-use wording::{current_option, describe_changes, describe_lost_guarantee, label, trade_off};
+use wording::{
+    current_option, describe_changes, describe_lost_guarantees, describe_new_violations, label, trade_off,
+};
 
 const MAX_OFFERS: usize = 2;
 /// The most candidates that are tried, and the most of them that follow the first fix.
@@ -235,7 +237,10 @@ impl FixSearch {
         let time = format_time(case.assessment.until());
         let horizon =
             if self.is_extended { translate("report-if-longer", &[("time", time)]) } else { String::new() };
-        let lost_guarantee = describe_lost_guarantee(&case.run, run).unwrap_or_default();
+        let lost_guarantees = join_sentences(&[
+            &describe_lost_guarantees(&case.run, run),
+            &describe_new_violations(&case.assessment.actual, &replay.experience),
+        ]);
         let declared = trade_off(&case.run, &self.settings, params);
         let what_if = WhatIf {
             label: label(&self.settings, params),
@@ -243,7 +248,7 @@ impl FixSearch {
             changes: describe_changes(&case.run, &self.settings, params),
             helps: bar == Bar::Half,
             effect: join_sentences(&[&shortfall, &gain, &floor, &failures, &price, &horizon]),
-            trade_off: if declared.is_empty() { lost_guarantee.clone() } else { declared },
+            trade_off: join_sentences(&[&declared, &lost_guarantees]),
         };
         let is_violation = matches!(case.subject, Subject::Violation { .. });
         let prevention = harm.promise.as_ref().filter(|_| replay.amount == 0 && is_violation).map(|id| {
@@ -253,7 +258,7 @@ impl FixSearch {
                 false => "explain-fix-this-run",
             };
             let args = [("settings", what_if.label.clone()), ("bug", current_option(&self.settings, params))];
-            join_sentences(&[&translate(message_id, &args), &lost_guarantee])
+            join_sentences(&[&translate(message_id, &args), &lost_guarantees])
         });
         Offer {
             candidate,

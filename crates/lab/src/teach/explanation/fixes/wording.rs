@@ -3,7 +3,6 @@
 use netsplit_protocols::parts::narration::Variation;
 use netsplit_scenario::catalogue::{ParamDecl, ParamKind};
 use netsplit_scenario::{ParamValue, Params};
-use netsplit_sim::declare::Promise;
 use serde_json::Value;
 
 use super::candidates::{own_id, owner};
@@ -11,9 +10,10 @@ use crate::catalog::declarations::folder;
 use crate::check::promises::promise_implying;
 use crate::i18n::labels;
 use crate::i18n::text::{has_message, translate};
+use crate::present::harm::Experience;
 use crate::present::narration::statement::{find_param, setting_name};
 use crate::run::experiment::Experiment;
-use crate::teach::counterexample::draft::join_list;
+use crate::teach::counterexample::draft::{join_list, phrase};
 use crate::teach::explanation::SettingChange;
 
 /// Pairs each new value with its setting, in the order of the settings.
@@ -69,15 +69,33 @@ pub(super) fn current_option(settings: &[ParamDecl], changes: &Params) -> String
         .unwrap_or_default()
 }
 
-/// Names the first guarantee that the original run gives and the fixed one does not.
-pub(super) fn describe_lost_guarantee(original: &Experiment, fixed: &Experiment) -> Option<String> {
-    original.instances().iter().zip(fixed.instances()).find_map(|(before, after)| {
+/// Names the guarantees that the original run gives and the fixed one does not.
+pub(super) fn describe_lost_guarantees(original: &Experiment, fixed: &Experiment) -> String {
+    let mut statements: Vec<String> = Vec::new();
+    for (before, after) in original.instances().iter().zip(fixed.instances()) {
         let remaining = after.promises();
-        let is_lost =
-            |promise: &&Promise| promise.promised && promise_implying(&remaining, promise.id).is_none();
-        let guarantee = labels::promise(before.algorithm(), before.promises().iter().find(is_lost)?);
-        Some(translate("explain-fix-gives-up", &[("guarantee", guarantee)]))
-    })
+        for promise in before.promises() {
+            if promise.promised && promise_implying(&remaining, promise.id).is_none() {
+                statements.push(phrase("quoted", &[("text", labels::promise(before.algorithm(), &promise))]));
+            }
+        }
+    }
+    if statements.is_empty() {
+        return String::new();
+    }
+    let args = [("count", statements.len().to_string()), ("guarantees", statements.join(" "))];
+    translate("explain-fix-gives-up", &args)
+}
+
+/// Names the guarantees that the fixed run violates and the original does not. Both must have been graded.
+pub(super) fn describe_new_violations(original: &Experience, fixed: &Experience) -> String {
+    let violated_before = original.violated_ids();
+    let new = fixed.violations().iter().filter(|result| !violated_before.contains(&result.id));
+    let names: Vec<String> = new.map(|result| phrase("quoted", &[("text", result.title.clone())])).collect();
+    if names.is_empty() {
+        return String::new();
+    }
+    translate("explain-fix-violates", &[("guarantees", join_list(&names))])
 }
 
 /// Says what these changes give up, in the words of their systems.

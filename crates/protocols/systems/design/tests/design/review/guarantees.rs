@@ -6,7 +6,7 @@ use netsplit_testkit::documents;
 use netsplit_testkit::results::verdict;
 use serde_json::{Value, json};
 
-use super::{add_parts, complete, half_loaded};
+use super::{add_parts, complete, half_loaded, single};
 
 /// Reviews a design in which some failure violates a guarantee, and compares each cell with its replay.
 fn review_violating(document: &Value, id: &str) -> (Review, Report) {
@@ -82,4 +82,24 @@ fn a_redelivery_that_harms_no_user_is_only_a_warning() {
     assert_eq!((killed.outcome, killed.tone()), (Outcome::Held, Tone::Warning), "{killed:?}");
     assert!(killed.violated_guarantees[0].text.ends_with("settings allow"), "{killed:?}");
     assert!(killed.text.starts_with("Held; ") && killed.text.contains("warning"), "{killed:?}");
+}
+
+#[test]
+fn advice_that_charges_customers_twice_says_so() {
+    let mut document =
+        single(json!({"rate": 20}), json!({"workers": 128}), json!(["errors < 1%", "p99 < 1s"]));
+    document["systems"][1]["steps"] =
+        json!([{"do": "call", "to": "pay", "timeout": "5s", "retries": 1, "on_failure": "continue"}]);
+    let params = json!({"work": {"p50": "200ms", "p99": "400ms"}, "workers": 1000});
+    add_parts(&mut document, [json!({"name": "pay", "system": "api", "params": params})]);
+    let (review, report) = complete(&document, 1);
+    let power_cut = &report.failures.parts[1].cells[1];
+    let replay =
+        documents::run(&scenario::to_value(&review.scenario(power_cut.reason_run.as_ref().unwrap())));
+    let orders = verdict(&replay, "charged_once").number;
+    let advice = format!(
+        "a timeout of 250 ms for calls to pay. However, this also violates a guarantee: {orders} orders are charged \
+         more than once."
+    );
+    assert!(orders > 0 && power_cut.explanation.contains(&advice), "{power_cut:?}");
 }
