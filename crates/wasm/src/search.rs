@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use js_sys::{Array, Number, Object, Reflect};
-use netsplit_lab::batch::search::{self, Query};
+use netsplit_lab::batch::search::{self, Attempt, Query};
 use netsplit_lab::scenario::{Duration, Scenario};
 use netsplit_lab::teach::counterexample::report::{Example, SearchReport, Seeds};
 use netsplit_lab::teach::explanation::{self, Question};
@@ -108,11 +108,14 @@ impl Search {
         }
         let seed = self.report.seeds.from + self.report.runs;
         if seed < self.report.seeds.to {
-            if let Some(violation) = self.search.attempt(seed) {
-                let shrinker = search::Shrinker::new(&violation.scenario, Some(&violation.promise))?;
-                self.failure = Some((seed, shrinker));
-            }
             self.report.runs += 1;
+            match self.search.attempt(seed) {
+                Attempt::Violated(violation) => {
+                    let shrinker = search::Shrinker::new(&violation.scenario, Some(&violation.promise))?;
+                    self.failure = Some((seed, shrinker));
+                }
+                Attempt::NoViolation(undecided) => self.report.add_undecided(undecided),
+            }
         }
         Ok(self.failure.is_none() && self.report.runs == self.report.seeds.count())
     }

@@ -544,6 +544,10 @@ export type FindResult = SearchSummary & ((ShrinkResult & { found: true; seed: n
 export interface SearchSummary {
   /** The number of runs up to and including the failing one, without those for shrinking. */
   runs: number;
+  /** Whether no violation was found, but so many runs were undecided that this is no evidence. */
+  inconclusive: boolean;
+  /** The guarantees that some runs left undecided. Empty if the search found a violation. */
+  undecided: UndecidedGuarantee[];
   /** The range that was requested. */
   seeds: { from: number; to: number };
   coverage: Coverage;
@@ -551,6 +555,16 @@ export interface SearchSummary {
   search_id: string;
   /** The versions of the simulation's behavior, which must also agree. */
   semantics?: { engine: number; algorithm: number };
+}
+
+export interface UndecidedGuarantee {
+  promise: string;
+  runs: number;
+  /** Those of the runs that had no operations of the kind that the guarantee covers. */
+  runs_without_operations: number;
+  /** The lowest seed among the runs, and the reason why that run was undecided. */
+  seed: number;
+  reason: string;
 }
 
 export interface NoViolation {

@@ -97,6 +97,14 @@ find-earlier = { $count ->
 find-checked = In jedem Lauf geprüft: { $what }.
 find-no-proof = Das ist ein Indiz, kein Beweis.
 find-no-proof-text = Eine Folge von Störungen, die nicht ausprobiert wurde, könnte trotzdem zu einer Verletzung führen.
+find-inconclusive = Die Suche erlaubt keine Aussage, weil eine Garantie in den meisten Läufen unentschieden blieb.
+find-undecided = „{ $name }“ blieb in { $count } von { $all ->
+    [one] 1 Lauf
+   *[other] { $all } Läufen
+} unentschieden. { $count ->
+    [one] { $reason }
+   *[other] Beim ersten war das der Grund: { $reason }
+}
 find-tested = Getestet
 find-tried-cluster = { $nodes } und { $clients }
 find-untested = Nicht getestet

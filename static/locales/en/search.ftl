@@ -108,6 +108,14 @@ find-earlier = { $count ->
 find-checked = Checked in every run: { $what }.
 find-no-proof = This is evidence, not proof.
 find-no-proof-text = A sequence of faults that was not tried could still cause a violation.
+find-inconclusive = The search is inconclusive, because most runs left a guarantee undecided.
+find-undecided = “{ $name }” was undecided in { $count } of { $all ->
+    [one] 1 run
+   *[other] { $all } runs
+}. { $count ->
+    [one] { $reason }
+   *[other] The first had this reason: { $reason }
+}
 find-tested = Tested
 find-tried-cluster = { $nodes } and { $clients }
 find-untested = Not tested

@@ -37,7 +37,7 @@ mod ignored;
 pub mod invariants;
 mod latest_values;
 pub(crate) mod liveness;
-mod models;
+pub(crate) mod models;
 pub(crate) mod period;
 pub mod promises;
 pub mod remedy;

@@ -33,7 +33,7 @@ use crate::run::monitors::survivors::stored_data;
 use crate::run::time_travel::Position;
 
 /// The ids of all models, strongest first.
-pub(super) const MODEL_IDS: [&str; 10] = [
+pub(crate) const MODEL_IDS: [&str; 10] = [
     "linearizable",
     "sequential",
     "read_your_writes",
@@ -45,6 +45,12 @@ pub(super) const MODEL_IDS: [&str; 10] = [
     DURABLE,
     "eventual",
 ];
+
+/// The models that only a read can violate.
+const NEED_READS: [&str; 4] = ["read_your_writes", "monotonic_reads", "writes_follow_reads", "fresh_reads"];
+/// The models that say nothing about a run without writes.
+const NEED_WRITES: [&str; 5] =
+    ["read_your_writes", "monotonic_writes", "writes_follow_reads", "lost_updates", DURABLE];
 
 /// Checks one state of a run against any number of models.
 ///
@@ -152,6 +158,38 @@ impl<'a> ModelChecker<'a> {
         if !self.applies(model) {
             return None;
         }
+        let mut evidence = self.check_applicable(model, step_budget)?;
+        if NEED_READS.contains(&model) {
+            evidence = self.requiring(Access::Read, evidence);
+        }
+        if NEED_WRITES.contains(&model) {
+            evidence = self.requiring(Access::Write, evidence);
+        }
+        Some(evidence)
+    }
+
+    /// Leaves a check without violations undecided, unless an operation of this kind has succeeded.
+    fn requiring(&self, access: Access, evidence: Evidence) -> Evidence {
+        let is_example = |record: &Record| {
+            record.succeeded() == Some(true)
+                && match self.history.call(record) {
+                    Some(Call::Read { .. }) => access == Access::Read,
+                    Some(Call::Write { .. }) => access == Access::Write,
+                    Some(Call::Cas { .. }) => true,
+                    _ => false,
+                }
+        };
+        if evidence.count > 0 || evidence.undecided || self.records.iter().any(is_example) {
+            return evidence;
+        }
+        let reason = match access {
+            Access::Read => "no-reads",
+            Access::Write => "no-writes",
+        };
+        Evidence { gist: Some(Gist::NoOperations), ..Evidence::undecided(reason) }
+    }
+
+    fn check_applicable(&self, model: &str, step_budget: u64) -> Option<Evidence> {
         match model {
             "linearizable" => Some(self.check_linearizable(step_budget)),
             "sequential" => Some(self.check_sequential(step_budget)),
@@ -448,7 +486,8 @@ impl<'a> ModelChecker<'a> {
         if self.has_topic() {
             return None;
         }
-        Some(self.loss_evidence("read-lasts", &self.missing_values(Access::Read)?))
+        let evidence = self.loss_evidence("read-lasts", &self.missing_values(Access::Read)?);
+        Some(self.requiring(Access::Read, evidence))
     }
 
     /// Counts the acknowledged writes that were lost in any way. Returns `None` if that cannot be determined.

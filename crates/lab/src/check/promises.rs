@@ -108,7 +108,7 @@ impl Serialize for PropertyKind {
 /// A finding about a part that its design can describe better than the part itself.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Gist {
-    /// No client operation has succeeded, so there is nothing to check.
+    /// No client operation of the kind that the check covers has succeeded, so there is nothing to check.
     NoOperations,
     /// Clients have never waited for long.
     ShortStalls,
@@ -205,10 +205,23 @@ pub(crate) fn violations(
     promise: Option<&str>,
     step_budget: u64,
 ) -> Vec<CheckResult> {
-    let results = match promise {
+    worst_violations(&check_one_or_declared(experiment, promise, step_budget))
+}
+
+/// The result of one promise, or those of all declared promises and all violated invariants.
+pub(crate) fn check_one_or_declared(
+    experiment: &Experiment,
+    promise: Option<&str>,
+    step_budget: u64,
+) -> Vec<CheckResult> {
+    match promise {
         Some(id) => Vec::from_iter(check_one(experiment, id, step_budget)),
         None => check_declared(experiment, step_budget),
-    };
+    }
+}
+
+/// The violations among some results. The worst grade comes first.
+pub(crate) fn worst_violations(results: &[CheckResult]) -> Vec<CheckResult> {
     let with_grade = |grade: Grade| results.iter().filter(move |result| result.grade == grade).cloned();
     [Grade::Broken, Grade::NeverPromised, Grade::AssumptionBroken].into_iter().flat_map(with_grade).collect()
 }

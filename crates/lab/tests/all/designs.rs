@@ -347,7 +347,7 @@ fn find_and_explain(document: &Value, promise: &str) -> Vec<String> {
     assert!(goals(&scenario).expect("valid").iter().any(|goal| goal.id == promise));
     let query = Query { promise: Some(promise.to_owned()), ..Query::default() };
     let search = Search::new(&scenario, &query).expect("valid");
-    let violation = (0..300).find_map(|seed| search.attempt(seed)).expect("a violation");
+    let violation = (0..300).find_map(|seed| search.attempt(seed).violation()).expect("a violation");
     let shrunk = shrink(&violation.scenario, Some(promise)).expect("it fails");
     assert!(shrunk.scenario.faults.len() <= 2, "{:?}", shrunk.scenario.faults);
     let example = explain(&shrunk.scenario, promise).expect("it fails");

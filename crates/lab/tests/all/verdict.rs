@@ -262,3 +262,25 @@ fn a_check_that_stops_early_has_the_first_violation_and_says_so() {
         partial.sentence
     );
 }
+
+#[test]
+fn a_guarantee_is_undecided_without_the_operations_that_it_is_about() {
+    let about_reads = ["fresh_reads", "monotonic_reads"];
+    let about_writes = ["durable", "lost_updates", "monotonic_writes"];
+    let about_both = ["read_your_writes", "writes_follow_reads"];
+    for (read_share, unchecked, checked, reason) in [
+        (0, &about_reads[..], &about_writes[..], "No read has succeeded"),
+        (1, &about_writes[..], &about_reads[..], "No write has succeeded"),
+    ] {
+        let document =
+            serde_json::json!({"duration": "2s", "system": "raft", "workload": {"read_share": read_share}});
+        let run = documents::run(&document);
+        for id in unchecked.iter().chain(&about_both) {
+            let verdict = results::verdict(&run, id);
+            assert!(verdict.grade == Grade::Undecided && verdict.sentence.starts_with(reason), "{verdict:?}");
+        }
+        for id in checked.iter().chain(&["linearizable"]) {
+            assert_eq!(results::verdict(&run, id).grade, Grade::Kept, "{id}");
+        }
+    }
+}

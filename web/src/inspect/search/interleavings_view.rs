@@ -6,7 +6,7 @@ use netsplit_lab::teach::counterexample::Counterexample;
 use yew::Callback;
 
 use super::model::{SearchJob, SearchMsg, SearchSheet};
-use super::result_view::{stage_list, step_list};
+use super::result_view::{stage_list, step_list, undecided_runs};
 use super::view::button;
 use crate::session::intent::Intent;
 use crate::ui::widgets::dom::{El, el, fragment};
@@ -44,8 +44,14 @@ pub fn not_found(
         let msg = SearchMsg::Continue(job.limit_to_continue(job.run_limit));
         el("footer").child(button("btn line", "i-search", "find-continue", msg, dispatch))
     });
+    let conclusion = if job.is_inconclusive() {
+        translate("find-inconclusive", &[])
+    } else {
+        interleavings.conclusion(job.runs_tried())
+    };
     fragment()
-        .child(el("p").child(el("b").child(interleavings.conclusion(job.runs_tried()))))
+        .child(el("p").child(el("b").child(conclusion)))
+        .child(undecided_runs(sheet, job))
         .children(earlier.iter().chain(notes).map(|note| el("p").child(note)))
         .child(el("p").child(raw_message("interleavings-limits")))
         .child(footer)

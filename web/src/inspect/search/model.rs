@@ -3,14 +3,14 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use netsplit_lab::batch::search::{Coverage, Query, Shrunk, Violation};
+use netsplit_lab::batch::search::{Coverage, Query, Shrunk, UndecidedRuns, Violation};
 use netsplit_lab::i18n::text::translate;
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::teach::counterexample::Counterexample;
 use netsplit_on_demand::part;
 
 use super::form::{FaultChoice, SearchForm};
-use super::wire::{Reply, Request, Subject};
+use super::wire::{FinishedBatch, Reply, Request, Subject};
 use crate::session::intent::FeatureMsg;
 use crate::session::workers::job::{Job, decode, encode};
 
@@ -88,6 +88,10 @@ pub struct SearchJob {
     pub shrunk: Option<Box<Shrunk>>,
     /// The number of failing runs that the user has skipped with "Find another".
     pub earlier_violations: u64,
+    /// The undecided runs among those of [`Self::runs_tried`].
+    pub undecided: UndecidedRuns,
+    /// The batches that have finished before an earlier one. They are tried again if the search stops first.
+    early_batches: Vec<FinishedBatch>,
     /// The lowest seed that is known to fail, apart from those skipped.
     failure: Option<(u64, Box<Violation>)>,
     /// The first seed that has not been assigned to a runner.
@@ -125,6 +129,8 @@ impl SearchJob {
             coverage: None,
             shrunk: None,
             earlier_violations: 0,
+            undecided: UndecidedRuns::default(),
+            early_batches: Vec::new(),
             failure: None,
             next_seed: 0,
             pending_batches: Vec::new(),
@@ -143,6 +149,7 @@ impl SearchJob {
             self.pending_batches.clear();
             self.earlier_violations += 1;
         }
+        self.early_batches.clear();
         let run_limit = run_limit.min(self.seed_limit);
         (self.stage, self.run_limit, self.resumed_ms) = (Stage::Searching, run_limit, (self.clock)());
     }
@@ -170,6 +177,14 @@ impl SearchJob {
         self.failure.as_ref().map_or(first_unfinished, |(seed, _)| first_unfinished.min(seed + 1))
     }
 
+    /// Returns whether so many runs were undecided that finding no violation is no evidence.
+    pub fn is_inconclusive(&self) -> bool {
+        let runs = self.runs_tried();
+        self.coverage
+            .as_ref()
+            .is_some_and(|coverage| self.undecided.is_inconclusive(&coverage.promises, runs))
+    }
+
     /// Returns whether there are runs left to try, if the run limit is raised.
     pub fn can_continue(&self) -> bool {
         self.runs_tried() < self.seed_limit
@@ -195,12 +210,18 @@ impl SearchJob {
 
     /// Records a finished batch. A failure counts only once all lower seeds have passed, so the result does not
     /// depend on the number of workers or on their speed.
-    fn finish_batch(&mut self, start: u64, failure: Option<(u64, Box<Violation>)>) {
-        self.pending_batches.retain(|pending| *pending != start);
+    fn finish_batch(&mut self, mut batch: FinishedBatch) {
+        self.pending_batches.retain(|pending| *pending != batch.start);
+        let failure = batch.failure.take();
         if let Some((seed, _)) = failure
             && self.failure.as_ref().is_none_or(|(lowest, _)| seed < *lowest)
         {
             self.failure = failure;
+        }
+        self.early_batches.push(batch);
+        let runs_tried = self.runs_tried();
+        for batch in self.early_batches.extract_if(.., |batch| batch.start < runs_tried) {
+            self.undecided.merge(batch.undecided);
         }
         match self.failure {
             Some((seed, _)) if self.runs_tried() > seed => self.enter(Stage::Shrinking),
@@ -242,9 +263,7 @@ impl Job for SearchJob {
     fn on_reply(&mut self, reply: &str) {
         match decode(reply) {
             Some(Reply::Coverage(coverage)) => self.coverage = Some(coverage),
-            Some(Reply::Tried(start, failure)) if self.stage == Stage::Searching => {
-                self.finish_batch(start, failure);
-            }
+            Some(Reply::Tried(batch)) if self.stage == Stage::Searching => self.finish_batch(batch),
             // Other workers may still report higher seeds while one of them shrinks.
             Some(Reply::Tried(..)) => {}
             Some(Reply::Shrunk(shrunk, is_finished)) => {
@@ -343,7 +362,8 @@ mod tests {
     fn the_lowest_failing_seed_wins_in_any_order() {
         let Subject { scenario, query } = search(stale_read(), 1000).subject;
         let reference = Search::new(&scenario, &query).expect("valid");
-        let expected = (0..1000).find_map(|seed| Some((seed, Box::new(reference.attempt(seed)?))));
+        let expected =
+            (0..1000).find_map(|seed| Some((seed, Box::new(reference.attempt(seed).violation()?))));
         let (seed, violation) = expected.clone().expect("a stale read");
 
         // Every batch up to the failure is in progress at once, with a later one that fails too.
@@ -354,7 +374,12 @@ mod tests {
         }
         let later_seed = job.next_seed;
         job.next_request();
-        job.on_reply(&encode(&Reply::Tried(later_seed, Some((later_seed, violation)))));
+        let failure = Some((later_seed, violation));
+        job.on_reply(&encode(&Reply::Tried(FinishedBatch {
+            start: later_seed,
+            failure,
+            ..Default::default()
+        })));
         assert_eq!((job.next_request(), job.runs_tried()), (None, 0));
         let mut runner = runner_for(&job);
         for request in requests.iter().rev() {
@@ -381,10 +406,27 @@ mod tests {
     }
 
     #[test]
+    fn undecided_runs_are_counted_once_although_the_search_was_stopped() {
+        let mut without_requests = safe_raft();
+        without_requests.workload.start = without_requests.duration;
+        let mut job = search(without_requests, 4);
+        let mut runner = runner_for(&job);
+        let requests: Vec<String> = std::iter::from_fn(|| job.next_request()).collect();
+        for index in [0, 2] {
+            execute(&mut *runner, &requests[index], &mut job);
+        }
+        job.stop();
+        job.resume(5);
+        finish(&mut job);
+        let counts: Vec<u64> = job.undecided.promises().iter().map(|it| it.runs).collect();
+        assert!(counts == [5] && job.is_inconclusive(), "{counts:?}");
+    }
+
+    #[test]
     fn finding_another_continues_after_the_failing_seed() {
         let mut job = search(stale_read(), 1000);
         let reference = Search::new(&job.subject.scenario, &job.subject.query).expect("valid");
-        let failing_seeds = (0..1000).filter(|seed| reference.attempt(*seed).is_some());
+        let failing_seeds = (0..1000).filter(|seed| reference.attempt(*seed).violation().is_some());
         let mut runner = runner_for(&job);
         for (index, seed) in (0..2).zip(failing_seeds) {
             while job.stage == Stage::Searching {

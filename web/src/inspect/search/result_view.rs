@@ -1,6 +1,6 @@
 //! The pane of the search sheet that shows the progress, and then the counterexample or what was tried.
 
-use netsplit_lab::batch::search::Shrunk;
+use netsplit_lab::batch::search::{Shrunk, UndecidedPromise};
 use netsplit_lab::check::grade::Grade;
 use netsplit_lab::i18n::text::{raw_message, translate, translate_count};
 use netsplit_lab::scenario::Scenario;
@@ -211,6 +211,21 @@ fn found(
         .child(footer)
 }
 
+/// Says how often each guarantee was undecided, and why.
+pub(super) fn undecided_runs(sheet: &SearchSheet, job: &SearchJob) -> El {
+    let describe = |undecided: &UndecidedPromise| {
+        let name = sheet.form.target(&undecided.promise).map(|target| target.name().clone());
+        let args = [
+            ("name", name.unwrap_or_else(|| format::sentence_case(&undecided.promise))),
+            ("count", undecided.runs.to_string()),
+            ("all", job.runs_tried().to_string()),
+            ("reason", undecided.reason.clone()),
+        ];
+        el("p").child(translate("find-undecided", &args))
+    };
+    fragment().children(job.undecided.promises().iter().map(describe))
+}
+
 /// Says what the search has and has not tried, and offers to widen it.
 fn not_found(sheet: &SearchSheet, job: &SearchJob, dispatch: &Callback<Intent>) -> El {
     let fault_labels = |is_allowed: bool| {
@@ -221,8 +236,11 @@ fn not_found(sheet: &SearchSheet, job: &SearchJob, dispatch: &Callback<Intent>) 
     let has_untried_faults = !untried.is_empty();
     let mut subject = None;
     if let Some(coverage) = &job.coverage {
-        let titles = coverage.promises.iter().filter_map(|id| Some(sheet.form.target(id)?.name().as_str()));
-        subject = Some(translate("find-checked", &[("what", titles.collect::<Vec<_>>().join("; "))]));
+        let is_always_decided = |id: &&String| job.undecided.promises().iter().all(|it| it.promise != **id);
+        let decided = coverage.promises.iter().filter(is_always_decided);
+        let titles: Vec<&str> =
+            decided.filter_map(|id| Some(sheet.form.target(id)?.name().as_str())).collect();
+        subject = (!titles.is_empty()).then(|| translate("find-checked", &[("what", titles.join("; "))]));
         let time = |ns: u64| [("time", format::duration(ns))];
         let nodes = translate_count("count-nodes", coverage.nodes.into());
         let clients = translate_count("count-clients", coverage.clients.into());
@@ -256,6 +274,7 @@ fn not_found(sheet: &SearchSheet, job: &SearchJob, dispatch: &Callback<Intent>) 
         )
         .child(action(SearchMsg::Continue(run_limit), label));
     let conclusion = match job.earlier_violations {
+        0 if job.is_inconclusive() => el("p").child(el("b").child(raw_message("find-inconclusive"))),
         0 => el("p")
             .child(el("b").child(raw_message("find-no-proof")))
             .child(" ")
@@ -265,6 +284,7 @@ fn not_found(sheet: &SearchSheet, job: &SearchJob, dispatch: &Callback<Intent>) 
     fragment()
         .child(subject.map(|subject| el("p").child(subject)))
         .child(conclusion)
+        .child(undecided_runs(sheet, job))
         .child(
             el("div")
                 .class("find-coverage")

@@ -1,9 +1,9 @@
 //! Executes a search's requests, usually in a worker. Each call to `advance` simulates one run.
 
-use netsplit_lab::batch::search::{Search, Shrinker};
+use netsplit_lab::batch::search::{Attempt, Search, Shrinker, UndecidedRuns};
 use netsplit_lab::teach::counterexample::explain;
 
-use super::wire::{Reply, Request, Subject};
+use super::wire::{FinishedBatch, Reply, Request, Subject};
 use crate::session::workers::job::{Runner, decode, encode};
 
 struct SearchRunner {
@@ -13,6 +13,8 @@ struct SearchRunner {
     request: Request,
     /// The number of seeds that the current batch has tried.
     tried: u64,
+    /// The undecided runs among those seeds.
+    undecided: UndecidedRuns,
     shrinker: Option<Shrinker>,
 }
 
@@ -24,6 +26,7 @@ pub fn new_runner(subject: &str) -> Option<Box<dyn Runner>> {
         search: None,
         request: Request::Try { start: 0, end: 0 },
         tried: 0,
+        undecided: UndecidedRuns::default(),
         shrinker: None,
     }))
 }
@@ -40,11 +43,17 @@ impl SearchRunner {
                 };
                 let seed = start + self.tried;
                 self.tried += 1;
-                let failure = search.attempt(seed).map(|violation| (seed, Box::new(violation)));
+                let failure = match search.attempt(seed) {
+                    Attempt::Violated(violation) => Some((seed, violation)),
+                    Attempt::NoViolation(undecided) => {
+                        self.undecided.merge(undecided);
+                        None
+                    }
+                };
                 if failure.is_none() && seed + 1 < end {
                     return Ok(None);
                 }
-                Reply::Tried(start, failure)
+                Reply::Tried(FinishedBatch { start, failure, undecided: std::mem::take(&mut self.undecided) })
             }
             Request::Shrink(scenario, promise) => match &mut self.shrinker {
                 Some(shrinker) => {
@@ -69,6 +78,7 @@ impl Runner for SearchRunner {
     fn begin(&mut self, request: &str) -> bool {
         let Some(request) = decode(request) else { return false };
         (self.request, self.tried, self.shrinker) = (request, 0, None);
+        self.undecided = UndecidedRuns::default();
         true
     }
 

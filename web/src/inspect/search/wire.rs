@@ -1,6 +1,6 @@
 //! The messages between a search and its runners, which travel as JSON.
 
-use netsplit_lab::batch::search::{Coverage, Query, Shrunk, Violation};
+use netsplit_lab::batch::search::{Coverage, Query, Shrunk, UndecidedRuns, Violation};
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::teach::counterexample::Counterexample;
 use serde::{Deserialize, Serialize};
@@ -23,13 +23,23 @@ pub enum Request {
     Explain(Box<Scenario>, String),
 }
 
+/// The result of a [`Request::Try`].
+#[derive(Default, Serialize, Deserialize)]
+pub struct FinishedBatch {
+    /// The batch's first seed.
+    pub start: u64,
+    /// The seed that failed, if any, with its violation.
+    pub failure: Option<(u64, Box<Violation>)>,
+    /// The undecided runs before that seed.
+    pub undecided: UndecidedRuns,
+}
+
 /// A runner's result or progress.
 #[derive(Serialize, Deserialize)]
 pub enum Reply {
     /// The search's coverage. It precedes a runner's first `Tried`.
     Coverage(Box<Coverage>),
-    /// The batch that starts at this seed is finished. If a seed failed, it comes with its violation.
-    Tried(u64, Option<(u64, Box<Violation>)>),
+    Tried(FinishedBatch),
     /// The smallest run so far, and whether shrinking has finished.
     Shrunk(Box<Shrunk>, bool),
     Explained(Box<Counterexample>),

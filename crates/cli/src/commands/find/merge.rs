@@ -1,9 +1,11 @@
 //! Combines the output of `netsplit find --json` from several machines, for `netsplit merge`.
 
+use std::cmp::Reverse;
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 
 use netsplit_history::encoding;
+use netsplit_lab::batch::search::UndecidedRuns;
 use netsplit_lab::teach::counterexample::report::{SearchReport, Seeds};
 
 use crate::commands::merge::different_releases;
@@ -48,7 +50,7 @@ pub(crate) fn merge(paths: &[PathBuf], required: Option<&Range<u64>>) -> Result<
              simulates this system differently"
         );
     }
-    parts.sort_by_key(|part| part.seeds.from);
+    parts.sort_by_key(|part| (part.seeds.from, Reverse(part.runs)));
     let ends = parts.iter().map(|part| part.seeds.to).chain(required.map(|required| required.end));
     let from = parts[0].seeds.from.min(required.map_or(u64::MAX, |required| required.start));
     let seeds = Seeds { from, to: ends.max().unwrap_or(from) }.below(parts[0].coverage.seed_limit());
@@ -62,11 +64,47 @@ pub(crate) fn merge(paths: &[PathBuf], required: Option<&Range<u64>>) -> Result<
             gaps.join(", ")
         )));
     }
+    let undecided = parts.iter().all(|part| !part.found).then(|| count_undecided(&parts)).transpose()?;
     parts.sort_by_key(|part| part.seed.unwrap_or(u64::MAX));
     let mut merged = parts.swap_remove(0);
     merged.runs = needed_end - seeds.from;
     merged.seeds = seeds;
+    if let Some(undecided) = undecided {
+        merged.undecided = None;
+        merged.add_undecided(undecided);
+    }
     Ok(merged)
+}
+
+/// Adds up the undecided runs of the sorted `parts`, of which none has found a violation.
+fn count_undecided(parts: &[SearchReport]) -> Result<UndecidedRuns, Failure> {
+    if parts.iter().any(|part| part.undecided.is_none()) {
+        eprintln!(
+            "note: some parts come from a release that did not count undecided runs. Search their seeds again to \
+             find out how many there are."
+        );
+    }
+    let mut total = UndecidedRuns::default();
+    let mut counted_up_to = 0;
+    for part in parts {
+        let end = part.seeds.from.saturating_add(part.runs);
+        let Some(undecided) = part.undecided.as_ref().filter(|it| !it.promises().is_empty()) else {
+            continue;
+        };
+        if end <= counted_up_to {
+            continue;
+        }
+        if part.seeds.from < counted_up_to {
+            return Err(Failure::BadInput(format!(
+                "two parts have the seeds {}..{counted_up_to}, so their undecided runs cannot be added up. Search \
+                 ranges that do not overlap.",
+                part.seeds.from
+            )));
+        }
+        total.merge(undecided.clone());
+        counted_up_to = end;
+    }
+    Ok(total)
 }
 
 /// Whether two searches with the same id also tried the same runs.

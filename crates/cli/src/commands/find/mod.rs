@@ -10,7 +10,7 @@ use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 use std::thread;
 
 use clap::Args;
-use netsplit_lab::batch::search::{Query, Search, Violation};
+use netsplit_lab::batch::search::{Attempt, Query, Search, UndecidedRuns, Violation};
 use netsplit_lab::scenario::Duration;
 use netsplit_lab::teach::counterexample::report::{SearchReport, Seeds};
 use netsplit_lab::{Experiment, Options, no_op_reason};
@@ -100,18 +100,43 @@ pub(crate) fn run(args: &FindArgs) -> Result<(), Failure> {
     output::print_warnings(&warnings);
 
     let mut result = SearchReport::new(&scenario, &query, search.coverage(), seeds);
-    match first_violation(&search, result.seeds, args.jobs.unwrap_or(0))? {
-        Some((seed, violation)) => {
+    let findings = try_seeds(&search, result.seeds, args.jobs.unwrap_or(0))?;
+    match findings.failure {
+        Some(FailingRun { seed, violation }) => {
             result.set_violation(seed, shrink_and_explain(&violation.scenario, Some(&violation.promise))?);
             save(&result.example, out)?;
         }
-        None => result.runs = result.seeds.count(),
+        None => {
+            result.runs = result.seeds.count();
+            result.add_undecided(findings.undecided);
+        }
     }
     report::finish(&result, args.json)
 }
 
-/// The lowest seed whose run fails, and its violation. `jobs` is the number of threads, or 0 for one per core.
-fn first_violation(search: &Search, seeds: Seeds, jobs: usize) -> Result<Option<(u64, Violation)>, Failure> {
+struct FailingRun {
+    seed: u64,
+    violation: Box<Violation>,
+}
+
+/// What some seeds have shown.
+#[derive(Default)]
+struct Findings {
+    /// The failing run with the lowest seed.
+    failure: Option<FailingRun>,
+    undecided: UndecidedRuns,
+}
+
+impl Findings {
+    fn merge(mut self, other: Self) -> Self {
+        self.undecided.merge(other.undecided);
+        self.failure = self.failure.into_iter().chain(other.failure).min_by_key(|run| run.seed);
+        self
+    }
+}
+
+/// Tries the seeds up to the lowest failing one. `jobs` is the number of threads, or 0 for one per core.
+fn try_seeds(search: &Search, seeds: Seeds, jobs: usize) -> Result<Findings, Failure> {
     let jobs = NonZeroUsize::new(jobs).or_else(|| thread::available_parallelism().ok());
     let pool = rayon::ThreadPoolBuilder::new().num_threads(jobs.map_or(1, usize::from).min(MAX_JOBS)).build();
     let pool = pool.map_err(|error| Failure::with_context("--jobs", error))?;
@@ -120,17 +145,24 @@ fn first_violation(search: &Search, seeds: Seeds, jobs: usize) -> Result<Option<
     // The threads take the seeds in order, and skip only those after a failing one. So every seed before the
     // lowest failing one is tried, however the threads are scheduled.
     let (next_index, end_index) = (AtomicU64::new(0), AtomicU64::new(count));
-    let work = |_: rayon::BroadcastContext<'_>| loop {
-        let index = next_index.fetch_add(1, Relaxed);
-        if index >= end_index.load(Relaxed) {
-            return None;
+    let work = |_: rayon::BroadcastContext<'_>| {
+        let mut findings = Findings::default();
+        while findings.failure.is_none() {
+            let index = next_index.fetch_add(1, Relaxed);
+            if index >= end_index.load(Relaxed) {
+                break;
+            }
+            let seed = seeds.from + index;
+            match progress.track_seed(|_| search.attempt(seed)) {
+                Attempt::Violated(violation) => {
+                    end_index.fetch_min(index, Relaxed);
+                    findings.failure = Some(FailingRun { seed, violation });
+                }
+                Attempt::NoViolation(undecided) => findings.undecided.merge(undecided),
+            }
         }
-        let seed = seeds.from + index;
-        if let Some(violation) = progress.track_seed(|_| search.attempt(seed)) {
-            end_index.fetch_min(index, Relaxed);
-            return Some((seed, violation));
-        }
+        findings
     };
-    let results = progress.display_during(|| pool.broadcast(work));
-    Ok(results.into_iter().flatten().min_by_key(|(seed, _)| *seed))
+    let of_threads = progress.display_during(|| pool.broadcast(work));
+    Ok(of_threads.into_iter().fold(Findings::default(), Findings::merge))
 }

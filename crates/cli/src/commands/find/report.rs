@@ -1,13 +1,17 @@
 //! Prints the result of `netsplit find`, as JSON or as text.
 
-use netsplit_lab::batch::search::Coverage;
+use netsplit_lab::batch::search::{Coverage, UndecidedPromise, UndecidedRuns};
 use netsplit_lab::scenario::Duration;
 use netsplit_lab::teach::counterexample::report::{SearchReport, Seeds};
 
 use crate::commands::shrink::{count, describe_example};
 use crate::{Failure, output};
 
-/// Prints the report, and fails if it has a violation.
+const INCONCLUSIVE: &str = "The search is inconclusive, because most runs left a guarantee undecided.";
+const NO_PROOF: &str =
+    "This is evidence, not proof: a sequence of faults that was not tried could still cause one.";
+
+/// Prints the report, and fails if it has a violation or is inconclusive.
 pub(crate) fn finish(report: &SearchReport, as_json: bool) -> Result<(), Failure> {
     let Coverage { outside_faults, outside_assumptions, notes, .. } = &report.coverage;
     if !outside_faults.is_empty() {
@@ -33,7 +37,27 @@ pub(crate) fn finish(report: &SearchReport, as_json: bool) -> Result<(), Failure
     } else {
         output::print_line(&describe_miss(report))?;
     }
-    if report.found { Err(Failure::CheckFailed(None)) } else { Ok(()) }
+    if report.found {
+        Err(Failure::CheckFailed(None))
+    } else if report.inconclusive {
+        Err(Failure::Undecided(None))
+    } else {
+        Ok(())
+    }
+}
+
+/// Returns a paragraph about the runs that left a guarantee undecided, or nothing if there are none.
+fn describe_undecided(report: &SearchReport) -> String {
+    let promises = report.undecided.as_ref().map(UndecidedRuns::promises).unwrap_or_default();
+    if promises.is_empty() {
+        return String::new();
+    }
+    let all = count(report.runs, "run");
+    let describe = |it: &UndecidedPromise| {
+        format!("  {}, in {} of {all}. With seed {}: {}", it.promise, it.runs, it.seed, it.reason)
+    };
+    let lines: Vec<String> = promises.iter().map(describe).collect();
+    format!("\n\nUndecided:\n{}", output::printable(&lines.join("\n")))
 }
 
 fn describe_miss(report: &SearchReport) -> String {
@@ -42,11 +66,12 @@ fn describe_miss(report: &SearchReport) -> String {
     if report.example.promise.is_none() {
         targets.push("the system's invariants".to_owned());
     }
+    let undecided = describe_undecided(report);
     if let Some(interleavings) = coverage.interleavings {
         return format!(
-            "No violation found. {}\n\nTried:\n  guarantees: {}\n  the order of {} in {}\n\nNot tried:\n  \
+            "No violation found. {}{undecided}\n\nTried:\n  guarantees: {}\n  the order of {} in {}\n\nNot tried:\n  \
              faults (use --faults to inject them)\n  other statements, initial data and settings",
-            interleavings.conclusion(report.runs),
+            if report.inconclusive { INCONCLUSIVE.to_owned() } else { interleavings.conclusion(report.runs) },
             targets.join(", "),
             count(interleavings.statements, "statement"),
             count(interleavings.sessions, "session"),
@@ -64,8 +89,7 @@ fn describe_miss(report: &SearchReport) -> String {
     };
     let mut lines = vec![
         format!("No violation found in {} (seeds {from}..{to}).", count(report.runs, "run")),
-        "This is evidence, not proof: a sequence of faults that was not tried could still cause one."
-            .to_owned(),
+        format!("{}{undecided}", if report.inconclusive { INCONCLUSIVE } else { NO_PROOF }),
         "\nTried:".to_owned(),
         format!("  guarantees: {}", targets.join(", ")),
         format!("  faults: {faults}"),

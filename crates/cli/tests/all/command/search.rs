@@ -211,3 +211,30 @@ fn shrink_needs_a_violation() {
     assert_bad_input(&netsplit(&["shrink", &scenario, "--promise", "durabel"]), "Choose one of");
     assert!(!Path::new(&out).exists());
 }
+
+#[test]
+fn undecided_runs_are_no_evidence() {
+    let scenario = temp_file("search-one-copy.json", r#"{"duration": "3s", "system": "consistent_hashing"}"#);
+    let output = find(&scenario, &LOSE_DISKS, &["--runs", "6"]);
+    let text = stdout(&output);
+    assert_eq!(output.status.code(), Some(3), "{text}");
+    assert!(text.contains("inconclusive") && !text.contains("evidence"), "{text}");
+
+    let whole = json_of(&find(&scenario, &LOSE_DISKS, &["--runs", "6", "--json"]), 3);
+    let runs = &whole["undecided"][0]["runs"];
+    assert!(text.contains(&format!("Undecided:\n  durable, in {runs} of 6 runs.")), "{text}");
+    let [first, second, overlapping] =
+        ["0..3", "3..6", "2..5"].map(|seeds| search_part("undecided", &scenario, &LOSE_DISKS, seeds));
+    assert_eq!(json_of(&netsplit(&["merge", &second, &first, &second, "--json"]), 3), whole);
+    assert_bad_input(&netsplit(&["merge", &first, &overlapping]), "the seeds 2..3");
+}
+
+#[test]
+fn a_guarantee_that_the_clients_never_use_is_listed_but_fails_only_a_search_for_it() {
+    let document = json!({"duration": "2s", "system": "raft", "workload": {"read_share": 1}});
+    let scenario = temp_file("search-only-reads.json", &document.to_string());
+    let result = json_of(&find(&scenario, &["--runs", "2", "--json"], &[]), 0);
+    assert_eq!(result["undecided"][0]["promise"], "durable", "{result}");
+    let named = json_of(&find(&scenario, &["--runs", "2", "--json"], &["--promise", "durable"]), 3);
+    assert_eq!(named["inconclusive"], true);
+}

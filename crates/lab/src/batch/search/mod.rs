@@ -22,7 +22,7 @@
 //! query.promise = Some("linearizable".to_owned());
 //!
 //! let search = Search::new(&scenario::read(document, catalog())?, &query)?;
-//! let violation = (0..1000).find_map(|seed| search.attempt(seed)).expect("local reads can be stale");
+//! let violation = (0..1000).find_map(|seed| search.attempt(seed).violation()).expect("local reads can be stale");
 //! let shrunk = shrink(&violation.scenario, Some(&violation.promise))?;
 //! assert!(shrunk.scenario.faults.len() <= 2);
 //! # Ok::<(), Box<dyn std::error::Error>>(())
@@ -42,6 +42,7 @@ mod recovery;
 mod schedule;
 mod shrink;
 mod twins;
+mod undecided;
 
 use netsplit_protocols::registry::Algorithm;
 use netsplit_scenario::design::Objective;
@@ -53,7 +54,7 @@ use serde::{Deserialize, Serialize};
 use crate::batch::run_inputs;
 use crate::catalog::declarations::capabilities_of;
 use crate::check::grade::Grade;
-use crate::check::promises::{CheckResult, DEFAULT_STEP_BUDGET, violations};
+use crate::check::promises::{CheckResult, DEFAULT_STEP_BUDGET, check_one_or_declared, worst_violations};
 use crate::run::experiment::{Experiment, Options};
 use crate::run::monitors::unreachable_keys::EVERY_KEY_REACHED;
 use crate::run::timeline::expanded_scenario;
@@ -67,6 +68,7 @@ pub use goals::{Goal, fault_kinds, goals};
 pub(crate) use interleavings::Interleaver;
 pub use interleavings::Interleavings;
 pub use shrink::{Shrinker, Shrunk, shrink};
+pub use undecided::{UndecidedPromise, UndecidedRuns};
 
 /// The number of runs after which a frontend gives up, unless the user asks for another number.
 pub const DEFAULT_RUNS: u64 = 10_000;
@@ -108,6 +110,23 @@ pub struct Violation {
     pub grade: Grade,
     /// The scenario that reproduces the run.
     pub scenario: Scenario,
+}
+
+/// The outcome of one run of a search.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Attempt {
+    Violated(Box<Violation>),
+    /// The run has no violation that answers the query. It is no evidence for the promises that it leaves undecided.
+    NoViolation(UndecidedRuns),
+}
+
+impl Attempt {
+    pub fn violation(self) -> Option<Violation> {
+        match self {
+            Self::Violated(violation) => Some(*violation),
+            Self::NoViolation(_) => None,
+        }
+    }
 }
 
 /// A prepared search. Several threads can share it.
@@ -181,9 +200,9 @@ impl Search {
     }
 
     /// Tries one run. Seed 0 is the scenario itself, without any added faults.
-    pub fn attempt(&self, seed: u64) -> Option<Violation> {
+    pub fn attempt(&self, seed: u64) -> Attempt {
         if seed >= self.coverage.seed_limit() {
-            return None;
+            return Attempt::NoViolation(UndecidedRuns::default());
         }
         let is_monitored = match &self.promise {
             Some(promise) => promise == EVERY_KEY_REACHED,
@@ -191,11 +210,19 @@ impl Search {
         };
         let options = if is_monitored { Options::REPORT } else { Options::SWEEP };
         let experiment = self.run(seed, options);
-        self.violation_in(&experiment, SEARCH_STEP_BUDGET)?;
+        let results = check_one_or_declared(&experiment, self.promise.as_deref(), SEARCH_STEP_BUDGET);
+        match self.violation_in(&experiment, &results).and_then(|_| self.confirm(&experiment)) {
+            Some(violation) => Attempt::Violated(Box::new(violation)),
+            None => Attempt::NoViolation(UndecidedRuns::of_run(seed, &self.coverage.promises, &results)),
+        }
+    }
 
-        // That run skipped validation and got its faults along the way, so confirm it with an ordinary replay.
-        let scenario = scenario_as_run(&experiment);
-        let result = self.violation_in(&replay(&scenario).ok()?, DEFAULT_STEP_BUDGET)?;
+    /// Replays a failing run in the ordinary way, because it skipped validation and got its faults along the way.
+    fn confirm(&self, failing: &Experiment) -> Option<Violation> {
+        let scenario = scenario_as_run(failing);
+        let experiment = replay(&scenario).ok()?;
+        let results = check_one_or_declared(&experiment, self.promise.as_deref(), DEFAULT_STEP_BUDGET);
+        let result = self.violation_in(&experiment, &results)?;
         Some(Violation { promise: result.id, grade: result.grade, scenario })
     }
 
@@ -216,10 +243,9 @@ impl Search {
             .run(&self.base, seed, &|scenario| Experiment::open_unchecked(scenario, self.algorithm, options))
     }
 
-    /// The worst violation in a finished run that answers the query.
-    fn violation_in(&self, experiment: &Experiment, step_budget: u64) -> Option<CheckResult> {
-        let results = violations(experiment, self.promise.as_deref(), step_budget);
-        results.into_iter().find(|result| self.answers_query(experiment, result))
+    /// The worst violation among a finished run's results that answers the query.
+    fn violation_in(&self, experiment: &Experiment, results: &[CheckResult]) -> Option<CheckResult> {
+        worst_violations(results).into_iter().find(|result| self.answers_query(experiment, result))
     }
 
     /// Whether a violation is one that the user is looking for.

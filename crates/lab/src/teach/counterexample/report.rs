@@ -10,7 +10,7 @@ use netsplit_scenario::seed::fnv1a;
 use netsplit_scenario::{Duration, Problems, Scenario, Semantics, limits};
 use serde::{Deserialize, Serialize};
 
-use crate::batch::search::{Coverage, DEFAULT_RUNS, Query, Shrunk};
+use crate::batch::search::{Coverage, DEFAULT_RUNS, Query, Shrunk, UndecidedRuns};
 use crate::catalog::declarations::ENGINE_SEMANTICS;
 use crate::catalog::redaction::{shared_document, shared_scenario};
 use crate::check::grade::Grade;
@@ -26,6 +26,9 @@ const SEARCH_VERSION: &str = "0.1.0";
 pub struct SearchReport {
     /// Whether the search found a violation.
     pub found: bool,
+    /// Whether it found none, but [left too many runs undecided](UndecidedRuns::is_inconclusive) for that to be evidence.
+    #[serde(default)]
+    pub inconclusive: bool,
     /// The number of runs up to and including the failing one, without those for shrinking.
     pub runs: u64,
     /// The seed of the failing run.
@@ -33,6 +36,10 @@ pub struct SearchReport {
     /// The shrunk violation. If the search found none, every field but `promise` is empty.
     #[serde(flatten)]
     pub example: Example,
+    /// The runs that left a promise undecided. Empty if the search found a violation. Reports from the first release
+    /// lack them.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub undecided: Option<UndecidedRuns>,
     /// The range that was requested, up to [`Coverage::seed_limit`].
     pub seeds: Seeds,
     /// The limits of the search.
@@ -50,9 +57,11 @@ impl SearchReport {
         let inputs = serde_json::json!([SEARCH_VERSION, shared_document(scenario), query]);
         Self {
             found: false,
+            inconclusive: false,
             runs: 0,
             seed: None,
             example: Example { promise: query.promise.clone(), ..Example::default() },
+            undecided: Some(UndecidedRuns::default()),
             seeds: seeds.below(coverage.seed_limit()),
             coverage,
             search_id: format!("{:016x}", fnv1a(inputs.to_string().as_bytes())),
@@ -65,9 +74,18 @@ impl SearchReport {
     /// Records that `seed` is the lowest failing seed in the range, and that its run shrinks to `example`.
     pub fn set_violation(&mut self, seed: u64, example: Example) {
         self.found = true;
+        self.inconclusive = false;
         self.runs = seed - self.seeds.from + 1;
         self.seed = Some(seed);
         self.example = example;
+        self.undecided = Some(UndecidedRuns::default());
+    }
+
+    /// Counts the undecided runs of further seeds, which [`Self::runs`] must already include.
+    pub fn add_undecided(&mut self, runs: UndecidedRuns) {
+        self.undecided.get_or_insert_default().merge(runs);
+        self.inconclusive =
+            self.undecided.as_ref().is_some_and(|it| it.is_inconclusive(&self.coverage.promises, self.runs));
     }
 }
 

@@ -123,7 +123,7 @@ fn the_search_adds_a_twin_to_raft_only_on_request() {
     (query.faults, query.outside_assumptions) = (Some(vec!["byzantine".to_owned()]), true);
     let search = Search::new(&scenario, &query).unwrap();
     assert_eq!(search.coverage().outside_assumptions, ["no server is Byzantine"]);
-    let violation = (0..50).find_map(|seed| search.attempt(seed)).expect("one twin breaks Raft");
+    let violation = (0..50).find_map(|seed| search.attempt(seed).violation()).expect("one twin breaks Raft");
     let shrunk = shrink(&violation.scenario, Some(&violation.promise)).unwrap();
     assert_eq!(shrunk.grade, Grade::AssumptionBroken);
     assert_eq!(shrunk.scenario.faults.iter().filter_map(Fault::byzantine_server).count(), 1);
@@ -135,7 +135,7 @@ fn the_search_adds_a_twin_to_raft_only_on_request() {
 fn the_search_keeps_the_twins_of_the_scenario() {
     let query = Query { from: Some(0), ..Query::default() };
     let search = Search::new(&documents::validate(&raft(&json!([byzantine("n3")]))), &query).unwrap();
-    let violation = (0..200).find_map(|seed| search.attempt(seed)).expect("one twin breaks Raft");
+    let violation = (0..200).find_map(|seed| search.attempt(seed).violation()).expect("one twin breaks Raft");
     assert!(violation.scenario.faults.iter().filter_map(Fault::byzantine_server).eq(["n3"]));
 }
 
@@ -149,7 +149,8 @@ fn the_search_exceeds_the_tolerated_twins_only_on_request() {
 
     (query.faults, query.outside_assumptions) = (Some(vec!["too_many_byzantine".to_owned()]), true);
     let search = Search::new(&scenario, &query).unwrap();
-    let violation = (0..50).find_map(|seed| search.attempt(seed)).expect("two twins break four replicas");
+    let violation =
+        (0..50).find_map(|seed| search.attempt(seed).violation()).expect("two twins break four replicas");
     assert_eq!((violation.grade, twin_count(violation.scenario)), (Grade::AssumptionBroken, 2));
 }
 

@@ -37,7 +37,7 @@ fn search(scenario: &Scenario, extra_fault: Option<&str>, runs: u64) -> Option<V
         query.outside_assumptions = true;
     }
     let search = Search::new(scenario, &query).expect("a valid query");
-    (0..runs).find_map(|seed| search.attempt(seed))
+    (0..runs).find_map(|seed| search.attempt(seed).violation())
 }
 
 #[test]

@@ -172,7 +172,8 @@ fn random_scenarios(name: &str, count: u64) -> Vec<Scenario> {
 fn first_failure(scenario: &Scenario, seeds: Range<u64>) -> Option<String> {
     let search_and_shrink = || {
         let search = Search::new(scenario, &Query::default()).expect("the query is valid");
-        let (seed, violation) = seeds.clone().find_map(|seed| Some((seed, search.attempt(seed)?)))?;
+        let (seed, violation) =
+            seeds.clone().find_map(|seed| Some((seed, search.attempt(seed).violation()?)))?;
         let shrunk = shrink(&violation.scenario, Some(&violation.promise)).expect("the violation replays");
         Some(format!("seed {seed}, {}: {}", violation.promise, shrunk.scenario.to_json()))
     };

@@ -28,7 +28,7 @@ fn query(promise: &str) -> Query {
 /// The first failing seed below `runs`, and its violation.
 fn first_violation(scenario: &Scenario, query: &Query, runs: u64) -> Option<(u64, Violation)> {
     let search = Search::new(scenario, query).expect("the query is valid");
-    (0..runs).find_map(|seed| Some((seed, search.attempt(seed)?)))
+    (0..runs).find_map(|seed| Some((seed, search.attempt(seed).violation()?)))
 }
 
 /// The grade in an ordinary run of the saved document. `None` means that an invariant held.

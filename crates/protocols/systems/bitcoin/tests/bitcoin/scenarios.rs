@@ -62,7 +62,7 @@ fn a_search_makes_the_payment_that_it_tries_to_undo() {
     for scenario in [documents::validate(&json!({"system": "bitcoin"})), story("bitcoin-introduction")] {
         let search = Search::new(&scenario, &query).expect("valid");
         assert_eq!(search.coverage().clients, 0);
-        assert!((0..300).any(|seed| search.attempt(seed).is_some()), "{}", scenario.title);
+        assert!((0..300).any(|seed| search.attempt(seed).violation().is_some()), "{}", scenario.title);
     }
 }
 

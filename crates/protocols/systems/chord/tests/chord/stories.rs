@@ -76,6 +76,6 @@ fn the_search_finds_each_flaw() {
     for (id, ..) in BUGS {
         let search =
             Search::new(&Scenario { faults: Vec::new(), ..story(id) }, &Query::default()).expect("valid");
-        assert!((0..2000).find(|seed| search.attempt(*seed).is_some()) > Some(0), "{id}");
+        assert!((0..2000).find(|seed| search.attempt(*seed).violation().is_some()) > Some(0), "{id}");
     }
 }

@@ -121,7 +121,7 @@ fn the_warm_up_does_not_count() {
 fn a_search_finds_one_fault_and_keeps_the_length_of_the_run() {
     let scenario = read(shop(json!(["pay.Charge: p97.5 < 100ms"]), json!([])));
     let search = Search::new(&scenario, &Query::default()).unwrap();
-    let found = (0..40).find_map(|seed| search.attempt(seed)).unwrap();
+    let found = (0..40).find_map(|seed| search.attempt(seed).violation()).unwrap();
     let shrunk = shrink(&found.scenario, Some(&found.promise)).unwrap().scenario;
     assert_eq!((shrunk.faults.len(), shrunk.duration), (1, scenario.duration));
     let example = counterexample::explain(&shrunk, &found.promise).unwrap();
@@ -141,7 +141,7 @@ fn a_search_does_not_cut_off_the_users_unless_the_scenario_does() {
         let query =
             Query { faults: Some(["partition", "cut", "loss"].map(String::from).into()), ..Query::default() };
         let search = Search::new(&read(document), &query).unwrap();
-        (0..40).any(|seed| search.attempt(seed).is_some())
+        (0..40).any(|seed| search.attempt(seed).violation().is_some())
     };
     assert!(!finds(1, json!([])));
     assert!(finds(2, json!([])));

@@ -17,7 +17,7 @@ fn search(replicas: u32, params: &Value, query: &Query) -> Search {
 }
 
 fn first_violation(search: &Search) -> Option<Grade> {
-    (0..200).find_map(|seed| search.attempt(seed)).map(|violation| violation.grade)
+    (0..200).find_map(|seed| search.attempt(seed).violation()).map(|violation| violation.grade)
 }
 
 #[test]
@@ -27,7 +27,7 @@ fn f_twins_violate_nothing() {
         let mut with_twins = 0;
         let mut coverage = ["view", "stable_checkpoint", "state_transfers"].map(|metric| (metric, 0));
         for seed in 0..runs {
-            assert_eq!(search.attempt(seed), None, "{replicas} replicas, seed {seed}");
+            assert_eq!(search.attempt(seed).violation(), None, "{replicas} replicas, seed {seed}");
             let scenario = search.scenario(seed);
             let has_twins = scenario.faults.iter().any(|fault| fault.kind == "byzantine");
             with_twins += u64::from(has_twins);

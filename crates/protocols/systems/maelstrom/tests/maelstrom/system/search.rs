@@ -23,8 +23,8 @@ fn assert_leaves_time_to_converge(scenario: &Scenario) {
 #[test]
 fn the_search_catches_a_broadcast_without_retries() {
     let search = search(&RELAY.replace("Infinity", "1"));
-    assert_eq!(search.attempt(0), None);
-    let violation = (1..30).find_map(|seed| search.attempt(seed)).expect("a value is lost");
+    assert_eq!(search.attempt(0).violation(), None);
+    let violation = (1..30).find_map(|seed| search.attempt(seed).violation()).expect("a value is lost");
     assert_eq!(violation.promise, "no_lost_values");
 
     let mut shrunk = shrink(&violation.scenario, None).unwrap().scenario;
@@ -46,7 +46,7 @@ fn the_search_does_not_blame_a_correct_broadcast() {
     let search = search(RELAY);
     let runs = if std::env::var_os("NETSPLIT_SOAK").is_some() { 500 } else { 8 };
     for seed in 0..runs {
-        assert_eq!(search.attempt(seed), None);
+        assert_eq!(search.attempt(seed).violation(), None);
     }
     assert_leaves_time_to_converge(&search.scenario(1));
 }
