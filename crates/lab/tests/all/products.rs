@@ -36,7 +36,8 @@ fn settings_are_converted_from_their_products_units_and_values() {
         (
             "round_robin",
             json!({"retry_on": "connect-failure,5xx"}),
-            json!({"retry_on": "error", "retries": 1}),
+            json!({"retry_on": "error", "retries": 1, "retry_refused": true, "retry_connect_timeout": true,
+                "retry_reset": true, "retry_response_timeout": true}),
         ),
         ("round_robin", json!({"retry_on": "timeout"}), json!({"retry_on": "timeout"})),
         (

@@ -69,7 +69,7 @@ pub const PURGE: &str = "purge";
 pub static DESIGN: Algorithm = Algorithm {
     id: "design",
     pattern: &ARCHITECTURE,
-    semantics: 8,
+    semantics: 9,
     nodes: (0, 0, 0),
     // Indexed by `Category`. Those from "balancer" to "processor" are for the stand-ins of existing systems' servers.
     roles: &[

@@ -10,6 +10,7 @@ why-lb-rule = { $algorithm ->
     [peak_ewma] Der Balancer zieht zwei Backends und wählt das mit dem kleineren Produkt aus Latenz und Last.
     [join_idle_queue] Der Balancer wählt ein Backend, das sich als frei gemeldet hat, und sonst ein zufälliges.
     [source_hash] Der Balancer wählt das Backend nach dem Hash der Client-Adresse, egal wie ausgelastet es ist.
+    [key_hash] Der Balancer wählt ein Backend nach dem Hash des angefragten Schlüssels, egal wie ausgelastet es ist.
     [bounded_hash] Der Balancer hasht jede Anfrage auf einen Ring und wählt das nächste Backend unter seiner Lastgrenze.
     [ring] Der Balancer hasht jede Anfrage auf einen Ring und wählt das nächste Backend, egal wie ausgelastet es ist.
     [maglev] Der Balancer hasht jede Anfrage in eine Tabelle von Backends, egal wie ausgelastet sie sind.
@@ -97,6 +98,10 @@ why-lb-short-timeout = Eine Antwort von { $awaited } dauert im Mittel { $time },
     .rule = Ein Versuch, der das Timeout überschreitet, scheitert auch bei einem gesunden Backend. Ein Retry wiederholt die Arbeit mit demselben Limit.
 why-lb-retried-in-place = { $node } wiederholt Anfragen, die bei { $awaited } scheitern, am selben Backend, wo sie erneut scheitern.
     .rule = Darf der Balancer das Backend nicht wechseln, geht jeder Retry an das zuerst gewählte, auch wenn es ausgefallen ist.
+why-lb-retried-by-affinity = { $node } wählt erneut { $awaited }, wenn es die dort gescheiterten Anfragen wiederholt.
+    .rule = Der Hash oder die Session einer Anfrage wählt jedes Mal dasselbe Backend, solange es in der Rotation ist.
+why-lb-retried-anywhere = { $node } wiederholt Anfragen, die bei { $awaited } scheitern, aber ein Retry kann wieder dort landen.
+    .rule = Der Balancer wählt das Backend für einen Retry wie für eine neue Anfrage und meidet daher das eben gescheiterte nicht.
 why-lb-not-resent = { $node } wiederholt Anfragen, die bei { $awaited } scheitern, nicht, wenn sie nicht idempotent sind.
     .rule = Das Backend kann eine solche Anfrage, etwa einen POST, schon ausgeführt haben. An einem anderen Backend liefe sie dann ein zweites Mal.
 why-lb-affinity = { $node } lässt Anfragen auf { $awaited } warten, dessen Verbindungslimit von { $connections } erreicht ist.

@@ -10,6 +10,7 @@ why-lb-rule = { $algorithm ->
     [peak_ewma] The balancer samples two backends, and picks the one with the lower product of latency and load.
     [join_idle_queue] The balancer picks a backend that has reported itself as idle, or else a random one.
     [source_hash] The balancer picks a backend by the hash of the client's address, however busy it is.
+    [key_hash] The balancer picks a backend by the hash of the requested key, however busy it is.
     [bounded_hash] The balancer hashes each request onto a ring, and picks the next backend below its load limit.
     [ring] The balancer hashes each request onto a ring, and picks the next backend, however busy it is.
     [maglev] The balancer hashes each request into a lookup table of backends, however busy they are.
@@ -102,6 +103,10 @@ why-lb-short-timeout = A response from { $awaited } takes { $time } on average, 
     .rule = An attempt that exceeds the timeout fails even if the backend is healthy. A retry repeats the work under the same limit.
 why-lb-retried-in-place = { $node } retries the requests that fail on { $awaited } on the same backend, where they fail again.
     .rule = Unless the balancer may switch backends, every retry goes to the one that was picked first, even if it is down.
+why-lb-retried-by-affinity = { $node } picks { $awaited } again when it retries the requests that fail there.
+    .rule = A request's hash or session selects the same backend every time, for as long as that backend is in rotation.
+why-lb-retried-anywhere = { $node } retries the requests that fail on { $awaited }, but a retry can end up there again.
+    .rule = The balancer picks the backend for a retry as it does for a new request, so it does not avoid the one that just failed.
 why-lb-not-resent = { $node } does not retry the requests that fail on { $awaited } if they are not idempotent.
     .rule = The backend may already have run such a request, for example a POST. Sending it to another backend could run it twice.
 why-lb-affinity = { $node } queues requests for { $awaited }, which is at its connection limit of { $connections }.

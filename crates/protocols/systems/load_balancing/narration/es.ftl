@@ -10,6 +10,7 @@ why-lb-rule = { $algorithm ->
     [peak_ewma] El balanceador sortea dos backends y elige el que tiene el menor producto de latencia y carga.
     [join_idle_queue] El balanceador elige un backend que se haya declarado libre o, si no hay ninguno, uno al azar.
     [source_hash] El balanceador elige el backend según el hash de la dirección del cliente, sin importar su carga.
+    [key_hash] El balanceador elige un backend por el hash de la clave solicitada, por muy ocupado que esté.
     [bounded_hash] El balanceador sitúa cada petición en un anillo de hash y elige el siguiente backend bajo su límite de carga.
     [ring] El balanceador sitúa cada petición en un anillo de hash y elige el siguiente backend, sin importar su carga.
     [maglev] El balanceador busca el hash de cada petición en una tabla de backends, sin importar su carga.
@@ -97,6 +98,10 @@ why-lb-short-timeout = Una respuesta de { $awaited } tarda { $time } de media, y
     .rule = Un intento que supera el timeout falla aunque el backend esté sano. Un reintento repite el trabajo con el mismo límite.
 why-lb-retried-in-place = { $node } reintenta en el mismo backend las peticiones que fallan en { $awaited }, y vuelven a fallar.
     .rule = Si el balanceador no puede cambiar de backend, cada reintento va al que eligió primero, aunque esté caído.
+why-lb-retried-by-affinity = { $node } vuelve a elegir { $awaited } al reintentar las peticiones que fallan allí.
+    .rule = El hash o la sesión de una petición elige siempre el mismo backend, mientras ese backend siga en rotación.
+why-lb-retried-anywhere = { $node } reintenta las peticiones que fallan en { $awaited }, pero un reintento puede acabar allí de nuevo.
+    .rule = El balanceador elige el backend de un reintento igual que el de una petición nueva, así que no evita el que acaba de fallar.
 why-lb-not-resent = { $node } no reintenta las peticiones que fallan en { $awaited } si no son idempotentes.
     .rule = El backend puede haber ejecutado ya una petición así, por ejemplo un POST. Enviarla a otro backend podría ejecutarla dos veces.
 why-lb-affinity = { $node } encola peticiones para { $awaited }, que está en su límite de conexiones de { $connections }.

@@ -1,4 +1,4 @@
-//! The names of these settings in HAProxy, NGINX and Envoy.
+//! The names of these settings in HAProxy, NGINX and Envoy. Their other directives are in `directives.json`.
 
 use netsplit_sim::declare::Value;
 
@@ -23,22 +23,44 @@ const HAPROXY_RETRY_ON: &[(&str, Value)] = &[
 ];
 #[rustfmt::skip]
 const NGINX_RETRY_ON: &[(&str, Value)] = &[
-    ("off", CONNECT), ("invalid_header", CONNECT), ("http_403", CONNECT), ("http_404", CONNECT), ("http_429", CONNECT),
+    ("off", CONNECT), ("invalid_header", CONNECT), ("denied", CONNECT), ("http_403", CONNECT), ("http_404", CONNECT), ("http_429", CONNECT),
     ("error", TIMEOUT), ("timeout", TIMEOUT),
     ("http_500", ERROR), ("http_502", ERROR), ("http_503", ERROR), ("http_504", ERROR),
 ];
-/// Each of Envoy's conditions includes the failures that come earlier in a request.
+/// Envoy's conditions are those of source/common/router/retry_state_impl.cc. Most never arise in the model, which has
+/// no HTTP/2 streams, gRPC statuses or headers. Istio also accepts status codes in this list.
 #[rustfmt::skip]
 const ENVOY_RETRY_ON: &[(&str, Value)] = &[
-    ("connect-failure", CONNECT), ("refused-stream", CONNECT), ("reset-before-request", CONNECT), ("retriable-4xx", CONNECT),
-    ("reset", TIMEOUT), ("gateway-error", ERROR), ("5xx", ERROR),
+    ("refused-stream", CONNECT), ("retriable-4xx", CONNECT), ("retriable-status-codes", CONNECT), ("retriable-headers", CONNECT),
+    ("envoy-ratelimited", CONNECT), ("http3-post-connect-failure", CONNECT),
+    ("cancelled", CONNECT), ("deadline-exceeded", CONNECT), ("internal", CONNECT), ("resource-exhausted", CONNECT), ("unavailable", CONNECT),
+    ("connect-failure", CONNECT), ("reset-before-request", CONNECT),
+    ("reset", TIMEOUT),
+    ("500", ERROR), ("502", ERROR), ("503", ERROR), ("504", ERROR), ("gateway-error", ERROR), ("5xx", ERROR),
+];
+/// The conditions that cover a failure to connect (wouldRetryFromReset).
+const ENVOY_CONNECT: &[(&str, Value)] = &[
+    ("connect-failure", ON),
+    ("reset-before-request", ON),
+    ("reset", ON),
+    ("gateway-error", ON),
+    ("5xx", ON),
+];
+/// A status code covers only responses. Envoy treats a per-try timeout as a reset.
+#[rustfmt::skip]
+const ENVOY_RESET: &[(&str, Value)] = &[
+    ("500", OFF), ("502", OFF), ("503", OFF), ("504", OFF), ("reset", ON), ("gateway-error", ON), ("5xx", ON),
 ];
 /// A route with a retry policy has one retry, unless it sets `num_retries`.
-#[rustfmt::skip]
-const ENVOY_RETRIES: &[(&str, Value)] = &[
-    ("connect-failure", Value::Int(1)), ("reset-before-request", Value::Int(1)), ("reset", Value::Int(1)),
-    ("gateway-error", Value::Int(1)), ("5xx", Value::Int(1)),
-];
+static ENVOY_RETRIES: [(&str, Value); ENVOY_RETRY_ON.len()] = {
+    let mut retries = [const { ("", Value::Int(1)) }; ENVOY_RETRY_ON.len()];
+    let mut index = 0;
+    while index < retries.len() {
+        retries[index].0 = ENVOY_RETRY_ON[index].0;
+        index += 1;
+    }
+    retries
+};
 const ALL_ERRORS: &str = "all-retryable-errors";
 const HAPROXY_CONNECT: &[(&str, Value)] = &[("conn-failure", ON), (ALL_ERRORS, ON)];
 /// These two failures have to be excluded only if another condition raises `retry_on` far enough to include them.
@@ -102,7 +124,11 @@ pub(super) const ALIASES: &[Alias] = &[
     ]),
     // Envoy
     alias("retry_on", "retry_on").list(ENVOY_RETRY_ON, &CONNECT),
-    alias("retry_on", "retries").defaults(ENVOY_RETRIES),
+    alias("retry_on", "retry_refused").list(ENVOY_CONNECT, &OFF),
+    alias("retry_on", "retry_connect_timeout").list(ENVOY_CONNECT, &OFF),
+    alias("retry_on", "retry_reset").list(ENVOY_RESET, &ON),
+    alias("retry_on", "retry_response_timeout").list(ENVOY_RESET, &ON),
+    alias("retry_on", "retries").defaults(&ENVOY_RETRIES),
     alias("route.timeout", "request_timeout"),
     alias("outlier_detection.interval", "outlier_interval"),
     alias("hash_balance_factor", "load_bound"),

@@ -83,6 +83,9 @@ const IGNORED_PARAMS: &[Rule] = &[
     ("panic_threshold slow_start", NO_HEALTH_CHECKS),
     ("slow_start_least", Off("slow_start")),
     ("retry_on retry_elsewhere retry_once retry_backoff retry_pause retry_open retry_budget", Off("retries")),
+    ("retry_pick redispatch_every", Off("retries")),
+    ("retry_pick redispatch_every", Off("retry_elsewhere")),
+    ("redispatch_every", Is("retry_pick", "untried any")),
     ("retry_refused retry_connect_timeout retry_reset retry_response_timeout", Off("retries")),
     ("retry_refused retry_connect_timeout", Off("connect_timeout")),
     ("retry_reset retry_response_timeout", Is("retry_on", "connect")),
@@ -95,7 +98,7 @@ const IGNORED_PARAMS: &[Rule] = &[
     ("hedge_after", NO_HEDGING),
     ("queue_max queue_timeout preserve_affinity", Off("maxconn")),
     (
-        "preserve_affinity",
+        "preserve_affinity redispatch_every",
         Both(&Is("sticky", "off"), &Because("design-ignored-algorithm", Fact::Not(&HASHING))),
     ),
     ("view_sync", Because("design-ignored-algorithm", Fact::Not(&WITH_LOAD_COUNTS))),

@@ -155,6 +155,10 @@ pub trait Rule: Debug {
     fn backend_of(&self, _hash: u64, _view: &View<'_>) -> Option<u32> {
         None
     }
+    /// Whether it looks a hash up in an array of the backends in rotation, like HAProxy's `hash-type map-based`.
+    fn has_static_map(&self) -> bool {
+        false
+    }
     /// Called with the response time when a backend responds successfully.
     fn answered(&mut self, _backend: u32, _latency: Nanos, _now: Nanos) {}
     /// Called when a request fails in a way that passive health checks count.

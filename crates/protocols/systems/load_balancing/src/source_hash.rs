@@ -3,7 +3,8 @@
 //! leaves.
 //!
 //! This is HAProxy's `balance source` with the default `hash-type map-based`, and NGINX's `hash
-//! $remote_addr`. NGINX's `ip_hash` uses only the first three octets of the address.
+//! $remote_addr`. NGINX's `ip_hash` uses only the first three octets of the address. The rule can hash the requested
+//! key instead, like `balance uri` and `hash $request_uri`.
 
 use netsplit_sim::declare::Settings;
 use netsplit_sim::view::Text;
@@ -11,21 +12,32 @@ use netsplit_sim::view::Text;
 use super::rule::{HashOn, RequestInfo, Rule, View};
 use super::system::declare;
 use netsplit_parts::build_on_demand;
+use netsplit_parts::declare::choice;
+use netsplit_parts::parameters;
 use netsplit_parts::record::Algorithm;
 
 pub(crate) static ALGORITHM: Algorithm = Algorithm {
     id: "source_hash",
-    start: declare::CLIENT_HASHED_START,
+    params: &declare::with::<{ Config::TABLE.len() + declare::SHARED }>(Config::TABLE),
+    uses: |settings| Config::of(settings).hash_on.uses(),
+    start: declare::HASHED_START,
     build: build_on_demand!(|setup| declare::build(setup, make)),
     ..declare::BASE
 };
 
-pub fn make(_settings: &Settings, _backends: u32) -> Box<dyn Rule> {
-    Box::new(SourceHash { last_pick: None })
+parameters! {
+    pub(crate) struct Config {
+        hash_on: HashOn = choice(&[("client", ""), ("key", "")]),
+    }
+}
+
+pub fn make(settings: &Settings, _backends: u32) -> Box<dyn Rule> {
+    Box::new(SourceHash { hash_on: Config::of(settings).hash_on, last_pick: None })
 }
 
 #[derive(Clone, Debug)]
 struct SourceHash {
+    hash_on: HashOn,
     /// The last backend picked, and the number of candidates.
     last_pick: Option<(u32, u32)>,
 }
@@ -43,7 +55,7 @@ impl Rule for SourceHash {
     }
 
     fn pick(&mut self, request: &RequestInfo, view: &View<'_>) -> Option<u32> {
-        let index = position_of(request.flow, view)?;
+        let index = position_of(self.hash_on.of(request), view)?;
         // If that backend is not eligible, use the next one that is.
         let (before, after) = view.usable.split_at(index);
         let pick = after.iter().chain(before).copied().find(|index| view.is_ready(*index))?;
@@ -51,14 +63,21 @@ impl Rule for SourceHash {
         Some(pick)
     }
     fn hash_on(&self) -> Option<HashOn> {
-        Some(HashOn::Client)
+        Some(self.hash_on)
+    }
+    fn has_static_map(&self) -> bool {
+        true
     }
     fn backend_of(&self, hash: u64, view: &View<'_>) -> Option<u32> {
         position_of(hash, view).map(|position| view.usable[position])
     }
     fn why(&self, view: &View<'_>) -> Option<Text> {
         let (pick, candidates) = self.last_pick?;
-        Some(Text::new("lb-choice-source").with("n", candidates).with("c", view.node(pick)))
+        let text = match self.hash_on {
+            HashOn::Client => Text::new("lb-choice-source"),
+            HashOn::Key => Text::new("lb-choice-key"),
+        };
+        Some(text.with("n", candidates).with("c", view.node(pick)))
     }
     fn digest(&self) -> u64 {
         0

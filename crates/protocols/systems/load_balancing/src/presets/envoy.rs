@@ -99,7 +99,13 @@ pub(super) const ENVOY: &[PresetValue] = &[
     value(
         "retry_elsewhere",
         Value::Bool(true),
-        "each retry is load balanced again. Without a retry_host_predicate, it may reach the same host; \
+        "not stated; each retry is load balanced again; \
+         https://www.envoyproxy.io/docs/envoy/latest/api-v3/config/route/v3/route_components.proto",
+    ),
+    value(
+        "retry_pick",
+        Value::Choice("any"),
+        "retry_host_predicate: none by default, so a retry may reach the same host; \
          https://www.envoyproxy.io/docs/envoy/latest/api-v3/config/route/v3/route_components.proto",
     ),
     value(

@@ -99,9 +99,15 @@ pub(super) const HAPROXY: &[PresetValue] = &[
     value(
         "retry_elsewhere",
         Value::Bool(false),
-        "option redispatch: off by default, so retries go to the same server. If enabled, round robin \
-         switches servers on the first retry, and other algorithms on the last (src/stream.c); \
+        "option redispatch: off by default, so retries go to the same server; \
          https://docs.haproxy.org/3.2/configuration.html#4.2-option%20redispatch",
+    ),
+    value(
+        "retry_pick",
+        Value::Choice("redispatch"),
+        "not a setting; with option redispatch, a request leaves its hashed or sticky server on the last retry, and \
+         any other server on the first; \
+         https://github.com/haproxy/haproxy/blob/master/include/haproxy/stream.h",
     ),
     value(
         "retry_backoff",

@@ -41,7 +41,7 @@ pub(crate) fn build_with_idle_reports(setup: &Setup, rule: Make) -> Box<dyn Simu
 pub(crate) const BASE: Algorithm = Algorithm {
     pattern: LOAD_BALANCING,
     message_prefix: "load_balancing",
-    semantics: 6,
+    semantics: 7,
     nodes: (1, 10_000, 4),
     spares: 4,
     params: &with::<SHARED>(&[]),
@@ -76,8 +76,7 @@ const SERVICE: (&str, Value) =
     ("service", Value::Distribution(Distribution::Exponential { mean: 20 * MILLISECOND }));
 
 /// The workbench's settings for rules that hash. They spread the load unevenly, so they need less of it, and many clients and
-/// keys. A health check removes a failed backend, which shows how many clients have to move. The last entry is only for the
-/// rules that can also hash a key.
+/// keys. A health check removes a failed backend, which shows how many clients have to move.
 const HASHED_PARAMS: &[(&str, Value)] = &[
     SERVICE,
     ("/workload/rate", Value::Real(60.0)),
@@ -87,11 +86,8 @@ const HASHED_PARAMS: &[(&str, Value)] = &[
     ("/system/params/hash_on", Value::Choice("client")),
 ];
 
-/// The start for rules that have the parameter `hash_on`.
+/// The start for rules that hash.
 pub(crate) const HASHED_START: Start = Start { params: HASHED_PARAMS, ..BASE.start };
-/// The start for a rule that always hashes the client.
-pub(crate) const CLIENT_HASHED_START: Start =
-    Start { params: HASHED_PARAMS.split_at(HASHED_PARAMS.len() - 1).0, ..BASE.start };
 
 fn warnings(setup: &Setup) -> Vec<Text> {
     let (limit, parts) =

@@ -78,6 +78,9 @@ parameters! {
         retry_reset: bool = switch(true).in_group("retries"),
         retry_response_timeout: bool = switch(true).in_group("retries"),
         retry_elsewhere: bool = switch(true).in_group("retries"),
+        retry_pick: RetryPick = RetryPick::OPTION.in_group("retries"),
+        /// The number of retries after which a request leaves its hashed or sticky backend, or 0 for all of them.
+        redispatch_every: u32 = optional_count(10).in_group("retries"),
         retry_once: bool = switch(false).in_group("retries"),
         retry_backoff: Nanos = optional_duration().in_group("retries"),
         retry_pause: Nanos = optional_duration().in_group("retries"),
@@ -188,6 +191,18 @@ choices! {
         Timeout = "timeout",
         /// Error responses.
         Error = "error",
+    }
+}
+
+choices! {
+    /// How the backend for a retry is picked, if it may be another one.
+    pub(crate) enum RetryPick {
+        /// From those that the request has not tried.
+        Untried = "untried",
+        /// Like the backend for a new request.
+        Any = "any",
+        /// As with HAProxy's `option redispatch`.
+        Redispatch = "redispatch",
     }
 }
 

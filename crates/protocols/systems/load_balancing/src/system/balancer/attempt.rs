@@ -8,9 +8,10 @@ use netsplit_sim::time::{Nanos, nanos_from_f64};
 use netsplit_sim::view::{Arg, Text};
 
 use super::super::message::{Hop, THROTTLED, Work};
-use super::super::params::{Abandoned, Hedge, PlantedBug, RetryOn};
+use super::super::params::{Abandoned, Hedge, PlantedBug, RetryOn, RetryPick};
 use super::super::tier::{Tier, TierTimer};
 use super::call::{ATTEMPT_BITS, Attempt, AttemptOutcome, MAX_TRIED_BACKENDS, Phase};
+use super::retry_target::Target;
 use super::streaks::Streak;
 use super::timeouts::arm;
 use super::{Balancer, BalancerTimer};
@@ -295,6 +296,13 @@ impl Balancer {
         call.retries += 1;
         call.retrying = true;
         self.retries_open += 1;
+        let call = *call;
+        if config.settings.retry_pick == RetryPick::Redispatch {
+            self.peers.refresh(ctx.elapsed(), config);
+        }
+        let target = self.retry_target(&call);
+        let Some(call) = self.calls.get_mut(number) else { return false };
+        call.target = target;
         let mean = config.settings.retry_backoff;
         // Envoy's jittered backoff: uniform up to twice the mean. The limit doubles with each retry, up to
         // ten times its initial value.
@@ -303,9 +311,7 @@ impl Balancer {
         let mut backoff = nanos_from_f64(draw::unit(random) * max_backoff as f64);
         // HAProxy pauses only before retrying a backend that refused the connection (back_handle_st_cer in
         // src/stream.c).
-        if outcome == AttemptOutcome::Refused
-            && (!config.settings.retry_elsewhere || self.peers.usable.len() < 2)
-        {
+        if outcome == AttemptOutcome::Refused && (target == Target::Previous || self.peers.usable.len() < 2) {
             let limit = if config.settings.connect_timeout > 0 {
                 config.settings.connect_timeout
             } else {

@@ -10,9 +10,10 @@ use netsplit_sim::view::Text;
 
 use super::super::super::rule::RequestInfo;
 use super::super::message::Hop;
-use super::super::params::{Abandoned, Hedge, PlantedBug};
+use super::super::params::{Abandoned, Hedge, PlantedBug, RetryPick};
 use super::super::tier::Tier;
 use super::limits::Limit;
+use super::retry_target::Target;
 use super::timeouts::arm;
 use super::{Balancer, BalancerTimer, LastPick};
 use netsplit_parts::client::{Answer, ClientMessage, Reply, Request};
@@ -95,9 +96,18 @@ pub(super) struct Call {
     pub(super) tried: [u32; MAX_TRIED_BACKENDS],
     /// The backend chosen for the second tied copy.
     pub(super) twin: Option<u32>,
+    /// Where its next attempt may go.
+    pub(super) target: Target,
+    /// The backend that the client's sticky session named when the request arrived.
+    pub(super) sticky_backend: Option<u32>,
 }
 
 impl Call {
+    /// The backend of its latest attempt.
+    pub(super) fn previous_backend(&self) -> u32 {
+        self.tried[(self.tries as usize + MAX_TRIED_BACKENDS - 1) % MAX_TRIED_BACKENDS]
+    }
+
     /// Removes the attempt with this ticket from those in flight.
     pub(super) fn take_attempt(&mut self, ticket: u64) -> Option<Attempt> {
         self.in_flight.iter_mut().find(|slot| slot.is_some_and(|attempt| attempt.ticket == ticket))?.take()
@@ -219,6 +229,12 @@ impl Balancer {
             in_flight: [None; 2],
             tried: [NO_BACKEND; MAX_TRIED_BACKENDS],
             twin: None,
+            target: Target::Untried,
+            sticky_backend: self
+                .sticky_backends
+                .get(self.client_index(&request))
+                .copied()
+                .filter(|backend| *backend != NO_BACKEND),
         };
         let serial = self.next_serial(ctx);
         let is_full = max_open > 0 && self.calls.len() >= max_open;
@@ -261,30 +277,32 @@ impl Balancer {
         self.start_attempt(number, backend, ctx);
     }
 
+    fn client_index(&self, request: &Request) -> usize {
+        request.client.0.wrapping_sub(self.config.first_client) as usize
+    }
+
     pub(super) fn select_backend(&mut self, call: &Call, ctx: &Ctx<'_, Tier>) -> Selection {
         let now = ctx.elapsed();
         self.peers.refresh(now, &self.config);
         // The draw is keyed by the operation, so the same operation gets the same draw in every run.
         let work = call.request.work_draw;
         let occasion = if call.tries == 0 { work } else { draw::join(work, u64::from(call.tries)) };
-        let client = call.request.client.0.wrapping_sub(self.config.first_client) as usize;
+        let client = self.client_index(&call.request);
         let request_info = RequestInfo {
             word: ctx.draw(CHOICE, occasion),
             flow: self.config.flows.get(client).copied().unwrap_or(0),
             key: draw::mix(Header::of(&call.request.operation).key),
         };
-        if call.retrying && !self.config.settings.retry_elsewhere {
-            // Without `option redispatch`, HAProxy retries the same backend even if it is down
-            // (stream_choose_redispatch in src/stream.c).
-            let last = call.tried[(call.tries as usize + MAX_TRIED_BACKENDS - 1) % MAX_TRIED_BACKENDS];
+        if call.target == Target::Previous {
+            let last = call.previous_backend();
             let has_capacity = self.peers.all[last as usize].has_capacity(&self.config);
             return if has_capacity { Selection::Backend(last) } else { Selection::Full };
         }
         if self.peers.usable.is_empty() {
             return Selection::NoBackend;
         }
-        let mut untried = std::mem::take(&mut self.untried);
-        untried.clear();
+        let mut allowed = std::mem::take(&mut self.allowed_backends);
+        allowed.clear();
         // HAProxy ignores the connection limit when a hash or a cookie selects the backend, and queues the request there
         // (assign_server_and_queue in src/backend.c). NGINX skips a full backend.
         let is_bound = self
@@ -294,15 +312,15 @@ impl Balancer {
         let has_affinity =
             self.config.settings.preserve_affinity && (is_bound || self.rule.hash_on().is_some());
         let candidates = if has_affinity { &self.peers.usable } else { &self.peers.ready };
-        let is_untried = |index: &u32| !call.tried.contains(index);
+        let is_allowed = |index: &u32| call.target.allows(*index, call);
         if call.tries > 0 {
-            untried.extend(candidates.iter().copied().filter(is_untried));
+            allowed.extend(candidates.iter().copied().filter(is_allowed));
         }
-        if candidates.is_empty() || (call.tries > 0 && untried.is_empty()) {
-            untried.extend(self.peers.ready_overflow(&self.config).filter(is_untried));
+        if candidates.is_empty() || (call.tries > 0 && allowed.is_empty()) {
+            allowed.extend(self.peers.ready_overflow(&self.config).filter(is_allowed));
         }
-        let allows_repeat = untried.is_empty() && !(call.retrying && self.config.settings.retry_once);
-        let ready: &[u32] = if allows_repeat { candidates } else { &untried };
+        let allows_repeat = allowed.is_empty() && !(call.retrying && self.config.settings.retry_once);
+        let ready: &[u32] = if allows_repeat { candidates } else { &allowed };
         let sticky =
             self.sticky_backends.get(client).copied().filter(|index| ready.binary_search(index).is_ok());
         let selection = if ready.is_empty() {
@@ -319,8 +337,11 @@ impl Balancer {
                     self.last_pick = Some(LastPick { clock: ctx.clock(), sticky: None });
                     self.assignment.0.update(&*self.rule, &view, &self.config.flows);
                     // A client stays bound to a backend that is merely full, and moves only if it has left the rotation.
+                    // HAProxy also replaces the cookie of a request that it has redispatched.
+                    let is_redispatch =
+                        call.retrying && self.config.settings.retry_pick == RetryPick::Redispatch;
                     if let Some(sticky) = self.sticky_backends.get_mut(client)
-                        && !self.peers.usable.contains(sticky)
+                        && (is_redispatch || !self.peers.usable.contains(sticky))
                     {
                         *sticky = backend;
                     }
@@ -329,7 +350,7 @@ impl Balancer {
                 None => Selection::NoBackend,
             }
         };
-        self.untried = untried;
+        self.allowed_backends = allowed;
         match selection {
             Selection::Backend(backend) if !self.peers.all[backend as usize].has_capacity(&self.config) => {
                 Selection::WaitFor(backend)

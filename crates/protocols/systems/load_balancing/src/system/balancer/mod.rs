@@ -16,6 +16,7 @@ pub(super) mod outlier;
 mod passive;
 mod peers;
 mod probe;
+pub(super) mod retry_target;
 mod status;
 mod streaks;
 mod timeouts;
@@ -137,8 +138,8 @@ pub struct Balancer {
     reported_loads: Vec<Arc<[u32]>>,
     /// Each client's backend under sticky sessions.
     sticky_backends: Vec<u32>,
-    /// A scratch list of the eligible backends that a call has not tried.
-    untried: Vec<u32>,
+    /// A scratch list of the eligible backends that a call's next attempt may go to.
+    allowed_backends: Vec<u32>,
     /// Whether the latest success from a backend in rotation came from a backup.
     uses_backups: bool,
     ledger: Ledger,
@@ -181,7 +182,7 @@ impl Balancer {
             probes: 0,
             reported_loads,
             sticky_backends,
-            untried: Vec::new(),
+            allowed_backends: Vec::new(),
             uses_backups: false,
             ledger: Ledger::default(),
             limits: LimitCounts::default(),
@@ -428,7 +429,7 @@ impl Role<Tier> for Balancer {
             * 2
             + self.reported_loads.len() * 4
             + self.sticky_backends.len()
-            + self.untried.len();
+            + self.allowed_backends.len();
         // The rule's state is estimated as a fixed size per backend.
         let bytes_per_backend = size_of::<Peer>()
             + size_of::<Rate>()

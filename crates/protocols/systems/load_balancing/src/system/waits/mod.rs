@@ -122,6 +122,7 @@ impl<'a> Tiers<'a> {
     fn standing_rule(&self) -> Reason {
         let algorithm = match self.algorithm() {
             "bounded_hash" if self.policy() == "hash" => "ring",
+            "source_hash" if self.context.settings().choice("hash_on") == "key" => "key_hash",
             "two_choices" if self.policy() == "blind" => "random",
             "least_connections" if self.context.settings().choice("ranking") == "envoy" => "least_request",
             algorithm => algorithm,

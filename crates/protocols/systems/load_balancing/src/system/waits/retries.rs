@@ -5,7 +5,8 @@ use netsplit_sim::time::Nanos;
 
 use super::Tiers;
 use super::rotation::Symptom;
-use crate::system::params::RetryOn;
+use crate::system::balancer::retry_target::Target;
+use crate::system::params::{RetryOn, RetryPick};
 
 impl Tiers<'_> {
     /// Returns the least `retry_on` that covers a symptom.
@@ -40,7 +41,20 @@ impl Tiers<'_> {
         let is_retried =
             is_enabled && self.retries(Symptom::Refuses) && !self.withholds_resends(Symptom::Refuses);
         let is_limited = settings.retry_open > 0 || settings.retry_budget > 0;
-        is_retried && !is_limited && settings.retry_elsewhere && settings.retries as usize >= failing_count
+        let reaches_working_backend = match self.retry_reach() {
+            Target::Untried => settings.retries as usize >= failing_count,
+            // Round robin moves on with each pick, but any other rule can alternate between two failing backends.
+            Target::NotPrevious if matches!(self.algorithm(), "round_robin" | "smooth_weighted") => {
+                settings.retries as usize >= failing_count
+            }
+            Target::NotPrevious => failing_count <= 1,
+            Target::Any | Target::Previous => false,
+        };
+        is_retried && !is_limited && reaches_working_backend
+    }
+
+    pub(super) fn retry_reach(&self) -> Target {
+        self.balancers.first().map_or(Target::Previous, |(_, balancer)| balancer.retry_reach())
     }
 
     /// Names the settings that keep a failed request from being retried on another backend.
@@ -50,6 +64,7 @@ impl Tiers<'_> {
             ("retries", settings.retries == 0),
             ("retry_on", settings.retry_on < class),
             ("retry_elsewhere", !settings.retry_elsewhere),
+            ("retry_pick", settings.retry_pick == RetryPick::Any),
             ("retry_non_idempotent", self.withholds_resends(symptom)),
             ("retry_open", self.balancers.iter().any(|(_, it)| it.ledger().retries_forbidden > 0)),
         ];
@@ -57,7 +72,9 @@ impl Tiers<'_> {
         if ids.is_empty() {
             return reason.vary("retries");
         }
-        reason.vary_together(ids).among([if class == RetryOn::Error { "error" } else { "timeout" }])
+        reason
+            .vary_together(ids)
+            .among([if class == RetryOn::Error { "error" } else { "timeout" }, "untried"])
     }
 
     /// Returns the balancer's first timeout to expire for an unanswered request, with the id of its parameter.

@@ -10,6 +10,7 @@ use netsplit_sim::view::{Arg, Text};
 use super::Tiers;
 use crate::system::balancer::Balancer;
 use crate::system::balancer::health::Exclusion;
+use crate::system::balancer::retry_target::Target;
 use crate::system::declare::SURVIVES_BACKEND_FAILURE;
 use crate::system::params::{BackupPolicy, Hedge};
 
@@ -157,10 +158,16 @@ impl<'a> Rotation<'a> {
         } else if !config.settings.retry_elsewhere {
             ("why-lb-retried-in-place", "retry_elsewhere")
         } else {
-            return None;
+            match self.tiers.retry_reach() {
+                Target::Previous => ("why-lb-retried-by-affinity", "retry_pick"),
+                Target::Any => ("why-lb-retried-anywhere", "retry_pick"),
+                Target::Untried | Target::NotPrevious => return None,
+            }
         };
         let wait = Reason::degrading(Text::new(id)).by([self.node]).awaiting([self.node_of(backend)]);
-        Some(self.tiers.vary_retries(wait.setting(setting), symptom))
+        let wait = self.tiers.vary_retries(wait.setting(setting), symptom);
+        let is_bound = config.settings.retry_elsewhere && self.tiers.retry_reach() == Target::Previous;
+        Some(if is_bound { self.tiers.vary_algorithm(wait) } else { wait })
     }
 
     /// Says how the algorithm treats a faulty backend that is in rotation, and what will remove it.
