@@ -24,6 +24,19 @@ macro_rules! systems {
     };
 }
 
+/// A system's `directives.json`, which lists the directives that its real products document.
+pub struct DirectivesFile {
+    pub folder: &'static str,
+    pub text: &'static str,
+}
+
+/// The files of the systems that have one. They are not part of a [`System`], because the page needs them only to
+/// check a document.
+pub const DIRECTIVES: &[DirectivesFile] = &[
+    DirectivesFile { folder: "load_balancing", text: load_balancing::DIRECTIVES },
+    DirectivesFile { folder: "cache_servers", text: cache_servers::DIRECTIVES },
+];
+
 systems! {
     load_balancing: netsplit_system_load_balancing,
     consistent_hashing: netsplit_system_consistent_hashing,

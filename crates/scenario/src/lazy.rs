@@ -10,10 +10,13 @@ use std::sync::{Arc, OnceLock};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use crate::catalogue::AlgorithmDecl;
+use crate::directives::Directives;
 use crate::product::ProductNames;
 
 /// Given the parameters and the number of servers, returns their names, followed by those that actions may add.
 type NameServers = dyn Fn(&crate::Params, u32) -> Option<Vec<String>> + Send + Sync;
+/// Given the id of an algorithm, returns the directives of its system.
+type FindDirectives = fn(&str) -> Option<&'static Directives>;
 type BuildDecl = Box<dyn Fn() -> AlgorithmDecl + Send + Sync>;
 
 /// A lazily built [`AlgorithmDecl`]. Dereferencing it builds the declaration; reading `id` does not.
@@ -25,6 +28,7 @@ pub struct LazyAlgorithm {
     build: Option<BuildDecl>,
     names: OnceLock<ProductNames>,
     build_names: Option<Box<dyn Fn() -> ProductNames + Send + Sync>>,
+    find_directives: Option<FindDirectives>,
     pub(crate) name_servers: Option<Arc<NameServers>>,
 }
 
@@ -47,6 +51,7 @@ impl LazyAlgorithm {
             build: Some(Box::new(build)),
             names: OnceLock::new(),
             build_names: None,
+            find_directives: None,
             name_servers: None,
         }
     }
@@ -55,6 +60,12 @@ impl LazyAlgorithm {
     #[must_use]
     pub fn with_names(self, build: impl Fn() -> ProductNames + Send + Sync + 'static) -> Self {
         Self { names: OnceLock::new(), build_names: Some(Box::new(build)), ..self }
+    }
+
+    /// Adds the directives of its products. `find` is given the algorithm's id.
+    #[must_use]
+    pub fn with_directives(self, find: FindDirectives) -> Self {
+        Self { find_directives: Some(find), ..self }
     }
 
     /// Lets validation accept other names for the first role's nodes than `n1`, `n2` and so on. Given the parameters and
@@ -71,6 +82,11 @@ impl LazyAlgorithm {
     pub fn names(&self) -> &ProductNames {
         self.names.get_or_init(|| self.build_names.as_ref().map(|build| build()).unwrap_or_default())
     }
+
+    /// Returns the directives that its products document, if its system has a table of them.
+    pub fn directives(&self) -> Option<&'static Directives> {
+        self.find_directives?(&self.id)
+    }
 }
 
 impl From<AlgorithmDecl> for LazyAlgorithm {
@@ -81,6 +97,7 @@ impl From<AlgorithmDecl> for LazyAlgorithm {
             build: None,
             names: OnceLock::new(),
             build_names: None,
+            find_directives: None,
             name_servers: None,
         }
     }
@@ -110,6 +127,7 @@ impl Clone for LazyAlgorithm {
         // The boxed builders cannot be cloned, so build everything and clone the results.
         Self {
             names: self.names().clone().into(),
+            find_directives: self.find_directives,
             name_servers: self.name_servers.clone(),
             ..AlgorithmDecl::clone(self).into()
         }

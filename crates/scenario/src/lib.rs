@@ -51,6 +51,7 @@ pub mod catalogue;
 pub mod code;
 pub mod declarations;
 pub mod design;
+pub mod directives;
 pub mod distribution;
 pub mod document;
 pub mod duration;

@@ -39,6 +39,12 @@ problem-below = „max“ ist kleiner als „min“
 
 problem-unknown = { $what } „{ $name }“ ist nicht bekannt
 problem-not-modeled = Parameter „{ $name }“ ist nicht bekannt; unter diesem Namen wird er nicht modelliert
+problem-directive-unmodeled = „{ $name }“ gibt es in { $product }, aber netsplit modelliert es nicht
+problem-directive-unmodeled-near = „{ $name }“ gibt es in { $product }, aber netsplit modelliert es nicht; am nächsten kommt die Einstellung „{ $near }“
+problem-directive-ambiguous = mehrere Blöcke haben eine Einstellung namens „{ $name }“; ergänze den Namen des Blocks
+problem-directive-algorithm = „{ $name }“ gilt nicht für den Algorithmus „{ $algorithm }“
+problem-directive-conflict = eine andere Einstellung gibt „{ $name }“ einen anderen Wert
+problem-directive-one-node = diese Einstellungen wählen einen Algorithmus, der für alle Knoten derselbe ist; verschiebe sie nach „params“
 problem-unknown-near = { $what } „{ $name }“ ist nicht bekannt; meinst du „{ $near }“?
 problem-newer = { $what } „{ $name }“ braucht ein neueres netsplit
 problem-set-twice = „{ $name }“ wird schon durch „{ $first }“ gesetzt

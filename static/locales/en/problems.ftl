@@ -41,6 +41,12 @@ problem-below = "max" is less than "min"
 
 problem-unknown = unknown { $what } "{ $name }"
 problem-not-modeled = unknown parameter "{ $name }"; it is not modeled under this name
+problem-directive-unmodeled = "{ $name }" exists in { $product }, but netsplit does not model it
+problem-directive-unmodeled-near = "{ $name }" exists in { $product }, but netsplit does not model it; the closest setting is "{ $near }"
+problem-directive-ambiguous = several blocks have a setting called "{ $name }", so add the block's name
+problem-directive-algorithm = "{ $name }" does not apply to the algorithm "{ $algorithm }"
+problem-directive-conflict = another setting gives "{ $name }" a different value
+problem-directive-one-node = these settings choose an algorithm, which is the same for all nodes; move them to "params"
 problem-unknown-near = unknown { $what } "{ $name }"; did you mean "{ $near }"?
 problem-newer = { $what } "{ $name }" needs a newer netsplit; the document was saved with { $newer }
 problem-set-twice = "{ $name }" is already set by "{ $first }"

@@ -39,6 +39,12 @@ problem-below = «max» es menor que «min»
 
 problem-unknown = no se conoce «{ $name }» ({ $what })
 problem-not-modeled = no se conoce «{ $name }» (parámetro); no está modelado con este nombre
+problem-directive-unmodeled = «{ $name }» existe en { $product }, pero netsplit no lo modela
+problem-directive-unmodeled-near = «{ $name }» existe en { $product }, pero netsplit no lo modela; el ajuste más parecido es «{ $near }»
+problem-directive-ambiguous = varios bloques tienen un ajuste llamado «{ $name }»; añade el nombre del bloque
+problem-directive-algorithm = «{ $name }» no se aplica al algoritmo «{ $algorithm }»
+problem-directive-conflict = otro ajuste da a «{ $name }» un valor distinto
+problem-directive-one-node = estos ajustes eligen un algoritmo, que es el mismo para todos los nodos; muévelos a «params»
 problem-unknown-near = no se conoce «{ $name }» ({ $what }); ¿quieres decir «{ $near }»?
 problem-newer = «{ $name }» ({ $what }) necesita un netsplit más reciente
 problem-set-twice = «{ $name }» ya está definido por «{ $first }»

@@ -26,6 +26,7 @@ use netsplit_sim::fault::{self, FaultType};
 use crate::catalog::action_params;
 use crate::catalog::defaults::default_transport;
 use crate::catalog::design::designs;
+use crate::catalog::directives;
 use crate::catalog::params::{declare_param, resolve_settings, value_to_json};
 use crate::catalog::promises::promise_ids;
 use crate::i18n::{labels, text};
@@ -114,6 +115,7 @@ fn declare_faults() -> Vec<FaultDecl> {
 fn lazy_algorithm(entry: &'static IndexEntry) -> LazyAlgorithm {
     LazyAlgorithm::new(entry.id, || declare_algorithm(entry.record()))
         .with_names(|| product_names(entry.record()))
+        .with_directives(directives::of_algorithm)
         .with_server_names(|params, nodes| server_names(entry.record(), params, nodes))
 }
 

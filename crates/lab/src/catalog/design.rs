@@ -13,6 +13,7 @@ use netsplit_scenario::design::{Category, DesignCatalog, PATTERN, PartDecl};
 use netsplit_sim::declare::Param;
 
 use crate::catalog::declarations::{declare_algorithm, declare_pattern, declare_preset_value, product_names};
+use crate::catalog::directives;
 use crate::catalog::params::declare_param;
 use crate::i18n::{labels, text};
 
@@ -81,7 +82,9 @@ fn declare_member(algorithm: &'static Algorithm) -> Option<PartDecl> {
         }
         decl
     };
-    let lazy = LazyAlgorithm::new(algorithm.id, build).with_names(|| product_names(algorithm));
+    let lazy = LazyAlgorithm::new(algorithm.id, build)
+        .with_names(|| product_names(algorithm))
+        .with_directives(directives::of_algorithm);
     let declared_ids = algorithm.params.iter().map(|param| param.id);
     let mut decl = PartDecl::new(category, lazy);
     decl.pattern = Some(algorithm.pattern.id.to_owned());

@@ -12,6 +12,7 @@ pub mod advice;
 pub mod declarations;
 pub mod defaults;
 pub mod design;
+mod directives;
 pub mod files;
 pub mod gallery;
 pub mod guarantees;

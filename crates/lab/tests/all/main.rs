@@ -18,6 +18,7 @@ mod deciding_rules;
 mod deletes;
 mod design_verdicts;
 mod designs;
+mod directives;
 mod election_stories;
 mod explanation;
 mod export;

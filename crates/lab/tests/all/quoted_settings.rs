@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::catalog::products::leading_name;
+use netsplit_lab::scenario::directives::Directives;
 use netsplit_lab::scenario::{AlgorithmDecl, ParamKind};
 use netsplit_protocols::registry;
 
@@ -15,23 +16,19 @@ const EXCEPTIONS: &[(&str, &[&str])] = &[
         "CrashLoopBackOff", "HAProxy", "ImagePullBackOff", "out-of-sync", "PGs", "read-your-writes",
         "ReadIndex", "service_completed_successfully", "SYNC_BLOCK", "up-to-date", "updateSyncHeader", "v4.4",
     ]),
-    ("an algorithm, which `algorithm` selects", &[
-        "balance leastconn", "least_conn", "LEAST_REQUEST",
+    ("a directive's value, which chooses an algorithm", &[
+        "balance leastconn", "LEAST_REQUEST",
     ]),
     ("a field of `monitoring`", &[
         "group_interval", "group_wait", "scrape_timeout",
     ]),
-    ("a block or a switch whose own settings are accepted", &[
-        "check", "health_check", "health_checks", "http_health_check", "outlier_detection",
-        "slow_start_config",
-    ]),
     ("the model's setting measures something else", &[
-        "base_interval", "cookie", "maxqueue", "oplogSizeMB",
+        "maxqueue", "oplogSizeMB",
     ]),
     ("a feature of the product that the model does not have", &[
         "always_eject_one_host", "disable-l7-retry", "error-limit", "group.instance.id", "hedge_on_per_try_timeout",
-        "max_connections", "observe", "per_host_thresholds", "proxy_next_upstream_timeout",
-        "retriable_request_headers", "retry_host_predicate", "sync_relay_log", "worker_connections",
+        "observe", "proxy_next_upstream_timeout",
+        "retriable_request_headers", "sync_relay_log", "worker_connections",
     ]),
     ("the model always uses the product's default", &[
         "commit_failure_policy", "controller.quorum.fetch.timeout.ms", "dfs.client.socket-timeout",
@@ -109,6 +106,7 @@ fn every_quoted_setting_is_accepted() {
             own.insert(alias.name.clone());
             own.extend(alias.values.iter().map(|(value, _)| value.clone()));
         }
+        own.extend(algorithm.directives().into_iter().flat_map(Directives::modeled_names).map(str::to_owned));
         // A help text belongs to one algorithm, so another algorithm of the system cannot make up for it.
         let in_help = algorithm.params.iter().flat_map(|param| quoted_names(&param.help));
         quoted.extend(in_help.filter(|name| !own.contains(*name)).map(|name| format!("{name}@{}", entry.id)));

@@ -1,9 +1,9 @@
 //! [`Setting`]: what a figure's control changes.
 
-use serde_json::Value;
+use serde_json::{Map, Value};
 
 use crate::catalogue::ParamDecl;
-use crate::validate::find_system;
+use crate::validate::{apply_directives, find_system};
 use crate::{Catalogue, Problems, Scenario, to_value, validate};
 
 /// A field of a scenario, found by the name that an author gives it.
@@ -75,11 +75,9 @@ impl Setting {
     ) -> Result<Scenario, Problems> {
         let mut changed = Scenario { figure: None, ..scenario.clone() };
         if let Self::Param(name) = self {
-            // The scenario has the parameter under its id, which `name` need not be.
-            if let Some(param) = self.declaration(scenario, catalogue) {
-                changed.system.params.remove(&param.id);
-            }
-            changed.system.params.insert(name.clone(), value.clone());
+            let mut settings = Map::from_iter([(name.clone(), value.clone())]);
+            apply_directives(&mut changed, &mut settings, catalogue)?;
+            changed.system.params.extend(settings);
         } else if *self == Self::Algorithm
             && let Some((pattern, other)) = value.as_str().and_then(|name| find_system(catalogue, name))
         {

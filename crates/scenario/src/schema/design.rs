@@ -81,7 +81,7 @@ fn part(decl: &PartDecl, catalog: &DesignCatalog) -> Value {
         "title": {"type": "string", "maxLength": limits::NAME_CHARS},
         "system": {"enum": decl.names().collect::<Vec<_>>()},
         "preset": one_of_values(preset_names(&algorithm, &names)),
-        "params": settings(&algorithm, &names),
+        "params": settings(&algorithm, &names, decl.algorithm.directives()),
         "restart_time": {"$ref": "#/$defs/duration"},
         "machines": part_name,
     });

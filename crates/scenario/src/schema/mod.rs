@@ -222,7 +222,8 @@ fn promise(algorithm: &AlgorithmDecl) -> Value {
 
 /// The `system` field: an object, or a string that [`or_name`] checks.
 fn system(pattern: &PatternDecl, algorithm: &AlgorithmDecl, names: &ProductNames) -> Value {
-    let settings = settings(algorithm, names);
+    let declared = pattern.algorithms.iter().find(|other| other.id == algorithm.id);
+    let settings = settings(algorithm, names, declared.and_then(LazyAlgorithm::directives));
     let nodes = algorithm.nodes;
     let properties = json!({
         "pattern": {"const": pattern.id},

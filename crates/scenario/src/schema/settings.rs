@@ -2,12 +2,17 @@
 
 use super::{object, param_schema, params};
 use crate::catalogue::{AlgorithmDecl, ParamDecl, ParamKind};
+use crate::directives::Directives;
 use crate::product::{LIST_SEPARATORS, ProductNames, split_at_count};
 use crate::validate::distinct;
 use serde_json::{Value, json};
 
-/// An algorithm's parameters, under both their ids and their product names.
-pub(super) fn settings(algorithm: &AlgorithmDecl, names: &ProductNames) -> Value {
+/// An algorithm's parameters, under both their ids and their product names, and its products' directives.
+pub(super) fn settings(
+    algorithm: &AlgorithmDecl,
+    names: &ProductNames,
+    directives: Option<&Directives>,
+) -> Value {
     let mut schema = object(params(&algorithm.params).into(), &[]);
     let find_param = |id: &str| algorithm.params.iter().find(|decl| decl.id == id);
     for alias in &names.aliases {
@@ -20,7 +25,28 @@ pub(super) fn settings(algorithm: &AlgorithmDecl, names: &ProductNames) -> Value
         let flags: Vec<String> = names.aliases.iter().map(|alias| alias.name.replace('.', "\\.")).collect();
         schema["patternProperties"] = json!({format!("^--({})$", flags.join("|")): true});
     }
+    if let Some(directives) = directives {
+        allow_directives(&mut schema, directives);
+    }
     schema
+}
+
+/// Allows the modeled directives with any value, because only validation can tell which lines are modeled.
+fn allow_directives(schema: &mut Value, directives: &Directives) {
+    for (name, property) in schema["properties"].as_object_mut().into_iter().flatten() {
+        if directives.adds_values_to(name) {
+            *property = json!({"title": property["title"], "description": property["description"]});
+        }
+    }
+    let names = distinct(directives.modeled_names().collect());
+    for name in &names {
+        let property = &mut schema["properties"][*name];
+        if property.is_null() {
+            *property = json!({"description": "A directive of the real product."});
+        }
+    }
+    // A name can continue with the directive's arguments, or with a directive inside its block.
+    schema["patternProperties"][format!("^({})[ .]", names.join("|"))] = true.into();
 }
 
 /// The product's setting `name`, which sets `decl`. Products spell numbers and durations in many ways, so the

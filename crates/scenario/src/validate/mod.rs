@@ -15,6 +15,7 @@ mod catalogue;
 mod code;
 mod conversions;
 mod design;
+mod directives;
 mod distribution;
 mod document;
 mod figure;
@@ -38,6 +39,7 @@ mod validator;
 mod view;
 
 pub use catalogue::catalogue_problems;
+pub use directives::apply_directives;
 pub use message::{NOUN_ARG, ProblemMessage};
 pub use problem::{Problem, Problems};
 pub use scorecard::check_scorecard;
@@ -90,7 +92,11 @@ pub fn read(text: &str, catalogue: &Catalogue) -> Result<Scenario, Problems> {
 /// # Errors
 /// Returns every problem in the document.
 pub fn validate(document: Value, catalogue: &Catalogue) -> Result<Scenario, Problems> {
-    run_stages(document, catalogue, HAS_CHECKS.get()())
+    run_stages(document, catalogue, has_checks())
+}
+
+fn has_checks() -> bool {
+    HAS_CHECKS.get()()
 }
 
 fn run_stages(mut document: Value, catalogue: &Catalogue, checks: bool) -> Result<Scenario, Problems> {
@@ -105,6 +111,7 @@ fn run_stages(mut document: Value, catalogue: &Catalogue, checks: bool) -> Resul
     fields.shift_remove("$schema");
     let mut document = migrate::migrate(document).map_err(Problems::one)?;
     let mut validator = validator::Validator::new(catalogue);
+    validator.has_checks = checks;
     validator.expand_shorthands(&mut document);
     if checks {
         on_demand!(part::VALIDATOR, validator.check_document(&mut document));

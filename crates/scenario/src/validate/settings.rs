@@ -10,6 +10,7 @@ use super::conversions::quoted_number;
 use super::format::{distinct, field_path};
 use super::validator::Validator;
 use crate::catalogue::{ParamDecl, ParamKind};
+use crate::directives::Directives;
 use crate::product::{AliasDecl, list_words};
 use crate::units::{Unit, parse_config_duration};
 use crate::{LazyAlgorithm, json};
@@ -36,25 +37,27 @@ impl Validator<'_> {
                 continue;
             };
             for (param, value) in assignments {
+                // A list under a parameter's own id, such as `retry_on`, leaves the others to the author.
+                if param != name && written.contains_key(param) && is_list_param(name, algorithm) {
+                    continue;
+                }
                 if let Some(first) = set_by.iter().find(|source| source.param == param) {
-                    let message = ProblemMessage::new(
-                        "problem-set-twice",
-                        &[("name", param), ("first", first.written_name)],
-                    );
-                    self.report("duplicate", &path, message, "only one of the two");
+                    self.report_set_twice(&path, param, first.written_name);
                 } else {
                     set_by.push(SettingSource { param, written_name: name });
                     canonical.insert(param.to_owned(), value);
                 }
             }
         }
-        for alias in &algorithm.names().defaults {
-            let text = written.get(&alias.name).and_then(Value::as_str).unwrap_or_default();
-            if let Some(value) = list_words(text).find_map(|word| alias.translate(word)) {
-                canonical.entry(alias.param.clone()).or_insert(value);
-            }
+        for (param, value) in implied_params(written, algorithm) {
+            canonical.entry(param).or_insert(value);
         }
         *params = canonical.into();
+    }
+
+    pub(super) fn report_set_twice(&mut self, path: &str, name: &str, first: &str) {
+        let message = ProblemMessage::new("problem-set-twice", &[("name", name), ("first", first)]);
+        self.report("duplicate", path, message, "only one of the two");
     }
 
     /// Resolves one written setting to `(parameter id, value)` pairs, of which there can be several. The list
@@ -91,6 +94,13 @@ impl Validator<'_> {
             return Some(translated);
         }
         if let Some(decl) = find_param(name) {
+            if let (Some(word), ParamKind::Choice { options }) = (unknown_word, &decl.kind)
+                && !options.iter().any(|(id, _)| id.eq_ignore_ascii_case(&text))
+            {
+                let known = options.iter().map(|(id, _)| id.as_str()).chain(product_values).collect();
+                self.report_unknown("unknown_name", path, "problem-a-choice", word, &distinct(known));
+                return Some(Vec::new());
+            }
             // The name is a parameter id. If the product uses the same name, accept its spelling of values
             // too.
             let converted = match aliases.first() {
@@ -150,8 +160,38 @@ impl Validator<'_> {
     /// Checks an object of canonical parameters. Suggestions for an unknown name include the product names.
     pub(super) fn check_settings(&mut self, path: &str, algorithm: &LazyAlgorithm, value: &Value) {
         let aliases = algorithm.names().aliases.iter().map(|alias| alias.name.as_str());
+        let aliases = aliases.chain(directive_names(algorithm));
         self.check_params_with_aliases(path, &algorithm.params, &aliases.collect::<Vec<_>>(), value);
     }
+}
+
+/// Returns the defaults that the written aliases give to other parameters.
+pub(super) fn implied_params<'d>(
+    written: &Map<String, Value>,
+    algorithm: &'d LazyAlgorithm,
+) -> Vec<(&'d str, Value)> {
+    let implied = |alias: &'d AliasDecl| {
+        let value = written.get(&alias.name)?;
+        let text = value.as_str().map_or_else(|| json::compact(value), str::to_owned);
+        let value = list_words(&text).find_map(|word| alias.translate(word))?;
+        Some((alias.param.as_str(), value))
+    };
+    algorithm.names().defaults.iter().filter_map(implied).collect()
+}
+
+/// Returns the names of the modeled directives that are in no block, for suggestions.
+pub(super) fn directive_names(algorithm: &LazyAlgorithm) -> impl Iterator<Item = &str> {
+    let table: Option<&Directives> = algorithm.directives();
+    let rules = table.into_iter().flat_map(Directives::rules);
+    rules.filter(|rule| rule.line.blocks().next().is_none()).flat_map(|rule| rule.line.names())
+}
+
+fn is_list_param(name: &str, algorithm: &LazyAlgorithm) -> bool {
+    algorithm
+        .names()
+        .aliases
+        .iter()
+        .any(|alias| alias.name == name && alias.param == name && alias.unlisted.is_some())
 }
 
 fn is_choice(decl: &ParamDecl) -> bool {

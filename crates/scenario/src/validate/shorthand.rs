@@ -50,16 +50,8 @@ impl<'a> Validator<'a> {
             map.insert("system".to_owned(), Map::new().into());
         }
         let selected = map.get_mut("system").and_then(|system| self.expand_system("system", system, preset));
-        if let (Some(compare), Some((_, main_algorithm))) = (map.get_mut("compare"), selected) {
-            let compared = match compare.get("algorithm") {
-                Some(id) => all_algorithms(self.catalogue).map(|(_, it)| it).find(|it| *id == *it.id),
-                None => Some(main_algorithm),
-            };
-            if let (Some(params), Some(compared)) = (compare.get_mut("params"), compared) {
-                self.rename_settings("compare.params", params, compared);
-            }
-        }
         if let Some((pattern, main_algorithm)) = selected {
+            self.expand_compare(map, main_algorithm);
             self.expand_replay(map, pattern, main_algorithm);
             if main_algorithm.runs_code() {
                 super::code::add_defaults(map, main_algorithm);
@@ -83,6 +75,55 @@ impl<'a> Validator<'a> {
         }
         if let Some(lesson) = document.get_mut("lesson").filter(|lesson| is_interactive(lesson)) {
             self.expand_lesson(lesson);
+        }
+    }
+
+    fn expand_compare(&mut self, document: &mut Map<String, Value>, main_algorithm: &'a LazyAlgorithm) {
+        let inherited = system_params(document);
+        let Some(Value::Object(compare)) = document.get_mut("compare") else { return };
+        let compared = match compare.get("algorithm") {
+            Some(id) => all_algorithms(self.catalogue).map(|(_, it)| it).find(|it| *id == *it.id),
+            None => Some(main_algorithm),
+        };
+        let Some(compared) = compared else { return };
+        let compared = self.expand_directives("compare", compare, &inherited, compared);
+        if let Some(params) = compare.get_mut("params") {
+            self.rename_settings("compare.params", params, compared);
+        }
+    }
+
+    /// Replaces the directives in the `params` of `owner`, and sets its `algorithm` if they choose another one.
+    /// Returns the algorithm that applies.
+    fn expand_directives(
+        &mut self,
+        path: &str,
+        owner: &mut Map<String, Value>,
+        inherited: &Map<String, Value>,
+        algorithm: &'a LazyAlgorithm,
+    ) -> &'a LazyAlgorithm {
+        let Some(Value::Object(params)) = owner.get_mut("params") else { return algorithm };
+        let Some(chosen) =
+            self.translate_directives(&field_path(path, "params"), params, inherited, algorithm)
+        else {
+            return algorithm;
+        };
+        owner.insert("algorithm".to_owned(), chosen.id.as_str().into());
+        chosen
+    }
+
+    /// Replaces the directives in the settings of one node, which cannot have an algorithm of its own.
+    fn expand_node_directives(
+        &mut self,
+        path: &str,
+        params: &mut Value,
+        inherited: &Map<String, Value>,
+        algorithm: &LazyAlgorithm,
+    ) {
+        if let Value::Object(params) = params
+            && self.translate_directives(path, params, inherited, algorithm).is_some()
+        {
+            params.clear();
+            self.report("conflict", path, "problem-directive-one-node", "");
         }
     }
 
@@ -168,12 +209,16 @@ impl<'a> Validator<'a> {
         map.insert("pattern".to_owned(), pattern.id.as_str().into());
         map.insert("algorithm".to_owned(), algorithm.id.as_str().into());
 
+        let algorithm = self.expand_directives(path, map, &Map::new(), algorithm);
         expand_per_node_list(map, algorithm);
         if let Some(params) = map.get_mut("params") {
             self.rename_settings(&field_path(path, "params"), params, algorithm);
         }
+        let common = map.get("params").and_then(Value::as_object).cloned().unwrap_or_default();
         for (node, params) in map.get_mut("overrides").and_then(Value::as_object_mut).into_iter().flatten() {
-            self.rename_settings(&field_path(&field_path(path, "overrides"), node), params, algorithm);
+            let path = field_path(&field_path(path, "overrides"), node);
+            self.expand_node_directives(&path, params, &common, algorithm);
+            self.rename_settings(&path, params, algorithm);
         }
         // An explicit preset takes precedence over the one that a product's name implies.
         let preset = match &preset {
@@ -182,13 +227,18 @@ impl<'a> Validator<'a> {
                 self.check_one_of(&preset_path, name, "problem-a-preset", &known)
                     .and_then(|name| find_preset(algorithm, name))
             }
-            None => product_preset,
+            None => product_preset.and_then(|preset| find_preset(algorithm, &preset.id)),
         };
         if let Some(preset) = preset {
             apply_preset(map, preset);
         }
-        Some(selected)
+        Some((pattern, algorithm))
     }
+}
+
+/// Returns a copy of the parameters of a document's system.
+pub(super) fn system_params(document: &Map<String, Value>) -> Map<String, Value> {
+    document.get("system").and_then(|system| system["params"].as_object()).cloned().unwrap_or_default()
 }
 
 /// Rewrites a list of values as overrides for the first nodes. Unless `system` sets the number of nodes, the list does.

@@ -6,6 +6,7 @@
 use super::conversions::to_count;
 use super::format::field_path;
 use super::lesson::Attempts;
+use super::shorthand::system_params;
 use super::validator::Validator;
 use crate::catalogue::{AlgorithmDecl, PatternDecl};
 use crate::record::field_names;
@@ -134,13 +135,17 @@ impl Validator<'_> {
             Some(id) => pattern.algorithms.iter().find(|algorithm| *id == *algorithm.id),
             None => Some(main_algorithm),
         };
-        let Some(algorithm) = algorithm else { return };
+        let Some(mut algorithm) = algorithm else { return };
         if let Some(Value::Object(params)) = replay.get_mut("params") {
-            let (removed, set): (Map<_, _>, Map<_, _>) =
+            let (removed, mut set): (Map<_, _>, Map<_, _>) =
                 std::mem::take(params).into_iter().partition(|(_, value)| value.is_null());
+            let path = field_path(REPLAY_PATH, "params");
+            let chosen = self.translate_directives(&path, &mut set, &system_params(document), algorithm);
+            algorithm = chosen.unwrap_or(algorithm);
             let mut set = Value::Object(set);
-            self.rename_settings(&field_path(REPLAY_PATH, "params"), &mut set, algorithm);
+            self.rename_settings(&path, &mut set, algorithm);
             params.extend(set.as_object().cloned().into_iter().flatten().chain(removed));
+            replay.extend(chosen.map(|chosen| ("algorithm".to_owned(), chosen.id.as_str().into())));
         }
         if algorithm.id != main_algorithm.id {
             adapt_to_algorithm(&mut replay, document, main_algorithm, algorithm);

@@ -24,6 +24,8 @@ use std::rc::Rc;
 pub(super) struct Validator<'a> {
     pub(super) catalogue: &'a Catalogue,
     pub(super) problems: Problems,
+    /// Whether the document will be checked. If not, it is one of the gallery's.
+    pub(super) has_checks: bool,
     /// Describes the document's semantics numbers if they are newer than this release's, such as
     /// "engine version 3 instead of 2".
     pub(super) newer_semantics: Option<String>,
@@ -61,6 +63,7 @@ impl<'a> Validator<'a> {
         Self {
             catalogue,
             problems: Problems::default(),
+            has_checks: true,
             newer_semantics: None,
             scope: Scope::default(),
             pending: Vec::new(),

@@ -91,6 +91,9 @@ pub static CACHE_SERVERS: Algorithm = Algorithm {
     ..Algorithm::DEFAULTS
 };
 
+/// The keys of a pool in twemproxy.
+pub const DIRECTIVES: &str = include_str!("../directives.json");
+
 /// The names of these settings in twemproxy.
 const ALIASES: &[Alias] = &[
     alias("auto_eject_hosts", "eject"),

@@ -52,6 +52,9 @@ pub const SYSTEM: System = System {
     vocabulary: &VOCABULARY,
 };
 
+/// The directives of NGINX, HAProxy and Envoy.
+pub const DIRECTIVES: &str = include_str!("../directives.json");
+
 /// Every promise depends on every node behind the clients.
 static FAULT_MODEL: FaultModel = FaultModel {
     dependencies: &[Dependency::liveness(&["balancer", "backend", "router", "database"])

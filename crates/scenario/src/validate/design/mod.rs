@@ -3,6 +3,7 @@
 //! The page downloads this code only when it opens a design, which requires that the rest of the validator
 //! calls it only through [`expand`], [`check`] and the trait [`DesignScope`].
 
+mod directives;
 mod fan_out;
 mod names;
 mod objectives;

@@ -12,6 +12,7 @@ use crate::names::{NameSet, is_part_name};
 use crate::record::{field_names, from_value};
 use crate::validate::ProblemMessage;
 use crate::validate::format::{distinct, excerpt, field_path, format_list};
+use crate::validate::settings::directive_names;
 use crate::validate::shorthand::{PRESET, preset_names, system_names};
 use crate::validate::validator::Validator;
 use crate::{LEADER, ParamKind, limits};
@@ -334,6 +335,7 @@ fn check_part_params(validator: &mut Validator<'_>, path: &str, value: &Value, d
     params.retain(|param| !decl.controlled.contains(&param.id));
     let aliases =
         decl.algorithm.names().aliases.iter().filter(|alias| !decl.controlled.contains(&alias.param));
-    let aliases: Vec<&str> = aliases.map(|alias| alias.name.as_str()).collect();
+    let aliases: Vec<&str> =
+        aliases.map(|alias| alias.name.as_str()).chain(directive_names(&decl.algorithm)).collect();
     validator.check_params_with_aliases(path, &params, &aliases, &value);
 }

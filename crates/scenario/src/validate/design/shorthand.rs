@@ -9,6 +9,7 @@ use crate::validate::format::field_path;
 use crate::validate::shorthand::PRESET;
 use crate::validate::validator::Validator;
 use crate::{Duration, json};
+use netsplit_on_demand::{on_demand, part};
 use serde_json::{Map, Value};
 
 pub(super) fn expand_document(validator: &mut Validator<'_>, document: &mut Value) {
@@ -94,18 +95,32 @@ impl Validator<'_> {
     ) {
         let parts = params.get_mut(SYSTEMS).and_then(Value::as_array_mut);
         for (index, part) in parts.into_iter().flatten().enumerate() {
+            let params_path = format!("{parts_path}[{index}].params");
+            if self.has_checks {
+                on_demand!(part::DESIGN_CHECKS, self.translate_part(&params_path, part));
+            }
             let Some(decl) = self.part_decl(part) else { continue };
             // A preset such as MongoDB's "4.4" may be written as a JSON number.
             if let Some(preset) = part.get_mut(PRESET).filter(|preset| preset.is_number()) {
                 *preset = json::compact(preset).into();
             }
             if let Some(params) = part.get_mut("params") {
-                self.rename_settings(&format!("{parts_path}[{index}].params"), params, &decl.algorithm);
+                self.rename_settings(&params_path, params, &decl.algorithm);
             }
         }
         // An override can change a part's system, and with it the names that the part accepts.
-        let mut parts = params.get(SYSTEMS).unwrap_or(&inherited["params"][SYSTEMS]).clone();
-        apply_all(&mut parts, &mut params.iter());
+        let overridden_parts = |params: &Map<String, Value>| {
+            let mut parts = params.get(SYSTEMS).unwrap_or(&inherited["params"][SYSTEMS]).clone();
+            apply_all(&mut parts, &mut params.iter());
+            parts
+        };
+        let mut parts = overridden_parts(params);
+        if self.has_checks && params.keys().any(|key| key != SYSTEMS) {
+            for part in parts.as_array().into_iter().flatten().take(crate::limits::PARTS) {
+                on_demand!(part::DESIGN_CHECKS, self.translate_overrides(path, params, part));
+            }
+            parts = overridden_parts(params);
+        }
         for (key, value) in std::mem::take(params) {
             let key_path = field_path(path, &key);
             let renamed = self.rename_override(&key_path, &key, &value, &parts);
@@ -140,7 +155,7 @@ impl Validator<'_> {
         Some(assignments.into_iter().map(|(id, value)| (format!("{name}.{id}"), value)).collect())
     }
 
-    fn part_decl(&self, part: &Value) -> Option<&'static PartDecl> {
+    pub(super) fn part_decl(&self, part: &Value) -> Option<&'static PartDecl> {
         self.catalogue.designs()?.find(part["system"].as_str()?)
     }
 }

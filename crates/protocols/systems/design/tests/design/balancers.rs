@@ -118,3 +118,25 @@ fn a_rate_limit_causes_no_retry_and_no_ejection() {
     assert!(api.calls <= users.calls, "{api:?}, {users:?}");
     assert!((98..=104).contains(&users.succeeded), "{users:?}");
 }
+
+#[test]
+fn a_retry_goes_where_the_product_sends_it() {
+    let ring = json!({"lb_policy": "RING_HASH", "retry_on": "connect-failure", "max_retries": 100});
+    let mut avoiding = ring.clone();
+    avoiding["retry_host_predicate"] = json!("previous_hosts");
+    for (product, params, has_failures) in [
+        ("envoy", ring, true),
+        ("envoy", avoiding, false),
+        ("envoy", json!({"retry_on": "refused-stream", "retry_host_predicate": "previous_hosts"}), true),
+        ("haproxy", json!({"balance": "uri", "option redispatch": 1}), true),
+        ("haproxy", json!({"balance": "uri", "option redispatch": 1, "hash-type": "consistent"}), false),
+    ] {
+        let systems = json!([
+            {"name": "users", "system": "users", "params": {"rate": 50, "skew": 0, "retries": 0}, "calls": "lb"},
+            {"name": "lb", "system": product, "params": params, "calls": "app"},
+            {"name": "app", "system": "service", "nodes": 3}]);
+        let faults = json!([{"at": "0s", "kind": "crash", "node": "app.n1"}]);
+        let users = totals(&run(&design("1s", systems, faults)), "users");
+        assert_eq!(users.failed > 0, has_failures, "{params}: {users:?}");
+    }
+}

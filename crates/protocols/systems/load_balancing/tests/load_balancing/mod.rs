@@ -9,6 +9,7 @@ mod figures;
 mod invariants;
 mod products;
 mod queueing;
+mod retries;
 mod stories;
 
 use netsplit_parts::host::Hosted;
