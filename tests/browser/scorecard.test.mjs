@@ -7,7 +7,7 @@ import { axe } from './axe.mjs';
 import { block, moves, serveHostPage } from './figures.mjs';
 import { linkTo } from './links.mjs';
 import { slowTest } from './slow.mjs';
-import { ready, suite, workersEnded } from './support.mjs';
+import { ready, shot, suite, workersEnded } from './support.mjs';
 
 const site = suite();
 
@@ -85,6 +85,58 @@ slowTest('a file opens, its text stays text, a mistake changes nothing, and it i
   await other.page.goto(link);
   await filled(other.page, 4);
   assert.deepEqual(await cells(other.page).allTextContents(), texts);
+  errors.none();
+});
+
+slowTest('a double click removes one column, and an open form stays with its row', async () => {
+  const { page, errors } = await site.open('#scorecard/replication');
+  await filled(page, 30);
+  await press(page, 'Change this table');
+  const [rows, columns] = [0, 1].map((index) => page.locator('.score-editor ul').nth(index).locator('> li'));
+  await columns.nth(1).getByRole('button', { name: /^Remove/ }).dblclick({ delay: 100 });
+  await page.getByRole('button', { name: 'Undo' }).waitFor();
+  await rows.nth(1).locator('.score-entry').click();
+  const form = page.locator('.score-editor').getByLabel('Name', { exact: true });
+  const name = await form.inputValue();
+  assert.equal(await columns.count(), 4);
+
+  await rows.first().getByRole('button', { name: /^Remove/ }).click();
+  await rows.nth(5).waitFor({ state: 'detached' });
+  assert.equal(await form.inputValue(), name);
+  await shot(page, 'scorecard-form');
+  await press(page, 'Undo');
+  await rows.nth(5).waitFor();
+  assert.equal(await form.inputValue(), name);
+  errors.none();
+});
+
+slowTest('a comment survives arriving cells, a change in the form, and a rename in Your work', async () => {
+  const { page, errors } = await site.open('#scorecard/replication');
+  await filled(page, 30);
+  await press(page, 'Change this table');
+  await page.locator('.score-text summary').click();
+  const text = page.getByRole('textbox', { name: 'Edit as text' });
+  await text.fill(`# For week 3\n${await text.inputValue()}`);
+  await page.locator('.score-text button').click();
+  await page.getByLabel('Title', { exact: true }).fill('Mine');
+  await page.keyboard.press('Enter');
+  await page.getByRole('heading', { name: 'Mine' }).waitFor();
+  assert.match(await text.inputValue(), /^# For week 3\n/);
+
+  await page.getByLabel('Add a row…').selectOption({ label: 'Bully' });
+  await page.getByRole('rowheader', { name: 'Bully' }).waitFor();
+  await text.fill(`${await text.inputValue()}# Ask Ann\n`);
+  await filled(page, 35);
+  await page.locator('.score-text button').click();
+  await shot(page, 'scorecard-comment');
+
+  await page.getByRole('link', { name: 'Saved in Your work' }).click();
+  await press(page, 'Rename');
+  await page.getByRole('textbox').fill('Ours');
+  await page.keyboard.press('Enter');
+  await page.getByRole('link', { name: /^Ours/ }).click();
+  await press(page, 'Change this table');
+  assert.match(await page.locator('.score-text textarea').inputValue(), /^# For week 3\n.*title: Ours\n.*# Ask Ann\n$/s);
   errors.none();
 });
 

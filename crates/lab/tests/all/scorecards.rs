@@ -272,14 +272,17 @@ fn a_mistake_has_its_line_and_a_large_table_its_limit() {
 #[test]
 fn an_edit_keeps_the_other_cells_and_drops_a_note_that_it_outdates() {
     let before = read("replication");
-    let after = read(&Change::Remove(List::Rows, 0).apply(before.document()));
+    let after = read(&Change::Remove(List::Rows, 0).apply("replication", before.document()));
     assert_eq!((after.key(0), after.built_in_id()), (before.key(5), None));
     let path = ["columns", "1", "faults", "0", "for"].map(str::to_owned).to_vec();
-    let longer = read(&Change::Set(path, "10s".into()).apply(before.document()));
+    let longer = read(&Change::Set(path, "10s".into()).apply("replication", before.document()));
     assert!(longer.key(0) == before.key(0) && longer.key(1) != before.key(1));
     assert_eq!([&longer.table().columns[1].note, &longer.table().columns[2].note], ["", "for 8 s"]);
     let path = ["rows", "0", "system", "params", "replication"].map(str::to_owned).to_vec();
-    let row = read(&Change::Set(path, "synchronous".into()).apply(before.document())).table().rows.remove(0);
+    let row = read(&Change::Set(path, "synchronous".into()).apply("replication", before.document()))
+        .table()
+        .rows
+        .remove(0);
     assert_eq!([row.name, row.choose], ["Single leader", ""]);
     let link = longer.link();
     assert_eq!(
@@ -287,8 +290,64 @@ fn an_edit_keeps_the_other_cells_and_drops_a_note_that_it_outdates() {
         longer.document()
     );
     for column in before.column_offers().into_iter().flat_map(|(_, columns)| columns) {
-        read(&Change::Add(List::Columns, column).apply(before.document()));
+        read(&Change::Add(List::Columns, column).apply("replication", before.document()));
     }
+}
+
+fn changed(source: &str, change: Change) -> String {
+    change.apply(source, &Scorecard::parse(source).unwrap())
+}
+
+fn set_title(title: &str) -> Change {
+    Change::Set(vec!["title".to_owned()], title.into())
+}
+
+#[test]
+fn an_edit_keeps_each_comment_with_its_entry() {
+    let source = "\
+# For week 3
+title: 'Größe # 1' # agreed with Ann
+notes: |
+  # not a comment
+rows:
+  # The candidates
+  - raft # the favorite
+  - name: C#
+    # Try etcd too
+    system: bully # the oldest
+columns: [Healthy]
+# seeds: 9
+";
+    let renamed = "\
+# For week 3
+title: New # agreed with Ann
+notes: \"# not a comment\\n\"
+rows:
+  # The candidates
+  - {system: {algorithm: raft}} # the favorite
+  - name: \"C#\"
+    # Try etcd too
+    system: {algorithm: bully} # the oldest
+columns: [{name: Healthy}]
+# seeds: 9
+";
+    assert_eq!(changed(source, set_title("New")), renamed);
+    assert_eq!(changed(renamed, set_title("New")), renamed);
+    let without_raft = renamed.replace("  - {system: {algorithm: raft}} # the favorite\n", "");
+    assert_eq!(changed(renamed, Change::Remove(List::Rows, 0)), without_raft);
+    let untitled = changed(renamed, Change::Set(vec!["title".to_owned()], serde_json::Value::Null));
+    assert!(untitled.starts_with("# For week 3\n# agreed with Ann\nnotes:"), "{untitled}");
+}
+
+#[test]
+fn an_edit_keeps_the_comments_of_json_and_of_a_built_in_table() {
+    let json =
+        "{\n// Für Ann\n\"title\": \"a // b\",\n\"rows\": [\"raft\",], /* one */\n\"columns\": [\"x\"]}";
+    let expected = "# Für Ann\ntitle: New\nrows: [{system: {algorithm: raft}}] # one\ncolumns: [{name: x}]\n";
+    assert_eq!(changed(json, set_title("New")), expected);
+    let inherited = changed("scorecard: replication # as in the guide", set_title("New"));
+    assert!(inherited.starts_with("# as in the guide\n"), "{inherited}");
+    assert_eq!(read(&inherited).cell_count(), read("replication").cell_count());
 }
 
 #[test]
@@ -343,5 +402,5 @@ fn a_long_column_from_the_workbench_makes_the_runs_longer() {
         {"at": "20s", "kind": "crash", "node": "n1"}, {"at": "40s", "kind": "crash", "node": "n2"}]}"#;
     let table = read("replication");
     let change = Change::add_column(&scenario::read(run, catalog()).unwrap(), &table).unwrap();
-    assert_eq!(read(&change.apply(table.document())).document()["base"]["duration"], "28s");
+    assert_eq!(read(&change.apply("replication", table.document())).document()["base"]["duration"], "28s");
 }

@@ -159,10 +159,10 @@ fn settings(page: &Page<'_>, can_edit: bool) -> El {
                 columns
                     .map(|(column, text)| field(Setting::Rule { row, column }, RULE_COLUMNS[column], text)),
             )
-            .child(
-                can_edit
-                    .then(|| page.icon_button("i-x", "dashboard-rule-remove", DashboardMsg::RemoveRule(row))),
-            )
+            .child(can_edit.then(|| {
+                page.icon_button("i-x", "dashboard-rule-remove", DashboardMsg::RemoveRule(row))
+                    .removes_entry()
+            }))
     });
 
     let recording_rules = form

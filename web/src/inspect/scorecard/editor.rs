@@ -8,6 +8,7 @@ use netsplit_lab::teach::scorecard::{Change, Heading, List, Scorecard, Table};
 use serde_json::{Value, json};
 use yew::prelude::*;
 
+use super::unfolded::Unfolded;
 use crate::session::settings::params::{self, Section};
 use crate::ui::browser;
 use crate::ui::util::shared::Shared;
@@ -32,15 +33,22 @@ pub(super) struct Props {
 struct Form<'a> {
     scorecard: &'a Scorecard,
     on_change: &'a Callback<Change>,
-    /// The row or column whose fields are shown.
-    unfolded: UseStateHandle<Option<(List, usize)>>,
+    unfolded: Option<Unfolded>,
+    on_unfold: Callback<Option<Unfolded>>,
     draft: UseStateHandle<SliderDraft>,
 }
 
 #[component]
 pub(super) fn Editor(Props { contents, on_change }: &Props) -> Html {
     let (scorecard, table) = &**contents;
-    let form = Form { scorecard, on_change, unfolded: use_state(|| None), draft: use_state(|| None) };
+    let (state, render) = (use_mut_ref(|| None::<Unfolded>), use_force_update());
+    let unfolded = state.take().and_then(|unfolded| unfolded.follow(scorecard.document()));
+    state.replace(unfolded.clone());
+    let on_unfold = Callback::from(move |unfolded| {
+        state.replace(unfolded);
+        render.force_update();
+    });
+    let form = Form { scorecard, on_change, unfolded, on_unfold, draft: use_state(|| None) };
     use_effect_with((), |()| browser::scroll_all_into_view(".score-editor h2"));
     let section = |heading_id| el("section").child(el("h2").child(raw_message(heading_id)));
     el("div")
@@ -98,17 +106,19 @@ impl Form<'_> {
 
     fn entries(&self, list: List, headings: &[Heading]) -> El {
         let entry = |(index, heading): (usize, &Heading)| {
-            let (is_unfolded, unfolded) = (*self.unfolded == Some((list, index)), self.unfolded.clone());
+            let is_unfolded = self.unfolded.as_ref().is_some_and(|it| it.is(list, index));
+            let toggled = (!is_unfolded).then(|| Unfolded::new(list, index, self.scorecard.document()));
             let name = el("button")
                 .class("score-entry")
                 .attr("aria-expanded", is_unfolded)
-                .on_click(Callback::from(move |_| unfolded.set((!is_unfolded).then_some((list, index)))))
+                .emit_on_click(&self.on_unfold, toggled)
                 .child(icon("i-right", "i14"))
                 .child(el("span").child(&heading.name).child(" ").child(el("small").child(&heading.note)));
             let remove = el("button")
                 .class("btn")
                 .attr("aria-label", translate("scorecard-page-remove", &[("name", heading.name.clone())]))
                 .bool_attr("disabled", headings.len() == 1)
+                .removes_entry()
                 .emit_on_click(self.on_change, Change::Remove(list, index))
                 .child(icon("i-x", "i16"));
             el("li").child(name).child(remove).child(is_unfolded.then(|| self.entry_fields(list, index)))
@@ -226,11 +236,13 @@ impl Form<'_> {
 }
 
 /// Renders the whole document as text, which can say everything that the controls cannot.
-pub(super) fn text_editor(text: &str, on_type: &Callback<String>) -> El {
+pub(super) fn text_editor(text: &str, on_input: &Callback<String>, on_apply: &Callback<String>) -> El {
     let label = raw_message("scorecard-page-text");
     let field = verbatim_field(el("textarea")).class("box").attr("aria-label", label).value(text.to_owned());
     let apply = el("button").class("btn line").child(raw_message("scorecard-page-apply"));
     // Pressing the button leaves the field, which applies it.
-    let field = field.on_change(on_type.reform(|event: Event| input_value(&event)));
+    let field = field
+        .on_input(on_input.reform(|event: InputEvent| input_value(&event)))
+        .on_change(on_apply.reform(|event: Event| input_value(&event)));
     el("details").class("score-text").child(el("summary").child(label)).child(field).child(apply)
 }

@@ -9,6 +9,7 @@ mod editor;
 mod page;
 mod place;
 mod share;
+mod unfolded;
 mod workers;
 
 use std::rc::Rc;

@@ -6,7 +6,7 @@ use gloo_timers::callback::Interval;
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::i18n::text::{raw_message, translate};
 use netsplit_lab::scenario::Scenario;
-use netsplit_lab::teach::figure::Mistake;
+use netsplit_lab::teach::figure::{Block, Mistake};
 use netsplit_lab::teach::scorecard::{BUILT_IN_IDS, Change, FRAGMENT, List, Outcome, Scorecard};
 use yew::prelude::*;
 
@@ -58,6 +58,8 @@ pub(super) enum Panel {
 #[derive(Clone)]
 pub(super) enum Msg {
     Change(Change),
+    /// The user is typing this text, and has not applied it yet.
+    Draft(String),
     Type(String),
     Undo,
     /// The download for the text with this number has succeeded or failed.
@@ -77,6 +79,8 @@ pub(super) struct Page {
     open: Option<(String, Cells)>,
     /// The latest text, until it has proved valid.
     candidate: Option<(String, Cause)>,
+    /// What the user has typed since. The page renders while cells arrive, which would otherwise reset the field.
+    draft: Option<String>,
     /// Counts the candidates, so that an earlier one's download is ignored.
     number: u32,
     mistakes: Vec<Mistake>,
@@ -111,7 +115,7 @@ impl Page {
         self.number += 1;
         let (link, number) = (cx.link().clone(), self.number);
         let needed = parts_of_scorecard(&source);
-        self.candidate = Some((source, cause));
+        (self.candidate, self.draft) = (Some((source, cause)), None);
         parts::load_all(&needed, move |is_loaded| link.send_message(Msg::Loaded(number, is_loaded)));
     }
 
@@ -133,7 +137,7 @@ impl Page {
         let previous = self.open.replace((source, cells)).map(|(source, _)| source);
         self.history.extend(previous.filter(|_| cause != Cause::Undone));
         self.place.remember();
-        let Some((_, Cells { scorecard, table, .. })) = &self.open else { return };
+        let Some((source, Cells { scorecard, table, .. })) = &self.open else { return };
         browser::set_title(&table.title);
         if let Some((run, is_row)) = self.addition.take() {
             self.panel = Some(Panel::Editor);
@@ -141,7 +145,11 @@ impl Page {
             let change = row.or_else(|| Change::add_column(&run, scorecard));
             // A new table has the run as its first row already.
             let change = change.filter(|_| !(is_row && self.place.path.is_empty()));
-            let source = change.map_or_else(|| scorecard.to_yaml(), |it| it.apply(scorecard.document()));
+            let source = match change {
+                Some(change) => change.apply(source, scorecard.document()),
+                None if self.place.path.is_empty() => scorecard.to_yaml(),
+                None => source.clone(),
+            };
             return self.propose(cx, source, Cause::Changed);
         }
         let built_in = scorecard.built_in_id().filter(|_| table.cells.contains(&None));
@@ -209,6 +217,10 @@ impl Page {
         (!self.mistakes.is_empty()).then(|| list.children(self.mistakes.iter().map(line)))
     }
 
+    fn text_editor(&self, text: &str, send: &Callback<Msg>) -> El {
+        text_editor(self.draft.as_deref().unwrap_or(text), &send.reform(Msg::Draft), &send.reform(Msg::Type))
+    }
+
     fn table(&self, source: &str, cells: &Cells, send: &Callback<Msg>) -> El {
         let toggle = |panel, label_id| {
             let button = el("button").class("btn line").attr("aria-expanded", self.panel == Some(panel));
@@ -231,7 +243,13 @@ impl Page {
             None => Html::default(),
         };
         let typed = self.candidate.as_ref().filter(|(_, cause)| *cause == Cause::Typed);
-        let (text, is_typed) = (typed.map_or(source, |(text, _)| text), typed.is_some());
+        let is_typed = typed.is_some();
+        let editor = || match typed {
+            Some((text, _)) => self.text_editor(text, send),
+            // An id alone can take neither a field nor a comment.
+            None if Block::is_id(source) => self.text_editor(&cells.scorecard.to_yaml(), send),
+            None => self.text_editor(source, send),
+        };
         let saved = el("p")
             .class("score-saved")
             .child(el("a").attr("href", "#work").child(raw_message("scorecard-page-saved")));
@@ -248,7 +266,7 @@ impl Page {
             .child(self.place.is_saved().then_some(saved))
             .child(self.mistake_list().filter(|_| !is_typed))
             .child(panel)
-            .child((self.panel == Some(Panel::Editor)).then(|| text_editor(text, &send.reform(Msg::Type))))
+            .child((self.panel == Some(Panel::Editor)).then(editor))
             .child(self.mistake_list().filter(|_| is_typed))
     }
 
@@ -292,9 +310,13 @@ impl Component for Page {
 
     fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {
         match (msg, &mut self.open) {
-            (Msg::Change(change), Some((_, cells))) => {
-                let source = change.apply(cells.scorecard.document());
+            (Msg::Change(change), Some((source, cells))) => {
+                let source = change.apply(source, cells.scorecard.document());
                 self.propose(cx, source, Cause::Changed);
+            }
+            (Msg::Draft(text), _) => {
+                self.draft = Some(text);
+                return false;
             }
             (Msg::Type(source), _) => self.propose(cx, source, Cause::Typed),
             (Msg::Undo, _) if let Some(source) = self.history.pop() => {
@@ -343,9 +365,8 @@ impl Component for Page {
         let content = match (&self.open, &self.candidate) {
             (Some((source, cells)), _) => self.table(source, cells, &send),
             (None, candidate) => {
-                let editor = |(text, _): &(String, Cause)| {
-                    text_editor(text, &send.reform(Msg::Type)).bool_attr("open", true)
-                };
+                let editor =
+                    |(text, _): &(String, Cause)| self.text_editor(text, &send).bool_attr("open", true);
                 fragment()
                     .child(self.mistake_list())
                     .child(candidate.as_ref().filter(|_| !self.mistakes.is_empty()).map(editor))

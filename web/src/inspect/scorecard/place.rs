@@ -91,6 +91,6 @@ fn titled_source(item: &Item) -> String {
         Scorecard::parse(source).ok().filter(|it| it["title"].as_str().unwrap_or_default() != title);
     renamed.map_or_else(
         || source.to_owned(),
-        |it| Change::Set(vec!["title".to_owned()], title.into()).apply(&it),
+        |it| Change::Set(vec!["title".to_owned()], title.into()).apply(source, &it),
     )
 }

@@ -18,6 +18,8 @@ use yew::virtual_dom::{AttributeOrProperty, Attributes, Key, Listener, VList, VT
 
 use super::controls;
 
+const REMOVES_ENTRY_ATTRIBUTE: &str = "data-removes-entry";
+
 /// An element under construction, or a fragment if its tag is empty.
 #[must_use]
 pub struct El(Box<Parts>);
@@ -65,6 +67,12 @@ impl El {
     /// Has screen readers read the element when it appears, and whenever its text changes.
     pub fn announced(self) -> Self {
         self.bool_attr(crate::ui::browser::ANNOUNCE_ATTRIBUTE, true)
+    }
+
+    /// Marks a button that removes its entry from a list. The next entry's button then takes its place, so it ignores
+    /// the rest of a double click.
+    pub fn removes_entry(self) -> Self {
+        self.bool_attr(REMOVES_ENTRY_ATTRIBUTE, true)
     }
 
     /// Sets a boolean attribute such as `disabled`, which is either present or absent.
@@ -364,12 +372,15 @@ impl Content for Option<El> {
 }
 
 /// Records a click, and returns whether it is the second half of a double click on a button that the first half has
-/// replaced, for example with its own Undo.
+/// replaced, for example with its own Undo or with the next entry of a list.
 fn hits_replaced_button(click: &MouseEvent) -> bool {
     thread_local! {
         static FIRST_LABEL: RefCell<Option<String>> = const { RefCell::new(None) };
     }
     let button = click.target_unchecked_into::<web_sys::Element>().closest("button").ok().flatten();
+    if click.detail() > 1 && button.as_ref().is_some_and(|it| it.has_attribute(REMOVES_ENTRY_ATTRIBUTE)) {
+        return true;
+    }
     let label = button.and_then(|button| button.text_content());
     if click.detail() == 2 {
         return label.is_some() && FIRST_LABEL.with_borrow(|first| *first != label);

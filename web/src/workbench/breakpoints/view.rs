@@ -75,6 +75,7 @@ fn row(run: &Run, dispatch: &Callback<Intent>, index: usize, breakpoint: &Breakp
     let remove_button = el("button")
         .class("btn sm sq")
         .attr("aria-label", translate("breaks-remove", &args))
+        .removes_entry()
         .emit_on_click(dispatch, BreakpointMsg::Remove(index))
         .child(icon("i-x", "i16"));
     el("li")

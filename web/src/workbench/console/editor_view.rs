@@ -79,7 +79,7 @@ fn row(editor: &Editor, index: usize, sessions: &[SessionState], dispatch: &Call
         .child(input(editor, field, &statement.text, dispatch).attr("aria-label", label("script-statement")))
         .child(up)
         .child(down)
-        .child(tool("script-remove", Control::Remove(index), "i-x"))
+        .child(tool("script-remove", Control::Remove(index), "i-x").removes_entry())
         .child(error(editor, Some(field)))
 }
 

@@ -4,6 +4,7 @@
 //! file becomes a monitored application. `other_kinds` names the files that cannot be converted, and `source`
 //! relates the converted document to the lines of its file.
 
+mod comments;
 mod other_kinds;
 mod rules;
 mod source;
@@ -14,9 +15,10 @@ use std::fmt;
 use netsplit_scenario::{Scenario, json, limits};
 use serde_json::Value;
 
+pub(crate) use self::comments::Comments;
 pub use self::source::read;
 pub(crate) use self::source::{line_of, locate};
-pub(crate) use self::values::to_yaml;
+pub(crate) use self::values::{to_commented_yaml, to_yaml};
 use super::defaults::default_scenario;
 use super::files::{OWN_FIELDS, has_known_yaml_field, is_scorecard, needs_import};
 use super::manifest::{Manifest, Note, yaml};

@@ -3,6 +3,7 @@
 use netsplit_scenario::json;
 use serde_json::Value;
 
+use super::comments::{Comments, Position};
 use crate::catalog::manifest::yaml::{Node, Shape};
 
 /// The maps whose values are always text in Prometheus, so that `version: 1.10` keeps its zero.
@@ -54,24 +55,41 @@ fn typed(text: &str) -> Option<Value> {
 
 /// Writes a document as people would, with each short list or map on one line.
 pub(crate) fn to_yaml(document: &Value) -> String {
-    lines(document).into_iter().map(|line| line + "\n").collect()
+    to_commented_yaml(document, Comments::default())
 }
 
-fn lines(value: &Value) -> Vec<String> {
+/// Like [`to_yaml`], but with comments. A list or a map that has one inside gets a line for each entry.
+pub(crate) fn to_commented_yaml(document: &Value, mut comments: Comments) -> String {
+    comments.fit_to(document);
+    let all = comments.at(&[], Position::Above).chain(lines(document, &[], &comments));
+    all.chain(comments.at(&[], Position::Below)).map(|line| line + "\n").collect()
+}
+
+/// Writes the entries of the list or the map at `path`.
+fn lines(value: &Value, path: &[String], comments: &Comments) -> Vec<String> {
     let entries: Vec<(String, &Value)> = match value {
-        Value::Object(fields) => fields.iter().map(|(name, value)| (scalar(name) + ":", value)).collect(),
-        Value::Array(items) => items.iter().map(|item| ("-".to_owned(), item)).collect(),
+        Value::Object(fields) => fields.iter().map(|(name, value)| (name.clone(), value)).collect(),
+        Value::Array(items) => {
+            items.iter().enumerate().map(|(index, item)| (index.to_string(), item)).collect()
+        }
         _ => Vec::new(),
     };
     let mut all = Vec::new();
-    for (lead, child) in entries {
-        let text = inline(child);
-        if text.len() <= MAX_INLINE_LENGTH || !(child.is_object() || child.is_array()) {
-            all.push(format!("{lead} {text}"));
-            continue;
+    for (step, child) in entries {
+        let lead = if value.is_array() { "-".to_owned() } else { scalar(&step) + ":" };
+        let (path, text) = ([path, &[step]].concat(), inline(child));
+        let is_long = text.len() > MAX_INLINE_LENGTH && (child.is_object() || child.is_array());
+        let is_block = is_long || comments.has_any_within(&path);
+        let mut nested = if is_block { lines(child, &path, comments) } else { Vec::new() }.into_iter();
+        let mut first_line = vec![lead];
+        if !is_block {
+            first_line.push(text);
+        } else if value.is_array() {
+            first_line.extend(nested.next());
         }
-        let mut nested = lines(child).into_iter();
-        all.push(if value.is_array() { format!("- {}", nested.next().unwrap_or_default()) } else { lead });
+        first_line.extend(comments.at(&path, Position::Beside));
+        all.extend(comments.at(&path, Position::Above));
+        all.push(first_line.join(" "));
         all.extend(nested.map(|line| format!("  {line}")));
     }
     all

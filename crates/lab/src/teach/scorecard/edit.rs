@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use super::{Scorecard, built_in};
 use crate::catalog::declarations::catalog;
 use crate::catalog::defaults::default_scenario;
-use crate::catalog::import::to_yaml;
+use crate::catalog::import::{Comments, to_commented_yaml};
 use crate::i18n::text::translate;
 use crate::run::roles::faults_by_role;
 
@@ -78,9 +78,10 @@ impl Change {
         })
     }
 
-    /// Returns the text of the document with this change. It may be invalid.
-    pub fn apply(self, document: &Value) -> String {
-        let mut changed = document.clone();
+    /// Returns the text of the document with this change, and with the comments of `source`, which the document was read
+    /// from. It may be invalid.
+    pub fn apply(self, source: &str, document: &Value) -> String {
+        let (mut changed, mut comments) = (document.clone(), Comments::read(source));
         match self {
             Self::Add(list, entry) => {
                 changed[list.field()] = [list.entries(document), &[entry]].concat().into()
@@ -88,17 +89,18 @@ impl Change {
             Self::Remove(list, index) => {
                 let others = list.entries(document).iter().enumerate().filter(|(other, _)| *other != index);
                 changed[list.field()] = others.map(|(_, entry)| entry.clone()).collect();
+                comments.remove_item(list.field(), index);
             }
             Self::AddLongColumn(column, duration) => {
                 changed["base"]["duration"] = to_value(&duration);
-                return Self::Add(List::Columns, column).apply(&changed);
+                return Self::Add(List::Columns, column).apply(source, &changed);
             }
             Self::Set(path, value) => {
                 remove_outdated_texts(&mut changed, &path);
                 set(&mut changed, &path, value);
             }
         }
-        to_yaml(&changed)
+        to_commented_yaml(&changed, comments)
     }
 }
 

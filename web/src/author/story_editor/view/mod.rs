@@ -75,6 +75,7 @@ impl View<'_> {
 
     fn remove_button(&self, label: String, msg: EditorMsg) -> El {
         self.button("btn sm sq", msg)
+            .removes_entry()
             .attr("aria-label", &label)
             .attr("title", label)
             .child(icon("i-x", "i14"))

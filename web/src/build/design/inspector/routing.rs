@@ -76,7 +76,7 @@ pub(super) fn region_list(page: &Page<'_>, run: &Run<'_>, index: usize, balancer
             .class("acts")
             .child(button("i-up", "build-region-up", Some(position.saturating_sub(1))))
             .child(button("i-down", "build-region-down", Some(position + 1)))
-            .child(button("i-x", "build-region-remove", None));
+            .child(button("i-x", "build-region-remove", None).removes_entry());
         el("li")
             .child(el("span").class("flow-number").child((position + 1).to_string()))
             .child(&label)
