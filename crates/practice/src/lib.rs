@@ -42,7 +42,7 @@ pub use canvas::{Phase, Target, View};
 pub use explanation::{Check, Explanation, Mark};
 pub use kinds::{KINDS, Kind};
 pub use problem::{Error, Problem};
-pub use progress::{MASTERY_STREAK, Progress};
+pub use progress::{MASTERY_STREAK, Progress, Record};
 pub use question::{Answer, Choice, Field, Input, Question, Table, parse_whole_number};
 pub use set::ProblemSet;
 pub use sheet::{Class, Sheets};

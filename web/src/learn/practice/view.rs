@@ -5,7 +5,7 @@ use netsplit_lab::link;
 use netsplit_lab::scenario::Scenario;
 use netsplit_lab::stage::svg::escape;
 use netsplit_on_demand::{on_demand, part};
-use netsplit_practice::{Attempt, KINDS, Problem, ProblemSet, Question};
+use netsplit_practice::{Attempt, KINDS, Problem, ProblemSet, Question, Record};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -146,7 +146,7 @@ fn header(series: &Series, problem: &Problem, attempt: &Attempt, ui: &Ui, dispat
             .child(label_id.map(|id| next.child(raw_message(id))))
     });
     let mastery = (!ui.is_embedded && !ui.is_presented).then(|| {
-        let streak = progress::load().get(problem.kind()).map(|record| record.streak);
+        let streak = progress::load().get(problem.kind()).map(Record::streak);
         let words = el("span").class("wide").attr("aria-hidden", true).child(progress::describe(streak));
         fragment().child(progress::marks(streak)).child(words)
     });

@@ -3,7 +3,7 @@
 use netsplit_lab::i18n::text::{has_message, raw_message, translate, translate_count};
 use netsplit_lab::teach::scorecard;
 use netsplit_on_demand::part;
-use netsplit_practice::{KINDS, Kind, MASTERY_STREAK, Progress};
+use netsplit_practice::{KINDS, Kind, MASTERY_STREAK, Progress, Record};
 use yew::prelude::*;
 
 use super::card::open_on_click;
@@ -50,7 +50,7 @@ pub fn Course(props: &Props) -> Html {
     let plan =
         use_asset(Asset::CoursePlan).and_then(|file| course_plan::shelf(&file, &entries, &props.dispatch));
     let has_mistakes =
-        KINDS.iter().filter_map(|kind| practice.get(kind)).any(|record| !record.mistake.is_empty());
+        KINDS.iter().filter_map(|kind| practice.get(kind)).any(|record| !record.mistake().is_empty());
     use_effect_with((), move |()| {
         browser::focus(".coursehead h1");
         // The sentences about mistakes come with the problems.
@@ -159,7 +159,7 @@ impl Page<'_> {
             let id = self
                 .practice
                 .get(kind)
-                .map(|record| &record.mistake)
+                .map(Record::mistake)
                 .filter(|id| parts::is_loaded(part::PRACTICE) && has_message(id));
             let text = el("span")
                 .child(el("b").child(kind.name()))
@@ -182,7 +182,7 @@ impl Page<'_> {
     }
 
     fn streak(&self, kind: &Kind) -> Option<u32> {
-        self.practice.get(kind).map(|record| record.streak)
+        self.practice.get(kind).map(Record::streak)
     }
 
     fn unit(&self, index: usize) -> El {

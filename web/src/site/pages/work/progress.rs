@@ -18,7 +18,7 @@ fn row(address: String, title: String, summary: String) -> El {
 pub(super) fn practice_rows() -> El {
     let results = progress::load();
     el("ul").children(KINDS.iter().filter_map(|kind| {
-        Some(row(progress::link(kind), kind.name(), progress::describe(Some(results.get(kind)?.streak))))
+        Some(row(progress::link(kind), kind.name(), progress::describe(Some(results.get(kind)?.streak()))))
     }))
 }
 
