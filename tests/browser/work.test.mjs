@@ -358,6 +358,62 @@ slowTest('practice and a set survive a second tab, are listed, and move with a b
   other.errors.none();
 });
 
+slowTest('a deleted design that an import brings back is listed once', async () => {
+  const { page, errors } = await site.open(SHOP);
+  await Designs.write(page, 'Mine');
+  await showWork(page);
+  const backup = await download(page, 'Export everything');
+  await button(page, 'Delete').click();
+  await page.getByText('“Mine” was deleted.').waitFor();
+  await importFile(page, backup, 'Imported 1 item.');
+  await shot(page, 'work-imported-again');
+  assert.deepEqual([await titles(page), await rows(page, 'Designs').count()], [['Mine'], 1]);
+  errors.none();
+});
+
+for (const [way, goBack] of Object.entries({
+  Escape: (page) => page.keyboard.press('Escape'),
+  Back: (page) => page.goBack(),
+  'its link': (page) => page.locator('.work-link').click(),
+})) {
+  slowTest(`a design that was renamed in the list keeps its undo steps, after a return by ${way}`, async () => {
+    const { page, errors } = await site.open(SHOP);
+    await button(page, 'Load 5 requests/s').click();
+    await page.getByRole('dialog').getByLabel('users').fill('75');
+    await page.keyboard.press('Enter');
+    await button(page, 'Load 75 requests/s').waitFor();
+    await page.keyboard.press('Escape');
+    await link(page, 'Saved').click();
+    await button(page, 'Rename').click();
+    await page.getByRole('textbox').fill('Mine');
+    await page.keyboard.press('Enter');
+    await page.locator('.work-link', { hasText: 'Mine' }).waitFor();
+    await goBack(page);
+    await page.getByRole('heading', { name: 'Mine' }).waitFor();
+    await page.keyboard.press('ControlOrMeta+z');
+    await button(page, 'Load 5 requests/s').waitFor();
+    assert.equal(await Designs.read(page), 'Mine');
+    await shot(page, 'work-undo-after-rename');
+    await showWork(page);
+    assert.deepEqual(await titles(page), ['Mine']);
+    errors.none();
+  });
+}
+
+slowTest('a miss in one browser outweighs a later solution of that problem in another', async () => {
+  const miss = { 'retry-load': { streak: 0, mistake: '', time: 1_700_000_000, seeds: [77] } };
+  const backup = await download((await withStorage({ 'netsplit-practice': JSON.stringify(miss) })).page, 'Export everything');
+  const { page, errors } = await site.page();
+  await visit(page, '#practice/retry-load/77');
+  await solve(page, problemOf('retry-load', 77));
+  await visit(page, '#work');
+  await rows(page, 'Practice').getByText('1 correct in a row').waitFor();
+  await importFile(page, backup, 'Imported your course progress.');
+  await shot(page, 'work-first-attempt');
+  assert.match(await rows(page, 'Practice').innerText(), /Last one missed/);
+  errors.none();
+});
+
 slowTest('a new name arrives by import', async () => {
   const { page } = await site.open(SHOP);
   await Designs.write(page, 'Old name');

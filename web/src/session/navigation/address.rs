@@ -17,7 +17,9 @@ use crate::session::context::Context;
 use crate::session::intent::files::BadLink;
 use crate::session::intent::overlay::Dialog;
 use crate::session::intent::route::Route;
+use crate::session::run::rename::Rename;
 use crate::session::run::trial::Trial;
+use crate::session::run::undo::UndoHistory;
 use crate::session::simulation::document::LinkTarget;
 use crate::session::work::item::{Item, Kind};
 use crate::session::work::{storage, store};
@@ -91,11 +93,12 @@ pub(crate) fn resolve(open_history_id: &str) {
         return;
     }
     let Some(document) = titled_document(&item) else { return };
+    let is_open = item_id(open_history_id) == item.id && item.kind != Kind::Story;
     // The page reopens a run only if its history id differs from the open one.
     let history_id = match &entry {
         _ if seen.is_some_and(|seen| seen != item) => new_history_id(&item.id),
         Some(entry) => entry.history_id.clone(),
-        None if item_id(open_history_id) == item.id && item.kind != Kind::Story => open_history_id.to_owned(),
+        None if is_open => open_history_id.to_owned(),
         None => new_history_id(&item.id),
     };
     // Earlier versions kept the changes to a draft's run only in the entry.
@@ -107,6 +110,9 @@ pub(crate) fn resolve(open_history_id: &str) {
         let trial = Trial::open_in(&entry.steps);
         has_same_run(trial.as_ref().map_or(&entry.link, |trial| &trial.original), &item_link)
     };
+    // A link to the open item leads to a new entry, which continues the open run.
+    let entry = entry.or_else(|| is_open.then(|| browser::stored_run(open_history_id.to_owned(), "")));
+    let entry = entry.map(|entry| titled_run(entry, &item));
     let (link, steps) = match entry.filter(|entry| is_old_draft || is_same_version(entry)) {
         Some(entry) => (entry.link, entry.steps),
         None => (item_link, String::new()),
@@ -136,14 +142,24 @@ fn document_in(link: &str) -> Option<Value> {
 /// Returns the item's scenario with the item's title, which the user may have changed in the list.
 fn titled_document(item: &Item) -> Option<Value> {
     let mut document = document_in(item.text("link"))?;
-    if item.kind != Kind::Story && document["title"].as_str().unwrap_or_default() != item.text("title") {
-        document["title"] = item.text("title").into();
-        // A gallery id would bring the gallery's title back.
-        if let Some(Value::Object(view)) = document.get_mut("view") {
-            view.remove("story");
-        }
+    if let Some(rename) = rename_of(&document.clone(), item) {
+        rename.apply_to_document(&mut document);
     }
     Some(document)
+}
+
+/// Likewise gives the item's title to its run in this tab, so that renaming does not cost the undo steps.
+fn titled_run(run: SavedRun, item: &Item) -> SavedRun {
+    let document = document_in(&run.link).unwrap_or_default();
+    let Some(rename) = rename_of(&document, item) else { return run };
+    let steps = UndoHistory::rename_in_text(&run.steps, &item.id, &rename);
+    SavedRun { link: rename.apply_to_link(&run.link), steps, ..run }
+}
+
+/// Returns the change that gives a scenario its item's title, if it has another. A story's title is only in its item.
+fn rename_of<'a>(document: &'a Value, item: &'a Item) -> Option<Rename<'a>> {
+    let (from, to) = (document["title"].as_str().unwrap_or_default(), item.text("title"));
+    (item.kind != Kind::Story && from != to).then_some(Rename { from, to })
 }
 
 pub(super) fn has_same_run(link: &str, other_link: &str) -> bool {

@@ -10,6 +10,7 @@ mod fault_edit;
 pub(crate) mod guarantees;
 pub mod model;
 pub(crate) mod playback;
+pub(crate) mod rename;
 pub(crate) mod screen_layout;
 #[cfg(test)]
 mod tests;

@@ -3,6 +3,8 @@
 use netsplit_lab::scenario::{Scenario, View, json};
 use serde_json::{Value, json};
 
+use super::rename::Rename;
+
 /// Marks the undo steps that belong to a trial, so undo leaves a trial and redo returns to it.
 #[derive(Debug, PartialEq)]
 pub(crate) struct Trial {
@@ -22,6 +24,13 @@ impl Trial {
     pub(super) fn from_json(fields: &Value) -> Option<Self> {
         let text = |name: &str| fields[name].as_str().map(str::to_owned);
         Some(Self { original: text("original")?, label: text("label")?, changes: fields["changes"].clone() })
+    }
+
+    /// Renames the work in the JSON of a trial. Any other JSON stays as it is.
+    pub(super) fn rename_in_json(fields: &mut Value, rename: &Rename<'_>) {
+        if let Some(Value::String(original)) = fields.get_mut("original") {
+            *original = rename.apply_to_link(original);
+        }
     }
 
     /// Returns the trial that was open when the undo history was saved as `steps`, whose first line it then is.

@@ -11,6 +11,7 @@ use netsplit_lab::scenario::document::View;
 use netsplit_lab::scenario::{Scenario, from_value, json, to_value};
 use serde_json::{Value, json};
 
+use super::rename::Rename;
 use super::trial::{Trial, only_tests};
 
 /// The maximum number of undo steps.
@@ -127,6 +128,20 @@ impl UndoHistory {
             if step == HistoryStep::Undo { &mut history.past } else { &mut history.future }.insert(0, entry);
         }
         history
+    }
+
+    /// Renames an item in the steps that [`Self::to_text`] has written, so that undoing an edit keeps the new title.
+    pub(crate) fn rename_in_text(text: &str, item_id: &str, rename: &Rename<'_>) -> String {
+        let rename_line = |mut fields: Value| {
+            // The first line may be the open trial.
+            Trial::rename_in_json(&mut fields, rename);
+            if fields["item"] == item_id {
+                rename.apply_to_document(&mut fields["document"]);
+                Trial::rename_in_json(&mut fields["trial"], rename);
+            }
+            json::compact(&fields) + "\n"
+        };
+        text.lines().map_while(|line| json::parse(line).ok()).map(rename_line).collect()
     }
 
     /// Records `document` as the current scenario, and saves `cursor` with the previous one. Returns whether
@@ -295,6 +310,26 @@ mod tests {
         assert_eq!(steps(HistoryStep::Undo), (vec![("2".to_owned(), 30), ("1".to_owned(), 20)], Some(owner)));
         assert_eq!(steps(HistoryStep::Redo), (vec![("4".to_owned(), 45), ("5".to_owned(), 55)], None));
         assert!(UndoHistory::from_text("{damaged", &run(3)).is_empty());
+    }
+
+    #[test]
+    fn a_rename_reaches_the_steps_of_its_item_and_their_trial() {
+        let titled = |title: &str, seed| Scenario { title: title.to_owned(), ..run(seed) };
+        let mut history = UndoHistory::default();
+        for (seed, (item_id, title)) in (1..).zip([("6", "Old"), ("7", "Older"), ("7", "Old"), ("7", "Old")])
+        {
+            history.record(titled(title, seed), 0);
+            history.set_owner(Owner { item_id: item_id.to_owned(), changed: None });
+        }
+        let original = netsplit_lab::private_link(titled("Old", 3));
+        history.set_trial(Trial { original, label: String::new(), changes: json!([]) });
+
+        let text = UndoHistory::rename_in_text(&history.to_text(), "7", &Rename { from: "Old", to: "New" });
+        let original = netsplit_lab::scenario::link::extract_json(&Trial::open_in(&text).unwrap().original);
+        assert_eq!(json::parse(&original.unwrap().unwrap()).unwrap()["title"], "New");
+        let mut restored = UndoHistory::from_text(&text, &titled("New", 4));
+        let titles = std::iter::from_fn(|| Some(restored.step(HistoryStep::Undo, 0)?.0.title.clone()));
+        assert_eq!(Vec::from_iter(titles), ["New", "Older", "Old"]);
     }
 
     #[test]

@@ -66,7 +66,7 @@ pub(crate) fn import(text: &str) -> Result<Imported, &'static str> {
     for (key, text) in entries.ok_or("work-file-damaged")? {
         let Some(((kind, id), text)) = WorkKind::split(key).zip(text.as_str()) else { continue };
         if let Some(item) = Item::parse(key, text) {
-            imported.item_count += u64::from(store::add(item, "import", &mut existing));
+            imported.item_count += u64::from(store::add(item, Some("import"), &mut existing).is_some());
         } else if storage::merge(kind, id, text) {
             imported.has_progress |= kind.section().is_some();
             has_course |= kind.section() == Some(Section::Course);

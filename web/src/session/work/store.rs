@@ -83,28 +83,36 @@ pub(crate) fn save(kind: Kind, id: &str, fields: &Value) -> Item {
     item
 }
 
-/// Merges a version from an import or from another tab into the `existing` items, and returns whether they lacked it.
+fn is_same_work(item: &Item, other: &Item) -> bool {
+    other.has_same_content(item) && (other.id == item.id || other.changed() == item.changed())
+}
+
+/// Returns whether `other` is the same work as `item`, under the same title or a later one.
+pub(super) fn is_covered_by(item: &Item, other: &Item) -> bool {
+    is_same_work(item, other) && other.titles().starts_with(&item.titles())
+}
+
+/// Merges a version from an import, another tab or the trash into the `existing` items. Returns it as it is now stored,
+/// or `None` if they already had it.
 ///
 /// If the same work is there under an earlier title, it is renamed. Any other version is kept beside the stored one.
-pub(super) fn add(mut item: Item, origin: &str, existing: &mut [Item]) -> bool {
-    let is_same_work = |other: &&mut Item| {
-        other.has_same_content(&item) && (other.id == item.id || other.changed() == item.changed())
-    };
-    let mut same_work: Vec<&mut Item> = existing.iter_mut().filter(is_same_work).collect();
-    if same_work.iter().any(|other| other.titles().starts_with(&item.titles())) {
-        return false;
+pub(super) fn add(mut item: Item, origin: Option<&str>, existing: &mut [Item]) -> Option<Item> {
+    if existing.iter().any(|other| is_covered_by(&item, other)) {
+        return None;
     }
-    if let Some(other) = same_work.iter_mut().find(|other| item.titles().starts_with(&other.titles())) {
+    if let Some(other) = existing.iter_mut().find(|other| is_covered_by(other, &item)) {
         other.copy_titles(&item);
         write_renamed(other);
-        return true;
+        return Some(other.clone());
     }
     if storage::get(&item.key()).is_some() {
         item.assign_new_id();
-        item.fields["origin"] = origin.into();
+        if let Some(origin) = origin {
+            item.fields["origin"] = origin.into();
+        }
     }
     item.write();
-    true
+    Some(item)
 }
 
 /// Stores an item whose title has changed, and updates its bookmark.
@@ -133,7 +141,7 @@ pub(crate) fn reconcile(name: &str, old: Option<&str>, new: Option<&str>) -> Opt
         let was_unseen = new.fields["based_on"] != old.fields["changed"] && !new.has_same_content(&old);
         (was_unseen && seen(key)?.has_same_content(&old)).then_some(old)?
     };
-    add(unseen, "tab", &mut list(item_kind));
+    add(unseen, Some("tab"), &mut list(item_kind));
     Some(())
 }
 

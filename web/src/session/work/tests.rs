@@ -9,6 +9,7 @@ use super::backup::{self, Imported};
 use super::device::{Browser, dice, seeds};
 use super::item::{Item, Kind};
 use super::kinds::WorkKind;
+use super::trash::Trash;
 use super::{storage, store};
 
 fn items(browser: &Browser) -> Vec<Item> {
@@ -114,6 +115,32 @@ fn a_rename_arrives_by_import_and_an_old_backup_does_not_undo_it() {
         assert_eq!(items(to).len(), 2);
         assert_eq!(Vec::from_iter(texts(&items(to), "title")), ["Mine", "Yours"]);
     }
+}
+
+#[test]
+fn a_deleted_item_that_an_import_brings_back_is_listed_once() {
+    let rows = |trash: &Trash| {
+        let listed = trash.list(Kind::Script).into_iter();
+        Vec::from_iter(
+            listed.map(|row| format!("{}{}", if row.is_deleted { "deleted " } else { "" }, row.item.title())),
+        )
+    };
+    let mut item = store::save(Kind::Script, "1", &json!({"link": "work", "title": "Old"}));
+    let (file, mut trash) = (backup::export(), Trash::default());
+    for _ in 0..2 {
+        trash.delete(item.clone());
+        assert_eq!(rows(&trash), ["deleted Old"]);
+        backup::import(&file).unwrap();
+        assert_eq!(rows(&trash), ["Old"]);
+    }
+
+    // The file lacks the new name, so Undo still has something to restore.
+    item.rename("New");
+    trash.delete(item.clone());
+    backup::import(&file).unwrap();
+    assert_eq!(rows(&trash), ["deleted New", "Old"]);
+    trash.restore(item);
+    assert_eq!(rows(&trash), ["New"]);
 }
 
 #[test]

@@ -15,6 +15,7 @@ use crate::session::save_status::{download_button, item_link, refusal_notice};
 use crate::session::work::bookmark::Bookmark;
 use crate::session::work::item::{Item, Kind};
 use crate::session::work::kinds::{Section, WorkKind};
+use crate::session::work::trash::{Listed, Trash};
 use crate::session::work::{storage, store};
 use crate::ui::browser::{self, Listener};
 use crate::ui::widgets::controls::{input_value, text_field};
@@ -35,7 +36,7 @@ pub(super) enum Action {
     Rename(String),
     Duplicate(String),
     Delete(String),
-    Restore(String),
+    Restore(Item),
     /// Shows what another tab has saved.
     Refresh,
 }
@@ -43,7 +44,7 @@ pub(super) enum Action {
 pub(super) struct WorkPage {
     renaming: Option<String>,
     /// The deleted items, which keep their rows until the page closes.
-    deleted: Vec<Item>,
+    trash: Trash,
     /// The key of the item that the last action produced. Its row has the class `current`.
     current: String,
     pending_focus: Option<&'static str>,
@@ -60,7 +61,7 @@ impl Component for WorkPage {
             Listener::new(&browser::window(), "storage", move |_| link.send_message(Action::Refresh));
         Self {
             renaming: None,
-            deleted: Vec::new(),
+            trash: Trash::default(),
             current: String::new(),
             pending_focus: Some(".work h1"),
             _storage_listener: listener,
@@ -137,19 +138,10 @@ impl WorkPage {
             }
             Action::Delete(key) => {
                 let item = Item::load(&key)?;
-                store::delete(&item);
-                self.deleted.push(item.clone());
+                self.trash.delete(item.clone());
                 Some(item)
             }
-            Action::Restore(key) => {
-                let mut item = self.deleted.remove(self.deleted.iter().position(|item| item.key() == key)?);
-                // Another tab may have saved it again.
-                if Item::load(&key).is_some() {
-                    item.assign_new_id();
-                }
-                item.write();
-                Some(item)
-            }
+            Action::Restore(item) => self.trash.restore(item),
             Action::Refresh => None,
         }
     }
@@ -179,10 +171,7 @@ impl WorkPage {
     }
 
     fn item_section(&self, kind: Kind, dispatch: &Callback<Action>) -> Option<El> {
-        let mut items = store::list(kind);
-        for item in self.deleted.iter().filter(|item| item.kind == kind) {
-            items.insert(items.partition_point(|other| other.changed() > item.changed()), item.clone());
-        }
+        let items = self.trash.list(kind);
         let heading_id = match kind {
             Kind::Design => "work-designs",
             Kind::Story => "work-stories",
@@ -195,26 +184,23 @@ impl WorkPage {
         (!items.is_empty()).then(|| titled_section(kind.icon_id(), heading_id, list))
     }
 
-    fn row(&self, item: &Item, dispatch: &Callback<Action>) -> El {
+    fn row(&self, Listed { item, is_deleted }: &Listed, dispatch: &Callback<Action>) -> El {
         let (key, title) = (item.key(), item.title().to_owned());
         let row = el("li").optional_attr("class", (key == self.current).then_some("current"));
-        let button = |label_id, action: fn(String) -> Action| {
-            el("button")
-                .class("btn")
-                .emit_on_click(dispatch, action(key.clone()))
-                .child(raw_message(label_id))
+        let button = |label_id, action: Action| {
+            el("button").class("btn").emit_on_click(dispatch, action).child(raw_message(label_id))
         };
         let group = |name: &str| el("div").attr("role", "group").attr("aria-label", name.to_owned());
-        if self.deleted.contains(item) {
+        if *is_deleted {
             let text = translate("work-deleted", &[("title", title)]);
             return row
                 .child(el("p").child(&text))
-                .child(group(&text).child(button("button-undo", Action::Restore)));
+                .child(group(&text).child(button("button-undo", Action::Restore(item.clone()))));
         }
         let buttons = group(&title)
-            .child(button("run-rename", Action::StartRenaming))
-            .child(button("work-duplicate", Action::Duplicate))
-            .child(button("work-delete", Action::Delete));
+            .child(button("run-rename", Action::StartRenaming(key.clone())))
+            .child(button("work-duplicate", Action::Duplicate(key.clone())))
+            .child(button("work-delete", Action::Delete(key.clone())));
         let is_renaming = self.renaming.as_ref() == Some(&key);
         row.child(if is_renaming { title_field(title, dispatch) } else { item_link(item) }).child(buttons)
     }
