@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { axe } from './axe.mjs';
 import { linkTo } from './links.mjs';
 import { slowTest } from './slow.mjs';
-import { suite } from './support.mjs';
+import { linkToGallery, shot, suite } from './support.mjs';
 import { choose, openDetails } from './workbench.mjs';
 
 const site = suite();
@@ -32,6 +32,27 @@ test('"Show why" goes from the fault to the harm, and replays the run with the f
   await page.locator('.explanation').waitFor({ state: 'detached' });
   await page.getByRole('button', { name: /^Replication.*Synchronous/ }).waitFor();
   await page.locator('[data-playing=true]').waitFor({ state: 'attached' });
+  errors.none();
+});
+
+slowTest("a replay's title names a setting only while the run has it", async () => {
+  const partition = { at: '2s', for: '6s', kind: 'partition', groups: [['n1', 'c1']] };
+  const { page, errors } = await site.open(`${linkToGallery('one-primary', [partition], '12s')}&story=0`);
+  const title = 'Replay with “Replication” set to “Synchronous”';
+  const chooseReplication = async (name) => {
+    await page.locator('[data-setting=replication]').click();
+    await page.getByRole('menuitemradio', { name: new RegExp(`^${name}`) }).click();
+    await page.locator('[data-setting=replication]', { hasText: name }).waitFor();
+  };
+  await reaches(page, 12);
+  await page.getByRole('button', { name: 'Show why' }).click();
+  await page.getByRole('button', { name: title }).click({ timeout: 120_000 });
+  await page.getByRole('heading', { name: title }).waitFor();
+  await chooseReplication('Asynchronous');
+  await shot(page, 'replay-title');
+  assert.equal(await page.locator('.run-bar h1').innerText(), 'Replication');
+  await chooseReplication('Synchronous');
+  await page.getByRole('heading', { name: title }).waitFor();
   errors.none();
 });
 

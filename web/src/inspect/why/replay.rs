@@ -2,7 +2,6 @@
 
 use netsplit_lab::catalog::declarations::catalog;
 use netsplit_lab::i18n::text::{raw_message, translate};
-use netsplit_lab::scenario::limits::LINE_CHARS;
 use netsplit_lab::scenario::{Compare, Cursor, Duration, Scenario, View};
 use netsplit_lab::teach::explanation::{Explanation, WhatIf};
 
@@ -18,7 +17,7 @@ use crate::session::navigation::{autosave, design};
 use crate::session::run::trial::Trial;
 use crate::session::settings::difference::{Difference, with_value};
 use crate::session::settings::params::{self, Section};
-use crate::session::simulation::Session;
+use crate::session::simulation::{ReplayTitle, Session};
 use crate::ui::widgets::dom::{El, el};
 
 /// A replay starts this long before the explanation's first step (ns).
@@ -33,11 +32,11 @@ pub(super) fn start(cx: &mut Context, explanation: &Explanation, index: usize) {
     let view = View { cursor, branch: run.view.branch.clone(), ..run.view.cleared() };
     let title = translate("explain-replay-title", &[("settings", what_if.label.clone())]);
     let is_work = autosave::run_kind(cx).is_some();
+    let had_title =
+        !run.title.is_empty() || cx.run.session.as_ref().is_some_and(|it| it.replay_title.is_some());
     if !is_work {
         // The run's title and its story describe the failure, so they go. Undo brings them back.
-        let title =
-            if run.title.is_empty() { String::new() } else { title.chars().take(LINE_CHARS).collect() };
-        run = Scenario { title, branches: run.branches.clone(), ..bare_run(run) };
+        run = Scenario { title: String::new(), branches: run.branches.clone(), ..bare_run(run) };
     }
     let run = Scenario { view, ending: None, ..run };
     let (original, mut changes) = match cx.run.history.trial() {
@@ -49,6 +48,8 @@ pub(super) fn start(cx: &mut Context, explanation: &Explanation, index: usize) {
     }
     if let Some(session) = cx.run.session.as_mut() {
         session.previous_settings = Some(previous_settings(&run, what_if));
+        session.replay_title = (had_title && !is_work)
+            .then(|| ReplayTitle { text: title.clone(), system: session.scenario.system.clone() });
     }
     set_story_mode(cx, false);
     if cx.run.screen_layout.reopens_at_end {

@@ -36,6 +36,7 @@ impl Session {
         let mut next = Self::open(scenario)?;
         next.narration.opened_changed = has_changed || self.differs_from_story();
         next.playback = self.playback.clone();
+        next.replay_title.clone_from(&self.replay_title);
         next.chosen_difference.clone_from(&self.chosen_difference);
         Ok(next)
     }

@@ -66,6 +66,14 @@ const EVENTS_AT_OPENING: u64 = 100_000;
 /// The number of replies that the inspector's console shows.
 const MAX_CONSOLE_REPLIES: usize = 6;
 
+/// A heading that names settings. It is not the scenario's title, because that would outlast a change to them.
+#[derive(Clone)]
+pub struct ReplayTitle {
+    pub text: String,
+    /// The system with those settings.
+    pub system: netsplit_lab::scenario::System,
+}
+
 /// An open scenario and its simulation.
 pub struct Session {
     branches: Branches,
@@ -79,6 +87,8 @@ pub struct Session {
     pub rejected_comparisons: u32,
     /// The settings that the user has just changed, with the values that they had. A new comparison starts from them.
     pub previous_settings: Option<netsplit_lab::scenario::Compare>,
+    /// The heading of a run that replays another with a fix.
+    pub replay_title: Option<ReplayTitle>,
     /// The latest time that the user has seen on the current branch.
     viewed_until: u64,
     /// The branch id and the fault index of the edit in progress. Further edits to that fault amend the
@@ -174,6 +184,7 @@ impl Session {
             chosen_difference: None,
             rejected_comparisons: 0,
             previous_settings: None,
+            replay_title: None,
             edited_panel: None,
             viewed_until: experiment.frontier(),
             fault_being_edited: None,
