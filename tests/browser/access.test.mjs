@@ -320,13 +320,14 @@ slowTest('what the page answers to is kept from the browser at once, however bus
   await page.waitForFunction(() => document.activeElement.matches('.menu'));
   await page.keyboard.press('Escape');
   await page.getByRole('menu').waitFor({ state: 'detached' });
-  // Enter picks the first node, as a click does. From then on it says that these are all.
+  // A node's button keeps Enter, which picks it. Elsewhere Enter applies the partition.
   await page.keyboard.press('p');
   await page.locator('.aimbar').waitFor();
   assert.equal(await key('.nodes [data-name=n1]', 'Enter'), false);
   await page.locator('.nodes [data-name=n1]').press('Enter');
   await page.waitForFunction(() => document.querySelector('.nodes [data-name=n1][aria-pressed=true]'));
-  assert.equal(await key('.nodes [data-name=n2]', 'Enter'), true);
+  assert.equal(await key('.nodes [data-name=n2]', 'Enter'), false);
+  assert.equal(await key('body', 'Enter'), true);
   errors.none();
 });
 

@@ -116,6 +116,29 @@ slowTest("a client's menu starts with the faults of the traffic", async () => {
   errors.none();
 });
 
+slowTest('Enter picks each node of a partition, and Ctrl+Enter applies it', async () => {
+  const { page, errors } = await site.open('?scenario=five-servers&story=0&autoplay=0');
+  const pick = async (...names) => {
+    await page.keyboard.press('p');
+    await page.locator('.aimbar').waitFor();
+    for (const name of names) {
+      await node(page, name).press('Enter');
+      await page.locator(`.nodes [data-name=${name}][aria-pressed=true]`).waitFor();
+    }
+  };
+  await pick('n2');
+  await page.locator('.aimbar').getByRole('button', { name: 'Cancel' }).press('Enter');
+  await page.locator('.aimbar').waitFor({ state: 'detached' });
+  await pick('n4', 'n1');
+  await page.locator('.aimbar').getByText('Ctrl+Enter').waitFor();
+  await shot(page, 'partition-keys');
+  assert.deepEqual((await axe(page)).map(({ id }) => id), []);
+  await page.keyboard.press('ControlOrMeta+Enter');
+  await faults(page, /n1 and n4 are cut off|n4 and n1 are cut off/);
+  assert.doesNotMatch(await page.locator('.status-faults').textContent(), /n2 is cut off/);
+  errors.none();
+});
+
 slowTest('a partition of picked nodes ends the mode, and Escape cancels it', async () => {
   const { page, errors } = await site.open(AT_REST);
   await page.keyboard.press('p');

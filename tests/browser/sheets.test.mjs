@@ -56,9 +56,8 @@ for (const by of ['pointer', 'keys']) {
       if (by === 'pointer') await select.pointer(page, name);
       else await page.locator(`.nodes [data-name=${name}]`).press('Space');
     }
-    // Once nodes are picked, Enter applies the partition.
     if (by === 'pointer') await page.getByRole('button', { name: 'Apply' }).click();
-    else await page.locator('.nodes [data-name=c1]').press('Enter');
+    else await page.locator('.nodes [data-name=c1]').press('ControlOrMeta+Enter');
     await verdict(page).getByText(/^n1 is cut off from/).waitFor();
     await ask(page, by, 'n1', 'put x 9');
     // n2 takes over, and knows nothing of it.

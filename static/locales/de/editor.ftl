@@ -31,7 +31,6 @@ editor-open = Editor
 editor-close = Editor schließen
 editor-settings-note = Diese Einstellungen ändern den angezeigten Lauf. Die Ziele werden immer mit den Einstellungen der Aufgabe geprüft.
 editor-run = Ausführen
-editor-run-keys = Strg+Enter
 editor-leave = Esc, dann Tab verlässt den Editor
 editor-completions = Vorschläge
 editor-find = Suchen

@@ -32,7 +32,6 @@ editor-open = Editor
 editor-close = Close the editor
 editor-settings-note = These settings change the run that you watch. The goals are always checked with the exercise's own settings.
 editor-run = Run
-editor-run-keys = Ctrl+Enter
 editor-leave = Esc, then Tab, leaves the editor
 editor-completions = Suggestions
 editor-find = Find

@@ -31,7 +31,6 @@ editor-open = Editor
 editor-close = Cerrar el editor
 editor-settings-note = Estos ajustes cambian la ejecución que ves. Los objetivos siempre se comprueban con los ajustes del ejercicio.
 editor-run = Ejecutar
-editor-run-keys = Ctrl+Intro
 editor-leave = Esc y luego Tab sale del editor
 editor-completions = Sugerencias
 editor-find = Buscar

@@ -139,6 +139,10 @@ impl App {
         if awaits_lookup && !has_command_key && key.chars().count() == 1 {
             return Some(KeyAction::TypeAhead);
         }
+        let in_editor = matches!(tag.as_str(), "CODE-EDITOR" | "TEXTAREA");
+        if key == "Enter" && has_command_key && !in_editor && self.can_apply_partition() {
+            return Some(KeyAction::Send(StageMsg::ApplyPartition.into()));
+        }
         if key == "Enter"
             && has_command_key
             && let Some(msg) = self.screens.translate_input(Input::CtrlEnter, &self.cx.ui)
@@ -240,6 +244,11 @@ impl App {
             .map(KeyAction::Send)
     }
 
+    fn can_apply_partition(&self) -> bool {
+        self.cx.ui.dialog.is_none()
+            && self.stage.partition.as_ref().is_some_and(|tool| !tool.picked_nodes.is_empty())
+    }
+
     /// Returns the action that opens the lookup. Embeds have none.
     fn open_lookup(&self) -> Option<KeyAction> {
         let action = if self.cx.ui.is_lookup_open() {
@@ -277,8 +286,7 @@ impl App {
         }
     }
 
-    /// Returns the message for a global shortcut. A focused button keeps Space, and usually Enter, for
-    /// itself.
+    /// Returns the message for a global shortcut. A focused button keeps Space and Enter for itself.
     fn shortcut_msg(&self, key: &str, event: &KeyboardEvent, on_button: bool) -> Option<Intent> {
         let msg = match key {
             _ if (self.cx.run.screen_layout.replaces_page || self.cx.ui.mode == Mode::Welcome)
@@ -310,10 +318,7 @@ impl App {
             }
             "b" | "B" => BreakpointMsg::OpenForm.into(),
             "Home" => PlaybackMsg::Seek(0).into(),
-            // Once nodes have been picked, Enter applies the partition even from a node's button.
-            "Enter" if self.stage.partition.as_ref().is_some_and(|tool| !tool.picked_nodes.is_empty()) => {
-                StageMsg::ApplyPartition.into()
-            }
+            "Enter" if !on_button && self.can_apply_partition() => StageMsg::ApplyPartition.into(),
             "Delete" | "Backspace" => match self.cx.ui.selection {
                 Selection::Fault(index) => RunMsg::RemoveFault(index).into(),
                 Selection::Branch(id) => BranchMsg::Delete(id).into(),

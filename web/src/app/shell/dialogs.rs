@@ -101,7 +101,7 @@ pub fn dialog_view(
 }
 
 /// The keyboard shortcuts, each as its keys (literal text or a message id) and the message id of its effect.
-const SHORTCUTS: [(&str, &str); 39] = [
+const SHORTCUTS: [(&str, &str); 40] = [
     ("key-space", "help-play"),
     ("key-undo", "button-undo"),
     ("key-redo", "button-redo"),
@@ -128,6 +128,7 @@ const SHORTCUTS: [(&str, &str); 39] = [
     ("S", "help-slow"),
     ("X", "help-cut"),
     ("P", "help-partition"),
+    ("key-ctrl-enter", "help-apply-partition"),
     ("L", "help-loss"),
     ("T", "help-latency"),
     ("K", "help-clock"),

@@ -21,7 +21,7 @@ use crate::session::intent::mode::Mode;
 use crate::session::intent::overlay::Drawer;
 use crate::session::intent::ui::UiMsg;
 use crate::ui::browser::{self, Listener};
-use crate::ui::widgets::controls::roving_tabindex;
+use crate::ui::widgets::controls::{roving_tabindex, with_ctrl_enter};
 use crate::ui::widgets::dom::{El, el, fragment};
 use crate::ui::widgets::icons::icon;
 
@@ -117,11 +117,8 @@ fn tab_bar(page: &Page<'_>, draft: &Draft) -> El {
     // Elsewhere, the run's bar says this.
     let shows_saved = page.ui.mode == Mode::Embed && draft.saved_key().is_some() && !draft.is_refused();
     let status = if shows_saved { raw_message("editor-saved") } else { "" };
-    let run = page
-        .button("btn solid sm code-run", CodeMsg::Run)
-        .attr("aria-keyshortcuts", "Control+Enter Meta+Enter")
-        .child(raw_message("editor-run"))
-        .child(el("kbd").attr("aria-hidden", true).child(raw_message("editor-run-keys")));
+    let run =
+        with_ctrl_enter(page.button("btn solid sm code-run", CodeMsg::Run).child(raw_message("editor-run")));
     let close = page
         .button("btn sm sq rail-close", UiMsg::ToggleDrawer(Drawer::Closed))
         .attr("aria-label", raw_message("editor-close"))

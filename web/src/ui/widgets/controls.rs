@@ -88,6 +88,12 @@ pub fn text_field(id: &str, value: String, on_change: Callback<Event>) -> El {
         .on_change(on_commit)
 }
 
+/// Says on a button that Ctrl+Enter does the same.
+pub fn with_ctrl_enter(button: El) -> El {
+    let keys = el("kbd").class("shortcut").attr("aria-hidden", true).child(raw_message("key-ctrl-enter"));
+    button.attr("aria-keyshortcuts", "Control+Enter Meta+Enter").child(keys)
+}
+
 /// Builds a [`text_field`] that also reports an unchanged value, if the user retypes it or presses Enter.
 pub fn confirmable_field(id: &str, value: String, on_change: Callback<Event>) -> El {
     let field = text_field(id, value.clone(), on_change.clone());

@@ -10,6 +10,7 @@ use super::model::StageMsg;
 use crate::session::intent::Intent;
 use crate::session::intent::selection::Hit;
 use crate::session::settings::faults::{isolate, toggle_node};
+use crate::ui::widgets::controls::with_ctrl_enter;
 use crate::ui::widgets::dom::{El, el};
 use crate::ui::widgets::icons::icon;
 
@@ -40,6 +41,7 @@ pub fn partition_instructions(tool: &PartitionTool, frame: &Frame, dispatch: &Ca
     let button = |class, label_id, msg: StageMsg| {
         el("button").class(class).emit_on_click(dispatch, msg).child(raw_message(label_id))
     };
+    let apply = || with_ctrl_enter(button("btn solid sm", "aim-apply", StageMsg::ApplyPartition));
     el("div")
         .class("aimbar")
         .child(
@@ -47,7 +49,7 @@ pub fn partition_instructions(tool: &PartitionTool, frame: &Frame, dispatch: &Ca
                 .attr("role", "status")
                 .child(translate(message_id, &[("nodes", nodes::list(&names, nodes::MAX_NAMES))])),
         )
-        .child((!picked.is_empty()).then(|| button("btn solid sm", "aim-apply", StageMsg::ApplyPartition)))
+        .child((!picked.is_empty()).then(apply))
         .child(button("btn line sm", "button-cancel", StageMsg::TogglePartition))
 }
 
