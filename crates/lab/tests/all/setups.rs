@@ -10,6 +10,7 @@ use netsplit_protocols::registry;
 use netsplit_sim::scene::{Board, Chip, Fill, Scene, Table, Tone};
 use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_testkit::documents::{self, advance, open_scenario};
+use netsplit_testkit::stories::story;
 use netsplit_testkit::{for_each_in_parallel, sample};
 use serde_json::{Value, json};
 
@@ -140,6 +141,18 @@ fn with_client_failover_only_the_keys_of_a_failed_node_are_unavailable() {
     for fault in [crash, json!({"at": "1s", "kind": "partition", "groups": [["n2"]]})] {
         let [with, without] = [true, false].map(|has_failover| failed_percent(&fault, has_failover));
         assert!((10..=20).contains(&with) && without > 35, "{fault}: {with}% and {without}%");
+    }
+}
+
+#[test]
+fn the_other_shards_keep_serving_after_one_has_crashed() {
+    for (scenario, node) in [(story("four-shards"), "n2"), (workbench("mongodb_sharded"), "n4")] {
+        let mut run = with_fault(&scenario, json!({"at": "2s", "kind": "crash", "node": node}));
+        for quarter_seconds in 13..28 {
+            advance(&mut run, quarter_seconds * SECOND / 4);
+            let service = narration::service(&run);
+            assert_eq!(service.state, ServiceState::Degraded, "{}: {service:?}", scenario.system.algorithm);
+        }
     }
 }
 

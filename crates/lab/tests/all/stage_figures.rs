@@ -174,6 +174,14 @@ fn keys_that_have_moved_stay_moved_when_their_new_owner_restarts() {
 }
 
 #[test]
+fn entries_that_a_crashed_primary_has_replicated_are_only_called_uncommitted() {
+    let mut document = to_value(&netsplit_lab::workbench_scenario("replication", "mongodb"));
+    document["faults"] = json!([{"at": "3s", "kind": "crash", "node": "n1"}]);
+    let snapshot = snapshot_at(&mut documents::open(&document), 5000, "logs");
+    assert_ne!(counter(&snapshot, "Not committed yet"), "0");
+}
+
+#[test]
 fn a_crash_does_not_move_the_commit_point_back() {
     for algorithm in ["raft", "rabbitmq", "mongodb", "zookeeper", "chain"] {
         let document =

@@ -292,7 +292,6 @@ scene-mongodb-syncs = kopiert von { $source }
 scene-mongodb-no-source = keine Sync-Quelle
 scene-mongodb-dirty-read = Dirty Read: { $key } = { $value }
 scene-mongodb-primaries = Primaries
-scene-mongodb-uncommitted = Ohne Mehrheit
 scene-mongodb-oplogs = Das Oplog jedes Mitglieds
 scene-mongodb-in-term = Term { $term }
 scene-mongodb-commit-point = Commit-Punkt

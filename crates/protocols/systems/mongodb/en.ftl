@@ -278,7 +278,6 @@ scene-mongodb-syncs = syncs from { $source }
 scene-mongodb-no-source = no sync source
 scene-mongodb-dirty-read = dirty read: { $key } = { $value }
 scene-mongodb-primaries = Primaries
-scene-mongodb-uncommitted = Not on a majority
 scene-mongodb-oplogs = Each member's oplog
 scene-mongodb-in-term = term { $term }
 scene-mongodb-commit-point = Majority commit point

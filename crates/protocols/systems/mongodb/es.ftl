@@ -295,7 +295,6 @@ scene-mongodb-syncs = copia de { $source }
 scene-mongodb-no-source = sin origen de copia
 scene-mongodb-dirty-read = lectura sucia: { $key } = { $value }
 scene-mongodb-primaries = Primarios
-scene-mongodb-uncommitted = Sin mayoría
 scene-mongodb-oplogs = El oplog de cada miembro
 scene-mongodb-in-term = mandato { $term }
 scene-mongodb-commit-point = Punto de commit

@@ -68,7 +68,7 @@ fn counters(members: &Members<'_>) -> Vec<Counter> {
     let uncommitted = uncommitted.map(|range| range.end - range.start).max().unwrap_or(0);
     vec![
         Counter::count(text!("scene-mongodb-primaries"), primaries).tone(tone),
-        Counter::problem(text!("scene-mongodb-uncommitted"), uncommitted, Tone::Waiting),
+        Counter::problem(text!("scene-uncommitted"), uncommitted, Tone::Waiting),
         lost_writes(members),
     ]
 }

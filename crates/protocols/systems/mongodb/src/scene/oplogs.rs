@@ -35,7 +35,7 @@ pub(super) fn legend(members: &Members<'_>) -> Vec<Chip> {
     let hue = members.newest.oplog.last().term.max(1) as u32;
     vec![
         Chip::new(text!("scene-mongodb-legend-committed")).hue(hue),
-        Chip::new(text!("scene-mongodb-uncommitted")).hue(1).fill(Fill::Pending),
+        Chip::new(text!("scene-uncommitted")).hue(1).fill(Fill::Pending),
         Chip::new(text!("scene-mongodb-legend-missing")).fill(Fill::Missing),
         Chip::new(text!("scene-mongodb-legend-rolled-back")).fill(Fill::Lost),
     ]

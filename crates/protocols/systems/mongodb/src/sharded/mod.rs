@@ -41,7 +41,7 @@ use netsplit_sim::core::NodeMeta;
 use netsplit_sim::declare::{NodeRole, Promise, Settings, Value};
 use netsplit_sim::distribution::Distribution;
 use netsplit_sim::node::NodeId;
-use netsplit_sim::time::{Nanos, SECOND};
+use netsplit_sim::time::{MILLISECOND, Nanos, SECOND};
 use netsplit_sim::view::Text;
 
 pub use config_server::ConfigServer;
@@ -85,7 +85,20 @@ pub static SHARDED: Algorithm = Algorithm {
     operations: &[Object::DELETABLE_REGISTERS],
     messages: &concat_kinds::<{ REQUESTS.len() + Sharded::KINDS.len() }>(&[REQUESTS, Sharded::KINDS]),
     hues: Hues::Shards,
-    start: Start { rate: 0.0, params: &[("shard_key", Value::Choice("hashed"))] },
+    start: Start {
+        rate: 0.0,
+        params: &[
+            ("shard_key", Value::Choice("hashed")),
+            // In a closed loop, all clients would soon wait for a failed shard, and the others would seem to be down too.
+            ("/workload/mode", Value::Choice("open")),
+            ("/workload/rate", Value::Real(40.0)),
+            // A figure keeps the usual traffic of figures.
+            ("figure/workload/mode", Value::Choice("closed")),
+            ("figure/workload/think", Value::Duration(300 * MILLISECOND)),
+            ("figure/workload/read_share", Value::Real(0.25)),
+            ("figure/workload/rate", Value::Real(100.0)),
+        ],
+    },
     series: view::Measured::SERIES,
     actions: &[super::RESYNC, super::INITIATE],
     promises,
