@@ -6,7 +6,9 @@ use super::yaml::{Node, Shape};
 
 /// The kinds of object that route traffic from outside the cluster to Services.
 const ROUTE_KINDS: [&str; 7] =
-    ["Ingress", "HTTPRoute", "GRPCRoute", "Route", "IngressRoute", "HTTPProxy", "VirtualService"];
+    ["Ingress", "HTTPRoute", "GRPCRoute", "Route", "IngressRoute", "HTTPProxy", VIRTUAL_SERVICE];
+const VIRTUAL_SERVICE: &str = "VirtualService";
+const GATEWAYS: &str = "gateways";
 /// The fields of those objects that name a Service, each after the field that contains it.
 const BACKEND_FIELDS: [(&str, &str); 6] = [
     ("service", "name"),
@@ -95,10 +97,17 @@ pub(super) fn may_create_pods(kind: &str, version: &str) -> bool {
     is_custom && !ROUTE_KINDS.contains(&kind) && PODLESS_KINDS.split(' ').all(|podless| podless != kind)
 }
 
-/// Returns whether [`collect_backends`] needs the field with this dotted path.
-pub(super) fn is_routing_field(kind: &str, path: &str, field: &Node) -> bool {
-    let is_backend = BACKEND_FIELDS.iter().any(|(parent, key)| path.ends_with(&format!(".{parent}.{key}")));
-    ROUTE_KINDS.contains(&kind) && (is_backend && field.shape == Shape::Scalar || path == "spec.gateways")
+/// Returns a `spec` in which [`collect_backends`] finds the same Services as in `object`, and which has nothing else.
+pub(super) fn minimal_routes(kind: &str, object: &Node) -> Option<Node> {
+    let mut names = Vec::new();
+    collect_backends(kind, object, &mut names);
+    if names.is_empty() {
+        return None;
+    }
+    let service = |name| Node::map("", vec![Node { is_quoted: true, ..Node::scalar("name", name) }]);
+    let mut fields = vec![Node::list("services", names.into_iter().map(service).collect())];
+    fields.extend((kind == VIRTUAL_SERVICE).then(|| Node::list(GATEWAYS, Vec::new())));
+    Some(Node::map("spec", fields))
 }
 
 /// Adds the names of the Services that an object routes to.
@@ -113,9 +122,7 @@ pub(super) fn collect_backends(kind: &str, object: &Node, names: &mut Vec<String
     }
     // A VirtualService without a gateway routes only between pods.
     let mut fields = object.children.iter().flat_map(|field| &field.children);
-    if ROUTE_KINDS.contains(&kind)
-        && (kind != "VirtualService" || fields.any(|field| field.key == "gateways"))
-    {
+    if ROUTE_KINDS.contains(&kind) && (kind != VIRTUAL_SERVICE || fields.any(|field| field.key == GATEWAYS)) {
         visit("", object, names);
     }
 }

@@ -58,6 +58,11 @@ pub(super) fn is_consequential_kind(kind: &str) -> bool {
     lists(CONSEQUENTIAL_KINDS, kind)
 }
 
+/// Returns whether a field's own key shows that it can change the outcome.
+pub(super) fn has_consequential_key(node: &Node) -> bool {
+    lists(CONSEQUENTIAL_FIELDS, &node.key) && is_consequential_field(&node.key, node)
+}
+
 pub(super) fn is_consequential_field(path: &str, node: &Node) -> bool {
     let has_claim = |volume: &Node| volume.children.iter().any(|field| field.key == "persistentVolumeClaim");
     if node.key == "nodeSelector" && node.children.iter().all(|label| label.text == "linux") {

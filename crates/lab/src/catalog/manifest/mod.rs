@@ -6,6 +6,7 @@
 //! An error that the real API would report, but that does not prevent a simulation, is a *rejection*. Rejections
 //! are errors too, unless the text has the comment [`SKIP_VALIDATION`].
 
+mod allowlist;
 mod decoding;
 mod entry;
 mod field;

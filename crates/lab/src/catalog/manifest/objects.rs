@@ -32,7 +32,7 @@ impl Metadata {
 }
 
 pub(super) const CHANGE_CAUSE: &str = "kubernetes.io/change-cause";
-const DISRUPTION_BUDGET: &str = "PodDisruptionBudget";
+pub(super) const DISRUPTION_BUDGET: &str = "PodDisruptionBudget";
 const READERS: [(&str, Reader); 5] = [
     ("Deployment", deployment),
     ("StatefulSet", stateful_set),

@@ -5,7 +5,7 @@ use netsplit_protocols::systems::kubernetes::spec::{Labels, PlacementKind, Place
 use super::Note;
 use super::field::Field;
 
-const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
+pub(super) const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
 
 /// Reads `matchLabels` and `matchExpressions`. Also returns the labels that a pod must have exactly.
 pub(super) fn selector(field: &Field<'_>) -> Result<(Selector, Labels), Note> {

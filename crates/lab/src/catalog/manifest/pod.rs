@@ -11,7 +11,7 @@ use super::validation::{PROBE_HANDLERS, PROBES};
 use super::yaml::{Node, Shape};
 use super::{Note, hook, placement, ports};
 
-const UNREACHABLE_TAINT: &str = "node.kubernetes.io/unreachable";
+pub(super) const UNREACHABLE_TAINT: &str = "node.kubernetes.io/unreachable";
 pub(super) const DEFAULT_CONTAINER: &str = "kubectl.kubernetes.io/default-container";
 /// An `exec` probe that mentions one of these sends a request to the application.
 const CLIENT_COMMANDS: [&str; 6] = ["curl", "wget", "http", "grpc", "-cli", "ping"];
@@ -75,7 +75,7 @@ pub(super) fn template(field: &Field<'_>) -> Result<PodTemplate, Note> {
         field.mark_read("ports");
     }
     let mut template = PodTemplate {
-        fingerprint: fingerprint(field.node, false),
+        fingerprint: fingerprint(field.node),
         containers,
         placement: spec.ok_or_record(placement::rules(&spec, &defaults.labels)).unwrap_or_default(),
         host_ports,
@@ -143,10 +143,14 @@ fn request(container: &Field<'_>, resource: &str) -> Result<Option<f64>, Note> {
 
 /// Hashes a template as the API server stores it, so that the order of keys, the spelling of quantities and
 /// explicit defaults make no difference. Images are left out, because `kubectl set image` changes them separately.
-fn fingerprint(node: &Node, is_quantity: bool) -> u64 {
+pub(super) fn fingerprint(node: &Node) -> u64 {
+    hash_value(node, false)
+}
+
+fn hash_value(node: &Node, is_quantity: bool) -> u64 {
     let has_quantities = matches!(&*node.key, "requests" | "limits");
     let children = node.children.iter().filter(|child| !is_default(child));
-    let hash = |child: &Node| digest::hashed(&(&child.key, fingerprint(child, has_quantities)));
+    let hash = |child: &Node| digest::hashed(&(&child.key, hash_value(child, has_quantities)));
     match (node.shape, parse_quantity(&node.text).filter(|_| is_quantity)) {
         (Shape::List, _) => digest::of(&children.map(hash).collect::<Vec<_>>()),
         (Shape::Map, _) => {

@@ -1,52 +1,40 @@
-//! Rewrites a manifest without the values that a simulation does not need, any of which may be a secret.
+//! Rewrites a manifest without the keys and values that a run does not read, any of which may be a secret.
 //!
-//! A value stays only if it is listed here. In a simulated object the others become numbered placeholders, so a change
-//! to one still starts a rollout. A hash would do that too, but would let a reader test guesses.
+//! [`allowlist`] says what stays. The rest of a map becomes one numbered placeholder, so a change to it still starts a
+//! rollout. A hash would do that too, but would let a reader test guesses.
 //!
-//! A cluster always runs the rewritten text, so a shared run has the same trace as the original. Therefore, a field that
-//! becomes simulated must be added to these lists.
+//! A cluster always runs the rewritten text, and rewriting that again changes nothing. A shared run therefore has the
+//! same trace as the original.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 
 use netsplit_scenario::Duration;
 
+use super::allowlist::{self, Entries, Rule};
 use super::field::Field;
-use super::ignored::{is_default, lists};
+use super::ignored::{has_consequential_key, is_default, lists};
 use super::yaml::{self, Node, Shape};
-use super::{SKIP_VALIDATION, entry, hook, objects, pod, services, skips_validation};
+use super::{SKIP_VALIDATION, entry, hook, objects, pod, skips_validation};
 
-/// The fields that keep everything in them.
-const PUBLIC_TREES: &str = "\
-    affinity behavior labels metrics nodeSelector ports resources scaleTargetRef securityContext selector \
-    sleep strategy tolerations topologySpreadConstraints updateStrategy";
-/// The fields whose own value stays.
-const PUBLIC_VALUES: &str = "\
-    apiVersion clusterIP failureThreshold generateName hostNetwork image imagePullPolicy initialDelaySeconds \
-    kind maxReplicas maxUnavailable minAvailable minReadySeconds minReplicas mountPath name namespace \
-    periodSeconds podManagementPolicy port progressDeadlineSeconds replicas restartPolicy revisionHistoryLimit \
-    serviceName successThreshold targetCPUUtilizationPercentage terminationGracePeriodSeconds timeoutSeconds \
-    type unhealthyPodEvictionPolicy";
-/// The fields in which the user chooses the keys, so that the lists above do not apply.
-const PRIVATE_TREES: &str = "annotations binaryData data options stringData value volumeAttributes";
-/// The fields that an object of any kind keeps.
-const IDENTITY: &str = "apiVersion kind metadata.name metadata.namespace";
+/// The start of each placeholder, and the key of the one that stands for the rest of a map.
+const HIDDEN: &str = "hidden";
 /// The words of a command that only sleeps, apart from the time.
 const SLEEP_WORDS: &str = "-c /bin/bash /bin/sh /bin/sleep bash sh sleep";
 
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Scope {
-    Public,
-    /// Each field's key decides.
-    Listed,
-    Private,
+/// The content that a placeholder stands for.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Content {
+    key: String,
+    /// The text before the placeholder.
+    prefix: String,
+    fingerprint: u64,
 }
 
 /// Redacts the manifests of one document.
 #[derive(Default)]
 pub(crate) struct Redactor {
-    /// The number of each value, by the text before its placeholder and the value.
-    numbers: BTreeMap<(String, String), usize>,
+    numbers: BTreeMap<Content, usize>,
 }
 
 impl Redactor {
@@ -66,101 +54,137 @@ impl Redactor {
         let text = |key, default| object.child(key).map_or(default, |it| it.text.trim()).to_owned();
         let (kind, version) = (text("kind", kind), text("apiVersion", version));
         if objects::can_simulate(&kind) && !version.contains('.') {
-            object.children.retain(|field| field.key != "status");
-            return self.redact_field(object, Scope::Listed);
+            return self.apply(allowlist::of_simulated(&kind), object);
         }
-        let item_kind = kind.strip_suffix("List");
-        let is_object = |item: &Node| matches!(item.shape, Shape::Map | Shape::Null);
-        retain_paths(object, "", &|path, node| {
-            lists(IDENTITY, path)
-                || services::POD_LABELS.contains(&path)
-                || entry::is_routing_field(&kind, path, node)
-                || path == "items" && item_kind.is_some() && node.children.iter().all(is_object)
-        });
-        let items = object.children.iter_mut().filter(|field| field.key == "items");
-        for item in items.flat_map(|items| &mut items.children) {
-            self.redact_object(item, item_kind.unwrap_or_default(), &version);
+        let routes = entry::minimal_routes(&kind, object);
+        let items = object.children.extract_if(.., |field| is_object_list(field)).next();
+        self.apply(allowlist::NOT_SIMULATED, object);
+        if let Some(spec) = routes {
+            object.children.retain(|field| field.key != spec.key);
+            object.children.push(spec);
+        }
+        if let (Some(item_kind), Some(mut items)) = (kind.strip_suffix("List"), items) {
+            items.children.iter_mut().for_each(|item| self.redact_object(item, item_kind, &version));
+            object.children.push(items);
         }
     }
 
-    fn redact_field(&mut self, node: &mut Node, scope: Scope) {
-        let key = node.key.clone();
-        let scope = match scope {
-            // A wrong indentation can put the variables anywhere, whereas a label named `env` is no list.
-            Scope::Public if key == "env" && node.shape == Shape::List => Scope::Listed,
-            Scope::Listed if lists(PUBLIC_TREES, &key) => Scope::Public,
-            Scope::Listed if lists(PRIVATE_TREES, &key) || key == "env" && node.shape == Shape::Map => {
-                Scope::Private
+    fn apply(&mut self, rule: Rule, node: &mut Node) {
+        match (rule, node.shape) {
+            (_, Shape::Null) | (Rule::Value, Shape::Scalar) => {}
+            (Rule::Word(word), Shape::Scalar) if node.text.trim() == word => {}
+            (Rule::ChangeCause, Shape::Scalar) => self.redact_change_cause(node),
+            (Rule::Labels, Shape::Map) => {
+                let is_nested = |label: &&mut Node| matches!(label.shape, Shape::List | Shape::Map);
+                for nested in node.children.iter_mut().filter(is_nested) {
+                    self.hide_key(nested);
+                    nested.children.clear();
+                }
             }
-            _ => scope,
-        };
-        if scope == Scope::Listed && node.child("exec").is_some() {
-            self.redact_command(node);
+            (Rule::List(item_rule), Shape::List | Shape::Map) => {
+                for item in &mut node.children {
+                    if node.shape == Shape::Map {
+                        self.hide_key(item);
+                    }
+                    self.apply(*item_rule, item);
+                }
+            }
+            (Rule::Only(entries), Shape::Map) => node.children.retain_mut(|field| {
+                let Some(rule) = rule_for(entries, field) else { return false };
+                self.apply(rule, field);
+                !(matches!(rule, Rule::Only(_)) && field.children.is_empty())
+            }),
+            (Rule::Fields(entries), Shape::Map) => self.redact_map(entries, node),
+            (Rule::Handler(entries), Shape::Map) => self.redact_handler(entries, node),
+            (_, Shape::Map) => self.redact_map(&[], node),
+            (_, Shape::List) => node.children.iter_mut().for_each(|item| self.apply(Rule::Hidden, item)),
+            (_, Shape::Scalar) if node.text.is_empty() => {}
+            (_, Shape::Scalar) => node.text = self.placeholder(&node.key, "", node),
         }
-        let is_kept = scope == Scope::Public
-            || scope == Scope::Listed
-                && (lists(PUBLIC_VALUES, &key) || key == "path" && is_plain_path(&node.text))
-            || key == pod::DEFAULT_CONTAINER
-            || is_default(node);
-        if node.shape == Shape::Scalar && !is_kept {
-            // `kubectl rollout history` shows the cause, which `--record` fills with a command such as `set env KEY=value`.
-            let shown = match node.text.find(['=', '{']) {
-                _ if key != objects::CHANGE_CAUSE => "",
-                Some(position) if !node.text.starts_with("kubectl set image ") => &node.text[..=position],
-                _ => return,
-            };
-            node.text = self.placeholder(shown, &node.text);
+    }
+
+    /// A field that could change the outcome in a real cluster keeps its key, so that a reader is still warned about it.
+    fn redact_map(&mut self, entries: Entries, map: &mut Node) {
+        let mut unread = Node::map(&map.key, Vec::new());
+        for mut field in std::mem::take(&mut map.children) {
+            match rule_for(entries, &field) {
+                Some(rule) => self.apply(rule, &mut field),
+                None if is_default(&field) => continue,
+                None if has_consequential_key(&field) => self.apply(Rule::Hidden, &mut field),
+                None => {
+                    unread.children.push(field);
+                    continue;
+                }
+            }
+            map.children.push(field);
         }
-        // An unquoted comma in braces turns the rest of a value into a key without a value.
-        node.children.retain(|child| scope == Scope::Public || child.shape != Shape::Null);
-        let is_redacted = |child: &Node| scope == Scope::Listed && key == "exec" && child.key == "command";
-        for child in node.children.iter_mut().filter(|child| !is_redacted(child)) {
-            self.redact_field(child, scope);
+        if !unread.children.is_empty() {
+            map.children.push(Node::scalar(HIDDEN, self.placeholder(HIDDEN, "", &unread)));
         }
     }
 
     /// Replaces the command of a probe or a hook with one that has the same effect on a run.
-    fn redact_command(&mut self, handler: &mut Node) {
-        let rejections = RefCell::default();
-        let field = Field::root(handler, &rejections);
-        let effect = match handler.key.as_str() {
-            "preStop" => format!("sleep {}; ", Duration(hook::pre_stop(&field).unwrap_or(0))),
-            _ if pod::skips_queue(&field) => String::new(),
-            _ => "curl ".to_owned(),
-        };
-        let exec = handler.children.iter_mut().filter(|field| field.key == "exec");
-        for command in exec.flat_map(|exec| &mut exec.children).filter(|field| field.key == "command") {
-            let texts: Vec<&str> = command.children.iter().map(|word| word.text.as_str()).collect();
-            let text = texts.join("\0") + if command.shape == Shape::Scalar { &command.text } else { "" };
-            let is_sleep = |word: &str| lists(SLEEP_WORDS, word) || word.parse::<u8>().is_ok();
-            if !text.split([' ', '\0']).all(is_sleep) && !is_default(command) {
-                let word = Node::scalar(self.placeholder(&effect, &text));
-                (command.shape, command.children) = (Shape::List, vec![word]);
-            }
+    fn redact_handler(&mut self, entries: Entries, handler: &mut Node) {
+        let effect = command_effect(handler);
+        let is_exec = |field: &mut Node| field.key == "exec" && field.shape == Shape::Map;
+        let exec = handler.children.extract_if(.., is_exec).next();
+        self.redact_map(entries, handler);
+        let Some(mut exec) = exec else { return };
+        if !exec.children.iter().all(is_plain_sleep) {
+            let word = Node::scalar("", self.placeholder(&exec.key, &effect, &exec));
+            exec.children = vec![Node::list("command", vec![word])];
+        }
+        handler.children.insert(0, exec);
+    }
+
+    /// `kubectl --record` fills the cause with its command, such as `set env KEY=value`.
+    fn redact_change_cause(&mut self, cause: &mut Node) {
+        if let Some(position) = cause.text.find(['=', '{'])
+            && !cause.text.starts_with("kubectl set image ")
+        {
+            cause.text = self.placeholder(&cause.key, &cause.text[..=position], cause);
         }
     }
 
-    fn placeholder(&mut self, prefix: &str, value: &str) -> String {
+    fn hide_key(&mut self, entry: &mut Node) {
+        entry.key = self.placeholder("", "", &Node::scalar("", std::mem::take(&mut entry.key)));
+    }
+
+    /// Returns the text that stands for `node` under `key`.
+    fn placeholder(&mut self, key: &str, prefix: &str, node: &Node) -> String {
+        let content =
+            Content { key: key.to_owned(), prefix: prefix.to_owned(), fingerprint: pod::fingerprint(node) };
         let next = self.numbers.len() + 1;
-        let number = self.numbers.entry((prefix.to_owned(), value.to_owned())).or_insert(next);
-        format!("{prefix}hidden-{number}")
+        format!("{prefix}{HIDDEN}-{}", self.numbers.entry(content).or_insert(next))
     }
 }
 
-/// Returns whether a path is like `/health/ready`, without a query or a token.
-fn is_plain_path(path: &str) -> bool {
-    path.split('/')
-        .all(|word| word.len() <= "healthcheck".len() && word.bytes().all(|it| it.is_ascii_lowercase()))
+/// Returns `None` for a field that is not listed, or that is null and therefore counts as absent.
+fn rule_for(entries: Entries, field: &Node) -> Option<Rule> {
+    let (_, rule) = entries.iter().find(|(key, _)| *key == field.key)?;
+    (field.shape != Shape::Null).then_some(*rule)
 }
 
-/// Keeps the fields that are needed, and those that lead to them. A path leaves out the positions in lists.
-fn retain_paths(node: &mut Node, path: &str, is_needed: &dyn Fn(&str, &Node) -> bool) {
-    node.children.retain_mut(|child| {
-        let path = format!("{path}.{}", child.key);
-        let path = path.trim_matches('.');
-        is_needed(path, child) || {
-            retain_paths(child, path, is_needed);
-            !child.children.is_empty()
-        }
-    });
+fn is_object_list(field: &Node) -> bool {
+    field.key == "items"
+        && field.shape == Shape::List
+        && field.children.iter().all(|item| matches!(item.shape, Shape::Map | Shape::Null))
+}
+
+/// Returns the start of a command that has the same effect on a run as that of a probe or a hook.
+fn command_effect(handler: &Node) -> String {
+    let rejections = RefCell::default();
+    let field = Field::root(handler, &rejections);
+    match handler.key.as_str() {
+        "preStop" => format!("sleep {}; ", Duration(hook::pre_stop(&field).unwrap_or(0))),
+        _ if pod::skips_queue(&field) => String::new(),
+        _ => "curl ".to_owned(),
+    }
+}
+
+fn is_plain_sleep(field: &Node) -> bool {
+    let is_sleep = |word: &str| lists(SLEEP_WORDS, word) || word.parse::<u8>().is_ok();
+    field.key == "command"
+        && field.shape == Shape::List
+        && field.children.iter().all(|argument| argument.text.split(' ').all(is_sleep))
 }

@@ -11,7 +11,7 @@ use super::{Manifest, Note, Source, list, replicas};
 use crate::i18n::text::translate;
 
 /// Where the different kinds of object have the labels of their pods.
-pub(super) const POD_LABELS: [&str; 2] =
+const POD_LABELS: [&str; 2] =
     ["spec.template.metadata.labels", "spec.jobTemplate.spec.template.metadata.labels"];
 
 /// An object that has pods in a real cluster, but is not simulated.

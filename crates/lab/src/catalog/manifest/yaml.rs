@@ -51,8 +51,16 @@ pub(crate) struct Node {
 }
 
 impl Node {
-    pub(super) fn scalar(text: String) -> Self {
-        Self { shape: Shape::Scalar, text, ..Self::default() }
+    pub(super) fn scalar(key: &str, text: String) -> Self {
+        Self { key: key.to_owned(), shape: Shape::Scalar, text, ..Self::default() }
+    }
+
+    pub(super) fn list(key: &str, children: Vec<Self>) -> Self {
+        Self { key: key.to_owned(), shape: Shape::List, children, ..Self::default() }
+    }
+
+    pub(super) fn map(key: &str, children: Vec<Self>) -> Self {
+        Self { key: key.to_owned(), shape: Shape::Map, children, ..Self::default() }
     }
 
     pub(super) fn child(&self, key: &str) -> Option<&Self> {

@@ -31,8 +31,9 @@ spec: {template: {spec: {containers: [{name: job, image: job, env: [{name: KEY, 
 ---
 apiVersion: networking.k8s.io/v1
 kind: Ingress
-metadata: {name: shop}
+metadata: {name: shop, annotations: {example.org/login.service.name: hunter2-dotted}}
 spec:
+  gateways: [hunter2-gateway]
   rules: [{host: hunter2.example.org, http: {paths: [{backend: {service: {name: store}}}]}}]
 ---
 apiVersion: v1
@@ -56,6 +57,9 @@ spec:
       labels: {app: shop, env: "yes"}
       annotations: {name: hunter2-annotation, kubectl.kubernetes.io/default-container: web}
     spec:
+      securityContext: {windowsOptions: {gmsaCredentialSpec: hunter2-context}}
+      nodeSelector: {hunter2-pool: hunter2-node}
+      tolerations: [{key: hunter2-taint, value: hunter2-team}]
       initContainers:
         - name: setup
           image: setup:v1
@@ -69,6 +73,8 @@ spec:
         - {name: proxy, image: "proxy:v1", ports: [{containerPort: 80}], env: *variables, args: [hunter2-argument]}
         - name: web
           image: shop:v1
+          args:
+            - curl -u ann:hunter2-colon -H "Accept: text/plain" http://config
           env:
             - {name: PASSWORD, value: hunter2-v1} # hunter2-trailing
           resources:

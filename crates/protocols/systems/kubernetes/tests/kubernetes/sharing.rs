@@ -16,6 +16,8 @@ use super::support::{Run, cluster};
 /// Each secret in it starts with [`SECRET`].
 const SECRETS: &str = include_str!("secrets.yaml");
 const SECRET: &str = "hunter2";
+/// One JSON list, in which every simulated field differs from its default.
+const EVERY_FIELD: &str = include_str!("every-field.json");
 
 fn apply(at: &str, password: &str) -> Value {
     json!({"at": at, "kind": "apply", "manifest": SECRETS.replace("hunter2-v1", password)})
@@ -75,9 +77,57 @@ fn everything_that_is_simulated_stays() {
         objects
     };
     let invalid = SHOP.replace("replicas: 3", "replicas: '3'") + "# netsplit: validate=false\n";
-    for text in [SECRETS, SHOP, &invalid] {
+    for text in [SECRETS, SHOP, EVERY_FIELD, &invalid] {
         assert_eq!(objects(&redacted(text)), objects(text));
     }
+}
+
+/// Returns the JSON pointers of a value and of everything in it.
+fn pointers(value: &Value, pointer: &str) -> Vec<String> {
+    let entries = value.as_object().into_iter().flatten().map(|(key, it)| (key.replace('/', "~1"), it));
+    let items = value.as_array().into_iter().flatten().enumerate().map(|(index, it)| (index.to_string(), it));
+    let nested = entries.chain(items).flat_map(|(step, it)| pointers(it, &format!("{pointer}/{step}")));
+    nested.chain([pointer.to_owned()]).collect()
+}
+
+#[test]
+fn no_place_keeps_a_key_or_a_value_that_is_not_read() {
+    let list: Value = serde_json::from_str(EVERY_FIELD).unwrap();
+    let stray = json!({SECRET: {"name": SECRET, "labels": {SECRET: SECRET}}});
+    for object in list["items"].as_array().unwrap() {
+        for pointer in pointers(object, "") {
+            let mut changed = object.clone();
+            match changed.pointer_mut(&pointer).unwrap() {
+                Value::Object(fields) => fields.extend(stray.as_object().unwrap().clone()),
+                Value::Array(items) => items.push(stray.clone()),
+                scalar => *scalar = stray.clone(),
+            }
+            let shared = redacted(&changed.to_string());
+            assert!(!shared.contains(SECRET), "{pointer}: {shared}");
+            assert_eq!(redacted(&shared), shared, "{pointer}");
+        }
+    }
+}
+
+#[test]
+fn a_change_to_a_hidden_key_still_starts_a_rollout() {
+    for (old, new) in [("hunter2-colon", "other"), ("hunter2-context", "other"), ("hunter2-pool", "other")] {
+        let mut document = cluster(3, &json!({}));
+        document["system"]["manifest"] = SECRETS.into();
+        document["actions"] = json!([{"at": "1s", "kind": "apply", "manifest": SECRETS.replace(old, new)}]);
+        let mut run = Run(documents::open(&shared_document(documents::open(&document).document())));
+        let history = run.at(3).kubectl("rollout history deployment/shop");
+        assert!(history.split(' ').any(|word| word == "2"), "{old}: {history}");
+    }
+}
+
+#[test]
+fn a_reader_is_still_told_about_a_field_that_can_change_the_outcome() {
+    let [consequential, _] = Manifest::parse_initial(&redacted(SECRETS)).unwrap().ignored_summary();
+    assert!(
+        consequential.iter().any(|note| note.text == "spec.template.spec.nodeSelector"),
+        "{consequential:?}"
+    );
 }
 
 #[test]
