@@ -1,5 +1,6 @@
 //! The compact form of a span, which is the same for all formats.
 
+use crate::Skip;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -29,6 +30,8 @@ pub(crate) struct Span {
     /// Whether the command is unknown, so that the action is a guess.
     pub is_guess: bool,
     pub messaging: Option<Messaging>,
+    /// Set if the span is a health check or a scrape.
+    pub probe: Option<Skip>,
     /// A hash of a database statement without its literals, [`CLEANUP`], or 0.
     pub statement: u32,
 }
@@ -115,8 +118,8 @@ impl Name {
 pub(crate) struct Names {
     texts: Vec<Arc<str>>,
     ids: BTreeMap<Arc<str>, Name>,
-    /// The operations that come from `http.route`, and so have no ids.
-    pub routes: BTreeSet<Name>,
+    /// The operations that come from `http.route` or `rpc.method`, and so have no ids.
+    pub declared: BTreeSet<Name>,
 }
 
 impl Names {
@@ -135,6 +138,12 @@ impl Names {
             self.texts.push(text.clone());
             Name(self.texts.len() as u32)
         })
+    }
+
+    pub(crate) fn intern_declared(&mut self, text: &str) -> Name {
+        let name = self.intern(text);
+        self.declared.insert(name);
+        name
     }
 
     pub(crate) fn text(&self, name: Name) -> &str {

@@ -56,6 +56,10 @@ pub enum Skip {
     TooDeep,
     /// The trace is only a command to a database, a cache or a broker, outside any request.
     NoRequest,
+    /// The request came from a health checker, and not from a user.
+    HealthCheck,
+    /// The request came from a scraper of metrics, and not from a user.
+    Scrape,
 }
 
 impl Skip {
@@ -66,6 +70,8 @@ impl Skip {
             Self::MissingTime => "missing-time",
             Self::TooDeep => "too-deep",
             Self::NoRequest => "no-request",
+            Self::HealthCheck => "health-check",
+            Self::Scrape => "scrape",
         }
     }
 }
@@ -154,7 +160,7 @@ pub enum Caveat {
     NoLookAside,
     /// The part's instances, rate or repetitions were reduced to the limit of a design.
     Capped,
-    /// Some words in the service's paths varied like ids, so those paths were merged.
+    /// Some words in the service's paths may be ids or names, and became `{id}`.
     GuessedIds,
     /// Some of the service's calls occurred only in requests that failed, and are not in the design.
     CallsInFailedRequests,

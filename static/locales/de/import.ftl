@@ -60,6 +60,16 @@ traces-skip-no-request = { $count ->
    *[other] { $count } Traces wurden übersprungen, weil sie Datenbank-, Cache- oder Broker-Befehle ohne Anfrage sind.
 }
     .short = { $count } ohne Anfrage
+traces-skip-health-check = { $count ->
+    [one] 1 Trace wurde übersprungen, weil er ein Health Check und keine Nutzeranfrage ist.
+   *[other] { $count } Traces wurden übersprungen, weil sie Health Checks und keine Nutzeranfragen sind.
+}
+    .short = { $count } von Health Checks
+traces-skip-scrape = { $count ->
+    [one] 1 Trace wurde übersprungen, weil er ein Abruf von Metriken und keine Nutzeranfrage ist.
+   *[other] { $count } Traces wurden übersprungen, weil sie Abrufe von Metriken und keine Nutzeranfragen sind.
+}
+    .short = { $count } vom Abruf der Metriken
 traces-skip-rare-parts = { $count ->
     [one] 1 selten genutzte Komponente passte nicht in den Entwurf.
    *[other] { $count } selten genutzte Komponenten passten nicht in den Entwurf.
@@ -149,7 +159,7 @@ traces-caveat-merged-steps = Ähnliche Aufrufe wurden zusammengefasst, um die Ob
 traces-caveat-omitted-calls = Einige Aufrufe passten nicht in den Entwurf, daher zählt ihre Zeit als Arbeit des Aufrufers. Das betrifft { $parts }.
 traces-caveat-exclusive-steps = Einige Schritte liefen nie für dieselbe Anfrage, aber der Entwurf wählt sie unabhängig voneinander. Das betrifft { $parts }.
 traces-caveat-no-look-aside = Einige Cache-Befehle folgen keinem Look-aside-Muster, daher lösen ihre Misses im Entwurf keine weiteren Aufrufe aus. Das betrifft { $parts }.
-traces-caveat-guessed-ids = Einige Wörter in den Pfaden von { $parts } variieren wie IDs, daher wurden diese Pfade zusammengefasst. Zeichne http.route auf, um sie zu unterscheiden.
+traces-caveat-guessed-ids = Einige Wörter in den Pfaden von { $parts } könnten IDs oder Namen sein. Sie wurden ersetzt, und Pfade, die sich nur darin unterscheiden, wurden zusammengefasst. Zeichne http.route auf, um sie zu behalten.
 traces-caveat-calls-in-failed-requests = Einige Aufrufe von { $parts } kamen nur in fehlgeschlagenen Anfragen vor und fehlen daher im Entwurf.
 traces-caveat-guessed-operations = Einige Datenbank- oder Cache-Befehle von { $parts } sind unbekannt und gelten im Entwurf als Lesezugriffe. Falls sie schreiben, müssen diese Schritte geändert werden.
 traces-caveat-capped = Instanzen, Rate oder Wiederholungen wurden auf die Obergrenzen eines Entwurfs gesenkt. Das betrifft { $parts }.

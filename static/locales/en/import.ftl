@@ -60,6 +60,16 @@ traces-skip-no-request = { $count ->
    *[other] { $count } traces were skipped because they are database, cache or broker commands outside any request.
 }
     .short = { $count } without a request
+traces-skip-health-check = { $count ->
+    [one] 1 trace was skipped because it is a health check, not a user’s request.
+   *[other] { $count } traces were skipped because they are health checks, not users’ requests.
+}
+    .short = { $count } from health checks
+traces-skip-scrape = { $count ->
+    [one] 1 trace was skipped because it is a scrape of metrics, not a user’s request.
+   *[other] { $count } traces were skipped because they are scrapes of metrics, not users’ requests.
+}
+    .short = { $count } from scrapes of metrics
 traces-skip-rare-parts = { $count ->
     [one] 1 rarely used part did not fit into the design.
    *[other] { $count } rarely used parts did not fit into the design.
@@ -149,7 +159,7 @@ traces-caveat-merged-steps = Similar calls from { $parts } were merged to stay w
 traces-caveat-omitted-calls = Some calls from { $parts } did not fit into the design, so their time counts as the caller's own work.
 traces-caveat-exclusive-steps = Some steps of { $parts } never ran for the same request, but the design chooses them independently.
 traces-caveat-no-look-aside = Some cache commands from { $parts } follow no look-aside pattern, so their misses cause no extra calls in the design.
-traces-caveat-guessed-ids = Some words in the paths of { $parts } vary like IDs, so those paths were merged. Record http.route to keep them apart.
+traces-caveat-guessed-ids = Some words in the paths of { $parts } may be IDs or names, so they were replaced, and paths that differ only in them were merged. Record http.route to keep them.
 traces-caveat-calls-in-failed-requests = Some calls from { $parts } occurred only in failed requests, so the design omits them.
 traces-caveat-guessed-operations = Some database or cache commands from { $parts } are unknown, so the design guesses that they are reads. Change those steps if they write.
 traces-caveat-capped = The instances, rate or repeats of { $parts } were reduced to the limits of a design.

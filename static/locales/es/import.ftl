@@ -60,6 +60,16 @@ traces-skip-no-request = { $count ->
    *[other] Se omitieron { $count } trazas porque son comandos de base de datos, de caché o de broker sin petición.
 }
     .short = { $count } sin petición
+traces-skip-health-check = { $count ->
+    [one] Se omitió 1 traza porque es una comprobación de estado y no la petición de un usuario.
+   *[other] Se omitieron { $count } trazas porque son comprobaciones de estado y no peticiones de usuarios.
+}
+    .short = { $count } de comprobaciones de estado
+traces-skip-scrape = { $count ->
+    [one] Se omitió 1 traza porque es una recolección de métricas y no la petición de un usuario.
+   *[other] Se omitieron { $count } trazas porque son recolecciones de métricas y no peticiones de usuarios.
+}
+    .short = { $count } de recolección de métricas
 traces-skip-rare-parts = { $count ->
     [one] 1 componente poco usado no cabía en el diseño.
    *[other] { $count } componentes poco usados no cabían en el diseño.
@@ -149,7 +159,7 @@ traces-caveat-merged-steps = Las llamadas parecidas de { $parts } se fusionaron 
 traces-caveat-omitted-calls = Algunas llamadas de { $parts } no cabían en el diseño, así que su tiempo cuenta como trabajo de quien llama.
 traces-caveat-exclusive-steps = Algunos pasos de { $parts } nunca se ejecutaron en la misma petición, pero el diseño los elige de forma independiente.
 traces-caveat-no-look-aside = Algunos comandos de caché de { $parts } no siguen el patrón look-aside, así que sus fallos no causan más llamadas en el diseño.
-traces-caveat-guessed-ids = Algunas palabras de las rutas de { $parts } varían como si fueran ID, así que esas rutas se fusionaron. Registra http.route para distinguirlas.
+traces-caveat-guessed-ids = Algunas palabras de las rutas de { $parts } pueden ser ID o nombres, así que se sustituyeron y se fusionaron las rutas que solo difieren en ellas. Registra http.route para conservarlas.
 traces-caveat-calls-in-failed-requests = Algunas llamadas de { $parts } solo aparecen en peticiones fallidas, así que el diseño las omite.
 traces-caveat-guessed-operations = Algunos comandos de base de datos o de caché de { $parts } son desconocidos, así que el diseño supone que son lecturas. Cambia esos pasos si escriben.
 traces-caveat-capped = Las instancias, la tasa o las repeticiones de { $parts } se redujeron a los límites de un diseño.

@@ -1,6 +1,6 @@
 //! Merges the endpoints that differ only in an id, and the rarest ones of a service that has too many.
 
-use super::private_names::{is_plural, is_route_segment, is_service, without_private_names};
+use super::public_names::public_name;
 use crate::Caveat;
 use crate::join::graph::{Graph, Identity, Node};
 use crate::span::{Name, Names};
@@ -13,13 +13,11 @@ use std::collections::{BTreeMap, BTreeSet};
 const OTHER: &str = "*";
 /// The number of values that a path segment must have had only once each to count as an id.
 const MIN_UNIQUE_VALUES: usize = 20;
-/// The same for rare, unknown words that differ in nothing else, as in `/ann/orders` and `/wiki/Paxos`.
-const MIN_SIBLINGS: usize = 3;
-/// The most requests that a rare path has.
-const MAX_RARE_REQUESTS: usize = 3;
 
 pub(super) fn merge_rare(graph: &mut Graph, names: &mut Names) {
-    let renamed: Vec<_> = graph.nodes.iter_mut().map(|node| new_names(node, names)).collect();
+    let services: BTreeSet<String> =
+        graph.nodes.iter().map(|node| names.text(node.identity.service()).to_lowercase()).collect();
+    let renamed: Vec<_> = graph.nodes.iter_mut().map(|node| new_names(node, names, &services)).collect();
     for (id, node) in graph.nodes.iter_mut().enumerate() {
         for request in &mut node.requests {
             request.endpoint = renamed[id][&request.endpoint];
@@ -30,16 +28,16 @@ pub(super) fn merge_rare(graph: &mut Graph, names: &mut Names) {
     }
 }
 
-fn new_names(node: &mut Node, names: &mut Names) -> BTreeMap<Name, Name> {
+fn new_names(node: &mut Node, names: &mut Names, services: &BTreeSet<String>) -> BTreeMap<Name, Name> {
     let mut counts: BTreeMap<Name, usize> = BTreeMap::new();
     node.requests.iter().for_each(|request| *counts.entry(request.endpoint).or_default() += 1);
     if matches!(node.identity, Identity::Consumer(..)) {
         return counts.into_keys().map(|name| (name, Name::NONE)).collect();
     }
     let (routes, others): (Vec<_>, Vec<_>) =
-        counts.into_iter().partition(|(name, _)| names.routes.contains(name));
+        counts.into_iter().partition(|(name, _)| names.declared.contains(name));
     let texts: Vec<String> =
-        others.iter().map(|(name, _)| without_private_names(names.text(*name))).collect();
+        others.iter().map(|(name, _)| public_name(names.text(*name), services)).collect();
     let segments = texts.iter().zip(&others).map(|(text, (_, count))| (text.split('/').collect(), *count));
     let mut paths = generalize(segments.collect());
     if others.iter().zip(&paths).any(|((name, _), path)| names.text(*name) != path) {
@@ -67,7 +65,7 @@ fn new_names(node: &mut Node, names: &mut Names) -> BTreeMap<Name, Name> {
     counts.into_iter().map(|(name, _)| name).zip(new).collect()
 }
 
-/// Replaces the ids that look like words, such as user names. Takes the segments and the requests of each path.
+/// Replaces the ids that are route words, such as search terms. Takes the segments and the requests of each path.
 fn generalize(mut paths: Vec<(Vec<&str>, usize)>) -> Vec<String> {
     for depth in 1..paths.iter().map(|(path, _)| path.len()).max().unwrap_or(0) {
         let mut values: BTreeMap<Vec<&str>, BTreeMap<&str, usize>> = BTreeMap::new();
@@ -75,31 +73,12 @@ fn generalize(mut paths: Vec<(Vec<&str>, usize)>) -> Vec<String> {
             *values.entry(path[..depth].to_vec()).or_default().entry(path[depth]).or_default() += count;
         }
         values.retain(|_, counts| counts.values().filter(|count| **count == 1).count() >= MIN_UNIQUE_VALUES);
-        let patterns: Vec<_> = paths.iter().map(|(path, _)| sibling_pattern(path, depth)).collect();
-        let mut siblings: BTreeMap<_, BTreeSet<&str>> = BTreeMap::new();
-        for ((path, count), pattern) in paths.iter().zip(&patterns) {
-            if pattern.is_some() && *count <= MAX_RARE_REQUESTS && !is_plural(path[depth]) {
-                siblings.entry(pattern).or_default().insert(path[depth]);
-            }
-        }
-        for ((path, count), pattern) in paths.iter_mut().zip(&patterns).filter(|(it, _)| it.0.len() > depth) {
-            let is_member = siblings.get(pattern).is_some_and(|values| values.len() >= MIN_SIBLINGS);
+        for (path, count) in paths.iter_mut().filter(|(path, _)| path.len() > depth) {
             // At the top level, real routes stand beside mistyped ones.
-            if is_member || values.contains_key(&path[..depth]) && (depth > 1 || *count == 1) {
+            if values.contains_key(&path[..depth]) && (depth > 1 || *count == 1) {
                 path[depth] = "{id}";
             }
         }
     }
     paths.into_iter().map(|(path, _)| path.join("/")).collect()
-}
-
-/// Returns a path without its segment at `depth`, if that is an unknown word in a place where ids occur.
-fn sibling_pattern<'a>(path: &[&'a str], depth: usize) -> Option<Vec<&'a str>> {
-    let [parent, segment, rest @ ..] = path.get(depth - 1..)? else { return None };
-    // Routes look alike too: `/api/coupons` and `/api/hotels`, or `/coupons/{id}` and `/hotels/{id}`.
-    let is_likely = match rest.first() {
-        Some(next) => next.starts_with(char::is_lowercase),
-        None => depth > 1 && !is_route_segment(parent) && !is_service(parent),
-    };
-    (is_likely && !is_route_segment(segment)).then(|| [&path[..depth], &["{id}"], rest].concat())
 }

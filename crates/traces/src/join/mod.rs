@@ -33,6 +33,11 @@ pub(crate) fn join(mut spans: Vec<Span>, summary: &mut Summary) -> Graph {
     sort_and_deduplicate(&mut spans, summary);
     messaging::deduplicate(&mut spans);
     let mut traces: Vec<&[Span]> = spans.chunk_by(|a, b| a.trace == b.trace).collect();
+    traces.retain(|trace| {
+        let Some(reason) = probe(trace) else { return true };
+        *summary.skipped.entry(reason).or_default() += 1;
+        false
+    });
     traces.sort_by_cached_key(|trace| trace.iter().map(|span| span.start).min());
 
     let orphan_votes = orphan_votes(&traces, summary.repaired.contains_key(&Repair::Truncated));
@@ -100,6 +105,18 @@ pub(crate) fn join(mut spans: Vec<Span>, summary: &mut Summary) -> Graph {
     [summary.start, summary.end] = [graph.arrivals.first(), graph.arrivals.last()]
         .map(|time| Duration::from_micros(time.map_or(0, |time| *time as u64)));
     graph
+}
+
+/// Returns the reason to skip a trace that is only a health check or a scrape, with the calls that it caused.
+fn probe(trace: &[Span]) -> Option<Skip> {
+    let reason = trace.iter().find_map(|span| span.probe)?;
+    let tree = Tree::new(trace);
+    // The root may be the monitor's side of the request.
+    let is_probe = |root: &usize| {
+        let mut servers = tree.children[*root].iter().filter(|_| trace[*root].kind == Kind::Client);
+        trace[*root].probe.is_some() || servers.any(|server| trace[*server].probe.is_some())
+    };
+    (!tree.roots.is_empty() && tree.roots.iter().all(is_probe)).then_some(reason)
 }
 
 /// Counts each operation's server spans without a parent, minus those with one. This tells a caller that is never

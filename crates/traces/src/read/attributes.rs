@@ -206,6 +206,20 @@ impl<'a> Attributes<'a> {
         }
     }
 
+    pub(crate) fn http_method(&self) -> &'a str {
+        self.text(&["http.request.method", "http.method"])
+    }
+
+    /// Returns an RPC's method with its service, as in `shop.Cart/AddItem`.
+    pub(crate) fn rpc_method(&self) -> Option<String> {
+        let method = self.text(&["rpc.method", "grpc.path"]).trim_start_matches('/');
+        match self.text(&["rpc.service"]) {
+            _ if method.is_empty() => None,
+            service if service.is_empty() || method.contains('/') => Some(method.to_owned()),
+            service => Some(format!("{service}/{method}")),
+        }
+    }
+
     /// Returns `rpc.service`, which newer conventions include in `rpc.method`.
     fn rpc_service(&self) -> &'a str {
         let in_method = self.text(&["rpc.method"]).rsplit_once('/').map_or("", |(service, _)| service);

@@ -1,7 +1,8 @@
 //! Turns the records of OTLP, Jaeger and Zipkin into spans.
 
 use super::attributes::{Attributes, integer, text};
-use super::operation::operation_name;
+use super::operation::{operation_name, without_ids};
+use super::probe;
 use crate::span::{Action, Kind, Micros, Name, Names, Role, Span, hash};
 use crate::{Format, Repair, Summary};
 use base64ct::{Base64, Encoding as _};
@@ -166,6 +167,7 @@ impl Collector {
             action: action.unwrap_or(if is_cache { Action::Lookup } else { Action::Read }),
             is_guess: action.is_none(),
             messaging,
+            probe: if peer.product.is_none() { probe::classify(name, attributes) } else { None },
             statement: attributes.statement(peer, name),
         });
     }
@@ -182,8 +184,11 @@ impl Collector {
     }
 
     fn operation(&mut self, name: &str, attributes: &Attributes<'_>) -> Name {
+        if let Some(method) = attributes.rpc_method() {
+            return self.names.intern_declared(&without_ids(&method));
+        }
         let route = attributes.text(&["http.route"]);
-        let method = attributes.text(&["http.request.method", "http.method"]).to_ascii_uppercase();
+        let method = attributes.http_method().to_ascii_uppercase();
         // Older instrumentations name a span after its path alone.
         let is_path = name.starts_with('/') || name == route;
         let text = if is_path && is_write_endpoint(&method).is_some() {
@@ -191,11 +196,11 @@ impl Collector {
         } else {
             operation_name(name, route)
         };
-        let operation = self.names.intern(&text);
-        if !route.is_empty() && text.ends_with(route) {
-            self.names.routes.insert(operation);
+        if !route.is_empty() && (name == route || is_write_endpoint(&text).is_some()) {
+            self.names.intern_declared(&text)
+        } else {
+            self.names.intern(&text)
         }
-        operation
     }
 
     fn set_processes(&mut self, first_span: usize, processes: Vec<(&str, Attributes<'_>)>) {

@@ -3,9 +3,11 @@
 mod attributes;
 mod command;
 mod formats;
+pub(crate) mod host;
 mod operation;
+mod probe;
 mod splitter;
-pub(crate) mod token;
+mod token;
 
 use crate::{Error, Model, Repair};
 use flate2::write::GzDecoder;

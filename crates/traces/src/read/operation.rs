@@ -1,12 +1,11 @@
 //! Removes ids, hosts, quoted values and query strings from the name of an operation.
 
+use super::host::without_host;
 use super::token::has_token;
 use netsplit_scenario::design::is_write_endpoint;
 
 /// The extensions of the files that users upload, and often name after themselves.
 const DOCUMENTS: [&str; 9] = ["csv", "doc", "docx", "jpeg", "jpg", "pdf", "png", "xlsx", "zip"];
-/// A token of this length is hidden even in `http.route`, where a webhook may have its secret.
-const MIN_TOKEN_LENGTH: usize = 16;
 
 /// Returns the endpoint's name for a span, whose `route` may be empty.
 pub(super) fn operation_name(name: &str, route: &str) -> String {
@@ -20,18 +19,11 @@ pub(super) fn operation_name(name: &str, route: &str) -> String {
             .any(|word| ["from", "into", "set"].iter().any(|key| word.eq_ignore_ascii_case(key)));
     let name = match is_write_endpoint(&verb) {
         _ if is_sql => verb,
-        Some(_) => format!("{verb} {}", if route.is_empty() { url_path(rest) } else { route }),
+        Some(_) => format!("{verb} {}", if route.is_empty() { rest } else { route }),
         None => name.to_owned(),
     };
     let words = without_arguments(&name).split_whitespace();
-    words.map(without_ids).collect::<Vec<_>>().join(" ")
-}
-
-/// Removes a domain or an IPv6 address from the target of an HTTP request.
-fn url_path(target: &str) -> &str {
-    let (host, path) = target.split_at(target.find('/').unwrap_or(0));
-    let is_domain = host.contains('.') && !host.contains(char::is_uppercase);
-    if is_domain || host.contains("::") { path } else { target }
+    words.map(|word| without_ids(without_host(word))).collect::<Vec<_>>().join(" ")
 }
 
 /// Cuts a name before its query string, its fragment or its first quoted value.
@@ -49,10 +41,10 @@ fn without_arguments(name: &str) -> &str {
     end.map_or(name, |(index, _)| name[..index].trim_end_matches([' ', '(', '=', ':']))
 }
 
-fn without_ids(word: &str) -> String {
+pub(super) fn without_ids(word: &str) -> String {
     const SEPARATORS: [char; 4] = ['/', ':', '=', '#'];
     let mut is_value = false;
-    let pieces = without_host(word).split_inclusive(SEPARATORS).flat_map(|piece| {
+    let pieces = word.split_inclusive(SEPARATORS).flat_map(|piece| {
         let segment = piece.trim_end_matches(SEPARATORS);
         let is_hidden = is_value || is_id(segment);
         // A route's `{action=Index}` is a default.
@@ -60,22 +52,6 @@ fn without_ids(word: &str) -> String {
         [if is_hidden { "{id}" } else { segment }, &piece[segment.len()..]]
     });
     pieces.collect()
-}
-
-/// Reduces a URL to its path, even without a scheme, as in Istio's `reviews.default.svc.cluster.local:9080/*`.
-fn without_host(word: &str) -> &str {
-    let after_scheme = word.split_once("://").map(|(_, rest)| rest);
-    let address = after_scheme.unwrap_or(word);
-    let (host, path) = address.find('/').map_or((address, "/"), |start| address.split_at(start));
-    // Dots alone do not make a host, because gRPC methods have them too.
-    let has_port = host.rsplit_once(':').is_some_and(|(_, port)| port.parse::<u16>().is_ok());
-    let is_host = after_scheme.is_some()
-        || (host.contains('@') && host.contains(':'))
-        || (has_port && address.contains(['.', '/']))
-        || [".local", ".internal", ".svc", ".com", ".net", ".org"]
-            .iter()
-            .any(|suffix| host.ends_with(suffix));
-    if is_host { path } else { word }
 }
 
 /// Recognizes numbers, UUIDs, tokens, email addresses and the names of documents, but not `v2` or `oauth2`.
@@ -89,7 +65,7 @@ fn is_id(segment: &str) -> bool {
     digits >= 4
         || is_jwt
         || is_token
-        || has_token(segment, MIN_TOKEN_LENGTH)
+        || has_token(segment)
         || segment.rsplit_once('.').is_some_and(|(_, it)| DOCUMENTS.contains(&&*it.to_ascii_lowercase()))
         || segment.contains(['@', '%'])
         || segment.split(['-', '_', ',']).any(is_number)
@@ -130,6 +106,8 @@ mod tests {
             ("GET /scans/ann-passport.PDF", "", "GET /scans/{id}"),
             ("fetch ann:secret@db/orders", "", "fetch /orders"),
             ("GET billing.example.com", "", "GET /"),
+            ("GET admin.corp.io", "", "GET /"),
+            ("shop.corp.de/checkout", "", "/checkout"),
             ("job:17", "", "job:{id}"),
             ("größe 12", "", "größe {id}"),
         ] {

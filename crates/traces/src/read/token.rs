@@ -10,12 +10,14 @@ const NEXT_LETTERS: [&str; 26] = [
 ];
 /// Any name may have two rare pairs, where its words or abbreviations meet.
 const MIN_RARE_PAIRS: usize = 3;
+/// A token of this length is hidden even in `http.route`, where a webhook may have its secret.
+const MIN_LENGTH: usize = 16;
 
-/// Returns whether a segment contains at least `min_length` characters that do not read as words.
-pub(crate) fn has_token(segment: &str, min_length: usize) -> bool {
+/// Returns whether a segment contains a long text that does not read as words.
+pub(super) fn has_token(segment: &str) -> bool {
     let is_token = |text: &str| {
         let rare_pairs = (0..text.len()).filter(|&at| is_rare_pair(&text.as_bytes()[at..]));
-        text.len() >= min_length && rare_pairs.count() >= MIN_RARE_PAIRS.max(text.len().div_ceil(4))
+        text.len() >= MIN_LENGTH && rare_pairs.count() >= MIN_RARE_PAIRS.max(text.len().div_ceil(4))
     };
     // A token may contain hyphens and underscores, or follow a long prefix that does.
     segment.split('.').chain(segment.split(|c: char| !c.is_ascii_alphanumeric())).any(is_token)

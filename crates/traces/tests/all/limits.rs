@@ -21,7 +21,7 @@ fn the_rarest_parts_are_omitted() {
 #[test]
 fn endpoints_and_steps_stay_within_their_limits() {
     let model = traces(120, |trace| {
-        trace.spans[0]["name"] = word(trace.number / 2).into();
+        trace.spans[0]["tags"] = json!({"rpc.method": word(trace.number / 2)});
         (0..4).for_each(|index| trace.query("mysql", &word(index), index * 10..index * 10 + 5));
     });
     let shop = part(&model, "shop");

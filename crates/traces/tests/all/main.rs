@@ -5,6 +5,7 @@ mod conventions;
 mod joining;
 mod limits;
 mod names;
+mod probes;
 mod reading;
 mod steps;
 mod support;

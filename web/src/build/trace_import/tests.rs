@@ -63,8 +63,8 @@ impl Harness {
 }
 
 fn trace(id: &str) -> String {
-    json!([{"traceId": id, "id": "1", "kind": "SERVER", "name": "café", "timestamp": 1000, "duration": 50_000,
-        "localEndpoint": {"serviceName": "shop"}}])
+    json!([{"traceId": id, "id": "1", "kind": "SERVER", "timestamp": 1000, "duration": 50_000,
+        "localEndpoint": {"serviceName": "shop"}, "tags": {"rpc.method": "café"}}])
     .to_string()
 }
 

@@ -213,6 +213,8 @@ impl Exporter<'_> {
             if let Some(status) = response {
                 attributes.integer("http.response.status_code", status);
             }
+        } else if kind == Kind::Server {
+            attributes.text("rpc.method", endpoint);
         }
         endpoint.to_owned()
     }

@@ -97,6 +97,16 @@ fn a_round_trip_recovers_the_design() {
 }
 
 #[test]
+fn a_round_trip_keeps_an_endpoint_that_is_no_route() {
+    let systems = json!([
+        {"name": "users", "system": "users", "params": {"rate": 10}, "calls": "shop"},
+        {"name": "shop", "system": "service", "nodes": 1, "endpoints": [{"name": "Haggle a bit", "work": "5ms"}]},
+    ]);
+    let import = read(&export(&design("2s", systems, json!([])))).import(&Answers::new()).unwrap();
+    assert_eq!(import.endpoints[0].name.as_deref(), Some("Haggle a bit"));
+}
+
+#[test]
 fn added_parts_have_titles_and_notes_use_titles() {
     let model = read(
         r#"[{"traceId": "a", "id": "1", "kind": "SERVER", "timestamp": 1000, "duration": 5000,
