@@ -114,7 +114,9 @@ impl Evaluator<'_> {
 
 fn histogram_quantile(q: f64, vector: Vec<Element>) -> Vec<Element> {
     let to_bucket = |element: &Element| {
-        Some(Bucket { bound: element.labels.get(BUCKET_BOUND).parse().ok()?, count: element.value })
+        let bound: f64 = element.labels.get(BUCKET_BOUND).parse().ok()?;
+        // NaN has no place in the order of the buckets, so it is ignored like a bound that is no number.
+        (!bound.is_nan()).then_some(Bucket { bound, count: element.value })
     };
     let estimate = |(labels, members): (Labels, Vec<Element>)| {
         let buckets: Vec<Bucket> = members.iter().filter_map(to_bucket).collect();
