@@ -95,7 +95,10 @@ impl RegisterCollector {
             }
             Function::Cas => {
                 let (old, new) = value.as_pair().ok_or_else(|| {
-                    format!("the value of a cas is {}; expected [old, new]", value.to_text())
+                    format!(
+                        "the value of a cas is {}; expected [old, new], [key, [old, new]] or [key, old, new]",
+                        value.to_text()
+                    )
                 })?;
                 expected = self.encode_value(old, function)?;
                 argument = self.encode_value(new, function)?;

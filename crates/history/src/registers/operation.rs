@@ -80,28 +80,31 @@ impl OperationRecord {
             Some(other) => return Err(format!("result is {}; expected true or false", other.to_text())),
         };
         let mut key = record::key(record);
-        let mut value = record::value(record);
+        let mut value = record::value(record).clone();
         // The value of a `fail` or `info` record may be an error message, so it is never split.
         if key.is_none()
             && matches!(record_type, RecordType::Invoke | RecordType::Ok)
-            && let Some((inline_key, inline_value)) = split_inline_key(value, function)
+            && let Some((inline_key, inline_value)) = split_inline_key(&value, function)
         {
-            key = Some(inline_key.to_text());
+            key = Some(inline_key);
             value = inline_value;
         }
-        Ok(Some(Self { process, record_type, function, key, value: value.clone(), cas_matched }))
+        Ok(Some(Self { process, record_type, function, key, value, cas_matched }))
     }
 }
 
-/// Splits a value of the form `[key, value]`. The value of a compare-and-set is a pair anyway, so it includes a
-/// key only if it has the form `[key, [expected, new]]`.
-fn split_inline_key(pair: &Value, function: Function) -> Option<(&Value, &Value)> {
-    let (key, value) = pair.as_pair()?;
-    let has_inline_key = match function {
-        Function::Cas => value.as_pair().is_some(),
-        Function::Read | Function::Write | Function::Append | Function::Delete => true,
-    };
-    has_inline_key.then_some((key, value))
+/// Splits a value of the form `[key, value]` into the key's canonical text and the value. The value of a compare-and-set
+/// is a pair anyway, so it includes a key only if it has the form `[key, [expected, new]]` or `[key, expected, new]`.
+fn split_inline_key(value: &Value, function: Function) -> Option<(String, Value)> {
+    let Value::List(items) = value else { return None };
+    match (function, &items[..]) {
+        (Function::Cas, [key, pair @ ..]) if pair.len() == 2 => {
+            Some((key.to_text(), Value::List(pair.into())))
+        }
+        (Function::Cas, [_, new]) if new.as_pair().is_none() => None,
+        (_, [key, value]) => Some((key.to_text(), value.clone())),
+        _ => None,
+    }
 }
 
 #[cfg(test)]

@@ -56,6 +56,10 @@ fn register_histories_follow_jepsens_semantics() {
 {"process":1,"type":"ok","f":"read","key":"y","value":null,"time":17}
 "#;
     assert_verdict(keyed, &[], LINEARIZABLE);
+    // A cas can list its key before the two values.
+    for (value, verdict) in [(json!(["x", 1, 2]), LINEARIZABLE), (json!(["y", 1, 2]), VIOLATED)] {
+        assert_verdict(&(keyed.to_owned() + &json_lines(&cas(value, "ok"))), &[], verdict);
+    }
 }
 
 #[test]
@@ -112,7 +116,7 @@ fn rejects_invalid_records_with_their_line() {
         (r#"{"process":99999999999999999999,"type":"invoke","f":"read"}"#, "integer"),
         (r#"{"process":0,"type":"maybe","f":"write"}"#, "maybe"),
         (r#"{"process":0,"type":"ok","f":"increment"}"#, "read, write and cas"),
-        (r#"{"process":1,"type":"invoke","f":"cas","value":[1,2,3]}"#, "[old, new]"),
+        (r#"{"process":1,"type":"invoke","f":"cas","value":[1,2,3,4]}"#, "[old, new], [key, [old, new]]"),
         (r#"{"process":0,"type":"ok","f":"write","key":"x","value":1}"#, "the key is"),
         ("[]", "object"),
         (r#"{"process":null,"type":"ok","f":"write"}"#, "integer"),
