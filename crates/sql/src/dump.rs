@@ -53,8 +53,9 @@ impl Dump {
         Self::run_script(product, script, &[])
     }
 
-    /// Like [`Self::from_script`], but it tolerates a repeated index name, an ambiguous upsert, and rows that violate a
-    /// constraint only under a declared collation. It also returns the first failure of each kind that it tolerated.
+    /// Like [`Self::from_script`], but it tolerates a repeated index name, an ambiguous upsert, a foreign key between
+    /// different types of number or date, and rows that violate a constraint only under a declared collation. It also
+    /// returns the first failure of each kind that it tolerated.
     pub fn from_setup(product: Product, script: &str) -> Result<(Self, Vec<Failure>), Failure> {
         let mut tolerated = Vec::new();
         loop {

@@ -125,7 +125,7 @@ pub enum Error {
     TruncationOfParent(String),
     /// A new index has this name, which is taken.
     IndexExists(String),
-    /// On MySQL, this column of a foreign key has another type than the one that it refers to.
+    /// The type of this column of a foreign key does not fit that of the column that it refers to.
     IncompatibleForeignKey(String),
 }
 
@@ -162,6 +162,7 @@ impl Error {
             Self::MissingParent { .. } | Self::RemainingChild { .. } => "23503",
             Self::DropOfParent(_) => "2BP01",
             Self::AmbiguousColumn(_) => "42702",
+            Self::IncompatibleForeignKey(_) => "42804",
             Self::LockedAggregate | Self::TruncationOfParent(_) => "0A000",
             Self::RowAffectedTwice => "21000",
             Self::TableExists(_) | Self::IndexExists(_) => "42P07",

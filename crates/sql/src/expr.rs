@@ -75,6 +75,8 @@ pub(crate) enum Expr {
     Aggregate(Aggregate, Box<Expr>),
     /// A condition as a value.
     Truth(Box<Condition>),
+    /// PostgreSQL's implicit cast to `char`. A column inside it cannot be searched by its index.
+    AsChar(Box<Expr>),
 }
 
 impl Expr {
@@ -87,7 +89,7 @@ impl Expr {
     pub(crate) fn operands(&self) -> Vec<&Expr> {
         match self {
             Self::Binary(_, operands) => operands.iter().collect(),
-            Self::Aggregate(_, operand) => vec![operand],
+            Self::Aggregate(_, operand) | Self::AsChar(operand) => vec![operand],
             Self::Truth(condition) => condition.expressions(),
             _ => Vec::new(),
         }
@@ -128,7 +130,7 @@ impl Expr {
             Self::Column(_, kind) | Self::Now(kind) => Some(*kind),
             Self::Binary(_, operands) => operands[0].kind(product).or_else(|| operands[1].kind(product)),
             Self::Aggregate(Aggregate::Count, _) => Some(Type::BIGINT),
-            Self::Aggregate(_, operand) => operand.kind(product),
+            Self::Aggregate(_, operand) | Self::AsChar(operand) => operand.kind(product),
             Self::Truth(_) => Value::truth(true, product).kind(),
             Self::Name(_) | Self::Default => None,
         }
@@ -153,6 +155,7 @@ impl Expr {
             Self::Literal(value) => Ok(value.clone()),
             Self::Column(column, _) => Ok(row.get(*column).cloned().unwrap_or(Value::Null)),
             Self::Aggregate(function, operand) => aggregate(*function, operand, rows, arithmetic),
+            Self::AsChar(operand) => operand.evaluate_over(rows, arithmetic).map(Value::into_char),
             Self::Truth(condition) => {
                 let is_true = condition.matches(row, arithmetic)?;
                 let is_known = is_true || condition.negated().matches(row, arithmetic)?;

@@ -1,5 +1,7 @@
 //! Foreign keys with their tables and columns looked up. The *child* table refers to a unique key of the *parent*.
 
+use std::mem::discriminant;
+
 use crate::catalog::Catalog;
 use crate::expr::Expr;
 use crate::query::{Assignments, bits};
@@ -35,16 +37,33 @@ pub(crate) fn changes(old: Option<&Row>, new: Option<&Row>, columns: &[usize]) -
     old.zip(new).is_none_or(|(old, new)| columns.iter().any(|&column| old[column] != new[column]))
 }
 
-/// InnoDB compares the bytes of keys, so integers need the same size and sign. `serial` matches any integer, because
-/// its size differs between the products.
+/// Whether a product accepts a foreign key between columns of these types.
+fn can_refer(child: &Column, parent: &Column, product: Product) -> bool {
+    match product {
+        Product::Postgres => casts_implicitly(child.kind, parent.kind),
+        Product::MySql => is_stored_alike(child, parent),
+    }
+}
+
+/// `ATAddForeignKeyConstraint` needs an equality operator of the parent's index, or an implicit cast to the parent's type.
+fn casts_implicitly(child: Type, parent: Type) -> bool {
+    match (child, parent) {
+        (Type::Decimal(_) | Type::Float, Type::Integer { .. }) | (Type::Float, Type::Decimal(_)) => false,
+        _ => child.family() == parent.family(),
+    }
+}
+
+/// InnoDB compares the bytes of keys, so `cmp_cols_are_equal` needs the same format, and for integers the same size and
+/// sign. `serial` matches any integer, because its size differs between the products.
 fn is_stored_alike(child: &Column, parent: &Column) -> bool {
-    match (child.kind, parent.kind) {
-        (Type::Integer { .. }, Type::Integer { .. }) => {
+    match [child.kind, parent.kind] {
+        [Type::Integer { .. }, Type::Integer { .. }] => {
             child.kind == parent.kind
                 || [child, parent].iter().any(|it| it.generation == Some(Generation::Serial))
         }
-        (Type::Integer { .. }, _) | (_, Type::Integer { .. }) => false,
-        _ => true,
+        [Type::Decimal(_) | Type::Timestamp, Type::Decimal(_) | Type::Timestamp] => true,
+        kinds if kinds.contains(&Type::Date) && kinds.contains(&Type::signed(24)) => true,
+        [child, parent] => discriminant(&child) == discriminant(&parent),
     }
 }
 
@@ -67,13 +86,16 @@ impl Reference {
         let number = number.filter(|_| columns.len() == parent_columns.len());
         let number = number.ok_or_else(|| Error::NoReferencedKey(parent.name.clone()))?;
         for (&column, &other) in columns.iter().zip(&parent_columns) {
-            let (column, kind) = (&table.columns[column], parent.columns[other].kind);
-            if column.kind.family() != kind.family() {
-                return Err(Error::TypeMismatch { found: column.name.clone(), expected: kind.family() });
-            } else if column.kind.collation() != kind.collation() {
-                return Err(Error::MixedCollations);
-            } else if catalog.product == Product::MySql && !is_stored_alike(column, &parent.columns[other]) {
+            let (column, other) = (&table.columns[column], &parent.columns[other]);
+            if declared.checks_types && !can_refer(column, other, catalog.product) {
                 return Err(Error::IncompatibleForeignKey(column.name.clone()));
+            } else if column.kind.family() != other.kind.family() {
+                return Err(Error::TypeMismatch {
+                    found: column.name.clone(),
+                    expected: other.kind.family(),
+                });
+            } else if column.kind.collation() != other.kind.collation() {
+                return Err(Error::MixedCollations);
             }
         }
         let ForeignKey { on_delete, on_update, is_validated, .. } = *declared;
@@ -93,6 +115,20 @@ impl Reference {
             on_delete,
             on_update,
         })
+    }
+
+    /// Whether PostgreSQL compares each column of the key as `char`, which it does if the parent's column is one.
+    pub(crate) fn compares_as_char(&self, catalog: &Catalog) -> Vec<bool> {
+        let parent = &catalog.tables[self.parent.table].definition;
+        let is_char =
+            |&column: &usize| catalog.product == Product::Postgres && parent.columns[column].kind.is_char();
+        self.parent_columns.iter().map(is_char).collect()
+    }
+
+    /// The key that a child's parent must have.
+    pub(crate) fn parent_key(&self, catalog: &Catalog, child: &[Value]) -> Option<Vec<Value>> {
+        let values = key(child, &self.columns)?.into_iter().zip(self.compares_as_char(catalog));
+        Some(values.map(|(value, is_char)| if is_char { value.into_char() } else { value }).collect())
     }
 
     /// The rule for the children of a row that was changed to `new`, or else deleted.

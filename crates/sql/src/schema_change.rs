@@ -67,7 +67,7 @@ impl Database {
             let ranks = |key: &[Value]| foreign_key::ranks(key, product);
             let keys = parents.iter().filter_map(|row| foreign_key::key(row, &reference.parent_columns));
             let keys: Vec<_> = keys.map(|key| ranks(&key)).collect();
-            let mut wanted = rows.iter().filter_map(|row| foreign_key::key(row, &reference.columns));
+            let mut wanted = rows.iter().filter_map(|row| reference.parent_key(catalog, row));
             if let Some(key) = wanted.find(|key| !keys.contains(&ranks(key))) {
                 return Err(reference.missing_parent(catalog, &key));
             }

@@ -100,7 +100,8 @@ impl Statement {
             .find_map(|it| Some(it.collation.as_ref().or(table.collation.as_ref())?.as_ref().err()?.as_str()))
     }
 
-    /// Removes what can cause this kind of error: the names of indexes, an upsert's ambiguity, or collations.
+    /// Removes what can cause this kind of error: the names of indexes, an upsert's ambiguity, the check of a
+    /// foreign key's types, or collations.
     pub(crate) fn relax(&mut self, error: &Error) {
         match (&mut self.0, error) {
             (Command::Query(query), Error::AmbiguousColumn(_)) => {
@@ -111,6 +112,12 @@ impl Statement {
             (Command::Schema(change), _) => match (Arc::make_mut(change), error) {
                 (SchemaChange::Create(table) | SchemaChange::Constrain(table), Error::IndexExists(_)) => {
                     table.unique.iter_mut().chain(&mut table.indexes).for_each(|index| index.name = None);
+                }
+                (
+                    SchemaChange::Create(table) | SchemaChange::Constrain(table),
+                    Error::IncompatibleForeignKey(_),
+                ) => {
+                    table.foreign_keys.iter_mut().for_each(|key| key.checks_types = false);
                 }
                 (SchemaChange::Create(table), Error::UniqueViolation(_) | Error::CheckViolation(_)) => {
                     table.collation = None;

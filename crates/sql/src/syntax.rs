@@ -93,6 +93,8 @@ pub(crate) struct ForeignKey {
     pub on_update: OnChange,
     /// Whether the rows that the table already has must satisfy it, as they must without `NOT VALID`.
     pub is_validated: bool,
+    /// False in a setup that tolerates types which the product would reject.
+    pub checks_types: bool,
 }
 
 /// A foreign key's rule for the rows that refer to a deleted or changed key.

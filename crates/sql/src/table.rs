@@ -95,12 +95,15 @@ impl Column {
             }
             (Type::Decimal(None), _) => number.map(Value::Decimal),
             (Type::Float, _) => number.map(|number| Value::Decimal(number.without_trailing_zeros())),
-            (Type::Text(length, is_padded, collation), _) => {
+            (Type::Text(length, _, collation), _) => {
                 let text = value.to_string();
-                let text = if is_padded { text.trim_end_matches(' ') } else { &text };
-                if length.is_some_and(|length| text.chars().count() > length as usize) {
+                let end = length.and_then(|length| text.char_indices().nth(length as usize));
+                let (text, excess) = text.split_at(end.map_or(text.len(), |(offset, _)| offset));
+                // Both products drop the spaces that do not fit.
+                if excess.contains(|letter| letter != ' ') {
                     return Err(Error::ValueTooLong(self.name.clone()));
                 }
+                let text = if self.kind.is_char() { text.trim_end_matches(' ') } else { text };
                 Some(Value::Text(Text { content: text.into(), collation }))
             }
             (kind, Value::Date(date)) => Some(Value::date_as(date, kind)),

@@ -33,17 +33,26 @@ pub(crate) enum Type {
     Decimal(Option<(u32, u32)>),
     /// A floating-point number, which the model keeps exact.
     Float,
-    /// The greatest length, and whether the column is `char(n)`.
-    Text(Option<u32>, bool, Collation),
+    /// The greatest length, if there is one.
+    Text(Option<u32>, TextType, Collation),
     Boolean,
     Date,
     Timestamp,
 }
 
+/// The types of text, which differ in whether trailing spaces count.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(crate) enum TextType {
+    Text,
+    /// `char(n)`, whose values are stored without trailing spaces.
+    Char,
+    Varchar,
+}
+
 impl Type {
     pub(crate) const INT: Self = Self::signed(32);
     pub(crate) const BIGINT: Self = Self::signed(64);
-    pub(crate) const TEXT: Self = Self::Text(None, false, Collation::DEFAULT);
+    pub(crate) const TEXT: Self = Self::Text(None, TextType::Text, Collation::DEFAULT);
 
     pub(crate) const fn signed(bits: u32) -> Self {
         Self::Integer { bits, is_unsigned: false }
@@ -51,6 +60,14 @@ impl Type {
 
     pub(crate) fn is_number(self) -> bool {
         matches!(self, Self::Integer { .. } | Self::Decimal(_) | Self::Float)
+    }
+
+    pub(crate) fn text_type(self) -> Option<TextType> {
+        if let Self::Text(_, text_type, _) = self { Some(text_type) } else { None }
+    }
+
+    pub(crate) fn is_char(self) -> bool {
+        self.text_type() == Some(TextType::Char)
     }
 
     pub(crate) fn collation(self) -> Option<Collation> {
@@ -107,6 +124,14 @@ impl Value {
         *self == Self::Null
     }
 
+    /// The value after a cast to `char`, which drops a text's trailing spaces.
+    pub(crate) fn into_char(self) -> Self {
+        match self {
+            Self::Text(text) => Self::Text(Text { content: text.trim_end_matches(' ').into(), ..text }),
+            other => other,
+        }
+    }
+
     pub(crate) fn truth(truth: bool, product: Product) -> Self {
         if product == Product::MySql { Self::Integer(truth.into()) } else { Self::Boolean(truth) }
     }
@@ -152,7 +177,7 @@ impl Value {
             Self::Integer(_) if self.as_int().is_some() => Type::INT,
             Self::Integer(_) => Type::BIGINT,
             Self::Decimal(_) => Type::Decimal(None),
-            Self::Text(text) => Type::Text(None, false, text.collation),
+            Self::Text(text) => Type::Text(None, TextType::Text, text.collation),
             Self::Boolean(_) => Type::Boolean,
             Self::Date(_) => Type::Timestamp,
         })

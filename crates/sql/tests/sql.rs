@@ -4,6 +4,7 @@
 mod recording;
 mod rules;
 mod tables;
+mod types;
 
 use netsplit_sql::Level::{ReadCommitted, RepeatableRead, Serializable};
 use netsplit_sql::Product::{MySql, Postgres};

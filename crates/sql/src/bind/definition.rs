@@ -81,11 +81,11 @@ fn stored_type(kind: Type, collation: Option<Collation>, product: Product) -> Ty
     match (kind, collation, product) {
         (Type::Boolean, _, Product::MySql) => Type::signed(8),
         (Type::Decimal(None), _, Product::MySql) => Type::Decimal(Some((10, 0))),
-        (Type::Text(length, is_padded, _), Some(collation), Product::MySql) => {
-            Type::Text(length, is_padded, collation)
+        (Type::Text(length, text_type, _), Some(collation), Product::MySql) => {
+            Type::Text(length, text_type, collation)
         }
-        (Type::Text(length, is_padded, _), Some(Collation { letters: Letters::CodePoints, .. }), _) => {
-            Type::Text(length, is_padded, Collation { letters: Letters::CodePoints, pads: false })
+        (Type::Text(length, text_type, _), Some(Collation { letters: Letters::CodePoints, .. }), _) => {
+            Type::Text(length, text_type, Collation { letters: Letters::CodePoints, pads: false })
         }
         _ => kind,
     }

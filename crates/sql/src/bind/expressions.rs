@@ -3,7 +3,7 @@
 use crate::condition::Condition;
 use crate::expr::{Aggregate, Expr, Name, Operator};
 use crate::table::Column;
-use crate::value::Type;
+use crate::value::{TextType, Type};
 use crate::{Error, Product, Table, Text, Value};
 
 /// The date of `now()`. The database has no real clock.
@@ -25,7 +25,9 @@ impl Binder<'_> {
         let all =
             |terms: &[Condition]| terms.iter().map(|term| self.condition(term)).collect::<Result<_, _>>();
         Ok(match condition {
-            Condition::Compare(comparison, operands) => Condition::Compare(*comparison, self.pair(operands)?),
+            Condition::Compare(comparison, operands) => {
+                Condition::Compare(*comparison, self.compared(operands)?)
+            }
             Condition::IsNull(operand, is_null) => Condition::IsNull(self.expression(operand)?, *is_null),
             Condition::And(terms) => Condition::And(all(terms)?),
             Condition::Or(terms) => Condition::Or(all(terms)?),
@@ -52,7 +54,10 @@ impl Binder<'_> {
             }
             (Expr::Literal(Value::Boolean(truth)), _) => Expr::Literal(Value::truth(*truth, self.product)),
             (Expr::Binary(Operator::Coalesce, operands), _) => {
-                Expr::Binary(Operator::Coalesce, self.pair(operands)?.into())
+                let [first, second] = self.pair(operands)?;
+                let is_char = self.postgres_text_type(&first) == Some(TextType::Char);
+                let second = if is_char { Expr::AsChar(second.into()) } else { second };
+                Expr::Binary(Operator::Coalesce, [first, second].into())
             }
             (Expr::Binary(operator, operands), _) => {
                 Expr::Binary(*operator, [number(&operands[0])?, number(&operands[1])?].into())
@@ -100,6 +105,21 @@ impl Binder<'_> {
         }
     }
 
+    /// PostgreSQL compares a `char` with a `varchar` as two `char`s, but with a `text` as two `text`s.
+    fn compared(&self, operands: &[Expr; 2]) -> Result<[Expr; 2], Error> {
+        let operands = self.pair(operands)?;
+        let has_char = operands.iter().any(|it| self.postgres_text_type(it) == Some(TextType::Char));
+        Ok(operands.map(|operand| match self.postgres_text_type(&operand) {
+            Some(TextType::Varchar) if has_char => Expr::AsChar(operand.into()),
+            _ => operand,
+        }))
+    }
+
+    /// On MySQL, only the collation decides whether trailing spaces count.
+    fn postgres_text_type(&self, expr: &Expr) -> Option<TextType> {
+        expr.kind(self.product).filter(|_| self.product == Product::Postgres)?.text_type()
+    }
+
     /// Binds two operands that must have the same type. If one is a literal, it takes the other's.
     fn pair(&self, [left, right]: &[Expr; 2]) -> Result<[Expr; 2], Error> {
         let (left, right) = (self.expression(left)?, self.expression(right)?);
@@ -115,7 +135,9 @@ impl Binder<'_> {
     /// Converts a literal, and refuses any other expression of the wrong type.
     fn coerce(&self, expr: Expr, kind: Type) -> Result<Expr, Error> {
         if let (Some(Value::Text(text)), Some(collation)) = (expr.constant(self.product), kind.collation()) {
-            return Ok(Expr::Literal(Value::Text(Text { collation, ..text })));
+            let value = Value::Text(Text { collation, ..text });
+            let is_char = self.product == Product::Postgres && kind.is_char();
+            return Ok(Expr::Literal(if is_char { value.into_char() } else { value }));
         }
         let Some(found) = expr.kind(self.product).filter(|found| found.family() != kind.family()) else {
             return Ok(expr);

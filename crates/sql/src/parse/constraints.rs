@@ -125,6 +125,7 @@ impl Parser<'_> {
             on_delete: rules[0],
             on_update: rules[1],
             is_validated,
+            checks_types: true,
         })
     }
 }

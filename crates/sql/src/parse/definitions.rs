@@ -6,10 +6,10 @@ use crate::decimal::MAX_SCALE;
 use crate::syntax::{Definition, SchemaChange};
 use crate::table::{Column, Generation};
 use crate::text::{Collation, DeclaredCollation};
-use crate::value::Type;
+use crate::value::{TextType, Type};
 
 /// The longer of two names with the same start comes first.
-const TYPES: [(&[&str], Type); 11] = [
+const TYPES: [(&[&str], Type); 12] = [
     (&["tinyint"], Type::signed(8)),
     (&["smallint", "int2", "smallserial"], Type::signed(16)),
     (&["mediumint"], Type::signed(24)),
@@ -17,8 +17,9 @@ const TYPES: [(&[&str], Type); 11] = [
     (&["bigint", "int8", "bigserial"], Type::BIGINT),
     (&["decimal", "numeric", "dec"], Type::Decimal(None)),
     (&["double precision", "double", "float", "float4", "float8", "real"], Type::Float),
-    (&["varchar", "character varying", "nvarchar", "text", "tinytext", "mediumtext", "longtext"], Type::TEXT),
-    (&["char", "character"], Type::Text(Some(1), true, Collation::DEFAULT)),
+    (&["varchar", "character varying", "nvarchar"], Type::Text(None, TextType::Varchar, Collation::DEFAULT)),
+    (&["text", "tinytext", "mediumtext", "longtext"], Type::TEXT),
+    (&["char", "character"], Type::Text(Some(1), TextType::Char, Collation::DEFAULT)),
     (&["boolean", "bool"], Type::Boolean),
     (&["date"], Type::Date),
 ];
@@ -126,8 +127,8 @@ impl Parser<'_> {
                 Type::Decimal(Some((digits, scale)))
             }
             (Type::Decimal(_), &[digits]) if !is_unsigned => Type::Decimal(Some((digits, 0))),
-            (Type::Text(_, is_padded, collation), &[length]) => {
-                Type::Text(Some(length), is_padded, collation)
+            (Type::Text(_, text_type, collation), &[length]) => {
+                Type::Text(Some(length), text_type, collation)
             }
             (_, []) | (Type::Timestamp, [0]) if !is_unsigned => kind,
             _ => return Err(Error::UnknownType(excerpt(self.text_since(start)))),

@@ -5,7 +5,7 @@ use crate::Product;
 use crate::condition::{Comparison, Condition};
 use crate::expr::Expr;
 use crate::query::Query;
-use crate::value::Type;
+use crate::value::{TextType, Type};
 
 /// The planner assumes that a table has ten full pages, unless building an index has counted its rows.
 const ASSUMED_PAGES: f64 = 10.0;
@@ -54,8 +54,8 @@ fn width(kind: Type) -> u32 {
     match kind {
         Type::Integer { bits, .. } => bits / 8,
         Type::Decimal(Some((digits, _))) => variable(8 + 2 * ((digits.min(1000) + 6) / 4)),
-        Type::Text(Some(length), true, _) => 4 + 4 * length.min(1000),
-        Type::Text(Some(length), false, _) => variable(4 + 4 * length.min(1000)),
+        Type::Text(Some(length), TextType::Char, _) => 4 + 4 * length.min(1000),
+        Type::Text(Some(length), ..) => variable(4 + 4 * length.min(1000)),
         Type::Decimal(None) | Type::Text(None, ..) => 32,
         Type::Boolean => 1,
         Type::Date => 4,

@@ -8,7 +8,7 @@ use super::{Postgres, plan};
 use crate::condition::{Comparison, Condition};
 use crate::engine::{Execution, Stop};
 use crate::expr::Expr;
-use crate::foreign_key::{self, changes};
+use crate::foreign_key::{self, Reference, changes};
 use crate::query::{Action, OnLocked, Query};
 use crate::store::Store;
 use crate::syntax::OnChange;
@@ -63,7 +63,7 @@ impl Triggers {
         let is_rewrite = written.previous.is_some_and(|it| store.versions[it].xmin == written.xmin);
         for (index, reference) in references.filter(|(_, it)| it.child == written.table) {
             let row = new.filter(|_| is_rewrite || changes(old, new, &reference.columns));
-            let key = row.and_then(|row| foreign_key::key(row, &reference.columns));
+            let key = row.and_then(|row| reference.parent_key(&store.catalog, row));
             self.queue.extend(key.map(|key| Trigger {
                 task: Task::FindParent,
                 reference: index,
@@ -74,15 +74,30 @@ impl Triggers {
     }
 }
 
-/// `SELECT … WHERE columns = key FOR KEY SHARE`.
-fn lookup(store: &Store, table_id: TableId, columns: &[usize], key: &[Value]) -> Query {
+/// `SELECT … WHERE columns = key FOR KEY SHARE`, on the parent's or the child's side of a foreign key.
+fn lookup(
+    store: &Store,
+    reference: &Reference,
+    table_id: TableId,
+    columns: &[usize],
+    key: &[Value],
+) -> Query {
     let table = store.catalog.tables[table_id].definition.clone();
-    let equality = |(&column, value): (&usize, &Value)| {
-        Condition::Compare(Comparison::EQUAL, [table.column_expr(column), Expr::Literal(value.clone())])
+    let operands =
+        columns.iter().zip(reference.compares_as_char(&store.catalog)).map(|(&column, is_char)| {
+            let operand = table.column_expr(column);
+            if is_char && !table.columns[column].kind.is_char() {
+                Expr::AsChar(operand.into())
+            } else {
+                operand
+            }
+        });
+    let equality = |(operand, value): (Expr, &Value)| {
+        Condition::Compare(Comparison::EQUAL, [operand, Expr::Literal(value.clone())])
     };
     Query {
         product: Product::Postgres,
-        condition: Condition::And(columns.iter().zip(key).map(equality).collect()).into(),
+        condition: Condition::And(operands.zip(key).map(equality).collect()).into(),
         table_id,
         table,
         action: Action::Select,
@@ -135,9 +150,9 @@ impl Postgres {
         let reference = &store.catalog.references[trigger.reference];
         let mut query = match trigger.task {
             Task::FindParent | Task::FindReplacement => {
-                lookup(store, reference.parent.table, &reference.parent_columns, &trigger.key)
+                lookup(store, reference, reference.parent.table, &reference.parent_columns, &trigger.key)
             }
-            _ => lookup(store, reference.child, &reference.columns, &trigger.key),
+            _ => lookup(store, reference, reference.child, &reference.columns, &trigger.key),
         };
         if trigger.task == Task::ChangeChildren {
             query.action =

@@ -40,10 +40,6 @@ fn what_would_change_a_wait_is_refused_by_name() {
         ("CREATE TABLE a (b text REFERENCES staff DEFERRABLE INITIALLY DEFERRED)", unsupported("DEFERRABLE")),
         ("CREATE TABLE a (b int REFERENCES staff (on_call))", Error::NoReferencedKey("staff".to_owned())),
         ("CREATE TABLE a (b int REFERENCES crew)", Error::UnknownTable("crew".to_owned())),
-        (
-            "CREATE TABLE a (b int REFERENCES staff)",
-            Error::TypeMismatch { found: "b".to_owned(), expected: "text" },
-        ),
         ("CREATE TABLE a (b text REFERENCES staff) CHARSET=latin1", Error::MixedCollations),
         (
             "CREATE TABLE a (b int PRIMARY KEY REFERENCES staff (pager) ON UPDATE CASCADE)",

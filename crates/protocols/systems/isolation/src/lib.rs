@@ -48,7 +48,7 @@ static FAULT_MODEL: FaultModel =
 
 static ISOLATION: Algorithm = Algorithm {
     id: "isolation",
-    semantics: 4,
+    semantics: 5,
     pattern: TRANSACTIONS,
     nodes: (1, 1, 1),
     params: Config::TABLE,

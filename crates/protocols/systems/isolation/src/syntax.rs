@@ -134,6 +134,7 @@ pub(crate) fn remarks(product: Product, setup: &str, statements: &[&str]) -> Vec
         let id = match error {
             Error::IndexExists(_) => "isolation-syntax-tolerated-name",
             Error::AmbiguousColumn(_) => "isolation-syntax-tolerated-upsert",
+            Error::IncompatibleForeignKey(_) => "isolation-syntax-tolerated-types",
             _ => "isolation-syntax-tolerated-rows",
         };
         Text::new(id).with("statement", excerpt(setup_texts[index]))
