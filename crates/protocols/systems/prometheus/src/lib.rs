@@ -43,7 +43,7 @@ static FAULT_MODEL: FaultModel =
 pub static PROMETHEUS: Algorithm = Algorithm {
     id: "prometheus",
     pattern: OPERATIONS,
-    semantics: 2,
+    semantics: 3,
     nodes: (1, 20, 3),
     params: Params::TABLE,
     roles: &[
